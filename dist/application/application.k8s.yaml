@@ -737,7 +737,7 @@ spec:
               - configMap:
                   name: application-config-401fffd4
               - configMap:
-                  name: application-agent-72889689
+                  name: application-agent-f37ff6df
         - name: auth
           secret:
             defaultMode: 288

@@ -853,7 +853,7 @@ spec:
               - configMap:
                   name: cache-config-c1657a8f
               - configMap:
-                  name: cache-agent-72889689
+                  name: cache-agent-f37ff6df
         - name: auth
           secret:
             defaultMode: 288

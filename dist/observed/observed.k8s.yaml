@@ -823,7 +823,7 @@ spec:
               - configMap:
                   name: observed-config-7a5be011
               - configMap:
-                  name: observed-agent-72889689
+                  name: observed-agent-f37ff6df
         - name: auth
           secret:
             defaultMode: 288

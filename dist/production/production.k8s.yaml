@@ -737,7 +737,7 @@ spec:
               - configMap:
                   name: production-config-b38ba823
               - configMap:
-                  name: production-agent-72889689
+                  name: production-agent-f37ff6df
         - name: auth
           secret:
             defaultMode: 288

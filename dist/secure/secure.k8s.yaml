@@ -832,7 +832,7 @@ spec:
               - configMap:
                   name: secure-config-dc7589fe
               - configMap:
-                  name: secure-agent-72889689
+                  name: secure-agent-f37ff6df
         - name: auth
           secret:
             defaultMode: 288

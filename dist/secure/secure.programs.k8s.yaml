@@ -5,7 +5,7 @@ metadata:
     app.kubernetes.io/instance: secure
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
-  name: secure-agent-72889689
+  name: secure-agent-f37ff6df
 data:
   agent.cjs: |
     "use strict";var Nt=require("node:fs"),fs=require("node:path");var Sr=require("node:path");var qd={};function h(t,e=qd,n=""){return{name:t,fields:e,text:n}}function bs({name:t,fields:e,text:n}){let r=t;for(let[s,o]of Object.entries(e))o!==void 0&&(r+=
@@ -99,18 +99,18 @@ data:
     lagMs:a,state:d})=>({address:o,offset:i,lagMs:a,online:d==="online"})),changes:Ke(e,"rdb_changes_since_last_save",0),rewriting:e.get("aof_rewrite_in_progress")===
     "1"||e.get("aof_rewrite_scheduled")==="1"}}function Sl(t){let e=[];for(let[n,r]of t){if(!/^slave\d+$/.test(n))continue;let s=new Map(r.split(",").map(o=>o.split(
     "=",2)));e.push({host:s.get("ip")??"",port:Ke(s,"port",0),state:s.get("state")??"",offset:Ke(s,"offset",0),lagMs:cr(s,"lag")})}return e}function Ke(t,e,n){let r=Number(
-    t.get(e)??Number.NaN);return Number.isNaN(r)?n:r}function cr(t,e){let n=Ke(t,e,-1);return n<0?Number.POSITIVE_INFINITY:n*1e3}var Us=require("node:crypto"),pr=require("node:fs"),mr=require("node:path");var Fs=require("node:crypto"),ur=["agent","replication","sentinel","exporter","mover","backup"];function fr(t,e){return(0,Fs.createHmac)("sha256",t).update(`red\
-    is-sentinel user ${e}`).digest("base64url")}function U(t){return`"${t.replace(/[\\"]/g,"\\$&")}"`}function Ks({used:t,accepted:e}){if(t===void 0)return[];let n=`requirepass ${U(t)}`;return e===void 0?[n]:[n,`user default on ${U(`>${t}`)} ${U(`>${e}`)} ~* &* \
-    +@all`]}var Bs={server:"users.acl",sentinel:"sentinel-users.acl"};function $({users:t},e,n){return n===void 0||t===void 0||t.default==="used"?{password:n}:{user:e,password:fr(
+    t.get(e)??Number.NaN);return Number.isNaN(r)?n:r}function cr(t,e){let n=Ke(t,e,-1);return n<0?Number.POSITIVE_INFINITY:n*1e3}var Bs=require("node:crypto"),pr=require("node:fs"),mr=require("node:path");var Fs=require("node:crypto"),ur=["agent","replication","sentinel","exporter","mover","backup"];function fr(t,e){return(0,Fs.createHmac)("sha256",t).update(`red\
+    is-sentinel user ${e}`).digest("base64url")}function B(t){return`"${t.replace(/[\\"]/g,"\\$&")}"`}function Ks({used:t,accepted:e}){if(t===void 0)return[];let n=`requirepass ${B(t)}`;return e===void 0?[n]:[n,`user default on ${B(`>${t}`)} ${B(`>${e}`)} ~* &* \
+    +@all`]}var Us={server:"users.acl",sentinel:"sentinel-users.acl"};function $({users:t},e,n){return n===void 0||t===void 0||t.default==="used"?{password:n}:{user:e,password:fr(
     n,e)}}function He(t,e){return{user:$(t,"agent","").user,get used(){return $(t,"agent",e.used).password},get accepted(){return $(t,"agent",e.accepted).password}}}
     var $t=class{constructor(e,n,r){this.settings=e;this.passwords=n;this.listed=r}settings;passwords;listed;lines(e,n){return this.settings.users?this.templates(e).
     map(({name:r,rights:s})=>{let o=this.hashesOf(r,s);return o===void 0?`user ${r} ${s}`:`user ${r} ${Ys(o)} ${s}`}):Ks(n)}admitOwn(e){let n=[];for(let{name:r,rights:s}of this.
     templates(e)){let o=this.isListed(r)?void 0:this.hashesOf(r,s);o&&n.push(Hs(r,o))}return n}admitListed(e){return Hs(e,this.listed?.hashesOf(e)??[])}hashesOf(e,n){
     if(/^(off|on nopass)\b/.test(n))return;if(this.isListed(e))return this.listed?.hashesOf(e)??[];let{used:r,accepted:s}=this.passwords,o=ur.includes(e);return[r,s].
-    flatMap(i=>i===void 0?[]:hr(o?fr(i,e):i))}isListed(e){return Ws(e)}templates(e){return Gs((0,pr.readFileSync)((0,mr.join)(this.settings.configDir,Bs[e]),"utf8"))}};
-    function Vs({configDir:t}){let e=(0,pr.readFileSync)((0,mr.join)(t,Bs.server),"utf8");return Gs(e).flatMap(({name:n})=>Ws(n)?n:[])}function Ws(t){return t!=="de\
+    flatMap(i=>i===void 0?[]:hr(o?fr(i,e):i))}isListed(e){return Ws(e)}templates(e){return Gs((0,pr.readFileSync)((0,mr.join)(this.settings.configDir,Us[e]),"utf8"))}};
+    function Vs({configDir:t}){let e=(0,pr.readFileSync)((0,mr.join)(t,Us.server),"utf8");return Gs(e).flatMap(({name:n})=>Ws(n)?n:[])}function Ws(t){return t!=="de\
     fault"&&!ur.includes(t)}function Gs(t){return t.split(`
-    `).flatMap(e=>{let[,n,r]=/^user (\S+) (.+)$/.exec(e)??[];return n===void 0||r===void 0?[]:{name:n,rights:r}})}function hr(t){return(0,Us.createHash)("sha256").update(
+    `).flatMap(e=>{let[,n,r]=/^user (\S+) (.+)$/.exec(e)??[];return n===void 0||r===void 0?[]:{name:n,rights:r}})}function hr(t){return(0,Bs.createHash)("sha256").update(
     t).digest("hex")}function Ys(t){return t.length===0?"off":["on",...t.map(e=>`#${e}`)].join(" ")}function Hs(t,e){return["ACL","SETUSER",t,"resetpass",...Ys(e).split(
     " ")]}function v(t){return Math.floor(t/2)+1}function M(t,e,n){let r=0,s=-1,o=!1,i=!1;for(let[c,u]of t.sentinels){let f=c===n?void 0:P(u,e);f&&(r++,o||=f.failoverInProgress,
     f.epoch>s&&(s=f.epoch,i=!1),f.epoch===s&&(i||=!f.failoverInProgress))}let a,d=!1;for(let[c,u]of t.sentinels){let f=c===n?void 0:P(u,e);f?.epoch!==s||i&&f.failoverInProgress||
@@ -118,7 +118,7 @@ data:
     s&&f.master===a&&l++}return{answered:r,epoch:s,votes:l,failoverInProgress:o,master:a}}function P(t,e){return t?.view&&t.viewAt>=e?t.view:void 0}function gt(t,e){
     for(let n of t.sentinels.values())if(P(n,e)?.elected)return!0;return!1}function S(t,e){return t?.info&&t.infoAt>=e&&t.contact!=="refused"?t.info:void 0}var bl=2e3;
     function Ee(t){return t.linkUp&&t.heardMs<bl}function j(t,e,n=1e3){return t?t.pendingSince!==void 0&&e-t.pendingSince>=n?!0:t.contact==="silent":!1}function W(t){
-    return t?.contact==="denied"||t?.contact==="untrusted"||t?.contact==="busy"}function R(t){return t.servers.get(t.plan.me)}function Ue({role:t,master:e},n){return t===
+    return t?.contact==="denied"||t?.contact==="untrusted"||t?.contact==="busy"}function R(t){return t.servers.get(t.plan.me)}function Be({role:t,master:e},n){return t===
     "replica"&&e===n}function ce(t){return R(t)?.infoAt??Number.NEGATIVE_INFINITY}function N(t){return t.server.state==="running"?S(R(t),t.server.since):void 0}function jt(t){
     return R(t)?.contact==="refused"}function Q(t){return t.plan.servers.filter(e=>e!==t.plan.me)}var Qs=1e3,qs=1e3;function zs(t,e){if(e<Qs)return!1;for(let n in t){let r=t[n];if(r!==void 0&&r<Qs&&n!=="confirmed"&&n!=="lease")return!1}return!0}function Xs(t,e){
     return e!==void 0&&t.role===e.role&&t.loading===e.loading&&t.priority===e.priority&&t.master===e.master&&t.linkUp===e.linkUp&&t.syncing===e.syncing&&t.rewriting===
@@ -126,7 +126,7 @@ data:
     address===s.address&&n.online===s.online&&o})}function Js(t,e){return e!==void 0&&t.master===e.master&&t.epoch===e.epoch&&t.subjectivelyDown===e.subjectivelyDown&&
     t.objectivelyDown===e.objectivelyDown&&t.failoverInProgress===e.failoverInProgress&&t.elected===e.elected&&t.met===e.met&&t.downAfter===e.downAfter&&t.hasLinkedReplica===
     e.hasLinkedReplica}var Me=require("node:crypto"),no=require("node:fs"),ro=require("node:net"),Ft=require("node:path"),T={cert:"tls.crt",key:"tls.key",ca:"ca.crt"},Al="make the Sec\
-    ret, or give it the keys that the topology names (tls)",El="1.3.6.1.5.5.7.3.1",Ml="1.3.6.1.5.5.7.3.2";function Be(t,e){let n={};for(let[i,a]of Object.entries(T))
+    ret, or give it the keys that the topology names (tls)",El="1.3.6.1.5.5.7.3.1",Ml="1.3.6.1.5.5.7.3.2";function Ue(t,e){let n={};for(let[i,a]of Object.entries(T))
     try{n[i]=(0,no.readFileSync)((0,Ft.join)(t,a),"utf8")}catch(d){let{code:l}=d;return l!=="ENOENT"?{fault:`${(0,Ft.join)(t,a)} cannot be read (${l}); its mode mus\
     t let the pod's group read it`}:{missing:!0,fault:`${(0,Ft.join)(t,a)} is not there; ${Al}`}}let{cert:r="",key:s="",ca:o=""}=n;try{return{value:xl({cert:r,key:s,
     ca:o},e)}}catch(i){return{fault:i.message}}}function xl(t,{host:e,asClient:n,now:r}){let s=Zs(t.cert,T.cert),o=Zs(t.ca,T.ca),[i]=s;if(!i.checkPrivateKey(Ol(t.key)))
@@ -147,11 +147,11 @@ data:
      replicas and Sentinels must with 'tls.clients'; issue it with both usages, or leave 'clients' out")}}function to(t){return new Date(t).toISOString().replace(".\
     000Z","Z")}function io(t){return`'${(t??"").split(`
     `).join(", ")}'`}var _l={none:"no",optional:"optional",required:"yes"};function Kt(t,e,n){if(!n)return[`port ${e}`];let r=n.transition?.[t];return[`port ${r?.plain??0}`,`tls-por\
-    t ${r?.tls??e}`,...Object.entries(yr(n.dir)).map(([s,o])=>`${s} ${U(o)}`),`tls-auth-clients ${_l[n.clients]}`,`tls-replication ${n.transition?.stage==="accept"?
+    t ${r?.tls??e}`,...Object.entries(yr(n.dir)).map(([s,o])=>`${s} ${B(o)}`),`tls-auth-clients ${_l[n.clients]}`,`tls-replication ${n.transition?.stage==="accept"?
     "no":"yes"}`,'tls-protocols "TLSv1.2 TLSv1.3"']}function yr(t){return{"tls-cert-file":`${t}/${T.cert}`,"tls-key-file":`${t}/${T.key}`,"tls-ca-cert-file":`${t}/${T.
     ca}`}}function ao(t){let{common:e,busyReplyMs:n,bind:r,port:s,dir:o,pidFile:i,me:a,admission:d,login:l,tls:c,master:u,position:f}=t;return`${[`busy-reply-threshold ${n}`,
-    e.trimEnd(),`bind ${r}`,...Kt("redis",s,c),`dir ${U(o)}`,`pidfile ${U(i)}`,`replica-announce-ip ${a}`,`replica-announce-port ${s}`,...d,...l.user===void 0?[]:[`\
-    masteruser ${l.user}`],...l.password===void 0?[]:[`masterauth ${U(l.password)}`],"replica-priority 0",...f?[`cluster-announce-hostname ${gr(f)}`]:[],...u===void 0?
+    e.trimEnd(),`bind ${r}`,...Kt("redis",s,c),`dir ${B(o)}`,`pidfile ${B(i)}`,`replica-announce-ip ${a}`,`replica-announce-port ${s}`,...d,...l.user===void 0?[]:[`\
+    masteruser ${l.user}`],...l.password===void 0?[]:[`masterauth ${B(l.password)}`],"replica-priority 0",...f?[`cluster-announce-hostname ${gr(f)}`]:[],...u===void 0?
     []:[`replicaof ${u} ${s}`]].join(`
     `)}
     `}function gr({epoch:t,offset:e,bytes:n}){return`position.${t}.${e}.${n}`}function lo(t){let e=/^position\.(\d+)\.(\d+)\.(\d+)$/.exec(t);return e?{epoch:Number(
@@ -161,14 +161,14 @@ data:
     standingSince}ask(e,n,r){let s=e.commands(),o=[];for(let[i,a]of s.entries()){let d=i===s.length-1,l=c=>{d?r(Tl(c,u=>e.take(u,n,o))):c.kind==="reply"&&o.push(c.reply)};
     this.link.ask(a,l,void 0,i===0?e.unanswered:void 0)}}giveUp(){this.link.giveUp()}};function Tl(t,e){switch(t.kind){case"reply":{let n=e(t.reply);return typeof n==
     "string"?n:n?"answered":"busy"}case"error":return"busy";case"busy":return t.message.startsWith("BUSY ")?"script":"busy";case"refused":return t.nobodyListens?"re\
-    fused":"closed";default:return t.kind}}var wr="cluster-announce-hostname",Ll=100,Cl="agent:confirm",Ut="agent:lease",Ht=class{constructor(e){this.context=e}context;disconnected;links=new Map;line(e,n,r){
+    fused":"closed";default:return t.kind}}var wr="cluster-announce-hostname",Ll=100,Cl="agent:confirm",Bt="agent:lease",Ht=class{constructor(e){this.context=e}context;disconnected;links=new Map;line(e,n,r){
     let{settings:s}=this.context,o=n==="peer"?e:s.local,i=new Ve(ee(this.context,o,n),r);return n!=="confirm"&&this.links.set(e,i.link),i}link(e){return this.links.
     get(e)}clientsQuestion(){return{commands:()=>[["INFO","stats"]],take:e=>(this.disconnected=co(String(e),this.context.clock.now(),this.disconnected),"same")}}};function ee({
     settings:t,passwords:e,reach:n,clock:r},s,o){let i=[["CLIENT","NO-EVICT","ON"],["CLIENT","SETNAME",`agent-${o}`]],a=He(t,e);return{host:s,port:t.redisPort,keys:a,
     reach:n,now:()=>r.now(),setup:i}}function uo(t,{canonical:e}){return{info:{commands:()=>[["INFO","replication","persistence"]],take:(n,r)=>{let s=typeof n=="str\
     ing"?Dt(n):void 0;if(!s)return!1;let o=s.replicas.map(d=>({...d,address:e(d.address)})),i={...s,master:e(s.master),replicas:o},a=Xs(i,t.info);return t.info=i,t.
     infoAt=r,a?"same":!0}},position:{commands:()=>[["CONFIG","GET",wr]],take:(n,r)=>D(n)?(t.position=lo(String(n[1]??"")),t.positionAt=r,!0):!1}}}function fo({minReplicas:t},e){
-    return{unanswered:["PUBLISH",Cl,"?"],commands:()=>[["WAIT",String(t),String(Ll)]],take:(n,r)=>typeof n!="number"?!1:e({askedAt:r,replicas:n})?"same":!0}}var Dl="16",$l="agent:mark",vr=1e3,Bt=class{constructor(e){this.context=e;this.link=new V({...ee(e,e.settings.local,"extra-database"),onClosed:()=>{this.selected=
+    return{unanswered:["PUBLISH",Cl,"?"],commands:()=>[["WAIT",String(t),String(Ll)]],take:(n,r)=>typeof n!="number"?!1:e({askedAt:r,replicas:n})?"same":!0}}var Dl="16",$l="agent:mark",vr=1e3,Ut=class{constructor(e){this.context=e;this.link=new V({...ee(e,e.settings.local,"extra-database"),onClosed:()=>{this.selected=
     !1}})}context;link;selected=!1;used=!1;clear(){if(this.selected){this.link.ask(["DEL",$l],()=>{},vr),this.link.ask(["DBSIZE"],e=>e.kind==="reply"&&this.tell(Number(
     e.reply)),vr);return}this.link.ask(["SELECT",Dl],({kind:e})=>{e==="reply"&&(this.selected=!0,this.clear())},vr)}tell(e){e>0&&!this.used&&this.context.say(h("ext\
     ra-database-used",{keys:e})),this.used=e>0}};var jl=/^id=(\d+) .*\bname=sentinel-\S*-cmd .*\bflags=\S*b/;function po(t){return t.split(`
@@ -176,7 +176,7 @@ data:
     o=this.now+e,i=this.takeSpare();this.term=this.begin(i??this.openInPlaceOf(s?.link),e,r),i&&s&&this.revoke(s,o),i||this.addSpare(),this.releaseAfter(e+n)}end(e){
     for(let r of[this.term?.link,this.release?.link,...this.spare.splice(0)])r?.giveUp();if(this.term=void 0,this.release=void 0,!e)return;let n=this.open();this.allow(
     n,()=>n.giveUp())}get now(){return this.context.clock.realNow()}begin(e,n,r){let s={link:e,endsBy:1/0,isRevoked:!1},o=()=>{s.endsBy=this.now+n};return this.allow(
-    e,o,["PUBLISH",Ut,""]),ho(e,n),yo(e,go,()=>{s.isRevoked||this.results.set(r,"done")}),s}revoke(e,n){let{link:r}=e;e.isRevoked=!0,e.endsBy>=n||r.standingSince===
+    e,o,["PUBLISH",Bt,""]),ho(e,n),yo(e,go,()=>{s.isRevoked||this.results.set(r,"done")}),s}revoke(e,n){let{link:r}=e;e.isRevoked=!0,e.endsBy>=n||r.standingSince===
     void 0?r.giveUp():this.allow(r,()=>this.term?this.spare.push(r):r.giveUp())}releaseAfter(e){let{release:n,now:r}=this;if(n?.link.standingSince!==void 0&&n.at>=r+
     e)return;let s=this.openInPlaceOf(n?.link,()=>this.end(!1));ho(s,e+mo),this.allow(s),this.release={link:s,at:r+e+mo}}takeSpare(){for(let e=this.spare.shift();e;e=
     this.spare.shift()){if(e.standingSince!==void 0)return e;e.giveUp()}}addSpare(){let e=this.open();e.ask(["PING"],()=>{}),this.spare.push(e)}openInPlaceOf(e,n){let r=this.
@@ -185,7 +185,7 @@ data:
     ET","min-replicas-to-write",String(e)];t.ask(s,({kind:o})=>o==="reply"&&n?.(),void 0,r)}var wo=require("node:net"),Fl=1e3,Kl=["ECONNREFUSED","ECONNRESET"];function vo(t,e,n){let r=(0,wo.connect)({host:t,port:e});r.setTimeout(Fl,()=>r.destroy()),r.once(
     "connect",()=>{r.destroy(),n("done")}),r.once("error",({code:s})=>n(Kl.includes(s)?"done":"refused"))}function wt(t){switch(t.kind){case"reply":return"done";case"refused":return t.nobodyListens?"refused":"failed";case"silent":return"failed";default:return"refuse\
     d"}}var vt=1e3,Hl=1,Wt=class{constructor(e,n,r,s,o,i,a){this.context=e;this.servers=n;this.sentinels=r;this.engines=s;this.facts=o;this.results=i;this.expire=a;this.
-    extraDatabase=new Bt(e),this.lease=new Vt(e,i),this.marks=new V(ee(e,e.settings.local,"mark"))}context;servers;sentinels;engines;facts;results;expire;marks;extraDatabase;lease;files=Promise.
+    extraDatabase=new Ut(e),this.lease=new Vt(e,i),this.marks=new V(ee(e,e.settings.local,"mark"))}context;servers;sentinels;engines;facts;results;expire;marks;extraDatabase;lease;files=Promise.
     resolve();unwritten=new Set;carryOut(e){this.byKind[e.do](e)}byKind={"start-server":e=>this.inFiles(e.do,()=>this.startServer(e)),"start-sentinel":e=>this.inFiles(
     e.do,()=>this.engines.startSentinel(e)),"end-server":e=>this.attempt(e.do,()=>this.engines.endServer()),"end-sentinel":e=>this.attempt(e.do,()=>this.engines.endSentinel()),
     "set-fact":({fact:e,holds:n})=>this.inFiles(`set-fact ${e}`,()=>this.setFact(e,n)),"forget-promote":e=>this.attempt(e.do,()=>ie((0,Sr.join)(this.context.settings.
@@ -205,9 +205,9 @@ data:
     servers.link(this.context.plan.me);e?.ask(["CLIENT","LIST","TYPE","normal"],n=>{if(n.kind==="reply")for(let r of po(String(n.reply)))e.ask(["CLIENT","KILL","ID",
     r],()=>{},vt)},vt)}mark(e,n=!0){for(let r of Os(e))this.marks.ask(r,({kind:s})=>{s==="refused"&&n&&r[0]==="EXEC"&&this.mark(e,!1)},vt)}inFiles(e,n){this.files=this.
     files.then(n).catch(r=>this.failed(e,r))}attempt(e,n){try{n()}catch(r){this.failed(e,r)}}failed(e,n){this.context.say(h("error",{},`volume: ${e}: ${n.message}`))}};var Or=require("node:fs/promises"),Oe=require("node:path");function bo(t,e){let n=So(t),r=So(e);for(let s=0;s<3;s++){let o=(n[s]??0)-(r[s]??0);if(o!==0)return o>0}return!0}function Ao(t){return/\bv=(\d\S*)/.exec(t)?.[1]}
-    function So(t){return t.split("-",1).join().split(".").map(Number)}var Ul={"maxmemory-policy allkeys-lrm":{engine:"redis",version:"8.6.0"},"maxmemory-policy volatile-lrm":{engine:"redis",version:"8.6.0"},"repl-rdb-channel":{engine:"\
+    function So(t){return t.split("-",1).join().split(".").map(Number)}var Bl={"maxmemory-policy allkeys-lrm":{engine:"redis",version:"8.6.0"},"maxmemory-policy volatile-lrm":{engine:"redis",version:"8.6.0"},"repl-rdb-channel":{engine:"\
     redis",version:"8.0.0"},"replica-full-sync-buffer-limit":{engine:"redis",version:"8.0.0"},"dual-channel-replication-enabled":{engine:"valkey",version:"9.1.1"}};
-    function Bl(t){return Ul[t]}function Vl(t,e,n){let r=Bl(t);return!r||r.engine===e&&bo(n,r.version)}function Eo(t,e,n){let r=t.split(`
+    function Ul(t){return Bl[t]}function Vl(t,e,n){let r=Ul(t);return!r||r.engine===e&&bo(n,r.version)}function Eo(t,e,n){let r=t.split(`
     `),s=o=>[o,o.split(" ",1).join()].every(i=>Vl(i,e,n));return r.filter(s).join(`
     `)}var Gt=require("node:path"),Wl={incomplete:"redis.incomplete",outdated:"redis.outdated","first-start":"redis.first-start","had-data":"sentinel/had-data"};function te(t,e){
     return(0,Gt.join)(t,Wl[e])}function Yt(t){return(0,Gt.join)(t,"sentinel","addresses")}function Qt(t){return(0,Gt.join)(t,"redis.pid")}var Gl=1e3,Yl=1e4,Mo=13e3,Ql=5e3;function xo({strict:t,maxLag:e,downAfter:n}){let r=t?e:n;return Math.max(r-Gl,Math.floor(r/2))}function We({downAfter:t}){return t+
@@ -218,10 +218,10 @@ data:
     endedAt<Ql)return u([],"it was ended");let p=l?"its-script-does-not-end":"it-runs-a-script-and-not-all-sentinels-wait";return{...u([{do:"end-server"}],"busy for\
      too long",[h("ended-server",{busy:`${Math.round(a)}ms`,reason:p})]),memory:{...c,endedAt:o}}}let f=a>=Mo?"all":a>=Yl?"own":void 0;return f===void 0||e.leftTo===
     f?u([],"busy: the Sentinels wait"):{...u([{do:"set-down-after",ms:s.downAfter,of:f}],"busy for too long",[h("busy-for-too-long",{"left-to":f==="own"?"own-sentin\
-    el":"all-sentinels",busy:`${Math.round(a)}ms`})]),memory:{...c,leftTo:f}}}var ko=require("node:crypto");function No(t){let{masterName:e,port:n,redisPort:r,me:s,master:o,serverLogin:i,sentinelLogin:a}=t,d=[...Kt("sentinel",n,t.tls),`bind ${t.bind}`,`dir ${U(t.dir)}`,
-    ...t.admission,...a.user===void 0?[]:[`sentinel sentinel-user ${a.user}`],...a.password===void 0?[]:[`sentinel sentinel-pass ${U(a.password)}`],`sentinel myid ${t.
+    el":"all-sentinels",busy:`${Math.round(a)}ms`})]),memory:{...c,leftTo:f}}}var ko=require("node:crypto");function No(t){let{masterName:e,port:n,redisPort:r,me:s,master:o,serverLogin:i,sentinelLogin:a}=t,d=[...Kt("sentinel",n,t.tls),`bind ${t.bind}`,`dir ${B(t.dir)}`,
+    ...t.admission,...a.user===void 0?[]:[`sentinel sentinel-user ${a.user}`],...a.password===void 0?[]:[`sentinel sentinel-pass ${B(a.password)}`],`sentinel myid ${t.
     sentinelIds[t.sentinels.indexOf(s)]}`,`sentinel announce-ip ${s}`,`sentinel announce-port ${n}`,`sentinel monitor ${e} ${o} ${r} ${t.quorum}`,...i.user===void 0?
-    []:[`sentinel auth-user ${e} ${i.user}`],...i.password===void 0?[]:[`sentinel auth-pass ${e} ${U(i.password)}`],t.common.trimEnd(),`sentinel config-epoch ${e} ${t.
+    []:[`sentinel auth-user ${e} ${i.user}`],...i.password===void 0?[]:[`sentinel auth-pass ${e} ${B(i.password)}`],t.common.trimEnd(),`sentinel config-epoch ${e} ${t.
     configEpoch}`,`sentinel leader-epoch ${e} ${t.leaderEpoch}`,`sentinel current-epoch ${t.currentEpoch}`];for(let l of t.servers)l!==o&&d.push(`sentinel known-rep\
     lica ${e} ${l} ${r}`);for(let[l,c]of t.sentinels.entries())c!==s&&d.push(`sentinel known-sentinel ${e} ${c} ${n} ${t.sentinelIds[l]}`);return`${d.join(`
     `)}
@@ -266,18 +266,18 @@ data:
     admission:d.lines("sentinel",a),serverLogin:$(s,"sentinel",i.used),sentinelLogin:$(s,"sentinel",a.used),tls:l?.config,master:e,configEpoch:n.configEpoch,leaderEpoch:n.
     leaderEpoch,currentEpoch:n.currentEpoch});await ct((0,Oe.join)(c,"sentinel.conf"),u),await ct(Yt(s.dataDir),tc(o.servers)),this.sentinel.order("start",r.token)}};
     function tc(t){return t.map((e,n)=>`${n} ${e}
-    `).join("")}var Ko=150,Uo=1e3,Ho=5,nc=1e3,rc=200,sc=1e3,bt=200,oc=2;function fe(t,e,n=0){let{now:r,realNow:s}=t;return{phase:"views",old:e,epoch:Math.max(oc,n+1),attempt:1,
+    `).join("")}var Ko=150,Bo=1e3,Ho=5,nc=1e3,rc=200,sc=1e3,bt=200,oc=2;function fe(t,e,n=0){let{now:r,realNow:s}=t;return{phase:"views",old:e,epoch:Math.max(oc,n+1),attempt:1,
     since:r,number:0,ahead:s-r}}function Qe({now:t,realNow:e,plan:n},{ahead:r}){return e-t-r>Math.min(sc,n.downAfter/2)}function qe(t,e,n){return e.phase==="views"?
-    ic(t,e,n):ac(t,e)}function Bo(t,e,n){return t??e?.view?.master??n}function ic(t,e,n){let{plan:r,now:s}=t;if(s<e.since)return{outcome:"going",election:e,orders:[],
+    ic(t,e,n):ac(t,e)}function Uo(t,e,n){return t??e?.view?.master??n}function ic(t,e,n){let{plan:r,now:s}=t;if(s<e.since)return{outcome:"going",election:e,orders:[],
     needs:{},why:"another agent may have been elected"};let o=v(r.sentinels.length),i=M(t,e.since),a=s-e.since,d=r.sentinels.every(u=>{let f=t.sentinels.get(u);return P(
-    f,e.since)||j(f,s,Ko)?!0:f!==void 0&&f.askedAt>=e.since&&(f.contact==="refused"||W(f))});if(i.answered<o||!d&&a<Ko)return a>=Uo?{outcome:"lost",why:`${i.answered}\
+    f,e.since)||j(f,s,Ko)?!0:f!==void 0&&f.askedAt>=e.since&&(f.contact==="refused"||W(f))});if(i.answered<o||!d&&a<Ko)return a>=Bo?{outcome:"lost",why:`${i.answered}\
      Sentinels answer`}:{outcome:"going",election:e,orders:[],needs:{sentinels:0},why:"asking whom the Sentinels name"};if(i.master!==e.old&&!e.isSettling)return{outcome:"\
     lost",why:`the Sentinels name ${i.master??"two masters"}`};if(gt(t,e.since))return{outcome:"lost",why:"a Sentinel was elected for a failover",again:bt};let l=Math.
     max(e.epoch,i.epoch+1),c=n();return{outcome:"going",election:{...e,phase:"votes",epoch:l,since:s,number:c},orders:[{do:"ask-votes",old:e.isSettling?void 0:e.old,
     epoch:l,number:c}],needs:Vo,why:`asking for votes in epoch ${l}`}}var Vo={sentinels:0};function ac(t,e){let{plan:n,now:r}=t;if(gt(t,e.since))return{outcome:"los\
     t",why:"a Sentinel was elected before",again:bt};let{votes:s,answered:o,awaited:i,newest:a,isRivalAgent:d,isComplete:l}=dc(t,e),c=v(n.sentinels.length),u=cc(t,e),
     f=u===void 0?void 0:P(t.sentinels.get(u),e.since);if(f?.failoverInProgress)return{outcome:"lost",why:`a majority votes for ${u}`,again:bt};let p=u!==void 0&&!f&&
-    uc(t,u),m=Qe(t,e);if(s>=c&&!m)return{outcome:"elected",epoch:e.epoch};if(!(o===n.sentinels.length||o>=c&&s+i<c&&!p||r-e.since>=Uo||t.results.has(e.number)&&l)&&
+    uc(t,u),m=Qe(t,e);if(s>=c&&!m)return{outcome:"elected",epoch:e.epoch};if(!(o===n.sentinels.length||o>=c&&s+i<c&&!p||r-e.since>=Bo||t.results.has(e.number)&&l)&&
     !m)return{outcome:"going",election:e,orders:[],needs:Vo,why:`${s} votes in epoch ${e.epoch}`};if(o<c)return{outcome:"lost",why:`${o} of ${n.sentinels.length} Se\
     ntinels vote`};if(e.attempt>=Ho)return{outcome:"lost",why:`outvoted ${Ho} times`};let g=d?nc+n.ordinal*rc:0,w={...e,...fe(t,e.old),epoch:a+1,attempt:e.attempt+1,
     since:r+g},A=m?"this agent did not run for a while":`outvoted in epoch ${e.epoch}`;return{outcome:"going",election:w,orders:[],needs:d?{}:{sentinels:0},why:A}}function dc(t,e){
@@ -293,7 +293,7 @@ data:
     n.nearest,["SENTINEL","FAILOVER",e.masterName],()=>{},At)}reconnect(){let{settings:e,plan:n,passwords:r,sentinelPasswords:s}=this.context,o=d=>$(e,"sentinel",d).
     password??"",i=["SENTINEL","CONFIG","SET","sentinel-pass",o(s.used)],a=["SENTINEL","SET",e.masterName,"auth-pass",o(r.used)];for(let d of[i,a])this.tell(n.nearest,
     d,()=>{},At)}askForLeader(e,n,r,s){let{settings:o,plan:i,changed:a}=this.context,d=this.all(s);for(let l of i.sentinels){let u=["SENTINEL","IS-MASTER-DOWN-BY-AD\
-    DR",Bo(e,this.seen.get(l),i.me),String(o.redisPort),String(n),r],f=p=>{let[,m,y]=p.kind==="reply"&&D(p.reply)?p.reply:[],g=this.seen.get(l);g&&typeof m=="string"&&
+    DR",Uo(e,this.seen.get(l),i.me),String(o.redisPort),String(n),r],f=p=>{let[,m,y]=p.kind==="reply"&&D(p.reply)?p.reply:[],g=this.seen.get(l);g&&typeof m=="string"&&
     (g.vote={order:s,leader:m,epoch:Number(y)}),a(),d(p)};this.tell(l,u,f,At)}}tellAll(e,n,r){let s=this.all(n);for(let o of this.context.plan.sentinels)this.tell(o,
     e,s,r)}tell(e,n,r,s){this.sentinels.link(e)?.ask(n,r,s)}all(e){let n=this.results.ofSeveral(e,this.context.plan.sentinels.length);return r=>n(wt(r))}hello(e,n,r,s){
     let{settings:o,plan:i,memberNames:a}=this.context,d=this.sentinels.namedBy(e).master,{masterName:l,redisPort:c,sentinelPort:u}=o;return[...[a.like(d,i.sentinels[n]),
@@ -302,16 +302,18 @@ data:
     "last-ok-ping-reply")}}function tn(t){return D(t)?t.map(e=>kr(Pr(e))):[]}function nn(t){return(D(t)?t.map(Pr):[]).map(n=>({...kr(n),priority:Number(n.get("slave\
     -priority")??-1),linkUp:n.get("master-link-status")==="ok",master:(n.get("master-host")??"").replace("?",""),...n.get("role-reported")==="master"&&{reportedMaster:!0}}))}
     function Go(t){if(!D(t)||typeof t[0]!="string")return;let e=Number(t[1]);return e>0&&e<65536?{host:t[0],port:e}:void 0}function Pr(t){let e=new Map;if(D(t))for(let n=0;n+1<t.length;n+=2)e.set(String(t[n]),String(t[n+1]));return e}function kr(t){return{id:t.get("runid")??"",host:t.
-    get("ip")??"",port:Number(t.get("port")??0),flags:(t.get("flags")??"").split(",").filter(e=>e!=="")}}var Yo=1e4,mc=3e4,hc=3e4,yc=6e4;function Qo(t,e){let{now:n,place:r,isCalm:s,others:o}=t,i=o.some(u=>u.includes("master_down")),a=o.every(u=>u.every(f=>f==="sent\
-    inel"||f==="master_down")),{endedAt:d}=e,l=d!==void 0&&n-d<yc;if(!s||!i||!a||l)return{memory:{endedAt:d},end:!1,say:[]};let c=e.since??n;return n-c<mc+r*hc?{memory:{
-    since:c,endedAt:d},end:!1,say:[]}:{memory:{endedAt:n},end:!0,say:[h("ended-sentinel",{reason:"counts-votes-that-are-over"})]}}function Pe(t,e,n){return t-n<=Math.min(250,e*.25)}var B=class{constructor(e){this.period=e}period;doneAt=Number.NEGATIVE_INFINITY;get due(){return this.doneAt+
-    this.period}isUp(e){return Pe(this.due,this.period,e)?(this.doneAt=e,!0):!1}hurry(){this.doneAt=Number.NEGATIVE_INFINITY}};var rn=class{constructor(e,n=Qo){this.host=e;this.decide=n}host;decide;memory={};looks=new B(Yo);tend(e){return this.looks.isUp(e)&&this.host.sentinelRuns&&this.
-    look(),this.looks.due}look(){let{host:e}=this,{sentinels:n,nearest:r}=e.plan;e.askVotes(s=>{let o={now:e.now(),place:n.indexOf(r),...s},{memory:i,end:a,say:d}=this.
-    decide(o,this.memory);this.memory=i;for(let l of d)e.say(l);a&&e.endSentinel()})}};var qo=1e3,sn=class{constructor(e,n,r,s){this.context=e;this.sentinels=n;this.runs=r;this.endSentinel=s}context;sentinels;runs;endSentinel;driver=new rn(this);tend(e){
-    return this.driver.tend(e)}get plan(){return this.context.plan}get sentinelRuns(){return this.runs()}now(){return this.context.clock.now()}say(e){this.context.say(
-    e)}askVotes(e){let{plan:n,settings:r}=this.context,s=this.sentinels.link(n.nearest),o=!1;s?.ask(["SENTINEL","MASTER",r.masterName],i=>{o=i.kind==="reply"&&pe(i.
-    reply).master.flags.join(",")==="master"},qo),s?.ask(["SENTINEL","SENTINELS",r.masterName],i=>{let a=i.kind==="reply"?tn(i.reply):[];e({isCalm:o,others:a.map(({
-    flags:d})=>d)})},qo)}};var an=require("node:fs/promises"),zo=require("node:path");var on=class{constructor(e){this.dataDir=e}dataDir;known=new Map;async write(e,n){let r=n&&e==="outdated";if(this.known.get(e)===n&&!r)return;let s=te(this.dataDir,
+    get("ip")??"",port:Number(t.get("port")??0),flags:(t.get("flags")??"").split(",").filter(e=>e!=="")}}var Yo=1e4,mc=3e4,hc=3e4,yc=6e4;function Qo(t,e){let{now:n,place:r,isCalm:s,others:o}=t,{endedAt:i}=e,a=(c,u)=>({memory:{since:u,endedAt:i},orders:[],why:c});if(i!==
+    void 0&&n-i<yc)return a("its Sentinel restarts");if(!s)return a("its Sentinel does not answer, considers the master down, or is at a failover");if(!o.some(c=>c.
+    includes("master_down")))return a("its Sentinel counts no stale vote");if(!o.every(c=>c.every(u=>u==="sentinel"||u==="master_down")))return a("waits until the o\
+    ther Sentinels are up");let l=e.since??n;return n-l<mc+r*hc?a("its Sentinel counts a stale vote, and waits for its turn",l):{memory:{endedAt:n},orders:[{do:"end\
+    -sentinel"}],say:[h("ended-sentinel",{reason:"counts-votes-that-are-over"})],why:"its Sentinel restarts"}}function Pe(t,e,n){return t-n<=Math.min(250,e*.25)}var U=class{constructor(e){this.period=e}period;doneAt=Number.NEGATIVE_INFINITY;get due(){return this.doneAt+
+    this.period}isUp(e){return Pe(this.due,this.period,e)?(this.doneAt=e,!0):!1}hurry(){this.doneAt=Number.NEGATIVE_INFINITY}};var rn=class{constructor(e,n=Qo){this.host=e;this.decide=n}host;decide;why="not looked at yet";memory={};looks=new U(Yo);tend(e){return this.looks.isUp(e)&&this.
+    host.sentinelRuns&&this.look(),this.looks.due}look(){let{host:e}=this,{sentinels:n,nearest:r}=e.plan;e.askVotes(s=>{let o={now:e.now(),place:n.indexOf(r),...s},
+    {memory:i,orders:a,say:d=[],why:l}=this.decide(o,this.memory);this.memory=i,this.why=l;for(let c of d)e.say(c);for(let c of a)c.do==="end-sentinel"&&e.endSentinel()})}};var qo=1e3,sn=class{constructor(e,n,r,s){this.context=e;this.sentinels=n;this.runs=r;this.endSentinel=s}context;sentinels;runs;endSentinel;driver=new rn(this);get why(){
+    return this.driver.why}tend(e){return this.driver.tend(e)}get plan(){return this.context.plan}get sentinelRuns(){return this.runs()}now(){return this.context.clock.
+    now()}say(e){this.context.say(e)}askVotes(e){let{plan:n,settings:r}=this.context,s=this.sentinels.link(n.nearest),o=!1;s?.ask(["SENTINEL","MASTER",r.masterName],
+    i=>{o=i.kind==="reply"&&pe(i.reply).master.flags.join(",")==="master"},qo),s?.ask(["SENTINEL","SENTINELS",r.masterName],i=>{let a=i.kind==="reply"?tn(i.reply):[];
+    e({isCalm:o,others:a.map(({flags:d})=>d)})},qo)}};var an=require("node:fs/promises"),zo=require("node:path");var on=class{constructor(e){this.dataDir=e}dataDir;known=new Map;async write(e,n){let r=n&&e==="outdated";if(this.known.get(e)===n&&!r)return;let s=te(this.dataDir,
     e);r?await ct(s,await Ps(this.dataDir)):(n?await(await(0,an.open)(s,"a",384)).close():await(0,an.rm)(s,{force:!0}),await ir((0,zo.dirname)(s))),this.known.set(e,
     n)}};var Jo=require("node:fs"),Zo=require("node:http");var Xo=1e3,gc=1e3,wc="/-/reload";function ei({exporter:t},e){t&&!(0,Jo.existsSync)(t.passwordsFile)&&ti(t.passwordsFile,"{}",e)}var dn=class{constructor(e,n,r,s){
     this.settings=e;this.passwords=n;this.sentinelPasswords=r;this.say=s}settings;passwords;sentinelPasswords;say;written;owes=!1;triedAt=-1/0;asking=!1;tend(e){let{
@@ -321,7 +323,7 @@ data:
     this.settings,"exporter",d);return c===void 0?[]:[[`${s}://${l===void 0?"":`${l}@`}${e}:${a}`,c]]});return JSON.stringify(Object.fromEntries(i))}tell(e){if(this.
     asking)return;this.asking=!0;let{written:n}=this,r=o=>{this.asking=!1,o&&n===this.written&&(this.owes=!1)},s=(0,Zo.get)({host:this.settings.local,port:e,path:wc,
     timeout:gc,agent:!1});s.once("timeout",()=>s.destroy(new Error("no answer"))),s.once("error",()=>r(!1)),s.once("response",o=>{o.resume(),r(o.statusCode===200)})}};
-    function ti(t,e,n){try{return Y(t,e),!0}catch{return n(h("error",{},`volume: ${t} cannot be written; the exporter asks with the passwords of before`)),!1}}var vc=1e3,Sc=1e3,ln=class{constructor(e,n,r,s){this.context=e;this.listed=n;this.accounts=r;this.wire=s;this.look()}context;listed;accounts;wire;looks=new B(vc);owed={
+    function ti(t,e,n){try{return Y(t,e),!0}catch{return n(h("error",{},`volume: ${t} cannot be written; the exporter asks with the passwords of before`)),!1}}var vc=1e3,Sc=1e3,ln=class{constructor(e,n,r,s){this.context=e;this.listed=n;this.accounts=r;this.wire=s;this.look()}context;listed;accounts;wire;looks=new U(vc);owed={
     server:new Set,sentinel:new Set};faults=new Map;get states(){return Object.fromEntries(this.listed.users.map(e=>[e,this.stateOf(e)]))}tend(e){if(this.looks.isUp(
     e)){this.look();for(let n of this.parts())this.tell(n)}return this.looks.due}stateOf(e){let n=this.listed.hashesOf(e).length;return n<2?n===0?"no password":"one\
      password":this.parts().some(r=>this.owed[r].has(e))?"two passwords, not told yet":"two passwords"}look(){let{say:e,settings:n}=this.context;try{for(let{user:r,
@@ -342,18 +344,18 @@ data:
     unanswered.join(" ")}`};let m=p.turn+1;return m<=Ac*l?{memory:{...p,turn:m},orders:s,say:o,why:"waits for its turn"}:ni(t,p,n,o,"all take the new one")}function kc(t,e,n){
     let r=e.step==="accept",o=t.accepted===void 0||r?{orders:[],say:[],memory:e}:oi(t,e,"use");return o.memory.settled||!t.parts.includes("sentinel")?r?ai(o.memory,
     "the Secret was changed back"):{...o,why:t.accepted===void 0?"one password":"uses the new one, accepts the old one too"}:Nc(t,o,n)}function Nc(t,e,n){let r=[...e.
-    orders],s=[...e.say],{survey:o,used:i,downAfter:a}=t,d=e.memory;if(n&&(d={...d,looks:d.looks+1},(d.refusedBy.length>0||d.seesDownSince!==void 0||d.looks%Ec===Mc)&&
-    r.push({do:"survey",password:i})),o?.password!==i||o.askedAt<=d.surveyedAt)return{memory:d,orders:r,say:s,why:"one password"};let{refusers:l,unanswered:c}=o,u=d.
-    refusedBy.length>0&&d.refusedBy.join(" ")!==l.join(" "),f=l.length===0&&c.length===0,p=f&&o.seesDown?d.seesDownSince??o.askedAt:void 0,m=p!==void 0&&o.askedAt-p>=
-    xc;(u||m)&&(r.push({do:"reconnect-sentinel"}),s.push(h("sentinel-reconnects",{reason:"others-take-the-password-now"})));let y=f&&!u&&!o.seesDown&&d.looks*bc>a+ri,
-    g=l.length>0?`refused by ${l.join(" ")}`:"one password";return{memory:{...d,settled:y,refusedBy:l,seesDownSince:m?void 0:p,surveyedAt:o.askedAt},orders:r,say:s,
+    orders],s=[...e.say??[]],{survey:o,used:i,downAfter:a}=t,d=e.memory;if(n&&(d={...d,looks:d.looks+1},(d.refusedBy.length>0||d.seesDownSince!==void 0||d.looks%Ec===
+    Mc)&&r.push({do:"survey",password:i})),o?.password!==i||o.askedAt<=d.surveyedAt)return{memory:d,orders:r,say:s,why:"one password"};let{refusers:l,unanswered:c}=o,
+    u=d.refusedBy.length>0&&d.refusedBy.join(" ")!==l.join(" "),f=l.length===0&&c.length===0,p=f&&o.seesDown?d.seesDownSince??o.askedAt:void 0,m=p!==void 0&&o.askedAt-
+    p>=xc;(u||m)&&(r.push({do:"reconnect-sentinel"}),s.push(h("sentinel-reconnects",{reason:"others-take-the-password-now"})));let y=f&&!u&&!o.seesDown&&d.looks*bc>
+    a+ri,g=l.length>0?`refused by ${l.join(" ")}`:"one password";return{memory:{...d,settled:y,refusedBy:l,seesDownSince:m?void 0:p,surveyedAt:o.askedAt},orders:r,say:s,
     why:g}}function oi(t,e,n){let r=[],s=[];for(let a of t.parts)t.told.get(a)!==n&&r.push({do:"tell",part:a,step:n});let o=e.step===n?e:{...e,step:n,said:!1};if(r.
     length>0||o.said)return{orders:r,say:s,memory:o};let i=t.parts.join(",");return s.push(n==="accept"?h("password-changed",{"accepted-by":i}):h("password-used",{towards:"\
     all",by:i})),{orders:r,say:s,memory:{...o,said:!0}}}function ni(t,e,n,r,s){return{...ii(e,n,t.used,s),say:r}}function ii({surveyedAt:t},e,n,r){return{memory:{...Nr(),
-    surveyedAt:t},orders:[{do:"put-in-force",used:e,accepted:n}],say:[],why:r}}function ai(t,e){return{memory:t,orders:[],say:[],why:e}}var Ic=1e3,_c=4,cn=class{constructor(e,n=si){this.host=e;this.decide=n}host;decide;why="not looked at yet";memory=Nr();told=new Map;telling=new Set;survey;surveying=!1;looks=new B(
+    surveyedAt:t},orders:[{do:"put-in-force",used:e,accepted:n}],why:r}}function ai(t,e){return{memory:t,orders:[],why:e}}var Ic=1e3,_c=4,cn=class{constructor(e,n=si){this.host=e;this.decide=n}host;decide;why="not looked at yet";memory=Nr();told=new Map;telling=new Set;survey;surveying=!1;looks=new U(
     Ic);change=0;tend(e){return this.looks.isUp(e)&&this.run(!0),this.looks.due}run(e){let{host:n,told:r,survey:s}=this,{plan:o,parts:i,secret:a}=n,{ordinal:d,downAfter:l}=o,
     c=e;for(let u=0;u<_c;u++){let{used:f,accepted:p}=n.inForce,m={now:n.now(),ordinal:d,parts:i,downAfter:l,secret:a,used:f,accepted:p,told:r,survey:s},{memory:y,orders:g,
-    say:w,why:A}=this.decide(m,this.memory,c),k=this.memory;this.memory=y,this.why=A;for(let E of w)n.say(E);let b=g.find(E=>E.do==="put-in-force");if(!b){for(let E of g)
+    say:w=[],why:A}=this.decide(m,this.memory,c),k=this.memory;this.memory=y,this.why=A;for(let E of w)n.say(E);let b=g.find(E=>E.do==="put-in-force");if(!b){for(let E of g)
     this.carryOut(E);return}if(!n.putInForce(b.used,b.accepted)){this.memory=k;return}this.change++,r.clear(),c=!1}}carryOut(e){e.do==="tell"?this.tell(e.part,e.step):
     e.do==="reconnect-sentinel"?this.host.reconnectSentinel():e.do==="survey"&&this.ask(e.password)}tell(e,n){if(this.telling.has(e))return;this.telling.add(e);let{
     change:r}=this;this.host.tell(e,n,s=>{this.telling.delete(e),!(!s||r!==this.change)&&(this.told.set(e,n),this.run(!1))})}ask(e){if(this.surveying)return;this.surveying=
@@ -403,12 +405,12 @@ data:
     since:t.now,followers:s,leaving:[]}}function pn(t,e,n){if(e.phase==="elect"){let r=qe(t,e.election,n);if(r.outcome==="lost")return r;if(r.outcome==="going"){let o=e.
     followers.length>0?{servers:100,...r.needs}:r.needs;return{...r,needs:o,switching:{...e,election:r.election}}}let s={...e.election,epoch:r.epoch};return Hc(t,{...e,
     election:s},n)}if(Qe(t,e.election)){let{old:r,epoch:s}=e.election,o={...e,phase:"elect",election:fe(t,r,s)};return Ne(o,"this agent did not run for a while",{sentinels:0})}
-    return e.phase==="leave"?Uc(t,e):e.phase==="choose"?Bc(t,e,n):Vc(t,e,n)}function Ne(t,e,n={},r=[]){return{outcome:"going",switching:t,orders:r,needs:n,why:e}}function Hc(t,e,n){
+    return e.phase==="leave"?Bc(t,e):e.phase==="choose"?Uc(t,e,n):Vc(t,e,n)}function Ne(t,e,n={},r=[]){return{outcome:"going",switching:t,orders:r,needs:n,why:e}}function Hc(t,e,n){
     let{followers:r}=e;if(r.length===0)return Rr(t,e,n);let s=r.find(a=>S(t.servers.get(a),e.since)?.role==="master");if(s!==void 0)return Rr(t,{...e,heir:s},n);let o=r.
     map(a=>({do:"follow",server:a,master:a,number:n()})),i=o.map(({number:a})=>a);return Ne({...e,phase:"leave",since:t.now,leaving:i},"replicas leave the old maste\
-    r",{},o)}function Uc(t,e){let{now:n,results:r}=t,s=e.leaving.map(o=>r.get(o));return s.includes("failed")||n-e.since>=mi?{outcome:"lost",why:"a replica does not\
+    r",{},o)}function Bc(t,e){let{now:n,results:r}=t,s=e.leaving.map(o=>r.get(o));return s.includes("failed")||n-e.since>=mi?{outcome:"lost",why:"a replica does not\
      say that it has left the old master"}:s.includes(void 0)?Ne(e,"replicas leave the old master"):Ne({...e,phase:"choose",since:n},"comparing replication offsets",
-    yi)}var yi={own:0,servers:0,sentinels:0};function Bc(t,e,n){let{since:r,followers:s}=e;if(s.some(l=>S(t.servers.get(l),r)?.role==="master")||gt(t,r))return{outcome:"\
+    yi)}var yi={own:0,servers:0,sentinels:0};function Uc(t,e,n){let{since:r,followers:s}=e;if(s.some(l=>S(t.servers.get(l),r)?.role==="master")||gt(t,r))return{outcome:"\
     lost",why:"a Sentinel was elected meanwhile",again:bt};let i=ze(t,{among:s,since:r,linked:!0,slow:[]}),a=M(t,r).answered>=v(t.plan.sentinels.length);if(i.kind===
     "found"&&a)return Rr(t,{...e,heir:i.address,offset:i.offset},n);if(i.kind==="none")return{outcome:"lost",why:"none may be promoted"};let d=i.kind==="wait"?i.why:
     "asking the Sentinels once more";return t.now-r>=mi?{outcome:"lost",why:d}:Ne(e,d,yi)}function Rr(t,e,n){let{heir:r}=e,s=n(),o={...e,phase:"promote",number:s,since:t.
@@ -420,7 +422,7 @@ data:
     let{now:r,plan:s}=t,{heir:o,epoch:i,since:a,toldAt:d}=e,l=M(t,a);return l.epoch>=i&&l.votes>=v(s.sentinels.length)||r-a>=Kc?{orders:[]}:r-d<Fc?{promoted:e,orders:[]}:
     {promoted:{...e,toldAt:r},orders:[{do:"announce",master:o,epoch:i,number:n()}]}}var Tr=1e3,gi=1e3,Wc=1e3,Gc=3e3;function wi(t,e,n,r){let{now:s,plan:o}=t;if(e.switching)return xt(t,e,e.switching,"master-down",r);let i=N(t);if(e.promoted&&i)return Lr(
     t,e,e.promoted,r);if(i?.role!=="replica"||i.priority===0)return{memory:Mt,orders:[],needs:{},why:"not a replica that may be promoted"};if(Ee(i)&&!n)return{memory:Mt,
-    orders:[],needs:{},why:"the master is heard of"};let a={sentinels:200,own:500},d=Ue(i,o.me)?M(t,s-Tr).master:i.master;if(d===void 0)return{memory:Mt,orders:[],needs:a,
+    orders:[],needs:{},why:"the master is heard of"};let a={sentinels:200,own:500},d=Be(i,o.me)?M(t,s-Tr).master:i.master;if(d===void 0)return{memory:Mt,orders:[],needs:a,
     why:"nobody is named",again:100};let l=0;for(let b of t.sentinels.values()){let E=P(b,s-Tr);if(E?.elected)return{memory:Mt,orders:[],needs:a,why:"a Sentinel was\
      elected for a failover",again:200};E&&E.master===d&&(E.subjectivelyDown||E.objectivelyDown)&&l++}if(l<v(o.sentinels.length))return{memory:Mt,orders:[],needs:a,
     why:`${l} Sentinels consider the master down`,again:100};let c=e.downSince??s,u={...e,downSince:c};if(e.notBefore!==void 0&&s<e.notBefore)return{memory:u,orders:[],
@@ -470,7 +472,7 @@ data:
     o=[],i=r.linkUp&&!r.syncing&&!r.loading,a=i||n.candidate?Je:Ai,d={own:iu(t)?0:a,nearest:Je},{raisedAt:l}=e,c=n.seenAsMaster||!n.linked||e.role==="replica"&&e.file===
     void 0,u=Mi(t.plan,e,r,i,c);s.push(...u.orders),i&&(n.candidate&&s.push({do:"show-position"}),t.promoteOrdered&&s.push({do:"forget-promote"}),r.priority===0&&!n.
     cutOff&&(l===void 0||ce(t)-l>=Je/2)&&(s.push({do:"set-priority",value:mn}),o.push(h("priority",{value:mn,reason:"in-step"})),l=t.now));let f=n.seenAsMaster||i&&
-    (!n.linked||n.candidate);return{memory:{care:{role:"replica",followed:Ue(r,t.plan.me)?e.followed:r.master,file:u.holds,raisedAt:l},durable:f?{...n,seenAsMaster:!1,
+    (!n.linked||n.candidate);return{memory:{care:{role:"replica",followed:Be(r,t.plan.me)?e.followed:r.master,file:u.holds,raisedAt:l},durable:f?{...n,seenAsMaster:!1,
     linked:n.linked||i,candidate:i?void 0:n.candidate}:n},orders:s,needs:d,why:i?"replica in step":"replica not in step",say:o}}function Mi({persistent:t},{file:e},n,r,s){
     let o=n.loading&&n.syncing,i=e==="copying"||e==="outdated";return t&&(o||r&&n.rewriting&&s&&!i)?{orders:e==="copying"?[]:[{do:"set-fact",fact:"outdated",holds:!0}],
     holds:o?"copying":"outdated"}:i&&(!r||n.rewriting)?{orders:[],holds:"outdated"}:r?e==="complete"||n.rewriting?{orders:[],holds:e??"unknown"}:{orders:["incomplet\
@@ -509,7 +511,7 @@ data:
     votes>=v(o.sentinels.length))||l(c.master))return{memory:{},orders:[],needs:d?{}:{sentinels:200},why:"nobody else is named by a majority"};let f=c.master;if(d&&
     r?.from===f&&c.epoch<=r.epoch&&i-r.at<o.failoverTimeout)return{memory:{},orders:[],needs:{sentinels:500},why:"the Sentinels have yet to name this server"};let m=e.
     master===f&&e.since!==void 0?e.since:i,{orderedAt:y}=e,g={since:m,master:f,orderedAt:y};if(y!==void 0&&i-y<hu)return{memory:g,orders:[],needs:{own:100},why:`tol\
-    d to follow ${f}`,again:100};let w={own:100,sentinels:100,servers:100},A=Ue(a,o.me)&&f===(s??f);if(A&&i-m<hi)return{memory:g,orders:[],needs:w,why:`has left ${f}\
+    d to follow ${f}`,again:100};let w={own:100,sentinels:100,servers:100},A=Be(a,o.me)&&f===(s??f);if(A&&i-m<hi)return{memory:g,orders:[],needs:w,why:`has left ${f}\
      for an election`,again:100};let k=M(t,m+fu),b=k.votes>=v(o.sentinels.length)&&k.master===f,E=S(t.servers.get(f),m)?.role==="master",K=S(R(t),m)===a,z=o.strict&&
     d&&i-m>=mu;return!b||!K||!(E||z||A)?{memory:g,orders:[],needs:w,why:`${f} is named; asking again`,again:50}:{memory:{orderedAt:i},orders:[{do:"follow",server:o.
     me,master:f},...d?[{do:"drop-clients"}]:[]],needs:{own:0},why:d?`replaced by ${f}`:`follows ${f}`,say:[h(d?"demote":"follow",{"new-master":f,epoch:c.epoch})]}}var Kr=5e3,Hr=1e3,wu=Kr+1e3,vu=1e4;function Ii(t,e,n,r){let{now:s,plan:o}=t,i=(g,w={})=>({memory:Ni,orders:[],needs:w,why:g});if(N(t)?.role!=="master")return i(
@@ -522,48 +524,48 @@ data:
     "lost")return p(m.why,{...u,election:void 0,since:s});let{epoch:y}=m;return{memory:{told:ye(t,o.me,y)},orders:[{do:"announce",master:o.me,epoch:y,number:r()}],needs:{
     sentinels:100},why:"was elected again",say:[h("settled-disagreement",{epoch:y,named:`${o.me},${d.join(",")}`})]}}var Ni={};function Su(t){let e=-1,n=new Map;for(let r of t.
     sentinels.values()){let s=P(r,t.now-wu);if(s){if(s.failoverInProgress)return new Map;s.epoch<e||(s.epoch>e&&n.clear(),e=s.epoch,n.set(s.master,(n.get(s.master)??
-    0)+1))}}return n}function bu(t,e){let{plan:n,now:r,servers:s}=t,o=i=>S(s.get(i),r-2*Hr);return Q(t).find(i=>o(i)?.role==="master")??e.find(i=>o(i)?.master!==n.me)}var we=250,_i=250,Ri=1500,Au=500,Ti=6e3,Eu=1e3,Ur=1e3,Mu=700,Li=5e3;function Ci(t,e,n){let{plan:r,now:s}=t,{fence:o,durable:i}=e;if(!(r.strict||r.detectNodeLoss)||
+    0)+1))}}return n}function bu(t,e){let{plan:n,now:r,servers:s}=t,o=i=>S(s.get(i),r-2*Hr);return Q(t).find(i=>o(i)?.role==="master")??e.find(i=>o(i)?.master!==n.me)}var we=250,_i=250,Ri=1500,Au=500,Ti=6e3,Eu=1e3,Br=1e3,Mu=700,Li=5e3;function Ci(t,e,n){let{plan:r,now:s}=t,{fence:o,durable:i}=e;if(!(r.strict||r.detectNodeLoss)||
     r.minReplicas===0)return{memory:e,orders:[],needs:{},why:"no fence in this topology"};let a=N(t);if(!a)return{memory:gn(e),orders:[],needs:{},why:"no server"};if(a.
     role!=="master")return i.fenced?ji(e,"no longer master"):{memory:gn(e),orders:[],needs:{},why:"not master"};if(!n)return{memory:i.fenced?Fi(e):gn(e),orders:[],needs:{},
     why:"a hand-over is at work"};if(i.fenced)return Pu(t,e,a);let d=Ou(t,a);if(d.replicas>=r.minReplicas)return xu(t,e);let{reassuredAt:l}=o,c=wn,u="too few replic\
     as confirm; a majority of the Sentinels answers";if(l!==void 0&&s-l<we)return{memory:e,orders:[],needs:c,why:u,again:we-(s-l)};let f=o.doubtSince??s,p=Iu(t,f);return p>=
     v(r.sentinels.length)?{memory:{fence:{reassuredAt:s},durable:i},orders:[],needs:c,why:u,again:we}:s-f<_i||d.askedAt<f?{memory:{fence:{doubtSince:f},durable:i},orders:[],
     needs:{confirmed:0,sentinels:s-f,own:we},why:"too few replicas confirm; asking the Sentinels",again:50}:Di(t,e,p,"too-few-replicas-confirm-and-no-majority-answe\
-    rs")}function xu(t,e){let{plan:n,now:r,sentinels:s,server:o}=t,i={memory:gn(e),orders:[],needs:wn,why:"replicas confirm"},a=c=>c?.master===n.me&&Br(c),d=r-o.since>=
+    rs")}function xu(t,e){let{plan:n,now:r,sentinels:s,server:o}=t,i={memory:gn(e),orders:[],needs:wn,why:"replicas confirm"},a=c=>c?.master===n.me&&Ur(c),d=r-o.since>=
     Li;if(!n.strict||!d||!a(P(s.get(n.nearest),r-Ri)))return i;let l=[...s.values()].filter(c=>a(P(c,r-_i)));return l.length<n.sentinels.length?{...i,needs:{...wn,sentinels:50}}:
     Di(t,e,l.length,"all-sentinels-consider-it-down")}function Di({plan:t,now:e},{durable:n},r,s){return{memory:{fence:{fencedAt:e,pausedAt:e},durable:{...n,fenced:!0}},
     orders:[{do:"pause",ms:t.downAfter+Ti}],needs:$i,why:"cut off: writes are paused",say:[h("fenced",{answering:r,of:t.sentinels.length,reason:s})],again:200}}function Ou(t,e){
     let{confirmed:n,now:r,confirmPendingSince:s=r}=t;if(r-s>=Au)return{askedAt:r,replicas:0};if(n&&r-n.askedAt<Ri)return n;let o=e.replicas.filter(({online:i,lagMs:a})=>i&&
-    a<=Ur).length;return{askedAt:R(t)?.infoAt??-1/0,replicas:o}}var wn={confirmed:we,own:1e3},$i={own:200,sentinels:200};function Pu(t,e,n){let{plan:r,now:s}=t,{fencedAt:o=s,
-    pausedAt:i}=e.fence,a=R(t)?.infoAt??o,d=n.replicas.filter(({online:g,lagMs:w})=>g&&a-w-Ur>=o).length,l=Math.max(o+1,s-Ur),c=M(t,l),u=c.answered===0||c.master===
+    a<=Br).length;return{askedAt:R(t)?.infoAt??-1/0,replicas:o}}var wn={confirmed:we,own:1e3},$i={own:200,sentinels:200};function Pu(t,e,n){let{plan:r,now:s}=t,{fencedAt:o=s,
+    pausedAt:i}=e.fence,a=R(t)?.infoAt??o,d=n.replicas.filter(({online:g,lagMs:w})=>g&&a-w-Br>=o).length,l=Math.max(o+1,s-Br),c=M(t,l),u=c.answered===0||c.master===
     r.me&&!c.failoverInProgress,f=u&&d>=r.minReplicas?e.fence.heardSince??s:void 0,p=ku(t,l)>=v(r.sentinels.length),m=f!==void 0&&s-f>=Li&&!Nu(t,l);if(u&&p||m)return ji(
     e,"no longer cut off");let y=i===void 0||s-i>=Eu;return{memory:{fence:{fencedAt:o,pausedAt:y?s:i,heardSince:f},durable:e.durable},orders:y?[{do:"pause",ms:r.downAfter+
     Ti}]:[],needs:$i,why:"cut off: writes are paused",again:200}}function ji(t,e){return{memory:Fi(t),orders:[{do:"unpause"}],needs:wn,why:e,say:[h("fence-lifted")]}}
-    function ku(t,e){let n=Math.max(Mu,t.plan.downAfter/2),r=0;for(let s of t.sentinels.values()){let o=P(s,e);(o!==void 0&&!Br(o)&&o.heardMs<=n||!o&&W(s)&&s.askedAt>=
-    e)&&r++}return r}function Nu(t,e){return[...t.sentinels.values()].some(n=>{let r=P(n,e);return r!==void 0&&Br(r)})}function Br({subjectivelyDown:t,objectivelyDown:e}){
+    function ku(t,e){let n=Math.max(Mu,t.plan.downAfter/2),r=0;for(let s of t.sentinels.values()){let o=P(s,e);(o!==void 0&&!Ur(o)&&o.heardMs<=n||!o&&W(s)&&s.askedAt>=
+    e)&&r++}return r}function Nu(t,e){return[...t.sentinels.values()].some(n=>{let r=P(n,e);return r!==void 0&&Ur(r)})}function Ur({subjectivelyDown:t,objectivelyDown:e}){
     return t||e}function Iu(t,e){let n=0;for(let{contact:r,askedAt:s}of t.sentinels.values())s>=e&&r!=="refused"&&r!=="silent"&&r!=="unknown"&&n++;return n}function gn(t){
     return Object.keys(t.fence).length===0?t:{...t,fence:{}}}function Fi({durable:t}){return{fence:{},durable:{...t,fenced:!1}}}var Ki=15e3,_u=2e3,Ru=150;function Wr(t,e,n){let{now:r,plan:s}=t,{heir:o,epoch:i,pausedAt:a}=e,d=Math.round(t.realNow-a),l=t.isProxied?r+Ru:void 0,c=Xe(t,o,i,n()),
     u=l===void 0?Lu(c,s.me):c.filter(f=>!Vr(f,s.me));return{memory:{...e,phase:"agree",epoch:i,since:r,lastMs:d,retiresAt:l,promoted:ye(t,o,i)},orders:[...u,{do:"dr\
     op-clients"}],needs:{sentinels:0,servers:0},why:"telling all",again:20}}function Hi(t,e,n){let{since:r,retiresAt:s,heir:o}=e;if(s!==void 0){let a="waiting until\
      the proxies know of the heir";if(t.now<s)return{memory:e,orders:[],needs:{},why:a,again:s-t.now};let d={do:"follow",server:t.plan.me,master:o};return{memory:{...e,
-    retiresAt:void 0},orders:[d,{do:"drop-clients"}],needs:{sentinels:0,servers:0},why:"follows the heir",again:20}}let i=Bi(t,r);if(i)return G(e,"handed over",[h("\
+    retiresAt:void 0},orders:[d,{do:"drop-clients"}],needs:{sentinels:0,servers:0},why:"follows the heir",again:20}}let i=Ui(t,r);if(i)return G(e,"handed over",[h("\
     handed-over",{to:i,epoch:e.epoch,"writes-paused":`${e.lastMs}ms`})]);if(t.now-r<Ki){let a=e.promoted&&ge(t,e.promoted,n);return{memory:{...e,promoted:a?.promoted},
     orders:a?.orders??[],needs:{sentinels:50,servers:50},why:"waiting until the Sentinels name the heir",again:20}}return G(e,"the Sentinels do not agree",[h("hand-\
     over-unconfirmed",{reason:`the-Sentinels-do-not-name-${e.heir}`},", which is master; writes to this server stay paused")])}function vn(t,e,n,r){return{memory:{...e,
     phase:"by-sentinel",heir:n,since:t.now},orders:[],needs:{sentinels:0,servers:0},why:"asking whom the Sentinels name",say:[h("failover-wanted",{reason:r})],again:20}}
-    function Ui(t,e,n){let{now:r,plan:s}=t,{since:o}=e,i=Bi(t,o);if(i){let u=Math.round(t.realNow-e.pausedAt),f=G({lastMs:u},"handed over",[h("handed-over",{to:i,by:"\
+    function Bi(t,e,n){let{now:r,plan:s}=t,{since:o}=e,i=Ui(t,o);if(i){let u=Math.round(t.realNow-e.pausedAt),f=G({lastMs:u},"handed over",[h("handed-over",{to:i,by:"\
     sentinel","writes-paused":`${u}ms`})]);return{...f,orders:[{do:"follow",server:s.me,master:i},{do:"drop-clients"},...f.orders]}}if(r-o>=Ki)return G(e,"the Senti\
     nels did not agree",[h("hand-over-failed",{reason:"the-Sentinels-did-not-agree"},"; writes stay paused, the shutdown waits for the replicas")]);let a=M(t,o);if(Tu(
     t,e,a))return Wr(t,e,n);let{askedFailoverAt:d}=e,c=(d===void 0||r-d>=_u)&&a.master===s.me;return{memory:c?{...e,askedFailoverAt:r}:e,orders:c?[{do:"ask-failover"}]:
     [],needs:{sentinels:100,servers:100},why:"waiting for the failover of a Sentinel",again:100}}function Tu(t,e,n){let{heir:r,epoch:s,since:o,pausedUntil:i}=e,{plan:a}=t;
     if(s===void 0||t.realNow>=i||n.answered<v(a.sentinels.length)||n.epoch>=s||n.failoverInProgress)return!1;let d=l=>S(t.servers.get(l),o)?.role;return d(r)==="mas\
-    ter"&&Q(t).every(l=>l===r||d(l)!=="master")}function Bi(t,e){let n=M(t,e);if(!(n.votes<v(t.plan.sentinels.length)||!n.master||n.master===t.plan.me))return S(t.servers.
+    ter"&&Q(t).every(l=>l===r||d(l)!=="master")}function Ui(t,e){let n=M(t,e);if(!(n.votes<v(t.plan.sentinels.length)||!n.master||n.master===t.plan.me))return S(t.servers.
     get(n.master),e)?.role==="master"?n.master:void 0}function G({lastMs:t},e,n=[]){return{memory:{phase:"over",lastMs:t},orders:[{do:"release-hook"}],needs:{},why:e,
     say:n}}function Vr(t,e){return t.do==="follow"&&t.server===e}function Lu(t,e){let[n,...r]=t.filter(o=>!Vr(o,e)),s=t.filter(o=>Vr(o,e));return[...n?[n]:[],...s,...r]}var Vi=5e3,Cu=150,Wi=500,Gr=2e3,Gi=1e4,Du=3e3;function Yi(t,e,n){let{now:r,handOverAsked:s}=t;if(s===void 0){let{phase:i,lastMs:a}=e;return{memory:i===void 0?e:
     {lastMs:a},orders:[],needs:{},why:"nobody asked"}}if(e.phase==="over")return{memory:e,orders:[],needs:{},why:"the pod may stop"};let o=e.phase===void 0?{phase:"\
     begin",since:r,lastMs:e.lastMs}:e;if(!Yr(o)&&o.phase!=="by-sentinel"&&jt(t))return G(o,"the server is gone",o.phase==="begin"?[]:[h("hand-over-ended",{reason:"s\
     erver-gone"})]);switch(o.phase){case"begin":return $u(t,o);case"elect":return Fu(t,o,n);case"pause":return Ku(t,o);case"catch-up":return Hu(t,o,n);case"promote":
-    return Uu(t,o,n);case"agree":return Hi(t,o,n);case"by-sentinel":return Ui(t,o,n)}}function Ze({phase:t}){return t!==void 0&&t!=="begin"}function Yr({phase:t}){return t===
+    return Bu(t,o,n);case"agree":return Hi(t,o,n);case"by-sentinel":return Bi(t,o,n)}}function Ze({phase:t}){return t!==void 0&&t!=="begin"}function Yr({phase:t}){return t===
     "promote"||t==="agree"}function $u(t,e){let{now:n,plan:r}=t,{since:s}=e,o=S(R(t),s),i={own:20,servers:20,sentinels:0};if(!o)return n-s<Gr?{memory:e,orders:[],needs:i,
     why:"asking the own server",again:50}:G(e,"the server does not answer",[h("hand-over-impossible",{reason:"server-does-not-answer"},"; it stops without")]);if(o.
     role!=="master")return G(e,"not master");let a=[];for(let d of Q(t)){let l=t.servers.get(d),c=S(l,s);if(c)Qi(c,r.me)&&c.linkUp&&!c.syncing&&a.push(d);else if(!ju(
@@ -582,11 +584,11 @@ data:
     Vi)return l;let p=[h("hand-over-failed",{reason:"no-replica-caught-up"},"; writes stay paused, the shutdown waits for the replicas")];return G(e,"no replica cau\
     ght up",p)}if(t.realNow>=e.pausedUntil-Du)return G(e,"the pause is over",[h("hand-over-failed",{reason:"the-pause-runs-out"})]);if(i===void 0||Qe(t,e.election))
     return vn(t,e,u,"not-elected");let f=n();return{memory:{...e,phase:"promote",heir:u,epoch:i,number:f,since:r},orders:[{do:"follow",server:u,number:f}],needs:{},
-    why:`promoting ${u}`,again:20}}function Uu(t,e,n){let{now:r,results:s}=t,{heir:o,since:i}=e,a=s.get(e.number),d=S(t.servers.get(o),i)?.role==="master";return Qe(
+    why:`promoting ${u}`,again:20}}function Bu(t,e,n){let{now:r,results:s}=t,{heir:o,since:i}=e,a=s.get(e.number),d=S(t.servers.get(o),i)?.role==="master";return Qe(
     t,e.election)?vn(t,e,o,"this-agent-did-not-run"):a==="done"||d?Wr(t,e,n):r-i<2e3&&a!=="refused"?{memory:e,orders:[],needs:{servers:50},why:`promoting ${o}`,again:20}:
-    vn(t,e,o,"heir-was-not-promoted")}var Sn=6e4,Bu=500,Vu=5e3,Qr=50,Wu=20;function qi(t,e,n){let{plan:r,now:s}=t,o=R(t);if(t.server.state!=="running"||!o||o.contact==="refused")return{memory:e,orders:[],
+    vn(t,e,o,"heir-was-not-promoted")}var Sn=6e4,Uu=500,Vu=5e3,Qr=50,Wu=20;function qi(t,e,n){let{plan:r,now:s}=t,o=R(t);if(t.server.state!=="running"||!o||o.contact==="refused")return{memory:e,orders:[],
     needs:{},why:"nothing listens"};let{confirmPendingSince:i}=t,{answeredAt:a=Number.NEGATIVE_INFINITY}=o,l=i!==void 0&&i>a?s-i:0;if(o.pendingSince===void 0)return{
-    memory:e,orders:[],needs:l>=150?{own:100}:{},why:"it answers"};let c=s-o.pendingSince,u=c>=Bu?Math.max(c,l):c,f=r.strict&&n?r.maxLag:Sn,p={orders:[],needs:{},why:"\
+    memory:e,orders:[],needs:l>=150?{own:100}:{},why:"it answers"};let c=s-o.pendingSince,u=c>=Uu?Math.max(c,l):c,f=r.strict&&n?r.maxLag:Sn,p={orders:[],needs:{},why:"\
     an answer is due",again:Qr};if(u<f-2*Qr)return{...p,memory:e};let m=Gu(t,e),y={...e,runs:m};return u<f||s-m.since<Qr?{...p,memory:y}:e.endedAt!==void 0&&s-e.endedAt<
     Vu?{memory:y,orders:[],needs:{},why:"it was ended",again:200}:{memory:{endedAt:s},orders:[{do:"end-server"}],needs:{},why:"it hangs",say:[h("ended-server",{silent:`${Math.
     round(u)}ms`,limit:`${f}ms`,reason:"it-hangs"})]}}function Gu({now:t,realNow:e},{runs:n}){let r=e-t;return n!==void 0&&r-n.ahead<Wu?n:{since:t,ahead:r}}var zi=500;function Xi(t,e,{phase:n},r){let{now:s}=t,{state:o,since:i}=t.server,a=n==="over"?i:e.stopping;if(!(r||n==="catch-up"||n==="by-sentinel"||a===i)||o!==
@@ -727,9 +729,9 @@ data:
     K=r.take("node-loss",na(t,e.nodeLoss,s)),z=r.take("held",Xi(t,e.held,u,o.fenced)),L=r.take("hang",qi(t,e.hang,o.seenAsMaster)),Te=r.take("busy",Oo(t,e.busy,o.seenAsMaster,
     s)),X=g.care.role==="master"?p:void 0,Le=r.take("demotion",ki(t,e.demotion,!Ze(u),p)),Ce=r.take("crash",xi(t,e.crash,s,Yr(u))),Rt=r.take("takeover",wi(t,e.takeover,
     An(K),s)),dt=r.take("candidacy",bi(t,{candidacy:e.candidacy,durable:o},s));o=dt.durable;let ne=[e.takeover,e.candidacy].some(({switching:Ss,promoted:sr})=>Ss??sr),
-    Ud=r.take("proclamation",aa(t,e.proclamation,X,ne,s)),Bd=r.take("disagreement",Ii(t,e.disagreement,!Ze(u),s)),Vd=r.take("stuck",Aa(t,e.stuck,o.candidate!==void 0)),
+    Bd=r.take("proclamation",aa(t,e.proclamation,X,ne,s)),Ud=r.take("disagreement",Ii(t,e.disagreement,!Ze(u),s)),Vd=r.take("stuck",Aa(t,e.stuck,o.candidate!==void 0)),
     Wd=o.candidate!==void 0||dt.candidacy.waitingSince!==void 0,Gd=Cf(t,y.startedAt!==void 0,Wd,r),Yd=r.sayWaiting(t.now,e.waiting,Gd);return r.end({durable:o,numbers:r.
-    numbers,start:y,care:g.care,cutOff:w.cutOff,fence:A.fence,lease:b.lease,nodeLoss:K,otherSide:i,staleRole:E,hang:L,busy:Te,demotion:Le,crash:Ce,proclamation:Ud,disagreement:Bd,
+    numbers,start:y,care:g.care,cutOff:w.cutOff,fence:A.fence,lease:b.lease,nodeLoss:K,otherSide:i,staleRole:E,hang:L,busy:Te,demotion:Le,crash:Ce,proclamation:Bd,disagreement:Ud,
     takeover:Rt,stuck:Vd,candidacy:dt.candidacy,handOver:u,held:z,sentinel:l.sentinel,spinning:c,waiting:Yd})}function Cf(t,e,n,r){return t.server.state==="waiting"?
     e?void 0:r.reasonOf("start"):n?r.reasonOf("candidacy"):void 0}var Df=1e3,Ea=3e4,$f=8,rs=class{constructor(e){this.numbers=e}numbers;orders=[];say=[];needs=jf();names=[];reasons=[];again=Lf;nextNumber=()=>(this.
     numbers++,this.numbers);take(e,n){for(let r of n.orders)this.orders.push(r);if(n.say)for(let r of n.say)this.say.push(r);for(let r in n.needs){let s=r,o=n.needs[s],
@@ -758,8 +760,8 @@ data:
     inFlight=!1,this.close(n),s==="again"?this.ask(e,this.props.now(),r):s==="closed"&&r?this.ask(e,this.props.now(),!1):this.conclude(e,n,s)})}close(e){this.open.length===
     1?this.open.pop():this.open.splice(this.open.indexOf(e),1)}conclude(e,n,r){let{seen:s,standingOnly:o}=this.props,i=this.props.now();if(r==="silent"&&o){if(this.
     connectingSince!==void 0&&i-this.connectingSince<et){this.props.changed();return}}else r==="silent"?this.silentSince??=n:(this.silentSince=void 0,this.connectingSince=
-    void 0);s.busySince=r==="script"?s.busySince??n:void 0;let a=Uf(r),d=r!=="same"||s.contact!==a;s.contact=a,s.askedAt=n,r!=="silent"&&(s.answeredAt=i),s.pendingSince=
-    this.pendingSince(i),d||i>=e.dueAt?this.props.changed():this.props.unchanged()}};function Uf(t){return t==="same"?"answered":t==="closed"||t==="script"?"busy":t}var nt=Number.NEGATIVE_INFINITY;function Oa(){return{contact:"unknown",askedAt:nt,answeredAt:void 0,pendingSince:void 0,info:void 0,infoAt:nt,position:void 0,positionAt:nt}}
+    void 0);s.busySince=r==="script"?s.busySince??n:void 0;let a=Bf(r),d=r!=="same"||s.contact!==a;s.contact=a,s.askedAt=n,r!=="silent"&&(s.answeredAt=i),s.pendingSince=
+    this.pendingSince(i),d||i>=e.dueAt?this.props.changed():this.props.unchanged()}};function Bf(t){return t==="same"?"answered":t==="closed"||t==="script"?"busy":t}var nt=Number.NEGATIVE_INFINITY;function Oa(){return{contact:"unknown",askedAt:nt,answeredAt:void 0,pendingSince:void 0,info:void 0,infoAt:nt,position:void 0,positionAt:nt}}
     function Pa(){return{contact:"unknown",askedAt:nt,answeredAt:void 0,pendingSince:void 0,view:void 0,viewAt:nt,vote:void 0,replicas:void 0,replicasAt:nt}}var Wf=15e3,Pn=class{constructor(e){this.props=e;let{plan:n}=e;this.ofServers=n.servers.map(r=>this.meetServer(r)),this.ofSentinels=n.sentinels.map(r=>this.meetSentinel(
     r)),this.nearest=this.ofSentinels[n.sentinels.indexOf(n.nearest)],n.hasServer&&(this.own=this.ofServers[n.servers.indexOf(n.me)],this.confirm=this.meetConfirmation()),
     this.all=[...this.ofServers,...this.ofSentinels,...this.confirm?[this.confirm]:[]]}props;servers=new Map;sentinels=new Map;confirmed;ofServers;ofSentinels;all;nearest;own;confirm;confirmSeen={
@@ -800,14 +802,14 @@ data:
     round(this.aheadMs??0)}ms`}):h("clock-right")),this.isOff=o}ask(e){return new Promise(n=>{let r=this.servers.link(e);if(!r)return n(void 0);let s=Date.now();r.ask(
     ["INFO","server"],o=>{let i=Date.now(),a=o.kind==="reply"&&typeof o.reply=="string"?o.reply:"",d=Number(Ae(a).get("server_time_usec"))/1e3,l=i>=s&&i-s<=Qf;n(l&&
     Number.isFinite(d)?d-(s+i)/2:void 0)},Yf)})}};function zf(t,e){let n=e.filter(i=>i!==void 0);if(t===void 0||n.length===0)return;let r=[t,...n].sort((i,a)=>i-a),
-    [s=t,o=t]=[r[r.length-1>>1],r[r.length>>1]];return Math.abs(t-s)>Math.abs(t-o)?t-s:t-o}var Ia=require("node:path");var Xf=6e4,Jf=65536,_n=class{constructor(e,n,r){this.context=e;this.planned=n;this.redis=r}context;planned;redis;status;isLow=!1;looks=new B(Xf);tend(e){return this.
+    [s=t,o=t]=[r[r.length-1>>1],r[r.length>>1]];return Math.abs(t-s)>Math.abs(t-o)?t-s:t-o}var Ia=require("node:path");var Xf=6e4,Jf=65536,_n=class{constructor(e,n,r){this.context=e;this.planned=n;this.redis=r}context;planned;redis;status;isLow=!1;looks=new U(Xf);tend(e){return this.
     looks.isUp(e)&&this.look(),this.looks.due}look(){let{settings:e,say:n}=this.context,r=C((0,Ia.join)(e.runDir,"redis.limit"))??"",{planned:s}=this,o=Number(r),i=o<=
     s-Jf;this.status=/^\d+\n$/.test(r)?{limit:o,planned:s,isLowered:i}:void 0;let a=this.status?.isLowered===!0;a&&!this.isLow&&n(h("memory-limit-lowered",{limit:o,
     planned:s})),this.isLow=a;let d=this.redis.runs;if(d!==void 0)try{this.redis.order("limit",d)}catch{}}};var Zf=["+switch-master","+sdown","-sdown","+odown","-odown","+try-failover","+promoted-slave","+failover-end","+failover-state-reconf-slaves"],ep=1e3,tp=1e4,Rn=class{link;attemptAt=-1/0;pinging=!1;constructor(e,n,r){
     let{setup:s=[]}=e,o=typeof s=="function"?s():s;this.link=new V({...e,setup:[...o,["SUBSCRIBE",...n]],onPush:r})}tend(e){let n=this.link.standingSince===void 0?ep:
     tp;return e<this.attemptAt+n?this.attemptAt+n:(this.pinging&&this.link.giveUp(),this.attemptAt=e,this.pinging=!0,this.link.ask(["PING"],()=>{this.pinging=!1}),e+
     n)}};function _a(t,e){let{settings:n,plan:r,sentinelPasswords:s,reach:o,clock:i}=t,a={host:r.hasSentinel?n.local:r.nearest,port:n.sentinelPort,keys:He(n,s),reach:o,
-    now:()=>i.now()};return new Rn(a,Zf,e)}function Ra(t,e){return new Rn(ee(t,t.settings.local,"lease-events"),[Ut],e)}var Ta=require("node:path");var Tn=class{constructor(e){this.context=e}context;cpu;links=new Map;named=new Map;cpuBefore;line(e,n){let{settings:r,sentinelPasswords:s,trust:o,reach:i,clock:a}=this.
+    now:()=>i.now()};return new Rn(a,Zf,e)}function Ra(t,e){return new Rn(ee(t,t.settings.local,"lease-events"),[Bt],e)}var Ta=require("node:path");var Tn=class{constructor(e){this.context=e}context;cpu;links=new Map;named=new Map;cpuBefore;line(e,n){let{settings:r,sentinelPasswords:s,trust:o,reach:i,clock:a}=this.
     context,d=this.isOwn(e),l={host:d?r.local:e,port:r.sentinelPort,keys:He(r,s),reach:i,now:()=>a.now(),setup:o&&d?()=>np(r.dataDir):void 0,onReady:d?()=>this.setDebug():
     void 0},c=new Ve(l,n);return this.links.set(e,c.link),c}link(e){return this.links.get(e)}namedBy(e){let n=this.named.get(e);return n||(n={},this.named.set(e,n)),
     n}isOwn(e){let{plan:n}=this.context;return n.hasSentinel&&e===n.nearest}questions(e,n){let r=this.isOwn(e),s=this.namedBy(e),{masterName:o}=this.context.settings,
@@ -837,10 +839,10 @@ data:
     `);return e?{token:e,version:n}:void 0}function Ca(t){let e=(0,J.statSync)(t,{throwIfNoEntry:!1});return e?`${e.ino}:${e.mtimeMs}`:"-"}var Ka=require("node:fs"),Cn=require("node:fs/promises"),kt=require("node:path");var $a=require("node:net");var ja={canonical:t=>t,like:(t,e)=>e};function Fa(t,e,n){let r=new Map,s=new Map;for(let o of["servers","sentinels"])for(let[i,a]of n[o].entries()){let d=se(t[o][i]);
     r.set(d,a).set(e[o][i],a),s.set(a,d)}return{canonical:o=>r.get(se(o))??o,like:(o,i)=>o!==void 0&&(0,$a.isIP)(o)===0?s.get(i)??i:i}}function Ha(t,e,n,{canonical:r}=ja){let s=(0,kt.join)(t,"sentinel"),{master:o,...i}=Io(C((0,kt.join)(s,"sentinel.conf")),e);return{master:o===void 0?void 0:rp(o,
     C(Yt(t)),n,r),...i,hadData:(0,Ka.existsSync)(te(t,"had-data"))}}function rp(t,e,n,r){for(let o of(e??"").split(`
-    `)){let[i,a]=o.split(" ");if(a===t)return n[Number(i)]}let s=r(t);return n.includes(s)?s:void 0}async function Ua(t){let e=(0,kt.join)(t,"sentinel");for(let n of await(0,Cn.readdir)(
+    `)){let[i,a]=o.split(" ");if(a===t)return n[Number(i)]}let s=r(t);return n.includes(s)?s:void 0}async function Ba(t){let e=(0,kt.join)(t,"sentinel");for(let n of await(0,Cn.readdir)(
     e))/^sentinel\.conf[-.].+/.test(n)&&await(0,Cn.rm)((0,kt.join)(e,n),{force:!0})}var I=require("node:fs/promises"),F=require("node:path");function as(t){let e=/^(?:REDIS0?|VALKEY)(\d{3})/.exec(t.toString("latin1",0,9));return e?{magic:t[0]===82?"REDIS":"VALKEY",version:Number(e[1]),writer:sp(t)}:void 0}
-    function sp(t){let e=9;for(;t[e]===250;){let n=Ba(t,e+1),r=n&&Ba(t,n.end);if(!r)return;if(n.text==="redis-ver")return`Redis ${r.text}`;if(n.text==="valkey-ver")
-    return`Valkey ${r.text}`;e=r.end}}function Ba(t,e){let n=t[e];if(n===void 0)return;if(n<64)return{text:t.toString("latin1",e+1,e+1+n),end:e+1+n};let r=[1,2,4][n-
+    function sp(t){let e=9;for(;t[e]===250;){let n=Ua(t,e+1),r=n&&Ua(t,n.end);if(!r)return;if(n.text==="redis-ver")return`Redis ${r.text}`;if(n.text==="valkey-ver")
+    return`Valkey ${r.text}`;e=r.end}}function Ua(t,e){let n=t[e];if(n===void 0)return;if(n<64)return{text:t.toString("latin1",e+1,e+1+n),end:e+1+n};let r=[1,2,4][n-
     192];return r===void 0?void 0:{text:"",end:e+1+r}}function Va(t){let e=/^(Redis|Valkey) server v=((\d+)\.(\d+)\S*)/i.exec(t);if(!e)return;let n=/^valkey/i.test(
     e[1])?"valkey":"redis",r=`${n==="redis"?"Redis":"Valkey"} ${e[2]}`;return{engine:n,major:Number(e[3]),minor:Number(e[4]),name:r}}var op=80;function ip({engine:t,
     major:e,minor:n}){return t==="valkey"?11:e===8&&n===6?13:e>8||e===8&&n>0?Number.POSITIVE_INFINITY:e===8||n>=4?12:n>=2?11:10}function Wa(t,e,n){if(ap(e,n))return;
@@ -889,25 +891,25 @@ data:
     e.status<ed||hp.includes(e.status)?e.status:void 0}failedToLoad(e){if((0,Za.existsSync)(Qt(this.context.settings.runDir)))return this.somebodyAnswers()?void 0:e}async putBack(){
     let{server:e}=this.remembered,n=await this.volume.putBack();e&&n!==void 0&&(e.data.there&&await this.facts.write("incomplete",!1),this.context.say(h("put-back",
     {files:n,reason:"ends-without-them-too"})));let r={blameless:!0,failure:void 0};this.write({...this.remembered,...r,server:e&&{...e,aside:!1}})}async prepareSentinel(){
-    let{dataDir:e}=this.context.settings;await this.untilItWorks("sentinel",async()=>{await ds((0,ls.join)(e,"sentinel")),await Ua(e),this.sentinelState=this.readSentinelState()})}async untilItWorks(e,n){
+    let{dataDir:e}=this.context.settings;await this.untilItWorks("sentinel",async()=>{await ds((0,ls.join)(e,"sentinel")),await Ba(e),this.sentinelState=this.readSentinelState()})}async untilItWorks(e,n){
     for(;;)try{await n(),this.waiting.over(e);return}catch(r){this.waiting.because(e,r.message,"error"),await new Promise(s=>setTimeout(s,mp))}}readSentinelState(){
     let{settings:e,plan:n,memberNames:r}=this.context;return Ha(e.dataDir,e.masterName,n.servers,r)}};var yp=["switched","proclaimed"],jn=class{decisions=new Map;silences=0;longestSilenceMs=0;failovers=0;lastFailover;masterSince;counted=!1;count({name:e,fields:n}){
     yp.includes(e)&&(this.failovers++,this.lastFailover={at:Date.now(),reason:`${n.reason??e}`}),this.decisions.set(e,(this.decisions.get(e)??0)+1)}silence(e,n){let r=e===
     void 0?0:n-e;if(r<500){this.counted=!1;return}this.counted||this.silences++,this.counted=!0,this.longestSilenceMs=Math.max(this.longestSilenceMs,r)}role(e){e!==
     "master"?this.masterSince=void 0:this.masterSince??=Date.now()}};var ad=require("node:fs"),cs=require("node:net"),dd=require("node:path");var nd=5e3,td=1e4,gp=3e4,wp=6e4;function rd(){return{lookedAt:Number.NEGATIVE_INFINITY}}function sd(t,e){let{current:n,lookedAt:r,now:s}=t;if(e.settled===n&&!t.
-    tellsAddresses)return{memory:e,orders:[],say:[],why:"in use"};if(r<=e.lookedAt)return{memory:e,orders:[{do:"look"}],say:[],why:"asking who uses it"};let o={...e,
-    lookedAt:r},i=[{do:"look"}],a=[],d=!t.hasServer||t.server===n;t.hasServer&&t.server!==void 0&&!d&&i.unshift({do:"load"});let l=t.own===void 0?void 0:t.sentinels[t.
-    own];if(l===void 0||l.id===n&&!t.tellsAddresses)return d?{memory:{settled:n,lookedAt:r},orders:[],say:[h("certificate-in-use",{id:n})],why:"in use"}:{memory:o,orders:i,
-    say:a,why:"the server loads it"};if(l.id===void 0)return{memory:o,orders:i,say:a,why:"its Sentinel does not tell its certificate"};let{endedAt:u}=e;if(u!==void 0&&
-    s-u<wp)return{memory:o,orders:i,say:a,why:"its Sentinel restarts"};let f=vp(t,t.own);if(f!==void 0)return{memory:{...o,turnSince:void 0},orders:i,say:a,why:f};let p=e.
+    tellsAddresses)return{memory:e,orders:[],why:"in use"};if(r<=e.lookedAt)return{memory:e,orders:[{do:"look"}],why:"asking who uses it"};let o={...e,lookedAt:r},i=[
+    {do:"look"}],a=[],d=!t.hasServer||t.server===n;t.hasServer&&t.server!==void 0&&!d&&i.unshift({do:"load"});let l=t.own===void 0?void 0:t.sentinels[t.own];if(l===
+    void 0||l.id===n&&!t.tellsAddresses)return d?{memory:{settled:n,lookedAt:r},orders:[],say:[h("certificate-in-use",{id:n})],why:"in use"}:{memory:o,orders:i,say:a,
+    why:"the server loads it"};if(l.id===void 0)return{memory:o,orders:i,say:a,why:"its Sentinel does not tell its certificate"};let{endedAt:u}=e;if(u!==void 0&&s-u<
+    wp)return{memory:o,orders:i,say:a,why:"its Sentinel restarts"};let f=vp(t,t.own);if(f!==void 0)return{memory:{...o,turnSince:void 0},orders:i,say:a,why:f};let p=e.
     turnSince??r,m=l.id===n?td*(1+t.own):td,g=t.sentinels.every((A,k)=>k===t.own||od(A))?m:gp;if(r-p<g)return{memory:{...o,turnSince:p},orders:i,say:a,why:"its Sent\
     inel is next"};let w=l.id===n?"tells-addresses":"new-certificate";return{memory:{...o,turnSince:void 0,endedAt:s},orders:[{do:"end-sentinel"},...i],say:[h("ende\
     d-sentinel",{reason:w,id:n})],why:"its Sentinel restarts"}}function vp({sentinels:t,current:e},n){let r=t[n]?.untrusted!==!0,s=a=>a===n&&t[a]?.id!==e,o=t.find((a,d)=>!od(
     a)&&!s(d));if(o&&r)return`waits until ${o.address} answers, and sees nobody down`;let i=t.slice(0,n).find(({id:a,away:d})=>a!==e&&(r||!d));return i&&`waits for \
-    its turn, after ${i.address}`}function od({healthy:t,untrusted:e}){return t||e===!0}var Fn=class{constructor(e,n=sd){this.host=e;this.decide=n}host;decide;why="not looked at yet";memory=rd();looks=new B(nd);looking=!1;lookedAt=Number.NEGATIVE_INFINITY;server;sentinels=[];tend(e){
+    its turn, after ${i.address}`}function od({healthy:t,untrusted:e}){return t||e===!0}var Fn=class{constructor(e,n=sd){this.host=e;this.decide=n}host;decide;why="not looked at yet";memory=rd();looks=new U(nd);looking=!1;lookedAt=Number.NEGATIVE_INFINITY;server;sentinels=[];tend(e){
     return this.looks.isUp(e)&&this.run(this.host.refresh(e)),this.looks.due}run(e){let{host:n,lookedAt:r,server:s,sentinels:o}=this,{plan:i}=n,a=i.hasSentinel&&n.sentinelRuns?
     i.sentinels.indexOf(i.nearest):void 0,d=a!==void 0&&n.tellsAddresses,{hasServer:l}=i,c={now:n.now(),current:e,lookedAt:r,server:s,hasServer:l,sentinels:o,own:a,
-    tellsAddresses:d},{memory:u,orders:f,say:p,why:m}=this.decide(c,this.memory);this.memory=u,this.why=m;for(let y of p)n.say(y);for(let y of f)this.carryOut(y)}carryOut(e){
+    tellsAddresses:d},{memory:u,orders:f,say:p=[],why:m}=this.decide(c,this.memory);this.memory=u,this.why=m;for(let y of p)n.say(y);for(let y of f)this.carryOut(y)}carryOut(e){
     e.do==="load"?this.host.loadCertificate():e.do==="end-sentinel"?this.host.endSentinel():this.look()}look(){if(this.looking)return;this.looking=!0;let e=this.host.
     now();this.host.askCertificates((n,r)=>{this.looking=!1,this.server=n,this.sentinels=r,this.lookedAt=e})}};var us=1e3,Kn=864e5,Sp=14*Kn,Hn=class{constructor(e,n,r,s,o){this.context=e;this.trust=n;this.wire=r;this.runs=s;this.endSentinel=o;this.stamp=this.stampNow()}context;trust;wire;runs;endSentinel;driver=new Fn(
     this);ignored;stamp="";warnedAt=-1/0;get status(){return{why:this.driver.why,expires:new Date(this.trust.current.expiresAt).toISOString(),days:Math.floor((this.
@@ -915,7 +917,7 @@ data:
     plan}get sentinelRuns(){return this.runs()}get tellsAddresses(){let{plan:e,memberNames:n}=this.context,{master:r,replicas:s=[]}=this.wire.sentinels.namedBy(e.nearest);
     return(r===void 0?s:[r,...s]).some(i=>(0,cs.isIP)(i)!==0&&(0,cs.isIP)(n.canonical(i))===0)}now(){return this.context.clock.now()}say(e){this.context.say(e)}refresh(e){
     return this.readFiles(),this.warn(e),this.trust.current.id}readFiles(){let e=this.stampNow();if(e===this.stamp&&this.ignored===void 0)return;this.stamp=e;let{settings:n,
-    say:r}=this.context,{tls:s}=n;if(!s)return;let{value:o,fault:i}=Be(s.dir,Ye(n,s));if(!o){i!==this.ignored&&r(h("certificate-ignored",{reason:i},"; the one of be\
+    say:r}=this.context,{tls:s}=n;if(!s)return;let{value:o,fault:i}=Ue(s.dir,Ye(n,s));if(!o){i!==this.ignored&&r(h("certificate-ignored",{reason:i},"; the one of be\
     fore stays in force")),this.ignored=i;return}if(this.ignored=void 0,o.id!==this.trust.current.id)try{this.trust.putInForce(o),r(h("certificate-renewed",{id:o.id,
     expires:new Date(o.expiresAt).toISOString()}))}catch(a){this.stamp="",r(h("error",{},`certificate: ${a.message}`))}}warn(e){let{expiresAt:n}=this.trust.current,
     r=n-Date.now();if(r>Sp||e-this.warnedAt<Kn)return;this.warnedAt=e;let s=(r/Kn).toFixed(1);this.context.say(h("certificate-ends",{days:s,expires:new Date(n).toISOString()}))}loadCertificate(){
@@ -929,15 +931,16 @@ data:
     id(n,["CLIENT","LIST"])]);if(r.kind==="untrusted")return{address:e,healthy:!1,untrusted:!0};if(r.kind!=="reply")return{address:e,healthy:!1,away:!0};let{id:o,flags:i}=pe(
     r.reply).master,a=/\bname=agent-tls\.([0-9a-f]{16})\b/.exec(String(s));return{address:e,id:a?.[1],healthy:o!==""&&i.join(",")==="master"}}stampNow(){let e=this.
     context.settings.tls?.dir??"";return Object.values(T).map(n=>{let r=(0,ad.statSync)((0,dd.join)(e,n),{throwIfNoEntry:!1});return r?`${r.ino}:${r.mtimeMs}`:"-"}).
-    join(" ")}};async function id(t,e){let n=await ld(t,e);return n.kind==="reply"?n.reply:void 0}function ld(t,e){return new Promise(n=>t.ask(e,n,us))}var bp=2e3,Ap=5e3,Un=class{constructor(e,n,r){this.context=e;this.whenDecided=r;let{settings:s,plan:o,clock:i,trust:a,listed:d,accounts:l,passwords:c,sentinelPasswords:u,
+    join(" ")}};async function id(t,e){let n=await ld(t,e);return n.kind==="reply"?n.reply:void 0}function ld(t,e){return new Promise(n=>t.ask(e,n,us))}var bp=2e3,Ap=5e3,Bn=class{constructor(e,n,r){this.context=e;this.whenDecided=r;let{settings:s,plan:o,clock:i,trust:a,listed:d,accounts:l,passwords:c,sentinelPasswords:u,
     say:f}=e;this.clock=i,this.wire=new Ln(e);let{servers:p,sentinels:m}=this.wire,y=new on(s.dataDir);this.lifecycle=new $n(e,y,n,()=>this.driver.peers.ownIsStanding);
     let{redis:g,sentinel:w,volume:A}=this.lifecycle,k=i.now();this.files.isUp(k)&&this.lifecycle.look(k);let b=this.lifecycle.recall(),{data:E,sentinelState:K}=this.
     lifecycle,z={server:g.process,sentinel:w.process,data:E,sentinelState:K,promoteOrdered:!1};this.driver=new Nn({host:this,plan:o,wire:this.wire,known:z,recalled:b});
     let{peers:L,results:Te}=this.driver,X=new en(e,m,L.sentinels,Te),Le=new Zt(e,g,w,A,ne=>this.lifecycle.started(ne));this.actor=new Wt(e,p,X,Le,y,Te,ne=>L.expireServer(
     ne)),this.passwordChanges=ui(e).map(ne=>new fn(e,ne,this.wire,L.sentinels,X));let Ce=()=>w.process.state==="running",Rt=()=>this.actor.carryOut({do:"end-sentine\
-    l"});this.renewal=a&&new Hn(e,a,this.wire,Ce,Rt),this.listedChange=d&&new ln(e,d,l,this.wire),o.hasServer&&(this.clocks=new In(e,p),this.memoryLimit=new _n(e,s.
-    memory,g));let dt=[_a(e,()=>L.expireNearest()),o.detectNodeLoss&&o.hasServer&&Ra(e,()=>this.driver.leaseRenewed()),...this.passwordChanges,this.listedChange,new dn(
-    s,c,u,f),this.renewal,o.hasSentinel&&s.engine==="valkey"&&new sn(e,m,Ce,Rt),this.clocks,this.memoryLimit];this.chores=dt.filter(ne=>!!ne)}context;whenDecided;clock;counters=new jn;passwordChanges;renewal;clocks;memoryLimit;listedChange;decidedAt=-1/0;driver;wire;lifecycle;actor;chores;files=new B(
+    l"});this.renewal=a&&new Hn(e,a,this.wire,Ce,Rt),this.listedChange=d&&new ln(e,d,l,this.wire),o.hasSentinel&&s.engine==="valkey"&&(this.staleVotes=new sn(e,m,Ce,
+    Rt)),o.hasServer&&(this.clocks=new In(e,p),this.memoryLimit=new _n(e,s.memory,g));let dt=[_a(e,()=>L.expireNearest()),o.detectNodeLoss&&o.hasServer&&Ra(e,()=>this.
+    driver.leaseRenewed()),...this.passwordChanges,this.listedChange,new dn(s,c,u,f),this.renewal,this.staleVotes,this.clocks,this.memoryLimit];this.chores=dt.filter(
+    ne=>!!ne)}context;whenDecided;clock;counters=new jn;passwordChanges;renewal;staleVotes;clocks;memoryLimit;listedChange;decidedAt=-1/0;driver;wire;lifecycle;actor;chores;files=new U(
     1e3);proxyAskedAt=-1/0;stalledAt;timer;watcher;get known(){return this.driver.known}get memory(){return this.driver.memory}get decision(){return this.driver.decision}get passwordStates(){
     let e=this.passwordChanges.map(({of:n,why:r})=>[n,r]);return{...Object.fromEntries(e),...this.listedChange?.states}}mayBeReached(e){return e==="sentinel"?this.known.
     sentinel.state==="running":fi(this.known,this.lifecycle.hasStarted,this.stalledAt)}stalled(){this.stalledAt=this.clock.now(),this.changed()}start(){let{runDir:e}=this.
@@ -948,7 +951,7 @@ data:
     lifecycle.sentinelState,r}carryOut(e){this.actor.carryOut(e)}remember(e,n){this.lifecycle.remember(e,n)}say(e){this.context.say(e),this.counters.count(e)}decided(){
     let{known:e}=this;if(this.decidedAt=e.realNow,e.plan.hasServer){let n=e.servers.get(e.plan.me);this.counters.silence(n?.pendingSince,e.now),this.counters.role(S(
     n,e.now-Ap)?.role)}this.whenDecided()}lookAtFiles(e,n){let{runDir:r}=this.context.settings;this.lifecycle.look(n);let s=(0,Nt.existsSync)((0,fs.join)(r,"hand-ov\
-    er.asked"));e.handOverAsked=s?e.handOverAsked??n:void 0,e.promoteOrdered=(0,Nt.existsSync)((0,fs.join)(r,"promote"))}};var ps=require("node:path");var Bn=class{constructor(e,n,r){this.dir=n;this.users=r;this.path=(0,ps.join)(e,"user-passwords"),this.kept=Ep(C(this.path))}dir;users;path;kept;hashesOf(e){return this.
+    er.asked"));e.handOverAsked=s?e.handOverAsked??n:void 0,e.promoteOrdered=(0,Nt.existsSync)((0,fs.join)(r,"promote"))}};var ps=require("node:path");var Un=class{constructor(e,n,r){this.dir=n;this.users=r;this.path=(0,ps.join)(e,"user-passwords"),this.kept=Ep(C(this.path))}dir;users;path;kept;hashesOf(e){return this.
     kept[e]??[]}look(){let e={...this.kept},n=this.users.map(r=>{let{value:s,missing:o,fault:i}=he((0,ps.join)(this.dir,r));if(s===void 0)return{user:r,changed:!1,fault:o?
     "its key is not in the Secret":i};let[a]=this.hashesOf(r),d=hr(s);return d===a?{user:r,changed:!1}:(e[r]=a===void 0?[d]:[d,a],{user:r,changed:!0})});return n.some(
     ({changed:r})=>r)&&(Y(this.path,JSON.stringify(e)),this.kept=e),n}};function Ep(t){try{return JSON.parse(t??"{}")}catch{return{}}}var Vn=class{constructor(e=()=>performance.now()){this.real=e}real;stalls=0;stalledMs=0;longestStallMs=0;due=Number.POSITIVE_INFINITY;now(){return this.notice(this.
@@ -1027,9 +1030,9 @@ data:
      of ${r.sentinels.length} Sentinels answer, ${o} must`);if(s.master===void 0)return at("the Sentinels name two masters");if(s.master!==r.me)return It(`the Senti\
     nels name ${s.master}`);if(!(s.votes>=o))return at(`${s.votes} of ${r.sentinels.length} Sentinels name this server`)}function Kp(t,e){let{plan:n}=t,r=t.servers.
     get(n.me)?.info;if(r?.role!=="replica")return It("the server is the master");let s=M(t,e-zn).master;return s===r.master?void 0:at(`the replica follows ${r.master}\
-    , the Sentinels name ${s}`)}function It(t){return{reason:t,certain:!0}}function at(t){return t===void 0?void 0:{reason:t,certain:!1}}var Pd=require("node:http");var Bp=128,Xn=5e3,Vp=8192;async function kd({port:t,bind:e,pages:n,held:r}){let s={maxHeaderSize:Vp,connectionsCheckingInterval:2*Xn},o=(0,Pd.createServer)(s,(i,a)=>{
+    , the Sentinels name ${s}`)}function It(t){return{reason:t,certain:!0}}function at(t){return t===void 0?void 0:{reason:t,certain:!1}}var Pd=require("node:http");var Up=128,Xn=5e3,Vp=8192;async function kd({port:t,bind:e,pages:n,held:r}){let s={maxHeaderSize:Vp,connectionsCheckingInterval:2*Xn},o=(0,Pd.createServer)(s,(i,a)=>{
     if(i.method!=="GET")return Zn(a,Gp);let d=i.url??"/",l=wd(i.headers["x-haproxy-server-state"]),c=l&&Nd(d);if(!c)return Zn(a,Qp(n,d));n.proxyAsks(c);let u=gs(d).
-    get("unsure")==="404";Yp({belief:l,why:()=>{let p=n.readyz(c);return p&&{...p,certain:p.certain||u}},forMs:u?4e3:250},i,a,r)});return o.maxConnections=Bp,o.headersTimeout=
+    get("unsure")==="404";Yp({belief:l,why:()=>{let p=n.readyz(c);return p&&{...p,certain:p.certain||u}},forMs:u?4e3:250},i,a,r)});return o.maxConnections=Up,o.headersTimeout=
     Xn,o.requestTimeout=Xn,o.timeout=Xn,await new Promise((i,a)=>{o.once("error",a),o.listen({port:t,...e.startsWith("*")?{}:{host:e.split(" ")[0]}},i)}),o}var Wp="\
     text/plain; charset=utf-8",Gp={status:405,text:"only GET is answered"};function Zn(t,{status:e,text:n,type:r=Wp}){t.writeHead(e,{"Content-Type":r,Connection:"cl\
     ose"}),t.end(n.endsWith(`
@@ -1050,7 +1053,7 @@ data:
     h delete its pod, the hand-over loses nothing`);if(p.kind!=="denied")break}}if(!(0,Rd.existsSync)((0,ws.join)(e,"redis.waiting"))&&!new st(e).read().durable?.candidate)
     throw new Error("the server of this pod is not waiting to start, and no candidate (see the log of the agent); nothing was done");return De((0,ws.join)(e,"promot\
     e"),""),h("promote",{pod:r},": ordered; follow the log of this pod's agent")}function Xp(t,e){let{tls:n,runDir:r,local:s}=t,o=(l,c)=>({host:l,port:c});if(!n)return o;
-    let{value:i,fault:a}=Be(n.dir,Ye(t,n));if(!i)throw new Error(`tls: ${a}; nothing was done`);return Jt(t,new Ge({tls:n,runDir:r,local:s},i),e)??o}var Jp=3e4,Zp=32;function Z(t){let e=new Date().toISOString().replace(/\.\d+Z$/,"Z");process.stderr.write(`${e} agent ${bs(t).replace(/[\r\n]+/g," ")}
+    let{value:i,fault:a}=Ue(n.dir,Ye(t,n));if(!i)throw new Error(`tls: ${a}; nothing was done`);return Jt(t,new Ge({tls:n,runDir:r,local:s},i),e)??o}var Jp=3e4,Zp=32;function Z(t){let e=new Date().toISOString().replace(/\.\d+Z$/,"Z");process.stderr.write(`${e} agent ${bs(t).replace(/[\r\n]+/g," ")}
     `)}var tr=class{constructor(e,n=Z){this.now=e;this.tell=n}now;tell;reasons=new Map;saidAt=new Map;because(e,n,r="waiting"){let s=this.now(),o=this.reasons.get(e);
     if(o?.reason!==n&&this.reasons.set(e,{reason:n,since:o?.since??s}),s-(this.saidAt.get(n)??Number.NEGATIVE_INFINITY)<Jp)return;this.saidAt.delete(n),this.saidAt.
     set(n,s);let[i]=this.saidAt.keys();this.saidAt.size>Zp&&i!==void 0&&this.saidAt.delete(i),this.tell(h(r,{},n))}over(e){this.reasons.delete(e)}all(e){return{...e&&
@@ -1092,14 +1095,14 @@ data:
     void 0,d=gm(e,n,{start:o,volume:a,doors:i,transition:t.tls?.transition?.stage},()=>s);await kd({port:t.agentPort,bind:t.bind,pages:d,held:r});let l=new nr(()=>Cd(
     d.readyz));t.hasServer&&await l.serve(t.rolePort,t.bind);let c=()=>To({settings:t,say:Z,waiting:L=>n.because("agent",L)}),u=t.tls&&await c();u&&Lo(t,u),o.hasNames=
     !0;let f=await Kd(t,t.passwordFile,"passwords",n),p=await hm(t,f,n),m=await ym(t,n),y=u??await c();n.over("agent");let g=Xt(t,y),w=Id(t,g),A=Fa(t,y,g),k=Jt(t,m,
-    y),{users:b,keptDir:E}=t,K=b&&new Bn(E,b.dir,Vs(t)),z=new $t(t,f,K);s=new Un({settings:t,plan:w,passwords:f,sentinelPasswords:p,trust:m,reach:k,memberNames:A,accounts:z,
+    y),{users:b,keptDir:E}=t,K=b&&new Un(E,b.dir,Vs(t)),z=new $t(t,f,K);s=new Bn({settings:t,plan:w,passwords:f,sentinelPasswords:p,trust:m,reach:k,memberNames:A,accounts:z,
     listed:K,clock:e,say:Z,changed:()=>s?.changed()},n,()=>{r.look(),l.look()}),Z(h("watching-over",{me:w.me,ordinal:w.ordinal,parts:`${t.hasServer?"server":""}${t.
     hasSentinel?" sentinel":""}`})),s.start(),i.push(...mm(t,s));for(let L of i)L.start()}function mm(t,e){let{bind:n,redisPort:r,sentinelPort:s,hasServer:o,hasSentinel:i,
     downAfter:a}=t,d={bind:n,staleMs:a,say:Z,stalled:()=>e.stalled()},l=(c,u)=>{let f=Fo(t,c);return f?[new rr({...d,of:c,port:u,inside:f,mayOpen:()=>e.mayBeReached(
     c)})]:[]};return[...o?l("redis",r):[],...i?l("sentinel",s):[]]}async function hm(t,e,n){let{sentinelPassword:r}=t;return r==="same"?e:Kd(t,r==="none"?void 0:r.file,
     "sentinel-passwords",n)}async function Kd(t,e,n,r){if(e===void 0)return me.none();for(;;){let s=he(e),o=me.load(t.keptDir,s,n);if(o)return o;r.because("agent",s.
     missing?ci:`password: ${s.fault}`,s.missing?"waiting":"error"),await new Promise(i=>setTimeout(i,Fd))}}async function ym(t,e){let{tls:n,runDir:r,local:s}=t;if(n)
-    for(;;){let{value:o,fault:i="",missing:a}=Be(n.dir,Ye(t,n));if(o)return t.exporter!==void 0&&xe(t)&&!so(o,s)&&Z(h("error",{},`certificate: it does not hold ${s}\
+    for(;;){let{value:o,fault:i="",missing:a}=Ue(n.dir,Ye(t,n));if(o)return t.exporter!==void 0&&xe(t)&&!so(o,s)&&Z(h("error",{},`certificate: it does not hold ${s}\
     , so the exporter of this pod cannot ask its server`)),new Ge({tls:n,runDir:r,local:s},o);e.because("agent",`tls: ${i}`,a?"waiting":"error"),await new Promise(d=>setTimeout(
     d,Fd))}}function gm(t,e,{start:n,volume:r,doors:s,transition:o},i){let a=()=>e.reasons.get("agent")?.reason??"the agent is starting";return{livez(){let d=i(),l=d?
     t.realNow()-d.decidedAt:0;return l>lm?`no decision for ${Math.round(l/1e3)} s`:void 0},startedz:()=>n.hasNames?void 0:a(),readyz(d){let l=i();if(!l)return{reason:a(),
@@ -1107,9 +1110,9 @@ data:
     i()?.askedByProxy()},metrics(){let d=i(),l=r?.read();if(!d)return Ad(e.reasons,t.realNow());let{known:c,memory:u,decision:f,counters:p,renewal:m}=d,y=m?.status;
     return bd({known:c,memory:u,decision:f,counters:p,clock:t,certificate:y,clockAheadMs:d.clocks?.aheadMs,memoryLimit:d.memoryLimit?.status?.limit,waiting:e.reasons,
     room:l,now:t.now()})},status(){let d=i();if(!d)return{waiting:e.all()};let{known:l,memory:c,decision:u}=d,{why:f,needs:p,waiting:m}=u??{},y=d.passwordChanges.map(
-    g=>g.why).join("; ")||"there is none";return{now:t.now(),waiting:e.all(m),why:{...f,password:y},transition:o,...s.length>0&&{doors:Object.fromEntries(s.map(g=>[
-    g.of,g.status]))},...d.renewal&&{certificate:d.renewal.status},passwords:d.passwordStates,clockAheadMs:d.clocks?.aheadMs,memoryLimit:d.memoryLimit?.status,needs:p,
-    known:l,memory:c}}}}function Hd(t){let{message:e,stack:n=""}=t instanceof Error?t:new Error(String(t)),[,r=""]=n.split(`
+    g=>g.why).join("; ")||"there is none";return{now:t.now(),waiting:e.all(m),why:{...f,password:y,staleVotes:d.staleVotes?.why},transition:o,...s.length>0&&{doors:Object.
+    fromEntries(s.map(g=>[g.of,g.status]))},...d.renewal&&{certificate:d.renewal.status},passwords:d.passwordStates,clockAheadMs:d.clocks?.aheadMs,memoryLimit:d.memoryLimit?.
+    status,needs:p,known:l,memory:c}}}}function Hd(t){let{message:e,stack:n=""}=t instanceof Error?t:new Error(String(t)),[,r=""]=n.split(`
     `);Z(h("error",{},`${e} ${r.trim()}`)),process.exit(1)}for(let t of["SIGTERM","SIGINT"])process.on(t,()=>process.exit(0));process.on("uncaughtException",Hd);process.
     on("unhandledRejection",Hd);fm(process.argv.slice(2)).catch(t=>{Z(h("error",{},t.message)),process.exit(1)});
 immutable: true

@@ -213,7 +213,7 @@ export const SABOTAGES: readonly Sabotage[] = [
   },
   {
     name: 'the restart of a Sentinel that counts old votes',
-    differences: { steps: { staleVotes: (known, memory) => ({ ...decideStaleVotes(known, memory), end: false }) } },
+    differences: { steps: { staleVotes: (known, memory) => ({ ...decideStaleVotes(known, memory), orders: [] }) } },
     inBoth: { engine: { keepsVotes: true } },
     choice: { severity: 'few', servers: 3 },
     // What the agents do not settle sooner.

@@ -47,6 +47,8 @@ export class Agent implements Host {
   readonly passwordChanges: readonly PasswordChange[];
   /** Absent: there is no TLS. */
   readonly renewal?: Renewal;
+  /** Absent: there is no Sentinel in this pod, or one of Redis, which forgets such votes by itself. */
+  readonly staleVotes?: StaleVotes;
   /** Absent: there is no server in this pod. */
   readonly clocks?: Clocks;
   /** Likewise. */
@@ -99,6 +101,9 @@ export class Agent implements Host {
     const endSentinel = () => this.actor.carryOut({ do: 'end-sentinel' });
     this.renewal = trust && new Renewal(context, trust, this.wire, sentinelRuns, endSentinel);
     this.listedChange = listed && new ListedChange(context, listed, accounts, this.wire);
+    if (plan.hasSentinel && settings.engine === 'valkey') {
+      this.staleVotes = new StaleVotes(context, sentinels, sentinelRuns, endSentinel);
+    }
     if (plan.hasServer) {
       this.clocks = new Clocks(context, servers);
       this.memoryLimit = new MemoryLimit(context, settings.memory, redis);
@@ -110,8 +115,7 @@ export class Agent implements Host {
       this.listedChange,
       new ExporterPasswords(settings, passwords, sentinelPasswords, say),
       this.renewal,
-      // Redis itself forgets votes that are over.
-      plan.hasSentinel && settings.engine === 'valkey' && new StaleVotes(context, sentinels, sentinelRuns, endSentinel),
+      this.staleVotes,
       this.clocks,
       this.memoryLimit,
     ];

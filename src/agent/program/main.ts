@@ -234,7 +234,7 @@ function pages(
       return {
         now: clock.now(),
         waiting: waiting.all(server),
-        why: { ...why, password },
+        why: { ...why, password, staleVotes: agent.staleVotes?.why },
         transition,
         ...(doors.length > 0 && { doors: Object.fromEntries(doors.map((door) => [door.of, door.status])) }),
         ...(agent.renewal && { certificate: agent.renewal.status }),

@@ -167,15 +167,15 @@ describe('the log', () => {
   it('says a fault of the Secret once, and the same fault again after another value', () => {
     const faulty = known({ secret: { fault: 'it is empty' } });
     const once = decidePassword(faulty, memory(), true);
-    expect(once.say.map(lineOf)).toEqual(['password-ignored reason=it is empty; the one of before stays in force']);
-    expect(decidePassword(faulty, once.memory, true).say).toEqual([]);
+    expect(once.say?.map(lineOf)).toEqual(['password-ignored reason=it is empty; the one of before stays in force']);
+    expect(decidePassword(faulty, once.memory, true).say).toBeUndefined();
     const well = decidePassword(known(), once.memory, true);
     expect(decidePassword(faulty, well.memory, true).say).toHaveLength(1);
   });
 
   it('says once that all parts accept, and once that all parts use it', () => {
     const accepted = decidePassword(accepting(), memory(), true);
-    expect(accepted.say.map(lineOf)).toEqual(['password-changed accepted-by=server,sentinel']);
+    expect(accepted.say?.map(lineOf)).toEqual(['password-changed accepted-by=server,sentinel']);
     expect(decidePassword(accepting(), accepted.memory, true).say).toEqual([]);
     const using = known({
       secret: { value: NEW },
@@ -186,7 +186,7 @@ describe('the log', () => {
         ['sentinel', 'use'],
       ]),
     });
-    expect(decidePassword(using, memory(), true).say.map(lineOf)).toEqual([
+    expect(decidePassword(using, memory(), true).say?.map(lineOf)).toEqual([
       'password-used towards=all by=server,sentinel',
     ]);
   });
@@ -194,7 +194,7 @@ describe('the log', () => {
   it('holds no password', () => {
     const inputs = [accepting({ survey: survey() }), known({ secret: { value: NEW } }), accepting({ told: new Map() })];
     for (const input of inputs) {
-      const { say, why } = decidePassword(input, memory(), true);
+      const { say = [], why } = decidePassword(input, memory(), true);
       expect([...say.map(lineOf), why].join(' ')).not.toContain('s3cret');
     }
   });

@@ -19,8 +19,13 @@ function ended(place: number, looks: readonly Look[]): number[] {
   return looks.flatMap((look, count) => {
     const step = decideStaleVotes({ now: 1000 + count * STALE_VOTES_LOOK_MS, place, ...look }, memory);
     memory = step.memory;
-    expect(step.say.map(lineOf)).toEqual(step.end ? ['ended-sentinel reason=counts-votes-that-are-over'] : []);
-    return step.end ? [count] : [];
+    if (step.orders.length === 0) {
+      expect(step.say).toBeUndefined();
+      return [];
+    }
+    expect(step.orders).toEqual([{ do: 'end-sentinel' }]);
+    expect(step.say?.map(lineOf)).toEqual(['ended-sentinel reason=counts-votes-that-are-over']);
+    return [count];
   });
 }
 
@@ -66,7 +71,7 @@ it('never are two down at a time, and in the end none counts a vote that is over
         });
       const step = decideStaleVotes({ now, place, isCalm: now >= (backAt[place] as number), others }, memory);
       memories[place] = step.memory;
-      if (!step.end) continue;
+      if (step.orders.length === 0) continue;
       counting[place] = false;
       backAt[place] = now + 12_000;
     }

@@ -20,6 +20,11 @@ export class StaleVotes implements StaleVotesHost {
     readonly endSentinel: () => void,
   ) {}
 
+  /** For /status. */
+  get why(): string {
+    return this.driver.why;
+  }
+
   /** @returns when to look at it again */
   tend(now: number): number {
     return this.driver.tend(now);

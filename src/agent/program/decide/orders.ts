@@ -105,15 +105,22 @@ export interface Needs {
   cpu?: number;
 }
 
-/** What one decision comes to. */
-export interface Step<Memory> {
+/** What every decision comes to, whatever it is about. `Does`: the orders that it may give. */
+export interface BaseStep<Memory, Does> {
   readonly memory: Memory;
-  readonly orders: readonly Order[];
-  readonly needs: Needs;
+  readonly orders: readonly Does[];
   /** Why this is done, or why nothing is: one phrase, for /status and the log. */
   readonly why: string;
   /** Lines for the log: `decision detail`. */
   readonly say?: readonly AgentEvent[];
+}
+
+/**
+ * The step of a decision about roles and failovers, which also tells the driver what to ask and when to decide again. Those about
+ * passwords, certificates and stale votes have a fixed period instead.
+ */
+export interface Step<Memory> extends BaseStep<Memory, Order> {
+  readonly needs: Needs;
   /** Decide again after so many ms although nothing new has come. */
   readonly again?: number;
 }

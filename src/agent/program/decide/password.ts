@@ -1,4 +1,5 @@
 import { type AgentEvent, event } from '../events.js';
+import type { BaseStep } from './orders.js';
 
 /** What takes a password in this pod. */
 export type Part = 'server' | 'sentinel';
@@ -16,7 +17,7 @@ export interface Survey {
   readonly refusers: readonly string[];
   /** Those of which it is not known. */
   readonly unanswered: readonly string[];
-  /** The named master takes this password, and refuses the one in use. */
+  /** The master that the Sentinels know takes this password, and refuses the one in use. */
   readonly masterInsists: boolean;
   /** This pod's Sentinel considers someone down. */
   readonly seesDown: boolean;
@@ -71,12 +72,7 @@ export type PasswordOrder =
   /** The own Sentinel makes its links again. */
   | { readonly do: 'reconnect-sentinel' };
 
-export interface PasswordStep {
-  readonly memory: PasswordMemory;
-  readonly orders: readonly PasswordOrder[];
-  readonly say: readonly AgentEvent[];
-  readonly why: string;
-}
+export type PasswordStep = BaseStep<PasswordMemory, PasswordOrder>;
 
 /** Beyond `down-after`, the time for which one without an answer is waited for, ms: by then it is considered down. */
 const SILENT_MS = 10_000;
@@ -187,7 +183,7 @@ function logInAgain(
   look: boolean,
 ): PasswordStep {
   const orders = [...told.orders];
-  const say = [...told.say];
+  const say = [...(told.say ?? [])];
   const { survey, used, downAfter } = known;
   let memory = told.memory;
   if (look) {
@@ -252,11 +248,10 @@ function putInForce({ surveyedAt }: PasswordMemory, used: string, accepted: stri
   return {
     memory: { ...newPasswordMemory(), surveyedAt },
     orders: [{ do: 'put-in-force', used, accepted }],
-    say: [],
     why,
   };
 }
 
 function idle(memory: PasswordMemory, why: string): PasswordStep {
-  return { memory, orders: [], say: [], why };
+  return { memory, orders: [], why };
 }

@@ -1,4 +1,5 @@
 import { type AgentEvent, event } from '../events.js';
+import type { BaseStep } from './orders.js';
 
 /** One Sentinel, as it was last looked at. */
 export interface SentinelCertificate {
@@ -51,12 +52,7 @@ export type RenewalOrder =
   /** Asks the own server, and all Sentinels. */
   | { readonly do: 'look' };
 
-export interface RenewalStep {
-  readonly memory: RenewalMemory;
-  readonly orders: readonly RenewalOrder[];
-  readonly say: readonly AgentEvent[];
-  readonly why: string;
-}
+export type RenewalStep = BaseStep<RenewalMemory, RenewalOrder>;
 
 /** Between two looks, ms. */
 export const RENEWAL_LOOK_MS = 5000;
@@ -106,9 +102,9 @@ export function newRenewalMemory(): RenewalMemory {
  */
 export function decideRenewal(known: RenewalKnown, memory: RenewalMemory): RenewalStep {
   const { current, lookedAt, now } = known;
-  if (memory.settled === current && !known.tellsAddresses) return { memory, orders: [], say: [], why: 'in use' };
+  if (memory.settled === current && !known.tellsAddresses) return { memory, orders: [], why: 'in use' };
   if (lookedAt <= memory.lookedAt) {
-    return { memory, orders: [{ do: 'look' }], say: [], why: 'asking who uses it' };
+    return { memory, orders: [{ do: 'look' }], why: 'asking who uses it' };
   }
   const looked: RenewalMemory = { ...memory, lookedAt };
   const orders: RenewalOrder[] = [{ do: 'look' }];

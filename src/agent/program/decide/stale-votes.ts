@@ -1,4 +1,5 @@
-import { type AgentEvent, event } from '../events.js';
+import { event } from '../events.js';
+import type { BaseStep } from './orders.js';
 
 /** What the own Sentinel says of its master, and of the other Sentinels. */
 export interface StaleVotesKnown {
@@ -18,12 +19,10 @@ export interface StaleVotesMemory {
   readonly endedAt?: number;
 }
 
-export interface StaleVotesStep {
-  readonly memory: StaleVotesMemory;
-  /** SIGKILL to the own Sentinel: its container starts another one, which has counted nothing yet. */
-  readonly end: boolean;
-  readonly say: readonly AgentEvent[];
-}
+/** SIGKILL to the own Sentinel: its container starts another one, which has counted nothing yet. */
+export type StaleVotesOrder = { readonly do: 'end-sentinel' };
+
+export type StaleVotesStep = BaseStep<StaleVotesMemory, StaleVotesOrder>;
 
 /** Between two looks, ms. */
 export const STALE_VOTES_LOOK_MS = 10_000;
@@ -48,16 +47,20 @@ const ENDED_MS = 60_000;
  */
 export function decideStaleVotes(known: StaleVotesKnown, memory: StaleVotesMemory): StaleVotesStep {
   const { now, place, isCalm, others } = known;
-  const counts = others.some((flags) => flags.includes('master_down'));
-  const isHealthy = others.every((flags) => flags.every((flag) => flag === 'sentinel' || flag === 'master_down'));
   const { endedAt } = memory;
-  const isJustBack = endedAt !== undefined && now - endedAt < ENDED_MS;
-  if (!isCalm || !counts || !isHealthy || isJustBack) return { memory: { endedAt }, end: false, say: [] };
+  const idle = (why: string, since?: number): StaleVotesStep => ({ memory: { since, endedAt }, orders: [], why });
+  if (endedAt !== undefined && now - endedAt < ENDED_MS) return idle('its Sentinel restarts');
+  if (!isCalm) return idle('its Sentinel does not answer, considers the master down, or is at a failover');
+  if (!others.some((flags) => flags.includes('master_down'))) return idle('its Sentinel counts no stale vote');
+  const areHealthy = others.every((flags) => flags.every((flag) => flag === 'sentinel' || flag === 'master_down'));
+  if (!areHealthy) return idle('waits until the other Sentinels are up');
   const since = memory.since ?? now;
-  if (now - since < STALE_MS + place * TURN_MS) return { memory: { since, endedAt }, end: false, say: [] };
+  if (now - since < STALE_MS + place * TURN_MS)
+    return idle('its Sentinel counts a stale vote, and waits for its turn', since);
   return {
     memory: { endedAt: now },
-    end: true,
+    orders: [{ do: 'end-sentinel' }],
     say: [event('ended-sentinel', { reason: 'counts-votes-that-are-over' })],
+    why: 'its Sentinel restarts',
   };
 }

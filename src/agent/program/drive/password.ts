@@ -84,7 +84,7 @@ export class PasswordDriver {
     for (let step = 0; step < MAX_STEPS; step++) {
       const { used, accepted } = host.inForce;
       const known = { now: host.now(), ordinal, parts, downAfter, secret, used, accepted, told, survey };
-      const { memory, orders, say, why } = this.decide(known, this.memory, again);
+      const { memory, orders, say = [], why } = this.decide(known, this.memory, again);
       const before = this.memory;
       this.memory = memory;
       this.why = why;

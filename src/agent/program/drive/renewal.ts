@@ -56,7 +56,7 @@ export class RenewalDriver {
     const tellsAddresses = own !== undefined && host.tellsAddresses;
     const { hasServer } = plan;
     const known = { now: host.now(), current, lookedAt, server, hasServer, sentinels, own, tellsAddresses };
-    const { memory, orders, say, why } = this.decide(known, this.memory);
+    const { memory, orders, say = [], why } = this.decide(known, this.memory);
     this.memory = memory;
     this.why = why;
     for (const event of say) host.say(event);

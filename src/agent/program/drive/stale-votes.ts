@@ -22,6 +22,8 @@ export interface StaleVotesHost {
 
 /** Asks the own Sentinel whose votes it counts, and has carried out what is decided (decide/stale-votes.ts). */
 export class StaleVotesDriver {
+  /** Why nothing more is done, for /status. */
+  why = 'not looked at yet';
   private memory: StaleVotesMemory = {};
   private readonly looks = new Rhythm(STALE_VOTES_LOOK_MS);
 
@@ -42,10 +44,11 @@ export class StaleVotesDriver {
     const { sentinels, nearest } = host.plan;
     host.askVotes((seen) => {
       const known = { now: host.now(), place: sentinels.indexOf(nearest), ...seen };
-      const { memory, end, say } = this.decide(known, this.memory);
+      const { memory, orders, say = [], why } = this.decide(known, this.memory);
       this.memory = memory;
+      this.why = why;
       for (const event of say) host.say(event);
-      if (end) host.endSentinel();
+      for (const order of orders) if (order.do === 'end-sentinel') host.endSentinel();
     });
   }
 }
