@@ -737,7 +737,7 @@ spec:
               - configMap:
                   name: application-config-401fffd4
               - configMap:
-                  name: application-agent-f37ff6df
+                  name: application-agent-dcc181fa
         - name: auth
           secret:
             defaultMode: 288

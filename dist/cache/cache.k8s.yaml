@@ -853,7 +853,7 @@ spec:
               - configMap:
                   name: cache-config-c1657a8f
               - configMap:
-                  name: cache-agent-f37ff6df
+                  name: cache-agent-dcc181fa
         - name: auth
           secret:
             defaultMode: 288

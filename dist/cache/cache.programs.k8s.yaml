@@ -5,7 +5,7 @@ metadata:
     app.kubernetes.io/instance: cache
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
-  name: cache-agent-f37ff6df
+  name: cache-agent-dcc181fa
 data:
   agent.cjs: |
     "use strict";var Nt=require("node:fs"),fs=require("node:path");var Sr=require("node:path");var qd={};function h(t,e=qd,n=""){return{name:t,fields:e,text:n}}function bs({name:t,fields:e,text:n}){let r=t;for(let[s,o]of Object.entries(e))o!==void 0&&(r+=
@@ -307,16 +307,16 @@ data:
     includes("master_down")))return a("its Sentinel counts no stale vote");if(!o.every(c=>c.every(u=>u==="sentinel"||u==="master_down")))return a("waits until the o\
     ther Sentinels are up");let l=e.since??n;return n-l<mc+r*hc?a("its Sentinel counts a stale vote, and waits for its turn",l):{memory:{endedAt:n},orders:[{do:"end\
     -sentinel"}],say:[h("ended-sentinel",{reason:"counts-votes-that-are-over"})],why:"its Sentinel restarts"}}function Pe(t,e,n){return t-n<=Math.min(250,e*.25)}var U=class{constructor(e){this.period=e}period;doneAt=Number.NEGATIVE_INFINITY;get due(){return this.doneAt+
-    this.period}isUp(e){return Pe(this.due,this.period,e)?(this.doneAt=e,!0):!1}hurry(){this.doneAt=Number.NEGATIVE_INFINITY}};var rn=class{constructor(e,n=Qo){this.host=e;this.decide=n}host;decide;why="not looked at yet";memory={};looks=new U(Yo);tend(e){return this.looks.isUp(e)&&this.
+    this.period}isUp(e){return Pe(this.due,this.period,e)?(this.doneAt=e,!0):!1}hurry(){this.doneAt=Number.NEGATIVE_INFINITY}};var rn=class{constructor(e,n=Qo){this.host=e;this.decide=n}host;decide;why="not looked at yet";memory={};looks=new U(Yo);tick(e){return this.looks.isUp(e)&&this.
     host.sentinelRuns&&this.look(),this.looks.due}look(){let{host:e}=this,{sentinels:n,nearest:r}=e.plan;e.askVotes(s=>{let o={now:e.now(),place:n.indexOf(r),...s},
     {memory:i,orders:a,say:d=[],why:l}=this.decide(o,this.memory);this.memory=i,this.why=l;for(let c of d)e.say(c);for(let c of a)c.do==="end-sentinel"&&e.endSentinel()})}};var qo=1e3,sn=class{constructor(e,n,r,s){this.context=e;this.sentinels=n;this.runs=r;this.endSentinel=s}context;sentinels;runs;endSentinel;driver=new rn(this);get why(){
-    return this.driver.why}tend(e){return this.driver.tend(e)}get plan(){return this.context.plan}get sentinelRuns(){return this.runs()}now(){return this.context.clock.
+    return this.driver.why}tick(e){return this.driver.tick(e)}get plan(){return this.context.plan}get sentinelRuns(){return this.runs()}now(){return this.context.clock.
     now()}say(e){this.context.say(e)}askVotes(e){let{plan:n,settings:r}=this.context,s=this.sentinels.link(n.nearest),o=!1;s?.ask(["SENTINEL","MASTER",r.masterName],
     i=>{o=i.kind==="reply"&&pe(i.reply).master.flags.join(",")==="master"},qo),s?.ask(["SENTINEL","SENTINELS",r.masterName],i=>{let a=i.kind==="reply"?tn(i.reply):[];
     e({isCalm:o,others:a.map(({flags:d})=>d)})},qo)}};var an=require("node:fs/promises"),zo=require("node:path");var on=class{constructor(e){this.dataDir=e}dataDir;known=new Map;async write(e,n){let r=n&&e==="outdated";if(this.known.get(e)===n&&!r)return;let s=te(this.dataDir,
     e);r?await ct(s,await Ps(this.dataDir)):(n?await(await(0,an.open)(s,"a",384)).close():await(0,an.rm)(s,{force:!0}),await ir((0,zo.dirname)(s))),this.known.set(e,
     n)}};var Jo=require("node:fs"),Zo=require("node:http");var Xo=1e3,gc=1e3,wc="/-/reload";function ei({exporter:t},e){t&&!(0,Jo.existsSync)(t.passwordsFile)&&ti(t.passwordsFile,"{}",e)}var dn=class{constructor(e,n,r,s){
-    this.settings=e;this.passwords=n;this.sentinelPasswords=r;this.say=s}settings;passwords;sentinelPasswords;say;written;owes=!1;triedAt=-1/0;asking=!1;tend(e){let{
+    this.settings=e;this.passwords=n;this.sentinelPasswords=r;this.say=s}settings;passwords;sentinelPasswords;say;written;owes=!1;triedAt=-1/0;asking=!1;tick(e){let{
     exporter:n}=this.settings;if(!n)return 1/0;let r=this.map(),s=r!==this.written;return(s||this.owes)&&e-this.triedAt>=Xo&&(this.triedAt=e,s&&ti(n.passwordsFile,r,
     this.say)&&(this.written=r,this.owes=!0),this.owes&&this.tell(n.port)),s||this.owes?this.triedAt+Xo:1/0}map(){let{local:e,redisPort:n,sentinelPort:r}=this.settings,
     s=xe(this.settings)?"rediss":"redis",o={[n]:this.passwords.used,[r]:this.sentinelPasswords.used},i=Object.entries(o).flatMap(([a,d])=>{let{user:l,password:c}=$(
@@ -324,7 +324,7 @@ data:
     asking)return;this.asking=!0;let{written:n}=this,r=o=>{this.asking=!1,o&&n===this.written&&(this.owes=!1)},s=(0,Zo.get)({host:this.settings.local,port:e,path:wc,
     timeout:gc,agent:!1});s.once("timeout",()=>s.destroy(new Error("no answer"))),s.once("error",()=>r(!1)),s.once("response",o=>{o.resume(),r(o.statusCode===200)})}};
     function ti(t,e,n){try{return Y(t,e),!0}catch{return n(h("error",{},`volume: ${t} cannot be written; the exporter asks with the passwords of before`)),!1}}var vc=1e3,Sc=1e3,ln=class{constructor(e,n,r,s){this.context=e;this.listed=n;this.accounts=r;this.wire=s;this.look()}context;listed;accounts;wire;looks=new U(vc);owed={
-    server:new Set,sentinel:new Set};faults=new Map;get states(){return Object.fromEntries(this.listed.users.map(e=>[e,this.stateOf(e)]))}tend(e){if(this.looks.isUp(
+    server:new Set,sentinel:new Set};faults=new Map;get states(){return Object.fromEntries(this.listed.users.map(e=>[e,this.stateOf(e)]))}tick(e){if(this.looks.isUp(
     e)){this.look();for(let n of this.parts())this.tell(n)}return this.looks.due}stateOf(e){let n=this.listed.hashesOf(e).length;return n<2?n===0?"no password":"one\
      password":this.parts().some(r=>this.owed[r].has(e))?"two passwords, not told yet":"two passwords"}look(){let{say:e,settings:n}=this.context;try{for(let{user:r,
     changed:s,fault:o}of this.listed.look())if(this.sayFault(r,o),!!s){for(let i of this.parts())this.owed[i].add(r);this.listed.hashesOf(r).length>1&&e(h("user-pas\
@@ -353,7 +353,7 @@ data:
     length>0||o.said)return{orders:r,say:s,memory:o};let i=t.parts.join(",");return s.push(n==="accept"?h("password-changed",{"accepted-by":i}):h("password-used",{towards:"\
     all",by:i})),{orders:r,say:s,memory:{...o,said:!0}}}function ni(t,e,n,r,s){return{...ii(e,n,t.used,s),say:r}}function ii({surveyedAt:t},e,n,r){return{memory:{...Nr(),
     surveyedAt:t},orders:[{do:"put-in-force",used:e,accepted:n}],why:r}}function ai(t,e){return{memory:t,orders:[],why:e}}var Ic=1e3,_c=4,cn=class{constructor(e,n=si){this.host=e;this.decide=n}host;decide;why="not looked at yet";memory=Nr();told=new Map;telling=new Set;survey;surveying=!1;looks=new U(
-    Ic);change=0;tend(e){return this.looks.isUp(e)&&this.run(!0),this.looks.due}run(e){let{host:n,told:r,survey:s}=this,{plan:o,parts:i,secret:a}=n,{ordinal:d,downAfter:l}=o,
+    Ic);change=0;tick(e){return this.looks.isUp(e)&&this.run(!0),this.looks.due}run(e){let{host:n,told:r,survey:s}=this,{plan:o,parts:i,secret:a}=n,{ordinal:d,downAfter:l}=o,
     c=e;for(let u=0;u<_c;u++){let{used:f,accepted:p}=n.inForce,m={now:n.now(),ordinal:d,parts:i,downAfter:l,secret:a,used:f,accepted:p,told:r,survey:s},{memory:y,orders:g,
     say:w=[],why:A}=this.decide(m,this.memory,c),k=this.memory;this.memory=y,this.why=A;for(let E of w)n.say(E);let b=g.find(E=>E.do==="put-in-force");if(!b){for(let E of g)
     this.carryOut(E);return}if(!n.putInForce(b.used,b.accepted)){this.memory=k;return}this.change++,r.clear(),c=!1}}carryOut(e){e.do==="tell"?this.tell(e.part,e.step):
@@ -377,7 +377,7 @@ data:
     `);return[e,n===""?void 0:n]}var _r=1e3;function ui({settings:t,passwords:e,sentinelPasswords:n}){let{passwordFile:r,sentinelPassword:s}=t,o=s==="same",i=[];return r!==void 0&&i.push({of:o?
     "all":"servers",file:r,inForce:e}),typeof s=="object"&&i.push({of:"sentinels",file:s.file,inForce:n}),i}var fn=class{constructor(e,n,r,s,o){this.context=e;this.
     changing=n;this.wire=r;this.seen=s;this.sentinelOrders=o}context;changing;wire;seen;sentinelOrders;driver=new cn(this);get of(){return{all:"the topology",servers:"\
-    the servers",sentinels:"the Sentinels"}[this.changing.of]}get why(){return this.driver.why}tend(e){return this.driver.tend(e)}get plan(){return this.context.plan}get secret(){
+    the servers",sentinels:"the Sentinels"}[this.changing.of]}get why(){return this.driver.why}tick(e){return this.driver.tick(e)}get plan(){return this.context.plan}get secret(){
     return he(this.changing.file)}get inForce(){let{used:e="",accepted:n}=this.changing.inForce;return{used:e,accepted:n}}get parts(){let{hasServer:e,hasSentinel:n}=this.
     plan;return[...e&&this.changing.of!=="sentinels"?["server"]:[],...n?["sentinel"]:[]]}now(){return this.context.clock.now()}say(e){this.context.say(e)}putInForce(e,n){
     try{return this.changing.inForce.putInForce(e,n),!0}catch{let{keptDir:r}=this.context.settings,s=`volume: the passwords in ${r} cannot be written; the password \
@@ -796,17 +796,17 @@ data:
     decided(),this.pace.decided(a,o,i),this.leases.expectWithin(a.needs.lease,o),this.ask(o)}ask(e){this.askAt=this.peers.want(this.pace.needs,e),this.sleep(e)}sleep(e){
     let{host:n}=this.props,r=Math.min(this.askAt,this.leases.lateAt),s=Math.max(e+1,this.pace.sleepsUntil(e,r,this.peers.awaitsOwn));s!==this.wakesAt&&(this.wakesAt=
     s,n.clock.expect(s),n.sleep(s-e,()=>this.wake()))}wake(){this.wakesAt=void 0;let e=this.props.host.clock.now();e<this.leases.lateAt&&this.pace.onlyAsks(e,this.peers.
-    awaitsOwn)?this.ask(e):this.pass()}};var Gf=6e4,Na=5e3,Yf=1e3,Qf=500,qf=1e3,In=class{constructor(e,n){this.context=e;this.servers=n}context;servers;aheadMs;isOff=!1;dueAt=Number.NEGATIVE_INFINITY;tend(e){
+    awaitsOwn)?this.ask(e):this.pass()}};var Gf=6e4,Na=5e3,Yf=1e3,Qf=500,qf=1e3,In=class{constructor(e,n){this.context=e;this.servers=n}context;servers;aheadMs;isOff=!1;dueAt=Number.NEGATIVE_INFINITY;tick(e){
     return Pe(this.dueAt,Na,e)&&(this.dueAt=e+(this.aheadMs===void 0?Na:Gf),this.compare()),this.dueAt}async compare(){let{plan:e,say:n}=this.context,[r,...s]=await Promise.
     all([e.me,...e.servers.filter(i=>i!==e.me)].map(i=>this.ask(i)));this.aheadMs=zf(r,s);let o=Math.abs(this.aheadMs??0)>=qf;o!==this.isOff&&n(o?h("clock-off",{ahead:`${Math.
     round(this.aheadMs??0)}ms`}):h("clock-right")),this.isOff=o}ask(e){return new Promise(n=>{let r=this.servers.link(e);if(!r)return n(void 0);let s=Date.now();r.ask(
     ["INFO","server"],o=>{let i=Date.now(),a=o.kind==="reply"&&typeof o.reply=="string"?o.reply:"",d=Number(Ae(a).get("server_time_usec"))/1e3,l=i>=s&&i-s<=Qf;n(l&&
     Number.isFinite(d)?d-(s+i)/2:void 0)},Yf)})}};function zf(t,e){let n=e.filter(i=>i!==void 0);if(t===void 0||n.length===0)return;let r=[t,...n].sort((i,a)=>i-a),
-    [s=t,o=t]=[r[r.length-1>>1],r[r.length>>1]];return Math.abs(t-s)>Math.abs(t-o)?t-s:t-o}var Ia=require("node:path");var Xf=6e4,Jf=65536,_n=class{constructor(e,n,r){this.context=e;this.planned=n;this.redis=r}context;planned;redis;status;isLow=!1;looks=new U(Xf);tend(e){return this.
+    [s=t,o=t]=[r[r.length-1>>1],r[r.length>>1]];return Math.abs(t-s)>Math.abs(t-o)?t-s:t-o}var Ia=require("node:path");var Xf=6e4,Jf=65536,_n=class{constructor(e,n,r){this.context=e;this.planned=n;this.redis=r}context;planned;redis;status;isLow=!1;looks=new U(Xf);tick(e){return this.
     looks.isUp(e)&&this.look(),this.looks.due}look(){let{settings:e,say:n}=this.context,r=C((0,Ia.join)(e.runDir,"redis.limit"))??"",{planned:s}=this,o=Number(r),i=o<=
     s-Jf;this.status=/^\d+\n$/.test(r)?{limit:o,planned:s,isLowered:i}:void 0;let a=this.status?.isLowered===!0;a&&!this.isLow&&n(h("memory-limit-lowered",{limit:o,
     planned:s})),this.isLow=a;let d=this.redis.runs;if(d!==void 0)try{this.redis.order("limit",d)}catch{}}};var Zf=["+switch-master","+sdown","-sdown","+odown","-odown","+try-failover","+promoted-slave","+failover-end","+failover-state-reconf-slaves"],ep=1e3,tp=1e4,Rn=class{link;attemptAt=-1/0;pinging=!1;constructor(e,n,r){
-    let{setup:s=[]}=e,o=typeof s=="function"?s():s;this.link=new V({...e,setup:[...o,["SUBSCRIBE",...n]],onPush:r})}tend(e){let n=this.link.standingSince===void 0?ep:
+    let{setup:s=[]}=e,o=typeof s=="function"?s():s;this.link=new V({...e,setup:[...o,["SUBSCRIBE",...n]],onPush:r})}tick(e){let n=this.link.standingSince===void 0?ep:
     tp;return e<this.attemptAt+n?this.attemptAt+n:(this.pinging&&this.link.giveUp(),this.attemptAt=e,this.pinging=!0,this.link.ask(["PING"],()=>{this.pinging=!1}),e+
     n)}};function _a(t,e){let{settings:n,plan:r,sentinelPasswords:s,reach:o,clock:i}=t,a={host:r.hasSentinel?n.local:r.nearest,port:n.sentinelPort,keys:He(n,s),reach:o,
     now:()=>i.now()};return new Rn(a,Zf,e)}function Ra(t,e){return new Rn(ee(t,t.settings.local,"lease-events"),[Bt],e)}var Ta=require("node:path");var Tn=class{constructor(e){this.context=e}context;cpu;links=new Map;named=new Map;cpuBefore;line(e,n){let{settings:r,sentinelPasswords:s,trust:o,reach:i,clock:a}=this.
@@ -906,14 +906,14 @@ data:
     inel is next"};let w=l.id===n?"tells-addresses":"new-certificate";return{memory:{...o,turnSince:void 0,endedAt:s},orders:[{do:"end-sentinel"},...i],say:[h("ende\
     d-sentinel",{reason:w,id:n})],why:"its Sentinel restarts"}}function vp({sentinels:t,current:e},n){let r=t[n]?.untrusted!==!0,s=a=>a===n&&t[a]?.id!==e,o=t.find((a,d)=>!od(
     a)&&!s(d));if(o&&r)return`waits until ${o.address} answers, and sees nobody down`;let i=t.slice(0,n).find(({id:a,away:d})=>a!==e&&(r||!d));return i&&`waits for \
-    its turn, after ${i.address}`}function od({healthy:t,untrusted:e}){return t||e===!0}var Fn=class{constructor(e,n=sd){this.host=e;this.decide=n}host;decide;why="not looked at yet";memory=rd();looks=new U(nd);looking=!1;lookedAt=Number.NEGATIVE_INFINITY;server;sentinels=[];tend(e){
+    its turn, after ${i.address}`}function od({healthy:t,untrusted:e}){return t||e===!0}var Fn=class{constructor(e,n=sd){this.host=e;this.decide=n}host;decide;why="not looked at yet";memory=rd();looks=new U(nd);looking=!1;lookedAt=Number.NEGATIVE_INFINITY;server;sentinels=[];tick(e){
     return this.looks.isUp(e)&&this.run(this.host.refresh(e)),this.looks.due}run(e){let{host:n,lookedAt:r,server:s,sentinels:o}=this,{plan:i}=n,a=i.hasSentinel&&n.sentinelRuns?
     i.sentinels.indexOf(i.nearest):void 0,d=a!==void 0&&n.tellsAddresses,{hasServer:l}=i,c={now:n.now(),current:e,lookedAt:r,server:s,hasServer:l,sentinels:o,own:a,
     tellsAddresses:d},{memory:u,orders:f,say:p=[],why:m}=this.decide(c,this.memory);this.memory=u,this.why=m;for(let y of p)n.say(y);for(let y of f)this.carryOut(y)}carryOut(e){
     e.do==="load"?this.host.loadCertificate():e.do==="end-sentinel"?this.host.endSentinel():this.look()}look(){if(this.looking)return;this.looking=!0;let e=this.host.
     now();this.host.askCertificates((n,r)=>{this.looking=!1,this.server=n,this.sentinels=r,this.lookedAt=e})}};var us=1e3,Kn=864e5,Sp=14*Kn,Hn=class{constructor(e,n,r,s,o){this.context=e;this.trust=n;this.wire=r;this.runs=s;this.endSentinel=o;this.stamp=this.stampNow()}context;trust;wire;runs;endSentinel;driver=new Fn(
     this);ignored;stamp="";warnedAt=-1/0;get status(){return{why:this.driver.why,expires:new Date(this.trust.current.expiresAt).toISOString(),days:Math.floor((this.
-    trust.current.expiresAt-Date.now())/Kn*10)/10,...this.ignored!==void 0&&{ignored:this.ignored}}}tend(e){return this.driver.tend(e)}get plan(){return this.context.
+    trust.current.expiresAt-Date.now())/Kn*10)/10,...this.ignored!==void 0&&{ignored:this.ignored}}}tick(e){return this.driver.tick(e)}get plan(){return this.context.
     plan}get sentinelRuns(){return this.runs()}get tellsAddresses(){let{plan:e,memberNames:n}=this.context,{master:r,replicas:s=[]}=this.wire.sentinels.namedBy(e.nearest);
     return(r===void 0?s:[r,...s]).some(i=>(0,cs.isIP)(i)!==0&&(0,cs.isIP)(n.canonical(i))===0)}now(){return this.context.clock.now()}say(e){this.context.say(e)}refresh(e){
     return this.readFiles(),this.warn(e),this.trust.current.id}readFiles(){let e=this.stampNow();if(e===this.stamp&&this.ignored===void 0)return;this.stamp=e;let{settings:n,
@@ -946,7 +946,7 @@ data:
     sentinel.state==="running":fi(this.known,this.lifecycle.hasStarted,this.stalledAt)}stalled(){this.stalledAt=this.clock.now(),this.changed()}start(){let{runDir:e}=this.
     context.settings;this.watcher=(0,Nt.watch)(e,{persistent:!1},()=>{this.files.hurry(),this.changed()}),this.watcher.on("error",()=>this.watcher?.close()),this.driver.
     pass()}changed(){this.driver.changed()}askedByProxy(){this.proxyAskedAt=this.clock.now()}soon(e){setImmediate(e)}sleep(e,n){clearTimeout(this.timer),this.timer=
-    setTimeout(n,Math.ceil(e))}look(e,n){this.files.isUp(n)&&this.lookAtFiles(e,n);let r=this.files.due;for(let s of this.chores)r=Math.min(r,s.tend(n));return e.sentinelCpu=
+    setTimeout(n,Math.ceil(e))}look(e,n){this.files.isUp(n)&&this.lookAtFiles(e,n);let r=this.files.due;for(let s of this.chores)r=Math.min(r,s.tick(n));return e.sentinelCpu=
     this.wire.sentinels.cpu,e.clientsDisconnected=this.wire.servers.disconnected,e.isProxied=n-this.proxyAskedAt<bp,e.data=this.lifecycle.data,e.sentinelState=this.
     lifecycle.sentinelState,r}carryOut(e){this.actor.carryOut(e)}remember(e,n){this.lifecycle.remember(e,n)}say(e){this.context.say(e),this.counters.count(e)}decided(){
     let{known:e}=this;if(this.decidedAt=e.realNow,e.plan.hasServer){let n=e.servers.get(e.plan.me);this.counters.silence(n?.pendingSince,e.now),this.counters.role(S(

@@ -752,7 +752,7 @@ spec:
               - configMap:
                   name: development-config-a3124d19
               - configMap:
-                  name: development-agent-f37ff6df
+                  name: development-agent-dcc181fa
         - name: auth
           secret:
             defaultMode: 288

@@ -823,7 +823,7 @@ spec:
               - configMap:
                   name: observed-config-7a5be011
               - configMap:
-                  name: observed-agent-f37ff6df
+                  name: observed-agent-dcc181fa
         - name: auth
           secret:
             defaultMode: 288

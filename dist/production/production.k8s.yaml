@@ -737,7 +737,7 @@ spec:
               - configMap:
                   name: production-config-b38ba823
               - configMap:
-                  name: production-agent-f37ff6df
+                  name: production-agent-dcc181fa
         - name: auth
           secret:
             defaultMode: 288

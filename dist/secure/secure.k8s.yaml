@@ -832,7 +832,7 @@ spec:
               - configMap:
                   name: secure-config-dc7589fe
               - configMap:
-                  name: secure-agent-f37ff6df
+                  name: secure-agent-dcc181fa
         - name: auth
           secret:
             defaultMode: 288

@@ -38,21 +38,21 @@ it('says once that the clock of the own server is off, and once that it is right
   const ahead = [300_000, 0, 0];
   const { clocks, said, now } = compared(ahead);
   for (const minute of [0, 2, 4]) {
-    clocks.tend(now + minute * 60_000);
+    clocks.tick(now + minute * 60_000);
     await until(() => clocks.aheadMs !== undefined, 'nothing was compared');
     await sleep(20);
   }
   expect(clocks.aheadMs).toBeGreaterThan(299_000);
   expect(said).toEqual([expect.stringMatching(/^clock-off ahead=(300|299)\d{3}ms$/)]);
   ahead[0] = 0;
-  clocks.tend(now + 6 * 60_000);
+  clocks.tick(now + 6 * 60_000);
   await until(() => said.length > 1, 'not said');
   expect(said[1]).toBe('clock-right');
 });
 
 it('takes no late answer for a clock that is behind', async () => {
   const { clocks, said, now } = compared([0, 0, 0], 600);
-  clocks.tend(now);
+  clocks.tick(now);
   await sleep(800);
   expect(clocks.aheadMs).toBeUndefined();
   expect(said).toEqual([]);

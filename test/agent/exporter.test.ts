@@ -49,16 +49,16 @@ describe('the passwords of an exporter', () => {
 
   it('are kept when the agent starts again', () => {
     const { settings, passwords, read, say } = stage();
-    new ExporterPasswords(settings, passwords, passwords, say).tend(0);
+    new ExporterPasswords(settings, passwords, passwords, say).tick(0);
     prepareExporter(settings, say);
     expect(Object.values(read())).toEqual(['old "quoted"', 'old "quoted"']);
   });
 
   it('stand under the addresses that the exporter is started with, and those that want none under none', () => {
     const { settings, passwords, read, say, local } = stage();
-    new ExporterPasswords(settings, passwords, passwords, say).tend(0);
+    new ExporterPasswords(settings, passwords, passwords, say).tick(0);
     expect(Object.keys(read())).toEqual([`redis://${local}:6379`, `redis://${local}:26379`]);
-    new ExporterPasswords(settings, passwords, Passwords.none(), say).tend(0);
+    new ExporterPasswords(settings, passwords, Passwords.none(), say).tick(0);
     expect(Object.keys(read())).toEqual([`redis://${local}:6379`]);
   });
 
@@ -66,14 +66,14 @@ describe('the passwords of an exporter', () => {
     const { settings, passwords, read, say, local } = stage();
     const asked = await exporter(local);
     const told = new ExporterPasswords(settings, passwords, passwords, say);
-    told.tend(0);
-    await until(() => told.tend(0) === Infinity, 'the exporter is told');
+    told.tick(0);
+    await until(() => told.tick(0) === Infinity, 'the exporter is told');
     expect(asked).toEqual(['GET /-/reload']);
-    expect(told.tend(60_000)).toBe(Infinity);
+    expect(told.tick(60_000)).toBe(Infinity);
     passwords.putInForce('new', 'old "quoted"');
-    told.tend(120_000);
+    told.tick(120_000);
     expect(Object.values(read())).toEqual(['new', 'new']);
-    await until(() => told.tend(120_000) === Infinity, 'the exporter is told of the change');
+    await until(() => told.tick(120_000) === Infinity, 'the exporter is told of the change');
     expect(asked).toHaveLength(2);
   });
 
@@ -81,13 +81,13 @@ describe('the passwords of an exporter', () => {
     const { settings, passwords, say, local } = stage();
     let now = 0;
     const told = new ExporterPasswords(settings, passwords, passwords, say);
-    expect(told.tend(now)).toBe(1000);
-    expect(told.tend(500)).toBe(1000);
+    expect(told.tick(now)).toBe(1000);
+    expect(told.tick(500)).toBe(1000);
     let status = 500;
     const asked = await exporter(local, () => status);
     const again = () => {
       now += 1000;
-      return told.tend(now);
+      return told.tick(now);
     };
     await until(() => again() !== Infinity && asked.length > 0, 'it is asked again');
     status = 200;
@@ -98,10 +98,10 @@ describe('the passwords of an exporter', () => {
     const { settings, passwords, read, said, say, file } = stage();
     const told = new ExporterPasswords(settings, passwords, passwords, say);
     rmSync(dirname(file), { recursive: true });
-    expect(told.tend(0)).toBe(1000);
+    expect(told.tick(0)).toBe(1000);
     expect(said).toEqual([expect.stringContaining('error volume: ')]);
     mkdirSync(dirname(file));
-    told.tend(1000);
+    told.tick(1000);
     expect(Object.values(read())).toHaveLength(2);
   });
 
@@ -109,6 +109,6 @@ describe('the passwords of an exporter', () => {
     const { passwords, say } = stage();
     const settings = readSettings(environment());
     prepareExporter(settings, say);
-    expect(new ExporterPasswords(settings, passwords, passwords, say).tend(0)).toBe(Infinity);
+    expect(new ExporterPasswords(settings, passwords, passwords, say).tick(0)).toBe(Infinity);
   });
 });

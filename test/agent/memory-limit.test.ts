@@ -16,10 +16,10 @@ it('asks the server’s container for its memory limit, and says once that it is
   /** The file as the launcher writes it, then a look a minute later. */
   const answers = (text: string, minute: number) => {
     writeFileSync(join(context.settings.runDir, 'redis.limit'), text);
-    limit.tend(now + minute * 60_000);
+    limit.tick(now + minute * 60_000);
     return limit.status;
   };
-  limit.tend(now);
+  limit.tick(now);
   expect(limit.status).toBeUndefined();
   expect(answers('max\n', 1)).toBeUndefined();
   expect(answers('', 2)).toBeUndefined();

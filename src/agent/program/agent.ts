@@ -36,7 +36,7 @@ const FRESH_MS = 5000;
 /** Something that is looked at again and again. */
 interface Chore {
   /** @returns when to look at it again */
-  tend(now: number): number;
+  tick(now: number): number;
 }
 
 /** The driver's host in a pod: files, containers, sockets and timers. */
@@ -186,7 +186,7 @@ export class Agent implements Host {
   look(known: MutableKnown, now: number): number {
     if (this.files.isUp(now)) this.lookAtFiles(known, now);
     let due = this.files.due;
-    for (const chore of this.chores) due = Math.min(due, chore.tend(now));
+    for (const chore of this.chores) due = Math.min(due, chore.tick(now));
     known.sentinelCpu = this.wire.sentinels.cpu;
     known.clientsDisconnected = this.wire.servers.disconnected;
     known.isProxied = now - this.proxyAskedAt < PROXY_FRESH_MS;

@@ -42,7 +42,7 @@ export class Agent implements Host, Wire<Question> {
   private readonly toSentinels = new Map<Address, Line>();
   private readonly lines: Line[] = [];
   /** What follows Secrets and votes. */
-  private readonly steps: readonly { tend(now: number): number }[];
+  private readonly steps: readonly { tick(now: number): number }[];
   private timer?: Timer;
   private stops = 0;
   private inbox: (() => void)[] = [];
@@ -227,7 +227,7 @@ export class Agent implements Host, Wire<Question> {
     known.handOverAsked = pod.run.handOverAsked ? (known.handOverAsked ?? now) : undefined;
     known.promoteOrdered = pod.run.promoteOrdered;
     // They are due once a second, and so at the next pass: none is made for them alone, to save time.
-    for (const step of this.steps) step.tend(now);
+    for (const step of this.steps) step.tick(now);
     return now + LOOK_AT_FILES_MS;
   }
 

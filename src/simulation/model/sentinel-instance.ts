@@ -120,7 +120,7 @@ export class Instance {
   }
 
   /** Makes the connection, notices that it was closed, and takes the answers that have come. */
-  tend(): void {
+  tick(): void {
     const { process, sentinel } = this;
     if (this.connected && (!process.alive || process.life !== this.life)) {
       if (sentinel.network.flows(sentinel.host, process.host, this.connectedAt)) this.disconnect();

@@ -125,7 +125,7 @@ export class Sentinel extends Process {
   }
 
   private handle(instance: Instance): void {
-    instance.tend();
+    instance.tick();
     if (!instance.disconnected) this.sendPeriodically(instance);
     if (this.tiltSince !== undefined) {
       if (this.now - this.tiltSince < this.world.engine.tiltPeriod) return;

@@ -98,7 +98,7 @@ describe('a Sentinel', () => {
     const { processes, context, master } = await topology();
     let told = 0;
     const events = sentinelEvents(context, () => told++);
-    const timer = setInterval(() => events.tend(context.clock.now()), 20);
+    const timer = setInterval(() => events.tick(context.clock.now()), 20);
     onTestFinished(() => clearInterval(timer));
     const [own] = processes as [EngineServer];
     const subscribed = async (one: EngineServer) => / sub=[1-9]/.test(String(await one.redis('CLIENT', 'LIST')));

@@ -26,8 +26,8 @@ export class StaleVotes implements StaleVotesHost {
   }
 
   /** @returns when to look at it again */
-  tend(now: number): number {
-    return this.driver.tend(now);
+  tick(now: number): number {
+    return this.driver.tick(now);
   }
 
   // What the driver asks of its host.

@@ -37,7 +37,7 @@ export class ExporterPasswords {
   ) {}
 
   /** @returns when to look again */
-  tend(now: number): number {
+  tick(now: number): number {
     const { exporter } = this.settings;
     if (!exporter) return Infinity;
     const wanted = this.map();

@@ -38,7 +38,7 @@ export class ListedChange {
   }
 
   /** @returns when to look again */
-  tend(now: number): number {
+  tick(now: number): number {
     if (this.looks.isUp(now)) {
       this.look();
       for (const part of this.parts()) this.tell(part);

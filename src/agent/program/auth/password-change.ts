@@ -62,8 +62,8 @@ export class PasswordChange implements PasswordHost {
   }
 
   /** @returns when to look at it again */
-  tend(now: number): number {
-    return this.driver.tend(now);
+  tick(now: number): number {
+    return this.driver.tick(now);
   }
 
   // What the driver asks of its host.

@@ -71,7 +71,7 @@ export class PasswordDriver {
   ) {}
 
   /** @returns when to look at it again */
-  tend(now: number): number {
+  tick(now: number): number {
     if (this.looks.isUp(now)) this.run(true);
     return this.looks.due;
   }

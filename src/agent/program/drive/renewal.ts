@@ -44,7 +44,7 @@ export class RenewalDriver {
   ) {}
 
   /** @returns when to look at it again */
-  tend(now: number): number {
+  tick(now: number): number {
     if (this.looks.isUp(now)) this.run(this.host.refresh(now));
     return this.looks.due;
   }

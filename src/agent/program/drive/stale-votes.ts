@@ -34,7 +34,7 @@ export class StaleVotesDriver {
   ) {}
 
   /** @returns when to look at it again */
-  tend(now: number): number {
+  tick(now: number): number {
     if (this.looks.isUp(now) && this.host.sentinelRuns) this.look();
     return this.looks.due;
   }

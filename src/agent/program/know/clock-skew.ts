@@ -30,7 +30,7 @@ export class Clocks {
   ) {}
 
   /** @returns when to look at it again */
-  tend(now: number): number {
+  tick(now: number): number {
     if (isDue(this.dueAt, FIRST_LOOK_MS, now)) {
       this.dueAt = now + (this.aheadMs === undefined ? FIRST_LOOK_MS : LOOK_MS);
       void this.compare();

@@ -33,7 +33,7 @@ export class MemoryLimit {
   ) {}
 
   /** @returns when to look at it again */
-  tend(now: number): number {
+  tick(now: number): number {
     if (this.looks.isUp(now)) this.look();
     return this.looks.due;
   }

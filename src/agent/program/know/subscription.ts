@@ -34,7 +34,7 @@ export class Subscription {
   }
 
   /** @returns when to look at it again */
-  tend(now: number): number {
+  tick(now: number): number {
     const pause = this.link.standingSince === undefined ? RECONNECT_MS : PING_MS;
     if (now < this.attemptAt + pause) return this.attemptAt + pause;
     if (this.pinging) this.link.giveUp();

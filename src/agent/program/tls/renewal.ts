@@ -60,8 +60,8 @@ export class Renewal implements RenewalHost {
   }
 
   /** @returns when to look at it again */
-  tend(now: number): number {
-    return this.driver.tend(now);
+  tick(now: number): number {
+    return this.driver.tick(now);
   }
 
   // What the driver asks of its host.
