@@ -18,8 +18,9 @@ function idle(me: string, props = {}) {
 
 describe('an idle topology in good health', () => {
   it.each([
-    // own INFO and three Sentinels' views once a second, WAIT four times.
-    { me: 's0', strict: true, asked: { info: 60, view: 180, confirmed: 240, position: 0, replicas: 0 } },
+    // Own INFO and the Sentinels' views once a second. A strict master sends WAIT four times a second, and the driver asks
+    // what is due within 0.25 s along with that: so every 0.75 s.
+    { me: 's0', strict: true, asked: { info: 80, view: 240, confirmed: 240, position: 0, replicas: 0 } },
     { me: 's0', strict: false, asked: { info: 60, view: 180, confirmed: 0, position: 0, replicas: 0 } },
     { me: 's1', strict: true, asked: { info: 60, view: 60, confirmed: 0, position: 0, replicas: 0 } },
     { me: 's2', strict: false, asked: { info: 60, view: 60, confirmed: 0, position: 0, replicas: 0 } },

@@ -8,7 +8,8 @@ import { Play, playAgent } from './play.js';
 function busy(props: SceneProps = {}, seenAsMaster = true): Play<BusyMemory> {
   const scene = new Scene(props);
   scene.says(scene.plan.me, 'busy');
-  scene.busySince = scene.now;
+  scene.runsScript = true;
+  scene.ask('info', scene.plan.me);
   const next = counter();
   return new Play<BusyMemory>(scene, {}, (known, memory) => decideBusy(known, memory, seenAsMaster, next));
 }
@@ -48,9 +49,10 @@ describe('a master that runs a long script', () => {
 
   it('has its Sentinels told again the next time', () => {
     const scenario = busy().run(3000);
-    scenario.scene.says('s0', { role: 'master' }).busySince = undefined;
+    scenario.scene.says('s0', { role: 'master' }).runsScript = false;
     scenario.run(3000);
-    scenario.scene.busySince = scenario.scene.now;
+    scenario.scene.runsScript = true;
+    scenario.scene.ask('info', 's0');
     scenario.run(3000);
     expect(done(scenario)).toEqual(['0 set-down-after of all 23000', '6 set-down-after of all 23000']);
   });

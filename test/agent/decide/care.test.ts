@@ -20,6 +20,12 @@ function replicaOf(what: Partial<ServerInfo> = {}, props: SceneProps = {}) {
   return new Scene({ me: 's1', ...props }).says('s1', what).askAll();
 }
 
+/** Others bring news all the time, so it decides often. */
+function withNews(scene: Scene): Scene {
+  scene.goesOn = () => scene.driver.changed();
+  return scene;
+}
+
 const COMPLETE: Order[] = [
   { do: 'set-fact', fact: 'incomplete', holds: false },
   { do: 'set-fact', fact: 'outdated', holds: false },
@@ -43,15 +49,11 @@ describe('a replica', () => {
   });
 
   it('is given its priority again after a second when nothing came of it, and not with each look', () => {
-    const scenario = play(replicaOf({ priority: 0 }));
+    const scenario = play(withNews(replicaOf({ priority: 0 })));
     scenario.onOrder = () => true;
-    // Others bring news all the time, so it decides often.
-    scenario.scene.goesOn = () => {
-      scenario.scene.hasNews = true;
-    };
     scenario.run(3500);
-    expect(scenario.orders('set-priority').length).toBeGreaterThanOrEqual(3);
-    expect(scenario.orders('set-priority').length).toBeLessThanOrEqual(4);
+    // A driver that is awake asks a quarter of a second early: at 0, 0.75, 1.5, 2.25 and 3 s.
+    expect(scenario.orders('set-priority')).toHaveLength(5);
     expect(scenario.said.length).toBe(scenario.orders('set-priority').length);
   });
 
@@ -67,7 +69,7 @@ describe('a replica', () => {
     const scene = replicaOf();
     const scenario = play(scene);
     scene.sentinelsSay({ master: 's1', epoch: EPOCH + 1 }).ask('view', scenario.scene.plan.nearest);
-    expect(scenario.run(1).needs.own).toBe(0);
+    expect(scenario.until(() => scenario.decisions > 0, 10).needs.own).toBe(0);
     const looks = scene.asked.info ?? 0;
     scenario.run(500);
     expect((scene.asked.info ?? 0) - looks).toBeLessThanOrEqual(2);
@@ -206,7 +208,7 @@ describe('the mark', () => {
   const SLACK = 1;
 
   it('is written once a second while there are writes', () => {
-    const scene = new Scene();
+    const scene = withNews(new Scene());
     const scenario = play(scene);
     for (let second = 0; second < 20; second++) {
       scene.says('s0', { changes: 1000 * second, offset: 5000 * second });
@@ -220,7 +222,7 @@ describe('the mark', () => {
 
   // The driver asks up to a quarter of a second before it is due, with whatever else it asks then.
   it('is written with each look while there are writes, though the looks come early', () => {
-    const scene = new Scene();
+    const scene = withNews(new Scene());
     const scenario = play(scene);
     for (let look = 0; look < 20; look++) {
       scene.says('s0', { changes: 1000 * look, offset: 5000 * look }).ask('info', 's0');
@@ -229,18 +231,28 @@ describe('the mark', () => {
     expect(scenario.orders('mark').length).toBeGreaterThanOrEqual(20 - SLACK);
   });
 
+  // Writes are no news, so an answer is decided on only at the next look. The one asked along with a mark is too old by then.
+  it('is written with every second look where nothing else is going on', () => {
+    const scene = new Scene();
+    scene.goesOn = () => scene.says('s0', { changes: scene.now });
+    const marks = play(scene)
+      .run(7000)
+      .given.filter(({ order }) => order.do === 'mark');
+    expect(marks.map(({ at }) => Math.round(at / 1000))).toEqual([0, 2, 4, 6]);
+  });
+
   it('is not taken for a write, however often it decides', () => {
     const scene = new Scene();
     const scenario = play(scene);
     for (let look = 0; look < 90; look++) {
-      scene.hasNews = true;
+      scene.driver.changed();
       scenario.run(100);
     }
     expect(scenario.orders('mark')).toHaveLength(1);
   });
 
   it('is written again when nothing came of it', () => {
-    const scenario = play(new Scene());
+    const scenario = play(withNews(new Scene()));
     scenario.onOrder = (order) => order.do === 'mark';
     scenario.run(5500);
     expect(scenario.orders('mark').length).toBeGreaterThanOrEqual(5);

@@ -71,7 +71,6 @@ describe('one that is outvoted', () => {
     scenario.until(() => scenario.orders('ask-votes').length > 0, 1000);
     scenario.run(100);
     scene.vote('q2', { order: 1, leader: 'id-q2', epoch: 6 });
-    scene.hasNews = true;
     expect(outcomeOf(scenario)).toEqual({ outcome: 'elected', epoch: 7 });
   });
 

@@ -147,8 +147,10 @@ describe('votes that are slow', () => {
     expect(scenario.at).toBeGreaterThanOrEqual(1000);
     const quick = play(new Scene());
     quick.votes = () => undefined;
-    quick.onOrder = (order) =>
-      order.do === 'ask-votes' && quick.scene.results.set(order.number, 'failed') !== undefined;
+    quick.onOrder = (order) => {
+      if (order.do === 'ask-votes') quick.scene.results.set(order.number, 'failed');
+      return order.do === 'ask-votes';
+    };
     expect(outcomeOf(quick)).toEqual({ outcome: 'lost', why: '0 of 3 Sentinels vote' });
     expect(quick.at).toBeLessThan(100);
   });
@@ -160,10 +162,22 @@ describe('votes that are slow', () => {
   ])('are good for nothing where this agent did not run for %s since it asked: it asks again', (_, props, ms, good) => {
     const scene = new Scene(props);
     const scenario = play(scene);
-    scenario.votes = (_sentinel, epoch) => {
+    scenario.votes = (sentinel, epoch) => {
+      // A vote counts only with the Sentinel's view, so that is asked before the agent stalls.
+      scene.ask('view', sentinel);
       if (epoch === 6) scene.ahead = ms;
       return MINE(epoch);
     };
     expect(outcomeOf(scenario)).toEqual({ outcome: 'elected', epoch: good ? 6 : 7 });
+  });
+
+  it('lose the election where this agent stalled before it had asked for the views that go with them', () => {
+    const scene = new Scene();
+    const scenario = play(scene);
+    scenario.votes = (_sentinel, epoch) => {
+      scene.ahead = 1100;
+      return MINE(epoch);
+    };
+    expect(outcomeOf(scenario)).toEqual({ outcome: 'lost', why: '0 of 3 Sentinels vote' });
   });
 });

@@ -180,7 +180,7 @@ describe('the fence of a strict master', () => {
     const scenario = play(scene).run(2000);
     scene.asked.view = 0;
     scene.goesOn = () => {
-      scene.hasNews = true;
+      scene.driver.changed();
     };
     scenario.run(BUSY_REPLICA_MS);
     expect(scenario.orders()).toEqual([]);

@@ -73,9 +73,10 @@ describe('the lease of a master', () => {
     const scenario = play({}, () => mayWrite).run(1000);
     const held = scenario.orders('hold-lease').at(-1);
     scenario.scene.results.set(held?.do === 'hold-lease' ? held.number : 0, 'done');
-    scenario.run(20);
+    scenario.until(() => scenario.why === 'the lease ran out', 20);
+    // The fence is up.
     mayWrite = false;
-    scenario.run(500);
+    expect(scenario.run(500).orders('end-lease')).toEqual([]);
     scenario.scene.says('s0', { role: 'replica', master: 's1' });
     expect(scenario.run(2000).orders('end-lease')).toEqual([{ do: 'end-lease', mayWrite: true }]);
   });

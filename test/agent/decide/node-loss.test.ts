@@ -1,24 +1,23 @@
 import { describe, expect, it } from 'vitest';
 import type { NodeLossMemory } from '../../../src/agent/program/decide/memory.js';
 import { decideNodeLoss } from '../../../src/agent/program/decide/node-loss.js';
-import { HeardLeases } from '../../../src/agent/program/drive/heard-leases.js';
 import { counter, Scene, type SceneProps } from './known.js';
 import { Play } from './play.js';
 
 /** s1's agent, which hears every 0.25 s that the lease of s0 is renewed, until `goOn` says no. */
 function play(props: SceneProps = {}) {
   const next = counter();
-  const leases = new HeardLeases();
+  let renewedAt = 0;
   const heard = { goesOn: true, machineAnswers: false };
   const scene = new Scene({ me: 's1', detectNodeLoss: true, ...props });
   scene.goesOn = () => {
-    if (heard.goesOn && scene.now - (leases.lease?.heardAt ?? 0) >= 250) leases.heard(scene.now);
+    if (!heard.goesOn || scene.now - renewedAt < 250) return;
+    renewedAt = scene.now;
+    scene.driver.leaseRenewed();
   };
   const scenario = new Play<NodeLossMemory>(scene, {}, (known, memory) => {
-    const step = decideNodeLoss({ ...known, lease: leases.lease }, memory, next);
-    leases.expectWithin(step.needs.lease, known.now);
-    const again = step.again ?? leases.lateAt - known.now;
-    return { ...step, again, needs: { own: 1000, nearest: 1000, ...step.needs } };
+    const step = decideNodeLoss(known, memory, next);
+    return { ...step, needs: { own: 1000, nearest: 1000, ...step.needs } };
   });
   scenario.onOrder = (order) => {
     if (order.do === 'probe' && heard.machineAnswers) scene.results.set(order.number, 'done');
@@ -101,7 +100,7 @@ describe('a replica whose master falls silent', () => {
     for (let minute = 0; minute < 10; minute++) {
       scenario.run(30_000);
       // As the driver does with results.
-      scene.results.clear();
+      scene.results.map.clear();
     }
     expect(scenario.said).toEqual([]);
     expect(scenario.run(30_000).orders('set-down-after')).toEqual([]);

@@ -3,12 +3,10 @@ import type { Known, Vote } from '../../../src/agent/program/decide/known.js';
 import type { Durable, Memory } from '../../../src/agent/program/decide/memory.js';
 import type { Needs, Order, Step } from '../../../src/agent/program/decide/orders.js';
 import { lineOf } from '../../../src/agent/program/events.js';
+import type { Player } from './host.js';
 import type { Scene } from './known.js';
 
 const UP = { subjectivelyDown: false, objectivelyDown: false, failoverInProgress: false };
-const TICK_MS = 10;
-/** A decision that says nothing of it is taken again after that, ms. */
-const SAFETY_NET_MS = 1000;
 
 export interface Given {
   /** ms since the beginning of the play. */
@@ -19,8 +17,8 @@ export interface Given {
 type Stepped<M> = Omit<Step<M>, 'why'> & { readonly why: unknown };
 
 /**
- * Plays time: what a decision needs is asked, answers come, it decides again when something new is known or when it wants to,
- * and what it orders is carried out as if all worked. `onOrder` may do otherwise.
+ * Has the driver of a scene run one decision, or all of them. What is ordered is carried out as if all worked; `onOrder` may do
+ * otherwise.
  */
 export class Play<M> {
   readonly given: Given[] = [];
@@ -33,8 +31,16 @@ export class Play<M> {
   /** What a Sentinel answers to one who asks for its vote. @default - it votes for whoever asks first in an epoch */
   votes?: (sentinel: string, epoch: number) => Omit<Vote, 'order'> | undefined;
   private readonly began: number;
-  private again = 0;
-  private decidedAt = Number.NEGATIVE_INFINITY;
+  /** The last one that this play took. */
+  private decision?: Decision;
+  private readonly player: Player = {
+    decide: (known, memory) => this.decide(known, memory),
+    say: (event) => this.said.push(lineOf(event)),
+    carryOut: (order) => {
+      this.given.push({ at: this.at, order });
+      if (!this.onOrder(order)) this.obey(order);
+    },
+  };
 
   constructor(
     readonly scene: Scene,
@@ -60,64 +66,35 @@ export class Play<M> {
 
   /** Plays until that is so, or for so long. */
   until(isSo: () => boolean, ms: number): this {
-    const end = this.scene.now + ms;
-    while (!isSo() && this.scene.now < end) {
-      this.turn();
-      this.scene.advance(TICK_MS);
+    const { scene } = this;
+    const { host, driver } = scene;
+    const end = scene.now + ms;
+    host.player = this.player;
+    // The play begins, or the driver has gone on without it.
+    if (driver.decision !== this.decision) driver.changed();
+    while (!isSo() && scene.now < end) {
+      host.settle();
+      if (!isSo()) scene.moveOn(end);
     }
+    host.player = undefined;
     return this;
   }
 
-  private turn(): void {
-    const { scene } = this;
-    this.askWhatIsNeeded();
-    const isNew = scene.hasNews;
-    scene.hasNews = false;
-    if (!isNew && scene.now - this.decidedAt < this.again && this.decisions > 0) return;
-    const { memory, orders, needs, say = [], why, again } = this.step(scene.known(), this.memory);
+  /** A single decision has a memory of its own kind, so the play keeps it and the driver's stays as it is. */
+  private decide(known: Known, driversMemory: Memory): Decision {
+    const { memory, orders, needs, say = [], why, again = Infinity } = this.step(known, this.memory);
     this.memory = memory;
     this.needs = needs;
     this.why = why;
-    this.again = Math.min(again ?? SAFETY_NET_MS, SAFETY_NET_MS);
-    this.decidedAt = scene.now;
     this.decisions++;
-    this.said.push(...say.map(lineOf));
-    for (const order of orders) {
-      this.given.push({ at: this.at, order });
-      if (!this.onOrder(order)) this.carryOut(order);
-    }
+    this.decision = { memory: driversMemory, orders, needs, say, why: {}, again };
+    return this.decision;
   }
 
-  private askWhatIsNeeded(): void {
-    const { scene, needs } = this;
-    const { plan, now } = scene;
-    const ask = (kind: 'info' | 'position' | 'view' | 'replicas', addresses: readonly string[], age?: number) => {
-      for (const address of addresses) {
-        if (age === undefined || now - scene.askedAt(kind, address) < age) continue;
-        scene.ask(kind, address);
-      }
-    };
-    const others = plan.servers.filter((address) => address !== plan.me);
-    if (plan.hasServer) ask('info', [plan.me], needs.own);
-    ask('info', others, needs.servers);
-    ask('position', plan.servers, needs.positions);
-    ask('view', [plan.nearest], needs.nearest);
-    ask('view', plan.sentinels, needs.sentinels);
-    ask('replicas', [plan.nearest], needs.replicas);
-    ask('replicas', plan.sentinels, needs.allReplicas);
-    const confirmedAt = scene.confirmed?.askedAt ?? Number.NEGATIVE_INFINITY;
-    if (needs.confirmed !== undefined && now - confirmedAt >= needs.confirmed && scene.server.state === 'running') {
-      scene.confirm();
-    }
-    scene.advance(0);
-  }
-
-  private carryOut(order: Order): void {
+  private obey(order: Order): void {
     const { scene } = this;
     const { plan } = scene;
-    const done = (number: number | undefined) => {
-      if (number !== undefined) scene.results.set(number, 'done');
-    };
+    const done = (number: number | undefined) => scene.results.set(number, 'done');
     switch (order.do) {
       case 'start-server':
         scene.serverIs('running');
@@ -137,6 +114,7 @@ export class Play<M> {
               ? { role: 'replica', master: order.master, linkUp: false, heardMs: Infinity }
               : { role: 'replica', master: order.master, linkUp: true, heardMs: 0, linkDownMs: 0 },
         );
+        scene.driver.peers.expireServer(order.server);
         done(order.number);
         break;
       case 'mark':
@@ -172,8 +150,5 @@ export class Play<M> {
 
 /** The whole agent. */
 export function playAgent(scene: Scene, durable: Partial<Durable> = {}): Play<Memory> {
-  return new Play<Memory>(scene, newMemory(durable), (known, memory): Stepped<Memory> => {
-    const decision: Decision = decide(known, memory);
-    return decision;
-  });
+  return new Play<Memory>(scene, newMemory(durable), decide);
 }

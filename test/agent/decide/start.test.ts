@@ -379,8 +379,10 @@ describe('the first start of all', () => {
 
   it('waits as long as no majority has noted it, and tells them again', () => {
     const scenario = play(scene);
-    scenario.onOrder = (order) =>
-      order.do === 'announce' && scene.results.set(order.number as number, 'done') !== undefined;
+    scenario.onOrder = (order) => {
+      if (order.do === 'announce') scene.results.set(order.number, 'done');
+      return order.do === 'announce';
+    };
     scenario.run(10_000);
     expect(startOf(scenario.orders())).toBeUndefined();
     expect(scenario.orders('announce').length).toBeGreaterThan(3);

@@ -122,10 +122,9 @@ describe('a replica whose master is considered down by a majority', () => {
     const scene = lost();
     const scenario = play(scene);
     scenario.onOrder = (order) => {
-      if (order.do === 'follow' && order.server === 's2') scene.says('s2', { role: 'master' });
-      return (
-        order.do === 'follow' && order.server === 's2' && scene.results.set(order.number ?? 0, 'done') !== undefined
-      );
+      if (order.do !== 'follow' || order.server !== 's2') return false;
+      scene.says('s2', { role: 'master' }).results.set(order.number, 'done');
+      return true;
     };
     scenario.run(3000);
     expect(scenario.orders('announce')).toEqual([]);

@@ -25,9 +25,10 @@ export class Peers<Question> {
   readonly sentinels = new Map<Address, SentinelState>();
   /** The newest finished round of PUBLISH and WAIT. */
   confirmed?: Confirmed;
+  /** Everybody who is asked. */
+  readonly all: readonly Peer<Question>[];
   private readonly ofServers: readonly Peer<Question>[];
   private readonly ofSentinels: readonly Peer<Question>[];
-  private readonly all: readonly Peer<Question>[];
   private readonly nearest?: Peer<Question>;
   /** The server of this pod, where it has one. */
   private readonly own?: Peer<Question>;
