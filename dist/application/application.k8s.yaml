@@ -737,7 +737,7 @@ spec:
               - configMap:
                   name: application-config-401fffd4
               - configMap:
-                  name: application-agent-dcc181fa
+                  name: application-agent-087c74ad
         - name: auth
           secret:
             defaultMode: 288

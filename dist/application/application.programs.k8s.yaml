@@ -5,7 +5,7 @@ metadata:
     app.kubernetes.io/instance: application
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
-  name: application-agent-dcc181fa
+  name: application-agent-087c74ad
 data:
   agent.cjs: |
     "use strict";var Nt=require("node:fs"),fs=require("node:path");var Sr=require("node:path");var qd={};function h(t,e=qd,n=""){return{name:t,fields:e,text:n}}function bs({name:t,fields:e,text:n}){let r=t;for(let[s,o]of Object.entries(e))o!==void 0&&(r+=
@@ -752,19 +752,20 @@ data:
     max(n,this.isStanding?this.props.minPause??Hf:this.reconnectPause(r));if(!s.inFlight){let i=s.attemptAt+o;if(!Pe(i,n,r))return i;this.ask(s,r,!0)}return s.dueAt=
     s.attemptAt+o,s.dueAt>r?s.dueAt:Number.POSITIVE_INFINITY}expire(e){let n=this.asking.get(e);n&&(n.attemptAt=-1/0)}tick(e){let[n]=this.open,{seen:r,standingOnly:s}=this.
     props;if(n===void 0&&this.silentSince===void 0&&this.connectingSince===void 0)return r.pendingSince=void 0,Number.POSITIVE_INFINITY;let o=this.line.standingSince;
-    return n!==void 0&&e-Math.max(n,o??n)>=et&&(this.silentSince??=this.pendingSince(e),this.line.giveUp()),r.pendingSince=this.pendingSince(e),s&&o===void 0&&this.
-    connectingSince!==void 0?this.connectingSince+et:n===void 0?Number.POSITIVE_INFINITY:Math.max(n,o??n)+et}reconnectPause(e){return this.props.reconnectPause?.(e)??
-    Kf}pendingSince(e){if(this.silentSince!==void 0)return this.silentSince;let[n]=this.open;if(!this.props.standingOnly)return n;let r=this.line.standingSince;if(r!==
-    void 0)return n===void 0?void 0:Math.max(n,r);if(!(this.connectingSince===void 0||e-this.connectingSince<et))return this.connectingSince+et}ask(e,n,r){e.attemptAt=
-    n,e.inFlight=!0,this.isStanding||(this.connectingSince??=n),this.open.push(n),this.props.seen.pendingSince=this.pendingSince(n),this.line.ask(e.question,n,s=>{e.
-    inFlight=!1,this.close(n),s==="again"?this.ask(e,this.props.now(),r):s==="closed"&&r?this.ask(e,this.props.now(),!1):this.conclude(e,n,s)})}close(e){this.open.length===
-    1?this.open.pop():this.open.splice(this.open.indexOf(e),1)}conclude(e,n,r){let{seen:s,standingOnly:o}=this.props,i=this.props.now();if(r==="silent"&&o){if(this.
-    connectingSince!==void 0&&i-this.connectingSince<et){this.props.changed();return}}else r==="silent"?this.silentSince??=n:(this.silentSince=void 0,this.connectingSince=
-    void 0);s.busySince=r==="script"?s.busySince??n:void 0;let a=Bf(r),d=r!=="same"||s.contact!==a;s.contact=a,s.askedAt=n,r!=="silent"&&(s.answeredAt=i),s.pendingSince=
-    this.pendingSince(i),d||i>=e.dueAt?this.props.changed():this.props.unchanged()}};function Bf(t){return t==="same"?"answered":t==="closed"||t==="script"?"busy":t}var nt=Number.NEGATIVE_INFINITY;function Oa(){return{contact:"unknown",askedAt:nt,answeredAt:void 0,pendingSince:void 0,info:void 0,infoAt:nt,position:void 0,positionAt:nt}}
+    if(n!==void 0&&e-Math.max(n,o??n)>=et&&(this.silentSince??=this.pendingSince(e),this.line.giveUp()),r.pendingSince=this.pendingSince(e),s&&o===void 0&&this.connectingSince!==
+    void 0){let i=this.connectingSince+et;if(i>e)return i}return n===void 0?Number.POSITIVE_INFINITY:Math.max(n,o??n)+et}reconnectPause(e){return this.props.reconnectPause?.(
+    e)??Kf}pendingSince(e){if(this.silentSince!==void 0)return this.silentSince;let[n]=this.open;if(!this.props.standingOnly)return n;let r=this.line.standingSince;
+    if(r!==void 0)return n===void 0?void 0:Math.max(n,r);if(!(this.connectingSince===void 0||e-this.connectingSince<et))return this.connectingSince+et}ask(e,n,r){e.
+    attemptAt=n,e.inFlight=!0,this.isStanding||(this.connectingSince??=n),this.open.push(n),this.props.seen.pendingSince=this.pendingSince(n),this.line.ask(e.question,
+    n,s=>{e.inFlight=!1,this.close(n),s==="again"?this.ask(e,this.props.now(),r):s==="closed"&&r?this.ask(e,this.props.now(),!1):this.conclude(e,n,s)})}close(e){this.
+    open.length===1?this.open.pop():this.open.splice(this.open.indexOf(e),1)}conclude(e,n,r){let{seen:s,standingOnly:o}=this.props,i=this.props.now();if(r==="silent"&&
+    o){if(this.connectingSince!==void 0&&i-this.connectingSince<et){this.props.changed();return}}else r==="silent"?this.silentSince??=n:(this.silentSince=void 0,this.
+    connectingSince=void 0);s.busySince=r==="script"?s.busySince??n:void 0;let a=Bf(r),d=r!=="same"||s.contact!==a;s.contact=a,s.askedAt=n,r!=="silent"&&(s.answeredAt=
+    i),s.pendingSince=this.pendingSince(i),d||i>=e.dueAt?this.props.changed():this.props.unchanged()}};function Bf(t){return t==="same"?"answered":t==="closed"||t===
+    "script"?"busy":t}var nt=Number.NEGATIVE_INFINITY;function Oa(){return{contact:"unknown",askedAt:nt,answeredAt:void 0,pendingSince:void 0,info:void 0,infoAt:nt,position:void 0,positionAt:nt}}
     function Pa(){return{contact:"unknown",askedAt:nt,answeredAt:void 0,pendingSince:void 0,view:void 0,viewAt:nt,vote:void 0,replicas:void 0,replicasAt:nt}}var Wf=15e3,Pn=class{constructor(e){this.props=e;let{plan:n}=e;this.ofServers=n.servers.map(r=>this.meetServer(r)),this.ofSentinels=n.sentinels.map(r=>this.meetSentinel(
     r)),this.nearest=this.ofSentinels[n.sentinels.indexOf(n.nearest)],n.hasServer&&(this.own=this.ofServers[n.servers.indexOf(n.me)],this.confirm=this.meetConfirmation()),
-    this.all=[...this.ofServers,...this.ofSentinels,...this.confirm?[this.confirm]:[]]}props;servers=new Map;sentinels=new Map;confirmed;ofServers;ofSentinels;all;nearest;own;confirm;confirmSeen={
+    this.all=[...this.ofServers,...this.ofSentinels,...this.confirm?[this.confirm]:[]]}props;servers=new Map;sentinels=new Map;confirmed;all;ofServers;ofSentinels;nearest;own;confirm;confirmSeen={
     contact:"unknown",askedAt:-1/0};ownProcess={state:"absent",since:-1/0};goneSince;get confirmPendingSince(){return this.confirmSeen.pendingSince}get busySince(){
     let{own:e,confirmSeen:n}=this;if(e===void 0)return;let[r,s]=e.seen.askedAt>=n.askedAt?[e.seen,n]:[n,e.seen];if(r.busySince!==void 0)return Math.min(r.busySince,
     s.busySince??r.busySince)}get awaitsOwn(){return this.own?.seen.pendingSince!==void 0||this.confirmSeen.pendingSince!==void 0}get ownIsStanding(){return this.own?.

@@ -853,7 +853,7 @@ spec:
               - configMap:
                   name: cache-config-c1657a8f
               - configMap:
-                  name: cache-agent-dcc181fa
+                  name: cache-agent-087c74ad
         - name: auth
           secret:
             defaultMode: 288

@@ -752,7 +752,7 @@ spec:
               - configMap:
                   name: development-config-a3124d19
               - configMap:
-                  name: development-agent-dcc181fa
+                  name: development-agent-087c74ad
         - name: auth
           secret:
             defaultMode: 288

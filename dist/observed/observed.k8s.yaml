@@ -823,7 +823,7 @@ spec:
               - configMap:
                   name: observed-config-7a5be011
               - configMap:
-                  name: observed-agent-dcc181fa
+                  name: observed-agent-087c74ad
         - name: auth
           secret:
             defaultMode: 288

@@ -737,7 +737,7 @@ spec:
               - configMap:
                   name: production-config-b38ba823
               - configMap:
-                  name: production-agent-dcc181fa
+                  name: production-agent-087c74ad
         - name: auth
           secret:
             defaultMode: 288

@@ -832,7 +832,7 @@ spec:
               - configMap:
                   name: secure-config-dc7589fe
               - configMap:
-                  name: secure-agent-dcc181fa
+                  name: secure-agent-087c74ad
         - name: auth
           secret:
             defaultMode: 288

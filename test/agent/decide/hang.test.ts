@@ -48,6 +48,20 @@ describe('a server that does not answer', () => {
     expect(after).toBeLessThanOrEqual(limit + 1100);
   });
 
+  it('keeps the agent no busier once its connection has been given up than before', () => {
+    const scenario = play(new Scene({ me: 's1' }), false).run(3000);
+    hang(scenario.scene);
+    const decisionsIn = (ms: number) => {
+      const { decisions } = scenario;
+      return scenario.run(ms).decisions - decisions;
+    };
+    scenario.run(1000);
+    const before = decisionsIn(3000);
+    scenario.run(20_000);
+    expect(before).toBeGreaterThan(0);
+    expect(decisionsIn(3000)).toBeLessThan(2 * before);
+  });
+
   it('is ended within max-lag and what the next question of 0.25 s takes, whenever it began', () => {
     for (let phase = 0; phase < 1000; phase += 90) {
       const scene = new Scene();

@@ -125,8 +125,11 @@ export class Peer<Question> {
       this.line.giveUp();
     }
     seen.pendingSince = this.pendingSince(now);
-    if (standingOnly && standing === undefined && this.connectingSince !== undefined)
-      return this.connectingSince + GIVE_UP_MS;
+    if (standingOnly && standing === undefined && this.connectingSince !== undefined) {
+      const countsAsSilentAt = this.connectingSince + GIVE_UP_MS;
+      // A time that has passed would have the driver wake up at once, again and again.
+      if (countsAsSilentAt > now) return countsAsSilentAt;
+    }
     return oldest === undefined ? Number.POSITIVE_INFINITY : Math.max(oldest, standing ?? oldest) + GIVE_UP_MS;
   }
 
