@@ -52,12 +52,12 @@ export class Agent implements Host, Wire<Question> {
     readonly world: World,
     readonly pod: Pod,
     readonly host: number,
-    { decide, steps = {} }: Differences,
+    { decide, driver = (props) => new Driver(props), steps = {} }: Differences,
   ) {
     this.plan = pod.plan;
     this.clock = world.newClock();
     const { serverContainer, sentinelContainer, data, sentinelState } = pod;
-    this.driver = new Driver({
+    this.driver = driver({
       host: this,
       plan: this.plan,
       wire: this,

@@ -3,13 +3,14 @@ import type { Plan } from '../../agent/program/decide/known.js';
 import type { decidePassword } from '../../agent/program/decide/password.js';
 import type { decideRenewal } from '../../agent/program/decide/renewal.js';
 import type { decideStaleVotes } from '../../agent/program/decide/stale-votes.js';
-import type { Decide } from '../../agent/program/drive/driver.js';
+import type { Decide, Driver, DriverProps } from '../../agent/program/drive/driver.js';
 import type { AgentEvent, EventFields } from '../../agent/program/events.js';
 import { Agent } from './agent.js';
 import { Checks } from './checks.js';
 import { Events } from './events.js';
 import { Branch, type Place } from './history.js';
 import { Ledger } from './ledger.js';
+import type { Question } from './line.js';
 import { Network } from './network.js';
 import { Pod } from './pod.js';
 import type { Peer } from './process.js';
@@ -25,6 +26,8 @@ import { Writer } from './writer.js';
 export interface Differences {
   /** In the place of the agents' decisions. */
   readonly decide?: Decide;
+  /** Makes each agent's driver, such as one that records what crosses its ports. */
+  readonly driver?: (props: DriverProps<Question>) => Driver<Question>;
   /** Agents take the time in which they did not run for the servers' silence. */
   readonly dishonestClock?: boolean;
   /** `replica-priority` of a server that starts. @default 0 */

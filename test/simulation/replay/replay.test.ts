@@ -1,0 +1,42 @@
+import { expect, it } from 'vitest';
+import type { AgentContext } from '../../../src/agent/program/agent-context.js';
+import { SocketWire } from '../../../src/agent/program/know/wire.js';
+import type { Choice } from '../../../src/simulation/model/setting.js';
+import { testContext } from '../../agent/support/test-context.js';
+import { share } from '../../support/long.js';
+import { type Recording, recordSeed } from './record.js';
+import { replay } from './replay.js';
+
+const SEEDS = Number(process.env.REPLAY_SEEDS || share(15));
+
+const wireOf = (context: AgentContext, { plan }: Recording) => new SocketWire({ ...context, plan });
+
+it.each<[string, Choice]>([
+  ['many faults', { severity: 'many' }],
+  ['detection of lost nodes', { severity: 'many', detectNodeLoss: true }],
+])(
+  `fed with the recorded answers, a pod's driver decides as the simulated one did: ${SEEDS} seeds with %s`,
+  (_, choice) => {
+    const context = testContext(['127.0.0.1']);
+    let decisions = 0;
+    for (let seed = 1; seed <= SEEDS; seed++) {
+      for (const life of recordSeed(seed, choice)) {
+        const count = () => {
+          decisions += replay(life, wireOf(context, life));
+        };
+        expect(count, `seed ${seed}, the agent of ${life.plan.me}`).not.toThrow();
+      }
+    }
+    // Three agents at least, each of which decides once a second at least, for a minute.
+    expect(decisions).toBeGreaterThan(SEEDS * 3 * 60);
+    console.log(`${SEEDS} seeds, ${decisions} decisions`);
+  },
+);
+
+it('a pod that reads an answer otherwise than the simulation is found out', () => {
+  const context = testContext(['127.0.0.1']);
+  const mistaken = { ...context, memberNames: { ...context.memberNames, canonical: () => '10.9.9.9' } };
+  const [life] = recordSeed(1, { severity: 'few' }) as [Recording];
+  expect(() => replay(life, wireOf(context, life))).not.toThrow();
+  expect(() => replay(life, wireOf(mistaken, life))).toThrow(/^entry \d+ differs/);
+});

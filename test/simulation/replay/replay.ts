@@ -1,0 +1,119 @@
+import { Clock } from '../../../src/agent/program/clock.js';
+import { decide } from '../../../src/agent/program/decide/agent.js';
+import { Driver, type Host } from '../../../src/agent/program/drive/driver.js';
+import type { End, Line, LineEvents } from '../../../src/agent/program/drive/line.js';
+import type { Wire } from '../../../src/agent/program/drive/wire.js';
+import type { Question } from '../../../src/agent/program/know/resp-line.js';
+import { essenceOf, type Looked, type Recording } from './record.js';
+import { replyTo, type Said } from './replies.js';
+import { Player } from './tape.js';
+
+/**
+ * Feeds a recorded life to a new driver that has a pod's questions: these read the answers as Redis would put them, and tell by
+ * themselves what is news.
+ *
+ * @param pod the wire of a pod; only its questions are used
+ * @returns how many decisions were taken
+ * @throws at the first decision, question or timer that differs from the recorded one
+ */
+export function replay({ plan, known, recalled, tape }: Recording, pod: Wire<Question>): number {
+  const player = new Player(tape);
+  let decisions = 0;
+  const driver: Driver<Question> = new Driver({
+    plan,
+    known,
+    recalled,
+    host: playedHost(player, () => driver),
+    wire: playedWire(player, pod),
+    decide: (now, memory) => {
+      const decision = decide(now, memory);
+      player.call('decision', essenceOf(decision));
+      decisions++;
+      return decision;
+    },
+  });
+  const { peers, results } = driver;
+  player.input('pass', driver.pass.bind(driver));
+  player.input('changed', driver.changed.bind(driver));
+  player.input('leaseRenewed', driver.leaseRenewed.bind(driver));
+  player.input('expireServer', peers.expireServer.bind(peers));
+  player.input('expireNearest', peers.expireNearest.bind(peers));
+  player.input('result', results.set.bind(results));
+  player.playToEnd();
+  return decisions;
+}
+
+function playedHost(player: Player, driver: () => Driver<Question>): Host {
+  return {
+    clock: Object.assign(new Clock(), {
+      now: () => player.call<number>('now'),
+      realNow: () => player.call<number>('realNow'),
+    }),
+    soon: (run) => {
+      player.input('soon', run);
+      player.call('soon');
+    },
+    sleep: (ms, run) => {
+      player.input('wake', run);
+      player.call('sleep', ms);
+    },
+    look: (known, now) => {
+      const { due, facts, votes } = player.call<Looked>('look', now);
+      Object.assign(known, facts);
+      for (const [place, seen] of [...driver().peers.sentinels.values()].entries()) seen.vote = votes[place];
+      return due;
+    },
+    carryOut: (order) => player.call('carryOut', order),
+    remember: (durable) => player.call('remember', durable),
+    say: () => {},
+    decided: () => {},
+  };
+}
+
+function playedWire(player: Player, pod: Wire<Question>): Wire<Question> {
+  const kinds = new Map<Question, string>();
+  const line = (name: string, events: LineEvents): Line<Question> => {
+    player.input(`${name} ready`, events.onReady);
+    player.input(`${name} lost`, events.onLost);
+    return {
+      get standingSince() {
+        return player.call<number | undefined>('standingSince', name);
+      },
+      giveUp: () => player.call('giveUp', name),
+      ask: (question, askedAt, done) => {
+        const asked = `${name} ${kinds.get(question)}`;
+        player.input(asked, (end: End, said: Said) => {
+          done(end === 'answered' || end === 'same' ? answer(question, askedAt, said) : end);
+        });
+        player.call('ask', asked);
+      },
+    };
+  };
+  const named = <All extends Readonly<Record<string, Question>>>(all: All): All => {
+    for (const [kind, question] of Object.entries(all)) kinds.set(question, kind);
+    return all;
+  };
+  return {
+    toServer: (address, purpose, events) => line(`${purpose} ${address}`, events),
+    toSentinel: (address, events) => line(`sentinel ${address}`, events),
+    // The models know nothing of disconnected clients, nor of a Sentinel's processor.
+    serverQuestions: (address, seen) => {
+      const { info, position } = pod.serverQuestions(address, seen);
+      return named({ info, position });
+    },
+    sentinelQuestions: (address, seen) => {
+      const { view, replicas } = pod.sentinelQuestions(address, seen);
+      return named({ view, replicas });
+    },
+    confirmQuestion: (confirmed) => named({ confirm: pod.confirmQuestion(confirmed) }).confirm,
+  };
+}
+
+function answer(question: Question, askedAt: number, said: Said): End {
+  const replies = question.commands().map((command) => replyTo(command, said));
+  const taken = question.take(replies.at(-1) ?? null, askedAt, replies.slice(0, -1));
+  // A pod asks a Sentinel once more when it learns of a failover. The models answer both at once.
+  if (taken === 'again') return answer(question, askedAt, said);
+  if (taken === 'same') return taken;
+  return taken ? 'answered' : 'busy';
+}

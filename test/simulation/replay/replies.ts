@@ -1,0 +1,93 @@
+import {
+  type MasterView,
+  type Position,
+  REPORTED_MASTER,
+  type SentinelSeen,
+  type ServerInfo,
+} from '../../../src/agent/program/decide/known.js';
+import { positionText } from '../../../src/agent/program/render/redis-conf.js';
+import type { Reply } from '../../../src/redis/outcome.js';
+
+/** What a simulated server or Sentinel has answered. */
+export interface Said {
+  readonly info?: ServerInfo;
+  readonly position?: Position;
+  readonly confirmedBy?: number;
+  readonly view?: MasterView;
+  readonly replicas?: SentinelSeen['replicas'];
+}
+
+/** The same as a real one puts it, in reply to that command. */
+export function replyTo(command: readonly string[], { info, position, confirmedBy, view, replicas }: Said): Reply {
+  const [name, what, setting = ''] = command;
+  if (name === 'INFO' && info) return infoText(info);
+  if (name === 'CONFIG') return [setting, position ? positionText(position) : ''];
+  if (name === 'WAIT' && confirmedBy !== undefined) return confirmedBy;
+  if (what === 'GET-MASTER-ADDR-BY-NAME' && view) return [view.master, '6379'];
+  if (what === 'MASTER' && view) return masterFields(view);
+  if (what === 'REPLICAS' && replicas) {
+    return [...replicas].map(([address, flags]) => replicaFields(address, flags, view?.hasLinkedReplica === true));
+  }
+  throw new Error(`the recording has no answer to ${command.join(' ')}`);
+}
+
+function infoText(info: ServerInfo): string {
+  const ofReplica = {
+    role: 'slave',
+    master_host: info.master,
+    master_link_status: info.linkUp ? 'up' : 'down',
+    master_last_io_seconds_ago: seconds(info.heardMs),
+    master_sync_in_progress: Number(info.syncing),
+    slave_repl_offset: info.offset,
+    ...(!info.linkUp && { master_link_down_since_seconds: seconds(info.linkDownMs) }),
+    slave_priority: info.priority,
+  };
+  const fields = {
+    loading: Number(info.loading),
+    rdb_changes_since_last_save: info.changes,
+    aof_rewrite_in_progress: Number(info.rewriting),
+    ...(info.role === 'master' ? { role: 'master', master_repl_offset: info.offset } : ofReplica),
+  };
+  const replicas = info.replicas.map(({ address, online, offset, lagMs }, index) => {
+    const state = online ? 'online' : 'wait_bgsave';
+    return `slave${index}:ip=${address},port=6379,state=${state},offset=${offset},lag=${seconds(lagMs)}`;
+  });
+  return [...Object.entries(fields).map(([name, value]) => `${name}:${value}`), ...replicas].join('\r\n');
+}
+
+/** INFO counts whole seconds, and -1 for never. */
+function seconds(ms: number): number {
+  return Number.isFinite(ms) ? Math.floor(ms / 1000) : -1;
+}
+
+function masterFields(view: MasterView): Reply {
+  const flags = [
+    view.subjectivelyDown && 's_down',
+    view.objectivelyDown && 'o_down',
+    'master',
+    view.failoverInProgress && 'failover_in_progress',
+  ];
+  return flat({
+    ip: view.master,
+    runid: view.met ? 'f'.repeat(40) : '',
+    flags: flags.filter(Boolean).join(','),
+    ...(view.failoverInProgress && { 'failover-state': view.elected ? 'select_slave' : 'wait_start' }),
+    'last-ok-ping-reply': view.heardMs,
+    'down-after-milliseconds': view.downAfter,
+    'config-epoch': view.epoch,
+  });
+}
+
+function replicaFields(address: string, flags: string, isLinked: boolean): Reply {
+  const all = flags.split(',');
+  return flat({
+    ip: address,
+    flags: all.filter((flag) => flag !== REPORTED_MASTER).join(','),
+    'role-reported': all.includes(REPORTED_MASTER) ? 'master' : 'slave',
+    'master-link-status': isLinked ? 'ok' : 'err',
+  });
+}
+
+function flat(fields: object): string[] {
+  return Object.entries(fields).flat().map(String);
+}
