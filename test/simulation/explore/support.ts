@@ -1,6 +1,6 @@
-import { type Room, type Shape, shapeOf } from '../../src/simulation/explore/shape.js';
-import { Topology } from '../../src/topology/topology.js';
-import { parseTopology } from '../../src/topology-file/load.js';
+import { type Room, type Shape, shapeOf } from '../../../src/simulation/explore/shape.js';
+import { Topology } from '../../../src/topology/topology.js';
+import { parseTopology } from '../../../src/topology-file/load.js';
 
 /** Of a topology file with that text. */
 export function shape(text: string, room: Room = {}): Shape {

@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest';
-import { runAgain } from '../../src/simulation/explore/again.js';
-import { CATALOGUE, findFault } from '../../src/simulation/explore/catalogue.js';
-import { measure, type Result } from '../../src/simulation/explore/measure.js';
-import { why } from '../../src/simulation/explore/why.js';
-import { CATALOGUE as ON_CLUSTER } from '../faults/catalogue.js';
+import { runAgain } from '../../../src/simulation/explore/again.js';
+import { CATALOGUE, findFault } from '../../../src/simulation/explore/catalogue.js';
+import { measure, type Result } from '../../../src/simulation/explore/measure.js';
+import { why } from '../../../src/simulation/explore/why.js';
+import { CATALOGUE as ON_CLUSTER } from '../../faults/catalogue.js';
 import { CONFIRMED, shape, UNCONFIRMED } from './support.js';
 
 const strict = shape('profile: strict');

@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
-import { agrees, extract, measuredOf } from '../../src/simulation/explore/measured.js';
-import committed from '../../src/simulation/explore/measured.json' with { type: 'json' };
+import { agrees, extract, measuredOf } from '../../../src/simulation/explore/measured.js';
+import committed from '../../../src/simulation/explore/measured.json' with { type: 'json' };
 import { shape } from './support.js';
 
 const run = (fault: string, writeOutage: number) => ({
@@ -16,7 +16,7 @@ const run = (fault: string, writeOutage: number) => ({
 
 describe('what was measured on the cluster', () => {
   it('is the record of the fault suite (npm run docs)', () => {
-    const report = readFileSync(new URL('../faults/measured/report.json', import.meta.url), 'utf8');
+    const report = readFileSync(new URL('../../faults/measured/report.json', import.meta.url), 'utf8');
     expect(extract(JSON.parse(report))).toEqual(committed);
   });
 
