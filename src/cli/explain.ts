@@ -3,7 +3,7 @@ import { entriesOf } from '../schema/mappings.js';
 import { nearest } from '../schema/nearest.js';
 import { pathsOf, placeOf } from '../schema/places.js';
 import type { Entry, JsonSchema } from '../schema/value-kind.js';
-import { GROUPS, topologyWords } from '../topology/words.js';
+import { GROUPS, topologyWords } from '../topology/keys.js';
 import { UsageError } from './command.js';
 
 /** All that is known of a key of a topology file, from the one place where the key stands. */

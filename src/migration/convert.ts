@@ -1,7 +1,7 @@
 import { clientLabels } from '../kube/labels.js';
 import { Names } from '../kube/names.js';
+import { GROUPS } from '../topology/keys.js';
 import type { TopologySettings } from '../topology/settings.js';
-import { GROUPS } from '../topology/words.js';
 import { Draft } from './draft.js';
 import type { Leads } from './origin.js';
 import { settle } from './settle.js';

@@ -1,8 +1,8 @@
 import { Reading } from '../schema/reading.js';
+import { topologyWords } from '../topology/keys.js';
 import type { NamedProps } from '../topology/props.js';
 import type { TopologySettings } from '../topology/settings.js';
 import { Topology } from '../topology/topology.js';
-import { topologyWords } from '../topology/words.js';
 import type { Draft, Place } from './draft.js';
 
 /** Faults of a topology cannot outnumber its places. */

@@ -1,5 +1,5 @@
 import type { JsonSchema } from '../schema/value-kind.js';
-import { topologyWords } from '../topology/words.js';
+import { topologyWords } from '../topology/keys.js';
 
 /** Where editors find it: in the package, and in a copy of this repository. */
 export const SCHEMA_FILE = 'docs/topology.schema.json';

@@ -7,7 +7,7 @@ import { parseAllDocuments } from 'yaml';
 import { allKeys, explain } from '../../src/cli/explain.js';
 import { topologyText } from '../../src/cli/init.js';
 import { Reading } from '../../src/schema/reading.js';
-import { topologyWords } from '../../src/topology/words.js';
+import { topologyWords } from '../../src/topology/keys.js';
 import { parseTopology } from '../../src/topology-file/load.js';
 import { contents, folderWith, HOME, MAIN, run } from './command.js';
 

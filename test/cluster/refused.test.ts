@@ -5,7 +5,7 @@ import { withoutNamespace } from '../../src/cli/diff/objects.js';
 import { FIXED } from '../../src/cli/diff/refused.js';
 import type { KubeObject } from '../../src/cli/manifests.js';
 import { objectsOf } from '../cli/diff/topologies.js';
-import { BARE, CHANGES } from '../manifests/every-word.js';
+import { BARE, CHANGES } from '../manifests/every-key.js';
 import { hasTime, namespaceOf } from './support/environment.js';
 import { Kubectl } from './support/kubectl.js';
 

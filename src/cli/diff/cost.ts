@@ -1,7 +1,7 @@
 import { amountOf } from '../../schema/quantities.js';
 import type { Rule } from './finding.js';
+import { roughly } from './phrases.js';
 import { claimsOf, storageOf, type TopologyManifest, type Workload } from './topology-manifest.js';
-import { roughly } from './words.js';
 
 /** What all pods of the topology reserve together; its Jobs end. */
 export const COST: readonly Rule[] = [

@@ -1,6 +1,6 @@
 import type { Rule } from './finding.js';
+import { roughly } from './phrases.js';
 import type { TopologyManifest } from './topology-manifest.js';
-import { roughly } from './words.js';
 
 /** A rule whose consequence is one sentence with the old and the new in it. */
 function rule(field: string, read: Rule['read'], say: (to: string, from: string) => string): Rule {

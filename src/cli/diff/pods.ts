@@ -2,8 +2,8 @@ import type { Component } from '../../kube/labels.js';
 import { recorded } from '../../simulation/explore/measured.js';
 import type { Rule, Sides } from './finding.js';
 import { templateText, textOf } from './normal.js';
+import { counted, inSeconds, listed } from './phrases.js';
 import type { Container, TopologyManifest, Workload } from './topology-manifest.js';
-import { counted, inSeconds, listed } from './words.js';
 
 /** Which pods are replaced, in which order, and what clients notice. */
 export const PODS: readonly Rule[] = [

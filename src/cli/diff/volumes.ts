@@ -1,8 +1,8 @@
 import type { Component } from '../../kube/labels.js';
 import type { Finding, Rule, Sides } from './finding.js';
 import { textOf } from './normal.js';
+import { roughly } from './phrases.js';
 import { type ClaimTemplate, claimsOf, storageOf, type TopologyManifest } from './topology-manifest.js';
-import { roughly } from './words.js';
 
 const FIELD = 'StatefulSet spec.volumeClaimTemplates';
 

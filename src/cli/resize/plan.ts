@@ -1,6 +1,6 @@
 import { textOf } from '../diff/normal.js';
+import { roughly } from '../diff/phrases.js';
 import { type ClaimTemplate, claimsOf, storageOf, type Workload } from '../diff/topology-manifest.js';
-import { roughly } from '../diff/words.js';
 import type { KubeObject } from '../manifests.js';
 
 /** A claim as the cluster has it. */

@@ -1,5 +1,5 @@
 import { LONGEST_TOPOLOGY_NAME } from '../../../kube/names.js';
-import { GROUPS } from '../../../topology/words.js';
+import { GROUPS } from '../../../topology/keys.js';
 import { MADE_BY } from '../../output.js';
 import type { Values } from './values.js';
 

@@ -1,9 +1,9 @@
 import { describe, expect, test } from 'vitest';
 import { topologyManifest } from '../../src/cli/manifests.js';
 import type { Entry } from '../../src/schema/value-kind.js';
-import { topologyWords } from '../../src/topology/words.js';
+import { topologyWords } from '../../src/topology/keys.js';
 import { parseTopology } from '../../src/topology-file/load.js';
-import { BARE, CHANGES } from './every-word.js';
+import { BARE, CHANGES } from './every-key.js';
 
 /** Every word that holds no further ones. */
 function leaves(entries: Readonly<Record<string, Entry<unknown>>>, path = ''): string[] {
