@@ -32,7 +32,7 @@ export default function application(app: App): Chart {
       },
     ],
   });
-  // Pod Security 'restricted' demands both, and the classes of cdk8s-plus have no word for either.
+  // Pod Security 'restricted' demands both, and the classes of cdk8s-plus have no prop for either.
   ApiObject.of(deployment).addJsonPatch(
     JsonPatch.add('/spec/template/spec/securityContext/seccompProfile', { type: 'RuntimeDefault' }),
     JsonPatch.add('/spec/template/spec/containers/0/securityContext/capabilities', { drop: ['ALL'] }),

@@ -18,7 +18,7 @@ export function clientVariables(facts: ClientFacts): Record<string, string> {
     REDIS_MASTER_NAME: facts.masterName,
     ...(master && { REDIS_MASTER: master, REDIS_MASTER_HOST: hostAndPort(master).host }),
     REDIS_CLIENT_LABEL: labels.join(','),
-    ...(users && { REDIS_USERS_JSON: JSON.stringify(users.map(userWords)), ...ofOne(users) }),
+    ...(users && { REDIS_USERS_JSON: JSON.stringify(users.map(userFields)), ...ofOne(users) }),
     ...(password && { REDIS_SECRET: password.name, REDIS_SECRET_KEY: password.key }),
     ...(sentinelPassword && {
       REDIS_SENTINEL_SECRET: sentinelPassword.name,
@@ -33,7 +33,7 @@ export function clientVariables(facts: ClientFacts): Record<string, string> {
   };
 }
 
-function userWords({ name, password }: ClientUser) {
+function userFields({ name, password }: ClientUser) {
   return { name, secret: password.name, key: password.key };
 }
 

@@ -58,7 +58,7 @@ export function hostVariable(ordinal: number): string {
  * that is restarted disturbs nobody.
  *
  * An agent may be away for longer: where it ends again and again, a kubelet lets it wait for minutes, and its server serves on.
- * So each server stands in the masters' backend twice. The second, `-last`, is whoever was master by its agent's last word,
+ * So each server stands in the masters' backend twice. The second, `-last`, is whoever was master by its agent's last answer,
  * however long ago; it is led to while no agent says that its server is master, and left as soon as one does.
  */
 export class ProxyConfig {

@@ -85,13 +85,13 @@ function backend(role: ProxyRole, { servers, clusterDomain, downAfterMs, tls }: 
     ...servers.map((server) => {
       const host = `${server}.${variable('NAMESPACE')}.svc.${clusterDomain}`;
       // With a dot at its end a resolver asks once.
-      return ['server', server, quoted(`${host}.:${REDIS_PORT}`), ...(tls ? tlsWords(host, tls) : [])].join(' ');
+      return ['server', server, quoted(`${host}.:${REDIS_PORT}`), ...(tls ? tlsOptions(host, tls) : [])].join(' ');
     }),
   ];
 }
 
 /** The full name is one that a certificate holds. */
-function tlsWords(host: string, { hasCertificate }: NonNullable<SidecarConfigProps['tls']>): string[] {
+function tlsOptions(host: string, { hasCertificate }: NonNullable<SidecarConfigProps['tls']>): string[] {
   const { ca, certificate } = SIDECAR_TLS_DIRS;
   return [
     `ssl verify required ca-file ../${ca}/${TLS_FILES.ca}`,

@@ -3,7 +3,7 @@
 //   rehearse.js   the rehearsal, which the command loads only when asked for it
 //   simulator.js  simulates a topology, likewise
 //   simulate.js   the agents' decisions in virtual time
-//   docs.js       writes into docs/ what the sources say of words, commands and the library
+//   docs.js       writes into docs/ what the sources say of keys, commands and the library
 //   lib/          the library with its type declarations; its peers stay what the application installed
 // All of it is CommonJS: node starts it some milliseconds sooner than ES modules, and most cdk8s apps are of that kind. The
 // library has a door for ES modules beside it, which leads to the same classes.

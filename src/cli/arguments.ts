@@ -81,16 +81,19 @@ function valueBehind(
   return value;
 }
 
-function checkOperands({ name, usage, operands: { kind, min, max, words } }: Command, given: readonly string[]): void {
+function checkOperands(
+  { name, usage, operands: { kind, min, max, choices } }: Command,
+  given: readonly string[],
+): void {
   const how = `usage: ${name}${usage === '' ? '' : ` ${usage}`}`;
   if (given.length > max) {
     const takes = max === 0 ? 'takes no arguments' : max === 1 ? `takes one ${kind}` : `takes at most ${max}`;
     throw new UsageError(`${name} ${takes}, got ${given.join(' ')}; ${how}`);
   }
   if (given.length < min) throw new UsageError(`${name} needs a ${kind}; ${how}`);
-  const wrong = words && given.find((word) => !words.includes(word));
-  if (wrong !== undefined && words) {
-    throw new UsageError(`${name} knows ${words.join(', ')}, got '${wrong}'${suggest(wrong, words)}`);
+  const wrong = choices && given.find((word) => !choices.includes(word));
+  if (wrong !== undefined && choices) {
+    throw new UsageError(`${name} knows ${choices.join(', ')}, got '${wrong}'${suggest(wrong, choices)}`);
   }
 }
 

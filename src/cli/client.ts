@@ -57,7 +57,7 @@ function environmentText(facts: ClientFacts, prefix: string, user?: string): str
   ].join('\n');
 }
 
-/** In the words that most charts of applications have for them. */
+/** By the keys that most charts of applications have for them. */
 function valuesText(facts: ClientFacts, prefix: string, user?: string): string {
   const { variables, secrets } = environmentOf(facts, prefix, user);
   const values = {

@@ -23,7 +23,7 @@ export interface Operands {
   readonly min: number;
   readonly max: number;
   /** All that can be given, of kind `word`. */
-  readonly words?: readonly string[];
+  readonly choices?: readonly string[];
 }
 
 export interface Option {

@@ -10,7 +10,7 @@ export function completionScript(shell: Shell, commands: readonly Command[]): st
 /** Words that may stand after a command. */
 function wordsOf({ options, operands }: Command): string[] {
   const names = [...options, ...COMMON_OPTIONS].flatMap(({ short, name }) => (short ? [short, name] : [name]));
-  return [...names, ...(operands.words ?? [])];
+  return [...names, ...(operands.choices ?? [])];
 }
 
 function takesFiles({ operands }: Command): boolean {
@@ -55,8 +55,12 @@ function zsh(commands: readonly Command[]): string {
       const behind = value ? `:${value}:${choices ? `(${choices.join(' ')})` : '_files'}` : '';
       return `${names}${single(`[${meaning.replaceAll(/[[\]]/g, '')}]${behind}`)}`;
     });
-    const { words } = command.operands;
-    const rest = words ? [single(`*:word:(${words.join(' ')})`)] : takesFiles(command) ? [single('*:file:_files')] : [];
+    const { choices } = command.operands;
+    const rest = choices
+      ? [single(`*:word:(${choices.join(' ')})`)]
+      : takesFiles(command)
+        ? [single('*:file:_files')]
+        : [];
     return `    ${command.name}) _arguments ${[...specs, ...rest].join(' ')} ;;`;
   });
   return `#compdef ${PROGRAM} ${SHORT}
@@ -92,7 +96,7 @@ function fish(commands: readonly Command[]): string {
         const value = option.choices ? ` -x -a ${single(option.choices.join(' '))}` : option.value ? ' -r' : '';
         return `complete -c ${PROGRAM} ${when} -l ${option.name.slice(2)}${short}${value} -d ${single(option.meaning)}`;
       }),
-      ...(operands.words ? [`complete -c ${PROGRAM} ${when} -f -a ${single(operands.words.join(' '))}`] : []),
+      ...(operands.choices ? [`complete -c ${PROGRAM} ${when} -f -a ${single(operands.choices.join(' '))}`] : []),
     ];
   });
   return `# fish completion of ${PROGRAM}\n${lines.join('\n')}\ncomplete -c ${SHORT} -w ${PROGRAM}\n`;

@@ -1,9 +1,9 @@
-import { FOREIGN_WORDS } from '../migration/answers.js';
+import { FOREIGN_KEYS } from '../migration/answers.js';
 import { entriesOf } from '../schema/mappings.js';
 import { nearest } from '../schema/nearest.js';
 import { pathsOf, placeOf } from '../schema/places.js';
 import type { Entry, JsonSchema } from '../schema/value-kind.js';
-import { GROUPS, topologyWords } from '../topology/keys.js';
+import { GROUPS, topologyKeys } from '../topology/keys.js';
 import { UsageError } from './command.js';
 
 /** All that is known of a key of a topology file, from the one place where the key stands. */
@@ -11,7 +11,7 @@ export interface Explanation {
   readonly key: string;
   readonly meaning: string;
   readonly type: string;
-  /** In words. */
+  /** In prose. */
   readonly default: string;
   readonly required: boolean;
   /** A line of a topology file. */
@@ -28,14 +28,14 @@ type Entries = Readonly<Record<string, Entry<unknown>>>;
  */
 export function explain(key: string): Explanation {
   const path = key.split('.');
-  let entries: Entries = topologyWords.entries;
+  let entries: Entries = topologyKeys.entries;
   let found: Entry<unknown> | undefined;
   let above: Entry<unknown> | undefined;
   const steps: Step[] = [];
-  for (const [depth, word] of path.entries()) {
-    found = Object.hasOwn(entries, word) ? entries[word] : undefined;
-    if (!found) throw unknown(path.slice(0, depth), word, Object.keys(entries), path);
-    steps.push({ word, beside: companion(word, above), inList: above !== undefined && 'isList' in above.kind });
+  for (const [depth, name] of path.entries()) {
+    found = Object.hasOwn(entries, name) ? entries[name] : undefined;
+    if (!found) throw unknown(path.slice(0, depth), name, Object.keys(entries), path);
+    steps.push({ name, beside: companion(name, above), inList: above !== undefined && 'isList' in above.kind });
     above = found;
     entries = entriesOf(found.kind);
   }
@@ -53,15 +53,15 @@ export function explain(key: string): Explanation {
 
 /** The keys at the top, by what they are about. */
 export function groups() {
-  return GROUPS.map(({ title, words }) => ({
+  return GROUPS.map(({ title, keys }) => ({
     title,
-    keys: Object.entries(words as Entries).map(([key, { meaning }]) => ({ key, meaning })),
+    keys: Object.entries(keys as Entries).map(([key, { meaning }]) => ({ key, meaning })),
   }));
 }
 
 /** Of all keys, with those below them. */
 export function allKeys(): string[] {
-  return pathsOf(topologyWords.entries).map((path) => path.join('.'));
+  return pathsOf(topologyKeys.entries).map((path) => path.join('.'));
 }
 
 export function explanationText({ key, meaning, type, default: byDefault, example, keys }: Explanation): string {
@@ -89,28 +89,27 @@ export function groupsText(): string {
 
 function unknown(
   above: readonly string[],
-  word: string,
+  name: string,
   known: readonly string[],
   path: readonly string[],
 ): UsageError {
-  const there = [...above, word].join('.');
-  const foreign = FOREIGN_WORDS.answer([...above, word]);
+  const there = [...above, name].join('.');
+  const foreign = FOREIGN_KEYS.answer([...above, name]);
   if (foreign !== undefined) return new UsageError(`'${there}' is unknown here: ${foreign}`);
-  const near = nearest(word, known);
+  const near = nearest(name, known);
   // Below a plain value there is nothing to be meant.
-  const elsewhere =
-    above.length > 0 && known.length === 0 ? undefined : placeOf(topologyWords.entries, path)?.join('.');
+  const elsewhere = above.length > 0 && known.length === 0 ? undefined : placeOf(topologyKeys.entries, path)?.join('.');
   const meant = near === undefined ? elsewhere : [...above, near].join('.');
   if (meant) return new UsageError(`'${there}' is unknown; did you mean '${meant}'?`);
   return new UsageError(
     known.length > 0
       ? `'${there}' is unknown; known are ${known.join(', ')}`
-      : `'${above.join('.')}' has no keys below it, got '${word}'`,
+      : `'${above.join('.')}' has no keys below it, got '${name}'`,
   );
 }
 
 interface Step {
-  readonly word: string;
+  readonly name: string;
   /** What must stand beside it. */
   readonly beside?: string;
   /** It is a key of a list's items. */
@@ -118,22 +117,22 @@ interface Step {
 }
 
 /** What is required stands beside a key; of several ways the first, beside one that is none of them. */
-function companion(word: string, above: Entry<unknown> | undefined): string | undefined {
+function companion(key: string, above: Entry<unknown> | undefined): string | undefined {
   if (!above) return undefined;
   const entries = entriesOf(above.kind);
   const names = 'ways' in above.kind ? (above.kind.ways as readonly string[]) : [];
-  const beside = names.includes(word) ? [] : names.slice(0, 1);
-  const needed = Object.keys(entries).filter((name) => name !== word && entries[name]?.required);
+  const beside = names.includes(key) ? [] : names.slice(0, 1);
+  const needed = Object.keys(entries).filter((name) => name !== key && entries[name]?.required);
   const texts = [...beside, ...needed].map((name) => `${name}: ${valueText(name, entries[name]?.kind.example ?? '')}`);
   return texts.length > 0 ? texts.join(', ') : undefined;
 }
 
 /** As it stands in a file, on one line: `persistence: { appendOnly: { fsync: always } }`. */
 function exampleLine(steps: readonly Step[], example: string): string {
-  const last = steps.at(-1)?.word ?? '';
+  const last = steps.at(-1)?.name ?? '';
   return steps.reduceRight(
-    (inner, { word, beside, inList }, depth) => {
-      const line = `${beside ? `${beside}, ` : ''}${word}: ${inner}`;
+    (inner, { name, beside, inList }, depth) => {
+      const line = `${beside ? `${beside}, ` : ''}${name}: ${inner}`;
       if (depth === 0) return line;
       return inList ? `[{ ${line} }]` : `{ ${line} }`;
     },
@@ -141,8 +140,8 @@ function exampleLine(steps: readonly Step[], example: string): string {
   );
 }
 
-function valueText(word: string, example: string): string {
-  const given = example.startsWith(`${word}: `) ? example.slice(word.length + 2) : example;
+function valueText(name: string, example: string): string {
+  const given = example.startsWith(`${name}: `) ? example.slice(name.length + 2) : example;
   // A text that would end where it does not.
   return /^[^[{"'].*(, |: |[{}[\]#])/.test(given) ? JSON.stringify(given) : given;
 }

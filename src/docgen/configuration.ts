@@ -5,15 +5,15 @@ import { GROUPS } from '../topology/keys.js';
 const MARKED = /<!-- keys -->[\s\S]*?<!-- end -->/;
 
 /** The page about configuration with its tables of keys as the props have them. */
-export function withWordTables(page: string): string {
+export function withKeyTables(page: string): string {
   if (!MARKED.test(page)) throw new Error('the page has no marks <!-- keys --> and <!-- end -->');
-  return page.replace(MARKED, () => `<!-- keys -->\n\n${wordTables()}\n\n<!-- end -->`);
+  return page.replace(MARKED, () => `<!-- keys -->\n\n${keyTables()}\n\n<!-- end -->`);
 }
 
 /** A table for each group of props. */
-function wordTables(): string {
-  return GROUPS.map(({ title, words }) => {
-    const rows = Object.entries(words).flatMap(([word, entry]) => rowsOf(word, entry));
+function keyTables(): string {
+  return GROUPS.map(({ title, keys }) => {
+    const rows = Object.entries(keys).flatMap(([key, entry]) => rowsOf(key, entry));
     return [`### ${title}`, '', '| key | meaning | example | default |', '|---|---|---|---|', ...rows].join('\n');
   }).join('\n\n');
 }

@@ -10,17 +10,17 @@ import { withAlertTable } from './alerts.js';
 import { librarySymbols } from './api.js';
 import { withApi } from './api-page.js';
 import { withCommands } from './commands.js';
-import { withWordTables } from './configuration.js';
+import { withKeyTables } from './configuration.js';
 import { jobOfPage, withSimulated } from './simulated.js';
 
-// What is written of the words of a topology, their tables in the documentation and their JSON Schema; what the commands and
+// What is written of the keys of a topology, their tables in the documentation and their JSON Schema; what the commands and
 // the library say of themselves; what the simulator knows of the record of the cluster, how the two compare, and pictures of
 // simulated runs.
 
 const ROOT = join(__dirname, '..');
 
 writeFileSync(join(ROOT, SCHEMA_FILE), `${JSON.stringify(topologyJsonSchema(), undefined, 2)}\n`);
-rewrite('docs/configuration.md', withWordTables);
+rewrite('docs/configuration.md', withKeyTables);
 rewrite('docs/api.md', (page) => withApi(page, librarySymbols(ROOT)));
 rewrite('docs/metrics.md', withAlertTable);
 rewrite('docs/cli.md', (page) => {

@@ -15,7 +15,7 @@ const FIELDS: readonly Field[] = [
   { from: 0, to: 6, names: ['sun', 'mon', 'tue', 'wed', 'thu', 'fri', 'sat'] },
 ];
 
-const WORDS: Readonly<Record<string, string>> = {
+const MACROS: Readonly<Record<string, string>> = {
   '@yearly': '0 0 1 1 *',
   '@annually': '0 0 1 1 *',
   '@monthly': '0 0 1 * *',
@@ -33,7 +33,7 @@ const YEARS = 9;
 export class Schedule {
   /** @returns undefined - where Kubernetes would refuse it, or that time never comes */
   static parse(text: string): Schedule | undefined {
-    const fields = (WORDS[text] ?? text).split(' ');
+    const fields = (MACROS[text] ?? text).split(' ');
     const values = FIELDS.map((field, i) => valuesOf(fields[i] ?? '', field));
     if (fields.length !== FIELDS.length || values.some((each) => each.size === 0)) return undefined;
     const gap = longestGap(values, /^[*?]/.test(fields[2] ?? '') || /^[*?]/.test(fields[4] ?? ''));

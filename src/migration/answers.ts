@@ -1,9 +1,9 @@
 import { REDIS_VERSION } from '../versions/images.js';
 
-/** What a word of another chart or operator is answered with, in place of a guess. */
+/** What a key of another chart or operator is answered with, in place of a guess. */
 interface Answer {
-  /** The word, or its path from the top. */
-  readonly word: string;
+  /** The key, or its path from the top. */
+  readonly key: string;
   /** After `is unknown here: `. */
   readonly answer: string;
 }
@@ -12,7 +12,7 @@ const say = (ours: string) => `here it is ${ours}`;
 const notOffered = (way: string) => `it is not offered; ${way}`;
 
 /**
- * Words of bitnami/redis and bitnami/valkey, of redis-ha, of the operators of OpenShift's OT and of Spotahome, and of
+ * Keys of bitnami/redis and bitnami/valkey, of redis-ha, of the operators of OpenShift's OT and of Spotahome, and of
  * docker-compose files, with ours; or with what to do where there is none.
  */
 const ANSWERS: readonly Answer[] = [
@@ -22,19 +22,19 @@ const ANSWERS: readonly Answer[] = [
     say("'servers', the master included"),
   ),
   {
-    word: 'replica',
+    key: 'replica',
     answer: say(
       "'servers', 'memory' and 'resources.redis': master and replicas are alike, as each may become the other",
     ),
   },
   {
-    word: 'master',
+    key: 'master',
     answer: say(
       "'servers', 'memory' and 'resources.redis': master and replicas are alike, as each may become the other; the Service is 'access.master'",
     ),
   },
   {
-    word: 'primary',
+    key: 'primary',
     answer: say(
       "'servers', 'memory' and 'resources.redis': master and replicas are alike, as each may become the other",
     ),
@@ -45,21 +45,21 @@ const ANSWERS: readonly Answer[] = [
   ),
   ...same(['nameOverride', 'fullnameOverride'], say("'name'")),
   ...same(['namespaceOverride'], say("'namespace'")),
-  { word: 'sentinel', answer: say("'sentinels', 'quorum', 'failover' and 'resources.sentinel'") },
-  { word: 'redis', answer: say("'memory', 'resources.redis', 'redisConfig' and 'engine'") },
-  { word: 'valkey', answer: say("'engine: valkey'") },
-  { word: 'architecture', answer: 'it is always replication with Sentinel: drop it' },
-  { word: 'cluster', answer: notOffered('Redis Cluster is another topology; this one is one master with replicas') },
+  { key: 'sentinel', answer: say("'sentinels', 'quorum', 'failover' and 'resources.sentinel'") },
+  { key: 'redis', answer: say("'memory', 'resources.redis', 'redisConfig' and 'engine'") },
+  { key: 'valkey', answer: say("'engine: valkey'") },
+  { key: 'architecture', answer: 'it is always replication with Sentinel: drop it' },
+  { key: 'cluster', answer: notOffered('Redis Cluster is another topology; this one is one master with replicas') },
   // Images.
-  { word: 'image', answer: say(`'engine: { redis: "${REDIS_VERSION}", image: … }' or 'images: { redis: … }'`) },
-  { word: 'tag', answer: say(`the version: 'engine: { redis: "${REDIS_VERSION}" }'`) },
-  { word: 'repository', answer: say("'images: { redis: … }'") },
-  { word: 'version', answer: say(`'engine: { redis: "${REDIS_VERSION}" }'`) },
+  { key: 'image', answer: say(`'engine: { redis: "${REDIS_VERSION}", image: … }' or 'images: { redis: … }'`) },
+  { key: 'tag', answer: say(`the version: 'engine: { redis: "${REDIS_VERSION}" }'`) },
+  { key: 'repository', answer: say("'images: { redis: … }'") },
+  { key: 'version', answer: say(`'engine: { redis: "${REDIS_VERSION}" }'`) },
   ...same(['imageRegistry', 'global.imageRegistry'], say("'registry'")),
   ...same(['imagePullSecrets', 'pullSecrets', 'imagePullSecret'], say("'pod: { imagePullSecrets: […] }'")),
-  { word: 'imagePullPolicy', answer: "it is Kubernetes' own: a tag other than latest is pulled once; drop it" },
+  { key: 'imagePullPolicy', answer: "it is Kubernetes' own: a tag other than latest is pulled once; drop it" },
   {
-    word: 'global',
+    key: 'global',
     answer: say("'registry', 'pod.imagePullSecrets', 'persistence.storageClass' and 'auth', each by itself"),
   },
   // Password.
@@ -72,16 +72,16 @@ const ANSWERS: readonly Answer[] = [
     ['password', 'redisPassword', 'requirePass', 'requirepass'],
     say("a Secret: 'auth: { secret: { name: … } }', or 'auth: { literal: … }' in development"),
   ),
-  { word: 'auth.enabled', answer: say("'auth: none' for no password, and nothing for one") },
-  { word: 'auth.sentinel', answer: say("'auth: { …, sentinels: none }' for Sentinels without a password") },
-  { word: 'auth.existingSecret', answer: say("'auth: { secret: { name: … } }'") },
-  { word: 'auth.existingSecretPasswordKey', answer: say("'auth: { secret: { key: … } }'") },
-  { word: 'auth.secretPath', answer: say("'auth: { secret: { name: … } }'") },
+  { key: 'auth.enabled', answer: say("'auth: none' for no password, and nothing for one") },
+  { key: 'auth.sentinel', answer: say("'auth: { …, sentinels: none }' for Sentinels without a password") },
+  { key: 'auth.existingSecret', answer: say("'auth: { secret: { name: … } }'") },
+  { key: 'auth.existingSecretPasswordKey', answer: say("'auth: { secret: { key: … } }'") },
+  { key: 'auth.secretPath', answer: say("'auth: { secret: { name: … } }'") },
   {
-    word: 'auth.password',
+    key: 'auth.password',
     answer: say("a Secret: 'auth: { secret: { name: … } }', or 'auth: { literal: … }' in development"),
   },
-  { word: 'usePassword', answer: say("'auth: none' for no password, and nothing for one") },
+  { key: 'usePassword', answer: say("'auth: none' for no password, and nothing for one") },
   ...same(['acl', 'users'], say("'auth: { secret: {}, users: [{ name: … }] }'")),
   // Persistence.
   ...same(
@@ -96,7 +96,7 @@ const ANSWERS: readonly Answer[] = [
     say("'persistence: { size: … }'"),
   ),
   ...same(['storageClass', 'storageClassName'], say("'persistence: { storageClass: … }'")),
-  { word: 'persistence.enabled', answer: say("'persistence: none' for no volume, and nothing for one") },
+  { key: 'persistence.enabled', answer: say("'persistence: none' for no volume, and nothing for one") },
   ...same(['persistence.appendOnly.size', 'persistence.claim.size'], say("'persistence: { size: … }'")),
   ...same(
     ['persistence.appendOnly.storageClass', 'persistence.claim.storageClass'],
@@ -106,7 +106,7 @@ const ANSWERS: readonly Answer[] = [
     ['persistentVolumeClaimRetentionPolicy', 'persistence.persistentVolumeClaimRetentionPolicy'],
     say("'persistence: { retention: { … } }'"),
   ),
-  { word: 'emptyDir', answer: say("'persistence: none'") },
+  { key: 'emptyDir', answer: say("'persistence: none'") },
   ...same(['rdb', 'persistence.rdb'], say("'persistence: { snapshots: { save: […] } }'")),
   ...same(['aof', 'persistence.aof'], say("'persistence: { appendOnly: { … } }'")),
   // Configuration.
@@ -122,7 +122,7 @@ const ANSWERS: readonly Answer[] = [
     ],
     say("'redisConfig: { directive: value }'"),
   ),
-  { word: 'disableCommands', answer: say('\'redisConfig: { rename-command: ["FLUSHALL \\"\\""] }\'') },
+  { key: 'disableCommands', answer: say('\'redisConfig: { rename-command: ["FLUSHALL \\"\\""] }\'') },
   ...same(
     ['maxMemory', 'maxmemory-policy', 'maxMemoryPolicy', 'evictionPolicy'],
     say("'maxmemory' and 'maxmemoryPolicy'"),
@@ -136,8 +136,8 @@ const ANSWERS: readonly Answer[] = [
   ...same(['downAfterMilliseconds', 'down-after-milliseconds'], say("'failover: { downAfter: 3s }'")),
   ...same(['failoverTimeout', 'failover-timeout'], say("'failover: { failoverTimeout: 10s }'")),
   ...same(['parallelSyncs', 'parallel-syncs'], say("'failover: { parallelSyncs: 1 }'")),
-  { word: 'downAfter', answer: say("'failover: { downAfter: 3s }'") },
-  { word: 'failover.quorum', answer: say("'quorum'") },
+  { key: 'downAfter', answer: say("'failover: { downAfter: 3s }'") },
+  { key: 'failover.quorum', answer: say("'quorum'") },
   ...same(
     ['minReplicasToWrite', 'min-replicas-to-write', 'minReplicas', 'min-slaves-to-write'],
     say("'writeSafety: { minReplicasToWrite: 1 }'"),
@@ -162,7 +162,7 @@ const ANSWERS: readonly Answer[] = [
     notOffered('a topology copies from nobody outside; take the data over with replication by hand, or an RDB file'),
   ),
   {
-    word: 'replicaof',
+    key: 'replicaof',
     answer: notOffered(
       'a topology copies from nobody outside; take the data over with replication by hand, or an RDB file',
     ),
@@ -179,8 +179,8 @@ const ANSWERS: readonly Answer[] = [
     ],
     say("below 'pod'"),
   ),
-  { word: 'pod.terminationGracePeriodSeconds', answer: say("'pod: { terminationGracePeriod: 60s }'") },
-  { word: 'terminationGracePeriodSeconds', answer: say("'pod: { terminationGracePeriod: 60s }'") },
+  { key: 'pod.terminationGracePeriodSeconds', answer: say("'pod: { terminationGracePeriod: 60s }'") },
+  { key: 'terminationGracePeriodSeconds', answer: say("'pod: { terminationGracePeriod: 60s }'") },
   ...same(['podAnnotations'], say("'pod: { annotations: { … } }'")),
   ...same(['podLabels'], say("'pod: { labels: { … } }'")),
   ...same(['commonLabels'], say("'labels'")),
@@ -189,8 +189,8 @@ const ANSWERS: readonly Answer[] = [
     ['podSecurityContext', 'containerSecurityContext', 'securityContext'],
     say("'pod: { securityContext: { runAsUser: 1000 } }', or 'none'"),
   ),
-  { word: 'pod.affinity.podAntiAffinity', answer: say("'spread'") },
-  { word: 'pod.affinity.podAffinity', answer: notOffered("'podTemplate' of the TypeScript API can add it") },
+  { key: 'pod.affinity.podAntiAffinity', answer: say("'spread'") },
+  { key: 'pod.affinity.podAffinity', answer: notOffered("'podTemplate' of the TypeScript API can add it") },
   ...same(
     ['affinity', 'nodeAffinity', 'additionalAffinities', 'nodeAffinityPreset'],
     say("'pod: { affinity: { nodeAffinity: { … } } }', and 'spread' for how the pods keep apart"),
@@ -228,13 +228,13 @@ const ANSWERS: readonly Answer[] = [
   // Resources.
   ...same(['requests', 'limits'], say("'resources: { redis: { requests: …, limits: … } }'")),
   ...same(['cpu'], say("'resources: { redis: { cpu: … } }'")),
-  { word: 'resources.requests', answer: say("'resources: { redis: { requests: … } }', for each kind of container") },
-  { word: 'resources.limits', answer: say("'resources: { redis: { limits: … } }', for each kind of container") },
+  { key: 'resources.requests', answer: say("'resources: { redis: { requests: … } }', for each kind of container") },
+  { key: 'resources.limits', answer: say("'resources: { redis: { limits: … } }', for each kind of container") },
   {
-    word: 'resources.redis.memory',
+    key: 'resources.redis.memory',
     answer: say("'memory' at the top, or 'resources: { redis: { limits: { memory: … } } }'"),
   },
-  { word: 'resourcesPreset', answer: say("'memory' and 'resources'") },
+  { key: 'resourcesPreset', answer: say("'memory' and 'resources'") },
   // Network and access.
   ...same(['networkPolicy'], say("'network'")),
   ...same(['ingress', 'gateway'], notOffered('Redis speaks no HTTP')),
@@ -247,7 +247,7 @@ const ANSWERS: readonly Answer[] = [
     ['tls.certFilename', 'tls.certKeyFilename', 'tls.certCAFilename', 'tls.caCertFile'],
     say("'tls: { secret: { keys: { certificate: …, key: …, ca: … } } }'"),
   ),
-  { word: 'tls.authClients', answer: say("'tls: { …, clients: required }'") },
+  { key: 'tls.authClients', answer: say("'tls: { …, clients: required }'") },
   ...same(
     ['useHostnames', 'resolveHostnames', 'announceHostnames'],
     "addresses are announced, of Services that stay, and with 'tls' their names: neither needs DNS for a failover; drop it",
@@ -265,7 +265,7 @@ const ANSWERS: readonly Answer[] = [
   ),
   ...same(['grafana', 'dashboards', 'metrics.dashboards', 'metrics.grafana'], say("'metrics: { dashboard: true }'")),
   {
-    word: 'metrics.enabled',
+    key: 'metrics.enabled',
     answer: "the agents always have metrics; here it is 'metrics: { exporter: true }' for redis_exporter",
   },
   ...same(['metrics.image', 'metrics.exporter.image'], say("'images: { exporter: … }'")),
@@ -273,7 +273,7 @@ const ANSWERS: readonly Answer[] = [
   ...same(['haproxy', 'service', 'loadBalancer', 'nodePort', 'externalAccess'], say("below 'access'")),
   ...same(['access.primary', 'access.leader'], say("'access: { master: true }'")),
   ...same(['access.replica', 'access.replicas', 'access.slave'], say("'access: { read: true }'")),
-  { word: 'access.sentinel.replicas', answer: say("'sentinels: { separate: { count: 3 } }'") },
+  { key: 'access.sentinel.replicas', answer: say("'sentinels: { separate: { count: 3 } }'") },
   ...same(
     [
       'internalTrafficPolicy',
@@ -326,26 +326,26 @@ const ANSWERS: readonly Answer[] = [
   ),
   ...same(['kubectl'], 'a proxy follows the master without asking Kubernetes: drop it'),
   ...same(['debug', 'diagnosticMode'], 'the log of the agent says what it decides: drop it'),
-  { word: 'spec', answer: 'a topology file is not a Kubernetes object: its keys are at the top level' },
-  ...same(['apiVersion', 'kind', 'metadata'], 'this is no object of Kubernetes, but a topology: give its own words'),
+  { key: 'spec', answer: 'a topology file is not a Kubernetes object: its keys are at the top level' },
+  ...same(['apiVersion', 'kind', 'metadata'], 'this is no object of Kubernetes, but a topology: give its own keys'),
 ];
 
-function same(words: readonly string[], answer: string): Answer[] {
-  return words.map((word) => ({ word, answer }));
+function same(keys: readonly string[], answer: string): Answer[] {
+  return keys.map((key) => ({ key, answer }));
 }
 
-const BY_WORD = new Map(ANSWERS.map(({ word, answer }) => [word, answer]));
+const BY_KEY = new Map(ANSWERS.map(({ key, answer }) => [key, answer]));
 
-export const FOREIGN_WORDS = {
+export const FOREIGN_KEYS = {
   all: ANSWERS,
 
-  /** @param path of a word that is unknown, by all of which it is known */
+  /** @param path of a key that is unknown, by all of which it is known */
   answer(path: readonly (string | number)[]): string | undefined {
-    return BY_WORD.get(path.join('.'));
+    return BY_KEY.get(path.join('.'));
   },
 
   /** By itself, wherever it stands. */
   answerAnywhere(path: readonly (string | number)[]): string | undefined {
-    return BY_WORD.get(path.slice(-2).join('.')) ?? BY_WORD.get(String(path.at(-1)));
+    return BY_KEY.get(path.slice(-2).join('.')) ?? BY_KEY.get(String(path.at(-1)));
   },
 } as const;

@@ -188,7 +188,7 @@ function originLine(
   return `origin: { ${place}${hasPassword ? `, password: { name: ${secret}, key: ${key} }` : ''} }`;
 }
 
-const ORDER = GROUPS.flatMap(({ words }) => Object.keys(words));
+const ORDER = GROUPS.flatMap(({ keys }) => Object.keys(keys));
 
 /** That of the documentation. */
 function inOrder(topology: Readonly<Record<string, unknown>>): Record<string, unknown> {

@@ -3,7 +3,7 @@ import type { Draft } from './draft.js';
 import type { OriginId } from './ids.js';
 import type { Table } from './rows.js';
 
-/** Where a Service of the old side leads to, in the words of `access`. */
+/** Where a Service of the old side leads to, as `access` says it. */
 export type Leads = 'master' | 'read' | 'sentinel' | 'server';
 
 /** A chart or an operator that topologies are made from. */

@@ -86,7 +86,7 @@ export function securityContext(usual: readonly number[]): Table {
   };
 }
 
-/** What charts and operators say of a pod in the same words. */
+/** What charts and operators say of a pod with the same keys. */
 export const POD: Table = {
   nodeSelector: texts('pod.nodeSelector'),
   tolerations,

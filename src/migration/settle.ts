@@ -1,5 +1,5 @@
 import { Reading } from '../schema/reading.js';
-import { topologyWords } from '../topology/keys.js';
+import { topologyKeys } from '../topology/keys.js';
 import type { NamedProps } from '../topology/props.js';
 import type { TopologySettings } from '../topology/settings.js';
 import { Topology } from '../topology/topology.js';
@@ -39,7 +39,7 @@ interface Judgement {
 
 function judge(topology: object, name: string): Judgement {
   const reading = Reading.begin();
-  const props = { ...topologyWords.read(topology, reading), name } as NamedProps;
+  const props = { ...topologyKeys.read(topology, reading), name } as NamedProps;
   if (reading.faults.length > 0) {
     return { faults: reading.faults.map(({ path, message }) => ({ path, message: `'${path.join('.')}' ${message}` })) };
   }

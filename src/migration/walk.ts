@@ -1,6 +1,6 @@
 import { nearest } from '../schema/nearest.js';
 import { isMapping } from '../schema/value-kind.js';
-import { FOREIGN_WORDS } from './answers.js';
+import { FOREIGN_KEYS } from './answers.js';
 import type { Draft } from './draft.js';
 import type { Origin } from './origin.js';
 
@@ -93,7 +93,7 @@ function partsOf(paths: readonly string[]): Set<string> {
 }
 
 function answerTo(path: readonly string[], { table }: Origin): string {
-  const known = FOREIGN_WORDS.answer(path) ?? FOREIGN_WORDS.answerAnywhere(path);
+  const known = FOREIGN_KEYS.answer(path) ?? FOREIGN_KEYS.answerAnywhere(path);
   if (known !== undefined) return known;
   const above = path.slice(0, -1);
   const beside = Object.keys(table).flatMap((key) => {

@@ -121,22 +121,22 @@ export function schemaOf(entries: AnyEntries): JsonSchema {
   };
 }
 
-/** A bare word that stands for something (`persistence: none`), or further words. */
+/** A bare value that stands for something (`persistence: none`), or further keys. */
 export function either<T>(bare: Readonly<Record<string, T>>, further: Mapping<T> | Ways<T>): Mapping<T> | Ways<T> {
-  const words = Object.keys(bare);
-  const allowed = anyOf([...words, ...shapesOf(further)]);
-  const isFlag = words.includes('true');
+  const choices = Object.keys(bare);
+  const allowed = anyOf([...choices, ...shapesOf(further)]);
+  const isFlag = choices.includes('true');
   return {
     ...further,
-    example: words[0] ?? further.example,
-    schema: () => ({ anyOf: [{ enum: isFlag ? [true, false] : words }, further.schema()] }),
+    example: choices[0] ?? further.example,
+    schema: () => ({ anyOf: [{ enum: isFlag ? [true, false] : choices }, further.schema()] }),
     read(input, at) {
-      if (isMapping(input)) return 'ways' in further ? further.choose(input, at, words) : further.read(input, at);
+      if (isMapping(input)) return 'ways' in further ? further.choose(input, at, choices) : further.read(input, at);
       const typed = typeof input === 'string' || typeof input === 'boolean' ? String(input) : undefined;
       const matches =
         typed !== undefined && Object.hasOwn(bare, typed) && typeof input === (isFlag ? 'boolean' : 'string');
       if (matches) return bare[typed];
-      const meant = typed === undefined ? undefined : nearest(typed, words);
+      const meant = typed === undefined ? undefined : nearest(typed, choices);
       const hint = meant && meant !== typed ? `; did you mean ${meant}?` : '';
       return at.fault(`must be ${allowed}, got ${shown(input)}${hint}`);
     },
@@ -153,7 +153,7 @@ function shapesOf(further: Mapping<unknown> | Ways<unknown>): string[] {
 export interface Ways<T> extends ValueKind<T> {
   readonly ways: readonly string[];
   readonly entries: AnyEntries;
-  /** @param bare words that may stand in place of all of them, for the message */
+  /** @param bare values that may stand in place of all of them, for the message */
   choose(input: unknown, at: Reading, bare: readonly string[]): T | undefined;
 }
 

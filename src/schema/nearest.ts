@@ -1,14 +1,14 @@
 /**
- * What the person probably meant: the known word nearest to the one that was typed, if any is near enough to be a slip
- * of the fingers (a third of its letters) rather than another word.
+ * What the person probably meant: the known name nearest to the one that was typed, if any is near enough to be a slip
+ * of the fingers (a third of its letters) rather than another name.
  */
 export function nearest(typed: string, known: readonly string[]): string | undefined {
   let best: string | undefined;
   let bestDistance = Number.POSITIVE_INFINITY;
-  for (const word of known) {
-    const distance = editDistance(plain(typed), plain(word));
+  for (const name of known) {
+    const distance = editDistance(plain(typed), plain(name));
     if (distance < bestDistance) {
-      best = word;
+      best = name;
       bestDistance = distance;
     }
   }
@@ -23,8 +23,8 @@ export function sameKey(a: string, b: string): boolean {
 }
 
 /** `down-after`, `down_after` and `DownAfter` are all `downAfter` to somebody. */
-function plain(word: string): string {
-  return word.slice(0, 64).toLowerCase().replaceAll(/[-_ ]/g, '');
+function plain(name: string): string {
+  return name.slice(0, 64).toLowerCase().replaceAll(/[-_ ]/g, '');
 }
 
 /** Letters to insert, delete, replace, or swap with their neighbour (optimal string alignment). */

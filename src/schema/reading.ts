@@ -4,7 +4,7 @@ export type Path = readonly (string | number)[];
 export interface Misreading {
   readonly path: Path;
   /** Whether the key itself is meant, and not the value behind it. */
-  readonly ofWord: boolean;
+  readonly ofKey: boolean;
   /** Without the key, which is put before it: `must be …`. */
   readonly message: string;
 }
@@ -63,12 +63,12 @@ export class Reading {
 
   /** @returns undefined, in place of a value */
   fault(message: string): undefined {
-    this.faults.push({ path: this.path, ofWord: false, message });
+    this.faults.push({ path: this.path, ofKey: false, message });
   }
 
   /** @returns undefined, in place of a value */
   unknown(message: string): undefined {
-    this.faults.push({ path: this.path, ofWord: true, message });
+    this.faults.push({ path: this.path, ofKey: true, message });
   }
 
   /** What is read, or undefined where something in it is wrong. */

@@ -20,12 +20,12 @@ export interface Entry<T> {
   readonly kind: ValueKind<T>;
   /** In one line. */
   readonly meaning: string;
-  /** In words; undefined: none. */
+  /** In prose; undefined: none. */
   readonly default?: string;
   readonly required?: true;
 }
 
-/** @param byDefault in words */
+/** @param byDefault in prose */
 export function entry<T>(kind: ValueKind<T>, meaning: string, byDefault?: string): Entry<T> {
   return { kind, meaning, default: byDefault };
 }

@@ -1,20 +1,20 @@
 import { nearest } from './nearest.js';
 import { anyOf, isMapping, shown, type ValueKind } from './value-kind.js';
 
-/** One of a few words. */
-export function choice<const T extends string>(...words: T[]): ValueKind<T> {
+/** One of a few values. */
+export function choice<const T extends string>(...choices: T[]): ValueKind<T> {
   return {
-    example: words[0] ?? '',
-    schema: () => ({ enum: words }),
+    example: choices[0] ?? '',
+    schema: () => ({ enum: choices }),
     read(input, at) {
-      if (words.includes(input as T)) return input as T;
-      const meant = typeof input === 'string' ? nearest(input, words) : undefined;
-      return at.fault(`must be ${anyOf(words)}, got ${shown(input)}${meant ? `; did you mean ${meant}?` : ''}`);
+      if (choices.includes(input as T)) return input as T;
+      const meant = typeof input === 'string' ? nearest(input, choices) : undefined;
+      return at.fault(`must be ${anyOf(choices)}, got ${shown(input)}${meant ? `; did you mean ${meant}?` : ''}`);
     },
   };
 }
 
-/** One of a few words that each stand for something. */
+/** One of a few values that each stand for something. */
 export function named<T>(values: Readonly<Record<string, T>>): ValueKind<T> {
   const names = choice(...Object.keys(values));
   return {

@@ -121,10 +121,10 @@ export class TopologyDocument {
     };
     visit(this.document, {
       Pair: (_, { key }) => {
-        const word = isScalar(key) ? key.value : undefined;
+        const name = isScalar(key) ? key.value : undefined;
         if (isMerge(key)) return;
-        if (typeof word !== 'string') add(key, 'the key before a colon must be text');
-        else if (OF_EVERY_OBJECT.includes(word)) add(key, `'${word}' is unknown here`);
+        if (typeof name !== 'string') add(key, 'the key before a colon must be text');
+        else if (OF_EVERY_OBJECT.includes(name)) add(key, `'${name}' is unknown here`);
       },
       Node: (_, node) => {
         if (!isAlias(node)) {

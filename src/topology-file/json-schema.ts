@@ -1,5 +1,5 @@
 import type { JsonSchema } from '../schema/value-kind.js';
-import { topologyWords } from '../topology/keys.js';
+import { topologyKeys } from '../topology/keys.js';
 
 /** Where editors find it: in the package, and in a copy of this repository. */
 export const SCHEMA_FILE = 'docs/topology.schema.json';
@@ -18,6 +18,6 @@ export function topologyJsonSchema(): JsonSchema {
     $schema: 'http://json-schema.org/draft-07/schema#',
     title: 'A topology of Redis or Valkey with Sentinel',
     description: 'A file of charts/, from which cdk8s-redis-sentinel makes the manifests.',
-    ...topologyWords.schema(),
+    ...topologyKeys.schema(),
   };
 }

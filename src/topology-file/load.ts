@@ -1,9 +1,9 @@
 import { basename, extname, resolve } from 'node:path';
-import { FOREIGN_WORDS } from '../migration/answers.js';
+import { FOREIGN_KEYS } from '../migration/answers.js';
 import { entryAt } from '../schema/mappings.js';
 import { placeOf } from '../schema/places.js';
 import { Reading } from '../schema/reading.js';
-import { topologyWords } from '../topology/keys.js';
+import { topologyKeys } from '../topology/keys.js';
 import type { NamedProps } from '../topology/props.js';
 import { Topology } from '../topology/topology.js';
 import { TopologyDocument } from './document.js';
@@ -58,14 +58,14 @@ export function parseTopology(file: string, text: string, { named = true } = {})
 
   const reading = Reading.begin({
     typed: (path) => document.typed(path),
-    foreign: FOREIGN_WORDS.answer,
+    foreign: FOREIGN_KEYS.answer,
     elsewhere: tellPlace,
-    foreignAnywhere: FOREIGN_WORDS.answerAnywhere,
+    foreignAnywhere: FOREIGN_KEYS.answerAnywhere,
   });
   // What has a fault in it is left out: the rest is held against the rules, so that a person sees all in the same run.
-  const given = topologyWords.read(document.value, reading) ?? {};
-  const problems = reading.faults.map(({ path, ofWord, message }): Problem => {
-    const position = ofWord ? document.positionOfKey(path) : document.positionOfValue(path);
+  const given = topologyKeys.read(document.value, reading) ?? {};
+  const problems = reading.faults.map(({ path, ofKey, message }): Problem => {
+    const position = ofKey ? document.positionOfKey(path) : document.positionOfValue(path);
     return { file, position, message: `'${path.join('.')}' ${message}` };
   });
   if (!named && document.value.name === undefined) {
@@ -84,7 +84,7 @@ export function parseTopology(file: string, text: string, { named = true } = {})
 /** Of a key that is known, but not where it stands. */
 function tellPlace(path: readonly (string | number)[]): string | undefined {
   const steps = path.filter((step) => typeof step === 'string');
-  const place = placeOf(topologyWords.entries, steps);
+  const place = placeOf(topologyKeys.entries, steps);
   if (!place) return undefined;
   const above = place.slice(0, -1);
   const isTooDeep = above.length < steps.length - 1 && above.every((step, i) => step === steps[i]);
@@ -95,7 +95,7 @@ function tellPlace(path: readonly (string | number)[]): string | undefined {
 
 function readDocument(file: string, text: string): TopologyDocument {
   try {
-    return new TopologyDocument(text, (path) => entryAt(topologyWords.entries, path) !== undefined);
+    return new TopologyDocument(text, (path) => entryAt(topologyKeys.entries, path) !== undefined);
   } catch (error) {
     if (!(error instanceof RangeError)) throw error;
     throw new TopologyFileError([{ file, message: 'the brackets or lists are nested too deeply' }]);

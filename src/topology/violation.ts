@@ -1,4 +1,4 @@
-/** One fault of a topology: where, in the words of the props, what is wrong with it and how to fix it. */
+/** One fault of a topology: where, by the names of the props, what is wrong with it and how to fix it. */
 export interface Violation {
   /**
    * Path to the prop, `['writeSafety', 'maxLag']`. A place without a name of its own in a YAML topology (the version in

@@ -1,9 +1,9 @@
 import { REDIS_VERSION } from '../../src/versions/images.js';
 import type { Look } from './look.js';
 
-/** A configuration that people run, found in a public repository and said in our words. */
+/** A configuration that people run, found in a public repository and written with our keys. */
 export interface Case {
-  /** What it asks for, in the words of its own chart or operator. */
+  /** What it asks for, in the keys of its own chart or operator. */
   readonly asked: string;
   readonly topology: string;
   /** What was asked for, as it stands in the manifest. */

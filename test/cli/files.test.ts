@@ -7,7 +7,7 @@ import { parseAllDocuments } from 'yaml';
 import { allKeys, explain } from '../../src/cli/explain.js';
 import { topologyText } from '../../src/cli/init.js';
 import { Reading } from '../../src/schema/reading.js';
-import { topologyWords } from '../../src/topology/keys.js';
+import { topologyKeys } from '../../src/topology/keys.js';
 import { parseTopology } from '../../src/topology-file/load.js';
 import { contents, folderWith, HOME, MAIN, run } from './command.js';
 
@@ -157,7 +157,7 @@ test.each(comments)('the line %s of init can be taken in', (comment) => {
 test.each(allKeys())('the example of explain %s is read without a fault', (key) => {
   const [document] = parseAllDocuments(explain(key).example);
   const reading = Reading.begin();
-  topologyWords.read((document as { toJS(): unknown }).toJS(), reading);
+  topologyKeys.read((document as { toJS(): unknown }).toJS(), reading);
   expect(reading.faults).toEqual([]);
 });
 
@@ -183,7 +183,7 @@ test('explain knows the keys of a list as it knows those of a mapping', () => {
 
 test('explain without a key lists all at the top', () => {
   const { stdout } = run(['explain']);
-  for (const word of Object.keys(topologyWords.entries)) expect(stdout).toMatch(new RegExp(`^  ${word} `, 'm'));
+  for (const word of Object.keys(topologyKeys.entries)) expect(stdout).toMatch(new RegExp(`^  ${word} `, 'm'));
 });
 
 test('Ctrl-C during synth leaves no half of anything', async () => {

@@ -337,7 +337,7 @@ describe('a Helm chart', () => {
     expect(claim).toContain('"storage":"16Gi"');
   });
 
-  it('refuses what it has no word for', () => {
+  it('refuses what it cannot express', () => {
     expect(refusal({ replicass: 5 })).toContain('additional');
     expect(refusal({ name: 'Not A Name' })).toContain('pattern');
     expect(refusal({})).toBe('null');

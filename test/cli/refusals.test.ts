@@ -10,7 +10,7 @@ const USAGE = /\nTry: cdk8s-redis-sentinel help\n$/;
 /** What each file is, beside a valid one; and what is said about it. */
 test.each<[string, Record<string, string | Buffer>, RegExp]>([
   [
-    'an unknown word',
+    'an unknown key',
     { 'charts/two.yaml': 'serverz: 3\n' },
     /^charts\/two\.yaml:1:1: 'serverz' is unknown here; did you mean 'servers'\?\n$/,
   ],

@@ -67,7 +67,7 @@ function edited(before: readonly KubeObject[], after: readonly KubeObject[]): Ku
   });
 }
 
-/** Each word of a topology file: what the topology is after the edit, by what it was. */
+/** Each key of a topology file: what the topology is after the edit, by what it was. */
 const EDITS = new Map<string, string[]>();
 for (const change of Object.values({ ...CHANGES, ...BARE })) {
   const [before, after] = typeof change === 'string' ? ['', change] : change;

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { parseAllDocuments } from 'yaml';
 import { topologyManifest } from '../../src/cli/manifests.js';
-import { withWordTables } from '../../src/docgen/configuration.js';
+import { withKeyTables } from '../../src/docgen/configuration.js';
 import { Engine } from '../../src/index.js';
 import { convert } from '../../src/migration/convert.js';
 import { clientLimits, memoryBudget } from '../../src/server/memory-budget.js';
@@ -53,9 +53,9 @@ describe('topologies', () => {
   });
 });
 
-it('lists every word of a topology file, as the props have it (`npm run docs` writes the tables)', () => {
+it('lists every key of a topology file, as the props have it (`npm run docs` writes the tables)', () => {
   const page = read('docs/configuration.md');
-  expect(withWordTables(page)).toBe(page);
+  expect(withKeyTables(page)).toBe(page);
   expect(page).toContain('| `failover.downAfter` |');
 });
 

@@ -27,7 +27,7 @@ describe.each(['ioredis', 'redis'] as const)('the snippet of docs/clients.md for
 });
 
 describe.skipIf(!hasOpenssl()).each(['ioredis', 'redis'] as const)(
-  'the snippet of docs/clients.md for %s with the words about TLS',
+  'the snippet of docs/clients.md for %s with the options for TLS',
   (name) => {
     it('verifies names, and writes to the next master when the first one is killed', async () => {
       const { rehearsal, master } = await healthyRehearsal({ tls: Tls.fromSecret() });

@@ -66,7 +66,7 @@ describe.skipIf(CELERY === undefined)('the snippet of docs/clients.md for Celery
   }, 180_000);
 
   it.skipIf(!hasOpenssl())(
-    'with the words about TLS does so too',
+    'with the options for TLS does so too',
     async () => {
       const { rehearsal, master } = await healthyRehearsal({ tls: Tls.fromSecret() });
       await Application.of(rehearsal, inCelery(true)).goesOn(rehearsal, master, 'SIGKILL');
@@ -75,7 +75,7 @@ describe.skipIf(CELERY === undefined)('the snippet of docs/clients.md for Celery
   );
 
   it.skipIf(!hasOpenssl())(
-    `with the words about TLS ${SAYS_NOTHING}`,
+    `with the options for TLS ${SAYS_NOTHING}`,
     async () => saysNothing(inCelery(true)),
     120_000,
   );
@@ -93,7 +93,7 @@ for (const { client, isThere, counting, hasTls, props } of CLIENTS) {
     }, 120_000);
 
     it.runIf(hasTls && hasOpenssl())(
-      'with the words about TLS verifies names, and writes to the next master',
+      'with the options for TLS verifies names, and writes to the next master',
       async () => {
         const { rehearsal, master } = await healthyRehearsal({ tls: Tls.fromSecret() });
         await Application.of(rehearsal, await counting(true)).survives(rehearsal, master, 'SIGKILL');
@@ -102,7 +102,7 @@ for (const { client, isThere, counting, hasTls, props } of CLIENTS) {
     );
 
     it.runIf(hasTls && hasOpenssl())(
-      `with the words about TLS ${SAYS_NOTHING}`,
+      `with the options for TLS ${SAYS_NOTHING}`,
       async () => saysNothing(await counting(true)),
       120_000,
     );

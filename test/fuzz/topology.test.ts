@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { stringify } from 'yaml';
-import { topologyWords } from '../../src/topology/keys.js';
+import { topologyKeys } from '../../src/topology/keys.js';
 import { parseTopology } from '../../src/topology-file/load.js';
 import { TopologyFileError } from '../../src/topology-file/problem.js';
 
@@ -18,13 +18,13 @@ function isAnswered(text: string): void {
   }
 }
 
-/** Every word that a topology knows, at any depth. */
-const WORDS = [...new Set(wordsIn(topologyWords.schema()))];
+/** Every key that a topology knows, at any depth. */
+const KEYS = [...new Set(keysIn(topologyKeys.schema()))];
 
-function wordsIn(schema: unknown): string[] {
+function keysIn(schema: unknown): string[] {
   if (typeof schema !== 'object' || schema === null) return [];
   const { properties = {} } = schema as { properties?: object };
-  return [...Object.keys(properties), ...Object.values(schema).flatMap(wordsIn)];
+  return [...Object.keys(properties), ...Object.values(schema).flatMap(keysIn)];
 }
 
 const SCALAR = fc.oneof(
@@ -37,12 +37,12 @@ const { value: VALUE } = fc.letrec<{ value: unknown }>((tie) => ({
     { maxDepth: 4, depthSize: 'small' },
     SCALAR,
     fc.array(tie('value'), { maxLength: 3 }),
-    fc.dictionary(fc.oneof(fc.constantFrom(...WORDS), fc.string({ maxLength: 8 })), tie('value'), { maxKeys: 3 }),
+    fc.dictionary(fc.oneof(fc.constantFrom(...KEYS), fc.string({ maxLength: 8 })), tie('value'), { maxKeys: 3 }),
   ),
 }));
 
-it('any words with any values are answered with the place of each fault', () => {
-  const topology = fc.dictionary(fc.constantFrom(...WORDS), VALUE, { maxKeys: 4 });
+it('any keys with any values are answered with the place of each fault', () => {
+  const topology = fc.dictionary(fc.constantFrom(...KEYS), VALUE, { maxKeys: 4 });
   fc.assert(
     fc.property(topology, (props) => isAnswered(stringify(props))),
     { numRuns: 1000 },
@@ -75,7 +75,7 @@ it('any text is', () => {
         '\t',
         '%YAML 9.9\n',
       ),
-      fc.constantFrom(...WORDS),
+      fc.constantFrom(...KEYS),
       fc.string({ maxLength: 10, unit: 'binary' }),
     ),
     { maxLength: 40 },
@@ -86,7 +86,7 @@ it('any text is', () => {
   );
 });
 
-it('a file that grows to billions of words by aliases is refused, and soon', () => {
+it('a file that grows to billions of values by aliases is refused, and soon', () => {
   const names = [...'abcdefghij'];
   const lines = names.map((name, index) => {
     const of = names[index - 1];

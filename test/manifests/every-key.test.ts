@@ -1,11 +1,11 @@
 import { describe, expect, test } from 'vitest';
 import { topologyManifest } from '../../src/cli/manifests.js';
 import type { Entry } from '../../src/schema/value-kind.js';
-import { topologyWords } from '../../src/topology/keys.js';
+import { topologyKeys } from '../../src/topology/keys.js';
 import { parseTopology } from '../../src/topology-file/load.js';
 import { BARE, CHANGES } from './every-key.js';
 
-/** Every word that holds no further ones. */
+/** Every key that holds no further ones. */
 function leaves(entries: Readonly<Record<string, Entry<unknown>>>, path = ''): string[] {
   return Object.entries(entries).flatMap(([name, { kind }]) => {
     const inner = 'entries' in kind ? (kind.entries as Readonly<Record<string, Entry<unknown>>>) : undefined;
@@ -17,8 +17,8 @@ function manifestOf(topology: string): string {
   return JSON.stringify(topologyManifest(parseTopology('cache.yaml', topology || 'memory: 1Gi')).objects);
 }
 
-test('every word of a topology file is here', () => {
-  expect(Object.keys(CHANGES).sort()).toEqual(leaves(topologyWords.entries).sort());
+test('every key of a topology file is here', () => {
+  expect(Object.keys(CHANGES).sort()).toEqual(leaves(topologyKeys.entries).sort());
 });
 
 describe.each(Object.entries({ ...CHANGES, ...BARE }))('%s', (_, change) => {

@@ -1,6 +1,6 @@
 const BACKUP = (more: string) => `backup: { schedule: "0 3 * * *", to: s3:a${more} }`;
 
-/** Each word that holds no further ones, with a value other than its default; `…` stands for what the topology has besides. */
+/** Each key that holds no further ones, with a value other than its default; `…` stands for what the topology has besides. */
 export const CHANGES: Readonly<Record<string, string | readonly [without: string, given: string]>> = {
   name: 'name: other',
   namespace: 'namespace: caches',
@@ -180,7 +180,7 @@ export const CHANGES: Readonly<Record<string, string | readonly [without: string
   'verification.ttl': ['verification: true', 'verification: { ttl: 1h }'],
 };
 
-/** Bare words that stand for something. */
+/** Bare values that stand for something. */
 export const BARE: Readonly<Record<string, string | readonly [without: string, given: string]>> = {
   'engine: valkey': 'engine: valkey',
   'sentinels: with-servers': ['sentinels: { separate: { count: 3 } }', 'sentinels: with-servers'],
@@ -216,13 +216,11 @@ function ofContainer(
     'limits.memory': given(`{ limits: { memory: ${memory} } }`),
     ...(container === 'redis' ? {} : { memory: given(`{ memory: ${memory} }`) }),
   };
-  return Object.fromEntries(
-    Object.entries(changes).map(([word, change]) => [`resources.${container}.${word}`, change]),
-  );
+  return Object.fromEntries(Object.entries(changes).map(([key, change]) => [`resources.${container}.${key}`, change]));
 }
 
 function ofService(service: string): Record<string, readonly [string, string]> {
-  const given = (words: string) => `access: { ${service}: { ${words} } }`;
+  const given = (keys: string) => `access: { ${service}: { ${keys} } }`;
   const lb = 'type: LoadBalancer';
   return {
     [`access.${service}.type`]: [given('annotations: {}'), given('type: NodePort')],
@@ -235,8 +233,8 @@ function ofService(service: string): Record<string, readonly [string, string]> {
 
 /** What is said of another Redis, as a key of the topology. */
 function ofAnotherRedis(prop: 'origin' | 'successor'): Record<string, string | readonly [string, string]> {
-  const server = (words: string) => `${prop}: { server: old${words} }`;
-  const sentinels = (words: string) => `${prop}: { sentinels: { hosts: [old]${words} } }`;
+  const server = (keys: string) => `${prop}: { server: old${keys} }`;
+  const sentinels = (keys: string) => `${prop}: { sentinels: { hosts: [old]${keys} } }`;
   return {
     [`${prop}.server`]: server(''),
     [`${prop}.sentinels.hosts`]: sentinels(''),
@@ -255,23 +253,23 @@ function ofAnotherRedis(prop: 'origin' | 'successor'): Record<string, string | r
   };
 }
 
-function ofExternal(word: string, given: string): Record<string, readonly [string, string]> {
+function ofExternal(key: string, given: string): Record<string, readonly [string, string]> {
   const without = 'auth: { externalSecret: { store: { name: a }, remoteKey: c } }';
-  return { [`auth.externalSecret.${word}`]: [without, `auth: { externalSecret: ${given} }`] };
+  return { [`auth.externalSecret.${key}`]: [without, `auth: { externalSecret: ${given} }`] };
 }
 
-function ofCertManager(word: string, given: string): Record<string, readonly [string, string]> {
+function ofCertManager(key: string, given: string): Record<string, readonly [string, string]> {
   const topology = (certManager: string) => `{ namespace: caches, tls: { certManager: ${certManager} } }`;
-  return { [`tls.certManager.${word}`]: [topology('{ issuer: { name: a } }'), topology(given)] };
+  return { [`tls.certManager.${key}`]: [topology('{ issuer: { name: a } }'), topology(given)] };
 }
 
-function ofUser(word: string, given: string): Record<string, readonly [string, string]> {
+function ofUser(key: string, given: string): Record<string, readonly [string, string]> {
   const user = (text: string) => `auth: { secret: {}, users: [{ ${text} }] }`;
-  return { [`auth.users.${word}`]: [user('name: shop'), user(given)] };
+  return { [`auth.users.${key}`]: [user('name: shop'), user(given)] };
 }
 
-function ofToleration(word: string, given: string): Record<string, readonly [string, string]> {
+function ofToleration(key: string, given: string): Record<string, readonly [string, string]> {
   return {
-    [`pod.tolerations.${word}`]: ['pod: { tolerations: [{ key: a }] }', `pod: { tolerations: [{ ${given} }] }`],
+    [`pod.tolerations.${key}`]: ['pod: { tolerations: [{ key: a }] }', `pod: { tolerations: [{ ${given} }] }`],
   };
 }

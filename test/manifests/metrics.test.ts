@@ -213,7 +213,7 @@ test('a ServiceMonitor goes by a Service of its own, which leads to pods that ar
   expect(endpoints[0].interval).toBe(undefined);
 });
 
-test('agents have metrics without any word, and nobody is told of them', () => {
+test('agents have metrics without any key, and nobody is told of them', () => {
   const { objects } = synth();
   expect(objects.filter(({ kind }) => kind.endsWith('Monitor'))).toEqual([]);
 });

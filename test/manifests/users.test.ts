@@ -16,7 +16,7 @@ const withUsers = (props: RedisSentinelProps = {}) =>
 function rights(config: PlainObject, file: 'users.acl' | 'sentinel-users.acl'): Record<string, string[]> {
   const lines: string[] = config.data[file].trimEnd().split('\n');
   return Object.fromEntries(
-    lines.map((line) => line.replace(/^user /, '').split(' ')).map(([name, ...words]) => [name, words]),
+    lines.map((line) => line.replace(/^user /, '').split(' ')).map(([name, ...granted]) => [name, granted]),
   );
 }
 
@@ -26,9 +26,9 @@ describe('the rights of users', () => {
     for (const file of ['users.acl', 'sentinel-users.acl'] as const) {
       const { default: ofDefault, ...others } = rights(config, file);
       expect(ofDefault).toEqual(['off', 'resetpass', '~*', '&*', '+@all']);
-      for (const words of Object.values(others)) {
-        expect(words).toContain('-@all');
-        for (const word of words) expect(word).toMatch(/^([~&]|%[RW]+~|[-+])/);
+      for (const granted of Object.values(others)) {
+        expect(granted).toContain('-@all');
+        for (const rule of granted) expect(rule).toMatch(/^([~&]|%[RW]+~|[-+])/);
       }
     }
   });
@@ -38,9 +38,9 @@ describe('the rights of users', () => {
     const usual = ['-@all', '+@all', '-@admin', '-@dangerous', '+info', '+role'];
     expect(shop).toEqual(['~shop:*', '&shop:*', ...usual]);
     expect(report).toEqual(['~*', '&*', ...usual]);
-    const words = { keys: ['%R~a:*', 'b'], channels: [], commands: ['+get', '+config|get'] };
+    const granted = { keys: ['%R~a:*', 'b'], channels: [], commands: ['+get', '+config|get'] };
     const { odd } = rights(
-      synth({ auth: Auth.fromSecret('x', { users: [{ name: 'odd', ...words }] }) }).config,
+      synth({ auth: Auth.fromSecret('x', { users: [{ name: 'odd', ...granted }] }) }).config,
       'users.acl',
     );
     expect(odd).toEqual(['%R~a:*', '~b', '-@all', '+get', '+config|get']);
@@ -50,8 +50,8 @@ describe('the rights of users', () => {
     const of = (drill?: Drill) => {
       const { config } = withUsers({ verification: { drill } });
       const both = [rights(config, 'users.acl'), rights(config, 'sentinel-users.acl')];
-      const words = both.flatMap(({ verification = [] }) => verification);
-      return ['+mget', '+replicaof', '+client|pause', '+sentinel|failover'].filter((word) => words.includes(word));
+      const granted = both.flatMap(({ verification = [] }) => verification);
+      return ['+mget', '+replicaof', '+client|pause', '+sentinel|failover'].filter((rule) => granted.includes(rule));
     };
     expect(of()).toEqual([]);
     expect(of(Drill.observe())).toEqual(['+mget']);

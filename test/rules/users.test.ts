@@ -27,9 +27,9 @@ const ofKeys = (fault: string, pattern: string, says: RegExp): Refused => ({
   path: ['auth', 'users', 0, 'keys', 1],
   says,
 });
-const ofCommand = (fault: string, word: string, says: RegExp): Refused => ({
+const ofCommand = (fault: string, rule: string, says: RegExp): Refused => ({
   fault,
-  props: withUsers({ name: 'shop', commands: [word] }),
+  props: withUsers({ name: 'shop', commands: [rule] }),
   path: ['auth', 'users', 0, 'commands', 0],
   says,
 });
@@ -75,7 +75,7 @@ const REFUSED: readonly Refused[] = [
   },
   ofCommand('a command without a sign', 'get', /\+ or - with a command/),
   ofCommand('a command in capitals', '+GET', /in small letters, got '\+GET'/),
-  ofCommand('two commands in one word', '+get +set', /\+ or - with a command/),
+  ofCommand('two commands in one rule', '+get +set', /\+ or - with a command/),
   ofCommand('an unknown category', '+@dangerus', /did you mean \+@dangerous\?/),
   ofCommand('a category that is far off', '-@qqqqqq', /see ACL CAT/),
   ofCommand('nopass', 'nopass', /\+ or - with a command/),
@@ -150,8 +150,8 @@ describe('a topology is refused', () => {
   });
 
   it('with a password in the manifests, which is not repeated', () => {
-    for (const word of ['>hunter2', '<hunter2', '#hunter2', '!hunter2']) {
-      const auth = Auth.fromSecret(undefined, withUsers({ name: 'shop', commands: [word] }));
+    for (const rule of ['>hunter2', '<hunter2', '#hunter2', '!hunter2']) {
+      const auth = Auth.fromSecret(undefined, withUsers({ name: 'shop', commands: [rule] }));
       const [found] = resolve(auth).violations ?? [];
       expect(found?.message).toMatch(/must hold no password/);
       expect(found?.message).not.toContain('hunter2');

@@ -58,7 +58,7 @@ const unpaused = withOrders((orders, known) =>
     : orders.map((order) => (order.do === 'pause' ? { ...order, ms: 0 } : order)),
 );
 
-/** What the nearest Sentinel says is taken for the word of all, its vote too. */
+/** What the nearest Sentinel says is taken for the view of all, its vote too. */
 const oneSentinelDecides = withKnown((known) => {
   const nearest = known.sentinels.get(known.plan.nearest) as SentinelSeen;
   return { ...known, sentinels: new Map(known.plan.sentinels.map((address) => [address, nearest])) };

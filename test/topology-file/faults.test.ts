@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { FOREIGN_WORDS } from '../../src/migration/answers.js';
+import { FOREIGN_KEYS } from '../../src/migration/answers.js';
 import { parseTopology } from '../../src/topology-file/load.js';
 import { WRONG } from './wrong.js';
 
@@ -130,16 +130,16 @@ test.each(WRONG.map(({ topology, says }) => [topology, says]))(
   },
 );
 
-test('every word of another chart that has an answer is refused with it', () => {
-  for (const { word, answer } of FOREIGN_WORDS.all) {
-    const path = word.split('.');
-    const text = path.reduceRight((inner, key) => `{ ${key}: ${inner} }`, '1');
+test('every key of another chart that has an answer is refused with it', () => {
+  for (const { key, answer } of FOREIGN_KEYS.all) {
+    const path = key.split('.');
+    const text = path.reduceRight((inner, name) => `{ ${name}: ${inner} }`, '1');
     const problems = faults(text).join('\n');
-    // Where the first word is itself another chart's, its answer is given.
-    const answers = [answer, FOREIGN_WORDS.answer(path.slice(0, 1))].filter((one) => one !== undefined);
+    // Where the first key is itself another chart's, its answer is given.
+    const answers = [answer, FOREIGN_KEYS.answer(path.slice(0, 1))].filter((one) => one !== undefined);
     expect(
       answers.some((one) => problems.includes(one)),
-      `${word}: ${problems}`,
+      `${key}: ${problems}`,
     ).toBe(true);
   }
 });
@@ -161,7 +161,7 @@ test('refuses aliases of aliases, and soon', () => {
   expect(Date.now() - start).toBeLessThan(5000);
 });
 
-test('tells everything that is wrong at once, from the top down: words, values and rules', () => {
+test('tells everything that is wrong at once, from the top down: keys, values and rules', () => {
   expect(
     faults(`memory: 1
 servers: 4

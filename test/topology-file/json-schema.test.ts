@@ -20,7 +20,7 @@ function faults(text: string): string[] {
   return (validate.errors ?? []).map(({ instancePath, message }) => `${instancePath} ${message}`);
 }
 
-test('the schema in docs/ is that of the words (`npm run docs` writes it)', () => {
+test('the schema in docs/ is that of the keys (`npm run docs` writes it)', () => {
   const written = JSON.parse(readFileSync(join(HOME, SCHEMA_FILE), 'utf8'));
   expect(written).toEqual(JSON.parse(JSON.stringify(topologyJsonSchema())));
 });
@@ -41,7 +41,7 @@ test.each(Object.entries(CASES))('takes what people run: %s', (_, { topology }) 
   expect(faults(topology)).toEqual([]);
 });
 
-test.each(WRONG.filter(({ by }) => by === 'words').map(({ topology }) => topology))(
+test.each(WRONG.filter(({ by }) => by === 'keys').map(({ topology }) => topology))(
   'refuses %j as the command does',
   (topology) => {
     expect(faults(topology)).not.toEqual([]);

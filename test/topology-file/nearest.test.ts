@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { nearest } from '../../src/schema/nearest.js';
 
-const WORDS = ['servers', 'sentinels', 'quorum', 'downAfter', 'failoverTimeout', 'none', 'open'];
+const KNOWN = ['servers', 'sentinels', 'quorum', 'downAfter', 'failoverTimeout', 'none', 'open'];
 
 test.each([
   ['server', 'servers'],
@@ -17,5 +17,5 @@ test.each([
   ['', undefined],
   ['x'.repeat(100_000), undefined],
 ])('%s is a slip for %s', (typed, meant) => {
-  expect(nearest(typed, WORDS)).toBe(meant);
+  expect(nearest(typed, KNOWN)).toBe(meant);
 });

@@ -3,251 +3,251 @@ import { REDIS_VERSION, VALKEY_VERSION } from '../../src/versions/images.js';
 /** A topology with one fault, and what is said of it. */
 export interface Wrong {
   readonly topology: string;
-  /** Who finds it: the YAML reader, the words (which the JSON Schema knows too), or the rules. */
-  readonly by: 'yaml' | 'words' | 'rules';
+  /** Who finds it: the YAML reader, the keys (which the JSON Schema knows too), or the rules. */
+  readonly by: 'yaml' | 'keys' | 'rules';
   /** `line:column: message`, or how it begins. */
   readonly says: string;
 }
 
-/** In the order of what people bring along: words of other charts first. */
+/** In the order of what people bring along: keys of other charts first. */
 export const WRONG: readonly Wrong[] = [
   {
     topology: 'replicaCount: 3',
-    by: 'words',
+    by: 'keys',
     says: "1:1: 'replicaCount' is unknown here: here it is 'servers', the master included",
   },
   {
     topology: 'replica: { replicaCount: 3 }',
-    by: 'words',
+    by: 'keys',
     says: "1:1: 'replica' is unknown here: here it is 'servers', 'memory' and 'resources.redis': master and replicas are alike, as each may become the other",
   },
   {
     topology: 'master: { persistence: { size: 8Gi } }',
-    by: 'words',
+    by: 'keys',
     says: "1:1: 'master' is unknown here: here it is 'servers', 'memory' and 'resources.redis': master and replicas are alike, as each may become the other; the Service is 'access.master'",
   },
-  { topology: 'masterSet: mymaster', by: 'words', says: "1:1: 'masterSet' is unknown here: here it is 'masterName'" },
+  { topology: 'masterSet: mymaster', by: 'keys', says: "1:1: 'masterSet' is unknown here: here it is 'masterName'" },
   {
     topology: 'sentinel: { quorum: 2 }',
-    by: 'words',
+    by: 'keys',
     says: "1:1: 'sentinel' is unknown here: here it is 'sentinels', 'quorum', 'failover' and 'resources.sentinel'",
   },
   {
     topology: 'existingSecret: redis',
-    by: 'words',
+    by: 'keys',
     says: "1:1: 'existingSecret' is unknown here: here it is 'auth: { secret: { name: … } }'",
   },
   {
     topology: 'auth: { existingSecret: redis }',
-    by: 'words',
+    by: 'keys',
     says: "1:9: 'auth.existingSecret' is unknown here: here it is 'auth: { secret: { name: … } }'",
   },
   {
     topology: 'auth: { enabled: false }',
-    by: 'words',
+    by: 'keys',
     says: "1:9: 'auth.enabled' is unknown here: here it is 'auth: none' for no password, and nothing for one",
   },
   {
     topology: 'auth: { sentinel: false }',
-    by: 'words',
+    by: 'keys',
     says: "1:9: 'auth.sentinel' is unknown here: here it is 'auth: { …, sentinels: none }' for Sentinels without a password",
   },
   {
     topology: 'auth: { password: x }',
-    by: 'words',
+    by: 'keys',
     says: "1:9: 'auth.password' is unknown here: here it is a Secret: 'auth: { secret: { name: … } }', or 'auth: { literal: … }' in development",
   },
   {
     topology: 'global: { storageClass: fast }',
-    by: 'words',
+    by: 'keys',
     says: "1:1: 'global' is unknown here: here it is 'registry', 'pod.imagePullSecrets', 'persistence.storageClass' and 'auth', each by itself",
   },
   {
     topology: 'image: { tag: 8.2.2 }',
-    by: 'words',
+    by: 'keys',
     says: `1:1: 'image' is unknown here: here it is 'engine: { redis: "${REDIS_VERSION}", image: … }' or 'images: { redis: … }'`,
   },
   {
     topology: 'persistence: { snapshots: { size: 8Gi } }',
-    by: 'words',
+    by: 'keys',
     says: "1:29: 'persistence.snapshots.size' is unknown here: it is 'persistence.size': begin it in the column of 'snapshots'",
   },
   {
     topology: 'persistence: { appendOnly: { size: 8Gi } }',
-    by: 'words',
+    by: 'keys',
     says: "1:30: 'persistence.appendOnly.size' is unknown here: here it is 'persistence: { size: … }'",
   },
   {
     topology: 'persistence: { enabled: false }',
-    by: 'words',
+    by: 'keys',
     says: "1:16: 'persistence.enabled' is unknown here: here it is 'persistence: none' for no volume, and nothing for one",
   },
   {
     topology: 'persistence: { claim: { storageClass: fast } }',
-    by: 'words',
+    by: 'keys',
     says: "1:25: 'persistence.claim.storageClass' is unknown here: here it is 'persistence: { storageClass: … }'",
   },
   {
     topology: 'storageClassName: fast',
-    by: 'words',
+    by: 'keys',
     says: "1:1: 'storageClassName' is unknown here: here it is 'persistence: { storageClass: … }'",
   },
   {
     topology: 'failover: { downAfterMilliseconds: 1000 }',
-    by: 'words',
+    by: 'keys',
     says: "1:13: 'failover.downAfterMilliseconds' is unknown here: here it is 'failover: { downAfter: 3s }'",
   },
   {
     topology: 'failover: { quorum: 2 }',
-    by: 'words',
+    by: 'keys',
     says: "1:13: 'failover.quorum' is unknown here: here it is 'quorum'",
   },
   {
     topology: 'downAfterMilliseconds: 1000',
-    by: 'words',
+    by: 'keys',
     says: "1:1: 'downAfterMilliseconds' is unknown here: here it is 'failover: { downAfter: 3s }'",
   },
-  { topology: 'tolerations: []', by: 'words', says: "1:1: 'tolerations' is unknown here: here it is below 'pod'" },
-  { topology: 'nodeSelector: {}', by: 'words', says: "1:1: 'nodeSelector' is unknown here: here it is below 'pod'" },
+  { topology: 'tolerations: []', by: 'keys', says: "1:1: 'tolerations' is unknown here: here it is below 'pod'" },
+  { topology: 'nodeSelector: {}', by: 'keys', says: "1:1: 'nodeSelector' is unknown here: here it is below 'pod'" },
   {
     topology: 'podAnnotations: {}',
-    by: 'words',
+    by: 'keys',
     says: "1:1: 'podAnnotations' is unknown here: here it is 'pod: { annotations: { … } }'",
   },
-  { topology: 'commonLabels: {}', by: 'words', says: "1:1: 'commonLabels' is unknown here: here it is 'labels'" },
+  { topology: 'commonLabels: {}', by: 'keys', says: "1:1: 'commonLabels' is unknown here: here it is 'labels'" },
   {
     topology: 'affinity: {}',
-    by: 'words',
+    by: 'keys',
     says: "1:1: 'affinity' is unknown here: here it is 'pod: { affinity: { nodeAffinity: { … } } }', and 'spread' for how the pods keep apart",
   },
   {
     topology: 'pod: { affinity: { podAntiAffinity: {} } }',
-    by: 'words',
+    by: 'keys',
     says: "1:20: 'pod.affinity.podAntiAffinity' is unknown here: here it is 'spread'",
   },
   {
     topology: 'pod: { terminationGracePeriodSeconds: 60 }',
-    by: 'words',
+    by: 'keys',
     says: "1:8: 'pod.terminationGracePeriodSeconds' is unknown here: here it is 'pod: { terminationGracePeriod: 60s }'",
   },
   {
     topology: 'podSecurityContext: { enabled: false }',
-    by: 'words',
+    by: 'keys',
     says: "1:1: 'podSecurityContext' is unknown here: here it is 'pod: { securityContext: { runAsUser: 1000 } }', or 'none'",
   },
   {
     topology: 'topologySpreadConstraints: []',
-    by: 'words',
+    by: 'keys',
     says: "1:1: 'topologySpreadConstraints' is unknown here: here it is 'spread'",
   },
   {
     topology: 'pdb: { create: true }',
-    by: 'words',
+    by: 'keys',
     says: "1:1: 'pdb' is unknown here: there always is one, of one pod at a time: drop it",
   },
   {
     topology: 'rbac: { create: true }',
-    by: 'words',
+    by: 'keys',
     says: "1:1: 'rbac' is unknown here: nothing in the pods speaks to the Kubernetes API, so there are no rights to give: drop it",
   },
   {
     topology: 'livenessProbe: {}',
-    by: 'words',
+    by: 'keys',
     says: "1:1: 'livenessProbe' is unknown here: the agent answers all probes, and ends a server that hangs: drop it",
   },
   {
     topology: 'extraVolumes: []',
-    by: 'words',
+    by: 'keys',
     says: "1:1: 'extraVolumes' is unknown here: it is not offered; 'podTemplate' of the TypeScript API can add it",
   },
   {
     topology: 'tls: { enabled: true }',
-    by: 'words',
+    by: 'keys',
     says: "1:8: 'tls.enabled' is unknown here: here it is 'tls: { secret: { name: … } }'",
   },
   {
     topology: 'tls: { secret: {}, transition: on }',
-    by: 'words',
+    by: 'keys',
     says: "1:32: 'tls.transition' must be accept or prefer, got 'on'",
   },
   {
     topology: 'ingress: {}',
-    by: 'words',
+    by: 'keys',
     says: "1:1: 'ingress' is unknown here: it is not offered; Redis speaks no HTTP",
   },
   {
     topology: 'haproxy: { enabled: true }',
-    by: 'words',
+    by: 'keys',
     says: "1:1: 'haproxy' is unknown here: here it is below 'access'",
   },
   {
     topology: 'prometheusRule: {}',
-    by: 'words',
+    by: 'keys',
     says: "1:1: 'prometheusRule' is unknown here: here it is 'metrics: { rules: true }'; rules of your own go into a manifest of their own",
   },
   {
     topology: 'networkPolicy: { allowExternal: false }',
-    by: 'words',
+    by: 'keys',
     says: "1:1: 'networkPolicy' is unknown here: here it is 'network'",
   },
   {
     topology: 'resources: { requests: { cpu: 1 } }',
-    by: 'words',
+    by: 'keys',
     says: "1:14: 'resources.requests' is unknown here: here it is 'resources: { redis: { requests: … } }', for each kind of container",
   },
   {
     topology: 'resources: { limits: { memory: 1Gi } }',
-    by: 'words',
+    by: 'keys',
     says: "1:14: 'resources.limits' is unknown here: here it is 'resources: { redis: { limits: … } }', for each kind of container",
   },
   {
     topology: 'resources: { redis: { memory: 1Gi } }',
-    by: 'words',
+    by: 'keys',
     says: "1:23: 'resources.redis.memory' is unknown here: here it is 'memory' at the top, or 'resources: { redis: { limits: { memory: … } } }'",
   },
   {
     topology: 'commonConfiguration: maxmemory 1gb',
-    by: 'words',
+    by: 'keys',
     says: "1:1: 'commonConfiguration' is unknown here: here it is 'redisConfig: { directive: value }'",
   },
   {
     topology: 'disableCommands: [FLUSHALL]',
-    by: 'words',
+    by: 'keys',
     says: `1:1: 'disableCommands' is unknown here: here it is 'redisConfig: { rename-command: ["FLUSHALL \\"\\""] }'`,
   },
   {
     topology: 'useHostnames: false',
-    by: 'words',
+    by: 'keys',
     says: "1:1: 'useHostnames' is unknown here: addresses are announced, of Services that stay, and with 'tls' their names: neither needs DNS for a failover; drop it",
   },
   {
     topology: 'apiVersion: v1',
-    by: 'words',
-    says: "1:1: 'apiVersion' is unknown here: this is no object of Kubernetes, but a topology: give its own words",
+    by: 'keys',
+    says: "1:1: 'apiVersion' is unknown here: this is no object of Kubernetes, but a topology: give its own keys",
   },
   {
     topology: 'splitBrainDetection: {}',
-    by: 'words',
+    by: 'keys',
     says: "1:1: 'splitBrainDetection' is unknown here: the agent does it in any case: drop it",
   },
   {
     topology: 'autoscaling: {}',
-    by: 'words',
+    by: 'keys',
     says: "1:1: 'autoscaling' is unknown here: it is not offered; the number of 'servers' is a choice that failover depends on",
   },
   {
     topology: 'redisExporter: {}',
-    by: 'words',
+    by: 'keys',
     says: "1:1: 'redisExporter' is unknown here: here it is below 'metrics'",
   },
   {
     topology: 'engine: { redis: 8.10 }',
-    by: 'words',
+    by: 'keys',
     says: "1:18: 'engine.redis' must be text; put it in quotes, '8.10'",
   },
   {
     topology: 'engine: { redis: 8.2, valkey: 9.1 }',
-    by: 'words',
+    by: 'keys',
     says: "1:9: 'engine' must be redis, valkey, { redis: … } or { valkey: … }, got keys (redis, valkey)",
   },
   {
@@ -302,12 +302,12 @@ export const WRONG: readonly Wrong[] = [
   },
   {
     topology: 'memory: 1.5G i',
-    by: 'words',
+    by: 'keys',
     says: "1:9: 'memory' must be a size such as 1Gi (Ki, Mi, Gi or Ti; k, M, G or T are powers of 1000), got '1.5G i'",
   },
   {
     topology: 'memory: { requests: 1Gi }',
-    by: 'words',
+    by: 'keys',
     says: "1:9: 'memory' must be a size such as 1Gi (Ki, Mi, Gi or Ti; k, M, G or T are powers of 1000), got keys (requests)",
   },
   {
@@ -322,12 +322,12 @@ export const WRONG: readonly Wrong[] = [
   },
   {
     topology: 'failover: { downAfter: 1000 }',
-    by: 'words',
+    by: 'keys',
     says: "1:24: 'failover.downAfter' must have a unit, such as 3s, got the bare number 1000; if these are milliseconds, as in other charts, 1s is meant",
   },
   {
     topology: 'failover: { downAfter: 1500 }',
-    by: 'words',
+    by: 'keys',
     says: "1:24: 'failover.downAfter' must have a unit, such as 3s, got the bare number 1500; if these are milliseconds, as in other charts, 1500ms is meant",
   },
   {
@@ -337,7 +337,7 @@ export const WRONG: readonly Wrong[] = [
   },
   {
     topology: 'failover: { failoverTimeout: 180000 }',
-    by: 'words',
+    by: 'keys',
     says: "1:30: 'failover.failoverTimeout' must have a unit, such as 10s, got the bare number 180000; if these are milliseconds, as in other charts, 180s is meant",
   },
   {
@@ -377,17 +377,17 @@ export const WRONG: readonly Wrong[] = [
   },
   {
     topology: 'auth: { secret: {}, sentinels: { secret: {} } }',
-    by: 'words',
+    by: 'keys',
     says: "1:42: 'auth.sentinels.secret.name' is missing, as in secret: { name: sentinel-auth }",
   },
   {
     topology: 'auth: { secret: {}, sentinels: maybe }',
-    by: 'words',
+    by: 'keys',
     says: "1:32: 'auth.sentinels' must be none or { secret: … }, got 'maybe'",
   },
   {
     topology: 'auth: nope',
-    by: 'words',
+    by: 'keys',
     says: "1:7: 'auth' must be none, { secret: … }, { externalSecret: … }, { generated: … } or { literal: … }, got 'nope'; did you mean none?",
   },
   {
@@ -432,12 +432,12 @@ export const WRONG: readonly Wrong[] = [
   },
   {
     topology: 'maxmemory: 0',
-    by: 'words',
+    by: 'keys',
     says: "1:12: 'maxmemory' must be a share or a size such as 70% or 700Mi: without a limit the kernel would end a full server",
   },
   {
     topology: 'maxmemory: most',
-    by: 'words',
+    by: 'keys',
     says: "1:12: 'maxmemory' must be a share such as 70% or a size such as 700Mi, got 'most'",
   },
   {
@@ -482,7 +482,7 @@ export const WRONG: readonly Wrong[] = [
   },
   {
     topology: 'redisConfig: { hz: { a: 1 } }',
-    by: 'words',
+    by: 'keys',
     says: "1:20: 'redisConfig.hz' must be a value as it stands in redis.conf, or a list of them, got keys (a)",
   },
   {
@@ -492,17 +492,17 @@ export const WRONG: readonly Wrong[] = [
   },
   {
     topology: 'redisConfig: [a]',
-    by: 'words',
+    by: 'keys',
     says: "1:14: 'redisConfig' must be directives with values such as { notify-keyspace-events: Ex, slowlog-max-len: 512 }, got a list",
   },
   {
     topology: 'modules: [rejson]',
-    by: 'words',
+    by: 'keys',
     says: "1:11: 'modules.0' must be redisbloom, redisearch, redisjson or redistimeseries, got 'rejson'; did you mean redisjson?",
   },
   {
     topology: 'modules: redisjson',
-    by: 'words',
+    by: 'keys',
     says: "1:10: 'modules' must be a list such as [redisjson, redisearch], got 'redisjson'",
   },
   {
@@ -527,12 +527,12 @@ export const WRONG: readonly Wrong[] = [
   },
   {
     topology: 'persistence: { snapshots: { save: 900 1 } }',
-    by: 'words',
+    by: 'keys',
     says: `1:35: 'persistence.snapshots.save' must be a list such as ["900 1"], got '900 1'`,
   },
   {
     topology: 'persistence: { retention: { whenDeleted: Keep } }',
-    by: 'words',
+    by: 'keys',
     says: "1:42: 'persistence.retention.whenDeleted' must be Retain or Delete, got 'Keep'",
   },
   {
@@ -567,12 +567,12 @@ export const WRONG: readonly Wrong[] = [
   },
   {
     topology: 'pod: { tolerations: { key: a } }',
-    by: 'words',
+    by: 'keys',
     says: "1:21: 'pod.tolerations' must be a list such as [{ key: dedicated, operator: Exists }], got keys (key)",
   },
   {
     topology: 'pod: { nodeSelector: { disk: 1 } }',
-    by: 'words',
+    by: 'keys',
     says: "1:30: 'pod.nodeSelector.disk' must be text; put it in quotes, '1'",
   },
   {
@@ -587,7 +587,7 @@ export const WRONG: readonly Wrong[] = [
   },
   {
     topology: 'pod: { securityContext: off }',
-    by: 'words',
+    by: 'keys',
     says: "1:25: 'pod.securityContext' must be none or { runAsUser: … }, got 'off'",
   },
   {
@@ -617,22 +617,22 @@ export const WRONG: readonly Wrong[] = [
   },
   {
     topology: 'pod: { sidecars: [] }',
-    by: 'words',
+    by: 'keys',
     says: "1:8: 'pod.sidecars' is unknown here: it is not offered; 'podTemplate' of the TypeScript API can add it",
   },
   {
     topology: 'spread: { nodes: never }',
-    by: 'words',
+    by: 'keys',
     says: "1:18: 'spread.nodes' must be required or preferred, got 'never'",
   },
   {
     topology: 'spread: hard',
-    by: 'words',
+    by: 'keys',
     says: "1:9: 'spread' must be required, preferred or { nodes: … }, got 'hard'",
   },
   {
     topology: 'network: { dns: public }',
-    by: 'words',
+    by: 'keys',
     says: "1:17: 'network.dns' must be any or cluster, got 'public'",
   },
   {
@@ -647,7 +647,7 @@ export const WRONG: readonly Wrong[] = [
   },
   {
     topology: 'network: { from: 10.0.0.0/8 }',
-    by: 'words',
+    by: 'keys',
     says: "1:18: 'network.from' must be a list such as [{ namespaceSelector: { matchLabels: { team: shop } } }], got '10.0.0.0/8'",
   },
   {
@@ -667,52 +667,52 @@ export const WRONG: readonly Wrong[] = [
   },
   {
     topology: 'metrics: true',
-    by: 'words',
+    by: 'keys',
     says: "1:10: 'metrics' must hold further keys, such as metrics: { exporter: true }, got true",
   },
   {
     topology: 'metrics: { enabled: true }',
-    by: 'words',
+    by: 'keys',
     says: "1:12: 'metrics.enabled' is unknown here: the agents always have metrics; here it is 'metrics: { exporter: true }' for redis_exporter",
   },
   {
     topology: 'metrics: { serviceMonitor: { enabled: true } }',
-    by: 'words',
+    by: 'keys',
     says: "1:12: 'metrics.serviceMonitor' is unknown here: here it is 'metrics: { monitor: { kind: ServiceMonitor } }'",
   },
   {
     topology: 'metrics: { prometheusRule: { enabled: true } }',
-    by: 'words',
+    by: 'keys',
     says: "1:12: 'metrics.prometheusRule' is unknown here: here it is 'metrics: { rules: true }'; rules of your own go into a manifest of their own",
   },
   {
     topology: 'metrics: { exporter: redis_exporter }',
-    by: 'words',
+    by: 'keys',
     says: "1:22: 'metrics.exporter' must be true, false or { sentinels: … }, got 'redis_exporter'",
   },
   {
     topology: 'metrics: { exporter: { image: x/y } }',
-    by: 'words',
+    by: 'keys',
     says: "1:24: 'metrics.exporter.image' is unknown here: here it is 'images: { exporter: … }'",
   },
   {
     topology: 'metrics: { exporter: { resources: {} } }',
-    by: 'words',
+    by: 'keys',
     says: "1:24: 'metrics.exporter.resources' is unknown here: here it is 'resources: { exporter: … }'",
   },
   {
     topology: 'metrics: { monitor: PodMonitor }',
-    by: 'words',
+    by: 'keys',
     says: "1:21: 'metrics.monitor' must be true, false or { kind: … }, got 'PodMonitor'",
   },
   {
     topology: 'metrics: { monitor: { kind: podmonitor } }',
-    by: 'words',
+    by: 'keys',
     says: "1:29: 'metrics.monitor.kind' must be PodMonitor or ServiceMonitor, got 'podmonitor'; did you mean PodMonitor?",
   },
   {
     topology: 'metrics: { monitor: { interval: 30 } }',
-    by: 'words',
+    by: 'keys',
     says: "1:33: 'metrics.monitor.interval' must have a unit, such as 30s, got the bare number 30",
   },
   {
@@ -747,32 +747,32 @@ export const WRONG: readonly Wrong[] = [
   },
   {
     topology: 'access: { master: yes please }',
-    by: 'words',
+    by: 'keys',
     says: "1:19: 'access.master' must be true, false or { type: … }, got 'yes please'",
   },
   {
     topology: 'access: { master: { type: Nodeport } }',
-    by: 'words',
+    by: 'keys',
     says: "1:27: 'access.master.type' must be ClusterIP, NodePort or LoadBalancer, got 'Nodeport'; did you mean NodePort?",
   },
   {
     topology: 'access: { sentinel: { replicas: 3 } }',
-    by: 'words',
+    by: 'keys',
     says: "1:23: 'access.sentinel.replicas' is unknown here: here it is 'sentinels: { separate: { count: 3 } }'",
   },
   {
     topology: 'access: { sentinel: true }',
-    by: 'words',
+    by: 'keys',
     says: "1:21: 'access.sentinel' must hold further keys, such as sentinel: { type: LoadBalancer }, got true",
   },
   {
     topology: 'access: { primary: true }',
-    by: 'words',
+    by: 'keys',
     says: "1:11: 'access.primary' is unknown here: here it is 'access: { master: true }'",
   },
   {
     topology: 'access: { master: { type: NodePort, externalTrafficPolicy: Local } }',
-    by: 'words',
+    by: 'keys',
     says: "1:37: 'access.master.externalTrafficPolicy' is unknown here: it is not offered; an annotation may say it",
   },
   {
@@ -842,7 +842,7 @@ export const WRONG: readonly Wrong[] = [
   },
   {
     topology: 'network: closed',
-    by: 'words',
+    by: 'keys',
     says: "1:10: 'network' must be open, none or { clients: … }, got 'closed'",
   },
   {

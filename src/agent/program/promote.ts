@@ -17,7 +17,7 @@ import { announced, demandsOf, type Reach, Trust } from './tls/trust.js';
 const ASK_MS = 1000;
 
 /**
- * A person's word that this pod's server is to be the master, although another may have newer data that is then lost. For the
+ * A person's order that this pod's server is to be the master, although another may have newer data that is then lost. For the
  * two cases that are not decided by themselves: no server has data any more, which may be meant to last; or the last master
  * does not come back, and in a strict topology it is not certain who has every confirmed write.
  * @returns what was done

@@ -11,7 +11,7 @@ export function completionCommand(commands: () => readonly Command[]): Command {
     summary: 'Writes the completion script of a shell',
     usage: SHELLS.join('|'),
     notes: [],
-    operands: { kind: 'word', min: 1, max: 1, words: SHELLS },
+    operands: { kind: 'word', min: 1, max: 1, choices: SHELLS },
     options: [],
     examples: [
       { command: 'completion bash > ~/.local/share/bash-completion/completions/cdk8s-redis-sentinel', meaning: 'bash' },

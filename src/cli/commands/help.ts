@@ -14,7 +14,7 @@ export function helpCommand(commands: () => readonly Command[]): Command {
       kind: 'word',
       min: 0,
       max: 1,
-      get words() {
+      get choices() {
         return commands().map(({ name }) => name);
       },
     },

@@ -97,13 +97,13 @@ function inOneForm(agents: readonly Seen[]): Seen[] {
   });
 }
 
-/** The same, with other words for some of its keys and texts. */
-function renamed<T>(value: T, words: ReadonlyMap<string, string>): T {
-  const word = (text: string) => words.get(text) ?? text;
-  if (typeof value === 'string') return word(value) as T;
+/** The same, with other names for some of its keys and texts. */
+function renamed<T>(value: T, names: ReadonlyMap<string, string>): T {
+  const rename = (text: string) => names.get(text) ?? text;
+  if (typeof value === 'string') return rename(value) as T;
   if (typeof value !== 'object' || value === null) return value;
-  if (Array.isArray(value)) return value.map((one) => renamed(one, words)) as T;
-  return Object.fromEntries(Object.entries(value).map(([key, one]) => [word(key), renamed(one, words)])) as T;
+  if (Array.isArray(value)) return value.map((one) => renamed(one, names)) as T;
+  return Object.fromEntries(Object.entries(value).map(([key, one]) => [rename(key), renamed(one, names)])) as T;
 }
 
 /** That of the pod which ends first. */

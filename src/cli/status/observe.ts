@@ -52,7 +52,7 @@ export interface PodSeen {
   /** What Kubernetes says is wrong with it. */
   readonly problem?: PodProblem;
   readonly agent?: AgentStatus;
-  /** Why there is no word of its agent. */
+  /** Why there is no answer from its agent. */
   readonly silence?: string;
 }
 

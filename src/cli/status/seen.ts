@@ -7,7 +7,7 @@ const FRESH_MS = 5000;
 export type Known = NonNullable<AgentStatus['known']>;
 export type Seen = { readonly pod: PodSeen; readonly known: Known };
 
-/** What is known of a server: its own agent's word, else the newest of the others'. */
+/** What is known of a server: its own agent's report, else the newest of the others'. */
 export interface InfoSeen {
   readonly info?: ServerInfo;
   /** Seen to be away. */

@@ -3,7 +3,7 @@ import type { Finding, Judgement, PasswordRow, SentinelRow, ServerRow, Verdict }
 import { changing } from './passwords.js';
 
 const COLOUR = { healthy: 'green', unhealthy: 'red', unknown: 'yellow' } as const satisfies Record<Verdict, string>;
-const WORDS: Readonly<Record<Verdict, string>> = {
+const LABELS: Readonly<Record<Verdict, string>> = {
   healthy: 'healthy',
   unhealthy: 'unhealthy',
   unknown: 'it cannot be told whether it is healthy',
@@ -17,7 +17,7 @@ export function judgementText(judgement: Judgement): string {
   const passwords = changing(judgement.passwords);
   const who = master === undefined ? 'no one master' : `${master} is master`;
   return [
-    `${coloured('bold', topology)}: ${coloured(COLOUR[verdict], WORDS[verdict])}; ${who}`,
+    `${coloured('bold', topology)}: ${coloured(COLOUR[verdict], LABELS[verdict])}; ${who}`,
     ...(certificateExpires === undefined ? [] : [`the certificate ends on ${certificateExpires.slice(0, 10)}`]),
     ...(moving === undefined ? [] : [moving]),
     ...(backups === undefined ? [] : [backups]),

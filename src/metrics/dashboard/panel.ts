@@ -84,9 +84,9 @@ export function graph({ unit = 'short', ...props }: PanelProps): Panel {
 }
 
 /** What each series was, over time, in colours and words. */
-export function states(props: PanelProps & { readonly words: Readonly<Record<number, string>> }): Panel {
+export function states(props: PanelProps & { readonly texts: Readonly<Record<number, string>> }): Panel {
   const options = Object.fromEntries(
-    Object.entries(props.words).map(([value, text], index) => [value, { text, index }]),
+    Object.entries(props.texts).map(([value, text], index) => [value, { text, index }]),
   );
   return {
     width: props.width,

@@ -80,7 +80,7 @@ function now(watched: Watched, hasAlerts: boolean): Row {
         title: 'Roles',
         description: 'Which server was master, and when.',
         width: hasAlerts ? 12 : 24,
-        words: { 0: 'replica, or away', 1: 'master' },
+        texts: { 0: 'replica, or away', 1: 'master' },
         queries: [{ expr: `max by (pod) (${series.agent('server_role', { role: 'master' })})`, legend: '{{pod}}' }],
       }),
       ...(hasAlerts ? [alerts] : []),

@@ -42,7 +42,7 @@ export const LONGEST_MS = 600_000;
 /** What stands behind `#`. What is as usual is left out. */
 export function writeAddress(address: Address): string {
   const { profile, yaml, seed, rate, confirmed, nodes, zones, acts, awake, time, test, story } = address;
-  const words = [
+  const parameters = [
     ...(profile === undefined ? [] : [`profile=${profile}`]),
     `seed=${seed}`,
     ...(test === undefined ? [] : [`test=${test}`]),
@@ -56,26 +56,26 @@ export function writeAddress(address: Address): string {
     ...(story === undefined ? [] : [`story=${story}`]),
     ...(yaml === undefined ? [] : [`yaml=${encodeURIComponent(yaml)}`]),
   ];
-  return words.join('&');
+  return parameters.join('&');
 }
 
 /** What of it is not understood is told in `problems`, and is as usual. */
 export function readAddress(hash: string): { address: Address; problems: string[] } {
   const problems: string[] = [];
-  const words = new Map<string, string>();
-  for (const word of hash.replace(/^#/, '').split('&')) {
-    const [, name = '', value = ''] = /^([^=]*)=?(.*)$/s.exec(word) ?? [];
-    if (name !== '') words.set(name, value);
+  const parameters = new Map<string, string>();
+  for (const parameter of hash.replace(/^#/, '').split('&')) {
+    const [, name = '', value = ''] = /^([^=]*)=?(.*)$/s.exec(parameter) ?? [];
+    if (name !== '') parameters.set(name, value);
   }
   const number = (name: string, min: number, max: number): number | undefined => {
-    const value = words.get(name);
+    const value = parameters.get(name);
     if (value === undefined) return undefined;
     if (/^\d{1,9}$/.test(value) && Number(value) >= min && Number(value) <= max) return Number(value);
     problems.push(`'${name}' must be a whole number from ${min} to ${max}, got '${value}'`);
     return undefined;
   };
   const oneOf = (name: string, allowed: readonly string[]): string | undefined => {
-    const value = words.get(name);
+    const value = parameters.get(name);
     if (value === undefined || allowed.includes(value)) return value;
     problems.push(`'${name}' must be ${allowed.join(', ')}, got '${value}'`);
     return undefined;
@@ -88,12 +88,12 @@ export function readAddress(hash: string): { address: Address; problems: string[
     confirmed: oneOf('confirmed', ['yes', 'no']) === 'yes',
     nodes: number('nodes', 1, 99),
     zones: number('zones', 1, 26),
-    acts: readActs(words.get('faults') ?? '', problems),
+    acts: readActs(parameters.get('faults') ?? '', problems),
     awake: number('awake', 0, LONGEST_MS),
     time: number('t', 0, LONGEST_MS) ?? DEFAULT_ADDRESS.time,
     test,
-    story: words.get('story'),
-    yaml: decoded('yaml', words.get('yaml'), problems),
+    story: parameters.get('story'),
+    yaml: decoded('yaml', parameters.get('yaml'), problems),
   };
   return { address, problems };
 }
@@ -101,11 +101,11 @@ export function readAddress(hash: string): { address: Address; problems: string[
 function readActs(text: string, problems: string[]): Act[] {
   if (text === '') return [];
   return text.split(',').flatMap((encoded) => {
-    const word = decoded('faults', encoded, problems);
-    if (word === undefined) return [];
-    const [, act = '', at = ''] = /^(.+)@(\d{1,9})$/.exec(word) ?? [];
+    const text = decoded('faults', encoded, problems);
+    if (text === undefined) return [];
+    const [, act = '', at = ''] = /^(.+)@(\d{1,9})$/.exec(text) ?? [];
     if (act === '' || Number(at) > LONGEST_MS) {
-      problems.push(`'faults' must be FAULT@MS with commas between them, got '${word}'`);
+      problems.push(`'faults' must be FAULT@MS with commas between them, got '${text}'`);
       return [];
     }
     try {

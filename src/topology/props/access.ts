@@ -58,7 +58,7 @@ export interface AccessSettings {
   readonly access: AccessServices;
 }
 
-function serviceWords(): EntriesOf<ServiceChoices> {
+function serviceKeys(): EntriesOf<ServiceChoices> {
   return {
     type: entry(
       choice('ClusterIP', 'NodePort', 'LoadBalancer'),
@@ -75,23 +75,23 @@ function serviceWords(): EntriesOf<ServiceChoices> {
   };
 }
 
-function proxyServiceWords(meaning: string) {
-  const words: EntriesOf<ProxyServiceProps> = {
-    ...serviceWords(),
+function proxyServiceKeys(meaning: string) {
+  const keys: EntriesOf<ProxyServiceProps> = {
+    ...serviceKeys(),
     replicas: entry(count(2), 'proxies; the same ones serve `master` and `read`', '2'),
   };
-  const service = mapping<ProxyServiceProps>(words, '{ type: LoadBalancer }');
+  const service = mapping<ProxyServiceProps>(keys, '{ type: LoadBalancer }');
   return entry(either<boolean | ProxyServiceProps>({ true: true, false: false }, service), meaning, 'false');
 }
 
-export const accessWords: EntriesOf<AccessProps> = {
+export const accessKeys: EntriesOf<AccessProps> = {
   access: entry(
     mapping<Access>(
       {
-        master: proxyServiceWords('a Service `<name>-master` for clients that know no Sentinel'),
-        read: proxyServiceWords('a Service `<name>-read`: replicas in step, else the master'),
+        master: proxyServiceKeys('a Service `<name>-master` for clients that know no Sentinel'),
+        read: proxyServiceKeys('a Service `<name>-read`: replicas in step, else the master'),
         sentinel: entry(
-          mapping<ServiceChoices>(serviceWords(), 'sentinel: { type: LoadBalancer }'),
+          mapping<ServiceChoices>(serviceKeys(), 'sentinel: { type: LoadBalancer }'),
           'the Service `<name>-sentinel`; what the Sentinels answer are addresses in the cluster',
           'a ClusterIP',
         ),
@@ -197,11 +197,11 @@ function* serviceRules(path: string[], service: ServiceChoices): Generator<Viola
       'give such a one, or leave it out',
     );
   }
-  for (const [word, value] of Object.entries({ loadBalancerClass, loadBalancerSourceRanges })) {
+  for (const [key, value] of Object.entries({ loadBalancerClass, loadBalancerSourceRanges })) {
     if (value === undefined || type === 'LoadBalancer') continue;
     yield fault(
-      [...path, word],
-      `'${prop}.${word}' must not be given for a Service of type ${type}, which has no load balancer`,
+      [...path, key],
+      `'${prop}.${key}' must not be given for a Service of type ${type}, which has no load balancer`,
       value,
       "give 'type: LoadBalancer', or drop it",
     );

@@ -18,7 +18,7 @@ import type { NamingSettings } from './naming.js';
 import type { NetworkSettings } from './network.js';
 import type { ProfileSettings } from './profile.js';
 import { secretRules } from './secret.js';
-import { userRules, userWords } from './users.js';
+import { userKeys, userRules } from './users.js';
 
 /** The props about the password. */
 export interface AuthGroupProps {
@@ -34,26 +34,26 @@ export interface AuthSettings {
   readonly auth: Auth;
 }
 
-interface SecretWords {
+interface SecretFields {
   readonly name?: string;
   readonly key?: string;
 }
 
 interface AuthWays {
-  readonly secret?: SecretWords;
+  readonly secret?: SecretFields;
   readonly externalSecret?: Omit<ExternalSecretProps, keyof AuthProps>;
   readonly generated?: Omit<GeneratedSecretProps, keyof AuthProps>;
   readonly literal?: string;
 }
 
-export const authWords: EntriesOf<AuthGroupProps> = {
+export const authKeys: EntriesOf<AuthGroupProps> = {
   auth: entry(
     either(
       { none: Auth.none() },
       ways<AuthWays, AuthProps, Auth>(
         {
           secret: entry(
-            mapping<SecretWords>(
+            mapping<SecretFields>(
               {
                 name: entry(text('cache-auth'), 'of the Secret', '`<name>-auth`'),
                 key: entry(text('password'), 'in the Secret', 'password'),
@@ -99,10 +99,10 @@ export const authWords: EntriesOf<AuthGroupProps> = {
           sentinels: entry(
             either(
               { none: SentinelAuth.none() },
-              ways<{ secret?: SecretWords }, object, SentinelAuth>(
+              ways<{ secret?: SecretFields }, object, SentinelAuth>(
                 {
                   secret: entry(
-                    mapping<SecretWords>(
+                    mapping<SecretFields>(
                       {
                         name: required(text('sentinel-auth'), 'of the Secret') as never,
                         key: entry(text('password'), 'in the Secret', 'password'),
@@ -119,7 +119,7 @@ export const authWords: EntriesOf<AuthGroupProps> = {
             'what the Sentinels want: `none`, or another password',
             "the servers' password",
           ),
-          ...userWords,
+          ...userKeys,
         },
         ({ secret, externalSecret, generated, literal }, besides) => {
           if (secret) return Auth.fromSecret(secret.name, { key: secret.key, ...besides });

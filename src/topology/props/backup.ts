@@ -89,7 +89,7 @@ const STORE: EntriesOf<BackupStoreProps> = {
   claim: entry(text('backups'), 'PersistentVolumeClaim in place of a store, mounted as /backups', 'none'),
 };
 
-export const backupWords: EntriesOf<BackupGroupProps> = {
+export const backupKeys: EntriesOf<BackupGroupProps> = {
   backup: entry(
     mapping<BackupProps>(
       {

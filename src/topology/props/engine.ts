@@ -75,7 +75,7 @@ export interface EngineSettings {
   readonly images: ImageSettings;
 }
 
-export const engineWords: EntriesOf<EngineGroupProps> = {
+export const engineKeys: EntriesOf<EngineGroupProps> = {
   engine: entry(
     either({ redis: Engine.redis(), valkey: Engine.valkey() }, engineOfVersion()),
     '`redis` or `valkey`, or one of them with its version; `image` is without a tag: the version is the tag',

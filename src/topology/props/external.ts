@@ -28,17 +28,17 @@ export interface ExternalSettings {
   readonly successor?: ExternalRedis;
 }
 
-interface SecretWords {
+interface SecretFields {
   readonly name: string;
   readonly key?: string;
 }
 
-interface TlsWords {
+interface TlsFields {
   readonly name: string;
   readonly keys?: { readonly ca?: string; readonly certificate?: string; readonly key?: string };
 }
 
-interface SentinelWords {
+interface SentinelFields {
   readonly hosts: readonly string[];
   readonly masterName?: string;
   readonly password?: boolean;
@@ -46,20 +46,20 @@ interface SentinelWords {
 
 interface ExternalWays {
   readonly server?: string;
-  readonly sentinels?: SentinelWords;
+  readonly sentinels?: SentinelFields;
 }
 
-interface BesidesWords {
-  readonly password?: SecretWords;
+interface BesidesFields {
+  readonly password?: SecretFields;
   readonly user?: string;
-  readonly tls?: TlsWords;
+  readonly tls?: TlsFields;
 }
 
-const EXTERNAL = ways<ExternalWays, BesidesWords, ExternalRedis>(
+const EXTERNAL = ways<ExternalWays, BesidesFields, ExternalRedis>(
   {
     server: entry(text('redis-master.shop:6379'), 'a server, or a Service that leads to one'),
     sentinels: entry(
-      mapping<SentinelWords>(
+      mapping<SentinelFields>(
         {
           hosts: required(listOf(text('redis.shop:26379')), 'one or more of them, or a Service in front of them'),
           masterName: entry(text('mymaster'), 'under which they know the master', 'mymaster'),
@@ -72,7 +72,7 @@ const EXTERNAL = ways<ExternalWays, BesidesWords, ExternalRedis>(
   },
   {
     password: entry(
-      mapping<SecretWords>(
+      mapping<SecretFields>(
         {
           name: required(text('redis'), 'of the Secret, in the namespace of the topology'),
           key: entry(text('redis-password'), 'in the Secret', 'password'),
@@ -84,11 +84,11 @@ const EXTERNAL = ways<ExternalWays, BesidesWords, ExternalRedis>(
     ),
     user: entry(text('default'), 'whom to log in as; it needs all rights', 'the default user'),
     tls: entry(
-      mapping<TlsWords>(
+      mapping<TlsFields>(
         {
           name: required(text('redis-tls'), 'of the Secret with the certificates'),
           keys: entry(
-            mapping<NonNullable<TlsWords['keys']>>(
+            mapping<NonNullable<TlsFields['keys']>>(
               {
                 ca: entry(text('ca.crt'), 'the authorities that are trusted', 'ca.crt'),
                 certificate: entry(text('tls.crt'), 'what is shown there, where that is asked for', 'none'),
@@ -122,7 +122,7 @@ const EXTERNAL = ways<ExternalWays, BesidesWords, ExternalRedis>(
   },
 );
 
-export const externalWords: EntriesOf<ExternalProps> = {
+export const externalKeys: EntriesOf<ExternalProps> = {
   origin: entry(
     EXTERNAL,
     'where the first data come from, until the topology takes its place',

@@ -99,7 +99,7 @@ export interface FailoverSettings {
   readonly pollPeriods: PollPeriodSettings;
 }
 
-export const failoverWords: EntriesOf<FailoverProps> = {
+export const failoverKeys: EntriesOf<FailoverProps> = {
   failover: entry(
     mapping<Failover>(
       {

@@ -36,7 +36,7 @@ export interface MemberSettings {
   readonly quorum: number;
 }
 
-export const memberWords: EntriesOf<MemberProps> = {
+export const memberKeys: EntriesOf<MemberProps> = {
   servers: entry(count(3), 'one master, the others its replicas', '3'),
   sentinels: entry(
     either(

@@ -107,7 +107,7 @@ export interface MetricsSettings {
   readonly metrics: MetricsChoices;
 }
 
-export const metricsWords: EntriesOf<MetricsGroupProps> = {
+export const metricsKeys: EntriesOf<MetricsGroupProps> = {
   metrics: entry(
     mapping<MetricsProps>(
       {

@@ -48,7 +48,7 @@ export interface NamingSettings {
   readonly annotations: Readonly<Record<string, string>>;
 }
 
-export const namingWords: EntriesOf<NamingProps> = {
+export const namingKeys: EntriesOf<NamingProps> = {
   name: entry(
     text('cache'),
     'prefix of all object names; changing it creates a new, empty topology',

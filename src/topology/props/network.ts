@@ -19,12 +19,12 @@ export interface NetworkSettings {
   readonly network: Network;
 }
 
-interface ClientWords {
+interface ClientFields {
   readonly namespaces?: readonly string[];
 }
 
-interface NetworkWords {
-  readonly clients?: 'any' | ClientWords;
+interface NetworkFields {
+  readonly clients?: 'any' | ClientFields;
   readonly from?: readonly NetworkPeer[];
   readonly metrics?: MetricsNetworkProps;
   readonly dns?: Dns;
@@ -32,17 +32,17 @@ interface NetworkWords {
 
 const PEER = '{ namespaceSelector: { matchLabels: { team: shop } } }';
 
-export const networkWords: EntriesOf<NetworkProps> = {
+export const networkKeys: EntriesOf<NetworkProps> = {
   network: entry(
     either(
       { open: Network.open(), none: Network.none() },
       mapped(
-        mapping<NetworkWords>(
+        mapping<NetworkFields>(
           {
             clients: entry(
-              either<'any' | ClientWords>(
+              either<'any' | ClientFields>(
                 { any: 'any' },
-                mapping<ClientWords>(
+                mapping<ClientFields>(
                   {
                     namespaces: entry(
                       listOf(text('shop')),
@@ -147,15 +147,15 @@ function* collectorRules({ namespaces = [], from = [] }: MetricsNetworkProps): G
   yield* peerRules(['network', 'metrics', 'from'], from);
 }
 
-const PEER_WORDS = ['podSelector', 'namespaceSelector', 'ipBlock'];
+const PEER_KEYS = ['podSelector', 'namespaceSelector', 'ipBlock'];
 
 function* peerRules(path: string[], peers: readonly NetworkPeer[]): Generator<Violation> {
   for (const [index, peer] of peers.entries()) {
-    const words = Object.keys(peer);
-    if (words.length > 0 && words.every((word) => PEER_WORDS.includes(word))) continue;
+    const keys = Object.keys(peer);
+    if (keys.length > 0 && keys.every((key) => PEER_KEYS.includes(key))) continue;
     yield {
       path: [...path, index],
-      message: `'${path.at(-1)}' must hold peers of a NetworkPolicy with ${PEER_WORDS.join(', ')}, got ${words.join(', ') || 'an empty one'}: write it as ${PEER}`,
+      message: `'${path.at(-1)}' must hold peers of a NetworkPolicy with ${PEER_KEYS.join(', ')}, got ${keys.join(', ') || 'an empty one'}: write it as ${PEER}`,
     };
   }
 }

@@ -44,7 +44,7 @@ export interface PersistenceSettings {
 
 const SNAPSHOTS = ['3600 1', '300 100', '60 10000'];
 
-export const persistenceWords: EntriesOf<PersistenceGroupProps> = {
+export const persistenceKeys: EntriesOf<PersistenceGroupProps> = {
   persistence: entry(
     either(
       { none: Persistence.none() },

@@ -42,7 +42,7 @@ export interface PodSettings {
 
 const SPREADS = { required: Spread.REQUIRED, preferred: Spread.PREFERRED };
 
-export const podWords: EntriesOf<Omit<PodProps, 'podTemplate'>> = {
+export const podKeys: EntriesOf<Omit<PodProps, 'podTemplate'>> = {
   pod: entry(
     mapping<PodChoices>(
       {
@@ -189,12 +189,12 @@ export function* podRules({ pod, grace }: PodSettings): Generator<Violation> {
       );
     }
   }
-  for (const word of Object.keys(pod.affinity?.nodeAffinity ?? {})) {
-    if (NODE_AFFINITY.includes(word)) continue;
+  for (const key of Object.keys(pod.affinity?.nodeAffinity ?? {})) {
+    if (NODE_AFFINITY.includes(key)) continue;
     yield fault(
-      ['pod', 'affinity', 'nodeAffinity', word],
+      ['pod', 'affinity', 'nodeAffinity', key],
       `'nodeAffinity' must hold ${NODE_AFFINITY.join(' or ')}, as Kubernetes has it`,
-      word,
+      key,
       'write it as in a pod',
     );
   }
@@ -203,12 +203,12 @@ export function* podRules({ pod, grace }: PodSettings): Generator<Violation> {
 
 function* userRules(user: PodChoices['securityContext'] = {}): Generator<Violation> {
   if (user === 'none') return;
-  for (const [word, number] of Object.entries(user)) {
-    const min = word === 'runAsUser' ? 1 : 0;
+  for (const [key, number] of Object.entries(user)) {
+    const min = key === 'runAsUser' ? 1 : 0;
     if (number === undefined || (Number.isInteger(number) && number >= min && number <= MAX_USER_ID)) continue;
     yield fault(
-      ['pod', 'securityContext', word],
-      `'${word}' must be a whole number from ${min}${min === 1 ? ', as no pod may run as root' : ''}`,
+      ['pod', 'securityContext', key],
+      `'${key}' must be a whole number from ${min}${min === 1 ? ', as no pod may run as root' : ''}`,
       number,
       "leave it out for the image's own user",
     );

@@ -25,7 +25,7 @@ export interface ProfileSettings {
   readonly environment: Environment;
 }
 
-export const profileWords: EntriesOf<ProfileProps> = {
+export const profileKeys: EntriesOf<ProfileProps> = {
   profile: entry(
     named({ default: Profile.DEFAULT, strict: Profile.STRICT, cache: Profile.CACHE }),
     'a preset: `default`, `strict` (safest) or `cache` (fastest); other keys override its values',

@@ -67,7 +67,7 @@ export interface RedisSettings {
 
 const NAMES = Object.keys(MODULES) as Module[];
 
-export const redisWords: EntriesOf<RedisProps> = {
+export const redisKeys: EntriesOf<RedisProps> = {
   maxmemory: entry(share(), "of `memory`, or a size: data, replication backlog and clients' buffers", '65%'),
   maxmemoryPolicy: entry(
     choice(...MAXMEMORY_POLICIES),

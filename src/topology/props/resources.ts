@@ -108,7 +108,7 @@ export interface ResourceSettings {
   readonly resources: ResourcesOfAll;
 }
 
-export const resourceWords: EntriesOf<ResourceProps> = {
+export const resourceKeys: EntriesOf<ResourceProps> = {
   memory: entry(size('1Gi'), "memory request and limit of each server's container", '1Gi'),
   resources: entry(
     mapping<Resources>(

@@ -43,7 +43,7 @@ export interface SafetySettings {
   readonly maxLag: Duration;
 }
 
-export const safetyWords: EntriesOf<SafetyProps> = {
+export const safetyKeys: EntriesOf<SafetyProps> = {
   writeSafety: entry(
     mapping<WriteSafety>(
       {

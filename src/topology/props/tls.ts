@@ -24,7 +24,7 @@ export interface TlsSettings {
   readonly tls?: Tls;
 }
 
-interface TlsSecretWords {
+interface TlsSecretFields {
   readonly name?: string;
   readonly keys?: TlsKeys;
 }
@@ -32,16 +32,16 @@ interface TlsSecretWords {
 type IssuedProps = Omit<CertManagerProps, keyof TlsProps>;
 
 interface TlsWays {
-  readonly secret?: TlsSecretWords;
+  readonly secret?: TlsSecretFields;
   readonly certManager?: IssuedProps;
 }
 
-export const tlsWords: EntriesOf<TlsGroupProps> = {
+export const tlsKeys: EntriesOf<TlsGroupProps> = {
   tls: entry(
     ways<TlsWays, TlsProps, Tls>(
       {
         secret: entry(
-          mapping<TlsSecretWords>(
+          mapping<TlsSecretFields>(
             {
               name: entry(text('cache-tls'), 'of the Secret', '`<name>-tls`'),
               keys: entry(
@@ -151,11 +151,11 @@ export function* tlsRules({ tls, namespace }: TlsSettings & NamingSettings): Gen
 }
 
 function* keyRules({ keys }: Tls): Generator<Violation> {
-  for (const [word, key] of Object.entries(keys)) {
+  for (const [field, key] of Object.entries(keys)) {
     if (/^[-\w.]{1,253}$/.test(key)) continue;
     yield fault(
-      ['tls', 'secret', 'keys', word],
-      `'tls.secret.keys.${word}' must be a key of the Secret: letters, digits, hyphens, dots and underscores`,
+      ['tls', 'secret', 'keys', field],
+      `'tls.secret.keys.${field}' must be a key of the Secret: letters, digits, hyphens, dots and underscores`,
       key,
       'leave it out for tls.crt, tls.key and ca.crt',
     );

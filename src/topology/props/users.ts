@@ -9,12 +9,12 @@ import { fault, type Violation } from '../violation.js';
 import { secretRules } from './secret.js';
 
 /** What may stand beside each way to a password, of users. */
-export interface UserWords {
+export interface UserFields {
   readonly users?: readonly ApplicationUser[];
   readonly defaultUser?: DefaultUser;
 }
 
-export const userWords: EntriesOf<UserWords> = {
+export const userKeys: EntriesOf<UserFields> = {
   users: entry(
     listOf(
       mapping<ApplicationUser>(
@@ -105,7 +105,7 @@ export function* userRules(auth: Auth, topology: string): Generator<Violation> {
   yield* pairRules(auth, users, topology);
 }
 
-/** The word is used as a file's name, in a configuration and as a key of a Secret. */
+/** A user's name is used as a file's name, in a configuration and as a key of a Secret. */
 const NAME = /^[A-Za-z0-9][-\w.]{0,62}$/;
 
 function* oneRules(user: ApplicationUser, path: Violation['path']): Generator<Violation> {
@@ -128,7 +128,7 @@ function* oneRules(user: ApplicationUser, path: Violation['path']): Generator<Vi
   for (const [prop, patterns] of [['keys', keys] as const, ['channels', channels] as const]) {
     for (const [index, pattern] of patterns.entries()) yield* patternRules(prop, pattern, [...path, prop, index]);
   }
-  for (const [index, word] of commands.entries()) yield* commandRules(word, [...path, 'commands', index]);
+  for (const [index, rule] of commands.entries()) yield* commandRules(rule, [...path, 'commands', index]);
   if (secret) yield* secretRules({ name: secret.name, key: secret.key ?? 'password' }, [...path, 'secret']);
 }
 
@@ -150,24 +150,24 @@ function* patternRules(prop: 'keys' | 'channels', pattern: string, path: Violati
 
 const COMMAND = /^[+-]([a-z][-a-z0-9_.]*(\|[a-z0-9][-a-z0-9_]*)?)$/;
 
-function* commandRules(word: string, path: Violation['path']): Generator<Violation> {
-  const [, category] = /^[+-]@(.*)$/.exec(word) ?? [];
+function* commandRules(rule: string, path: Violation['path']): Generator<Violation> {
+  const [, category] = /^[+-]@(.*)$/.exec(rule) ?? [];
   if (category !== undefined && !CATEGORIES.includes(category)) {
     const meant = nearest(category, CATEGORIES);
     yield fault(
       path,
       "'commands' must name categories that Redis or Valkey has",
-      word,
-      meant === undefined ? 'see ACL CAT' : `did you mean ${word[0]}@${meant}?`,
+      rule,
+      meant === undefined ? 'see ACL CAT' : `did you mean ${rule[0]}@${meant}?`,
     );
-  } else if (category === undefined && !COMMAND.test(word)) {
+  } else if (category === undefined && !COMMAND.test(rule)) {
     // It may be a password in the wrong place.
-    const isSecret = /^[><#!]/.test(word);
+    const isSecret = /^[><#!]/.test(rule);
     yield {
       path,
       message: isSecret
         ? `'commands' must hold no password, since it would stand in the manifests for all to read: put it into the user's Secret (the one given is not repeated here)`
-        : `'commands' must be + or - with a command, a command|subcommand or an @category, in small letters, got '${word}': write it as +get, -@dangerous or +config|get`,
+        : `'commands' must be + or - with a command, a command|subcommand or an @category, in small letters, got '${rule}': write it as +get, -@dangerous or +config|get`,
     };
   }
 }

@@ -48,7 +48,7 @@ export interface VerificationSettings {
   readonly verification?: VerificationOptions;
 }
 
-function drillWords(example: string) {
+function drillKeys(example: string) {
   return mapping<DrillProps>(
     {
       limit: entry(
@@ -62,7 +62,7 @@ function drillWords(example: string) {
   );
 }
 
-export const verificationWords: EntriesOf<VerificationProps> = {
+export const verificationKeys: EntriesOf<VerificationProps> = {
   verification: entry(
     either<boolean | VerificationOptions>(
       { true: true, false: false },
@@ -73,9 +73,9 @@ export const verificationWords: EntriesOf<VerificationProps> = {
               { switchover: Drill.switchover(), observe: Drill.observe() },
               ways<{ switchover?: DrillProps; observe?: DrillProps }, object, Drill>(
                 {
-                  switchover: entry(drillWords('switchover: { limit: 1m }'), 'the Job has the master switched'),
+                  switchover: entry(drillKeys('switchover: { limit: 1m }'), 'the Job has the master switched'),
                   observe: entry(
-                    drillWords('observe: { limit: 5m }'),
+                    drillKeys('observe: { limit: 5m }'),
                     'the Job waits for a failover that somebody causes',
                   ),
                 },

@@ -87,8 +87,8 @@ describe('a replica that was never let in', () => {
   });
 
   it.each<[string, (scene: Scene) => void]>([
-    ['by a person’s word at once', () => {}],
-    ['by a person’s word, though one does not say what it is', (scene) => scene.says('s2', 'denied')],
+    ['on a person’s order at once', () => {}],
+    ['on a person’s order, though one does not say what it is', (scene) => scene.says('s2', 'denied')],
   ])('stands for election %s', (_, change) => {
     const scene = abandoned();
     change(scene);
@@ -99,7 +99,7 @@ describe('a replica that was never let in', () => {
     expect(scenario.said[0]).toBe('candidate master=s0 position=5/1000/50 reason=ordered-by-a-person');
   });
 
-  it('does not, by a person’s word, where its master lives and is busy', () => {
+  it('does not, on a person’s order, where its master lives and is busy', () => {
     const scene = abandoned().says('s0', 'busy');
     scene.promoteOrdered = true;
     expect(play(scene).run(60_000).orders()).toEqual([]);
@@ -195,7 +195,7 @@ describe('a candidate', () => {
     expect(lax.run(60_000).orders('announce')).toHaveLength(1);
   });
 
-  it('is promoted by a person’s word at once, alone and uncertain', () => {
+  it('is promoted on a person’s order at once, alone and uncertain', () => {
     const scenario = standing(NOTHING, undefined);
     scenario.scene.promoteOrdered = true;
     scenario.until(() => scenario.orders('announce').length > 0, 30_000);
@@ -203,13 +203,13 @@ describe('a candidate', () => {
     expect(scenario.said[0]).toContain('candidate-chosen reason=ordered');
   });
 
-  it('is not promoted by a person’s word while another is master', () => {
+  it('is not promoted on a person’s order while another is master', () => {
     const scenario = standing();
     scenario.scene.says('s0', { role: 'master' }).promoteOrdered = true;
     expect(scenario.run(30_000).orders()).toEqual([]);
   });
 
-  it('waits for the word of one that the Sentinels name now: that it does not stand any more is no such word', () => {
+  it('waits for the answer of one that the Sentinels name now: that it does not stand any more is no such answer', () => {
     const further = { ...POSITION, bytes: POSITION.bytes + 1 };
     const standingNow = standing(POSITION, further, { whenAbandoned: 'promote' });
     standingNow.scene.shows('s0', NOTHING).says('s0', NEVER_LET_IN);

@@ -119,7 +119,7 @@ describe('an election with a majority of the votes', () => {
     expect(outcomeOf(scenario)).toEqual({ outcome: 'elected', epoch: 6 });
   });
 
-  it('needs with each vote the word of that Sentinel that it was not elected, and waits 1 s for it', () => {
+  it('needs with each vote the answer of that Sentinel that it was not elected, and waits 1 s for it', () => {
     const scene = new Scene();
     const scenario = play(scene);
     scenario.votes = (_, epoch) => {

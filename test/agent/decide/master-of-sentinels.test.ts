@@ -23,14 +23,14 @@ const ORDERS = [
 ];
 
 /** Everything that one of them can say, of two masters and two epochs. */
-const WORDS: readonly Said[] = ['a', 'b'].flatMap((master) =>
+const VIEWS: readonly Said[] = ['a', 'b'].flatMap((master) =>
   [1, 2].flatMap((epoch) => [false, true].map((failoverInProgress) => ({ master, epoch, failoverInProgress }))),
 );
 
 test('what the Sentinels say together does not depend on their order', () => {
-  for (const first of WORDS) {
-    for (const second of WORDS) {
-      for (const third of WORDS) {
+  for (const first of VIEWS) {
+    for (const second of VIEWS) {
+      for (const third of VIEWS) {
         const all = [first, second, third];
         const named = ORDERS.map((order) => namedMaster(knownFrom(order.map((index) => all[index] as Said)), 0));
         for (const one of named) expect(one, JSON.stringify(all)).toEqual(named[0]);

@@ -281,7 +281,7 @@ describe('what goes with a start', () => {
     ],
     ['a master', {}, [{ do: 'set-fact', fact: 'incomplete', holds: false }]],
     [
-      'a master by a person’s word',
+      'a master on a person’s order',
       { empty: true, ordered: true },
       [{ do: 'set-fact', fact: 'incomplete', holds: false }, { do: 'forget-promote' }],
     ],
@@ -320,7 +320,7 @@ describe('what goes with a start', () => {
       { as: 'candidate', position: { epoch: 0, offset: 0, bytes: 1 }, setAside: false },
     ],
     [
-      'its data, whatever may be missing, by a person’s word',
+      'its data, whatever may be missing, on a person’s order',
       { ordered: true, outdated: true },
       { as: 'master', setAside: false },
     ],

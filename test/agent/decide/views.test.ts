@@ -16,7 +16,7 @@ describe('whom the Sentinels name', () => {
   it.each<[string, Said[], object]>([
     ['all the same', [{}, {}, {}], { master: 's0', votes: 3, answered: 3, epoch: 5 }],
     ['the newest epoch wins', [{}, {}, { master: 's1', epoch: 6 }], { master: 's1', votes: 1, answered: 3, epoch: 6 }],
-    ['whoever does not answer has no word', [{}, 'silent', 'denied'], { master: 's0', votes: 1, answered: 1 }],
+    ['whoever does not answer does not count', [{}, 'silent', 'denied'], { master: 's0', votes: 1, answered: 1 }],
     ['nobody answers', ['refused', 'silent', 'busy'], { master: undefined, votes: 0, answered: 0, epoch: -1 }],
     ['two in one epoch are no answer', [{}, { master: 's1' }, {}], { master: undefined, answered: 3, epoch: 5 }],
     [

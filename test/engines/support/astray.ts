@@ -1,7 +1,7 @@
 import type { Rehearsal } from '../../../src/rehearsal/rehearsal.js';
 
 /**
- * Has the Sentinel of that pod name a replica in an epoch in which all others name the master: then none takes another's word.
+ * Has the Sentinel of that pod name a replica in an epoch in which all others name the master: then none accepts another's view.
  * All are told at the same time, each in the name of another, since none takes a message from itself.
  */
 export async function leadAstray(rehearsal: Rehearsal, pod: string, master: string, replica: string): Promise<void> {

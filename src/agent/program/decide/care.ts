@@ -10,7 +10,7 @@ export const PRIORITY = 100;
 export const LOOK_MS = 1000;
 /** Until a replica is in step, its master has one heir less: looked at more often, ms. */
 const CATCHING_UP_LOOK_MS = 200;
-/** While some Sentinels have yet to hear of a new master, it asks them so often, ms: `/readyz?of=master` waits for their word. */
+/** While some Sentinels have yet to hear of a new master, it asks them so often, ms: `/readyz?of=master` waits for their answer. */
 const SPREADING_LOOK_MS = 50;
 /** Without any write a mark is written all the same after that, ms. */
 const IDLE_MARK_MS = 10_000;

@@ -15,7 +15,7 @@ const FRESH_MS = LOOK_MS + 1000;
 const LASTS_MS = 10_000;
 
 /**
- * Two masters named in one epoch stay named for ever: a Sentinel takes another's word only where its epoch is newer, after a
+ * Two masters named in one epoch stay named for ever: a Sentinel accepts another's view only where its epoch is newer, after a
  * restart too. While it lasts no agent switches or hands over, since nobody is named. It comes about when a Sentinel forgets
  * a vote, or is told of a master by hand. The agent of the server that is master has itself elected in an epoch of its own,
  * and tells all: then they name one. Each Sentinel is asked for its vote in the name of the master that it knows.

@@ -117,7 +117,7 @@ const WITH_VOTES: Needs = { sentinels: 0 };
 
 function countVotes(known: Known, election: Election): ElectionStep {
   const { plan, now } = known;
-  // One that is at a failover votes all the same: so its vote counts only with its word that it was not elected.
+  // One that is at a failover votes all the same: so its vote counts only with its answer that it was not elected.
   if (isSentinelElected(known, election.since))
     return { outcome: 'lost', why: 'a Sentinel was elected before', again: FAILOVER_AGAIN_MS };
   const { votes, answered, awaited, newest, isRivalAgent, isComplete } = count(known, election);

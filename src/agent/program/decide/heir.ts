@@ -25,7 +25,7 @@ export interface HeirQuestion {
   readonly linked: boolean;
   readonly slow: readonly Address[];
   /**
-   * For how long one must owe an answer before the Sentinel's word that it is down is taken, ms. A pod that was cut off
+   * For how long one must owe an answer before the Sentinel's view that it is down is accepted, ms. A pod that was cut off
    * itself is told so by its Sentinel of all others, for a moment after it can reach them again.
    * @default 0
    */

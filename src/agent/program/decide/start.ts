@@ -36,7 +36,7 @@ export interface Started {
  * | name another                          | one is master or may be promoted    |                         | waits for the failover  |
  * | name another                          | one does not say what it is         |                         | waits                   |
  * | name another, which is away           | none                                | for less than the time  | waits                   |
- * | name another, which is away           | none                                | for `whenAbandonedAfter`, or by a person's word | starts as a candidate |
+ * | name another, which is away           | none                                | for `whenAbandonedAfter`, or on a person's order | starts as a candidate |
  * | name it                               | one is master                       |                         | waits                   |
  * | name it                               | one may be promoted                 |                         | does not listen         |
  * | name it                               | one does not answer, for up to 5 s  |                         | waits                   |
@@ -44,7 +44,7 @@ export interface Started {
  * | name it                               | none                                | has data                | starts as master        |
  * | name it                               | none                                | has a file of before its last full copy | waits for the others to go on; `default` starts 20 s later |
  * | name it, in epoch 0                   | none                                | empty, and the first    | notes it, then starts   |
- * | name it                               | none                                | empty, by a person's word | starts as master      |
+ * | name it                               | none                                | empty, on a person's order | starts as master      |
  * | name it                               | none                                | empty, `whenEmpty: start` | starts after the time |
  * | name it                               | none                                | empty                   | waits                   |
  *
@@ -187,7 +187,7 @@ function asAnother(context: StartContext, master: string): Step<StartMemory> {
     startedAt,
   };
   if (data.there && data.foreign) return wait(memory, `${data.fault}`);
-  // By its own word: an old one that has yet to hear of it may say so too.
+  // By its own account: an old one that has yet to hear of it may say so too.
   if (freshInfo(known.servers.get(master), since)?.role === 'master') {
     const orders: Order[] = [];
     if (!hasData(known)) orders.push({ do: 'set-fact', fact: 'incomplete', holds: true });

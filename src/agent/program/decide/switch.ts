@@ -147,7 +147,7 @@ function awaitPromotion(known: Known, switching: Switch, nextNumber: () => numbe
 
 /**
  * A strict master takes no write before a replica follows it: those are told at the same time as the Sentinels. Whoever
- * follows the old master by its own word is told too: in the midst of a change of their number this pod may not know all.
+ * follows the old master by its own account is told too: in the midst of a change of their number this pod may not know all.
  */
 export function tellAll(known: Known, heir: Address, epoch: number, number: number): Order[] {
   const followers = new Set(known.plan.servers);

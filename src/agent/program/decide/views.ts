@@ -68,7 +68,7 @@ export function isSentinelElected(known: Known, since: number): boolean {
   return false;
 }
 
-/** The server's own word, in an answer to a question that is not older than `since`. What has ended since has no word. */
+/** What the server says of itself, in an answer to a question that is not older than `since`. What has ended since says nothing. */
 export function freshInfo(seen: ServerSeen | undefined, since: number): ServerInfo | undefined {
   return seen?.info && seen.infoAt >= since && seen.contact !== 'refused' ? seen.info : undefined;
 }

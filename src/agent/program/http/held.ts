@@ -20,8 +20,8 @@ export const PATIENT_HOLD_MS = 4000;
 
 /** @param header `UP`, `UP 2/4; name=…`, `NOLB`, `DOWN 1/2` …; undefined: it is not HAProxy that asks */
 export function beliefOf(header: string | readonly string[] | undefined): Belief | undefined {
-  const [, word, health, full] = /^(UP|NOLB|DOWN)\b(?: (\d+)\/(\d+))?/.exec(String(header ?? '')) ?? [];
-  switch (word) {
+  const [, state, health, full] = /^(UP|NOLB|DOWN)\b(?: (\d+)\/(\d+))?/.exec(String(header ?? '')) ?? [];
+  switch (state) {
     case 'UP':
       return health === full ? 'up' : 'doubted';
     case 'NOLB':

@@ -17,7 +17,7 @@ export interface MemoryLimitStatus {
 }
 
 /**
- * The memory that the server's container may take, by its cgroup's own word, against what the topology was made for. An
+ * The memory that the server's container may take, as its cgroup reports it, against what the topology was made for. An
  * autoscaler may lower it while the server runs; `maxmemory` stays as it is, and the next fork is the end of the server.
  */
 export class MemoryLimit {

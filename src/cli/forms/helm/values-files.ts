@@ -48,7 +48,7 @@ export function valuesText({ name, cpu, storage }: Values): string {
   ].join('\n');
 }
 
-/** values.schema.json: Helm refuses what is not in it, and shows the words of what is refused on purpose. */
+/** values.schema.json: Helm refuses what is not in it, and shows the reason for what is refused on purpose. */
 export function valuesSchema({ name, cpu, storage }: Values): object {
   const amount = { type: ['string', 'number'], pattern: QUANTITY };
   const own = {
@@ -80,14 +80,14 @@ const MEMORY = refused(
 
 /** What somebody may look for here, with the reason why it is not. */
 function refusals(name: string | undefined): Record<string, object> {
-  const words = GROUPS.flatMap(({ words }) => Object.keys(words));
-  const inFile = (word: string) =>
-    refused(`\`${word}\` is chosen in the topology file, which is checked: run synth again`);
+  const keys = GROUPS.flatMap((group) => Object.keys(group.keys));
+  const inFile = (key: string) =>
+    refused(`\`${key}\` is chosen in the topology file, which is checked: run synth again`);
   const count = refused(
     'the number of servers is part of their configuration: set `servers` in the topology file, and run synth again',
   );
   return {
-    ...Object.fromEntries(words.map((word) => [word, inFile(word)])),
+    ...Object.fromEntries(keys.map((key) => [key, inFile(key)])),
     namespace: refused('the namespace is that of the release: helm --namespace'),
     ...(name === undefined && { name: refused('the names of a chart in TypeScript are fixed') }),
     replicas: count,
@@ -96,9 +96,9 @@ function refusals(name: string | undefined): Record<string, object> {
   };
 }
 
-/** Whatever is given is not these words, which are what the message says that it must be. */
-function refused(words: string): { readonly description: string; readonly enum: readonly string[] } {
-  return { description: words, enum: [words] };
+/** Whatever is given is not this reason, which is what the message says that it must be. */
+function refused(reason: string): { readonly description: string; readonly enum: readonly string[] } {
+  return { description: reason, enum: [reason] };
 }
 
 function object(properties: Readonly<Record<string, unknown>>): object {
