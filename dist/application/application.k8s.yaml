@@ -737,7 +737,7 @@ spec:
               - configMap:
                   name: application-config-401fffd4
               - configMap:
-                  name: application-agent-087c74ad
+                  name: application-agent-86b4087d
         - name: auth
           secret:
             defaultMode: 288

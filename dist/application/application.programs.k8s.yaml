@@ -5,7 +5,7 @@ metadata:
     app.kubernetes.io/instance: application
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
-  name: application-agent-087c74ad
+  name: application-agent-86b4087d
 data:
   agent.cjs: |
     "use strict";var Nt=require("node:fs"),fs=require("node:path");var Sr=require("node:path");var qd={};function h(t,e=qd,n=""){return{name:t,fields:e,text:n}}function bs({name:t,fields:e,text:n}){let r=t;for(let[s,o]of Object.entries(e))o!==void 0&&(r+=
@@ -501,7 +501,7 @@ data:
     void 0||ce(t)-i>=oe,d=(m,y)=>r.priority>0&&a?$r(t,0,{backSince:y},n,"cut-off"):{...x({cutOff:{orderedAt:i,backSince:y},durable:n},m),again:oe};if(jr(t,"sentinel\
     s")<v(o.sentinels.length))return d("cut off");let l=Q(t).map(m=>S(t.servers.get(m),s-Fr));if(l.some(m=>m&&(m.role==="master"||m.offset>r.offset)))return d("was \
     cut off, and another is more up to date");let u=e.backSince??s,f=l.filter(m=>m!==void 0).length+1>=v(o.servers.length);if(!f&&s-u<lu)return d("was cut off, and \
-    waits for those that may have come further",u);let p=f?"most-up-to-date":"nobody-else";return a?r.priority>0?x(hn(n),p):$r(t,mn,{backSince:u},n,p):{...x({cutOff:{
+    waits for those that may be more up to date",u);let p=f?"most-up-to-date":"nobody-else";return a?r.priority>0?x(hn(n),p):$r(t,mn,{backSince:u},n,p):{...x({cutOff:{
     orderedAt:i,backSince:u},durable:n},p),again:oe}}function $r(t,e,n,r,s){return{memory:{cutOff:{...n,orderedAt:t.now},durable:r},orders:[{do:"set-priority",value:e}],
     needs:{},why:s,say:[h("priority",{value:e,reason:s})],again:oe}}var yn={};function hn(t){return{cutOff:yn,durable:t.cutOff?{...t,cutOff:void 0}:t}}function jr(t,e){
     let n=0;for(let r of t[e].values())r.contact!=="refused"&&(r.answeredAt??-1/0)>=t.now-Fr&&n++;return n}var fu=200,Pi=1500,pu=5e3,mu=3e3,hu=1e3;function ki(t,e,n,r){let o=r!==void 0&&N(t)?.role==="master"?yu(t,r):e.turned,i=gu(t,e,n,o,r);return o===void 0?i:ke(i,{

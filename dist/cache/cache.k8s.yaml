@@ -853,7 +853,7 @@ spec:
               - configMap:
                   name: cache-config-c1657a8f
               - configMap:
-                  name: cache-agent-087c74ad
+                  name: cache-agent-86b4087d
         - name: auth
           secret:
             defaultMode: 288
@@ -1066,7 +1066,7 @@ metadata:
     app.kubernetes.io/instance: cache
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
-  name: cache-verify-1ec8e890
+  name: cache-verify-1edf88ce
 spec:
   activeDeadlineSeconds: 480
   backoffLimit: 0
@@ -1142,7 +1142,7 @@ spec:
       terminationGracePeriodSeconds: 10
       volumes:
         - configMap:
-            name: cache-verify-827470f1
+            name: cache-verify-71a4d80a
           name: program
         - name: password
           secret:

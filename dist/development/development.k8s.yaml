@@ -752,7 +752,7 @@ spec:
               - configMap:
                   name: development-config-a3124d19
               - configMap:
-                  name: development-agent-087c74ad
+                  name: development-agent-86b4087d
         - name: auth
           secret:
             defaultMode: 288
@@ -949,7 +949,7 @@ metadata:
     app.kubernetes.io/instance: development
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
-  name: development-verify-be7675ac
+  name: development-verify-40bd4c02
 spec:
   activeDeadlineSeconds: 480
   backoffLimit: 0
@@ -1025,7 +1025,7 @@ spec:
       terminationGracePeriodSeconds: 10
       volumes:
         - configMap:
-            name: development-verify-827470f1
+            name: development-verify-71a4d80a
           name: program
         - name: password
           secret:

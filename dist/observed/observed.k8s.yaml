@@ -823,7 +823,7 @@ spec:
               - configMap:
                   name: observed-config-7a5be011
               - configMap:
-                  name: observed-agent-087c74ad
+                  name: observed-agent-86b4087d
         - name: auth
           secret:
             defaultMode: 288
@@ -3559,7 +3559,7 @@ metadata:
     app.kubernetes.io/instance: observed
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
-  name: observed-verify-66afdaac
+  name: observed-verify-7a6ad702
 spec:
   activeDeadlineSeconds: 480
   backoffLimit: 0
@@ -3635,7 +3635,7 @@ spec:
       terminationGracePeriodSeconds: 10
       volumes:
         - configMap:
-            name: observed-verify-827470f1
+            name: observed-verify-71a4d80a
           name: program
         - name: password
           secret:

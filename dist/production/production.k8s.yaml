@@ -737,7 +737,7 @@ spec:
               - configMap:
                   name: production-config-b38ba823
               - configMap:
-                  name: production-agent-087c74ad
+                  name: production-agent-86b4087d
         - name: auth
           secret:
             defaultMode: 288
@@ -934,7 +934,7 @@ metadata:
     app.kubernetes.io/instance: production
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
-  name: production-verify-58529f4d
+  name: production-verify-8b4c1dff
 spec:
   activeDeadlineSeconds: 480
   backoffLimit: 0
@@ -1010,7 +1010,7 @@ spec:
       terminationGracePeriodSeconds: 10
       volumes:
         - configMap:
-            name: production-verify-827470f1
+            name: production-verify-71a4d80a
           name: program
         - name: password
           secret:

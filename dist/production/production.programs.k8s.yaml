@@ -5,7 +5,7 @@ metadata:
     app.kubernetes.io/instance: production
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
-  name: production-agent-087c74ad
+  name: production-agent-86b4087d
 data:
   agent.cjs: |
     "use strict";var Nt=require("node:fs"),fs=require("node:path");var Sr=require("node:path");var qd={};function h(t,e=qd,n=""){return{name:t,fields:e,text:n}}function bs({name:t,fields:e,text:n}){let r=t;for(let[s,o]of Object.entries(e))o!==void 0&&(r+=
@@ -501,7 +501,7 @@ data:
     void 0||ce(t)-i>=oe,d=(m,y)=>r.priority>0&&a?$r(t,0,{backSince:y},n,"cut-off"):{...x({cutOff:{orderedAt:i,backSince:y},durable:n},m),again:oe};if(jr(t,"sentinel\
     s")<v(o.sentinels.length))return d("cut off");let l=Q(t).map(m=>S(t.servers.get(m),s-Fr));if(l.some(m=>m&&(m.role==="master"||m.offset>r.offset)))return d("was \
     cut off, and another is more up to date");let u=e.backSince??s,f=l.filter(m=>m!==void 0).length+1>=v(o.servers.length);if(!f&&s-u<lu)return d("was cut off, and \
-    waits for those that may have come further",u);let p=f?"most-up-to-date":"nobody-else";return a?r.priority>0?x(hn(n),p):$r(t,mn,{backSince:u},n,p):{...x({cutOff:{
+    waits for those that may be more up to date",u);let p=f?"most-up-to-date":"nobody-else";return a?r.priority>0?x(hn(n),p):$r(t,mn,{backSince:u},n,p):{...x({cutOff:{
     orderedAt:i,backSince:u},durable:n},p),again:oe}}function $r(t,e,n,r,s){return{memory:{cutOff:{...n,orderedAt:t.now},durable:r},orders:[{do:"set-priority",value:e}],
     needs:{},why:s,say:[h("priority",{value:e,reason:s})],again:oe}}var yn={};function hn(t){return{cutOff:yn,durable:t.cutOff?{...t,cutOff:void 0}:t}}function jr(t,e){
     let n=0;for(let r of t[e].values())r.contact!=="refused"&&(r.answeredAt??-1/0)>=t.now-Fr&&n++;return n}var fu=200,Pi=1500,pu=5e3,mu=3e3,hu=1e3;function ki(t,e,n,r){let o=r!==void 0&&N(t)?.role==="master"?yu(t,r):e.turned,i=gu(t,e,n,o,r);return o===void 0?i:ke(i,{
@@ -1126,7 +1126,7 @@ metadata:
     app.kubernetes.io/instance: production
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
-  name: production-verify-827470f1
+  name: production-verify-71a4d80a
 data:
   verify.cjs: |
     "use strict";var qa=Object.create;var Qs=Object.defineProperty;var Fa=Object.getOwnPropertyDescriptor;var Ua=Object.getOwnPropertyNames;var Ha=Object.getPrototypeOf,Ga=Object.prototype.hasOwnProperty;var S=(r,e)=>()=>{try{return e||r((e={exports:{}}).exports,e),e.exports}catch(t){throw e=0,t}};var Va=(r,e,t,s)=>{if(e&&typeof e=="object"||typeof e=="function")for(let n of Ua(e))!Ga.call(r,n)&&n!==t&&Qs(r,n,{get:()=>e[n],enumerable:!(s=Fa(e,n))||s.enumerable});
@@ -1364,21 +1364,21 @@ data:
     !0,e},{})});function sl(r,e){return r=e?.caseInsensitive?String(r).toLowerCase():r,!!ft[r]}H.exists=sl;function nl(r,e,t){if(r=t?.nameCaseInsensitive?String(r).
     toLowerCase():r,!er[r])throw new Error("Unknown command "+r);return!!er[r][e]}H.hasFlag=nl;function il(r,e,t){r=t?.nameCaseInsensitive?String(r).toLowerCase():r;
     let s=ft[r];if(!s)throw new Error("Unknown command "+r);if(!Array.isArray(e))throw new Error("Expect args to be an array");let n=s;for(let u=0;u<e.length&&n.subcommands;u++){
-    let f=n.subcommands[String(e[u]).toLowerCase()];if(!f)break;n=f}let i=[],o=!!(t&&t.parseExternalKey),a=(u,f)=>{let y=[],h=Number(u[f]);for(let g=0;g<h;g++)y.push(
-    g+f+1);return y},c=(u,f,y)=>{for(let h=f;h<u.length-1;h+=1)if(String(u[h]).toLowerCase()===y.toLowerCase())return h+1;return null};switch(r){case"zunionstore":case"\
+    let f=n.subcommands[String(e[u]).toLowerCase()];if(!f)break;n=f}let i=[],o=!!(t&&t.parseExternalKey),a=(u,f)=>{let h=[],y=Number(u[f]);for(let g=0;g<y;g++)h.push(
+    g+f+1);return h},c=(u,f,h)=>{for(let y=f;y<u.length-1;y+=1)if(String(u[y]).toLowerCase()===h.toLowerCase())return y+1;return null};switch(r){case"zunionstore":case"\
     zinterstore":case"zdiffstore":i.push(0,...a(e,1));break;case"eval":case"evalsha":case"eval_ro":case"evalsha_ro":case"fcall":case"fcall_ro":case"blmpop":case"bzm\
     pop":i.push(...a(e,1));break;case"sdiffcard":case"sintercard":case"sunioncard":case"lmpop":case"zunion":case"zinter":case"zmpop":case"zintercard":case"zdiff":{i.
     push(...a(e,0));break}case"msetex":{let u=Number(e[0]);for(let f=0;f<u;f++)i.push(1+f*2);break}case"georadius":{i.push(0);let u=c(e,5,"STORE");u&&i.push(u);let f=c(
     e,5,"STOREDIST");f&&i.push(f);break}case"georadiusbymember":{i.push(0);let u=c(e,4,"STORE");u&&i.push(u);let f=c(e,4,"STOREDIST");f&&i.push(f);break}case"sort":case"\
-    sort_ro":i.push(0);for(let u=1;u<e.length-1;u++){let f=e[u];if(typeof f!="string")continue;let y=f.toUpperCase();y==="GET"?(u+=1,f=e[u],f!=="#"&&(o?i.push([u,pn(
-    f)]):i.push(u))):y==="BY"?(u+=1,o?i.push([u,pn(e[u])]):i.push(u)):y==="STORE"&&(u+=1,i.push(u))}break;case"migrate":if(e[2]==="")for(let u=5;u<e.length-1;u++){let f=e[u];
-    if(typeof f=="string"&&f.toUpperCase()==="KEYS"){for(let y=u+1;y<e.length;y++)i.push(y);break}}else i.push(2);break;case"xreadgroup":case"xread":for(let u=r==="\
+    sort_ro":i.push(0);for(let u=1;u<e.length-1;u++){let f=e[u];if(typeof f!="string")continue;let h=f.toUpperCase();h==="GET"?(u+=1,f=e[u],f!=="#"&&(o?i.push([u,pn(
+    f)]):i.push(u))):h==="BY"?(u+=1,o?i.push([u,pn(e[u])]):i.push(u)):h==="STORE"&&(u+=1,i.push(u))}break;case"migrate":if(e[2]==="")for(let u=5;u<e.length-1;u++){let f=e[u];
+    if(typeof f=="string"&&f.toUpperCase()==="KEYS"){for(let h=u+1;h<e.length;h++)i.push(h);break}}else i.push(2);break;case"xreadgroup":case"xread":for(let u=r==="\
     xread"?0:3;u<e.length-1;u++)if(String(e[u]).toUpperCase()==="STREAMS"){for(let f=u+1;f<=u+(e.length-1-u)/2;f++)i.push(f);break}break;default:if(n.step>0){let u=n.
-    keyStart-1,f=n.keyStop>0?n.keyStop:e.length+n.keyStop+1;for(let y=u;y<f;y+=n.step)i.push(y)}break}return i}H.getKeyIndexes=il;function pn(r){typeof r!="string"&&
-    (r=String(r));let e=r.indexOf("->");return e===-1?r.length:e}});var yn=S(oe=>{"use strict";Object.defineProperty(oe,"__esModule",{value:!0});oe.tryCatch=oe.errorObj=void 0;oe.errorObj={e:{}};var tr;function ol(r,e){try{let t=tr;
-    return tr=null,t.apply(this,arguments)}catch(t){return oe.errorObj.e=t,oe.errorObj}}function al(r){return tr=r,ol}oe.tryCatch=al});var be=S(rr=>{"use strict";Object.defineProperty(rr,"__esModule",{value:!0});var ve=yn();function hn(r){setTimeout(function(){throw r},0)}function ll(r,e,t){return typeof e==
+    keyStart-1,f=n.keyStop>0?n.keyStop:e.length+n.keyStop+1;for(let h=u;h<f;h+=n.step)i.push(h)}break}return i}H.getKeyIndexes=il;function pn(r){typeof r!="string"&&
+    (r=String(r));let e=r.indexOf("->");return e===-1?r.length:e}});var hn=S(oe=>{"use strict";Object.defineProperty(oe,"__esModule",{value:!0});oe.tryCatch=oe.errorObj=void 0;oe.errorObj={e:{}};var tr;function ol(r,e){try{let t=tr;
+    return tr=null,t.apply(this,arguments)}catch(t){return oe.errorObj.e=t,oe.errorObj}}function al(r){return tr=r,ol}oe.tryCatch=al});var be=S(rr=>{"use strict";Object.defineProperty(rr,"__esModule",{value:!0});var ve=hn();function yn(r){setTimeout(function(){throw r},0)}function ll(r,e,t){return typeof e==
     "function"&&r.then(s=>{let n;t!==void 0&&Object(t).spread&&Array.isArray(s)?n=ve.tryCatch(e).apply(void 0,[null].concat(s)):n=s===void 0?ve.tryCatch(e)(null):ve.
-    tryCatch(e)(null,s),n===ve.errorObj&&hn(n.e)},s=>{if(!s){let i=new Error(s+"");Object.assign(i,{cause:s}),s=i}let n=ve.tryCatch(e)(s);n===ve.errorObj&&hn(n.e)}),
+    tryCatch(e)(null,s),n===ve.errorObj&&yn(n.e)},s=>{if(!s){let i=new Error(s+"");Object.assign(i,{cause:s}),s=i}let n=ve.tryCatch(e)(s);n===ve.errorObj&&yn(n.e)}),
     r}rr.default=ll});var sr=S(mn=>{mn.default=class{}});var pt=S((rf,nr)=>{var gn=[0,4129,8258,12387,16516,20645,24774,28903,33032,37161,41290,45419,49548,53677,57806,61935,4657,528,12915,8786,21173,17044,29431,25302,
     37689,33560,45947,41818,54205,50076,62463,58334,9314,13379,1056,5121,25830,29895,17572,21637,42346,46411,34088,38153,58862,62927,50604,54669,13907,9842,5649,1584,
     30423,26358,22165,18100,46939,42874,38681,34616,63455,59390,55197,51132,18628,22757,26758,30887,2112,6241,10242,14371,51660,55789,59790,63919,35144,39273,43274,
@@ -1392,13 +1392,13 @@ data:
     (i[n++]=t>>6|192,i[n++]=t&63|128):(t&64512)===55296&&s+1<e.length&&(e.charCodeAt(s+1)&64512)===56320?(t=65536+((t&1023)<<10)+(e.charCodeAt(++s)&1023),i[n++]=t>>
     18|240,i[n++]=t>>12&63|128,i[n++]=t>>6&63|128,i[n++]=t&63|128):(i[n++]=t>>12|224,i[n++]=t>>6&63|128,i[n++]=t&63|128);return i},Sn=nr.exports=function(e){for(var t,
     s=0,n=-1,i=0,o=0,a=typeof e=="string"?cl(e):e,c=a.length;s<c;){if(t=a[s++],n===-1)t===123&&(n=s);else if(t!==125)o=gn[(t^o>>8)&255]^o<<8;else if(s-1!==n)return o&
-    16383;i=gn[(t^i>>8)&255]^i<<8}return i&16383};nr.exports.generateMulti=function(e){for(var t=1,s=e.length,n=Sn(e[0]);t<s;)if(Sn(e[t++])!==n)return-1;return n}});var _n=S(yt=>{"use strict";Object.defineProperty(yt,"__esModule",{value:!0});yt.defaults=void 0;var dl=/^(?:0|[1-9]\d*)$/;function ul(r){return r==null}function kn(r,e){
+    16383;i=gn[(t^i>>8)&255]^i<<8}return i&16383};nr.exports.generateMulti=function(e){for(var t=1,s=e.length,n=Sn(e[0]);t<s;)if(Sn(e[t++])!==n)return-1;return n}});var _n=S(ht=>{"use strict";Object.defineProperty(ht,"__esModule",{value:!0});ht.defaults=void 0;var dl=/^(?:0|[1-9]\d*)$/;function ul(r){return r==null}function kn(r,e){
     return r===e||Number.isNaN(r)&&Number.isNaN(e)}function fl(r){return Number.isSafeInteger(r)&&r>=0}function pl(r){return r!=null&&typeof r!="function"&&fl(r.length)}
-    function yl(r){return r!==null&&(typeof r=="object"||typeof r=="function")}function hl(r,e=Number.MAX_SAFE_INTEGER){switch(typeof r){case"number":return Number.
-    isInteger(r)&&r>=0&&r<e;case"symbol":return!1;case"string":return dl.test(r)}}function ml(r,e,t){return yl(t)&&(typeof e=="number"&&pl(t)&&hl(e)&&e<t.length||typeof e==
+    function hl(r){return r!==null&&(typeof r=="object"||typeof r=="function")}function yl(r,e=Number.MAX_SAFE_INTEGER){switch(typeof r){case"number":return Number.
+    isInteger(r)&&r>=0&&r<e;case"symbol":return!1;case"string":return dl.test(r)}}function ml(r,e,t){return hl(t)&&(typeof e=="number"&&pl(t)&&yl(e)&&e<t.length||typeof e==
     "string"&&e in t)?kn(t[e],r):!1}function gl(r,...e){r=Object(r);let t=Object.prototype,s=e.length,n=s>2?e[2]:void 0;n&&ml(e[0],e[1],n)&&(s=1);for(let i=0;i<s;i++){
-    if(ul(e[i]))continue;let o=e[i];for(let a in o){let c=r[a];(c===void 0||!t.hasOwnProperty.call(r,a)&&kn(c,t[a]))&&(r[a]=o[a])}}return r}yt.defaults=gl});var bn=S(ht=>{"use strict";Object.defineProperty(ht,"__esModule",{value:!0});ht.isArguments=void 0;function Sl(r){return r==null?r===void 0?"[object Undefined]":
-    "[object Null]":Object.prototype.toString.call(r)}function kl(r){return r!==null&&typeof r=="object"&&Sl(r)==="[object Arguments]"}ht.isArguments=kl});var mt=S(K=>{"use strict";var _l=K&&K.__createBinding||(Object.create?(function(r,e,t,s){s===void 0&&(s=t);var n=Object.getOwnPropertyDescriptor(e,t);(!n||("get"in
+    if(ul(e[i]))continue;let o=e[i];for(let a in o){let c=r[a];(c===void 0||!t.hasOwnProperty.call(r,a)&&kn(c,t[a]))&&(r[a]=o[a])}}return r}ht.defaults=gl});var bn=S(yt=>{"use strict";Object.defineProperty(yt,"__esModule",{value:!0});yt.isArguments=void 0;function Sl(r){return r==null?r===void 0?"[object Undefined]":
+    "[object Null]":Object.prototype.toString.call(r)}function kl(r){return r!==null&&typeof r=="object"&&Sl(r)==="[object Arguments]"}yt.isArguments=kl});var mt=S(K=>{"use strict";var _l=K&&K.__createBinding||(Object.create?(function(r,e,t,s){s===void 0&&(s=t);var n=Object.getOwnPropertyDescriptor(e,t);(!n||("get"in
     n?!e.__esModule:n.writable||n.configurable))&&(n={enumerable:!0,get:function(){return e[t]}}),Object.defineProperty(r,s,n)}):(function(r,e,t,s){s===void 0&&(s=t),
     r[s]=e[t]})),wn=K&&K.__exportStar||function(r,e){for(var t in r)t!=="default"&&!Object.prototype.hasOwnProperty.call(e,t)&&_l(e,r,t)};Object.defineProperty(K,"_\
     _esModule",{value:!0});K.noop=void 0;function bl(){}K.noop=bl;wn(_n(),K);wn(bn(),K)});var Pn=S(En=>{En.default=()=>()=>{}});var vn=S(J=>{"use strict";Object.defineProperty(J,"__esModule",{value:!0});J.genRedactedString=J.getStringValue=J.MAX_ARGUMENT_LENGTH=void 0;var wl=Pn(),ir=200;
@@ -1424,7 +1424,7 @@ data:
     `),n="",i;for(i=1;i<s.length&&s[i].indexOf(t)!==-1;++i);for(let o=i;o<s.length;++o)n+=`
     `+s[o];if(r.stack){let o=r.stack.indexOf(`
     `);r.stack=r.stack.slice(0,o)+n}return r}_.optimizeErrorStack=Il;function Ll(r){if(Cn(r))return{port:r};let e=r,t=/^rediss?:\/\//i.test(e),s=e.startsWith("//");
-    if(e[0]==="/"&&!s){let a=e.indexOf("?"),c={path:a===-1?e:e.slice(0,a)};if(a!==-1){let u={};new URLSearchParams(e.slice(a+1)).forEach((y,h)=>{u[h]=On(h,y)}),(0,Ve.
+    if(e[0]==="/"&&!s){let a=e.indexOf("?"),c={path:a===-1?e:e.slice(0,a)};if(a!==-1){let u={};new URLSearchParams(e.slice(a+1)).forEach((h,y)=>{u[y]=On(y,h)}),(0,Ve.
     defaults)(c,u)}return c}let n;t?n=new URL(e):s?n=new URL("redis:"+e):n=new URL("redis://"+e);let i={};n.searchParams.forEach((a,c)=>{i[c]=On(c,a)});let o={};return(n.
     username||n.password)&&(o.username=decodeURIComponent(n.username),o.password=decodeURIComponent(n.password)),n.pathname&&n.pathname!=="/"&&(t||s?n.pathname.length>
     1&&(o.db=n.pathname.slice(1)):o.path=n.pathname),n.hostname&&(o.host=n.hostname.replace(/^\[|\]$/g,"")),n.port&&(o.port=n.port),(0,Ve.defaults)(o,i),o}_.parseURL=
@@ -1497,11 +1497,11 @@ data:
     super(e.disconnectTimeout),this.options=e}connect(e){let{options:t}=this;this.connecting=!0;let s;return"path"in t&&t.path?s={path:t.path}:(s={},"port"in t&&t.port!=
     null&&(s.port=t.port),"host"in t&&t.host!=null&&(s.host=t.host),"family"in t&&t.family!=null&&(s.family=t.family)),t.tls&&Object.assign(s,t.tls),new Promise((n,i)=>{
     process.nextTick(()=>{if(!this.connecting){i(new Error(ic.CONNECTION_CLOSED_ERROR_MSG));return}try{t.tls?this.stream=(0,nc.connect)(s):this.stream=(0,sc.createConnection)(
-    s)}catch(o){i(o);return}this.stream.once("error",o=>{this.firstError=o}),n(this.stream)})})}};pr.default=fr});var $n=S(hr=>{"use strict";Object.defineProperty(hr,"__esModule",{value:!0});function ac(r,e){return(r.host||"127.0.0.1")===(e.host||"127.0.0.1")&&(r.port||26379)===
-    (e.port||26379)}var yr=class{constructor(e){this.cursor=0,this.sentinels=e.slice(0)}next(){let e=this.cursor>=this.sentinels.length;return{done:e,value:e?void 0:
+    s)}catch(o){i(o);return}this.stream.once("error",o=>{this.firstError=o}),n(this.stream)})})}};pr.default=fr});var $n=S(yr=>{"use strict";Object.defineProperty(yr,"__esModule",{value:!0});function ac(r,e){return(r.host||"127.0.0.1")===(e.host||"127.0.0.1")&&(r.port||26379)===
+    (e.port||26379)}var hr=class{constructor(e){this.cursor=0,this.sentinels=e.slice(0)}next(){let e=this.cursor>=this.sentinels.length;return{done:e,value:e?void 0:
     this.sentinels[this.cursor++]}}reset(e){e&&this.sentinels.length>1&&this.cursor!==1&&this.sentinels.unshift(...this.sentinels.splice(this.cursor-1)),this.cursor=
     0}add(e){for(let t=0;t<this.sentinels.length;t++)if(ac(e,this.sentinels[t]))return!1;return this.sentinels.push(e),!0}toString(){return`${JSON.stringify(this.sentinels)}\
-     @${this.cursor}`}};hr.default=yr});var qn=S(kt=>{"use strict";Object.defineProperty(kt,"__esModule",{value:!0});kt.FailoverDetector=void 0;var lc=G(),mr=(0,lc.Debug)("FailoverDetector"),jn="+swit\
+     @${this.cursor}`}};yr.default=hr});var qn=S(kt=>{"use strict";Object.defineProperty(kt,"__esModule",{value:!0});kt.FailoverDetector=void 0;var lc=G(),mr=(0,lc.Debug)("FailoverDetector"),jn="+swit\
     ch-master",gr=class{constructor(e,t){this.isDisconnected=!1,this.connector=e,this.sentinels=t}cleanup(){this.isDisconnected=!0;for(let e of this.sentinels)e.client.
     disconnect()}async subscribe(){mr("Starting FailoverDetector");let e=[];for(let t of this.sentinels){let s=t.client.subscribe(jn).catch(n=>{mr("Failed to subscr\
     ibe to failover messages on sentinel %s:%s (%s)",t.address.host||"127.0.0.1",t.address.port||26739,n.message)});e.push(s),t.client.on("message",n=>{!this.isDisconnected&&
@@ -1514,7 +1514,7 @@ data:
     reset(!0)),t}disconnect(){super.disconnect(),this.failoverDetector&&this.failoverDetector.cleanup()}connect(e){this.connecting=!0,this.retryAttempts=0;let t,s=async()=>{
     let n=this.sentinelIterator.next();if(n.done){this.sentinelIterator.reset(!1);let c=typeof this.options.sentinelRetryStrategy=="function"?this.options.sentinelRetryStrategy(
     ++this.retryAttempts):null,u=typeof c!="number"?"All sentinels are unreachable and retry is disabled.":`All sentinels are unreachable. Retrying from scratch aft\
-    er ${c}ms.`;t&&(u+=` Last error: ${t.message}`),Oe(u);let f=new Error(u);if(typeof c=="number")return e("error",f),await new Promise(y=>setTimeout(y,c)),s();throw f}
+    er ${c}ms.`;t&&(u+=` Last error: ${t.message}`),Oe(u);let f=new Error(u);if(typeof c=="number")return e("error",f),await new Promise(h=>setTimeout(h,c)),s();throw f}
     let i=null,o=null;try{i=await this.resolve(n.value)}catch(c){o=c}if(!this.connecting)throw new Error(Ye.CONNECTION_CLOSED_ERROR_MSG);let a=n.value.host+":"+n.value.
     port;if(i)return Oe("resolved: %s:%s from sentinel %s",i.host,i.port,a),this.options.enableTLSForSentinelMode&&this.options.tls?(Object.assign(i,this.options.tls),
     this.stream=(0,dc.connect)(i),this.stream.once("secureConnect",this.initFailoverDetector.bind(this))):(this.stream=(0,cc.createConnection)(i),this.stream.once("\
@@ -1525,19 +1525,19 @@ data:
     host,i.port)}}),Oe("Updated internal sentinels: %s",this.sentinelIterator))}async resolveMaster(e){let t=await e.sentinel("get-master-addr-by-name",this.options.
     name);return await this.updateSentinels(e),this.sentinelNatResolve(Array.isArray(t)?{host:t[0],port:Number(t[1])}:null)}async resolveSlave(e){let t=await e.sentinel(
     "slaves",this.options.name);if(!Array.isArray(t))return null;let s=t.map(Ye.packObject).filter(n=>n.flags&&!n.flags.match(/(disconnected|s_down|o_down)/));return this.
-    sentinelNatResolve(yc(s,this.options.preferredSlaves))}sentinelNatResolve(e){if(!e||!this.options.natMap)return e;let t=`${e.host}:${e.port}`,s=e;return typeof this.
+    sentinelNatResolve(hc(s,this.options.preferredSlaves))}sentinelNatResolve(e){if(!e||!this.options.natMap)return e;let t=`${e.host}:${e.port}`,s=e;return typeof this.
     options.natMap=="function"?s=this.options.natMap(t)||e:typeof this.options.natMap=="object"&&(s=this.options.natMap[t]||e),s}connectToSentinel(e,t){return new fc.
     default({port:e.port||26379,host:e.host,username:this.options.sentinelUsername||null,password:this.options.sentinelPassword||null,family:e.family||("path"in this.
     options&&this.options.path?void 0:this.options.family),tls:this.options.sentinelTLS,retryStrategy:null,enableReadyCheck:!1,protocol:this.options.protocol,replyMapping:"\
     legacy",connectTimeout:this.options.connectTimeout,commandTimeout:this.options.sentinelCommandTimeout,...t})}async resolve(e){let t=this.connectToSentinel(e);t.
-    on("error",hc);try{return this.options.role==="slave"?await this.resolveSlave(t):await this.resolveMaster(t)}finally{t.disconnect()}}async initFailoverDetector(){
+    on("error",yc);try{return this.options.role==="slave"?await this.resolveSlave(t):await this.resolveMaster(t)}finally{t.disconnect()}}async initFailoverDetector(){
     if(!this.options.failoverDetector)return;this.sentinelIterator.reset(!0);let e=[];for(;e.length<this.options.sentinelMaxConnections;){let{done:t,value:s}=this.sentinelIterator.
     next();if(t)break;let n=this.connectToSentinel(s,{lazyConnect:!0,retryStrategy:this.options.sentinelReconnectStrategy,protocol:this.options.protocol,replyMapping:"\
     legacy"});n.on("reconnecting",()=>{this.emitter?.emit("sentinelReconnecting")}),e.push({address:s,client:n})}this.sentinelIterator.reset(!1),this.failoverDetector&&
     this.failoverDetector.cleanup(),this.failoverDetector=new pc.FailoverDetector(this,e),await this.failoverDetector.subscribe(),this.emitter?.emit("failoverSubscr\
-    ibed")}};ze.default=Sr;function yc(r,e){if(r.length===0)return null;let t;if(typeof e=="function")t=e(r);else if(e!==null&&typeof e=="object"){let s=Array.isArray(
+    ibed")}};ze.default=Sr;function hc(r,e){if(r.length===0)return null;let t;if(typeof e=="function")t=e(r);else if(e!==null&&typeof e=="object"){let s=Array.isArray(
     e)?[...e]:[e];s.sort((n,i)=>{let o=n.prio??1,a=i.prio??1;return o<a?-1:o>a?1:0});for(let n=0;n<s.length;n++){for(let i=0;i<r.length;i++){let o=r[i];if(o.ip===s[n].
-    ip&&o.port===s[n].port){t=o;break}}if(t)break}}return t||(t=(0,Ye.sample)(r)),Un(t)}function Un(r){return{host:r.ip,port:Number(r.port)}}function hc(){}});var Hn=S(Ce=>{"use strict";Object.defineProperty(Ce,"__esModule",{value:!0});Ce.SentinelConnector=Ce.StandaloneConnector=void 0;var mc=Bn();Ce.StandaloneConnector=
+    ip&&o.port===s[n].port){t=o;break}}if(t)break}}return t||(t=(0,Ye.sample)(r)),Un(t)}function Un(r){return{host:r.ip,port:Number(r.port)}}function yc(){}});var Hn=S(Ce=>{"use strict";Object.defineProperty(Ce,"__esModule",{value:!0});Ce.SentinelConnector=Ce.StandaloneConnector=void 0;var mc=Bn();Ce.StandaloneConnector=
     mc.default;var gc=_t();Ce.SentinelConnector=gc.default});var Yn=S((_f,Vn)=>{"use strict";var Gn=require("assert"),Ke=require("util");function Me(r){Object.defineProperty(this,"message",{value:r||"",configurable:!0,writable:!0}),
     Error.captureStackTrace(this,this.constructor)}Ke.inherits(Me,Error);Object.defineProperty(Me.prototype,"name",{value:"RedisError",configurable:!0,writable:!0});
     function kr(r,e,t){Gn(e),Gn.strictEqual(typeof t,"number"),Object.defineProperty(this,"message",{value:r||"",configurable:!0,writable:!0});let s=Error.stackTraceLimit;
@@ -1563,7 +1563,7 @@ data:
     r to an object whose class did not declare it");return s==="a"?n.call(r,t):n?n.value=t:e.set(r,t),t},l=m&&m.__classPrivateFieldGet||function(r,e,t,s){if(t==="a"&&
     !s)throw new TypeError("Private accessor was defined without a getter");if(typeof e=="function"?r!==e||!s:!e.has(r))throw new TypeError("Cannot read private mem\
     ber from an object whose class did not declare it");return t==="m"?s:t==="a"?s.call(r):s?s.value:e.get(r)},d,Xe,p,ee,It,Pi,ss,B,ni,Dr,Ir,Lr,Nr,Tt,ae,Br,$r,vt,jr,
-    qr,Fr,Rt,ii,ns,Ur,Je,Le,Hr,le,oi,Ze,ai,Gr,li,ce,Vr,ci,di,ui,Yr,fi,pi,zr,yi,Wr,hi,W,At,Ot,Kr,mi,et,gi,Qr,Si,Xr,Jr,ki,Zr,_i,es,Ct,ts,rs,bi,tt,Mt,wi,rt;Object.defineProperty(
+    qr,Fr,Rt,ii,ns,Ur,Je,Le,Hr,le,oi,Ze,ai,Gr,li,ce,Vr,ci,di,ui,Yr,fi,pi,zr,hi,Wr,yi,W,At,Ot,Kr,mi,et,gi,Qr,Si,Xr,Jr,ki,Zr,_i,es,Ct,ts,rs,bi,tt,Mt,wi,rt;Object.defineProperty(
     m,"__esModule",{value:!0});m.Decoder=m.PUSH_TYPE_MAPPING=m.RESP_TYPES=void 0;var Ei=ti(),Dt=si();m.RESP_TYPES={NULL:95,BOOLEAN:35,NUMBER:58,BIG_NUMBER:40,DOUBLE:44,
     SIMPLE_STRING:43,BLOB_STRING:36,VERBATIM_STRING:61,SIMPLE_ERROR:45,BLOB_ERROR:33,ARRAY:42,SET:126,MAP:37,PUSH:62};var w={"\r":13,t:116,"+":43,"-":45,0:48,".":46,
     i:105,n:110,E:69,e:101};m.PUSH_TYPE_MAPPING={[m.RESP_TYPES.BLOB_STRING]:Buffer};var Lt=class{constructor(e){d.add(this),p.set(this,0),ee.set(this,void 0),It.set(
@@ -1624,8 +1624,8 @@ data:
     p,"f")>=t.length?l(this,d,"m",Yr).bind(this,e,s):l(this,d,"m",Yr).call(this,e,s,t)},Yr=function r(e,t,s){let n=t(s);return typeof n=="function"?l(this,d,"m",r).
     bind(this,e,n):l(this,d,"m",fi).call(this,e,n,s)},fi=function(e,t,s){return l(this,d,"m",pi).call(this,t,l(this,d,"m",ce).bind(this,e,String),s)},pi=function r(e,t,s){
     let n=t(s);return typeof n=="function"?l(this,d,"m",r).bind(this,e,n):new Ei.VerbatimString(e,n)},zr=function(e){let t=l(this,d,"m",le).call(this,String,e);return typeof t==
-    "function"?l(this,d,"m",yi).bind(this,t):new Dt.SimpleError(t)},yi=function r(e,t){let s=e(t);return typeof s=="function"?l(this,d,"m",r).bind(this,s):new Dt.SimpleError(
-    s)},Wr=function(e){let t=l(this,d,"m",Ze).call(this,String,e);return typeof t=="function"?l(this,d,"m",hi).bind(this,t):new Dt.BlobError(t)},hi=function r(e,t){
+    "function"?l(this,d,"m",hi).bind(this,t):new Dt.SimpleError(t)},hi=function r(e,t){let s=e(t);return typeof s=="function"?l(this,d,"m",r).bind(this,s):new Dt.SimpleError(
+    s)},Wr=function(e){let t=l(this,d,"m",Ze).call(this,String,e);return typeof t=="function"?l(this,d,"m",yi).bind(this,t):new Dt.BlobError(t)},yi=function r(e,t){
     let s=e(t);return typeof s=="function"?l(this,d,"m",r).bind(this,s):new Dt.BlobError(s)},W=function(e,t){var s;let n=t[l(this,p,"f")];return k(this,p,(s=l(this,
     p,"f"),++s),"f")===t.length?l(this,d,"m",At).bind(this,n,e):l(this,d,"m",At).call(this,n,e,t)},At=function(e,t,s){switch(e){case m.RESP_TYPES.NULL:return l(this,
     d,"m",Dr).call(this);case m.RESP_TYPES.BOOLEAN:return l(this,d,"m",Ir).call(this,t[m.RESP_TYPES.BOOLEAN],s);case m.RESP_TYPES.NUMBER:return l(this,d,"m",Lr).call(
@@ -1727,8 +1727,8 @@ data:
     ds;function Rc(r,e,t){Ee.set(r,{coordinator:e,role:t}),r[x.hasHimportCoordinator]=!0}x.bindHimportCoordinator=Rc;function Ac(r){return Ee.get(r)}x.getHimportBinding=
     Ac;function Oc(r,e,t,s){let n=Ee.get(r);return!n||n.role==="replica"||Ii(e)?!1:n.coordinator.interceptCommand(r,e,t,s)}x.interceptHimportCommand=Oc;function Cc({
     owner:r,commands:e,slot:t,preferredNodeKey:s,setDestination:n,resume:i,reject:o}){let a=Ee.get(r);if(!a||!a.coordinator.hasManagedSet(e))return!1;let c=r;if(a.role===
-    "cluster"){let f=s??r.slots?.[t]?.[0],y=r.connectionPool,h=f&&y?.getInstanceByKey(f)||y?.getSampleInstance("master");if(!h)return o(new Error("No master node is\
-     available for the pipeline")),!0;c=h,n(c)}let u=a.coordinator.prepareCommands(c,e);return u?(u.then(()=>{try{i()}catch(f){o(f)}},f=>{o(f)}),!0):!1}x.interceptHimportPipeline=
+    "cluster"){let f=s??r.slots?.[t]?.[0],h=r.connectionPool,y=f&&h?.getInstanceByKey(f)||h?.getSampleInstance("master");if(!y)return o(new Error("No master node is\
+     available for the pipeline")),!0;c=y,n(c)}let u=a.coordinator.prepareCommands(c,e);return u?(u.then(()=>{try{i()}catch(f){o(f)}},f=>{o(f)}),!0):!1}x.interceptHimportPipeline=
     Cc;function Mc(r,e){let t=Ee.get(r);t&&(t.role=e)}x.setHimportRole=Mc;function Dc(r){let e=Ee.get(r);e&&(e.coordinator.detach(r),Ee.delete(r)),r[x.hasHimportCoordinator]=
     !1}x.unbindHimportCoordinator=Dc;function Ii(r){return Mi.has(r)}x.isInternalHimportCommand=Ii;function Li(r){return r.name.toLowerCase()!=="himport"?!1:["PREPA\
     RE","DISCARD","DISCARDALL"].includes(Di(r.args[0]))}x.isHimportControlCommand=Li;function Ic(r,e){if(!Li(e)||r.length===0)return!1;let t=r.map(s=>{let n=new Ci.
@@ -1786,7 +1786,7 @@ data:
     r*10,1e3)},sentinelReconnectStrategy:function(){return 6e4},natMap:null,enableTLSForSentinelMode:!1,updateSentinels:!0,failoverDetector:!1,username:null,password:null,
     db:0,enableOfflineQueue:!0,enableReadyCheck:!0,autoResubscribe:!0,autoResendUnfulfilledCommands:!0,lazyConnect:!1,keyPrefix:"",reconnectOnError:null,readOnly:!1,
     stringNumbers:!1,protocol:3,replyMapping:"legacy",maxRetriesPerRequest:20,maxLoadingRetryTime:1e4,enableAutoPipelining:!1,autoPipeliningIgnoredCommands:[],sentinelMaxConnections:10,
-    blockingTimeoutGrace:100}});var ys=S(ps=>{"use strict";Object.defineProperty(ps,"__esModule",{value:!0});var zc=require("stream"),fs=class extends zc.Readable{constructor(e){super(e),this.
+    blockingTimeoutGrace:100}});var hs=S(ps=>{"use strict";Object.defineProperty(ps,"__esModule",{value:!0});var zc=require("stream"),fs=class extends zc.Readable{constructor(e){super(e),this.
     opt=e,this._redisCursor="0",this._redisDrained=!1}_read(){if(this._redisDrained){this.push(null);return}let e=[this._redisCursor];this.opt.key&&e.unshift(this.opt.
     key),this.opt.match&&e.push("MATCH",this.opt.match),this.opt.type&&e.push("TYPE",this.opt.type),this.opt.count&&e.push("COUNT",String(this.opt.count)),this.opt.
     noValues&&e.push("NOVALUES"),this.opt.redis[this.opt.command](e,(t,s)=>{if(t){this.emit("error",t);return}this._redisCursor=s[0]instanceof Buffer?s[0].toString():
@@ -1800,17 +1800,17 @@ data:
     r.length;e++){let t=r[e];if(typeof t=="string")return t;if(Array.isArray(t)||(0,Gi.isArguments)(t)){if(t.length===0)continue;return t[0]}let s=[t].flat();if(s.length>
     0)return s[0]}}C.getFirstValueInFlattenedArray=Yi;function Qc(r,e){if((0,Bt.exists)(r,{caseInsensitive:!0})){let t=e.flat(),s=(0,Bt.getKeyIndexes)(r,t,{nameCaseInsensitive:!0});
     if(s.length)return t[s[0]]}return Yi(e)}function zi(r,e,t,s,n){if(r.isCluster&&!r.slots.length)return r.status==="wait"&&r.connect().catch(Gi.noop),(0,Hi.default)(
-    new Promise(function(u,f){r.delayUntilReady(y=>{if(y){f(y);return}zi(r,e,t,s,null).then(u,f)})}),n);let i=r.options.keyPrefix||"",o=r.isCluster?r.slots[Wc(`${i}${Qc(
+    new Promise(function(u,f){r.delayUntilReady(h=>{if(h){f(h);return}zi(r,e,t,s,null).then(u,f)})}),n);let i=r.options.keyPrefix||"",o=r.isCluster?r.slots[Wc(`${i}${Qc(
     t,s)}`)].join(","):"main";if(r.isCluster&&r.options.scaleReads!=="master"){let u=(0,Bt.exists)(t)&&(0,Bt.hasFlag)(t,"readonly");o+=u?":read":":write"}if(!r._autoPipelines.
     has(o)){let u=r.pipeline();u[C.kExec]=!1,u[C.kCallbacks]=[],r._autoPipelines.set(o,u)}let a=r._autoPipelines.get(o);a[C.kExec]||(a[C.kExec]=!0,setImmediate(Vi,r,
-    o));let c=new Promise(function(u,f){a[C.kCallbacks].push(function(y,h){if(y){f(y);return}u(h)}),e==="call"&&s.unshift(t),a[e](...s)});return(0,Hi.default)(c,n)}
-    C.executeWithAutoPipelining=zi});var Ki=S(ms=>{"use strict";Object.defineProperty(ms,"__esModule",{value:!0});var Xc=require("crypto"),Jc=Z(),Zc=be(),hs=class{constructor(e,t=null,s="",n=!1){this.
+    o));let c=new Promise(function(u,f){a[C.kCallbacks].push(function(h,y){if(h){f(h);return}u(y)}),e==="call"&&s.unshift(t),a[e](...s)});return(0,Hi.default)(c,n)}
+    C.executeWithAutoPipelining=zi});var Ki=S(ms=>{"use strict";Object.defineProperty(ms,"__esModule",{value:!0});var Xc=require("crypto"),Jc=Z(),Zc=be(),ys=class{constructor(e,t=null,s="",n=!1){this.
     lua=e,this.numberOfKeys=t,this.keyPrefix=s,this.readOnly=n,this.sha=(0,Xc.createHash)("sha1").update(e).digest("hex");let i=this.sha,o=new WeakSet;this.Command=
     class extends Jc.default{toWritable(c){let u=this.reject;return this.reject=f=>{f.message.indexOf("NOSCRIPT")!==-1&&o.delete(c),u.call(this,f)},o.has(c)?this.name===
     "eval"&&(this.name="evalsha",this.args[0]=i):(o.add(c),this.name="eval",this.args[0]=e),super.toWritable(c)}}}execute(e,t,s,n){typeof this.numberOfKeys=="number"&&
     t.unshift(this.numberOfKeys),this.keyPrefix&&(s.keyPrefix=this.keyPrefix),this.readOnly&&(s.readOnly=!0);let i=new this.Command("evalsha",[this.sha,...t],s);return i.
     promise=i.promise.catch(o=>{if(o.message.indexOf("NOSCRIPT")===-1)throw o;let a=new this.Command("evalsha",[this.sha,...t],s);return(e.isPipeline?e.redis:e).sendCommand(
-    a)}),(0,Zc.default)(i.promise,n),e.sendCommand(i)}};ms.default=hs});var ks=S(Ss=>{"use strict";Object.defineProperty(Ss,"__esModule",{value:!0});var ed=Te(),$t=Wi(),td=Z(),rd=Ki(),te=class{constructor(){this.options={},this.scriptsSet=
+    a)}),(0,Zc.default)(i.promise,n),e.sendCommand(i)}};ms.default=ys});var ks=S(Ss=>{"use strict";Object.defineProperty(Ss,"__esModule",{value:!0});var ed=Te(),$t=Wi(),td=Z(),rd=Ki(),te=class{constructor(){this.options={},this.scriptsSet=
     {},this.addedBuiltinSet=new Set}getBuiltinCommands(){return gs.slice(0)}createBuiltinCommand(e){return{string:ue(null,e,"utf8"),buffer:ue(null,e,null)}}addBuiltinCommand(e){
     this.addedBuiltinSet.add(e),this[e]=ue(e,e,"utf8"),this[e+"Buffer"]=ue(e+"Buffer",e,null)}defineCommand(e,t){let s=new rd.default(t.lua,t.numberOfKeys,this.options.
     keyPrefix,t.readOnly);this.scriptsSet[e]=s,this[e]=Qi(e,e,s,"utf8"),this[e+"Buffer"]=Qi(e+"Buffer",e,s,null)}sendCommand(e,t,s){throw new Error('"sendCommand" i\
@@ -1832,9 +1832,9 @@ data:
     name!==a.name||i.message!==a.message){n=!1;break}}else if(!c.inTransaction&&!((0,Xi.exists)(c.name,{caseInsensitive:!0})&&(0,Xi.hasFlag)(c.name,"readonly",{nameCaseInsensitive:!0}))){
     n=!1;break}}if(i&&n){let o=this,a=i.message.split(" "),c=this._queue,u=!1;this._queue=[];for(let g=0;g<c.length;++g){if(a[0]==="ASK"&&!u&&c[g].name!=="asking"&&
     (!c[g-1]||c[g-1].name!=="asking")){let R=new nd.default("asking");R.ignore=!0,this.sendCommand(R)}c[g].initPromise(),this.sendCommand(c[g]),u=c[g].inTransaction}
-    let f=!0;typeof this.leftRedirections>"u"&&(this.leftRedirections={});let y=function(){o.exec()},h=this.redis;if(h.handleError(i,this.leftRedirections,{moved:function(g,R){
-    o.preferKey=R,h.slots[g]?h.slots[g][0]!==R&&(h.slots[g]=[R]):h.slots[g]=[R],h._groupsBySlot[g]=h._groupsIds[h.slots[g].join(";")],h.refreshSlotsCache(),o.exec()},
-    ask:function(g,R){o.preferKey=R,o.exec()},tryagain:y,clusterDown:y,connectionClosed:y,maxRedirections:()=>{f=!1},defaults:()=>{f=!1}}),f)return}}let s=0;for(let n=0;n<
+    let f=!0;typeof this.leftRedirections>"u"&&(this.leftRedirections={});let h=function(){o.exec()},y=this.redis;if(y.handleError(i,this.leftRedirections,{moved:function(g,R){
+    o.preferKey=R,y.slots[g]?y.slots[g][0]!==R&&(y.slots[g]=[R]):y.slots[g]=[R],y._groupsBySlot[g]=y._groupsIds[y.slots[g].join(";")],y.refreshSlotsCache(),o.exec()},
+    ask:function(g,R){o.preferKey=R,o.exec()},tryagain:h,clusterDown:h,connectionClosed:h,maxRedirections:()=>{f=!1},defaults:()=>{f=!1}}),f)return}}let s=0;for(let n=0;n<
     this._queue.length-s;++n)this._queue[n+s].ignore&&(s+=1),this._result[n]=this._result[n+s];this.resolve(this._result.slice(0,this._result.length-s))}sendCommand(e){
     this._transactions>0&&(e.inTransaction=!0);let t=this._queue.length;return e.pipelineIndex=t,e.promise.then(s=>{this.fillResult([null,s],t)}).catch(s=>{this.fillResult(
     [s],t)}),this._queue.push(e),this}addBatch(e){let t,s,n;for(let i=0;i<e.length;++i)t=e[i],s=t[0],n=t.slice(1),this[s].apply(this,n);return this}};bs.default=fe;
@@ -1857,15 +1857,15 @@ data:
     t?s.push(String(e[n])):s.push("?");return s}Q.sanitizeArgs=fd;var nt=(()=>{try{return"getBuiltinModule"in process?process.getBuiltinModule("node:diagnostics_cha\
     nnel"):require("node:diagnostics_channel")}catch{return}})(),Es=nt&&typeof nt.tracingChannel=="function",eo=Es?nt.tracingChannel("ioredis:command"):void 0,to=Es?
     nt.tracingChannel("ioredis:batch"):void 0,ro=Es?nt.tracingChannel("ioredis:connect"):void 0;function Ps(r){return!!r&&r.hasSubscribers!==!1}var so=()=>{};function pd(r,e){
-    if(!Ps(eo))return r();let t=eo.tracePromise(r,e());return t.catch(so),t}Q.traceCommand=pd;function yd(r,e){if(!Ps(to))return r();let t=to.tracePromise(r,e());return t.
-    catch(so),t}Q.traceBatch=yd;function hd(r,e){return Ps(ro)?ro.tracePromise(r,e()):r()}Q.traceConnect=hd});var io=S(jt=>{"use strict";Object.defineProperty(jt,"__esModule",{value:!0});jt.addTransactionSupport=void 0;var Ts=G(),vs=be(),no=ws(),md=xs();function gd(r){r.
+    if(!Ps(eo))return r();let t=eo.tracePromise(r,e());return t.catch(so),t}Q.traceCommand=pd;function hd(r,e){if(!Ps(to))return r();let t=to.tracePromise(r,e());return t.
+    catch(so),t}Q.traceBatch=hd;function yd(r,e){return Ps(ro)?ro.tracePromise(r,e()):r()}Q.traceConnect=yd});var io=S(jt=>{"use strict";Object.defineProperty(jt,"__esModule",{value:!0});jt.addTransactionSupport=void 0;var Ts=G(),vs=be(),no=ws(),md=xs();function gd(r){r.
     pipeline=function(s){let n=new no.default(this);return Array.isArray(s)&&n.addBatch(s),n};let{multi:e}=r;r.multi=function(s,n){if(typeof n>"u"&&!Array.isArray(s)&&
     (n=s,s=null),n&&n.pipeline===!1)return e.call(this);let i=new no.default(this);i.multi(),Array.isArray(s)&&i.addBatch(s);let o=i.exec;i.exec=function(c){if(this.
-    isCluster&&!this.redis.slots.length)return this.redis.status==="wait"&&this.redis.connect().catch(Ts.noop),(0,vs.default)(new Promise((h,g)=>{this.redis.delayUntilReady(
-    R=>{if(R){g(R);return}this.exec(i).then(h,g)})}),c);if(this._transactions>0&&o.call(i),this.nodeifiedPromise)return o.call(i);let u=Math.max(i.length-2,0),f=()=>o.
-    call(i).then(function(h){let g=h[h.length-1];if(typeof g>"u")throw new Error("Pipeline cannot be used to send any commands when the `exec()` has been called on \
-    it.");if(g[0]){g[0].previousErrors=[];for(let R=0;R<h.length-1;++R)h[R][0]&&g[0].previousErrors.push(h[R][0]);throw g[0]}return(0,Ts.wrapMultiResult)(g[1])}),y="\
-    _buildBatchContext"in this.redis?(0,md.traceBatch)(f,()=>this.redis._buildBatchContext(u)):f();return(0,vs.default)(y,c)};let{execBuffer:a}=i;return i.execBuffer=
+    isCluster&&!this.redis.slots.length)return this.redis.status==="wait"&&this.redis.connect().catch(Ts.noop),(0,vs.default)(new Promise((y,g)=>{this.redis.delayUntilReady(
+    R=>{if(R){g(R);return}this.exec(i).then(y,g)})}),c);if(this._transactions>0&&o.call(i),this.nodeifiedPromise)return o.call(i);let u=Math.max(i.length-2,0),f=()=>o.
+    call(i).then(function(y){let g=y[y.length-1];if(typeof g>"u")throw new Error("Pipeline cannot be used to send any commands when the `exec()` has been called on \
+    it.");if(g[0]){g[0].previousErrors=[];for(let R=0;R<y.length-1;++R)y[R][0]&&g[0].previousErrors.push(y[R][0]);throw g[0]}return(0,Ts.wrapMultiResult)(g[1])}),h="\
+    _buildBatchContext"in this.redis?(0,md.traceBatch)(f,()=>this.redis._buildBatchContext(u)):f();return(0,vs.default)(h,c)};let{execBuffer:a}=i;return i.execBuffer=
     function(c){return this._transactions>0&&a.call(i),i.exec(c)},i};let{exec:t}=r;r.exec=function(s){return(0,vs.default)(t.call(this).then(function(n){return Array.
     isArray(n)&&(n=(0,Ts.wrapMultiResult)(n)),n}),s)}}jt.addTransactionSupport=gd});var oo=S(Rs=>{"use strict";Object.defineProperty(Rs,"__esModule",{value:!0});function Sd(r,e){Object.getOwnPropertyNames(e.prototype).forEach(t=>{Object.defineProperty(
     r.prototype,t,Object.getOwnPropertyDescriptor(e.prototype,t))})}Rs.default=Sd});var lo=S((Hf,ao)=>{"use strict";function O(r,t){var t=t||{};this._capacity=t.capacity,this._head=0,this._tail=0,Array.isArray(r)?this._fromArray(r):(this._capacityMask=
@@ -1893,9 +1893,9 @@ data:
     2&&this._tail>1e4&&this._tail<=a>>>2&&this._shrinkArray(),n}}};O.prototype.splice=function(e,t){var s=e;if(s===(s|0)){var n=this.size();if(s<0&&(s+=n),!(s>n))if(arguments.
     length>2){var i,o,a,c=arguments.length,u=this._list.length,f=2;if(!n||s<n/2){for(o=new Array(s),i=0;i<s;i++)o[i]=this._list[this._head+i&this._capacityMask];for(t===
     0?(a=[],s>0&&(this._head=this._head+s+u&this._capacityMask)):(a=this.remove(s,t),this._head=this._head+s+u&this._capacityMask);c>f;)this.unshift(arguments[--c]);
-    for(i=s;i>0;i--)this.unshift(o[i-1])}else{o=new Array(n-(s+t));var y=o.length;for(i=0;i<y;i++)o[i]=this._list[this._head+s+t+i&this._capacityMask];for(t===0?(a=
-    [],s!=n&&(this._tail=this._head+s+u&this._capacityMask)):(a=this.remove(s,t),this._tail=this._tail-y+u&this._capacityMask);f<c;)this.push(arguments[f++]);for(i=
-    0;i<y;i++)this.push(o[i])}return a}else return this.remove(s,t)}};O.prototype.clear=function(){this._list=new Array(this._list.length),this._head=0,this._tail=0};
+    for(i=s;i>0;i--)this.unshift(o[i-1])}else{o=new Array(n-(s+t));var h=o.length;for(i=0;i<h;i++)o[i]=this._list[this._head+s+t+i&this._capacityMask];for(t===0?(a=
+    [],s!=n&&(this._tail=this._head+s+u&this._capacityMask)):(a=this.remove(s,t),this._tail=this._tail-h+u&this._capacityMask);f<c;)this.push(arguments[f++]);for(i=
+    0;i<h;i++)this.push(o[i])}return a}else return this.remove(s,t)}};O.prototype.clear=function(){this._list=new Array(this._list.length),this._head=0,this._tail=0};
     O.prototype.isEmpty=function(){return this._head===this._tail};O.prototype.toArray=function(){return this._copyArray(!1)};O.prototype._fromArray=function(e){var t=e.
     length,s=this._nextPowerOf2(t);this._list=new Array(s),this._capacityMask=s-1,this._tail=t;for(var n=0;n<t;n++)this._list[n]=e[n]};O.prototype._copyArray=function(e,t){
     var s=this._list,n=s.length,i=this.length;if(t=t|i,t==i&&this._head<this._tail)return this._list.slice(this._head,this._tail);var o=new Array(t),a=0,c;if(e||this.
@@ -1903,13 +1903,13 @@ data:
     _growArray=function(){if(this._head!=0){var e=this._copyArray(!0,this._list.length<<1);this._tail=this._list.length,this._head=0,this._list=e}else this._tail=this.
     _list.length,this._list.length<<=1;this._capacityMask=this._capacityMask<<1|1};O.prototype._shrinkArray=function(){this._list.length>>>=1,this._capacityMask>>>=
     1};O.prototype._nextPowerOf2=function(e){var t=Math.log(e)/Math.log(2),s=1<<t+1;return Math.max(s,4)};ao.exports=O});var We=S(Cs=>{"use strict";var fo;Object.defineProperty(Cs,"__esModule",{value:!0});var co=Te(),po=require("events"),As=be(),kd=sr(),me=Z(),_d=Hn(),bd=_t(),pe=Fi(),
-    yo=Ui(),wd=ys(),Ed=io(),re=G(),Os=xs(),Pd=oo(),xd=ks(),ye=mt(),Ne=st(),Td=st(),uo=lo(),he=(0,re.Debug)("redis"),ge=class r extends xd.default{static createClient(...e){
+    ho=Ui(),wd=hs(),Ed=io(),re=G(),Os=xs(),Pd=oo(),xd=ks(),he=mt(),Ne=st(),Td=st(),uo=lo(),ye=(0,re.Debug)("redis"),ge=class r extends xd.default{static createClient(...e){
     return new r(...e)}constructor(e,t,s){if(super(),this.status="wait",this.isCluster=!1,this.reconnectTimeout=null,this.connectionEpoch=0,this.retryAttempts=0,this.
     manuallyClosing=!1,this[fo]=!1,this._autoPipelines=new Map,this._runningAutoPipelines=new Set,this.parseOptions(e,t,s),po.EventEmitter.call(this),this.options.himportFieldsets=
     (0,Td.cloneHimportFieldsets)(this.options.himportFieldsets),this.options.himportFieldsets?.length&&(0,Ne.bindHimportCoordinator)(this,new Ne.default(this.options.
     himportFieldsets),"standalone"),this.resetCommandQueue(),this.resetOfflineQueue(),this.options.Connector)this.connector=new this.options.Connector(this.options);else if(this.
     options.sentinels){let n=new bd.default(this.options);n.emitter=this,this.connector=n}else this.connector=new _d.StandaloneConnector(this.options);this.options.
-    scripts&&Object.entries(this.options.scripts).forEach(([n,i])=>{this.defineCommand(n,i)}),this.options.lazyConnect?this.setStatus("wait"):this.connect().catch(ye.
+    scripts&&Object.entries(this.options.scripts).forEach(([n,i])=>{this.defineCommand(n,i)}),this.options.lazyConnect?this.setStatus("wait"):this.connect().catch(he.
     noop)}get autoPipelineQueueSize(){let e=0;for(let t of this._autoPipelines.values())e+=t.length;return e}connect(e){let t=(0,Os.traceConnect)(()=>this._connect(),
     ()=>{let{address:s,port:n}=this._getServerAddress();return{serverAddress:s,serverPort:n,connectionEpoch:this.connectionEpoch}});return(0,As.default)(t,e)}_connect(){
     return new Promise((e,t)=>{if(this.status==="connecting"||this.status==="connect"||this.status==="ready"){t(new Error("Redis is already connecting/connected"));
@@ -1918,31 +1918,31 @@ data:
     n.silentEmit(i,o)}),function(i,o){if(i){n.flushQueue(i),n.silentEmit("error",i),t(i),n.setStatus("end");return}let a=s.tls?"secureConnect":"connect";if("sentine\
     ls"in s&&s.sentinels&&!s.enableTLSForSentinelMode&&(a="connect"),n.stream=o,s.noDelay&&o.setNoDelay(!0),typeof s.keepAlive=="number"&&(o.connecting?o.once(a,()=>{
     o.setKeepAlive(!0,s.keepAlive)}):o.setKeepAlive(!0,s.keepAlive)),o.connecting){if(o.once(a,pe.connectHandler(n)),s.connectTimeout){let f=!1;o.setTimeout(s.connectTimeout,
-    function(){if(f)return;o.setTimeout(0),o.destroy();let y=new Error("connect ETIMEDOUT");y.errorno="ETIMEDOUT",y.code="ETIMEDOUT",y.syscall="connect",pe.errorHandler(
-    n)(y)}),o.once(a,function(){f=!0,o.setTimeout(0)})}}else if(o.destroyed){let f=n.connector.firstError;f&&process.nextTick(()=>{pe.errorHandler(n)(f)}),process.nextTick(
+    function(){if(f)return;o.setTimeout(0),o.destroy();let h=new Error("connect ETIMEDOUT");h.errorno="ETIMEDOUT",h.code="ETIMEDOUT",h.syscall="connect",pe.errorHandler(
+    n)(h)}),o.once(a,function(){f=!0,o.setTimeout(0)})}}else if(o.destroyed){let f=n.connector.firstError;f&&process.nextTick(()=>{pe.errorHandler(n)(f)}),process.nextTick(
     pe.closeHandler(n))}else process.nextTick(pe.connectHandler(n));o.destroyed||(o.once("error",pe.errorHandler(n)),o.once("close",pe.closeHandler(n)));let c=function(){
     n.removeListener("close",u),e()};var u=function(){n.removeListener("ready",c),t(new Error(re.CONNECTION_CLOSED_ERROR_MSG))};n.once("ready",c),n.once("close",u)})})}disconnect(e=!1){
     e||(this.manuallyClosing=!0),this.reconnectTimeout&&!e&&(clearTimeout(this.reconnectTimeout),this.reconnectTimeout=null),this.status==="wait"?pe.closeHandler(this)():
     this.connector.disconnect()}end(){this.disconnect()}duplicate(e){return new r({...this.options,...e??{}})}get mode(){return this.options.monitor?"monitor":(0,re.
     isResp2SubscriberMode)(this.condition)?"subscriber":"normal"}monitor(e){let t=this.duplicate({monitor:!0,lazyConnect:!1,himportFieldsets:void 0});return(0,As.default)(
     new Promise(function(s,n){t.once("error",n),t.once("monitoring",function(){s(t)})}),e)}sendCommand(e,t){if(e.setReplyContext(this.condition??this.options),this.
-    status==="wait"&&this.connect().catch(ye.noop),this.status==="end")return e.reject(new Error(re.CONNECTION_CLOSED_ERROR_MSG)),e.promise;if((0,re.isResp2SubscriberMode)(
+    status==="wait"&&this.connect().catch(he.noop),this.status==="end")return e.reject(new Error(re.CONNECTION_CLOSED_ERROR_MSG)),e.promise;if((0,re.isResp2SubscriberMode)(
     this.condition)&&!me.default.checkFlag("VALID_IN_SUBSCRIBER_MODE",e.name))return e.reject(new Error("Connection in subscriber mode, only subscriber commands may\
      be used")),e.promise;if(typeof this.options.commandTimeout=="number"&&e.setTimeout(this.options.commandTimeout),!t&&this[Ne.hasHimportCoordinator]&&(0,Ne.interceptHimportCommand)(
     this,e,this.status==="ready",()=>{this.sendCommand(e)}))return e.promise;let s=this.getBlockingTimeoutInMs(e),n=this.status==="ready"||!t&&this.status==="connec\
     t"&&this.condition?.handshake&&(me.default.checkFlag("HANDSHAKE_COMMANDS",e.name)||(0,Ne.isInternalHimportCommand)(e))||!t&&this.status==="connect"&&!this.condition?.
     handshake&&(0,co.exists)(e.name,{caseInsensitive:!0})&&(0,co.hasFlag)(e.name,"loading",{nameCaseInsensitive:!0});if(this.stream&&this.stream.writable?this.stream.
-    _writableState&&this.stream._writableState.ended&&(n=!1):n=!1,n)he.enabled&&he("write command[%s]: %d -> %s(%o)",this._getDescription(),this.condition?.select,e.
+    _writableState&&this.stream._writableState.ended&&(n=!1):n=!1,n)ye.enabled&&ye("write command[%s]: %d -> %s(%o)",this._getDescription(),this.condition?.select,e.
     name,e.args),t?"isPipeline"in t&&t.isPipeline?t.write(e.toWritable(t.destination.redis.stream)):t.write(e.toWritable(t)):this.stream.write(e.toWritable(this.stream)),
     this.commandQueue.push({command:e,stream:t,select:this.condition.select}),s!==void 0&&e.setBlockingTimeout(s),me.default.checkFlag("WILL_DISCONNECT",e.name)&&(this.
     manuallyClosing=!0),this.options.socketTimeout!==void 0&&this.socketTimeoutTimer===void 0&&this.setSocketTimeout();else{if(!this.options.enableOfflineQueue)return e.
     reject(new Error("Stream isn't writeable and enableOfflineQueue options is false")),e.promise;if(e.name==="quit"&&this.offlineQueue.length===0)return this.disconnect(),
-    e.resolve(Buffer.from("OK")),e.promise;if(he.enabled&&he("queue command[%s]: %d -> %s(%o)",this._getDescription(),this.condition.select,e.name,e.args),this.offlineQueue.
+    e.resolve(Buffer.from("OK")),e.promise;if(ye.enabled&&ye("queue command[%s]: %d -> %s(%o)",this._getDescription(),this.condition.select,e.name,e.args),this.offlineQueue.
     push({command:e,stream:t,select:this.condition.select}),me.default.checkFlag("BLOCKING_COMMANDS",e.name)){let i=this.getConfiguredBlockingTimeout();i!==void 0&&
     e.setBlockingTimeout(i)}}if(e.name==="select"&&(0,re.isInt)(e.args[0])){let i=parseInt(e.args[0],10);this.condition.select!==i&&(this.condition.select=i,this.emit(
-    "select",i),he("switch to db [%d]",this.condition.select))}return!n||e.isTraced?e.promise:(e.isTraced=!0,(0,Os.traceCommand)(()=>e.promise,()=>this._buildCommandContext(
+    "select",i),ye("switch to db [%d]",this.condition.select))}return!n||e.isTraced?e.promise:(e.isTraced=!0,(0,Os.traceCommand)(()=>e.promise,()=>this._buildCommandContext(
     e)))}getBlockingTimeoutInMs(e){if(!me.default.checkFlag("BLOCKING_COMMANDS",e.name))return;let t=this.getConfiguredBlockingTimeout();if(t===void 0)return;let s=e.
-    extractBlockingTimeout();if(typeof s=="number")return s>0?s+(this.options.blockingTimeoutGrace??yo.DEFAULT_REDIS_OPTIONS.blockingTimeoutGrace):t;if(s===null)return t}getConfiguredBlockingTimeout(){
+    extractBlockingTimeout();if(typeof s=="number")return s>0?s+(this.options.blockingTimeoutGrace??ho.DEFAULT_REDIS_OPTIONS.blockingTimeoutGrace):t;if(s===null)return t}getConfiguredBlockingTimeout(){
     if(typeof this.options.blockingTimeout=="number"&&this.options.blockingTimeout>0)return this.options.blockingTimeout}setSocketTimeout(){let e=this.stream;this.socketTimeoutTimer=
     setTimeout(()=>{e.destroy(new Error(`Socket timeout. Expecting data, but didn't receive any in ${this.options.socketTimeout}ms.`)),this.socketTimeoutTimer=void 0},
     this.options.socketTimeout),e.once("data",()=>{clearTimeout(this.socketTimeoutTimer),this.socketTimeoutTimer=void 0,this.commandQueue.length!==0&&this.setSocketTimeout()})}scanStream(e){
@@ -1963,26 +1963,26 @@ data:
     this.options.path?e=this.options.path:this.stream&&this.stream.remoteAddress&&this.stream.remotePort?e=this.stream.remoteAddress+":"+this.stream.remotePort:"hos\
     t"in this.options&&this.options.host?e=this.options.host+":"+this.options.port:e="",this.options.connectionName&&(e+=` (${this.options.connectionName})`),e}resetCommandQueue(){
     this.commandQueue=new uo}resetOfflineQueue(){this.offlineQueue=new uo}parseOptions(...e){let t={},s=!1;for(let n=0;n<e.length;++n){let i=e[n];if(!(i===null||typeof i>
-    "u"))if(typeof i=="object")(0,ye.defaults)(t,i);else if(typeof i=="string")(0,ye.defaults)(t,(0,re.parseURL)(i)),i.startsWith("rediss://")&&(s=!0);else if(typeof i==
-    "number")t.port=i;else throw new Error("Invalid argument "+i)}if(s&&(0,ye.defaults)(t,{tls:!0}),(0,ye.defaults)(t,r.defaultOptions),typeof t.port=="string"&&(t.
+    "u"))if(typeof i=="object")(0,he.defaults)(t,i);else if(typeof i=="string")(0,he.defaults)(t,(0,re.parseURL)(i)),i.startsWith("rediss://")&&(s=!0);else if(typeof i==
+    "number")t.port=i;else throw new Error("Invalid argument "+i)}if(s&&(0,he.defaults)(t,{tls:!0}),(0,he.defaults)(t,r.defaultOptions),typeof t.port=="string"&&(t.
     port=parseInt(t.port,10)),typeof t.db=="string"&&(t.db=parseInt(t.db,10)),t.replyMapping==="resp3"&&t.protocol!==3)throw new Error('The "resp3" replyMapping is \
-    only supported with protocol 3');this.options=(0,re.resolveTLSProfile)(t)}setStatus(e,t){he.enabled&&he("status[%s]: %s -> %s",this._getDescription(),this.status||
+    only supported with protocol 3');this.options=(0,re.resolveTLSProfile)(t)}setStatus(e,t){ye.enabled&&ye("status[%s]: %s -> %s",this._getDescription(),this.status||
     "[empty]",e),this.status=e,process.nextTick(this.emit.bind(this,e,t))}createScanStream(e,{key:t,options:s={}}){return new wd.default({objectMode:!0,key:t,redis:this,
-    command:e,...s})}flushQueue(e,t){t=(0,ye.defaults)({},t,{offlineQueue:!0,commandQueue:!0});let s;if(t.offlineQueue)for(;s=this.offlineQueue.shift();)s.command.reject(
+    command:e,...s})}flushQueue(e,t){t=(0,he.defaults)({},t,{offlineQueue:!0,commandQueue:!0});let s;if(t.offlineQueue)for(;s=this.offlineQueue.shift();)s.command.reject(
     e);if(t.commandQueue&&this.commandQueue.length>0)for(this.stream&&this.stream.removeAllListeners("data");s=this.commandQueue.shift();)s.command.reject(e)}_readyCheck(e){
     let t=this;this.info(function(s,n){if(s)return s.message&&s.message.includes("NOPERM")?(console.warn(`Skipping the ready check because INFO command fails: "${s.
     message}". You can disable ready check with "enableReadyCheck". More: https://github.com/luin/ioredis/wiki/Disable-ready-check.`),e(null,{})):e(s);if(typeof n!=
     "string")return e(null,n);let i={},o=n.split(`\r
     `);for(let a=0;a<o.length;++a){let[c,...u]=o[a].split(":"),f=u.join(":");f&&(i[c]=f)}if(!i.loading||i.loading==="0")e(null,i);else{let a=(i.loading_eta_seconds||
-    1)*1e3,c=t.options.maxLoadingRetryTime&&t.options.maxLoadingRetryTime<a?t.options.maxLoadingRetryTime:a;he("Redis server still loading, trying again in "+c+"ms"),
-    setTimeout(function(){t._readyCheck(e)},c)}}).catch(ye.noop)}};fo=Ne.hasHimportCoordinator;ge.Cluster=kd.default;ge.Command=me.default;ge.defaultOptions=yo.DEFAULT_REDIS_OPTIONS;
+    1)*1e3,c=t.options.maxLoadingRetryTime&&t.options.maxLoadingRetryTime<a?t.options.maxLoadingRetryTime:a;ye("Redis server still loading, trying again in "+c+"ms"),
+    setTimeout(function(){t._readyCheck(e)},c)}}).catch(he.noop)}};fo=Ne.hasHimportCoordinator;ge.Cluster=kd.default;ge.Command=me.default;ge.defaultOptions=ho.DEFAULT_REDIS_OPTIONS;
     (0,Pd.default)(ge,po.EventEmitter);(0,Ed.addTransactionSupport)(ge.prototype);Cs.default=ge});var go=S((T,mo)=>{"use strict";Object.defineProperty(T,"__esModule",{value:!0});T.print=T.ReplyError=T.SentinelIterator=T.SentinelConnector=T.AbstractConnector=
     T.Pipeline=T.ScanStream=T.Command=T.Cluster=T.Redis=T.default=void 0;T=mo.exports=We().default;var vd=We();Object.defineProperty(T,"default",{enumerable:!0,get:function(){
     return vd.default}});var Rd=We();Object.defineProperty(T,"Redis",{enumerable:!0,get:function(){return Rd.default}});var Ad=sr();Object.defineProperty(T,"Cluster",
-    {enumerable:!0,get:function(){return Ad.default}});var Od=Z();Object.defineProperty(T,"Command",{enumerable:!0,get:function(){return Od.default}});var Cd=ys();Object.
+    {enumerable:!0,get:function(){return Ad.default}});var Od=Z();Object.defineProperty(T,"Command",{enumerable:!0,get:function(){return Od.default}});var Cd=hs();Object.
     defineProperty(T,"ScanStream",{enumerable:!0,get:function(){return Cd.default}});var Md=ws();Object.defineProperty(T,"Pipeline",{enumerable:!0,get:function(){return Md.
-    default}});var Dd=St();Object.defineProperty(T,"AbstractConnector",{enumerable:!0,get:function(){return Dd.default}});var ho=_t();Object.defineProperty(T,"Senti\
-    nelConnector",{enumerable:!0,get:function(){return ho.default}});Object.defineProperty(T,"SentinelIterator",{enumerable:!0,get:function(){return ho.SentinelIterator}});
+    default}});var Dd=St();Object.defineProperty(T,"AbstractConnector",{enumerable:!0,get:function(){return Dd.default}});var yo=_t();Object.defineProperty(T,"Senti\
+    nelConnector",{enumerable:!0,get:function(){return yo.default}});Object.defineProperty(T,"SentinelIterator",{enumerable:!0,get:function(){return yo.SentinelIterator}});
     T.ReplyError=Qe().ReplyError;Object.defineProperty(T,"Promise",{get(){return console.warn("ioredis v5 does not support plugging third-party Promise library anym\
     ore. Native Promise will be used."),Promise},set(r){console.warn("ioredis v5 does not support plugging third-party Promise library anymore. Native Promise will \
     be used.")}});function Id(r,e){console.log(r?"Error: "+r:"Reply: "+e)}T.print=Id});var A=class extends Error{constructor(t,s,n){super(`${t}, expected ${s}; ${n}`);this.found=t;this.expected=s;this.fix=n}found;expected;fix},v=class extends Error{};
@@ -1990,19 +1990,19 @@ data:
     value!==void 0?[o.value]:[]);if(n.length>0)throw new A(j(n),t.expected,t.fix);let i=s.flatMap(o=>o.status==="rejected"?[E(o.reason)]:[]);if(i.length>0)throw new v(
     j(i))}function E(r){return r instanceof Error?r.message:String(r)}var Zt=require("node:fs");function _e(r){let e=/^(?:\[([0-9a-fA-F:.]+)\]|([^:[\],\s]+)):(\d{1,5})$/.exec(r),t=e?.[1]??e?.[2],s=Number(e?.[3]);return t!==void 0&&s>=1&&s<=65535?{host:t,port:s}:
     void 0}function b({host:r,port:e}){return r.includes(":")?`[${r}]:${e}`:`${r}:${e}`}var Xs={switchover:60,observe:300},Js={min:10,max:600},Jt={default:4,max:8},Zs=50,en=200,tn=6e4,L={promotable:15e3,flowing:1e4,steady:1e3,promoted:15e3,readBack:3e4},
-    Hu=L.promotable+L.flowing+L.promoted+2*L.readBack;var rn=["verify","switchover","observe"],Ge=class extends Error{constructor(t){super(t.join("; "));this.problems=t}problems};function on(r){let e=[],t=Ja(e);function s(h,g,R,qe,Fe){
-    let Ue=r[h]??Fe,ut=Ue===void 0?void 0:g(Ue);if(ut===void 0){let He=Ue===void 0?"is not set":`is '${Ue}'`;e.push(`environment variable ${h} ${He}, must be ${R}: ${qe}`)}
-    return ut}let n=(h,g,R,qe)=>s(h,Fe=>sn(Fe,g),`a whole number of at least ${g}`,R,qe),i=(h,g,R,qe,Fe)=>s(h,ut=>{let He=sn(ut,g);return He!==void 0&&He<=R?He:void 0},
-    `a whole number from ${g} to ${R}`,qe,`${Fe}`),o=h=>r[h]==="none"?void 0:s(h,t,"the path of a file, or 'none'","mount the topology's Secret there"),a=o("PASSWOR\
+    Hu=L.promotable+L.flowing+L.promoted+2*L.readBack;var rn=["verify","switchover","observe"],Ge=class extends Error{constructor(t){super(t.join("; "));this.problems=t}problems};function on(r){let e=[],t=Ja(e);function s(y,g,R,qe,Fe){
+    let Ue=r[y]??Fe,ut=Ue===void 0?void 0:g(Ue);if(ut===void 0){let He=Ue===void 0?"is not set":`is '${Ue}'`;e.push(`environment variable ${y} ${He}, must be ${R}: ${qe}`)}
+    return ut}let n=(y,g,R,qe)=>s(y,Fe=>sn(Fe,g),`a whole number of at least ${g}`,R,qe),i=(y,g,R,qe,Fe)=>s(y,ut=>{let He=sn(ut,g);return He!==void 0&&He<=R?He:void 0},
+    `a whole number from ${g} to ${R}`,qe,`${Fe}`),o=y=>r[y]==="none"?void 0:s(y,t,"the path of a file, or 'none'","mount the topology's Secret there"),a=o("PASSWOR\
     D_FILE"),c=s("SENTINEL_ADDRESSES",Xa,"different addresses 'host:port', separated by commas","set the Job's 'sentinelAddresses', one for each Sentinel"),u=n("EXP\
-    ECTED_SENTINELS",1,"set the Job's 'sentinels'"),f=s("MODE",Qa(rn),`one of ${rn.join(", ")}`,"leave it unset for 'verify'","verify"),y={mode:f,topology:s("TOPOLO\
+    ECTED_SENTINELS",1,"set the Job's 'sentinels'"),f=s("MODE",Qa(rn),`one of ${rn.join(", ")}`,"leave it unset for 'verify'","verify"),h={mode:f,topology:s("TOPOLO\
     GY",nn(/^[a-z]([-a-z0-9]*[a-z0-9])?$/),"a topology's name","set the Job's 'topology'"),masterName:s("MASTER_NAME",nn(/^[A-Za-z0-9._-]+$/),"letters, digits, '.',\
      '-', '_', as in 'sentinel monitor'","set the Job's 'masterName'"),sentinels:c,servers:n("EXPECTED_SERVERS",1,"set the Job's 'servers'"),quorum:n("EXPECTED_QUOR\
     UM",1,"set the Job's 'quorum'"),minReplicas:n("EXPECTED_MIN_REPLICAS",0,"set the Job's 'minReplicasToWrite'"),maxLagSeconds:n("EXPECTED_MAX_LAG",0,"set the Job'\
     s 'maxLagSeconds'"),user:r.USER_NAME,password:a,sentinelPassword:r.SENTINEL_PASSWORD_FILE===void 0?a:o("SENTINEL_PASSWORD_FILE"),tls:Wa(r,e),readyTimeoutSeconds:n(
     "READY_TIMEOUT",1,"set the Job's 'readyTimeout'",`${300}`),drill:f&&f!=="verify"?Ka(f,i):void 0};if(c&&u&&c.length!==u&&e.push(`environment variable SENTINEL_AD\
     DRESSES names ${c.length}, must name each of the ${u} Sentinels of EXPECTED_SENTINELS, for each is asked itself: set the Job's 'sentinelAddresses' and 'sentinel\
-    s' alike`),e.length>0)throw new Ge(e);return y}function Wa(r,e){if(r.TLS_CA_FILE===void 0)return;let t=s=>{let n=r[s];if(n!==void 0)try{return(0,Zt.readFileSync)(
+    s' alike`),e.length>0)throw new Ge(e);return h}function Wa(r,e){if(r.TLS_CA_FILE===void 0)return;let t=s=>{let n=r[s];if(n!==void 0)try{return(0,Zt.readFileSync)(
     n,"utf8")}catch(i){e.push(`'${n}' (${s}) cannot be read: ${E(i)}: mount the certificate's Secret there`);return}};return{ca:t("TLS_CA_FILE"),cert:t("TLS_CERT_FI\
     LE"),key:t("TLS_KEY_FILE")}}function Ka(r,e){let{min:t,max:s}=Js;return{mode:r,limitSeconds:e("DRILL_LIMIT",t,s,"set the drill's 'limit'",Xs[r]),writers:e("DRIL\
     L_WRITERS",1,Jt.max,"set the drill's 'writers'",Jt.default)}}function sn(r,e){return/^\d{1,9}$/.test(r)&&Number(r)>=e?Number(r):void 0}function nn(r){return e=>r.
@@ -2128,7 +2128,7 @@ data:
     "PING");return}catch(s){if(!se(s))throw s;return`${b(r)} answered '${s.message}' without a password`}})}function Ko(r,e,[t,...s],n,i){return U(F.to(r,{tls:e}),async o=>{
     try{return await o.call(t,...s),`${b(r)} lets in ${i}`}catch(a){if(!se(a))throw a;return a.message.startsWith(n)?void 0:`${b(r)} answered '${a.message}' ${i}`}})}var Us="replicated by the verification";async function Xo(r){let{client:e,keys:t,settings:s}=r,n=t.toWrite("replication"),i=s.servers-1;await e.call("SET",n,Us);
     let o=Date.now(),a=await e.call("WAIT",i,2e3),c=Date.now()-o;if(Number(a)!==i)throw new A(`WAIT confirmed a write on ${a} replicas within ${2e3} ms`,`${i}`,"loo\
-    k at the replicas that lag (INFO replication on the master), their disks and their network");return await z(await Zo(r),async u=>{let f=await ea(r,u,y=>y.call("\
+    k at the replicas that lag (INFO replication on the master), their disks and their network");return await z(await Zo(r),async u=>{let f=await ea(r,u,h=>h.call("\
     GET",n));return f===Us?void 0:`${b(u)} has ${JSON.stringify(f)}`},{expected:"the value that was just written, on each replica",fix:"look whether it follows anot\
     her master or takes writes of its own"}),`a write is on all ${i} replicas after ${c} ms`}async function Jo(r){let e=r.keys.name("read-only"),t=await Zo(r);return await z(
     t,s=>ea(r,s,async n=>{try{await n.call("SET",e,Us)}catch(i){if(!se(i))throw i;return i.message.startsWith("READONLY")?void 0:`${b(s)} answered '${i.message}'`}return await n.
@@ -2139,8 +2139,8 @@ data:
     n them and this Job");let n=D(e);if(n.length!==1)throw new A(t.map(({address:i,view:o})=>`${i} names ${o.named}`).join(", "),"one master named by all Sentinels",
     "unless a failover is under way, compare SENTINEL MASTER and the epochs on these Sentinels; restart the one in the minority");return`all ${t.length} answer, and\
      name ${n[0]}`}async function ra({survey:r}){let e=Hs(await r()),t=new Map(e.map(({address:n,view:i})=>[i.id,n])),s=e.flatMap(({address:n,view:i})=>{let o=i.otherSentinels,
-    a=o.filter(({id:h})=>!t.has(h)).map(h=>`ghost ${b(h)} (id ${h.id})`),c=o.filter(h=>t.has(h.id)&&ie(h)!=="").map(h=>`${b(h)} ${ie(h)}`),u=new Set(o.map(({id:h})=>h)),
-    f=e.filter(h=>h.view.id!==i.id&&!u.has(h.view.id)).map(h=>`not ${h.address}`),y=[...a,...c,...f];return y.length===0?[]:[`${n} sees ${j(y)}`]});if(t.size<e.length&&
+    a=o.filter(({id:y})=>!t.has(y)).map(y=>`ghost ${b(y)} (id ${y.id})`),c=o.filter(y=>t.has(y.id)&&ie(y)!=="").map(y=>`${b(y)} ${ie(y)}`),u=new Set(o.map(({id:y})=>y)),
+    f=e.filter(y=>y.view.id!==i.id&&!u.has(y.view.id)).map(y=>`not ${y.address}`),h=[...a,...c,...f];return h.length===0?[]:[`${n} sees ${j(h)}`]});if(t.size<e.length&&
     s.push(`${e.length} addresses lead to ${t.size} different Sentinels`),s.length>0)throw new A(s.join("; "),`${e.length} different Sentinels, each seeing the ${e.
     length-1} others up and no one else`,"a ghost raises the majority that a failover needs: give each Sentinel its fixed id and address, and restart those that see\
      the ghost one by one, each from a freshly rendered configuration");return`each sees the ${e.length-1} others up, and no ghost`}async function sa({survey:r,settings:e}){
@@ -2162,9 +2162,9 @@ data:
      on each server`,fix:`${t.map(([n,i])=>`CONFIG SET ${n} ${i}`).join(", ")} there, and look for who changed it`}),`${s} on each server`}var oa=[{name:"ping",run:qo},{name:"get-missing",run:Fo},{name:"set-get",run:Uo},{name:"del-get",run:Ho},{name:"sentinels",run:ta},{name:"sentinel-mesh",run:ra},
     {name:"quorum",run:sa},{name:"servers",run:na},{name:"replication",run:Xo},{name:"read-only",run:Jo},{name:"no-password",run:Vo},{name:"wrong-password",run:Yo},
     {name:"write-safety",run:ia}];function aa({tls:r}){return r?[...oa,{name:"certificates",run:Bo}]:oa}var zs=require("node:timers/promises");function la(r,e){let t=[...r].sort((c,u)=>c-u),s=t.filter(c=>c<=e.from).at(-1)??e.from,n=t.filter(c=>c>e.from&&c<e.to),i=t.find(c=>c>=e.to)??e.to,o={from:s,to:s,
-    ms:0},a=s;for(let c of[...n,i])c-a>o.ms&&(o={from:a,to:c,ms:c-a}),a=c;return o}var uu=2e3;function ca(r,e,t,s){let{acks:n}=e,i=fa(n,t),o=la(n.map(({at:y})=>y),{from:r.began,to:r.ended}),{from:a,to:c=null,pausedMs:u=null,healthyAt:f}=r;return{
+    ms:0},a=s;for(let c of[...n,i])c-a>o.ms&&(o={from:a,to:c,ms:c-a}),a=c;return o}var uu=2e3;function ca(r,e,t,s){let{acks:n}=e,i=fa(n,t),o=la(n.map(({at:h})=>h),{from:r.began,to:r.ended}),{from:a,to:c=null,pausedMs:u=null,healthyAt:f}=r;return{
     from:a,to:c,outageMs:Math.round(o.ms),healthyMs:f===void 0?null:Math.round(f-(r.orderedAt??o.from)),pausedMs:u===null?null:Math.round(u),writers:s,acknowledged:n.
-    length,lost:i.length,confirmed:n.filter(({confirmed:y})=>y).length,lostConfirmed:i.filter(({confirmed:y})=>y).length,refused:e.refused,unanswered:e.unanswered}}
+    length,lost:i.length,confirmed:n.filter(({confirmed:h})=>h).length,lostConfirmed:i.filter(({confirmed:h})=>h).length,refused:e.refused,unanswered:e.unanswered}}
     function da(r,{acks:e},t,s){let n=[],i=fa(e,t),o=i.filter(({confirmed:c})=>c);(o.length>0||s.mode==="switchover"&&i.length>0)&&n.push({found:`${i.length} acknow\
     ledged writes lost, ${o.length} of them confirmed by WAIT`,fix:"look in the logs of Sentinels and agents for two masters at once, or a FAILOVER that did not pau\
     se writes; where memory is full, an evicted key looks lost too"});let a=r.ended-e.reduce((c,{at:u})=>Math.max(c,u),r.began);return a>uu?n.push({found:`no write \
@@ -2173,19 +2173,19 @@ data:
     er, give the drill a longer 'limit'"}),n}function ua(r){let{from:e,to:t,outageMs:s,healthyMs:n,acknowledged:i,lost:o,confirmed:a,lostConfirmed:c}=r;return[t===null?
     `master ${e} stayed`:`from ${e} to ${t}`,`no write acknowledged for ${s} ms`,...n===null?[]:[`healthy after ${pa(n)}`],`${i} writes acknowledged, ${o} lost`,`${a}\
      confirmed by WAIT, ${c} of them lost`].join(", ")}function fa(r,e){return r.filter(({key:t,value:s})=>e.get(t)!==s)}function pa(r){return`${(r/1e3).toFixed(1)}\
-     s`}var ga=require("node:timers/promises");function Gs(r,e){let t=r.sentinels.flatMap(({address:i,failure:o})=>o===void 0?[]:[`Sentinel ${i}: ${o}`]),[s,...n]=D(r);return s===void 0||n.length>0?t:[...t,...yu(
-    r,s,e.servers-1)]}function yu(r,e,t){let s=r.servers.find(({address:i})=>i===e);if(s?.view===void 0)return[`master ${e}: ${s?.failure??"not an address"}`];if(s.
+     s`}var ga=require("node:timers/promises");function Gs(r,e){let t=r.sentinels.flatMap(({address:i,failure:o})=>o===void 0?[]:[`Sentinel ${i}: ${o}`]),[s,...n]=D(r);return s===void 0||n.length>0?t:[...t,...hu(
+    r,s,e.servers-1)]}function hu(r,e,t){let s=r.servers.find(({address:i})=>i===e);if(s?.view===void 0)return[`master ${e}: ${s?.failure??"not an address"}`];if(s.
     view.role!=="master")return[`${e}, that the Sentinels name as the master, is a ${s.view.role}`];let{online:n}=s.view;return n.length>=t?[]:[`${n.length} of ${t}\
      replicas linked to master ${e} (linked: ${j(n)})`]}function zt(r,e){let t=D(r),s=r.sentinels.flatMap(({address:a,view:c})=>c?[{address:a,view:c}]:[]),n=r.servers.
     flatMap(({view:a})=>a?[a]:[]),i=n.filter(({role:a,link:c,follows:u})=>a==="replica"&&c==="connected"&&u===t[0]),o=n.find(({role:a})=>a==="master")?.goodReplicas;
-    return[...t.length>1?[`the Sentinels to agree on one of the masters ${j(t)}`]:[],...s.flatMap(({address:a,view:c})=>hu(c,e).map(u=>`Sentinel ${a}: ${u}`)),...i.
+    return[...t.length>1?[`the Sentinels to agree on one of the masters ${j(t)}`]:[],...s.flatMap(({address:a,view:c})=>yu(c,e).map(u=>`Sentinel ${a}: ${u}`)),...i.
     length<e.servers-1?[`${i.length} of ${e.servers-1} replicas say that they are connected to the master`]:[],...o!==void 0&&o<e.minReplicas?[`${o} of the ${e.minReplicas}\
-     replicas that a write needs acknowledge in time`]:[]]}function hu(r,e){let t=o=>o.filter(a=>ie(a)==="").length,s=ie(r.master),n=e.sentinels.length-1,i=e.servers-
+     replicas that a write needs acknowledge in time`]:[]]}function yu(r,e){let t=o=>o.filter(a=>ie(a)==="").length,s=ie(r.master),n=e.sentinels.length-1,i=e.servers-
     1;return[...s===""?[]:[`sees the master as ${s}`],...t(r.otherSentinels)<n?[`sees ${t(r.otherSentinels)} of ${n} other Sentinels`]:[],...t(r.replicas)<i?[`sees ${t(
-    r.replicas)} of ${i} replicas`]:[]]}async function ha(r,e,t){let s=Date.now(),n=s+r.readyTimeoutSeconds*1e3,i={text:"",at:0},o;for(;;){o=await $e(n,t,dt(r))??o;
+    r.replicas)} of ${i} replicas`]:[]]}async function ya(r,e,t){let s=Date.now(),n=s+r.readyTimeoutSeconds*1e3,i={text:"",at:0},o;for(;;){o=await $e(n,t,dt(r))??o;
     let a=o===void 0?["the first answers"]:Gs(o,r),c=o===void 0||a.length>0?a:zt(o,r);if(o!==void 0&&c.length===0)return o;let u=Date.now(),f=`${((u-s)/1e3).toFixed(
-    1)} s`;if(u>=n){if(o!==void 0&&a.length===0)return o;throw new v(`not ready after ${f} (READY_TIMEOUT): ${j(a)}`)}let y=j(c);(y!==i.text||u-i.at>=15e3)&&(e(`${f}\
-    : ${y}`),i={text:y,at:u}),await $e(Math.min(n,u+500),t)}}async function ma(r,e,t=()=>dt(r)){let s=Date.now()+2e3;for(;;){let n=await t(),i=Date.now();if(i>=s||zt(
+    1)} s`;if(u>=n){if(o!==void 0&&a.length===0)return o;throw new v(`not ready after ${f} (READY_TIMEOUT): ${j(a)}`)}let h=j(c);(h!==i.text||u-i.at>=15e3)&&(e(`${f}\
+    : ${h}`),i={text:h,at:u}),await $e(Math.min(n,u+500),t)}}async function ma(r,e,t=()=>dt(r)){let s=Date.now()+2e3;for(;;){let n=await t(),i=Date.now();if(i>=s||zt(
     n,r).length===0)return n;await $e(Math.min(s,i+500),e)}}async function $e(r,e,t){e.throwIfAborted();let s,n,i=new Promise((o,a)=>{s=setTimeout(()=>o(void 0),Math.
     max(0,r-Date.now())),n=()=>a(e.reason),e.addEventListener("abort",n)});return Promise.race(t===void 0?[i]:[t,i]).finally(()=>{clearTimeout(s),n&&e.removeEventListener(
     "abort",n)})}var mu=1e3;function Vs(r){return e=>{let t=Gs(e,r);if(t.length>0)return t;let s=e.sentinels.flatMap(({address:i,view:o})=>(o?.replicas.filter(({priority:c})=>c===
@@ -2206,8 +2206,8 @@ data:
     ["ROLE"],r.connectTimeoutMs??1e3);if(t.kind==="reply"&&$(t.reply)&&t.reply[0]==="master")return e;e.close();let s=`${r.host}:${r.port}`;return t.kind!=="reply"?
     {...t,message:`${s}: ${it(t)}`}:{kind:"error",message:`${s} is not master`}}var Pa=500,Ta=1e3;async function va(r,e){let t=new Map;return await Aa(r,e,"MGET",(s,n)=>{let i=$(n)?n:[];for(let[o,a]of s.entries())t.set(a,typeof i[o]=="strin\
     g"?i[o]:null)}),t}function Ra(r,e){return Aa(r,e,"UNLINK",()=>{})}async function Aa(r,e,t,s){let n=Date.now()+L.readBack,i=_u(r),o;try{for(let a=0,c=0;a<e.length;){
-    let u=e.slice(a,a+Pa),f=o??await Ea(i,c++);o=f instanceof X?f:void 0;let y=f instanceof X?await f.send([t,...u],Ta):f;if(y.kind==="reply")s(u,y.reply),a+=Pa;else{
-    if(o?.close(),o=void 0,Date.now()>n)throw new Error(it(y));await(0,xa.setTimeout)(50)}}}finally{o?.close()}}function _u({masterName:r,sentinels:e,user:t,password:s,
+    let u=e.slice(a,a+Pa),f=o??await Ea(i,c++);o=f instanceof X?f:void 0;let h=f instanceof X?await f.send([t,...u],Ta):f;if(h.kind==="reply")s(u,h.reply),a+=Pa;else{
+    if(o?.close(),o=void 0,Date.now()>n)throw new Error(it(h));await(0,xa.setTimeout)(50)}}}finally{o?.close()}}function _u({masterName:r,sentinels:e,user:t,password:s,
     sentinelPassword:n,tls:i}){let o=Ta;return{masterName:r,sentinels:()=>e.map(a=>({...a,user:t,password:n,tls:i,connectTimeoutMs:o})),server:(a,c)=>({host:a,port:c,
     user:t,password:s,tls:i,connectTimeoutMs:o})}}var Ma=require("node:timers/promises");var Kt=require("node:timers/promises");var Oa=5e3,Qt=class{constructor(e,t){this.settings=e;let[s=""]=D(t),n=t.servers.map(({address:i})=>i);this.master=Ca(s),this.replicas=n.filter(i=>i!==s).map(Ca)}settings;master;replicas;async everyoneAnswers(){
     let e=[...this.settings.sentinels,this.master,...this.replicas];await Promise.all(e.map(t=>this.ask(t,"PING"))).catch(t=>{throw new v(`refused, the master was n\
@@ -2233,17 +2233,17 @@ data:
     ur: ${E(o)}`)}),process.off("unhandledRejection",i)}}async function Tu({settings:r,stop:e},t){let s=t.filter(({verdict:i})=>i!=="healthy").map(({name:i})=>i);if(s.
     length>0)throw Ia(`${j(s)} not healthy`,"fix what is said there");let n=await Ys(r,L.promotable,Vs(r),e);if(typeof n!="string")return n;throw Ia(n,"bring back e\
     very server and Sentinel, and see that each replica may be promoted")}function Ia(r,e){return new v(`refused, nothing was done, for a failover wants all its red\
-    undancy: ${r}; ${e}`)}async function vu({settings:r,drill:e,say:t,stop:s},n,i){let[o=""]=D(n),a=performance.now(),c=a+e.limitSeconds*1e3,u={from:o,began:a},f,y=async h=>{
-    let g=await Ys(r,c-performance.now(),h,s);if(typeof g!="string")return g;throw new v(`after ${e.limitSeconds} s (the drill's limit) still missing: ${g}`)};i.start();
+    undancy: ${r}; ${e}`)}async function vu({settings:r,drill:e,say:t,stop:s},n,i){let[o=""]=D(n),a=performance.now(),c=a+e.limitSeconds*1e3,u={from:o,began:a},f,h=async y=>{
+    let g=await Ys(r,c-performance.now(),y,s);if(typeof g!="string")return g;throw new v(`after ${e.limitSeconds} s (the drill's limit) still missing: ${g}`)};i.start();
     try{await ka(i,s),await(0,zs.setTimeout)(L.steady,void 0,{signal:s}),e.mode==="switchover"?(t(`${e.writers} writers at work; switching the master, ${o}`),u={...u,
-    ...await Da(r,n,c,s)}):t(`${e.writers} writers at work; now make the master fail, ${o}: ${e.limitSeconds} s for all of it`);let h=Sa(o);u={...u,to:D(await y(h)).
-    find(g=>g!==o)},await y(g=>[...h(g),...Vs(r)(g)]),u={...u,healthyAt:performance.now()},await(0,zs.setTimeout)(L.steady,void 0,{signal:s})}catch(h){if(s.aborted)
-    throw s.reason;f=h}return await i.stop(),{story:{...u,ended:performance.now()},failure:f}}async function Ru({settings:r,drill:e,measured:t},s,n,i){let o=i===void 0||
-    i instanceof A?[]:[E(i)],a=new Map(n.acks.map(({key:f,value:y})=>[f,y])),c=`${n.acks.length} writes acknowledged, none read back`;try{a=await va(r,[...a.keys()]);
+    ...await Da(r,n,c,s)}):t(`${e.writers} writers at work; now make the master fail, ${o}: ${e.limitSeconds} s for all of it`);let y=Sa(o);u={...u,to:D(await h(y)).
+    find(g=>g!==o)},await h(g=>[...y(g),...Vs(r)(g)]),u={...u,healthyAt:performance.now()},await(0,zs.setTimeout)(L.steady,void 0,{signal:s})}catch(y){if(s.aborted)
+    throw s.reason;f=y}return await i.stop(),{story:{...u,ended:performance.now()},failure:f}}async function Ru({settings:r,drill:e,measured:t},s,n,i){let o=i===void 0||
+    i instanceof A?[]:[E(i)],a=new Map(n.acks.map(({key:f,value:h})=>[f,h])),c=`${n.acks.length} writes acknowledged, none read back`;try{a=await va(r,[...a.keys()]);
     let f=ca(s,n,a,e.writers);t(f),c=ua(f)}catch(f){o.push(`no master to read the writes from: ${E(f)}`)}let u=da(s,n,a,e);if(i instanceof A&&u.unshift(i),u.length>
     0)throw new A([...u.map(f=>f.found),...o,c].join("; "),`no ${e.mode==="switchover"?"":"confirmed "}write lost, and healthy again in time`,[...new Set(u.map(f=>f.
     fix))].join("; "));if(o.length>0)throw new v([...o,c].join("; "));return c}async function Ba(r,e,t){let s=[],n={waiting:e.waiting,checked:o=>{s.push(o),e.checked(o)}},i=await Au(r,n,t);return i!==void 0&&await Ou(r,n,t),r.drill!==void 0&&
-    n.checked(await Cu(r,r.drill,s,e,t)),(i&&D(i)[0])??null}async function Au(r,e,t){let s=Date.now(),n;return e.checked(await Xt("readiness",async()=>(n=await ha(r,
+    n.checked(await Cu(r,r.drill,s,e,t)),(i&&D(i)[0])??null}async function Au(r,e,t){let s=Date.now(),n;return e.checked(await Xt("readiness",async()=>(n=await ya(r,
     e.waiting,t),`${Bu(n)} after ${((Date.now()-s)/1e3).toFixed(1)} s`))),n}async function Ou(r,e,t){let s=new lt(r),n=new je,i,o=AbortSignal.any([t,AbortSignal.timeout(
     6e4)]),a={settings:r,client:s,keys:n,survey:()=>(i??=ma(r,o),i)};for(let u of aa(r))e.checked(await Mu(u,a,o));let c=await Du(a);c!==void 0&&e.checked(c),s.close()}
     async function Cu(r,e,t,s,n){let i,o=u=>s.waiting(u,"drill"),a=u=>{i=u},c=await Xt("drill",()=>La({settings:r,drill:e,say:o,measured:a,stop:n},t));return i===void 0?

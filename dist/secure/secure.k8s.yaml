@@ -832,7 +832,7 @@ spec:
               - configMap:
                   name: secure-config-dc7589fe
               - configMap:
-                  name: secure-agent-087c74ad
+                  name: secure-agent-86b4087d
         - name: auth
           secret:
             defaultMode: 288
@@ -1061,7 +1061,7 @@ metadata:
     app.kubernetes.io/instance: secure
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
-  name: secure-verify-74822792
+  name: secure-verify-ee76f2ef
 spec:
   activeDeadlineSeconds: 480
   backoffLimit: 0
@@ -1148,7 +1148,7 @@ spec:
       terminationGracePeriodSeconds: 10
       volumes:
         - configMap:
-            name: secure-verify-827470f1
+            name: secure-verify-71a4d80a
           name: program
         - name: password
           secret:

@@ -1,7 +1,7 @@
 import { formatPlace, type Problem, TopologyFileError } from '../topology-file/problem.js';
 import { parseArguments } from './arguments.js';
 import { PROGRAM, UsageError } from './command.js';
-import { COMMANDS, STANDARD } from './commands/index.js';
+import { COMMANDS, DEFAULT_COMMAND } from './commands/index.js';
 import { EXIT } from './exit-codes.js';
 import { Interrupted } from './interrupt.js';
 import { printJson } from './print.js';
@@ -16,7 +16,7 @@ async function main(words: readonly string[]): Promise<number> {
   let failure: number = EXIT.failed;
   let asJson = words.includes('--json');
   try {
-    const { command, call } = parseArguments(words, COMMANDS, STANDARD);
+    const { command, call } = parseArguments(words, COMMANDS, DEFAULT_COMMAND);
     failure = command.failure ?? EXIT.failed;
     asJson = call.json;
     return await command.run(call);

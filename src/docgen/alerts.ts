@@ -4,7 +4,7 @@ import type { Watched } from '../metrics/watched.js';
 
 const MARKED = /<!-- alerts -->[\s\S]*?<!-- end -->/;
 
-/** A topology of which there are all alerts, with the usual times. */
+/** A topology of which there are all alerts, with the default times. */
 const EVERYTHING: Watched = {
   topology: 'production',
   servers: 3,

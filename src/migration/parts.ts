@@ -59,14 +59,14 @@ function apart(how: 'required' | 'preferred'): Row {
 export const tolerations: Row = (draft, value, key) =>
   Array.isArray(value) ? object('pod.tolerations')(draft, value, key) : 'it is no list of tolerations';
 
-/** @param usual the user of the foreign image, which says nothing of who is wanted here */
-export function securityContext(usual: readonly number[]): Table {
+/** @param defaultIds the user of the foreign image, which says nothing of who is wanted here */
+export function securityContext(defaultIds: readonly number[]): Table {
   const number =
     (name: string): Row =>
     (draft, value, key) => {
       const given = wholeNumber(value);
       if (given === undefined) return "it is no number; here it is 'pod: { securityContext: { … } }'";
-      if (!usual.includes(given)) draft.put(`pod.securityContext.${name}`, given, key);
+      if (!defaultIds.includes(given)) draft.put(`pod.securityContext.${name}`, given, key);
       return undefined;
     };
   const stricter = not(RESTRICTED);

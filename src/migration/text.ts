@@ -41,7 +41,7 @@ function block(value: unknown, indent: string): string[] {
     .map((line) => `${indent}${line}`);
 }
 
-/** Comment lines of at most the usual width. @param hanging before each line but the first */
+/** Comment lines of at most the default width. @param hanging before each line but the first */
 export function commented(text: string, hanging = ''): string[] {
   return wrapped(text, WIDTH - 2, hanging).map((line) => `# ${line}`.trimEnd());
 }

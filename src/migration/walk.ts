@@ -32,8 +32,8 @@ export function walk(values: Readonly<Record<string, unknown>>, origin: Origin, 
       leaves.push(...leavesOf(value, key));
       let chosen = value;
       if (isMapping(value)) {
-        const [usual, others] = split(Object.entries(value), ([name, one]) => isDefault(one, `${key}.${name}`));
-        for (const [name] of usual) draft.refuse(`${key}.${name}`, NO_CHOICE);
+        const [defaults, others] = split(Object.entries(value), ([name, one]) => isDefault(one, `${key}.${name}`));
+        for (const [name] of defaults) draft.refuse(`${key}.${name}`, NO_CHOICE);
         if (others.length === 0) return;
         chosen = Object.fromEntries(others);
       }

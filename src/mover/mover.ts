@@ -49,8 +49,8 @@ export interface MoverProps extends PartProps, TopologySide {
 }
 
 /**
- * One pod that reads from the side that takes writes, as a replica does, and writes what it hears on the other side. How far it
- * has come is kept with the data, so it may be ended at any time.
+ * One pod that reads from the side that takes writes, as a replica does, and writes what it hears on the other side. Its
+ * replication offset is kept with the data, so it may be ended at any time.
  */
 export class Mover extends Construct {
   /** Name of the Deployment. */

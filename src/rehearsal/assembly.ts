@@ -167,7 +167,7 @@ function hostsOf({ servers, separateSentinels }: RehearsedManifest): Map<string,
 }
 
 function portsOf(manifest: RehearsedManifest) {
-  const port = (name: string, usual: string) => Number(manifest.declared(name, usual));
+  const port = (name: string, byDefault: string) => Number(manifest.declared(name, byDefault));
   return {
     redisPort: port('REDIS_PORT', '6379'),
     sentinelPort: port('SENTINEL_PORT', '26379'),

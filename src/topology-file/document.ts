@@ -34,7 +34,7 @@ export class TopologyDocument {
 
   /** @param isKnown whether there are keys of such a path: it decides where one that is badly indented belongs */
   constructor(text: string, isKnown?: (path: readonly string[]) => boolean) {
-    // Merged keys (`<<: *usual`) are of YAML 1.1, and what people know.
+    // Merged keys (`<<: *default`) are of YAML 1.1, and what people know.
     this.document = parseDocument(text, { lineCounter: this.lines, prettyErrors: false, merge: true });
     this.faults = this.findFaults(() => findLayoutFault(text, isKnown));
     if (this.faults.length === 0) {

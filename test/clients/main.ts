@@ -45,7 +45,7 @@ export async function main(args: readonly string[]): Promise<number> {
     else console.log(`skipped: ${name} is not to be had here`);
   }
   if (values.keep && (values['node-loss'] || values.times !== '1'))
-    throw new Error('--keep is for one trial of the usual topology');
+    throw new Error('--keep is for one trial of the default topology');
   const began = performance.now();
   const fixture = values['node-loss'] ? `${TOPOLOGY}-node-loss.yaml` : `${TOPOLOGY}.yaml`;
   const deployment = await Deployment.create(await synthesised(fixture), 'clients');

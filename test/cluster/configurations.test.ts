@@ -35,7 +35,7 @@ describe('a topology', { sequential: true }, () => {
     expect(await cli(topology, 'PING')).toContain('NOAUTH');
   });
 
-  it('with snapshots alone has its data after a stop of all', async () => {
+  it('with snapshots alone has its data after a full outage', async () => {
     const topology = await startedFixture('snapshots');
     await topology.client.start();
     const { master } = await topology.healthy(30);

@@ -2,7 +2,7 @@ import { spawnSync } from 'node:child_process';
 import { transformSync } from 'esbuild';
 import { expect, it } from 'vitest';
 import { parseArguments } from '../../src/cli/arguments.js';
-import { COMMANDS, STANDARD } from '../../src/cli/commands/index.js';
+import { COMMANDS, DEFAULT_COMMAND } from '../../src/cli/commands/index.js';
 import { withCommands } from '../../src/docgen/commands.js';
 import { run } from '../cli/command.js';
 import { BLOCKS, PAGES, read } from './support/pages.js';
@@ -54,7 +54,7 @@ const CALLS = BLOCKS.filter(({ language }) => language === 'sh').flatMap(({ plac
 );
 
 it.each(CALLS)('$place: cdk8s-redis-sentinel $words is understood', ({ words }) => {
-  expect(() => parseArguments(words.split(/ +/), COMMANDS, STANDARD)).not.toThrow();
+  expect(() => parseArguments(words.split(/ +/), COMMANDS, DEFAULT_COMMAND)).not.toThrow();
 });
 
 it('the pages have such calls', () => {

@@ -70,7 +70,7 @@ it('copies from the master where a replica crashes while it loads its file', { t
   expect(await kept(rehearsal, replica)).toBe(ALL);
 });
 
-it('takes a last master with a damaged file for one that has lost its data, after a stop of all', {
+it('takes a last master with a damaged file for one that has lost its data, after a full outage', {
   tags: 'long',
 }, async () => {
   const { rehearsal, master } = await withBases(SOON);

@@ -6,7 +6,7 @@ import { crashAll, moved } from './support/all-stopped.js';
 import { ALL, fill, kept } from './support/data.js';
 import { healthyRehearsal } from './support/rehearsed.js';
 
-it('comes back with the last master and all data after a stop of all pods, also where a replica lost its volume', async () => {
+it('comes back with the last master and all data after a full outage, also where a replica lost its volume', async () => {
   const { rehearsal, master } = await moved(Profile.STRICT);
   await crashAll(rehearsal);
   rehearsal.start();
@@ -20,7 +20,7 @@ it('comes back with the last master and all data after a stop of all pods, also 
   expect(await kept(rehearsal, ...rehearsal.servers)).toBe(ALL);
 });
 
-it('does not start the first server empty when it lost its volume in a stop of all pods; a person may go on', async () => {
+it('does not start the first server empty when it lost its volume in a full outage; a person may go on', async () => {
   const { rehearsal, master } = await healthyRehearsal({ profile: Profile.STRICT });
   expect(master).toBe('cache-0');
   await fill(rehearsal, master);

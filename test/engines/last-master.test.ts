@@ -7,7 +7,7 @@ import { ALL, fill, kept, populate, rewrite } from './support/data.js';
 import { healthyRehearsal } from './support/rehearsed.js';
 import { addToConfiguration } from './support/volume.js';
 
-it('goes on without a last master that lost its volume in a stop of all pods, with what a majority certainly has', async () => {
+it('goes on without a last master that lost its volume in a full outage, with what a majority certainly has', async () => {
   const { rehearsal, master } = await moved(Profile.STRICT, SOON);
   await sleep(2500); // for a mark in the file of the one that has just copied everything
   await crashAll(rehearsal);

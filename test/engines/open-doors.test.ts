@@ -55,7 +55,7 @@ describe.each(Object.entries(TOPOLOGIES))('%s', (_, { props, without, said }) =>
   });
 });
 
-it('snapshots alone: a stop of all keeps what a snapshot holds', async () => {
+it('snapshots alone: a full outage keeps what a snapshot holds', async () => {
   const { rehearsal, master } = await healthyRehearsal({
     persistence: Persistence.of({ snapshots: { save: ['3600 1'] } }),
   });

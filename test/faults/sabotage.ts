@@ -11,9 +11,9 @@ export interface Sabotage {
   readonly to: string | AgentChange;
 }
 
-const GUARD = 'function asNamedMaster(context: StartContext): Step<StartMemory> {\n';
+const GUARD = 'function asMasterOfSentinels(context: StartContext): Step<StartMemory> {\n';
 
-/** The named master starts at once, whatever it holds and whoever else may hold more. */
+/** The master that the Sentinels know starts at once, whatever it holds and whoever else may hold more. */
 export const NO_GUARD: Sabotage = {
   name: 'the guard',
   file: 'agent.cjs',

@@ -18,7 +18,7 @@ const PROFILES: Record<ProfileName, Profile> = {
 
 const detectsNodeLoss = process.env.FAULT_NODE_LOSS === 'yes';
 
-/** How a topology differs from the usual one. */
+/** How a topology differs from the default one. */
 export interface Shape {
   /** With an even number the Sentinels have pods of their own. @default 3 */
   readonly servers?: number;

@@ -72,8 +72,8 @@ async function tryOn(
 async function row(stage: Stage, gigabytes: number, fault: CatalogueFault): Promise<void> {
   const { profile } = stage.facts;
   const promises: CatalogueFault['promises'] = (facts) => {
-    const usual = fault.promises(facts);
-    return usual && { ...usual, healthy: usual.healthy + SECONDS_PER_GB * gigabytes };
+    const promised = fault.promises(facts);
+    return promised && { ...promised, healthy: promised.healthy + SECONDS_PER_GB * gigabytes };
   };
   const { writeOutage, healthyAfter, lost, lostConfirmed, broken } = await tryFault(stage, { ...fault, promises });
   const { master } = await stage.deployment.healthy(90);

@@ -32,11 +32,11 @@ async function written(ms: number, options: Partial<WriterOptions>, answer: Answ
 
 const serve: Answer = ([name]) => (name === 'WAIT' ? ':2\r\n' : '+OK\r\n');
 
-it('writes faster with a short pause than at the usual rate', async () => {
+it('writes faster with a short pause than at the default rate', async () => {
   // Long enough for the first stall of a machine that is busy starting other tests to be a small part of it.
-  const [usual, fast] = await Promise.all([written(2000, {}, serve), written(2000, { pause: 1 }, serve)]);
-  expect(usual.length).toBeGreaterThan(1);
-  expect(fast.length).toBeGreaterThan(2 * usual.length);
+  const [byDefault, fast] = await Promise.all([written(2000, {}, serve), written(2000, { pause: 1 }, serve)]);
+  expect(byDefault.length).toBeGreaterThan(1);
+  expect(fast.length).toBeGreaterThan(2 * byDefault.length);
 });
 
 it('notes who answered, and how many replicas had the write', async () => {

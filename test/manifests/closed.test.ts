@@ -125,7 +125,7 @@ describe('by the NetworkPolicies of a topology with all parts', () => {
   });
 });
 
-it('the usual topology lets in its clients and nobody who collects metrics', () => {
+it('the default topology lets in its clients and nobody who collects metrics', () => {
   const manifest = synth({ namespace: HERE, metrics: { exporter: true } });
   expect(ofParts(flows(manifest, 'client')).sort()).toEqual(['server:26379', 'server:6379']);
   for (const stranger of ['client of shop', 'prometheus', 'neighbour', 'the internet']) {

@@ -205,8 +205,8 @@ describe.each(Object.entries(TOPOLOGIES))('%s', (_title, props) => {
     expect(Object.keys(agent.data)).toEqual(['agent.cjs']);
     for (const { name, text } of SCRIPTS) expect(data[name], name).toBe(text);
     const ofUsers = props.auth?.users ? ['sentinel-users.acl', 'users.acl'] : [];
-    const usual = ['hand-over.sh', 'launch.sh', 'redis.conf', 'sentinel.conf'];
-    expect(Object.keys(data).sort()).toEqual([...usual, ...ofUsers].sort());
+    const always = ['hand-over.sh', 'launch.sh', 'redis.conf', 'sentinel.conf'];
+    expect(Object.keys(data).sort()).toEqual([...always, ...ofUsers].sort());
     for (const configMap of all('ConfigMap')) {
       // What pods run is fixed; what clients and Grafana are told is found by its name.
       expect(configMap.immutable).toBe(/-(client|sidecar|dashboard)$/.test(configMap.metadata.name) ? undefined : true);

@@ -35,9 +35,9 @@ describe('the rights of users', () => {
 
   it('are of applications what they say, and nothing that is dangerous unless they say it', () => {
     const { shop, report } = rights(withUsers().config, 'users.acl');
-    const usual = ['-@all', '+@all', '-@admin', '-@dangerous', '+info', '+role'];
-    expect(shop).toEqual(['~shop:*', '&shop:*', ...usual]);
-    expect(report).toEqual(['~*', '&*', ...usual]);
+    const defaults = ['-@all', '+@all', '-@admin', '-@dangerous', '+info', '+role'];
+    expect(shop).toEqual(['~shop:*', '&shop:*', ...defaults]);
+    expect(report).toEqual(['~*', '&*', ...defaults]);
     const granted = { keys: ['%R~a:*', 'b'], channels: [], commands: ['+get', '+config|get'] };
     const { odd } = rights(
       synth({ auth: Auth.fromSecret('x', { users: [{ name: 'odd', ...granted }] }) }).config,

@@ -5,7 +5,7 @@ import { Random } from '../../src/simulation/model/random.js';
 
 function networkOf(hosts: number) {
   const events = new Events();
-  const network = new Network(events, new Random(1, 'network'), { usual: 0.5, late: 20, lateShare: 0 }, hosts);
+  const network = new Network(events, new Random(1, 'network'), { typical: 0.5, late: 20, lateShare: 0 }, hosts);
   const arrived: string[] = [];
   const arrives = (what: string) => () => void arrived.push(what);
   return { events, network, arrived, arrives };

@@ -40,7 +40,7 @@ function without(kind: Order['do'], unless: (known: Known) => boolean = () => fa
   return withOrders((orders, known) => (unless(known) ? orders : orders.filter((order) => order.do !== kind)));
 }
 
-/** The named master starts as soon as it may listen, whoever may have its data. */
+/** The master that the Sentinels know starts as soon as it may listen, whoever may have its data. */
 const unguarded = withOrders((orders, known) => {
   const { plan, server } = known;
   const named = known.sentinels.get(plan.nearest)?.view?.master === plan.me;
@@ -164,7 +164,7 @@ export const SABOTAGES: readonly Sabotage[] = [
     differences: { decide: undrained },
     choice: { severity: 'many' },
     kinds: ['delete-pod'],
-    setting: { writers: 4, writeEveryMs: 60, waitShare: 0, latency: { usual: 1, late: 60, lateShare: 0.1 } },
+    setting: { writers: 4, writeEveryMs: 60, waitShare: 0, latency: { typical: 1, late: 60, lateShare: 0.1 } },
     breaks: ['a planned stop lost a write', 'a confirmed write is lost'],
   },
   {

@@ -10,7 +10,7 @@ import { leftBehind } from './left-behind.js';
 export default function setup(): (() => Promise<void>) | undefined {
   // Each project does this; the run is the first one's.
   if (process.env.TEST_RUN_FOLDER !== undefined) return;
-  const usual = process.env.TMPDIR;
+  const previous = process.env.TMPDIR;
   const folder = mkdtempSync(join(tmpdir(), 'tests-'));
   process.env.TEST_RUN_FOLDER = folder;
   process.env.TMPDIR = folder;
@@ -19,8 +19,8 @@ export default function setup(): (() => Promise<void>) | undefined {
     for (const { pid } of left) process.kill(pid, 'SIGKILL');
     rmSync(folder, { recursive: true, force: true, maxRetries: 3 });
     delete process.env.TEST_RUN_FOLDER;
-    if (usual === undefined) delete process.env.TMPDIR;
-    else process.env.TMPDIR = usual;
+    if (previous === undefined) delete process.env.TMPDIR;
+    else process.env.TMPDIR = previous;
     if (left.length === 0) return;
     // What a teardown throws is told, but does not make the run fail.
     process.exitCode = 1;

@@ -111,7 +111,7 @@ describe('a survey', () => {
       "CKQUORUM on s2:26379 answered 'NOQUORUM 1 usable'",
     ],
     [
-      'the named master is a replica',
+      'the master that the Sentinels know is a replica',
       serverRoles,
       survey({}, { role: 'replica' }),
       `${MASTER} is named as the master and its ROLE is replica`,

@@ -43,4 +43,4 @@ export const COMMANDS: readonly Command[] = [
 ];
 
 /** The one that needs no name. */
-export const STANDARD = synth;
+export const DEFAULT_COMMAND = synth;

@@ -28,7 +28,7 @@ const LAST_RETRY_MS = 10_000;
 const UNREACHED_RETRY_MS = 500;
 /** What is noted on the successor expires after a month, ms. */
 const NOTE_AGAIN_MS = 60 * 60 * 1000;
-/** So often the side that writes is asked how far it is, and the other one whether it is closed, ms. */
+/** So often the side that writes is asked for its offset, and the other one whether it is closed, ms. */
 const LOOK_MS = 2000;
 
 /** Keeps one side in step with the other, whichever that is, for as long as it runs. Both keep on disk what it must know. */

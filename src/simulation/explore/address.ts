@@ -39,7 +39,7 @@ const MAX_RATE = 2000;
 /** A run of more is no longer played in a moment, ms. */
 export const LONGEST_MS = 600_000;
 
-/** What stands behind `#`. What is as usual is left out. */
+/** What stands behind `#`. Defaults are left out. */
 export function writeAddress(address: Address): string {
   const { profile, yaml, seed, rate, confirmed, nodes, zones, acts, awake, time, test, story } = address;
   const parameters = [
@@ -59,7 +59,7 @@ export function writeAddress(address: Address): string {
   return parameters.join('&');
 }
 
-/** What of it is not understood is told in `problems`, and is as usual. */
+/** What of it is not understood is told in `problems`, and has its default. */
 export function readAddress(hash: string): { address: Address; problems: string[] } {
   const problems: string[] = [];
   const parameters = new Map<string, string>();

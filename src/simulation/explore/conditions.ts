@@ -45,7 +45,7 @@ export function settingOf(shape: Shape, seed: number, load: Load): Setting {
     },
     policy: pickPolicy(shape),
     latency: {
-      usual: random.between(0.1, 0.6),
+      typical: random.between(0.1, 0.6),
       late: random.between(5, 40),
       lateShare: random.between(0, 0.001),
     },

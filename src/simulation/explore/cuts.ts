@@ -15,7 +15,7 @@ export class Cuts {
   }
 
   /** Those inside reach one another, and nobody else. */
-  around(key: string, inside: readonly number[]): void {
+  isolate(key: string, inside: readonly number[]): void {
     const pairs: [number, number][] = [];
     for (const one of inside) {
       for (let other = 0; other < this.network.hosts; other++) if (!inside.includes(other)) pairs.push([one, other]);

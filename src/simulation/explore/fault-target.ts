@@ -168,7 +168,7 @@ export class FaultTarget {
       this.powerless.add(node);
       const hosts = podsOnNode(this.places, node);
       this.say(`takes the power of node ${node + 1}`);
-      this.cuts.around(`power ${node}`, hosts);
+      this.cuts.isolate(`power ${node}`, hosts);
       for (const host of hosts) {
         const pod = this.pod(host);
         pod.vanish(true);
@@ -196,7 +196,7 @@ export class FaultTarget {
   /** The node reaches nobody, and nobody reaches it; what is on it still reaches one another. */
   isolateNode(node: number): void {
     this.say(`cuts off node ${node + 1}`, { name: 'node-isolated' });
-    this.cuts.around(`node ${node}`, podsOnNode(this.places, node));
+    this.cuts.isolate(`node ${node}`, podsOnNode(this.places, node));
   }
 
   joinNode(node: number): void {

@@ -40,7 +40,7 @@ export class Feed {
   /** When somebody looks for waits that are over; Infinity: nobody will. */
   private looksAt = Number.POSITIVE_INFINITY;
   private copying = false;
-  /** In this turn of the server: something is to go out, or the replicas are to say how far they are. */
+  /** In this turn of the server: something is to go out, or the replicas are to report their offsets. */
   private isDue = false;
   private ackIsDue = false;
 

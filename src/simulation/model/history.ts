@@ -46,7 +46,7 @@ export class Branch {
 
 export const MARK = 0;
 
-/** A reign (configuration epoch), and the replication offset that its master had come to. */
+/** A reign (configuration epoch), and the replication offset that its master had reached. */
 interface Mark {
   readonly index: number;
   readonly epoch: number;

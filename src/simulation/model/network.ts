@@ -3,7 +3,7 @@ import type { Random } from './random.js';
 
 /** How long messages take, in ms. */
 export interface Latency {
-  readonly usual: number;
+  readonly typical: number;
   /** Now and then a message takes so long (a lost packet, a busy node). */
   readonly late: number;
   readonly lateShare: number;
@@ -125,10 +125,10 @@ export class Network {
 
   private way(within: boolean): number {
     if (within) return WITHIN_POD;
-    const { usual, late, lateShare } = this.latency;
+    const { typical, late, lateShare } = this.latency;
     const draw = this.random.next();
     if (draw < lateShare) return late * (0.5 + this.random.next());
-    return usual * (0.5 + draw);
+    return typical * (0.5 + draw);
   }
 
   /** What a poor link adds, ms. @param again after how long a lost packet is first sent again */

@@ -138,7 +138,7 @@ export function drawSetting(seed: number, choice: Choice = {}): Setting {
     },
     policy,
     latency: {
-      usual: random.scaled(0.1, 2),
+      typical: random.scaled(0.1, 2),
       late: random.scaled(5, 80),
       lateShare: random.chance(0.5) ? 0 : random.scaled(0.0005, 0.02),
     },
@@ -197,7 +197,7 @@ export function describeSetting(setting: Setting): string {
     `${setting.servers} servers`,
     setting.separateSentinels > 0 ? `${setting.separateSentinels} separate Sentinels` : 'Sentinels with the servers',
     `down-after ${engine.downAfter}, min-replicas ${engine.minReplicas}, max-lag ${engine.maxLag}, fsync ${engine.fsync}`,
-    `way ${round(latency.usual)}, ${(100 * latency.lateShare).toFixed(2)} % late by ${round(latency.late)}`,
+    `way ${round(latency.typical)}, ${(100 * latency.lateShare).toFixed(2)} % late by ${round(latency.late)}`,
     `questions +${round(setting.questionMs)}`,
     `copy ${round(setting.copyMs)}, load ${round(setting.loadMs)}, rewrite ${round(setting.rewriteMs)}`,
     ...(setting.policy.detectNodeLoss ? ['detectNodeLoss'] : []),

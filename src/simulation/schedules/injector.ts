@@ -293,7 +293,7 @@ export class FaultInjector {
 }
 
 /**
- * Whether a person may have to decide when the last master does not come back after a stop of all: in strict, where it is not
+ * Whether a person may have to decide when the last master does not come back after a full outage: in strict, where it is not
  * certain who has every confirmed write; and of two servers, where the other one is no majority.
  */
 function isForPerson({ profile, servers }: Setting): boolean {

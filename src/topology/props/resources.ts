@@ -190,10 +190,10 @@ function resolveContainer(
   const limitOfCpu = cpuText(limits.cpu);
   // A default must not contradict what was given.
   const limit = limits.memory ?? memory ?? larger(byDefault.memory, requests.memory);
-  const usual =
+  const defaultCpu =
     limitOfCpu !== undefined && millicores(limitOfCpu) < millicores(byDefault.cpu) ? limitOfCpu : byDefault.cpu;
   return {
-    requests: { cpu: cpuText(requests.cpu) ?? cpuText(cpu) ?? usual, memory: requests.memory ?? limit },
+    requests: { cpu: cpuText(requests.cpu) ?? cpuText(cpu) ?? defaultCpu, memory: requests.memory ?? limit },
     limits: { cpu: limitOfCpu, memory: limit },
   };
 }

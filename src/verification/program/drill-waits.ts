@@ -17,7 +17,7 @@ export type Lack = (survey: Survey) => string[];
  * Every server and every Sentinel is there, as at readiness, and each replica may be promoted: so that the next loss is
  * survived too.
  */
-export function wholeness(settings: ProgramSettings): Lack {
+export function health(settings: ProgramSettings): Lack {
   return (survey) => {
     const lacking = missing(survey, settings);
     if (lacking.length > 0) return lacking;

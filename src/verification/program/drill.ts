@@ -2,7 +2,7 @@
 // topology is healthy again; then every acknowledged write is looked for.
 import { setTimeout as sleep } from 'node:timers/promises';
 import { describe, judge, measure, type Story } from './drill-judge.js';
-import { flowing, moved, waitFor, wholeness } from './drill-waits.js';
+import { flowing, health, moved, waitFor } from './drill-waits.js';
 import { listed, messageOf, Unhealthy, Unknown } from './finding.js';
 import type { DrillSettings, ProgramSettings } from './job-settings.js';
 import { Keys } from './keys.js';
@@ -53,7 +53,7 @@ export async function runDrill(stage: Stage, checks: readonly CheckReport[]): Pr
 async function mustBeHealthy({ settings, stop }: Stage, checks: readonly CheckReport[]): Promise<Survey> {
   const doubtful = checks.filter(({ verdict }) => verdict !== 'healthy').map(({ name }) => name);
   if (doubtful.length > 0) throw refusal(`${listed(doubtful)} not healthy`, 'fix what is said there');
-  const survey = await waitFor(settings, DRILL_STEPS_MS.promotable, wholeness(settings), stop);
+  const survey = await waitFor(settings, DRILL_STEPS_MS.promotable, health(settings), stop);
   if (typeof survey !== 'string') return survey;
   throw refusal(survey, 'bring back every server and Sentinel, and see that each replica may be promoted');
 }
@@ -90,7 +90,7 @@ async function underLoad(
     }
     const hasMoved = moved(from);
     story = { ...story, to: mastersOf(await until(hasMoved)).find((master) => master !== from) };
-    await until((seen) => [...hasMoved(seen), ...wholeness(settings)(seen)]);
+    await until((seen) => [...hasMoved(seen), ...health(settings)(seen)]);
     story = { ...story, healthyAt: performance.now() };
     await sleep(DRILL_STEPS_MS.steady, undefined, { signal: stop });
   } catch (error) {

@@ -260,7 +260,7 @@ describe('a candidate', () => {
 });
 
 describe('the whole agent', () => {
-  it('goes on without a master that came to its end for good just after a stop of all', () => {
+  it('goes on without a master that came to its end for good just after a full outage', () => {
     const scene = abandoned();
     const scenario = playAgent(scene).run(5000);
     scene.shows('s2', POSITION);

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import type { Known, MasterView, SentinelSeen } from '../../../src/agent/program/decide/known.js';
-import { namedMaster } from '../../../src/agent/program/decide/views.js';
+import { masterOfSentinels } from '../../../src/agent/program/decide/views.js';
 
 type Said = Pick<MasterView, 'master' | 'epoch' | 'failoverInProgress'>;
 
@@ -32,7 +32,7 @@ test('what the Sentinels say together does not depend on their order', () => {
     for (const second of VIEWS) {
       for (const third of VIEWS) {
         const all = [first, second, third];
-        const named = ORDERS.map((order) => namedMaster(knownFrom(order.map((index) => all[index] as Said)), 0));
+        const named = ORDERS.map((order) => masterOfSentinels(knownFrom(order.map((index) => all[index] as Said)), 0));
         for (const one of named) expect(one, JSON.stringify(all)).toEqual(named[0]);
       }
     }

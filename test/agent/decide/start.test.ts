@@ -449,7 +449,7 @@ describe('a pod that is recreated', () => {
     expect(scenario.at).toBeLessThan(5000);
   });
 
-  it('after a stop of all: the last master starts, and the others as its replicas', () => {
+  it('after a full outage: the last master starts, and the others as its replicas', () => {
     const masters = playAgent(sceneOf({ me: 's0' })).run(5000);
     expect(masters.orders('start-server')).toMatchObject([{ as: 'master' }]);
     const scene = sceneOf({ me: 's2' });

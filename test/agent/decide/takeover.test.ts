@@ -82,7 +82,7 @@ describe('a replica whose master is considered down by a majority', () => {
 
   it.each<[string, Case]>([
     ['it must not be promoted', { s1: { priority: 0 } }],
-    ['another is silent, and may have come further', { s2: 'silent' }],
+    ['another is silent, and may be more up to date', { s2: 'silent' }],
     ['another is master already: it may have taken writes', { s2: { role: 'master' } }],
     ['its own server does not answer', { s1: 'silent' }],
     ['it is master itself', { s1: { role: 'master' } }],

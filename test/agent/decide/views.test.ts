@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import type { MasterView } from '../../../src/agent/program/decide/known.js';
-import { isSilent, majority, namedMaster } from '../../../src/agent/program/decide/views.js';
+import { isSilent, majority, masterOfSentinels } from '../../../src/agent/program/decide/views.js';
 import { type Mute, Scene } from './known.js';
 
 type Said = Partial<MasterView> | Mute;
@@ -8,7 +8,7 @@ type Said = Partial<MasterView> | Mute;
 function named(...said: Said[]) {
   const scene = new Scene({ sentinels: said.length });
   for (const [place, what] of said.entries()) scene.sentinelsSay(what, [`q${place}`]);
-  const { votes, master, answered, epoch } = namedMaster(scene.forget().askAll().known(), scene.now);
+  const { votes, master, answered, epoch } = masterOfSentinels(scene.forget().askAll().known(), scene.now);
   return { votes, master, answered, epoch };
 }
 
@@ -59,12 +59,12 @@ describe('whom the Sentinels name', () => {
   it('is what they said since then, and not before', () => {
     const scene = new Scene();
     scene.advance(10);
-    expect(namedMaster(scene.known(), scene.now).answered).toBe(0);
-    expect(namedMaster(scene.known(), scene.now - 10).answered).toBe(3);
+    expect(masterOfSentinels(scene.known(), scene.now).answered).toBe(0);
+    expect(masterOfSentinels(scene.known(), scene.now - 10).answered).toBe(3);
   });
 
   it('can be asked for without one of them', () => {
-    expect(namedMaster(new Scene().known(), 0, 'q0').answered).toBe(2);
+    expect(masterOfSentinels(new Scene().known(), 0, 'q0').answered).toBe(2);
   });
 });
 

@@ -51,8 +51,8 @@ export interface ServerOptions {
 export async function startServer(options: ServerOptions = {}, ...args: string[]): Promise<EngineServer> {
   const { engine = 'redis', host = freshAddress(), port = PORT, password = PASSWORD, config } = options;
   const dir = options.dir ?? temporary();
-  const usual = ['--bind', host, '--port', String(port), '--dir', dir, '--requirepass', password, '--save', ''];
-  const words = config === undefined ? [...usual, ...args] : [config, ...(options.sentinel ? ['--sentinel'] : [])];
+  const defaults = ['--bind', host, '--port', String(port), '--dir', dir, '--requirepass', password, '--save', ''];
+  const words = config === undefined ? [...defaults, ...args] : [config, ...(options.sentinel ? ['--sentinel'] : [])];
   const child = own(spawn(`${engine}-server`, words, { stdio: 'ignore', cwd: dir }));
   const end = new Promise<number | null>((resolve) => {
     child.once('exit', (code) => resolve(code));

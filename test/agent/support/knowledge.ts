@@ -25,7 +25,7 @@ const INFO: ServerInfo = {
 };
 export const REPLICA: Partial<ServerInfo> = { role: 'replica', master: OTHER, linkUp: true, priority: 100 };
 
-/** What an agent knows, but for what is usual. */
+/** What an agent knows, with defaults for the rest. */
 export interface Knowledge {
   info?: Partial<ServerInfo>;
   infoAt?: number;

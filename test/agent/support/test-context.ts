@@ -13,7 +13,7 @@ export interface TestContext extends AgentContext {
   readonly said: string[];
 }
 
-/** Surroundings of ordinal 0, whose servers and Sentinels are at these addresses. */
+/** The context of ordinal 0, whose servers and Sentinels are at these addresses. */
 export function testContext(
   servers: readonly string[],
   changes: Readonly<Record<string, string>> = {},

@@ -38,17 +38,17 @@ export function inNode(name: 'ioredis' | 'redis', hasTls: boolean, parent?: stri
   const snippet = hasTls ? WITH_TLS[name](plain).replace('const redis =', `${CA}const redis =`) : plain;
   if (hasTls && !snippet.includes('{ ca') && !snippet.includes('true, ca'))
     throw new Error(`${name}: TLS has no place`);
-  return around(snippet, name, parent);
+  return programOf(snippet, name, parent);
 }
 
 /** The snippet of node-redis for a pod with a proxy. */
 export const inPlainNodeRedis = (): Counting =>
-  around(
+  programOf(
     snippetOf('js', (text) => text.includes('{ createClient }')),
     'redis',
   );
 
-function around(snippet: string, name: string, parent?: string): Counting {
+function programOf(snippet: string, name: string, parent?: string): Counting {
   return {
     files: { 'client.mjs': snippet + COUNTING, 'main.mjs': mainOf(name) },
     command: [process.execPath, 'main.mjs'],

@@ -11,13 +11,13 @@ function asked() {
 }
 
 const server = dgram.createSocket('udp4');
-server.on('message', (question, { port: itsPort, address }) => {
+server.on('message', (question, { port: clientPort, address }) => {
   asked();
   const link = dgram.createSocket('udp4');
   const over = setTimeout(() => link.close(), 5000);
   link.on('message', (answer) => {
     clearTimeout(over);
-    server.send(answer, itsPort, address);
+    server.send(answer, clientPort, address);
     link.close();
   });
   link.send(question, 53, upstream);

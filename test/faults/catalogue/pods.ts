@@ -1,6 +1,6 @@
 import type { ClusterTarget } from '../cluster-target.js';
 import type { CatalogueFault } from '../fault.js';
-import { handedOver, silent, stopOfAll, undisturbed } from './promises.js';
+import { fullOutage, handedOver, silent, undisturbed } from './promises.js';
 
 /** The first server is the one that a topology without a memory would choose. */
 export async function masterIsNotFirst(target: ClusterTarget): Promise<void> {
@@ -62,7 +62,7 @@ export const PODS: readonly CatalogueFault[] = [
     name: 'all pods deleted at once',
     does: 'all servers killed and all pods deleted, the master not being the first server',
     needs: 'agents',
-    promises: stopOfAll,
+    promises: fullOutage,
     prepare: masterIsNotFirst,
     inject: (target) => target.crash(...target.pods),
   },

@@ -63,5 +63,5 @@ export const cutOff = (facts: Facts): Promises => ({
 export const twoAtOnce = (facts: Facts): Promises => ({ ...killed(facts), outage: 30_000, goal: undefined });
 
 /** Nothing is left running; what is on the volumes has to come back. */
-export const stopOfAll = (facts: Facts): Promises | undefined =>
+export const fullOutage = (facts: Facts): Promises | undefined =>
   facts.persistent ? { ...kept, lost: 'in-flight', outage: 90_000, healthy: 120 } : undefined;

@@ -2,7 +2,7 @@ import { Pending, until } from '../../cluster/support/wait.js';
 import type { ClusterTarget } from '../cluster-target.js';
 import type { Facts } from '../facts.js';
 import type { CatalogueFault, Promises } from '../fault.js';
-import { cutOff, killed, stopOfAll, twoAtOnce } from './promises.js';
+import { cutOff, fullOutage, killed, twoAtOnce } from './promises.js';
 
 /** So long the server that makes the copy for a new replica sleeps at each key, in µs; with KEYS of them it takes 8 s. */
 const KEY_DELAY = 400;
@@ -34,7 +34,7 @@ async function synchronising(target: ClusterTarget): Promise<void> {
  * once: in one trial the master outlived its replicas by long enough for 7 writes, and those were on its own volume only.
  */
 function withoutMaster(facts: Facts): Promises | undefined {
-  const promised = stopOfAll(facts);
+  const promised = fullOutage(facts);
   const { lost } = cutOff(facts);
   return promised && { ...promised, lost, outage: promised.outage + facts.abandonedAfter, healthy: 240 };
 }

@@ -52,7 +52,7 @@ function settingOf(seed: number, { servers, sentinels }: Scenario): Setting {
     ...setting,
     servers,
     separateSentinels: sentinels,
-    latency: { usual: 0.05, late: 0, lateShare: 0 },
+    latency: { typical: 0.05, late: 0, lateShare: 0 },
     questionMs: 0,
     copyMs: 20,
     loadMs: 5,

@@ -22,7 +22,7 @@ const FULL: Required<Address> = {
 describe('an address', () => {
   it.each([
     ['all that there is', FULL],
-    ['what is usual', DEFAULT_ADDRESS],
+    ['the defaults', DEFAULT_ADDRESS],
   ] as const)('holds %s', (_, address) => {
     const { address: read, problems } = readAddress(`#${writeAddress(address)}`);
     expect(problems).toEqual([]);

@@ -19,7 +19,7 @@ function stopAll(topology: SimulatedTopology, except: readonly number[] = []): v
   }
 }
 
-describe.each(PERSISTENT)('in %s, after a stop of all', (profile) => {
+describe.each(PERSISTENT)('in %s, after a full outage', (profile) => {
   it('the last master goes on with all of its data', () => {
     for (const seed of SEEDS) {
       const topology = SimulatedTopology.healthy(seed, { profile });
@@ -70,7 +70,7 @@ describe.each(PERSISTENT)('in %s, after a stop of all', (profile) => {
   });
 });
 
-describe('of five servers in default, after a stop of all', () => {
+describe('of five servers in default, after a full outage', () => {
   it('one of four candidates is promoted, and no other after it', () => {
     for (const seed of SEEDS) {
       const topology = SimulatedTopology.healthy(seed, { profile: 'default', servers: 5 });
@@ -85,7 +85,7 @@ describe('of five servers in default, after a stop of all', () => {
   });
 });
 
-describe('after a stop of all, with a server that missed the last writes, one whose file is damaged, and no last master', () => {
+describe('after a full outage, with a server that missed the last writes, one whose file is damaged, and no last master', () => {
   function story(seed: number, differences: Differences): SimulatedTopology {
     const topology = SimulatedTopology.healthy(seed, { profile: 'strict' }, { waitShare: 1 }, differences);
     topology.crash(2, 9000);

@@ -83,9 +83,9 @@ export class SentinelOrders {
       const master = inPlaceOf(old, this.seen.get(address), plan.me);
       const command = ['SENTINEL', 'IS-MASTER-DOWN-BY-ADDR', master, String(settings.redisPort), String(epoch), id];
       const vote: Done = (outcome) => {
-        const [, leader, itsEpoch] = outcome.kind === 'reply' && isList(outcome.reply) ? outcome.reply : [];
+        const [, leader, leaderEpoch] = outcome.kind === 'reply' && isList(outcome.reply) ? outcome.reply : [];
         const seen = this.seen.get(address);
-        if (seen && typeof leader === 'string') seen.vote = { order, leader, epoch: Number(itsEpoch) };
+        if (seen && typeof leader === 'string') seen.vote = { order, leader, epoch: Number(leaderEpoch) };
         changed();
         all(outcome);
       };

@@ -6,7 +6,7 @@ import { peers } from './peers.js';
 import { comparePositions, positionText, provenPosition } from './position.js';
 import { newSwitch } from './switch.js';
 import { afterPromotion, proceedTakeover } from './takeover.js';
-import { freshInfo, isReserved, majority, namedMaster, runningInfo } from './views.js';
+import { freshInfo, isReserved, majority, masterOfSentinels, runningInfo } from './views.js';
 
 /** A candidate waits for those that start later, ms. */
 export const STAND_FOR_MS = 10_000;
@@ -99,7 +99,7 @@ function standForElection(known: Known, memory: Standing, info: ServerInfo, next
   const { plan, now } = known;
   const { candidacy, durable } = memory;
   const standingSince = candidacy.standingSince ?? now;
-  const naming = namedMaster(known, now - FRESH_MS);
+  const naming = masterOfSentinels(known, now - FRESH_MS);
   const named = namedSince(candidacy, naming.master, now);
   const standing: CandidacyMemory = { ...candidacy, waitingSince: undefined, standingSince, named };
   const waits = (why: string): Step<Standing> => ({

@@ -2,7 +2,7 @@ import { type AgentEvent, event } from '../events.js';
 import type { Known, Plan, ServerInfo } from './known.js';
 import type { CareMemory, Durable } from './memory.js';
 import type { Needs, Order, Step } from './orders.js';
-import { freshView, hasLeft, infoAt, majority, namedMaster, runningInfo } from './views.js';
+import { freshView, hasLeft, infoAt, majority, masterOfSentinels, runningInfo } from './views.js';
 
 /** Redis' own default. */
 export const PRIORITY = 100;
@@ -71,7 +71,7 @@ function asMaster(known: Known, { care, durable }: Cared, info: ServerInfo, undi
   let mark = care.mark;
   let why = 'master';
   if (known.plan.persistent && undisturbed && !info.loading) {
-    const named = namedMaster(known, known.now - VIEW_MS);
+    const named = masterOfSentinels(known, known.now - VIEW_MS);
     const mine = named.master === known.plan.me && named.votes >= majority(known.plan.sentinels.length);
     // The first reign, before any election, counts as 1, as it does where Sentinels know that there was data once.
     const epoch = Math.max(1, named.epoch);
@@ -112,8 +112,8 @@ function asReplica(known: Known, { care, durable }: Cared, info: ServerInfo): St
   const orders: Order[] = [];
   const say: AgentEvent[] = [];
   const inStep = info.linkUp && !info.syncing && !info.loading;
-  const usual = inStep || durable.candidate ? LOOK_MS : CATCHING_UP_LOOK_MS;
-  const needs: Needs = { own: isSaidToBeMaster(known) ? 0 : usual, nearest: LOOK_MS };
+  const lookMs = inStep || durable.candidate ? LOOK_MS : CATCHING_UP_LOOK_MS;
+  const needs: Needs = { own: isSaidToBeMaster(known) ? 0 : lookMs, nearest: LOOK_MS };
   let { raisedAt } = care;
   // It was not in step when it was last looked at.
   const isNew = durable.seenAsMaster || !durable.linked || (care.role === 'replica' && care.file === undefined);

@@ -82,7 +82,7 @@ function whileCutOff(known: Known, { cutOff, durable }: CutOff, info: ServerInfo
   const backSince = cutOff.backSince ?? now;
   const isBest = all.filter((other) => other !== undefined).length + 1 >= majority(plan.servers.length);
   if (!isBest && now - backSince < BACK_MS)
-    return stayOut('was cut off, and waits for those that may have come further', backSince);
+    return stayOut('was cut off, and waits for those that may be more up to date', backSince);
   const why = isBest ? 'most-up-to-date' : 'nobody-else';
   if (!isSeen) return { ...idle({ cutOff: { orderedAt, backSince }, durable }, why), again: LOOK_MS };
   return info.priority > 0 ? idle(end(durable), why) : toPriority(known, PRIORITY, { backSince }, durable, why);

@@ -3,7 +3,7 @@ import type { Address, Known } from './known.js';
 import type { DemotionMemory } from './memory.js';
 import { type Step, within } from './orders.js';
 import { LEFT_FOR_MS } from './switch.js';
-import { freshInfo, freshView, hasLeft, majority, namedMaster, own, runningInfo } from './views.js';
+import { freshInfo, freshView, hasLeft, majority, masterOfSentinels, own, runningInfo } from './views.js';
 
 /** The others must say so in two answers that are so far apart, ms. */
 const TWICE_MS = 200;
@@ -45,7 +45,7 @@ export function decideDemotion(
 
 /** This server has just become master in the place of that one. */
 function turn(known: Known, from: Address): DemotionMemory['turned'] {
-  return { from, epoch: namedMaster(known, known.now - TURN_MS).epoch, at: known.now };
+  return { from, epoch: masterOfSentinels(known, known.now - TURN_MS).epoch, at: known.now };
 }
 
 function follow(
@@ -64,7 +64,7 @@ function follow(
   // A replica asks only its own Sentinel, as long as that names its master.
   if (!wasMaster && isRight(freshView(known.sentinels.get(plan.nearest), now - FRESH_MS)?.master))
     return { memory: {}, orders: [], needs: {}, why: 'follows whom its Sentinel names' };
-  const named = namedMaster(known, now - FRESH_MS);
+  const named = masterOfSentinels(known, now - FRESH_MS);
   const isQuorate = named.votes >= majority(plan.sentinels.length);
   if (!isQuorate || isRight(named.master)) {
     const needs = wasMaster ? {} : { sentinels: 200 };
@@ -84,7 +84,7 @@ function follow(
   const isBack = hasLeft(info, plan.me) && master === (followed ?? master);
   if (isBack && now - since < LEFT_FOR_MS)
     return { memory: next, orders: [], needs, why: `has left ${master} for an election`, again: 100 };
-  const again = namedMaster(known, since + TWICE_MS);
+  const again = masterOfSentinels(known, since + TWICE_MS);
   const twice = again.votes >= majority(plan.sentinels.length) && again.master === master;
   const isMaster = freshInfo(known.servers.get(master), since)?.role === 'master';
   const isStill = freshInfo(own(known), since) === info;

@@ -1,5 +1,5 @@
 import type { Known } from './known.js';
-import { infoAt, majority, namedMaster, runningInfo } from './views.js';
+import { infoAt, majority, masterOfSentinels, runningInfo } from './views.js';
 
 /** What the Sentinels said longer ago does not count, ms. */
 const FRESH_MS = 5000;
@@ -27,6 +27,6 @@ export function mayBeReached(known: Known, hasStarted: boolean, stalledAt?: numb
   const since = Math.max(known.now - FRESH_MS, stalledAt ?? known.server.since);
   const role = infoAt(known) >= since ? runningInfo(known)?.role : undefined;
   if (role !== 'master') return role === 'replica';
-  const { master, votes } = namedMaster(known, since);
+  const { master, votes } = masterOfSentinels(known, since);
   return master === known.plan.me && votes >= majority(known.plan.sentinels.length);
 }

@@ -1,7 +1,7 @@
 import type { Address, Known, SentinelSeen } from './known.js';
 import type { Election } from './memory.js';
 import type { Needs, Order } from './orders.js';
-import { freshView, isReserved, isSentinelElected, isSilent, majority, namedMaster } from './views.js';
+import { freshView, isReserved, isSentinelElected, isSilent, majority, masterOfSentinels } from './views.js';
 
 /** Every Sentinel that lives answers within it; those that do not are not waited for, ms. */
 const VIEWS_MS = 150;
@@ -85,7 +85,7 @@ function lookFirst(known: Known, election: Election, nextNumber: () => number): 
     return { outcome: 'going', election, orders: [], needs: {}, why: 'another agent may have been elected' };
   }
   const quorate = majority(plan.sentinels.length);
-  const named = namedMaster(known, election.since);
+  const named = masterOfSentinels(known, election.since);
   const waited = now - election.since;
   const settled = plan.sentinels.every((address) => {
     const seen = known.sentinels.get(address);

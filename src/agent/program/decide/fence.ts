@@ -2,7 +2,7 @@ import { event } from '../events.js';
 import type { Known, MasterView, ServerInfo } from './known.js';
 import type { Durable, FenceMemory } from './memory.js';
 import type { Step } from './orders.js';
-import { freshView, isReserved, majority, namedMaster, own, runningInfo } from './views.js';
+import { freshView, isReserved, majority, masterOfSentinels, own, runningInfo } from './views.js';
 
 /** Between two questions whether the replicas confirm, ms. */
 export const CONFIRM_EVERY_MS = 250;
@@ -158,7 +158,7 @@ function whileFenced(known: Known, memory: Fenced, info: ServerInfo): Step<Fence
   const infoAt = own(known)?.infoAt ?? fencedAt;
   const heard = info.replicas.filter(({ online, lagMs }) => online && infoAt - lagMs - HEARD_MS >= fencedAt).length;
   const since = Math.max(fencedAt + 1, now - HEARD_MS);
-  const named = namedMaster(known, since);
+  const named = masterOfSentinels(known, since);
   const isSafe = named.answered === 0 || (named.master === plan.me && !named.failoverInProgress);
   const heardSince = isSafe && heard >= plan.minReplicas ? (memory.fence.heardSince ?? now) : undefined;
   const isReassured = countReassuring(known, since) >= majority(plan.sentinels.length);

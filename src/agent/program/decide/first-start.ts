@@ -1,7 +1,7 @@
 import type { StartMemory } from './memory.js';
 import type { Order, Step } from './orders.js';
 import { type StartContext, startMaster, wait } from './start-orders.js';
-import { majority, namedMaster } from './views.js';
+import { majority, masterOfSentinels } from './views.js';
 
 /** Nothing was ever stored in this topology; or this server has said so before, and ended before it had a file. */
 export function isFirstStart({ known, named, memory }: StartContext): boolean {
@@ -14,7 +14,7 @@ export function isFirstStart({ known, named, memory }: StartContext): boolean {
 
 /**
  * A majority of the Sentinels must hold epoch 1 on disk before there is a master that takes writes. Were it noted later, a
- * stop of all in between, with this server's volume lost, would be taken for a first start once more.
+ * full outage in between, with this server's volume lost, would be taken for a first start once more.
  */
 export function noteFirstStart(context: StartContext, memory: StartMemory): Step<StartMemory> {
   const { known, named, nextNumber } = context;
@@ -49,7 +49,7 @@ export function noteFirstStart(context: StartContext, memory: StartMemory): Step
     return wait({ ...memory, noting: { phase: 'look', number: 0, since: now } }, 'asks whether all have noted it', 0);
   }
   if (noting.phase === 'look') {
-    const after = namedMaster(known, noting.since);
+    const after = masterOfSentinels(known, noting.since);
     if (after.epoch === 1 && after.master === plan.me && after.votes >= quorate) {
       return startMaster(context, memory, { reason: 'first-start' });
     }

@@ -11,7 +11,7 @@ import type {
 import type { Address, Known } from './known.js';
 import type { Order, Step } from './orders.js';
 import { newPromoted, tellAgain, tellAll } from './switch.js';
-import { freshInfo, majority, type Named, namedMaster, others } from './views.js';
+import { freshInfo, majority, masterOfSentinels, type Named, others } from './views.js';
 
 /** A failover of Sentinel's own takes two seconds, ms. */
 const AGREE_MS = 15_000;
@@ -125,7 +125,7 @@ export function bySentinel(known: Known, memory: HandOverBySentinel, nextNumber:
       ),
     ]);
   }
-  const named = namedMaster(known, since);
+  const named = masterOfSentinels(known, since);
   if (hasHeir(known, memory, named)) return tellOfHeir(known, memory, nextNumber);
   const { askedFailoverAt } = memory;
   const due = askedFailoverAt === undefined || now - askedFailoverAt >= ASK_FAILOVER_EVERY_MS;
@@ -162,7 +162,7 @@ function hasHeir(
 
 /** A majority of the Sentinels names another, which is master. */
 function switched(known: Known, since: number): Address | undefined {
-  const named = namedMaster(known, since);
+  const named = masterOfSentinels(known, since);
   if (named.votes < majority(known.plan.sentinels.length) || !named.master || named.master === known.plan.me)
     return undefined;
   return freshInfo(known.servers.get(named.master), since)?.role === 'master' ? named.master : undefined;

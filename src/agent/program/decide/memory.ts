@@ -61,7 +61,7 @@ export interface BusyMemory {
 export interface StartMemory {
   /** Since when a server that may be promotable does not answer. */
   readonly silentSince?: number;
-  /** Since when this named master finds nobody with data, having none itself. */
+  /** Since when this server, the master that the Sentinels know, finds nobody with data, having none itself. */
   readonly emptySince?: number;
   /** Since when the last master is away and nobody can be promoted. */
   readonly abandonedSince?: number;

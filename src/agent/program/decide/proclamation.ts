@@ -3,7 +3,7 @@ import type { Address, Known } from './known.js';
 import type { ProclamationMemory } from './memory.js';
 import type { Step } from './orders.js';
 import { tellAll } from './switch.js';
-import { freshInfo, isSilent, majority, namedMaster, runningInfo } from './views.js';
+import { freshInfo, isSilent, majority, masterOfSentinels, runningInfo } from './views.js';
 
 /** An agent that has promoted an heir tells all at once; after that it is thought to have died in between, ms. */
 const AGENT_TELLS_MS = 500;
@@ -95,7 +95,7 @@ function byAgent(
   const { since, old } = memory;
   const needs = { sentinels: 100, servers: 100 };
   const wait = (why: string): Step<ProclamationMemory> => ({ memory, orders: [], needs, why, again: 100 });
-  const named = namedMaster(known, since);
+  const named = masterOfSentinels(known, since);
   if (named.epoch >= epoch)
     return { memory: {}, orders: [], needs: {}, why: 'the agent that promoted it has told all' };
   if (now - since < AGENT_TELLS_MS || named.answered < majority(plan.sentinels.length))

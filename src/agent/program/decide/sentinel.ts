@@ -4,7 +4,7 @@ import { DEAD_MS } from './hang.js';
 import type { Address, Known, SentinelSeen } from './known.js';
 import type { Durable, SentinelMemory } from './memory.js';
 import type { Needs, Order, Step } from './orders.js';
-import { freshView, isReserved, isSilent, namedMaster } from './views.js';
+import { freshView, isReserved, isSilent, masterOfSentinels } from './views.js';
 
 /** Longer than the patience lasts, ms: a down-after that no master's start reaches. */
 export const PATIENT_DOWN_AFTER_MS = 60_000;
@@ -94,7 +94,7 @@ function startSentinel(known: Known, memory: Watched): Step<Watched> {
   if (others.asking !== undefined) return isHeld ? holds() : waits(`asking ${others.asking}`, { sentinels: 200 });
   const { denied, untrusted } = others;
   const seesDown = sentinelMemory.seesDown === true || others.seesDown;
-  const named = namedMaster(known, since, me);
+  const named = masterOfSentinels(known, since, me);
   if (named.answered === 0 && denied > 0)
     return waits("the other Sentinels refuse this pod's password", { sentinels: 500 });
   if (named.answered === 0 && untrusted > 0)

@@ -6,7 +6,7 @@ import { type Order, type Step, within } from './orders.js';
 import { peers } from './peers.js';
 import { hasData } from './position.js';
 import { FRESH_MS, type StartContext, setAside, startCandidate, startMaster, wait } from './start-orders.js';
-import { freshInfo, majority, namedMaster } from './views.js';
+import { freshInfo, majority, masterOfSentinels } from './views.js';
 
 /** A busy server answers within them, a lost node never, ms. */
 export const SILENT_FOR_MS = 5000;
@@ -74,7 +74,7 @@ function guard(known: Known, memory: StartMemory, nextNumber: () => number): Ste
     return { memory, orders: [], needs: {}, why: 'ordered to start', again: 100 };
   }
   const since = Math.max(server.since, now - FRESH_MS);
-  const named = namedMaster(known, since);
+  const named = masterOfSentinels(known, since);
   const quorate = majority(plan.sentinels.length);
   const step = { known, memory, named, peers: peers(known, since), since, nextNumber };
   if (named.answered < quorate) {
@@ -89,7 +89,7 @@ function guard(known: Known, memory: StartMemory, nextNumber: () => number): Ste
     );
   }
   if (!named.master) return wait(memory, `the Sentinels name two masters in epoch ${named.epoch}`);
-  return named.master === plan.me ? asNamedMaster(step) : asAnother(step, named.master);
+  return named.master === plan.me ? asMasterOfSentinels(step) : asAnother(step, named.master);
 }
 
 const NOTHING: StartMemory = {};
@@ -108,7 +108,7 @@ function reservedOnes(known: Known, addresses: readonly Address[]): string {
   return `${RESERVED[contact]} ${addresses.join(' ')}`;
 }
 
-function asNamedMaster(context: StartContext): Step<StartMemory> {
+function asMasterOfSentinels(context: StartContext): Step<StartMemory> {
   const { known, named, peers: seen } = context;
   const { data, plan, now } = known;
   const isComplete = hasData(known) && !data.outdated;

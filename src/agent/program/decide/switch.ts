@@ -3,7 +3,7 @@ import { bestHeir } from './heir.js';
 import type { Address, Known } from './known.js';
 import type { Promoted, Switch } from './memory.js';
 import type { Needs, Order } from './orders.js';
-import { freshInfo, isSentinelElected, majority, namedMaster, own } from './views.js';
+import { freshInfo, isSentinelElected, majority, masterOfSentinels, own } from './views.js';
 
 const PROMOTE_MS = 2000;
 /** Replicas that were just heard of leave their master within it, and tell their offsets, ms. */
@@ -114,7 +114,7 @@ function choose(known: Known, switching: Switch, nextNumber: () => number): Swit
   if (isPromoted || isSentinelElected(known, since))
     return { outcome: 'lost', why: 'a Sentinel was elected meanwhile', again: FAILOVER_AGAIN_MS };
   const found = bestHeir(known, { among: followers, since, linked: true, slow: [] });
-  const isHeard = namedMaster(known, since).answered >= majority(known.plan.sentinels.length);
+  const isHeard = masterOfSentinels(known, since).answered >= majority(known.plan.sentinels.length);
   if (found.kind === 'found' && isHeard)
     return promote(known, { ...switching, heir: found.address, offset: found.offset }, nextNumber);
   if (found.kind === 'none') return { outcome: 'lost', why: 'none may be promoted' };
@@ -174,7 +174,7 @@ export function tellAgain(
 ): { readonly promoted?: Promoted; readonly orders: readonly Order[] } {
   const { now, plan } = known;
   const { heir, epoch, since, toldAt } = promoted;
-  const named = namedMaster(known, since);
+  const named = masterOfSentinels(known, since);
   const agreed = named.epoch >= epoch && named.votes >= majority(plan.sentinels.length);
   if (agreed || now - since >= TELL_FOR_MS) return { orders: [] };
   if (now - toldAt < TELL_AGAIN_MS) return { promoted, orders: [] };

@@ -4,7 +4,7 @@ import type { Address, Known } from './known.js';
 import type { Promoted, Switch, TakeoverMemory } from './memory.js';
 import type { Needs, Step } from './orders.js';
 import { newPromoted, newSwitch, stepSwitch, tellAgain } from './switch.js';
-import { freshInfo, freshView, hasLeft, hearsMaster, majority, namedMaster, runningInfo } from './views.js';
+import { freshInfo, freshView, hasLeft, hearsMaster, majority, masterOfSentinels, runningInfo } from './views.js';
 
 const FRESH_MS = 1000;
 /** After an election that came to nothing: a Sentinel's failover, if there is one, takes less, ms. */
@@ -29,7 +29,7 @@ const REACHED_AGAIN_MS = 3000;
  * | silent                              | one was elected for a failover    |                              | nothing                   |
  * | silent                              | a majority considers it down      | not to be promoted           | nothing                   |
  * | silent                              | a majority considers it down      | another is more up-to-date   | nothing: it is the other's; after 1 s as for itself |
- * | silent                              | a majority considers it down      | one that may have come further is silent | waits for it; where its Sentinel considers that one down, for 3 s |
+ * | silent                              | a majority considers it down      | one that may be more up to date is silent | waits for it; where its Sentinel considers that one down, for 3 s |
  * | silent                              | a majority considers it down      | another is master already    | nothing: it may have taken writes |
  * | silent                              | a majority considers it down      | is the most up-to-date       | elects; has all replicas leave the old master; promotes the most up-to-date one |
  * | silent                              | elect this agent                  | one has become master meanwhile | announces that one |
@@ -52,7 +52,7 @@ export function decideTakeover(
   if (hearsMaster(info) && !isLost) return { memory: NOTHING, orders: [], needs: {}, why: 'the master is heard of' };
   const needs: Needs = { sentinels: 200, own: 500 };
   // One that has left its master for an election names itself.
-  const old = hasLeft(info, plan.me) ? namedMaster(known, now - FRESH_MS).master : info.master;
+  const old = hasLeft(info, plan.me) ? masterOfSentinels(known, now - FRESH_MS).master : info.master;
   if (old === undefined) return { memory: NOTHING, orders: [], needs, why: 'nobody is named', again: 100 };
   let down = 0;
   for (const seen of known.sentinels.values()) {

@@ -24,7 +24,7 @@ export interface Named {
  * The newest configuration wins. Two masters in one epoch are no answer: one waits. But a Sentinel at a failover has the new
  * epoch before the new master (for long, where the one it has promoted is gone): in that epoch it is believed only alone.
  */
-export function namedMaster(known: Known, since: number, except?: Address): Named {
+export function masterOfSentinels(known: Known, since: number, except?: Address): Named {
   let answered = 0;
   let epoch = -1;
   let failoverInProgress = false;

@@ -2,7 +2,7 @@ import type { Clock } from '../clock.js';
 import type { Decision } from '../decide/agent.js';
 import type { Known, ServerInfo } from '../decide/known.js';
 import type { Memory } from '../decide/memory.js';
-import { freshInfo, namedMaster, own } from '../decide/views.js';
+import { freshInfo, masterOfSentinels, own } from '../decide/views.js';
 import type { Room } from '../know/room.js';
 import type { Counters } from '../report/counters.js';
 import type { WaitingFor } from '../report/log.js';
@@ -35,7 +35,7 @@ const DEFAULT_LAG_MS = 10_000;
 /** In Prometheus' text format. */
 export function metrics(input: MetricsInput): string {
   const { known, memory, counters, clock, certificate, now } = input;
-  const named = namedMaster(known, now - FRESH_MS);
+  const named = masterOfSentinels(known, now - FRESH_MS);
   return page([
     buildInfo(),
     ...(known.plan.hasServer ? ofServer(input) : []),

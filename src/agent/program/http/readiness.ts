@@ -1,6 +1,6 @@
 import type { Known } from '../decide/known.js';
 import type { Memory } from '../decide/memory.js';
-import { majority, namedMaster } from '../decide/views.js';
+import { majority, masterOfSentinels } from '../decide/views.js';
 
 /** An answer older than that is none, ms: everything is asked for once a second. */
 const FRESH_MS = 5000;
@@ -53,7 +53,7 @@ function master(known: Known, memory: Memory, now: number): NotReady | undefined
   if (known.servers.get(plan.me)?.info?.role !== 'master') return certain('the server is a replica');
   if (memory.durable.fenced) return certain('the master is cut off: its writes are paused');
   if (memory.handOver.phase !== undefined) return certain('a hand-over is at work');
-  const named = namedMaster(known, now - FRESH_MS);
+  const named = masterOfSentinels(known, now - FRESH_MS);
   const quorate = majority(plan.sentinels.length);
   if (named.answered < quorate)
     return doubt(`${named.answered} of ${plan.sentinels.length} Sentinels answer, ${quorate} must`);
@@ -68,7 +68,7 @@ function replica(known: Known, now: number): NotReady | undefined {
   const { plan } = known;
   const info = known.servers.get(plan.me)?.info;
   if (info?.role !== 'replica') return certain('the server is the master');
-  const named = namedMaster(known, now - FRESH_MS).master;
+  const named = masterOfSentinels(known, now - FRESH_MS).master;
   return named === info.master ? undefined : doubt(`the replica follows ${info.master}, the Sentinels name ${named}`);
 }
 
