@@ -737,7 +737,7 @@ spec:
               - configMap:
                   name: application-config-401fffd4
               - configMap:
-                  name: application-agent-86b4087d
+                  name: application-agent-5bf24b3a
         - name: auth
           secret:
             defaultMode: 288

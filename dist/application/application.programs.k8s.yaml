@@ -5,7 +5,7 @@ metadata:
     app.kubernetes.io/instance: application
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
-  name: application-agent-86b4087d
+  name: application-agent-5bf24b3a
 data:
   agent.cjs: |
     "use strict";var Nt=require("node:fs"),fs=require("node:path");var Sr=require("node:path");var qd={};function h(t,e=qd,n=""){return{name:t,fields:e,text:n}}function bs({name:t,fields:e,text:n}){let r=t;for(let[s,o]of Object.entries(e))o!==void 0&&(r+=
@@ -453,13 +453,13 @@ data:
     if(p.unknown.length>0)return f(`asking ${p.unknown.join(" ")}`);if(t.promoteOrdered)return Si(t,e,u,c?.master??n.master,n,r,"ordered");let m=Jc(t),y=v(s.servers.
     length);if(m.count<y)return f(`${m.count} of ${s.servers.length} servers are up as candidates, ${y} must`);if(l.answered<v(s.sentinels.length))return f(`${l.answered}\
      Sentinels answer`);let g=m.exact<y||(m.position?.epoch??0)<l.epoch;return s.whenAbandoned==="promote-if-certain"&&g?f(`who has every confirmed write is not cer\
-    tain (${m.exact} of ${s.servers.length} servers know exactly how far they had come, ${y} must; the newest in epoch ${m.position?.epoch??0}, the Sentinels know o\
-    f ${l.epoch}): bring the last master back, or give up what only others have: promote (see the runbook)`):o-d<Yc?f("waits for those that start later"):m.best!==s.
-    me?f(`${m.best} is the most up-to-date one`):Si(t,e,u,c?.master??n.master,n,r,"most-up-to-date")}function Si(t,e,n,r,s,o,i){let a=Ie(t,r,t.plan.me,s.offset),d=xt(
-    t,n,a,i,o),l=e.durable.candidate?.position,c=h("candidate-chosen",{reason:i,position:l&&ft(l),loss:"what-only-servers-that-are-away-hold"});return{...d,memory:{
-    candidacy:d.memory,durable:e.durable},say:[c,...d.say??[]]}}function zc({named:t},e,n){if(e!==void 0)return t?.master===e?t:{master:e,since:n}}function Xc(t,e){
-    return t!==void 0&&(t.contact==="answered"?t.infoAt:t.askedAt)>=e}function Jc(t){let e=0,n=0,r,s;for(let o of t.plan.servers){let i=t.servers.get(o);if(!i?.position||
-    i.positionAt<t.now-Ot||i.contact==="refused")continue;let{position:a}=i;e++,a.epoch>0&&n++,(!s||Es(a,s)>0)&&(r=o,s=a)}return{count:e,exact:n,best:r,position:s}}var mn=100,Je=1e3,Ai=200,Zc=50,eu=1e4,tu=2,nu=.7,Cr=2500;function Ei(t,e,n){let r=N(t);return r?r.role==="master"?ru(t,e,r,n):ou(t,e,r):{memory:{care:e.care.role===
+    tain (${m.exact} of ${s.servers.length} servers know their exact position, ${y} must; the newest in epoch ${m.position?.epoch??0}, the Sentinels know of ${l.epoch}\
+    ): bring the last master back, or give up what only others have: promote (see the runbook)`):o-d<Yc?f("waits for those that start later"):m.best!==s.me?f(`${m.best}\
+     is the most up-to-date one`):Si(t,e,u,c?.master??n.master,n,r,"most-up-to-date")}function Si(t,e,n,r,s,o,i){let a=Ie(t,r,t.plan.me,s.offset),d=xt(t,n,a,i,o),l=e.
+    durable.candidate?.position,c=h("candidate-chosen",{reason:i,position:l&&ft(l),loss:"what-only-servers-that-are-away-hold"});return{...d,memory:{candidacy:d.memory,
+    durable:e.durable},say:[c,...d.say??[]]}}function zc({named:t},e,n){if(e!==void 0)return t?.master===e?t:{master:e,since:n}}function Xc(t,e){return t!==void 0&&
+    (t.contact==="answered"?t.infoAt:t.askedAt)>=e}function Jc(t){let e=0,n=0,r,s;for(let o of t.plan.servers){let i=t.servers.get(o);if(!i?.position||i.positionAt<
+    t.now-Ot||i.contact==="refused")continue;let{position:a}=i;e++,a.epoch>0&&n++,(!s||Es(a,s)>0)&&(r=o,s=a)}return{count:e,exact:n,best:r,position:s}}var mn=100,Je=1e3,Ai=200,Zc=50,eu=1e4,tu=2,nu=.7,Cr=2500;function Ei(t,e,n){let r=N(t);return r?r.role==="master"?ru(t,e,r,n):ou(t,e,r):{memory:{care:e.care.role===
     void 0?e.care:{...e.care,role:void 0,file:void 0},durable:e.durable},orders:[],needs:{own:Ai},why:"no server to look after"}}function ru(t,{care:e,durable:n},r,s){
     let o=[],i=[],a=Mi(t.plan,e,r,!0,!1);o.push(...a.orders),e.role!=="master"&&(o.push({do:"set-fact",fact:"first-start",holds:!1}),n.candidate&&o.push({do:"show-p\
     osition"}),r.priority!==0&&(o.push({do:"set-priority",value:0}),i.push(h("priority",{value:0,reason:"master"})))),t.promoteOrdered&&o.push({do:"forget-promote"});

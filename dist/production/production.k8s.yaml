@@ -737,7 +737,7 @@ spec:
               - configMap:
                   name: production-config-b38ba823
               - configMap:
-                  name: production-agent-86b4087d
+                  name: production-agent-5bf24b3a
         - name: auth
           secret:
             defaultMode: 288

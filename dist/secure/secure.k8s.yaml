@@ -832,7 +832,7 @@ spec:
               - configMap:
                   name: secure-config-dc7589fe
               - configMap:
-                  name: secure-agent-86b4087d
+                  name: secure-agent-5bf24b3a
         - name: auth
           secret:
             defaultMode: 288

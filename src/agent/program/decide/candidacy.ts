@@ -127,8 +127,8 @@ function standForElection(known: Known, memory: Standing, info: ServerInfo, next
   const uncertain = found.exact < quorate || (found.position?.epoch ?? 0) < naming.epoch;
   if (plan.whenAbandoned === 'promote-if-certain' && uncertain) {
     return waits(
-      `who has every confirmed write is not certain (${found.exact} of ${plan.servers.length} servers know exactly how far they ` +
-        `had come, ${quorate} must; the newest in epoch ${found.position?.epoch ?? 0}, the Sentinels know of ${naming.epoch}): bring ` +
+      `who has every confirmed write is not certain (${found.exact} of ${plan.servers.length} servers know their exact ` +
+        `position, ${quorate} must; the newest in epoch ${found.position?.epoch ?? 0}, the Sentinels know of ${naming.epoch}): bring ` +
         'the last master back, or give up what only others have: promote (see the runbook)',
     );
   }
