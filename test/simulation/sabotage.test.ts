@@ -9,29 +9,26 @@ const SEEDS = 300;
 /** With the rule in place, the same must hold in so many. */
 const CONTROL_SEEDS = share(20);
 
-function broken(seed: number, { choice, kinds, setting, ...sabotage }: Sabotage, sabotaged: boolean): string[] {
+/** Of the invariants that the sabotage should break, those that this schedule does. */
+function broken(seed: number, { choice, kinds, setting, breaks, ...sabotage }: Sabotage, sabotaged: boolean): string[] {
   const drawn = { ...drawSetting(seed, choice), ...setting };
   const differences = { ...sabotage.inBoth, ...(sabotaged && sabotage.differences) };
   const outcome = runSeed(seed, { ...choice, kinds, setting: drawn, differences });
-  return outcome.violations.map(({ invariant }) => invariant);
+  return outcome.violations.map(({ invariant }) => invariant).filter((invariant) => breaks.includes(invariant));
 }
 
 describe.each(SABOTAGES.map((sabotage): [string, Sabotage] => [sabotage.name, sabotage]))(
   'without %s',
   (_, sabotage) => {
+    const { firstSeed = 1 } = sabotage;
+    const seeds = Array.from({ length: SEEDS }, (_, count) => 1 + ((firstSeed - 1 + count) % SEEDS));
+
     it(`the simulation finds a violation within ${SEEDS} seeds`, () => {
-      const found: string[] = [];
-      for (let seed = 1; seed <= SEEDS && found.length === 0; seed++) {
-        found.push(...broken(seed, sabotage, true).filter((invariant) => sabotage.breaks.includes(invariant as never)));
-      }
-      expect(sabotage.breaks).toContain(found[0]);
+      expect(seeds.find((seed) => broken(seed, sabotage, true).length > 0)).toBeDefined();
     });
 
     it('and none with it, in the same schedules', () => {
-      for (let seed = 1; seed <= CONTROL_SEEDS; seed++) {
-        const found = broken(seed, sabotage, false);
-        expect(found.filter((invariant) => sabotage.breaks.includes(invariant as never))).toEqual([]);
-      }
+      for (const seed of seeds.slice(0, CONTROL_SEEDS)) expect(broken(seed, sabotage, false)).toEqual([]);
     });
   },
 );

@@ -21,6 +21,8 @@ export interface Sabotage {
   readonly kinds: readonly Kind[];
   readonly setting?: Partial<Setting>;
   readonly breaks: readonly Invariant[];
+  /** Where it was last seen to show. The search begins there, so one that is out of date only costs time. @default 1 */
+  readonly firstSeed?: number;
 }
 
 type Orders = (orders: readonly Order[], known: Known) => readonly Order[];
@@ -112,6 +114,7 @@ export const SABOTAGES: readonly Sabotage[] = [
     choice: { profile: 'cache', severity: 'many' },
     kinds: ['kill-containers', 'kill-server'],
     breaks: ['an empty server became master'],
+    firstSeed: 10,
   },
   {
     name: 'priority 0 until the first copy',
@@ -120,6 +123,7 @@ export const SABOTAGES: readonly Sabotage[] = [
     kinds: ['lose-volume', 'kill-pod', 'kill-server'],
     setting: { copyMs: 6000 },
     breaks: ['an empty server became master'],
+    firstSeed: 42,
   },
   {
     name: 'the majority of an election',
@@ -127,6 +131,7 @@ export const SABOTAGES: readonly Sabotage[] = [
     choice: { severity: 'many' },
     kinds: ['isolate-node'],
     breaks: ['two masters in one epoch', 'a failover that nobody needed'],
+    firstSeed: 8,
   },
   {
     name: 'the fence',
@@ -136,6 +141,7 @@ export const SABOTAGES: readonly Sabotage[] = [
     choice: { profile: 'strict', severity: 'many' },
     kinds: ['isolate-node'],
     breaks: ['two servers accept writes'],
+    firstSeed: 8,
   },
   {
     name: 'min-replicas-to-write',
@@ -143,6 +149,7 @@ export const SABOTAGES: readonly Sabotage[] = [
     choice: { profile: 'strict', severity: 'many' },
     kinds: ['isolate-node', 'kill-agent', 'hang-agent'],
     breaks: ['two servers accept writes'],
+    firstSeed: 14,
   },
   {
     name: 'the end of a master that hangs',
@@ -158,6 +165,7 @@ export const SABOTAGES: readonly Sabotage[] = [
     kinds: ['delete-pod'],
     setting: { writers: 4, writeEveryMs: 60 },
     breaks: ['a planned stop lost a write', 'two servers accept writes'],
+    firstSeed: 11,
   },
   {
     name: 'the wait for an heir that has everything',
@@ -166,6 +174,7 @@ export const SABOTAGES: readonly Sabotage[] = [
     kinds: ['delete-pod'],
     setting: { writers: 4, writeEveryMs: 60, waitShare: 0, latency: { typical: 1, late: 60, lateShare: 0.1 } },
     breaks: ['a planned stop lost a write', 'a confirmed write is lost'],
+    firstSeed: 8,
   },
   {
     name: "leaving the agent's own stalls out",
@@ -174,6 +183,7 @@ export const SABOTAGES: readonly Sabotage[] = [
     kinds: ['hang-agent'],
     setting: { questionMs: 60 },
     breaks: ['a healthy server was ended'],
+    firstSeed: 47,
   },
   {
     name: 'an id of its own in an election',
@@ -189,6 +199,7 @@ export const SABOTAGES: readonly Sabotage[] = [
     choice: { profile: 'strict', severity: 'beyond' },
     kinds: ['cut-pair', 'kill-server'],
     breaks: ['a confirmed write is lost'],
+    firstSeed: 46,
   },
   {
     name: 'the wait until all take a new password',
