@@ -33,8 +33,15 @@ const FIRST = [
   'engines/tls-renewal',
   'backup/any-second',
   'rehearsal/rehearse',
+  'engines/tls-takeover',
+  'engines/environment',
+  'engines/status',
+  'engines/agent/driver',
   'simulation/schedules',
   'simulation/sabotage',
+  'docs/simulated',
+  'manifests/every-key',
+  'build/published',
 ];
 
 class LongestFirst extends BaseSequencer {
