@@ -27,9 +27,15 @@ function ordered(value: unknown): unknown {
   if (typeof value !== 'object' || value === null) return value;
   const entries = Object.entries(value)
     .map(([key, each]) => [key, ordered(each)] as const)
-    .filter(([, each]) => each !== undefined && each !== null && JSON.stringify(each) !== '{}')
+    .filter(([, each]) => !isEmpty(each))
     .sort(([one], [other]) => (one < other ? -1 : 1));
   return Object.fromEntries(entries);
+}
+
+/** An empty list is not: it may stand for something else than a missing one. */
+function isEmpty(value: unknown): boolean {
+  if (value === undefined || value === null) return true;
+  return typeof value === 'object' && !Array.isArray(value) && Object.keys(value).length === 0;
 }
 
 function normalPod(pod: Fields): Fields {
