@@ -39,7 +39,14 @@ export function killSession(session: number): void {
     const members = sessionMembers(session);
     if (members.length === 0) return;
     signalAll(members, 'SIGKILL');
+    // To end they need a processor, which another look at all of /proc would take from them.
+    for (let waited = 0; waited < 10 && members.some(({ pid }) => isAlive(pid)); waited++) sleepSync(1);
   }
+}
+
+/** Blocks: a session is also killed while this process exits, when no timer runs any more. */
+function sleepSync(ms: number): void {
+  Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, ms);
 }
 
 /** Sends a signal to each of these processes; one that has ended meanwhile is passed over. */
