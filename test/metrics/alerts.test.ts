@@ -292,7 +292,12 @@ describe.runIf(PROMTOOL)('in promtool', () => {
     const units = tests.map((test) => ({ interval, ...test }));
     // JSON is YAML, and written in no time.
     writeFileSync(file, JSON.stringify({ rule_files: ['rules.yaml'], evaluation_interval: interval, tests: units }));
-    const { status, stdout, stderr } = spawnSync(PROMTOOL as string, ['test', 'rules', file], { encoding: 'utf8' });
+    // A fifth of its time went into collecting garbage, on processors that other tests wait for.
+    const env = { ...process.env, GOGC: '800', GOMAXPROCS: '1' };
+    const { status, stdout, stderr } = spawnSync(PROMTOOL as string, ['test', 'rules', file], {
+      encoding: 'utf8',
+      env,
+    });
     return status === 0 ? '' : stdout + stderr;
   }
 
