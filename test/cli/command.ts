@@ -6,6 +6,8 @@ import { onTestFinished } from 'vitest';
 
 export const HOME = join(import.meta.dirname, '../..');
 export const MAIN = join(HOME, 'build/main.js');
+/** What node is given to start the command, before the command's own arguments. */
+export const START = ['--require', join(import.meta.dirname, 'support/compile-cache.cjs'), MAIN];
 
 export interface Run {
   readonly status: number | null;
@@ -21,7 +23,7 @@ export function run(
   if (!existsSync(MAIN)) throw new Error('build/main.js is not there; run: npm run build');
   const { cwd = HOME, env = {}, node = process.execPath } = options;
   const { CDK8S_OUTDIR: _, ...inherited } = process.env;
-  const { status, stdout, stderr } = spawnSync(node, [MAIN, ...words], {
+  const { status, stdout, stderr } = spawnSync(node, [...START, ...words], {
     cwd,
     // What is known of versions depends on the day, and no other test should.
     env: { ...inherited, SOURCE_DATE_EPOCH: '1797552000', ...env },

@@ -9,12 +9,16 @@ import { topologyText } from '../../src/cli/init.js';
 import { Reading } from '../../src/schema/reading.js';
 import { topologyKeys } from '../../src/topology/keys.js';
 import { parseTopology } from '../../src/topology-file/load.js';
-import { contents, folderWith, HOME, MAIN, run } from './command.js';
+import { contents, folderWith, HOME, MAIN, run, START } from './command.js';
 
 const ONE = 'memory: 1Gi\nname: one\n';
 
 function runWithInput(words: readonly string[], input: string, cwd = folderWith()) {
-  const { status, stdout, stderr } = spawnSync(process.execPath, [MAIN, ...words], { cwd, input, encoding: 'utf8' });
+  const { status, stdout, stderr } = spawnSync(process.execPath, [...START, ...words], {
+    cwd,
+    input,
+    encoding: 'utf8',
+  });
   return { status, stdout, stderr, cwd };
 }
 

@@ -16,6 +16,14 @@ function synth(options: Parameters<typeof run>[1] = {}): Record<string, string> 
   return contents(output);
 }
 
+let plain: Record<string, string> | undefined;
+
+/** What all others are compared with. */
+function reference(): Record<string, string> {
+  plain ??= synth();
+  return plain;
+}
+
 test('the committed dist/ is what charts/ give', () => {
   const output = join(folderWith(), 'out');
   cpSync(join(HOME, 'dist'), output, { recursive: true });
@@ -33,14 +41,14 @@ test.each<[string, Parameters<typeof run>[1]]>([
   ['with other options for node', { env: { NODE_OPTIONS: '--max-old-space-size=512' } }],
   ['once more', {}],
 ])('%s, the same topologies give the same bytes', (_, options) => {
-  expect(synth(options)).toEqual(synth());
+  expect(synth(options)).toEqual(reference());
 });
 
 /** Paths of other versions of node, separated by colons. */
 const OTHER_NODES = (process.env.OTHER_NODES ?? '').split(':').filter((path) => path !== '');
 
 test.skipIf(OTHER_NODES.length === 0)('the other versions of node named in OTHER_NODES give the same bytes', () => {
-  const expected = synth();
+  const expected = reference();
   for (const node of OTHER_NODES) expect(synth({ node }), node).toEqual(expected);
 });
 
@@ -49,7 +57,7 @@ test.each(TOPOLOGIES)('as a library in an App of cdk8s, %s gives the same bytes'
   const { props } = parseTopology(file, readFileSync(file, 'utf8'));
   const chart = new Chart(new App(), 'any', { namespace: props.namespace });
   new RedisSentinel(chart, 'other', props);
-  const files = synth();
+  const files = reference();
   const written = ['', '.programs'].map((kind) => files[`${name}/${name}${kind}.k8s.yaml`] ?? '').join('---\n');
   const documents = (text: string) => text.split(/^---\n/m).sort();
   expect(documents(Yaml.stringify(...chart.toJson()))).toEqual(documents(Buffer.from(written, 'latin1').toString()));
@@ -72,8 +80,8 @@ function project(): { cwd: string; cdk8s: (...words: string[]) => string } {
 test('`cdk8s synth` gives the same bytes in dist/', () => {
   const { cwd, cdk8s } = project();
   cdk8s('synth');
-  expect(contents(join(cwd, 'dist'))).toEqual(synth());
-  expect(contents(join(cwd, 'build/synth'))).toEqual(synth());
+  expect(contents(join(cwd, 'dist'))).toEqual(reference());
+  expect(contents(join(cwd, 'build/synth'))).toEqual(reference());
 });
 
 test('`cdk8s synth` of a faulty topology fails, and leaves dist/ as it was', { tags: 'long' }, () => {
@@ -81,12 +89,12 @@ test('`cdk8s synth` of a faulty topology fails, and leaves dist/ as it was', { t
   cdk8s('synth');
   writeFileSync(join(cwd, 'charts/cache.yaml'), 'servers: 2\n');
   expect(() => cdk8s('synth')).toThrow(/charts\/cache\.yaml:1:10: 'servers' must be/);
-  expect(contents(join(cwd, 'dist'))).toEqual(synth());
+  expect(contents(join(cwd, 'dist'))).toEqual(reference());
 });
 
 test('`cdk8s synth --output` writes only where it says', { tags: 'long' }, () => {
   const { cwd, cdk8s } = project();
   cdk8s('synth', '--output', 'elsewhere');
-  expect(contents(join(cwd, 'elsewhere'))).toEqual(synth());
+  expect(contents(join(cwd, 'elsewhere'))).toEqual(reference());
   expect(existsSync(join(cwd, 'dist'))).toBe(false);
 });

@@ -1,7 +1,7 @@
 import { spawn } from 'node:child_process';
 import { existsSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { folderWith, MAIN, type Run } from '../command.js';
+import { folderWith, type Run, START } from '../command.js';
 
 interface Answer {
   readonly out?: string;
@@ -44,7 +44,7 @@ export class StandIn {
 
   start(...words: string[]) {
     const env = { ...process.env, ...this.environment };
-    const child = spawn(process.execPath, [MAIN, ...words], { cwd: this.folder, env });
+    const child = spawn(process.execPath, [...START, ...words], { cwd: this.folder, env });
     let stdout = '';
     let stderr = '';
     child.stdout.on('data', (chunk) => {
