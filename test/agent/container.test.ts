@@ -81,6 +81,7 @@ it('sends orders through the pipe, and does not wait where nobody reads', async 
     read += data;
     if (read === 'ready\n') redis.order('kill', 'token');
   });
-  await new Promise((resolve) => reader.once('exit', resolve));
+  // Not 'exit', which may come before the last of its output.
+  await new Promise((resolve) => reader.once('close', resolve));
   expect(read).toBe('ready\nkill token\n');
 });

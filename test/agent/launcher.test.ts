@@ -85,7 +85,10 @@ describe.each(SHELLS)('the launcher, in the shell of kind %s', (shell) => {
     expect(await launcher.exit).toBe(0);
     expect(pod.file('redis.ended')).toBe(`${token} 0\n`);
     expect(pod.file('redis.running')).toBeUndefined();
-    expect(launcher.output).toContain('Received SIGTERM');
+    await until(
+      () => launcher.output.includes('Received SIGTERM'),
+      () => launcher.output,
+    );
     await until(() => sessionMembers(launcher.pid).length === 0, 'something is left of it');
   });
 
@@ -143,7 +146,10 @@ describe.each(SHELLS)('the launcher, in the shell of kind %s', (shell) => {
     await until(() => pod.file('up') !== undefined, 'not up');
     launcher.terminate();
     expect(await launcher.exit).toBe(7);
-    expect(launcher.output).toContain('refused');
+    await until(
+      () => launcher.output.includes('refused'),
+      () => launcher.output,
+    );
   });
 
   it('ends at once on SIGTERM while it waits, and leaves nothing behind', async () => {

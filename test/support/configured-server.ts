@@ -45,7 +45,7 @@ export async function withServer(
     spawnSync(`${kind}-cli`, ['-s', socket, ...command], { encoding: 'utf8' }).stdout.trim();
   try {
     while (server.exitCode === null && ask('PING') !== 'PONG') await sleep(50);
-    if (server.exitCode !== null) throw new Error(`${kind}-server ended with ${server.exitCode}:\n${log}`);
+    if (server.exitCode !== null) throw new Error(`${kind}-server ended with ${await ended}:\n${log}`);
     await check({ socket, ask, config: (name) => ask('CONFIG', 'GET', name).split('\n')[1] ?? '' });
   } finally {
     server.kill('SIGKILL');
