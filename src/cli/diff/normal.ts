@@ -32,7 +32,7 @@ function ordered(value: unknown): unknown {
   return Object.fromEntries(entries);
 }
 
-/** An empty list is not: it may stand for something else than a missing one. */
+/** An empty list does not count: to Kubernetes it may mean something other than a missing one. */
 function isEmpty(value: unknown): boolean {
   if (value === undefined || value === null) return true;
   return typeof value === 'object' && !Array.isArray(value) && Object.keys(value).length === 0;
