@@ -1,7 +1,7 @@
 import { defineConfig } from 'vitest/config';
 import { BaseSequencer, type TestSpecification } from 'vitest/node';
-import { viteAssets } from './src/build/asset-plugins.mjs';
 import { longTag } from './test/support/long.js';
+import { viteAssets } from './tools/build/asset-plugins.mjs';
 
 /**
  * They measure times of starts and failovers to a fraction of a second, take a node or the DNS away from whoever needs it, or

@@ -1,8 +1,8 @@
 import { availableParallelism } from 'node:os';
 import { configDefaults, defineConfig } from 'vitest/config';
 import { BaseSequencer, type TestSpecification } from 'vitest/node';
-import { viteAssets } from './src/build/asset-plugins.mjs';
 import { isLong, longTag } from './test/support/long.js';
+import { viteAssets } from './tools/build/asset-plugins.mjs';
 
 /** Tests with real servers, which mostly wait: for elections, and for processes to start and to end. */
 const ENGINES = [

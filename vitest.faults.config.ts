@@ -1,5 +1,5 @@
 import { defineConfig } from 'vitest/config';
-import { viteAssets } from './src/build/asset-plugins.mjs';
+import { viteAssets } from './tools/build/asset-plugins.mjs';
 
 export default defineConfig({
   plugins: [viteAssets()],

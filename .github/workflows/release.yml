@@ -29,7 +29,7 @@ jobs:
         with:
           node-version-file: .node-version
       - run: mkdir release
-      - run: node src/build/release-notes.mjs "$GITHUB_REF_NAME" "$REPOSITORY" > release/notes.md
+      - run: node tools/build/release-notes.mjs "$GITHUB_REF_NAME" "$REPOSITORY" > release/notes.md
       - run: npm ci
       # The registry compares it with the repository that the provenance names.
       - run: npm pkg set repository.type=git "repository.url=git+$REPOSITORY.git"

@@ -62,7 +62,7 @@ function find(program: string, searchPath: string): string | undefined {
 
 function missing(engine: EngineName, searchPath: string): string {
   const other = engine === 'valkey' ? 'redis' : 'valkey';
-  const way = engine === 'redis' ? "run 'sh src/build/prerequisites.sh', which installs it" : 'install Valkey';
+  const way = engine === 'redis' ? "run 'sh tools/prerequisites.sh', which installs it" : 'install Valkey';
   return (
     `the manifest's engine is ${engine}, but '${engine}-server' is not in ${searchPath}; ` +
     `${way}, or rehearse on the other engine (--engine ${other})`

@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { expect, it } from 'vitest';
 import { root } from '../docs/support/pages.js';
 
-const FOLDERS = ['.ci', '.github', 'charts', 'dist', 'docs', 'src', 'test'];
+const FOLDERS = ['.ci', '.github', 'bench', 'charts', 'dist', 'docs', 'src', 'test', 'tools'];
 const FILES = [
   ...[
     '.gitattributes',

@@ -3,7 +3,7 @@ import { transformSync } from 'esbuild';
 import { expect, it } from 'vitest';
 import { parseArguments } from '../../src/cli/arguments.js';
 import { COMMANDS, DEFAULT_COMMAND } from '../../src/cli/commands/index.js';
-import { withCommands } from '../../src/docgen/commands.js';
+import { withCommands } from '../../tools/docs/commands.js';
 import { run } from '../cli/command.js';
 import { BLOCKS, PAGES, read } from './support/pages.js';
 

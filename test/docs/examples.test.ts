@@ -4,9 +4,9 @@ import { join } from 'node:path';
 import { build } from 'esbuild';
 import { afterAll, describe, expect, it } from 'vitest';
 import { parseAllDocuments } from 'yaml';
-import { esbuildAssets } from '../../src/build/asset-plugins.mjs';
 import { topologyManifest } from '../../src/cli/manifests.js';
 import { parseTopology } from '../../src/topology-file/load.js';
+import { esbuildAssets } from '../../tools/build/asset-plugins.mjs';
 import { BLOCKS, type Block, root } from './support/pages.js';
 
 const blocks = BLOCKS.filter(({ language }) => language === 'ts');
@@ -29,7 +29,7 @@ describe('the TypeScript of the pages', () => {
         noUnusedLocals: false,
         paths: { 'cdk8s-redis-sentinel': ['../../src/index.ts'] },
       },
-      include: ['*.ts', '../../src/build/assets.d.ts'],
+      include: ['*.ts', '../../src/assets.d.ts'],
     };
     writeFileSync(join(folder, 'package.json'), '{ "type": "module" }\n');
     writeFileSync(join(folder, 'tsconfig.json'), JSON.stringify(config));

@@ -2,7 +2,7 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { EVENTS } from '../../src/agent/program/events.js';
-import { marksOf, tablesOf, withTables } from '../../src/build/docs.mjs';
+import { marksOf, tablesOf, withTables } from '../../tools/build/docs.mjs';
 import { read, root } from './support/pages.js';
 
 const DECIDE = join(root, 'src/agent/program/decide');

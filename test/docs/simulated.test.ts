@@ -1,8 +1,8 @@
 import { expect, it } from 'vitest';
-import { jobOfPage, lineOf } from '../../src/docgen/simulated.js';
 import { rowOf } from '../../src/simulation/explore/again.js';
 import { CATALOGUE } from '../../src/simulation/explore/catalogue.js';
 import { measure } from '../../src/simulation/explore/measure.js';
+import { jobOfPage, lineOf } from '../../tools/docs/simulated.js';
 import { read } from './support/pages.js';
 
 const page = read('docs/simulated-and-measured.md');

@@ -1,8 +1,8 @@
 import { existsSync, readFileSync } from 'node:fs';
 import { gzipSync } from 'node:zlib';
 import { expect, it } from 'vitest';
-import { buildPage } from '../../src/build/page.mjs';
 import { drawn, PICTURES } from '../../src/simulation/explore/pictures.js';
+import { buildPage } from '../../tools/build/page.mjs';
 import { read } from './support/pages.js';
 
 /** What a person waits for at most, compressed. */

@@ -1,7 +1,7 @@
 // node run-main.mjs FOLDER …: runs `main` of test/FOLDER/main.ts, a benchmark on the cluster that the environment names
 // (test/cluster/support/environment.ts lists it all; KUBECONFIG is enough where nodes can pull images). main.ts tells the rest.
 import { createViteServer } from 'vitest/node';
-import { root, viteAssets } from '../../src/build/asset-plugins.mjs';
+import { root, viteAssets } from '../../tools/build/asset-plugins.mjs';
 
 const [folder, ...args] = process.argv.slice(2);
 const server = await createViteServer({

@@ -27,7 +27,7 @@ export function librarySymbols(root: string): ApiSymbol[] {
   const config = ts.readConfigFile(join(root, 'tsconfig.json'), ts.sys.readFile).config;
   const { options } = ts.parseJsonConfigFileContent({ ...config, include: [], files: [] }, ts.sys, root);
   const index = join(root, 'src/index.ts');
-  const program = ts.createProgram([index, join(root, 'src/build/assets.d.ts')], { ...options, noEmit: true });
+  const program = ts.createProgram([index, join(root, 'src/assets.d.ts')], { ...options, noEmit: true });
   const checker = program.getTypeChecker();
   const source = program.getSourceFile(index);
   const module = source && checker.getSymbolAtLocation(source);

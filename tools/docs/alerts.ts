@@ -1,6 +1,6 @@
-import { ALERT_PREFIX, type Alert } from '../metrics/rules/alert.js';
-import { alertGroups } from '../metrics/rules/alerts.js';
-import type { Watched } from '../metrics/watched.js';
+import { ALERT_PREFIX, type Alert } from '../../src/metrics/rules/alert.js';
+import { alertGroups } from '../../src/metrics/rules/alerts.js';
+import type { Watched } from '../../src/metrics/watched.js';
 
 const MARKED = /<!-- alerts -->[\s\S]*?<!-- end -->/;
 

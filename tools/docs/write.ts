@@ -1,11 +1,11 @@
 import { execFileSync } from 'node:child_process';
 import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { rowsOf } from '../simulation/explore/again.js';
-import { extract } from '../simulation/explore/measured.js';
-import { drawn, PICTURES } from '../simulation/explore/pictures.js';
-import { doAll } from '../simulation/explore/pool.js';
-import { SCHEMA_FILE, topologyJsonSchema } from '../topology-file/json-schema.js';
+import { rowsOf } from '../../src/simulation/explore/again.js';
+import { extract } from '../../src/simulation/explore/measured.js';
+import { drawn, PICTURES } from '../../src/simulation/explore/pictures.js';
+import { doAll } from '../../src/simulation/explore/pool.js';
+import { SCHEMA_FILE, topologyJsonSchema } from '../../src/topology-file/json-schema.js';
 import { withAlertTable } from './alerts.js';
 import { librarySymbols } from './api.js';
 import { withApi } from './api-page.js';

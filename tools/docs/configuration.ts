@@ -1,6 +1,6 @@
-import { entriesOf } from '../schema/mappings.js';
-import type { Entry } from '../schema/value-kind.js';
-import { GROUPS } from '../topology/keys.js';
+import { entriesOf } from '../../src/schema/mappings.js';
+import type { Entry } from '../../src/schema/value-kind.js';
+import { GROUPS } from '../../src/topology/keys.js';
 
 const MARKED = /<!-- keys -->[\s\S]*?<!-- end -->/;
 

@@ -46,14 +46,18 @@ const separatePrograms = {
 mkdirSync(join(out, 'lib'), { recursive: true });
 write('package.json', '{ "type": "commonjs" }\n');
 write('lib/package.json', '{ "type": "commonjs" }\n');
-const declarations = run('node', [join(root, 'node_modules/typescript/bin/tsc'), '-p', 'src/build/tsconfig.lib.json']);
+const declarations = run('node', [
+  join(root, 'node_modules/typescript/bin/tsc'),
+  '-p',
+  'tools/build/tsconfig.lib.json',
+]);
 await Promise.all([
   buildLibrary(),
   buildCommand(),
   buildProgram('rehearse', 'src/rehearsal/rehearse.ts'),
   buildProgram('simulator', 'src/simulation/explore/simulate.ts'),
   buildProgram('simulate', 'src/simulation/schedules/main.ts'),
-  buildProgram('docs', 'src/docgen/write.ts', ['typescript5']),
+  buildProgram('docs', 'tools/docs/write.ts', ['typescript5']),
   buildDownloader(),
   declarations,
 ]);

@@ -1,10 +1,10 @@
-import { CATALOGUE } from '../simulation/explore/catalogue.js';
-import { time } from '../simulation/explore/figures.js';
-import type { Job, Row } from '../simulation/explore/job.js';
-import { agrees, type Medians, measuredOf } from '../simulation/explore/measured.js';
-import { shapeOf } from '../simulation/explore/shape.js';
-import { Profile } from '../topology/profile.js';
-import { Topology } from '../topology/topology.js';
+import { CATALOGUE } from '../../src/simulation/explore/catalogue.js';
+import { time } from '../../src/simulation/explore/figures.js';
+import type { Job, Row } from '../../src/simulation/explore/job.js';
+import { agrees, type Medians, measuredOf } from '../../src/simulation/explore/measured.js';
+import { shapeOf } from '../../src/simulation/explore/shape.js';
+import { Profile } from '../../src/topology/profile.js';
+import { Topology } from '../../src/topology/topology.js';
 
 const MARKED = /<!-- simulated -->[\s\S]*?<!-- end -->/;
 
