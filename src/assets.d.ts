@@ -17,7 +17,7 @@ declare module '*.md' {
 }
 
 /**
- * `program:verification/program/verify.ts`, a path below src/: that TypeScript program bundled with everything it
+ * `program:programs/verify/main.ts`, a path below src/: that TypeScript program bundled with everything it
  * imports into one minified CommonJS file, as text. It runs in a pod that has nothing but Node.
  */
 declare module 'program:*' {

@@ -28,7 +28,7 @@ const STATUS_CONNECTIONS = 32;
 
 /**
  * Between two questions to the agent of a server, ms. While all is well, the agent answers when something changes, or after a
- * quarter of a second (src/agent/program/http/held.ts); so this is how late a change can be noticed. It also is how long
+ * quarter of a second (src/programs/agent/http/held.ts); so this is how late a change can be noticed. It also is how long
  * HAProxy waits for the connection.
  */
 const EVERY_MS = 100;

@@ -13,7 +13,7 @@ import {
 } from '../kube/paths.js';
 import type { EnvVar } from '../kube/pod.js';
 import { AGENT_PORT, EXPORTER_PORT, INNER_PORTS, REDIS_PORT, ROLE_PORT, SENTINEL_PORT } from '../kube/ports.js';
-import { type Policy, policyVariables } from './program/config/policy.js';
+import { type Policy, policyVariables } from '../programs/agent/config/policy.js';
 
 /** What the agents of a topology are told. All of them are told the same. */
 export interface AgentFacts extends Policy {

@@ -1,4 +1,4 @@
-import agent from 'program:agent/program/main.ts';
+import agent from 'program:programs/agent/main.ts';
 import handOver from './scripts/hand-over.sh';
 import launch from './scripts/launch.sh';
 

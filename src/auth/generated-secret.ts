@@ -1,4 +1,4 @@
-import program from 'program:auth/program/create-secret.ts';
+import program from 'program:programs/create-secret/main.ts';
 import { Construct } from 'constructs';
 import { contentHash } from '../kube/hash.js';
 import { labels } from '../kube/labels.js';

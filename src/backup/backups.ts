@@ -1,5 +1,5 @@
 import { basename } from 'node:path';
-import program from 'program:backup/program/main.ts';
+import program from 'program:programs/backup/main.ts';
 import { Construct } from 'constructs';
 import { contentHash } from '../kube/hash.js';
 import { Names } from '../kube/names.js';

@@ -1,7 +1,7 @@
-import type { Span } from '../backup/program/archive/coverage.js';
-import type { Manifest } from '../backup/program/manifest.js';
-import type { Tested } from '../backup/program/restore-test.js';
 import { Names } from '../kube/names.js';
+import type { Span } from '../programs/backup/archive/coverage.js';
+import type { Manifest } from '../programs/backup/manifest.js';
+import type { Tested } from '../programs/backup/restore-test.js';
 import { Kubectl } from './kubectl.js';
 import type { Target } from './target.js';
 

@@ -1,7 +1,7 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import { Names } from '../kube/names.js';
 import { MOVER_PROGRAM } from '../kube/paths.js';
-import type { Writer } from '../mover/program/direction.js';
+import type { Writer } from '../programs/mover/direction.js';
 import { EXIT } from './exit-codes.js';
 import { interruptible } from './interrupt.js';
 import { Kubectl, type RunOptions } from './kubectl.js';

@@ -1,5 +1,5 @@
 import { basename } from 'node:path';
-import program from 'program:mover/program/main.ts';
+import program from 'program:programs/mover/main.ts';
 import { Size } from 'cdk8s';
 import { Construct } from 'constructs';
 import { variables } from '../kube/container.js';

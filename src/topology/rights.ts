@@ -1,7 +1,7 @@
-import { OLD_MARK_KEY } from '../agent/program/act/extra-database.js';
-import { MARK_KEY } from '../agent/program/know/append-only.js';
-import { CONFIRM_CHANNEL, LEASE_CHANNEL } from '../agent/program/know/servers.js';
 import { type ApplicationUser, type DefaultUser, VERIFICATION_USER } from '../auth/users.js';
+import { OLD_MARK_KEY } from '../programs/agent/act/extra-database.js';
+import { MARK_KEY } from '../programs/agent/observe/append-only.js';
+import { CONFIRM_CHANNEL, LEASE_CHANNEL } from '../programs/agent/observe/servers.js';
 import type { Drill } from '../verification/drill.js';
 
 /** What decides on the rights of users. */

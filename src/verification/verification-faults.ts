@@ -1,6 +1,6 @@
 import type { Duration } from 'cdk8s';
+import { DRILL_LIMIT_BOUNDS, DRILL_LIMIT_SECONDS, DRILL_WRITERS } from '../programs/verify/limits.js';
 import type { Drill } from './drill.js';
-import { DRILL_LIMIT_BOUNDS, DRILL_LIMIT_SECONDS, DRILL_WRITERS } from './program/limits.js';
 import { ARGO_HOOK, type VerificationHook } from './verification-hook.js';
 
 /** What may be wrong with a verification. */

@@ -1,4 +1,4 @@
-import program from 'program:verification/program/verify.ts';
+import program from 'program:programs/verify/main.ts';
 import { Duration, Size } from 'cdk8s';
 import { Construct } from 'constructs';
 import { VERIFICATION_USER } from '../auth/users.js';
@@ -19,8 +19,8 @@ import { isOther, type Secrets, secretVolume } from '../kube/pod-set.js';
 import { NODE_USER, podTemplate } from '../kube/pod-template.js';
 import { type ContainerResources, resourcesSpec } from '../kube/resources.js';
 import { TLS_FILES, type TlsSecret, tlsVolume } from '../kube/tls-volume.js';
+import { CHECKS_TIMEOUT_MS, DEFAULT_READY_TIMEOUT_SECONDS, DRILL_ALLOWANCE_MS } from '../programs/verify/limits.js';
 import type { Drill } from './drill.js';
-import { CHECKS_TIMEOUT_MS, DEFAULT_READY_TIMEOUT_SECONDS, DRILL_ALLOWANCE_MS } from './program/limits.js';
 import { verificationFaults } from './verification-faults.js';
 import type { VerificationHook } from './verification-hook.js';
 

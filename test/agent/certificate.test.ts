@@ -7,7 +7,7 @@ import {
   isOf,
   type MountedCertificate,
   readCertificate,
-} from '../../src/agent/program/tls/certificate.js';
+} from '../../src/programs/agent/tls/certificate.js';
 import { Authority, contentOf } from '../../src/rehearsal/certificates.js';
 import { hasOpenssl } from '../support/openssl.js';
 import { temporary } from './support/engine.js';

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { clientsDisconnected } from '../../src/agent/program/know/clients-disconnected.js';
+import { clientsDisconnected } from '../../src/programs/agent/observe/clients-disconnected.js';
 
 const stats = (evicted: number, refused = 0) =>
   `# Stats\r\nrejected_connections:${refused}\r\nevicted_clients:${evicted}\r\n`;

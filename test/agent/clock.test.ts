@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { Clock, LATE_MS } from '../../src/agent/program/clock.js';
+import { Clock, LATE_MS } from '../../src/programs/agent/clock.js';
 
 /** A clock over a time that the test sets. */
 function clockAt(start: number) {

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
-import { aheadOf, Clocks } from '../../src/agent/program/know/clock-skew.js';
-import type { Done } from '../../src/agent/program/know/link.js';
-import type { Servers } from '../../src/agent/program/know/servers.js';
+import { aheadOf, Clocks } from '../../src/programs/agent/observe/clock-skew.js';
+import type { Done } from '../../src/programs/agent/observe/link.js';
+import type { Servers } from '../../src/programs/agent/observe/servers.js';
 import { testContext } from './support/test-context.js';
 import { sleep, until } from './support/wait.js';
 

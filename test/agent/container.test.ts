@@ -2,7 +2,7 @@ import { execFileSync, spawn } from 'node:child_process';
 import { renameSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, it, onTestFinished } from 'vitest';
-import { Container, type Life } from '../../src/agent/program/know/container.js';
+import { Container, type Life } from '../../src/programs/agent/observe/container.js';
 import { temporary } from './support/engine.js';
 
 /** A container, whose files the test writes as launch.sh does. */

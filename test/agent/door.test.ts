@@ -1,8 +1,8 @@
 import { once } from 'node:events';
 import { connect, createServer, type Server, type Socket } from 'node:net';
 import { expect, it, onTestFinished } from 'vitest';
-import { lineOf } from '../../src/agent/program/events.js';
-import { Door, type DoorLimits } from '../../src/agent/program/tls/door.js';
+import { lineOf } from '../../src/programs/agent/events.js';
+import { Door, type DoorLimits } from '../../src/programs/agent/tls/door.js';
 import { freePort } from '../support/free-port.js';
 import { until } from './support/wait.js';
 

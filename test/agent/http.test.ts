@@ -1,14 +1,14 @@
 import { connect } from 'node:net';
 import { describe, expect, it, onTestFinished, vi } from 'vitest';
-import { Clock } from '../../src/agent/program/clock.js';
-import { newMemory } from '../../src/agent/program/decide/agent.js';
-import { event } from '../../src/agent/program/events.js';
-import { type Belief, beliefOf, Held, HOLD_MS, statusFor } from '../../src/agent/program/http/held.js';
-import { metrics, metricsBefore } from '../../src/agent/program/http/metrics.js';
-import { type NotReady, type ReadinessOf, whyNotReady } from '../../src/agent/program/http/readiness.js';
-import { type Pages, serveHttp } from '../../src/agent/program/http/server.js';
-import { RoomGauge } from '../../src/agent/program/know/room.js';
-import { Counters } from '../../src/agent/program/report/counters.js';
+import { Clock } from '../../src/programs/agent/clock.js';
+import { newMemory } from '../../src/programs/agent/decide/agent.js';
+import { event } from '../../src/programs/agent/events.js';
+import { type Belief, beliefOf, Held, HOLD_MS, statusFor } from '../../src/programs/agent/http/held.js';
+import { metrics, metricsBefore } from '../../src/programs/agent/http/metrics.js';
+import { type NotReady, type ReadinessOf, whyNotReady } from '../../src/programs/agent/http/readiness.js';
+import { type Pages, serveHttp } from '../../src/programs/agent/http/server.js';
+import { RoomGauge } from '../../src/programs/agent/observe/room.js';
+import { Counters } from '../../src/programs/agent/report/counters.js';
 import { freshAddress } from './support/addresses.js';
 import { type Knowledge, knowing, ME, NOW, OTHER, REPLICA } from './support/knowledge.js';
 

@@ -1,11 +1,11 @@
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
-import { VolumeFacts } from '../../src/agent/program/act/volume-facts.js';
-import { pidFilePath } from '../../src/agent/program/config/paths.js';
-import { UNTOLD } from '../../src/agent/program/decide/position.js';
-import { Lifecycle } from '../../src/agent/program/lifecycle.js';
-import { Waiting } from '../../src/agent/program/report/log.js';
+import { VolumeFacts } from '../../src/programs/agent/act/volume-facts.js';
+import { pidFilePath } from '../../src/programs/agent/config/paths.js';
+import { UNTOLD } from '../../src/programs/agent/decide/position.js';
+import { Lifecycle } from '../../src/programs/agent/lifecycle.js';
+import { Waiting } from '../../src/programs/agent/report/log.js';
 import { testContext } from './support/test-context.js';
 import { until } from './support/wait.js';
 

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
-import { lineOf } from '../../src/agent/program/events.js';
-import { Waiting } from '../../src/agent/program/report/log.js';
+import { lineOf } from '../../src/programs/agent/events.js';
+import { Waiting } from '../../src/programs/agent/report/log.js';
 
 it('says a reason once, and again every 30 s while it lasts', () => {
   let now = 0;

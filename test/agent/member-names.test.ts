@@ -1,11 +1,11 @@
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
-import { readSettings } from '../../src/agent/program/config/agent-settings.js';
-import { placesPath } from '../../src/agent/program/config/paths.js';
-import { readSentinelState } from '../../src/agent/program/know/sentinel-state.js';
-import { memberNamesOf } from '../../src/agent/program/tls/member-names.js';
-import { announced } from '../../src/agent/program/tls/trust.js';
+import { readSettings } from '../../src/programs/agent/config/agent-settings.js';
+import { placesPath } from '../../src/programs/agent/config/paths.js';
+import { readSentinelState } from '../../src/programs/agent/observe/sentinel-state.js';
+import { memberNamesOf } from '../../src/programs/agent/tls/member-names.js';
+import { announced } from '../../src/programs/agent/tls/trust.js';
 import { temporary } from './support/engine.js';
 import { environment } from './support/environment.js';
 

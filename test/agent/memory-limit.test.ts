@@ -1,8 +1,8 @@
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
-import type { Container } from '../../src/agent/program/know/container.js';
-import { MemoryLimit } from '../../src/agent/program/know/memory-limit.js';
+import type { Container } from '../../src/programs/agent/observe/container.js';
+import { MemoryLimit } from '../../src/programs/agent/observe/memory-limit.js';
 import { testContext } from './support/test-context.js';
 
 const GIB = 2 ** 30;

@@ -1,8 +1,8 @@
 import { mkdirSync, readFileSync, statSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
-import { lineOf } from '../../src/agent/program/events.js';
-import { locate, writeHosts } from '../../src/agent/program/know/names.js';
+import { lineOf } from '../../src/programs/agent/events.js';
+import { locate, writeHosts } from '../../src/programs/agent/observe/names.js';
 import { temporary } from './support/engine.js';
 
 function located(resolve: (name: string) => Promise<string>, runDir = temporary()) {

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { Pace } from '../../src/agent/program/drive/pace.js';
-import { ownServerPause } from '../../src/agent/program/drive/pauses.js';
+import { Pace } from '../../src/programs/agent/drive/pace.js';
+import { ownServerPause } from '../../src/programs/agent/drive/pauses.js';
 
 const QUIET = { needs: { own: 1000, sentinels: 1000, confirmed: 250 }, again: 1000 };
 

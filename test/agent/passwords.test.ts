@@ -1,7 +1,7 @@
 import { mkdirSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
-import { Passwords, readSecret } from '../../src/agent/program/auth/passwords.js';
+import { Passwords, readSecret } from '../../src/programs/agent/auth/passwords.js';
 import { temporary } from './support/engine.js';
 
 function secretOf(content: string | Buffer) {

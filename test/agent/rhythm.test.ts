@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { isDue, Rhythm } from '../../src/agent/program/drive/rhythm.js';
+import { isDue, Rhythm } from '../../src/programs/agent/drive/rhythm.js';
 
 describe('what is due', () => {
   it.each([

@@ -1,8 +1,8 @@
 import { once } from 'node:events';
 import { connect, type Socket } from 'node:net';
 import { describe, expect, it, onTestFinished, vi } from 'vitest';
-import type { NotReady } from '../../src/agent/program/http/readiness.js';
-import { type Role, RoleFeed, roleOf } from '../../src/agent/program/report/role-feed.js';
+import type { NotReady } from '../../src/programs/agent/http/readiness.js';
+import { type Role, RoleFeed, roleOf } from '../../src/programs/agent/report/role-feed.js';
 import { freshAddress } from './support/addresses.js';
 
 const CERTAINLY: NotReady = { reason: 'it is another', certain: true };

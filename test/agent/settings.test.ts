@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
-import { readSettings } from '../../src/agent/program/config/agent-settings.js';
-import { type Policy, pickPolicy, policyVariables } from '../../src/agent/program/config/policy.js';
-import { planOf } from '../../src/agent/program/know/plan.js';
+import { readSettings } from '../../src/programs/agent/config/agent-settings.js';
+import { type Policy, pickPolicy, policyVariables } from '../../src/programs/agent/config/policy.js';
+import { planOf } from '../../src/programs/agent/observe/plan.js';
 import { environment } from './support/environment.js';
 
 /** Each value is another than that of `environment()`. */

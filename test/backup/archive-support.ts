@@ -1,6 +1,6 @@
 import { setTimeout as sleep } from 'node:timers/promises';
-import { findBackup, restoreBackup } from '../../src/backup/program/restore.js';
-import type { Store } from '../../src/backup/program/store.js';
+import { findBackup, restoreBackup } from '../../src/programs/backup/restore.js';
+import type { Store } from '../../src/programs/backup/store.js';
 import type { PlainServer } from '../mover/support/plain-server.js';
 import { server, sideOf } from './servers.js';
 

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
-import { type Base, isOfUse, missingIn, planFor, spansOf } from '../../src/backup/program/archive/coverage.js';
-import { nameOf, type Part, partNamed } from '../../src/backup/program/archive/parts.js';
+import { type Base, isOfUse, missingIn, planFor, spansOf } from '../../src/programs/backup/archive/coverage.js';
+import { nameOf, type Part, partNamed } from '../../src/programs/backup/archive/parts.js';
 
 const NOON = Date.parse('2026-12-22T12:00:00Z') / 1000;
 const [A, B] = ['a'.repeat(40), 'b'.repeat(40)];

@@ -1,5 +1,5 @@
 import { onTestFinished } from 'vitest';
-import { Side } from '../../src/mover/program/side.js';
+import { Side } from '../../src/programs/mover/side.js';
 import { PlainServer, PROGRAMS, type ServerChoices } from '../mover/support/plain-server.js';
 
 /** A server that ends with the test. */

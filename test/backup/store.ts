@@ -1,5 +1,5 @@
 import { onTestFinished, vi } from 'vitest';
-import { Store } from '../../src/backup/program/store.js';
+import { Store } from '../../src/programs/backup/store.js';
 import { RealStore } from './real-store.js';
 
 /** A new one, until the test ends, and the folder of a topology's backups in it. */

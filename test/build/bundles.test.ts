@@ -26,11 +26,11 @@ async function packagesIn(program: string): Promise<string[]> {
 }
 
 it.each([
-  ['agent.cjs', 'src/agent/program/main.ts'],
-  ['create-secret.cjs', 'src/auth/program/create-secret.ts'],
-  ['mover.cjs', 'src/mover/program/main.ts'],
-  ['backup.cjs', 'src/backup/program/main.ts'],
-  ['verify.cjs', 'src/verification/program/verify.ts'],
+  ['agent.cjs', 'src/programs/agent/main.ts'],
+  ['create-secret.cjs', 'src/programs/create-secret/main.ts'],
+  ['mover.cjs', 'src/programs/mover/main.ts'],
+  ['backup.cjs', 'src/programs/backup/main.ts'],
+  ['verify.cjs', 'src/programs/verify/main.ts'],
 ])('the threat model names all third-party code in %s', async (file, program) => {
   const [, row = ''] = new RegExp(`^\\| \`${file.replace('.', '\\.')}\`[^|]*\\|([^|]*)\\|$`, 'm').exec(page) ?? [];
   expect(row).not.toBe('');

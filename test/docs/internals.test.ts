@@ -1,11 +1,11 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
-import { EVENTS } from '../../src/agent/program/events.js';
+import { EVENTS } from '../../src/programs/agent/events.js';
 import { marksOf, tablesOf, withTables } from '../../tools/build/docs.mjs';
 import { read, root } from './support/pages.js';
 
-const DECIDE = join(root, 'src/agent/program/decide');
+const DECIDE = join(root, 'src/programs/agent/decide');
 const page = read('docs/internals.md');
 const decisions = readdirSync(DECIDE)
   .filter((file) => file.endsWith('.ts'))
@@ -61,9 +61,9 @@ describe('copying a table', () => {
 });
 
 describe('the log', () => {
-  const sources = readdirSync(join(root, 'src/agent/program'), { recursive: true, encoding: 'utf8' })
+  const sources = readdirSync(join(root, 'src/programs/agent'), { recursive: true, encoding: 'utf8' })
     .filter((file) => file.endsWith('.ts') && file !== 'events.ts')
-    .map((file) => read(join('src/agent/program', file)))
+    .map((file) => read(join('src/programs/agent', file)))
     .join('\n');
 
   it('is explained, each event of it', () => {
@@ -79,7 +79,7 @@ describe('the log', () => {
 });
 
 it('lists the metrics of the agent, with their kinds', () => {
-  const source = read('src/agent/program/http/metrics.ts');
+  const source = read('src/programs/agent/http/metrics.ts');
   const metrics = [...source.matchAll(/family\(\s*'(\w+)',\s*'(\w+)'/g)].map(([, name, kind]) => `${name} ${kind}`);
   const listed = [...read('docs/metrics.md').matchAll(/^\| `(\w+)` \| (gauge|counter) \| /gm)].map(
     ([, name, kind]) => `${name} ${kind}`,

@@ -1,7 +1,7 @@
 // @module-tag long
 import { expect, it, onTestFinished } from 'vitest';
-import { Archive } from '../../src/backup/program/archive/archive.js';
-import { Side } from '../../src/mover/program/side.js';
+import { Archive } from '../../src/programs/backup/archive/archive.js';
+import { Side } from '../../src/programs/mover/side.js';
 import { whereaboutsOf } from '../../src/rehearsal/view.js';
 import { pastSecond, restored, until } from '../backup/archive-support.js';
 import { hasRclone } from '../backup/real-store.js';

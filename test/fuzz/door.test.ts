@@ -2,7 +2,7 @@ import { once } from 'node:events';
 import { type AddressInfo, connect, createServer, type Socket } from 'node:net';
 import fc from 'fast-check';
 import { afterAll, beforeAll, expect, it } from 'vitest';
-import { Door } from '../../src/agent/program/tls/door.js';
+import { Door } from '../../src/programs/agent/tls/door.js';
 
 const HOST = '127.0.0.1';
 let door: Door;

@@ -1,8 +1,8 @@
 import { connect } from 'node:net';
 import fc from 'fast-check';
 import { expect, it, onTestFinished } from 'vitest';
-import { Held } from '../../src/agent/program/http/held.js';
-import { type Pages, serveHttp } from '../../src/agent/program/http/server.js';
+import { Held } from '../../src/programs/agent/http/held.js';
+import { type Pages, serveHttp } from '../../src/programs/agent/http/server.js';
 import { freshAddress } from '../agent/support/addresses.js';
 
 const PORT = 8379;

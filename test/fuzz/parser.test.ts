@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { AGENT_LIMITS } from '../../src/agent/program/know/link.js';
+import { AGENT_LIMITS } from '../../src/programs/agent/observe/link.js';
 import { serverInfo } from '../../src/redis/info.js';
 import type { Reply } from '../../src/redis/outcome.js';
 import { LIMITS, type Limits, Malformed, Parser } from '../../src/redis/parser.js';

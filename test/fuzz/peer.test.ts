@@ -1,13 +1,13 @@
 import type { Socket } from 'node:net';
 import fc from 'fast-check';
 import { expect, it, onTestFinished } from 'vitest';
-import { Clock } from '../../src/agent/program/clock.js';
-import type { Contact } from '../../src/agent/program/decide/known.js';
-import { Peer } from '../../src/agent/program/drive/peer.js';
-import { type ServerState, unseenServer } from '../../src/agent/program/drive/seen.js';
-import { RespLine } from '../../src/agent/program/know/resp-line.js';
-import { serverQuestions } from '../../src/agent/program/know/servers.js';
-import { SAME_NAMES } from '../../src/agent/program/tls/member-names.js';
+import { Clock } from '../../src/programs/agent/clock.js';
+import type { Contact } from '../../src/programs/agent/decide/known.js';
+import { Peer } from '../../src/programs/agent/drive/peer.js';
+import { type ServerState, unseenServer } from '../../src/programs/agent/drive/seen.js';
+import { RespLine } from '../../src/programs/agent/observe/resp-line.js';
+import { serverQuestions } from '../../src/programs/agent/observe/servers.js';
+import { SAME_NAMES } from '../../src/programs/agent/tls/member-names.js';
 import { FakeServer } from '../redis/server.js';
 
 /** What an agent makes of a server that answers INFO in that way, and what it then knows of it. */

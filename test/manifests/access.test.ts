@@ -1,7 +1,7 @@
 import { Duration, Size } from 'cdk8s';
 import { describe, expect, test } from 'vitest';
-import { PATIENT_HOLD_MS } from '../../src/agent/program/http/held.js';
 import { Network, type RedisSentinelProps, Sentinels, Spread } from '../../src/index.js';
+import { PATIENT_HOLD_MS } from '../../src/programs/agent/http/held.js';
 import { IMAGES } from '../../src/versions/images.js';
 import { type PlainObject, synth } from './synth.js';
 

@@ -4,7 +4,7 @@ import { createServer } from 'node:https';
 import type { AddressInfo } from 'node:net';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import program from 'program:auth/program/create-secret.ts';
+import program from 'program:programs/create-secret/main.ts';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { Auth } from '../../src/index.js';
 import { type PlainObject, synth } from './synth.js';

@@ -1,9 +1,9 @@
 import { type AddressInfo, connect, createServer } from 'node:net';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { expect, onTestFinished, test } from 'vitest';
-import { Mover } from '../../src/mover/program/mover.js';
-import { sendAway, sendAwayWriters } from '../../src/mover/program/send-away.js';
-import { Side } from '../../src/mover/program/side.js';
+import { Mover } from '../../src/programs/mover/mover.js';
+import { sendAway, sendAwayWriters } from '../../src/programs/mover/send-away.js';
+import { Side } from '../../src/programs/mover/side.js';
 import { ask, Connection } from '../../src/redis/connection.js';
 import type { Endpoint } from '../../src/redis/endpoint.js';
 import { isList } from '../../src/redis/outcome.js';

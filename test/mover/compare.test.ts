@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { compare } from '../../src/mover/program/compare.js';
-import { Orders, parseOrder } from '../../src/mover/program/orders.js';
+import { compare } from '../../src/programs/mover/compare.js';
+import { Orders, parseOrder } from '../../src/programs/mover/orders.js';
 import { fillWithAll } from './support/contents.js';
 import { begin, server, until } from './support/moving.js';
 import { PROGRAMS } from './support/plain-server.js';

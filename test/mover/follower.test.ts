@@ -1,7 +1,7 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import { afterEach, describe, expect, test } from 'vitest';
-import { Follower, serverAt } from '../../src/mover/program/follower.js';
-import { MARKER } from '../../src/mover/program/marker.js';
+import { Follower, serverAt } from '../../src/programs/mover/follower.js';
+import { MARKER } from '../../src/programs/mover/marker.js';
 import { contents, fillWithAll } from './support/contents.js';
 import { PlainServer, PROGRAMS, type ServerChoices } from './support/plain-server.js';
 

@@ -1,5 +1,5 @@
 import { expect, onTestFinished, test } from 'vitest';
-import { MARKER } from '../../src/mover/program/marker.js';
+import { MARKER } from '../../src/programs/mover/marker.js';
 import { Application } from './support/application.js';
 import { contents, fillWithAll } from './support/contents.js';
 import { Link } from './support/link.js';

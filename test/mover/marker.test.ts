@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
-import { OLD_MARK_KEY } from '../../src/agent/program/act/extra-database.js';
-import { MARK_KEY } from '../../src/agent/program/know/append-only.js';
-import { isOwnKey, MARKER } from '../../src/mover/program/marker.js';
+import { OLD_MARK_KEY } from '../../src/programs/agent/act/extra-database.js';
+import { MARK_KEY } from '../../src/programs/agent/observe/append-only.js';
+import { isOwnKey, MARKER } from '../../src/programs/mover/marker.js';
 
 test('keys that merely look like our own are data', () => {
   const own = [MARKER, MARK_KEY, OLD_MARK_KEY];

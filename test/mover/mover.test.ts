@@ -1,7 +1,7 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import { expect, onTestFinished, test } from 'vitest';
-import { MARKER } from '../../src/mover/program/marker.js';
-import { once, Side } from '../../src/mover/program/side.js';
+import { MARKER } from '../../src/programs/mover/marker.js';
+import { once, Side } from '../../src/programs/mover/side.js';
 import { derivedPassword } from '../../src/redis/own-users.js';
 import { serverUsers } from '../../src/topology/rights.js';
 import { Application } from './support/application.js';

@@ -2,7 +2,7 @@ import { once } from 'node:events';
 import { type AddressInfo, createServer, type Socket } from 'node:net';
 import { setImmediate as turn } from 'node:timers/promises';
 import { expect, it, onTestFinished } from 'vitest';
-import { Pipe } from '../../src/mover/program/pipe.js';
+import { Pipe } from '../../src/programs/mover/pipe.js';
 import { encode } from '../../src/redis/connection.js';
 
 const LENGTHS = [0, 1, 9, 10, 99, 100, 1000, 9999, 65_536, 65_537, 100_000, 300_000];

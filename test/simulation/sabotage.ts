@@ -1,10 +1,10 @@
-import { decide } from '../../src/agent/program/decide/agent.js';
-import type { Known, SentinelSeen, ServerSeen } from '../../src/agent/program/decide/known.js';
-import type { Order } from '../../src/agent/program/decide/orders.js';
-import { decidePassword } from '../../src/agent/program/decide/password.js';
-import { decideRenewal, type RenewalKnown } from '../../src/agent/program/decide/renewal.js';
-import { decideStaleVotes } from '../../src/agent/program/decide/stale-votes.js';
-import type { Decide } from '../../src/agent/program/drive/driver.js';
+import { decide } from '../../src/programs/agent/decide/agent.js';
+import type { Known, SentinelSeen, ServerSeen } from '../../src/programs/agent/decide/known.js';
+import type { Order } from '../../src/programs/agent/decide/orders.js';
+import { decidePassword } from '../../src/programs/agent/decide/password.js';
+import { decideRenewal, type RenewalKnown } from '../../src/programs/agent/decide/renewal.js';
+import { decideStaleVotes } from '../../src/programs/agent/decide/stale-votes.js';
+import type { Decide } from '../../src/programs/agent/drive/driver.js';
 import type { Invariant } from '../../src/simulation/model/checks.js';
 import type { Choice, Setting } from '../../src/simulation/model/setting.js';
 import type { Differences } from '../../src/simulation/model/world.js';

@@ -4,14 +4,14 @@ import { build, type Plugin } from 'esbuild';
 
 /** A change of the agent's source, which must have the text `from` once. */
 export interface AgentChange {
-  /** Below src/agent/program. */
+  /** Below src/programs/agent. */
   readonly source: string;
   readonly from: string;
   readonly to: string;
 }
 
 const root = join(import.meta.dirname, '../..');
-const PROGRAM = join(root, 'src/agent/program');
+const PROGRAM = join(root, 'src/programs/agent');
 
 /** The agent's program with these changes. @throws where the source is no longer as a change knows it */
 export async function changedAgent(...changes: readonly AgentChange[]): Promise<string> {

@@ -1,11 +1,11 @@
 // The cache client's checks against a client that answers as told: real servers do not give these answers.
 import { describe, expect, test } from 'vitest';
-import { delThenGet, getMissing, ping, setThenGet } from '../../src/verification/program/check-contract.js';
-import { replicatedWrite } from '../../src/verification/program/check-replication.js';
-import type { Check, Context } from '../../src/verification/program/checks.js';
-import { Unhealthy } from '../../src/verification/program/finding.js';
-import { Keys } from '../../src/verification/program/keys.js';
-import type { Survey } from '../../src/verification/program/survey.js';
+import { delThenGet, getMissing, ping, setThenGet } from '../../src/programs/verify/check-contract.js';
+import { replicatedWrite } from '../../src/programs/verify/check-replication.js';
+import type { Check, Context } from '../../src/programs/verify/checks.js';
+import { Unhealthy } from '../../src/programs/verify/finding.js';
+import { Keys } from '../../src/programs/verify/keys.js';
+import type { Survey } from '../../src/programs/verify/survey.js';
 import { LiveTopology, until } from './live-topology.js';
 
 /** Answers a command with the next of its answers, and with the last one from then on. */

@@ -1,7 +1,7 @@
 // What is made of a drill's history, without servers: histories of every kind, also such as must not be.
 import { describe, expect, test } from 'vitest';
-import { judge, describe as line, measure, type Story } from '../../src/verification/program/drill-judge.js';
-import type { Ack, History } from '../../src/verification/program/load.js';
+import { judge, describe as line, measure, type Story } from '../../src/programs/verify/drill-judge.js';
+import type { Ack, History } from '../../src/programs/verify/load.js';
 
 const STORY: Story = {
   from: 'a:1',

@@ -1,6 +1,6 @@
 // The drill that moves the master itself, against real servers and Sentinels.
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
-import type { DrillFigures } from '../../src/verification/program/report.js';
+import type { DrillFigures } from '../../src/programs/verify/report.js';
 import { LiveTopology } from './live-topology.js';
 import { type Outcome, runProgram } from './run-program.js';
 

@@ -1,8 +1,8 @@
 import { expect, test, vi } from 'vitest';
-import type { ProgramSettings } from '../../src/verification/program/job-settings.js';
-import { waitUntilReady } from '../../src/verification/program/readiness.js';
+import type { ProgramSettings } from '../../src/programs/verify/job-settings.js';
+import { waitUntilReady } from '../../src/programs/verify/readiness.js';
 
-vi.mock('../../src/verification/program/limits.js', async (original) => ({
+vi.mock('../../src/programs/verify/limits.js', async (original) => ({
   ...(await original<object>()),
   POLL_INTERVAL_MS: 20,
   WAITING_NOTICE_MS: 200,

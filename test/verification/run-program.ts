@@ -2,9 +2,9 @@ import { spawn } from 'node:child_process';
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import program from 'program:verification/program/verify.ts';
-import type { ProgramSettings } from '../../src/verification/program/job-settings.js';
-import type { Report } from '../../src/verification/program/report.js';
+import program from 'program:programs/verify/main.ts';
+import type { ProgramSettings } from '../../src/programs/verify/job-settings.js';
+import type { Report } from '../../src/programs/verify/report.js';
 import { own } from '../support/own-processes.js';
 
 export interface Outcome {

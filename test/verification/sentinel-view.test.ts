@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
+import { downFlags, viewSentinel } from '../../src/programs/verify/survey.js';
 import type { Outcome, Reply } from '../../src/redis/outcome.js';
-import { downFlags, viewSentinel } from '../../src/verification/program/survey.js';
 
 const ANSWERS: Record<string, Reply> = {
   MYID: 'first',

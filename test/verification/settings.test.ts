@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { readSettings, type SettingsError } from '../../src/verification/program/job-settings.js';
+import { readSettings, type SettingsError } from '../../src/programs/verify/job-settings.js';
 
 const HEALTHY = {
   TOPOLOGY: 'cache',

@@ -1,12 +1,12 @@
 // The checks that judge what a survey saw, and the wait for it: each fault alone, in a survey that is otherwise healthy.
 import { describe, expect, test } from 'vitest';
-import { quorum, sentinelMesh, sentinelsAgree } from '../../src/verification/program/check-sentinels.js';
-import { serverRoles } from '../../src/verification/program/check-servers.js';
-import type { Check, Context } from '../../src/verification/program/checks.js';
-import { Unhealthy, Unknown } from '../../src/verification/program/finding.js';
-import type { ProgramSettings } from '../../src/verification/program/job-settings.js';
-import { missing, settledSurvey, unsettled } from '../../src/verification/program/readiness.js';
-import type { SentinelAnswers, ServerView, Survey } from '../../src/verification/program/survey.js';
+import { quorum, sentinelMesh, sentinelsAgree } from '../../src/programs/verify/check-sentinels.js';
+import { serverRoles } from '../../src/programs/verify/check-servers.js';
+import type { Check, Context } from '../../src/programs/verify/checks.js';
+import { Unhealthy, Unknown } from '../../src/programs/verify/finding.js';
+import type { ProgramSettings } from '../../src/programs/verify/job-settings.js';
+import { missing, settledSurvey, unsettled } from '../../src/programs/verify/readiness.js';
+import type { SentinelAnswers, ServerView, Survey } from '../../src/programs/verify/survey.js';
 
 const MASTER = 's0:6379';
 const SETTINGS = {

@@ -1,7 +1,7 @@
 import { Chart, Duration, Testing } from 'cdk8s';
 import { describe, expect, test } from 'vitest';
+import { readSettings } from '../../src/programs/verify/job-settings.js';
 import { Drill } from '../../src/verification/drill.js';
-import { readSettings } from '../../src/verification/program/job-settings.js';
 import { VerificationHook } from '../../src/verification/verification-hook.js';
 import { VerificationJob, type VerificationJobProps } from '../../src/verification/verification-job.js';
 

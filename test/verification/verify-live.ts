@@ -1,6 +1,6 @@
-import type { DrillSettings } from '../../src/verification/program/job-settings.js';
-import { type CheckReport, overall } from '../../src/verification/program/report.js';
-import { verify } from '../../src/verification/program/verification.js';
+import type { DrillSettings } from '../../src/programs/verify/job-settings.js';
+import { type CheckReport, overall } from '../../src/programs/verify/report.js';
+import { verify } from '../../src/programs/verify/verification.js';
 import type { LiveTopology } from './live-topology.js';
 
 /**

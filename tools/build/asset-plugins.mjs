@@ -1,6 +1,6 @@
 // Imports that TypeScript does not know, taught to both tools that meet them: esbuild (the build) and vite (the tests).
 //   import script from './launch.sh', page from './page.md'        the file's text
-//   import program from 'program:verification/program/verify.ts'  that program, bundled into one CommonJS file, as text
+//   import program from 'program:programs/verify/main.ts'  that program, bundled into one CommonJS file, as text
 // and to esbuild alone, for the command:
 //   import { charts } from 'charts:typescript'                     every charts/*.ts
 // The tests thus see the same bytes that the build ships.

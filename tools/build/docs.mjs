@@ -1,5 +1,5 @@
 // `npm run docs`: writes the decision tables into docs/internals.md. They stand once, in the docblocks of the decisions
-// (src/agent/program/decide), where whoever changes a decision sees them; the page gets them between its marks:
+// (src/programs/agent/decide), where whoever changes a decision sees them; the page gets them between its marks:
 //   <!-- table: start -->    the table of decide/start.ts; `<!-- table: sentinel 2 -->` the second one of that file
 //   <!-- end -->
 import { readFileSync, realpathSync, writeFileSync } from 'node:fs';
@@ -49,7 +49,7 @@ export function marksOf(page) {
 }
 
 function readDecision(name) {
-  return readFileSync(join(root, 'src/agent/program/decide', `${name}.ts`), 'utf8');
+  return readFileSync(join(root, 'src/programs/agent/decide', `${name}.ts`), 'utf8');
 }
 
 if (process.argv[1] && realpathSync(process.argv[1]) === fileURLToPath(import.meta.url)) {

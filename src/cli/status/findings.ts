@@ -1,4 +1,4 @@
-import type { Address, ServerInfo } from '../../agent/program/decide/known.js';
+import type { Address, ServerInfo } from '../../programs/agent/decide/known.js';
 import { agedImages } from '../../versions/age.js';
 import type { Finding, SentinelRow, ServerRow, Wait } from './judgement.js';
 import type { Observation, PodSeen } from './observe.js';

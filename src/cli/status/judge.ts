@@ -1,4 +1,4 @@
-import type { Address, MasterView, Plan, ServerInfo } from '../../agent/program/decide/known.js';
+import type { Address, MasterView, Plan, ServerInfo } from '../../programs/agent/decide/known.js';
 import { backupFindings, describeBackups } from './backups.js';
 import {
   certificateFindings,

@@ -1,4 +1,4 @@
-import type { State } from '../../mover/program/state.js';
+import type { State } from '../../programs/mover/state.js';
 
 export type Verdict = 'healthy' | 'unhealthy' | 'unknown';
 

@@ -1,6 +1,6 @@
 import { COMPONENT } from '../../kube/labels.js';
 import { MOVER_PROGRAM } from '../../kube/paths.js';
-import type { State } from '../../mover/program/state.js';
+import type { State } from '../../programs/mover/state.js';
 import type { Kubectl } from '../kubectl.js';
 import type { Finding } from './judgement.js';
 import type { KubeItem } from './observe.js';

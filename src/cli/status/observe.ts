@@ -1,7 +1,7 @@
-import type { ClientsDisconnected, Plan, SentinelSeen, ServerSeen } from '../../agent/program/decide/known.js';
-import type { MemoryLimitStatus } from '../../agent/program/know/memory-limit.js';
 import { COMPONENT, selector } from '../../kube/labels.js';
 import { CONFIG_DIR } from '../../kube/paths.js';
+import type { ClientsDisconnected, Plan, SentinelSeen, ServerSeen } from '../../programs/agent/decide/known.js';
+import type { MemoryLimitStatus } from '../../programs/agent/observe/memory-limit.js';
 import { today } from '../aged.js';
 import type { Kubectl } from '../kubectl.js';
 import type { Target } from '../target.js';

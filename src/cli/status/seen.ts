@@ -1,4 +1,4 @@
-import type { Address, MasterView, ServerInfo } from '../../agent/program/decide/known.js';
+import type { Address, MasterView, ServerInfo } from '../../programs/agent/decide/known.js';
 import type { AgentStatus, PodSeen } from './observe.js';
 
 /** An answer older than that is none, ms: the agents' own limit (http/readiness.ts). */

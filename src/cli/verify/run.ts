@@ -1,6 +1,6 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import { COMPONENT, selector } from '../../kube/labels.js';
-import type { Report } from '../../verification/program/report.js';
+import type { Report } from '../../programs/verify/report.js';
 import { EXIT } from '../exit-codes.js';
 import { Kubectl } from '../kubectl.js';
 import type { KubeObject } from '../manifests.js';

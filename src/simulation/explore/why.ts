@@ -1,4 +1,4 @@
-import type { EventName } from '../../agent/program/events.js';
+import type { EventName } from '../../programs/agent/events.js';
 import type { ModelEvent, Note } from '../model/world.js';
 import type { Result } from './measure.js';
 import type { Shape } from './shape.js';

@@ -1,7 +1,7 @@
-import { inPlaceOf } from '../../agent/program/decide/election.js';
-import type { Address, Result } from '../../agent/program/decide/known.js';
-import type { Order } from '../../agent/program/decide/orders.js';
-import type { SentinelState } from '../../agent/program/drive/seen.js';
+import { inPlaceOf } from '../../programs/agent/decide/election.js';
+import type { Address, Result } from '../../programs/agent/decide/known.js';
+import type { Order } from '../../programs/agent/decide/orders.js';
+import type { SentinelState } from '../../programs/agent/drive/seen.js';
 import type { Agent } from './agent.js';
 import type { Answer } from './line.js';
 import type { Sentinel } from './sentinel.js';

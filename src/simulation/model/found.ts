@@ -1,6 +1,6 @@
-import type { Data, Plan, SentinelState } from '../../agent/program/decide/known.js';
-import type { Durable } from '../../agent/program/decide/memory.js';
-import { NO_DATA, UNTOLD } from '../../agent/program/decide/position.js';
+import type { Data, Plan, SentinelState } from '../../programs/agent/decide/known.js';
+import type { Durable } from '../../programs/agent/decide/memory.js';
+import { NO_DATA, UNTOLD } from '../../programs/agent/decide/position.js';
 import { depthOf, lastMark } from './history.js';
 import type { Volume } from './volume.js';
 import type { World } from './world.js';
@@ -16,7 +16,7 @@ export interface RunDir {
 export const NOTHING: Data = { there: false, firstStart: false, position: NO_DATA };
 export const NO_STATE: SentinelState = { configEpoch: 0, leaderEpoch: 0, currentEpoch: 0, hadData: false };
 
-/** What lies on the volume, as the agent's driver reads it (src/agent/program/know/volume.ts). */
+/** What lies on the volume, as the agent's driver reads it (src/programs/agent/observe/volume.ts). */
 export function dataOn(volume: Volume, plan: Plan): Data {
   const firstStart = volume.facts.has('first-start');
   const { aof } = volume;
@@ -28,7 +28,7 @@ export function dataOn(volume: Volume, plan: Plan): Data {
   return { there, firstStart, position, ...(volume.copied === 'outdated' && { outdated: true }) };
 }
 
-/** What the Sentinel's file remembers (src/agent/program/know/sentinel-state.ts). */
+/** What the Sentinel's file remembers (src/programs/agent/observe/sentinel-state.ts). */
 export function stateOn({ sentinel, facts }: Volume, { servers }: World): SentinelState {
   const hadData = facts.has('had-data');
   if (sentinel === undefined) return { ...NO_STATE, hadData };

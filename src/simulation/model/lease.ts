@@ -5,7 +5,7 @@ import { publish } from './server-commands.js';
 const RENEWAL_BYTES = 60;
 
 /**
- * A master's lease, as an agent has its server keep it (src/agent/program/act/lease.ts): behind a WAIT that nothing ends but its time
+ * A master's lease, as an agent has its server keep it (src/programs/agent/act/lease.ts): behind a WAIT that nothing ends but its time
  * lies a command by which it refuses writes, and behind another the one that ends that. Both are gone with the agent's connection, or
  * when the server follows another.
  */

@@ -1,9 +1,9 @@
-import type { Result } from '../../agent/program/decide/known.js';
-import type { Line as DriversLine, End, LineEvents } from '../../agent/program/drive/line.js';
+import type { Result } from '../../programs/agent/decide/known.js';
+import type { Line as DriversLine, End, LineEvents } from '../../programs/agent/drive/line.js';
 import type { Agent } from './agent.js';
 import type { Process } from './process.js';
 
-/** As in a pod (src/agent/program/know/link.ts), ms. */
+/** As in a pod (src/programs/agent/observe/link.ts), ms. */
 const CONNECT_MS = 1000;
 
 /** Tells the agent: what is done there with the answer (`same`: it says what is known), or `false` for an error. */
@@ -143,7 +143,7 @@ function takeOut<T>(all: T[], one: T): boolean {
   return index >= 0;
 }
 
-/** As in a pod (src/agent/program/act/result-of.ts): `refused` was certainly not carried out. */
+/** As in a pod (src/programs/agent/act/result-of.ts): `refused` was certainly not carried out. */
 function resultOf(end: End): Result {
   if (end === 'answered' || end === 'same') return 'done';
   return end === 'silent' || end === 'closed' ? 'failed' : 'refused';

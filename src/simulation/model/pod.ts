@@ -1,6 +1,6 @@
-import type { Data, Plan, SentinelState } from '../../agent/program/decide/known.js';
-import type { Durable } from '../../agent/program/decide/memory.js';
-import type { Order } from '../../agent/program/decide/orders.js';
+import type { Data, Plan, SentinelState } from '../../programs/agent/decide/known.js';
+import type { Durable } from '../../programs/agent/decide/memory.js';
+import type { Order } from '../../programs/agent/decide/orders.js';
 import type { Agent } from './agent.js';
 import type { Timer } from './events.js';
 import { dataOn, NO_STATE, NOTHING, type RunDir, stateOn } from './found.js';

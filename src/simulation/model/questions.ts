@@ -1,14 +1,14 @@
-import type { MasterView } from '../../agent/program/decide/known.js';
-import { namesTheSame, saysTheSame } from '../../agent/program/decide/news.js';
-import type { SentinelState, ServerState } from '../../agent/program/drive/seen.js';
-import type { Confirmed } from '../../agent/program/drive/wire.js';
+import type { MasterView } from '../../programs/agent/decide/known.js';
+import { namesTheSame, saysTheSame } from '../../programs/agent/decide/news.js';
+import type { SentinelState, ServerState } from '../../programs/agent/drive/seen.js';
+import type { Confirmed } from '../../programs/agent/drive/wire.js';
 import type { Question } from './line.js';
 import type { Sentinel } from './sentinel.js';
 import { flagsOfReplicas, hasLinkedReplica, viewOf } from './sentinel-answers.js';
 import type { Server } from './server.js';
 import { infoOf, publish } from './server-commands.js';
 
-/** As in a pod (src/agent/program/know/servers.ts). */
+/** As in a pod (src/programs/agent/observe/servers.ts). */
 const CONFIRM_MS = 100;
 const CONFIRM_BYTES = 60;
 

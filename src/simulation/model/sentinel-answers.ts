@@ -1,5 +1,5 @@
-import type { Address, MasterView, Vote } from '../../agent/program/decide/known.js';
-import { REPORTED_MASTER } from '../../agent/program/decide/known.js';
+import type { Address, MasterView, Vote } from '../../programs/agent/decide/known.js';
+import { REPORTED_MASTER } from '../../programs/agent/decide/known.js';
 import type { Sentinel } from './sentinel.js';
 import { isMasterDown } from './sentinel-votes.js';
 

@@ -1,4 +1,4 @@
-import type { Address } from '../../agent/program/decide/known.js';
+import type { Address } from '../../programs/agent/decide/known.js';
 import type { Sentinel } from './sentinel.js';
 import type { Instance } from './sentinel-instance.js';
 

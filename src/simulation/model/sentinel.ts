@@ -1,4 +1,4 @@
-import type { Address } from '../../agent/program/decide/known.js';
+import type { Address } from '../../programs/agent/decide/known.js';
 import { Process } from './process.js';
 import { type FailoverState, selectReplica, stepFailover } from './sentinel-failover.js';
 import { takeInfo } from './sentinel-info.js';

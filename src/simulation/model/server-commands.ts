@@ -1,4 +1,4 @@
-import type { ServerInfo } from '../../agent/program/decide/known.js';
+import type { ServerInfo } from '../../programs/agent/decide/known.js';
 import type { Server } from './server.js';
 
 /** How a write was answered. */

@@ -1,4 +1,4 @@
-import type { Address, Position } from '../../agent/program/decide/known.js';
+import type { Address, Position } from '../../programs/agent/decide/known.js';
 import type { Timer } from './events.js';
 import { Feed } from './feed.js';
 import { type Branch, depthOf, type Place } from './history.js';

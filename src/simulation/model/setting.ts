@@ -1,5 +1,5 @@
-import type { Policy } from '../../agent/program/config/policy.js';
-import type { Plan } from '../../agent/program/decide/known.js';
+import type { Policy } from '../../programs/agent/config/policy.js';
+import type { Plan } from '../../programs/agent/decide/known.js';
 import type { Latency } from './network.js';
 import { Random } from './random.js';
 

@@ -1,10 +1,10 @@
-import type { Part, PasswordStepName } from '../../agent/program/decide/password.js';
-import type { SentinelCertificate } from '../../agent/program/decide/renewal.js';
-import type { StaleVotesKnown } from '../../agent/program/decide/stale-votes.js';
-import type { PasswordAnswer, PasswordHost } from '../../agent/program/drive/password.js';
-import type { RenewalHost } from '../../agent/program/drive/renewal.js';
-import type { StaleVotesHost } from '../../agent/program/drive/stale-votes.js';
-import type { AgentEvent } from '../../agent/program/events.js';
+import type { Part, PasswordStepName } from '../../programs/agent/decide/password.js';
+import type { SentinelCertificate } from '../../programs/agent/decide/renewal.js';
+import type { StaleVotesKnown } from '../../programs/agent/decide/stale-votes.js';
+import type { PasswordAnswer, PasswordHost } from '../../programs/agent/drive/password.js';
+import type { RenewalHost } from '../../programs/agent/drive/renewal.js';
+import type { StaleVotesHost } from '../../programs/agent/drive/stale-votes.js';
+import type { AgentEvent } from '../../programs/agent/events.js';
 import type { OutcomeKind } from '../../redis/outcome.js';
 import type { Agent } from './agent.js';
 import type { Line } from './line.js';

@@ -1,4 +1,4 @@
-import type { VolumeFact } from '../../agent/program/decide/orders.js';
+import type { VolumeFact } from '../../programs/agent/decide/orders.js';
 import { Branch, depthOf, type Place } from './history.js';
 import type { Random } from './random.js';
 

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { busyDownAfter, busyReplyMs, decideBusy } from '../../../src/agent/program/decide/busy.js';
-import type { BusyMemory } from '../../../src/agent/program/decide/memory.js';
+import { busyDownAfter, busyReplyMs, decideBusy } from '../../../src/programs/agent/decide/busy.js';
+import type { BusyMemory } from '../../../src/programs/agent/decide/memory.js';
 import { counter, Scene, type SceneProps } from './known.js';
 import { Play, playAgent } from './play.js';
 

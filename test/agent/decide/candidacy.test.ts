@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
-import { decideCandidacy, STAND_FOR_MS, type Standing } from '../../../src/agent/program/decide/candidacy.js';
-import type { Position } from '../../../src/agent/program/decide/known.js';
-import type { Durable } from '../../../src/agent/program/decide/memory.js';
-import { UNTOLD } from '../../../src/agent/program/decide/position.js';
+import { decideCandidacy, STAND_FOR_MS, type Standing } from '../../../src/programs/agent/decide/candidacy.js';
+import type { Position } from '../../../src/programs/agent/decide/known.js';
+import type { Durable } from '../../../src/programs/agent/decide/memory.js';
+import { UNTOLD } from '../../../src/programs/agent/decide/position.js';
 import { counter, EPOCH, NEVER_LET_IN, Scene, type SceneProps } from './known.js';
 import { Play, playAgent } from './play.js';
 

@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
-import { type Cared, decideCare } from '../../../src/agent/program/decide/care.js';
-import type { ServerInfo } from '../../../src/agent/program/decide/known.js';
-import type { Durable } from '../../../src/agent/program/decide/memory.js';
-import type { Order } from '../../../src/agent/program/decide/orders.js';
+import { type Cared, decideCare } from '../../../src/programs/agent/decide/care.js';
+import type { ServerInfo } from '../../../src/programs/agent/decide/known.js';
+import type { Durable } from '../../../src/programs/agent/decide/memory.js';
+import type { Order } from '../../../src/programs/agent/decide/orders.js';
 import { EPOCH, NEVER_LET_IN, ORPHAN, Scene, type SceneProps } from './known.js';
 import { Play } from './play.js';
 

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { decideCrash } from '../../../src/agent/program/decide/crash.js';
-import type { CrashMemory } from '../../../src/agent/program/decide/memory.js';
+import { decideCrash } from '../../../src/programs/agent/decide/crash.js';
+import type { CrashMemory } from '../../../src/programs/agent/decide/memory.js';
 import { counter, ORPHAN, Scene, type SceneProps } from './known.js';
 import { Play, playAgent } from './play.js';
 

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { type CutOff, decideCutOff } from '../../../src/agent/program/decide/cut-off.js';
-import type { Durable } from '../../../src/agent/program/decide/memory.js';
+import { type CutOff, decideCutOff } from '../../../src/programs/agent/decide/cut-off.js';
+import type { Durable } from '../../../src/programs/agent/decide/memory.js';
 import { OFFSET, ORPHAN, Scene } from './known.js';
 import { Play, playAgent } from './play.js';
 

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { decideDemotion } from '../../../src/agent/program/decide/demotion.js';
-import type { DemotionMemory } from '../../../src/agent/program/decide/memory.js';
+import { decideDemotion } from '../../../src/programs/agent/decide/demotion.js';
+import type { DemotionMemory } from '../../../src/programs/agent/decide/memory.js';
 import { ORPHAN, Scene } from './known.js';
 import { Play, playAgent } from './play.js';
 

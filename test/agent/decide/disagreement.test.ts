@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { decideDisagreement } from '../../../src/agent/program/decide/disagreement.js';
-import type { DisagreementMemory } from '../../../src/agent/program/decide/memory.js';
+import { decideDisagreement } from '../../../src/programs/agent/decide/disagreement.js';
+import type { DisagreementMemory } from '../../../src/programs/agent/decide/memory.js';
 import { counter, EPOCH, Scene, type SceneProps } from './known.js';
 import { Play, playAgent } from './play.js';
 

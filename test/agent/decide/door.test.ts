@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
-import { mayBeReached } from '../../../src/agent/program/decide/door.js';
-import type { Known } from '../../../src/agent/program/decide/known.js';
+import { mayBeReached } from '../../../src/programs/agent/decide/door.js';
+import type { Known } from '../../../src/programs/agent/decide/known.js';
 import { type Knowledge, knowing, ME, NOW, OTHER, REPLICA } from '../support/knowledge.js';
 
 const NAMED_OTHER: Knowledge['named'] = [

@@ -1,5 +1,5 @@
-import { type ElectionStep, newElection, stepElection } from '../../../src/agent/program/decide/election.js';
-import type { Election } from '../../../src/agent/program/decide/memory.js';
+import { type ElectionStep, newElection, stepElection } from '../../../src/programs/agent/decide/election.js';
+import type { Election } from '../../../src/programs/agent/decide/memory.js';
 import { counter, type Scene } from './known.js';
 import { Play } from './play.js';
 

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { decideFence, type Fenced } from '../../../src/agent/program/decide/fence.js';
-import type { Durable } from '../../../src/agent/program/decide/memory.js';
+import { decideFence, type Fenced } from '../../../src/programs/agent/decide/fence.js';
+import type { Durable } from '../../../src/programs/agent/decide/memory.js';
 import { EPOCH, OFFSET, Scene, type SceneProps } from './known.js';
 import { Play, playAgent } from './play.js';
 

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
-import { decideHandOver } from '../../../src/agent/program/decide/hand-over.js';
-import type { HandOverMemory } from '../../../src/agent/program/decide/hand-over-memory.js';
-import type { Order } from '../../../src/agent/program/decide/orders.js';
+import { decideHandOver } from '../../../src/programs/agent/decide/hand-over.js';
+import type { HandOverMemory } from '../../../src/programs/agent/decide/hand-over-memory.js';
+import type { Order } from '../../../src/programs/agent/decide/orders.js';
 import { isReleased, play, promotions, untilOver } from './handing-over.js';
 import { counter, ORPHAN, Scene } from './known.js';
 import { type Play, playAgent } from './play.js';

@@ -1,6 +1,6 @@
-import { decideHandOver } from '../../../src/agent/program/decide/hand-over.js';
-import type { HandOverMemory } from '../../../src/agent/program/decide/hand-over-memory.js';
-import type { Order } from '../../../src/agent/program/decide/orders.js';
+import { decideHandOver } from '../../../src/programs/agent/decide/hand-over.js';
+import type { HandOverMemory } from '../../../src/programs/agent/decide/hand-over-memory.js';
+import type { Order } from '../../../src/programs/agent/decide/orders.js';
 import { counter, type Scene } from './known.js';
 import { Play } from './play.js';
 

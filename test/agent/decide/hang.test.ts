@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { DEAD_MS, decideHang } from '../../../src/agent/program/decide/hang.js';
-import type { HangMemory } from '../../../src/agent/program/decide/memory.js';
+import { DEAD_MS, decideHang } from '../../../src/programs/agent/decide/hang.js';
+import type { HangMemory } from '../../../src/programs/agent/decide/memory.js';
 import { Scene, type SceneProps } from './known.js';
 import { Play, playAgent } from './play.js';
 

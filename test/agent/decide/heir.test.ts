@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { bestHeir, type Heir } from '../../../src/agent/program/decide/heir.js';
-import type { ServerInfo } from '../../../src/agent/program/decide/known.js';
+import { bestHeir, type Heir } from '../../../src/programs/agent/decide/heir.js';
+import type { ServerInfo } from '../../../src/programs/agent/decide/known.js';
 import { type Mute, ORPHAN, Scene } from './known.js';
 
 interface Case {

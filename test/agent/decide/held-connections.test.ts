@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
-import { heldSentinels } from '../../../src/agent/program/act/held-clients.js';
-import type { HandOverMemory } from '../../../src/agent/program/decide/hand-over-memory.js';
-import { decideHeldConnections } from '../../../src/agent/program/decide/held-connections.js';
-import type { HeldConnectionsMemory } from '../../../src/agent/program/decide/memory.js';
+import { heldSentinels } from '../../../src/programs/agent/act/held-clients.js';
+import type { HandOverMemory } from '../../../src/programs/agent/decide/hand-over-memory.js';
+import { decideHeldConnections } from '../../../src/programs/agent/decide/held-connections.js';
+import type { HeldConnectionsMemory } from '../../../src/programs/agent/decide/memory.js';
 import { Scene, type SceneProps } from './known.js';
 
 /** When held connections were closed, ms after the first decision, in so many ms, looked at every 100 ms. */

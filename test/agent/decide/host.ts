@@ -1,9 +1,9 @@
-import { Clock } from '../../../src/agent/program/clock.js';
-import type { Known } from '../../../src/agent/program/decide/known.js';
-import type { Order } from '../../../src/agent/program/decide/orders.js';
-import { type Decide, Driver, type Host, type MutableKnown } from '../../../src/agent/program/drive/driver.js';
-import { LOOK_AT_FILES_MS } from '../../../src/agent/program/drive/rhythm.js';
-import type { AgentEvent } from '../../../src/agent/program/events.js';
+import { Clock } from '../../../src/programs/agent/clock.js';
+import type { Known } from '../../../src/programs/agent/decide/known.js';
+import type { Order } from '../../../src/programs/agent/decide/orders.js';
+import { type Decide, Driver, type Host, type MutableKnown } from '../../../src/programs/agent/drive/driver.js';
+import { LOOK_AT_FILES_MS } from '../../../src/programs/agent/drive/rhythm.js';
+import type { AgentEvent } from '../../../src/programs/agent/events.js';
 import type { Question } from './line.js';
 import { WorldWire } from './wire.js';
 import type { World } from './world.js';

@@ -1,7 +1,7 @@
-import type { Address, Known, Vote } from '../../../src/agent/program/decide/known.js';
-import type { Driver } from '../../../src/agent/program/drive/driver.js';
-import type { Peer } from '../../../src/agent/program/drive/peer.js';
-import type { Results } from '../../../src/agent/program/drive/results.js';
+import type { Address, Known, Vote } from '../../../src/programs/agent/decide/known.js';
+import type { Driver } from '../../../src/programs/agent/drive/driver.js';
+import type { Peer } from '../../../src/programs/agent/drive/peer.js';
+import type { Results } from '../../../src/programs/agent/drive/results.js';
 import { WorldHost } from './host.js';
 import type { Question } from './line.js';
 import { type SceneProps, World } from './world.js';

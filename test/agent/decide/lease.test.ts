@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { decideLease, LEASE_MS } from '../../../src/agent/program/decide/lease.js';
-import type { LeaseMemory } from '../../../src/agent/program/decide/memory.js';
+import { decideLease, LEASE_MS } from '../../../src/programs/agent/decide/lease.js';
+import type { LeaseMemory } from '../../../src/programs/agent/decide/memory.js';
 import { counter, Scene, type SceneProps } from './known.js';
 import { Play, playAgent } from './play.js';
 

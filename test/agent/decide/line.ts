@@ -1,8 +1,8 @@
-import type { Address } from '../../../src/agent/program/decide/known.js';
-import type { End, Line, LineEvents } from '../../../src/agent/program/drive/line.js';
+import type { Address } from '../../../src/programs/agent/decide/known.js';
+import type { End, Line, LineEvents } from '../../../src/programs/agent/drive/line.js';
 import type { World } from './world.js';
 
-/** As in a pod (src/agent/program/know/link.ts), ms. */
+/** As in a pod (src/programs/agent/observe/link.ts), ms. */
 const CONNECT_MS = 1000;
 
 export interface Question {

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import type { Known, MasterView, SentinelSeen } from '../../../src/agent/program/decide/known.js';
-import { masterOfSentinels } from '../../../src/agent/program/decide/views.js';
+import type { Known, MasterView, SentinelSeen } from '../../../src/programs/agent/decide/known.js';
+import { masterOfSentinels } from '../../../src/programs/agent/decide/views.js';
 
 type Said = Pick<MasterView, 'master' | 'epoch' | 'failoverInProgress'>;
 

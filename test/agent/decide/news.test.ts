@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import type { MasterView, ServerInfo } from '../../../src/agent/program/decide/known.js';
-import { isAtEase, namesTheSame, saysTheSame } from '../../../src/agent/program/decide/news.js';
+import type { MasterView, ServerInfo } from '../../../src/programs/agent/decide/known.js';
+import { isAtEase, namesTheSame, saysTheSame } from '../../../src/programs/agent/decide/news.js';
 import { follower, master, replica } from './known.js';
 
 const REPORTS = { ...follower, address: 's1' };

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import type { NodeLossMemory } from '../../../src/agent/program/decide/memory.js';
-import { decideNodeLoss } from '../../../src/agent/program/decide/node-loss.js';
+import type { NodeLossMemory } from '../../../src/programs/agent/decide/memory.js';
+import { decideNodeLoss } from '../../../src/programs/agent/decide/node-loss.js';
 import { counter, Scene, type SceneProps } from './known.js';
 import { Play } from './play.js';
 

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import type { OtherSideMemory } from '../../../src/agent/program/decide/memory.js';
-import { decideOtherSide } from '../../../src/agent/program/decide/other-side.js';
+import type { OtherSideMemory } from '../../../src/programs/agent/decide/memory.js';
+import { decideOtherSide } from '../../../src/programs/agent/decide/other-side.js';
 import { Scene, type SceneProps } from './known.js';
 import { Play, playAgent } from './play.js';
 

@@ -5,8 +5,8 @@ import {
   type PasswordKnown,
   type PasswordMemory,
   type Survey,
-} from '../../../src/agent/program/decide/password.js';
-import { lineOf } from '../../../src/agent/program/events.js';
+} from '../../../src/programs/agent/decide/password.js';
+import { lineOf } from '../../../src/programs/agent/events.js';
 
 const OLD = 's3cret-1';
 const NEW = 's3cret-2';

@@ -1,8 +1,8 @@
-import { type Decision, decide, newMemory } from '../../../src/agent/program/decide/agent.js';
-import type { Known, Vote } from '../../../src/agent/program/decide/known.js';
-import type { Durable, Memory } from '../../../src/agent/program/decide/memory.js';
-import type { Needs, Order, Step } from '../../../src/agent/program/decide/orders.js';
-import { lineOf } from '../../../src/agent/program/events.js';
+import { type Decision, decide, newMemory } from '../../../src/programs/agent/decide/agent.js';
+import type { Known, Vote } from '../../../src/programs/agent/decide/known.js';
+import type { Durable, Memory } from '../../../src/programs/agent/decide/memory.js';
+import type { Needs, Order, Step } from '../../../src/programs/agent/decide/orders.js';
+import { lineOf } from '../../../src/programs/agent/events.js';
 import type { Player } from './host.js';
 import type { Scene } from './known.js';
 

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
-import type { Vote } from '../../../src/agent/program/decide/known.js';
-import type { ProclamationMemory } from '../../../src/agent/program/decide/memory.js';
-import { decideProclamation } from '../../../src/agent/program/decide/proclamation.js';
+import type { Vote } from '../../../src/programs/agent/decide/known.js';
+import type { ProclamationMemory } from '../../../src/programs/agent/decide/memory.js';
+import { decideProclamation } from '../../../src/programs/agent/decide/proclamation.js';
 import { counter, Scene, type SceneProps } from './known.js';
 import { Play, playAgent } from './play.js';
 

@@ -6,7 +6,7 @@ import {
   type RenewalKnown,
   type RenewalMemory,
   type SentinelCertificate,
-} from '../../../src/agent/program/decide/renewal.js';
+} from '../../../src/programs/agent/decide/renewal.js';
 
 const OLD = 'a'.repeat(16);
 const NEW = 'b'.repeat(16);

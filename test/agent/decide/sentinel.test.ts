@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { newMemory } from '../../../src/agent/program/decide/memory.js';
-import { decideSentinel, type Watched } from '../../../src/agent/program/decide/sentinel.js';
+import { newMemory } from '../../../src/programs/agent/decide/memory.js';
+import { decideSentinel, type Watched } from '../../../src/programs/agent/decide/sentinel.js';
 import { Scene, type SceneProps } from './known.js';
 import { Play, playAgent } from './play.js';
 

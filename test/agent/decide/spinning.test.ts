@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
-import { newMemory, type SpinningMemory } from '../../../src/agent/program/decide/memory.js';
-import { decideSpinning } from '../../../src/agent/program/decide/spinning.js';
-import { lineOf } from '../../../src/agent/program/events.js';
+import { newMemory, type SpinningMemory } from '../../../src/programs/agent/decide/memory.js';
+import { decideSpinning } from '../../../src/programs/agent/decide/spinning.js';
+import { lineOf } from '../../../src/programs/agent/events.js';
 import { Scene, type SceneProps } from './known.js';
 
 /** When links were made again, s after the first look; each look finds that share of a processor. */

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { decideStaleRole, type StaleRoleMemory } from '../../../src/agent/program/decide/stale-role.js';
+import { decideStaleRole, type StaleRoleMemory } from '../../../src/programs/agent/decide/stale-role.js';
 import { Scene } from './known.js';
 import { Play } from './play.js';
 

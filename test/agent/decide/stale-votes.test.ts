@@ -4,8 +4,8 @@ import {
   STALE_VOTES_LOOK_MS,
   type StaleVotesKnown,
   type StaleVotesMemory,
-} from '../../../src/agent/program/decide/stale-votes.js';
-import { lineOf } from '../../../src/agent/program/events.js';
+} from '../../../src/programs/agent/decide/stale-votes.js';
+import { lineOf } from '../../../src/programs/agent/events.js';
 
 const UP = ['sentinel'];
 const COUNTED = ['sentinel', 'master_down'];

@@ -1,8 +1,8 @@
 import { beforeEach, describe, expect, it } from 'vitest';
-import type { ServerInfo } from '../../../src/agent/program/decide/known.js';
-import type { Memory } from '../../../src/agent/program/decide/memory.js';
-import type { Order } from '../../../src/agent/program/decide/orders.js';
-import { decideStart, type Started } from '../../../src/agent/program/decide/start.js';
+import type { ServerInfo } from '../../../src/programs/agent/decide/known.js';
+import type { Memory } from '../../../src/programs/agent/decide/memory.js';
+import type { Order } from '../../../src/programs/agent/decide/orders.js';
+import { decideStart, type Started } from '../../../src/programs/agent/decide/start.js';
 import { counter, type Mute, ORPHAN, Scene, type SceneProps } from './known.js';
 import { Play, playAgent } from './play.js';
 

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
-import { busyDownAfter } from '../../../src/agent/program/decide/busy.js';
-import type { StuckMemory } from '../../../src/agent/program/decide/memory.js';
-import { decideStuck } from '../../../src/agent/program/decide/stuck.js';
+import { busyDownAfter } from '../../../src/programs/agent/decide/busy.js';
+import type { StuckMemory } from '../../../src/programs/agent/decide/memory.js';
+import { decideStuck } from '../../../src/programs/agent/decide/stuck.js';
 import { NEVER_LET_IN, ORPHAN, Scene } from './known.js';
 import { Play } from './play.js';
 

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
-import type { ServerInfo } from '../../../src/agent/program/decide/known.js';
-import type { TakeoverMemory } from '../../../src/agent/program/decide/memory.js';
-import { decideTakeover } from '../../../src/agent/program/decide/takeover.js';
+import type { ServerInfo } from '../../../src/programs/agent/decide/known.js';
+import type { TakeoverMemory } from '../../../src/programs/agent/decide/memory.js';
+import { decideTakeover } from '../../../src/programs/agent/decide/takeover.js';
 import { counter, type Mute, OFFSET, ORPHAN, Scene, type SceneProps } from './known.js';
 import { Play, playAgent } from './play.js';
 

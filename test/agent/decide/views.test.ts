@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import type { MasterView } from '../../../src/agent/program/decide/known.js';
-import { isSilent, majority, masterOfSentinels } from '../../../src/agent/program/decide/views.js';
+import type { MasterView } from '../../../src/programs/agent/decide/known.js';
+import { isSilent, majority, masterOfSentinels } from '../../../src/programs/agent/decide/views.js';
 import { type Mute, Scene } from './known.js';
 
 type Said = Partial<MasterView> | Mute;

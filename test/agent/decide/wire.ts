@@ -1,8 +1,8 @@
-import type { Address } from '../../../src/agent/program/decide/known.js';
-import { namesTheSame, saysTheSame } from '../../../src/agent/program/decide/news.js';
-import type { LineEvents } from '../../../src/agent/program/drive/line.js';
-import type { SentinelState, ServerState } from '../../../src/agent/program/drive/seen.js';
-import type { Confirmed, Purpose, Wire } from '../../../src/agent/program/drive/wire.js';
+import type { Address } from '../../../src/programs/agent/decide/known.js';
+import { namesTheSame, saysTheSame } from '../../../src/programs/agent/decide/news.js';
+import type { LineEvents } from '../../../src/programs/agent/drive/line.js';
+import type { SentinelState, ServerState } from '../../../src/programs/agent/drive/seen.js';
+import type { Confirmed, Purpose, Wire } from '../../../src/programs/agent/drive/wire.js';
 import { type Question, WorldLine } from './line.js';
 import type { World } from './world.js';
 

@@ -9,7 +9,7 @@ import type {
   Position,
   SentinelState,
   ServerInfo,
-} from '../../../src/agent/program/decide/known.js';
+} from '../../../src/programs/agent/decide/known.js';
 
 /** How one does not answer. */
 export type Mute = Exclude<Contact, 'answered' | 'unknown'>;

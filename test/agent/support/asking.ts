@@ -1,9 +1,9 @@
 import { onTestFinished } from 'vitest';
-import type { Address } from '../../../src/agent/program/decide/known.js';
-import type { Needs } from '../../../src/agent/program/decide/orders.js';
-import { Peers } from '../../../src/agent/program/drive/peers.js';
-import { Results } from '../../../src/agent/program/drive/results.js';
-import { SocketWire } from '../../../src/agent/program/know/wire.js';
+import type { Address } from '../../../src/programs/agent/decide/known.js';
+import type { Needs } from '../../../src/programs/agent/decide/orders.js';
+import { Peers } from '../../../src/programs/agent/drive/peers.js';
+import { Results } from '../../../src/programs/agent/drive/results.js';
+import { SocketWire } from '../../../src/programs/agent/observe/wire.js';
 import type { TestContext } from './test-context.js';
 
 /** Asks real servers and Sentinels for what is needed again and again, as the driver does, until the test is over. */

@@ -1,8 +1,8 @@
-import { readSettings } from '../../../src/agent/program/config/agent-settings.js';
-import type { Known, MasterView, ServerInfo } from '../../../src/agent/program/decide/known.js';
-import { type Memory, newMemory } from '../../../src/agent/program/decide/memory.js';
-import { NO_DATA } from '../../../src/agent/program/decide/position.js';
-import { planOf } from '../../../src/agent/program/know/plan.js';
+import { readSettings } from '../../../src/programs/agent/config/agent-settings.js';
+import type { Known, MasterView, ServerInfo } from '../../../src/programs/agent/decide/known.js';
+import { type Memory, newMemory } from '../../../src/programs/agent/decide/memory.js';
+import { NO_DATA } from '../../../src/programs/agent/decide/position.js';
+import { planOf } from '../../../src/programs/agent/observe/plan.js';
 import { environment } from './environment.js';
 
 export const ADDRESSES = ['10.0.0.1', '10.0.0.2', '10.0.0.3'];

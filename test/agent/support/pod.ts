@@ -1,7 +1,7 @@
 import { type ChildProcess, spawn } from 'node:child_process';
 import { appendFileSync, existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import program from 'program:agent/program/main.ts';
+import program from 'program:programs/agent/main.ts';
 import { onTestFinished } from 'vitest';
 import handOver from '../../../src/agent/scripts/hand-over.sh';
 import launch from '../../../src/agent/scripts/launch.sh';

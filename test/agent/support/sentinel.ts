@@ -1,7 +1,7 @@
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { admission } from '../../../src/agent/program/render/admission.js';
-import { identity, sentinelConf } from '../../../src/agent/program/render/sentinel-conf.js';
+import { admission } from '../../../src/programs/agent/render/admission.js';
+import { identity, sentinelConf } from '../../../src/programs/agent/render/sentinel-conf.js';
 import { freshAddress } from './addresses.js';
 import { type EngineServer, PASSWORD, PORT, startServer, temporary } from './engine.js';
 

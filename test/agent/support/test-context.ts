@@ -1,11 +1,11 @@
-import type { AgentContext } from '../../../src/agent/program/agent-context.js';
-import { Accounts } from '../../../src/agent/program/auth/accounts.js';
-import { Passwords } from '../../../src/agent/program/auth/passwords.js';
-import { Clock } from '../../../src/agent/program/clock.js';
-import { readSettings } from '../../../src/agent/program/config/agent-settings.js';
-import { lineOf } from '../../../src/agent/program/events.js';
-import { planOf } from '../../../src/agent/program/know/plan.js';
-import { SAME_NAMES } from '../../../src/agent/program/tls/member-names.js';
+import type { AgentContext } from '../../../src/programs/agent/agent-context.js';
+import { Accounts } from '../../../src/programs/agent/auth/accounts.js';
+import { Passwords } from '../../../src/programs/agent/auth/passwords.js';
+import { Clock } from '../../../src/programs/agent/clock.js';
+import { readSettings } from '../../../src/programs/agent/config/agent-settings.js';
+import { lineOf } from '../../../src/programs/agent/events.js';
+import { planOf } from '../../../src/programs/agent/observe/plan.js';
+import { SAME_NAMES } from '../../../src/programs/agent/tls/member-names.js';
 import { PASSWORD, temporary } from './engine.js';
 import { environment } from './environment.js';
 

@@ -1,5 +1,5 @@
-import type { MasterView, ServerInfo } from '../../../src/agent/program/decide/known.js';
 import type { AgentStatus, Observation, PodSeen } from '../../../src/cli/status/observe.js';
+import type { MasterView, ServerInfo } from '../../../src/programs/agent/decide/known.js';
 
 export const ADDRESSES = ['10.0.0.1', '10.0.0.2', '10.0.0.3'];
 const NOW = 100_000;

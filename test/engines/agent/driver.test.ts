@@ -1,8 +1,8 @@
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
-import { Agent } from '../../../src/agent/program/agent.js';
-import { Waiting } from '../../../src/agent/program/report/log.js';
+import { Agent } from '../../../src/programs/agent/agent.js';
+import { Waiting } from '../../../src/programs/agent/report/log.js';
 import { freshAddress } from '../../agent/support/addresses.js';
 import { PASSWORD, PORT, startServer } from '../../agent/support/engine.js';
 import { startSentinels } from '../../agent/support/sentinel.js';

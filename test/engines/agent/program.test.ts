@@ -2,7 +2,7 @@ import { spawnSync } from 'node:child_process';
 import { existsSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
-import type { Remembered } from '../../../src/agent/program/state-file.js';
+import type { Remembered } from '../../../src/programs/agent/state-file.js';
 import { PASSWORD } from '../../agent/support/engine.js';
 import { makePods, type Pod, type PodsOptions } from '../../agent/support/pod.js';
 import { sleep, until } from '../../agent/support/wait.js';

@@ -1,10 +1,10 @@
 import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
-import { admission } from '../../../src/agent/program/render/admission.js';
-import { parsePosition, redisConf } from '../../../src/agent/program/render/redis-conf.js';
-import { identity, readSentinelConf, sentinelConf } from '../../../src/agent/program/render/sentinel-conf.js';
-import type { TlsConfig } from '../../../src/agent/program/tls/trust.js';
+import { admission } from '../../../src/programs/agent/render/admission.js';
+import { parsePosition, redisConf } from '../../../src/programs/agent/render/redis-conf.js';
+import { identity, readSentinelConf, sentinelConf } from '../../../src/programs/agent/render/sentinel-conf.js';
+import type { TlsConfig } from '../../../src/programs/agent/tls/trust.js';
 import { ask } from '../../../src/redis/connection.js';
 import { fieldsOf } from '../../../src/redis/sentinel.js';
 import { freshAddress } from '../../agent/support/addresses.js';

@@ -1,7 +1,7 @@
 import { describe, expect, it, onTestFinished } from 'vitest';
-import { SentinelOrders } from '../../../src/agent/program/act/sentinel-orders.js';
-import type { Needs } from '../../../src/agent/program/decide/orders.js';
-import { sentinelEvents } from '../../../src/agent/program/know/subscription.js';
+import { SentinelOrders } from '../../../src/programs/agent/act/sentinel-orders.js';
+import type { Needs } from '../../../src/programs/agent/decide/orders.js';
+import { sentinelEvents } from '../../../src/programs/agent/observe/subscription.js';
 import { fieldsOf } from '../../../src/redis/sentinel.js';
 import { freshAddress } from '../../agent/support/addresses.js';
 import { asking, known } from '../../agent/support/asking.js';

@@ -1,8 +1,8 @@
 import { connect, createServer } from 'node:net';
 import { describe, expect, it, onTestFinished } from 'vitest';
-import type { EngineProcess } from '../../../src/agent/program/decide/known.js';
-import type { Needs } from '../../../src/agent/program/decide/orders.js';
-import { CONFIRM_CHANNEL } from '../../../src/agent/program/know/servers.js';
+import type { EngineProcess } from '../../../src/programs/agent/decide/known.js';
+import type { Needs } from '../../../src/programs/agent/decide/orders.js';
+import { CONFIRM_CHANNEL } from '../../../src/programs/agent/observe/servers.js';
 import { Connection } from '../../../src/redis/connection.js';
 import { freshAddress } from '../../agent/support/addresses.js';
 import { asking, known } from '../../agent/support/asking.js';

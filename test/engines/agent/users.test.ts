@@ -1,7 +1,7 @@
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
-import { hashOf } from '../../../src/agent/program/auth/accounts.js';
+import { hashOf } from '../../../src/programs/agent/auth/accounts.js';
 import { Connection } from '../../../src/redis/connection.js';
 import { type RightsProps, serverUsers } from '../../../src/topology/rights.js';
 import { freshAddress } from '../../agent/support/addresses.js';

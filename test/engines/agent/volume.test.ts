@@ -13,9 +13,9 @@ import {
 } from 'node:fs';
 import { basename, join } from 'node:path';
 import { describe, expect, it } from 'vitest';
-import { VolumeFacts } from '../../../src/agent/program/act/volume-facts.js';
-import { MARK_KEY } from '../../../src/agent/program/know/append-only.js';
-import { Volume } from '../../../src/agent/program/know/volume.js';
+import { VolumeFacts } from '../../../src/programs/agent/act/volume-facts.js';
+import { MARK_KEY } from '../../../src/programs/agent/observe/append-only.js';
+import { Volume } from '../../../src/programs/agent/observe/volume.js';
 import { encode } from '../../../src/redis/connection.js';
 import { hasEngine, type ServerOptions, startServer, temporary } from '../../agent/support/engine.js';
 import { until } from '../../agent/support/wait.js';

@@ -1,7 +1,7 @@
 import { once } from 'node:events';
 import { createServer, type Server, type Socket } from 'node:net';
 import { onTestFinished } from 'vitest';
-import type { Role } from '../../../src/agent/program/report/role-feed.js';
+import type { Role } from '../../../src/programs/agent/report/role-feed.js';
 
 /** A pod's address at which something answers as a server would, and says what a test has its agent say. */
 export class FakePod {

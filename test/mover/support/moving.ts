@@ -1,8 +1,8 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import { onTestFinished } from 'vitest';
-import { Mover } from '../../../src/mover/program/mover.js';
-import { Side } from '../../../src/mover/program/side.js';
-import type { State } from '../../../src/mover/program/state.js';
+import { Mover } from '../../../src/programs/mover/mover.js';
+import { Side } from '../../../src/programs/mover/side.js';
+import type { State } from '../../../src/programs/mover/state.js';
 import type { Endpoint } from '../../../src/redis/endpoint.js';
 import { PlainServer, type Program } from './plain-server.js';
 

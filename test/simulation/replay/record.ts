@@ -1,9 +1,9 @@
-import { Clock } from '../../../src/agent/program/clock.js';
-import { type Decision, decide } from '../../../src/agent/program/decide/agent.js';
-import type { Known, Vote } from '../../../src/agent/program/decide/known.js';
-import { Driver, type DriverProps, type Host } from '../../../src/agent/program/drive/driver.js';
-import type { End, Line, LineEvents } from '../../../src/agent/program/drive/line.js';
-import type { Confirmed, Wire } from '../../../src/agent/program/drive/wire.js';
+import { Clock } from '../../../src/programs/agent/clock.js';
+import { type Decision, decide } from '../../../src/programs/agent/decide/agent.js';
+import type { Known, Vote } from '../../../src/programs/agent/decide/known.js';
+import { Driver, type DriverProps, type Host } from '../../../src/programs/agent/drive/driver.js';
+import type { End, Line, LineEvents } from '../../../src/programs/agent/drive/line.js';
+import type { Confirmed, Wire } from '../../../src/programs/agent/drive/wire.js';
 import type { Question } from '../../../src/simulation/model/line.js';
 import type { Choice } from '../../../src/simulation/model/setting.js';
 import { runSeed } from '../../../src/simulation/schedules/run.js';

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
-import type { AgentContext } from '../../../src/agent/program/agent-context.js';
-import { SocketWire } from '../../../src/agent/program/know/wire.js';
+import type { AgentContext } from '../../../src/programs/agent/agent-context.js';
+import { SocketWire } from '../../../src/programs/agent/observe/wire.js';
 import type { Choice } from '../../../src/simulation/model/setting.js';
 import { testContext } from '../../agent/support/test-context.js';
 import { share } from '../../support/long.js';

@@ -1,9 +1,9 @@
-import { Clock } from '../../../src/agent/program/clock.js';
-import { decide } from '../../../src/agent/program/decide/agent.js';
-import { Driver, type Host } from '../../../src/agent/program/drive/driver.js';
-import type { End, Line, LineEvents } from '../../../src/agent/program/drive/line.js';
-import type { Wire } from '../../../src/agent/program/drive/wire.js';
-import type { Question } from '../../../src/agent/program/know/resp-line.js';
+import { Clock } from '../../../src/programs/agent/clock.js';
+import { decide } from '../../../src/programs/agent/decide/agent.js';
+import { Driver, type Host } from '../../../src/programs/agent/drive/driver.js';
+import type { End, Line, LineEvents } from '../../../src/programs/agent/drive/line.js';
+import type { Wire } from '../../../src/programs/agent/drive/wire.js';
+import type { Question } from '../../../src/programs/agent/observe/resp-line.js';
 import { essenceOf, type Looked, type Recording } from './record.js';
 import { replyTo, type Said } from './replies.js';
 import { Player } from './tape.js';

@@ -4,8 +4,8 @@ import {
   REPORTED_MASTER,
   type SentinelSeen,
   type ServerInfo,
-} from '../../../src/agent/program/decide/known.js';
-import { positionText } from '../../../src/agent/program/render/redis-conf.js';
+} from '../../../src/programs/agent/decide/known.js';
+import { positionText } from '../../../src/programs/agent/render/redis-conf.js';
 import type { Reply } from '../../../src/redis/outcome.js';
 
 /** What a simulated server or Sentinel has answered. */

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { decide } from '../../../src/agent/program/decide/agent.js';
-import type { Decide } from '../../../src/agent/program/drive/driver.js';
+import { decide } from '../../../src/programs/agent/decide/agent.js';
+import type { Decide } from '../../../src/programs/agent/drive/driver.js';
 import type { Fault } from '../../../src/simulation/schedules/faults.js';
 import { type RunOptions, runSeed } from '../../../src/simulation/schedules/run.js';
 import { SimulatedTopology } from '../support/simulated-topology.js';

@@ -1,0 +1,71 @@
+import { sentinelPeers, viewOf } from '../../../redis/sentinel.js';
+import type { AgentContext } from '../agent-context.js';
+import type { Plan } from '../decide/known.js';
+import type { StaleVotesKnown } from '../decide/stale-votes.js';
+import { StaleVotesDriver, type StaleVotesHost } from '../drive/stale-votes.js';
+import type { AgentEvent } from '../events.js';
+import type { Sentinels } from '../observe/sentinels.js';
+
+const ASK_MS = 1000;
+
+/** The own Sentinel of a pod, and whose votes it counts. */
+export class StaleVotes implements StaleVotesHost {
+  private readonly driver = new StaleVotesDriver(this);
+
+  /** @param runs whether the Sentinel of this pod does */
+  constructor(
+    private readonly context: AgentContext,
+    private readonly sentinels: Sentinels,
+    private readonly runs: () => boolean,
+    readonly endSentinel: () => void,
+  ) {}
+
+  /** For /status. */
+  get why(): string {
+    return this.driver.why;
+  }
+
+  /** @returns when to look at it again */
+  tick(now: number): number {
+    return this.driver.tick(now);
+  }
+
+  // What the driver asks of its host.
+
+  get plan(): Plan {
+    return this.context.plan;
+  }
+
+  get sentinelRuns(): boolean {
+    return this.runs();
+  }
+
+  now(): number {
+    return this.context.clock.now();
+  }
+
+  say(event: AgentEvent): void {
+    this.context.say(event);
+  }
+
+  askVotes(done: (seen: Pick<StaleVotesKnown, 'isCalm' | 'others'>) => void): void {
+    const { plan, settings } = this.context;
+    const link = this.sentinels.link(plan.nearest);
+    let isCalm = false;
+    link?.ask(
+      ['SENTINEL', 'MASTER', settings.masterName],
+      (outcome) => {
+        isCalm = outcome.kind === 'reply' && viewOf(outcome.reply).master.flags.join(',') === 'master';
+      },
+      ASK_MS,
+    );
+    link?.ask(
+      ['SENTINEL', 'SENTINELS', settings.masterName],
+      (outcome) => {
+        const peers = outcome.kind === 'reply' ? sentinelPeers(outcome.reply) : [];
+        done({ isCalm, others: peers.map(({ flags }) => flags) });
+      },
+      ASK_MS,
+    );
+  }
+}

@@ -1,0 +1,229 @@
+import { existsSync, type FSWatcher, watch } from 'node:fs';
+import { join } from 'node:path';
+import { Actor } from './act/actor.js';
+import { Engines } from './act/engines.js';
+import { SentinelOrders } from './act/sentinel-orders.js';
+import { StaleVotes } from './act/stale-votes.js';
+import { VolumeFacts } from './act/volume-facts.js';
+import type { AgentContext } from './agent-context.js';
+import { ExporterPasswords } from './auth/exporter.js';
+import { ListedChange } from './auth/listed-change.js';
+import { PasswordChange, passwordChanges } from './auth/password-change.js';
+import type { Decision } from './decide/agent.js';
+import { mayBeReached } from './decide/door.js';
+import type { Known } from './decide/known.js';
+import type { Durable, Memory } from './decide/memory.js';
+import type { Order } from './decide/orders.js';
+import { freshInfo } from './decide/views.js';
+import { Driver, type Host, type MutableKnown } from './drive/driver.js';
+import { LOOK_AT_FILES_MS, Rhythm } from './drive/rhythm.js';
+import type { AgentEvent } from './events.js';
+import { Lifecycle } from './lifecycle.js';
+import { Clocks } from './observe/clock-skew.js';
+import { MemoryLimit } from './observe/memory-limit.js';
+import type { Question } from './observe/resp-line.js';
+import { leaseEvents, sentinelEvents } from './observe/subscription.js';
+import { SocketWire } from './observe/wire.js';
+import { Counters } from './report/counters.js';
+import type { Waiting } from './report/log.js';
+import { Renewal } from './tls/renewal.js';
+
+/** Each proxy asks several times a second; longer ago there is none any more, ms. */
+const PROXY_FRESH_MS = 2000;
+/** What the own server said longer ago is not taken for what it is, ms: it is asked once a second. */
+const FRESH_MS = 5000;
+
+/** Something that is looked at again and again. */
+interface Chore {
+  /** @returns when to look at it again */
+  tick(now: number): number;
+}
+
+/** The driver's host in a pod: files, containers, sockets and timers. */
+export class Agent implements Host {
+  readonly clock: AgentContext['clock'];
+  readonly counters = new Counters();
+  /** One for each Secret. */
+  readonly passwordChanges: readonly PasswordChange[];
+  /** Absent: there is no TLS. */
+  readonly renewal?: Renewal;
+  /** Absent: there is no Sentinel in this pod, or one of Redis, which forgets such votes by itself. */
+  readonly staleVotes?: StaleVotes;
+  /** Absent: there is no server in this pod. */
+  readonly clocks?: Clocks;
+  /** Likewise. */
+  readonly memoryLimit?: MemoryLimit;
+  /** Absent: there are no users. */
+  readonly listedChange?: ListedChange;
+  /** When decisions were last taken, in real ms. */
+  decidedAt = -Infinity;
+  private readonly driver: Driver<Question>;
+  private readonly wire: SocketWire;
+  private readonly lifecycle: Lifecycle;
+  private readonly actor: Actor;
+  private readonly chores: readonly Chore[];
+  private readonly files = new Rhythm(LOOK_AT_FILES_MS);
+  private proxyAskedAt = -Infinity;
+  private stalledAt?: number;
+  private timer?: NodeJS.Timeout;
+  private watcher?: FSWatcher;
+
+  /**
+   * @param context whose `changed` calls `this.changed`
+   * @param decided called after each time that decisions were taken
+   */
+  constructor(
+    private readonly context: AgentContext,
+    waiting: Waiting,
+    private readonly whenDecided: () => void,
+  ) {
+    const { settings, plan, clock, trust, listed, accounts, passwords, sentinelPasswords, say } = context;
+    this.clock = clock;
+    this.wire = new SocketWire(context);
+    const { servers, sentinels } = this.wire;
+    const facts = new VolumeFacts(settings.dataDir);
+    this.lifecycle = new Lifecycle(context, facts, waiting, () => this.driver.peers.ownIsStanding);
+    const { redis, sentinel, volume } = this.lifecycle;
+    const now = clock.now();
+    if (this.files.isUp(now)) this.lifecycle.look(now);
+    const recalled = this.lifecycle.recall();
+    const { data, sentinelState } = this.lifecycle;
+    const known = { server: redis.process, sentinel: sentinel.process, data, sentinelState, promoteOrdered: false };
+    this.driver = new Driver({ host: this, plan, wire: this.wire, known, recalled });
+    const { peers, results } = this.driver;
+    const orders = new SentinelOrders(context, sentinels, peers.sentinels, results);
+    const engines = new Engines(context, redis, sentinel, volume, (life) => this.lifecycle.started(life));
+    this.actor = new Actor(context, servers, orders, engines, facts, results, (server) => peers.expireServer(server));
+    this.passwordChanges = passwordChanges(context).map(
+      (change) => new PasswordChange(context, change, this.wire, peers.sentinels, orders),
+    );
+    const sentinelRuns = () => sentinel.process.state === 'running';
+    const endSentinel = () => this.actor.carryOut({ do: 'end-sentinel' });
+    this.renewal = trust && new Renewal(context, trust, this.wire, sentinelRuns, endSentinel);
+    this.listedChange = listed && new ListedChange(context, listed, accounts, this.wire);
+    if (plan.hasSentinel && settings.engine === 'valkey') {
+      this.staleVotes = new StaleVotes(context, sentinels, sentinelRuns, endSentinel);
+    }
+    if (plan.hasServer) {
+      this.clocks = new Clocks(context, servers);
+      this.memoryLimit = new MemoryLimit(context, settings.memory, redis);
+    }
+    const chores: (Chore | undefined | false)[] = [
+      sentinelEvents(context, () => peers.expireNearest()),
+      plan.detectNodeLoss && plan.hasServer && leaseEvents(context, () => this.driver.leaseRenewed()),
+      ...this.passwordChanges,
+      this.listedChange,
+      new ExporterPasswords(settings, passwords, sentinelPasswords, say),
+      this.renewal,
+      this.staleVotes,
+      this.clocks,
+      this.memoryLimit,
+    ];
+    this.chores = chores.filter((chore) => !!chore);
+  }
+
+  get known(): Known {
+    return this.driver.known;
+  }
+
+  get memory(): Memory {
+    return this.driver.memory;
+  }
+
+  get decision(): Decision | undefined {
+    return this.driver.decision;
+  }
+
+  /** Where the change of each password stands, by whose it is. */
+  get passwordStates(): Readonly<Record<string, string>> {
+    const own = this.passwordChanges.map(({ of, why }) => [of, why] as const);
+    return { ...Object.fromEntries(own), ...this.listedChange?.states };
+  }
+
+  /** Whether others may be led to that engine of this pod, where they come through this agent. */
+  mayBeReached(part: 'redis' | 'sentinel'): boolean {
+    if (part === 'sentinel') return this.known.sentinel.state === 'running';
+    return mayBeReached(this.known, this.lifecycle.hasStarted, this.stalledAt);
+  }
+
+  /** It did not run for so long that another server may be master. */
+  stalled(): void {
+    this.stalledAt = this.clock.now();
+    this.changed();
+  }
+
+  start(): void {
+    const { runDir } = this.context.settings;
+    this.watcher = watch(runDir, { persistent: false }, () => {
+      this.files.hurry();
+      this.changed();
+    });
+    // Without it the files are looked at once a second.
+    this.watcher.on('error', () => this.watcher?.close());
+    this.driver.pass();
+  }
+
+  changed(): void {
+    this.driver.changed();
+  }
+
+  /** A proxy asks whether the server is master. */
+  askedByProxy(): void {
+    this.proxyAskedAt = this.clock.now();
+  }
+
+  // What the driver asks of its host.
+
+  soon(run: () => void): void {
+    setImmediate(run);
+  }
+
+  sleep(ms: number, run: () => void): void {
+    clearTimeout(this.timer);
+    this.timer = setTimeout(run, Math.ceil(ms));
+  }
+
+  look(known: MutableKnown, now: number): number {
+    if (this.files.isUp(now)) this.lookAtFiles(known, now);
+    let due = this.files.due;
+    for (const chore of this.chores) due = Math.min(due, chore.tick(now));
+    known.sentinelCpu = this.wire.sentinels.cpu;
+    known.clientsDisconnected = this.wire.servers.disconnected;
+    known.isProxied = now - this.proxyAskedAt < PROXY_FRESH_MS;
+    known.data = this.lifecycle.data;
+    known.sentinelState = this.lifecycle.sentinelState;
+    return due;
+  }
+
+  carryOut(order: Order): void {
+    this.actor.carryOut(order);
+  }
+
+  remember(durable: Durable, known: Known): void {
+    this.lifecycle.remember(durable, known);
+  }
+
+  say(event: AgentEvent): void {
+    this.context.say(event);
+    this.counters.count(event);
+  }
+
+  decided(): void {
+    const { known } = this;
+    this.decidedAt = known.realNow;
+    if (known.plan.hasServer) {
+      const seen = known.servers.get(known.plan.me);
+      this.counters.silence(seen?.pendingSince, known.now);
+      this.counters.role(freshInfo(seen, known.now - FRESH_MS)?.role);
+    }
+    this.whenDecided();
+  }
+
+  private lookAtFiles(known: MutableKnown, now: number): void {
+    const { runDir } = this.context.settings;
+    this.lifecycle.look(now);
+    const asked = existsSync(join(runDir, 'hand-over.asked'));
+    known.handOverAsked = asked ? (known.handOverAsked ?? now) : undefined;
+    known.promoteOrdered = existsSync(join(runDir, 'promote'));
+  }
+}

@@ -1,0 +1,208 @@
+import { ask } from '../../../redis/connection.js';
+import type { OutcomeKind } from '../../../redis/outcome.js';
+import { replicaPeers, sentinelPeers, viewOf } from '../../../redis/sentinel.js';
+import type { SentinelOrders } from '../act/sentinel-orders.js';
+import type { AgentContext } from '../agent-context.js';
+import type { Address, Plan } from '../decide/known.js';
+import type { Part, PasswordStepName } from '../decide/password.js';
+import { type PasswordAnswer, PasswordDriver, type PasswordHost } from '../drive/password.js';
+import type { SentinelState } from '../drive/seen.js';
+import { type AgentEvent, event } from '../events.js';
+import { AGENT_LIMITS, type Link } from '../observe/link.js';
+import type { SocketWire } from '../observe/wire.js';
+import { loginOf } from './accounts.js';
+import { type Passwords, readSecret, type Secret } from './passwords.js';
+
+const ASK_MS = 1000;
+
+type Command = readonly string[];
+
+/** A Secret that may change, and whose password it holds. */
+export interface ChangingPassword {
+  readonly of: 'all' | 'servers' | 'sentinels';
+  /** Mounted from the Secret. */
+  readonly file: string;
+  readonly inForce: Passwords;
+}
+
+/** One for each Secret of the topology. */
+export function passwordChanges({ settings, passwords, sentinelPasswords }: AgentContext): ChangingPassword[] {
+  const { passwordFile, sentinelPassword } = settings;
+  const isOne = sentinelPassword === 'same';
+  const changes: ChangingPassword[] = [];
+  if (passwordFile !== undefined) {
+    changes.push({ of: isOne ? 'all' : 'servers', file: passwordFile, inForce: passwords });
+  }
+  if (typeof sentinelPassword === 'object') {
+    changes.push({ of: 'sentinels', file: sentinelPassword.file, inForce: sentinelPasswords });
+  }
+  return changes;
+}
+
+/** One Secret in a pod: its mounted file, the passwords in force, and the way to all who take them. */
+export class PasswordChange implements PasswordHost {
+  private readonly driver = new PasswordDriver(this);
+
+  constructor(
+    private readonly context: AgentContext,
+    private readonly changing: ChangingPassword,
+    private readonly wire: SocketWire,
+    private readonly seen: ReadonlyMap<Address, SentinelState>,
+    private readonly sentinelOrders: SentinelOrders,
+  ) {}
+
+  /** Whose it is, for /status. */
+  get of(): string {
+    return { all: 'the topology', servers: 'the servers', sentinels: 'the Sentinels' }[this.changing.of];
+  }
+
+  /** Why nothing more is done, for /status. */
+  get why(): string {
+    return this.driver.why;
+  }
+
+  /** @returns when to look at it again */
+  tick(now: number): number {
+    return this.driver.tick(now);
+  }
+
+  // What the driver asks of its host.
+
+  get plan(): Plan {
+    return this.context.plan;
+  }
+
+  get secret(): Secret {
+    return readSecret(this.changing.file);
+  }
+
+  get inForce(): { readonly used: string; readonly accepted?: string } {
+    const { used = '', accepted } = this.changing.inForce;
+    return { used, accepted };
+  }
+
+  get parts(): Part[] {
+    const { hasServer, hasSentinel } = this.plan;
+    const ofServer = hasServer && this.changing.of !== 'sentinels';
+    return [...(ofServer ? (['server'] as const) : []), ...(hasSentinel ? (['sentinel'] as const) : [])];
+  }
+
+  now(): number {
+    return this.context.clock.now();
+  }
+
+  say(event: AgentEvent): void {
+    this.context.say(event);
+  }
+
+  putInForce(used: string, accepted: string): boolean {
+    try {
+      this.changing.inForce.putInForce(used, accepted);
+      return true;
+    } catch {
+      const { keptDir } = this.context.settings;
+      const text = `volume: the passwords in ${keptDir} cannot be written; the password of before stays in force`;
+      this.say(event('error', {}, text));
+      return false;
+    }
+  }
+
+  reconnectSentinel(): void {
+    this.sentinelOrders.reconnect();
+  }
+
+  tell(part: Part, step: PasswordStepName, done: (isCarriedOut: boolean) => void): void {
+    const link = this.linkOf(part);
+    const commands = this.commands(part, step);
+    if (!link || commands.length === 0) {
+      done(link !== undefined);
+      return;
+    }
+    let carriedOut = 0;
+    let ended = 0;
+    for (const command of commands) {
+      const whenEnded = (kind: OutcomeKind) => {
+        if (kind === 'reply') carriedOut++;
+        if (++ended === commands.length) done(carriedOut === commands.length);
+      };
+      link.ask(command, ({ kind }) => whenEnded(kind), ASK_MS);
+    }
+  }
+
+  /** Never `resetpass` alone nor CONFIG SET requirepass: both take the other one away. */
+  private commands(part: Part, step: PasswordStepName): Command[] {
+    const { settings, accounts } = this.context;
+    const { of } = this.changing;
+    const { used, accepted } = this.inForce;
+    const login = (user: 'replication' | 'sentinel') => loginOf(settings, user, used).password ?? '';
+    const both = [`>${used}`, ...(accepted === undefined ? [] : [`>${accepted}`])];
+    // A Sentinel with a password of its own only sends the servers'.
+    const admits = part === 'server' || of !== 'servers';
+    const admitting = settings.users ? accounts.admitOwn(part) : [['ACL', 'SETUSER', 'default', ...both]];
+    const commands: Command[] = admits ? admitting : [];
+    if (step === 'use' && part === 'server') commands.push(['CONFIG', 'SET', 'masterauth', login('replication')]);
+    if (step === 'use' && part === 'sentinel') {
+      if (of !== 'servers') commands.push(['SENTINEL', 'CONFIG', 'SET', 'sentinel-pass', login('sentinel')]);
+      if (of !== 'sentinels') commands.push(['SENTINEL', 'SET', settings.masterName, 'auth-pass', login('sentinel')]);
+    }
+    return commands;
+  }
+
+  private linkOf(part: Part): Link | undefined {
+    const { plan } = this.context;
+    return part === 'server' ? this.wire.servers.link(plan.me) : this.wire.sentinels.link(plan.nearest);
+  }
+
+  askAll(password: string, done: (answers: readonly PasswordAnswer[]) => void): void {
+    const { plan, settings } = this.context;
+    const { of } = this.changing;
+    const master = this.seen.get(plan.nearest)?.view?.master;
+    const servers = of === 'sentinels' ? [] : plan.servers;
+    const sentinels = of === 'servers' ? [] : plan.sentinels;
+    const ask = async (host: string, port: number, isMaster: boolean): Promise<PasswordAnswer> => {
+      return { who: `${host}:${port}`, kind: await this.ping(host, port, password), isMaster };
+    };
+    const asked = [
+      ...servers.map((host) => ask(host, settings.redisPort, host === master)),
+      ...sentinels.map((host) => ask(host, settings.sentinelPort, false)),
+    ];
+    void Promise.all(asked).then(done);
+  }
+
+  askMaster(password: string, done: (kind: OutcomeKind) => void): void {
+    const { plan, settings } = this.context;
+    const master = this.seen.get(plan.nearest)?.view?.master;
+    if (master === undefined) done('silent');
+    else void this.ping(master, settings.redisPort, password).then(done);
+  }
+
+  private async ping(host: string, port: number, password: string): Promise<OutcomeKind> {
+    const { settings, reach } = this.context;
+    const endpoint = { ...(reach?.(host, port) ?? { host, port }), ...loginOf(settings, 'agent', password) };
+    return (await ask(endpoint, ['PING'], ASK_MS, AGENT_LIMITS)).kind;
+  }
+
+  askSeesDown(done: (seesDown: boolean) => void): void {
+    const link = this.linkOf('sentinel');
+    if (!link || !this.plan.hasSentinel) {
+      done(false);
+      return;
+    }
+    const { masterName } = this.context.settings;
+    const flags = (what: string, read: typeof sentinelPeers) =>
+      new Promise<readonly string[]>((resolve) => {
+        const command = ['SENTINEL', what, masterName];
+        link.ask(
+          command,
+          (outcome) => resolve(outcome.kind === 'reply' ? read(outcome.reply).flatMap((peer) => peer.flags) : []),
+          ASK_MS,
+        );
+      });
+    const all = [
+      flags('MASTER', (reply) => [viewOf(reply).master]),
+      flags('REPLICAS', replicaPeers),
+      flags('SENTINELS', sentinelPeers),
+    ];
+    void Promise.all(all).then((told) => done(told.flat().includes('s_down')));
+  }
+}

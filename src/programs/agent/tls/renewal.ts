@@ -1,0 +1,216 @@
+import { statSync } from 'node:fs';
+import { isIP } from 'node:net';
+import { join } from 'node:path';
+import { ask } from '../../../redis/connection.js';
+import { isList, type Outcome, type Reply } from '../../../redis/outcome.js';
+import { viewOf } from '../../../redis/sentinel.js';
+import type { AgentContext } from '../agent-context.js';
+import type { Plan } from '../decide/known.js';
+import type { SentinelCertificate } from '../decide/renewal.js';
+import { RenewalDriver, type RenewalHost } from '../drive/renewal.js';
+import { type AgentEvent, event } from '../events.js';
+import { AGENT_LIMITS, type Link } from '../observe/link.js';
+import { runningCertificate } from '../observe/sentinels.js';
+import type { SocketWire } from '../observe/wire.js';
+import { certificateFiles } from '../render/listening.js';
+import { readCertificate, TLS_FILES } from './certificate.js';
+import { certificateIdIn, demandsOf, type Trust } from './trust.js';
+
+const ASK_MS = 1000;
+const DAY_MS = 86_400_000;
+/** Whoever renews certificates does so weeks before; from here on it is worth a line a day. */
+const WARN_MS = 14 * DAY_MS;
+
+/** What /status and /metrics tell of the certificate. */
+export interface CertificateStatus {
+  readonly why: string;
+  /** In UTC. */
+  readonly expires: string;
+  /** Until then. */
+  readonly days: number;
+  /** Why that of the mounted files is not taken. */
+  readonly ignored?: string;
+}
+
+/** The certificate of a pod: its mounted files, the one in force, and who runs with which. */
+export class Renewal implements RenewalHost {
+  private readonly driver = new RenewalDriver(this);
+  private ignored?: string;
+  private stamp = '';
+  private warnedAt = -Infinity;
+
+  /** @param runs whether the Sentinel of this pod does */
+  constructor(
+    private readonly context: AgentContext,
+    private readonly trust: Trust,
+    private readonly wire: SocketWire,
+    private readonly runs: () => boolean,
+    readonly endSentinel: () => void,
+  ) {
+    this.stamp = this.stampNow();
+  }
+
+  get status(): CertificateStatus {
+    return {
+      why: this.driver.why,
+      expires: new Date(this.trust.current.expiresAt).toISOString(),
+      days: Math.floor(((this.trust.current.expiresAt - Date.now()) / DAY_MS) * 10) / 10,
+      ...(this.ignored !== undefined && { ignored: this.ignored }),
+    };
+  }
+
+  /** @returns when to look at it again */
+  tick(now: number): number {
+    return this.driver.tick(now);
+  }
+
+  // What the driver asks of its host.
+
+  get plan(): Plan {
+    return this.context.plan;
+  }
+
+  get sentinelRuns(): boolean {
+    return this.runs();
+  }
+
+  /** Of a member, where the plan has names. */
+  get tellsAddresses(): boolean {
+    const { plan, memberNames } = this.context;
+    const { master, replicas = [] } = this.wire.sentinels.namedBy(plan.nearest);
+    const all = master === undefined ? replicas : [master, ...replicas];
+    return all.some((one) => isIP(one) !== 0 && isIP(memberNames.canonical(one)) === 0);
+  }
+
+  now(): number {
+    return this.context.clock.now();
+  }
+
+  say(event: AgentEvent): void {
+    this.context.say(event);
+  }
+
+  refresh(now: number): string {
+    this.readFiles();
+    this.warn(now);
+    return this.trust.current.id;
+  }
+
+  private readFiles(): void {
+    const stamp = this.stampNow();
+    // One that is not valid yet will be, though nobody changes it.
+    if (stamp === this.stamp && this.ignored === undefined) return;
+    this.stamp = stamp;
+    const { settings, say } = this.context;
+    const { tls } = settings;
+    if (!tls) return;
+    const { value, fault } = readCertificate(tls.dir, demandsOf(settings, tls));
+    if (!value) {
+      if (fault !== this.ignored)
+        say(event('certificate-ignored', { reason: fault }, '; the one of before stays in force'));
+      this.ignored = fault;
+      return;
+    }
+    this.ignored = undefined;
+    if (value.id === this.trust.current.id) return;
+    try {
+      this.trust.putInForce(value);
+      say(event('certificate-renewed', { id: value.id, expires: new Date(value.expiresAt).toISOString() }));
+    } catch (error) {
+      this.stamp = '';
+      say(event('error', {}, `certificate: ${(error as Error).message}`));
+    }
+  }
+
+  private warn(now: number): void {
+    const { expiresAt } = this.trust.current;
+    const leftMs = expiresAt - Date.now();
+    if (leftMs > WARN_MS || now - this.warnedAt < DAY_MS) return;
+    this.warnedAt = now;
+    const days = (leftMs / DAY_MS).toFixed(1);
+    this.context.say(event('certificate-ends', { days, expires: new Date(expiresAt).toISOString() }));
+  }
+
+  /** All three at once: the server takes them together, or stays with those that it has. */
+  loadCertificate(): void {
+    const { plan, say } = this.context;
+    const files = Object.entries(certificateFiles(this.trust.config.dir)).flat();
+    this.wire.servers.link(plan.me)?.ask(
+      ['CONFIG', 'SET', ...files],
+      ({ kind, ...rest }) => {
+        if (kind === 'error')
+          say(
+            event(
+              'error',
+              {},
+              `the server does not take the new certificate: ${'message' in rest ? rest.message : ''}`,
+            ),
+          );
+      },
+      ASK_MS,
+    );
+  }
+
+  askCertificates(done: (server: string | undefined, sentinels: readonly SentinelCertificate[]) => void): void {
+    const { plan, settings } = this.context;
+    const own = plan.hasSentinel ? plan.sentinels.indexOf(plan.nearest) : -1;
+    const asked = Promise.all(plan.sentinels.map((one) => this.askSentinel(one)));
+    void Promise.all([this.askServer(), asked, this.isOwnAccepted()]).then(([server, sentinels, isAccepted]) => {
+      // What its file says is certain, whoever is connected to it.
+      const id = own < 0 ? undefined : runningCertificate(settings.dataDir);
+      done(
+        server,
+        sentinels.map((one, place) => (place === own ? { ...one, id, untrusted: !isAccepted } : one)),
+      );
+    });
+  }
+
+  private async askServer(): Promise<string | undefined> {
+    const { plan } = this.context;
+    const link = plan.hasServer ? this.wire.servers.link(plan.me) : undefined;
+    const reply = link && (await answer(link, ['CONFIG', 'GET', 'tls-cert-file']));
+    return isList(reply ?? null) ? certificateIdIn(String((reply as unknown[])[1])) : undefined;
+  }
+
+  /** Whether others who connect to the own Sentinel accept its certificate: this agent reaches it in any case (trust.ts). */
+  private async isOwnAccepted(): Promise<boolean> {
+    const { plan, settings, reach } = this.context;
+    if (!plan.hasSentinel || !reach) return true;
+    const endpoint = reach(plan.nearest, settings.sentinelPort);
+    return (await ask(endpoint, ['PING'], ASK_MS, AGENT_LIMITS)).kind !== 'untrusted';
+  }
+
+  private async askSentinel(address: string): Promise<SentinelCertificate> {
+    const link = this.wire.sentinels.link(address);
+    if (!link) return { address, healthy: false, away: true };
+    const [master, clients] = await Promise.all([
+      outcome(link, ['SENTINEL', 'MASTER', this.context.settings.masterName]),
+      answer(link, ['CLIENT', 'LIST']),
+    ]);
+    if (master.kind === 'untrusted') return { address, healthy: false, untrusted: true };
+    if (master.kind !== 'reply') return { address, healthy: false, away: true };
+    const { id, flags } = viewOf(master.reply).master;
+    // The name that the agent of that pod gives its connection (know/sentinels.ts).
+    const told = /\bname=agent-tls\.([0-9a-f]{16})\b/.exec(String(clients));
+    return { address, id: told?.[1], healthy: id !== '' && flags.join(',') === 'master' };
+  }
+
+  private stampNow(): string {
+    const dir = this.context.settings.tls?.dir ?? '';
+    return Object.values(TLS_FILES)
+      .map((name) => {
+        const file = statSync(join(dir, name), { throwIfNoEntry: false });
+        return file ? `${file.ino}:${file.mtimeMs}` : '-';
+      })
+      .join(' ');
+  }
+}
+
+async function answer(link: Link, command: readonly string[]): Promise<Reply | undefined> {
+  const told = await outcome(link, command);
+  return told.kind === 'reply' ? told.reply : undefined;
+}
+
+function outcome(link: Link, command: readonly string[]): Promise<Outcome> {
+  return new Promise((resolve) => link.ask(command, resolve, ASK_MS));
+}
