@@ -41,7 +41,7 @@ export type { Password } from './auth/password.js';
 export type { ApplicationUser, DefaultUser, ListedUser, UserSecret } from './auth/users.js';
 export type { Backups } from './backup/backups.js';
 export type { BackupChoice, BackupPlace, RestoreChoice } from './backup/choices.js';
-export { Engine, type EngineKind, type EngineProps } from './engine/engine.js';
+export { Engine, type EngineKind, type EngineProps } from './contract/engine/engine.js';
 export type {
   AddressBlock,
   ClaimRetention,

@@ -1,6 +1,6 @@
 import { ApiObject, JsonPatch } from 'cdk8s';
 import type { Construct } from 'constructs';
-import { clientLabels } from '../kube/labels.js';
+import { clientLabels } from '../contract/labels.js';
 import type { PartProps, SecretReference } from '../kube/objects.js';
 import { type BindableContainer, type BindableWorkload, PlainVolume } from './bindable.js';
 import { type ClientFacts, type ClientSecret, clientEnvironment, userOf } from './client-facts.js';

@@ -1,5 +1,5 @@
 import { Construct } from 'constructs';
-import { Names } from '../kube/names.js';
+import { Names } from '../contract/names.js';
 import { addObject, metadata, type PartProps } from '../kube/objects.js';
 import type { ClientFacts } from './client-facts.js';
 import { clientVariables } from './client-variables.js';

@@ -1,9 +1,9 @@
 import type { Auth, NamedSecret } from '../auth/auth.js';
 import { listedUsers, secretsOf } from '../auth/password.js';
-import { clientLabels } from '../kube/labels.js';
-import { Names } from '../kube/names.js';
+import { clientLabels } from '../contract/labels.js';
+import { Names } from '../contract/names.js';
+import { REDIS_PORT, SENTINEL_PORT } from '../contract/ports.js';
 import { isOther, type SecretKey } from '../kube/pod-set.js';
-import { REDIS_PORT, SENTINEL_PORT } from '../kube/ports.js';
 import { TLS_FILES } from '../kube/tls-volume.js';
 import { tlsSecretOf } from '../tls/certificate.js';
 import type { Tls, TlsClients } from '../tls/tls.js';

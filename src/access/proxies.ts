@@ -1,14 +1,14 @@
 import { Construct } from 'constructs';
+import { selector } from '../contract/labels.js';
+import { Names } from '../contract/names.js';
+import { PROXY_DIR } from '../contract/paths.js';
+import { MASTER_PROXY_PORT, PROXY_STATUS_PORT, READ_PROXY_PORT } from '../contract/ports.js';
 import { bytes } from '../kube/bytes.js';
 import { variables } from '../kube/container.js';
 import { contentHash } from '../kube/hash.js';
-import { selector } from '../kube/labels.js';
-import { Names } from '../kube/names.js';
 import { addObject, metadata, type PartProps } from '../kube/objects.js';
-import { PROXY_DIR } from '../kube/paths.js';
 import { type ContainerSpec, type Probe, RESTRICTED_CONTAINER } from '../kube/pod.js';
 import { HAPROXY_USER, podTemplate } from '../kube/pod-template.js';
-import { MASTER_PROXY_PORT, PROXY_STATUS_PORT, READ_PROXY_PORT } from '../kube/ports.js';
 import { type ContainerResources, resourcesSpec } from '../kube/resources.js';
 import type { SpreadChoices } from '../kube/spread.js';
 import type { Listener } from '../network/exposure.js';

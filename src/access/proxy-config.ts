@@ -1,4 +1,4 @@
-import { AGENT_PORT, MASTER_PROXY_PORT, PROXY_STATUS_PORT, READ_PROXY_PORT, REDIS_PORT } from '../kube/ports.js';
+import { AGENT_PORT, MASTER_PROXY_PORT, PROXY_STATUS_PORT, READ_PROXY_PORT, REDIS_PORT } from '../contract/ports.js';
 import { defaults, resolvers, sectionsText } from './haproxy.js';
 
 export interface ProxyConfigProps {

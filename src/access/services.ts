@@ -1,7 +1,7 @@
 import { Construct } from 'constructs';
-import { type Component, type Labels, POD_NAME_LABEL, selector } from '../kube/labels.js';
+import { type Component, type Labels, POD_NAME_LABEL, selector } from '../contract/labels.js';
+import { AGENT_PORT, REDIS_PORT, ROLE_PORT, SENTINEL_PORT } from '../contract/ports.js';
 import { addObject, metadata, type PartProps, type ServicePort, type ServiceType } from '../kube/objects.js';
-import { AGENT_PORT, REDIS_PORT, ROLE_PORT, SENTINEL_PORT } from '../kube/ports.js';
 import type { ProxyRole } from './proxy-config.js';
 
 /** Ports by the names that the containers give them. */

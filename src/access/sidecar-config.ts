@@ -1,4 +1,4 @@
-import { REDIS_PORT } from '../kube/ports.js';
+import { REDIS_PORT } from '../contract/ports.js';
 import { TLS_FILES } from '../kube/tls-volume.js';
 import { defaults, resolvers, sectionsText } from './haproxy.js';
 import type { ProxyRole } from './proxy-config.js';

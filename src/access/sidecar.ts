@@ -1,14 +1,14 @@
 import { type Duration, Size } from 'cdk8s';
+import { Names } from '../contract/names.js';
+import { PROXY_DIR } from '../contract/paths.js';
+import { MASTER_PROXY_PORT, READ_PROXY_PORT } from '../contract/ports.js';
 import { bytes } from '../kube/bytes.js';
 import { variables } from '../kube/container.js';
 import { contentHash } from '../kube/hash.js';
-import { Names } from '../kube/names.js';
 import type { SecretReference } from '../kube/objects.js';
-import { PROXY_DIR } from '../kube/paths.js';
 import { type EnvVar, RESTRICTED_CONTAINER, type VolumeMount } from '../kube/pod.js';
 import type { PodChoices } from '../kube/pod-choices.js';
 import { HAPROXY_USER } from '../kube/pod-template.js';
-import { MASTER_PROXY_PORT, READ_PROXY_PORT } from '../kube/ports.js';
 import { resourcesSpec } from '../kube/resources.js';
 import { TLS_FILES } from '../kube/tls-volume.js';
 import type { TlsClients } from '../tls/tls.js';

@@ -1,7 +1,7 @@
+import { CONFIG_DIR } from '../contract/paths.js';
+import { AGENT_PORT, ROLE_PORT } from '../contract/ports.js';
 import { container } from '../kube/container.js';
-import { CONFIG_DIR } from '../kube/paths.js';
 import type { ContainerSpec, Probe } from '../kube/pod.js';
-import { AGENT_PORT, ROLE_PORT } from '../kube/ports.js';
 import type { ContainerResources } from '../kube/resources.js';
 import type { Listener } from '../network/exposure.js';
 import { type AgentFacts, type AuthFacts, agentEnvironment, exporterEnvironment, type Parts } from './environment.js';

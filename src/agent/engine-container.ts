@@ -1,7 +1,7 @@
+import { CONFIG_DIR, DATA_DIR, RUN_DIR } from '../contract/paths.js';
+import { AGENT_PORT } from '../contract/ports.js';
 import { container, variables } from '../kube/container.js';
-import { CONFIG_DIR, DATA_DIR, RUN_DIR } from '../kube/paths.js';
 import type { ContainerSpec } from '../kube/pod.js';
-import { AGENT_PORT } from '../kube/ports.js';
 import type { ContainerResources } from '../kube/resources.js';
 import type { AgentFacts } from './environment.js';
 

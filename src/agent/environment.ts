@@ -1,5 +1,4 @@
 import { Duration, type Size, SizeRoundingBehavior } from 'cdk8s';
-import { variables } from '../kube/container.js';
 import {
   CONFIG_DIR,
   DATA_DIR,
@@ -10,10 +9,11 @@ import {
   SENTINEL_PASSWORD_FILE,
   TLS_DIR,
   USERS_DIR,
-} from '../kube/paths.js';
+} from '../contract/paths.js';
+import { type Policy, policyVariables } from '../contract/policy.js';
+import { AGENT_PORT, EXPORTER_PORT, INNER_PORTS, REDIS_PORT, ROLE_PORT, SENTINEL_PORT } from '../contract/ports.js';
+import { variables } from '../kube/container.js';
 import type { EnvVar } from '../kube/pod.js';
-import { AGENT_PORT, EXPORTER_PORT, INNER_PORTS, REDIS_PORT, ROLE_PORT, SENTINEL_PORT } from '../kube/ports.js';
-import { type Policy, policyVariables } from '../programs/agent/config/policy.js';
 
 /** What the agents of a topology are told. All of them are told the same. */
 export interface AgentFacts extends Policy {

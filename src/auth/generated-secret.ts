@@ -1,8 +1,8 @@
 import program from 'program:programs/create-secret/main.ts';
 import { Construct } from 'constructs';
+import { labels } from '../contract/labels.js';
+import { Names } from '../contract/names.js';
 import { contentHash } from '../kube/hash.js';
-import { labels } from '../kube/labels.js';
-import { Names } from '../kube/names.js';
 import { addObject, metadata, type PartProps } from '../kube/objects.js';
 import { RESTRICTED_CONTAINER } from '../kube/pod.js';
 import { NODE_USER, podTemplate } from '../kube/pod-template.js';

@@ -1,5 +1,5 @@
 import { Construct } from 'constructs';
-import { Names } from '../kube/names.js';
+import { Names } from '../contract/names.js';
 import { addObject, metadata, type PartProps } from '../kube/objects.js';
 import type { SecretKey, Secrets } from '../kube/pod-set.js';
 import type { ContainerResources } from '../kube/resources.js';

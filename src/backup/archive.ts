@@ -1,10 +1,10 @@
 import { Size } from 'cdk8s';
 import { Construct } from 'constructs';
-import { selector } from '../kube/labels.js';
-import { Names } from '../kube/names.js';
+import { selector } from '../contract/labels.js';
+import { Names } from '../contract/names.js';
+import { ARCHIVE_PORT } from '../contract/ports.js';
 import { addObject, metadata } from '../kube/objects.js';
 import { podTemplate } from '../kube/pod-template.js';
-import { ARCHIVE_PORT } from '../kube/ports.js';
 import { type ContainerResources, resourcesSpec } from '../kube/resources.js';
 import type { BackupChoice } from './choices.js';
 import { type BackupPodProps, backupContainer, backupPod } from './container.js';

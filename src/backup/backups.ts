@@ -1,10 +1,10 @@
 import { basename } from 'node:path';
 import program from 'program:programs/backup/main.ts';
 import { Construct } from 'constructs';
+import { Names } from '../contract/names.js';
+import { BACKUP_PROGRAM } from '../contract/paths.js';
 import { contentHash } from '../kube/hash.js';
-import { Names } from '../kube/names.js';
 import { addObject, metadata, type PodTemplate } from '../kube/objects.js';
-import { BACKUP_PROGRAM } from '../kube/paths.js';
 import { podTemplate } from '../kube/pod-template.js';
 import { Archive } from './archive.js';
 import type { BackupChoice, BackupPlace, RestoreChoice } from './choices.js';

@@ -1,11 +1,11 @@
 import { Size } from 'cdk8s';
+import type { Labels } from '../contract/labels.js';
+import { BACKUP_PROGRAM, PROGRAM_DIR } from '../contract/paths.js';
+import { RCLONE_PORT } from '../contract/ports.js';
 import { variables } from '../kube/container.js';
-import type { Labels } from '../kube/labels.js';
 import type { PartProps } from '../kube/objects.js';
-import { BACKUP_PROGRAM, PROGRAM_DIR } from '../kube/paths.js';
 import { type ContainerSpec, RESTRICTED_CONTAINER, type Volume } from '../kube/pod.js';
 import { NODE_USER, type PodTemplateProps } from '../kube/pod-template.js';
-import { RCLONE_PORT } from '../kube/ports.js';
 import { type ContainerResources, resourcesSpec } from '../kube/resources.js';
 import {
   prefixed,

@@ -1,9 +1,9 @@
 import { Size } from 'cdk8s';
-import { Names } from '../kube/names.js';
+import { Names } from '../contract/names.js';
+import { RCLONE_PORT } from '../contract/ports.js';
 import type { PartProps } from '../kube/objects.js';
 import { type ContainerSpec, RESTRICTED_CONTAINER, type Volume } from '../kube/pod.js';
 import { secretMode } from '../kube/pod-template.js';
-import { RCLONE_PORT } from '../kube/ports.js';
 import { type ContainerResources, resourcesSpec } from '../kube/resources.js';
 import type { BackupPlace } from './choices.js';
 

@@ -1,10 +1,10 @@
 import { Size } from 'cdk8s';
+import { BACKUP_PROGRAM, CONFIG_DIR, PROGRAM_DIR } from '../contract/paths.js';
+import { RCLONE_PORT, REDIS_PORT } from '../contract/ports.js';
 import { variables } from '../kube/container.js';
 import type { PartProps, PodTemplate } from '../kube/objects.js';
-import { BACKUP_PROGRAM, CONFIG_DIR, PROGRAM_DIR } from '../kube/paths.js';
 import { type ContainerSpec, RESTRICTED_CONTAINER } from '../kube/pod.js';
 import { podTemplate, REDIS_USER } from '../kube/pod-template.js';
-import { RCLONE_PORT, REDIS_PORT } from '../kube/ports.js';
 import { type ContainerResources, resourcesSpec } from '../kube/resources.js';
 import type { BackupPlace } from './choices.js';
 import { rcloneSidecar, rcloneVolumes } from './rclone.js';

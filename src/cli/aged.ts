@@ -1,6 +1,6 @@
-import { MANAGED_BY } from '../kube/labels.js';
-import { agedImages } from '../versions/age.js';
-import { COMPARED } from '../versions/known.js';
+import { MANAGED_BY } from '../contract/labels.js';
+import { agedImages } from '../contract/versions/age.js';
+import { COMPARED } from '../contract/versions/known.js';
 import type { KubeObject, ManifestFile } from './manifests.js';
 
 interface PodTemplate {

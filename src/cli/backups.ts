@@ -1,4 +1,4 @@
-import { Names } from '../kube/names.js';
+import { Names } from '../contract/names.js';
 import type { Span } from '../programs/backup/archive/coverage.js';
 import type { Manifest } from '../programs/backup/manifest.js';
 import type { Tested } from '../programs/backup/restore-test.js';

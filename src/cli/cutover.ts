@@ -1,6 +1,6 @@
 import { setTimeout as sleep } from 'node:timers/promises';
-import { Names } from '../kube/names.js';
-import { MOVER_PROGRAM } from '../kube/paths.js';
+import { Names } from '../contract/names.js';
+import { MOVER_PROGRAM } from '../contract/paths.js';
 import type { Writer } from '../programs/mover/direction.js';
 import { EXIT } from './exit-codes.js';
 import { interruptible } from './interrupt.js';

@@ -1,5 +1,5 @@
-import { Names } from '../kube/names.js';
-import { SENTINEL_PORT } from '../kube/ports.js';
+import { Names } from '../contract/names.js';
+import { SENTINEL_PORT } from '../contract/ports.js';
 import type { Kubectl } from './kubectl.js';
 
 interface Port {

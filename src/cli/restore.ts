@@ -1,6 +1,6 @@
 import { basename, extname, resolve } from 'node:path';
 import { type Document, parseDocument } from 'yaml';
-import { Names } from '../kube/names.js';
+import { Names } from '../contract/names.js';
 import type { BackupProps } from '../topology/props/backup.js';
 import { parseTopology } from '../topology-file/load.js';
 import { readTopologyText } from '../topology-file/read.js';

@@ -9,7 +9,7 @@ import {
   SENTINEL_AUTH_DIR,
   TLS_DIR,
   USERS_DIR,
-} from './paths.js';
+} from '../contract/paths.js';
 import { type ContainerSpec, type EnvVar, RESTRICTED_CONTAINER } from './pod.js';
 import { type ContainerResources, resourcesSpec } from './resources.js';
 

@@ -1,4 +1,4 @@
-import { IMAGES } from '../versions/images.js';
+import { IMAGES } from '../contract/versions/images.js';
 
 export const { node: NODE_IMAGE, exporter: EXPORTER_IMAGE, haproxy: HAPROXY_IMAGE, rclone: RCLONE_IMAGE } = IMAGES;
 

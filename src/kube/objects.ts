@@ -1,6 +1,6 @@
 import { ApiObject } from 'cdk8s';
 import type { Construct } from 'constructs';
-import { type Component, type Labels, labels } from './labels.js';
+import { type Component, type Labels, labels } from '../contract/labels.js';
 import type { PodChoices, PodTemplateHook } from './pod-choices.js';
 
 /** What every part of a topology is told. */

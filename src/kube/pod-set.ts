@@ -1,7 +1,7 @@
 import type { Size } from 'cdk8s';
 import { Construct } from 'constructs';
+import { type Component, type Labels, selector } from '../contract/labels.js';
 import { VOLUMES } from './container.js';
-import { type Component, type Labels, selector } from './labels.js';
 import { addObject, type ClaimRetention, metadata, type PartProps, type VolumeClaim } from './objects.js';
 import type { ContainerSpec, Volume } from './pod.js';
 import { podTemplate, REDIS_USER, secretMode } from './pod-template.js';

@@ -1,4 +1,4 @@
-import { type Component, type Labels, labels, selector } from './labels.js';
+import { type Component, type Labels, labels, selector } from '../contract/labels.js';
 import type { PartProps, PodTemplate } from './objects.js';
 import type { ContainerSpec, PodSpec, SidecarSpec, Volume } from './pod.js';
 import type { PodChoices } from './pod-choices.js';

@@ -1,4 +1,4 @@
-import type { Labels } from './labels.js';
+import type { Labels } from '../contract/labels.js';
 import type { LabelSelector, SecretReference } from './objects.js';
 import type { Affinity, Toleration } from './pod-choices.js';
 import type { ResourcesSpec } from './resources.js';

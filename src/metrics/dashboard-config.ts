@@ -1,6 +1,6 @@
 import { Construct } from 'constructs';
-import type { Labels } from '../kube/labels.js';
-import { Names } from '../kube/names.js';
+import type { Labels } from '../contract/labels.js';
+import { Names } from '../contract/names.js';
 import { addObject, metadata, type PartProps } from '../kube/objects.js';
 import { dashboard } from './dashboard/dashboard.js';
 import type { Watched } from './watched.js';

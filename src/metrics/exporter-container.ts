@@ -1,7 +1,7 @@
+import { EXPORTER_DIR, EXPORTER_PASSWORDS, TLS_DIR } from '../contract/paths.js';
+import { EXPORTER_PORT, REDIS_PORT, SENTINEL_PORT } from '../contract/ports.js';
 import { container, EXPORTER, VOLUMES } from '../kube/container.js';
-import { EXPORTER_DIR, EXPORTER_PASSWORDS, TLS_DIR } from '../kube/paths.js';
 import type { ContainerSpec, Volume } from '../kube/pod.js';
-import { EXPORTER_PORT, REDIS_PORT, SENTINEL_PORT } from '../kube/ports.js';
 import type { ContainerResources } from '../kube/resources.js';
 import { TLS_FILES } from '../kube/tls-volume.js';
 import type { Listener } from '../network/exposure.js';

@@ -1,7 +1,7 @@
 import type { Duration } from 'cdk8s';
 import { Construct } from 'constructs';
-import { type Labels, selector } from '../kube/labels.js';
-import { Names } from '../kube/names.js';
+import { type Labels, selector } from '../contract/labels.js';
+import { Names } from '../contract/names.js';
 import { addObject, type MonitorEndpoint, metadata, type PartProps, type ServicePort } from '../kube/objects.js';
 import type { Endpoint, Scraped } from './scraped.js';
 

@@ -1,6 +1,6 @@
+import type { Component } from '../contract/labels.js';
+import { AGENT_PORT, EXPORTER_PORT, MOVER_PORT, PROXY_STATUS_PORT } from '../contract/ports.js';
 import { EXPORTER } from '../kube/container.js';
-import type { Component } from '../kube/labels.js';
-import { AGENT_PORT, EXPORTER_PORT, MOVER_PORT, PROXY_STATUS_PORT } from '../kube/ports.js';
 import { exporterTarget } from './exporter-container.js';
 
 /** One page of metrics of a pod. */

@@ -1,4 +1,4 @@
-import { REDIS_VERSION } from '../versions/images.js';
+import { REDIS_VERSION } from '../contract/versions/images.js';
 
 /** What a key of another chart or operator is answered with, in place of a guess. */
 interface Answer {

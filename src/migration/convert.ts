@@ -1,5 +1,5 @@
-import { clientLabels } from '../kube/labels.js';
-import { Names } from '../kube/names.js';
+import { clientLabels } from '../contract/labels.js';
+import { Names } from '../contract/names.js';
 import { GROUPS } from '../topology/keys.js';
 import type { TopologySettings } from '../topology/settings.js';
 import { Draft } from './draft.js';

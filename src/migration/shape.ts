@@ -1,8 +1,8 @@
-import { Engine, type EngineKind, OLDEST_VERSION } from '../engine/engine.js';
+import { Engine, type EngineKind, OLDEST_VERSION } from '../contract/engine/engine.js';
+import { isAtLeast } from '../contract/versions/version.js';
 import { sizeText } from '../schema/quantities.js';
 import { MIN_MEMORY, maxmemoryBounds } from '../server/memory-budget.js';
 import { majority } from '../topology/props/members.js';
-import { isAtLeast } from '../versions/version.js';
 import type { Draft } from './draft.js';
 import type { Origin } from './origin.js';
 import { bytesIn } from './rows.js';

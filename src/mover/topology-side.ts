@@ -1,5 +1,5 @@
+import { AUTH_DIR, PASSWORD_FILE, SENTINEL_AUTH_DIR, SENTINEL_PASSWORD_FILE, TLS_DIR } from '../contract/paths.js';
 import type { PartProps } from '../kube/objects.js';
-import { AUTH_DIR, PASSWORD_FILE, SENTINEL_AUTH_DIR, SENTINEL_PASSWORD_FILE, TLS_DIR } from '../kube/paths.js';
 import type { ContainerSpec, Volume } from '../kube/pod.js';
 import { isOther, type Secrets, secretVolume } from '../kube/pod-set.js';
 import { type TlsSecret, tlsVolume } from '../kube/tls-volume.js';

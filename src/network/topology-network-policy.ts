@@ -1,5 +1,5 @@
 import { Construct } from 'constructs';
-import { COMPONENT, type Component, clientLabels, selector } from '../kube/labels.js';
+import { COMPONENT, type Component, clientLabels, selector } from '../contract/labels.js';
 import {
   addObject,
   type LabelSelector,

@@ -1,7 +1,7 @@
 import { execFileSync } from 'node:child_process';
 import { existsSync, mkdirSync, realpathSync, symlinkSync } from 'node:fs';
 import { basename, delimiter, join } from 'node:path';
-import { versionIn } from '../versions/version.js';
+import { versionIn } from '../contract/versions/version.js';
 
 export type EngineName = 'redis' | 'valkey';
 /** `system`: this machine's `/bin/sh` and tools. `busybox`: BusyBox for the shell and every tool, as in Alpine. */

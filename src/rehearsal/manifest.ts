@@ -1,5 +1,5 @@
+import { type Component, POD_NAME_LABEL, selector } from '../contract/labels.js';
 import { EXPORTER, VOLUMES } from '../kube/container.js';
-import { type Component, POD_NAME_LABEL, selector } from '../kube/labels.js';
 
 /** A Kubernetes object as it stands in a manifest. */
 export interface KubernetesObject {

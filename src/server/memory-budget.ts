@@ -1,5 +1,5 @@
 import { Size } from 'cdk8s';
-import type { Engine } from '../engine/engine.js';
+import type { Engine } from '../contract/engine/engine.js';
 
 const KIB = 2 ** 10;
 const MIB = 2 ** 20;

@@ -1,4 +1,4 @@
-import type { EngineKind } from '../engine/engine.js';
+import type { EngineKind } from '../contract/engine/engine.js';
 
 /**
  * Directives of redis.conf that are not the user's to give: the agent renders or changes them, another prop says them, or

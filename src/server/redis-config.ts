@@ -1,6 +1,6 @@
 import type { Duration, Size } from 'cdk8s';
-import { takes } from '../engine/directives.js';
-import type { Engine } from '../engine/engine.js';
+import { takes } from '../contract/engine/directives.js';
+import type { Engine } from '../contract/engine/engine.js';
 import { bytes } from '../kube/bytes.js';
 import { clientLimits, type MemoryBudget, memoryBudget } from './memory-budget.js';
 import { type Module, modulePath, whyOwned } from './owned-directives.js';

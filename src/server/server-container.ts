@@ -1,6 +1,6 @@
 import { type EngineContainerProps, engineContainer, script } from '../agent/engine-container.js';
+import { REDIS_PORT } from '../contract/ports.js';
 import type { ContainerSpec } from '../kube/pod.js';
-import { REDIS_PORT } from '../kube/ports.js';
 
 /** The Redis server. Its preStop has the agent hand over to a replica first. */
 export function serverContainer(props: EngineContainerProps): ContainerSpec {

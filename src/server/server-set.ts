@@ -1,10 +1,10 @@
 import { Construct } from 'constructs';
 import { agentContainer } from '../agent/agent-container.js';
 import { type AgentFacts, usesOwnUsers } from '../agent/environment.js';
-import { Names } from '../kube/names.js';
+import { Names } from '../contract/names.js';
+import { REDIS_PORT } from '../contract/ports.js';
 import type { PartProps } from '../kube/objects.js';
 import { PodSet, type Secrets, type Storage } from '../kube/pod-set.js';
-import { REDIS_PORT } from '../kube/ports.js';
 import type { ContainerResources } from '../kube/resources.js';
 import type { SpreadChoices } from '../kube/spread.js';
 import { type ExporterChoices, exporterParts } from '../metrics/exporter-container.js';

@@ -1,5 +1,5 @@
 import { Construct } from 'constructs';
-import { Names } from '../kube/names.js';
+import { Names } from '../contract/names.js';
 import { addObject, metadata, type PartProps } from '../kube/objects.js';
 import type { TlsSecret } from '../kube/tls-volume.js';
 import type { Tls, TlsSource } from './tls.js';

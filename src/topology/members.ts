@@ -1,6 +1,6 @@
 import type { AgentFacts } from '../agent/environment.js';
-import { Names } from '../kube/names.js';
-import type { Policy } from '../programs/agent/config/policy.js';
+import { Names } from '../contract/names.js';
+import type { Policy } from '../contract/policy.js';
 import type { RightsProps } from './rights.js';
 import type { TopologySettings } from './settings.js';
 import { milliseconds } from './units.js';

@@ -1,5 +1,5 @@
 import type { IConstruct } from 'constructs';
-import { Names } from '../kube/names.js';
+import { Names } from '../contract/names.js';
 import type { TopologySettings } from './settings.js';
 
 /** A topology in a tree of constructs. */

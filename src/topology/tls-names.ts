@@ -1,4 +1,4 @@
-import { Names } from '../kube/names.js';
+import { Names } from '../contract/names.js';
 import { sentinelPods, serverPods } from './members.js';
 import type { TopologySettings } from './settings.js';
 

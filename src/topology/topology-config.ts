@@ -1,7 +1,7 @@
 import { Construct } from 'constructs';
 import { AGENT_PROGRAM, AGENT_SCRIPTS } from '../agent/files.js';
+import { Names } from '../contract/names.js';
 import { contentHash } from '../kube/hash.js';
-import { Names } from '../kube/names.js';
 import { addObject, metadata, type PartProps } from '../kube/objects.js';
 import { SentinelConfig, type SentinelConfigProps } from '../sentinel/sentinel-config.js';
 import { RedisConfig, type RedisConfigProps } from '../server/redis-config.js';

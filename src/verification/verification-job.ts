@@ -2,10 +2,7 @@ import program from 'program:programs/verify/main.ts';
 import { Duration, Size } from 'cdk8s';
 import { Construct } from 'constructs';
 import { VERIFICATION_USER } from '../auth/users.js';
-import { contentHash } from '../kube/hash.js';
-import { NODE_IMAGE } from '../kube/images.js';
-import type { Labels } from '../kube/labels.js';
-import { addObject, metadata, type PartProps, type PodTemplate } from '../kube/objects.js';
+import type { Labels } from '../contract/labels.js';
 import {
   AUTH_DIR,
   PASSWORD_FILE,
@@ -13,7 +10,10 @@ import {
   SENTINEL_AUTH_DIR,
   SENTINEL_PASSWORD_FILE,
   TLS_DIR,
-} from '../kube/paths.js';
+} from '../contract/paths.js';
+import { contentHash } from '../kube/hash.js';
+import { NODE_IMAGE } from '../kube/images.js';
+import { addObject, metadata, type PartProps, type PodTemplate } from '../kube/objects.js';
 import { type ContainerSpec, RESTRICTED_CONTAINER } from '../kube/pod.js';
 import { isOther, type Secrets, secretVolume } from '../kube/pod-set.js';
 import { NODE_USER, podTemplate } from '../kube/pod-template.js';

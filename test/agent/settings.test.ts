@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
+import { type Policy, pickPolicy, policyVariables } from '../../src/contract/policy.js';
 import { readSettings } from '../../src/programs/agent/config/agent-settings.js';
-import { type Policy, pickPolicy, policyVariables } from '../../src/programs/agent/config/policy.js';
 import { planOf } from '../../src/programs/agent/observe/plan.js';
 import { environment } from './support/environment.js';
 

@@ -1,4 +1,4 @@
-import { REDIS_VERSION } from '../../src/versions/images.js';
+import { REDIS_VERSION } from '../../src/contract/versions/images.js';
 import type { Look } from './look.js';
 
 /** A configuration that people run, found in a public repository and written with our keys. */

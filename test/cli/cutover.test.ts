@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { MOVER_PROGRAM } from '../../src/kube/paths.js';
+import { MOVER_PROGRAM } from '../../src/contract/paths.js';
 import { type Answers, StandIn } from './support/stand-in.js';
 
 const service = (name: string, spec: object = {}) => ({

@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { clientLabels } from '../../src/kube/labels.js';
+import { clientLabels } from '../../src/contract/labels.js';
 import { check } from './load/checker.js';
 import { ClientPod } from './support/client-pod.js';
 import { Cutover, type RunningCut } from './support/cutover.js';

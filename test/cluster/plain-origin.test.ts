@@ -1,5 +1,5 @@
 import { it, onTestFinished } from 'vitest';
-import { IMAGES } from '../../src/versions/images.js';
+import { IMAGES } from '../../src/contract/versions/images.js';
 import { objectsOf } from '../cli/diff/topologies.js';
 import { Cutover } from './support/cutover.js';
 import { Deployment } from './support/deployment.js';

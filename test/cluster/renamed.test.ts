@@ -1,5 +1,5 @@
 import { it, onTestFinished } from 'vitest';
-import { clientLabels } from '../../src/kube/labels.js';
+import { clientLabels } from '../../src/contract/labels.js';
 import { Cutover } from './support/cutover.js';
 import { Deployment } from './support/deployment.js';
 import { investigated } from './support/diagnostics.js';

@@ -1,8 +1,8 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, it, onTestFinished } from 'vitest';
-import { clientLabels } from '../../src/kube/labels.js';
-import { EXPORTER_PORT } from '../../src/kube/ports.js';
+import { clientLabels } from '../../src/contract/labels.js';
+import { EXPORTER_PORT } from '../../src/contract/ports.js';
 import { exporterTarget } from '../../src/metrics/exporter-container.js';
 import { encode } from '../../src/redis/connection.js';
 import { REFUSED_BY_SENTINELS, REFUSED_BY_SERVERS } from '../engines/support/users-refused.js';

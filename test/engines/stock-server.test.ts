@@ -1,7 +1,7 @@
 import { cpSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
-import { Engine } from '../../src/engine/engine.js';
+import { Engine } from '../../src/contract/engine/engine.js';
 import { hasEngine } from '../../src/rehearsal/binaries.js';
 import type { Rehearsal } from '../../src/rehearsal/rehearsal.js';
 import { Profile } from '../../src/topology/profile.js';

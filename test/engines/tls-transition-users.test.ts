@@ -1,7 +1,7 @@
 // @module-tag long
 import { expect, it } from 'vitest';
 import { Auth } from '../../src/auth/auth.js';
-import { Engine } from '../../src/engine/engine.js';
+import { Engine } from '../../src/contract/engine/engine.js';
 import { hasEngine } from '../../src/rehearsal/binaries.js';
 import { Sentinels } from '../../src/topology/sentinels.js';
 import { hasOpenssl } from '../support/openssl.js';

@@ -1,5 +1,5 @@
 // @module-tag long
-import { Engine } from '../../src/engine/engine.js';
+import { Engine } from '../../src/contract/engine/engine.js';
 import { hasEngine } from '../../src/rehearsal/binaries.js';
 import { rights } from './support/users-promises.js';
 

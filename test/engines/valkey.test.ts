@@ -1,6 +1,6 @@
 // @module-tag long
 import { expect, it } from 'vitest';
-import { Engine } from '../../src/engine/engine.js';
+import { Engine } from '../../src/contract/engine/engine.js';
 import { hasEngine } from '../../src/rehearsal/binaries.js';
 import { Profile } from '../../src/topology/profile.js';
 import { said, timesSaid } from './support/agent.js';

@@ -16,7 +16,7 @@
 //   FAULT_SECURED   `yes`: with TLS and users
 //   FAULT_NODE_LOSS `yes`: topologies that may have it have `failover.detectNodeLoss`; such figures do not belong into the record
 //   FAULT_SUITE     `skip` leaves out the tests of the suite itself
-import type { EngineKind } from '../../src/engine/engine.js';
+import type { EngineKind } from '../../src/contract/engine/engine.js';
 import { powerOverNodes } from '../cluster/support/environment.js';
 import { WRITERS } from '../cluster/support/load.js';
 import { shuffled } from '../cluster/support/random.js';

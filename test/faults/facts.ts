@@ -1,4 +1,4 @@
-import type { EngineKind } from '../../src/engine/engine.js';
+import type { EngineKind } from '../../src/contract/engine/engine.js';
 
 export type ProfileName = 'strict' | 'default' | 'cache';
 

@@ -1,4 +1,4 @@
-import type { EngineKind } from '../../src/engine/engine.js';
+import type { EngineKind } from '../../src/contract/engine/engine.js';
 import { Deployment } from '../cluster/support/deployment.js';
 import { NodeAgents } from '../cluster/support/node-agents.js';
 import type { Service } from '../cluster/support/objects.js';

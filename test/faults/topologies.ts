@@ -1,5 +1,5 @@
 import { App, Chart, Size } from 'cdk8s';
-import { Engine, type EngineKind } from '../../src/engine/engine.js';
+import { Engine, type EngineKind } from '../../src/contract/engine/engine.js';
 import { Spread } from '../../src/kube/spread.js';
 import { Persistence } from '../../src/topology/persistence.js';
 import { Profile } from '../../src/topology/profile.js';

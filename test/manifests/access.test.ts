@@ -1,8 +1,8 @@
 import { Duration, Size } from 'cdk8s';
 import { describe, expect, test } from 'vitest';
+import { IMAGES } from '../../src/contract/versions/images.js';
 import { Network, type RedisSentinelProps, Sentinels, Spread } from '../../src/index.js';
 import { PATIENT_HOLD_MS } from '../../src/programs/agent/http/held.js';
-import { IMAGES } from '../../src/versions/images.js';
 import { type PlainObject, synth } from './synth.js';
 
 const BOTH: RedisSentinelProps = { access: { master: true, read: true } };

@@ -1,4 +1,4 @@
-import { selector } from '../../src/kube/labels.js';
+import { selector } from '../../src/contract/labels.js';
 import type { KubernetesObject } from '../../src/rehearsal/rehearsal.js';
 
 export interface Fixture {

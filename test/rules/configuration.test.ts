@@ -2,7 +2,7 @@ import { createConnection } from 'node:net';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { Duration, Size } from 'cdk8s';
 import { describe, expect, test } from 'vitest';
-import { takes, withoutUnknown } from '../../src/engine/directives.js';
+import { takes, withoutUnknown } from '../../src/contract/engine/directives.js';
 import { Engine, type EngineKind } from '../../src/index.js';
 import { SentinelConfig } from '../../src/sentinel/sentinel-config.js';
 import { MAXMEMORY_POLICIES, RedisConfig, type RedisConfigProps } from '../../src/server/redis-config.js';

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
-import { withoutUnknown } from '../../src/engine/directives.js';
+import { withoutUnknown } from '../../src/contract/engine/directives.js';
+import { versionIn } from '../../src/contract/versions/version.js';
 import { Engine } from '../../src/index.js';
-import { versionIn } from '../../src/versions/version.js';
 
 describe('a server that is asked', () => {
   test.each([

@@ -3,8 +3,8 @@ import { mkdtempSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
-import { Engine } from '../../src/engine/engine.js';
-import { versionIn } from '../../src/versions/version.js';
+import { Engine } from '../../src/contract/engine/engine.js';
+import { versionIn } from '../../src/contract/versions/version.js';
 import { own } from './own-processes.js';
 import { removeFolder } from './remove-folder.js';
 

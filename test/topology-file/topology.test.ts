@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import { Duration, Size } from 'cdk8s';
 import { expect, test } from 'vitest';
 import { Auth, SentinelAuth } from '../../src/auth/auth.js';
-import { Engine } from '../../src/engine/engine.js';
+import { Engine } from '../../src/contract/engine/engine.js';
 import { Spread } from '../../src/kube/spread.js';
 import { ExternalRedis } from '../../src/mover/external-redis.js';
 import { Network } from '../../src/network/network.js';

@@ -1,4 +1,4 @@
-import { REDIS_VERSION, VALKEY_VERSION } from '../../src/versions/images.js';
+import { REDIS_VERSION, VALKEY_VERSION } from '../../src/contract/versions/images.js';
 
 /** A topology with one fault, and what is said of it. */
 export interface Wrong {

@@ -1,9 +1,9 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it, test } from 'vitest';
-import { agedImages } from '../../src/versions/age.js';
-import { IMAGES, nameOf, tagOf } from '../../src/versions/images.js';
-import { COMPARED, KNOWN } from '../../src/versions/known.js';
+import { agedImages } from '../../src/contract/versions/age.js';
+import { IMAGES, nameOf, tagOf } from '../../src/contract/versions/images.js';
+import { COMPARED, KNOWN } from '../../src/contract/versions/known.js';
 
 const root = join(import.meta.dirname, '../..');
 const REDIS = 'docker.io/library/redis';
@@ -71,7 +71,7 @@ describe('the table', () => {
 });
 
 test('no version of an image stands in the sources but in this room', () => {
-  const [name, images] = ['src/versions', Object.values(IMAGES).map(nameOf)];
+  const [name, images] = ['src/contract/versions', Object.values(IMAGES).map(nameOf)];
   const files = readdirSync(join(root, 'src'), { recursive: true, encoding: 'utf8' })
     .map((file) => `src/${file}`)
     .filter((file) => file.endsWith('.ts') && !file.startsWith(name));
@@ -91,8 +91,8 @@ describe('the dependency bot', () => {
     managerFilePatterns.some((pattern: string) => new RegExp(pattern.slice(1, -1)).test(file));
 
   it('finds every default image with its version', () => {
-    expect(looksAt('src/versions/images.ts')).toBe(true);
-    expect(found('src/versions/images.ts')).toEqual(
+    expect(looksAt('src/contract/versions/images.ts')).toBe(true);
+    expect(found('src/contract/versions/images.ts')).toEqual(
       Object.values(IMAGES).map((image) => ({ depName: nameOf(image), currentValue: tagOf(image) })),
     );
   });

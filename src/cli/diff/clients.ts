@@ -1,5 +1,5 @@
-import { INSTANCE } from '../../kube/labels.js';
-import { Names } from '../../kube/names.js';
+import { INSTANCE } from '../../contract/labels.js';
+import { Names } from '../../contract/names.js';
 import type { Rule } from './finding.js';
 import { textOf } from './normal.js';
 import type { TopologyManifest } from './topology-manifest.js';

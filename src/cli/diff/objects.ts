@@ -1,5 +1,5 @@
 import { parseAllDocuments } from 'yaml';
-import { COMPONENT, INSTANCE, MANAGED_BY } from '../../kube/labels.js';
+import { COMPONENT, INSTANCE, MANAGED_BY } from '../../contract/labels.js';
 import type { KubeObject } from '../manifests.js';
 
 /** The objects of each topology, by its name. */

@@ -1,4 +1,4 @@
-import type { Component } from '../../kube/labels.js';
+import type { Component } from '../../contract/labels.js';
 import { recorded } from '../../simulation/explore/measured.js';
 import type { Rule, Sides } from './finding.js';
 import { templateText, textOf } from './normal.js';

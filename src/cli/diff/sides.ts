@@ -1,6 +1,6 @@
 import { readdirSync, readFileSync, statSync } from 'node:fs';
 import { basename, extname, join } from 'node:path';
-import { selector } from '../../kube/labels.js';
+import { selector } from '../../contract/labels.js';
 import { parseTopology } from '../../topology-file/load.js';
 import { readTopologyText, STDIN } from '../../topology-file/read.js';
 import { fileOfTopology, isName } from '../charts.js';

@@ -1,5 +1,5 @@
-import { COMPONENT, type Component, INSTANCE } from '../../kube/labels.js';
-import { Names } from '../../kube/names.js';
+import { COMPONENT, type Component, INSTANCE } from '../../contract/labels.js';
+import { Names } from '../../contract/names.js';
 import { amountOf } from '../../schema/quantities.js';
 import type { KubeObject } from '../manifests.js';
 

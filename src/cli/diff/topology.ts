@@ -1,5 +1,5 @@
-import { tagOf } from '../../versions/images.js';
-import { isAtLeast } from '../../versions/version.js';
+import { tagOf } from '../../contract/versions/images.js';
+import { isAtLeast } from '../../contract/versions/version.js';
 import type { Rule, Told } from './finding.js';
 import type { TopologyManifest } from './topology-manifest.js';
 

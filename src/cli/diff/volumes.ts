@@ -1,4 +1,4 @@
-import type { Component } from '../../kube/labels.js';
+import type { Component } from '../../contract/labels.js';
 import type { Finding, Rule, Sides } from './finding.js';
 import { textOf } from './normal.js';
 import { roughly } from './phrases.js';

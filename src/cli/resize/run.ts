@@ -1,4 +1,4 @@
-import { selector } from '../../kube/labels.js';
+import { selector } from '../../contract/labels.js';
 import { namespaceOf } from '../diff/run.js';
 import { sideOf } from '../diff/sides.js';
 import { claimsOf, type Workload } from '../diff/topology-manifest.js';

@@ -1,5 +1,5 @@
-import { COMPONENT, selector } from '../../kube/labels.js';
-import { Names } from '../../kube/names.js';
+import { COMPONENT, selector } from '../../contract/labels.js';
+import { Names } from '../../contract/names.js';
 import { Schedule } from '../../kube/schedule.js';
 import type { Kubectl } from '../kubectl.js';
 import type { Finding } from './judgement.js';

@@ -1,5 +1,5 @@
+import { agedImages } from '../../contract/versions/age.js';
 import type { Address, ServerInfo } from '../../programs/agent/decide/known.js';
-import { agedImages } from '../../versions/age.js';
 import type { Finding, SentinelRow, ServerRow, Wait } from './judgement.js';
 import type { Observation, PodSeen } from './observe.js';
 import { described } from './pod-problem.js';

@@ -1,5 +1,5 @@
-import { COMPONENT } from '../../kube/labels.js';
-import { MOVER_PROGRAM } from '../../kube/paths.js';
+import { COMPONENT } from '../../contract/labels.js';
+import { MOVER_PROGRAM } from '../../contract/paths.js';
 import type { State } from '../../programs/mover/state.js';
 import type { Kubectl } from '../kubectl.js';
 import type { Finding } from './judgement.js';

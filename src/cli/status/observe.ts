@@ -1,5 +1,5 @@
-import { COMPONENT, selector } from '../../kube/labels.js';
-import { CONFIG_DIR } from '../../kube/paths.js';
+import { COMPONENT, selector } from '../../contract/labels.js';
+import { CONFIG_DIR } from '../../contract/paths.js';
 import type { ClientsDisconnected, Plan, SentinelSeen, ServerSeen } from '../../programs/agent/decide/known.js';
 import type { MemoryLimitStatus } from '../../programs/agent/observe/memory-limit.js';
 import { today } from '../aged.js';

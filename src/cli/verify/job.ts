@@ -1,6 +1,6 @@
 import { randomBytes } from 'node:crypto';
-import { COMPONENT } from '../../kube/labels.js';
-import { Names } from '../../kube/names.js';
+import { COMPONENT } from '../../contract/labels.js';
+import { Names } from '../../contract/names.js';
 import type { NamedProps } from '../../topology/props.js';
 import { type KubeObject, topologyManifest } from '../manifests.js';
 

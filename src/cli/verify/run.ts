@@ -1,5 +1,5 @@
 import { setTimeout as sleep } from 'node:timers/promises';
-import { COMPONENT, selector } from '../../kube/labels.js';
+import { COMPONENT, selector } from '../../contract/labels.js';
 import type { Report } from '../../programs/verify/report.js';
 import { EXIT } from '../exit-codes.js';
 import { Kubectl } from '../kubectl.js';

@@ -1,4 +1,4 @@
-import { Names } from '../../kube/names.js';
+import { Names } from '../../contract/names.js';
 import { CronJobSeries } from '../cron-jobs.js';
 import type { Watched } from '../watched.js';
 import type { AlertProps } from './alert.js';

@@ -1,4 +1,4 @@
-import { pickPolicy } from '../../programs/agent/config/policy.js';
+import { pickPolicy } from '../../contract/policy.js';
 import { Random } from '../model/random.js';
 import type { Setting } from '../model/setting.js';
 import type { Shape } from './shape.js';

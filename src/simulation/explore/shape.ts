@@ -1,4 +1,4 @@
-import type { Policy } from '../../programs/agent/config/policy.js';
+import type { Policy } from '../../contract/policy.js';
 import { policyOf } from '../../topology/members.js';
 import type { TopologySettings } from '../../topology/settings.js';
 import { milliseconds } from '../../topology/units.js';

@@ -1,4 +1,4 @@
-import type { Policy } from '../../programs/agent/config/policy.js';
+import type { Policy } from '../../contract/policy.js';
 import type { Plan } from '../../programs/agent/decide/known.js';
 import type { Latency } from './network.js';
 import { Random } from './random.js';

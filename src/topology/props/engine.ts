@@ -1,9 +1,9 @@
-import { Engine, type EngineKind, OLDEST_VERSION } from '../../engine/engine.js';
+import { Engine, type EngineKind, OLDEST_VERSION } from '../../contract/engine/engine.js';
+import { REDIS_VERSION, VALKEY_VERSION } from '../../contract/versions/images.js';
 import { EXPORTER_IMAGE, fromRegistry, HAPROXY_IMAGE, NODE_IMAGE, RCLONE_IMAGE } from '../../kube/images.js';
 import { type EntriesOf, either, mapping, type Ways, ways } from '../../schema/mappings.js';
 import { entry } from '../../schema/value-kind.js';
 import { text } from '../../schema/values.js';
-import { REDIS_VERSION, VALKEY_VERSION } from '../../versions/images.js';
 import { fault, type Violation } from '../violation.js';
 
 /** Images other than the official ones, each as it is to be pulled: with tag or digest. */

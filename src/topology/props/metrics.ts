@@ -1,5 +1,5 @@
 import type { Duration } from 'cdk8s';
-import type { Labels } from '../../kube/labels.js';
+import type { Labels } from '../../contract/labels.js';
 import type { RuleChoices } from '../../metrics/alert-rules.js';
 import type { DashboardChoices } from '../../metrics/dashboard-config.js';
 import type { MonitorChoices, MonitorKind } from '../../metrics/monitors.js';

@@ -1,5 +1,5 @@
-import { OWN_LABELS } from '../../kube/labels.js';
-import { LONGEST_TOPOLOGY_NAME } from '../../kube/names.js';
+import { OWN_LABELS } from '../../contract/labels.js';
+import { LONGEST_TOPOLOGY_NAME } from '../../contract/names.js';
 import type { EntriesOf } from '../../schema/mappings.js';
 import { entry } from '../../schema/value-kind.js';
 import { text, textsByName } from '../../schema/values.js';

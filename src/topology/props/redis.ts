@@ -1,4 +1,4 @@
-import { takenSince, takes } from '../../engine/directives.js';
+import { takenSince, takes } from '../../contract/engine/directives.js';
 import type { EntriesOf } from '../../schema/mappings.js';
 import { size, sizeText } from '../../schema/quantities.js';
 import { entry, isMapping, shown, type ValueKind } from '../../schema/value-kind.js';

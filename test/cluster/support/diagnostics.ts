@@ -1,6 +1,6 @@
 import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { AGENT_PORT } from '../../../src/kube/ports.js';
+import { AGENT_PORT } from '../../../src/contract/ports.js';
 import type { Deployment } from './deployment.js';
 import { resultsFolder, root } from './environment.js';
 import type { Kubectl } from './kubectl.js';

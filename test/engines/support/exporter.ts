@@ -1,7 +1,7 @@
 import { spawn, spawnSync } from 'node:child_process';
 import { onTestFinished } from 'vitest';
-import { EXPORTER_PASSWORDS, TLS_DIR } from '../../../src/kube/paths.js';
-import { EXPORTER_PORT, SENTINEL_PORT } from '../../../src/kube/ports.js';
+import { EXPORTER_PASSWORDS, TLS_DIR } from '../../../src/contract/paths.js';
+import { EXPORTER_PORT, SENTINEL_PORT } from '../../../src/contract/ports.js';
 import type { Rehearsal } from '../../../src/rehearsal/rehearsal.js';
 import type { PlainObject } from '../../manifests/synth.js';
 import { own } from '../../support/own-processes.js';

@@ -4,7 +4,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { onTestFinished } from 'vitest';
 import { stringify } from 'yaml';
-import { EXPORTER_PORT, PROXY_STATUS_PORT } from '../../../src/kube/ports.js';
+import { EXPORTER_PORT, PROXY_STATUS_PORT } from '../../../src/contract/ports.js';
 import type { AlertGroup } from '../../../src/metrics/rules/alert.js';
 import type { Rehearsal } from '../../../src/rehearsal/rehearsal.js';
 import { freshAddress } from '../../agent/support/addresses.js';

@@ -1,7 +1,7 @@
 import { readFileSync, statSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
-import type { Engine } from '../../../src/engine/engine.js';
+import type { Engine } from '../../../src/contract/engine/engine.js';
 import { isList } from '../../../src/redis/outcome.js';
 import { derivedPassword } from '../../../src/redis/own-users.js';
 import { fieldsOf } from '../../../src/redis/sentinel.js';

@@ -1,4 +1,4 @@
-import { LONGEST_TOPOLOGY_NAME } from '../../../kube/names.js';
+import { LONGEST_TOPOLOGY_NAME } from '../../../contract/names.js';
 import { GROUPS } from '../../../topology/keys.js';
 import { MADE_BY } from '../../output.js';
 import type { Values } from './values.js';

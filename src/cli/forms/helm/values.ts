@@ -1,4 +1,4 @@
-import { COMPONENT } from '../../../kube/labels.js';
+import { COMPONENT } from '../../../contract/labels.js';
 import type { KubeObject } from '../../manifests.js';
 
 /** Of a chart: what can be chosen at its installation, by component where it is one's own. */

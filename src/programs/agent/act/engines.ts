@@ -1,7 +1,7 @@
 import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
-import { withoutUnknown } from '../../../engine/directives.js';
-import { versionIn } from '../../../versions/version.js';
+import { withoutUnknown } from '../../../contract/engine/directives.js';
+import { versionIn } from '../../../contract/versions/version.js';
 import type { AgentContext } from '../agent-context.js';
 import { loginOf } from '../auth/accounts.js';
 import { pidFilePath, placesPath } from '../config/paths.js';

@@ -1,5 +1,5 @@
+import type { Policy } from '../../../contract/policy.js';
 import type { ServerInfo } from '../../../redis/info.js';
-import type { Policy } from '../config/policy.js';
 
 export type { ReplicaOfMaster, ServerInfo } from '../../../redis/info.js';
 

@@ -1,5 +1,5 @@
+import { pickPolicy } from '../../../contract/policy.js';
 import type { AgentSettings } from '../config/agent-settings.js';
-import { pickPolicy } from '../config/policy.js';
 import type { Plan } from '../decide/known.js';
 import { identity } from '../render/sentinel-conf.js';
 import type { Addresses } from './names.js';
