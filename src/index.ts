@@ -11,9 +11,9 @@ export type {
   MountedVolume,
   ObjectPlace,
   VariableValue,
-} from './access/bindable.js';
-export type { BindOptions } from './access/client-access.js';
-export type { ClientConfig } from './access/client-config.js';
+} from './constructs/access/bindable.js';
+export type { BindOptions } from './constructs/access/client-access.js';
+export type { ClientConfig } from './constructs/access/client-config.js';
 export {
   type AccessPresence,
   type ClientFacts,
@@ -21,9 +21,9 @@ export {
   type ClientTls,
   type ClientUser,
   clientFacts,
-} from './access/client-facts.js';
-export type { Proxies } from './access/proxies.js';
-export type { PodServices, ProxyService, SentinelService, ServiceChoices } from './access/services.js';
+} from './constructs/access/client-facts.js';
+export type { Proxies } from './constructs/access/proxies.js';
+export type { PodServices, ProxyService, SentinelService, ServiceChoices } from './constructs/access/services.js';
 export {
   Auth,
   type AuthProps,
@@ -36,12 +36,11 @@ export {
   type SecretProps,
   type SecretStoreReference,
   SentinelAuth,
-} from './auth/auth.js';
-export type { Password } from './auth/password.js';
-export type { ApplicationUser, DefaultUser, ListedUser, UserSecret } from './auth/users.js';
-export type { Backups } from './backup/backups.js';
-export type { BackupChoice, BackupPlace, RestoreChoice } from './backup/choices.js';
-export { Engine, type EngineKind, type EngineProps } from './contract/engine/engine.js';
+} from './constructs/auth/auth.js';
+export type { Password } from './constructs/auth/password.js';
+export type { ApplicationUser, DefaultUser, ListedUser, UserSecret } from './constructs/auth/users.js';
+export type { Backups } from './constructs/backup/backups.js';
+export type { BackupChoice, BackupPlace, RestoreChoice } from './constructs/backup/choices.js';
 export type {
   AddressBlock,
   ClaimRetention,
@@ -50,7 +49,7 @@ export type {
   NetworkPeer,
   SecretReference,
   ServiceType,
-} from './kube/objects.js';
+} from './constructs/kube/objects.js';
 export type {
   PodAffinity,
   PodAffinityTerm,
@@ -58,41 +57,41 @@ export type {
   PodSpec,
   SpreadConstraint,
   WeightedPodAffinityTerm,
-} from './kube/pod.js';
-export type { Affinity, PodChoices, PodTemplateHook, PodUser, Toleration } from './kube/pod-choices.js';
-export type { SecretKey, Secrets } from './kube/pod-set.js';
-export { Spread, type SpreadChoices } from './kube/spread.js';
-export type { TlsSecret, TlsSecretKeys } from './kube/tls-volume.js';
-export type { AlertRules } from './metrics/alert-rules.js';
-export type { DashboardConfig } from './metrics/dashboard-config.js';
-export type { MonitorKind, Monitors } from './metrics/monitors.js';
-export type { Endpoint, Scraped } from './metrics/scraped.js';
+} from './constructs/kube/pod.js';
+export type { Affinity, PodChoices, PodTemplateHook, PodUser, Toleration } from './constructs/kube/pod-choices.js';
+export type { SecretKey, Secrets } from './constructs/kube/pod-set.js';
+export { Spread, type SpreadChoices } from './constructs/kube/spread.js';
+export type { TlsSecret, TlsSecretKeys } from './constructs/kube/tls-volume.js';
+export type { AlertRules } from './constructs/metrics/alert-rules.js';
+export type { DashboardConfig } from './constructs/metrics/dashboard-config.js';
+export type { MonitorKind, Monitors } from './constructs/metrics/monitors.js';
+export type { Endpoint, Scraped } from './constructs/metrics/scraped.js';
 export {
   ExternalRedis,
   type ExternalRedisProps,
   type ExternalSentinelProps,
   type ExternalTlsProps,
-} from './mover/external-redis.js';
-export type { Mover } from './mover/mover.js';
+} from './constructs/mover/external-redis.js';
+export type { Mover } from './constructs/mover/mover.js';
 export {
   type ClientNetworkProps,
   type Dns,
   type MetricsNetworkProps,
   Network,
   type OpenNetworkProps,
-} from './network/network.js';
-export type { TopologyNetworkPolicy } from './network/topology-network-policy.js';
-export type { SentinelSet } from './sentinel/sentinel-set.js';
-export { Maxmemory } from './server/maxmemory.js';
-export type { Module } from './server/owned-directives.js';
+} from './constructs/network/network.js';
+export type { TopologyNetworkPolicy } from './constructs/network/topology-network-policy.js';
+export type { SentinelSet } from './constructs/sentinel/sentinel-set.js';
+export { Maxmemory } from './constructs/server/maxmemory.js';
+export type { Module } from './constructs/server/owned-directives.js';
 export {
   type Directives,
   type DirectiveValue,
   MAXMEMORY_POLICIES,
   type MaxmemoryPolicy,
-} from './server/redis-config.js';
-export type { ServerSet } from './server/server-set.js';
-export type { Certificate } from './tls/certificate.js';
+} from './constructs/server/redis-config.js';
+export type { ServerSet } from './constructs/server/server-set.js';
+export type { Certificate } from './constructs/tls/certificate.js';
 export {
   type CertManagerProps,
   type IssuerReference,
@@ -103,8 +102,8 @@ export {
   type TlsSecretProps,
   type TlsSource,
   type TlsTransition,
-} from './tls/tls.js';
-export { Environment } from './topology/environment.js';
+} from './constructs/tls/tls.js';
+export { Environment } from './constructs/topology/environment.js';
 export {
   type AppendOnlyProps,
   type ClaimProps,
@@ -112,15 +111,20 @@ export {
   type PersistenceProps,
   type SnapshotProps,
   type VolumeProps,
-} from './topology/persistence.js';
-export { Profile, type Recovery } from './topology/profile.js';
-export type { Access, AccessProps, AccessServices, ProxyServiceProps } from './topology/props/access.js';
-export type { AuthGroupProps } from './topology/props/auth.js';
-export type { BackupGroupProps, BackupProps, BackupStoreProps, RestoreProps } from './topology/props/backup.js';
-export type { EngineGroupProps, ImageSettings, ImagesProps } from './topology/props/engine.js';
-export type { ExternalProps } from './topology/props/external.js';
-export type { Failover, FailoverProps, PollPeriodSettings, PollPeriods } from './topology/props/failover.js';
-export type { MemberProps } from './topology/props/members.js';
+} from './constructs/topology/persistence.js';
+export { Profile, type Recovery } from './constructs/topology/profile.js';
+export type { Access, AccessProps, AccessServices, ProxyServiceProps } from './constructs/topology/props/access.js';
+export type { AuthGroupProps } from './constructs/topology/props/auth.js';
+export type {
+  BackupGroupProps,
+  BackupProps,
+  BackupStoreProps,
+  RestoreProps,
+} from './constructs/topology/props/backup.js';
+export type { EngineGroupProps, ImageSettings, ImagesProps } from './constructs/topology/props/engine.js';
+export type { ExternalProps } from './constructs/topology/props/external.js';
+export type { Failover, FailoverProps, PollPeriodSettings, PollPeriods } from './constructs/topology/props/failover.js';
+export type { MemberProps } from './constructs/topology/props/members.js';
 export type {
   DashboardProps,
   ExporterChoice,
@@ -130,13 +134,13 @@ export type {
   MetricsProps,
   MonitorProps,
   RulesProps,
-} from './topology/props/metrics.js';
-export type { NamingProps } from './topology/props/naming.js';
-export type { NetworkProps } from './topology/props/network.js';
-export type { PersistenceGroupProps } from './topology/props/persistence.js';
-export type { PodProps } from './topology/props/pods.js';
-export type { ProfileProps } from './topology/props/profile.js';
-export type { RedisProps } from './topology/props/redis.js';
+} from './constructs/topology/props/metrics.js';
+export type { NamingProps } from './constructs/topology/props/naming.js';
+export type { NetworkProps } from './constructs/topology/props/network.js';
+export type { PersistenceGroupProps } from './constructs/topology/props/persistence.js';
+export type { PodProps } from './constructs/topology/props/pods.js';
+export type { ProfileProps } from './constructs/topology/props/profile.js';
+export type { RedisProps } from './constructs/topology/props/redis.js';
 export type {
   Amounts,
   ContainerResourcesProps,
@@ -144,17 +148,18 @@ export type {
   ResourceProps,
   Resources,
   ResourcesOfAll,
-} from './topology/props/resources.js';
-export type { SafetyProps, WriteSafety } from './topology/props/safety.js';
-export type { TlsGroupProps } from './topology/props/tls.js';
-export type { VerificationOptions, VerificationProps } from './topology/props/verification.js';
-export type { NamedProps, RedisSentinelProps } from './topology/props.js';
-export { RedisSentinel } from './topology/redis-sentinel.js';
-export { Sentinels, type SeparateSentinelsProps } from './topology/sentinels.js';
-export type { TopologySettings } from './topology/settings.js';
-export { type Resolution, Topology } from './topology/topology.js';
-export type { TopologyConfig } from './topology/topology-config.js';
-export type { Violation } from './topology/violation.js';
-export { Drill, type DrillProps } from './verification/drill.js';
-export { VerificationHook } from './verification/verification-hook.js';
-export type { VerificationJob } from './verification/verification-job.js';
+} from './constructs/topology/props/resources.js';
+export type { SafetyProps, WriteSafety } from './constructs/topology/props/safety.js';
+export type { TlsGroupProps } from './constructs/topology/props/tls.js';
+export type { VerificationOptions, VerificationProps } from './constructs/topology/props/verification.js';
+export type { NamedProps, RedisSentinelProps } from './constructs/topology/props.js';
+export { RedisSentinel } from './constructs/topology/redis-sentinel.js';
+export { Sentinels, type SeparateSentinelsProps } from './constructs/topology/sentinels.js';
+export type { TopologySettings } from './constructs/topology/settings.js';
+export { type Resolution, Topology } from './constructs/topology/topology.js';
+export type { TopologyConfig } from './constructs/topology/topology-config.js';
+export type { Violation } from './constructs/topology/violation.js';
+export { Drill, type DrillProps } from './constructs/verification/drill.js';
+export { VerificationHook } from './constructs/verification/verification-hook.js';
+export type { VerificationJob } from './constructs/verification/verification-job.js';
+export { Engine, type EngineKind, type EngineProps } from './contract/engine/engine.js';

@@ -1,4 +1,4 @@
-import { nearest } from '../schema/nearest.js';
+import { nearest } from '../constructs/schema/nearest.js';
 import { type Call, COMMON_OPTIONS, type Command, type Option, UsageError } from './command.js';
 
 /** What the command line asks for. */

@@ -1,6 +1,6 @@
-import { type ClientFacts, clientEnvironment, clientFacts } from '../access/client-facts.js';
-import type { TopologySettings } from '../topology/settings.js';
-import { Topology } from '../topology/topology.js';
+import { type ClientFacts, clientEnvironment, clientFacts } from '../constructs/access/client-facts.js';
+import type { TopologySettings } from '../constructs/topology/settings.js';
+import { Topology } from '../constructs/topology/topology.js';
 import { loadTopologies } from '../topology-file/load.js';
 import { fileOfTopology, isName } from './charts.js';
 import { UsageError } from './command.js';

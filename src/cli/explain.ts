@@ -1,9 +1,9 @@
+import { entriesOf } from '../constructs/schema/mappings.js';
+import { nearest } from '../constructs/schema/nearest.js';
+import { pathsOf, placeOf } from '../constructs/schema/places.js';
+import type { Entry, JsonSchema } from '../constructs/schema/value-kind.js';
+import { GROUPS, topologyKeys } from '../constructs/topology/keys.js';
 import { FOREIGN_KEYS } from '../migration/answers.js';
-import { entriesOf } from '../schema/mappings.js';
-import { nearest } from '../schema/nearest.js';
-import { pathsOf, placeOf } from '../schema/places.js';
-import type { Entry, JsonSchema } from '../schema/value-kind.js';
-import { GROUPS, topologyKeys } from '../topology/keys.js';
 import { UsageError } from './command.js';
 
 /** All that is known of a key of a topology file, from the one place where the key stands. */

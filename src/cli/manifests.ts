@@ -1,6 +1,6 @@
 import { App, Chart } from 'cdk8s';
-import type { NamedProps } from '../topology/props.js';
-import { RedisSentinel } from '../topology/redis-sentinel.js';
+import type { NamedProps } from '../constructs/topology/props.js';
+import { RedisSentinel } from '../constructs/topology/redis-sentinel.js';
 import type { LoadedTopology } from '../topology-file/load.js';
 import { encode } from './yaml.js';
 

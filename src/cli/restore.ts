@@ -1,7 +1,7 @@
 import { basename, extname, resolve } from 'node:path';
 import { type Document, parseDocument } from 'yaml';
+import type { BackupProps } from '../constructs/topology/props/backup.js';
 import { Names } from '../contract/names.js';
-import type { BackupProps } from '../topology/props/backup.js';
 import { parseTopology } from '../topology-file/load.js';
 import { readTopologyText } from '../topology-file/read.js';
 import { fileOf, writeNew } from './init.js';

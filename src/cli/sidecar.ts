@@ -1,6 +1,6 @@
-import { Sidecar } from '../access/sidecar.js';
-import { metadata } from '../kube/objects.js';
-import type { TopologySettings } from '../topology/settings.js';
+import { Sidecar } from '../constructs/access/sidecar.js';
+import { metadata } from '../constructs/kube/objects.js';
+import type { TopologySettings } from '../constructs/topology/settings.js';
 import { encode } from './yaml.js';
 
 /** Of the Secret whose name is the application's own matter. */

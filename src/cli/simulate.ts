@@ -1,14 +1,14 @@
 import { spawn } from 'node:child_process';
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
-import { nearest } from '../schema/nearest.js';
+import { nearest } from '../constructs/schema/nearest.js';
+import type { NamedProps } from '../constructs/topology/props.js';
+import { Topology } from '../constructs/topology/topology.js';
 import type { Address } from '../simulation/explore/address.js';
 import { CATALOGUE, FAULT_NAMES, findFault, type NamedFault } from '../simulation/explore/catalogue.js';
 import type { Job } from '../simulation/explore/job.js';
 import type { Progress } from '../simulation/explore/pool.js';
 import type { Room, Shape } from '../simulation/explore/shape.js';
-import type { NamedProps } from '../topology/props.js';
-import { Topology } from '../topology/topology.js';
 import { loadTopologies, parseTopology } from '../topology-file/load.js';
 import { readTopologyText } from '../topology-file/read.js';
 import { pathOf } from './charts.js';

@@ -1,4 +1,4 @@
-import type { NamedProps } from '../topology/props.js';
+import type { NamedProps } from '../constructs/topology/props.js';
 import { loadTopologies } from '../topology-file/load.js';
 import { findTopology, isName } from './charts.js';
 import { UsageError } from './command.js';

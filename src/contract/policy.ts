@@ -2,7 +2,7 @@ import type { EnvironmentReader } from '../programs/agent/config/environment-rea
 
 /**
  * What the agents of a topology decide by; all times in ms. The construct makes it of the props (`policyOf` in
- * src/topology/members.ts), the environment carries it as CARRIED says, and it is part of each agent's plan. So a new value stands
+ * src/constructs/topology/members.ts), the environment carries it as CARRIED says, and it is part of each agent's plan. So a new value stands
  * in its prop, there, here, and in the decision that needs it.
  */
 export interface Policy {

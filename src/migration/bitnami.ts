@@ -1,4 +1,4 @@
-import type { TopologySettings } from '../topology/settings.js';
+import type { TopologySettings } from '../constructs/topology/settings.js';
 import { BITNAMI_KEYS } from './bitnami-keys.js';
 import type { Draft } from './draft.js';
 import type { Origin } from './origin.js';

@@ -1,7 +1,7 @@
+import { GROUPS } from '../constructs/topology/keys.js';
+import type { TopologySettings } from '../constructs/topology/settings.js';
 import { clientLabels } from '../contract/labels.js';
 import { Names } from '../contract/names.js';
-import { GROUPS } from '../topology/keys.js';
-import type { TopologySettings } from '../topology/settings.js';
 import { Draft } from './draft.js';
 import type { Leads } from './origin.js';
 import { settle } from './settle.js';

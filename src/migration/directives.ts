@@ -1,5 +1,5 @@
-import { isMapping } from '../schema/value-kind.js';
-import { neededCommand, whyOwned } from '../server/owned-directives.js';
+import { isMapping } from '../constructs/schema/value-kind.js';
+import { neededCommand, whyOwned } from '../constructs/server/owned-directives.js';
 import type { Draft } from './draft.js';
 import { count, milliseconds, plainText, type Row, wholeNumber } from './rows.js';
 

@@ -1,5 +1,5 @@
-import { isMapping } from '../schema/value-kind.js';
-import type { TopologySettings } from '../topology/settings.js';
+import { isMapping } from '../constructs/schema/value-kind.js';
+import type { TopologySettings } from '../constructs/topology/settings.js';
 import { redisConf, rename, sentinelConf } from './directives.js';
 import type { Draft } from './draft.js';
 import type { Origin } from './origin.js';

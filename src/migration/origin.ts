@@ -1,4 +1,4 @@
-import type { TopologySettings } from '../topology/settings.js';
+import type { TopologySettings } from '../constructs/topology/settings.js';
 import type { Draft } from './draft.js';
 import type { OriginId } from './ids.js';
 import type { Table } from './rows.js';

@@ -1,4 +1,4 @@
-import { isMapping } from '../schema/value-kind.js';
+import { isMapping } from '../constructs/schema/value-kind.js';
 import type { Draft, Place } from './draft.js';
 import {
   cpu,

@@ -1,5 +1,5 @@
-import { sizeText } from '../schema/quantities.js';
-import { isMapping } from '../schema/value-kind.js';
+import { sizeText } from '../constructs/schema/quantities.js';
+import { isMapping } from '../constructs/schema/value-kind.js';
 import type { Draft, Place, Wins } from './draft.js';
 
 /**

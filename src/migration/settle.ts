@@ -1,8 +1,8 @@
-import { Reading } from '../schema/reading.js';
-import { topologyKeys } from '../topology/keys.js';
-import type { NamedProps } from '../topology/props.js';
-import type { TopologySettings } from '../topology/settings.js';
-import { Topology } from '../topology/topology.js';
+import { Reading } from '../constructs/schema/reading.js';
+import { topologyKeys } from '../constructs/topology/keys.js';
+import type { NamedProps } from '../constructs/topology/props.js';
+import type { TopologySettings } from '../constructs/topology/settings.js';
+import { Topology } from '../constructs/topology/topology.js';
 import type { Draft, Place } from './draft.js';
 
 /** Faults of a topology cannot outnumber its places. */

@@ -1,8 +1,8 @@
+import { sizeText } from '../constructs/schema/quantities.js';
+import { MIN_MEMORY, maxmemoryBounds } from '../constructs/server/memory-budget.js';
+import { majority } from '../constructs/topology/props/members.js';
 import { Engine, type EngineKind, OLDEST_VERSION } from '../contract/engine/engine.js';
 import { isAtLeast } from '../contract/versions/version.js';
-import { sizeText } from '../schema/quantities.js';
-import { MIN_MEMORY, maxmemoryBounds } from '../server/memory-budget.js';
-import { majority } from '../topology/props/members.js';
 import type { Draft } from './draft.js';
 import type { Origin } from './origin.js';
 import { bytesIn } from './rows.js';

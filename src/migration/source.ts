@@ -1,5 +1,5 @@
 import { parseAllDocuments } from 'yaml';
-import { isMapping } from '../schema/value-kind.js';
+import { isMapping } from '../constructs/schema/value-kind.js';
 import { BITNAMI_REDIS, BITNAMI_VALKEY } from './bitnami.js';
 import type { OriginId } from './ids.js';
 import { OT_OPERATOR, SPOTAHOME_OPERATOR } from './operators.js';

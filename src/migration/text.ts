@@ -1,5 +1,5 @@
 import { stringify } from 'yaml';
-import { isMapping } from '../schema/value-kind.js';
+import { isMapping } from '../constructs/schema/value-kind.js';
 
 const WIDTH = 110;
 

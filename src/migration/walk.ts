@@ -1,5 +1,5 @@
-import { nearest } from '../schema/nearest.js';
-import { isMapping } from '../schema/value-kind.js';
+import { nearest } from '../constructs/schema/nearest.js';
+import { isMapping } from '../constructs/schema/value-kind.js';
 import { FOREIGN_KEYS } from './answers.js';
 import type { Draft } from './draft.js';
 import type { Origin } from './origin.js';

@@ -2,7 +2,7 @@ import { randomBytes } from 'node:crypto';
 import { existsSync, mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { TLS_FILES } from '../kube/tls-volume.js';
+import { TLS_FILES } from '../constructs/kube/tls-volume.js';
 import { type AddressBlock, claimAddresses, nameOf } from './addresses.js';
 import { type Binaries, type EngineName, gatherBinaries } from './binaries.js';
 import { Authority } from './certificates.js';

@@ -2,7 +2,7 @@ import { execFileSync } from 'node:child_process';
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { TLS_FILES } from '../kube/tls-volume.js';
+import { TLS_FILES } from '../constructs/kube/tls-volume.js';
 
 /** The files of a certificate, by their names in the pods. */
 export interface CertificateFiles {

@@ -1,5 +1,5 @@
+import { EXPORTER, VOLUMES } from '../constructs/kube/container.js';
 import { type Component, POD_NAME_LABEL, selector } from '../contract/labels.js';
-import { EXPORTER, VOLUMES } from '../kube/container.js';
 
 /** A Kubernetes object as it stands in a manifest. */
 export interface KubernetesObject {

@@ -1,6 +1,6 @@
 import { mkdirSync, renameSync, rmSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
-import { VOLUMES } from '../kube/container.js';
+import { VOLUMES } from '../constructs/kube/container.js';
 import { type CertificateFiles, contentOf } from './certificates.js';
 import {
   type ConfigMapSource,

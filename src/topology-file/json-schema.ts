@@ -1,5 +1,5 @@
-import type { JsonSchema } from '../schema/value-kind.js';
-import { topologyKeys } from '../topology/keys.js';
+import type { JsonSchema } from '../constructs/schema/value-kind.js';
+import { topologyKeys } from '../constructs/topology/keys.js';
 
 /** Where editors find it: in the package, and in a copy of this repository. */
 export const SCHEMA_FILE = 'docs/topology.schema.json';

@@ -1,11 +1,11 @@
 import { basename, extname, resolve } from 'node:path';
+import { entryAt } from '../constructs/schema/mappings.js';
+import { placeOf } from '../constructs/schema/places.js';
+import { Reading } from '../constructs/schema/reading.js';
+import { topologyKeys } from '../constructs/topology/keys.js';
+import type { NamedProps } from '../constructs/topology/props.js';
+import { Topology } from '../constructs/topology/topology.js';
 import { FOREIGN_KEYS } from '../migration/answers.js';
-import { entryAt } from '../schema/mappings.js';
-import { placeOf } from '../schema/places.js';
-import { Reading } from '../schema/reading.js';
-import { topologyKeys } from '../topology/keys.js';
-import type { NamedProps } from '../topology/props.js';
-import { Topology } from '../topology/topology.js';
 import { TopologyDocument } from './document.js';
 import { type Position, type Problem, sortProblems, TopologyFileError } from './problem.js';
 import { readTopologyText, STDIN } from './read.js';

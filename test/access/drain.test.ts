@@ -4,7 +4,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, it, onTestFinished } from 'vitest';
 
-const SCRIPT = join(import.meta.dirname, '../../src/access/scripts/drain.sh');
+const SCRIPT = join(import.meta.dirname, '../../src/constructs/access/scripts/drain.sh');
 
 /** What the script calls, in this order; `kill`, which the shell has itself, is a function of that name. */
 function calls(args: readonly string[]): { status: number | null; log: string[] } {

@@ -214,7 +214,7 @@ it.skipIf(!hasEngine('valkey', process.env.PATH ?? ''))('starts Valkey as it doe
 });
 
 test('all shell in pods is 60 lines at most, for it decides nothing', () => {
-  const folder = join(import.meta.dirname, '../../src/agent/scripts');
+  const folder = join(import.meta.dirname, '../../src/constructs/agent/scripts');
   const lines = readdirSync(folder).flatMap((name) => readFileSync(join(folder, name), 'utf8').trimEnd().split('\n'));
   expect(lines.length).toBeLessThanOrEqual(60);
   expect(readdirSync(folder).sort()).toEqual(['hand-over.sh', 'launch.sh']);

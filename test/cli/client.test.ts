@@ -3,10 +3,10 @@ import { App, Chart } from 'cdk8s';
 import { Deployment } from 'cdk8s-plus-27';
 import { expect, test } from 'vitest';
 import { parse } from 'yaml';
-import { clientFacts } from '../../src/access/client-facts.js';
 import { clientText } from '../../src/cli/client.js';
+import { clientFacts } from '../../src/constructs/access/client-facts.js';
+import type { RedisSentinelProps } from '../../src/constructs/topology/props.js';
 import { Auth, RedisSentinel, SentinelAuth, Sentinels } from '../../src/index.js';
-import type { RedisSentinelProps } from '../../src/topology/props.js';
 import { HOME, run } from './command.js';
 
 test.each<[string, RedisSentinelProps]>([

@@ -6,8 +6,8 @@ import { expect, test } from 'vitest';
 import { parseAllDocuments } from 'yaml';
 import { allKeys, explain } from '../../src/cli/explain.js';
 import { topologyText } from '../../src/cli/init.js';
-import { Reading } from '../../src/schema/reading.js';
-import { topologyKeys } from '../../src/topology/keys.js';
+import { Reading } from '../../src/constructs/schema/reading.js';
+import { topologyKeys } from '../../src/constructs/topology/keys.js';
 import { parseTopology } from '../../src/topology-file/load.js';
 import { contents, folderWith, HOME, MAIN, run, START } from './command.js';
 

@@ -9,7 +9,7 @@
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { parseArgs } from 'node:util';
-import { NODE_IMAGE } from '../../src/kube/images.js';
+import { NODE_IMAGE } from '../../src/constructs/kube/images.js';
 import { Deployment } from '../cluster/support/deployment.js';
 import { NodeAgents } from '../cluster/support/node-agents.js';
 import { synthesised } from '../cluster/support/synth.js';

@@ -1,9 +1,9 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, it, onTestFinished } from 'vitest';
+import { exporterTarget } from '../../src/constructs/metrics/exporter-container.js';
 import { clientLabels } from '../../src/contract/labels.js';
 import { EXPORTER_PORT } from '../../src/contract/ports.js';
-import { exporterTarget } from '../../src/metrics/exporter-container.js';
 import { encode } from '../../src/redis/connection.js';
 import { REFUSED_BY_SENTINELS, REFUSED_BY_SERVERS } from '../engines/support/users-refused.js';
 import { Deployment } from './support/deployment.js';

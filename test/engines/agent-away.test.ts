@@ -1,6 +1,6 @@
 // @module-tag long
 import { expect, it } from 'vitest';
-import { Profile } from '../../src/topology/profile.js';
+import { Profile } from '../../src/constructs/topology/profile.js';
 import { restarts, said, timesSaid } from './support/agent.js';
 import { healthyRehearsal } from './support/rehearsed.js';
 import { acknowledged, epochOf, reigns } from './support/reigns.js';

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
-import { Persistence } from '../../src/topology/persistence.js';
-import { Profile } from '../../src/topology/profile.js';
+import { Persistence } from '../../src/constructs/topology/persistence.js';
+import { Profile } from '../../src/constructs/topology/profile.js';
 import { said, timesSaid } from './support/agent.js';
 import { ALL, fill, kept } from './support/data.js';
 import { healthyRehearsal } from './support/rehearsed.js';

@@ -1,6 +1,6 @@
 // @module-tag long
 import { describe, it } from 'vitest';
-import { Auth } from '../../src/auth/auth.js';
+import { Auth } from '../../src/constructs/auth/auth.js';
 import { Tls } from '../../src/index.js';
 import { inNode } from '../clients/programs/node.js';
 import { hasOpenssl } from '../support/openssl.js';

@@ -1,8 +1,8 @@
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
-import { Auth } from '../../src/auth/auth.js';
-import { Environment } from '../../src/topology/environment.js';
+import { Auth } from '../../src/constructs/auth/auth.js';
+import { Environment } from '../../src/constructs/topology/environment.js';
 import { said } from './support/agent.js';
 import { rehearsed } from './support/rehearsed.js';
 

@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs';
 import { expect, it } from 'vitest';
-import { Sentinels } from '../../src/topology/sentinels.js';
+import { Sentinels } from '../../src/constructs/topology/sentinels.js';
 import { asked, said, timesSaid } from './support/agent.js';
 import { rehearsed } from './support/rehearsed.js';
 import { onVolume } from './support/volume.js';

@@ -1,6 +1,6 @@
 // @module-tag long
 import { expect, it } from 'vitest';
-import { Profile } from '../../src/topology/profile.js';
+import { Profile } from '../../src/constructs/topology/profile.js';
 import { promote, said } from './support/agent.js';
 import { crashAll, moved } from './support/all-stopped.js';
 import { ALL, fill, kept } from './support/data.js';

@@ -1,6 +1,6 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import { expect, it } from 'vitest';
-import { Profile } from '../../src/topology/profile.js';
+import { Profile } from '../../src/constructs/topology/profile.js';
 import { timesSaid } from './support/agent.js';
 import { ALL, fill, kept } from './support/data.js';
 import { healthyRehearsal, rehearsed } from './support/rehearsed.js';

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { Profile } from '../../src/topology/profile.js';
+import { Profile } from '../../src/constructs/topology/profile.js';
 import { said } from './support/agent.js';
 import { accepting, NEW, OLD, roll, startWithOld } from './support/passwords.js';
 import { acknowledged, epochOf, reigns } from './support/reigns.js';

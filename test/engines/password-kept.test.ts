@@ -1,7 +1,7 @@
 // @module-tag long
 import { expect, it } from 'vitest';
-import { Profile } from '../../src/topology/profile.js';
-import { Sentinels } from '../../src/topology/sentinels.js';
+import { Profile } from '../../src/constructs/topology/profile.js';
+import { Sentinels } from '../../src/constructs/topology/sentinels.js';
 import { said, timesSaid } from './support/agent.js';
 import { accepting, NEW, OLD, roll, startWithOld } from './support/passwords.js';
 import { acknowledged } from './support/reigns.js';

@@ -1,6 +1,6 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import { describe, expect, it } from 'vitest';
-import { Profile } from '../../src/topology/profile.js';
+import { Profile } from '../../src/constructs/topology/profile.js';
 import { PlainClient } from './support/plain-client.js';
 import { hasHaproxy, RehearsedProxy } from './support/proxy.js';
 import { healthyRehearsal, objectsOf, rehearsed } from './support/rehearsed.js';

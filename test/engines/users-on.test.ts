@@ -1,8 +1,8 @@
 // @module-tag long
 import { expect, it } from 'vitest';
-import { Auth } from '../../src/auth/auth.js';
-import type { DefaultUser } from '../../src/auth/users.js';
-import type { RedisSentinelProps } from '../../src/topology/props.js';
+import { Auth } from '../../src/constructs/auth/auth.js';
+import type { DefaultUser } from '../../src/constructs/auth/users.js';
+import type { RedisSentinelProps } from '../../src/constructs/topology/props.js';
 import { roll } from './support/passwords.js';
 import { healthyRehearsal, objectsOf } from './support/rehearsed.js';
 import { acknowledged } from './support/reigns.js';

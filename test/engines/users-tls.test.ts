@@ -1,6 +1,6 @@
 // @module-tag long
 import { expect, it } from 'vitest';
-import { Tls } from '../../src/tls/tls.js';
+import { Tls } from '../../src/constructs/tls/tls.js';
 import { hasOpenssl } from '../support/openssl.js';
 import { hurriedAgent } from './support/hurried-agent.js';
 import { acknowledged } from './support/reigns.js';

@@ -1,4 +1,4 @@
-import { NODE_IMAGE } from '../../src/kube/images.js';
+import { NODE_IMAGE } from '../../src/constructs/kube/images.js';
 import { resultsFolder, runId } from '../cluster/support/environment.js';
 import { deleteLeftovers } from '../cluster/support/global-setup.js';
 import { NodeAgents } from '../cluster/support/node-agents.js';

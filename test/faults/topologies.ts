@@ -1,10 +1,10 @@
 import { App, Chart, Size } from 'cdk8s';
+import { Spread } from '../../src/constructs/kube/spread.js';
+import { Persistence } from '../../src/constructs/topology/persistence.js';
+import { Profile } from '../../src/constructs/topology/profile.js';
+import { RedisSentinel } from '../../src/constructs/topology/redis-sentinel.js';
+import { Sentinels } from '../../src/constructs/topology/sentinels.js';
 import { Engine, type EngineKind } from '../../src/contract/engine/engine.js';
-import { Spread } from '../../src/kube/spread.js';
-import { Persistence } from '../../src/topology/persistence.js';
-import { Profile } from '../../src/topology/profile.js';
-import { RedisSentinel } from '../../src/topology/redis-sentinel.js';
-import { Sentinels } from '../../src/topology/sentinels.js';
 import type { KubeObject, StatefulSet } from '../cluster/support/objects.js';
 import { RenderedTopology } from '../cluster/support/rendered-topology.js';
 import type { Facts, ProfileName } from './facts.js';

@@ -4,7 +4,7 @@
 //   IDLE_SLACK: how many times more of the processors is let pass, 1 unless set.
 //   --soak: then has a Sentinel fail over once a minute, and says whether the agents' memory and sockets grow.
 import { parseArgs } from 'node:util';
-import { NODE_IMAGE } from '../../src/kube/images.js';
+import { NODE_IMAGE } from '../../src/constructs/kube/images.js';
 import { Deployment } from '../cluster/support/deployment.js';
 import { Kubectl } from '../cluster/support/kubectl.js';
 import { NodeAgents } from '../cluster/support/node-agents.js';

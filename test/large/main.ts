@@ -4,7 +4,7 @@
 //   servers, which `strict` does not take), and volumes three times that.
 //   The environment is that of test:faults.
 import { parseArgs } from 'node:util';
-import { NODE_IMAGE } from '../../src/kube/images.js';
+import { NODE_IMAGE } from '../../src/constructs/kube/images.js';
 import { parseInfo } from '../../src/redis/info.js';
 import { NodeAgents } from '../cluster/support/node-agents.js';
 import type { KubeObject } from '../cluster/support/objects.js';

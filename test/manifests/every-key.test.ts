@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { topologyManifest } from '../../src/cli/manifests.js';
-import type { Entry } from '../../src/schema/value-kind.js';
-import { topologyKeys } from '../../src/topology/keys.js';
+import type { Entry } from '../../src/constructs/schema/value-kind.js';
+import { topologyKeys } from '../../src/constructs/topology/keys.js';
 import { parseTopology } from '../../src/topology-file/load.js';
 import { BARE, CHANGES } from './every-key.js';
 

@@ -7,7 +7,7 @@ import { TOPOLOGIES } from './topologies.js';
 const PASSWORD = 'correct horse battery staple';
 
 /** What the engine's containers run. */
-const FOLDER = new URL('../../src/agent/scripts/', import.meta.url);
+const FOLDER = new URL('../../src/constructs/agent/scripts/', import.meta.url);
 const SCRIPTS = readdirSync(FOLDER).map((name) => ({ name, text: readFileSync(new URL(name, FOLDER), 'utf8') }));
 
 describe.each(Object.entries(TOPOLOGIES))('%s', (_title, props) => {

@@ -3,8 +3,8 @@ import { Container, Deployment, Job } from 'cdk8s-plus-27';
 import { describe, expect, test } from 'vitest';
 import { parseAllDocuments } from 'yaml';
 import { sidecarText } from '../../src/cli/sidecar.js';
+import type { RedisSentinelProps } from '../../src/constructs/topology/props.js';
 import { Auth, RedisSentinel, Tls } from '../../src/index.js';
-import type { RedisSentinelProps } from '../../src/topology/props.js';
 import type { PlainObject } from './synth.js';
 
 const IMAGE = 'registry.example/shop:1';

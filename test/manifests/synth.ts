@@ -1,6 +1,6 @@
 import { App, Chart } from 'cdk8s';
-import type { RedisSentinelProps } from '../../src/topology/props.js';
-import { RedisSentinel } from '../../src/topology/redis-sentinel.js';
+import type { RedisSentinelProps } from '../../src/constructs/topology/props.js';
+import { RedisSentinel } from '../../src/constructs/topology/redis-sentinel.js';
 
 /** An object of a manifest, as plain data. */
 // biome-ignore lint/suspicious/noExplicitAny: tests reach into objects of every kind

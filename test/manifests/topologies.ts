@@ -1,4 +1,5 @@
 import { Duration, Size } from 'cdk8s';
+import type { RedisSentinelProps } from '../../src/constructs/topology/props.js';
 import {
   Auth,
   Engine,
@@ -13,7 +14,6 @@ import {
   Spread,
   Tls,
 } from '../../src/index.js';
-import type { RedisSentinelProps } from '../../src/topology/props.js';
 
 /**
  * Every prop, so that a new one breaks this file until somebody has decided what it does to the manifests. But for

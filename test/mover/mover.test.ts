@@ -1,9 +1,9 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import { expect, onTestFinished, test } from 'vitest';
+import { serverUsers } from '../../src/constructs/topology/rights.js';
 import { MARKER } from '../../src/programs/mover/marker.js';
 import { once, Side } from '../../src/programs/mover/side.js';
 import { derivedPassword } from '../../src/redis/own-users.js';
-import { serverUsers } from '../../src/topology/rights.js';
 import { Application } from './support/application.js';
 import { fillWithAll } from './support/contents.js';
 import { Link } from './support/link.js';

@@ -3,8 +3,8 @@ import { createConnection, type Socket } from 'node:net';
 import { setTimeout } from 'node:timers/promises';
 import { Duration, Size } from 'cdk8s';
 import { describe, expect, test } from 'vitest';
-import { clientLimits, memoryBudget } from '../../src/server/memory-budget.js';
-import { RedisConfig } from '../../src/server/redis-config.js';
+import { clientLimits, memoryBudget } from '../../src/constructs/server/memory-budget.js';
+import { RedisConfig } from '../../src/constructs/server/redis-config.js';
 import { INSTALLED, withServer } from '../support/configured-server.js';
 
 const MEMORY = Size.mebibytes(256);

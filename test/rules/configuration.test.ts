@@ -2,10 +2,10 @@ import { createConnection } from 'node:net';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { Duration, Size } from 'cdk8s';
 import { describe, expect, test } from 'vitest';
+import { SentinelConfig } from '../../src/constructs/sentinel/sentinel-config.js';
+import { MAXMEMORY_POLICIES, RedisConfig, type RedisConfigProps } from '../../src/constructs/server/redis-config.js';
 import { takes, withoutUnknown } from '../../src/contract/engine/directives.js';
 import { Engine, type EngineKind } from '../../src/index.js';
-import { SentinelConfig } from '../../src/sentinel/sentinel-config.js';
-import { MAXMEMORY_POLICIES, RedisConfig, type RedisConfigProps } from '../../src/server/redis-config.js';
 import { INSTALLED, withServer } from '../support/configured-server.js';
 
 const MIB = 2 ** 20;

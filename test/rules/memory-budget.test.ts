@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
+import { clientsOfSentinel, MIN_SENTINEL_MEMORY } from '../../src/constructs/sentinel/sentinel-memory.js';
+import { clientLimits, MIN_MEMORY, maxmemoryBounds, memoryBudget } from '../../src/constructs/server/memory-budget.js';
 import { Engine } from '../../src/index.js';
-import { clientsOfSentinel, MIN_SENTINEL_MEMORY } from '../../src/sentinel/sentinel-memory.js';
-import { clientLimits, MIN_MEMORY, maxmemoryBounds, memoryBudget } from '../../src/server/memory-budget.js';
 
 const MIB = 2 ** 20;
 const GIB = 2 ** 30;

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { Schedule } from '../../src/kube/schedule.js';
+import { Schedule } from '../../src/constructs/kube/schedule.js';
 
 const HOUR = 3600;
 const DAY = 24 * HOUR;

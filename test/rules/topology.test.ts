@@ -19,7 +19,7 @@ function checkTopology(props: RedisSentinelProps & { readonly name: string }) {
   return Topology.resolve(props).violations ?? [];
 }
 
-/** By the kind of rule, as src/topology/props has a file for each. */
+/** By the kind of rule, as src/constructs/topology/props has a file for each. */
 const REFUSALS: Record<string, readonly Refusal[]> = {
   members: MEMBERS,
   'write safety': WRITE_SAFETY,

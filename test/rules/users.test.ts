@@ -1,7 +1,7 @@
 import { describe, expect, it, test } from 'vitest';
-import { Auth, type AuthProps, SentinelAuth } from '../../src/auth/auth.js';
-import type { ApplicationUser } from '../../src/auth/users.js';
-import { Topology } from '../../src/topology/topology.js';
+import { Auth, type AuthProps, SentinelAuth } from '../../src/constructs/auth/auth.js';
+import type { ApplicationUser } from '../../src/constructs/auth/users.js';
+import { Topology } from '../../src/constructs/topology/topology.js';
 import { parseTopology } from '../../src/topology-file/load.js';
 
 const shop: ApplicationUser = { name: 'shop' };

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { nearest } from '../../src/schema/nearest.js';
+import { nearest } from '../../src/constructs/schema/nearest.js';
 
 const KNOWN = ['servers', 'sentinels', 'quorum', 'downAfter', 'failoverTimeout', 'none', 'open'];
 

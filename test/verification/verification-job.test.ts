@@ -1,9 +1,9 @@
 import { Chart, Duration, Testing } from 'cdk8s';
 import { describe, expect, test } from 'vitest';
+import { Drill } from '../../src/constructs/verification/drill.js';
+import { VerificationHook } from '../../src/constructs/verification/verification-hook.js';
+import { VerificationJob, type VerificationJobProps } from '../../src/constructs/verification/verification-job.js';
 import { readSettings } from '../../src/programs/verify/job-settings.js';
-import { Drill } from '../../src/verification/drill.js';
-import { VerificationHook } from '../../src/verification/verification-hook.js';
-import { VerificationJob, type VerificationJobProps } from '../../src/verification/verification-job.js';
 
 const PROPS: VerificationJobProps = {
   topology: 'cache',

@@ -1,6 +1,6 @@
-import { ALERT_PREFIX, type Alert } from '../../src/metrics/rules/alert.js';
-import { alertGroups } from '../../src/metrics/rules/alerts.js';
-import type { Watched } from '../../src/metrics/watched.js';
+import { ALERT_PREFIX, type Alert } from '../../src/constructs/metrics/rules/alert.js';
+import { alertGroups } from '../../src/constructs/metrics/rules/alerts.js';
+import type { Watched } from '../../src/constructs/metrics/watched.js';
 
 const MARKED = /<!-- alerts -->[\s\S]*?<!-- end -->/;
 

@@ -1,6 +1,6 @@
-import { entriesOf } from '../../src/schema/mappings.js';
-import type { Entry } from '../../src/schema/value-kind.js';
-import { GROUPS } from '../../src/topology/keys.js';
+import { entriesOf } from '../../src/constructs/schema/mappings.js';
+import type { Entry } from '../../src/constructs/schema/value-kind.js';
+import { GROUPS } from '../../src/constructs/topology/keys.js';
 
 const MARKED = /<!-- keys -->[\s\S]*?<!-- end -->/;
 

@@ -1,10 +1,10 @@
+import { Profile } from '../../src/constructs/topology/profile.js';
+import { Topology } from '../../src/constructs/topology/topology.js';
 import { CATALOGUE } from '../../src/simulation/explore/catalogue.js';
 import { time } from '../../src/simulation/explore/figures.js';
 import type { Job, Row } from '../../src/simulation/explore/job.js';
 import { agrees, type Medians, measuredOf } from '../../src/simulation/explore/measured.js';
 import { shapeOf } from '../../src/simulation/explore/shape.js';
-import { Profile } from '../../src/topology/profile.js';
-import { Topology } from '../../src/topology/topology.js';
 
 const MARKED = /<!-- simulated -->[\s\S]*?<!-- end -->/;
 

@@ -1,4 +1,4 @@
-import { amountOf } from '../../schema/quantities.js';
+import { amountOf } from '../../constructs/schema/quantities.js';
 import type { Rule } from './finding.js';
 import { roughly } from './phrases.js';
 import { claimsOf, storageOf, type TopologyManifest, type Workload } from './topology-manifest.js';

@@ -1,5 +1,5 @@
+import { amountOf } from '../../constructs/schema/quantities.js';
 import { tagOf } from '../../contract/versions/images.js';
-import { amountOf } from '../../schema/quantities.js';
 
 // An API server gives an object back with its defaults filled in, and amounts written its own way. So that a manifest can be
 // compared with what runs, both are brought into that form: what is filled in here is what Kubernetes fills in.

@@ -1,4 +1,4 @@
-import { sizeText } from '../../schema/quantities.js';
+import { sizeText } from '../../constructs/schema/quantities.js';
 
 const KIB = 2 ** 10;
 const MIB = 2 ** 20;

@@ -1,6 +1,6 @@
+import { amountOf } from '../../constructs/schema/quantities.js';
 import { COMPONENT, type Component, INSTANCE } from '../../contract/labels.js';
 import { Names } from '../../contract/names.js';
-import { amountOf } from '../../schema/quantities.js';
 import type { KubeObject } from '../manifests.js';
 
 /** As much of a StatefulSet or Deployment as is compared. */

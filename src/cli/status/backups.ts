@@ -1,6 +1,6 @@
+import { Schedule } from '../../constructs/kube/schedule.js';
 import { COMPONENT, selector } from '../../contract/labels.js';
 import { Names } from '../../contract/names.js';
-import { Schedule } from '../../kube/schedule.js';
 import type { Kubectl } from '../kubectl.js';
 import type { Finding } from './judgement.js';
 import type { KubeItem } from './observe.js';

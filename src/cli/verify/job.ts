@@ -1,7 +1,7 @@
 import { randomBytes } from 'node:crypto';
+import type { NamedProps } from '../../constructs/topology/props.js';
 import { COMPONENT } from '../../contract/labels.js';
 import { Names } from '../../contract/names.js';
-import type { NamedProps } from '../../topology/props.js';
 import { type KubeObject, topologyManifest } from '../manifests.js';
 
 /** A Job with what it needs beside itself. */

@@ -1,4 +1,4 @@
-import { Topology } from '../../topology/topology.js';
+import { Topology } from '../../constructs/topology/topology.js';
 import { parseTopology } from '../../topology-file/load.js';
 import type { Note } from '../model/world.js';
 import { line } from '../schedules/timeline.js';

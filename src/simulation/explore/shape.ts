@@ -1,7 +1,7 @@
+import { policyOf } from '../../constructs/topology/members.js';
+import type { TopologySettings } from '../../constructs/topology/settings.js';
+import { milliseconds } from '../../constructs/topology/units.js';
 import type { Policy } from '../../contract/policy.js';
-import { policyOf } from '../../topology/members.js';
-import type { TopologySettings } from '../../topology/settings.js';
-import { milliseconds } from '../../topology/units.js';
 import type { ProfileName } from '../model/setting.js';
 import { type Places, placesOf } from './places.js';
 

@@ -61,7 +61,7 @@ export interface Setting {
   readonly isProxied?: boolean;
 }
 
-/** `repl-timeout`, `shutdown-timeout` and failover settings as redis.conf and sentinel.conf have them (src/topology). */
+/** `repl-timeout`, `shutdown-timeout` and failover settings as redis.conf and sentinel.conf have them (src/constructs/topology). */
 const REPL_TIMEOUT = 20_000;
 const SHUTDOWN_TIMEOUT = 20_000;
 const FAILOVER_TIMEOUT = 10_000;

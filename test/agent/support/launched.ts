@@ -19,7 +19,7 @@ import { onTestFinished } from 'vitest';
 import { type EngineName, gatherBinaries, type ShellKind } from '../../../src/rehearsal/binaries.js';
 import { exitOf, killSession, sessionMembers } from '../../../src/rehearsal/processes.js';
 
-const SCRIPTS = join(import.meta.dirname, '../../../src/agent/scripts');
+const SCRIPTS = join(import.meta.dirname, '../../../src/constructs/agent/scripts');
 /** Ample for a process to start on a busy machine; a test that needs it has failed already. */
 const PATIENCE_MS = 20_000;
 
@@ -74,7 +74,7 @@ export class PodFolders {
     onTestFinished(() => rmSync(this.folder, { recursive: true, force: true }));
   }
 
-  /** Runs a script of src/agent/scripts as the kubelet does. */
+  /** Runs a script of src/constructs/agent/scripts as the kubelet does. */
   start(script: 'launch.sh' | 'hand-over.sh', ...args: string[]): Running {
     const [program = '', ...rest] = [...this.prefix, this.shell, join(SCRIPTS, script), ...args];
     const child = spawn(program, rest, {

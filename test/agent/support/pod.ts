@@ -3,8 +3,8 @@ import { appendFileSync, existsSync, mkdirSync, readFileSync, writeFileSync } fr
 import { join } from 'node:path';
 import program from 'program:programs/agent/main.ts';
 import { onTestFinished } from 'vitest';
-import handOver from '../../../src/agent/scripts/hand-over.sh';
-import launch from '../../../src/agent/scripts/launch.sh';
+import handOver from '../../../src/constructs/agent/scripts/hand-over.sh';
+import launch from '../../../src/constructs/agent/scripts/launch.sh';
 import { ask, type Endpoint } from '../../../src/redis/connection.js';
 import { parseInfo } from '../../../src/redis/info.js';
 import { freshAddress } from './addresses.js';

@@ -1,8 +1,8 @@
 import { spawnSync } from 'node:child_process';
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { Sidecar } from '../../../src/access/sidecar.js';
 import { settingsOf } from '../../../src/cli/client.js';
+import { Sidecar } from '../../../src/constructs/access/sidecar.js';
 import { root } from '../../docs/support/pages.js';
 import type { Counting } from '../counting.js';
 

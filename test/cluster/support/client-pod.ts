@@ -1,7 +1,7 @@
 import { join } from 'node:path';
 import { build } from 'esbuild';
+import { NODE_IMAGE } from '../../../src/constructs/kube/images.js';
 import { clientLabels } from '../../../src/contract/labels.js';
-import { NODE_IMAGE } from '../../../src/kube/images.js';
 import type { Observation } from '../load/observation.js';
 import type { Dialogue } from './dialogue.js';
 import { root } from './environment.js';

@@ -1,4 +1,4 @@
-import { NODE_IMAGE } from '../../../src/kube/images.js';
+import { NODE_IMAGE } from '../../../src/constructs/kube/images.js';
 import { namespaceOf, resultsFolder, runId } from './environment.js';
 import { summarise } from './figures.js';
 import { Kubectl } from './kubectl.js';

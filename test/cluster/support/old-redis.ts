@@ -1,8 +1,8 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { NODE_IMAGE } from '../../../src/constructs/kube/images.js';
 import { clientLabels } from '../../../src/contract/labels.js';
 import { IMAGES } from '../../../src/contract/versions/images.js';
-import { NODE_IMAGE } from '../../../src/kube/images.js';
 import type { KubeObject } from './objects.js';
 
 const PROGRAM = readFileSync(join(import.meta.dirname, 'patient.cjs'), 'utf8');

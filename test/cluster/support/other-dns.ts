@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { NODE_IMAGE } from '../../../src/kube/images.js';
+import { NODE_IMAGE } from '../../../src/constructs/kube/images.js';
 import { provideImages } from './images.js';
 import { Kubectl } from './kubectl.js';
 import { isReady, type KubeObject, type Pod } from './objects.js';

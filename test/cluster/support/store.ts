@@ -1,4 +1,4 @@
-import { RCLONE_IMAGE } from '../../../src/kube/images.js';
+import { RCLONE_IMAGE } from '../../../src/constructs/kube/images.js';
 import { commandOf } from './environment.js';
 import { provideImages } from './images.js';
 import type { Kubectl } from './kubectl.js';

@@ -1,9 +1,9 @@
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
+import { type RightsProps, serverUsers } from '../../../src/constructs/topology/rights.js';
 import { hashOf } from '../../../src/programs/agent/auth/accounts.js';
 import { Connection } from '../../../src/redis/connection.js';
-import { type RightsProps, serverUsers } from '../../../src/topology/rights.js';
 import { freshAddress } from '../../agent/support/addresses.js';
 import { hasEngine, PORT, startServer, temporary } from '../../agent/support/engine.js';
 import { until } from '../../agent/support/wait.js';

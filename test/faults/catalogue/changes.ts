@@ -1,5 +1,5 @@
 import { randomBytes } from 'node:crypto';
-import { Spread } from '../../../src/kube/spread.js';
+import { Spread } from '../../../src/constructs/kube/spread.js';
 import type { ClusterTarget } from '../cluster-target.js';
 import type { CatalogueFault, Promises } from '../fault.js';
 import { handedOver } from './promises.js';

@@ -1,6 +1,6 @@
 import { Duration } from 'cdk8s';
+import type { Alert, AlertGroup } from '../../../src/constructs/metrics/rules/alert.js';
 import { Persistence, Profile, type RedisSentinelProps, Tls } from '../../../src/index.js';
-import type { Alert, AlertGroup } from '../../../src/metrics/rules/alert.js';
 import { type PlainObject, synth } from '../../manifests/synth.js';
 
 /** A topology of which there are all alerts. */

@@ -1,5 +1,5 @@
+import { contentHash } from '../../../constructs/kube/hash.js';
 import { COMPONENT } from '../../../contract/labels.js';
-import { contentHash } from '../../../kube/hash.js';
 import type { KubeObject, ManifestFile } from '../../manifests.js';
 import { MADE_BY } from '../../output.js';
 import { encode } from '../../yaml.js';

@@ -1,5 +1,5 @@
+import { GROUPS } from '../../../constructs/topology/keys.js';
 import { LONGEST_TOPOLOGY_NAME } from '../../../contract/names.js';
-import { GROUPS } from '../../../topology/keys.js';
 import { MADE_BY } from '../../output.js';
 import type { Values } from './values.js';
 

@@ -16,7 +16,7 @@ import { freshInfo, majority, masterOfSentinels, type Named, others } from './vi
 /** A failover of Sentinel's own takes two seconds, ms. */
 const AGREE_MS = 15_000;
 const ASK_FAILOVER_EVERY_MS = 2000;
-/** A proxy asks each agent again so often (src/access/proxy-config.ts: 100 ms), and half as much for the answer, ms. */
+/** A proxy asks each agent again so often (src/constructs/access/proxy-config.ts: 100 ms), and half as much for the answer, ms. */
 const PROXIES_LEARN_MS = 150;
 
 /** The heir is master, with all writes. */

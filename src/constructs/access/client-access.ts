@@ -1,0 +1,196 @@
+import { ApiObject, JsonPatch } from 'cdk8s';
+import type { Construct } from 'constructs';
+import { clientLabels } from '../../contract/labels.js';
+import type { PartProps, SecretReference } from '../kube/objects.js';
+import { type BindableContainer, type BindableWorkload, PlainVolume } from './bindable.js';
+import { type ClientFacts, type ClientSecret, clientEnvironment, userOf } from './client-facts.js';
+import type { Sidecar, SidecarOptions, SidecarVolume } from './sidecar.js';
+import { SidecarConfigMap } from './sidecar-config-map.js';
+import { sidecarEnvironment, sidecarUrl } from './sidecar-environment.js';
+
+/** How an application's container is told of the topology. */
+export interface BindOptions {
+  /**
+   * Name of the container, where a workload has several.
+   * @default - the first one
+   */
+  readonly container?: string;
+  /**
+   * What the names of the environment variables begin with, for an application that uses several topologies.
+   * @default REDIS
+   */
+  readonly prefix?: string;
+  /**
+   * Which of the topology's users it logs in as, where there are several (`auth.users`).
+   * @default - the only one
+   */
+  readonly user?: string;
+  /**
+   * Whether the password is also given in the environment, as `<prefix>_PASSWORD`, to programs that read no file. The
+   * environment is seen by whoever may look into the container, and does not follow a change of the Secret.
+   * @default false
+   */
+  readonly passwordInEnvironment?: boolean;
+  /**
+   * A Secret with the same key and password in the application's namespace, by its name; cdk8s-plus' `ISecret` is one.
+   * @default - the topology's Secret, which only pods of its own namespace can mount
+   */
+  readonly secret?: SecretReference;
+  /**
+   * Likewise a Secret with the authorities of the topology's certificate under the same key, where there is TLS.
+   * @default - the topology's Secret
+   */
+  readonly caSecret?: SecretReference;
+  /**
+   * A proxy in the application's own pod, for clients that know neither Sentinel nor TLS, or know them badly: it leads
+   * `127.0.0.1:6379` to the master, and closes connections in the moment that another has that role. The application is given
+   * its address in place of the Sentinels'. `true` for one without further choices.
+   * @default false
+   */
+  readonly sidecar?: boolean | SidecarOptions;
+}
+
+/**
+ * Gives an application's containers what they need to find the master and to log in.
+ *
+ * They are told each Sentinel's own Service and not the one Service of all: a client asks its list one by one, and so
+ * gets past a dead Sentinel at once, where one address may lead to the dead one until Kubernetes has noticed.
+ */
+export class ClientAccess {
+  private readonly volumes = new Map<string, PlainVolume>();
+  /** Namespaces beside the topology's own that have a copy of the proxies' configuration. */
+  private readonly copies = new Set<string>();
+
+  constructor(
+    private readonly facts: ClientFacts,
+    private readonly sidecar: Sidecar,
+    private readonly part: PartProps,
+  ) {}
+
+  /** A container by itself cannot be labelled: its pod needs the client labels too. */
+  bind(target: BindableContainer | BindableWorkload, options: BindOptions = {}): void {
+    if (isWorkload(target)) {
+      this.demandSameNamespace(target, options);
+      for (const [key, value] of Object.entries(clientLabels(this.facts.topology))) {
+        target.podMetadata.addLabel(key, value);
+      }
+      const container = containerOf(target, options.container);
+      if (options.sidecar) this.addSidecar(target, options);
+      this.bindContainer(container, options);
+    } else {
+      if (options.sidecar) throw new Error(NO_WORKLOAD);
+      this.bindContainer(target, options);
+    }
+  }
+
+  /** One for all containers of the pod that are bound. */
+  private addSidecar(workload: BindableWorkload, { sidecar, caSecret }: BindOptions): void {
+    const choices = { caSecret, ...(sidecar === true ? {} : sidecar) };
+    const spec = this.sidecar.container(choices);
+    if (workload.initContainers.some(({ name }) => name === spec.name)) return;
+    this.copyConfig(workload);
+    const place = `${podPathOf(workload)}/initContainers/${workload.initContainers.length}`;
+    const container = workload.addInitContainer({ name: spec.name, image: spec.image });
+    for (const { mount, volume } of this.sidecar.mounts(choices)) {
+      container.mount(mount.mountPath, this.volumeOf(volume), { readOnly: true });
+    }
+    // A cdk8s-plus whose version of Kubernetes knows no init containers that run on leaves out what makes them so, of patches too.
+    const object = objectOf(workload);
+    const made = object.toJson.bind(object);
+    object.toJson = () => JsonPatch.apply(made(), JsonPatch.replace(place, JSON.parse(JSON.stringify(spec))));
+    for (const [key, value] of Object.entries(this.sidecar.annotations)) workload.podMetadata.addAnnotation(key, value);
+  }
+
+  /** A pod mounts only what is in its own namespace. */
+  private copyConfig(workload: BindableWorkload): void {
+    const { namespace } = workload.metadata;
+    if (namespace === undefined || namespace === this.facts.namespace || this.copies.has(namespace)) return;
+    this.copies.add(namespace);
+    const props = { ...this.part, namespace, sidecar: this.sidecar };
+    new SidecarConfigMap(workload as unknown as Construct, `${this.facts.topology}-sidecar`, props);
+  }
+
+  private bindContainer(container: BindableContainer, options: BindOptions): void {
+    const { variables, secrets } = options.sidecar
+      ? sidecarEnvironment(this.facts, options)
+      : clientEnvironment(this.facts, options.prefix, options.user);
+    for (const [name, value] of Object.entries(variables)) container.env.addVariable(name, { value });
+    for (const secret of secrets) this.bindSecret(container, options, secret);
+    // Kubernetes puts the password in its place only where it stands before.
+    if (options.sidecar) container.env.addVariable(...sidecarUrl(this.facts, options));
+  }
+
+  /** As a file, whose name is in the environment. */
+  private bindSecret(container: BindableContainer, options: BindOptions, secret: ClientSecret): void {
+    const copy = secret.holds === 'ca' ? options.caSecret : options.secret;
+    const name = copy?.name ?? secret.name;
+    if (options.passwordInEnvironment && secret.holds === 'password') {
+      const valueFrom = { secretKeyRef: { name, key: secret.key } };
+      container.env.addVariable(secret.variable.replace(/_FILE$/, ''), { valueFrom });
+    }
+    container.mount(secret.directory, this.volume(name, secret), { readOnly: true });
+  }
+
+  private volume(name: string, { key, volume, file }: ClientSecret): PlainVolume {
+    return this.volumeOf({ name: volume, secret: { secretName: name, items: [{ key, path: file }] } });
+  }
+
+  /** One for each source: two containers of one pod must mount the same one. */
+  private volumeOf(spec: SidecarVolume): PlainVolume {
+    const id = JSON.stringify(spec);
+    const existing = this.volumes.get(id) ?? new PlainVolume(spec);
+    this.volumes.set(id, existing);
+    return existing;
+  }
+
+  private demandSameNamespace(workload: BindableWorkload, options: BindOptions): void {
+    const theirs = workload.metadata.namespace;
+    const { namespace: ours, password, sentinelPassword, tls } = this.facts;
+    if (ours === undefined || theirs === undefined || ours === theirs) return;
+    const own = userOf(this.facts, options.user)?.password ?? password ?? sentinelPassword;
+    const secret = options.secret ? undefined : own;
+    const ca = options.caSecret ? undefined : tls?.ca;
+    const missing = secret ?? ca;
+    if (!missing) return;
+    throw new Error(
+      `'bind' must be given a '${secret ? 'secret' : 'caSecret'}' for a workload in another namespace, since a pod mounts only the Secrets of its own: ` +
+        `'${workload.node.path}' is in '${theirs}', the Secret '${missing.name}' in '${ours}'. ` +
+        `Copy the Secret and name the copy, and allow the namespace with Network.clients({ namespaces: ['${theirs}'] })`,
+    );
+  }
+}
+
+const NO_WORKLOAD =
+  "'bind' must be given a workload for a 'sidecar', since a container by itself has no pod that a proxy could be added to, got a " +
+  "container: give the Deployment, Job or other workload, and name the container with 'container'";
+
+function objectOf(workload: BindableWorkload): ApiObject {
+  return ApiObject.of(workload as unknown as Construct);
+}
+
+/** Where the manifest of a workload has what its pods are. */
+function podPathOf(workload: BindableWorkload): string {
+  switch (objectOf(workload).kind) {
+    case 'Pod':
+      return '/spec';
+    case 'CronJob':
+      return '/spec/jobTemplate/spec/template/spec';
+    default:
+      return '/spec/template/spec';
+  }
+}
+
+function isWorkload(target: BindableContainer | BindableWorkload): target is BindableWorkload {
+  return 'podMetadata' in target;
+}
+
+function containerOf(workload: BindableWorkload, name?: string): BindableContainer {
+  const { containers } = workload;
+  const container = name === undefined ? containers[0] : containers.find((each) => each.name === name);
+  if (container) return container;
+  const names = containers.map((each) => `'${each.name}'`).join(', ') || 'none';
+  throw new Error(
+    `'bind' must be given a workload with ${name === undefined ? 'a container' : `the container '${name}'`}, ` +
+      `'${workload.node.path}' has ${names}: add it before the call`,
+  );
+}

@@ -1,0 +1,207 @@
+import { type Duration, Size } from 'cdk8s';
+import { Names } from '../../contract/names.js';
+import { PROXY_DIR } from '../../contract/paths.js';
+import { MASTER_PROXY_PORT, READ_PROXY_PORT } from '../../contract/ports.js';
+import { bytes } from '../kube/bytes.js';
+import { variables } from '../kube/container.js';
+import { contentHash } from '../kube/hash.js';
+import type { SecretReference } from '../kube/objects.js';
+import { type EnvVar, RESTRICTED_CONTAINER, type VolumeMount } from '../kube/pod.js';
+import type { PodChoices } from '../kube/pod-choices.js';
+import { HAPROXY_USER } from '../kube/pod-template.js';
+import { resourcesSpec } from '../kube/resources.js';
+import { TLS_FILES } from '../kube/tls-volume.js';
+import type { TlsClients } from '../tls/tls.js';
+import { type ClientFacts, type ClientSettings, clientFacts } from './client-facts.js';
+import follow from './scripts/follow.lua';
+import { SIDECAR_TLS_DIRS, type SidecarVariables, sidecarConfig } from './sidecar-config.js';
+
+/** As much of a topology's settings as a proxy in an application's pod is concerned with. */
+export interface SidecarSettings extends ClientSettings {
+  /** For how long the Sentinels wait before they consider a server down. */
+  readonly downAfter: Duration;
+  readonly images: { readonly haproxy: string };
+  readonly pod: PodChoices;
+}
+
+/** Choices for a proxy in an application's own pod. */
+export interface SidecarOptions {
+  /** Where the application finds the master, on 127.0.0.1. @default 6379 */
+  readonly port?: number;
+  /** Where it finds replicas. @default - the port after that of the master */
+  readonly readPort?: number;
+  /** Most memory that it may take: each client of the pod takes up to 40 KiB. @default Size.mebibytes(64) */
+  readonly memory?: Size;
+  /**
+   * Secret with a certificate of the application's own (`tls.crt`, `tls.key`), where the topology lets nobody in without one
+   * (`tls.clients: required`).
+   * @default - none
+   */
+  readonly certificate?: SecretReference;
+  /** A copy of the Secret with the topology's authorities, under the same key. @default - the topology's own Secret */
+  readonly caSecret?: SecretReference;
+}
+
+/** A volume of the application's pod. */
+export interface SidecarVolume {
+  readonly name: string;
+  readonly configMap?: { readonly name: string };
+  readonly secret?: {
+    readonly secretName: string;
+    readonly items: readonly { readonly key: string; readonly path: string }[];
+  };
+}
+
+/** So many servers can be added before applications' pods must be replaced to know them: 3 become 5. */
+const SPARE_SERVERS = 2;
+const DEFAULT_MEMORY = Size.mebibytes(64);
+const MIN_MEMORY = Size.mebibytes(32);
+/** What it takes without a client, and a little more. */
+const PROGRAM_BYTES = 24 * 2 ** 20;
+/** A client whose requests and replies wait on both sides. */
+const CLIENT_BYTES = 40 * 1024;
+const MAX_PORT = 65_535;
+
+/**
+ * HAProxy in an application's own pod, for clients that know neither Sentinel nor TLS, or know them badly: it leads to the master,
+ * and closes connections in the moment that another has that role. It holds no password, and only its own pod reaches it.
+ *
+ * It starts before the application's containers and ends after them, so it also suits Jobs.
+ */
+export class Sidecar {
+  /** Of the ConfigMap with its configuration, which every topology has. */
+  readonly configMapName: string;
+  readonly data: Readonly<Record<string, string>>;
+  readonly facts: ClientFacts;
+
+  constructor(private readonly settings: SidecarSettings) {
+    const { name, servers, clusterDomain, downAfter } = settings;
+    const names = new Names(name);
+    this.facts = clientFacts(settings);
+    this.configMapName = names.sidecar;
+    const config = sidecarConfig({
+      servers: Array.from({ length: servers + SPARE_SERVERS }, (_, ordinal) => names.server(ordinal)),
+      clusterDomain,
+      downAfterMs: downAfter.toMilliseconds(),
+      tls: this.facts.tls && { hasCertificate: this.facts.tls.clients === 'required' },
+    });
+    this.data = { 'sidecar.cfg': config, 'follow.lua': follow };
+  }
+
+  /** What pods carry, so that they are replaced when the configuration changes. */
+  get annotations(): Readonly<Record<string, string>> {
+    return { [`redis-sentinel.cdk8s.io/sidecar-${this.settings.name}`]: contentHash(this.data) };
+  }
+
+  /** An init container of the application's pod, in Kubernetes' own words. */
+  container(options: SidecarOptions = {}) {
+    const { port, readPort } = portsOf(options);
+    const memory = options.memory ?? DEFAULT_MEMORY;
+    const { namespace, images, pod } = this.settings;
+    const told: Omit<SidecarVariables, 'NAMESPACE'> = {
+      MASTER_PORT: String(port),
+      READ_PORT: String(readPort),
+      CLIENTS: String(clientsOf(memory)),
+    };
+    const where: EnvVar =
+      namespace === undefined
+        ? { name: 'NAMESPACE', valueFrom: { fieldRef: { fieldPath: 'metadata.namespace' } } }
+        : { name: 'NAMESPACE', value: namespace };
+    return {
+      name: this.name,
+      image: images.haproxy,
+      restartPolicy: 'Always' as const,
+      command: ['haproxy', '-db', '-f', `${PROXY_DIR}/sidecar.cfg`],
+      env: [where, ...variables({ ...told })],
+      resources: resourcesSpec({
+        requests: { cpu: '5m', memory: Size.mebibytes(16) },
+        limits: { memory },
+      }),
+      securityContext: {
+        ...RESTRICTED_CONTAINER,
+        runAsNonRoot: true,
+        // The application's own user would do too, but is not known here.
+        ...(pod.securityContext !== 'none' && { runAsUser: HAPROXY_USER, runAsGroup: HAPROXY_USER }),
+        seccompProfile: { type: 'RuntimeDefault' },
+      },
+      terminationMessagePolicy: 'FallbackToLogsOnError' as const,
+      volumeMounts: this.mounts(options).map(({ mount }) => mount),
+    };
+  }
+
+  /** What it mounts, with the volumes for it. */
+  mounts(options: SidecarOptions = {}): { readonly mount: VolumeMount; readonly volume: SidecarVolume }[] {
+    const { tls } = this.facts;
+    this.demandCertificate(options, tls?.clients);
+    const config = { configMap: { name: this.configMapName } };
+    const ofSecret = (secretName: string, items: Readonly<Record<string, string>>) => ({
+      secret: { secretName, items: Object.entries(items).map(([key, path]) => ({ key, path })) },
+    });
+    const { ca, certificate, key } = TLS_FILES;
+    return [
+      this.mount('', PROXY_DIR, config),
+      ...(tls
+        ? [
+            this.mount(
+              '-ca',
+              beside(SIDECAR_TLS_DIRS.ca),
+              ofSecret(options.caSecret?.name ?? tls.ca.name, { [tls.ca.key]: ca }),
+            ),
+          ]
+        : []),
+      ...(tls && options.certificate
+        ? [
+            this.mount(
+              '-certificate',
+              beside(SIDECAR_TLS_DIRS.certificate),
+              ofSecret(options.certificate.name, { 'tls.crt': certificate, 'tls.key': key }),
+            ),
+          ]
+        : []),
+    ];
+  }
+
+  private get name(): string {
+    return `${this.settings.name}-proxy`;
+  }
+
+  private mount(suffix: string, mountPath: string, source: Omit<SidecarVolume, 'name'>) {
+    const name = `${this.name}${suffix}`;
+    return { mount: { name, mountPath, readOnly: true }, volume: { name, ...source } };
+  }
+
+  private demandCertificate({ certificate }: SidecarOptions, clients: TlsClients | undefined): void {
+    if (clients !== 'required' || certificate) return;
+    throw new Error(
+      `'sidecar.certificate' must name a Secret with a certificate for '${this.settings.name}', which lets nobody in without one ` +
+        "(tls.clients: required), got none: give { certificate: { name: '…' } }, a Secret with tls.crt and tls.key",
+    );
+  }
+}
+
+/** @throws Error where they cannot be listened on */
+export function portsOf({ port = MASTER_PROXY_PORT, readPort }: SidecarOptions) {
+  const ports = { port, readPort: readPort ?? (port === MASTER_PROXY_PORT ? READ_PROXY_PORT : port + 1) };
+  for (const [name, value] of Object.entries(ports)) {
+    // Below 1024 only the administrator may listen.
+    if (Number.isInteger(value) && value >= 1024 && value <= MAX_PORT) continue;
+    throw new Error(
+      `'sidecar.${name}' must be a port from 1024 to ${MAX_PORT}, got ${value}: leave it out for the default`,
+    );
+  }
+  if (ports.port !== ports.readPort) return ports;
+  throw new Error(`'sidecar.readPort' must be another one than 'sidecar.port', got ${port} for both: leave it out`);
+}
+
+function clientsOf(memory: Size): number {
+  if (bytes(memory) < bytes(MIN_MEMORY)) {
+    throw new Error(
+      `'sidecar.memory' must be at least ${MIN_MEMORY.asString()}, since HAProxy itself takes up to 24 MiB, got ${memory.asString()}`,
+    );
+  }
+  return Math.floor((bytes(memory) - PROGRAM_BYTES) / CLIENT_BYTES);
+}
+
+function beside(folder: string): string {
+  return PROXY_DIR.replace(/[^/]+$/, folder);
+}

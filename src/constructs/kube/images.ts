@@ -1,0 +1,14 @@
+import { IMAGES } from '../../contract/versions/images.js';
+
+export const { node: NODE_IMAGE, exporter: EXPORTER_IMAGE, haproxy: HAPROXY_IMAGE, rclone: RCLONE_IMAGE } = IMAGES;
+
+/**
+ * The same image from another registry: `mirror.example.com/library/node:24`. A mirror's path
+ * (`mirror.example.com/docker-hub`) stays in front.
+ */
+export function fromRegistry(registry: string | undefined, image: string): string {
+  if (registry === undefined) return image;
+  const [host = '', ...path] = image.split('/');
+  const named = path.length > 0 && /[.:]|^localhost$/.test(host);
+  return `${registry}/${named ? path.join('/') : image}`;
+}

@@ -1,0 +1,28 @@
+import { Names } from '../../../contract/names.js';
+import { CronJobSeries } from '../cron-jobs.js';
+import type { Watched } from '../watched.js';
+import { type Row, stat } from './panel.js';
+
+/** What kube-state-metrics shows; nothing where no backups are taken. */
+export function backupRows(watched: Watched): Row[] {
+  const { topology, backup } = watched;
+  if (!backup) return [];
+  const names = new Names(topology);
+  const age = (title: string, cronJob: string, late: number) =>
+    stat({
+      title,
+      description: 'From kube-state-metrics. Before the first one, since the CronJob was made.',
+      width: 6,
+      unit: 's',
+      steps: [
+        [null, 'green'],
+        [late, 'red'],
+      ],
+      queries: [{ expr: new CronJobSeries(watched, cronJob).sinceSuccess }],
+    });
+  const tested =
+    backup.testLateAfter === undefined
+      ? []
+      : [age('Since the last good test of a restore', names.restoreTest, backup.testLateAfter)];
+  return [{ title: 'Backups', panels: [age('Since the last good backup', names.backup, backup.lateAfter), ...tested] }];
+}

@@ -1,0 +1,162 @@
+import { basename } from 'node:path';
+import program from 'program:programs/mover/main.ts';
+import { Size } from 'cdk8s';
+import { Construct } from 'constructs';
+import { clientLabels, type Labels, selector } from '../../contract/labels.js';
+import { Names, topologyOfService } from '../../contract/names.js';
+import { MOVER_PROGRAM, PROGRAM_DIR } from '../../contract/paths.js';
+import { MOVER_PORT } from '../../contract/ports.js';
+import { variables } from '../kube/container.js';
+import { contentHash } from '../kube/hash.js';
+import { addObject, metadata, type PartProps } from '../kube/objects.js';
+import { type ContainerSpec, RESTRICTED_CONTAINER, type Volume } from '../kube/pod.js';
+import { secretVolume } from '../kube/pod-set.js';
+import { NODE_USER, podTemplate, secretMode } from '../kube/pod-template.js';
+import { type ContainerResources, resourcesSpec } from '../kube/resources.js';
+import { TLS_FILES, type TlsFile } from '../kube/tls-volume.js';
+import type { Listener } from '../network/exposure.js';
+import type { ExternalRedis } from './external-redis.js';
+import {
+  prefixed,
+  type TopologySide,
+  topologyMounts,
+  topologyVariables,
+  topologyVolumes,
+  type Variables,
+} from './topology-side.js';
+
+/** Of the other side, beside the topology's own. */
+const EXTERNAL_AUTH_DIR = '/etc/redis-sentinel/external-auth';
+const EXTERNAL_TLS_DIR = '/etc/redis-sentinel/external-tls';
+
+/** Some 80 MiB are under way at the most, beside Node and the largest value. */
+const RESOURCES: ContainerResources = {
+  requests: { cpu: '100m', memory: Size.mebibytes(512) },
+  limits: { memory: Size.mebibytes(512) },
+};
+
+/** Nobody connects to it but who collects metrics. */
+export const MOVER_LISTENERS: readonly Listener[] = [{ port: MOVER_PORT, audience: ['metrics'] }];
+
+export interface MoverProps extends PartProps, TopologySide {
+  readonly external: ExternalRedis;
+  /** Whether data come from there, or go there. */
+  readonly direction: 'in' | 'out';
+  /** Labels that let the pod through the topology's NetworkPolicy. */
+  readonly clientLabels: Labels;
+  readonly image: string;
+  readonly serviceAccount?: string;
+}
+
+/**
+ * One pod that reads from the side that takes writes, as a replica does, and writes what it hears on the other side. Its
+ * replication offset is kept with the data, so it may be ended at any time.
+ */
+export class Mover extends Construct {
+  /** Name of the Deployment. */
+  readonly deploymentName: string;
+
+  constructor(scope: Construct, id: string, props: MoverProps) {
+    super(scope, id);
+    const names = new Names(props.topology);
+    this.deploymentName = names.mover;
+    const config = `${names.mover}-${contentHash(program)}`;
+    addObject(this, 'Program', 'ConfigMap', metadata(props, config, 'mover'), {
+      immutable: true,
+      data: { [basename(MOVER_PROGRAM)]: program },
+    });
+    addObject(this, 'Resource', 'Deployment', metadata(props, names.mover, 'mover'), {
+      spec: {
+        replicas: 1,
+        // Two of them would write everything twice.
+        strategy: { type: 'Recreate' },
+        selector: { matchLabels: selector(props.topology, 'mover') },
+        template: podTemplate({
+          ...props,
+          component: 'mover',
+          user: NODE_USER,
+          grace: 10,
+          podLabels: { ...labelsFor(props.external), ...props.clientLabels },
+          containers: [containerOf(props)],
+          volumes: volumesOf(props, config),
+        }),
+      },
+    });
+  }
+}
+
+/** The other side may be a topology too, whose NetworkPolicy lets in its own clients alone. */
+function labelsFor({ server, sentinels }: ExternalRedis): Labels {
+  const topologies = [server ?? [], sentinels].flat().flatMap((host) => topologyOfService(host) ?? []);
+  return Object.assign({}, ...topologies.map(clientLabels));
+}
+
+function containerOf(props: MoverProps): ContainerSpec {
+  const { external, direction } = props;
+  const mount = (name: string, mountPath: string, isThere: boolean) =>
+    isThere ? [{ name, mountPath, readOnly: true }] : [];
+  const [ours, theirs] = direction === 'in' ? ['SUCCESSOR', 'ORIGIN'] : ['ORIGIN', 'SUCCESSOR'];
+  return {
+    name: 'mover',
+    image: props.image,
+    command: ['node', '--max-old-space-size=256', MOVER_PROGRAM],
+    env: [
+      { name: 'NAMESPACE', valueFrom: { fieldRef: { fieldPath: 'metadata.namespace' } } },
+      ...variables({
+        PORT: MOVER_PORT,
+        // For `cutover --lead`; to the program both sides are alike.
+        DIRECTION: direction,
+        ...prefixed(`${ours}_`, topologyVariables(props)),
+        ...prefixed(`${theirs}_`, of(external)),
+      }),
+    ],
+    ports: [{ name: 'mover', containerPort: MOVER_PORT }],
+    resources: resourcesSpec(RESOURCES),
+    livenessProbe: {
+      httpGet: { path: '/livez', port: 'mover' },
+      periodSeconds: 10,
+      timeoutSeconds: 5,
+      failureThreshold: 6,
+    },
+    securityContext: RESTRICTED_CONTAINER,
+    terminationMessagePolicy: 'FallbackToLogsOnError',
+    volumeMounts: [
+      ...mount('program', PROGRAM_DIR, true),
+      ...topologyMounts(props),
+      ...mount('external-password', EXTERNAL_AUTH_DIR, external.password !== undefined),
+      ...mount('external-tls', EXTERNAL_TLS_DIR, external.tls !== undefined),
+    ],
+  };
+}
+
+function of({ server, sentinels, masterName, user, password, sentinelPassword, tls }: ExternalRedis): Variables {
+  return {
+    NAME: `the Redis at ${server ?? sentinels[0]}`,
+    ...(server === undefined ? { SENTINELS: sentinels.join(','), MASTER_NAME: masterName } : { SERVER: server }),
+    ...(user !== undefined && { USER: user }),
+    ...(password && { PASSWORD_FILE: `${EXTERNAL_AUTH_DIR}/password` }),
+    ...(!sentinelPassword && { SENTINEL_PASSWORD_FILE: 'none' }),
+    ...(tls && { TLS_DIR: EXTERNAL_TLS_DIR, TLS_CLIENT: tls.keys.certificate ? 'yes' : 'no' }),
+  };
+}
+
+function volumesOf(props: MoverProps, config: string): Volume[] {
+  const { external } = props;
+  return [
+    { name: 'program', configMap: { name: config } },
+    ...topologyVolumes(props),
+    ...secretVolume('external-password', external.password, props),
+    ...externalTls(props),
+  ];
+}
+
+/** Of its certificates only those that are named. */
+function externalTls({ external: { tls }, pod }: MoverProps): Volume[] {
+  if (!tls) return [];
+  const files = Object.keys(TLS_FILES) as TlsFile[];
+  const items = files.flatMap((file) => {
+    const key = tls.keys[file];
+    return key === undefined ? [] : [{ key, path: TLS_FILES[file] }];
+  });
+  return [{ name: 'external-tls', secret: { secretName: tls.name, defaultMode: secretMode(pod), items } }];
+}

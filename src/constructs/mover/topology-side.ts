@@ -1,0 +1,64 @@
+import { AUTH_DIR, PASSWORD_FILE, SENTINEL_AUTH_DIR, SENTINEL_PASSWORD_FILE, TLS_DIR } from '../../contract/paths.js';
+import type { OwnUser } from '../../redis/own-users.js';
+import type { PartProps } from '../kube/objects.js';
+import type { ContainerSpec, Volume } from '../kube/pod.js';
+import { isOther, type Secrets, secretVolume } from '../kube/pod-set.js';
+import { type TlsSecret, tlsVolume } from '../kube/tls-volume.js';
+
+/** What a pod must be given that reads from a topology, or writes to it. */
+export interface TopologySide {
+  /** `host:port` of each Sentinel of the topology; with TLS full names, which may hold `$(NAMESPACE)`. */
+  readonly sentinelAddresses: readonly string[];
+  readonly masterName: string;
+  readonly secrets: Secrets;
+  /** As whom it logs in there. @default - the default user */
+  readonly user?: OwnUser;
+  /** @default - there is no TLS */
+  readonly tls?: { readonly secret: TlsSecret; readonly clients: 'none' | 'optional' | 'required' };
+}
+
+export type Variables = Readonly<Record<string, string>>;
+
+/** Those of one side have a prefix. */
+export function prefixed(prefix: string, variables: Variables): Variables {
+  return Object.fromEntries(Object.entries(variables).map(([name, value]) => [`${prefix}${name}`, value]));
+}
+
+export function topologyVariables({
+  topology,
+  sentinelAddresses,
+  masterName,
+  secrets,
+  user,
+  tls,
+}: TopologySide & PartProps): Variables {
+  return {
+    NAME: `the topology '${topology}'`,
+    SENTINELS: sentinelAddresses.join(','),
+    MASTER_NAME: masterName,
+    ...(secrets.servers && { PASSWORD_FILE }),
+    ...(user && { OWN_USER: user }),
+    ...(isOther(secrets) && { SENTINEL_PASSWORD_FILE }),
+    ...(secrets.servers && !secrets.sentinels && { SENTINEL_PASSWORD_FILE: 'none' }),
+    ...(tls && { TLS_DIR, TLS_CLIENT: tls.clients === 'none' ? 'no' : 'yes' }),
+  };
+}
+
+export function topologyVolumes(props: TopologySide & PartProps): Volume[] {
+  const { secrets, tls } = props;
+  return [
+    ...secretVolume('password', secrets.servers && { ...secrets.servers, optional: undefined }, props),
+    ...(isOther(secrets) ? secretVolume('sentinel-password', secrets.sentinels, props) : []),
+    ...tlsVolume('tls', tls?.secret, props, undefined, tls?.clients === 'none' ? ['ca'] : undefined),
+  ];
+}
+
+export function topologyMounts({ secrets, tls }: TopologySide): NonNullable<ContainerSpec['volumeMounts']> {
+  const mount = (name: string, mountPath: string, isThere: boolean) =>
+    isThere ? [{ name, mountPath, readOnly: true }] : [];
+  return [
+    ...mount('password', AUTH_DIR, secrets.servers !== undefined),
+    ...mount('sentinel-password', SENTINEL_AUTH_DIR, isOther(secrets)),
+    ...mount('tls', TLS_DIR, tls !== undefined),
+  ];
+}

@@ -1,0 +1,65 @@
+import { Names } from '../../contract/names.js';
+import type { Policy } from '../../contract/policy.js';
+import type { AgentFacts } from '../agent/environment.js';
+import type { RightsProps } from './rights.js';
+import type { TopologySettings } from './settings.js';
+import { milliseconds } from './units.js';
+
+/** Pods of the servers by ordinal, which are the names of their Services too. */
+export function serverPods({ name, servers }: TopologySettings): string[] {
+  const names = new Names(name);
+  return Array.from({ length: servers }, (_, ordinal) => names.server(ordinal));
+}
+
+/** Pods in which the Sentinels run, likewise. */
+export function sentinelPods(settings: TopologySettings): string[] {
+  if (!settings.hasSeparateSentinels) return serverPods(settings);
+  const names = new Names(settings.name);
+  return Array.from({ length: settings.sentinels }, (_, ordinal) => names.sentinel(ordinal));
+}
+
+/** What the agents decide by. */
+export function policyOf(settings: TopologySettings): Policy {
+  const { recovery } = settings;
+  return {
+    downAfter: milliseconds(settings.downAfter),
+    failoverTimeout: milliseconds(settings.failoverTimeout),
+    whenEmpty: recovery.whenEmpty,
+    whenEmptyAfter: milliseconds(recovery.whenEmptyAfter),
+    whenAbandoned: recovery.whenAbandoned,
+    whenAbandonedAfter: milliseconds(recovery.whenAbandonedAfter),
+    minReplicas: settings.minReplicasToWrite,
+    maxLag: milliseconds(settings.maxLag),
+    strict: settings.profile.values.fence,
+    detectNodeLoss: settings.detectNodeLoss,
+    grace: settings.grace * 1000,
+  };
+}
+
+/** What the agents are told. */
+export function agentFacts(settings: TopologySettings): AgentFacts {
+  const { auth } = settings;
+  return {
+    ...settings,
+    ...policyOf(settings),
+    topology: settings.name,
+    engine: settings.engine.kind,
+    servers: serverPods(settings),
+    sentinels: sentinelPods(settings),
+    persistent: settings.storage ? (settings.fsync === 'none' ? 'snapshots' : 'yes') : 'no',
+    auth: {
+      servers: auth.source.kind !== 'none',
+      sentinels: !auth.sentinels ? 'same' : auth.sentinels.secret ? 'own' : 'none',
+      users: auth.users && (auth.defaultUser ?? 'closed'),
+    },
+    tls: settings.tls && { clients: settings.tls.clients, transition: settings.tls.transition },
+  };
+}
+
+/** Undefined: there are no users. */
+export function rightsOf(settings: TopologySettings): RightsProps | undefined {
+  const { auth, engine, verification, origin, successor, backup, restore } = settings;
+  const { users, defaultUser = 'closed' } = auth;
+  const isMoved = (origin ?? successor ?? restore) !== undefined;
+  return users && { users, defaultUser, engine: engine.kind, verification, isMoved, isBackedUp: backup !== undefined };
+}
