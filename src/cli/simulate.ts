@@ -4,11 +4,11 @@ import { pathToFileURL } from 'node:url';
 import { nearest } from '../constructs/schema/nearest.js';
 import type { NamedProps } from '../constructs/topology/props.js';
 import { Topology } from '../constructs/topology/topology.js';
-import type { Address } from '../simulation/explore/address.js';
-import { CATALOGUE, FAULT_NAMES, findFault, type NamedFault } from '../simulation/explore/catalogue.js';
-import type { Job } from '../simulation/explore/job.js';
-import type { Progress } from '../simulation/explore/pool.js';
-import type { Room, Shape } from '../simulation/explore/shape.js';
+import type { Address } from '../simulator/scenarios/address.js';
+import { CATALOGUE, FAULT_NAMES, findFault, type NamedFault } from '../simulator/scenarios/catalogue.js';
+import type { Job } from '../simulator/scenarios/job.js';
+import type { Progress } from '../simulator/scenarios/pool.js';
+import type { Room, Shape } from '../simulator/scenarios/shape.js';
 import { loadTopologies, parseTopology } from '../topology-file/load.js';
 import { readTopologyText } from '../topology-file/read.js';
 import { pathOf } from './charts.js';
@@ -38,7 +38,7 @@ export async function runSimulation(call: Call): Promise<void> {
     return;
   }
   // A program of its own, read only now.
-  const simulator = await import('../simulation/explore/simulate.js');
+  const simulator = await import('../simulator/scenarios/simulate.js');
   const { rowsAsData, shapeOf, simulate, tableText, timelineText } = simulator;
   const job = readJob(call, shapeOf);
   if (call.has('--open')) {

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { KINDS } from '../../src/simulation/schedules/faults.js';
+import { KINDS } from '../../src/simulator/random/faults.js';
 import { read } from './support/pages.js';
 
 const page = read('docs/simulation.md');
@@ -13,12 +13,12 @@ it('names every kind of fault, and no other', () => {
 it.each([
   [
     'invariant',
-    'src/simulation/model/checks.ts',
+    'src/simulator/model/checks.ts',
     /export type Invariant =\n([\s\S]*?);/,
     'What must hold',
     /^\| ([a-z -]+) \| /gim,
   ],
-  ['severity', 'src/simulation/model/setting.ts', /export type Severity = (.*);/, 'Severity', /^\| `(\w+)` \| /gm],
+  ['severity', 'src/simulator/model/setting.ts', /export type Severity = (.*);/, 'Severity', /^\| `(\w+)` \| /gm],
 ])('names every %s, and no other', (_, source, type, heading, cell) => {
   const [, union = ''] = type.exec(read(source)) ?? [];
   const known = [...union.matchAll(/'([^']+)'/g)].map(([, word]) => word);

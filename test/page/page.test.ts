@@ -1,9 +1,9 @@
 import axe from 'axe-core';
 import type { Page } from 'playwright-core';
 import { describe, expect, it } from 'vitest';
-import { DEFAULT_ADDRESS, readAddress, writeAddress } from '../../src/simulation/explore/address.js';
-import { Session } from '../../src/simulation/explore/session.js';
-import { STORIES } from '../../src/simulation/explore/stories.js';
+import { DEFAULT_ADDRESS, readAddress, writeAddress } from '../../src/simulator/scenarios/address.js';
+import { Session } from '../../src/simulator/scenarios/session.js';
+import { STORIES } from '../../src/simulator/scenarios/stories.js';
 import { browserOfFile, hasChromium } from './support.js';
 
 const KILLED = writeAddress({ ...DEFAULT_ADDRESS, acts: [{ at: 9000, act: 'master-killed' }], time: 12_000 });

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
-import { Events } from '../../src/simulation/model/events.js';
-import { Network } from '../../src/simulation/model/network.js';
-import { Random } from '../../src/simulation/model/random.js';
+import { Events } from '../../src/simulator/model/events.js';
+import { Network } from '../../src/simulator/model/network.js';
+import { Random } from '../../src/simulator/model/random.js';
 
 function networkOf(hosts: number) {
   const events = new Events();

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { drawSetting } from '../../src/simulation/model/setting.js';
-import { runSeed } from '../../src/simulation/schedules/run.js';
+import { drawSetting } from '../../src/simulator/model/setting.js';
+import { runSeed } from '../../src/simulator/random/run.js';
 import { share } from '../support/long.js';
 import { SABOTAGES, type Sabotage } from './sabotage.js';
 

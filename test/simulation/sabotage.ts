@@ -5,10 +5,10 @@ import { decidePassword } from '../../src/programs/agent/decide/password.js';
 import { decideRenewal, type RenewalKnown } from '../../src/programs/agent/decide/renewal.js';
 import { decideStaleVotes } from '../../src/programs/agent/decide/stale-votes.js';
 import type { Decide } from '../../src/programs/agent/drive/driver.js';
-import type { Invariant } from '../../src/simulation/model/checks.js';
-import type { Choice, Setting } from '../../src/simulation/model/setting.js';
-import type { Differences } from '../../src/simulation/model/world.js';
-import type { Kind } from '../../src/simulation/schedules/faults.js';
+import type { Invariant } from '../../src/simulator/model/checks.js';
+import type { Choice, Setting } from '../../src/simulator/model/setting.js';
+import type { Differences } from '../../src/simulator/model/world.js';
+import type { Kind } from '../../src/simulator/random/faults.js';
 
 /** A rule that is taken out, and what must then be seen to go wrong. */
 export interface Sabotage {

@@ -39,7 +39,7 @@ const separatePrograms = {
   name: 'separate-programs',
   setup(build) {
     build.onResolve({ filter: /\/rehearsal\/rehearse\.js$/ }, () => ({ path: './rehearse.js', external: true }));
-    build.onResolve({ filter: /\/explore\/simulate\.js$/ }, () => ({ path: './simulator.js', external: true }));
+    build.onResolve({ filter: /\/scenarios\/simulate\.js$/ }, () => ({ path: './simulator.js', external: true }));
   },
 };
 
@@ -55,8 +55,8 @@ await Promise.all([
   buildLibrary(),
   buildCommand(),
   buildProgram('rehearse', 'src/rehearsal/rehearse.ts'),
-  buildProgram('simulator', 'src/simulation/explore/simulate.ts'),
-  buildProgram('simulate', 'src/simulation/schedules/main.ts'),
+  buildProgram('simulator', 'src/simulator/scenarios/simulate.ts'),
+  buildProgram('simulate', 'src/simulator/random/main.ts'),
   buildProgram('docs', 'tools/docs/write.ts', ['typescript5']),
   buildDownloader(),
   declarations,

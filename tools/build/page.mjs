@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import { build } from 'esbuild';
 import { root } from './asset-plugins.mjs';
 
-const FOLDER = join(root, 'src/simulation/explore/page');
+const FOLDER = join(root, 'src/simulator/web');
 const require = createRequire(import.meta.url);
 
 /** Of cdk8s and constructs, what a topology's settings are made of; no manifest is ever made in a page. */
@@ -23,7 +23,7 @@ const OF_NODE = ['basename', 'extname', 'isIP', 'join', 'resolve'];
 export async function buildPage() {
   const result = await build({
     absWorkingDir: root,
-    entryPoints: ['src/simulation/explore/page/main.ts'],
+    entryPoints: ['src/simulator/web/main.ts'],
     bundle: true,
     minify: true,
     write: false,

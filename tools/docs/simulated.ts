@@ -1,10 +1,10 @@
 import { Profile } from '../../src/constructs/topology/profile.js';
 import { Topology } from '../../src/constructs/topology/topology.js';
-import { CATALOGUE } from '../../src/simulation/explore/catalogue.js';
-import { time } from '../../src/simulation/explore/figures.js';
-import type { Job, Row } from '../../src/simulation/explore/job.js';
-import { agrees, type Medians, measuredOf } from '../../src/simulation/explore/measured.js';
-import { shapeOf } from '../../src/simulation/explore/shape.js';
+import { CATALOGUE } from '../../src/simulator/scenarios/catalogue.js';
+import { time } from '../../src/simulator/scenarios/figures.js';
+import type { Job, Row } from '../../src/simulator/scenarios/job.js';
+import { agrees, type Medians, measuredOf } from '../../src/simulator/scenarios/measured.js';
+import { shapeOf } from '../../src/simulator/scenarios/shape.js';
 
 const MARKED = /<!-- simulated -->[\s\S]*?<!-- end -->/;
 

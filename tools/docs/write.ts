@@ -1,10 +1,10 @@
 import { execFileSync } from 'node:child_process';
 import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { rowsOf } from '../../src/simulation/explore/again.js';
-import { extract } from '../../src/simulation/explore/measured.js';
-import { drawn, PICTURES } from '../../src/simulation/explore/pictures.js';
-import { doAll } from '../../src/simulation/explore/pool.js';
+import { rowsOf } from '../../src/simulator/scenarios/again.js';
+import { extract } from '../../src/simulator/scenarios/measured.js';
+import { drawn, PICTURES } from '../../src/simulator/scenarios/pictures.js';
+import { doAll } from '../../src/simulator/scenarios/pool.js';
 import { SCHEMA_FILE, topologyJsonSchema } from '../../src/topology-file/json-schema.js';
 import { withAlertTable } from './alerts.js';
 import { librarySymbols } from './api.js';
@@ -32,7 +32,7 @@ rewrite('docs/cli.md', (page) => {
 
 const report = JSON.parse(readFileSync(join(ROOT, 'test/faults/measured/report.json'), 'utf8'));
 const medians = extract(report);
-writeFileSync(join(ROOT, 'src/simulation/explore/measured.json'), `${JSON.stringify(medians, undefined, 2)}\n`);
+writeFileSync(join(ROOT, 'src/simulator/scenarios/measured.json'), `${JSON.stringify(medians, undefined, 2)}\n`);
 
 mkdirSync(join(ROOT, 'docs/pictures'), { recursive: true });
 for (const picture of PICTURES) writeFileSync(join(ROOT, `docs/pictures/${picture.name}.svg`), drawn(picture));

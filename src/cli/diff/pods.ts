@@ -1,5 +1,5 @@
 import type { Component } from '../../contract/labels.js';
-import { recorded } from '../../simulation/explore/measured.js';
+import { recorded } from '../../simulator/scenarios/measured.js';
 import type { Rule, Sides } from './finding.js';
 import { templateText, textOf } from './normal.js';
 import { counted, inSeconds, listed } from './phrases.js';

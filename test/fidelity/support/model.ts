@@ -1,8 +1,8 @@
-import { Random } from '../../../src/simulation/model/random.js';
-import { isMasterDown } from '../../../src/simulation/model/sentinel-votes.js';
-import { takeWrite } from '../../../src/simulation/model/server-commands.js';
-import { drawSetting, type Setting } from '../../../src/simulation/model/setting.js';
-import { World } from '../../../src/simulation/model/world.js';
+import { Random } from '../../../src/simulator/model/random.js';
+import { isMasterDown } from '../../../src/simulator/model/sentinel-votes.js';
+import { takeWrite } from '../../../src/simulator/model/server-commands.js';
+import { drawSetting, type Setting } from '../../../src/simulator/model/setting.js';
+import { World } from '../../../src/simulator/model/world.js';
 import { EVENTS, type Scenario, type Seen, type Stage, TIMES } from './stage.js';
 
 /**

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { type Address, DEFAULT_ADDRESS, readAddress, writeAddress } from '../../../src/simulation/explore/address.js';
+import { type Address, DEFAULT_ADDRESS, readAddress, writeAddress } from '../../../src/simulator/scenarios/address.js';
 
 const FULL: Required<Address> = {
   profile: 'cache',

@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
-import { runAgain } from '../../../src/simulation/explore/again.js';
-import { CATALOGUE, findFault } from '../../../src/simulation/explore/catalogue.js';
-import { measure, type Result } from '../../../src/simulation/explore/measure.js';
-import { why } from '../../../src/simulation/explore/why.js';
+import { runAgain } from '../../../src/simulator/scenarios/again.js';
+import { CATALOGUE, findFault } from '../../../src/simulator/scenarios/catalogue.js';
+import { measure, type Result } from '../../../src/simulator/scenarios/measure.js';
+import { why } from '../../../src/simulator/scenarios/why.js';
 import { CATALOGUE as ON_CLUSTER } from '../../faults/catalogue.js';
 import { CONFIRMED, shape, UNCONFIRMED } from './support.js';
 

@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
-import { agrees, extract, measuredOf } from '../../../src/simulation/explore/measured.js';
-import committed from '../../../src/simulation/explore/measured.json' with { type: 'json' };
+import { agrees, extract, measuredOf } from '../../../src/simulator/scenarios/measured.js';
+import committed from '../../../src/simulator/scenarios/measured.json' with { type: 'json' };
 import { shape } from './support.js';
 
 const run = (fault: string, writeOutage: number) => ({

@@ -1,8 +1,8 @@
 import { expect, it } from 'vitest';
-import { readAct } from '../../../src/simulation/explore/acts.js';
-import { Play } from '../../../src/simulation/explore/play.js';
-import type { Note } from '../../../src/simulation/model/world.js';
-import { line } from '../../../src/simulation/schedules/timeline.js';
+import type { Note } from '../../../src/simulator/model/world.js';
+import { line } from '../../../src/simulator/random/timeline.js';
+import { readAct } from '../../../src/simulator/scenarios/acts.js';
+import { Play } from '../../../src/simulator/scenarios/play.js';
 import { shape, UNCONFIRMED } from './support.js';
 
 const strict = shape('profile: strict');

@@ -1,12 +1,12 @@
 import { describe, expect, it } from 'vitest';
-import { DEFAULT_ADDRESS, readAddress } from '../../../src/simulation/explore/address.js';
-import { runAgain } from '../../../src/simulation/explore/again.js';
-import { Session } from '../../../src/simulation/explore/session.js';
-import { addressOfRun } from '../../../src/simulation/explore/show.js';
-import { STORIES, toldAt } from '../../../src/simulation/explore/stories.js';
-import { ledgerOf, viewOf } from '../../../src/simulation/explore/view.js';
-import { runSeed } from '../../../src/simulation/schedules/run.js';
-import { line } from '../../../src/simulation/schedules/timeline.js';
+import { runSeed } from '../../../src/simulator/random/run.js';
+import { line } from '../../../src/simulator/random/timeline.js';
+import { DEFAULT_ADDRESS, readAddress } from '../../../src/simulator/scenarios/address.js';
+import { runAgain } from '../../../src/simulator/scenarios/again.js';
+import { Session } from '../../../src/simulator/scenarios/session.js';
+import { addressOfRun } from '../../../src/simulator/scenarios/show.js';
+import { STORIES, toldAt } from '../../../src/simulator/scenarios/stories.js';
+import { ledgerOf, viewOf } from '../../../src/simulator/scenarios/view.js';
 import { shape, UNCONFIRMED } from './support.js';
 
 const KILLED = { ...DEFAULT_ADDRESS, acts: [{ at: 9000, act: 'kill-server:0' }], time: 12_000 };

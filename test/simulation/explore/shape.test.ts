@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
-import { TRIED } from '../../../src/simulation/explore/measured.js';
-import { podsInZone, podsOnNode } from '../../../src/simulation/explore/places.js';
-import { describeShape } from '../../../src/simulation/explore/shape.js';
+import { TRIED } from '../../../src/simulator/scenarios/measured.js';
+import { podsInZone, podsOnNode } from '../../../src/simulator/scenarios/places.js';
+import { describeShape } from '../../../src/simulator/scenarios/shape.js';
 import { shape } from './support.js';
 
 describe('what is simulated of a topology', () => {

@@ -1,5 +1,5 @@
 import { Topology } from '../../../src/constructs/topology/topology.js';
-import { type Room, type Shape, shapeOf } from '../../../src/simulation/explore/shape.js';
+import { type Room, type Shape, shapeOf } from '../../../src/simulator/scenarios/shape.js';
 import { parseTopology } from '../../../src/topology-file/load.js';
 
 /** Of a topology file with that text. */

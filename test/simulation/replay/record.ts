@@ -4,9 +4,9 @@ import type { Known, Vote } from '../../../src/programs/agent/decide/known.js';
 import { Driver, type DriverProps, type Host } from '../../../src/programs/agent/drive/driver.js';
 import type { End, Line, LineEvents } from '../../../src/programs/agent/drive/line.js';
 import type { Confirmed, Wire } from '../../../src/programs/agent/drive/wire.js';
-import type { Question } from '../../../src/simulation/model/line.js';
-import type { Choice } from '../../../src/simulation/model/setting.js';
-import { runSeed } from '../../../src/simulation/schedules/run.js';
+import type { Question } from '../../../src/simulator/model/line.js';
+import type { Choice } from '../../../src/simulator/model/setting.js';
+import { runSeed } from '../../../src/simulator/random/run.js';
 import type { Said } from './replies.js';
 import { type Entry, Recorder } from './tape.js';
 

@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
-import type { Sentinel } from '../../../src/simulation/model/sentinel.js';
-import { drawSetting } from '../../../src/simulation/model/setting.js';
-import type { Fault } from '../../../src/simulation/schedules/faults.js';
-import { runSeed } from '../../../src/simulation/schedules/run.js';
+import type { Sentinel } from '../../../src/simulator/model/sentinel.js';
+import { drawSetting } from '../../../src/simulator/model/setting.js';
+import type { Fault } from '../../../src/simulator/random/faults.js';
+import { runSeed } from '../../../src/simulator/random/run.js';
 import { share } from '../../support/long.js';
 import { SimulatedTopology } from '../support/simulated-topology.js';
 

@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
 import { decide } from '../../../src/programs/agent/decide/agent.js';
 import type { Decide } from '../../../src/programs/agent/drive/driver.js';
-import type { Fault } from '../../../src/simulation/schedules/faults.js';
-import { type RunOptions, runSeed } from '../../../src/simulation/schedules/run.js';
+import type { Fault } from '../../../src/simulator/random/faults.js';
+import { type RunOptions, runSeed } from '../../../src/simulator/random/run.js';
 import { SimulatedTopology } from '../support/simulated-topology.js';
 
 const SEEDS = [1, 2, 3, 4, 5];

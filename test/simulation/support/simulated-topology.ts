@@ -1,9 +1,9 @@
-import type { Invariant } from '../../../src/simulation/model/checks.js';
-import type { Sentinel } from '../../../src/simulation/model/sentinel.js';
-import type { Server } from '../../../src/simulation/model/server.js';
-import { type Choice, drawSetting, type Setting } from '../../../src/simulation/model/setting.js';
-import { type Differences, World } from '../../../src/simulation/model/world.js';
-import { line } from '../../../src/simulation/schedules/timeline.js';
+import type { Invariant } from '../../../src/simulator/model/checks.js';
+import type { Sentinel } from '../../../src/simulator/model/sentinel.js';
+import type { Server } from '../../../src/simulator/model/server.js';
+import { type Choice, drawSetting, type Setting } from '../../../src/simulator/model/setting.js';
+import { type Differences, World } from '../../../src/simulator/model/world.js';
+import { line } from '../../../src/simulator/random/timeline.js';
 
 const STEP_MS = 50;
 const HEALTHY_MS = 60_000;

@@ -1,5 +1,5 @@
 import { describeSetting } from '../model/setting.js';
-import { line } from '../schedules/timeline.js';
+import { line } from '../random/timeline.js';
 import { runAgain } from './again.js';
 import { settingOf } from './conditions.js';
 import { figuresText } from './figures.js';

@@ -1,6 +1,6 @@
 import { availableParallelism } from 'node:os';
 import { parentPort, Worker, workerData } from 'node:worker_threads';
-import { THREAD } from '../schedules/thread.js';
+import { THREAD } from '../random/thread.js';
 import { type Done, type Job, type Lot, lotsOf } from './job.js';
 import { measure } from './measure.js';
 

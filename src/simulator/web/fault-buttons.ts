@@ -1,7 +1,7 @@
-import { actOf } from '../acts.js';
-import { CATALOGUE } from '../catalogue.js';
-import { zoneName } from '../places.js';
-import type { Session } from '../session.js';
+import { actOf } from '../scenarios/acts.js';
+import { CATALOGUE } from '../scenarios/catalogue.js';
+import { zoneName } from '../scenarios/places.js';
+import type { Session } from '../scenarios/session.js';
 import { h, setText } from './dom.js';
 
 /** One thing that can be done: what the button says just now, and which act it is. */

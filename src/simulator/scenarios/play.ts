@@ -1,9 +1,9 @@
 import { type Choice, drawSetting } from '../model/setting.js';
 import { type Note, World } from '../model/world.js';
-import { drawFaults } from '../schedules/faults.js';
-import { whatIsBroken } from '../schedules/health.js';
-import { FaultInjector } from '../schedules/injector.js';
-import { Victims } from '../schedules/victims.js';
+import { drawFaults } from '../random/faults.js';
+import { whatIsBroken } from '../random/health.js';
+import { FaultInjector } from '../random/injector.js';
+import { Victims } from '../random/victims.js';
 import { type Act, readAct } from './acts.js';
 import { type Load, settingOf } from './conditions.js';
 import { FaultTarget } from './fault-target.js';

@@ -1,4 +1,4 @@
-import type { Session } from '../session.js';
+import type { Session } from '../scenarios/session.js';
 import { h } from './dom.js';
 
 /** So many lines are kept on the page. */

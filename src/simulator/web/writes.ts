@@ -1,7 +1,7 @@
-import { STARTED_MS } from '../address.js';
-import { chartSvg, seriesOf } from '../chart.js';
-import type { Session } from '../session.js';
-import { ledgerOf } from '../view.js';
+import { STARTED_MS } from '../scenarios/address.js';
+import { chartSvg, seriesOf } from '../scenarios/chart.js';
+import type { Session } from '../scenarios/session.js';
+import { ledgerOf } from '../scenarios/view.js';
 import { h, setText } from './dom.js';
 
 const CHART_MS = 20_000;

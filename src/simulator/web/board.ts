@@ -1,5 +1,5 @@
-import { zoneName } from '../places.js';
-import type { NodeView, PartView, PodView, ServerView, View } from '../view.js';
+import { zoneName } from '../scenarios/places.js';
+import type { NodeView, PartView, PodView, ServerView, View } from '../scenarios/view.js';
 import { h, setAttribute, setClass, setText } from './dom.js';
 
 interface PartElements {

@@ -1,7 +1,7 @@
 import { Topology } from '../../constructs/topology/topology.js';
 import { parseTopology } from '../../topology-file/load.js';
 import type { Note } from '../model/world.js';
-import { line } from '../schedules/timeline.js';
+import { line } from '../random/timeline.js';
 import type { Act } from './acts.js';
 import type { Address } from './address.js';
 import { findFault } from './catalogue.js';

@@ -1,8 +1,15 @@
-import { TopologyFileError } from '../../../topology-file/problem.js';
-import { type Address, DEFAULT_ADDRESS, LONGEST_MS, readAddress, STARTED_MS, writeAddress } from '../address.js';
-import { Session } from '../session.js';
-import { findStory, STORIES, toldAt } from '../stories.js';
-import { viewOf } from '../view.js';
+import { TopologyFileError } from '../../topology-file/problem.js';
+import {
+  type Address,
+  DEFAULT_ADDRESS,
+  LONGEST_MS,
+  readAddress,
+  STARTED_MS,
+  writeAddress,
+} from '../scenarios/address.js';
+import { Session } from '../scenarios/session.js';
+import { findStory, STORIES, toldAt } from '../scenarios/stories.js';
+import { viewOf } from '../scenarios/view.js';
 import { Board } from './board.js';
 import { h, setText } from './dom.js';
 import { FaultButtons } from './fault-buttons.js';

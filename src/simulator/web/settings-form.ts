@@ -1,5 +1,5 @@
-import type { ProfileName } from '../../model/setting.js';
-import { type Address, DEFAULT_ADDRESS } from '../address.js';
+import type { ProfileName } from '../model/setting.js';
+import { type Address, DEFAULT_ADDRESS } from '../scenarios/address.js';
 import { h } from './dom.js';
 
 /** What the run is of: profile or one's own topology, where its pods are, seed and load. */
