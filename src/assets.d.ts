@@ -27,6 +27,6 @@ declare module 'program:*' {
 
 /** The charts in TypeScript of charts/, compiled into the command. */
 declare module 'charts:typescript' {
-  import type { BundledChart } from './cli/charts.js';
+  import type { BundledChart } from './cli/shared/charts.js';
   export const charts: readonly BundledChart[];
 }

@@ -1,11 +1,11 @@
 import { formatPlace, type Problem, TopologyFileError } from '../topology-file/problem.js';
-import { parseArguments } from './arguments.js';
-import { PROGRAM, UsageError } from './command.js';
-import { COMMANDS, DEFAULT_COMMAND } from './commands/index.js';
-import { EXIT } from './exit-codes.js';
-import { Interrupted } from './interrupt.js';
-import { printJson } from './print.js';
-import { coloured } from './terminal.js';
+import { COMMANDS, DEFAULT_COMMAND } from './commands.js';
+import { parseArguments } from './shared/arguments.js';
+import { PROGRAM, UsageError } from './shared/command.js';
+import { EXIT } from './shared/exit-codes.js';
+import { Interrupted } from './shared/interrupt.js';
+import { printJson } from './shared/print.js';
+import { coloured } from './shared/terminal.js';
 
 // Not `process.exit`: what was printed to a pipe may not be through yet.
 main(process.argv.slice(2)).then((status) => {

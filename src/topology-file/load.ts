@@ -5,8 +5,8 @@ import { Reading } from '../constructs/schema/reading.js';
 import { topologyKeys } from '../constructs/topology/keys.js';
 import type { NamedProps } from '../constructs/topology/props.js';
 import { Topology } from '../constructs/topology/topology.js';
-import { FOREIGN_KEYS } from '../migration/answers.js';
 import { TopologyDocument } from './document.js';
+import { FOREIGN_KEYS } from './foreign-keys.js';
 import { type Position, type Problem, sortProblems, TopologyFileError } from './problem.js';
 import { readTopologyText, STDIN } from './read.js';
 

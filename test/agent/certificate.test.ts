@@ -1,6 +1,7 @@
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
+import { Authority, contentOf } from '../../src/cli/rehearse/certificates.js';
 import {
   type Certificate,
   type Demands,
@@ -8,7 +9,6 @@ import {
   type MountedCertificate,
   readCertificate,
 } from '../../src/programs/agent/tls/certificate.js';
-import { Authority, contentOf } from '../../src/rehearsal/certificates.js';
 import { hasOpenssl } from '../support/openssl.js';
 import { temporary } from './support/engine.js';
 

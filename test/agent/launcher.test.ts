@@ -2,8 +2,8 @@ import { existsSync, readdirSync, readFileSync, readlinkSync } from 'node:fs';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { describe, expect, it, test } from 'vitest';
-import { hasEngine, type ShellKind } from '../../src/rehearsal/binaries.js';
-import { sessionMembers } from '../../src/rehearsal/processes.js';
+import { hasEngine, type ShellKind } from '../../src/cli/rehearse/binaries.js';
+import { sessionMembers } from '../../src/cli/rehearse/processes.js';
 import { canReplaceUuid, PodFolders, type PodFoldersOptions, until } from './support/launched.js';
 
 const SHELLS: ShellKind[] = ['system', 'busybox'];

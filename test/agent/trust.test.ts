@@ -4,10 +4,10 @@ import type { AddressInfo } from 'node:net';
 import { join } from 'node:path';
 import { createServer } from 'node:tls';
 import { expect, it, onTestFinished } from 'vitest';
+import { Authority, contentOf } from '../../src/cli/rehearse/certificates.js';
 import { type Certificate, readCertificate } from '../../src/programs/agent/tls/certificate.js';
 import { Trust } from '../../src/programs/agent/tls/trust.js';
 import { ask } from '../../src/redis/connection.js';
-import { Authority, contentOf } from '../../src/rehearsal/certificates.js';
 import { hasOpenssl } from '../support/openssl.js';
 import { temporary } from './support/engine.js';
 

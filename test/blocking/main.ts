@@ -4,12 +4,12 @@
 import { createConnection } from 'node:net';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { Duration, Size } from 'cdk8s';
+import { claimAddresses } from '../../src/cli/rehearse/addresses.js';
 import { RedisConfig } from '../../src/constructs/server/redis-config.js';
 import { Profile } from '../../src/constructs/topology/profile.js';
 import { Connection, encode } from '../../src/redis/connection.js';
 import { parseInfo } from '../../src/redis/info.js';
 import type { Reply } from '../../src/redis/outcome.js';
-import { claimAddresses } from '../../src/rehearsal/addresses.js';
 import { INSTALLED, withServer } from '../support/configured-server.js';
 
 const MILLION = 1_000_000;

@@ -1,4 +1,4 @@
-import { topologyManifest } from '../../src/cli/manifests.js';
+import { topologyManifest } from '../../src/cli/shared/manifests.js';
 import { parseTopology } from '../../src/topology-file/load.js';
 import type { PlainObject } from '../manifests/synth.js';
 

@@ -1,8 +1,8 @@
 import { spawnSync } from 'node:child_process';
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import { PROGRAM, SHORT } from '../../src/cli/command.js';
-import { COMMANDS } from '../../src/cli/commands/index.js';
+import { COMMANDS } from '../../src/cli/commands.js';
+import { PROGRAM, SHORT } from '../../src/cli/shared/command.js';
 import { folderWith, run as runAgain } from './command.js';
 
 const answers = new Map<string, ReturnType<typeof runAgain>>();

@@ -1,7 +1,7 @@
 import { spawnSync } from 'node:child_process';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { describe, expect, test } from 'vitest';
-import { type KubeObject, topologyManifest } from '../../src/cli/manifests.js';
+import { type KubeObject, topologyManifest } from '../../src/cli/shared/manifests.js';
 import { anotherRun, verificationOf } from '../../src/cli/verify/job.js';
 import { MAIN } from './command.js';
 import { observed } from './support/observed.js';

@@ -1,7 +1,7 @@
 import { mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { Output } from '../../src/cli/output.js';
+import { Output } from '../../src/cli/synth/output.js';
 import { contents, folderWith } from './command.js';
 
 const OURS = 'labels:\n  app.kubernetes.io/managed-by: cdk8s-redis-sentinel\n';

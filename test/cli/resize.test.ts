@@ -1,5 +1,5 @@
 import { describe, expect, it, test } from 'vitest';
-import { type KubeObject, topologyManifest } from '../../src/cli/manifests.js';
+import { type KubeObject, topologyManifest } from '../../src/cli/shared/manifests.js';
 import { parseTopology } from '../../src/topology-file/load.js';
 import { type Answers, StandIn } from './support/stand-in.js';
 

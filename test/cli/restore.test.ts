@@ -1,7 +1,7 @@
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { parse } from 'yaml';
-import { type RestoreOptions, writeRestoring } from '../../src/cli/restore.js';
+import { type RestoreOptions, writeRestoring } from '../../src/cli/restore/run.js';
 import { contents, folderWith, run } from './command.js';
 
 const SHOP = '# Carts.\nmemory: 2Gi\nbackup: { schedule: "0 3 * * *", to: s3:bucket/redis/, continuous: true }\n';

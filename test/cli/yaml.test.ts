@@ -1,7 +1,7 @@
 import { spawnSync } from 'node:child_process';
 import { expect, test } from 'vitest';
 import { parseAllDocuments } from 'yaml';
-import { encode } from '../../src/cli/yaml.js';
+import { encode } from '../../src/cli/shared/yaml.js';
 
 /** Each would be something else than this text if it stood there as it is. */
 const MISREAD = [

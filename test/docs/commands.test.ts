@@ -1,8 +1,8 @@
 import { spawnSync } from 'node:child_process';
 import { transformSync } from 'esbuild';
 import { expect, it } from 'vitest';
-import { parseArguments } from '../../src/cli/arguments.js';
-import { COMMANDS, DEFAULT_COMMAND } from '../../src/cli/commands/index.js';
+import { COMMANDS, DEFAULT_COMMAND } from '../../src/cli/commands.js';
+import { parseArguments } from '../../src/cli/shared/arguments.js';
 import { withCommands } from '../../tools/docs/commands.js';
 import { run } from '../cli/command.js';
 import { BLOCKS, PAGES, read } from './support/pages.js';

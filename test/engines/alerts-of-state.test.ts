@@ -2,12 +2,12 @@
 import { existsSync, mkdirSync, renameSync, rmSync, writeFileSync } from 'node:fs';
 import { Duration, Size } from 'cdk8s';
 import { describe, expect, it } from 'vitest';
+import { Authority } from '../../src/cli/rehearse/certificates.js';
+import type { Rehearsal } from '../../src/cli/rehearse/rehearsal.js';
 import { Persistence } from '../../src/constructs/topology/persistence.js';
 import { Profile } from '../../src/constructs/topology/profile.js';
 import type { RedisSentinelProps } from '../../src/constructs/topology/props.js';
 import { Tls } from '../../src/index.js';
-import { Authority } from '../../src/rehearsal/certificates.js';
-import type { Rehearsal } from '../../src/rehearsal/rehearsal.js';
 import type { PlainObject } from '../manifests/synth.js';
 import { hasOpenssl } from '../support/openssl.js';
 import { leadAstray } from './support/astray.js';

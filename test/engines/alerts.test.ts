@@ -2,9 +2,9 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import { Duration, Size } from 'cdk8s';
 import { expect, it } from 'vitest';
+import type { Rehearsal } from '../../src/cli/rehearse/rehearsal.js';
 import { Profile } from '../../src/constructs/topology/profile.js';
 import type { RedisSentinelProps } from '../../src/constructs/topology/props.js';
-import type { Rehearsal } from '../../src/rehearsal/rehearsal.js';
 import type { PlainObject } from '../manifests/synth.js';
 import { dashboardQueries, metricsIn } from '../metrics/support/watched-topology.js';
 import { keep } from './support/keep.js';

@@ -1,8 +1,8 @@
 // @module-tag long
 import { expect, it, onTestFinished } from 'vitest';
+import { whereaboutsOf } from '../../src/cli/rehearse/view.js';
 import { Archive } from '../../src/programs/backup/archive/archive.js';
 import { Side } from '../../src/programs/mover/side.js';
-import { whereaboutsOf } from '../../src/rehearsal/view.js';
 import { pastSecond, restored, until } from '../backup/archive-support.js';
 import { hasRclone } from '../backup/real-store.js';
 import { realStore } from '../backup/store.js';

@@ -1,10 +1,10 @@
 // @module-tag long
 import { setTimeout as sleep } from 'node:timers/promises';
 import { expect, it } from 'vitest';
+import type { Rehearsal } from '../../src/cli/rehearse/rehearsal.js';
 import { Profile } from '../../src/constructs/topology/profile.js';
 import { ask } from '../../src/redis/connection.js';
 import type { Outcome } from '../../src/redis/outcome.js';
-import type { Rehearsal } from '../../src/rehearsal/rehearsal.js';
 import { restarts, timesSaid } from './support/agent.js';
 import { healthyRehearsal } from './support/rehearsed.js';
 import { epochOf } from './support/reigns.js';

@@ -5,10 +5,10 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
+import { hasEngine } from '../../src/cli/rehearse/binaries.js';
 import { ask, Connection, type ConnectionOptions } from '../../src/redis/connection.js';
 import { serverInfo } from '../../src/redis/info.js';
 import type { Reply } from '../../src/redis/outcome.js';
-import { hasEngine } from '../../src/rehearsal/binaries.js';
 import { own } from '../support/own-processes.js';
 
 const ENGINES = (['redis', 'valkey'] as const).map((engine, index) => ({ engine, host: `127.18.0.${index + 1}` }));

@@ -1,8 +1,8 @@
 import { readFileSync } from 'node:fs';
 import { expect, it } from 'vitest';
+import type { Rehearsal } from '../../src/cli/rehearse/rehearsal.js';
 import { Auth } from '../../src/constructs/auth/auth.js';
 import { Tls } from '../../src/constructs/tls/tls.js';
-import type { Rehearsal } from '../../src/rehearsal/rehearsal.js';
 import { hasOpenssl } from '../support/openssl.js';
 import { said } from './support/agent.js';
 import { canExport, RehearsedExporter } from './support/exporter.js';

@@ -2,11 +2,11 @@
 import { appendFileSync, existsSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
+import { Modules } from '../../src/cli/rehearse/modules.js';
+import type { Rehearsal } from '../../src/cli/rehearse/rehearsal.js';
 import { Auth } from '../../src/constructs/auth/auth.js';
 import { modulePath } from '../../src/constructs/server/owned-directives.js';
 import { isList } from '../../src/redis/outcome.js';
-import { Modules } from '../../src/rehearsal/modules.js';
-import type { Rehearsal } from '../../src/rehearsal/rehearsal.js';
 import { said, timesSaid } from './support/agent.js';
 import { crashAll } from './support/all-stopped.js';
 import { ALL, fill, kept, rewrite } from './support/data.js';

@@ -1,11 +1,11 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import { expect, it, onTestFinished } from 'vitest';
+import type { Rehearsal } from '../../src/cli/rehearse/rehearsal.js';
+import { whereaboutsOf } from '../../src/cli/rehearse/view.js';
 import { Profile } from '../../src/constructs/topology/profile.js';
 import { Mover } from '../../src/programs/mover/mover.js';
 import { Side } from '../../src/programs/mover/side.js';
 import type { State } from '../../src/programs/mover/state.js';
-import type { Rehearsal } from '../../src/rehearsal/rehearsal.js';
-import { whereaboutsOf } from '../../src/rehearsal/view.js';
 import { PlainServer, PROGRAMS } from '../mover/support/plain-server.js';
 import { timesSaid } from './support/agent.js';
 import { healthyRehearsal } from './support/rehearsed.js';

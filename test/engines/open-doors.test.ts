@@ -1,8 +1,8 @@
 // @module-tag long
 import { describe, expect, it } from 'vitest';
+import type { Rehearsal } from '../../src/cli/rehearse/rehearsal.js';
 import { Auth, Environment, Persistence, type RedisSentinelProps, SentinelAuth, Sentinels } from '../../src/index.js';
 import { ask } from '../../src/redis/connection.js';
-import type { Rehearsal } from '../../src/rehearsal/rehearsal.js';
 import { crashAll } from './support/all-stopped.js';
 import { ALL, fill, kept } from './support/data.js';
 import { healthyRehearsal } from './support/rehearsed.js';

@@ -2,7 +2,7 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import { Duration } from 'cdk8s';
 import { expect, it } from 'vitest';
-import type { Rehearsal } from '../../src/rehearsal/rehearsal.js';
+import type { Rehearsal } from '../../src/cli/rehearse/rehearsal.js';
 import { said, timesSaid } from './support/agent.js';
 import { ALL, fill, kept } from './support/data.js';
 import { healthyRehearsal } from './support/rehearsed.js';

@@ -1,11 +1,11 @@
 import { execFileSync } from 'node:child_process';
 import { expect, it } from 'vitest';
+import { hasEngine } from '../../src/cli/rehearse/binaries.js';
+import type { Rehearsal } from '../../src/cli/rehearse/rehearsal.js';
 import { Profile } from '../../src/constructs/topology/profile.js';
 import { Engine } from '../../src/contract/engine/engine.js';
 import { isAtLeast, versionIn } from '../../src/contract/versions/version.js';
 import { sentinelPeers } from '../../src/redis/sentinel.js';
-import { hasEngine } from '../../src/rehearsal/binaries.js';
-import type { Rehearsal } from '../../src/rehearsal/rehearsal.js';
 import { timesSaid } from './support/agent.js';
 import { healthyRehearsal } from './support/rehearsed.js';
 

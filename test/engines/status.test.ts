@@ -1,8 +1,8 @@
 import { expect, it } from 'vitest';
+import type { Rehearsal } from '../../src/cli/rehearse/rehearsal.js';
 import { judge } from '../../src/cli/status/judge.js';
 import type { Judgement } from '../../src/cli/status/judgement.js';
 import { type Observation, parseStatus } from '../../src/cli/status/observe.js';
-import type { Rehearsal } from '../../src/rehearsal/rehearsal.js';
 import { healthyRehearsal } from './support/rehearsed.js';
 
 /** The same that `status` judges in a cluster, with what real agents say. */

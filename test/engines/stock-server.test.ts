@@ -1,10 +1,10 @@
 import { cpSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
+import { hasEngine } from '../../src/cli/rehearse/binaries.js';
+import type { Rehearsal } from '../../src/cli/rehearse/rehearsal.js';
 import { Profile } from '../../src/constructs/topology/profile.js';
 import { Engine } from '../../src/contract/engine/engine.js';
-import { hasEngine } from '../../src/rehearsal/binaries.js';
-import type { Rehearsal } from '../../src/rehearsal/rehearsal.js';
 import { type EngineServer, startServer, temporary } from '../agent/support/engine.js';
 import { crashAll } from './support/all-stopped.js';
 import { ALL, fill, KEYS, kept, rewrite } from './support/data.js';

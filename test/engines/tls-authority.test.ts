@@ -1,7 +1,7 @@
 // @module-tag long
 import { expect, it } from 'vitest';
+import { Authority } from '../../src/cli/rehearse/certificates.js';
 import { Tls } from '../../src/index.js';
-import { Authority } from '../../src/rehearsal/certificates.js';
 import { hasEngine } from '../agent/support/engine.js';
 import { hasOpenssl } from '../support/openssl.js';
 import { hurriedAgent } from './support/hurried-agent.js';

@@ -1,9 +1,9 @@
 // @module-tag long
 import { expect, it } from 'vitest';
+import { hasEngine } from '../../src/cli/rehearse/binaries.js';
 import { Auth } from '../../src/constructs/auth/auth.js';
 import { Sentinels } from '../../src/constructs/topology/sentinels.js';
 import { Engine } from '../../src/contract/engine/engine.js';
-import { hasEngine } from '../../src/rehearsal/binaries.js';
 import { hasOpenssl } from '../support/openssl.js';
 import { healthyRehearsal } from './support/rehearsed.js';
 import { acknowledged } from './support/reigns.js';

@@ -1,12 +1,12 @@
 // @module-tag long
 import { isIP } from 'node:net';
 import { expect, it } from 'vitest';
+import type { Rehearsal } from '../../src/cli/rehearse/rehearsal.js';
 import { Profile } from '../../src/constructs/topology/profile.js';
 import { Tls } from '../../src/index.js';
 import { ask } from '../../src/redis/connection.js';
 import { isList } from '../../src/redis/outcome.js';
 import { fieldsOf } from '../../src/redis/sentinel.js';
-import type { Rehearsal } from '../../src/rehearsal/rehearsal.js';
 import { hasOpenssl } from '../support/openssl.js';
 import { said, timesSaid } from './support/agent.js';
 import { hurriedAgent } from './support/hurried-agent.js';

@@ -2,8 +2,8 @@
 import { cpSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
+import type { Rehearsal } from '../../src/cli/rehearse/rehearsal.js';
 import { Tls } from '../../src/index.js';
-import type { Rehearsal } from '../../src/rehearsal/rehearsal.js';
 import { hasOpenssl } from '../support/openssl.js';
 import { healthyRehearsal, rehearsed } from './support/rehearsed.js';
 

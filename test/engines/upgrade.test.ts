@@ -3,7 +3,7 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
 import { parseAllDocuments } from 'yaml';
-import { type KubernetesObject, Rehearsal } from '../../src/rehearsal/rehearsal.js';
+import { type KubernetesObject, Rehearsal } from '../../src/cli/rehearse/rehearsal.js';
 import { earlierReleases } from '../support/earlier-releases.js';
 import { endsWithTest } from '../support/ends-with.js';
 import { roll } from './support/passwords.js';

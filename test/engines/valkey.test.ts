@@ -1,8 +1,8 @@
 // @module-tag long
 import { expect, it } from 'vitest';
+import { hasEngine } from '../../src/cli/rehearse/binaries.js';
 import { Profile } from '../../src/constructs/topology/profile.js';
 import { Engine } from '../../src/contract/engine/engine.js';
-import { hasEngine } from '../../src/rehearsal/binaries.js';
 import { said, timesSaid } from './support/agent.js';
 import { healthyRehearsal } from './support/rehearsed.js';
 import { acknowledged } from './support/reigns.js';

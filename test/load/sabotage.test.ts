@@ -1,7 +1,7 @@
 // @module-tag long
 import { setTimeout as sleep } from 'node:timers/promises';
 import { expect, it } from 'vitest';
-import { type KubernetesObject, Rehearsal } from '../../src/rehearsal/rehearsal.js';
+import { type KubernetesObject, Rehearsal } from '../../src/cli/rehearse/rehearsal.js';
 import { ALL, fill, kept } from '../engines/support/data.js';
 import { NO_GUARD, NO_HAND_OVER, NO_PRIORITY_RULE, type Sabotage, sabotaged } from '../faults/sabotage.js';
 import { topologyOf } from '../faults/topologies.js';

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { topologyManifest } from '../../src/cli/manifests.js';
+import { topologyManifest } from '../../src/cli/shared/manifests.js';
 import type { Entry } from '../../src/constructs/schema/value-kind.js';
 import { topologyKeys } from '../../src/constructs/topology/keys.js';
 import { parseTopology } from '../../src/topology-file/load.js';

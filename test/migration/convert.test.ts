@@ -3,10 +3,10 @@ import { join } from 'node:path';
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { parseAllDocuments } from 'yaml';
-import { topologyManifest } from '../../src/cli/manifests.js';
-import { convert } from '../../src/migration/convert.js';
-import { ORIGIN_IDS } from '../../src/migration/ids.js';
-import { ORIGINS } from '../../src/migration/source.js';
+import { convert } from '../../src/cli/convert/convert.js';
+import { ORIGIN_IDS } from '../../src/cli/convert/ids.js';
+import { ORIGINS } from '../../src/cli/convert/source.js';
+import { topologyManifest } from '../../src/cli/shared/manifests.js';
 import { parseTopology } from '../../src/topology-file/load.js';
 
 const folder = join(import.meta.dirname, 'inputs');

@@ -4,9 +4,9 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { afterEach, describe, expect, test } from 'vitest';
+import { Authority } from '../../src/cli/rehearse/certificates.js';
 import { ask, Connection, type ConnectionOptions, type Endpoint } from '../../src/redis/connection.js';
 import type { Outcome, Reply } from '../../src/redis/outcome.js';
-import { Authority } from '../../src/rehearsal/certificates.js';
 import { type Answer, FakeServer } from './server.js';
 
 const atEnd: (() => unknown)[] = [];

@@ -1,5 +1,5 @@
+import type { KubernetesObject } from '../../src/cli/rehearse/rehearsal.js';
 import { selector } from '../../src/contract/labels.js';
-import type { KubernetesObject } from '../../src/rehearsal/rehearsal.js';
 
 export interface Fixture {
   /** Files of the ConfigMap, by name; `main.sh` is the `redis` container's, `side.sh` the sidecar's. */

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { type ProcessInfo, parentsFirst } from '../../src/rehearsal/processes.js';
+import { type ProcessInfo, parentsFirst } from '../../src/cli/rehearse/processes.js';
 
 const found = (pid: number, parent: number, program: string): ProcessInfo => ({
   pid,

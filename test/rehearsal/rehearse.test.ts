@@ -1,7 +1,7 @@
 import { existsSync, rmSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import type { KubernetesObject } from '../../src/rehearsal/rehearsal.js';
-import { type RehearsalEvent, rehearse } from '../../src/rehearsal/rehearse.js';
+import type { KubernetesObject } from '../../src/cli/rehearse/rehearsal.js';
+import { type RehearsalEvent, rehearse } from '../../src/cli/rehearse/rehearse.js';
 import { healthyRehearsal, objectsOf } from '../engines/support/rehearsed.js';
 
 test('tells the story of a crash and of a hand-over, each verified, and ends with 0', async () => {

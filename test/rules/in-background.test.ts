@@ -1,8 +1,8 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import { Duration, Size } from 'cdk8s';
 import { describe, expect, onTestFinished, test } from 'vitest';
+import { claimAddresses } from '../../src/cli/rehearse/addresses.js';
 import { RedisConfig } from '../../src/constructs/server/redis-config.js';
-import { claimAddresses } from '../../src/rehearsal/addresses.js';
 import { INSTALLED, type Server, withServer } from '../support/configured-server.js';
 
 /** More than the 64 elements that a server frees at once in any case. */

@@ -1,7 +1,7 @@
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { onTestFinished } from 'vitest';
-import type { Rehearsal } from '../../src/rehearsal/rehearsal.js';
+import type { Rehearsal } from '../../src/cli/rehearse/rehearsal.js';
 
 /** How many lines of each log a failed test shows. */
 const TAIL = 60;

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { FOREIGN_KEYS } from '../../src/migration/answers.js';
+import { FOREIGN_KEYS } from '../../src/topology-file/foreign-keys.js';
 import { parseTopology } from '../../src/topology-file/load.js';
 import { WRONG } from './wrong.js';
 

@@ -4,12 +4,12 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { Chart, Testing } from 'cdk8s';
 import { expect, test } from 'vitest';
+import { type KubernetesObject, Rehearsal } from '../../src/cli/rehearse/rehearsal.js';
 import type { RedisSentinelProps } from '../../src/constructs/topology/props.js';
 import { RedisSentinel } from '../../src/constructs/topology/redis-sentinel.js';
 import { Drill } from '../../src/constructs/verification/drill.js';
 import { Profile } from '../../src/index.js';
 import type { Report } from '../../src/programs/verify/report.js';
-import { type KubernetesObject, Rehearsal } from '../../src/rehearsal/rehearsal.js';
 import { endsWithTest } from '../support/ends-with.js';
 
 async function rehearsed(props: RedisSentinelProps, drill: Drill) {

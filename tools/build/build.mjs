@@ -38,7 +38,7 @@ const program = {
 const separatePrograms = {
   name: 'separate-programs',
   setup(build) {
-    build.onResolve({ filter: /\/rehearsal\/rehearse\.js$/ }, () => ({ path: './rehearse.js', external: true }));
+    build.onResolve({ filter: /^\.\/rehearse\.js$/ }, () => ({ path: './rehearse.js', external: true }));
     build.onResolve({ filter: /\/scenarios\/simulate\.js$/ }, () => ({ path: './simulator.js', external: true }));
   },
 };
@@ -54,7 +54,7 @@ const declarations = run('node', [
 await Promise.all([
   buildLibrary(),
   buildCommand(),
-  buildProgram('rehearse', 'src/rehearsal/rehearse.ts'),
+  buildProgram('rehearse', 'src/cli/rehearse/rehearse.ts'),
   buildProgram('simulator', 'src/simulator/scenarios/simulate.ts'),
   buildProgram('simulate', 'src/simulator/random/main.ts'),
   buildProgram('docs', 'tools/docs/write.ts', ['typescript5']),

@@ -1,6 +1,6 @@
-import type { KubectlProps } from '../kubectl.js';
-import type { KubeObject } from '../manifests.js';
-import { aimedAt } from '../suggested.js';
+import type { KubectlProps } from '../shared/kubectl.js';
+import type { KubeObject } from '../shared/manifests.js';
+import { aimedAt } from '../shared/suggested.js';
 import { AREAS, type Finding, type Rule } from './finding.js';
 import { textOf } from './normal.js';
 import { refusals } from './refused.js';

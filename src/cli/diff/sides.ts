@@ -3,12 +3,12 @@ import { basename, extname, join } from 'node:path';
 import { selector } from '../../contract/labels.js';
 import { parseTopology } from '../../topology-file/load.js';
 import { readTopologyText, STDIN } from '../../topology-file/read.js';
-import { fileOfTopology, isName } from '../charts.js';
-import { UsageError } from '../command.js';
-import type { Kubectl } from '../kubectl.js';
-import { type KubeObject, type ManifestFile, topologyManifest } from '../manifests.js';
-import { PROJECT } from '../project.js';
-import { DIST, manifests } from '../synth.js';
+import { fileOfTopology, isName } from '../shared/charts.js';
+import { UsageError } from '../shared/command.js';
+import type { Kubectl } from '../shared/kubectl.js';
+import { type KubeObject, type ManifestFile, topologyManifest } from '../shared/manifests.js';
+import { PROJECT } from '../shared/project.js';
+import { DIST, manifests } from '../synth/run.js';
 import { objectsIn, objectsTogether, type Side, topologiesIn } from './objects.js';
 
 /** Manifests of a topology have 300 KiB, most of it programs. */

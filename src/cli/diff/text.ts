@@ -1,6 +1,6 @@
-import { WIDTH, wrapped } from '../help.js';
-import { asInvoked } from '../suggested.js';
-import { coloured } from '../terminal.js';
+import { WIDTH, wrapped } from '../help/run.js';
+import { asInvoked } from '../shared/suggested.js';
+import { coloured } from '../shared/terminal.js';
 import type { Comparison } from './compare.js';
 import type { Finding } from './finding.js';
 

@@ -1,7 +1,7 @@
 import { amountOf } from '../../constructs/schema/quantities.js';
 import { COMPONENT, type Component, INSTANCE } from '../../contract/labels.js';
 import { Names } from '../../contract/names.js';
-import type { KubeObject } from '../manifests.js';
+import type { KubeObject } from '../shared/manifests.js';
 
 /** As much of a StatefulSet or Deployment as is compared. */
 export interface Workload extends KubeObject {

@@ -1,5 +1,5 @@
-import type { ManifestFile } from '../manifests.js';
-import { asInvoked } from '../suggested.js';
+import type { ManifestFile } from '../shared/manifests.js';
+import { asInvoked } from '../shared/suggested.js';
 import { compare } from './compare.js';
 import { objectsTogether, topologiesIn } from './objects.js';
 

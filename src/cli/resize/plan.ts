@@ -1,7 +1,7 @@
 import { textOf } from '../diff/normal.js';
 import { roughly } from '../diff/phrases.js';
 import { type ClaimTemplate, claimsOf, storageOf, type Workload } from '../diff/topology-manifest.js';
-import type { KubeObject } from '../manifests.js';
+import type { KubeObject } from '../shared/manifests.js';
 
 /** A claim as the cluster has it. */
 export type Claim = KubeObject & ClaimTemplate;

@@ -2,9 +2,9 @@ import { selector } from '../../contract/labels.js';
 import { namespaceOf } from '../diff/run.js';
 import { sideOf } from '../diff/sides.js';
 import { claimsOf, type Workload } from '../diff/topology-manifest.js';
-import { type Ended, Kubectl } from '../kubectl.js';
-import type { KubeObject } from '../manifests.js';
-import { aimedAt } from '../suggested.js';
+import { type Ended, Kubectl } from '../shared/kubectl.js';
+import type { KubeObject } from '../shared/manifests.js';
+import { aimedAt } from '../shared/suggested.js';
 import { type Claim, claimText, planOf, type Step } from './plan.js';
 
 export interface ResizeOptions {

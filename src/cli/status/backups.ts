@@ -1,7 +1,7 @@
 import { Schedule } from '../../constructs/kube/schedule.js';
 import { COMPONENT, selector } from '../../contract/labels.js';
 import { Names } from '../../contract/names.js';
-import type { Kubectl } from '../kubectl.js';
+import type { Kubectl } from '../shared/kubectl.js';
 import type { Finding } from './judgement.js';
 import type { KubeItem } from './observe.js';
 

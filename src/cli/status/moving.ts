@@ -1,7 +1,7 @@
 import { COMPONENT } from '../../contract/labels.js';
 import { MOVER_PROGRAM } from '../../contract/paths.js';
 import type { State } from '../../programs/mover/state.js';
-import type { Kubectl } from '../kubectl.js';
+import type { Kubectl } from '../shared/kubectl.js';
 import type { Finding } from './judgement.js';
 import type { KubeItem } from './observe.js';
 

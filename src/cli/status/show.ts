@@ -1,9 +1,9 @@
 import { setTimeout as sleep } from 'node:timers/promises';
-import { EXIT } from '../exit-codes.js';
-import { Kubectl } from '../kubectl.js';
-import { print, printJson } from '../print.js';
-import type { Target } from '../target.js';
-import { CLEAR, onTerminal } from '../terminal.js';
+import { EXIT } from '../shared/exit-codes.js';
+import { Kubectl } from '../shared/kubectl.js';
+import { print, printJson } from '../shared/print.js';
+import type { Target } from '../shared/target.js';
+import { CLEAR, onTerminal } from '../shared/terminal.js';
 import { judge } from './judge.js';
 import type { Judgement, Verdict } from './judgement.js';
 import { observe } from './observe.js';

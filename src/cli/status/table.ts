@@ -1,4 +1,4 @@
-import { coloured } from '../terminal.js';
+import { coloured } from '../shared/terminal.js';
 import type { Finding, Judgement, PasswordRow, SentinelRow, ServerRow, Verdict } from './judgement.js';
 import { changing } from './passwords.js';
 

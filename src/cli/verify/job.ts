@@ -2,7 +2,7 @@ import { randomBytes } from 'node:crypto';
 import type { NamedProps } from '../../constructs/topology/props.js';
 import { COMPONENT } from '../../contract/labels.js';
 import { Names } from '../../contract/names.js';
-import { type KubeObject, topologyManifest } from '../manifests.js';
+import { type KubeObject, topologyManifest } from '../shared/manifests.js';
 
 /** A Job with what it needs beside itself. */
 export interface Verification {

@@ -1,12 +1,12 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import { COMPONENT, selector } from '../../contract/labels.js';
 import type { Report } from '../../programs/verify/report.js';
-import { EXIT } from '../exit-codes.js';
-import { Kubectl } from '../kubectl.js';
-import type { KubeObject } from '../manifests.js';
+import { EXIT } from '../shared/exit-codes.js';
+import { Kubectl } from '../shared/kubectl.js';
+import type { KubeObject } from '../shared/manifests.js';
+import type { Target } from '../shared/target.js';
 import type { KubeItem } from '../status/observe.js';
 import { described, podProblem } from '../status/pod-problem.js';
-import type { Target } from '../target.js';
 import { anotherRun, RUN_LABEL, type Verification, verificationOf } from './job.js';
 
 export interface VerifyOptions {

@@ -16,8 +16,8 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { onTestFinished } from 'vitest';
-import { type EngineName, gatherBinaries, type ShellKind } from '../../../src/rehearsal/binaries.js';
-import { exitOf, killSession, sessionMembers } from '../../../src/rehearsal/processes.js';
+import { type EngineName, gatherBinaries, type ShellKind } from '../../../src/cli/rehearse/binaries.js';
+import { exitOf, killSession, sessionMembers } from '../../../src/cli/rehearse/processes.js';
 
 const SCRIPTS = join(import.meta.dirname, '../../../src/constructs/agent/scripts');
 /** Ample for a process to start on a busy machine; a test that needs it has failed already. */

@@ -1,7 +1,7 @@
 import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it, test } from 'vitest';
-import { topologyManifest } from '../../../src/cli/manifests.js';
+import { topologyManifest } from '../../../src/cli/shared/manifests.js';
 import { parseTopology } from '../../../src/topology-file/load.js';
 import { folderWith, HOME, run } from '../command.js';
 import { StandIn } from '../support/stand-in.js';

@@ -1,5 +1,5 @@
 import { type Comparison, compare } from '../../../src/cli/diff/compare.js';
-import { topologyManifest } from '../../../src/cli/manifests.js';
+import { topologyManifest } from '../../../src/cli/shared/manifests.js';
 import { parseTopology } from '../../../src/topology-file/load.js';
 
 /** The objects of a topology called `cache`. @param text empty: one with nothing but its defaults */

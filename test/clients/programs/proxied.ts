@@ -1,7 +1,7 @@
 import { spawnSync } from 'node:child_process';
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { settingsOf } from '../../../src/cli/client.js';
+import { settingsOf } from '../../../src/cli/client/run.js';
 import { Sidecar } from '../../../src/constructs/access/sidecar.js';
 import { root } from '../../docs/support/pages.js';
 import type { Counting } from '../counting.js';

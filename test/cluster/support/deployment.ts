@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { Authority, contentOf } from '../../../src/rehearsal/certificates.js';
+import { Authority, contentOf } from '../../../src/cli/rehearse/certificates.js';
 import { complaints, type Expectation } from '../load/observation.js';
 import { ClientPod } from './client-pod.js';
 import { namespaceOf } from './environment.js';

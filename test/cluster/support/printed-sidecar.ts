@@ -1,7 +1,7 @@
 import { join } from 'node:path';
 import { parseAllDocuments } from 'yaml';
-import { settingsOf } from '../../../src/cli/client.js';
-import { sidecarText } from '../../../src/cli/sidecar.js';
+import { settingsOf } from '../../../src/cli/client/run.js';
+import { sidecarText } from '../../../src/cli/client/sidecar.js';
 import { root } from './environment.js';
 
 /** What `client --format sidecar` prints for the values of a chart. */

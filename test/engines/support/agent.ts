@@ -1,5 +1,5 @@
-import type { Outcome } from '../../../src/rehearsal/container.js';
-import type { Rehearsal } from '../../../src/rehearsal/rehearsal.js';
+import type { Outcome } from '../../../src/cli/rehearse/container.js';
+import type { Rehearsal } from '../../../src/cli/rehearse/rehearsal.js';
 
 /** What the agent of that pod answers on HTTP: the status code, and 0 where nobody answers within 2 s. */
 export async function asked(rehearsal: Rehearsal, pod: string, path: string): Promise<number> {

@@ -1,4 +1,4 @@
-import type { Rehearsal } from '../../../src/rehearsal/rehearsal.js';
+import type { Rehearsal } from '../../../src/cli/rehearse/rehearsal.js';
 
 /**
  * Has the Sentinel of that pod name a replica in an epoch in which all others name the master: then none accepts another's view.

@@ -1,4 +1,4 @@
-import type { Rehearsal } from '../../../src/rehearsal/rehearsal.js';
+import type { Rehearsal } from '../../../src/cli/rehearse/rehearsal.js';
 
 export const KEYS = Array.from({ length: 100 }, (_, index) => `kept:${index}`);
 

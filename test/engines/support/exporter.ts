@@ -1,8 +1,8 @@
 import { spawn, spawnSync } from 'node:child_process';
 import { onTestFinished } from 'vitest';
+import type { Rehearsal } from '../../../src/cli/rehearse/rehearsal.js';
 import { EXPORTER_PASSWORDS, TLS_DIR } from '../../../src/contract/paths.js';
 import { EXPORTER_PORT, SENTINEL_PORT } from '../../../src/contract/ports.js';
-import type { Rehearsal } from '../../../src/rehearsal/rehearsal.js';
 import type { PlainObject } from '../../manifests/synth.js';
 import { own } from '../../support/own-processes.js';
 import { EXPORTER } from './prometheus.js';

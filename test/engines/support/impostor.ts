@@ -2,7 +2,7 @@ import { once } from 'node:events';
 import type { AddressInfo } from 'node:net';
 import { createServer } from 'node:tls';
 import { expect, onTestFinished } from 'vitest';
-import { Authority, type CertificateFiles } from '../../../src/rehearsal/certificates.js';
+import { Authority, type CertificateFiles } from '../../../src/cli/rehearse/certificates.js';
 import type { Counting } from '../../clients/counting.js';
 import { Application } from './application.js';
 

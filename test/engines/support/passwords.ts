@@ -1,8 +1,8 @@
+import type { Rehearsal } from '../../../src/cli/rehearse/rehearsal.js';
 import { Auth } from '../../../src/constructs/auth/auth.js';
 import { Environment } from '../../../src/constructs/topology/environment.js';
 import type { RedisSentinelProps } from '../../../src/constructs/topology/props.js';
 import { ask } from '../../../src/redis/connection.js';
-import type { Rehearsal } from '../../../src/rehearsal/rehearsal.js';
 import { healthyRehearsal } from './rehearsed.js';
 
 export const OLD = String.raw`it's "old" # a\nb \\ $HOME`;

@@ -1,7 +1,7 @@
 import { App, Chart } from 'cdk8s';
+import { type KubernetesObject, Rehearsal, type RehearsalOptions } from '../../../src/cli/rehearse/rehearsal.js';
 import type { RedisSentinelProps } from '../../../src/constructs/topology/props.js';
 import { RedisSentinel } from '../../../src/constructs/topology/redis-sentinel.js';
-import { type KubernetesObject, Rehearsal, type RehearsalOptions } from '../../../src/rehearsal/rehearsal.js';
 import { withFile } from '../../support/changed-agent.js';
 import { endsWithTest } from '../../support/ends-with.js';
 

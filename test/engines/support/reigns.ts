@@ -1,5 +1,5 @@
-import type { Rehearsal } from '../../../src/rehearsal/rehearsal.js';
-import type { Ack } from '../../../src/rehearsal/writer.js';
+import type { Rehearsal } from '../../../src/cli/rehearse/rehearsal.js';
+import type { Ack } from '../../../src/cli/rehearse/writer.js';
 
 /**
  * The servers that acknowledged writes, in the order of the answers: one that stands there twice has acknowledged after

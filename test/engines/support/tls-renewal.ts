@@ -1,6 +1,6 @@
 import { expect } from 'vitest';
+import type { Rehearsal } from '../../../src/cli/rehearse/rehearsal.js';
 import { ask } from '../../../src/redis/connection.js';
-import type { Rehearsal } from '../../../src/rehearsal/rehearsal.js';
 
 /** Neither without TLS, nor without a certificate of one's own. */
 export async function refusesOthers({ sites }: Rehearsal, pod: string): Promise<void> {

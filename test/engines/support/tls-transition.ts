@@ -1,7 +1,7 @@
 import { expect } from 'vitest';
+import type { Rehearsal } from '../../../src/cli/rehearse/rehearsal.js';
 import type { RedisSentinelProps } from '../../../src/constructs/topology/props.js';
 import { Tls, type TlsTransition } from '../../../src/index.js';
-import type { Rehearsal } from '../../../src/rehearsal/rehearsal.js';
 import { withFile } from '../../support/changed-agent.js';
 import { hurriedAgent } from './hurried-agent.js';
 import { roll } from './passwords.js';

@@ -1,12 +1,12 @@
 import { readFileSync, statSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
+import type { Rehearsal } from '../../../src/cli/rehearse/rehearsal.js';
 import { Profile } from '../../../src/constructs/topology/profile.js';
 import type { Engine } from '../../../src/contract/engine/engine.js';
 import { isList } from '../../../src/redis/outcome.js';
 import { derivedPassword } from '../../../src/redis/own-users.js';
 import { fieldsOf } from '../../../src/redis/sentinel.js';
-import type { Rehearsal } from '../../../src/rehearsal/rehearsal.js';
 import { said } from './agent.js';
 import { roll } from './passwords.js';
 import { acknowledged, epochOf, reigns } from './reigns.js';

@@ -1,3 +1,4 @@
+import type { Rehearsal } from '../../../src/cli/rehearse/rehearsal.js';
 import { Auth } from '../../../src/constructs/auth/auth.js';
 import type { ApplicationUser } from '../../../src/constructs/auth/users.js';
 import type { RedisSentinelProps } from '../../../src/constructs/topology/props.js';
@@ -5,7 +6,6 @@ import { Drill } from '../../../src/constructs/verification/drill.js';
 import { ask } from '../../../src/redis/connection.js';
 import type { Outcome } from '../../../src/redis/outcome.js';
 import { derivedPassword, type OwnUser } from '../../../src/redis/own-users.js';
-import type { Rehearsal } from '../../../src/rehearsal/rehearsal.js';
 import { type AgentContext, healthyRehearsal } from './rehearsed.js';
 
 export const TOPOLOGY = String.raw`topology's "own" # \a $HOME →`;

@@ -13,7 +13,7 @@ import {
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { onTestFinished } from 'vitest';
-import type { Rehearsal } from '../../../src/rehearsal/rehearsal.js';
+import type { Rehearsal } from '../../../src/cli/rehearse/rehearsal.js';
 
 /** A path on the pod's data volume. */
 export function onVolume(rehearsal: Rehearsal, pod: string, ...path: string[]): string {

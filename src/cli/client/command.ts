@@ -1,0 +1,40 @@
+import type { Command } from '../shared/command.js';
+import { EXIT } from '../shared/exit-codes.js';
+import { print, printJson } from '../shared/print.js';
+
+const FORMATS = ['env', 'json', 'values', 'sidecar'] as const;
+
+export const client: Command = {
+  name: 'client',
+  summary: 'Prints the connection settings for applications',
+  usage: 'FILE|NAME|- [--format env|json|values|sidecar] [--prefix PREFIX] [--user NAME]',
+  notes: [
+    'NAME is a topology of charts/. env: environment variables. values: what goes into the pod of an application, under the keys that most charts use. The password itself is never in it, but the Secret that holds it.',
+    'sidecar: the same for an application that knows no Sentinel: a container with a proxy, which leads 127.0.0.1:6379 to the master.',
+  ],
+  operands: { kind: 'topology', min: 1, max: 1 },
+  options: [
+    { name: '--format', value: 'FORMAT', choices: FORMATS, meaning: 'env, json, values or sidecar; env unless given' },
+    {
+      name: '--user',
+      value: 'NAME',
+      example: 'shop',
+      meaning: 'which user the application gets, where there are several',
+    },
+    { name: '--prefix', value: 'PREFIX', example: 'CACHE', meaning: 'begins the variables; REDIS unless given' },
+  ],
+  examples: [
+    { command: 'client production', meaning: 'environment variables' },
+    { command: 'client charts/production.yaml --format values', meaning: "for the values of an application's chart" },
+    { command: 'client charts/production.yaml --format sidecar', meaning: 'likewise, with a proxy in its pod' },
+  ],
+  async run({ operands: [file = ''], json, value }) {
+    const { clientFactsOf, clientText, settingsOf } = await import('./run.js');
+    const facts = clientFactsOf(file);
+    const format = json ? 'json' : (value('--format') ?? 'env');
+    if (format === 'json') printJson(facts);
+    else if (format === 'sidecar') print((await import('./sidecar.js')).sidecarText(settingsOf(file)));
+    else print(clientText(facts, format === 'values' ? 'values' : 'env', value('--prefix'), value('--user')));
+    return EXIT.ok;
+  },
+};

@@ -1,0 +1,44 @@
+import { Sidecar } from '../../constructs/access/sidecar.js';
+import { metadata } from '../../constructs/kube/objects.js';
+import type { TopologySettings } from '../../constructs/topology/settings.js';
+import { encode } from '../shared/yaml.js';
+
+/** Of the Secret whose name is the application's own matter. */
+const OWN_CERTIFICATE = 'application-tls';
+
+/**
+ * What goes into the pod of an application to give it a proxy of its own, under the keys that most charts use, and the ConfigMap for
+ * another namespace than the topology's.
+ */
+export function sidecarText(settings: TopologySettings): string {
+  const sidecar = new Sidecar(settings);
+  const { facts, data, configMapName } = sidecar;
+  const options = facts.tls?.clients === 'required' ? { certificate: { name: OWN_CERTIFICATE } } : {};
+  const { password, users } = facts;
+  const secret = users?.length === 1 ? users[0]?.password : password;
+  const values = {
+    podLabels: facts.labels,
+    extraInitContainers: [sidecar.container(options)],
+    extraVolumes: sidecar.mounts(options).map(({ volume }) => volume),
+  };
+  const { name: topology, labels, annotations } = settings;
+  const place = metadata({ topology, labels, annotations }, configMapName);
+  return [
+    '# For the values of a chart. The application finds the master at 127.0.0.1:6379 and replicas at 127.0.0.1:6380, without TLS.',
+    ...(secret ? [`# Its password is under the key '${secret.key}' of the Secret ${secret.name}.`] : []),
+    ...('certificate' in options
+      ? [`# The Secret ${OWN_CERTIFICATE} must hold a certificate of the application's own: tls.crt, tls.key.`]
+      : []),
+    plain(values),
+    '---',
+    "# Only for another namespace than the topology's, which has it. NAMESPACE above is the topology's in any case.",
+    plain({ apiVersion: 'v1', kind: 'ConfigMap', metadata: place, data }),
+  ].join('\n');
+}
+
+/** Without what is undefined. */
+function plain(value: object): string {
+  return encode([JSON.parse(JSON.stringify(value))])
+    .toString()
+    .trimEnd();
+}

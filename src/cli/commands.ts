@@ -1,0 +1,46 @@
+import { backups } from './backups/command.js';
+import { client } from './client/command.js';
+import { completionCommand } from './completion/command.js';
+import { convert } from './convert/command.js';
+import { cutover } from './cutover/command.js';
+import { diff } from './diff/command.js';
+import { explain } from './explain/command.js';
+import { helpCommand } from './help/command.js';
+import { init } from './init/command.js';
+import { rehearse } from './rehearse/command.js';
+import { resize } from './resize/command.js';
+import { restore } from './restore/command.js';
+import type { Command } from './shared/command.js';
+import { simulate } from './simulate/command.js';
+import { status } from './status/command.js';
+import { synth } from './synth/command.js';
+import { validate } from './validate/command.js';
+import { verify } from './verify/command.js';
+import { version } from './version/command.js';
+
+const all = () => COMMANDS;
+
+/** In the order in which they are needed. */
+export const COMMANDS: readonly Command[] = [
+  init,
+  convert,
+  validate,
+  synth,
+  diff,
+  explain,
+  simulate,
+  rehearse,
+  verify,
+  status,
+  cutover,
+  backups,
+  restore,
+  resize,
+  client,
+  completionCommand(all),
+  helpCommand(all),
+  version,
+];
+
+/** The one that needs no name. */
+export const DEFAULT_COMMAND = synth;

@@ -1,0 +1,126 @@
+import type { TopologySettings } from '../../constructs/topology/settings.js';
+import { BITNAMI_KEYS } from './bitnami-keys.js';
+import type { Draft } from './draft.js';
+import type { Origin } from './origin.js';
+import { timeOf } from './rows.js';
+
+const NO_MASTER_SERVICE = "the chart makes no such Service beside Sentinels; here 'access: { master: true }' does";
+
+/** A master by itself, or with replicas, has clients that know no Sentinel: they go by the Service `<name>-master`. */
+function prepare(draft: Draft): void {
+  const hasSentinel = draft.get('$sentinel') === true || draft.get('masterName') !== undefined;
+  const replicas = draft.get<number>('$replicas');
+  if (draft.get('$standalone')) draft.move('$standalone', 'servers', 1);
+  else if (!hasSentinel && replicas === 3)
+    draft.drop('$replicas', 'a master and 3 replicas are the default there, 3 servers here');
+  else if (replicas !== undefined) draft.move('$replicas', 'servers', hasSentinel ? replicas : replicas + 1);
+  if (!hasSentinel) draft.assume('$wantsMaster', true);
+  if (draft.get('$tls')) draft.assume('$tlsClients', 'required');
+  draft.moveBelow('$masterAccess', hasSentinel ? undefined : 'access.master', NO_MASTER_SERVICE);
+}
+
+function differences(draft: Draft, ours: TopologySettings): string[] {
+  const [memory, silence] = [ours.memory.asString(), timeOf(ours.downAfter.toMilliseconds())];
+  return [
+    ...draft.unsaid(
+      'memory',
+      `a server may take ${memory} (\`memory\`); the chart gave 192Mi, older ones set no limit`,
+    ),
+    ...draft.unsaid(
+      'failover.downAfter',
+      `a master is replaced when it is silent for ${silence}; the chart waited 60s`,
+    ),
+    ...draft.unsaid('spread', 'no two servers share a node; the chart only preferred it: `spread: preferred`'),
+    ...draft.unsaid('redisConfig.rename-command', 'FLUSHALL and FLUSHDB work; the chart disabled them'),
+  ];
+}
+
+const common = {
+  sentinelsAreOptional: true,
+  table: BITNAMI_KEYS,
+  order: ['replica', 'slave', 'master', 'primary'],
+  defaults: {
+    'sentinel.downAfterMilliseconds': 60_000,
+    'sentinel.failoverTimeout': 180_000,
+    ...Object.fromEntries(
+      ['master', 'primary', 'replica', 'slave'].flatMap((part) => [
+        [`${part}.terminationGracePeriodSeconds`, 30],
+        [`${part}.podAntiAffinityPreset`, 'soft'],
+        [`${part}.resourcesPreset`, 'nano'],
+        [`${part}.disableCommands`, 'FLUSHDB,FLUSHALL'],
+      ]),
+    ),
+    'metrics.podAnnotations.prometheus.io/scrape': true,
+    'metrics.podAnnotations.prometheus.io/port': 9121,
+  },
+  offByDefault: [
+    ...['metrics', 'metrics.serviceMonitor', 'metrics.podMonitor', 'metrics.prometheusRule', 'tls'],
+    ...['sentinel.masterService', 'sentinel.externalAccess', 'replica.autoscaling', 'volumePermissions', 'sysctl'],
+    ...['sysctlImage', 'diagnosticMode', 'useExternalDNS', 'serviceBindings', 'auth.acl'],
+    ...['replica.externalMaster', 'sentinel.externalMaster', 'replica.externalPrimary', 'sentinel.externalPrimary'],
+    ...['master', 'primary', 'replica', 'slave'].map((part) => `${part}.persistentVolumeClaimRetentionPolicy`),
+  ],
+  prepare,
+  differences,
+  headless: (name: string) => `${name}-headless`,
+};
+
+/** As the chart's helper has it. */
+const objects = (chart: string) => (release: string) => (release.includes(chart) ? release : `${release}-${chart}`);
+
+export const BITNAMI_REDIS: Origin = {
+  ...common,
+  id: 'bitnami-redis',
+  title: "the values of Bitnami's chart of Redis",
+  marks: [
+    ...['architecture', 'master', 'replica', 'slave', 'replica.replicaCount', 'sentinel.masterSet', 'sentinel.enabled'],
+    ...[
+      'auth.enabled',
+      'auth.sentinel',
+      'auth.password',
+      'auth.existingSecret',
+      'commonConfiguration',
+      'cluster.slaveCount',
+    ],
+    ...['usePassword', 'global.redis', 'metrics.enabled'],
+  ],
+  secretKey: 'redis-password',
+  objects: objects('redis'),
+  services: (name) => [
+    { old: name, leads: 'sentinel' },
+    { old: `${name}-master`, leads: 'master' },
+    { old: `${name}-replicas`, leads: 'read' },
+    { old: `${name}-headless`, leads: 'server' },
+  ],
+};
+
+export const BITNAMI_VALKEY: Origin = {
+  ...common,
+  id: 'bitnami-valkey',
+  title: "the values of Bitnami's chart of Valkey",
+  marks: [
+    ...['architecture', 'primary', 'replica', 'replica.replicaCount', 'sentinel.primarySet', 'sentinel.enabled'],
+    ...[
+      'auth.enabled',
+      'auth.sentinel',
+      'auth.password',
+      'auth.existingSecret',
+      'commonConfiguration',
+      'global.valkey',
+    ],
+    'metrics.enabled',
+  ],
+  secretKey: 'valkey-password',
+  prepare(draft) {
+    draft.assume('$engine', 'valkey');
+    prepare(draft);
+    if (draft.get('$sentinel')) draft.assume('masterName', 'myprimary');
+  },
+  objects: objects('valkey'),
+  services: (name) => [
+    { old: name, leads: 'sentinel' },
+    { old: `${name}-primary`, leads: 'master' },
+    { old: `${name}-replicas`, leads: 'read' },
+    { old: `${name}-headless`, leads: 'server' },
+  ],
+};

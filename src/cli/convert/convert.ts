@@ -1,0 +1,214 @@
+import { GROUPS } from '../../constructs/topology/keys.js';
+import type { TopologySettings } from '../../constructs/topology/settings.js';
+import { clientLabels } from '../../contract/labels.js';
+import { Names } from '../../contract/names.js';
+import { Draft } from './draft.js';
+import type { Leads } from './origin.js';
+import { settle } from './settle.js';
+import { shape } from './shape.js';
+import { type Source, sourceOf } from './source.js';
+import { commented, topologyLines } from './text.js';
+import { walk } from './walk.js';
+
+/** Keys that were not taken for the same reason. */
+export interface NotTaken {
+  readonly keys: readonly string[];
+  /** Why, and what to do. */
+  readonly reason: string;
+}
+
+/** A Service of the old side, and what leads to the same here. */
+export interface Address {
+  readonly old: string;
+  /** With its port; undefined where there is none. */
+  readonly now?: string;
+  /** What to do where there is none. */
+  readonly hint?: string;
+}
+
+/** What becomes of a foreign file. */
+export interface Conversion {
+  /** In a sentence. */
+  readonly from: string;
+  /** As its file has it. */
+  readonly topology: Readonly<Record<string, unknown>>;
+  /** What people had by default, and have otherwise now. */
+  readonly differences: readonly string[];
+  /** Each key that was taken, with what it became; one that became nothing asks for what is so in any case. */
+  readonly taken: Readonly<Record<string, string>>;
+  readonly notTaken: readonly NotTaken[];
+  /** Commands that make the Secret. */
+  readonly secret: readonly string[];
+  readonly addresses: readonly Address[];
+  /** What takes the data along, as a line of the topology's file. */
+  readonly origin: string;
+  /** Of the pods of applications. */
+  readonly clientLabel: string;
+  /** Of the topology's file. */
+  readonly text: string;
+}
+
+/**
+ * A topology of the values of another chart, or of the objects of an operator. It always passes the rules of a topology, and
+ * each key of the file is either in it or answered in `notTaken`.
+ * @param name of the topology
+ * @param from id of the origin. @default - it is recognised
+ * @throws Error where it cannot be told what the file is
+ */
+export function convert(text: string, name: string, from?: string): Conversion {
+  const source = sourceOf(text, from);
+  const draft = new Draft();
+  if (source.namespace !== undefined) draft.assume('namespace', source.namespace);
+  const leaves = walk(source.values, source.origin, draft);
+  const plain = draft.get('$plainPassword');
+  source.origin.prepare(draft);
+  const hasPassword = draft.get('$auth') !== 'none' && !draft.get('$noPassword');
+  shape(draft, source.origin);
+  const settings = settle(draft, name);
+  const isNamed = draft.get('auth.secret.name') !== undefined;
+  if (typeof plain === 'string' && hasPassword && !isNamed) {
+    draft.refuse(
+      plain,
+      'a password in plain text is never taken: put it into a Secret, with the commands that `convert` prints',
+    );
+  }
+  const conversion = {
+    from: source.origin.title,
+    topology: draft.topology(),
+    differences: [...source.origin.differences(draft, settings), ...network(draft, settings, name)],
+    taken: Object.fromEntries([...draft.taken].map(([key, place]) => [inFile(source, key), place])),
+    notTaken: grouped(draft.notTaken, leaves, source),
+    secret: hasPassword && !isNamed ? secretCommands(source, name, settings) : [],
+    addresses: addresses(source, name, settings),
+    origin: originLine(source, settings, hasPassword, draft.get('$sentinel') === true),
+    clientLabel: clientLabel(name),
+  };
+  return { ...conversion, text: fileText(conversion, draft.comments) };
+}
+
+function clientLabel(name: string): string {
+  return Object.entries(clientLabels(name))
+    .map(([key, value]) => `${key}: "${value}"`)
+    .join();
+}
+
+/** Every chart lets everybody in, unless told otherwise. */
+function network(draft: Draft, { metrics }: TopologySettings, name: string): string[] {
+  return [
+    `only pods with the label ${clientLabel(name)} may connect`,
+    ...(metrics.monitor && !draft.says('network.metrics.namespaces')
+      ? ['Prometheus must be let in: `network: { metrics: { namespaces: [monitoring] } }`, with its own namespace']
+      : []),
+  ];
+}
+
+/** The key as it stands in the file, below that of the chart which brings this one along. */
+function inFile({ below }: Source, key: string): string {
+  return below === '' ? key : `${below}.${key}`;
+}
+
+/** One reason, all its keys; a key that holds nothing but such is named in place of them. */
+function grouped(reasons: ReadonlyMap<string, string>, leaves: readonly string[], source: Source): NotTaken[] {
+  const groups = new Map<string, Set<string>>();
+  const add = (key: string, reason: string) => groups.set(reason, (groups.get(reason) ?? new Set()).add(key));
+  const reasonOf = (key: string) => reasons.get(key);
+  for (const [key, reason] of reasons) add(inFile(source, holderOf(key, reason, leaves, reasonOf)), reason);
+  for (const [key, reason] of source.others) add(key, reason);
+  return [...groups].map(([reason, keys]) => ({ keys: [...keys], reason }));
+}
+
+function holderOf(
+  key: string,
+  reason: string,
+  leaves: readonly string[],
+  reasonOf: (key: string) => string | undefined,
+): string {
+  let holder = key;
+  for (let at = key.lastIndexOf('.'); at > 0; at = key.lastIndexOf('.', at - 1)) {
+    const above = key.slice(0, at);
+    const inside = leaves.filter((leaf) => leaf.startsWith(`${above}.`));
+    const isAlike = (leaf: string) => {
+      for (let end = leaf.length; end > above.length; end = leaf.lastIndexOf('.', end - 1)) {
+        const found = reasonOf(leaf.slice(0, end));
+        if (found !== undefined) return found === reason;
+      }
+      return false;
+    };
+    if (inside.length < 2 || !inside.every(isAlike)) break;
+    holder = above;
+  }
+  return holder;
+}
+
+/** A password that a chart has already is in a Secret of the old release, and goes with it. */
+function secretCommands({ origin, release }: Source, name: string, { namespace }: TopologySettings): string[] {
+  const where = namespace === undefined ? '' : ` -n ${namespace}`;
+  const old = origin.objects(release ?? 'RELEASE');
+  const key = origin.secretKey;
+  return [
+    `kubectl get secret ${old}${where} -o go-template='{{index .data "${key}" | base64decode}}' |`,
+    `  kubectl create secret generic ${new Names(name).secret}${where} --from-file=password=/dev/stdin`,
+  ];
+}
+
+function addresses({ origin, release, sentinels }: Source, name: string, { access }: TopologySettings): Address[] {
+  const names = new Names(name);
+  const now: Record<Leads, Omit<Address, 'old'>> = {
+    master: access.master ? { now: `${names.master}:6379` } : { hint: "'access: { master: true }' makes one" },
+    read: access.read ? { now: `${names.read}:6379` } : { hint: "'access: { read: true }' makes one" },
+    sentinel: { now: `${names.sentinels}:26379` },
+    server: { hint: 'no client needs a single server: it asks the Sentinels' },
+  };
+  return origin
+    .services(origin.objects(release ?? 'RELEASE'), sentinels)
+    .map(({ old, leads }) => ({ old, ...now[leads] }));
+}
+
+/** Where the old side is found, and its password. */
+function originLine(
+  { origin, release, sentinels }: Source,
+  { masterName, auth }: TopologySettings,
+  hasPassword: boolean,
+  asksForSentinels: boolean,
+): string {
+  const old = origin.objects(release ?? 'RELEASE');
+  const services = origin.services(old, sentinels);
+  const leading = (to: Leads) => services.find(({ leads }) => leads === to)?.old;
+  const sentinel = origin.sentinelsAreOptional && !asksForSentinels ? undefined : leading('sentinel');
+  const named = masterName === 'mymaster' ? '' : `, masterName: ${masterName}`;
+  const open = auth.sentinels && !auth.sentinels.secret ? ', password: false' : '';
+  const headless = origin.headless?.(old);
+  const place =
+    sentinel === undefined
+      ? `server: ${headless ?? leading('master')}`
+      : `sentinels: { hosts: [${headless ?? sentinel}]${named}${open} }`;
+  const { source } = auth;
+  const isNamed = source.kind === 'secret' && source.name !== undefined;
+  const [secret, key] = isNamed ? [source.name, source.key] : [old, origin.secretKey];
+  return `origin: { ${place}${hasPassword ? `, password: { name: ${secret}, key: ${key} }` : ''} }`;
+}
+
+const ORDER = GROUPS.flatMap(({ keys }) => Object.keys(keys));
+
+/** That of the documentation. */
+function inOrder(topology: Readonly<Record<string, unknown>>): Record<string, unknown> {
+  return Object.fromEntries(
+    Object.entries(topology).sort(([one], [other]) => ORDER.indexOf(one) - ORDER.indexOf(other)),
+  );
+}
+
+type Parts = Omit<Conversion, 'text'>;
+
+function fileText(conversion: Parts, comments: ReadonlyMap<string, string>): string {
+  const { from, topology, differences, notTaken } = conversion;
+  const lines = topologyLines(inOrder(topology), comments);
+  return [
+    ...commented(`Made from ${from}.`),
+    ...(differences.length > 0 ? ['# What is different here by default:'] : []),
+    ...differences.flatMap((line) => commented(`- ${line}`, '  ')),
+    ...(lines.length > 0 ? lines : ['profile: default']),
+    ...(notTaken.length > 0 ? ['', '# Not taken:'] : []),
+    ...notTaken.flatMap(({ keys, reason }) => commented(`- ${keys.join(', ')}: ${reason}`, '  ')),
+    '',
+  ].join('\n');
+}

@@ -1,0 +1,147 @@
+import { isMapping } from '../../constructs/schema/value-kind.js';
+import { neededCommand, whyOwned } from '../../constructs/server/owned-directives.js';
+import type { Draft } from './draft.js';
+import { count, milliseconds, plainText, type Row, wholeNumber } from './rows.js';
+
+type Directive = readonly [name: string, value: string];
+
+/** redis.conf, as lines, as a list of lines, or as names with values; also flags of the command line. */
+export const redisConf: Row = (draft, value, key) => {
+  const directives = directivesIn(value);
+  if (directives === undefined) return "it holds a template; here it is 'redisConfig: { directive: value }'";
+  for (const [name, text] of directives) {
+    const there = isMapping(value) ? `${key}.${name}` : `${key} (${name})`;
+    const reason = (OURS[name] ?? further(name))(draft, text, there);
+    if (reason !== undefined) draft.refuse(there, reason);
+  }
+  return undefined;
+};
+
+/** Also of sentinel.conf, whose directives have the master's name in the middle. */
+export function directivesIn(value: unknown): readonly Directive[] | undefined {
+  if (isMapping(value)) {
+    return Object.entries(value).map(([name, one]) => [name.toLowerCase(), plainText(one) ?? JSON.stringify(one)]);
+  }
+  const lines = (Array.isArray(value) ? value : String(value ?? '').split('\n')).map(plainText);
+  if (lines.includes(undefined)) return undefined;
+  return lines
+    .map((line = '') => line.trim().replace(/^--/, ''))
+    .filter((line) => line !== '' && !line.startsWith('#'))
+    .map((line) => {
+      const [name = '', ...rest] = line.split(/\s+/);
+      return [name.toLowerCase(), rest.join(' ')];
+    });
+}
+
+const REDIS_UNITS: Readonly<Record<string, number>> = {
+  '': 1,
+  ...{ k: 1e3, m: 1e6, g: 1e9 },
+  ...{ kb: 2 ** 10, mb: 2 ** 20, gb: 2 ** 30 },
+};
+
+/** Of an amount as redis.conf has it, `3gb`; NaN where it is none. */
+function bytesInConf(text: string): number {
+  const [, amount = '', unit = ''] = /^(\d+)([kmg]b?)?$/i.exec(text) ?? [];
+  return amount === '' ? Number.NaN : Number(amount) * (REDIS_UNITS[unit.toLowerCase()] ?? Number.NaN);
+}
+
+const isYes = (value: unknown) => value === 'yes' || value === 'true';
+
+const minReplicas: Row = (draft, value, key) => {
+  draft.put('writeSafety.minReplicasToWrite', wholeNumber(value) ?? 0, key);
+  return undefined;
+};
+const maxLag: Row = (draft, value, key) => {
+  draft.put('writeSafety.maxLag', `${wholeNumber(value) ?? 0}s`, key);
+  return undefined;
+};
+
+/** Those that a topology file has a key of its own for. */
+const OURS: Readonly<Record<string, Row>> = {
+  maxmemory(draft, value, key) {
+    const bytes = bytesInConf(String(value));
+    if (Number.isNaN(bytes)) return "it is no amount; here it is 'maxmemory', a size or a share of 'memory'";
+    if (bytes === 0) return "there always is a limit here, 65 % of 'memory', so that the kernel ends no full server";
+    draft.put('$maxmemory', bytes, key);
+    return undefined;
+  },
+  'maxmemory-policy'(draft, value, key) {
+    draft.put('maxmemoryPolicy', value, key);
+    return undefined;
+  },
+  appendonly(draft, value, key) {
+    draft.put('$appendOnly', isYes(value), key);
+    return undefined;
+  },
+  appendfsync(draft, value, key) {
+    if (value === 'no') return "the append-only file is forced to disk each second here; 'always' is the other choice";
+    draft.put('$fsync', value, key);
+    return undefined;
+  },
+  save(draft, value, key) {
+    const numbers = String(value).match(/\d+/g) ?? [];
+    const pairs = numbers.flatMap((seconds, index) => (index % 2 === 0 ? [`${seconds} ${numbers[index + 1]}`] : []));
+    // One empty line takes back those before it, as in Redis.
+    const before = pairs.length > 0 ? (draft.get<string[]>('$save') ?? []) : [];
+    draft.extend('$save', [...before, ...pairs], key);
+    return undefined;
+  },
+  'min-replicas-to-write': minReplicas,
+  'min-slaves-to-write': minReplicas,
+  'min-replicas-max-lag': maxLag,
+  'min-slaves-max-lag': maxLag,
+  'rename-command': (draft, value, key) => rename(draft, String(value), key),
+};
+
+/** @param line `FLUSHALL ""` */
+export function rename(draft: Draft, line: string, key: string): string | undefined {
+  const needed = neededCommand(line);
+  if (needed !== undefined) return `the agent or the verification sends ${needed}, so it keeps its name`;
+  const before = draft.get<string[]>('redisConfig.rename-command') ?? [];
+  if (!before.includes(line)) draft.extend('redisConfig.rename-command', [...before, line], key);
+  return undefined;
+}
+
+function further(name: string): Row {
+  return (draft, value, key) => {
+    const owned = whyOwned(name);
+    if (owned !== undefined) return owned;
+    const text = String(value).replace(/^"([^"\s]+)"$/, '$1');
+    if (text === '') return 'it has no value';
+    draft.put(`redisConfig.${name}`, /^\d{1,15}$/.test(text) ? Number(text) : text, key);
+    return undefined;
+  };
+}
+
+/** `down-after-milliseconds 5000`, also with `sentinel` before it and the master's name in the middle. */
+export const sentinelConf: Row = (draft, value, key) => {
+  const directives = directivesIn(value);
+  if (directives === undefined) return "it holds a template; here it is 'failover: { downAfter: 3s }'";
+  for (const [first, rest] of directives) {
+    const words = first === 'sentinel' ? rest.split(/\s+/) : [first, ...rest.split(/\s+/)];
+    const name = words[0] ?? '';
+    const there = isMapping(value) ? `${key}.${name}` : `${key} (${name})`;
+    const row = OF_SENTINEL[name];
+    const reason = row
+      ? row(draft, words.at(-1), there)
+      : 'the agent renders the configuration of the Sentinels: drop it';
+    if (reason !== undefined) draft.refuse(there, reason);
+  }
+  return undefined;
+};
+
+const OF_SENTINEL: Readonly<Record<string, Row>> = {
+  'down-after-milliseconds': milliseconds('failover.downAfter'),
+  'failover-timeout': milliseconds('failover.failoverTimeout'),
+  'parallel-syncs': count('failover.parallelSyncs'),
+};
+
+/** Commands that a chart takes away: a list, or a text with commas. */
+export const disabledCommands: Row = (draft, value, key) => {
+  const commands = (Array.isArray(value) ? value : String(value).split(',')).map((one) => String(one).trim());
+  for (const command of commands.filter((one) => one !== '')) {
+    const reason = rename(draft, `${command} ""`, key);
+    if (reason !== undefined) draft.refuse(`${key} (${command})`, reason);
+  }
+  return undefined;
+};

@@ -1,0 +1,211 @@
+import { isMapping } from '../../constructs/schema/value-kind.js';
+import type { TopologySettings } from '../../constructs/topology/settings.js';
+import { redisConf, rename, sentinelConf } from './directives.js';
+import type { Draft } from './draft.js';
+import type { Origin } from './origin.js';
+import { AFFINITY, CLAIM, METADATA, POD, resources, securityContext } from './parts.js';
+import {
+  below,
+  count,
+  ifFalse,
+  ifTrue,
+  is,
+  milliseconds,
+  names,
+  not,
+  type Row,
+  seconds,
+  type Table,
+  text,
+  timeOf,
+} from './rows.js';
+
+/** In the examples of both operators. */
+const USER = [1000];
+
+const AS_IT_IS: Row = () => undefined;
+
+const OBJECT: Table = {
+  apiVersion: AS_IT_IS,
+  kind: AS_IT_IS,
+  status: not('the operator writes it: drop it'),
+  ...below('metadata', METADATA),
+};
+
+const EXPORTER: Table = {
+  enabled: ifTrue('metrics.exporter'),
+  ...below('resources', resources('resources.exporter')),
+  image: not("it is the official redis_exporter here; another is 'images: { exporter: … }'"),
+  port: is(9121, 'the port of the exporters is 9121'),
+};
+
+const SPOTAHOME_POD: Table = {
+  ...POD,
+  terminationGracePeriod: seconds('pod.terminationGracePeriod'),
+  ...below('affinity', AFFINITY),
+  ...below('securityContext', securityContext(USER)),
+  ...below('containerSecurityContext', securityContext(USER)),
+  ...below('exporter', EXPORTER),
+};
+
+const renames: Row = (draft, value, key) => {
+  if (!Array.isArray(value)) return "here it is 'redisConfig: { rename-command: […] }'";
+  for (const one of value) {
+    const { from, to } = isMapping(one) ? one : { from: one, to: '' };
+    const reason = rename(draft, `${from} ${to || '""'}`, key);
+    if (reason !== undefined) draft.refuse(`${key} (${from})`, reason);
+  }
+  return undefined;
+};
+
+const SPOTAHOME: Table = {
+  ...OBJECT,
+  ...below('spec.redis', SPOTAHOME_POD),
+  'spec.redis.replicas': count('servers'),
+  'spec.redis.image': text('$image.whole'),
+  ...below('spec.redis.resources', resources('$redis')),
+  'spec.redis.customConfig': redisConf,
+  'spec.redis.customCommandRenames': renames,
+  ...below('spec.redis.storage.persistentVolumeClaim', CLAIM),
+  'spec.redis.storage.keepAfterDeletion': ifFalse('persistence.retention.whenDeleted', 'Delete'),
+  ...below('spec.sentinel', SPOTAHOME_POD),
+  'spec.sentinel.replicas': count('$separateSentinels'),
+  'spec.sentinel.image': not('it is the image of the servers: drop it'),
+  ...below('spec.sentinel.resources', resources('resources.sentinel')),
+  'spec.sentinel.customConfig': sentinelConf,
+  'spec.auth.secretPath': text('auth.secret.name'),
+  'spec.labelWhitelist': not("labels for all objects are 'labels': drop it"),
+  'spec.bootstrapNode': not('a topology begins empty; move the data by replication'),
+};
+
+/** Both wait for as long. */
+function differences(draft: Draft, ours: TopologySettings): string[] {
+  const [memory, silence] = [ours.memory.asString(), timeOf(ours.downAfter.toMilliseconds())];
+  return [
+    ...draft.unsaid('memory', `a server may take ${memory} (\`memory\`); the operator set no limit`),
+    ...draft.unsaid(
+      'failover.downAfter',
+      `a master is replaced when it is silent for ${silence}; the operator waited 5s`,
+    ),
+  ];
+}
+
+export const SPOTAHOME_OPERATOR: Origin = {
+  id: 'spotahome',
+  title: "an object of Spotahome's operator",
+  table: below('RedisFailover', SPOTAHOME),
+  marks: ['RedisFailover'],
+  order: [],
+  defaults: {},
+  offByDefault: ['RedisFailover.spec.redis.exporter', 'RedisFailover.spec.sentinel.exporter'],
+  secretKey: 'password',
+  prepare(draft) {
+    if (!draft.says('auth.secret.name')) draft.assume('$noPassword', true);
+    draft.assume('$sentinelAuth', 'none');
+    if (draft.get('persistence.size') === undefined) draft.assume('$noVolume', true);
+  },
+  differences,
+  objects: (name) => name,
+  services: (name) => [
+    { old: `rfs-${name}`, leads: 'sentinel' },
+    { old: `rfrm-${name}`, leads: 'master' },
+    { old: `rfrs-${name}`, leads: 'read' },
+    { old: `rfr-${name}`, leads: 'server' },
+  ],
+};
+
+const SENTINEL_CONFIG: Table = {
+  quorum: count('quorum'),
+  parallelSyncs: count('failover.parallelSyncs'),
+  failoverTimeout: milliseconds('failover.failoverTimeout'),
+  downAfterMilliseconds: milliseconds('failover.downAfter'),
+  masterGroupName: text('masterName'),
+  additionalSentinelConfig: not('the agent renders the configuration of the Sentinels: drop it'),
+  redisReplicationName: not('the Sentinels are of the same topology: drop it'),
+  redisReplicationPassword: not('servers and Sentinels have the same password here: drop it'),
+  redisPort: is(6379, 'the ports are 6379 and 26379'),
+};
+
+const OT_POD: Table = {
+  ...POD,
+  ...below('affinity', AFFINITY),
+  ...below('podSecurityContext', securityContext(USER)),
+  ...below('securityContext', securityContext(USER)),
+  ...below('redisExporter', EXPORTER),
+  'kubernetesConfig.imagePullSecrets': names('pod.imagePullSecrets'),
+  'kubernetesConfig.service': not("the Services are here as 'access' says"),
+  'kubernetesConfig.imagePullPolicy': not("it is Kubernetes' own: a tag other than latest is pulled once; drop it"),
+  'TLS.secret.secretName': text('tls.secret.name'),
+  'TLS.ca': text('tls.secret.keys.ca'),
+  'TLS.cert': text('tls.secret.keys.certificate'),
+  'TLS.key': text('tls.secret.keys.key'),
+};
+
+const OT_SERVERS: Table = {
+  ...OBJECT,
+  ...below('spec', OT_POD),
+  'spec.clusterSize': count('servers'),
+  'spec.kubernetesConfig.image': text('$image.whole'),
+  ...below('spec.kubernetesConfig.resources', resources('$redis')),
+  'spec.kubernetesConfig.redisSecret.name': text('auth.secret.name'),
+  'spec.kubernetesConfig.redisSecret.key': text('auth.secret.key'),
+  'spec.redisConfig.additionalRedisConfig': (draft, value, key) =>
+    /\s/.test(String(value))
+      ? redisConf(draft, value, key)
+      : "it names a ConfigMap, which is not in this file: put its directives below 'redisConfig'",
+  'spec.redisConfig.dynamicConfig': redisConf,
+  'spec.redisConfig.maxMemoryPercentOfLimit': (draft, value, key) => {
+    draft.put('maxmemory', `${value}%`, key);
+    return undefined;
+  },
+  ...below('spec.storage.volumeClaimTemplate', CLAIM),
+  'spec.storage.keepAfterDelete': ifFalse('persistence.retention.whenDeleted', 'Delete'),
+  'spec.sentinel.size': count('$separateSentinels'),
+  ...below('spec.sentinel', SENTINEL_CONFIG),
+  ...below('spec.sentinel.resources', resources('resources.sentinel')),
+  'spec.sentinel.image': not('it is the image of the servers: drop it'),
+  'spec.sentinel.redisSecret': not('servers and Sentinels have the same password here: drop it'),
+};
+
+const OT_SENTINELS: Table = {
+  ...OBJECT,
+  ...below('spec', OT_POD),
+  'spec.clusterSize': count('$separateSentinels'),
+  ...below('spec.redisSentinelConfig', SENTINEL_CONFIG),
+  'spec.kubernetesConfig.image': not('it is the image of the servers: drop it'),
+  ...below('spec.kubernetesConfig.resources', resources('resources.sentinel')),
+  'spec.kubernetesConfig.redisSecret.name': text('$sentinelSecret'),
+  'spec.kubernetesConfig.redisSecret.key': not('servers and Sentinels have the same password here: drop it'),
+};
+
+export const OT_OPERATOR: Origin = {
+  id: 'ot',
+  title: "objects of Opstree's operator",
+  table: {
+    ...below('RedisReplication', OT_SERVERS),
+    ...below('RedisSentinel', OT_SENTINELS),
+    ...below('Redis', OT_SERVERS),
+  },
+  marks: ['RedisReplication', 'RedisSentinel', 'Redis'],
+  order: [],
+  defaults: {},
+  offByDefault: ['RedisReplication', 'RedisSentinel', 'Redis'].map((kind) => `${kind}.spec.redisExporter`),
+  secretKey: 'password',
+  prepare(draft) {
+    const hasSentinels = draft.get('$separateSentinels') !== undefined;
+    if (hasSentinels) draft.assume('masterName', 'myMaster');
+    else draft.assume('$wantsMaster', true);
+    if (!draft.says('auth.secret.name')) draft.assume('$noPassword', true);
+    else if (hasSentinels && draft.get('$sentinelSecret') === undefined) draft.assume('$sentinelAuth', 'none');
+    if (draft.get('persistence.size') === undefined) draft.assume('$noVolume', true);
+  },
+  differences,
+  objects: (name) => name,
+  services: (name, sentinels) => [
+    ...(sentinels === undefined ? [] : [{ old: `${sentinels}-sentinel`, leads: 'sentinel' as const }]),
+    { old: `${name}-master`, leads: 'master' },
+    { old: `${name}-replica`, leads: 'read' },
+    { old: name, leads: 'server' },
+    { old: `${name}-headless`, leads: 'server' },
+  ],
+};

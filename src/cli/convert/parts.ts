@@ -1,0 +1,157 @@
+import { isMapping } from '../../constructs/schema/value-kind.js';
+import type { Draft, Place } from './draft.js';
+import {
+  cpu,
+  ifFalse,
+  ifTrue,
+  is,
+  names,
+  not,
+  object,
+  type Row,
+  seconds,
+  size,
+  type Table,
+  text,
+  texts,
+  wholeNumber,
+} from './rows.js';
+
+const RESTRICTED = "the containers have the strictest of Kubernetes' profiles (restricted) in any case: drop it";
+export const NO_TOKEN = 'nothing in the pods speaks to the Kubernetes API, so no token is mounted: drop it';
+export const WITHOUT_POLICY =
+  "there is a NetworkPolicy here: 'network: open' lets in everybody, and 'network: none' leaves it out";
+export const ONE_WRITER = is('ReadWriteOnce', 'each server has a volume of its own, ReadWriteOnce: drop it');
+
+export const OWN_NAME = not(
+  "the name is the file's; while both are in one namespace it must be another than the old one's, as Services would clash",
+);
+
+/** Kubernetes' requests and limits. `place` is `$redis` for servers, whose memory has a key of its own here. */
+export function resources(place: Place): Table {
+  const ephemeral = not('nothing is written beside the volumes: drop it');
+  return {
+    'requests.cpu': cpu(`${place}.requests.cpu`),
+    'requests.memory': size(`${place}.requests.memory`),
+    'requests.ephemeral-storage': ephemeral,
+    'limits.cpu': cpu(`${place}.limits.cpu`),
+    'limits.memory': size(`${place}.limits.memory`),
+    'limits.ephemeral-storage': ephemeral,
+  };
+}
+
+/** Kubernetes' affinity: on which nodes, and how the pods keep apart. */
+export const AFFINITY: Table = {
+  nodeAffinity: (draft, value, key) => object('pod.affinity.nodeAffinity')(draft, value, key),
+  'podAntiAffinity.requiredDuringSchedulingIgnoredDuringExecution': apart('required'),
+  'podAntiAffinity.preferredDuringSchedulingIgnoredDuringExecution': apart('preferred'),
+};
+
+/** Whatever else the rule says, it keeps the servers apart. */
+function apart(how: 'required' | 'preferred'): Row {
+  return (draft, _, key) => {
+    draft.put('spread', how, key, (one) => one === 'required');
+    return undefined;
+  };
+}
+
+/** Taints, as a topology file has them. */
+export const tolerations: Row = (draft, value, key) =>
+  Array.isArray(value) ? object('pod.tolerations')(draft, value, key) : 'it is no list of tolerations';
+
+/** @param defaultIds the user of the foreign image, which says nothing of who is wanted here */
+export function securityContext(defaultIds: readonly number[]): Table {
+  const number =
+    (name: string): Row =>
+    (draft, value, key) => {
+      const given = wholeNumber(value);
+      if (given === undefined) return "it is no number; here it is 'pod: { securityContext: { … } }'";
+      if (!defaultIds.includes(given)) draft.put(`pod.securityContext.${name}`, given, key);
+      return undefined;
+    };
+  const stricter = not(RESTRICTED);
+  return {
+    enabled: ifFalse('pod.securityContext', 'none'),
+    runAsUser: number('runAsUser'),
+    runAsGroup: number('runAsGroup'),
+    fsGroup: number('fsGroup'),
+    runAsNonRoot: is(true, RESTRICTED),
+    allowPrivilegeEscalation: is(false, RESTRICTED),
+    readOnlyRootFilesystem: is(true, RESTRICTED),
+    privileged: is(false, RESTRICTED),
+    capabilities: stricter,
+    seccompProfile: stricter,
+    seLinuxOptions: stricter,
+    fsGroupChangePolicy: not('it is OnRootMismatch here: drop it'),
+  };
+}
+
+/** What charts and operators say of a pod with the same keys. */
+export const POD: Table = {
+  nodeSelector: texts('pod.nodeSelector'),
+  tolerations,
+  priorityClassName: text('pod.priorityClassName'),
+  runtimeClassName: text('pod.runtimeClassName'),
+  schedulerName: text('pod.schedulerName'),
+  podLabels: texts('pod.labels'),
+  podAnnotations: texts('pod.annotations'),
+  imagePullSecrets: names('pod.imagePullSecrets'),
+  terminationGracePeriodSeconds: seconds('pod.terminationGracePeriod'),
+  serviceAccountName: text('pod.serviceAccountName'),
+};
+
+/** A Service, as `access` has it. */
+export function service(place: Place): Table {
+  return {
+    type: (draft, value, key) => (value === 'ClusterIP' ? undefined : text(`${place}.type`)(draft, value, key)),
+    annotations: texts(`${place}.annotations`),
+    loadBalancerClass: text(`${place}.loadBalancerClass`),
+    loadBalancerSourceRanges: object(`${place}.loadBalancerSourceRanges`),
+  };
+}
+
+/** A monitor of Prometheus Operator's. */
+export function monitor(kind: 'ServiceMonitor' | 'PodMonitor'): Table {
+  return {
+    enabled: ifTrue('metrics.monitor.kind', kind),
+    interval: text('metrics.monitor.interval'),
+    namespace: (draft, value, key) => {
+      // The monitor stays beside the topology; where others put it, Prometheus is, and it must be let in.
+      draft.put('network.metrics.namespaces', [value], key);
+      return undefined;
+    },
+    additionalLabels: texts('metrics.monitor.labels'),
+    labels: texts('metrics.monitor.labels'),
+    selector: texts('metrics.monitor.labels'),
+  };
+}
+
+/** A claim of Kubernetes, as operators take it. */
+export const CLAIM: Table = {
+  'spec.storageClassName': text('persistence.storageClass'),
+  'spec.resources.requests.storage': size('persistence.size'),
+  'spec.accessModes': ONE_WRITER,
+  'spec.volumeMode': is('Filesystem', 'the servers need a file system'),
+  'metadata.labels': texts('persistence.claim.labels'),
+  'metadata.annotations': texts('persistence.claim.annotations'),
+  'metadata.name': not('claims are named after the pods: drop it'),
+  'metadata.creationTimestamp': not('Kubernetes writes it: drop it'),
+  status: not('Kubernetes writes it: drop it'),
+};
+
+/** Of one of an operator's objects. */
+export const METADATA: Table = {
+  name: OWN_NAME,
+  namespace: text('namespace'),
+  labels: (draft, value, key) => withoutTools('labels', draft, value, key),
+  annotations: (draft, value, key) => withoutTools('annotations', draft, value, key),
+};
+
+/** Those that tools write are not the user's. */
+const OF_TOOLS = /^([\w.-]*\.)?(kubernetes\.io|k8s\.io|helm\.sh|argoproj\.io|fluxcd\.io|cattle\.io)\//;
+
+function withoutTools(place: Place, draft: Draft, value: unknown, key: string): string | undefined {
+  const kept = Object.entries(isMapping(value) ? value : {}).filter(([name]) => !OF_TOOLS.test(name));
+  if (kept.length === 0) return 'tools write them: drop them';
+  return texts(place)(draft, Object.fromEntries(kept), key);
+}

@@ -1,0 +1,243 @@
+import type { TopologySettings } from '../../constructs/topology/settings.js';
+import { disabledCommands, redisConf, sentinelConf } from './directives.js';
+import type { Draft } from './draft.js';
+import type { Origin } from './origin.js';
+import {
+  AFFINITY,
+  monitor,
+  NO_TOKEN,
+  ONE_WRITER,
+  OWN_NAME,
+  POD,
+  resources,
+  securityContext,
+  service,
+  WITHOUT_POLICY,
+} from './parts.js';
+import {
+  below,
+  count,
+  ifFalse,
+  ifTrue,
+  is,
+  names,
+  not,
+  type Row,
+  size,
+  type Table,
+  text,
+  texts,
+  timeOf,
+} from './rows.js';
+
+/** The user that the chart gives to the official image. */
+const USER = [1000];
+
+const password: Row = (draft, _, key) => {
+  draft.put('$plainPassword', key, key);
+  return undefined;
+};
+
+const image = (place: string): Table => ({
+  registry: text(`${place}.registry`),
+  repository: text(`${place}.repository`),
+  tag: text(`${place}.tag`),
+  pullPolicy: not("it is Kubernetes' own: a tag other than latest is pulled once; drop it"),
+});
+
+const REDIS: Table = {
+  masterGroupName: text('masterName'),
+  config: redisConf,
+  customConfig: redisConf,
+  disableCommands: disabledCommands,
+  ...below('resources', resources('$redis')),
+  terminationGracePeriodSeconds: POD.terminationGracePeriodSeconds as Row,
+  podAnnotations: texts('pod.annotations'),
+  annotations: texts('annotations'),
+  tlsPort: ifTrue('$tls'),
+  authClients: (draft, value, key) => {
+    draft.put('$tlsClients', value === 'no' ? 'none' : 'required', key);
+    return undefined;
+  },
+};
+
+const SENTINEL: Table = {
+  quorum: count('quorum'),
+  config: sentinelConf,
+  customConfig: sentinelConf,
+  auth: ifTrue('$sentinelAuth', 'password'),
+  existingSecret: text('auth.sentinels.secret.name'),
+  authKey: text('auth.sentinels.secret.key'),
+  password: not(
+    "it is in plain text: the Sentinels have the servers' password here, or one of 'auth: { …, sentinels: { secret: { name: … } } }'",
+  ),
+  ...below('resources', resources('resources.sentinel')),
+};
+
+const HAPROXY: Table = {
+  enabled: ifTrue('$wantsMaster'),
+  replicas: count('access.master.replicas'),
+  'readOnly.enabled': ifTrue('$wantsRead'),
+  ...below('service', service('access.master')),
+  'service.nodePort': count('access.master.nodePort'),
+  ...below('resources', resources('resources.proxy')),
+  image: not("it is the official HAProxy here; another is 'images: { haproxy: … }'"),
+  metrics: not("a monitor reads those of the proxies too: 'metrics: { monitor: { … } }'"),
+  hardAntiAffinity: is(true, "how the pods keep apart is the same for all: 'spread'"),
+  ...Object.fromEntries(
+    ['tolerations', 'nodeSelector', 'additionalAffinities', 'affinity', 'priorityClassName', 'podAnnotations'].map(
+      (key) => [key, not("it is that of all pods here: 'pod'")],
+    ),
+  ),
+  timeout: not('the proxies follow the master by themselves, and end connections when it changes: drop it'),
+  checkInterval: not('the proxies follow the master by themselves, and end connections when it changes: drop it'),
+  customConfig: not('the configuration of the proxies is made here: drop it'),
+  extraConfig: not('the configuration of the proxies is made here: drop it'),
+};
+
+const TABLE: Table = {
+  enabled: is(true, 'Argo CD runs a single Redis of its own; this is what redis-ha would be'),
+  fullnameOverride: OWN_NAME,
+  nameOverride: OWN_NAME,
+  ...below('image', image('$image')),
+  'global.priorityClassName': text('pod.priorityClassName'),
+  'global.compatibility': not("for OpenShift it is 'pod: { securityContext: none }'"),
+  replicas: count('servers'),
+  labels: texts('labels'),
+  extraLabels: texts('labels'),
+  ...POD,
+  ...below('securityContext', securityContext(USER)),
+  ...below('containerSecurityContext', securityContext(USER)),
+  ...below('serviceAccount', {
+    create: ifFalse('$ownAccount', true),
+    automountToken: is(false, NO_TOKEN),
+    name: text('$account'),
+  }),
+  hardAntiAffinity: (draft, value, key) => {
+    draft.put('spread', value === false ? 'preferred' : 'required', key);
+    return undefined;
+  },
+  ...below('additionalAffinities', AFFINITY),
+  ...below('affinity', AFFINITY),
+  ...below('redis', REDIS),
+  ...below('sentinel', SENTINEL),
+  ...below('haproxy', HAPROXY),
+  auth: ifTrue('$auth', 'password'),
+  redisPassword: password,
+  existingSecret: text('auth.secret.name'),
+  authKey: text('auth.secret.key'),
+  'persistentVolume.enabled': ifFalse('$noVolume', true),
+  'persistentVolume.size': size('persistence.size'),
+  'persistentVolume.storageClass': text('persistence.storageClass'),
+  'persistentVolume.labels': texts('persistence.claim.labels'),
+  'persistentVolume.annotations': texts('persistence.claim.annotations'),
+  'persistentVolume.accessModes': ONE_WRITER,
+  'exporter.enabled': ifTrue('metrics.exporter'),
+  ...below('exporter.resources', resources('resources.exporter')),
+  ...below('exporter.serviceMonitor', monitor('ServiceMonitor')),
+  'exporter.image': not("it is the official redis_exporter here; another is 'images: { exporter: … }'"),
+  'exporter.tag': not("it is the official redis_exporter here; another is 'images: { exporter: … }'"),
+  'prometheusRule.enabled': ifTrue('$rules'),
+  'prometheusRule.additionalLabels': texts('metrics.rules.labels'),
+  'tls.secretName': text('tls.secret.name'),
+  'tls.certFile': text('tls.secret.keys.certificate'),
+  'tls.keyFile': text('tls.secret.keys.key'),
+  'tls.caCertFile': text('tls.secret.keys.ca'),
+  'networkPolicy.enabled': is(true, WITHOUT_POLICY),
+  'networkPolicy.ingressRules': not(
+    "who may connect is 'network: { clients: { namespaces: […] } }' or 'network: { from: […] }'",
+  ),
+  'networkPolicy.egressRules': not('the pods speak with each other and DNS alone: drop it'),
+  configmapTest: not('it is a test of the chart: drop it'),
+  init: not('there is no container that prepares the pod: drop it'),
+  restore: not('a topology begins empty; move the data by replication'),
+  hostPath: not("each server has a volume of its own: 'persistence'"),
+  imagePullSecrets: names('pod.imagePullSecrets'),
+};
+
+/** Without a password unless told otherwise; the Sentinels have one of their own, or none. */
+function prepare(draft: Draft): void {
+  if (draft.get('$auth') !== 'password') draft.assume('$noPassword', true);
+  if (draft.get('$sentinelAuth') !== 'password') draft.assume('$sentinelAuth', 'none');
+  else draft.drop('$sentinelAuth');
+  if (draft.get('auth.sentinels.secret.name') !== undefined) {
+    draft.assume('auth.sentinels.secret.key', 'sentinel-password');
+  }
+  if (draft.get('$wantsMaster') === undefined) draft.moveBelow('access.master', undefined, 'there are no proxies');
+}
+
+function differences(draft: Draft, ours: TopologySettings): string[] {
+  const [memory, silence] = [ours.memory.asString(), timeOf(ours.downAfter.toMilliseconds())];
+  const keeps = ours.fsync !== 'none' && !draft.says('persistence.snapshots.save');
+  return [
+    ...draft.unsaid('memory', `a server may take ${memory} (\`memory\`); the chart set no limit`),
+    ...(keeps ? ['every write is kept in an append-only file; the chart kept a snapshot every 15 minutes'] : []),
+    ...draft.unsaid(
+      'failover.downAfter',
+      `a master is replaced when it is silent for ${silence}; the chart waited 10s`,
+    ),
+    ...draft.unsaid('redisConfig.rename-command', 'FLUSHALL and FLUSHDB work; the chart disabled them'),
+  ];
+}
+
+export const REDIS_HA: Origin = {
+  id: 'redis-ha',
+  title: 'the values of the chart redis-ha',
+  table: TABLE,
+  marks: [
+    ...['haproxy', 'hardAntiAffinity', 'persistentVolume', 'redis.masterGroupName', 'redis.config', 'redis.resources'],
+    ...['sentinel.config', 'replicas', 'exporter', 'redisPassword', 'authKey', 'splitBrainDetection'],
+  ],
+  order: [],
+  defaults: {
+    'redis.terminationGracePeriodSeconds': 60,
+    'redis.disableCommands': 'FLUSHDB,FLUSHALL',
+    'redis.config.min-replicas-to-write': 1,
+    'redis.config.min-replicas-max-lag': 5,
+    'redis.config.min-slaves-to-write': 1,
+    'redis.config.min-slaves-max-lag': 5,
+    'redis.config.maxmemory': 0,
+    'redis.config.maxmemory-policy': 'volatile-lru',
+    'redis.config.save': '900 1',
+    'sentinel.config.down-after-milliseconds': 10_000,
+    'sentinel.config.failover-timeout': 180_000,
+    'sentinel.config.parallel-syncs': 5,
+    'sentinel.config.maxclients': 10_000,
+  },
+  offByDefault: [
+    'haproxy',
+    'haproxy.readOnly',
+    'haproxy.metrics',
+    'exporter',
+    'exporter.serviceMonitor',
+    'prometheusRule',
+    'sysctlImage',
+  ],
+  secretKey: 'auth',
+  prepare,
+  differences,
+  objects: (release) => (release.includes('redis-ha') ? release : `${release}-redis-ha`),
+  services: (name) => [
+    { old: name, leads: 'sentinel' },
+    { old: `${name}-haproxy`, leads: 'master' },
+    { old: `${name}-announce-0`, leads: 'server' },
+  ],
+};
+
+/** The same chart below the key `redis-ha` of Argo CD's, which has other defaults. */
+export const ARGO_CD: Origin = {
+  ...REDIS_HA,
+  id: 'argo-cd',
+  title: "redis-ha in the values of Argo CD's chart",
+  marks: [],
+  offByDefault: REDIS_HA.offByDefault.filter((part) => part !== 'haproxy'),
+  prepare(draft) {
+    draft.assume('masterName', 'argocd');
+    draft.assume('$noVolume', true);
+    draft.assume('$wantsMaster', true);
+    draft.assume('$auth', 'password');
+    draft.assume('auth.secret.name', 'argocd-redis');
+    draft.assume('auth.secret.key', 'auth');
+    prepare(draft);
+  },
+};

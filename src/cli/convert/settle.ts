@@ -1,0 +1,68 @@
+import { Reading } from '../../constructs/schema/reading.js';
+import { topologyKeys } from '../../constructs/topology/keys.js';
+import type { NamedProps } from '../../constructs/topology/props.js';
+import type { TopologySettings } from '../../constructs/topology/settings.js';
+import { Topology } from '../../constructs/topology/topology.js';
+import type { Draft, Place } from './draft.js';
+
+/** Faults of a topology cannot outnumber its places. */
+const MAX_ROUNDS = 100;
+
+/**
+ * Holds the draft against the rules of a topology, and takes out what they refuse, with their reason; then what would be so
+ * without being said.
+ */
+export function settle(draft: Draft, name: string): TopologySettings {
+  for (let round = 0; round < MAX_ROUNDS; round++) {
+    const { settings, faults } = judge(draft.topology(), name);
+    if (settings) return withoutDefaults(draft, name, settings);
+    for (const { path, message } of faults) {
+      if (path[0] === 'name') throw new Error(message);
+      const place = nearest(draft, path);
+      if (place === undefined) continue;
+      draft.drop(place, `a topology takes it otherwise: ${message}`);
+      // What was only said more closely is still wanted.
+      const holder = SWITCHES.find((one) => place.startsWith(`${one}.`));
+      if (holder !== undefined && !draft.places.some((one) => one.startsWith(holder))) draft.assume(holder, true);
+    }
+  }
+  throw new Error('no topology comes of it; this is a mistake of the converter');
+}
+
+/** `true` is one without further choices. */
+const SWITCHES = ['access.master', 'access.read', 'metrics.rules'];
+
+interface Judgement {
+  readonly settings?: TopologySettings;
+  readonly faults: readonly { readonly path: readonly PropertyKey[]; readonly message: string }[];
+}
+
+function judge(topology: object, name: string): Judgement {
+  const reading = Reading.begin();
+  const props = { ...topologyKeys.read(topology, reading), name } as NamedProps;
+  if (reading.faults.length > 0) {
+    return { faults: reading.faults.map(({ path, message }) => ({ path, message: `'${path.join('.')}' ${message}` })) };
+  }
+  const { settings, violations = [] } = Topology.resolve(props);
+  return { settings, faults: violations };
+}
+
+/** The place that a rule means: itself, the one that holds it, or one that it holds. */
+function nearest(draft: Draft, path: readonly PropertyKey[]): Place | undefined {
+  for (let length = path.length; length > 0; length--) {
+    const part = path.slice(0, length).join('.');
+    const found =
+      draft.places.find((place) => place === part) ?? draft.places.find((place) => place.startsWith(`${part}.`));
+    if (found !== undefined) return found;
+  }
+  return draft.places.at(-1);
+}
+
+function withoutDefaults(draft: Draft, name: string, settings: TopologySettings): TopologySettings {
+  const whole = JSON.stringify(settings);
+  for (const place of [...draft.places].reverse()) {
+    const { settings: without } = judge(draft.topology(place), name);
+    if (without && JSON.stringify(without) === whole) draft.drop(place);
+  }
+  return settings;
+}

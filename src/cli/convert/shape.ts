@@ -1,0 +1,221 @@
+import { sizeText } from '../../constructs/schema/quantities.js';
+import { MIN_MEMORY, maxmemoryBounds } from '../../constructs/server/memory-budget.js';
+import { majority } from '../../constructs/topology/props/members.js';
+import { Engine, type EngineKind, OLDEST_VERSION } from '../../contract/engine/engine.js';
+import { isAtLeast } from '../../contract/versions/version.js';
+import type { Draft } from './draft.js';
+import type { Origin } from './origin.js';
+import { bytesIn } from './rows.js';
+
+/** What depends on several keys of the foreign file: it turns facts (`$…`) into places of the topology. */
+export function shape(draft: Draft, { secretKey }: Origin): void {
+  members(draft);
+  containers(draft);
+  memory(draft);
+  persistence(draft);
+  password(draft, secretKey);
+  engine(draft);
+  tls(draft);
+  services(draft);
+  account(draft);
+}
+
+/** The number of servers stays; an even one has its Sentinels in pods of their own. */
+function members(draft: Draft): void {
+  const servers = draft.get<number>('servers') ?? 3;
+  if (servers < 2) draft.drop('servers', 'there are 3 servers here: one master and two that can take its place');
+  const isEven = servers >= 2 && servers % 2 === 0;
+  let sentinels = servers < 2 ? 3 : servers;
+  if (isEven) {
+    const given = draft.get<number>('$separateSentinels') ?? 3;
+    sentinels = given >= 3 && given % 2 === 1 ? given : 3;
+    draft.move('$separateSentinels', 'sentinels.separate.count', sentinels);
+    draft.remark(
+      'sentinels',
+      'With an even number of servers they need pods of their own; `servers: 3` has them beside the servers.',
+    );
+  }
+  if (servers === 2) draft.assume('writeSafety.minReplicasToWrite', 0);
+  if (draft.get('writeSafety.minReplicasToWrite') === 0) draft.drop('writeSafety.maxLag', 'no replica is waited for');
+  const quorum = draft.get<number>('quorum');
+  if (quorum !== undefined && (quorum < majority(sentinels) || quorum > sentinels)) {
+    draft.drop('quorum', `it must be a majority of the ${sentinels} Sentinels, so it is ${majority(sentinels)}`);
+  }
+}
+
+/** The short form where it says the same: `resources: { sentinel: { cpu: 50m, memory: 128Mi } }`. */
+function containers(draft: Draft): void {
+  for (const container of ['sentinel', 'exporter', 'proxy']) {
+    const place = `resources.${container}`;
+    const [request, limit] = [`${place}.requests.memory`, `${place}.limits.memory`];
+    if (draft.get(request) === undefined || draft.get(limit) === undefined) continue;
+    if (bytesIn(draft.get(request)) !== bytesIn(draft.get(limit)) || draft.get(`${place}.limits.cpu`)) continue;
+    draft.move(limit, `${place}.memory`);
+    draft.drop(request);
+    if (draft.get(`${place}.requests.cpu`) !== undefined) draft.move(`${place}.requests.cpu`, `${place}.cpu`);
+  }
+}
+
+function memory(draft: Draft): void {
+  if (draft.get('$redis.limits.memory') !== undefined) draft.move('$redis.limits.memory', 'memory');
+  else if (draft.get('$redis.requests.memory') === undefined && draft.get('$preset')) draft.move('$preset', 'memory');
+  const given = bytesIn(draft.get('memory'));
+  if (given < MIN_MEMORY) {
+    draft.remark('memory', `It was ${draft.get('memory')}, which is too little for backlog, replicas and data.`);
+    draft.change('memory', sizeText(MIN_MEMORY));
+  }
+  room(draft);
+  const request = draft.get('$redis.requests.memory');
+  const isAll = request !== undefined && bytesIn(request) >= bytesIn(draft.get('memory'));
+  if (isAll) draft.drop('$redis.requests.memory');
+  const isShort = (request === undefined || isAll) && draft.get('$redis.limits.cpu') === undefined;
+  if (isShort && draft.get('$redis.requests.cpu') !== undefined) {
+    draft.move('$redis.requests.cpu', 'resources.redis.cpu');
+  }
+  draft.moveBelow('$redis', 'resources.redis');
+}
+
+const GIB = 2 ** 30;
+
+/** A `maxmemory` of one's own stays, and the container is made large enough for it. */
+function room(draft: Draft): void {
+  const maxmemory = draft.get<number>('$maxmemory');
+  if (maxmemory === undefined) return;
+  const container = Number.isNaN(bytesIn(draft.get('memory'))) ? GIB : bytesIn(draft.get('memory'));
+  if (maxmemory > maxmemoryBounds(container).max) {
+    const enough = Math.ceil((maxmemory * 1.5) / (GIB / 4)) * (GIB / 4);
+    draft.remark('memory', `Room for a maxmemory of ${sizeText(maxmemory)}, for replicas that copy, and for a fork.`);
+    draft.change('memory', sizeText(enough));
+  }
+  draft.move('$maxmemory', 'maxmemory', sizeText(Math.ceil(maxmemory / 1024) * 1024));
+}
+
+function persistence(draft: Draft): void {
+  const save = draft.get<string[]>('$save');
+  const withoutFile = draft.get('$appendOnly') === false;
+  const keepsNothing =
+    draft.get('$noVolume') === true || (withoutFile && (save?.length ?? 0) === 0 && save !== undefined);
+  if (keepsNothing) {
+    draft.moveBelow('persistence', undefined, 'the servers keep nothing on a volume');
+    draft.move(draft.get('$noVolume') === true ? '$noVolume' : '$appendOnly', 'persistence', 'none');
+    return;
+  }
+  if (save !== undefined && save.length > 0) {
+    if (!withoutFile) draft.assume('persistence.appendOnly', {});
+    draft.move('$save', 'persistence.snapshots.save');
+  } else if (withoutFile) {
+    draft.move('$appendOnly', 'persistence.snapshots', {});
+  }
+  if (draft.get('$fsync') !== undefined && !withoutFile) {
+    draft.drop('persistence.appendOnly');
+    draft.move('$fsync', 'persistence.appendOnly.fsync');
+  }
+  const size = bytesIn(draft.get('persistence.size'));
+  const memory = Number.isNaN(bytesIn(draft.get('memory'))) ? GIB : bytesIn(draft.get('memory'));
+  if (size < 2 * memory) {
+    draft.remark(
+      'persistence',
+      `The volume was ${draft.get('persistence.size')}: a rewrite needs room for twice \`memory\`.`,
+    );
+    draft.change('persistence.size', sizeText(2 * memory));
+  }
+}
+
+function password(draft: Draft, defaultKey: string): void {
+  if (draft.get('$auth') === 'none' || draft.get('$noPassword')) {
+    draft.moveBelow('auth', undefined, 'there is no password');
+    draft.drop('$plainPassword', 'there is no password');
+    draft.move(draft.get('$auth') === 'none' ? '$auth' : '$noPassword', 'auth', 'none');
+    return;
+  }
+  if (draft.get('auth.secret.name') !== undefined) {
+    draft.drop('$plainPassword', 'the chart takes the Secret in its place');
+    draft.assume('auth.secret.key', defaultKey);
+  } else {
+    draft.drop('auth.secret.key', 'it is the key `password` of the Secret that you make');
+  }
+  if (draft.get('$sentinelAuth') !== 'none') return;
+  draft.moveBelow('auth.sentinels', undefined, 'the Sentinels want no password');
+  // It stands beside a way to a password.
+  if (draft.get('auth.secret.name') === undefined) draft.assume('auth.secret', {});
+  draft.move('$sentinelAuth', 'auth.sentinels');
+}
+
+const OFFICIAL = /^(docker\.io\/)?((library\/)?redis|valkey\/valkey)$/;
+/** Made for their own scripts. */
+const OF_CHARTS = /bitnami|opstree/;
+
+/** The version stays where it is one of those that this is made for; the image is the official one, or the user's own. */
+function engine(draft: Draft): void {
+  const { repository, tag } = imageOf(draft);
+  const kind: EngineKind = draft.get('$engine') === 'valkey' || /valkey/.test(repository) ? 'valkey' : 'redis';
+  const [number] = /^\d+\.\d+(\.\d+)?(?=-|$)/.exec(tag.replace(/^v/, '')) ?? [];
+  const isOwn = repository !== '' && !OFFICIAL.test(repository) && !OF_CHARTS.test(repository);
+  const isFit = number !== undefined && isAtLeast(number, OLDEST_VERSION[kind]);
+  const tagged = draft.get('$image.whole') === undefined ? '$image.tag' : '$image.whole';
+  if (isFit) {
+    const version = OF_CHARTS.test(repository) || repository === '' ? number : tag;
+    if (!isOwn && isPatchOf(Engine[kind]().version, version)) draft.drop(tagged);
+    else draft.move(tagged, `engine.${kind}`, version);
+    if (isOwn) draft.assume('engine.image', repository);
+  } else {
+    if (kind === 'valkey') draft.assume('engine', 'valkey');
+    if (isOwn) draft.assume('images.redis', `${repository}:${tag || 'latest'}`);
+    else if (tag !== '') {
+      const why = number ? `${number} is older than all that this is made for` : `'${tag}' names no version`;
+      for (const key of draft.keysOf(tagged)) {
+        draft.refuse(key, `${why}; the newest that is known here takes its place, another is 'engine'`);
+      }
+    }
+  }
+  if (OF_CHARTS.test(repository)) {
+    draft.drop('$image.registry', "the official image is used here; from a mirror it comes with 'registry'");
+    draft.drop('$image.repository', "the official image is used here; from a mirror it comes with 'registry'");
+  }
+  draft.drop('$image.digest', "it is that of another image; here it is 'engine: { digest: … }'");
+  draft.moveBelow('$image', undefined);
+}
+
+/** A newer patch of the same version reads all data, and has fewer faults. */
+function isPatchOf(ours: string, theirs: string): boolean {
+  const minor = (version: string) => version.split('.', 2).join('.');
+  return /^[\d.]+$/.test(theirs) && minor(ours) === minor(theirs) && isAtLeast(ours, theirs);
+}
+
+function imageOf(draft: Draft): { repository: string; tag: string } {
+  const whole = draft.get<string>('$image.whole');
+  if (whole !== undefined) {
+    const [, repository = '', tag = ''] = /^([^@]+?)(?::([\w][\w.-]*))?(?:@.*)?$/.exec(whole) ?? [];
+    return { repository, tag };
+  }
+  const [registry, name = ''] = [draft.get<string>('$image.registry'), draft.get<string>('$image.repository')];
+  return { repository: registry && name ? `${registry}/${name}` : name, tag: draft.get<string>('$image.tag') ?? '' };
+}
+
+function tls(draft: Draft): void {
+  if (!draft.get('$tls') && draft.get('tls.secret.name') === undefined) {
+    draft.moveBelow('tls', undefined, 'TLS is off');
+    return;
+  }
+  draft.drop('$tls');
+  if (draft.get('tls.secret.name') === undefined) draft.assume('tls.secret', {});
+  if (draft.get('$tlsClients') === 'required') draft.move('$tlsClients', 'tls.clients');
+}
+
+/** `true` where nothing more is said of it. */
+function services(draft: Draft): void {
+  for (const [fact, place] of [
+    ['$wantsMaster', 'access.master'],
+    ['$wantsRead', 'access.read'],
+    ['$rules', 'metrics.rules'],
+  ] as const) {
+    if (!draft.get(fact)) continue;
+    if (draft.keysBelow(place).length === 0) draft.move(fact, place, true);
+  }
+}
+
+/** One that the old chart made goes with it. */
+function account(draft: Draft): void {
+  if (draft.get('$ownAccount')) draft.move('$account', 'pod.serviceAccountName');
+  else draft.drop('$account', 'the old chart makes it, and it goes with that; here one is made, without rights');
+}

@@ -1,0 +1,233 @@
+import { parseAllDocuments } from 'yaml';
+import { isMapping } from '../../constructs/schema/value-kind.js';
+import { BITNAMI_REDIS, BITNAMI_VALKEY } from './bitnami.js';
+import type { OriginId } from './ids.js';
+import { OT_OPERATOR, SPOTAHOME_OPERATOR } from './operators.js';
+import type { Origin } from './origin.js';
+import { ARGO_CD, REDIS_HA } from './redis-ha.js';
+
+type Values = Readonly<Record<string, unknown>>;
+
+export const ORIGINS: readonly Origin[] = [
+  BITNAMI_REDIS,
+  BITNAMI_VALKEY,
+  REDIS_HA,
+  ARGO_CD,
+  SPOTAHOME_OPERATOR,
+  OT_OPERATOR,
+];
+
+/** What a file holds of Redis. */
+export interface Source {
+  readonly origin: Origin;
+  readonly values: Values;
+  /** Where they stand in the file: `redis-ha`; '' for the top. */
+  readonly below: string;
+  /** Name of the release or the object, where the file has it. */
+  readonly release?: string;
+  /** Of the object with the Sentinels. */
+  readonly sentinels?: string;
+  readonly namespace?: string;
+  /** What else the file holds, by name, and why nothing became of it. */
+  readonly others: ReadonlyMap<string, string>;
+}
+
+/** @throws Error where it cannot be told what the file is, with what to do */
+export function sourceOf(text: string, from?: string): Source {
+  const documents = parseAllDocuments(text, { merge: true, prettyErrors: false });
+  const [error] = [...documents].flatMap(({ errors }) => errors);
+  if (error) throw new Error(`this is not YAML: ${error.message}`);
+  const objects = [...documents].map((one) => one.toJS({ maxAliasCount: 100 }) as unknown).filter(isMapping);
+  const items = objects.flatMap((one) => (Array.isArray(one.items) && one.kind ? one.items.filter(isMapping) : [one]));
+  return ofOperator(items) ?? ofRelease(items, from) ?? ofValues(items, from);
+}
+
+const NO_CLUSTER =
+  'this is a Redis Cluster, whose data is spread over several masters; a topology is one master with its replicas';
+
+const OPERATORS = [SPOTAHOME_OPERATOR, OT_OPERATOR];
+
+function ofOperator(objects: readonly Values[]): Source | undefined {
+  if (objects.some(({ kind }) => kind === 'RedisCluster')) throw new Error(NO_CLUSTER);
+  const origin = OPERATORS.find(({ marks }) =>
+    objects.some(
+      ({ kind, apiVersion }) => marks.includes(String(kind)) && /spotahome|opstree/.test(String(apiVersion)),
+    ),
+  );
+  if (!origin) return undefined;
+  const found: Record<string, Values> = {};
+  const others = new Map<string, string>();
+  for (const object of objects) {
+    const kind = String(object.kind);
+    if (!origin.marks.includes(kind)) others.set(nameOf(object), 'it is an object of its own, and can stay as it is');
+    else if (found[kind]) throw several(kind, objects);
+    else found[kind] = withConfigMap(object, objects);
+  }
+  const { RedisSentinel: sentinels, ...servers } = found;
+  const [main = sentinels] = Object.values(servers);
+  return {
+    origin,
+    values: found,
+    below: '',
+    release: metadata(main).name,
+    sentinels: metadata(sentinels).name,
+    others,
+  };
+}
+
+/** `additionalRedisConfig` names a ConfigMap; its text takes the name's place where it is in the same file. */
+function withConfigMap(object: Values, objects: readonly Values[]): Values {
+  const { spec } = object;
+  if (!isMapping(spec) || !isMapping(spec.redisConfig)) return object;
+  const name = spec.redisConfig.additionalRedisConfig;
+  const map = objects.find((one) => one.kind === 'ConfigMap' && metadata(one).name === name);
+  const text = isMapping(map?.data) ? Object.values(map.data).join('\n') : undefined;
+  if (text === undefined) return object;
+  return { ...object, spec: { ...spec, redisConfig: { ...spec.redisConfig, additionalRedisConfig: `${text}\n` } } };
+}
+
+/** A HelmRelease of Flux, or an Application of Argo CD, has the values in it. */
+function ofRelease(objects: readonly Values[], from?: string): Source | undefined {
+  const releases = objects.filter(({ kind }) => kind === 'HelmRelease' || kind === 'Application');
+  const [release] = releases;
+  if (!release) return undefined;
+  if (releases.length > 1) throw several(String(release.kind), releases);
+  const spec = isMapping(release.spec) ? release.spec : {};
+  const values = valuesIn(spec);
+  if (!values) throw new Error(`${nameOf(release)} has no values in it; give the file that has them`);
+  const source = ofValues([values], from ?? idOfChart(spec));
+  const others = new Map(source.others);
+  others.set(nameOf(release), 'it installs the old chart: it goes when the old one does');
+  for (const other of objects)
+    if (other !== release) others.set(nameOf(other), 'it is an object of its own, and can stay as it is');
+  const { name, namespace } = metadata(release);
+  const releaseName = typeof spec.releaseName === 'string' ? spec.releaseName : name;
+  return {
+    ...source,
+    release: source.release ?? releaseName,
+    namespace: release.kind === 'HelmRelease' ? namespace : undefined,
+    others,
+  };
+}
+
+const CHARTS: Readonly<Record<string, OriginId>> = {
+  redis: 'bitnami-redis',
+  valkey: 'bitnami-valkey',
+  'redis-ha': 'redis-ha',
+};
+
+/** Other charts may bring a Redis along. */
+function idOfChart({ chart, source }: Values): OriginId | undefined {
+  const ofFlux = isMapping(chart) && isMapping(chart.spec) ? chart.spec.chart : undefined;
+  const name = String(ofFlux ?? (isMapping(source) ? source.chart : ''));
+  if (name === 'redis-cluster') throw new Error(NO_CLUSTER);
+  return Object.hasOwn(CHARTS, name) ? CHARTS[name] : undefined;
+}
+
+function valuesIn(spec: Values): Values | undefined {
+  if (isMapping(spec.values)) return spec.values;
+  const sources = [spec.source, ...(Array.isArray(spec.sources) ? spec.sources : [])].filter(isMapping);
+  for (const { helm } of sources) {
+    if (!isMapping(helm)) continue;
+    if (isMapping(helm.valuesObject)) return helm.valuesObject;
+    const parsed = typeof helm.values === 'string' ? parseAllDocuments(helm.values)[0]?.toJS() : undefined;
+    if (isMapping(parsed)) return parsed;
+  }
+  return undefined;
+}
+
+interface Candidate {
+  readonly origin: Origin;
+  readonly values: Values;
+  readonly below: string;
+  readonly score: number;
+}
+
+function ofValues(objects: readonly Values[], from?: string): Source {
+  const [top = {}] = objects;
+  if (objects.length > 1) throw new Error('the file holds several documents; give the values alone');
+  const asked = from === undefined ? ORIGINS : ORIGINS.filter(({ id }) => id === from);
+  const candidates = [...candidatesAt(top, '', asked), ...nested(top, asked)].sort((a, b) => b.score - a.score);
+  const [best, second] = candidates;
+  const isClear = best && (best.score >= 1 || from !== undefined);
+  if (!isClear || (best.score === second?.score && best.origin !== second.origin && best.below === second.below)) {
+    const known = ORIGINS.map(({ id, title }) => `${id} (${title})`).join(', ');
+    throw new Error(`it cannot be told which chart these values are for; say it with --from: ${known}`);
+  }
+  const others = new Map<string, string>();
+  if (best.below !== '') {
+    for (const key of keysBeside(top, best.below)) others.set(key, 'it is of the chart around it, not of this Redis');
+  }
+  const { fullnameOverride } = best.values;
+  return {
+    origin: best.origin,
+    values: best.values,
+    below: best.below,
+    release: typeof fullnameOverride === 'string' && fullnameOverride !== '' ? fullnameOverride : undefined,
+    others,
+  };
+}
+
+/** Below the key of a chart that brings it along, which may itself be below one: `argo-cd.redis-ha`. */
+function nested(top: Values, origins: readonly Origin[], above = ''): Candidate[] {
+  return Object.entries(top).flatMap(([key, values]) => {
+    if (!isMapping(values)) return [];
+    const below = `${above}${key}`;
+    if (!/redis|valkey/i.test(key)) return above === '' ? nested(values, origins, `${key}.`) : [];
+    const isOfArgo = key === 'redis-ha' && OF_ARGO.some((one) => one in top);
+    if (isOfArgo && origins.includes(ARGO_CD)) return [{ origin: ARGO_CD, values, below, score: 100 }];
+    const bonus = (origin: Origin) => (key.includes('redis-ha') && origin === REDIS_HA ? 3 : 0);
+    return candidatesAt(values, below, origins).map((one) => ({ ...one, score: one.score + bonus(one.origin) }));
+  });
+}
+
+/** What stands beside `redis-ha` in Argo CD's chart. */
+const OF_ARGO = ['server', 'repoServer', 'controller', 'configs', 'applicationSet'];
+
+/** What is not on the way down to `below`. */
+function keysBeside(top: Values, below: string): string[] {
+  const [first = '', second] = below.split('.');
+  const inside = second === undefined ? [] : Object.keys(top[first] as Values).filter((key) => key !== second);
+  return [...inside.map((key) => `${first}.${key}`), ...Object.keys(top).filter((key) => key !== first)];
+}
+
+/** Databases whose charts have many of the same keys. */
+const OF_OTHERS = ['auth.database', 'auth.username', 'auth.rootPassword', 'secondary', 'readReplicas'];
+
+function candidatesAt(values: Values, below: string, origins: readonly Origin[]): Candidate[] {
+  if (OF_OTHERS.some((mark) => has(values, mark.split('.')))) return [];
+  return origins.map((origin) => ({
+    origin,
+    values,
+    below,
+    score: origin.marks.filter((mark) => has(values, mark.split('.'))).length + hint(values, origin),
+  }));
+}
+
+/** Both charts of Bitnami have mostly the same keys. */
+function hint(values: Values, origin: Origin): number {
+  const repository = isMapping(values.image) ? String(values.image.repository) : '';
+  if (/valkey/.test(repository)) return origin === BITNAMI_VALKEY ? 2 : 0;
+  if (/bitnami/.test(repository)) return origin === BITNAMI_REDIS ? 2 : 0;
+  return origin === BITNAMI_REDIS ? 0.5 : 0;
+}
+
+function has(value: unknown, [key, ...rest]: readonly string[]): boolean {
+  if (key === undefined) return true;
+  return isMapping(value) && Object.hasOwn(value, key) && has(value[key], rest);
+}
+
+function metadata(object: Values | undefined): { name?: string; namespace?: string } {
+  return isMapping(object?.metadata) ? object.metadata : {};
+}
+
+function nameOf(object: Values): string {
+  return `${object.kind} ${metadata(object).name ?? ''}`.trim();
+}
+
+function several(kind: string, objects: readonly Values[]): Error {
+  const names = objects.filter((one) => one.kind === kind).map((one) => metadata(one).name);
+  return new Error(
+    `the file holds several of the kind ${kind} (${names.join(', ')}), and each is a topology: put one into a file of its own`,
+  );
+}

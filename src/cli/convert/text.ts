@@ -1,0 +1,61 @@
+import { stringify } from 'yaml';
+import { isMapping } from '../../constructs/schema/value-kind.js';
+
+const WIDTH = 110;
+
+/** As a person writes it: each key on a line of its own, and below it another line for each only where one is too short. */
+export function topologyLines(
+  topology: Readonly<Record<string, unknown>>,
+  comments: ReadonlyMap<string, string>,
+  indent = '',
+): string[] {
+  return Object.entries(topology).flatMap(([key, value]) => {
+    const comment = comments.get(key);
+    const line = `${indent}${inline(key)}: ${inline(value)}`;
+    const lines =
+      line.length <= WIDTH
+        ? [line]
+        : isMapping(value)
+          ? [`${indent}${inline(key)}:`, ...topologyLines(value, new Map(), `${indent}  `)]
+          : [`${indent}${inline(key)}:`, ...block(value, `${indent}  `)];
+    return [...(comment === undefined ? [] : commented(comment)), ...lines];
+  });
+}
+
+function inline(value: unknown): string {
+  if (Array.isArray(value)) return `[${value.map(inline).join(', ')}]`;
+  if (isMapping(value)) {
+    const entries = Object.entries(value).map(([key, one]) => `${inline(key)}: ${inline(one)}`);
+    return entries.length === 0 ? '{}' : `{ ${entries.join(', ')} }`;
+  }
+  // In a list or mapping on one line a comma or bracket would end a text.
+  return typeof value === 'string' && /^[\w./@-][\w./@ -]*$/.test(value)
+    ? stringify(value, { lineWidth: 0 }).trimEnd()
+    : JSON.stringify(value);
+}
+
+function block(value: unknown, indent: string): string[] {
+  return stringify(value, { lineWidth: 0 })
+    .trimEnd()
+    .split('\n')
+    .map((line) => `${indent}${line}`);
+}
+
+/** Comment lines of at most the default width. @param hanging before each line but the first */
+export function commented(text: string, hanging = ''): string[] {
+  return wrapped(text, WIDTH - 2, hanging).map((line) => `# ${line}`.trimEnd());
+}
+
+export function wrapped(text: string, width: number, hanging: string): string[] {
+  const lines: string[] = [];
+  let line = '';
+  for (const word of text.split(' ')) {
+    if (line !== '' && line.length + 1 + word.length > width) {
+      lines.push(line);
+      line = `${hanging}${word}`;
+    } else {
+      line = line === '' ? word : `${line} ${word}`;
+    }
+  }
+  return [...lines, line];
+}

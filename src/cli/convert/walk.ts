@@ -1,0 +1,121 @@
+import { nearest } from '../../constructs/schema/nearest.js';
+import { isMapping } from '../../constructs/schema/value-kind.js';
+import { FOREIGN_KEYS } from '../../topology-file/foreign-keys.js';
+import type { Draft } from './draft.js';
+import type { Origin } from './origin.js';
+
+/** Where no key of that name is known anywhere. */
+const UNKNOWN =
+  'this key is not known here: look up what it does, and what there is with `cdk8s-redis-sentinel explain`';
+
+const NO_CHOICE = "it is the chart's default, so the default here takes its place";
+
+/**
+ * Goes through a foreign file to its last key. Each is taken by its row, answered by its name, or says nothing.
+ * @returns every key that has a value
+ */
+export function walk(values: Readonly<Record<string, unknown>>, origin: Origin, draft: Draft): string[] {
+  const leaves: string[] = [];
+  const structure = partsOf(Object.keys(origin.table));
+  const isDefault = (value: unknown, key: string) =>
+    Object.hasOwn(origin.defaults, key) && String(origin.defaults[key]) === String(value);
+  const visit = (value: unknown, path: readonly string[], off?: string): void => {
+    const key = path.join('.');
+    const row = Object.hasOwn(origin.table, key) ? origin.table[key] : undefined;
+    if (isEmpty(value)) return;
+    if (off === undefined && isDefault(value, key)) {
+      draft.refuse(key, NO_CHOICE);
+      leaves.push(key);
+      return;
+    }
+    if (off === undefined && row !== undefined) {
+      leaves.push(...leavesOf(value, key));
+      let chosen = value;
+      if (isMapping(value)) {
+        const [defaults, others] = split(Object.entries(value), ([name, one]) => isDefault(one, `${key}.${name}`));
+        for (const [name] of defaults) draft.refuse(`${key}.${name}`, NO_CHOICE);
+        if (others.length === 0) return;
+        chosen = Object.fromEntries(others);
+      }
+      const reason = row(draft, chosen, key);
+      if (reason === undefined) draft.agree(key);
+      else draft.refuse(key, reason);
+      return;
+    }
+    if (off === undefined && !structure.has(key) && path.length > 0) {
+      draft.refuse(key, answerTo(path, origin));
+      leaves.push(...leavesOf(value, key));
+      return;
+    }
+    if (!isMapping(value)) {
+      draft.refuse(key, off ?? answerTo(path, origin));
+      leaves.push(key);
+      return;
+    }
+    const switched = off ?? whyOff(value, key, origin);
+    for (const [name, one] of inOrder(value, path.length === 0 ? origin.order : [])) {
+      // The switch itself is read in any case.
+      visit(one, [...path, name], name === 'enabled' ? off : switched);
+    }
+  };
+  visit(values, []);
+  return leaves;
+}
+
+function split<T>(items: readonly T[], isFirst: (item: T) => boolean): [T[], T[]] {
+  return [items.filter(isFirst), items.filter((item) => !isFirst(item))];
+}
+
+/** What `order` names comes first, in that order; `global` counts least in every chart. */
+function inOrder(value: Readonly<Record<string, unknown>>, order: readonly string[]): [string, unknown][] {
+  const rank = (name: string) =>
+    name === 'global' ? order.length + 1 : order.includes(name) ? order.indexOf(name) : order.length;
+  return Object.entries(value).sort(([one], [other]) => rank(one) - rank(other));
+}
+
+/** What is switched off says nothing, whatever else stands there. */
+function whyOff(value: Readonly<Record<string, unknown>>, key: string, { offByDefault }: Origin): string | undefined {
+  // The whole chart, below a key of another's: whoever converts it wants it.
+  if (key === '') return undefined;
+  const { enabled } = value;
+  const isOff = enabled === false || enabled === 'false';
+  if (!isOff && !(enabled === undefined && offByDefault.includes(key))) return undefined;
+  return `\`${key}.enabled\` is ${isOff ? 'false' : 'not true'}, so it has no effect there`;
+}
+
+/** Keys that only hold others which have rows. */
+function partsOf(paths: readonly string[]): Set<string> {
+  const parts = new Set<string>();
+  for (const path of paths) {
+    for (let at = path.indexOf('.'); at >= 0; at = path.indexOf('.', at + 1)) parts.add(path.slice(0, at));
+  }
+  return parts;
+}
+
+function answerTo(path: readonly string[], { table }: Origin): string {
+  const known = FOREIGN_KEYS.answer(path) ?? FOREIGN_KEYS.answerAnywhere(path);
+  if (known !== undefined) return known;
+  const above = path.slice(0, -1);
+  const beside = Object.keys(table).flatMap((key) => {
+    const parts = key.split('.');
+    return above.every((part, depth) => parts[depth] === part) ? [parts[above.length] ?? ''] : [];
+  });
+  const meant = nearest(
+    path.at(-1) ?? '',
+    [...new Set(beside)].filter((key) => key !== ''),
+  );
+  return meant === undefined
+    ? UNKNOWN
+    : `if '${meant}' is meant, it had no effect there under this name: correct it, and convert again`;
+}
+
+/** Says nothing: charts list all that could be said. */
+export function isEmpty(value: unknown): boolean {
+  if (value === null || value === undefined || value === '') return true;
+  return typeof value === 'object' && Object.values(value).every(isEmpty);
+}
+
+export function leavesOf(value: unknown, key: string): string[] {
+  if (!isMapping(value)) return isEmpty(value) ? [] : [key];
+  return Object.entries(value).flatMap(([name, one]) => leavesOf(one, key === '' ? name : `${key}.${name}`));
+}

@@ -1,0 +1,50 @@
+import type { Command } from '../shared/command.js';
+import { EXIT } from '../shared/exit-codes.js';
+import { IN_CLUSTER } from '../shared/in-cluster.js';
+import { print, printJson } from '../shared/print.js';
+
+const FORMATS = ['text', 'markdown'] as const;
+
+export const diff: Command = {
+  name: 'diff',
+  summary: 'Shows what a change will do, before it is applied',
+  usage: '[[OLD] NEW] [--cluster [-n NAMESPACE] [--context CONTEXT]] [--format text|markdown]',
+  notes: [
+    'Which pods are replaced, in which order and what clients notice; what Kubernetes refuses, and what to do instead; what becomes of volumes, guarantees, clients and cost.',
+    'OLD and NEW are topology files, names of topologies in charts/, or manifests: a file, a folder, or - for standard input. Without OLD, NEW is compared with what synth wrote to dist/ before, or with what runs (--cluster). Without both: all of charts/.',
+    'Exit status: 0 no change, 1 changed, 2 unknown, 3 dangerous or refused by Kubernetes.',
+  ],
+  operands: { kind: 'file', min: 0, max: 2 },
+  options: [
+    {
+      name: '--cluster',
+      meaning: 'compare with what runs, through your own kubectl (KUBECTL names another); it changes nothing',
+    },
+    ...IN_CLUSTER,
+    {
+      name: '--format',
+      value: 'FORMAT',
+      choices: FORMATS,
+      meaning: 'text, or markdown for a comment under a pull request; text unless given',
+    },
+  ],
+  examples: [
+    { command: 'diff charts/production.yaml', meaning: 'what the edited file changes, before synth' },
+    { command: 'diff production --cluster -n caches', meaning: 'what applying it now would do' },
+    {
+      command: 'diff - charts/production.yaml --format markdown < before.yaml',
+      meaning: 'before.yaml is the file of the main branch, by git show',
+    },
+  ],
+  failure: EXIT.unknown,
+  async run(call) {
+    const { comparisons, exitStatusOf } = await import('./run.js');
+    const { comparisonMarkdown, comparisonText } = await import('./text.js');
+    const { interruptible } = await import('../shared/interrupt.js');
+    const found = await interruptible((signal) => comparisons(call, signal));
+    const text = call.value('--format') === 'markdown' ? comparisonMarkdown : comparisonText;
+    if (call.json) printJson({ topologies: found });
+    else print(found.map(text).join('\n\n'));
+    return exitStatusOf(found);
+  },
+};

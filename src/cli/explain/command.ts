@@ -1,0 +1,28 @@
+import type { Command } from '../shared/command.js';
+import { EXIT } from '../shared/exit-codes.js';
+import { print, printJson } from '../shared/print.js';
+
+export const explain: Command = {
+  name: 'explain',
+  summary: 'Explains a key of a topology file: type, default, meaning, example',
+  usage: '[KEY]',
+  notes: ['KEY is a key of the file, or several with dots between them. Without KEY: the keys at the top.'],
+  operands: { kind: 'key', min: 0, max: 1 },
+  options: [],
+  examples: [
+    { command: 'explain', meaning: 'all keys at the top' },
+    { command: 'explain persistence.appendOnly', meaning: 'one of them, and what is below it' },
+  ],
+  async run({ operands: [key], json }) {
+    const { explain, explanationText, groups, groupsText } = await import('./run.js');
+    if (key === undefined) {
+      if (json) printJson({ groups: groups() });
+      else print(groupsText());
+    } else {
+      const explanation = explain(key);
+      if (json) printJson(explanation);
+      else print(explanationText(explanation));
+    }
+    return EXIT.ok;
+  },
+};

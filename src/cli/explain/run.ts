@@ -1,0 +1,174 @@
+import { entriesOf } from '../../constructs/schema/mappings.js';
+import { nearest } from '../../constructs/schema/nearest.js';
+import { pathsOf, placeOf } from '../../constructs/schema/places.js';
+import type { Entry, JsonSchema } from '../../constructs/schema/value-kind.js';
+import { GROUPS, topologyKeys } from '../../constructs/topology/keys.js';
+import { FOREIGN_KEYS } from '../../topology-file/foreign-keys.js';
+import { UsageError } from '../shared/command.js';
+
+/** All that is known of a key of a topology file, from the one place where the key stands. */
+export interface Explanation {
+  readonly key: string;
+  readonly meaning: string;
+  readonly type: string;
+  /** In prose. */
+  readonly default: string;
+  readonly required: boolean;
+  /** A line of a topology file. */
+  readonly example: string;
+  /** Keys below it. */
+  readonly keys: readonly { readonly key: string; readonly meaning: string }[];
+}
+
+type Entries = Readonly<Record<string, Entry<unknown>>>;
+
+/**
+ * @param key with dots: `persistence.appendOnly`
+ * @throws UsageError where there is no such key, with the one that is meant
+ */
+export function explain(key: string): Explanation {
+  const path = key.split('.');
+  let entries: Entries = topologyKeys.entries;
+  let found: Entry<unknown> | undefined;
+  let above: Entry<unknown> | undefined;
+  const steps: Step[] = [];
+  for (const [depth, name] of path.entries()) {
+    found = Object.hasOwn(entries, name) ? entries[name] : undefined;
+    if (!found) throw unknown(path.slice(0, depth), name, Object.keys(entries), path);
+    steps.push({ name, beside: companion(name, above), inList: above !== undefined && 'isList' in above.kind });
+    above = found;
+    entries = entriesOf(found.kind);
+  }
+  const { kind, meaning, default: byDefault, required = false } = found as Entry<unknown>;
+  return {
+    key,
+    meaning,
+    type: typeText(kind.schema()),
+    default: required ? 'must be given' : (byDefault ?? 'none'),
+    required,
+    example: exampleLine(steps, kind.example),
+    keys: Object.entries(entries).map(([name, below]) => ({ key: `${key}.${name}`, meaning: below.meaning })),
+  };
+}
+
+/** The keys at the top, by what they are about. */
+export function groups() {
+  return GROUPS.map(({ title, keys }) => ({
+    title,
+    keys: Object.entries(keys as Entries).map(([key, { meaning }]) => ({ key, meaning })),
+  }));
+}
+
+/** Of all keys, with those below them. */
+export function allKeys(): string[] {
+  return pathsOf(topologyKeys.entries).map((path) => path.join('.'));
+}
+
+export function explanationText({ key, meaning, type, default: byDefault, example, keys }: Explanation): string {
+  const width = Math.max(0, ...keys.map(({ key: each }) => each.length));
+  return [
+    `${key}: ${meaning}`,
+    '',
+    `  type     ${type}`,
+    `  default  ${byDefault}`,
+    `  example  ${example}`,
+    ...(keys.length > 0 ? ['', 'Below it:'] : []),
+    ...keys.map((below) => `  ${below.key.padEnd(width)}  ${below.meaning}`),
+  ].join('\n');
+}
+
+export function groupsText(): string {
+  const all = groups();
+  const width = Math.max(...all.flatMap(({ keys }) => keys.map(({ key }) => key.length)));
+  return all
+    .map(({ title, keys }) =>
+      [title, ...keys.map(({ key, meaning }) => `  ${key.padEnd(width)}  ${meaning}`)].join('\n'),
+    )
+    .join('\n\n');
+}
+
+function unknown(
+  above: readonly string[],
+  name: string,
+  known: readonly string[],
+  path: readonly string[],
+): UsageError {
+  const there = [...above, name].join('.');
+  const foreign = FOREIGN_KEYS.answer([...above, name]);
+  if (foreign !== undefined) return new UsageError(`'${there}' is unknown here: ${foreign}`);
+  const near = nearest(name, known);
+  // Below a plain value there is nothing to be meant.
+  const elsewhere = above.length > 0 && known.length === 0 ? undefined : placeOf(topologyKeys.entries, path)?.join('.');
+  const meant = near === undefined ? elsewhere : [...above, near].join('.');
+  if (meant) return new UsageError(`'${there}' is unknown; did you mean '${meant}'?`);
+  return new UsageError(
+    known.length > 0
+      ? `'${there}' is unknown; known are ${known.join(', ')}`
+      : `'${above.join('.')}' has no keys below it, got '${name}'`,
+  );
+}
+
+interface Step {
+  readonly name: string;
+  /** What must stand beside it. */
+  readonly beside?: string;
+  /** It is a key of a list's items. */
+  readonly inList: boolean;
+}
+
+/** What is required stands beside a key; of several ways the first, beside one that is none of them. */
+function companion(key: string, above: Entry<unknown> | undefined): string | undefined {
+  if (!above) return undefined;
+  const entries = entriesOf(above.kind);
+  const names = 'ways' in above.kind ? (above.kind.ways as readonly string[]) : [];
+  const beside = names.includes(key) ? [] : names.slice(0, 1);
+  const needed = Object.keys(entries).filter((name) => name !== key && entries[name]?.required);
+  const texts = [...beside, ...needed].map((name) => `${name}: ${valueText(name, entries[name]?.kind.example ?? '')}`);
+  return texts.length > 0 ? texts.join(', ') : undefined;
+}
+
+/** As it stands in a file, on one line: `persistence: { appendOnly: { fsync: always } }`. */
+function exampleLine(steps: readonly Step[], example: string): string {
+  const last = steps.at(-1)?.name ?? '';
+  return steps.reduceRight(
+    (inner, { name, beside, inList }, depth) => {
+      const line = `${beside ? `${beside}, ` : ''}${name}: ${inner}`;
+      if (depth === 0) return line;
+      return inList ? `[{ ${line} }]` : `{ ${line} }`;
+    },
+    valueText(last, example),
+  );
+}
+
+function valueText(name: string, example: string): string {
+  const given = example.startsWith(`${name}: `) ? example.slice(name.length + 2) : example;
+  // A text that would end where it does not.
+  return /^[^[{"'].*(, |: |[{}[\]#])/.test(given) ? JSON.stringify(given) : given;
+}
+
+const FURTHER = 'further keys';
+
+function typeText(schema: JsonSchema): string {
+  const { type, pattern, enum: choices, anyOf, oneOf, items, properties, additionalProperties } = schema;
+  if (Array.isArray(choices)) return choices.length > 1 ? `one of ${choices.join(', ')}` : String(choices[0]);
+  if (Array.isArray(anyOf)) return anyOf.map((each: JsonSchema) => typeText(each)).join(', or ');
+  if (Array.isArray(oneOf)) {
+    const names = oneOf.map((each: { required: string[] }) => each.required[0]);
+    return names.length > 1 ? `one of the keys ${names.join(', ')}` : `the key ${names[0]}`;
+  }
+  if (type === 'array') {
+    const each = typeText(items as JsonSchema);
+    return each === FURTHER ? `a list, each with ${FURTHER}` : `a list, each ${each}`;
+  }
+  if (type === 'object') {
+    if (properties) return FURTHER;
+    return additionalProperties ? 'names with texts' : 'an object as Kubernetes has it';
+  }
+  if (type === 'integer') return 'a whole number';
+  if (type === 'boolean') return 'true or false';
+  if (typeof pattern !== 'string') return 'text';
+  if (pattern.includes('ms')) return 'a time: a whole number of ms, s, m or h';
+  return pattern.includes('Ki') || pattern.includes(']i)')
+    ? 'a size: Ki, Mi, Gi, Ti'
+    : 'an amount of CPU: 100m, 0.5, 2';
+}

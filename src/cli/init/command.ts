@@ -1,0 +1,25 @@
+import type { Command } from '../shared/command.js';
+import { EXIT } from '../shared/exit-codes.js';
+import { print, printJson } from '../shared/print.js';
+import { asInvoked } from '../shared/suggested.js';
+
+export const init: Command = {
+  name: 'init',
+  summary: 'Creates a topology file with comments',
+  usage: '[NAME|FILE] [--force]',
+  notes: [
+    'NAME becomes NAME.yaml, in charts/ if there is such a folder; the default name is topology. FILE is a path, or - for standard output. Optional settings are included as comments.',
+  ],
+  operands: { kind: 'file', min: 0, max: 1 },
+  options: [{ name: '--force', meaning: 'write over a file that is there' }],
+  examples: [{ command: 'init shop', meaning: "a topology called 'shop', in shop.yaml or charts/shop.yaml" }],
+  async run({ operands: [file], json, has }) {
+    const { initialise } = await import('./run.js');
+    const { PROJECT } = await import('../shared/project.js');
+    const { path, text } = initialise({ file, force: has('--force'), home: PROJECT.home });
+    if (json) printJson({ file: path, text });
+    else if (path === undefined) print(text.trimEnd());
+    else print(`${path} new\nNext: ${asInvoked(`cdk8s-redis-sentinel synth ${path}`)}`);
+    return EXIT.ok;
+  },
+};

@@ -1,0 +1,223 @@
+import { randomBytes } from 'node:crypto';
+import { existsSync, mkdtempSync, readFileSync, rmSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { TLS_FILES } from '../../constructs/kube/tls-volume.js';
+import { type AddressBlock, claimAddresses, nameOf } from './addresses.js';
+import { type Binaries, type EngineName, gatherBinaries } from './binaries.js';
+import { Authority } from './certificates.js';
+import { type KubernetesObject, type PodPlan, RehearsedManifest } from './manifest.js';
+import { Modules } from './modules.js';
+import type { RehearsalOptions } from './options.js';
+import { Pod } from './pod.js';
+import { REHEARSAL_USER, type SecretValue } from './pod-files.js';
+import { FOLDER_PREFIX, own, sweep } from './sweep.js';
+import type { Sites } from './view.js';
+
+/** Servers have the hosts 1, 2, 3, … of the block of addresses; separate Sentinels and the Job are well apart. */
+const FIRST_SENTINEL_HOST = 101;
+const VERIFICATION_HOST = 201;
+
+/** Claims a folder and addresses for a manifest; nothing is left of them where it fails. */
+export async function assemble(objects: readonly KubernetesObject[], options: RehearsalOptions): Promise<Assembly> {
+  sweep();
+  const manifest = new RehearsedManifest(objects);
+  const folder = mkdtempSync(join(tmpdir(), FOLDER_PREFIX));
+  let block: AddressBlock | undefined;
+  try {
+    own(folder);
+    block = await claimAddresses([...hostsOf(manifest).values()], Object.values(portsOf(manifest)));
+    return new Assembly(folder, block, manifest, options);
+  } catch (error) {
+    block?.release();
+    rmSync(folder, { recursive: true, force: true });
+    throw error;
+  }
+}
+
+/** A manifest made ready to run on this machine. */
+export class Assembly {
+  readonly engine: EngineName;
+  readonly binaries: Binaries;
+  readonly notes: string[];
+  /** By name; servers first, then separate Sentinels. */
+  readonly pods = new Map<string, Pod>();
+  readonly sites: Sites;
+  readonly secret: SecretValue = { standIn: randomBytes(18).toString('base64url'), changed: new Map() };
+  /** The pod of the verification Job. */
+  verification?: Pod;
+  /** Of the rehearsal's own certificate; undefined where there is none, or it is the manifest's. */
+  authority?: Authority;
+  private applied: RehearsedManifest;
+  private readonly hosts: ReadonlyMap<string, number>;
+  private readonly modules: Modules;
+  private readonly overrides: Record<string, string>;
+
+  constructor(
+    readonly folder: string,
+    readonly block: AddressBlock,
+    readonly manifest: RehearsedManifest,
+    private readonly options: RehearsalOptions,
+  ) {
+    const wanted = manifest.declared('ENGINE', 'redis') as EngineName;
+    const { engine = wanted, shell = 'system', searchPath = process.env.PATH ?? '' } = options;
+    this.engine = engine;
+    this.overrides = engine === wanted ? {} : { ENGINE: engine };
+    this.binaries = gatherBinaries(join(folder, 'bin'), engine, shell, searchPath);
+    this.hosts = hostsOf(manifest);
+    this.modules = new Modules(options.modulePath);
+    this.applied = manifest;
+    this.provideCertificate();
+    for (const name of this.hosts.keys()) this.remake(name);
+    this.verification = manifest.verification && this.podOf(manifest.verification);
+    this.sites = this.sitesOfPods();
+    this.notes = [
+      ...notesOn(manifest, wanted, engine, this.binaries.version),
+      ...this.modules.notesOn(manifest.serverConfiguration),
+    ];
+  }
+
+  /**
+   * Has an authority issue another certificate.
+   * @throws Error - where the certificate is the manifest's
+   */
+  renewCertificate(by = this.authority, trusted: readonly Authority[] | undefined = by && [by], days?: number): void {
+    if (!by || !trusted) throw new Error('there is no certificate of the rehearsal’s own to be renewed');
+    const addresses = [...this.hosts.keys()].map(this.addressOf);
+    const names = addresses.flatMap((address) => [`IP:${address}`, `DNS:${nameOf(address)}`]);
+    const ca = trusted.map(({ certificate }) => certificate).join('');
+    this.secret.certificate = { ...by.issue({ names, days }), ca };
+  }
+
+  /** Other objects of the same pods are applied: each pod is theirs once it is recreated. */
+  apply(objects: readonly KubernetesObject[]): void {
+    this.applied = new RehearsedManifest(objects);
+    this.provideCertificate();
+    this.verification = this.applied.verification && this.podOf(this.applied.verification);
+  }
+
+  /** Recreates that pod, which is down, from what is applied. */
+  remake(name: string): void {
+    const plan = [...this.applied.servers, ...this.applied.separateSentinels].find((one) => one.name === name);
+    if (plan) this.pods.set(name, this.podOf(plan));
+  }
+
+  private readonly addressOf = (pod: string): string => this.block.address(this.hosts.get(pod) ?? VERIFICATION_HOST);
+
+  private provideCertificate(): void {
+    if (this.authority || this.applied.missingCertificate === undefined) return;
+    this.authority = new Authority();
+    this.renewCertificate();
+  }
+
+  private podOf(plan: PodPlan): Pod {
+    const { addressOf, overrides, secret, modules } = this;
+    const { named, backoffMs = [0, 1000] } = this.options;
+    const hostOf = (pod: string) => (named ? nameOf(addressOf(pod)) : addressOf(pod));
+    return new Pod(
+      { plan, manifest: this.applied, address: addressOf(plan.name), addressOf, hostOf, overrides },
+      join(this.folder, plan.name),
+      { ...this.binaries, secret, modules, backoffMs },
+    );
+  }
+
+  /** Passwords and certificates are looked up at each use, since pods are recreated with others. */
+  private sitesOfPods(): Sites {
+    const { manifest, pods, hosts, secret, addressOf } = this;
+    const userOf = (pod = '') =>
+      hasUsers(pods.get(pod)?.context.manifest ?? this.applied) ? REHEARSAL_USER : undefined;
+    const passwordIn = (part: 'server' | 'sentinel', first = '') =>
+      userOf(first) ? secret.standIn : passwordOf([pods.get(first), ...pods.values()], part);
+    return {
+      masterName: manifest.declared('MASTER_NAME', 'mymaster'),
+      ...portsOf(manifest),
+      servers: manifest.servers.map(({ name }) => name),
+      sentinels: manifest.sentinels.map(({ name }) => name),
+      addressOf,
+      get password() {
+        return passwordIn('server');
+      },
+      get sentinelPassword() {
+        return passwordIn('sentinel');
+      },
+      get user() {
+        return userOf();
+      },
+      get tls() {
+        return tlsOf(pods.values());
+      },
+      userOf,
+      passwordOf: (pod, part) => passwordIn(part, pod),
+      tlsOf: (pod) => (speaksTls(pods.get(pod)) ? tlsOf(pods.values()) : undefined),
+      podAt: (host) => [...hosts.keys()].find((pod) => [addressOf(pod), nameOf(addressOf(pod))].includes(host)),
+      ready: async (pod) => (await pods.get(pod)?.probe('readiness')) ?? false,
+    };
+  }
+}
+
+function hasUsers(manifest: RehearsedManifest): boolean {
+  return manifest.declared('USERS_DIR', '') !== '';
+}
+
+function hostsOf({ servers, separateSentinels }: RehearsedManifest): Map<string, number> {
+  return new Map([
+    ...servers.map(({ name }, ordinal): [string, number] => [name, 1 + ordinal]),
+    ...separateSentinels.map(({ name }, ordinal): [string, number] => [name, FIRST_SENTINEL_HOST + ordinal]),
+  ]);
+}
+
+function portsOf(manifest: RehearsedManifest) {
+  const port = (name: string, byDefault: string) => Number(manifest.declared(name, byDefault));
+  return {
+    redisPort: port('REDIS_PORT', '6379'),
+    sentinelPort: port('SENTINEL_PORT', '26379'),
+    agentPort: port('AGENT_PORT', '8379'),
+  };
+}
+
+/** As it stands in the file of the first pod that has been started, so that a changed Secret is followed. */
+function passwordOf(pods: Iterable<Pod | undefined>, part: 'server' | 'sentinel'): string | undefined {
+  const containers = [...pods].flatMap((pod) => pod?.containers ?? []);
+  const files = containers.map(({ plan: { env } }) =>
+    part === 'sentinel' ? (env.SENTINEL_PASSWORD_FILE ?? env.PASSWORD_FILE) : env.PASSWORD_FILE,
+  );
+  const file = files.find((path) => path !== undefined && existsSync(path));
+  return file && readFileSync(file, 'utf8').replace(/\n+$/, '');
+}
+
+/** Whether the agent of that pod connects with TLS: not while it is first turned on, or last turned off. */
+function speaksTls(pod: Pod | undefined): boolean {
+  return (pod?.containers ?? []).some(
+    ({ plan: { env } }) => env.TLS_DIR !== undefined && env.TLS_TRANSITION !== 'accept',
+  );
+}
+
+/** By the files of the first pod that has been started. */
+function tlsOf(pods: Iterable<Pod>): Sites['tls'] {
+  for (const { containers } of pods) {
+    const dir = containers.find(({ plan: { env } }) => env.TLS_DIR !== undefined)?.plan.env.TLS_DIR;
+    if (dir === undefined || !existsSync(join(dir, TLS_FILES.ca))) continue;
+    const [ca, cert, key] = [TLS_FILES.ca, TLS_FILES.certificate, TLS_FILES.key].map((file) =>
+      readFileSync(join(dir, file), 'utf8'),
+    );
+    return { ca, cert, key };
+  }
+  return undefined;
+}
+
+function notesOn(manifest: RehearsedManifest, wanted: EngineName, engine: EngineName, version: string): string[] {
+  const missing = [
+    ...manifest.missingSecrets.map(
+      (secret) => `Secret '${secret}' is not in the manifest: a random password stands in for it`,
+    ),
+    ...(manifest.missingCertificate === undefined
+      ? []
+      : [
+          `Secret '${manifest.missingCertificate}' is not in the manifest: a certificate made for this run stands in for it`,
+        ]),
+    ...(manifest.hasExporters ? ['the exporters are left out'] : []),
+  ];
+  if (engine === wanted) return missing;
+  const instead = `THE ENGINE IS ${wanted.toUpperCase()}, BUT THIS RUNS ON ${engine.toUpperCase()} ${version}`;
+  return [`${instead}: it proves nothing about ${wanted}`, ...missing];
+}

@@ -1,0 +1,33 @@
+import type { Command } from '../shared/command.js';
+import { printJson } from '../shared/print.js';
+
+const DEVELOPMENT = 'charts/development.yaml';
+
+export const rehearse: Command = {
+  name: 'rehearse',
+  summary: 'Runs a topology on this machine, without Kubernetes, and verifies it',
+  usage: '[FILE]',
+  notes: [
+    `FILE is ${DEVELOPMENT} by default, and may be the name of a topology in charts/. Starts the containers of its manifest as processes, verifies, kills the master, deletes its pod, and counts lost writes. Needs Linux and redis-server or valkey-server.`,
+  ],
+  operands: { kind: 'file', min: 0, max: 1 },
+  options: [],
+  examples: [{ command: 'rehearse charts/production.yaml', meaning: 'how long a failover takes, and what it loses' }],
+  async run({ operands: [file = DEVELOPMENT], json }) {
+    const { PROJECT } = await import('../shared/project.js');
+    const { objectsOf } = await import('../synth/run.js');
+    // A program of its own, read only now.
+    const { rehearse } = await import('./rehearse.js');
+    const objects = objectsOf(file, PROJECT);
+    if (!json) {
+      const { Progress } = await import('../shared/progress.js');
+      const progress = new Progress();
+      return rehearse(objects, { print: progress.print }).finally(() => progress.end());
+    }
+    const events: object[] = [];
+    const lines: string[] = [];
+    const status = await rehearse(objects, { print: (line) => lines.push(line), event: (event) => events.push(event) });
+    printJson({ healthy: status === 0, events, lines });
+    return status;
+  },
+};

@@ -1,0 +1,56 @@
+import type { Command } from '../shared/command.js';
+import { EXIT } from '../shared/exit-codes.js';
+import { IN_CLUSTER } from '../shared/in-cluster.js';
+import { print, printJson } from '../shared/print.js';
+import { aimedAt, asInvoked } from '../shared/suggested.js';
+
+function movedText(status: string, commands: readonly string[]): string {
+  return `
+Run the following commands yourself, one at a time. Each deletes the volume of a server, which then copies the data from the master.
+Before each one, wait until the topology is healthy: ${status}
+  ${commands.join('\n  ')}
+Then apply the new manifests.`;
+}
+
+export const resize: Command = {
+  name: 'resize',
+  summary: 'Resizes the volumes of a running topology to match its file',
+  usage: 'FILE|NAME [-n NAMESPACE] [--context CONTEXT] [--new-volumes] [--dry-run]',
+  notes: [
+    'Kubernetes cannot change the volume size of an existing StatefulSet. This command expands the claims, then recreates the StatefulSet and leaves its pods running. It changes nothing else, so apply the manifests afterwards.',
+    'FILE is a topology, or the folder of its manifests; NAME is a topology in charts/. Through your own kubectl (KUBECTL names another) with your own rights: get and patch persistentvolumeclaims; get, delete and create statefulsets.',
+    'All changes to claims are tried as a dry run first. The command is safe to repeat, and continues where it was interrupted.',
+  ],
+  operands: { kind: 'topology', min: 1, max: 1 },
+  options: [
+    ...IN_CLUSTER,
+    {
+      name: '--new-volumes',
+      meaning: 'leave the claims as they are, and say how each server gets a new one: where volumes cannot grow',
+    },
+    { name: '--dry-run', meaning: 'only say what would be done, and whether the API server takes it' },
+  ],
+  examples: [
+    { command: 'resize charts/production.yaml --dry-run', meaning: 'what it would do' },
+    { command: 'resize production -n caches', meaning: 'then: kubectl apply -f dist/production' },
+  ],
+  async run({ operands: [given = ''], json, value, has }) {
+    const { resize } = await import('./run.js');
+    const { interruptible } = await import('../shared/interrupt.js');
+    const place = { namespace: value('--namespace'), context: value('--context') };
+    const done = await interruptible((signal) =>
+      resize({
+        given,
+        ...place,
+        newVolumes: has('--new-volumes'),
+        isDry: has('--dry-run'),
+        signal,
+        line: json ? () => {} : print,
+      }),
+    );
+    if (json) printJson({ topologies: done });
+    const status = asInvoked(aimedAt(place, `cdk8s-redis-sentinel status ${given} --watch`));
+    for (const { byHand } of json ? [] : done) if (byHand.length > 0) print(movedText(status, byHand));
+    return EXIT.ok;
+  },
+};

@@ -1,0 +1,37 @@
+import { MANAGED_BY } from '../../contract/labels.js';
+import { agedImages } from '../../contract/versions/age.js';
+import { COMPARED } from '../../contract/versions/known.js';
+import type { KubeObject, ManifestFile } from './manifests.js';
+
+interface PodTemplate {
+  readonly spec?: {
+    readonly initContainers?: readonly { readonly image?: string }[];
+    readonly containers?: readonly { readonly image?: string }[];
+  };
+}
+
+/**
+ * What is known against the images of these manifests, a line for each image. The manifests never depend on the day; these
+ * warnings do.
+ * @param today as `2026-12-18`
+ */
+export function imageWarnings(manifests: readonly ManifestFile[], today: string): string[] {
+  return manifests.flatMap(({ source, objects }) =>
+    agedImages(objects.flatMap(imagesOf), today).map(
+      ({ image, what, remedy }) => `warning: ${source}: ${image}: ${what} (as known on ${COMPARED}): ${remedy}`,
+    ),
+  );
+}
+
+/** Of ours alone: a chart in TypeScript also has applications. */
+function imagesOf({ metadata, spec }: KubeObject): string[] {
+  if (metadata.labels?.[MANAGED_BY] !== 'cdk8s-redis-sentinel') return [];
+  const { template } = (spec ?? {}) as { readonly template?: PodTemplate };
+  const { initContainers = [], containers = [] } = template?.spec ?? {};
+  return [...initContainers, ...containers].flatMap(({ image }) => image ?? []);
+}
+
+/** In UTC. `SOURCE_DATE_EPOCH`, in seconds, takes the place of the clock, as reproducible builds have it. */
+export function today({ SOURCE_DATE_EPOCH: epoch } = process.env): string {
+  return new Date(epoch ? Number(epoch) * 1000 : Date.now()).toISOString().slice(0, 10);
+}

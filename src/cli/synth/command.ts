@@ -1,0 +1,107 @@
+import { join } from 'node:path';
+import { type Command, UsageError } from '../shared/command.js';
+import { EXIT } from '../shared/exit-codes.js';
+import type { ManifestFile } from '../shared/manifests.js';
+import { print, printBytes, printJson } from '../shared/print.js';
+import { coloured } from '../shared/terminal.js';
+import { FORMATS, type Format } from './forms/form.js';
+
+/** Set by the build. */
+declare const VERSION: string;
+
+/** Of a topology whose file is gone. */
+function farewell(name: string, path: string): string {
+  return `${coloured('red', 'warning:', 2)} '${name}' is no longer in charts/, so ${path} is removed: what deploys it with pruning (Argo CD, Flux) deletes the servers of '${name}', which have volumes
+  to keep them: bring the file back, and run this again`;
+}
+
+const COLOUR = { new: 'green', changed: 'yellow', unchanged: 'dim', removed: 'red' } as const;
+
+export const synth: Command = {
+  name: 'synth',
+  summary: 'Writes the Kubernetes manifests of topologies',
+  usage: '[FILE…|-] [-o FOLDER | --stdout] [--format plain|kustomize|helm] [--split]',
+  notes: [
+    'Writes the folder FOLDER/NAME for each topology FILE, or nothing at all if there is an error. FILE may also be a folder, the name of a topology in charts/, or - for standard input, which must then set name.',
+    'NAME.k8s.yaml in it is for people to review; NAME.programs.k8s.yaml has the programs that run in the pods. Apply both: kubectl apply -f FOLDER/NAME. Outdated files from earlier runs are removed.',
+    'Without FILE: all of charts/, and the folders of topologies that are no longer there are removed. Where another one is new at the same time, this is refused: it looks like a renamed file, which would begin a new, empty topology and delete the old one.',
+    'Standard error names the images whose versions have known vulnerabilities or are no longer maintained, and warns of changes that are dangerous or that Kubernetes will refuse.',
+  ],
+  operands: { kind: 'file', min: 0, max: Number.POSITIVE_INFINITY },
+  options: [
+    {
+      name: '--output',
+      short: '-o',
+      value: 'FOLDER',
+      example: 'dist',
+      meaning: 'folder for the manifests; dist unless given',
+    },
+    {
+      name: '--format',
+      value: 'FORMAT',
+      choices: FORMATS,
+      meaning: 'plain, kustomize (a base) or helm (a chart); plain unless given',
+    },
+    { name: '--split', meaning: 'a file for each object' },
+    { name: '--stdout', meaning: 'one stream of YAML documents instead of files; with --json one List' },
+  ],
+  examples: [
+    { command: 'synth', meaning: 'all of charts/ to dist/' },
+    { command: 'synth cache.yaml -o manifests', meaning: 'one topology to a folder' },
+    { command: 'synth cache.yaml --format helm -o charts-of-helm', meaning: 'a chart in charts-of-helm/cache' },
+    { command: 'synth - --stdout < cache.yaml | kubectl apply -f -', meaning: 'straight to the cluster' },
+  ],
+  async run({ operands: files, json, value, has }) {
+    const toStdout = has('--stdout');
+    const output = value('--output');
+    const format = (value('--format') ?? 'plain') as Format;
+    const split = has('--split');
+    if (toStdout && output !== undefined) {
+      throw new UsageError('--stdout and --output are two places for the manifests; give one of them');
+    }
+    if (toStdout && (format !== 'plain' || split)) {
+      const what = split ? '--split' : `--format ${format}`;
+      throw new UsageError(
+        `${what} gives several files, which --stdout has no place for; give --output FOLDER instead`,
+      );
+    }
+    const { PROJECT } = await import('../shared/project.js');
+    const { DIST, manifests, synth } = await import('./run.js');
+    const { imageWarnings, today } = await import('../shared/aged.js');
+    const warn = (of: readonly ManifestFile[]) => {
+      for (const warning of imageWarnings(of, today())) process.stderr.write(`${warning}\n`);
+    };
+    if (!toStdout) {
+      const { formOf } = await import('./forms/index.js');
+      const form = formOf(format, split, VERSION);
+      const { reviewed } = await import('../diff/reviewed.js');
+      const seen: ManifestFile[] = [];
+      const before = new Map<string, string[]>();
+      const look = (manifest: ManifestFile) => {
+        seen.push(manifest);
+        before.set(manifest.name, reviewed(join(output ?? DIST, manifest.name)));
+      };
+      const written = synth({ files, output, form, seen: look, ...PROJECT });
+      if (json) printJson({ files: written });
+      else print(written.map(({ path, change }) => `${path} ${coloured(COLOUR[change], change)}`).join('\n'));
+      for (const { name, path, hadVolumes } of written) if (hadVolumes) console.error(farewell(name, path));
+      const changed = written.flatMap(({ name, change }) => (change === 'changed' ? [name] : []));
+      if (changed.length > 0) {
+        // A module of its own for most runs to do without: they change nothing.
+        const { warnings } = await import('../diff/warnings.js');
+        for (const manifest of seen.filter(({ name }) => changed.includes(name))) {
+          for (const warning of warnings(before.get(manifest.name) ?? [], manifest))
+            process.stderr.write(`${warning}\n`);
+        }
+      }
+      warn(seen);
+      return EXIT.ok;
+    }
+    const { objectsAsList, stream } = await import('../shared/manifests.js');
+    const built = manifests({ files, ...PROJECT });
+    if (json) printJson(objectsAsList(built));
+    else printBytes(stream(built));
+    warn(built);
+    return EXIT.ok;
+  },
+};

@@ -1,0 +1,54 @@
+import type { KubeObject, ManifestFile } from '../../shared/manifests.js';
+import { encode } from '../../shared/yaml.js';
+
+/** What manifests can be written as. */
+export const FORMATS = ['plain', 'kustomize', 'helm'] as const;
+export type Format = (typeof FORMATS)[number];
+
+/** How the objects of a topology become the files of its folder. The objects are the same in every form. */
+export type Form = (manifest: ManifestFile) => readonly FormFile[];
+
+export interface FormFile {
+  /** Below the output folder; begins with the topology's own. */
+  readonly path: string;
+  readonly bytes: Buffer;
+}
+
+/** What `kubectl apply -f` takes. */
+export const PLAIN: Form = (manifest) => objectFiles(manifest, manifest.name, false);
+export const PLAIN_SPLIT: Form = (manifest) => objectFiles(manifest, manifest.name, true);
+
+/**
+ * The files with the objects in them, in a folder: one that people review and one with the programs, whose differences
+ * nobody can read; or one for each object.
+ * @param texts of the objects, where they are not as they are applied
+ */
+export function objectFiles(
+  { name, objects }: Pick<ManifestFile, 'name' | 'objects'>,
+  folder: string,
+  split: boolean,
+  texts: (objects: readonly KubeObject[]) => Buffer = encode,
+  written: readonly KubeObject[] = objects,
+): FormFile[] {
+  if (!split) {
+    const programs = written.filter(holdsPrograms);
+    return [
+      { path: `${folder}/${name}.k8s.yaml`, bytes: texts(written.filter((object) => !holdsPrograms(object))) },
+      ...(programs.length > 0 ? [{ path: `${folder}/${name}.programs.k8s.yaml`, bytes: texts(programs) }] : []),
+    ];
+  }
+  const taken = new Map<string, number>();
+  return objects.map((object, i) => {
+    const file = `${object.kind}-${object.metadata.name}`.toLowerCase();
+    // The same name in two namespaces, or of the same kind in two groups.
+    const times = taken.get(file) ?? 0;
+    taken.set(file, times + 1);
+    const path = `${folder}/${file}${times > 0 ? `-${times + 1}` : ''}.yaml`;
+    return { path, bytes: texts(written.slice(i, i + 1)) };
+  });
+}
+
+/** Whether it has a bundled program. */
+function holdsPrograms({ kind, data }: KubeObject): boolean {
+  return kind === 'ConfigMap' && Object.keys(data ?? {}).some((file) => file.endsWith('.cjs'));
+}

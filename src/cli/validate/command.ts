@@ -1,0 +1,33 @@
+import type { Command } from '../shared/command.js';
+import { EXIT } from '../shared/exit-codes.js';
+import { print, printJson } from '../shared/print.js';
+
+export const validate: Command = {
+  name: 'validate',
+  summary: 'Checks topologies as synth does, and writes nothing',
+  usage: '[FILE…|FOLDER|-]',
+  notes: [
+    'Reports all mistakes at once, each with its position, the reason and the fix. FILE may also be the name of a topology in charts/. Without FILE: all of charts/.',
+  ],
+  operands: { kind: 'file', min: 0, max: Number.POSITIVE_INFINITY },
+  options: [],
+  examples: [
+    { command: 'validate charts', meaning: 'before a commit' },
+    { command: 'validate --json cache.yaml', meaning: 'for a tool: { "valid": …, "problems": […] }' },
+  ],
+  async run({ operands: files, json }) {
+    const { PROJECT } = await import('../shared/project.js');
+    const { manifests } = await import('../synth/run.js');
+    const { TopologyFileError } = await import('../../topology-file/problem.js');
+    try {
+      const topologies = manifests({ files, ...PROJECT }).map(({ name, source }) => ({ name, file: source }));
+      if (json) printJson({ valid: true, topologies, problems: [] });
+      else print(topologies.map(({ name, file }) => `${file}: '${name}' is valid`).join('\n'));
+      return EXIT.ok;
+    } catch (error) {
+      if (!json || !(error instanceof TopologyFileError)) throw error;
+      printJson({ valid: false, topologies: [], problems: error.problems });
+      return EXIT.failed;
+    }
+  },
+};
