@@ -80,7 +80,7 @@ export default defineConfig({
         test: {
           ...COMPUTING,
           name: 'pure',
-          include: ['test/**/*.test.ts'],
+          include: ['{test,bench}/**/*.test.ts'],
           // Those of test/cluster need a cluster: `npm run test:cluster`.
           exclude: [...configDefaults.exclude, 'test/cluster/**', ...ENGINES],
           // What computes takes as long as the machine lets it.

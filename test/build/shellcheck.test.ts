@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { expect, it } from 'vitest';
 
 const root = join(import.meta.dirname, '../..');
-const scripts = ['src', 'test', 'tools']
+const scripts = ['src', 'test', 'tools', 'bench']
   .flatMap((folder) => readdirSync(join(root, folder), { recursive: true }).map((file) => `${folder}/${file}`))
   .filter((file) => file.endsWith('.sh'))
   .sort();

@@ -19,7 +19,7 @@ import { FAULTS } from './faults.js';
 import { type ClientOutcome, clientTable } from './record.js';
 import { networkOf, tryFault } from './suite.js';
 
-const RECORD = join(import.meta.dirname, '../faults/measured/clients.json');
+const RECORD = join(import.meta.dirname, '../../bench/records/clients.json');
 
 export async function main(args: readonly string[]): Promise<number> {
   const { values } = parseArgs({

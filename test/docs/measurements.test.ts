@@ -7,8 +7,7 @@ import type { Outcome } from '../faults/outcome.js';
 import { type Beyond, FOLDER, pagesOf } from '../faults/pages.js';
 import { read, root } from './support/pages.js';
 
-const kept = <T>(file: string) =>
-  JSON.parse(readFileSync(join(root, 'test/faults/measured', file), 'utf8')) as readonly T[];
+const kept = <T>(file: string) => JSON.parse(readFileSync(join(root, 'bench/records', file), 'utf8')) as readonly T[];
 const [outcomes, figures] = [kept<Outcome>('report.json'), kept<Figure>('figures.json')];
 const pages = pagesOf(
   { outcomes, figures, beyond: kept<Beyond>('beyond.json'), clients: kept<ClientOutcome>('clients.json') },

@@ -1,6 +1,6 @@
 // What can be done with the results of a run, without a cluster:
 //   check HISTORY…         judges histories again; exit status 1 where a confirmed write was lost
-//   pages                  writes what docs/ and the README show of test/faults/measured (`npm run docs`)
+//   pages                  writes what docs/ and the README show of bench/records (`npm run docs`)
 //   plot HISTORY FILE.svg  draws one failover
 import { mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import type { ClientOutcome } from '../clients/record.js';
@@ -40,7 +40,7 @@ switch (command) {
 
 function writePages(): void {
   mkdirSync(FOLDER, { recursive: true });
-  const kept = <T>(file: string) => JSON.parse(read(`test/faults/measured/${file}`)) as readonly T[];
+  const kept = <T>(file: string) => JSON.parse(read(`bench/records/${file}`)) as readonly T[];
   const [outcomes, figures] = [kept<Outcome>('report.json'), kept<Figure>('figures.json')];
   const pages = pagesOf(
     { outcomes, figures, beyond: kept<Beyond>('beyond.json'), clients: kept<ClientOutcome>('clients.json') },

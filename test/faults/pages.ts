@@ -25,7 +25,7 @@ export interface Beyond {
   readonly by: string;
 }
 
-/** What was measured, as `test/faults/measured` keeps it. */
+/** What was measured, as `bench/records` keeps it. */
 export interface Measurements {
   readonly outcomes: readonly Outcome[];
   readonly figures: readonly Figure[];

@@ -30,7 +30,7 @@ rewrite('docs/cli.md', (page) => {
   return withCommands(page, JSON.parse(described));
 });
 
-const report = JSON.parse(readFileSync(join(ROOT, 'test/faults/measured/report.json'), 'utf8'));
+const report = JSON.parse(readFileSync(join(ROOT, 'bench/records/report.json'), 'utf8'));
 const medians = extract(report);
 writeFileSync(join(ROOT, 'src/simulator/scenarios/measured.json'), `${JSON.stringify(medians, undefined, 2)}\n`);
 

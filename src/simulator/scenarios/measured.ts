@@ -21,7 +21,7 @@ export type Medians = Readonly<Record<string, Readonly<Partial<Record<Profile, M
 /** The record that the simulator carries (`npm run docs`). */
 const CARRIED = record as unknown as Medians;
 
-/** One run as the fault suite notes it (test/faults/measured/report.json): as much of it as is used. */
+/** One run as the fault suite notes it (bench/records/report.json): as much of it as is used. */
 export interface MeasuredRun {
   readonly topology: { readonly profile: string };
   /** With TLS, which is not simulated. */

@@ -16,7 +16,7 @@ const run = (fault: string, writeOutage: number) => ({
 
 describe('what was measured on the cluster', () => {
   it('is the record of the fault suite (npm run docs)', () => {
-    const report = readFileSync(new URL('../../faults/measured/report.json', import.meta.url), 'utf8');
+    const report = readFileSync(new URL('../../../bench/records/report.json', import.meta.url), 'utf8');
     expect(extract(JSON.parse(report))).toEqual(committed);
   });
 

@@ -10,7 +10,7 @@ import { Profile } from '../../src/constructs/topology/profile.js';
 import { Connection, encode } from '../../src/redis/connection.js';
 import { parseInfo } from '../../src/redis/info.js';
 import type { Reply } from '../../src/redis/outcome.js';
-import { INSTALLED, withServer } from '../support/configured-server.js';
+import { INSTALLED, withServer } from '../../test/support/configured-server.js';
 
 const MILLION = 1_000_000;
 const ELEMENTS = 2 * MILLION;

@@ -17,8 +17,8 @@ import { dumpOf } from '../../src/programs/backup/manifest.js';
 import { findBackup } from '../../src/programs/backup/restore.js';
 import { Store } from '../../src/programs/backup/store.js';
 import { parseInfo } from '../../src/redis/info.js';
-import { RealStore } from '../backup/real-store.js';
-import { PlainServer, PROGRAMS } from '../mover/support/plain-server.js';
+import { RealStore } from '../../test/backup/real-store.js';
+import { PlainServer, PROGRAMS } from '../../test/mover/support/plain-server.js';
 
 const PASSWORD = 'secret';
 const CONNECTIONS = 4;
@@ -154,7 +154,7 @@ async function medianOf(
   passwordFile: string,
   { seconds, rate }: { readonly seconds: number; readonly rate: number },
 ): Promise<number> {
-  const asker = join(import.meta.dirname, '../proxied/asker.cjs');
+  const asker = join(import.meta.dirname, '../proxy/asker.cjs');
   const words = ['127.0.0.1', port, passwordFile, CONNECTIONS, seconds, rate].map(String);
   const { stdout } = await execute(process.execPath, [asker, ...words]);
   return Number((JSON.parse(stdout) as { median: number }).median.toFixed(3));

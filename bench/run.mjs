@@ -1,7 +1,7 @@
 // node run-main.mjs FOLDER …: runs `main` of test/FOLDER/main.ts, a benchmark on the cluster that the environment names
 // (test/cluster/support/environment.ts lists it all; KUBECONFIG is enough where nodes can pull images). main.ts tells the rest.
 import { createViteServer } from 'vitest/node';
-import { root, viteAssets } from '../../tools/build/asset-plugins.mjs';
+import { root, viteAssets } from '../tools/build/asset-plugins.mjs';
 
 const [folder, ...args] = process.argv.slice(2);
 const server = await createViteServer({
@@ -14,7 +14,7 @@ const server = await createViteServer({
   plugins: [viteAssets()],
 });
 try {
-  const { main } = await server.ssrLoadModule(`/test/${folder}/main.ts`);
+  const { main } = await server.ssrLoadModule(`/${folder}/main.ts`);
   process.exitCode = await main(args);
 } catch (error) {
   console.error(`${folder}: ${error.stack ?? error}`);
