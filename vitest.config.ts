@@ -7,7 +7,7 @@ import { viteAssets } from './tools/build/asset-plugins.mjs';
 /** Tests with real servers, which mostly wait: for elections, and for processes to start and to end. */
 const ENGINES = [
   'test/{engines,rehearsal,mover,backup,fidelity,verification}/**/*.test.ts',
-  'test/agent/launcher.test.ts',
+  'test/engines/agent/launcher.test.ts',
   'test/load/{program,sabotage}.test.ts',
 ];
 /** Those of them that put a module with other time limits in the place of the program's: they share their worker with nobody. */

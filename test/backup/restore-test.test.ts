@@ -10,12 +10,12 @@ import type { Manifest } from '../../src/programs/backup/manifest.js';
 import { testedOf, testNewest } from '../../src/programs/backup/restore-test.js';
 import { Store } from '../../src/programs/backup/store.js';
 import { prune, takeBackup } from '../../src/programs/backup/take.js';
-import { type PlainObject, synth } from '../manifests/synth.js';
 import { fillWithAll } from '../mover/support/contents.js';
 import { PROGRAMS } from '../mover/support/plain-server.js';
 import { freePort } from '../support/free-port.js';
 import { own } from '../support/own-processes.js';
 import { removeFolder } from '../support/remove-folder.js';
+import { type PlainObject, synth } from '../unit/constructs/synth.js';
 import { hasRclone, RealStore } from './real-store.js';
 import { server, sideOf } from './servers.js';
 

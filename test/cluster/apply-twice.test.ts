@@ -38,7 +38,7 @@ const BY_HELM = ['cache', 'observed'];
 
 type Apply = (kubectl: Kubectl) => Promise<unknown>;
 
-/** Kustomize and `helm template` give the same objects to the same commands: test/cli/forms.test.ts. */
+/** Kustomize and `helm template` give the same objects to the same commands: test/unit/cli/forms.test.ts. */
 const WAYS: readonly { readonly how: string; readonly apply: Apply; readonly helm?: true }[] = [
   { how: 'plain, client-side', apply: (kubectl) => kubectl.run(['apply', '-R', '-f', manifests], PATIENT) },
   {

@@ -1,7 +1,7 @@
 import { mkdtempSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, beforeAll, expect, it } from 'vitest';
-import { objectsOf } from '../cli/diff/topologies.js';
+import { objectsOf } from '../unit/cli/diff/topologies.js';
 import { Deployment } from './support/deployment.js';
 import { investigated } from './support/diagnostics.js';
 import { execute, hasTime, resultsFolder, root } from './support/environment.js';

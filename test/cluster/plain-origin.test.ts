@@ -1,6 +1,6 @@
 import { it, onTestFinished } from 'vitest';
 import { IMAGES } from '../../src/contract/versions/images.js';
-import { objectsOf } from '../cli/diff/topologies.js';
+import { objectsOf } from '../unit/cli/diff/topologies.js';
 import { Cutover } from './support/cutover.js';
 import { Deployment } from './support/deployment.js';
 import { investigated } from './support/diagnostics.js';

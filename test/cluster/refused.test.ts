@@ -4,8 +4,8 @@ import { textOf } from '../../src/cli/diff/normal.js';
 import { withoutNamespace } from '../../src/cli/diff/objects.js';
 import { FIXED } from '../../src/cli/diff/refused.js';
 import type { KubeObject } from '../../src/cli/shared/manifests.js';
-import { objectsOf } from '../cli/diff/topologies.js';
-import { BARE, CHANGES } from '../manifests/every-key.js';
+import { objectsOf } from '../unit/cli/diff/topologies.js';
+import { BARE, CHANGES } from '../unit/constructs/every-key.js';
 import { hasTime, namespaceOf } from './support/environment.js';
 import { Kubectl } from './support/kubectl.js';
 

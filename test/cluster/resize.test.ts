@@ -3,7 +3,7 @@ import { spawnSync } from 'node:child_process';
 import { mkdtempSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, beforeAll, expect, it } from 'vitest';
-import { objectsOf } from '../cli/diff/topologies.js';
+import { objectsOf } from '../unit/cli/diff/topologies.js';
 import { check } from './load/checker.js';
 import { Deployment } from './support/deployment.js';
 import { investigated } from './support/diagnostics.js';

@@ -6,7 +6,7 @@ import { ALL, fill, kept } from './support/data.js';
 import { healthyRehearsal } from './support/rehearsed.js';
 import { acknowledged, epochOf, reigns } from './support/reigns.js';
 
-// What the two shells may do differently is tried in test/agent/launcher.test.ts; the other tests of this folder use the system's.
+// What the two shells may do differently is tried in test/engines/agent/launcher.test.ts; the other tests of this folder use the system's.
 it('replaces a killed master at once, and hands over before a planned stop, under full load in the busybox shell', async () => {
   const { rehearsal, master: first } = await healthyRehearsal({ profile: Profile.STRICT }, { shell: 'busybox' });
   const writer = rehearsal.writer({ perSecond: 0, confirm: true });

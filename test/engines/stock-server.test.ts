@@ -5,7 +5,7 @@ import { hasEngine } from '../../src/cli/rehearse/binaries.js';
 import type { Rehearsal } from '../../src/cli/rehearse/rehearsal.js';
 import { Profile } from '../../src/constructs/topology/profile.js';
 import { Engine } from '../../src/contract/engine/engine.js';
-import { type EngineServer, startServer, temporary } from '../agent/support/engine.js';
+import { type EngineServer, startServer, temporary } from '../support/agent/engine.js';
 import { crashAll } from './support/all-stopped.js';
 import { ALL, fill, KEYS, kept, rewrite } from './support/data.js';
 import { healthyRehearsal } from './support/rehearsed.js';

@@ -2,7 +2,7 @@
 import { expect, it } from 'vitest';
 import { Authority } from '../../src/cli/rehearse/certificates.js';
 import { Tls } from '../../src/index.js';
-import { hasEngine } from '../agent/support/engine.js';
+import { hasEngine } from '../support/agent/engine.js';
 import { hasOpenssl } from '../support/openssl.js';
 import { hurriedAgent } from './support/hurried-agent.js';
 import { healthyRehearsal } from './support/rehearsed.js';

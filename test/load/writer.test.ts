@@ -4,7 +4,7 @@ import { LastingConnection } from '../../src/redis/lasting-connection.js';
 import type { Failure } from '../../src/redis/outcome.js';
 import type { Outcome, WriteEntry } from '../cluster/load/history.js';
 import { outcomeOf, Writer, type WriterOptions } from '../cluster/load/writer.js';
-import { type Answer, FakeServer } from '../redis/server.js';
+import { type Answer, FakeServer } from '../unit/redis/server.js';
 
 const atEnd: (() => unknown)[] = [];
 

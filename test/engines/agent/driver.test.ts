@@ -3,11 +3,11 @@ import { join } from 'node:path';
 import { expect, it } from 'vitest';
 import { Agent } from '../../../src/programs/agent/agent.js';
 import { Waiting } from '../../../src/programs/agent/report/log.js';
-import { freshAddress } from '../../agent/support/addresses.js';
-import { PASSWORD, PORT, startServer } from '../../agent/support/engine.js';
-import { startSentinels } from '../../agent/support/sentinel.js';
-import { testContext } from '../../agent/support/test-context.js';
-import { sleep, until } from '../../agent/support/wait.js';
+import { freshAddress } from '../../support/agent/addresses.js';
+import { PASSWORD, PORT, startServer } from '../../support/agent/engine.js';
+import { startSentinels } from '../../support/agent/sentinel.js';
+import { testContext } from '../../support/agent/test-context.js';
+import { sleep, until } from '../../support/agent/wait.js';
 
 // The agent ends with the process of this file. What an idle one costs is what its decisions cost: beside them it only asks a few
 // questions and reads the answers.

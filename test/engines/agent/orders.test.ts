@@ -9,10 +9,10 @@ import { MARK_CHANGES } from '../../../src/programs/agent/decide/care.js';
 import type { Order } from '../../../src/programs/agent/decide/orders.js';
 import { readManifest, readPosition } from '../../../src/programs/agent/observe/append-only.js';
 import { Connection } from '../../../src/redis/connection.js';
-import { asking } from '../../agent/support/asking.js';
-import { type EngineServer, hasEngine, PASSWORD, startServer } from '../../agent/support/engine.js';
-import { testContext } from '../../agent/support/test-context.js';
-import { sleep, until } from '../../agent/support/wait.js';
+import { asking } from '../../support/agent/asking.js';
+import { type EngineServer, hasEngine, PASSWORD, startServer } from '../../support/agent/engine.js';
+import { testContext } from '../../support/agent/test-context.js';
+import { sleep, until } from '../../support/agent/wait.js';
 
 const NOBODY = '127.0.0.99';
 const START: Order = { do: 'start-server', as: 'master' };

@@ -3,9 +3,9 @@ import { existsSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'no
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
 import type { Remembered } from '../../../src/programs/agent/state-file.js';
-import { PASSWORD } from '../../agent/support/engine.js';
-import { makePods, type Pod, type PodsOptions } from '../../agent/support/pod.js';
-import { sleep, until } from '../../agent/support/wait.js';
+import { PASSWORD } from '../../support/agent/engine.js';
+import { makePods, type Pod, type PodsOptions } from '../../support/agent/pod.js';
+import { sleep, until } from '../../support/agent/wait.js';
 
 /** A topology of three pods, of which the first is master and the others are in step. */
 async function topology(options: PodsOptions = {}): Promise<[Pod, Pod, Pod]> {

@@ -7,8 +7,8 @@ import { identity, readSentinelConf, sentinelConf } from '../../../src/programs/
 import type { TlsConfig } from '../../../src/programs/agent/tls/trust.js';
 import { ask } from '../../../src/redis/connection.js';
 import { fieldsOf } from '../../../src/redis/sentinel.js';
-import { freshAddress } from '../../agent/support/addresses.js';
-import { hasEngine, PORT, startServer, temporary } from '../../agent/support/engine.js';
+import { freshAddress } from '../../support/agent/addresses.js';
+import { hasEngine, PORT, startServer, temporary } from '../../support/agent/engine.js';
 
 const SENTINEL_PORT = 26379;
 const AWKWARD = String.raw` it's "quoted" # \a\\ $HOME pässwörd→`;

@@ -3,12 +3,12 @@ import { SentinelOrders } from '../../../src/programs/agent/act/sentinel-orders.
 import type { Needs } from '../../../src/programs/agent/decide/orders.js';
 import { sentinelEvents } from '../../../src/programs/agent/observe/subscription.js';
 import { fieldsOf } from '../../../src/redis/sentinel.js';
-import { freshAddress } from '../../agent/support/addresses.js';
-import { asking, known } from '../../agent/support/asking.js';
-import { type EngineServer, hasEngine, PASSWORD, startServer } from '../../agent/support/engine.js';
-import { startSentinels } from '../../agent/support/sentinel.js';
-import { testContext } from '../../agent/support/test-context.js';
-import { sleep, until } from '../../agent/support/wait.js';
+import { freshAddress } from '../../support/agent/addresses.js';
+import { asking, known } from '../../support/agent/asking.js';
+import { type EngineServer, hasEngine, PASSWORD, startServer } from '../../support/agent/engine.js';
+import { startSentinels } from '../../support/agent/sentinel.js';
+import { testContext } from '../../support/agent/test-context.js';
+import { sleep, until } from '../../support/agent/wait.js';
 
 /** An agent's knowledge of real Sentinels, and its orders to them; itself it is in the pod of the first. */
 async function topology({ count = 3, engine = 'redis', needs = {} as Needs } = {}) {

@@ -4,11 +4,11 @@ import type { EngineProcess } from '../../../src/programs/agent/decide/known.js'
 import type { Needs } from '../../../src/programs/agent/decide/orders.js';
 import { CONFIRM_CHANNEL } from '../../../src/programs/agent/observe/servers.js';
 import { Connection } from '../../../src/redis/connection.js';
-import { freshAddress } from '../../agent/support/addresses.js';
-import { asking, known } from '../../agent/support/asking.js';
-import { PASSWORD, PORT, startServer } from '../../agent/support/engine.js';
-import { type TestContext, testContext } from '../../agent/support/test-context.js';
-import { sleep, until } from '../../agent/support/wait.js';
+import { freshAddress } from '../../support/agent/addresses.js';
+import { asking, known } from '../../support/agent/asking.js';
+import { PASSWORD, PORT, startServer } from '../../support/agent/engine.js';
+import { type TestContext, testContext } from '../../support/agent/test-context.js';
+import { sleep, until } from '../../support/agent/wait.js';
 
 type Mutable<T> = { -readonly [K in keyof T]: T[K] };
 

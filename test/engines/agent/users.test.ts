@@ -4,9 +4,9 @@ import { describe, expect, it } from 'vitest';
 import { type RightsProps, serverUsers } from '../../../src/constructs/topology/rights.js';
 import { hashOf } from '../../../src/programs/agent/auth/accounts.js';
 import { Connection } from '../../../src/redis/connection.js';
-import { freshAddress } from '../../agent/support/addresses.js';
-import { hasEngine, PORT, startServer, temporary } from '../../agent/support/engine.js';
-import { until } from '../../agent/support/wait.js';
+import { freshAddress } from '../../support/agent/addresses.js';
+import { hasEngine, PORT, startServer, temporary } from '../../support/agent/engine.js';
+import { until } from '../../support/agent/wait.js';
 
 const LOGIN = { user: 'shop', password: 'shop’s "own"' };
 

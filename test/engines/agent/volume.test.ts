@@ -17,8 +17,8 @@ import { VolumeFacts } from '../../../src/programs/agent/act/volume-facts.js';
 import { MARK_KEY } from '../../../src/programs/agent/observe/append-only.js';
 import { Volume } from '../../../src/programs/agent/observe/volume.js';
 import { encode } from '../../../src/redis/connection.js';
-import { hasEngine, type ServerOptions, startServer, temporary } from '../../agent/support/engine.js';
-import { until } from '../../agent/support/wait.js';
+import { hasEngine, type ServerOptions, startServer, temporary } from '../../support/agent/engine.js';
+import { until } from '../../support/agent/wait.js';
 
 /** As the launcher tells it. */
 const versionOf = (engine: 'redis' | 'valkey') => execFileSync(`${engine}-server`, ['--version'], { encoding: 'utf8' });

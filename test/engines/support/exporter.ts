@@ -3,8 +3,8 @@ import { onTestFinished } from 'vitest';
 import type { Rehearsal } from '../../../src/cli/rehearse/rehearsal.js';
 import { EXPORTER_PASSWORDS, TLS_DIR } from '../../../src/contract/paths.js';
 import { EXPORTER_PORT, SENTINEL_PORT } from '../../../src/contract/ports.js';
-import type { PlainObject } from '../../manifests/synth.js';
 import { own } from '../../support/own-processes.js';
+import type { PlainObject } from '../../unit/constructs/synth.js';
 import { EXPORTER } from './prometheus.js';
 
 /**

@@ -7,10 +7,10 @@ import { stringify } from 'yaml';
 import type { Rehearsal } from '../../../src/cli/rehearse/rehearsal.js';
 import type { AlertGroup } from '../../../src/constructs/metrics/rules/alert.js';
 import { EXPORTER_PORT, PROXY_STATUS_PORT } from '../../../src/contract/ports.js';
-import { freshAddress } from '../../agent/support/addresses.js';
-import type { PlainObject } from '../../manifests/synth.js';
-import { programOf } from '../../metrics/support/programs.js';
+import { freshAddress } from '../../support/agent/addresses.js';
 import { own } from '../../support/own-processes.js';
+import { programOf } from '../../unit/constructs/metrics/support/programs.js';
+import type { PlainObject } from '../../unit/constructs/synth.js';
 import type { RehearsedProxy } from './proxy.js';
 
 export const PROMETHEUS = programOf('prometheus');

@@ -6,8 +6,8 @@ import { expect, onTestFinished } from 'vitest';
 import type { KubernetesObject, Rehearsal } from '../../../src/cli/rehearse/rehearsal.js';
 import { Connection } from '../../../src/redis/connection.js';
 import type { Outcome } from '../../../src/redis/outcome.js';
-import type { PlainObject } from '../../manifests/synth.js';
 import { own } from '../../support/own-processes.js';
+import type { PlainObject } from '../../unit/constructs/synth.js';
 import { Names } from './names.js';
 
 const CONFIG = 'haproxy.cfg';

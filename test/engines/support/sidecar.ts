@@ -6,8 +6,8 @@ import { onTestFinished } from 'vitest';
 import { nameOf } from '../../../src/cli/rehearse/addresses.js';
 import type { KubernetesObject, Rehearsal } from '../../../src/cli/rehearse/rehearsal.js';
 import { Connection } from '../../../src/redis/connection.js';
-import type { PlainObject } from '../../manifests/synth.js';
 import { own } from '../../support/own-processes.js';
+import type { PlainObject } from '../../unit/constructs/synth.js';
 import { Names } from './names.js';
 import { HAPROXY_PATH } from './proxy.js';
 

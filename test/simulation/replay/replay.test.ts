@@ -2,7 +2,7 @@ import { expect, it } from 'vitest';
 import type { AgentContext } from '../../../src/programs/agent/agent-context.js';
 import { SocketWire } from '../../../src/programs/agent/observe/wire.js';
 import type { Choice } from '../../../src/simulator/model/setting.js';
-import { testContext } from '../../agent/support/test-context.js';
+import { testContext } from '../../support/agent/test-context.js';
 import { share } from '../../support/long.js';
 import { type Recording, recordSeed } from './record.js';
 import { replay } from './replay.js';

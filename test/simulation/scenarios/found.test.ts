@@ -225,7 +225,7 @@ describe('an agent', () => {
 });
 
 // The first six take another course since the model loses what is sent to a pod that is gone. What they showed is tested where it
-// was fixed: candidacy, hang and sentinel in test/agent/decide, and the order of a pod that is gone in network.test.ts.
+// was fixed: candidacy, hang and sentinel in test/unit/programs/agent/decide, and the order of a pod that is gone in network.test.ts.
 describe('a schedule that once broke something', () => {
   it.each([
     ['a candidate beside one that had just been promoted', 1_006_291, 'few'],

@@ -1,0 +1,169 @@
+import { readdirSync, readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import fc from 'fast-check';
+import { describe, expect, test } from 'vitest';
+import { parseAllDocuments } from 'yaml';
+import { convert } from '../../../../src/cli/convert/convert.js';
+import { ORIGIN_IDS } from '../../../../src/cli/convert/ids.js';
+import { ORIGINS } from '../../../../src/cli/convert/source.js';
+import { topologyManifest } from '../../../../src/cli/shared/manifests.js';
+import { parseTopology } from '../../../../src/topology-file/load.js';
+
+const folder = join(import.meta.dirname, 'inputs');
+const INPUTS = readdirSync(folder).map((file) => [file, readFileSync(join(folder, file), 'utf8')] as const);
+
+/** In each input that has one. */
+const PASSWORD = 'hunter2-in-plain-text';
+
+describe.each(INPUTS)('%s', (file, text) => {
+  const conversion = convert(text, 'cache');
+
+  test('becomes this topology', async () => {
+    await expect(conversion.text).toMatchFileSnapshot(`topologies/${file}`);
+  });
+
+  test('becomes a topology that has manifests', () => {
+    const { objects } = topologyManifest(parseTopology('cache.yaml', conversion.text));
+    expect(objects.length).toBeGreaterThan(5);
+  });
+
+  test('can take its data along', () => {
+    const origin = conversion.origin.replaceAll('RELEASE', 'shop');
+    const { objects } = topologyManifest(parseTopology('cache.yaml', `${conversion.text}\n${origin}\n`));
+    expect(objects.map(({ metadata }) => metadata.name)).toContain('cache-mover');
+  });
+
+  test('has no key that goes unmentioned', () => {
+    const keys = parseAllDocuments(text).flatMap((document) => keysOf(document.toJS()));
+    const { taken, notTaken } = conversion;
+    const mentioned = [...Object.keys(taken), ...notTaken.flatMap((each) => each.keys)];
+    const isMentioned = (key: string) => mentioned.some((each) => each === key || key.startsWith(`${each}.`));
+    expect(keys.length).toBeGreaterThan(2);
+    expect(keys.filter((key) => !isMentioned(key))).toEqual([]);
+  });
+
+  test('tells no password', () => {
+    expect(JSON.stringify(conversion)).not.toContain(PASSWORD);
+  });
+});
+
+test('a block that a chart takes no notice of is never passed over', () => {
+  const text = 'architecture: replication\nmaster: { resources: { limits: { memory: 1Gi } } }\n';
+  const { topology, notTaken } = convert(`${text}replica: { resources: { limits: { memory: 128Mi } } }\n`, 'cache');
+  // The larger one, which is also the default.
+  expect(topology.memory).toBeUndefined();
+  expect(notTaken.flatMap(({ keys }) => keys)).toContain('replica.resources.limits.memory');
+  const above = convert(`${text}resources: { limits: { memory: 4Gi } }\n`, 'cache');
+  expect(above.notTaken.find(({ keys }) => keys.includes('resources'))?.reason).toContain('no notice');
+});
+
+test('a slip in a key, which the chart passed over, is told with the key that was meant', () => {
+  const { notTaken } = convert('architecture: replication\nsentinal: { enabled: true }\n', 'cache');
+  expect(notTaken.find(({ keys }) => keys.includes('sentinal'))?.reason).toContain("'sentinel' is meant");
+});
+
+test.each([
+  ['sentinel.quorum', '3', 'quorum'],
+  ['sentinel.downAfterMilliseconds', '7000', 'failover'],
+  ['replica.replicaCount', '7', 'servers'],
+  ['replica.resources.limits.memory', '3Gi', 'memory'],
+  ['replica.persistence.size', '70Gi', 'persistence'],
+  ['replica.persistence.storageClass', 'gp3', 'persistence'],
+  ['sentinel.masterSet', 'shop', 'masterName'],
+  ['auth.existingSecret', 'shop', 'auth'],
+])('%s: %s is in the topology', (key, value, place) => {
+  const inner = key.split('.').reduceRight((held, part) => `{ ${part}: ${held} }`, value);
+  const others = key.startsWith('sentinel') ? '' : 'sentinel: { enabled: true }\n';
+  const { topology } = convert(`architecture: replication\n${others}<<: ${inner}\n`, 'cache');
+  expect(JSON.stringify(topology[place])).toContain(value === '7000' ? '7s' : value);
+});
+
+test('whatever numbers people have, a valid topology comes of them', () => {
+  const size = fc
+    .tuple(fc.integer({ min: 1, max: 5000 }), fc.constantFrom('Mi', 'Gi', 'M', 'G', ''))
+    .map((parts) => parts.join(''));
+  const values = fc.record({
+    replicas: fc.integer({ min: 0, max: 200 }),
+    quorum: fc.integer({ min: 0, max: 9 }),
+    memory: size,
+    request: size,
+    volume: size,
+    maxmemory: fc.tuple(fc.nat(5000), fc.constantFrom('', 'kb', 'mb', 'gb')).map((parts) => parts.join('')),
+    save: fc.constantFrom('""', '900 1', 'nonsense'),
+    wait: fc.nat(500_000),
+    cpu: fc.constantFrom('1', '100m', '0', '2.5', '{{ .Values.cpu }}'),
+  });
+  fc.assert(
+    fc.property(values, ({ replicas, quorum, memory, request, volume, maxmemory, save, wait, cpu }) => {
+      const { text } = convert(
+        `replicas: ${replicas}
+redis:
+  config: { maxmemory: "${maxmemory}", save: '${save}', min-replicas-to-write: ${quorum} }
+  resources: { limits: { memory: ${memory}, cpu: "${cpu}" }, requests: { memory: ${request}, cpu: "${cpu}" } }
+sentinel: { quorum: ${quorum}, config: { down-after-milliseconds: ${wait}, failover-timeout: ${wait} } }
+persistentVolume: { size: ${volume} }
+`,
+        'cache',
+      );
+      parseTopology('cache.yaml', text);
+    }),
+    { numRuns: 40 },
+  );
+});
+
+test.each([
+  [
+    'postgresql: { enabled: true }',
+    'it cannot be told which chart these values are for; say it with --from: bitnami-redis',
+  ],
+  // Another database of Bitnami's.
+  ['architecture: replication\nauth: { database: shop }\nprimary: {}', 'it cannot be told which chart'],
+  ['kind: RedisCluster\napiVersion: redis.redis.opstreelabs.in/v1beta2', 'this is a Redis Cluster'],
+  ['a: [', 'this is not YAML'],
+  [
+    ['a', 'b']
+      .map((name) => `kind: RedisFailover\napiVersion: databases.spotahome.com/v1\nmetadata: { name: ${name} }`)
+      .join('\n---\n'),
+    'the file holds several of the kind RedisFailover (a, b)',
+  ],
+])('%j is refused', (text, message) => {
+  expect(() => convert(text, 'cache')).toThrow(message);
+});
+
+test('each origin can be named', () => {
+  expect(ORIGINS.map(({ id }) => id)).toEqual(ORIGIN_IDS);
+});
+
+/** Paths of all values of a document, as a conversion names them. */
+function keysOf(document: Readonly<Record<string, unknown>>): string[] {
+  const { kind, metadata, spec } = document as {
+    kind?: string;
+    metadata?: { name: string };
+    spec?: { values?: object };
+  };
+  if (kind === undefined) return leavesOf(document);
+  if (kind === 'HelmRelease') return ['HelmRelease redis', ...leavesOf(spec?.values)];
+  return /^Redis/.test(kind) ? leavesOf(document, [kind]) : [`${kind} ${metadata?.name}`];
+}
+
+function leavesOf(value: unknown, path: readonly string[] = []): string[] {
+  if (typeof value !== 'object' || value === null || Array.isArray(value)) return value === '' ? [] : [path.join('.')];
+  return Object.entries(value).flatMap(([key, one]) => leavesOf(one, [...path, key]));
+}
+
+test.each([
+  [
+    'architecture: replication',
+    'origin: { server: RELEASE-redis-headless, password: { name: RELEASE-redis, key: redis-password } }',
+  ],
+  [
+    'sentinel: { enabled: true, masterSet: shop }',
+    'origin: { sentinels: { hosts: [RELEASE-redis-headless], masterName: shop }, password: { name: RELEASE-redis, key: redis-password } }',
+  ],
+  [
+    'architecture: replication\nauth: { existingSecret: ours, existingSecretPasswordKey: redis }',
+    'origin: { server: RELEASE-redis-headless, password: { name: ours, key: redis } }',
+  ],
+])('the data of %j are at %s', (text, origin) => {
+  expect(convert(text, 'cache').origin).toBe(origin);
+});

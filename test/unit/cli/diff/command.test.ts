@@ -1,0 +1,170 @@
+import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { describe, expect, it, test } from 'vitest';
+import { topologyManifest } from '../../../../src/cli/shared/manifests.js';
+import { parseTopology } from '../../../../src/topology-file/load.js';
+import { folderWith, HOME, run } from '../command.js';
+import { StandIn } from '../support/stand-in.js';
+
+/** An edit of each example, and a word of what it does. */
+const EDITS: Readonly<Record<string, readonly [string | RegExp, string, number, RegExp]>> = {
+  'cache.yaml': ['memory: 512Mi', 'memory: 1Gi', 1, /cache-2, cache-1 and cache-0 are replaced/],
+  'development.yaml': ['size: 1Gi', 'size: 2Gi', 3, /becomes 2Gi instead of 1Gi.*resize charts\/development\.yaml/s],
+  'observed.yaml': ['read: true', 'read: false', 1, /observed-read|The proxies are replaced/],
+  'production.yaml': ['memory: 1Gi', 'memory: 4Gi', 1, /A server holds 2662Mi at most, instead of 666Mi/],
+  'secure.yaml': ['- name: shop', '- name: blog', 1, /Who logs in as shop is not let in any more/],
+};
+
+test('there is an edit of each example', () => {
+  const files = readdirSync(join(HOME, 'charts')).filter((file) => file.endsWith('.yaml'));
+  expect(Object.keys(EDITS).sort()).toEqual(files.sort());
+});
+
+it.each(Object.entries(EDITS))('%s against what was written before', (file, [from, to, expected, what]) => {
+  const text = readFileSync(join(HOME, 'charts', file), 'utf8');
+  const cwd = folderWith({ [`charts/${file}`]: text });
+  expect(run(['synth'], { cwd }).status).toBe(0);
+  expect(run(['diff', `charts/${file}`], { cwd })).toMatchObject({
+    status: 0,
+    stdout: expect.stringMatching(/: no change\n$/),
+  });
+  const edited = text.replace(from, to);
+  expect(edited).not.toBe(text);
+  writeFileSync(join(cwd, 'charts', file), edited);
+  const { status, stdout, stderr } = run(['diff', `charts/${file}`], { cwd });
+  expect({ status, stderr }).toEqual({ status: expected, stderr: '' });
+  // Without the breaks of lines.
+  expect(stdout.replace(/\s+/g, ' ')).toMatch(what);
+});
+
+test('a chart in TypeScript is compared by its manifests', () => {
+  expect(run(['diff', 'charts/application.ts'])).toEqual({ status: 0, stdout: 'application: no change\n', stderr: '' });
+});
+
+describe('diff', () => {
+  const BEFORE = 'memory: 1Gi\n';
+  const AFTER = 'memory: 1Gi\nservers: 5\n';
+
+  test('of two files is of one topology, though each would be named after its file', () => {
+    const cwd = folderWith({ 'before.yaml': BEFORE, 'shop.yaml': AFTER });
+    const { status, stdout } = run(['diff', 'before.yaml', 'shop.yaml'], { cwd });
+    expect(status).toBe(1);
+    expect(stdout).toMatch(/^shop: changed\n/);
+    expect(stdout).toContain('shop-3 and shop-4 start at once');
+  });
+
+  test('of files with names of their own says that one goes and another comes', () => {
+    const cwd = folderWith({ 'a.yaml': `name: old\n${BEFORE}`, 'b.yaml': `name: new\n${BEFORE}` });
+    const { status, stdout } = run(['diff', 'a.yaml', 'b.yaml'], { cwd });
+    expect(status).toBe(3);
+    expect(stdout).toContain('new: new\n');
+    expect(stdout).toContain("There is no topology 'old' any more");
+  });
+
+  test('of manifests, in a file or a folder, is the same', () => {
+    const cwd = folderWith({ 'shop.yaml': BEFORE, 'after/shop.yaml': AFTER });
+    run(['synth', 'shop.yaml'], { cwd });
+    const expected = run(['diff', 'shop.yaml', 'after/shop.yaml', '--json'], { cwd });
+    expect(JSON.parse(expected.stdout).topologies[0].findings.length).toBeGreaterThan(3);
+    for (const before of ['dist', 'dist/shop']) {
+      expect(run(['diff', before, 'after/shop.yaml', '--json'], { cwd })).toEqual(expected);
+    }
+  });
+
+  test('without files is of all of charts/, those that are gone included', () => {
+    const cwd = folderWith({ 'charts/one.yaml': BEFORE, 'charts/two.yaml': BEFORE });
+    run(['synth'], { cwd });
+    writeFileSync(join(cwd, 'charts/two.yaml'), 'name: three\n');
+    const { status, stdout } = run(['diff', '--json'], { cwd });
+    expect(status).toBe(3);
+    const changes = JSON.parse(stdout).topologies.map(({ topology, change }: Record<string, string>) => [
+      topology,
+      change,
+    ]);
+    expect(Object.fromEntries(changes)).toEqual({ one: 'none', two: 'gone', three: 'new' });
+  });
+
+  test('in Markdown has the commands in a block', () => {
+    const cwd = folderWith({ 'before.yaml': BEFORE, 'shop.yaml': 'memory: 4Gi\n' });
+    const { stdout } = run(['diff', 'before.yaml', 'shop.yaml', '--format', 'markdown'], { cwd });
+    expect(stdout).toMatch(/^### `shop`: changed; Kubernetes refuses a part of it\n\n\*\*Kubernetes refuses\*\*\n\n- /);
+    expect(stdout).toContain('  ```sh\n  cdk8s-redis-sentinel resize shop.yaml\n  ```\n');
+  });
+
+  test('names what is another where nobody notices anything', () => {
+    const cwd = folderWith({ 'before.yaml': BEFORE, 'shop.yaml': `${BEFORE}metrics: { rules: true }\n` });
+    const { status, stdout } = run(['diff', 'before.yaml', 'shop.yaml'], { cwd });
+    expect(status).toBe(1);
+    expect(stdout).toContain('PrometheusRule shop-alerts');
+  });
+
+  test.each([
+    [['a.yaml', 'b.yaml', '--cluster'], 64, /^--cluster replaces a\.yaml; give b\.yaml alone\n/],
+    [['a.yaml', '-n', 'caches'], 64, /^--namespace and --context are of --cluster/],
+    [['chart', 'a.yaml'], 64, /^chart is a Helm chart, .* helm template chart > before\.yaml\n/],
+    [['notes', 'a.yaml'], 64, /^notes holds no topology; /],
+    [['missing.yaml'], 2, /there is no such file/],
+  ])('%j is answered', (words, status, message) => {
+    const cwd = folderWith({ 'a.yaml': BEFORE, 'b.yaml': BEFORE, 'chart/Chart.yaml': 'name: a\n', 'notes/a.txt': 'x' });
+    const answer = run(['diff', ...words], { cwd });
+    expect(answer).toMatchObject({ status, stderr: expect.stringMatching(message) });
+  });
+
+  test('with --cluster asks for what runs, in the namespace of the file, and for no Secret', async () => {
+    const text = 'memory: 1Gi\nnamespace: caches\n';
+    const items = topologyManifest(parseTopology('shop.yaml', text)).objects;
+    const standIn = new StandIn({ 'get ': { out: JSON.stringify({ items }) } }, { 'shop.yaml': text });
+    expect(await standIn.run('diff', 'shop.yaml', '--cluster')).toEqual({
+      status: 0,
+      stdout: 'shop: no change\n',
+      stderr: '',
+    });
+    expect(standIn.calls.map(({ words }) => words.join(' '))).toEqual([
+      '--namespace caches get statefulsets,deployments,services,configmaps,networkpolicies -l app.kubernetes.io/name=redis-sentinel,app.kubernetes.io/instance=shop -o json',
+    ]);
+    writeFileSync(join(standIn.folder, 'shop.yaml'), `${text}servers: 5\n`);
+    expect((await standIn.run('diff', 'shop.yaml', '--cluster')).status).toBe(1);
+  });
+
+  test('prints commands that act on the cluster and namespace of the topology', async () => {
+    const before = 'namespace: caches\n';
+    const items = topologyManifest(parseTopology('shop.yaml', before)).objects;
+    const files = { 'before.yaml': before, 'shop.yaml': `${before}persistence: none\n` };
+    const standIn = new StandIn({ 'get ': { out: JSON.stringify({ items }) } }, files);
+    expect((await standIn.run('diff', 'before.yaml', 'shop.yaml')).stdout).toContain('--cascade=orphan -n caches\n');
+    const { stdout } = await standIn.run('diff', 'shop.yaml', '--cluster', '--context', 'my cluster');
+    expect(stdout).toContain("--cascade=orphan --context 'my cluster' -n caches\n");
+  });
+
+  test('started by npx, prints commands with npx', () => {
+    const cwd = folderWith({ 'before.yaml': 'memory: 1Gi\n', 'shop.yaml': 'memory: 4Gi\n' });
+    const env = { npm_lifecycle_event: 'npx', npm_lifecycle_script: '"cdkrs"' };
+    expect(run(['diff', 'before.yaml', 'shop.yaml'], { cwd, env }).stdout).toContain('npx cdk8s-redis-sentinel resize');
+  });
+
+  test('with a cluster that does not answer could not tell', async () => {
+    const standIn = new StandIn({ 'get ': { err: 'The connection was refused\n', code: 1 } }, { 'shop.yaml': BEFORE });
+    expect((await standIn.run('diff', 'shop.yaml', '--cluster')).status).toBe(2);
+  });
+});
+
+describe('synth warns', () => {
+  test('of what Kubernetes will refuse, once', () => {
+    const cwd = folderWith({ 'shop.yaml': 'memory: 1Gi\n' });
+    run(['synth', 'shop.yaml'], { cwd });
+    writeFileSync(join(cwd, 'shop.yaml'), 'memory: 4Gi\n');
+    const { status, stderr } = run(['synth', 'shop.yaml'], { cwd });
+    expect(status).toBe(0);
+    expect(stderr).toMatch(
+      /^warning: shop\.yaml: The volume of each server becomes 12Gi instead of 8Gi\..*: cdk8s-redis-sentinel resize shop\.yaml\n$/,
+    );
+    expect(run(['synth', 'shop.yaml'], { cwd }).stderr).toBe('');
+  });
+
+  test.each(['kustomize', 'helm'])('of nothing where the %s form has what it had', (format) => {
+    const cwd = folderWith({ 'shop.yaml': 'memory: 1Gi\nnamespace: caches\n' });
+    run(['synth', 'shop.yaml', '--format', format], { cwd });
+    writeFileSync(join(cwd, 'shop.yaml'), 'memory: 1Gi\nnamespace: caches\nservers: 5\n');
+    expect(run(['synth', 'shop.yaml', '--format', format], { cwd }).stderr).toBe('');
+  });
+});

@@ -1,0 +1,105 @@
+import { readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { describe, expect, it, test } from 'vitest';
+import { compare } from '../../../../src/cli/diff/compare.js';
+import { templateText } from '../../../../src/cli/diff/normal.js';
+import { FIXED } from '../../../../src/cli/diff/refused.js';
+import { RULES } from '../../../../src/cli/diff/rules.js';
+import type { KubeObject } from '../../../../src/cli/shared/manifests.js';
+import { CASES } from './cases.js';
+import { changed, objectsOf } from './topologies.js';
+
+describe('an edit of', () => {
+  it.each(CASES)('%s', (_, before, after, area, kind, what) => {
+    const { findings } = changed(before, after);
+    const said = findings
+      .filter((finding) => finding.area === area && finding.kind === kind)
+      .map((finding) => finding.what);
+    expect(said).toContainEqual(expect.stringMatching(what));
+  });
+
+  it('nothing says nothing', () => {
+    expect(changed('profile: strict', 'profile: strict\nservers: 3')).toMatchObject({ change: 'none', findings: [] });
+  });
+});
+
+it('each rule has a case', () => {
+  const told = new Set(
+    CASES.flatMap(([, before, after]) => changed(before, after).findings.map(({ area, field }) => `${area} ${field}`)),
+  );
+  expect(RULES.map(({ area, field }) => `${area} ${field}`).filter((rule) => !told.has(rule))).toEqual([]);
+});
+
+it('what is refused or dangerous comes first, and says what to do', () => {
+  for (const [, before, after] of CASES) {
+    const { findings } = changed(before, after);
+    const isPlain = findings.map(({ kind }) => kind === 'change');
+    expect(isPlain).toEqual([...isPlain].sort());
+    for (const { kind, what, instead } of findings) if (kind === 'refused') expect(instead, what).toBeDefined();
+  }
+});
+
+describe('Kubernetes refuses', () => {
+  /** An object that has the field, and another value of it. */
+  const OBJECTS: Readonly<Record<string, readonly [object, object]>> = {
+    'StatefulSet spec.serviceName': [{ spec: { serviceName: 'a' } }, { spec: { serviceName: 'b' } }],
+    'StatefulSet spec.podManagementPolicy': [{ spec: {} }, { spec: { podManagementPolicy: 'Parallel' } }],
+    'StatefulSet spec.selector': [{ spec: { selector: { a: 'a' } } }, { spec: { selector: { a: 'b' } } }],
+    'Deployment spec.selector': [{ spec: { selector: { a: 'a' } } }, { spec: { selector: { a: 'b' } } }],
+    'Job spec.template': [{ spec: { template: {} } }, { spec: { template: { spec: { restartPolicy: 'Never' } } } }],
+    'Job spec.selector': [{ spec: { selector: { a: 'a' } } }, { spec: { selector: { a: 'b' } } }],
+    'Service spec.clusterIP': [{ spec: { clusterIP: '10.0.0.1' } }, { spec: { clusterIP: 'None' } }],
+    'Service spec.loadBalancerClass': [
+      { spec: { type: 'LoadBalancer', loadBalancerClass: 'a' } },
+      { spec: { type: 'LoadBalancer', loadBalancerClass: 'b' } },
+    ],
+    'ConfigMap data': [
+      { immutable: true, data: { a: 'a' } },
+      { immutable: true, data: { a: 'b' } },
+    ],
+    'Secret type': [{ type: 'Opaque' }, { type: 'kubernetes.io/tls' }],
+    'RoleBinding roleRef': [{ roleRef: { name: 'a' } }, { roleRef: { name: 'b' } }],
+  };
+
+  it.each(FIXED.map(({ kind, field }) => `${kind} ${field}`))('another %s', (field) => {
+    const [before, after] = (OBJECTS[field] ?? []).map((own) => [
+      { apiVersion: 'v1', kind: field.split(' ')[0] ?? '', metadata: { name: 'x' }, ...own } as KubeObject,
+    ]);
+    const refused = (from = before, to = after) =>
+      compare({ topology: 'x', before: from, after: to, given: 'x' }).findings.filter(({ kind }) => kind === 'refused');
+    expect(refused()).toMatchObject([{ field, instead: expect.any(String) }]);
+    expect(refused(before, before)).toEqual([]);
+  });
+
+  it('no address that is left to the cluster, and no class of a load balancer that comes to be one', () => {
+    const service = (spec: object) => [
+      { apiVersion: 'v1', kind: 'Service', metadata: { name: 'x' }, spec } as KubeObject,
+    ];
+    const of = (before: object, after: object) =>
+      compare({ topology: 'x', before: service(before), after: service(after), given: 'x' }).findings;
+    expect(of({ clusterIP: '10.0.0.1' }, {})).toEqual([]);
+    expect(of({ type: 'ClusterIP' }, { type: 'LoadBalancer', loadBalancerClass: 'a' })).toEqual([]);
+  });
+});
+
+test('a topology that is gone is dangerous, and a new one is not', () => {
+  const objects = objectsOf('');
+  expect(compare({ topology: 'cache', before: objects, given: 'cache' })).toMatchObject({
+    change: 'gone',
+    findings: [{ kind: 'danger', what: expect.stringContaining('leaves their volumes') }],
+  });
+  expect(compare({ topology: 'cache', after: objects, given: 'cache' })).toMatchObject({ change: 'new', findings: [] });
+});
+
+// Recorded with an API server of version 1.34.2: `kubectl create --dry-run=server -o json`.
+test('a pod template is the same when an API server gives it back', () => {
+  const recorded = JSON.parse(readFileSync(join(import.meta.dirname, 'templates.json'), 'utf8')) as {
+    written: object;
+    given: object;
+  }[];
+  expect(recorded).toHaveLength(3);
+  for (const { written, given } of recorded) {
+    expect(given).not.toEqual(written);
+    expect(JSON.parse(templateText(given))).toEqual(JSON.parse(templateText(written)));
+  }
+});

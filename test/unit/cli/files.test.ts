@@ -1,0 +1,208 @@
+import { spawn, spawnSync } from 'node:child_process';
+import { once } from 'node:events';
+import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { expect, test } from 'vitest';
+import { parseAllDocuments } from 'yaml';
+import { allKeys, explain } from '../../../src/cli/explain/run.js';
+import { topologyText } from '../../../src/cli/init/run.js';
+import { Reading } from '../../../src/constructs/schema/reading.js';
+import { topologyKeys } from '../../../src/constructs/topology/keys.js';
+import { parseTopology } from '../../../src/topology-file/load.js';
+import { contents, folderWith, HOME, MAIN, run, START } from './command.js';
+
+const ONE = 'memory: 1Gi\nname: one\n';
+
+function runWithInput(words: readonly string[], input: string, cwd = folderWith()) {
+  const { status, stdout, stderr } = spawnSync(process.execPath, [...START, ...words], {
+    cwd,
+    input,
+    encoding: 'utf8',
+  });
+  return { status, stdout, stderr, cwd };
+}
+
+test('synth - reads standard input, and gives the bytes that a file gives', () => {
+  const { status, cwd } = runWithInput(['synth', '-'], ONE);
+  expect(status).toBe(0);
+  const file = folderWith({ 'one.yaml': ONE });
+  run(['synth', 'one.yaml'], { cwd: file });
+  expect(contents(join(cwd, 'dist'))).toEqual(contents(join(file, 'dist')));
+});
+
+test.each<[string, string, RegExp]>([
+  ['without a name', 'memory: 1Gi\n', /^<stdin>:1:1: 'name' must be given, since standard input has no name/],
+  ['with a mistake', 'name: one\nserverz: 3\n', /^<stdin>:2:1: 'serverz' is unknown here/],
+  ['too large', `# ${'x'.repeat(70_000)}`, /^<stdin>: a topology has at most 64 KiB, standard input has more\n$/],
+])('standard input %s is refused', (_, input, message) => {
+  for (const command of ['synth', 'validate']) {
+    const { status, stderr, cwd } = runWithInput([command, '-'], input);
+    expect(stderr).toMatch(message);
+    expect(status).toBe(1);
+    expect(contents(cwd)).toEqual({});
+  }
+});
+
+test('synth --stdout gives one stream of all objects, and writes nothing', () => {
+  const cwd = folderWith({ 'charts/one.yaml': ONE, 'charts/two.yaml': 'profile: cache\n' });
+  const { status, stdout } = run(['synth', '--stdout'], { cwd });
+  expect(status).toBe(0);
+  expect(Object.keys(contents(cwd))).toEqual(['charts/one.yaml', 'charts/two.yaml']);
+  run(['synth'], { cwd });
+  const of = (text: string) => parseAllDocuments(text, { version: '1.1' }).map((document) => document.toJS());
+  const inAnyOrder = (objects: readonly unknown[]) => objects.map((object) => JSON.stringify(object)).sort();
+  const written = inAnyOrder(Object.values(contents(join(cwd, 'dist'))).flatMap(of));
+  expect(inAnyOrder(of(stdout))).toEqual(written);
+  const { kind, items } = JSON.parse(run(['synth', '--stdout', '--json'], { cwd }).stdout);
+  expect({ kind, items: inAnyOrder(items) }).toEqual({ kind: 'List', items: written });
+});
+
+test('synth --json tells what became of each topology', () => {
+  const cwd = folderWith({ 'one.yaml': ONE });
+  const { files } = JSON.parse(run(['synth', 'one.yaml', '--json'], { cwd }).stdout);
+  expect(files).toEqual([{ name: 'one', path: 'dist/one', change: 'new' }]);
+});
+
+test('validate takes what synth takes, and writes nothing', () => {
+  const cwd = folderWith({ 'charts/one.yaml': ONE });
+  expect(run(['validate'], { cwd })).toEqual({ status: 0, stdout: "charts/one.yaml: 'one' is valid\n", stderr: '' });
+  expect(Object.keys(contents(cwd))).toEqual(['charts/one.yaml']);
+});
+
+test('validate says of a mistake what synth says', () => {
+  const cwd = folderWith({ 'x.yaml': 'servers: 2\nprofile: strickt\n', 'y.yaml': 'memory: 1\n' });
+  const validated = run(['validate', 'x.yaml', 'y.yaml'], { cwd });
+  expect(validated).toEqual(run(['synth', 'x.yaml', 'y.yaml'], { cwd }));
+  expect(validated.status).toBe(1);
+  const { status, stdout, stderr } = run(['validate', 'x.yaml', '--json'], { cwd });
+  expect({ status, stderr }).toEqual({ status: 1, stderr: '' });
+  const { valid, problems } = JSON.parse(stdout);
+  expect(valid).toBe(false);
+  expect(problems[0]).toMatchObject({ file: 'x.yaml', position: { line: 1, column: 10 } });
+});
+
+test('init writes a topology that validate takes, where editors find the schema', () => {
+  const cwd = folderWith({ 'charts/.keep': '' });
+  expect(run(['init'], { cwd }).stdout).toMatch(/^charts\/topology\.yaml new\n/);
+  expect(run(['validate'], { cwd })).toMatchObject({ status: 0, stderr: '' });
+  const [schema] = readFileSync(join(cwd, 'charts/topology.yaml'), 'utf8').split('\n');
+  expect(schema).toBe('# yaml-language-server: $schema=../node_modules/cdk8s-redis-sentinel/docs/topology.schema.json');
+  expect(topologyText(join(HOME, 'charts/x.yaml'), HOME)).toMatch(
+    /^# yaml-language-server: \$schema=\.\.\/docs\/topology\.schema\.json\n/,
+  );
+});
+
+test.each([
+  ['shop', {}, 'shop.yaml'],
+  ['shop', { 'charts/.keep': '' }, 'charts/shop.yaml'],
+  ['shop.yaml', { 'charts/.keep': '' }, 'shop.yaml'],
+  ['caches/shop.yml', {}, 'caches/shop.yml'],
+])('init %s beside %j writes %s', (given, files, written) => {
+  const cwd = folderWith(files);
+  expect(run(['init', given], { cwd })).toMatchObject({ status: 0, stderr: '' });
+  expect(Object.keys(contents(cwd))).toEqual([...Object.keys(files), written].sort());
+});
+
+test('init refuses a name that no topology can have', () => {
+  const cwd = folderWith();
+  const { status, stderr } = run(['init', 'My_Shop'], { cwd });
+  expect({ status, stderr }).toMatchObject({
+    status: 1,
+    stderr: expect.stringMatching(/^My_Shop\.yaml:\d+:\d+: 'name' must/),
+  });
+  expect(contents(cwd)).toEqual({});
+});
+
+test('a folder stands for the topologies in it', () => {
+  const cwd = folderWith({ 'charts/one.yaml': ONE, 'more/two.yaml': 'memory: 1Gi\n', 'more/notes.md': '' });
+  expect(run(['validate', 'charts', 'more'], { cwd }).stdout).toBe(
+    "charts/one.yaml: 'one' is valid\nmore/two.yaml: 'two' is valid\n",
+  );
+  run(['synth'], { cwd });
+  expect(run(['synth', 'more'], { cwd }).stdout).toBe('dist/two new\n');
+  // All of charts/, however it is said: then what is left over goes.
+  expect(run(['synth', './charts/'], { cwd }).stdout).toContain('dist/two removed\n');
+});
+
+test('client takes the name of a topology, wherever in charts/ it is', () => {
+  const cwd = folderWith({ 'charts/caches.yaml': ONE, 'charts/wrong.yaml': 'a: b' });
+  const { status, stdout } = run(['client', 'one'], { cwd });
+  expect(status).toBe(0);
+  expect(stdout).toBe(run(['client', 'charts/caches.yaml'], { cwd }).stdout);
+});
+
+test('init never writes over a file unless told to', () => {
+  const cwd = folderWith({ 'shop.yaml': 'mine' });
+  const { status, stderr } = run(['init', 'shop.yaml'], { cwd });
+  expect({ status, stderr }).toEqual({
+    status: 1,
+    stderr: 'error: shop.yaml is there already; name another file, or give --force to write over it\n',
+  });
+  expect(contents(cwd)).toEqual({ 'shop.yaml': 'mine' });
+  expect(run(['init', 'shop.yaml', '--force'], { cwd }).status).toBe(0);
+  expect(run(['validate', 'shop.yaml'], { cwd }).status).toBe(0);
+});
+
+const comments = topologyText('x.yaml', HOME)
+  .split('\n')
+  .filter((line) => /^#\w/.test(line));
+
+test.each(comments)('the line %s of init can be taken in', (comment) => {
+  const line = comment.slice(1);
+  const word = line.slice(0, line.indexOf(':'));
+  const text = topologyText('x.yaml', HOME)
+    .split('\n')
+    .filter((each) => !each.startsWith(`${word}:`))
+    .map((each) => (each === comment ? line : each))
+    .join('\n');
+  expect(parseTopology('x.yaml', text).props).toHaveProperty(word);
+});
+
+test.each(allKeys())('the example of explain %s is read without a fault', (key) => {
+  const [document] = parseAllDocuments(explain(key).example);
+  const reading = Reading.begin();
+  topologyKeys.read((document as { toJS(): unknown }).toJS(), reading);
+  expect(reading.faults).toEqual([]);
+});
+
+test('explain tells type, default, meaning and example of a key, and what is below it', () => {
+  const { stdout } = run(['explain', 'failover.downAfter']);
+  expect(stdout).toBe(`failover.downAfter: so long a server may not answer before a Sentinel considers it down
+
+  type     a time: a whole number of ms, s, m or h
+  default  3s, in \`cache\` 1s
+  example  failover: { downAfter: 3s }
+`);
+  const { keys, required } = JSON.parse(run(['explain', 'persistence', '--json']).stdout);
+  expect(required).toBe(false);
+  expect(keys).toContainEqual({ key: 'persistence.appendOnly', meaning: 'an append-only file' });
+});
+
+test('explain knows the keys of a list as it knows those of a mapping', () => {
+  const { keys, type } = JSON.parse(run(['explain', 'auth.users', '--json']).stdout);
+  expect(keys).toContainEqual({ key: 'auth.users.keys', meaning: expect.any(String) });
+  expect(type).toBe('a list, each with further keys');
+  expect(run(['explain', 'auth.users.keys']).stdout).toContain('users: [{ name: shop, keys: ');
+});
+
+test('explain without a key lists all at the top', () => {
+  const { stdout } = run(['explain']);
+  for (const word of Object.keys(topologyKeys.entries)) expect(stdout).toMatch(new RegExp(`^  ${word} `, 'm'));
+});
+
+test('Ctrl-C during synth leaves no half of anything', async () => {
+  const cwd = folderWith();
+  const files = Array.from({ length: 30 }, (_, i) => `t${i}.yaml`);
+  for (const file of files) writeFileSync(join(cwd, file), 'memory: 1Gi\n');
+  const child = spawn(process.execPath, [MAIN, 'synth', ...files], { cwd, stdio: 'ignore' });
+  const ended = once(child, 'exit');
+  // In the midst of its writing: some of what it stages is there.
+  while (!readdirSync(cwd).includes('dist') || readdirSync(join(cwd, 'dist')).length === 0) {
+    await new Promise((resolve) => setTimeout(resolve, 2));
+  }
+  child.kill('SIGINT');
+  await ended;
+  const left = readdirSync(join(cwd, 'dist'));
+  expect(left.filter((name) => name.startsWith('.'))).toEqual([]);
+  expect([0, 30]).toContain(left.length);
+});

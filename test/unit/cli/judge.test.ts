@@ -1,0 +1,451 @@
+import { expect, test } from 'vitest';
+import { judge } from '../../../src/cli/status/judge.js';
+import type { Verdict } from '../../../src/cli/status/judgement.js';
+import { type KubeItem, parseStatus } from '../../../src/cli/status/observe.js';
+import { described, podProblem } from '../../../src/cli/status/pod-problem.js';
+import { judgementText } from '../../../src/cli/status/table.js';
+import { ADDRESSES, type Deviation, observed, statusOf } from './support/observed.js';
+
+const [, SECOND = ''] = ADDRESSES;
+const known = (ordinal: number, deviation: Deviation = {}) => statusOf(ordinal, deviation).known as never;
+
+test('a healthy topology has nothing to be fixed, and every fact in its rows', () => {
+  const { verdict, master, servers, sentinels, findings, waiting } = judge(observed());
+  expect({ verdict, master, findings, waiting }).toEqual({
+    verdict: 'healthy',
+    master: 'cache-0',
+    findings: [],
+    waiting: [],
+  });
+  expect(servers).toMatchObject([
+    { pod: 'cache-0', role: 'master', offset: 5000, node: 'n0' },
+    { pod: 'cache-1', role: 'replica', offset: 4900, behind: 100, lagMs: 0, link: 'up', priority: 100 },
+    { pod: 'cache-2', role: 'replica' },
+  ]);
+  expect(sentinels).toEqual([0, 1, 2].map((i) => ({ pod: `cache-${i}`, names: 'cache-0', epoch: 4, flags: [] })));
+});
+
+test('an old version is told of, and changes no verdict', () => {
+  const image = 'docker.io/library/redis:8.2.2';
+  const judgement = judge(observed({ images: [image, image, 'docker.io/library/node:24'] }));
+  expect(judgement).toMatchObject({
+    verdict: 'healthy',
+    findings: [{ kind: 'warning', fix: expect.stringContaining('or newer') }],
+  });
+  expect(judgementText(judgement)).toContain('warning  redis 8.2.2 is out of date: ');
+});
+
+/** What deviates, the verdict, and what is said of it: all of it, in that order. */
+const CASES: [string, Deviation, Verdict, string[]][] = [
+  ['a replica without a link', { servers: { 1: { linkUp: false } } }, 'unhealthy', ['cache-1 has no link to cache-0']],
+  [
+    'a full copy',
+    { servers: { 1: { syncing: true, linkUp: false } } },
+    'unhealthy',
+    ['cache-1 is receiving a full copy'],
+  ],
+  [
+    'a replica of another',
+    { servers: { 2: { master: SECOND } } },
+    'unhealthy',
+    ['cache-2 follows cache-1, not cache-0'],
+  ],
+  [
+    'a replica that may not be promoted',
+    { servers: { 2: { priority: 0 } } },
+    'unhealthy',
+    ['cache-2 may not be promoted yet (priority 0)'],
+  ],
+  [
+    'late replicas',
+    {
+      servers: {
+        0: { replicas: ADDRESSES.slice(1).map((address) => ({ address, offset: 1, lagMs: 4000, online: true })) },
+      },
+    },
+    'unhealthy',
+    [
+      'cache-1 confirmed last 4 s ago, more than 3 s',
+      'cache-2 confirmed last 4 s ago, more than 3 s',
+      'the master refuses writes (NOREPLICAS): 0 of 1 replicas confirm in time',
+    ],
+  ],
+  [
+    'a certificate that ends soon, and is renewed by one that cannot be used',
+    {
+      agents: {
+        0: { certificate: { expires: '2027-01-02T03:04:05.000Z', days: 3.4, why: 'in use' } },
+        1: {
+          certificate: {
+            expires: '2027-01-02T03:04:05.000Z',
+            days: 3.4,
+            ignored: 'tls.key has a passphrase',
+            why: 'in use',
+          },
+        },
+        2: { certificate: { expires: '2027-03-02T03:04:05.000Z', days: 62, why: 'in use' } },
+      },
+    },
+    'unhealthy',
+    [
+      'the certificate of cache-0, cache-1 ends in 3.4 days, on 2027-01-02',
+      'the certificate of cache-1 is the one of before, as the mounted one is not taken: tls.key has a passphrase',
+    ],
+  ],
+  [
+    'TLS that is half turned on',
+    { agents: { 0: { transition: 'accept' }, 1: { transition: 'prefer' }, 2: { transition: 'prefer' } } },
+    'unhealthy',
+    [
+      'plain text is taken beside TLS by cache-0 (tls.transition: accept)',
+      'plain text is taken beside TLS by cache-1, cache-2 (tls.transition: prefer)',
+    ],
+  ],
+  [
+    'clocks that differ',
+    { agents: { 0: { clockAheadMs: -3 }, 1: { clockAheadMs: 300_000 }, 2: { clockAheadMs: -2000 } } },
+    'unhealthy',
+    [
+      'the clock of cache-1 is 300.0 s ahead of that of the other servers',
+      'the clock of cache-2 is 2.0 s behind that of the other servers',
+    ],
+  ],
+  [
+    'a memory limit that was lowered',
+    {
+      agents: {
+        0: { memoryLimit: { limit: 2 ** 30, planned: 2 ** 30, isLowered: false } },
+        1: { memoryLimit: { limit: 2 ** 29, planned: 2 ** 30, isLowered: true } },
+      },
+    },
+    'unhealthy',
+    ['the server of cache-1 may take 512Mi of memory, not the 1024Mi it was made for: it is killed at the next fork'],
+  ],
+  [
+    'a certificate that lasts',
+    { agents: { 0: { certificate: { expires: '2027-03-02T03:04:05.000Z', days: 62, why: 'in use' } } } },
+    'healthy',
+    [],
+  ],
+  [
+    'a Sentinel whose certificate its own agent alone accepts',
+    { untrusted: { sentinel: 2 } },
+    'unhealthy',
+    ["the Sentinel of cache-2 and the agents of cache-0, cache-1 do not accept each other's certificate"],
+  ],
+  [
+    'a server whose certificate the others do not accept',
+    { untrusted: { server: 1 }, there: 2 },
+    'unhealthy',
+    [
+      '2 of 3 pods of the StatefulSet cache are there',
+      "the server of cache-1 and the agent of cache-0 do not accept each other's certificate",
+    ],
+  ],
+  [
+    'a server that has disconnected clients a while ago, and others long ago',
+    {
+      agents: {
+        0: {
+          known: {
+            ...statusOf(0).known,
+            now: 1_000_000,
+            clientsDisconnected: {
+              'maxmemory-clients': { count: 3, at: 50_000 },
+              'client-output-buffer-limit': { count: 1, at: 900_000 },
+              maxclients: { count: 7 },
+            },
+          } as never,
+        },
+      },
+    },
+    'unhealthy',
+    ['the server of cache-0 has disconnected clients, or not let them in, within 2 min (client-output-buffer-limit)'],
+  ],
+  ['no replica, where none is asked for', { minReplicas: 0, servers: { 0: { replicas: [] } } }, 'healthy', []],
+  ['a server that is silent', { servers: { 1: null } }, 'unhealthy', ['the server of cache-1 is down']],
+  [
+    'no master',
+    { servers: { 0: { role: 'replica', priority: 100, linkUp: false } } },
+    'unhealthy',
+    ['no server is master', 'cache-0 has no link to nobody'],
+  ],
+  ['two masters', { servers: { 1: { role: 'master' } } }, 'unhealthy', ['cache-0 and cache-1 are both master']],
+  [
+    'a Sentinel that names another',
+    { sentinels: { 2: { master: SECOND } } },
+    'unhealthy',
+    ['the Sentinel of cache-2 names cache-1 as master, not cache-0'],
+  ],
+  ['a silent Sentinel', { sentinels: { 2: null } }, 'unhealthy', ['the Sentinel of cache-2 does not answer']],
+  [
+    'a master considered down',
+    { sentinels: { 0: { subjectivelyDown: true } } },
+    'unhealthy',
+    ['the Sentinel of cache-0 considers cache-0 down'],
+  ],
+  [
+    'a failover at work',
+    { sentinels: { 1: { objectivelyDown: true, failoverInProgress: true } } },
+    'unhealthy',
+    ['the Sentinel of cache-1 considers cache-0 down, as a majority does, to be replaced (a failover is at work)'],
+  ],
+  [
+    'a fenced master',
+    { agents: { 0: { memory: { durable: { fenced: true }, handOver: {} } } } },
+    'unhealthy',
+    ['writes on cache-0 are paused: it is cut off from its replicas and from the Sentinels'],
+  ],
+  [
+    'a hand-over',
+    { agents: { 0: { memory: { durable: { fenced: false }, handOver: { phase: 'pause' } } } } },
+    'unhealthy',
+    ['cache-0 is handing over'],
+  ],
+  [
+    'a hand-over that is over',
+    { agents: { 0: { memory: { durable: { fenced: false }, handOver: { phase: 'over' } } } } },
+    'healthy',
+    [],
+  ],
+  [
+    'a candidate',
+    { agents: { 1: { memory: { durable: { fenced: false, candidate: {} }, handOver: {} } } } },
+    'unhealthy',
+    ['cache-1 stands for election without a master'],
+  ],
+  [
+    'a server that waits',
+    { agents: { 1: { waiting: { server: { reason: 'no master is named', since: 88_000 } } } } },
+    'unhealthy',
+    ['the server of cache-1 has waited for 12 s: no master is named'],
+  ],
+  [
+    'an agent that waits for its password',
+    { agents: { 1: { known: undefined, waiting: { agent: { reason: 'there is no password', since: 0 } } } } },
+    'unhealthy',
+    ['the agent of cache-1 waits: there is no password'],
+  ],
+  [
+    'an agent that is starting',
+    { agents: { 1: { known: undefined } } },
+    'unknown',
+    ['the agent of cache-1 is starting'],
+  ],
+  [
+    'an agent that does not tell, of a server that the others see',
+    { agents: { 1: null } },
+    'unknown',
+    ['the agent of cache-1 does not tell: no answer in 4 s'],
+  ],
+  [
+    'a pod that is missing',
+    { there: 2, servers: { 2: null }, sentinels: { 2: null } },
+    'unhealthy',
+    [
+      '2 of 3 pods of the StatefulSet cache are there',
+      'the Sentinel of cache-2 does not answer',
+      'the server of cache-2 is down',
+    ],
+  ],
+  [
+    'a pod without a node',
+    { pods: { 2: { ready: false, problem: { kind: 'without-node', why: '0/2 nodes are available' } } } },
+    'unhealthy',
+    ['pod cache-2 has no node: 0/2 nodes are available'],
+  ],
+  [
+    'agents that know only what is old',
+    { stale: true },
+    'unknown',
+    [
+      'no server is seen to be master',
+      ...[0, 1, 2].map((i) => `the Sentinel of cache-${i} is not heard of`),
+      ...[0, 1, 2].map((i) => `the server of cache-${i} is not heard of`),
+    ],
+  ],
+  [
+    'nobody who tells',
+    { agents: { 0: null, 1: null, 2: null } },
+    'unknown',
+    [0, 1, 2].map((i) => `the agent of cache-${i} does not tell: no answer in 4 s`),
+  ],
+];
+
+test.each(CASES)('%s', (_, deviation, verdict, what) => {
+  const judgement = judge(observed(deviation));
+  expect(judgement.findings.map((finding) => finding.what)).toEqual(what);
+  expect(judgement.verdict).toBe(verdict);
+  expect(judgement.findings.filter(({ fix }) => fix === '')).toEqual([]);
+});
+
+test("a server's own agent is believed before the others", () => {
+  const others = { servers: { 1: { role: 'master' } } } as const;
+  const { servers } = judge(observed({ agents: { 0: { known: known(0, others) }, 2: { known: known(2, others) } } }));
+  expect(servers[1]).toMatchObject({ role: 'replica' });
+});
+
+test('Sentinels in pods of their own are told by the names of these', () => {
+  const sentinels = ['10.0.1.1', '10.0.1.2', '10.0.1.3'];
+  const { pods, sets, topology } = observed();
+  const view = statusOf(0).known?.sentinels[ADDRESSES[0] ?? ''];
+  const apart = (me: string, own: boolean, ordinal: number) => {
+    const known = statusOf(ordinal).known;
+    const plan = { ...known?.plan, sentinels, hasSentinel: own, hasServer: !own, me, nearest: own ? me : sentinels[0] };
+    return { waiting: {}, known: { ...known, plan, sentinels: Object.fromEntries(sentinels.map((at) => [at, view])) } };
+  };
+  const judgement = judge({
+    ...observed(),
+    topology,
+    sets: [...sets, { name: 'cache-sentinel', component: 'sentinel', replicas: 3 }],
+    pods: [
+      ...pods.map((pod, i) => ({ ...pod, agent: apart(ADDRESSES[i] ?? '', false, i) as never })),
+      ...sentinels.map((at, i) => ({
+        name: `cache-sentinel-${i}`,
+        component: 'sentinel' as const,
+        ready: true,
+        agent: apart(at, true, i) as never,
+      })),
+    ],
+  });
+  expect(judgement).toMatchObject({ verdict: 'healthy', master: 'cache-0' });
+  expect(judgement.sentinels.map(({ pod, names }) => [pod, names])).toEqual(
+    [0, 1, 2].map((i) => [`cache-sentinel-${i}`, 'cache-0']),
+  );
+});
+
+test('of a pod whose agent is silent, the others tell', () => {
+  const { servers, sentinels } = judge(observed({ agents: { 1: null } }));
+  expect(servers[1]).toMatchObject({ role: 'replica', link: 'up' });
+  expect(sentinels[1]).toMatchObject({ names: 'cache-0' });
+});
+
+test('what an agent writes for infinite times is read as such', () => {
+  expect(parseStatus('{"known":{"at":"-Infinity","text":"x"}}')).toEqual({ known: { at: -Infinity, text: 'x' } });
+  expect(parseStatus('<html>')).toBeUndefined();
+});
+
+const pod = (status: KubeItem['status'], deletionTimestamp?: string): KubeItem => ({
+  kind: 'Pod',
+  metadata: { name: 'cache-0', deletionTimestamp },
+  spec: {},
+  status,
+});
+
+test.each<[string, KubeItem, boolean, string?, RegExp?]>([
+  ['a ready pod', pod({}), true],
+  ['one that is deleted', pod({}, '2026-01-01'), true, 'is being stopped', /^wait/],
+  [
+    'one without a node',
+    pod({ conditions: [{ type: 'PodScheduled', status: 'False', reason: 'Unschedulable', message: 'no room' }] }),
+    false,
+    'has no node: no room',
+    /^add a node/,
+  ],
+  [
+    'an image that is not there',
+    pod({
+      initContainerStatuses: [{ name: 'agent', ready: false, state: { waiting: { reason: 'ImagePullBackOff' } } }],
+    }),
+    false,
+    'container agent: ImagePullBackOff',
+    /^correct the image/,
+  ],
+  [
+    'a container that ends again and again, whatever it says',
+    pod({
+      containerStatuses: [
+        {
+          name: 'redis',
+          ready: false,
+          state: { waiting: { reason: 'CrashLoopBackOff', message: 'see the ImagePullSecrets' } },
+        },
+      ],
+    }),
+    false,
+    'container redis: CrashLoopBackOff, see the ImagePullSecrets',
+    /^kubectl logs cache-0 -c redis --previous$/,
+  ],
+  [
+    'one that starts',
+    pod({ containerStatuses: [{ name: 'redis', ready: false, state: { waiting: { reason: 'PodInitializing' } } }] }),
+    false,
+    'is not ready: redis',
+    /^kubectl describe pod cache-0$/,
+  ],
+  [
+    'one whose node is gone',
+    pod({ containerStatuses: [{ name: 'redis', ready: true }] }),
+    false,
+    'is not ready; perhaps its node is gone',
+    /^kubectl describe/,
+  ],
+])('%s is told as such, with what to do', (_, item, ready, what, fix) => {
+  const problem = podProblem(item, ready);
+  expect(problem && described('cache-0', problem)).toEqual(what && { what, fix: expect.stringMatching(fix ?? '') });
+});
+
+test('a person sees a table of servers, one of Sentinels, and what is to be fixed', () => {
+  const text = judgementText(judge(observed({ servers: { 1: { linkUp: false } } })));
+  expect(text).toBe(`cache: unhealthy; cache-0 is master
+
+SERVER   ROLE     LINK  OFFSET  BEHIND  LAG  PRIORITY  NODE
+cache-0  master   -     5000    -       -    -         n0
+cache-1  replica  down  4900    100 B   0 s  100       n1
+cache-2  replica  up    4900    100 B   0 s  100       n2
+
+SENTINEL  NAMES    EPOCH  CONSIDERS IT
+cache-0   cache-0  4      up
+cache-1   cache-0  4      up
+cache-2   cache-0  4      up
+
+wrong  cache-1 has no link to cache-0
+  to fix: wait for it; if it does not end: kubectl logs of both`);
+});
+
+test('where a change of passwords stands is told while one is under way, and a user without one is wrong', () => {
+  const of = (shop: string) => ({ passwords: { 'the topology': 'one password', shop } });
+  const calm = judge(observed({ agents: { 0: of('one password'), 1: of('one password'), 2: of('one password') } }));
+  expect(judgementText(calm)).not.toContain('PASSWORD');
+  const amid = judge(observed({ agents: { 0: of('two passwords'), 1: of('one password'), 2: of('two passwords') } }));
+  expect(amid.verdict).toBe('healthy');
+  expect(judgementText(amid)).toMatch(/shop +two passwords +cache-0, cache-2\nshop +one password +cache-1/);
+  const lacking = judge(observed({ agents: { 0: of('no password'), 1: of('one password'), 2: of('one password') } }));
+  expect(lacking.verdict).toBe('unhealthy');
+  expect(lacking.findings.map(({ what }) => what)).toEqual([
+    "nobody can log in as 'shop' on cache-0: there is no password of it",
+  ]);
+});
+
+test('agents that call the members by name are understood beside such as call them by address', () => {
+  const byName = (ordinal: number) =>
+    ADDRESSES.reduce(
+      (text, address, place) => text.replaceAll(`"${address}"`, `"cache-${place}.shop.svc.cluster.local"`),
+      JSON.stringify(statusOf(ordinal)),
+    );
+  const mixed = observed({ agents: { 1: JSON.parse(byName(1)), 2: JSON.parse(byName(2)) } });
+  expect(mixed.pods[1]?.agent?.known?.plan.me).toBe('cache-1.shop.svc.cluster.local');
+  const { findings, servers, sentinels } = judge(mixed);
+  expect(findings).toEqual([]);
+  expect({ servers, sentinels }).toEqual({
+    servers: judge(observed()).servers,
+    sentinels: judge(observed()).sentinels,
+  });
+});
+
+test.each([
+  ['v1.35.0', true, 1],
+  ['v1.35.3+k3s1', true, 1],
+  ['v1.35.4', true, 0],
+  ['v1.35.30', true, 0],
+  ['v1.34.2', true, 0],
+  ['v1.35.2', false, 0],
+  [undefined, true, 0],
+])(
+  'Kubernetes %s, TLS %s: warned %i times of kubelets that do not start a crashed server again',
+  (kubernetes, tls, times) => {
+    const certificate = { expires: '2027-03-02T03:04:05.000Z', days: 62, why: 'in use' };
+    const { findings } = judge({ ...observed({ agents: { 0: tls ? { certificate } : {} } }), kubernetes });
+    expect(findings.filter(({ what }) => what.includes('kubelet'))).toHaveLength(times);
+  },
+);

@@ -1,0 +1,216 @@
+import { describe, expect, it, test } from 'vitest';
+import { type KubeObject, topologyManifest } from '../../../src/cli/shared/manifests.js';
+import { parseTopology } from '../../../src/topology-file/load.js';
+import { type Answers, StandIn } from './support/stand-in.js';
+
+const BEFORE = 'persistence: { size: 8Gi }\n';
+const GET = 'get statefulsets,persistentvolumeclaims';
+const MANAGED = [
+  { manager: 'argocd-controller', operation: 'Apply' },
+  { manager: 'kube-controller-manager', operation: 'Update', subresource: 'status' },
+];
+
+interface Claim extends KubeObject {
+  readonly spec: { readonly resources: { readonly requests: { readonly storage: string } } };
+}
+
+/** The StatefulSet of that file as it runs, with a claim for each pod. */
+function items(text = BEFORE, managedFields: readonly object[] = MANAGED): KubeObject[] {
+  const { objects } = topologyManifest(parseTopology('shop.yaml', text));
+  return (objects.filter(({ kind }) => kind === 'StatefulSet') as (KubeObject & Record<'spec', never>)[]).flatMap(
+    (set) => {
+      const { replicas, volumeClaimTemplates = [] } = set.spec as { replicas: number; volumeClaimTemplates?: Claim[] };
+      const live = {
+        ...set,
+        metadata: { ...set.metadata, uid: 'x', resourceVersion: '7', managedFields },
+        status: { replicas },
+      };
+      const claims = volumeClaimTemplates.flatMap((claim) =>
+        Array.from({ length: replicas }, (_, i) => ({
+          ...claim,
+          metadata: { ...claim.metadata, name: `${claim.metadata.name}-${set.metadata.name}-${i}` },
+        })),
+      );
+      return [live, ...claims];
+    },
+  );
+}
+
+/** With other answers to some calls, which are looked for first. */
+const cluster = (more: Answers = {}, there = items()): Answers => ({
+  ...more,
+  [GET]: { out: JSON.stringify({ items: there }) },
+  'patch persistentvolumeclaim': {},
+  'delete statefulset': {},
+  'apply --server-side': {},
+  create: {},
+  ...more,
+});
+
+/** What was asked of the cluster, but for what changes nothing. */
+const done = ({ calls }: StandIn) =>
+  calls.map(({ words }) => words.join(' ')).filter((call) => !/^get |--dry-run=server/.test(call));
+
+const GROW = '{"spec":{"resources":{"requests":{"storage":"16Gi"}}}}';
+
+describe('resize', () => {
+  test('enlarges each claim, and creates the StatefulSet again as it was, by who applied it', async () => {
+    const standIn = new StandIn(cluster(), { 'shop.yaml': 'memory: 4Gi\npersistence: { size: 16Gi }\n' });
+    const { status, stdout, stderr } = await standIn.run('resize', 'shop.yaml');
+    expect({ status, stderr }).toEqual({ status: 0, stderr: '' });
+    expect(stdout.split('\n')).toEqual([
+      ...[0, 1, 2].map((i) => `shop: enlarge data-shop-${i} from 8Gi to 16Gi`),
+      'shop: replace the StatefulSet shop, whose pods stay as they are',
+      'Next, after synth: kubectl apply -f dist/shop',
+      '',
+    ]);
+    expect(done(standIn)).toEqual([
+      ...[0, 1, 2].map((i) => `patch persistentvolumeclaim data-shop-${i} --type=merge -p ${GROW}`),
+      'delete statefulset shop --cascade=orphan',
+      'apply --server-side --force-conflicts --field-manager=argocd-controller -f -',
+    ]);
+    // All claims are tried before the first is changed.
+    const dry = standIn.calls.map(({ words }) => words.includes('--dry-run=server'));
+    expect(dry.slice(0, 5)).toEqual([false, true, true, true, false]);
+
+    const [was] = items();
+    const { spec: old } = was as unknown as { spec: { volumeClaimTemplates: [Claim] } };
+    const { metadata, spec, ...rest } = JSON.parse(standIn.calls.find(({ stdin }) => stdin)?.stdin ?? '');
+    expect(Object.keys(rest).sort()).toEqual(['apiVersion', 'kind']);
+    expect(metadata).toEqual({ name: 'shop', labels: was?.metadata.labels });
+    expect(spec.volumeClaimTemplates[0].spec.resources.requests.storage).toBe('16Gi');
+    // Not the new memory: to apply it is another matter.
+    expect({ ...spec, volumeClaimTemplates: [] }).toEqual({ ...old, volumeClaimTemplates: [] });
+  });
+
+  test('with --dry-run only says so', async () => {
+    const standIn = new StandIn(cluster(), { 'shop.yaml': 'persistence: { size: 16Gi }\n' });
+    const { status, stdout } = await standIn.run('resize', 'shop.yaml', '--dry-run');
+    expect(status).toBe(0);
+    expect(stdout).toMatch(/^shop: would enlarge data-shop-0 from 8Gi to 16Gi\n/);
+    expect(done(standIn)).toEqual([]);
+  });
+
+  test('does nothing the second time, and goes on where it was broken off', async () => {
+    const file = { 'shop.yaml': 'persistence: { size: 16Gi }\n' };
+    const after = items('persistence: { size: 16Gi }\n');
+    const again = new StandIn(cluster({}, after), file);
+    expect((await again.run('resize', 'shop.yaml')).stdout).toBe(
+      'shop: nothing to do, its volumes are as the manifests say\n',
+    );
+    expect(done(again)).toEqual([]);
+    const [set] = items();
+    const half = new StandIn(cluster({}, [set as KubeObject, ...after.slice(1, 3), items()[3] as KubeObject]), file);
+    expect((await half.run('resize', 'shop.yaml')).status).toBe(0);
+    expect(done(half).map((call) => call.split(' ').slice(0, 3).join(' '))).toEqual([
+      'patch persistentvolumeclaim data-shop-2',
+      'delete statefulset shop',
+      'apply --server-side --force-conflicts',
+    ]);
+  });
+
+  test('changes nothing where the API server refuses one claim, and says what to do', async () => {
+    const refused = {
+      err: 'Error from server (Forbidden): only dynamically provisioned pvc can be resized and the storageclass that provisions the pvc must support resize\n',
+      code: 1,
+    };
+    const standIn = new StandIn(cluster({ 'patch persistentvolumeclaim data-shop-2': refused }), {
+      'shop.yaml': 'memory: 4Gi\n',
+    });
+    const { status, stderr } = await standIn.run('resize', 'shop.yaml');
+    expect(status).toBe(1);
+    expect(stderr).toMatch(
+      /^error: data-shop-2 cannot be changed, and nothing has been changed: .*allowVolumeExpansion.*--new-volumes\n$/s,
+    );
+    expect(done(standIn)).toEqual([]);
+  });
+
+  it.each([
+    ['another class', 'persistence: { size: 8Gi, storageClass: fast }\n', []],
+    ['a smaller size', 'persistence: { size: 4Gi }\n', []],
+    ['--new-volumes', 'persistence: { size: 16Gi }\n', ['--new-volumes']],
+  ])('for %s leaves the claims, and says how each server gets a new one, the last first', async (_, text, words) => {
+    const standIn = new StandIn(cluster(), { 'shop.yaml': text });
+    const { status, stdout } = await standIn.run('resize', 'shop.yaml', ...words);
+    expect(status).toBe(0);
+    expect(done(standIn).map((call) => call.split(' ')[0])).toEqual(['delete', 'apply']);
+    expect(stdout.split('\n').filter((line) => line.includes('kubectl delete'))).toEqual(
+      [2, 1, 0].map((i) => `  kubectl delete pvc data-shop-${i} --wait=false && kubectl delete pod shop-${i}`),
+    );
+  });
+
+  test('prints commands that act on the cluster and namespace that it was given', async () => {
+    const standIn = new StandIn(cluster(), { 'shop.yaml': 'persistence: { size: 16Gi }\n' });
+    const place = '--context staging -n caches';
+    const words = ['resize', 'shop.yaml', ...place.split(' ')];
+    expect((await standIn.run(...words)).stdout).toContain(`kubectl apply -f dist/shop ${place}\n`);
+    const { stdout } = await standIn.run(...words, '--new-volumes');
+    expect(stdout).toContain(`status shop.yaml --watch ${place}\n`);
+    expect(stdout).toContain(`pvc data-shop-0 --wait=false ${place} && kubectl delete pod shop-0 ${place}\n`);
+  });
+
+  test('labels claims, and enlarges those of Sentinels with pods of their own', async () => {
+    const separate = (size: string) => `sentinels: { separate: { count: 3, size: ${size} } }\n`;
+    const file = { 'shop.yaml': `${separate('1Gi')}persistence: { claim: { labels: { backup: daily } } }\n` };
+    const standIn = new StandIn(cluster({}, items(separate('100Mi'), [])), file);
+    expect((await standIn.run('resize', 'shop.yaml')).status).toBe(0);
+    const calls = done(standIn);
+    expect(calls).toContain(
+      'patch persistentvolumeclaim data-shop-0 --type=merge -p {"metadata":{"labels":{"backup":"daily"}}}',
+    );
+    expect(calls.filter((call) => call.startsWith('patch') && call.includes('"storage":"1Gi"'))).toHaveLength(3);
+    expect(calls.filter((call) => call.startsWith('create'))).toEqual(
+      Array(2).fill('create --field-manager=kubectl -f -'),
+    );
+  });
+
+  const EXISTS = { err: 'Error from server (AlreadyExists): statefulsets.apps "shop" already exists\n', code: 1 };
+  it.each<[string, Answers, number, RegExp]>([
+    [
+      'is gone when it cannot be created again',
+      {
+        'apply --server-side': { err: 'The connection was refused\n', code: 1 },
+        'get statefulset shop': { err: 'NotFound', code: 1 },
+      },
+      1,
+      /is deleted and could not be created again: The connection was refused\n.*kubectl apply/,
+    ],
+    [
+      'is put back as it was by somebody else',
+      { 'apply --server-side': EXISTS, 'get statefulset shop': { out: JSON.stringify(items()[0]) } },
+      1,
+      /let it have the new manifests first, then run this again/,
+    ],
+    [
+      'is put back as it is to be',
+      {
+        'apply --server-side': EXISTS,
+        'get statefulset shop': { out: JSON.stringify(items('persistence: { size: 16Gi }\n')[0]) },
+      },
+      0,
+      /^$/,
+    ],
+  ])('says what to do where the StatefulSet %s', async (_, answers, expected, message) => {
+    const standIn = new StandIn(cluster(answers), { 'shop.yaml': 'persistence: { size: 16Gi }\n' });
+    const { status, stderr } = await standIn.run('resize', 'shop.yaml');
+    expect(status).toBe(expected);
+    expect(stderr).toMatch(message);
+  });
+
+  test.each([
+    ['no volumes', 'persistence: none\n', items(), /the servers of 'shop' have no volumes/],
+    [
+      'none before',
+      'memory: 1Gi\n',
+      items('persistence: none\n'),
+      /the StatefulSet shop has no volumes yet, .* diff says what to do/,
+    ],
+    ['no StatefulSet', 'memory: 1Gi\n', [], /there is no StatefulSet shop: /],
+  ])('refuses where there is %s', async (_, text, there, message) => {
+    const standIn = new StandIn(cluster({}, there), { 'shop.yaml': text });
+    const { status, stderr } = await standIn.run('resize', 'shop.yaml');
+    expect(status).toBe(1);
+    expect(stderr).toMatch(message);
+    expect(done(standIn)).toEqual([]);
+  });
+});

@@ -1,0 +1,100 @@
+import { execFileSync } from 'node:child_process';
+import { cpSync, existsSync, mkdirSync, readFileSync, symlinkSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { App, Chart, Yaml } from 'cdk8s';
+import { expect, test } from 'vitest';
+import { RedisSentinel } from '../../../src/index.js';
+import { parseTopology } from '../../../src/topology-file/load.js';
+import { contents, folderWith, HOME, MAIN, run } from './command.js';
+
+const TOPOLOGIES = ['cache', 'development', 'production'];
+
+function synth(options: Parameters<typeof run>[1] = {}): Record<string, string> {
+  const output = join(folderWith(), 'out');
+  const files = TOPOLOGIES.map((name) => join(HOME, `charts/${name}.yaml`));
+  expect(run(['synth', ...files, '-o', output], options)).toMatchObject({ status: 0, stderr: '' });
+  return contents(output);
+}
+
+let plain: Record<string, string> | undefined;
+
+/** What all others are compared with. */
+function reference(): Record<string, string> {
+  plain ??= synth();
+  return plain;
+}
+
+test('the committed dist/ is what charts/ give', () => {
+  const output = join(folderWith(), 'out');
+  cpSync(join(HOME, 'dist'), output, { recursive: true });
+  const before = contents(output);
+  expect(run(['synth', '-o', output])).toMatchObject({ status: 0, stderr: '' });
+  const after = contents(output);
+  expect(Object.keys(after)).toEqual(Object.keys(before));
+  for (const [file, text] of Object.entries(after)) expect(text, `dist/${file}; run: npm run synth`).toBe(before[file]);
+});
+
+test.each<[string, Parameters<typeof run>[1]]>([
+  ['from another folder', { cwd: '/' }],
+  ['in another time zone', { env: { TZ: 'Asia/Kathmandu' } }],
+  ['in another language', { env: { LANG: 'tr_TR.UTF-8', LC_ALL: 'tr_TR.UTF-8' } }],
+  ['with other options for node', { env: { NODE_OPTIONS: '--max-old-space-size=512' } }],
+  ['once more', {}],
+])('%s, the same topologies give the same bytes', (_, options) => {
+  expect(synth(options)).toEqual(reference());
+});
+
+/** Paths of other versions of node, separated by colons. */
+const OTHER_NODES = (process.env.OTHER_NODES ?? '').split(':').filter((path) => path !== '');
+
+test.skipIf(OTHER_NODES.length === 0)('the other versions of node named in OTHER_NODES give the same bytes', () => {
+  const expected = reference();
+  for (const node of OTHER_NODES) expect(synth({ node }), node).toEqual(expected);
+});
+
+test.each(TOPOLOGIES)('as a library in an App of cdk8s, %s gives the same bytes', (name) => {
+  const file = join(HOME, `charts/${name}.yaml`);
+  const { props } = parseTopology(file, readFileSync(file, 'utf8'));
+  const chart = new Chart(new App(), 'any', { namespace: props.namespace });
+  new RedisSentinel(chart, 'other', props);
+  const files = reference();
+  const written = ['', '.programs'].map((kind) => files[`${name}/${name}${kind}.k8s.yaml`] ?? '').join('---\n');
+  const documents = (text: string) => text.split(/^---\n/m).sort();
+  expect(documents(Yaml.stringify(...chart.toJson()))).toEqual(documents(Buffer.from(written, 'latin1').toString()));
+});
+
+/** A project of its own, for the command of cdk8s writes into the folder it is called in. */
+function project(): { cwd: string; cdk8s: (...words: string[]) => string } {
+  const cwd = folderWith();
+  cpSync(join(HOME, 'cdk8s.yaml'), join(cwd, 'cdk8s.yaml'));
+  mkdirSync(join(cwd, 'charts'));
+  for (const name of TOPOLOGIES) cpSync(join(HOME, `charts/${name}.yaml`), join(cwd, `charts/${name}.yaml`));
+  mkdirSync(join(cwd, 'build'));
+  symlinkSync(MAIN, join(cwd, 'build/main.js'));
+  const env = { ...process.env, CDK8S_CHECK_UPGRADE: 'false', HOME: cwd };
+  const cdk8s = (...words: string[]) =>
+    execFileSync(join(HOME, 'node_modules/.bin/cdk8s'), words, { cwd, env, encoding: 'utf8', stdio: 'pipe' });
+  return { cwd, cdk8s };
+}
+
+test('`cdk8s synth` gives the same bytes in dist/', () => {
+  const { cwd, cdk8s } = project();
+  cdk8s('synth');
+  expect(contents(join(cwd, 'dist'))).toEqual(reference());
+  expect(contents(join(cwd, 'build/synth'))).toEqual(reference());
+});
+
+test('`cdk8s synth` of a faulty topology fails, and leaves dist/ as it was', { tags: 'long' }, () => {
+  const { cwd, cdk8s } = project();
+  cdk8s('synth');
+  writeFileSync(join(cwd, 'charts/cache.yaml'), 'servers: 2\n');
+  expect(() => cdk8s('synth')).toThrow(/charts\/cache\.yaml:1:10: 'servers' must be/);
+  expect(contents(join(cwd, 'dist'))).toEqual(reference());
+});
+
+test('`cdk8s synth --output` writes only where it says', { tags: 'long' }, () => {
+  const { cwd, cdk8s } = project();
+  cdk8s('synth', '--output', 'elsewhere');
+  expect(contents(join(cwd, 'elsewhere'))).toEqual(reference());
+  expect(existsSync(join(cwd, 'dist'))).toBe(false);
+});

@@ -1,0 +1,30 @@
+import { describe, expect, test } from 'vitest';
+import { topologyManifest } from '../../../src/cli/shared/manifests.js';
+import type { Entry } from '../../../src/constructs/schema/value-kind.js';
+import { topologyKeys } from '../../../src/constructs/topology/keys.js';
+import { parseTopology } from '../../../src/topology-file/load.js';
+import { BARE, CHANGES } from './every-key.js';
+
+/** Every key that holds no further ones. */
+function leaves(entries: Readonly<Record<string, Entry<unknown>>>, path = ''): string[] {
+  return Object.entries(entries).flatMap(([name, { kind }]) => {
+    const inner = 'entries' in kind ? (kind.entries as Readonly<Record<string, Entry<unknown>>>) : undefined;
+    return inner ? leaves(inner, `${path}${name}.`) : [`${path}${name}`];
+  });
+}
+
+function manifestOf(topology: string): string {
+  return JSON.stringify(topologyManifest(parseTopology('cache.yaml', topology || 'memory: 1Gi')).objects);
+}
+
+test('every key of a topology file is here', () => {
+  expect(Object.keys(CHANGES).sort()).toEqual(leaves(topologyKeys.entries).sort());
+});
+
+describe.each(Object.entries({ ...CHANGES, ...BARE }))('%s', (_, change) => {
+  const [without, given] = typeof change === 'string' ? ['', change] : change;
+
+  test('changes the manifest', () => {
+    expect(manifestOf(given)).not.toBe(manifestOf(without));
+  });
+});

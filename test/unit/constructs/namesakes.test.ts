@@ -1,0 +1,23 @@
+import { App, Chart, type ChartProps } from 'cdk8s';
+import { describe, expect, test } from 'vitest';
+import { RedisSentinel, type RedisSentinelProps } from '../../../src/index.js';
+
+describe('two topologies of one name', () => {
+  const both = (first: ChartProps, second: ChartProps, props: RedisSentinelProps = {}) => {
+    const app = new App();
+    new RedisSentinel(new Chart(app, 'shop', first), 'cache');
+    new RedisSentinel(new Chart(app, 'search', second), 'cache', props);
+    return () => app.synthYaml();
+  };
+
+  test('are refused in one namespace, with both places', () => {
+    const expected = /topologies at shop\/cache and search\/cache both make the StatefulSet 'cache' in /;
+    expect(both({}, {})).toThrow(expected);
+    expect(both({ namespace: 'caches' }, { namespace: 'caches' })).toThrow(expected);
+  });
+
+  test('are taken in two, or under another name', () => {
+    expect(both({ namespace: 'a' }, { namespace: 'b' })).not.toThrow();
+    expect(both({}, {}, { name: 'other' })).not.toThrow();
+  });
+});

@@ -1,0 +1,167 @@
+import { App, Chart, Size } from 'cdk8s';
+import { Container, Deployment, Job } from 'cdk8s-plus-27';
+import { describe, expect, test } from 'vitest';
+import { parseAllDocuments } from 'yaml';
+import { sidecarText } from '../../../src/cli/client/sidecar.js';
+import type { RedisSentinelProps } from '../../../src/constructs/topology/props.js';
+import { Auth, RedisSentinel, Tls } from '../../../src/index.js';
+import type { PlainObject } from './synth.js';
+
+const IMAGE = 'registry.example/shop:1';
+
+function setup(props: RedisSentinelProps = {}) {
+  const chart = new Chart(new App(), 'chart', { namespace: 'caches' });
+  return { chart, cache: new RedisSentinel(chart, 'cache', props) };
+}
+
+function deployment(chart: Chart, namespace?: string): Deployment {
+  return new Deployment(chart, 'shop', { metadata: { namespace }, containers: [{ name: 'main', image: IMAGE }] });
+}
+
+function objects(chart: Chart, kind: string): PlainObject[] {
+  return chart.toJson().filter((object: PlainObject) => object.kind === kind);
+}
+
+function podOf(chart: Chart, kind = 'Deployment') {
+  const [{ spec }] = objects(chart, kind) as [PlainObject];
+  const { metadata, spec: pod } = spec.template;
+  const [proxy] = pod.initContainers;
+  const env = Object.fromEntries(pod.containers[0].env.map(({ name, value }: PlainObject) => [name, value]));
+  return { metadata, pod, proxy, env };
+}
+
+describe('bind with a sidecar', () => {
+  test('adds a proxy that runs as long as the pod, and gives the application its address in place of the Sentinels', () => {
+    const { chart, cache } = setup();
+    cache.bind(deployment(chart), { sidecar: true });
+    const { metadata, pod, proxy, env } = podOf(chart);
+    expect(env).toEqual({
+      REDIS_HOST: '127.0.0.1',
+      REDIS_PORT: '6379',
+      REDIS_READ_PORT: '6380',
+      REDIS_URL: 'redis://127.0.0.1:6379',
+      REDIS_PASSWORD_FILE: '/etc/redis-sentinel/cache/password',
+    });
+    expect(proxy).toMatchObject({ name: 'cache-proxy', image: cache.settings.images.haproxy, restartPolicy: 'Always' });
+    expect(proxy.env).toContainEqual({ name: 'NAMESPACE', value: 'caches' });
+    const volumes = pod.volumes.map(({ name }: PlainObject) => name);
+    for (const { name } of proxy.volumeMounts) expect(volumes).toContain(name);
+    expect(pod.volumes).toContainEqual({ name: 'cache-proxy', configMap: { name: 'cache-sidecar' } });
+    expect(metadata.labels).toMatchObject(cache.clientLabels);
+    expect(objects(chart, 'ConfigMap').map((object) => object.metadata.name)).toContain('cache-sidecar');
+  });
+
+  test('passes Pod Security restricted whatever the pod says, and needs no disk', () => {
+    const { chart, cache } = setup();
+    cache.bind(new Job(chart, 'job', { containers: [{ image: IMAGE }] }), { sidecar: true });
+    expect(podOf(chart, 'Job').proxy.securityContext).toEqual({
+      allowPrivilegeEscalation: false,
+      readOnlyRootFilesystem: true,
+      capabilities: { drop: ['ALL'] },
+      runAsNonRoot: true,
+      runAsUser: 99,
+      runAsGroup: 99,
+      seccompProfile: { type: 'RuntimeDefault' },
+    });
+  });
+
+  test('leaves the user to the cluster where the topology does', () => {
+    const { chart, cache } = setup({ pod: { securityContext: 'none' } });
+    cache.bind(deployment(chart), { sidecar: true });
+    expect(podOf(chart).proxy.securityContext).not.toHaveProperty('runAsUser');
+  });
+
+  test('replaces the pods when its configuration changes, and only then', () => {
+    const annotations = (props: RedisSentinelProps) => {
+      const { chart, cache } = setup(props);
+      cache.bind(deployment(chart), { sidecar: true });
+      return podOf(chart).metadata.annotations;
+    };
+    expect(annotations({ memory: Size.gibibytes(2) })).toEqual(annotations({}));
+    expect(annotations({ tls: Tls.fromSecret() })).not.toEqual(annotations({}));
+  });
+
+  test('gives two containers of a pod one proxy, and two topologies one each, at ports of their own', () => {
+    const { chart, cache } = setup();
+    const shop = deployment(chart);
+    shop.addContainer({ name: 'worker', image: IMAGE });
+    cache.bind(shop, { sidecar: true });
+    cache.bind(shop, { sidecar: true, container: 'worker' });
+    new RedisSentinel(chart, 'sessions').bind(shop, { prefix: 'SESSIONS', sidecar: { port: 6390 } });
+    const { pod, env } = podOf(chart);
+    expect(pod.initContainers.map(({ name }: PlainObject) => name)).toEqual(['cache-proxy', 'sessions-proxy']);
+    expect(env).toMatchObject({ REDIS_PORT: '6379', SESSIONS_PORT: '6390', SESSIONS_READ_PORT: '6391' });
+  });
+
+  test('writes the password into the URL only where the environment has it, and behind it', () => {
+    const { chart, cache } = setup({ auth: Auth.fromSecret(undefined, { users: [{ name: 'shop' }] }) });
+    cache.bind(deployment(chart), { sidecar: true, passwordInEnvironment: true });
+    const { pod, env } = podOf(chart);
+    expect(env).toMatchObject({ REDIS_USERNAME: 'shop', REDIS_URL: 'redis://shop:$(REDIS_PASSWORD)@127.0.0.1:6379' });
+    const names = pod.containers[0].env.map(({ name }: PlainObject) => name);
+    expect(names.indexOf('REDIS_URL')).toBeGreaterThan(names.indexOf('REDIS_PASSWORD'));
+  });
+
+  test('brings its configuration into the namespace of the application, once, and goes on to the topology', () => {
+    const { chart, cache } = setup({ auth: Auth.none() });
+    cache.bind(deployment(chart, 'shop'), { sidecar: true });
+    cache.bind(new Job(chart, 'job', { metadata: { namespace: 'shop' }, containers: [{ image: IMAGE }] }), {
+      sidecar: true,
+    });
+    const places = objects(chart, 'ConfigMap').filter(({ metadata }) => metadata.name === 'cache-sidecar');
+    expect(places.map(({ metadata }) => metadata.namespace).sort()).toEqual(['caches', 'shop']);
+    expect(podOf(chart).proxy.env).toContainEqual({ name: 'NAMESPACE', value: 'caches' });
+  });
+
+  test('gives the authorities to the proxy and no TLS to the application, and asks for a certificate where one is needed', () => {
+    const { chart, cache } = setup({ tls: Tls.fromSecret(undefined, { clients: 'required' }) });
+    expect(() => cache.bind(deployment(chart), { sidecar: true })).toThrow(
+      "'sidecar.certificate' must name a Secret with a certificate for 'cache'",
+    );
+    const { chart: other, cache: secure } = setup({ tls: Tls.fromSecret(undefined, { clients: 'required' }) });
+    secure.bind(deployment(other), { sidecar: { certificate: { name: 'shop-tls' } } });
+    const { pod, env } = podOf(other);
+    expect(Object.keys(env).filter((name) => /TLS|CA/.test(name))).toEqual([]);
+    expect(pod.volumes).toContainEqual({
+      name: 'cache-proxy-ca',
+      secret: { secretName: 'cache-tls', items: [{ key: 'ca.crt', path: 'ca.crt' }] },
+    });
+    expect(pod.volumes).toContainEqual(expect.objectContaining({ name: 'cache-proxy-certificate' }));
+  });
+
+  test.each([
+    [{ port: 80 }, "'sidecar.port' must be a port from 1024 to 65535, got 80"],
+    [{ port: 7000, readPort: 7000 }, "'sidecar.readPort' must be another one than 'sidecar.port'"],
+    [{ memory: Size.mebibytes(8) }, "'sidecar.memory' must be at least 32Mi"],
+  ])('refuses %j', (sidecar, message) => {
+    const { chart, cache } = setup();
+    expect(() => cache.bind(deployment(chart), { sidecar })).toThrow(message);
+  });
+
+  test('refuses a container by itself, which has no pod yet', () => {
+    expect(() => setup().cache.bind(new Container({ image: IMAGE }), { sidecar: true })).toThrow(
+      "'bind' must be given a workload for a 'sidecar'",
+    );
+  });
+});
+
+test('client --format sidecar prints the same container, what it mounts, and its ConfigMap', () => {
+  const { chart, cache } = setup();
+  cache.bind(deployment(chart), { sidecar: true });
+  const { pod, metadata } = podOf(chart);
+  const [values, config] = parseAllDocuments(sidecarText(cache.settings)).map((document) => document.toJS());
+  expect(values.extraInitContainers).toEqual(pod.initContainers);
+  expect(pod.volumes).toEqual(expect.arrayContaining(values.extraVolumes));
+  expect(metadata.labels).toMatchObject(values.podLabels);
+  const [made] = objects(chart, 'ConfigMap').filter((object) => object.metadata.name === 'cache-sidecar');
+  expect(config.data).toEqual(made?.data);
+});
+
+test('clients reach the port on which agents say what a server is, and no other port of them', () => {
+  const { chart } = setup();
+  const policy = objects(chart, 'NetworkPolicy').find(({ metadata }) => metadata.name === 'cache');
+  const ports = policy?.spec.ingress
+    .filter(({ from }: PlainObject) => JSON.stringify(from).includes('client-cache'))
+    .flatMap((rule: PlainObject) => rule.ports.map(({ port }: PlainObject) => port));
+  expect(ports.sort()).toEqual([26379, 6379, 8380]);
+});

@@ -1,0 +1,116 @@
+import { readdirSync, readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { describe, expect, it, test } from 'vitest';
+import { agedImages } from '../../../../src/contract/versions/age.js';
+import { IMAGES, nameOf, tagOf } from '../../../../src/contract/versions/images.js';
+import { COMPARED, KNOWN } from '../../../../src/contract/versions/known.js';
+
+const root = join(import.meta.dirname, '../../../..');
+const REDIS = 'docker.io/library/redis';
+
+test.each([
+  ['docker.io/library/redis:8.2.10', REDIS, '8.2.10'],
+  ['host:5000/valkey', 'host:5000/valkey', ''],
+  [`host:5000/node:24.24.0-slim@sha256:${'0'.repeat(64)}`, 'host:5000/node', '24.24.0-slim'],
+])('the parts of %s', (image, name, tag) => {
+  expect([nameOf(image), tagOf(image)]).toEqual([name, tag]);
+});
+
+test('nothing was known against the default images when the table was last compared with its sources', () => {
+  expect(agedImages(Object.values(IMAGES), COMPARED)).toEqual([]);
+});
+
+/** An image, a day, and what is said of it: in parts of the sentence, and the remedy. */
+const CASES: [string, string, string[], string][] = [
+  [`${REDIS}:8.2.2`, COMPARED, ['redis 8.2.2', 'CVE-2026-23479', 'CVE-2025-62507'], 'take 8.2.10 or newer'],
+  ['mirror.example:5000/hub/redis:8.2.1-alpine', COMPARED, ['CVE-2025-49844'], 'take 8.2.10 or newer'],
+  [`${REDIS}:7.4.9`, COMPARED, ['CVE-2026-81934'], 'take 7.4.11 or newer'],
+  [`${REDIS}:8.0.6`, '2026-12-01', ['CVE-2026-23479'], 'take 8.2.10 or newer'],
+  [`${REDIS}:8.0`, '2026-12-02', ['8.0 has had no security fixes since 2026-12-01'], 'take 8.2.10 or newer'],
+  [`${REDIS}:8.4.6`, COMPARED, ['since 2026-08-11', 'redis/redis#15673'], 'take 8.10.2 or newer'],
+  ['valkey/valkey:9.1.1', COMPARED, ['GHSA-fq2f-crmw-q97r'], `take ${tagOf(IMAGES.valkey)} or newer`],
+  ['node:20-slim', COMPARED, ['node 20 has had no security fixes since 2026-04-30'], 'take 24.24.0 or newer'],
+  ['node:24.11.1-slim', COMPARED, ['CVE-2026-111497'], 'take 24.24.0 or newer'],
+  ['haproxy:3.1.17', COMPARED, ['since 2026-03-31'], 'take 3.2.26 or newer'],
+  [IMAGES.redis, '2031-01-01', ['since 2030-09-01'], 'take 8.10.2 or newer'],
+  [IMAGES.haproxy, '2031-01-01', ['since 2030-06-30'], 'update cdk8s-redis-sentinel, or name a newer version'],
+];
+
+test.each(CASES)('%s on %s', (image, day, parts, remedy) => {
+  const [aged, ...others] = agedImages([image, image], day);
+  expect(others).toEqual([]);
+  expect(aged?.remedy).toBe(remedy);
+  for (const part of parts) expect(aged?.what).toContain(part);
+});
+
+test.each([
+  `${REDIS}:8.2`,
+  `${REDIS}:7.4.11`,
+  `${REDIS}:8.10.2`,
+  `${REDIS}:latest`,
+  REDIS,
+  'registry.example/in-house-cache:1.0.0',
+  'valkey/valkey:8.1.9',
+  'valkey/valkey:9.0.5',
+])('nothing is said of %s', (image) => {
+  expect(agedImages([image], COMPARED)).toEqual([]);
+});
+
+describe('the table', () => {
+  it.each(Object.entries(KNOWN))('of %s has its lines in order, a line for each fix, and real days', (_, known) => {
+    const lines = Object.keys(known.until);
+    const fixes = known.holes.flatMap(({ fixedIn }) => fixedIn);
+    const byNumber = new Intl.Collator('en', { numeric: true }).compare;
+    expect(lines).toEqual([...lines].sort(byNumber));
+    for (const { fixedIn } of known.holes) expect(fixedIn).toEqual([...fixedIn].sort(byNumber));
+    for (const fix of fixes) expect(lines.filter((line) => fix.startsWith(`${line}.`))).toHaveLength(1);
+    for (const day of Object.values(known.until)) {
+      if (day !== undefined) expect(new Date(day).toISOString()).toBe(`${day}T00:00:00.000Z`);
+    }
+  });
+});
+
+test('no version of an image stands in the sources but in this room', () => {
+  const [name, images] = ['src/contract/versions', Object.values(IMAGES).map(nameOf)];
+  const files = readdirSync(join(root, 'src'), { recursive: true, encoding: 'utf8' })
+    .map((file) => `src/${file}`)
+    .filter((file) => file.endsWith('.ts') && !file.startsWith(name));
+  const pinned = files.filter((file) => {
+    const text = readFileSync(join(root, file), 'utf8');
+    return images.some((image) => text.includes(`${image}:`));
+  });
+  expect(pinned).toEqual([]);
+});
+
+describe('the dependency bot', () => {
+  const config = JSON.parse(readFileSync(join(root, 'renovate.json'), 'utf8'));
+  const [{ managerFilePatterns, matchStrings }] = config.customManagers;
+  const found = (file: string) =>
+    [...readFileSync(join(root, file), 'utf8').matchAll(new RegExp(matchStrings[0], 'g'))].map(({ groups }) => groups);
+  const looksAt = (file: string) =>
+    managerFilePatterns.some((pattern: string) => new RegExp(pattern.slice(1, -1)).test(file));
+
+  it('finds every default image with its version', () => {
+    expect(looksAt('src/contract/versions/images.ts')).toBe(true);
+    expect(found('src/contract/versions/images.ts')).toEqual(
+      Object.values(IMAGES).map((image) => ({ depName: nameOf(image), currentValue: tagOf(image) })),
+    );
+  });
+
+  it('stays in the line of each image that has one', () => {
+    const rules = config.packageRules as { matchPackageNames: string[]; allowedVersions: string }[];
+    for (const { matchPackageNames, allowedVersions } of rules) {
+      const image = Object.values(IMAGES).find((each) => matchPackageNames.includes(nameOf(each)));
+      expect(tagOf(image ?? '')).toMatch(new RegExp(allowedVersions.slice(1, -1)));
+    }
+  });
+
+  it('finds the images of the examples, which are the same', () => {
+    const ofCharts = readdirSync(join(root, 'charts')).filter((file) => looksAt(`charts/${file}`));
+    const images = ofCharts.flatMap((file) =>
+      found(`charts/${file}`).map((groups) => `${groups?.depName}:${groups?.currentValue}`),
+    );
+    expect(images.length).toBeGreaterThan(0);
+    expect(images.filter((image) => !Object.values<string>(IMAGES).includes(image))).toEqual([]);
+  });
+});

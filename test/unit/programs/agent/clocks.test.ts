@@ -1,0 +1,59 @@
+import { expect, it } from 'vitest';
+import { aheadOf, Clocks } from '../../../../src/programs/agent/observe/clock-skew.js';
+import type { Done } from '../../../../src/programs/agent/observe/link.js';
+import type { Servers } from '../../../../src/programs/agent/observe/servers.js';
+import { testContext } from '../../../support/agent/test-context.js';
+import { sleep, until } from '../../../support/agent/wait.js';
+
+it.each<[string, number | undefined, (number | undefined)[], number | undefined]>([
+  ['its own is ahead of all', 300, [0, 1], 299],
+  ['its own is behind', -300, [0, 1], -300],
+  ['another is ahead', 0, [300, 0], 0],
+  ['two differ, and nobody knows which is right', 0, [300], -300],
+  ['one of five is ahead', 0, [0, 0, 0, 300], 0],
+  ['another one does not tell', 0, [undefined, 2], -2],
+  ['no other tells', 0, [undefined, undefined], undefined],
+  ['its own server does not tell', undefined, [0, 0], undefined],
+])('how far a clock is ahead where %s', (_, own, others, ahead) => {
+  expect(aheadOf(own, others)).toBe(ahead);
+});
+
+const ADDRESSES = ['10.0.0.1', '10.0.0.2', '10.0.0.3'];
+
+/** @param aheadMs of each server's clock; @param lateMs after which each answers */
+function compared(aheadMs: readonly number[], lateMs = 0) {
+  const context = testContext(ADDRESSES);
+  const link = (address: string) => ({
+    async ask(_: unknown, done: Done) {
+      const time = Date.now() + (aheadMs[ADDRESSES.indexOf(address)] ?? 0);
+      await sleep(lateMs);
+      done({ kind: 'reply', reply: `# Server\r\nserver_time_usec:${time * 1000}\r\n` });
+    },
+  });
+  const clocks = new Clocks(context, { link } as unknown as Servers);
+  return { clocks, said: context.said, now: context.clock.now() };
+}
+
+it('says once that the clock of the own server is off, and once that it is right again', async () => {
+  const ahead = [300_000, 0, 0];
+  const { clocks, said, now } = compared(ahead);
+  for (const minute of [0, 2, 4]) {
+    clocks.tick(now + minute * 60_000);
+    await until(() => clocks.aheadMs !== undefined, 'nothing was compared');
+    await sleep(20);
+  }
+  expect(clocks.aheadMs).toBeGreaterThan(299_000);
+  expect(said).toEqual([expect.stringMatching(/^clock-off ahead=(300|299)\d{3}ms$/)]);
+  ahead[0] = 0;
+  clocks.tick(now + 6 * 60_000);
+  await until(() => said.length > 1, 'not said');
+  expect(said[1]).toBe('clock-right');
+});
+
+it('takes no late answer for a clock that is behind', async () => {
+  const { clocks, said, now } = compared([0, 0, 0], 600);
+  clocks.tick(now);
+  await sleep(800);
+  expect(clocks.aheadMs).toBeUndefined();
+  expect(said).toEqual([]);
+});

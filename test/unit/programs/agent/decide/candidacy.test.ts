@@ -1,0 +1,303 @@
+import { describe, expect, it } from 'vitest';
+import { decideCandidacy, STAND_FOR_MS, type Standing } from '../../../../../src/programs/agent/decide/candidacy.js';
+import type { Position } from '../../../../../src/programs/agent/decide/known.js';
+import type { Durable } from '../../../../../src/programs/agent/decide/memory.js';
+import { UNTOLD } from '../../../../../src/programs/agent/decide/position.js';
+import { counter, EPOCH, NEVER_LET_IN, Scene, type SceneProps } from './known.js';
+import { Play, playAgent } from './play.js';
+
+const WAIT_MS = 30_000;
+const POSITION: Position = { epoch: EPOCH, offset: 1000, bytes: 50 };
+const NOTHING: Position = { epoch: 0, offset: 0, bytes: 0 };
+
+function play(scene: Scene, durable: Partial<Durable> = {}): Play<Standing> {
+  const next = counter();
+  const memory: Standing = {
+    candidacy: {},
+    durable: { seenAsMaster: false, linked: false, fenced: false, patient: false, ...durable },
+  };
+  return new Play(scene, memory, (known, before) => {
+    const step = decideCandidacy(known, before, next);
+    return { ...step, needs: { own: 1000, ...step.needs } };
+  });
+}
+
+/** All were stopped and started; s1 and s2 have started as replicas of s0, which then came to its end for good. */
+function abandoned(props: SceneProps = {}): Scene {
+  return new Scene({ me: 's1', ...props })
+    .says('s0', 'refused')
+    .says('s1', NEVER_LET_IN)
+    .says('s2', NEVER_LET_IN)
+    .forget()
+    .advance(10);
+}
+
+/** The same, when both stand for election. */
+function standing(
+  mine: Position = POSITION,
+  scenario: Position | undefined = POSITION,
+  props: SceneProps = {},
+): Play<Standing> {
+  const scene = abandoned(props).shows('s1', mine).shows('s2', scenario);
+  return play(scene, { candidate: { position: mine } });
+}
+
+describe('a replica that was never let in', () => {
+  it('stands for election after the time that a waiting server has, too', () => {
+    const scenario = play(abandoned());
+    scenario.until(() => scenario.memory.durable.candidate !== undefined, 60_000);
+    expect(scenario.at).toBeGreaterThanOrEqual(WAIT_MS);
+    expect(scenario.at).toBeLessThan(WAIT_MS + 1500);
+    expect(scenario.orders()).toEqual([{ do: 'show-position', position: POSITION }]);
+    expect(scenario.said).toEqual(['candidate master=s0 position=5/1000/50 reason=never-let-in after=30s']);
+  });
+
+  it.each<[string, (scene: Scene) => void]>([
+    ['its master is there', (scene) => scene.says('s0', { role: 'master' })],
+    ['its master loads, for an hour', (scene) => scene.says('s0', { role: 'master', loading: true })],
+    ['its master is busy', (scene) => scene.says('s0', 'busy')],
+    ['its master refuses the password', (scene) => scene.says('s0', 'denied')],
+    ['its master’s certificate is not accepted', (scene) => scene.says('s0', 'untrusted')],
+    ['another is master', (scene) => scene.says('s2', { role: 'master' })],
+    ['another may be promoted', (scene) => scene.says('s2', { priority: 100 })],
+    ['another does not say what it is', (scene) => scene.says('s2', 'denied')],
+    ['a copy is on its way', (scene) => scene.says('s1', { syncing: true })],
+    ['it is let in', (scene) => scene.says('s1', { linkUp: true })],
+    ['it is gone', (scene) => scene.says('s1', 'refused')],
+  ])('waits for ever as long as %s', (_, change) => {
+    const scene = abandoned();
+    change(scene);
+    expect(play(scene).run(120_000).orders()).toEqual([]);
+  });
+
+  it('that was linked once does not: a Sentinel may promote it', () => {
+    expect(play(abandoned(), { linked: true }).run(120_000).orders()).toEqual([]);
+  });
+
+  it('begins again with the time when its master was back', () => {
+    const scene = abandoned();
+    const scenario = play(scene).run(29_000);
+    scene.says('s0', { role: 'master' });
+    scenario.run(3000);
+    scene.says('s0', 'refused');
+    scenario.run(29_000);
+    expect(scenario.orders()).toEqual([]);
+    scenario.run(4000);
+    expect(scenario.orders('show-position')).toHaveLength(1);
+  });
+
+  it.each<[string, (scene: Scene) => void]>([
+    ['on a person’s order at once', () => {}],
+    ['on a person’s order, though one does not say what it is', (scene) => scene.says('s2', 'denied')],
+  ])('stands for election %s', (_, change) => {
+    const scene = abandoned();
+    change(scene);
+    scene.promoteOrdered = true;
+    const scenario = play(scene);
+    scenario.until(() => scenario.memory.durable.candidate !== undefined, 5000);
+    expect(scenario.at).toBeLessThan(1500);
+    expect(scenario.said[0]).toBe('candidate master=s0 position=5/1000/50 reason=ordered-by-a-person');
+  });
+
+  it('does not, on a person’s order, where its master lives and is busy', () => {
+    const scene = abandoned().says('s0', 'busy');
+    scene.promoteOrdered = true;
+    expect(play(scene).run(60_000).orders()).toEqual([]);
+  });
+
+  it.each<[string, SceneProps, Position]>([
+    ['has none that counts where its file is of before a full copy', {}, UNTOLD],
+    [
+      'says what such a file tells where not everything confirmed must be found',
+      { whenAbandoned: 'promote' },
+      POSITION,
+    ],
+  ])('%s', (_, props, position) => {
+    const scene = abandoned(props);
+    scene.data = { ...scene.data, outdated: true };
+    expect(play(scene).run(40_000).orders()).toEqual([{ do: 'show-position', position }]);
+  });
+
+  it('has no position where its file is damaged, or is not there', () => {
+    for (const data of [
+      { ...abandoned().data, fault: 'cut short' },
+      { there: false, firstStart: false, position: POSITION },
+    ]) {
+      const scene = abandoned();
+      scene.data = data;
+      expect(play(scene).run(40_000).orders()).toEqual([{ do: 'show-position', position: NOTHING }]);
+    }
+  });
+});
+
+describe('a candidate', () => {
+  it('is elected after 10 s where it is the most up-to-date one, promotes itself, and all are told', () => {
+    const scenario = standing();
+    scenario.until(() => scenario.orders('announce').length > 0, 60_000);
+    expect(scenario.at).toBeGreaterThanOrEqual(STAND_FOR_MS);
+    expect(scenario.at).toBeLessThan(STAND_FOR_MS + 1500);
+    expect(scenario.orders().slice(0, 3)).toMatchObject([
+      { do: 'ask-votes', old: 's0', epoch: 6 },
+      { do: 'follow', server: 's1' },
+      { do: 'announce', master: 's1', epoch: 6 },
+    ]);
+    expect(scenario.said[0]).toBe(
+      'candidate-chosen reason=most-up-to-date position=5/1000/50 loss=what-only-servers-that-are-away-hold',
+    );
+  });
+
+  it.each<[string, Position, Position]>([
+    ['in a newer epoch', { epoch: 4, offset: 9000, bytes: 900 }, { epoch: 5, offset: 10, bytes: 0 }],
+    ['at a later mark', { epoch: 5, offset: 1000, bytes: 900 }, { epoch: 5, offset: 1001, bytes: 0 }],
+    ['by some bytes', { epoch: 5, offset: 1000, bytes: 50 }, { epoch: 5, offset: 1000, bytes: 51 }],
+  ])('leaves it to one that is more up to date: %s', (_, mine, other) => {
+    const scenario = standing(mine, other, { whenAbandoned: 'promote' }).run(60_000);
+    expect(scenario.orders()).toEqual([]);
+    expect(scenario.why).toBe('s2 is the most up-to-date one');
+    const winner = standing(other, mine, { whenAbandoned: 'promote' }).run(60_000);
+    expect(winner.orders('follow')[0]).toMatchObject({ server: 's1' });
+  });
+
+  it('of several that came as far is the one of the lowest ordinal, for all who ask', () => {
+    expect(standing(POSITION, POSITION, { me: 's1' }).run(60_000).orders('ask-votes')).toHaveLength(1);
+    const other = abandoned({ me: 's2' }).shows('s1', POSITION).shows('s2', POSITION);
+    expect(play(other, { candidate: { position: POSITION } }).run(60_000).why).toBe('s1 is the most up-to-date one');
+  });
+
+  it.each<[string, (scenario: Play<Standing>) => void, string]>([
+    ['fewer candidates than a majority', ({ scene }) => scene.shows('s2', undefined), '1 of 3 servers are up'],
+    ['the other is gone', ({ scene }) => scene.says('s2', 'refused'), '1 of 3 servers are up'],
+    ['the other does not answer', ({ scene }) => scene.says('s2', 'silent'), '1 of 3 servers are up'],
+    ['no majority of the Sentinels', ({ scene }) => scene.sentinelsSay('silent', ['q0', 'q2']), '1 Sentinels answer'],
+    ['one is master', ({ scene }) => scene.says('s0', { role: 'master' }), 's0 is master'],
+    ['it loads', ({ scene }) => scene.says('s1', { loading: true }), 'reads its file'],
+  ])('waits where there is %s', (_, change, why) => {
+    const scenario = standing();
+    change(scenario);
+    scenario.run(60_000);
+    expect(scenario.orders()).toEqual([]);
+    expect(scenario.why).toContain(why);
+  });
+
+  it.each<[string, Position, Position, number, boolean]>([
+    ['all know exactly, in the newest reign', POSITION, POSITION, EPOCH, true],
+    ['one does not know its position', POSITION, NOTHING, EPOCH, false],
+    ['the Sentinels know of a newer reign', POSITION, POSITION, EPOCH + 1, false],
+    ['one is of an older reign, and knows it', POSITION, { ...POSITION, epoch: 4 }, EPOCH, true],
+  ])('in strict goes on only where it is certain: %s', (_, mine, other, epoch, promotes) => {
+    const scenario = standing(mine, other);
+    scenario.scene.sentinelsSay({ epoch });
+    scenario.run(60_000);
+    expect(scenario.orders('announce').length > 0).toBe(promotes);
+    if (!promotes) expect(scenario.why).toContain('bring the last master back');
+    const lax = standing(mine, other, { whenAbandoned: 'promote' });
+    lax.scene.sentinelsSay({ epoch });
+    expect(lax.run(60_000).orders('announce')).toHaveLength(1);
+  });
+
+  it('is promoted on a person’s order at once, alone and uncertain', () => {
+    const scenario = standing(NOTHING, undefined);
+    scenario.scene.promoteOrdered = true;
+    scenario.until(() => scenario.orders('announce').length > 0, 30_000);
+    expect(scenario.at).toBeLessThan(2500);
+    expect(scenario.said[0]).toContain('candidate-chosen reason=ordered');
+  });
+
+  it('is not promoted on a person’s order while another is master', () => {
+    const scenario = standing();
+    scenario.scene.says('s0', { role: 'master' }).promoteOrdered = true;
+    expect(scenario.run(30_000).orders()).toEqual([]);
+  });
+
+  it('waits for the answer of one that the Sentinels name now: that it does not stand any more is no such answer', () => {
+    const further = { ...POSITION, bytes: POSITION.bytes + 1 };
+    const standingNow = standing(POSITION, further, { whenAbandoned: 'promote' });
+    standingNow.scene.shows('s0', NOTHING).says('s0', NEVER_LET_IN);
+    const { scene, memory } = standingNow.run(STAND_FOR_MS + 500);
+    scene
+      .says('s2', { role: 'master' })
+      .shows('s2', undefined)
+      .sentinelsSay({ master: 's2', epoch: EPOCH + 1 });
+    for (const sentinel of scene.plan.sentinels) scene.ask('view', sentinel);
+    const named = decideCandidacy(scene.advance(10).known(), memory, counter());
+    for (const server of scene.plan.servers) scene.ask('position', server);
+    const scenario = decideCandidacy(scene.advance(10).known(), named.memory, counter());
+    expect(scenario.orders).toEqual([]);
+    expect(scenario.why).toBe('asking s2, which the Sentinels name');
+    scene.ask('info', 's2');
+    expect(decideCandidacy(scene.advance(10).known(), scenario.memory, counter()).why).toBe('s2 is master');
+  });
+
+  it('stands down when its master is back, and has let it in', () => {
+    const scenario = standing().run(5000);
+    scenario.scene.says('s0', { role: 'master' }).says('s1', { linkUp: true });
+    scenario.run(20_000);
+    expect(scenario.orders()).toEqual([]);
+    expect(scenario.memory.candidacy).toEqual({});
+  });
+
+  it('does not count on a candidate that has just ended', () => {
+    const scenario = standing().run(STAND_FOR_MS - 1000);
+    scenario.scene.says('s2', 'refused');
+    expect(scenario.run(2000).orders()).toEqual([]);
+  });
+
+  it('tries again where the election came to nothing', () => {
+    const scenario = standing();
+    scenario.votes = () => undefined;
+    scenario.run(20_000);
+    expect(scenario.orders('ask-votes').length).toBeGreaterThanOrEqual(3);
+    expect(scenario.said.filter((line) => line.startsWith('switch-lost'))).toHaveLength(1);
+  });
+
+  it('asks for little while it waits for a person for days', () => {
+    const scenario = standing(POSITION, NOTHING).run(5000);
+    for (const kind in scenario.scene.asked) scenario.scene.asked[kind] = 0;
+    scenario.run(60_000);
+    const { position = 0, view = 0, info = 0 } = scenario.scene.asked;
+    expect(position + view + info).toBeLessThanOrEqual(60 * (3 + 3 + 5) + 11);
+  });
+});
+
+describe('the whole agent', () => {
+  it('goes on without a master that came to its end for good just after a full outage', () => {
+    const scene = abandoned();
+    const scenario = playAgent(scene).run(5000);
+    scene.shows('s2', POSITION);
+    scenario.until(() => scenario.orders('announce').length > 0, 120_000);
+    expect(scenario.at).toBeLessThan(WAIT_MS + STAND_FOR_MS + 5000);
+    scenario.run(2000);
+    expect(scenario.memory.durable).toMatchObject({ seenAsMaster: true, candidate: undefined });
+  });
+
+  it('of a server that was started as a candidate stands at once, and does not wait once more', () => {
+    const scene = abandoned();
+    scene.serverIs('waiting').forget();
+    scene.shows('s2', POSITION);
+    const scenario = playAgent(scene);
+    scenario.onOrder = (order) => {
+      if (order.do === 'start-server' && order.position) scene.shows('s1', order.position);
+      return false;
+    };
+    scenario.until(() => scenario.orders('announce').length > 0, 120_000);
+    expect(scenario.orders('start-server')).toMatchObject([{ as: 'candidate' }]);
+    expect(scenario.at).toBeLessThan(WAIT_MS + STAND_FOR_MS + 5000);
+  });
+
+  it('of an old master that was demoted, and whose new master is gone before it let it in, stands too', () => {
+    const scene = new Scene({ me: 's1' }).says('s1', { role: 'master' }).sentinelsSay({ master: 's1' }).askAll();
+    const scenario = playAgent(scene, { linked: true }).run(2000);
+    scene.says('s2', NEVER_LET_IN).says('s0', 'refused').sentinelsSay({ master: 's0', epoch: 6 });
+    scene.says('s1', { ...NEVER_LET_IN, master: 's0' });
+    scenario.run(WAIT_MS + 5000);
+    expect(scenario.orders('show-position')).toHaveLength(1);
+  });
+
+  it('says what it waits for while it waits for a person, once in 30 s', () => {
+    const scene = abandoned().shows('s1', POSITION).shows('s2', NOTHING);
+    const scenario = playAgent(scene, { candidate: { position: POSITION } }).run(95_000);
+    const lines = scenario.said.filter((line) => line.includes('bring the last master back'));
+    expect(lines.length).toBeGreaterThanOrEqual(3);
+    expect(lines.length).toBeLessThanOrEqual(4);
+  });
+});

@@ -1,0 +1,95 @@
+import { describe, expect, it } from 'vitest';
+import { decideLease, LEASE_MS } from '../../../../../src/programs/agent/decide/lease.js';
+import type { LeaseMemory } from '../../../../../src/programs/agent/decide/memory.js';
+import { counter, Scene, type SceneProps } from './known.js';
+import { Play, playAgent } from './play.js';
+
+function play(props: SceneProps = {}, mayWrite = () => true): Play<LeaseMemory> {
+  const next = counter();
+  return new Play<LeaseMemory>(new Scene({ detectNodeLoss: true, ...props }), {}, (known, memory) => {
+    const step = decideLease(known, memory, {}, mayWrite(), next);
+    return { ...step, memory: step.memory.lease, needs: { own: 1000, ...step.needs } };
+  });
+}
+
+describe('the lease of a master', () => {
+  it('is renewed well before it runs out, as long as the replicas confirm', () => {
+    const scenario = play().run(5000);
+    const at = scenario.given.map((given) => given.at);
+    const gaps = at.slice(1).map((time, index) => time - (at[index] as number));
+    expect(at.length).toBeGreaterThanOrEqual(15);
+    expect(Math.max(...gaps)).toBeLessThan(LEASE_MS / 2);
+  });
+
+  it('is not renewed while too few confirm', () => {
+    const scenario = play().run(1000);
+    scenario.scene.confirms = 0;
+    scenario.run(300);
+    const { length } = scenario.orders('hold-lease');
+    expect(scenario.run(5000).orders('hold-lease')).toHaveLength(length);
+  });
+
+  it.each([
+    ['is shorter by the time that the answer took', { now: 200, realNow: 200 }, [LEASE_MS - 200]],
+    ['is not renewed by an answer from before a stall of the agent', { now: 1, realNow: 300 }, []],
+  ])('%s', (_, later, expected) => {
+    const { scene, memory } = play().run(1100);
+    const asked = scene.known();
+    const confirmed = { askedAt: asked.now, replicas: 1 };
+    const known = { ...asked, confirmed, now: asked.now + later.now, realNow: asked.realNow + later.realNow };
+    const { orders } = decideLease(known, memory, {}, true, counter());
+    expect(orders).toMatchObject(expected.map((ms) => ({ do: 'hold-lease', ms })));
+  });
+
+  it('has run out after the whole pod stood still, though the server begins it only now', () => {
+    const { scene, memory } = play().run(1100);
+    const known = scene.known();
+    const step = decideLease({ ...known, realNow: known.realNow + LEASE_MS }, memory, {}, true, counter());
+    expect(step.memory.hasRunOut).toBe(true);
+  });
+
+  it.each<[string, SceneProps]>([
+    ['where the topology has no such detection', { detectNodeLoss: false }],
+    ['by a replica', { me: 's1' }],
+  ])('is not held %s', (_, props) => {
+    expect(play(props).run(3000).orders()).toEqual([]);
+  });
+
+  it('ends when writes are paused already, and its refusal when the server follows another', () => {
+    let mayWrite = true;
+    const scenario = play({}, () => mayWrite).run(1000);
+    mayWrite = false;
+    scenario.run(1000);
+    expect(scenario.orders('end-lease')).toEqual([{ do: 'end-lease', mayWrite: false }]);
+    mayWrite = true;
+    scenario.run(1000);
+    scenario.scene.says('s0', { role: 'replica', master: 's1' });
+    scenario.run(2000);
+    expect(scenario.orders('end-lease').at(-1)).toEqual({ do: 'end-lease', mayWrite: true });
+  });
+
+  it('that ran out leaves no refusal behind when the server follows another', () => {
+    let mayWrite = true;
+    const scenario = play({}, () => mayWrite).run(1000);
+    const held = scenario.orders('hold-lease').at(-1);
+    scenario.scene.results.set(held?.do === 'hold-lease' ? held.number : 0, 'done');
+    scenario.until(() => scenario.why === 'the lease ran out', 20);
+    // The fence is up.
+    mayWrite = false;
+    expect(scenario.run(500).orders('end-lease')).toEqual([]);
+    scenario.scene.says('s0', { role: 'replica', master: 's1' });
+    expect(scenario.run(2000).orders('end-lease')).toEqual([{ do: 'end-lease', mayWrite: true }]);
+  });
+
+  it('that ran out puts the fence up, which is lifted as any other', () => {
+    const scenario = playAgent(new Scene({ detectNodeLoss: true })).run(2000);
+    const held = scenario.orders('hold-lease').at(-1);
+    scenario.scene.results.set(held?.do === 'hold-lease' ? held.number : 0, 'done');
+    scenario.run(5000);
+    expect(scenario.orders('unpause')).toHaveLength(1);
+    expect(scenario.said.slice(-2)).toEqual(['fenced reason=lease-ran-out', 'fence-lifted']);
+    expect(scenario.orders('end-lease')).toEqual([{ do: 'end-lease', mayWrite: true }]);
+    // And then it is held again.
+    expect(scenario.orders().at(-1)?.do).toBe('hold-lease');
+  });
+});

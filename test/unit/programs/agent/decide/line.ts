@@ -1,0 +1,90 @@
+import type { Address } from '../../../../../src/programs/agent/decide/known.js';
+import type { End, Line, LineEvents } from '../../../../../src/programs/agent/drive/line.js';
+import type { World } from './world.js';
+
+/** As in a pod (src/programs/agent/observe/link.ts), ms. */
+const CONNECT_MS = 1000;
+
+export interface Question {
+  /** What it is counted as, in `World.asked`. */
+  readonly kind: string;
+  /** How long its answer takes, ms. */
+  takes(): number;
+  /** Notes what the world says now. */
+  answer(askedAt: number): End;
+}
+
+interface Open {
+  readonly question: Question;
+  readonly askedAt: number;
+  readonly done: (end: End) => void;
+}
+
+/** A connection to one server or Sentinel of a world. On one that stands, only the driver gives up a question. */
+export class WorldLine implements Line<Question> {
+  standingSince: number | undefined;
+  private open: Open[] = [];
+
+  constructor(
+    private readonly world: World,
+    private readonly address: Address,
+    private readonly events: LineEvents,
+  ) {}
+
+  /** When something happens on it, unless the world changes before. */
+  get dueAt(): number {
+    if (this.isStanding && this.world.muteOf(this.address) === 'refused') return this.world.now;
+    return this.open.reduce((at, open) => Math.min(at, this.answeredAt(open)), this.timesOutAt);
+  }
+
+  private get isStanding(): boolean {
+    return this.standingSince !== undefined;
+  }
+
+  private get timesOutAt(): number {
+    const oldest = this.open[0];
+    return oldest && !this.isStanding ? oldest.askedAt + CONNECT_MS : Infinity;
+  }
+
+  ask(question: Question, askedAt: number, done: (end: End) => void): void {
+    const { asked } = this.world;
+    asked[question.kind] = (asked[question.kind] ?? 0) + 1;
+    this.open.push({ question, askedAt, done });
+  }
+
+  giveUp(): void {
+    this.close('silent');
+  }
+
+  /** Lets the one thing happen that is due. */
+  deliver(): void {
+    const mute = this.world.muteOf(this.address);
+    const due = this.open.find((open) => this.answeredAt(open) <= this.world.now);
+    if (this.isStanding && mute === 'refused') {
+      this.close('closed');
+      this.events.onLost();
+    } else if (!due) this.close('silent');
+    else if (mute && mute !== 'busy') this.close(mute);
+    else this.answer(due, mute);
+  }
+
+  private answeredAt({ question, askedAt }: Open): number {
+    return this.world.muteOf(this.address) === 'silent' ? Infinity : askedAt + question.takes();
+  }
+
+  private answer(due: Open, mute: 'busy' | undefined): void {
+    const { world } = this;
+    this.open = this.open.filter((open) => open !== due);
+    if (!this.isStanding) {
+      this.standingSince = world.now;
+      this.events.onReady();
+    }
+    const runsScript = world.runsScript && this.address === world.plan.me;
+    due.done(runsScript ? 'script' : (mute ?? due.question.answer(due.askedAt)));
+  }
+
+  private close(end: End): void {
+    this.standingSince = undefined;
+    for (const { done } of this.open.splice(0)) done(end);
+  }
+}

@@ -1,0 +1,40 @@
+import { expect, test } from 'vitest';
+import type { Known, MasterView, SentinelSeen } from '../../../../../src/programs/agent/decide/known.js';
+import { masterOfSentinels } from '../../../../../src/programs/agent/decide/views.js';
+
+type Said = Pick<MasterView, 'master' | 'epoch' | 'failoverInProgress'>;
+
+const ADDRESSES = ['s1', 's2', 's3'];
+
+function knownFrom(views: readonly Said[]): Known {
+  const seen = views.map(
+    (view, index) => [ADDRESSES[index] as string, { view, viewAt: 1 } as unknown as SentinelSeen] as const,
+  );
+  return { sentinels: new Map(seen) } as unknown as Known;
+}
+
+const ORDERS = [
+  [0, 1, 2],
+  [0, 2, 1],
+  [1, 0, 2],
+  [1, 2, 0],
+  [2, 0, 1],
+  [2, 1, 0],
+];
+
+/** Everything that one of them can say, of two masters and two epochs. */
+const VIEWS: readonly Said[] = ['a', 'b'].flatMap((master) =>
+  [1, 2].flatMap((epoch) => [false, true].map((failoverInProgress) => ({ master, epoch, failoverInProgress }))),
+);
+
+test('what the Sentinels say together does not depend on their order', () => {
+  for (const first of VIEWS) {
+    for (const second of VIEWS) {
+      for (const third of VIEWS) {
+        const all = [first, second, third];
+        const named = ORDERS.map((order) => masterOfSentinels(knownFrom(order.map((index) => all[index] as Said)), 0));
+        for (const one of named) expect(one, JSON.stringify(all)).toEqual(named[0]);
+      }
+    }
+  }
+});

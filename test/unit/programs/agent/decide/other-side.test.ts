@@ -1,0 +1,96 @@
+import { describe, expect, it } from 'vitest';
+import type { OtherSideMemory } from '../../../../../src/programs/agent/decide/memory.js';
+import { decideOtherSide } from '../../../../../src/programs/agent/decide/other-side.js';
+import { Scene, type SceneProps } from './known.js';
+import { Play, playAgent } from './play.js';
+
+const AWAY = { do: 'end-sentinel' };
+const DROP = { do: 'drop-clients' };
+
+function play(scene: Scene): Play<OtherSideMemory> {
+  // So that it has seen its replicas.
+  return new Play<OtherSideMemory>(scene, {}, (known, memory) => {
+    const step = decideOtherSide(known, memory);
+    return { ...step, needs: { own: 500, ...step.needs } };
+  }).run(1000);
+}
+
+/** As the master says it of replicas whose confirmations do not come. */
+function silent(scene: Scene, seconds: number): Scene {
+  const { replicas = [] } = scene.infoOf('s0') ?? {};
+  return scene.says('s0', { replicas: replicas.map((one) => ({ ...one, lagMs: seconds * 1000 })) });
+}
+
+function cutOff(scene: Scene): Scene {
+  return silent(scene, 4).sentinelsSay('silent', scene.plan.sentinels.slice(1));
+}
+
+describe('a master that is cut off', () => {
+  it('sends its clients to the other side: its Sentinel goes at once, and they are dropped every 2 s for 10 s', () => {
+    const scenario = play(new Scene());
+    cutOff(scenario.scene);
+    scenario.run(60_000);
+    expect(scenario.orders()).toEqual([AWAY, DROP, DROP, DROP, DROP, DROP]);
+    expect(scenario.said).toEqual([expect.stringContaining('clients-sent-away seconds=10')]);
+    const [first, last] = [scenario.given[0]?.at ?? 0, scenario.given.at(-1)?.at ?? 0];
+    expect(last - first).toBeLessThan(10_000);
+  });
+
+  it('does so once in ten minutes: whoever reaches only this side reads on', () => {
+    const scenario = play(new Scene());
+    cutOff(scenario.scene);
+    scenario.run(590_000);
+    expect(scenario.orders('end-sentinel')).toHaveLength(1);
+    scenario.run(30_000);
+    expect(scenario.orders('end-sentinel')).toHaveLength(2);
+  });
+
+  it.each<[string, SceneProps, (scene: Scene) => Scene]>([
+    ['its replicas were heard of 3 s ago', {}, (scene) => silent(cutOff(scene), 3)],
+    ['only replicas are silent', {}, (scene) => silent(scene, 60)],
+    ['a majority of the Sentinels answers', {}, (scene) => cutOff(scene).sentinelsSay({}, ['q1'])],
+    [
+      'nobody listens at the others, so nobody is cut off',
+      {},
+      (scene) => cutOff(scene).sentinelsSay('refused', ['q1']),
+    ],
+    ['it refuses no writes', { minReplicas: 0, strict: false }, cutOff],
+    ['it is a replica by now', {}, (scene) => cutOff(scene).says('s0', { role: 'replica' })],
+  ])('not where %s', (_, props, change) => {
+    const scenario = play(new Scene(props));
+    change(scenario.scene);
+    expect(scenario.run(30_000).orders()).toEqual([]);
+  });
+
+  it('not while all start, and it has yet to hear of a replica', () => {
+    expect(play(cutOff(new Scene()).forget()).run(30_000).orders()).toEqual([]);
+  });
+});
+
+describe('its Sentinel', () => {
+  /** Its container waits again a second after it has ended. */
+  function ended() {
+    const scenario = playAgent(new Scene({ strict: false })).run(1000);
+    scenario.onOrder = (order) => {
+      if (order.do === 'end-sentinel') {
+        scenario.scene.sentinel = { state: 'waiting', since: scenario.scene.now };
+        scenario.scene.sentinelsSay('refused', ['q0']);
+      }
+      return undefined;
+    };
+    cutOff(scenario.scene);
+    return scenario.until(() => scenario.orders('end-sentinel').length > 0, 5000);
+  }
+
+  it('stays away for 10 s', () => {
+    const scenario = ended();
+    expect(scenario.run(9500).orders('start-sentinel')).toEqual([]);
+    expect(scenario.run(1500).orders('start-sentinel')).toHaveLength(1);
+  });
+
+  it('starts at once when the others are back', () => {
+    const scenario = ended().run(2000);
+    scenario.scene.sentinelsSay({}, ['q1', 'q2']);
+    expect(scenario.run(1500).orders('start-sentinel')).toHaveLength(1);
+  });
+});

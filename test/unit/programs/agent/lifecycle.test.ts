@@ -1,0 +1,66 @@
+import { mkdirSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { expect, it } from 'vitest';
+import { VolumeFacts } from '../../../../src/programs/agent/act/volume-facts.js';
+import { pidFilePath } from '../../../../src/programs/agent/config/paths.js';
+import { UNTOLD } from '../../../../src/programs/agent/decide/position.js';
+import { Lifecycle } from '../../../../src/programs/agent/lifecycle.js';
+import { Waiting } from '../../../../src/programs/agent/report/log.js';
+import { testContext } from '../../../support/agent/test-context.js';
+import { until } from '../../../support/agent/wait.js';
+
+it.each<[string, string | undefined, string, boolean | undefined]>([
+  ['nothing of one that does not run', undefined, 'noted', undefined],
+  ['what was noted of the one that runs', 'noted', 'noted', false],
+  ['that one of which nothing was noted was told to be patient, or was about to be', 'new', 'noted', true],
+])('an agent that is restarted knows of its Sentinel %s', (_, runs, noted, patient) => {
+  const context = testContext(['127.0.0.1']);
+  const { runDir, dataDir } = context.settings;
+  mkdirSync(runDir, { recursive: true });
+  const notes = { durable: { patient: false }, sentinelToken: noted };
+  writeFileSync(join(runDir, 'agent.json'), JSON.stringify(notes));
+  if (runs) writeFileSync(join(runDir, 'sentinel.running'), `${runs}\nRedis server v=7.0.15\n`);
+  const lifecycle = new Lifecycle(
+    context,
+    new VolumeFacts(dataDir),
+    new Waiting(() => context.clock.realNow()),
+    () => false,
+  );
+  lifecycle.look(context.clock.now());
+  expect(lifecycle.recall().patient).toBe(patient);
+});
+
+it.each([
+  ['an exit status', 1, true],
+  ['SIGILL', 132, true],
+  ['SIGABRT', 134, true],
+  ['SIGBUS', 135, true],
+  ['SIGFPE', 136, true],
+  ['SIGSEGV', 139, true],
+  ['SIGKILL, which somebody sent', 137, false],
+  ['SIGTERM, which somebody sent', 143, false],
+])(
+  'a server that ended with %s while it loaded its file: %i, is that the file’s fault? %s',
+  async (_, status, isBlamed) => {
+    const context = testContext(['127.0.0.1']);
+    const { runDir, dataDir } = context.settings;
+    const folder = join(dataDir, 'redis/appendonlydir');
+    mkdirSync(folder, { recursive: true });
+    writeFileSync(join(folder, 'appendonly.aof.manifest'), 'file appendonly.aof.1.incr.aof seq 1 type i\n');
+    writeFileSync(join(folder, 'appendonly.aof.1.incr.aof'), 'some commands');
+    const server = { token: 'before', loaded: false, data: { there: true, firstStart: false, position: UNTOLD } };
+    writeFileSync(join(runDir, 'agent.json'), JSON.stringify({ server }));
+    writeFileSync(pidFilePath(runDir), '7\n');
+    writeFileSync(join(runDir, 'redis.ended'), `before ${status}\n`);
+    writeFileSync(join(runDir, 'redis.waiting'), 'now\nRedis server v=7.0.15\n');
+    const lifecycle = new Lifecycle(
+      context,
+      new VolumeFacts(dataDir),
+      new Waiting(() => context.clock.realNow()),
+      () => false,
+    );
+    lifecycle.look(context.clock.now());
+    await until(() => lifecycle.data.there, 'the volume was not looked at');
+    expect(lifecycle.data.fault?.includes(`status ${status}`) ?? false).toBe(isBlamed);
+  },
+);

@@ -1,0 +1,31 @@
+import { writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { expect, it } from 'vitest';
+import type { Container } from '../../../../src/programs/agent/observe/container.js';
+import { MemoryLimit } from '../../../../src/programs/agent/observe/memory-limit.js';
+import { testContext } from '../../../support/agent/test-context.js';
+
+const GIB = 2 ** 30;
+
+it('asks the server’s container for its memory limit, and says once that it is lower than planned', () => {
+  const context = testContext(['10.0.0.1']);
+  const asked: string[] = [];
+  const redis = { runs: 'token', order: (what: string, token: string) => asked.push(`${what} ${token}`) };
+  const limit = new MemoryLimit(context, GIB, redis as unknown as Container);
+  const now = context.clock.now();
+  /** The file as the launcher writes it, then a look a minute later. */
+  const answers = (text: string, minute: number) => {
+    writeFileSync(join(context.settings.runDir, 'redis.limit'), text);
+    limit.tick(now + minute * 60_000);
+    return limit.status;
+  };
+  limit.tick(now);
+  expect(limit.status).toBeUndefined();
+  expect(answers('max\n', 1)).toBeUndefined();
+  expect(answers('', 2)).toBeUndefined();
+  expect(answers(`${GIB}\n`, 3)).toEqual({ limit: GIB, planned: GIB, isLowered: false });
+  expect(context.said).toEqual([]);
+  for (const minute of [4, 5]) expect(answers(`${GIB / 2}\n`, minute)).toMatchObject({ isLowered: true });
+  expect(context.said).toEqual([`memory-limit-lowered limit=${GIB / 2} planned=${GIB}`]);
+  expect(asked).toEqual(Array.from({ length: 6 }, () => 'limit token'));
+});

@@ -1,0 +1,72 @@
+import { once } from 'node:events';
+import { connect, type Socket } from 'node:net';
+import { describe, expect, it, onTestFinished, vi } from 'vitest';
+import type { NotReady } from '../../../../src/programs/agent/http/readiness.js';
+import { type Role, RoleFeed, roleOf } from '../../../../src/programs/agent/report/role-feed.js';
+import { freshAddress } from '../../../support/agent/addresses.js';
+
+const CERTAINLY: NotReady = { reason: 'it is another', certain: true };
+const PERHAPS: NotReady = { reason: 'nobody answers', certain: false };
+
+it.each<[Role, NotReady | undefined, NotReady | undefined]>([
+  ['master', undefined, CERTAINLY],
+  ['replica', CERTAINLY, undefined],
+  ['none', CERTAINLY, CERTAINLY],
+  ['none', CERTAINLY, PERHAPS],
+  ['unsure', PERHAPS, PERHAPS],
+])('a server is %s by what speaks against a master, and against a replica', (role, master, replica) => {
+  expect(roleOf((of) => (of === 'master' ? master : replica))).toBe(role);
+});
+
+describe('whoever listens to an agent', () => {
+  it('is told what the server is at once, and when that changes, and nothing else', async () => {
+    const { feed, say, listener } = await serving('replica');
+    const early = await listener();
+    await vi.waitFor(() => expect(early.heard()).toBe('replica\n'));
+    feed.look();
+    say('master');
+    feed.look();
+    feed.look();
+    await vi.waitFor(() => expect(early.heard()).toBe('replica\nmaster\n'));
+    const late = await listener();
+    await vi.waitFor(() => expect(late.heard()).toBe('master\n'));
+    expect(early.heard()).toBe('replica\nmaster\n');
+  });
+
+  it('may answer with a newline, and is cut off when it says more', async () => {
+    const { listener } = await serving('master');
+    const { socket, heard } = await listener();
+    await vi.waitFor(() => expect(heard()).toBe('master\n'));
+    socket.write('\n');
+    const talker = await listener();
+    talker.socket.write('GET /status HTTP/1.1\r\n\r\n');
+    await once(talker.socket, 'close');
+    expect(talker.heard()).not.toMatch(/HTTP/);
+    expect(socket.destroyed).toBe(false);
+  });
+});
+
+async function serving(first: Role) {
+  let role = first;
+  const feed = new RoleFeed(() => role);
+  const host = freshAddress();
+  await feed.serve(8380, host);
+  onTestFinished(() => feed.close());
+  return {
+    feed,
+    say: (next: Role) => {
+      role = next;
+    },
+    async listener(): Promise<{ socket: Socket; heard: () => string }> {
+      const socket = connect({ host, port: 8380 });
+      let heard = '';
+      socket.on('error', () => {});
+      socket.on('data', (chunk) => {
+        heard += chunk;
+      });
+      onTestFinished(() => void socket.destroy());
+      await once(socket, 'connect');
+      return { socket, heard: () => heard };
+    },
+  };
+}

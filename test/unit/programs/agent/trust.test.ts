@@ -1,0 +1,42 @@
+import { once } from 'node:events';
+import { writeFileSync } from 'node:fs';
+import type { AddressInfo } from 'node:net';
+import { join } from 'node:path';
+import { createServer } from 'node:tls';
+import { expect, it, onTestFinished } from 'vitest';
+import { Authority, contentOf } from '../../../../src/cli/rehearse/certificates.js';
+import { type Certificate, readCertificate } from '../../../../src/programs/agent/tls/certificate.js';
+import { Trust } from '../../../../src/programs/agent/tls/trust.js';
+import { ask } from '../../../../src/redis/connection.js';
+import { temporary } from '../../../support/agent/engine.js';
+import { hasOpenssl } from '../../../support/openssl.js';
+
+const LOCAL = '127.0.0.1';
+const OWN = 'cache-0.shop.svc.cluster.local';
+const OTHER = 'cache-1.shop.svc.cluster.local';
+
+it.skipIf(!hasOpenssl())(
+  'a certificate of an authority that was exchanged is accepted of the server in the own pod, which must load the next one, and of no other',
+  async () => {
+    const names = [`DNS:${OWN}`, `DNS:${OTHER}`];
+    const before = new Authority('before').issue({ names });
+    const server = createServer({ cert: before.certificate, key: before.key }, (socket) => {
+      socket.on('error', () => {});
+      socket.on('data', () => socket.write('+PONG\r\n'));
+    });
+    server.listen(0, LOCAL);
+    onTestFinished(() => void server.close());
+    await once(server, 'listening');
+
+    const dir = temporary();
+    for (const [name, text] of Object.entries(contentOf(new Authority('next').issue({ names })))) {
+      writeFileSync(join(dir, name), text);
+    }
+    const { value } = readCertificate(dir, { host: OWN, asClient: false, now: Date.now() });
+    const settings = { runDir: temporary(), local: LOCAL, tls: { dir, clients: 'none' as const } };
+    const reach = new Trust(settings, value as Certificate).reach(OWN, new Map([[OTHER, LOCAL]]));
+    const { port } = server.address() as AddressInfo;
+    expect(await ask(reach(LOCAL, port), ['PING'])).toMatchObject({ kind: 'reply' });
+    expect(await ask(reach(OTHER, port), ['PING'])).toMatchObject({ kind: 'untrusted' });
+  },
+);
