@@ -7,11 +7,11 @@ import { viteAssets } from './tools/build/asset-plugins.mjs';
 /** Tests with real servers, which mostly wait: for elections, and for processes to start and to end. */
 const ENGINES = [
   'test/{engines,rehearsal,mover,backup,fidelity,verification}/**/*.test.ts',
-  'test/engines/agent/launcher.test.ts',
+  'test/integration/agent/launcher.test.ts',
   'test/load/{program,sabotage}.test.ts',
 ];
 /** Those of them that put a module with other time limits in the place of the program's: they share their worker with nobody. */
-const ISOLATED = ['test/verification/{after-readiness,readiness,drill-faults,drill-refusal,time-up}.test.ts'];
+const ISOLATED = ['test/integration/verify/{after-readiness,readiness,drill-faults,drill-refusal,time-up}.test.ts'];
 
 /** What measures real time has no neighbour that computes. Four files keep a processor busy. */
 const WAITING = { sequence: { groupOrder: 1 }, maxWorkers: 4 * availableParallelism() };

@@ -17,8 +17,8 @@ import { dumpOf } from '../../src/programs/backup/manifest.js';
 import { findBackup } from '../../src/programs/backup/restore.js';
 import { Store } from '../../src/programs/backup/store.js';
 import { parseInfo } from '../../src/redis/info.js';
-import { RealStore } from '../../test/backup/real-store.js';
-import { PlainServer, PROGRAMS } from '../../test/mover/support/plain-server.js';
+import { RealStore } from '../../test/integration/backup/real-store.js';
+import { PlainServer, PROGRAMS } from '../../test/integration/mover/support/plain-server.js';
 
 const PASSWORD = 'secret';
 const CONNECTIONS = 4;

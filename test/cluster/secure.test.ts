@@ -5,7 +5,7 @@ import { exporterTarget } from '../../src/constructs/metrics/exporter-container.
 import { clientLabels } from '../../src/contract/labels.js';
 import { EXPORTER_PORT } from '../../src/contract/ports.js';
 import { encode } from '../../src/redis/connection.js';
-import { REFUSED_BY_SENTINELS, REFUSED_BY_SERVERS } from '../engines/support/users-refused.js';
+import { REFUSED_BY_SENTINELS, REFUSED_BY_SERVERS } from '../integration/topology/support/users-refused.js';
 import { Deployment } from './support/deployment.js';
 import { investigated } from './support/diagnostics.js';
 import { RenderedTopology } from './support/rendered-topology.js';

@@ -1,6 +1,6 @@
 import { afterAll, beforeAll, expect, it } from 'vitest';
 import { Persistence, Profile, Tls, type TlsTransition } from '../../src/index.js';
-import { objectsOf } from '../engines/support/rehearsed.js';
+import { objectsOf } from '../integration/topology/support/rehearsed.js';
 import { check } from './load/checker.js';
 import { ClientPod } from './support/client-pod.js';
 import { Deployment } from './support/deployment.js';
@@ -39,7 +39,7 @@ beforeAll(async () => {
 afterAll(() => deployment?.delete());
 
 // Three rolling updates take five minutes. Their steps are rehearsed each time, there and back, in
-// test/engines/tls-transition.test.ts.
+// test/integration/topology/tls-transition.test.ts.
 it.skipIf(!hasTime)(
   'TLS is turned on in three updates under load, with clients of both kinds, and no write is lost (CLUSTER_LONG)',
   () =>

@@ -19,7 +19,7 @@ const LOAD = { writers: 10, pause: 1 };
 const present = RenderedTopology.of('production');
 const releases = earlierReleases<KubeObject>('production').map((release, age) => ({ ...release, age }));
 
-// Twice a rolling update takes four minutes. It is rehearsed each time, there and back, in test/engines/upgrade.test.ts.
+// Twice a rolling update takes four minutes. It is rehearsed each time, there and back, in test/integration/topology/upgrade.test.ts.
 it.skipIf(!hasTime).for(releases)(
   'an update from $name and the way back lose no write at 2,000 a second (CLUSTER_LONG)',
   async ({ name, objects, age }, { skip, onTestFinished }) => {

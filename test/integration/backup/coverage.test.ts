@@ -1,0 +1,104 @@
+import { describe, expect, test } from 'vitest';
+import { type Base, isOfUse, missingIn, planFor, spansOf } from '../../../src/programs/backup/archive/coverage.js';
+import { nameOf, type Part, partNamed } from '../../../src/programs/backup/archive/parts.js';
+
+const NOON = Date.parse('2026-12-22T12:00:00Z') / 1000;
+const [A, B] = ['a'.repeat(40), 'b'.repeat(40)];
+
+/** `0-10 100-200 a`: seconds after noon, offsets, the replication ID; `!` where what came before is missing. */
+function parts(...texts: string[]): Part[] {
+  return texts.map((text) => {
+    const [, begin, end, from, to, history = '', first] = /^(\d+)-(\d+) (\d+)-(\d+) (\w)(!?)$/.exec(text) ?? [];
+    return {
+      begin: NOON + Number(begin),
+      end: NOON + Number(end),
+      from: Number(from),
+      to: Number(to),
+      history: history.repeat(40),
+      isFirst: first === '!',
+    };
+  });
+}
+
+const base = (history: string, offset: number): Base => ({ history, offset });
+
+describe('from when to when any second can be restored', () => {
+  test.each<{ name: string; parts: Part[]; bases: Base[]; spans: [string, string][] }>([
+    {
+      name: 'from the end of the part in which a dump was taken',
+      parts: parts('0-5 100-200 a!', '5-10 200-300 a', '10-15 300-400 a'),
+      bases: [base(A, 250)],
+      spans: [['12:00:10', '12:00:14']],
+    },
+    {
+      name: 'beyond a failover, after which the same offsets have another ID',
+      parts: parts('0-5 100-200 a!', '5-10 200-300 b', '10-15 300-400 b'),
+      bases: [base(A, 100)],
+      spans: [['12:00:05', '12:00:14']],
+    },
+    {
+      name: 'up to a gap, and again from the next dump on',
+      parts: parts('0-5 100-200 a!', '5-10 200-300 a', '20-25 500-600 a!', '25-30 600-700 a', '30-35 700-800 a'),
+      bases: [base(A, 600), base(A, 150)],
+      spans: [
+        ['12:00:05', '12:00:09'],
+        ['12:00:25', '12:00:34'],
+      ],
+    },
+    {
+      name: 'not beyond what begins by chance where another one ended',
+      parts: parts('0-5 100-200 a!', '5-10 200-300 a', '20-25 300-400 b!'),
+      bases: [base(A, 150)],
+      spans: [['12:00:05', '12:00:09']],
+    },
+    {
+      name: 'past what a pod still wrote that had been given up',
+      parts: parts('0-5 100-200 a!', '5-9 200-290 a', '7-12 200-310 b', '9-14 290-350 a', '12-17 310-400 b'),
+      bases: [base(A, 150)],
+      spans: [['12:00:05', '12:00:16']],
+    },
+    {
+      name: 'never without a dump',
+      parts: parts('0-5 100-200 a!', '5-10 200-300 a'),
+      bases: [base(B, 150)],
+      spans: [],
+    },
+  ])('$name', ({ parts, bases, spans }) => {
+    const expected = spans.map(([from, to]) => ({ from: `2026-12-22T${from}Z`, to: `2026-12-22T${to}Z` }));
+    expect(spansOf(parts, bases)).toEqual(expected);
+  });
+});
+
+test('a moment is restored from the newest dump before it, and the parts from there on', () => {
+  const all = parts('0-5 100-200 a!', '5-10 200-300 a', '10-15 300-400 a', '15-20 400-500 a');
+  const bases = [base(A, 350), base(A, 150)];
+  expect(planFor(NOON + 12, all, bases)).toEqual({ base: bases[1], parts: all.slice(0, 3) });
+  expect(planFor(NOON + 15, all, bases)).toEqual({ base: bases[0], parts: all.slice(2) });
+  for (const second of [4, 20]) expect(planFor(NOON + second, all, bases)).toBeUndefined();
+});
+
+test('a part that is missing is named, and what comes after it waits for the next dump', () => {
+  const all = parts('0-5 100-200 a!', '10-15 300-400 a');
+  expect(missingIn(all)).toEqual([`the part before ${nameOf(all[1] as Part)} is missing`]);
+  expect(isOfUse(all[1] as Part, all, [base(A, 150)])).toBe(false);
+  expect(isOfUse(all[1] as Part, all, [base(A, 350)])).toBe(true);
+});
+
+test('the name of a part says all of it, and no other name is taken for one', () => {
+  for (const part of parts('0-5 100-200 a!', '7-7 200-300 b')) expect(partNamed(nameOf(part))).toEqual(part);
+  expect(nameOf(parts('3-8 1-2 a')[0] as Part)).toBe(`2026-12-22T12-00-03Z_5s_1-2_${A}.aof.gz`);
+  for (const name of ['2026-12-22T12-00-03Z.rdb', `2026-12-22T12-00-03Z_5s_1-2_${A}.aof.gz.tmp`]) {
+    expect(partNamed(name)).toBeUndefined();
+  }
+});
+
+test('a fortnight of parts is no burden', () => {
+  const all = Array.from({ length: 14 * 17_280 }, (_, index): Part => {
+    const [begin, from] = [NOON + 5 * index, 100 * index];
+    return { begin, end: begin + 5, from, to: from + 100, history: A as string, isFirst: index === 0 };
+  });
+  const bases = [base(A, 24_000_050), base(A, 50)];
+  expect(missingIn(all)).toEqual([]);
+  expect(spansOf(all, bases)).toEqual([{ from: '2026-12-22T12:00:05Z', to: '2027-01-05T11:59:59Z' }]);
+  expect(planFor(NOON + 5 * 14 * 17_280 - 1, all, bases)?.parts).toHaveLength(1920);
+});

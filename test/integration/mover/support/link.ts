@@ -1,0 +1,74 @@
+import { type AddressInfo, connect, createServer, type Socket } from 'node:net';
+import { onTestFinished } from 'vitest';
+import type { Endpoint } from '../../../../src/redis/endpoint.js';
+
+/** The way to a server, which breaks at a chosen command. It lasts until the test is over. */
+export class Link {
+  private readonly sockets = new Set<Socket>();
+  private readonly listener = createServer({ noDelay: true }, (client) => this.accept(client));
+  private trap?: { readonly command: RegExp; readonly arrives: boolean; readonly sprung: () => void };
+  private isCut = false;
+
+  static async to({ endpoint }: { readonly endpoint: Endpoint }): Promise<Link> {
+    const link = new Link(endpoint);
+    await new Promise<void>((resolve) => link.listener.listen(0, '127.0.0.1', resolve));
+    onTestFinished(() => {
+      link.cut();
+      link.listener.close();
+    });
+    return link;
+  }
+
+  private constructor(private readonly server: Endpoint) {}
+
+  get endpoint(): Endpoint {
+    return { ...this.server, port: (this.listener.address() as AddressInfo).port };
+  }
+
+  /**
+   * Resolves when that command was sent, and the link is cut.
+   * @param arrives whether the server still carries it out; its answer is lost in any case
+   */
+  cutAt(command: RegExp, arrives = true): Promise<void> {
+    return new Promise((sprung) => {
+      this.trap = { command, arrives, sprung };
+    });
+  }
+
+  cut(): void {
+    this.isCut = true;
+    for (const socket of this.sockets) socket.destroy();
+  }
+
+  heal(): void {
+    this.isCut = false;
+  }
+
+  private accept(client: Socket): void {
+    const server = connect({ host: this.server.host, port: this.server.port, noDelay: true });
+    for (const socket of [client, server]) {
+      this.sockets.add(socket);
+      socket.on('error', () => {});
+      socket.on('close', () => {
+        this.sockets.delete(socket);
+        client.destroy();
+        server.destroy();
+      });
+    }
+    if (this.isCut) client.destroy();
+    let answer = (chunk: Buffer): void => void client.write(chunk);
+    server.on('data', (chunk: Buffer) => answer(chunk));
+    client.on('data', (chunk: Buffer) => {
+      const { trap } = this;
+      if (trap?.command.test(chunk.toString('latin1'))) {
+        this.trap = undefined;
+        answer = () => {
+          this.cut();
+          trap.sprung();
+        };
+        if (!trap.arrives) answer(chunk);
+      }
+      server.write(chunk);
+    });
+  }
+}

@@ -1,0 +1,98 @@
+import { spawn, spawnSync } from 'node:child_process';
+import { existsSync, mkdtempSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { delimiter, join } from 'node:path';
+import { setTimeout as sleep } from 'node:timers/promises';
+import { versionIn } from '../../../../src/contract/versions/version.js';
+import { ask } from '../../../../src/redis/connection.js';
+import type { Endpoint } from '../../../../src/redis/endpoint.js';
+import type { Reply } from '../../../../src/redis/outcome.js';
+import { freePort } from '../../../support/free-port.js';
+import { own } from '../../../support/own-processes.js';
+import { removeFolder } from '../../../support/remove-folder.js';
+
+/** A server program of this machine. */
+export interface Program {
+  readonly path: string;
+  /** `redis 7.0.15` */
+  readonly name: string;
+}
+
+/** Those that are installed, and those that ENGINES names, with `:` between them. */
+export const PROGRAMS: readonly Program[] = [
+  'redis-server',
+  'valkey-server',
+  ...(process.env.ENGINES ?? '').split(delimiter).filter((path) => path !== ''),
+].flatMap((path) => {
+  if (path.includes('/') && !existsSync(path)) throw new Error(`ENGINES names '${path}', which is not there`);
+  const { stdout } = spawnSync(path, ['--version'], { encoding: 'utf8' });
+  const version = versionIn(stdout ?? '');
+  const kind = /valkey/i.test(stdout ?? '') ? 'valkey' : 'redis';
+  return version === undefined ? [] : [{ path, name: `${kind} ${version}` }];
+});
+
+export interface ServerChoices {
+  readonly password?: string;
+  readonly config?: readonly string[];
+}
+
+/** A server as anybody runs it, with nothing of ours. It ends with the process that started it. */
+export class PlainServer {
+  private process?: ReturnType<typeof spawn>;
+
+  static async start(program: Program, choices: ServerChoices = {}): Promise<PlainServer> {
+    const server = new PlainServer(program, choices, await freePort(), mkdtempSync(join(tmpdir(), 'plain-')));
+    await server.start();
+    return server;
+  }
+
+  private constructor(
+    readonly program: Program,
+    private readonly choices: ServerChoices,
+    readonly port: number,
+    private readonly folder: string,
+  ) {}
+
+  get endpoint(): Endpoint {
+    return { host: '127.0.0.1', port: this.port, password: this.choices.password };
+  }
+
+  async start(): Promise<void> {
+    const { password, config = [] } = this.choices;
+    const secret = password === undefined ? [] : ['--requirepass', password, '--masterauth', password];
+    const common = ['--port', `${this.port}`, '--dir', this.folder, '--save', '', '--bind', '127.0.0.1'];
+    // By default a master waits 5 s for further replicas before it copies.
+    common.push('--repl-diskless-sync-delay', '0');
+    this.process = own(spawn(this.program.path, [...common, ...secret, ...config], { stdio: 'ignore' }));
+    const until = performance.now() + 20_000;
+    while ((await ask(this.endpoint, ['PING'])).kind !== 'reply') {
+      if (performance.now() > until) throw new Error(`${this.program.name} does not answer`);
+      await sleep(20);
+    }
+  }
+
+  async ask(...command: string[]): Promise<Reply> {
+    const outcome = await ask(this.endpoint, command, 20_000);
+    if (outcome.kind !== 'reply') throw new Error(`${command[0]}: ${JSON.stringify(outcome)}`);
+    return outcome.reply;
+  }
+
+  /** For what `ask()` cannot say: bytes that are no text, and other databases. `r` is `redis.call`. */
+  lua(script: string): Promise<Reply> {
+    return this.ask('EVAL', `local r = redis.call ${script}`, '0');
+  }
+
+  /** @param signal SIGKILL: at once, and nothing is written any more */
+  async end(signal: NodeJS.Signals = 'SIGKILL'): Promise<void> {
+    const { process } = this;
+    if (!process || process.exitCode !== null || process.signalCode !== null) return;
+    const ended = new Promise((resolve) => process.once('exit', resolve));
+    process.kill(signal);
+    await ended;
+  }
+
+  async remove(): Promise<void> {
+    await this.end();
+    await removeFolder(this.folder);
+  }
+}

@@ -1,0 +1,49 @@
+// @module-tag long
+import { setTimeout as sleep } from 'node:timers/promises';
+import { expect, it } from 'vitest';
+import type { Rehearsal } from '../../../src/cli/rehearse/rehearsal.js';
+import { Profile } from '../../../src/constructs/topology/profile.js';
+import { ask } from '../../../src/redis/connection.js';
+import type { Outcome } from '../../../src/redis/outcome.js';
+import { restarts, timesSaid } from './support/agent.js';
+import { healthyRehearsal } from './support/rehearsed.js';
+import { epochOf } from './support/reigns.js';
+
+/** Runs for so many seconds, by the server's own clock, after the writes that it is given. */
+const SPIN =
+  "local began = redis.call('TIME') repeat local now = redis.call('TIME') until now[1] - began[1] >= tonumber(ARGV[1])";
+const WRITES = `redis.call('SET', 'written', 'yes') ${SPIN} return 'done'`;
+
+function run(rehearsal: Rehearsal, pod: string, script: string, seconds: number): Promise<Outcome> {
+  const { sites } = rehearsal;
+  const server = { host: sites.addressOf(pod), port: sites.redisPort };
+  const login = { user: sites.userOf(pod), password: sites.passwordOf(pod, 'server') };
+  return ask({ ...server, ...login }, ['EVAL', script, '0', String(seconds)], 60_000);
+}
+
+it('neither ends nor replaces a strict master that runs a long script', async () => {
+  const { rehearsal, master } = await healthyRehearsal({ profile: Profile.STRICT });
+  const epoch = await epochOf(rehearsal, master);
+  const watchful = async () => {
+    const views = await Promise.all(rehearsal.pods.map((pod) => rehearsal.view.sentinelView(pod)));
+    return views.every(({ view }) => view?.downAfterMs === 3000);
+  };
+  // Sentinels that have just started are more patient.
+  await rehearsal.until(watchful, 'a Sentinel stays patient after its start');
+  // Longer than down-after, within which a Sentinel wants another answer than BUSY.
+  expect(await run(rehearsal, master, WRITES, 6)).toEqual({ kind: 'reply', reply: 'done' });
+  expect(timesSaid(rehearsal, master, 'busy down-after=')).toBe(1);
+  expect(await rehearsal.view.redis(master, 'GET', 'written')).toBe('yes');
+  await rehearsal.until(watchful, 'a Sentinel goes on waiting after the script');
+
+  // One that does not end, and has written nothing.
+  const endless = await run(rehearsal, master, SPIN, 1000);
+  expect(endless).toMatchObject({ kind: 'error', message: expect.stringContaining('SCRIPT KILL') });
+  await sleep(2000);
+  expect(await rehearsal.healthy()).toBe(master);
+  expect(await epochOf(rehearsal, master)).toBe(epoch);
+  for (const pod of rehearsal.servers) {
+    expect(timesSaid(rehearsal, pod, 'ended-server')).toBe(0);
+    expect(restarts(rehearsal, pod)).toBe(0);
+  }
+});

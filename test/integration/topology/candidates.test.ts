@@ -1,0 +1,21 @@
+// @module-tag long
+import { expect, it } from 'vitest';
+import { Profile } from '../../../src/constructs/topology/profile.js';
+import { said } from './support/agent.js';
+import { SOON, stoppedWithOneBehind } from './support/all-stopped.js';
+import { ALL, kept } from './support/data.js';
+import { healthyRehearsal } from './support/rehearsed.js';
+
+it('promotes in strict, when the last master does not return, the one that is ahead by less than a second', async () => {
+  const [ahead, behind] = ['cache-2', 'cache-1'];
+  const { rehearsal, master } = await healthyRehearsal({ profile: Profile.STRICT }, SOON);
+  expect(master).toBe('cache-0');
+  await stoppedWithOneBehind(rehearsal, master, ahead, behind);
+  rehearsal.start([behind, ahead]);
+  await rehearsal.until(async () => (await rehearsal.view.role(ahead)) === 'master', 'nobody is promoted');
+  await said(rehearsal, 'reason=most-up-to-date', [ahead]);
+  expect(await rehearsal.view.redis(ahead, 'GET', 'counter')).toBe('3');
+  expect(await kept(rehearsal, ahead)).toBe(ALL);
+  rehearsal.start([master]);
+  expect(await rehearsal.healthy()).toBe(ahead);
+});

@@ -1,0 +1,79 @@
+import { expect, it } from 'vitest';
+import { Persistence } from '../../../src/constructs/topology/persistence.js';
+import { Profile } from '../../../src/constructs/topology/profile.js';
+import { said, timesSaid } from './support/agent.js';
+import { ALL, fill, kept } from './support/data.js';
+import { healthyRehearsal } from './support/rehearsed.js';
+import { acknowledged, epochOf, reigns } from './support/reigns.js';
+
+// What the two shells may do differently is tried in test/integration/agent/launcher.test.ts; the other tests of this folder use the system's.
+it('replaces a killed master at once, and hands over before a planned stop, under full load in the busybox shell', async () => {
+  const { rehearsal, master: first } = await healthyRehearsal({ profile: Profile.STRICT }, { shell: 'busybox' });
+  const writer = rehearsal.writer({ perSecond: 0, confirm: true });
+  await acknowledged(rehearsal, writer, 500);
+  const epoch = await epochOf(rehearsal, first);
+
+  rehearsal.killServer(first);
+  const second = await rehearsal.masterOtherThan(first);
+  expect(await rehearsal.healthy()).toBe(second);
+  // By the agent of its pod, and not after down-after by the Sentinels: one promotion.
+  await said(rehearsal, 'reason=server-gone', [first]);
+  expect(timesSaid(rehearsal, first, 'reason=server-gone')).toBe(1);
+  expect(await epochOf(rehearsal, second)).toBe(epoch + 1);
+
+  await acknowledged(rehearsal, writer, 500);
+  await rehearsal.replacePod(second);
+  const third = await rehearsal.healthy();
+  expect(third).not.toBe(second);
+  await said(rehearsal, 'handed-over', [second]);
+  expect(timesSaid(rehearsal, second, 'handed-over')).toBe(1);
+  expect(await epochOf(rehearsal, third)).toBe(epoch + 2);
+  const paused = /handed-over .*writes-paused=(\d+)ms/.exec(rehearsal.log(second, 'agent'))?.[1];
+  expect(Number(paused)).toBeLessThan(3000);
+
+  await acknowledged(rehearsal, writer, 500);
+  const report = await writer.report();
+  expect(report).toMatchObject({ lostConfirmed: 0 });
+  // What the planned stop acknowledged is kept without any confirmation.
+  expect(report.lostWrites.filter(({ server }) => server === second)).toEqual([]);
+  expect(reigns(writer.acks)).toEqual([first, second, third]);
+});
+
+it('never lets a master that came back empty wipe its replicas', async () => {
+  const { rehearsal, master } = await healthyRehearsal();
+  await fill(rehearsal, master);
+  await rehearsal.crashPod(master);
+  rehearsal.loseVolume(master);
+  rehearsal.start([master]);
+  const heir = await rehearsal.masterOtherThan(master);
+  expect(await rehearsal.healthy()).toBe(heir);
+  expect(await kept(rehearsal, ...rehearsal.servers)).toBe(ALL);
+
+  // Nor is a replica promoted that was never filled: the last master comes back instead.
+  const [fresh, other] = rehearsal.servers.filter((pod) => pod !== heir) as [string, string];
+  await rehearsal.crashPod(other);
+  await rehearsal.crashPod(fresh);
+  rehearsal.loseVolume(fresh);
+  await rehearsal.crashPod(heir);
+  rehearsal.start([fresh, heir]);
+  await rehearsal.until(async () => (await rehearsal.view.role(heir)) === 'master', 'the last master is not back');
+  rehearsal.start([other]);
+  expect(await rehearsal.healthy()).toBe(heir);
+  expect(await kept(rehearsal, ...rehearsal.servers)).toBe(ALL);
+});
+
+it('never lets a master without persistence wipe its replicas, and starts a cache again when all of its pods were lost', {
+  tags: 'long',
+  timeout: 120_000,
+}, async () => {
+  const { rehearsal, master } = await healthyRehearsal({ profile: Profile.CACHE, persistence: Persistence.none() });
+  await fill(rehearsal, master);
+  rehearsal.killServer(master);
+  await rehearsal.masterOtherThan(master);
+  await rehearsal.healthy();
+  expect(await kept(rehearsal, ...rehearsal.servers)).toBe(ALL);
+  await Promise.all(rehearsal.servers.map((pod) => rehearsal.crashPod(pod)));
+  rehearsal.start();
+  const again = await rehearsal.healthy(60_000);
+  expect(await kept(rehearsal, again)).toBe(0);
+});

@@ -1,0 +1,110 @@
+// @module-tag long
+import { mkdtempSync, rmSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { afterAll, beforeAll, describe, it } from 'vitest';
+import { Auth, type RedisSentinelProps, SentinelAuth, Tls } from '../../../src/index.js';
+import type { Counting } from '../../clients/counting.js';
+import { GoRedis } from '../../clients/programs/go.js';
+import { hasPredis, inPhp } from '../../clients/programs/php.js';
+import { CELERY, inCelery, inPlainCelery, inPython, PYTHON } from '../../clients/programs/python.js';
+import { hasOpenssl } from '../../support/openssl.js';
+import { Application } from './support/application.js';
+import { SAYS_NOTHING, saysNothing } from './support/impostor.js';
+import { hasHaproxy } from './support/proxy.js';
+import { healthyRehearsal, objectsOf } from './support/rehearsed.js';
+import { RehearsedSidecar } from './support/sidecar.js';
+
+/** The oldest with which the snippet holds. */
+const GO_REDIS = 'v9.17.3';
+const goFolder = mkdtempSync(join(tmpdir(), 'go-client-'));
+afterAll(() => rmSync(goFolder, { recursive: true, force: true }));
+const goRedis = await GoRedis.of(GO_REDIS, goFolder);
+
+/** The first time it takes as long as a compiler takes for all packages. */
+const COMPILED_WITHIN_MS = 900_000;
+
+const OPEN_SENTINELS = { auth: Auth.fromSecret(undefined, { sentinels: SentinelAuth.none() }) };
+
+interface Client {
+  readonly client: string;
+  readonly isThere: boolean;
+  readonly counting: (hasTls: boolean) => Promise<Counting>;
+  readonly hasTls: boolean;
+  /** What the topology must have for it. */
+  readonly props?: RedisSentinelProps;
+}
+
+const CLIENTS: readonly Client[] = [
+  { client: 'redis-py', isThere: PYTHON !== undefined, counting: async (hasTls) => inPython(hasTls), hasTls: true },
+  {
+    client: 'go-redis',
+    isThere: goRedis !== undefined,
+    counting: async (hasTls) => (goRedis as GoRedis).counting(hasTls),
+    hasTls: true,
+  },
+  // Debian's is one of the versions that send Sentinels no password.
+  { client: 'predis', isThere: hasPredis, counting: async () => inPhp(), hasTls: false, props: OPEN_SENTINELS },
+];
+
+describe.skipIf(CELERY === undefined)('the snippet of docs/clients.md for Celery', () => {
+  it.skipIf(!hasHaproxy)(
+    'with a proxy in its pod carries out tasks after the first master was killed',
+    async () => {
+      const { rehearsal, master } = await healthyRehearsal();
+      const sidecar = await RehearsedSidecar.of(objectsOf(), rehearsal);
+      sidecar.start();
+      const celery = { ...inPlainCelery(), environment: { REDIS_HOST: sidecar.address, REDIS_PORT: '6379' } };
+      await Application.of(rehearsal, celery).goesOn(rehearsal, master, 'SIGKILL');
+    },
+    180_000,
+  );
+
+  it('carries out tasks after the first master was killed', async () => {
+    const { rehearsal, master } = await healthyRehearsal();
+    await Application.of(rehearsal, inCelery(false)).goesOn(rehearsal, master, 'SIGKILL');
+  }, 180_000);
+
+  it.skipIf(!hasOpenssl())(
+    'with the options for TLS does so too',
+    async () => {
+      const { rehearsal, master } = await healthyRehearsal({ tls: Tls.fromSecret() });
+      await Application.of(rehearsal, inCelery(true)).goesOn(rehearsal, master, 'SIGKILL');
+    },
+    180_000,
+  );
+
+  it.skipIf(!hasOpenssl())(
+    `with the options for TLS ${SAYS_NOTHING}`,
+    async () => saysNothing(inCelery(true)),
+    120_000,
+  );
+});
+
+for (const { client, isThere, counting, hasTls, props } of CLIENTS) {
+  describe.skipIf(!isThere)(`the snippet of docs/clients.md for ${client}`, () => {
+    beforeAll(async () => {
+      for (const how of hasTls ? [true, false] : [false]) await counting(how);
+    }, COMPILED_WITHIN_MS);
+
+    it('writes to the next master when the first one is killed', async () => {
+      const { rehearsal, master } = await healthyRehearsal(props);
+      await Application.of(rehearsal, await counting(false)).survives(rehearsal, master, 'SIGKILL');
+    }, 120_000);
+
+    it.runIf(hasTls && hasOpenssl())(
+      'with the options for TLS verifies names, and writes to the next master',
+      async () => {
+        const { rehearsal, master } = await healthyRehearsal({ tls: Tls.fromSecret() });
+        await Application.of(rehearsal, await counting(true)).survives(rehearsal, master, 'SIGKILL');
+      },
+      120_000,
+    );
+
+    it.runIf(hasTls && hasOpenssl())(
+      `with the options for TLS ${SAYS_NOTHING}`,
+      async () => saysNothing(await counting(true)),
+      120_000,
+    );
+  });
+}

@@ -1,0 +1,30 @@
+import type { Rehearsal } from '../../../../src/cli/rehearse/rehearsal.js';
+import { Auth } from '../../../../src/constructs/auth/auth.js';
+import { Environment } from '../../../../src/constructs/topology/environment.js';
+import type { RedisSentinelProps } from '../../../../src/constructs/topology/props.js';
+import { ask } from '../../../../src/redis/connection.js';
+import { healthyRehearsal } from './rehearsed.js';
+
+export const OLD = String.raw`it's "old" # a\nb \\ $HOME`;
+export const NEW = String.raw` "new" >it's\' #b\\n → `;
+
+export const startWithOld = (props: RedisSentinelProps = {}, testContext = {}) =>
+  healthyRehearsal({ ...props, auth: Auth.literal(OLD), environment: Environment.DEVELOPMENT }, testContext);
+
+/** How many of all servers and Sentinels let a client in with that password. */
+export async function accepting({ sites }: Rehearsal, password: string): Promise<number> {
+  const endpoints = [
+    ...sites.servers.map((pod) => ({ host: sites.addressOf(pod), port: sites.redisPort })),
+    ...sites.sentinels.map((pod) => ({ host: sites.addressOf(pod), port: sites.sentinelPort })),
+  ];
+  const outcomes = await Promise.all(endpoints.map((endpoint) => ask({ ...endpoint, password }, ['PING'])));
+  return outcomes.filter(({ kind }) => kind === 'reply').length;
+}
+
+/** As a StatefulSet does: from the highest ordinal down, each when the one before is ready. */
+export async function roll(rehearsal: Rehearsal, pods = rehearsal.servers): Promise<void> {
+  for (const pod of [...pods].reverse()) {
+    await rehearsal.replacePod(pod);
+    await rehearsal.healthy();
+  }
+}

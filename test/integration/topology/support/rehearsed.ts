@@ -1,0 +1,56 @@
+import { App, Chart } from 'cdk8s';
+import { type KubernetesObject, Rehearsal, type RehearsalOptions } from '../../../../src/cli/rehearse/rehearsal.js';
+import type { RedisSentinelProps } from '../../../../src/constructs/topology/props.js';
+import { RedisSentinel } from '../../../../src/constructs/topology/redis-sentinel.js';
+import { withFile } from '../../../support/changed-agent.js';
+import { endsWithTest } from '../../../support/ends-with.js';
+
+export interface AgentContext extends RehearsalOptions {
+  /** Variables of every container, against the manifest. */
+  readonly environment?: Readonly<Record<string, string>>;
+  /** The content of the topology's Secret, against the manifest. */
+  readonly secret?: Readonly<Record<string, string>>;
+  /** The agent's program, against the manifest. */
+  readonly agent?: string;
+}
+
+/** The objects of a topology named `cache`, with its verification Job. */
+export function objectsOf(props: RedisSentinelProps = {}): KubernetesObject[] {
+  const chart = new Chart(new App(), 'test');
+  const cache = new RedisSentinel(chart, 'cache', props);
+  if (!cache.verification) cache.addVerification();
+  return chart.toJson();
+}
+
+/** A rehearsal for one test, not started; it ends with the test, and shows its logs where the test has failed. */
+export async function rehearsed(props?: RedisSentinelProps, testContext: AgentContext = {}): Promise<Rehearsal> {
+  const { environment = {}, secret, agent, ...options } = testContext;
+  const objects = objectsOf(props).map((object) => withEnvironment(object, environment));
+  if (secret) objects.splice(0, objects.length, ...withSecret(objects, secret));
+  const rehearsal = await Rehearsal.create(agent ? withFile(objects, 'agent.cjs', agent) : objects, options);
+  endsWithTest(rehearsal);
+  return rehearsal;
+}
+
+/** The same, started, and waited for until it is healthy; with the master's pod. */
+export async function healthyRehearsal(props?: RedisSentinelProps, testContext?: AgentContext) {
+  const rehearsal = await rehearsed(props, testContext);
+  rehearsal.start();
+  return { rehearsal, master: await rehearsal.healthy() };
+}
+
+export function withSecret(
+  objects: KubernetesObject[],
+  stringData: Readonly<Record<string, string>>,
+): KubernetesObject[] {
+  const secret = { apiVersion: 'v1', kind: 'Secret', metadata: { name: 'cache-auth' }, stringData };
+  return [...objects.filter(({ kind }) => kind !== 'Secret'), secret];
+}
+
+function withEnvironment(object: KubernetesObject, environment: Readonly<Record<string, string>>): KubernetesObject {
+  return JSON.parse(JSON.stringify(object), (_, value) =>
+    value?.name in environment && typeof value.value === 'string'
+      ? { ...value, value: environment[value.name] }
+      : value,
+  );
+}

@@ -1,0 +1,44 @@
+// @module-tag long
+import { expect, it } from 'vitest';
+import { Authority } from '../../../src/cli/rehearse/certificates.js';
+import { Tls } from '../../../src/index.js';
+import { hasEngine } from '../../support/agent/engine.js';
+import { hasOpenssl } from '../../support/openssl.js';
+import { hurriedAgent } from './support/hurried-agent.js';
+import { healthyRehearsal } from './support/rehearsed.js';
+import { epochOf } from './support/reigns.js';
+import { refusesOthers, renew } from './support/tls-renewal.js';
+
+it.skipIf(!hasOpenssl())(
+  'another authority comes in three steps under load: no write is lost, no server is restarted, and at the end the old one is not trusted',
+  async () => {
+    const { rehearsal, master } = await healthyRehearsal(
+      { tls: Tls.fromSecret(undefined, { clients: 'required' }) },
+      { engine: hasEngine('valkey') ? 'valkey' : 'redis', agent: await hurriedAgent() },
+    );
+    await refusesOthers(rehearsal, master);
+    const old = rehearsal.authority;
+    const next = new Authority('next');
+    const epoch = await epochOf(rehearsal, master);
+    const writer = rehearsal.writer();
+    await rehearsal.until(() => writer.acks.length > 50, 'no writes');
+
+    await renew(rehearsal, () => rehearsal.renewCertificate(old, [old, next]));
+    await renew(rehearsal, () => rehearsal.renewCertificate(next, [old, next]));
+    await renew(rehearsal, () => rehearsal.renewCertificate(next, [next]));
+
+    expect(await rehearsal.healthy()).toBe(master);
+    const restarts = (part: string) => rehearsal.pods.map((pod) => rehearsal.container(pod, part).restarts);
+    expect(restarts('redis')).toEqual([0, 0, 0]);
+    expect(restarts('sentinel'), 'once in each step').toEqual([3, 3, 3]);
+    const { lost, gapMs } = await writer.report();
+    expect(lost).toBe(0);
+    // What it takes beyond nothing is the machine's: nobody was replaced.
+    expect(gapMs).toBeLessThan(10_000);
+    expect(await epochOf(rehearsal, master)).toBe(epoch);
+    expect((await rehearsal.verify())?.output).toContain('ok    certificates');
+    const trust = rehearsal.sites.tls?.ca;
+    expect(trust).toBe(next.certificate);
+  },
+  120_000,
+);

@@ -1,0 +1,21 @@
+import { expect, it } from 'vitest';
+import { Profile, Tls } from '../../../src/index.js';
+import { hasOpenssl } from '../../support/openssl.js';
+import { ALL, fill, kept } from './support/data.js';
+import { healthyRehearsal } from './support/rehearsed.js';
+
+it.skipIf(!hasOpenssl())(
+  'with TLS, replicas that leave a silent master do not connect to themselves, which could block them for 5 s',
+  async () => {
+    // In any other profile the Sentinels may be quicker than the agents.
+    const { rehearsal, master } = await healthyRehearsal({ profile: Profile.STRICT, tls: Tls.fromSecret() });
+    await fill(rehearsal, master);
+    rehearsal.freeze(master);
+    const heir = await rehearsal.masterOtherThan(master);
+    const left = [...rehearsal.log(heir, 'redis').matchAll(/REPLICAOF \S+:(\d+) enabled/g)];
+    expect(left).not.toEqual([]);
+    expect(left.map(([, port]) => Number(port))).not.toContain(rehearsal.sites.redisPort);
+    rehearsal.thaw(master);
+    expect(await kept(rehearsal, await rehearsal.healthy())).toEqual(ALL);
+  },
+);

@@ -1,0 +1,49 @@
+// @module-tag long
+import { readdirSync, readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { expect, it } from 'vitest';
+import { parseAllDocuments } from 'yaml';
+import { type KubernetesObject, Rehearsal } from '../../../src/cli/rehearse/rehearsal.js';
+import { earlierReleases } from '../../support/earlier-releases.js';
+import { endsWithTest } from '../../support/ends-with.js';
+import { roll } from './support/passwords.js';
+import { acknowledged, reigns } from './support/reigns.js';
+
+const FOLDER = join(import.meta.dirname, '../../../dist/production');
+
+const present = readdirSync(FOLDER)
+  .flatMap((file) => parseAllDocuments(readFileSync(join(FOLDER, file), 'utf8')))
+  .map((document) => document.toJS() as KubernetesObject);
+
+it.for(earlierReleases<KubernetesObject>('production'))(
+  'an update from $name and the way back lose no write',
+  { timeout: 240_000 },
+  async ({ objects: earlier }, { skip }) => {
+    skip(earlier.length === 0, 'git does not know that release');
+    const rehearsal = await Rehearsal.create(earlier);
+    endsWithTest(rehearsal);
+    rehearsal.start();
+    await rehearsal.healthy();
+    const writer = rehearsal.writer({ confirm: true });
+    const become = async (objects: KubernetesObject[]) => {
+      await acknowledged(rehearsal, writer, 50);
+      rehearsal.apply(objects);
+      // Agents of both versions run side by side until the last pod is replaced.
+      await roll(rehearsal);
+      const verified = await rehearsal.verify();
+      expect(verified?.code, verified?.output).toBe(0);
+      await acknowledged(rehearsal, writer, 50);
+    };
+
+    // The first server is the master, and replaced last.
+    await become(present);
+    expect(reigns(writer.acks)).toEqual(['production-0', expect.any(String)]);
+    await become(earlier);
+    // Now one of the others was it, and may have handed over to the first.
+    expect(reigns(writer.acks).length).toBeLessThanOrEqual(4);
+    const { lost, gapMs } = await writer.report();
+    expect(lost).toBe(0);
+    // Each was a hand-over: a master that is only found to be gone is missed for longer.
+    expect(gapMs).toBeLessThan(3000);
+  },
+);

@@ -1,0 +1,32 @@
+// @module-tag long
+import { expect, it } from 'vitest';
+import { Tls } from '../../../src/constructs/tls/tls.js';
+import { hasOpenssl } from '../../support/openssl.js';
+import { hurriedAgent } from './support/hurried-agent.js';
+import { acknowledged } from './support/reigns.js';
+import { renew } from './support/tls-renewal.js';
+import { SHOP, startWithUsers } from './support/users.js';
+import { forget, refusedIn } from './support/users-promises.js';
+
+it.skipIf(!hasOpenssl())(
+  'with TLS too each user may do all of its work: crash, hand-over, another certificate, verification with a drill',
+  async () => {
+    const { rehearsal, master } = await startWithUsers({ tls: Tls.fromSecret() }, { agent: await hurriedAgent() });
+    await forget(rehearsal);
+    const writer = rehearsal.writer({ user: 'shop', password: SHOP, keys: 'shop:' });
+    await acknowledged(rehearsal, writer, 50);
+    await renew(rehearsal);
+    expect(await rehearsal.healthy()).toBe(master);
+    expect(await writer.report()).toMatchObject({ lost: 0 });
+
+    rehearsal.killServer(master);
+    const second = await rehearsal.masterOtherThan(master);
+    await rehearsal.healthy();
+    await rehearsal.replacePod(second);
+    await rehearsal.healthy();
+    const verified = await rehearsal.verify();
+    expect(verified?.code, verified?.output).toBe(0);
+    expect(await refusedIn(rehearsal)).toEqual([]);
+  },
+  120_000,
+);
