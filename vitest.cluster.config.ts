@@ -8,7 +8,7 @@ import { viteAssets } from './tools/build/asset-plugins.mjs';
  * need the processors: in a transition of TLS every connection goes through an agent.
  */
 const ALONE =
-  'test/cluster/{any-order,charts,clients,cut-faults,encrypted,leaving,master-service,mover,other-dns,plain-origin,production,renamed,tls-transition,update}.test.ts';
+  'test/e2e/cluster/{any-order,charts,clients,cut-faults,encrypted,leaving,master-service,mover,other-dns,plain-origin,production,renamed,tls-transition,update}.test.ts';
 
 /** Of the others, or one that began late would go on alone. */
 const LONGEST = ['resize', 'apply-twice', 'configurations', 'engines'];
@@ -32,7 +32,7 @@ const COMMON = {
 
 export default defineConfig({
   test: {
-    globalSetup: ['test/cluster/support/global-setup.ts'],
+    globalSetup: ['test/e2e/cluster/support/global-setup.ts'],
     sequence: { sequencer: LongestFirst },
     // All of them share one cluster. The others wait most of the time, so two of them do so at once; each has a namespace of
     // its own. Then come the rest, one at a time.
@@ -42,7 +42,7 @@ export default defineConfig({
         test: {
           ...COMMON,
           name: 'together',
-          include: ['test/cluster/**/*.test.ts'],
+          include: ['test/e2e/cluster/**/*.test.ts'],
           exclude: [ALONE],
           maxWorkers: 2,
           sequence: { groupOrder: 0 },

@@ -8,7 +8,7 @@ import { viteAssets } from './tools/build/asset-plugins.mjs';
 const ENGINES = [
   'test/{engines,rehearsal,mover,backup,fidelity,verification}/**/*.test.ts',
   'test/integration/agent/launcher.test.ts',
-  'test/load/{program,sabotage}.test.ts',
+  'test/support/load/{program,sabotage}.test.ts',
 ];
 /** Those of them that put a module with other time limits in the place of the program's: they share their worker with nobody. */
 const ISOLATED = ['test/integration/verify/{after-readiness,readiness,drill-faults,drill-refusal,time-up}.test.ts'];
@@ -81,8 +81,8 @@ export default defineConfig({
           ...COMPUTING,
           name: 'pure',
           include: ['{test,bench}/**/*.test.ts'],
-          // Those of test/cluster need a cluster: `npm run test:cluster`.
-          exclude: [...configDefaults.exclude, 'test/cluster/**', ...ENGINES],
+          // Those of test/e2e/cluster need a cluster: `npm run test:cluster`.
+          exclude: [...configDefaults.exclude, 'test/e2e/cluster/**', ...ENGINES],
           // What computes takes as long as the machine lets it.
           testTimeout: isLong ? 900_000 : 180_000,
         },

@@ -1,5 +1,5 @@
 // node run-main.mjs FOLDER …: runs `main` of test/FOLDER/main.ts, a benchmark on the cluster that the environment names
-// (test/cluster/support/environment.ts lists it all; KUBECONFIG is enough where nodes can pull images). main.ts tells the rest.
+// (test/e2e/cluster/support/environment.ts lists it all; KUBECONFIG is enough where nodes can pull images). main.ts tells the rest.
 import { createViteServer } from 'vitest/node';
 import { root, viteAssets } from '../tools/build/asset-plugins.mjs';
 

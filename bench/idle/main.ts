@@ -5,12 +5,12 @@
 //   --soak: then has a Sentinel fail over once a minute, and says whether the agents' memory and sockets grow.
 import { parseArgs } from 'node:util';
 import { NODE_IMAGE } from '../../src/constructs/kube/images.js';
-import { Deployment } from '../../test/cluster/support/deployment.js';
-import { Kubectl } from '../../test/cluster/support/kubectl.js';
-import { NodeAgents } from '../../test/cluster/support/node-agents.js';
-import type { Pod } from '../../test/cluster/support/objects.js';
-import { RenderedTopology } from '../../test/cluster/support/rendered-topology.js';
-import { Pending, sleep, until } from '../../test/cluster/support/wait.js';
+import { Deployment } from '../../test/e2e/cluster/support/deployment.js';
+import { Kubectl } from '../../test/e2e/cluster/support/kubectl.js';
+import { NodeAgents } from '../../test/e2e/cluster/support/node-agents.js';
+import type { Pod } from '../../test/e2e/cluster/support/objects.js';
+import { RenderedTopology } from '../../test/e2e/cluster/support/rendered-topology.js';
+import { Pending, sleep, until } from '../../test/e2e/cluster/support/wait.js';
 import { soak } from './soak.js';
 import { askKubelets, costs, type Usage } from './usage.js';
 import { complaints, growth, tableOf } from './verdict.js';

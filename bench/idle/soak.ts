@@ -1,13 +1,13 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import type { Deployment } from '../../test/cluster/support/deployment.js';
-import type { NodeAgents } from '../../test/cluster/support/node-agents.js';
-import { sleep } from '../../test/cluster/support/wait.js';
+import type { Deployment } from '../../test/e2e/cluster/support/deployment.js';
+import type { NodeAgents } from '../../test/e2e/cluster/support/node-agents.js';
+import { sleep } from '../../test/e2e/cluster/support/wait.js';
 import { askKubelets } from './usage.js';
 import type { Sample } from './verdict.js';
 
 const SOCKETS = readFileSync(join(import.meta.dirname, 'sockets.sh'), 'utf8');
-const ASK_SENTINEL = readFileSync(join(import.meta.dirname, '../../test/faults/scripts/ask-sentinel.sh'), 'utf8');
+const ASK_SENTINEL = readFileSync(join(import.meta.dirname, '../../test/e2e/faults/scripts/ask-sentinel.sh'), 'utf8');
 const MINUTE = 60_000;
 
 /**

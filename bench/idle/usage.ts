@@ -1,4 +1,4 @@
-import type { Kubectl } from '../../test/cluster/support/kubectl.js';
+import type { Kubectl } from '../../test/e2e/cluster/support/kubectl.js';
 
 /** What a container has used of a processor since it started, and what it holds of memory, at one moment. */
 export interface Usage {

@@ -1,4 +1,4 @@
-import { markdownTable } from '../../test/cluster/support/figures.js';
+import { markdownTable } from '../../test/e2e/cluster/support/figures.js';
 import type { Cost } from './usage.js';
 
 /** What an idle pod of a strict topology may cost, all containers together; thousandths of a processor. */

@@ -1,5 +1,5 @@
 import { spawnSync } from 'node:child_process';
-import { median } from '../../test/cluster/support/figures.js';
+import { median } from '../../test/e2e/cluster/support/figures.js';
 
 const ROUNDS = 9;
 /** Above it a machine is slow: the limits of the tests were chosen on one with 55 ms, and fail on one with 100. */

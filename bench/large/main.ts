@@ -6,14 +6,14 @@
 import { parseArgs } from 'node:util';
 import { NODE_IMAGE } from '../../src/constructs/kube/images.js';
 import { parseInfo } from '../../src/redis/info.js';
-import { NodeAgents } from '../../test/cluster/support/node-agents.js';
-import type { KubeObject } from '../../test/cluster/support/objects.js';
-import { faultNamed } from '../../test/faults/catalogue.js';
-import { ClusterTarget } from '../../test/faults/cluster-target.js';
-import type { ProfileName } from '../../test/faults/facts.js';
-import type { CatalogueFault } from '../../test/faults/fault.js';
-import { Stage } from '../../test/faults/stage.js';
-import { tryFault } from '../../test/faults/trial.js';
+import { NodeAgents } from '../../test/e2e/cluster/support/node-agents.js';
+import type { KubeObject } from '../../test/e2e/cluster/support/objects.js';
+import { faultNamed } from '../../test/e2e/faults/catalogue.js';
+import { ClusterTarget } from '../../test/e2e/faults/cluster-target.js';
+import type { ProfileName } from '../../test/e2e/faults/facts.js';
+import type { CatalogueFault } from '../../test/e2e/faults/fault.js';
+import { Stage } from '../../test/e2e/faults/stage.js';
+import { tryFault } from '../../test/e2e/faults/trial.js';
 
 const FAULTS = 'master killed,pod of the master deleted,node of the master crashes';
 const VALUE_BYTES = 10_000;

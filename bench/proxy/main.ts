@@ -5,12 +5,12 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { parseArgs } from 'node:util';
-import { ClientPod } from '../../test/cluster/support/client-pod.js';
-import { Deployment } from '../../test/cluster/support/deployment.js';
-import { markdownTable, median } from '../../test/cluster/support/figures.js';
-import type { Pod } from '../../test/cluster/support/objects.js';
-import { printedSidecar } from '../../test/cluster/support/printed-sidecar.js';
-import { RenderedTopology } from '../../test/cluster/support/rendered-topology.js';
+import { ClientPod } from '../../test/e2e/cluster/support/client-pod.js';
+import { Deployment } from '../../test/e2e/cluster/support/deployment.js';
+import { markdownTable, median } from '../../test/e2e/cluster/support/figures.js';
+import type { Pod } from '../../test/e2e/cluster/support/objects.js';
+import { printedSidecar } from '../../test/e2e/cluster/support/printed-sidecar.js';
+import { RenderedTopology } from '../../test/e2e/cluster/support/rendered-topology.js';
 import { Parts, type Spent } from './spent.js';
 
 /** Of what is answered without proxies. */

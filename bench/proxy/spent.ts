@@ -1,6 +1,6 @@
-import type { Kubectl } from '../../test/cluster/support/kubectl.js';
-import type { Pod } from '../../test/cluster/support/objects.js';
-import { Pending, until } from '../../test/cluster/support/wait.js';
+import type { Kubectl } from '../../test/e2e/cluster/support/kubectl.js';
+import type { Pod } from '../../test/e2e/cluster/support/objects.js';
+import { Pending, until } from '../../test/e2e/cluster/support/wait.js';
 import { askKubelets, type Usage } from '../idle/usage.js';
 
 /** Processor time of each part, in µs for each answer. */

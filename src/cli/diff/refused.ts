@@ -22,7 +22,7 @@ const again = (kind: string, meanwhile: string) => (name: string) => ({
 });
 
 /**
- * What an API server refuses of an object that it has, by what was tried on one (test/cluster/refused.test.ts). The claims of a
+ * What an API server refuses of an object that it has, by what was tried on one (test/e2e/cluster/refused.test.ts). The claims of a
  * StatefulSet are in volumes.ts, since what to do depends on what of them changes. None of this comes of a topology file alone: a
  * chart in TypeScript can say it, a patch, or another version of this project.
  */

@@ -8,9 +8,9 @@ import { promisify } from 'node:util';
 import { describe, expect, it } from 'vitest';
 import type { Rehearsal } from '../../../src/cli/rehearse/rehearsal.js';
 import { Profile } from '../../../src/constructs/topology/profile.js';
-import { type FaultEntry, parseHistory } from '../../cluster/load/history.js';
-import { judge } from '../../cluster/load/judge.js';
-import { loadProgram } from '../../cluster/support/client-pod.js';
+import { loadProgram } from '../../e2e/cluster/support/client-pod.js';
+import { type FaultEntry, parseHistory } from '../../support/load/history.js';
+import { judge } from '../../support/load/judge.js';
 import { healthyRehearsal } from '../topology/support/rehearsed.js';
 
 const execute = promisify(execFile);

@@ -2,8 +2,8 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import { expect, it } from 'vitest';
 import { type KubernetesObject, Rehearsal } from '../../../src/cli/rehearse/rehearsal.js';
-import { NO_GUARD, NO_HAND_OVER, NO_PRIORITY_RULE, type Sabotage, sabotaged } from '../../faults/sabotage.js';
-import { topologyOf } from '../../faults/topologies.js';
+import { NO_GUARD, NO_HAND_OVER, NO_PRIORITY_RULE, type Sabotage, sabotaged } from '../../e2e/faults/sabotage.js';
+import { topologyOf } from '../../e2e/faults/topologies.js';
 import { endsWithTest } from '../../support/ends-with.js';
 import { ALL, fill, kept } from '../topology/support/data.js';
 

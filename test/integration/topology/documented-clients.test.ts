@@ -2,7 +2,7 @@
 import { describe, it } from 'vitest';
 import { Auth } from '../../../src/constructs/auth/auth.js';
 import { Tls } from '../../../src/index.js';
-import { inNode } from '../../clients/programs/node.js';
+import { inNode } from '../../e2e/clients/programs/node.js';
 import { hasOpenssl } from '../../support/openssl.js';
 import { Application, SECRET } from './support/application.js';
 import { SAYS_NOTHING, saysNothing } from './support/impostor.js';

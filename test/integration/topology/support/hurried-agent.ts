@@ -5,7 +5,7 @@ const source = 'decide/renewal.ts';
 /**
  * An agent for which the renewal of a certificate takes a tenth of the time: its looks, and how long all Sentinels must have
  * been healthy before the next one is restarted. What these periods are good for is tried in test/unit/programs/agent/decide/renewal.test.ts; a
- * renewal takes its real time in test/cluster/encrypted.test.ts.
+ * renewal takes its real time in test/e2e/cluster/encrypted.test.ts.
  */
 export function hurriedAgent(): Promise<string> {
   made ??= changedAgent(

@@ -3,7 +3,7 @@ import type { AddressInfo } from 'node:net';
 import { createServer } from 'node:tls';
 import { expect, onTestFinished } from 'vitest';
 import { Authority, type CertificateFiles } from '../../../../src/cli/rehearse/certificates.js';
-import type { Counting } from '../../../clients/counting.js';
+import type { Counting } from '../../../e2e/clients/counting.js';
 import { Application } from './application.js';
 
 export const SAYS_NOTHING = 'says nothing to who has the certificate of another';

@@ -3,7 +3,7 @@ import { runAgain } from '../../../../src/simulator/scenarios/again.js';
 import { CATALOGUE, findFault } from '../../../../src/simulator/scenarios/catalogue.js';
 import { measure, type Result } from '../../../../src/simulator/scenarios/measure.js';
 import { why } from '../../../../src/simulator/scenarios/why.js';
-import { CATALOGUE as ON_CLUSTER } from '../../../faults/catalogue.js';
+import { CATALOGUE as ON_CLUSTER } from '../../../e2e/faults/catalogue.js';
 import { CONFIRMED, shape, UNCONFIRMED } from './support.js';
 
 const strict = shape('profile: strict');

@@ -1,0 +1,137 @@
+import { execFile } from 'node:child_process';
+import { existsSync, mkdirSync, readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { promisify } from 'node:util';
+import { root } from '../../docs/support/pages.js';
+import type { Counting } from './counting.js';
+import { inBullMq } from './programs/bullmq.js';
+import { GoRedis } from './programs/go.js';
+import { inNode, inPlainNodeRedis } from './programs/node.js';
+import { inPhp, inPlainPhp, predisVersion } from './programs/php.js';
+import { PATIENT, plainOf } from './programs/plain.js';
+import { proxied } from './programs/proxied.js';
+import { CELERY, inCelery, inPlainCelery, inPython, PYTHON } from './programs/python.js';
+import { inRuby, rubyVersion } from './programs/ruby.js';
+
+const execute = promisify(execFile);
+
+const BULLMQ = '5.81.6';
+
+/** What is installed for these tests alone; it may be deleted. */
+const CACHE = join(root, 'node_modules', '.cache', 'clients');
+
+/** The topology that the suite deploys. */
+export const TOPOLOGY = 'clients';
+
+/** A client of docs/clients.md in one version; `undefined` where it is not to be had on this machine. */
+export interface DocumentedClient {
+  readonly name: string;
+  /** Part of the short form, which runs with the cluster tests. */
+  readonly isShort?: boolean;
+  /** How much longer than the others it may take, ms. @default 0 */
+  readonly extra?: number;
+  readonly counting: () => Promise<Counting | undefined>;
+}
+
+const node = (name: 'ioredis' | 'redis', version?: string) => async (): Promise<Counting | undefined> => {
+  if (version === undefined) return inNode(name, false);
+  const folder = await installed(name, version);
+  return folder === undefined ? undefined : inNode(name, false, folder);
+};
+
+/** A package of npm in a folder of its own. */
+async function installed(name: string, version: string): Promise<string | undefined> {
+  const folder = join(CACHE, `${name}-${version}`);
+  mkdirSync(folder, { recursive: true });
+  const words = ['install', '--no-audit', '--no-fund', '--ignore-scripts', '--prefix', folder, `${name}@${version}`];
+  const isThere = existsSync(join(folder, 'node_modules', name)) || (await execute('npm', words).then(yes, no));
+  return isThere ? folder : undefined;
+}
+
+const go = (version: string) => async () =>
+  (await GoRedis.of(version, join(CACHE, `go-redis-${version}`)))?.counting(false);
+
+const yes = () => true;
+const no = () => false;
+
+/** Folders with other versions than the distribution's, as `PYTHON_CLIENTS=/opt/redis-py-8:/opt/redis-py-6`. */
+const others = (variable: string) => (process.env[variable] ?? '').split(':').filter((path) => path !== '');
+
+const versionOf = (module: string) =>
+  JSON.parse(readFileSync(join(root, 'node_modules', module, 'package.json'), 'utf8')).version as string;
+
+/** Asks the Python at hand, since the folder of a checkout need not tell. */
+async function pythonVersion(python: string, module: string, path?: string): Promise<string> {
+  const env = { ...process.env, ...(path !== undefined && { PYTHONPATH: path }) };
+  const { stdout } = await execute(python, ['-c', `import ${module}; print(${module}.__version__)`], { env });
+  return stdout.trim();
+}
+
+async function redisPy(path?: string): Promise<DocumentedClient[]> {
+  if (PYTHON === undefined || hasCelery(path)) return [];
+  const version = await pythonVersion(PYTHON, 'redis', path);
+  return [{ name: `redis-py ${version}`, isShort: path === undefined, counting: async () => inPython(false, path) }];
+}
+
+async function celery(path?: string): Promise<DocumentedClient[]> {
+  if (CELERY === undefined || (path !== undefined && !hasCelery(path))) return [];
+  const version = await pythonVersion(CELERY, 'celery', path);
+  return [
+    { name: `Celery ${version}`, counting: async () => inCelery(false, path) },
+    { name: `Celery ${version}, by a proxy in its pod`, counting: async () => proxied(inPlainCelery(path), TOPOLOGY) },
+  ];
+}
+
+/** A folder with Celery has the redis-py that goes with it, and is there for Celery alone. */
+const hasCelery = (path?: string) => path !== undefined && existsSync(join(path, 'celery'));
+
+async function redisRb(path?: string): Promise<DocumentedClient[]> {
+  const version = rubyVersion(path);
+  // The snippet is for version 5 and newer.
+  return version === undefined || version < '5'
+    ? []
+    : [{ name: `redis-rb ${version}`, counting: async () => inRuby(path) }];
+}
+
+function predis(path?: string): DocumentedClient[] {
+  const version = predisVersion(path);
+  // Version 1 sends Sentinels no password.
+  if (version === undefined || version < '2') return [];
+  return [
+    { name: `predis ${version}`, counting: async () => inPhp(path) },
+    { name: `predis ${version}, by a proxy in its pod`, counting: async () => proxied(inPlainPhp(path), TOPOLOGY) },
+  ];
+}
+
+/** In the order of docs/clients.md. */
+export async function catalogue(): Promise<readonly DocumentedClient[]> {
+  return [
+    { name: `ioredis ${versionOf('ioredis')}`, isShort: true, counting: node('ioredis') },
+    { name: 'ioredis 5.6.1', counting: node('ioredis', '5.6.1') },
+    {
+      name: `BullMQ ${BULLMQ}`,
+      counting: async () => {
+        const folder = await installed('bullmq', BULLMQ);
+        return folder === undefined ? undefined : inBullMq(folder);
+      },
+    },
+    // It pauses for a second after each search in vain, whatever its options.
+    { name: `node-redis ${versionOf('redis')}`, isShort: true, extra: 1500, counting: node('redis') },
+    {
+      name: `node-redis ${versionOf('redis')}, by a proxy in its pod`,
+      counting: async () => proxied(inPlainNodeRedis(), TOPOLOGY),
+    },
+    { name: 'node-redis 5.10.0', counting: node('redis', '5.10.0') },
+    { name: 'go-redis 9.17.3', isShort: true, counting: go('v9.17.3') },
+    { name: 'go-redis 9.24.1', counting: go('v9.24.1') },
+    ...(await redisPy()),
+    ...(await Promise.all(others('PYTHON_CLIENTS').map(redisPy))).flat(),
+    ...(await celery()),
+    ...(await Promise.all(others('PYTHON_CLIENTS').map(celery))).flat(),
+    ...(await redisRb()),
+    ...(await Promise.all(others('RUBY_CLIENTS').map(redisRb))).flat(),
+    ...[undefined, ...others('PHP_CLIENTS')].flatMap(predis),
+    { name: 'plain, by the Service', counting: async () => plainOf(`${TOPOLOGY}-master`) },
+    { name: 'plain, by a proxy in its pod', counting: async () => proxied(PATIENT, TOPOLOGY) },
+  ];
+}

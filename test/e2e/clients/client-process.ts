@@ -1,0 +1,68 @@
+import { type ChildProcess, spawn } from 'node:child_process';
+import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { createInterface } from 'node:readline';
+import { root } from '../../docs/support/pages.js';
+import { own } from '../../support/own-processes.js';
+import { type Counting, environmentOf, type Told } from './counting.js';
+
+/** A process with one client, and when its writes succeeded. */
+export class ClientProcess {
+  /** In ms of `performance.now()`. */
+  readonly successes: number[] = [];
+  /** All else that it said, with the time. */
+  readonly failures: { readonly at: number; readonly text: string }[] = [];
+  /** Has it all that it needs, and waits? */
+  isLoaded = false;
+  /** When it was told to begin. */
+  began = Number.POSITIVE_INFINITY;
+  private readonly child: ChildProcess;
+  private readonly folder: string;
+
+  /** Loads what it needs, and waits. @param within a command that runs it in the cluster's network */
+  constructor(counting: Counting, told: Told, within: readonly string[] = []) {
+    const parent = counting.parent ?? join(root, 'build');
+    mkdirSync(parent, { recursive: true });
+    this.folder = mkdtempSync(join(parent, 'client-'));
+    const write = (name: string, text: string) => {
+      writeFileSync(join(this.folder, name), text);
+      return join(this.folder, name);
+    };
+    const environment = { ...environmentOf(told, write), ...counting.environment };
+    for (const [name, text] of Object.entries(counting.files)) write(name, text);
+    const [program = '', ...words] = [...within, ...counting.command];
+    const child = own(spawn(program, words, { cwd: this.folder, env: { ...process.env, ...environment } }));
+    this.child = child;
+    const fail = (text: string) => this.failures.push({ at: performance.now(), text });
+    child.stderr.on('data', (chunk) => fail(String(chunk)));
+    child.once('exit', (code, signal) => fail(`it ended with ${signal ?? code}`));
+    createInterface(child.stdout).on('line', (line) => {
+      if (/^ok \d+$/.test(line)) this.successes.push(performance.now());
+      else if (line === 'loaded') this.isLoaded = true;
+      else fail(line);
+    });
+  }
+
+  begin(): void {
+    this.began = performance.now();
+    this.child.stdin?.write('\n');
+  }
+
+  /** The longest time without a success since a moment, ms; one that lasts still counts until now. */
+  longestGap(since: number): number {
+    const from = Math.max(since, this.began);
+    const before = this.successes.findLast((at) => at <= from) ?? from;
+    const marks = [before, ...this.successes.filter((at) => at > from), performance.now()];
+    return Math.max(...marks.slice(1).map((at, index) => at - (marks[index] as number)));
+  }
+
+  /** Has it had a success since then? */
+  isBack(since: number): boolean {
+    return (this.successes.at(-1) ?? 0) > since;
+  }
+
+  end(): void {
+    this.child.kill('SIGKILL');
+    rmSync(this.folder, { recursive: true, force: true });
+  }
+}

@@ -1,0 +1,124 @@
+import { mkdtempSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { check } from '../../support/load/checker.js';
+import { type Deployment, PASSWORD } from '../cluster/support/deployment.js';
+import { nodeOf } from '../cluster/support/faults.js';
+import { Load } from '../cluster/support/load.js';
+import type { NodeAgents } from '../cluster/support/node-agents.js';
+import { Pending, sleep, until } from '../cluster/support/wait.js';
+import { ClientProcess } from './client-process.js';
+import type { Counting, Told } from './counting.js';
+import type { ClientFault } from './faults.js';
+import type { ClientOutcome } from './record.js';
+
+/** A process that begins during the outage does so after that time, ms. */
+const LATE_MS = 1000;
+/** For how long the processes write before the fault, ms. */
+const BEFORE_MS = 3000;
+/** So long after the fault it is no longer waited for those that have not come back, ms. */
+const PATIENCE_MS = 40_000;
+/** Whoever had a success within this time is back, ms. */
+const RECENTLY_MS = 500;
+/** A client may come back and lose its connection again: with it, all are watched for so long at least, ms. */
+const MIN_WATCHED_MS = 8000;
+/** Together some 2,000 writes a second. */
+const LOAD = { writers: 6, pause: 1, wait: 0 };
+
+/** Where the clients run: a network in which pods' and Services' addresses are reached (CLUSTER_NETWORK), with the DNS of a pod. */
+export async function networkOf({ client }: Deployment): Promise<readonly string[]> {
+  const network = process.env.CLUSTER_NETWORK;
+  if (!network)
+    throw new Error('CLUSTER_NETWORK must be the path of a network namespace that reaches pods and Services');
+  const file = join(mkdtempSync(join(tmpdir(), 'client-dns-')), 'resolv.conf');
+  writeFileSync(file, await client.read('/etc/resolv.conf'));
+  const mount = 'mount --bind "$0" /etc/resolv.conf && exec "$@"';
+  return ['nsenter', `--net=${network}`, 'unshare', '--mount', 'sh', '-c', mount, file];
+}
+
+export interface TrialProps {
+  readonly deployment: Deployment;
+  readonly agents: NodeAgents;
+  readonly countings: ReadonlyMap<string, Counting>;
+  /** Of each client, both of those that run and of those that begin later. */
+  readonly processes: number;
+  readonly within: readonly string[];
+  /** Other clients write as fast as they can meanwhile. @default false */
+  readonly isLoaded?: boolean;
+}
+
+/** One fault for all clients at the same time. */
+export async function tryFault(fault: ClientFault, props: TrialProps): Promise<ClientOutcome[]> {
+  const { deployment, agents, countings, processes, within } = props;
+  await agents.ready();
+  const before = await deployment.healthy(120);
+  const pods = await deployment.pods();
+  const master = await deployment.pod(before.master);
+  const victim = fault.strikes === 'replica' ? pods.find(({ metadata }) => metadata.name !== before.master) : master;
+  if (!victim) throw new Error('there is no replica');
+  // Whoever looks at the servers must outlive the fault.
+  if (fault.isOfNode) await deployment.client.start(nodeOf(victim));
+  const all = [...countings].flatMap(([client, counting]) =>
+    Array.from({ length: 2 * processes }, (_, index) => ({
+      client,
+      isLate: index >= processes,
+      process: new ClientProcess(counting, toldOf(deployment, index), within),
+    })),
+  );
+  const load = props.isLoaded ? await Load.start(deployment.client, 'beside', LOAD) : undefined;
+  const scene = { deployment, agents, master, victim };
+  try {
+    await until('the clients are loaded', 120, async () => {
+      const loading = all.filter(({ process }) => !process.isLoaded);
+      return loading.length === 0 ? true : new Pending([...new Set(loading.map(({ client }) => client))].join(', '));
+    });
+    const running = all.filter(({ isLate }) => !isLate);
+    for (const { process } of running) process.begin();
+    await until('the clients write', 60, async () => {
+      const idle = running.find(({ process }) => process.successes.length === 0);
+      return idle ? new Pending(`${idle.client}: ${idle.process.failures.at(-1)?.text}`) : true;
+    });
+    await sleep(BEFORE_MS);
+    const since = performance.now();
+    const injected = fault.inject(scene);
+    await sleep(LATE_MS);
+    for (const { isLate, process } of all) if (isLate) process.begin();
+    await injected;
+    const isBack = () => all.every(({ process }) => process.isBack(performance.now() - RECENTLY_MS));
+    while (performance.now() < since + MIN_WATCHED_MS || (!isBack() && performance.now() < since + PATIENCE_MS)) {
+      await sleep(100);
+    }
+    for (const { client, isLate, process } of all) {
+      if (process.isBack(performance.now() - 2 * RECENTLY_MS)) continue;
+      const said = process.failures.filter(({ at }) => at > since).map(({ text }) => text.trim().slice(0, 300));
+      console.log(
+        `${client}, ${isLate ? 'started later' : 'running'}, is not back: ${[...new Set(said)].slice(-8).join(' | ')}`,
+      );
+    }
+    return [...countings.keys()].map((client) => {
+      const own = all.filter((one) => one.client === client);
+      const gaps = (isLate: boolean) =>
+        own.filter((one) => one.isLate === isLate).map(({ process }) => Math.round(process.longestGap(since)));
+      const lost = own.filter(({ process }) => !process.isBack(performance.now() - 2 * RECENTLY_MS)).length;
+      return { client, fault: fault.name, running: gaps(false), starting: gaps(true), lost };
+    });
+  } finally {
+    for (const { process } of all) process.end();
+    await fault.undo?.(scene);
+    if (load) {
+      const { acknowledged, lost } = check(await load.stop(), []);
+      console.log(`beside them: ${acknowledged} writes acknowledged, ${lost.length} lost`);
+    }
+  }
+}
+
+/** As the ConfigMap says it; another Sentinel comes first for each process, so that the dead one is the first of some. */
+function toldOf({ manifest, kubectl }: Deployment, index: number): Told {
+  const sentinels = manifest.serverNames.map((name) => `${name}.${kubectl.namespace}.svc.cluster.local:26379`);
+  const first = index % sentinels.length;
+  return {
+    sentinels: [...sentinels.slice(first), ...sentinels.slice(0, first)],
+    masterName: manifest.setting('MASTER_NAME'),
+    password: PASSWORD,
+  };
+}

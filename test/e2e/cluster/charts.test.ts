@@ -1,0 +1,79 @@
+import { beforeAll, expect, it, onTestFinished } from 'vitest';
+import { check } from '../../support/load/checker.js';
+import type { FaultWindow } from '../../support/load/outages.js';
+import { investigated } from './support/diagnostics.js';
+import { hasTime, within } from './support/environment.js';
+import { record } from './support/figures.js';
+import { Load, type LoadProps } from './support/load.js';
+import { type ChartProps, OldChart } from './support/old-chart.js';
+import { sleep } from './support/wait.js';
+
+interface Case extends ChartProps {
+  /** Leads applications to the chart's master, or to its Sentinels. */
+  readonly service: string;
+  /** How applications find the master. @default - they ask the Sentinels */
+  readonly load?: LoadProps;
+}
+
+const CHARTS: readonly Case[] = [
+  {
+    name: 'redis-ha',
+    secret: { name: 'shop-redis-ha', key: 'auth' },
+    sentinels: 'shop-redis-ha',
+    master: 'shop-redis-ha-server-0',
+    service: 'shop-redis-ha-haproxy',
+    load: { plain: 'shop-redis-ha-haproxy:6379' },
+  },
+  {
+    name: 'bitnami',
+    secret: { name: 'shop-redis', key: 'redis-password' },
+    sentinels: 'shop-redis',
+    master: 'shop-redis-node-0',
+    service: 'shop-redis',
+    // Reads no file of the chart's Redis 8.
+    more: 'engine: valkey',
+  },
+];
+
+/** Together they write 2,000 times a second, or 200 times: an outage is then known to some 10 ms. */
+const RATE: LoadProps = hasTime ? { writers: 6, pause: 1 } : { rate: 50 };
+/** Before and after each cut. */
+const WRITING_MS = hasTime ? 20_000 : 1000;
+
+const running = new Map<string, OldChart>();
+
+// Together, since they mostly wait; but with 2 GB in each of six servers, one at a time.
+beforeAll(async () => {
+  if (hasTime) return;
+  await Promise.all(CHARTS.map(async (chart) => running.set(chart.name, await OldChart.start(chart))));
+});
+
+it.each(CHARTS)(
+  'takes the place of what the chart $name runs, and gives it back, while applications write',
+  async (chart) => {
+    const { name, service, load: props } = chart;
+    const { topology, client, cutover } = running.get(name) ?? (await OldChart.start(chart));
+    onTestFinished(() => topology.delete());
+    await investigated([topology], async () => {
+      const load = await Load.start(client, name, { ...RATE, wait: 0, ...props });
+      const cuts: FaultWindow[] = [];
+      const paused: number[] = [];
+      for (const direction of [[], ['--back']]) {
+        await cutover.inStep(60, ...direction);
+        await sleep(WRITING_MS);
+        const from = Date.now();
+        paused.push(await cutover.run(...direction, '--lead', service));
+        await sleep(WRITING_MS);
+        cuts.push(load.clock.there(direction[0] ?? 'there', from, Date.now()));
+      }
+      const { acknowledged, lost, outages } = check(await load.stop(), cuts);
+      const longest = Math.round(
+        Math.max(...outages.flatMap(({ perWriter }) => [...perWriter.values()].map(({ ms }) => ms))),
+      );
+      record({ kind: 'mover', from: name, paused, longest, acknowledged, counted: acknowledged - lost.length });
+      expect(lost).toEqual([]);
+      expect(Math.max(...paused)).toBeLessThanOrEqual(within(500));
+      expect(longest).toBeLessThanOrEqual(within(1500));
+    });
+  },
+);

@@ -1,0 +1,129 @@
+import { readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import { clientLabels } from '../../../src/contract/labels.js';
+import { check } from '../../support/load/checker.js';
+import { ClientPod } from './support/client-pod.js';
+import { Cutover, type RunningCut } from './support/cutover.js';
+import { Deployment } from './support/deployment.js';
+import { investigated } from './support/diagnostics.js';
+import { hasTime, nodeFault, powerOverNodes, within } from './support/environment.js';
+import { nodeOf, recordSeries, SIGKILL } from './support/faults.js';
+import { Load } from './support/load.js';
+import { NodeAgents } from './support/node-agents.js';
+import type { KubeObject, Pod, Service } from './support/objects.js';
+import { synthesised } from './support/synth.js';
+import { sleep } from './support/wait.js';
+
+interface Scene {
+  /** The side that is being left, and its master. */
+  readonly from: Deployment;
+  readonly master: Pod;
+  readonly mover: Pod;
+}
+
+interface CutFault {
+  readonly name: string;
+  inject(scene: Scene, cut: RunningCut): unknown;
+  /** What brings the master's node back. @default - the fault leaves nodes alone */
+  readonly repair?: 'start' | 'heal';
+}
+
+const FAULTS: readonly CutFault[] = [
+  { name: 'Ctrl-C', inject: (_, { child }) => process.kill(-Number(child.pid), 'SIGINT') },
+  {
+    name: 'mover deleted',
+    inject: ({ from, mover }) => from.kubectl.run(['delete', 'pod', mover.metadata.name, '--wait=false']),
+  },
+  { name: 'mover killed', inject: ({ mover }) => new NodeAgents().signal(mover, 'mover', 'node', 'KILL') },
+  { name: 'old master killed', inject: ({ from, master }) => SIGKILL.inject(master, from) },
+  { name: 'node cut off', inject: ({ master }) => nodeFault('isolate', nodeOf(master)), repair: 'heal' },
+  { name: 'node lost', inject: ({ master }) => nodeFault('crash', nodeOf(master)), repair: 'start' },
+];
+
+const SLOW_CUT = readFileSync(join(import.meta.dirname, 'support', 'slow-cut.cjs'), 'utf8');
+/** Less than a cut waits for the last writes: without a fault it would succeed. */
+const SLOWED_MS = 1200;
+/** Without an acknowledged write, the pause before the fault included. */
+const LIMIT_MS = 5000;
+/** A node stays away for longer than that. */
+const OBSERVED_MS = 12_000;
+/** The Service by which the application finds the Sentinels of the side that takes writes. */
+const SERVICE = 'application';
+
+describe.runIf(hasTime)('a fault in the midst of a cut, while applications write', () => {
+  let origin: Deployment;
+  let successor: Deployment;
+  let client: ClientPod;
+
+  beforeAll(async () => {
+    origin = await Deployment.create(await synthesised('first.yaml'), 'cut-faults');
+    successor = await origin.beside(await synthesised('second.yaml'));
+    const { kubectl } = origin;
+    await Promise.all([origin.apply(), successor.apply()]);
+    const { selector, ports } = (await kubectl.get<Service>('service', 'cache-sentinel')).spec;
+    const service = { apiVersion: 'v1', kind: 'Service', metadata: { name: SERVICE }, spec: { selector, ports } };
+    await kubectl.apply([service as KubeObject]);
+    client = new ClientPod(kubectl, { ...origin.client.props, sentinels: [`${SERVICE}:26379`] });
+    await Promise.all([startClient(), origin.ready(120), successor.ready(120)]);
+  });
+
+  afterAll(() => origin?.delete());
+
+  it.for(FAULTS)('$name: nothing confirmed is lost, and one side takes writes again', async (fault, { skip }) => {
+    skip(fault.repair !== undefined && !powerOverNodes);
+    await investigated([origin], async () => {
+      const { kubectl } = origin;
+      const cutover = new Cutover(kubectl, successor.manifest.name);
+      // Each cut leads away from where the one before has left the application.
+      const { selector = {} } = (await kubectl.get<Service>('service', SERVICE)).spec;
+      const isBack = Object.values(selector).includes(successor.manifest.name);
+      const [from, to] = isBack ? [successor, origin] : [origin, successor];
+      const direction = isBack ? ['--back'] : [];
+      const [old, heir] = await Promise.all([from.healthy(90), to.healthy(90)]);
+      const master = await from.pod(old.master);
+      if (fault.repair) await vacate(nodeOf(master));
+      await cutover.inStep(60, ...direction);
+      const scene = { from, master, mover: await moverPod() };
+      const load = await Load.start(client, fault.name.replaceAll(' ', '-'), { writers: 6, pause: 1 });
+      const slowing = ['node', '-e', SLOW_CUT, old.master, heir.master, `${SLOWED_MS}`, client.passwordFile];
+      await kubectl.dialogue(client.name, 'load', slowing).ask();
+      const cut = await cutover.begin(...direction, '--lead', SERVICE);
+      const began = Date.now();
+      try {
+        await fault.inject(scene, cut);
+        console.log(`${fault.name}: injected within ${Date.now() - began} ms of the pause`);
+        await sleep(OBSERVED_MS);
+      } finally {
+        if (fault.repair) await nodeFault(fault.repair, nodeOf(master));
+      }
+      const window = load.clock.there(fault.name, began, Date.now());
+      console.log(await cut.said);
+      const report = check(await load.stop(), [window]);
+      recordSeries(from, { name: `in a cut: ${fault.name}` }, report, [report.lost.length], LIMIT_MS);
+      expect(report.confirmed).toBeGreaterThan(0);
+      expect(report.lostConfirmed).toEqual([]);
+      expect(report.outages[0]?.ms).toBeLessThanOrEqual(within(LIMIT_MS));
+    });
+  });
+
+  async function startClient(avoid?: string): Promise<void> {
+    await client.start(avoid);
+    const labels = Object.entries(clientLabels(successor.manifest.name)).map((label) => label.join('='));
+    await origin.kubectl.run(['label', 'pod', client.name, ...labels]);
+  }
+
+  async function moverPod(): Promise<Pod> {
+    const pods = await origin.kubectl.list<Pod>('pods', 'app.kubernetes.io/component=mover');
+    return pods.find(({ metadata }) => !metadata.deletionTimestamp) as Pod;
+  }
+
+  /** The application and the mover are to outlive that node. */
+  async function vacate(node: string): Promise<void> {
+    if (nodeOf(await client.pod()) === node) await startClient(node);
+    if (nodeOf(await moverPod()) !== node) return;
+    const patch = { spec: { template: { spec: { nodeName: nodeOf(await client.pod()) } } } };
+    await origin.kubectl.run(['patch', 'deployment/shop-mover', '-p', JSON.stringify(patch)]);
+    await origin.kubectl.run(['rollout', 'status', 'deployment/shop-mover']);
+  }
+});

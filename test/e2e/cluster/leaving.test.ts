@@ -1,0 +1,64 @@
+import { expect, it, onTestFinished } from 'vitest';
+import { check } from '../../support/load/checker.js';
+import { Cutover } from './support/cutover.js';
+import { Deployment } from './support/deployment.js';
+import { investigated } from './support/diagnostics.js';
+import { hasTime, within } from './support/environment.js';
+import { record } from './support/figures.js';
+import { FILLING_SECONDS, fill } from './support/filling.js';
+import { provideImages } from './support/images.js';
+import { Load } from './support/load.js';
+import type { KubeObject, Service } from './support/objects.js';
+import { oldRedis } from './support/old-redis.js';
+import { synthesised } from './support/synth.js';
+import { sleep } from './support/wait.js';
+
+/** Before and after the cut. */
+const WRITING_MS = 20_000;
+
+it.runIf(hasTime)('is left for a stock Redis with 2 GB, while applications write 2,000 times a second', async () => {
+  const manifest = await synthesised('leaving.yaml');
+  const topology = await Deployment.create(manifest, 'leaving');
+  onTestFinished(() => topology.delete());
+  const { kubectl, client } = topology;
+  const cutover = new Cutover(kubectl, manifest.name);
+  const master = manifest
+    .ofKind<Service>('Service')
+    .find(({ metadata }) => metadata.name === `${manifest.name}-master`);
+  await investigated([topology], async () => {
+    const stock = oldRedis({ name: 'redis', key: 'password' });
+    await provideImages(stock.flatMap((object) => JSON.stringify(object).match(/(?<="image":")[^"]+/g) ?? []));
+    await kubectl.apply([...stock, leadingTo(master?.spec.selector)]);
+    await topology.apply();
+    await client.start();
+    await topology.ready(120);
+    await fill(kubectl, (await topology.healthy(60)).master);
+    await cutover.inStep(FILLING_SECONDS);
+    const load = await Load.start(client, 'leaving', { writers: 6, pause: 1, wait: 0, plain: 'application:6379' });
+    await sleep(WRITING_MS);
+    const paused = await cutover.run();
+    const from = Date.now();
+    await kubectl.apply([leadingTo({ app: 'old-redis' })]);
+    await sleep(WRITING_MS);
+    // How soon the application is led elsewhere is for a person to say.
+    const led = load.clock.there('led', from, Date.now());
+    const { acknowledged, lost, outages } = check(await load.stop(), [led]);
+    const longest = Math.round(outages[0]?.ms ?? Number.NaN);
+    record({
+      kind: 'mover',
+      from: 'ours',
+      paused: [paused],
+      longest,
+      acknowledged,
+      counted: acknowledged - lost.length,
+    });
+    expect(lost).toEqual([]);
+    expect(paused).toBeLessThanOrEqual(within(500));
+  });
+});
+
+/** The name that the application knows. */
+function leadingTo(selector: Service['spec']['selector']): KubeObject {
+  const spec = { selector, ports: [{ name: 'redis', port: 6379, targetPort: 6379 }] };
+  return { apiVersion: 'v1', kind: 'Service', metadata: { name: 'application' }, spec } as unknown as KubeObject;
+}

@@ -1,0 +1,45 @@
+import { it, onTestFinished } from 'vitest';
+import { IMAGES } from '../../../src/contract/versions/images.js';
+import { objectsOf } from '../../unit/cli/diff/topologies.js';
+import { Cutover } from './support/cutover.js';
+import { Deployment } from './support/deployment.js';
+import { investigated } from './support/diagnostics.js';
+import { hasTime } from './support/environment.js';
+import { fill } from './support/filling.js';
+import { provideImages } from './support/images.js';
+import { expectSeamlessCut } from './support/loaded-cut.js';
+import type { KubeObject } from './support/objects.js';
+import { oldRedis } from './support/old-redis.js';
+import { RenderedTopology } from './support/rendered-topology.js';
+
+const TOPOLOGY = `memory: 4Gi
+auth: { secret: { name: redis } }
+access: { master: true }
+origin: { server: redis-old, password: { name: redis } }
+`;
+const OLD = 'deployment/old-redis';
+
+it.runIf(hasTime).each([
+  ['7.0.15', 'redis'],
+  ['7.0.15', 'valkey'],
+  ['8.0.2', 'valkey'],
+])('a plain Redis %s with 2 GB moves to a topology of %s under load (CLUSTER_LONG)', async (version, engine) => {
+  const objects = objectsOf(`${TOPOLOGY}engine: ${engine}\n`) as unknown as KubeObject[];
+  const topology = await Deployment.create(RenderedTopology.from(objects, 'cache'), `plain-${version[0]}-${engine}`);
+  onTestFinished(() => topology.delete());
+  const { kubectl, client } = topology;
+  const image = IMAGES.redis.replace(/[^:]+$/, version);
+  // Other versions may stand in for the images.
+  const versionIn = async (pod: string, name: string) =>
+    `${name} ${/v=(\S+)/.exec(await kubectl.exec(pod, 'redis', [`${name}-server`, '--version']))?.[1]}`;
+  await investigated([topology], async () => {
+    await provideImages([image]);
+    await kubectl.apply(oldRedis({ name: 'redis', key: 'password' }, image));
+    await kubectl.run(['rollout', 'status', OLD]);
+    await fill(kubectl, OLD);
+    await topology.apply();
+    await Promise.all([client.start(), topology.ready(120)]);
+    const name = `${await versionIn(OLD, 'redis')} to ${await versionIn('cache-0', engine)}`;
+    await expectSeamlessCut(name, new Cutover(kubectl, 'cache'), client, 'redis-master');
+  });
+});

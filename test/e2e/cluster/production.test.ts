@@ -1,0 +1,139 @@
+import { readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import { Deployment } from './support/deployment.js';
+import { investigated } from './support/diagnostics.js';
+import { powerOverNodes, root, within } from './support/environment.js';
+import {
+  ALL_PODS_DELETED,
+  LOST_IN_FLIGHT,
+  type MasterFault,
+  NODE_CRASH,
+  nodeOf,
+  POD_DELETED,
+  SIGKILL,
+  TIMES,
+  underLoad,
+} from './support/faults.js';
+import { median } from './support/figures.js';
+import { RenderedTopology } from './support/rendered-topology.js';
+import { MetBySidecar } from './support/sidecar-clients.js';
+import { START_LIMIT, startTimed } from './support/start.js';
+import { statusOf, type Told } from './support/status.js';
+import { sleep } from './support/wait.js';
+
+const manifest = RenderedTopology.of('production');
+let production: Deployment;
+
+beforeAll(async () => {
+  production = await Deployment.create(manifest, 'production');
+});
+
+afterAll(() => production?.delete());
+
+const outages = (report: { outages: readonly { ms: number }[] }) => report.outages.map((outage) => outage.ms);
+
+/** Pods that a hand-over has replaced. */
+const recreated = new Set<string>();
+
+const ASK = readFileSync(join(root, 'test/e2e/faults/scripts/ask-sentinel.sh'), 'utf8');
+/** In ms. A Sentinel that goes on spinning looks at itself again after 2, 4 and 8 s. */
+const NOTICED = 10_000;
+const LOOK = 5000;
+
+/** Seconds of a processor that the Sentinel of a pod has used. */
+async function used(pod: string): Promise<number> {
+  const info = await production.script(pod, 'sentinel', ASK, ['INFO', 'cpu']);
+  const seconds = [...info.matchAll(/^used_cpu_(?:sys|user):([\d.]+)/gm)].map(([, value]) => Number(value));
+  return seconds.reduce((sum, value) => sum + value, 0);
+}
+
+describe('dist/production', { sequential: true }, () => {
+  it(`is up and verified within ${START_LIMIT} s of its application to an empty namespace`, () =>
+    investigated([production], async () => {
+      const { podsReady, verified } = await startTimed(production, 'in the order of the file');
+      await production.client.start();
+      await production.healthy(30, production.manifest.serverNames[0]);
+      expect(podsReady).toBeLessThanOrEqual(START_LIMIT);
+      expect(verified).toBeLessThanOrEqual(START_LIMIT);
+    }));
+
+  it('loses no confirmed write, no other but those in flight, and is back within 0.6 s when its master is killed', () =>
+    investigated([production], async () => {
+      const limit = within(600);
+      const { report, lostEach } = await underLoad(production, SIGKILL, { times: TIMES, limit });
+      expect(report.confirmed).toBeGreaterThan(0);
+      expect(report.lostConfirmed).toEqual([]);
+      expect(Math.max(...lostEach)).toBeLessThanOrEqual(LOST_IN_FLIGHT);
+      expect(median(outages(report))).toBeLessThanOrEqual(limit);
+    }));
+
+  it('hands over within 0.3 s and loses no write when the pod of its master is deleted, with a sidecar too', () =>
+    investigated([production], async () => {
+      const limit = within(300);
+      const fault = new MetBySidecar(POD_DELETED, 10);
+      const { report, masters } = await underLoad(production, fault, { times: TIMES, limit });
+      expect(Math.max(...fault.longest)).toBeLessThanOrEqual(within(1000));
+      expect(report.lost).toEqual([]);
+      expect(median(outages(report))).toBeLessThanOrEqual(limit);
+      for (const pod of masters.slice(0, -1)) recreated.add(pod);
+    }));
+
+  // While a pod was away, connections to its Service were rejected, and one that came about all the same kept a Sentinel
+  // at 100 % of a processor for as long as it lived.
+  it('has no Sentinel that spins after each of its pods was replaced', { tags: 'long' }, () =>
+    investigated([production], async () => {
+      for (const pod of manifest.serverNames.filter((name) => !recreated.has(name))) {
+        await production.kubectl.run(['delete', 'pod', pod], { timeout: 90_000 });
+        await production.healthy(90);
+      }
+      await sleep(NOTICED);
+      const before = await Promise.all(manifest.serverNames.map(used));
+      await sleep(LOOK);
+      const after = await Promise.all(manifest.serverNames.map(used));
+      const shares = after.map((seconds, index) => (seconds - (before[index] as number)) / (LOOK / 1000));
+      expect(Math.max(...shares)).toBeLessThan(0.25);
+    }),
+  );
+
+  it.skipIf(!powerOverNodes)(
+    'is back within down-after + 1.5 s with every confirmed write when the node of its master loses power (FAULTS)',
+    () =>
+      investigated([production], async () => {
+        const limit = within(manifest.downAfter + 1500);
+        const { master } = await production.healthy(60);
+        await production.client.start(nodeOf(await production.pod(master)));
+        const told: Told[] = [];
+        const crash: MasterFault = {
+          ...NODE_CRASH,
+          async repair(pod, deployment) {
+            told.push(statusOf(manifest.name, deployment.kubectl));
+            await NODE_CRASH.repair?.(pod, deployment);
+          },
+        };
+        const fault = new MetBySidecar(crash, 15, true);
+        const { report } = await underLoad(production, fault, { limit, patience: 180 });
+        expect(report.lostConfirmed).toEqual([]);
+        expect(outages(report)[0]).toBeLessThanOrEqual(limit);
+        expect(fault.longest[0]).toBeLessThanOrEqual(within(manifest.downAfter + 1200));
+        // The node was still away when `status` was asked.
+        expect(told).toHaveLength(1);
+        expect(told[0]?.text).toContain(master);
+        // Not healthy, or not to be told: that depends on whether Kubernetes has noticed by then that the node is away.
+        expect([1, 2]).toContain(told[0]?.code);
+        expect(told[0]?.ms).toBeLessThanOrEqual(8000);
+      }),
+  );
+
+  it('comes back with its last master and every acknowledged write when all its pods are deleted at once', () =>
+    investigated([production], async () => {
+      // The first server is the one that a topology without a memory would choose.
+      const first = manifest.serverNames[0] as string;
+      const { master } = await production.healthy(60);
+      if (master === first) await production.kubectl.run(['delete', 'pod', first], { timeout: 90_000 });
+      const { report, masters } = await underLoad(production, ALL_PODS_DELETED, { patience: 180 });
+      expect(masters[0]).not.toBe(first);
+      expect(masters[1]).toBe(masters[0]);
+      expect(report.lost).toEqual([]);
+    }));
+});

@@ -1,0 +1,150 @@
+import { afterAll, describe, expect, it } from 'vitest';
+import { compare } from '../../../src/cli/diff/compare.js';
+import { textOf } from '../../../src/cli/diff/normal.js';
+import { withoutNamespace } from '../../../src/cli/diff/objects.js';
+import { FIXED } from '../../../src/cli/diff/refused.js';
+import type { KubeObject } from '../../../src/cli/shared/manifests.js';
+import { objectsOf } from '../../unit/cli/diff/topologies.js';
+import { BARE, CHANGES } from '../../unit/constructs/every-key.js';
+import { hasTime, namespaceOf } from './support/environment.js';
+import { Kubectl } from './support/kubectl.js';
+
+// What `diff` says that Kubernetes refuses is what an API server refuses, and nothing else. Pods are not allowed in the namespaces.
+
+/** On a machine that has other work too. */
+const PATIENT = { timeout: 180_000 };
+
+/** Namespaces with a topology in them, by its file: to delete one and apply the next takes longer. */
+const places = new Map<string, Promise<Kubectl>>();
+
+afterAll(async () => {
+  const names = (await Promise.all(places.values())).map(({ namespace }) => namespace);
+  await new Kubectl('default').run(['delete', 'namespace', ...names, '--wait=false']);
+});
+
+function placeOf(text: string): Promise<Kubectl> {
+  const made = places.get(text) ?? apply(text, new Kubectl(namespaceOf(`refused-${places.size}`)));
+  places.set(text, made);
+  return made;
+}
+
+async function apply(text: string, kubectl: Kubectl): Promise<Kubectl> {
+  await kubectl.run(['create', 'namespace', kubectl.namespace]);
+  await kubectl.run(['create', 'quota', 'no-pods', '--hard=pods=0']);
+  // Programs are never edited, but are another ConfigMap; and they are most of it.
+  const objects = objectsOf(text)
+    .filter(isBuiltIn)
+    .filter(({ data }) => !Object.keys(data ?? {}).some((file) => file.endsWith('.cjs')));
+  await kubectl.run(['apply', '-f', '-'], { stdin: inPlace(objects), ...PATIENT });
+  return kubectl;
+}
+
+/** `Kind name` of each object that what is there cannot become. */
+async function refusedBy(before: string, after: readonly KubeObject[]): Promise<string[]> {
+  if (after.length === 0) return [];
+  const kubectl = await placeOf(before);
+  const words = ['apply', '--dry-run=server', '--validate=false', '-f', '-'];
+  const { code, stderr } = await kubectl.attempt(words, { stdin: inPlace(after), ...PATIENT });
+  // Of one it says `The StatefulSet "cache" is invalid: …`, of several `…: StatefulSet.apps "cache" is invalid: …`.
+  const refused = [...stderr.matchAll(/(?:^The |: )(\w+)[\w.]* "([^"]+)" is invalid: /gm)];
+  if (code !== 0 && refused.length === 0) throw new Error(stderr);
+  return refused.map(([, kind, name]) => `${kind} ${name}`).sort();
+}
+
+function inPlace(objects: readonly KubeObject[]): string {
+  return JSON.stringify({ apiVersion: 'v1', kind: 'List', items: objects.map(withoutNamespace) });
+}
+
+/** Of Kubernetes itself: the others know no field that is fixed. */
+const isBuiltIn = ({ apiVersion }: KubeObject) =>
+  !/\./.test(apiVersion.split('/', 1)[0] ?? '') || apiVersion.includes('.k8s.io/');
+
+/** Those that are there already, and differ: no other can be refused. */
+function edited(before: readonly KubeObject[], after: readonly KubeObject[]): KubeObject[] {
+  return after.filter(isBuiltIn).filter((object) => {
+    const other = before.find(({ kind, metadata }) => kind === object.kind && metadata.name === object.metadata.name);
+    return other !== undefined && textOf(other) !== textOf(object);
+  });
+}
+
+/** Each key of a topology file: what the topology is after the edit, by what it was. */
+const EDITS = new Map<string, string[]>();
+for (const change of Object.values({ ...CHANGES, ...BARE })) {
+  const [before, after] = typeof change === 'string' ? ['', change] : change;
+  EDITS.set(before, [...(EDITS.get(before) ?? []), after]);
+}
+
+describe.skipIf(!hasTime)('of all edits of a topology, those are refused of which diff says so (CLUSTER_LONG)', () => {
+  it.each([...EDITS])('%j', async (before, edits) => {
+    const old = objectsOf(before);
+    const [announced, others] = [new Map<string, KubeObject>(), new Map<string, KubeObject>()];
+    for (const after of edits) {
+      const now = objectsOf(after);
+      const { findings } = compare({ topology: 'cache', before: old, after: now, given: 'cache' });
+      const kinds = findings.filter(({ kind }) => kind === 'refused').map(({ field }) => field.split(' ')[0]);
+      for (const object of edited(old, now))
+        (kinds.includes(object.kind) ? announced : others).set(textOf(object), object);
+    }
+    // All at once: nothing of it is kept, so that each object is compared with the same one.
+    expect(await refusedBy(before, [...others.values()])).toEqual([]);
+    const names = [...announced.values()].map(({ kind, metadata }) => `${kind} ${metadata.name}`);
+    expect(await refusedBy(before, [...announced.values()])).toEqual(names.sort());
+  });
+});
+
+interface Spec {
+  readonly selector?: { readonly matchLabels: object };
+  readonly template: { readonly metadata: { readonly labels: object } };
+}
+
+const withSpec = (change: (spec: Spec) => object) => (object: KubeObject) => ({
+  ...object,
+  spec: { ...(object.spec as Spec), ...change(object.spec as Spec) },
+});
+
+/** Pods must have the labels of the selector. */
+const otherSelector = withSpec(({ selector, template }) => {
+  const labels = { ...template.metadata.labels, more: 'yes' };
+  return {
+    selector: { matchLabels: { ...selector?.matchLabels, more: 'yes' } },
+    template: { ...template, metadata: { ...template.metadata, labels } },
+  };
+});
+
+const OF_A_BALANCER =
+  'auth: { generated: {} }\naccess: { master: { type: LoadBalancer, loadBalancerClass: example.com/a } }\nverification: true';
+const OF_A_LITERAL = 'environment: development\nauth: { literal: a-password }';
+
+/** How an object of a topology gets another value of each field. */
+const OTHER: Readonly<Record<string, (object: KubeObject) => object>> = {
+  'StatefulSet spec.serviceName': withSpec(() => ({ serviceName: 'other' })),
+  'StatefulSet spec.podManagementPolicy': withSpec(() => ({ podManagementPolicy: 'OrderedReady' })),
+  'StatefulSet spec.selector': otherSelector,
+  'Deployment spec.selector': otherSelector,
+  'Job spec.template': withSpec(({ template }) => ({
+    template: { ...template, metadata: { labels: { ...template.metadata.labels, more: 'yes' } } },
+  })),
+  'Job spec.selector': withSpec(() => ({ selector: { matchLabels: { more: 'yes' } } })),
+  'Service spec.clusterIP': withSpec(() => ({ clusterIP: 'None' })),
+  'Service spec.loadBalancerClass': withSpec(() => ({ loadBalancerClass: 'example.com/b' })),
+  'ConfigMap data': (object) => ({ ...object, data: { more: 'yes' } }),
+  'Secret type': (object) => ({ ...object, type: 'example.com/other' }),
+  'RoleBinding roleRef': (object) => ({ ...object, roleRef: { ...(object.roleRef as object), name: 'other' } }),
+};
+
+describe('Kubernetes refuses', () => {
+  it.each(FIXED.map(({ kind, field }) => `${kind} ${field}`))('another %s', async (field) => {
+    const kind = field.split(' ')[0];
+    const text = kind === 'Secret' ? OF_A_LITERAL : OF_A_BALANCER;
+    const before = objectsOf(text).find(
+      (object) =>
+        object.kind === kind &&
+        (kind !== 'ConfigMap' || object.immutable === true) &&
+        (kind !== 'Service' || object.metadata.name === 'cache-master'),
+    ) as KubeObject;
+    const after = OTHER[field]?.(before) as KubeObject;
+    expect(await refusedBy(text, [after])).toEqual([`${kind} ${before.metadata.name}`]);
+    const announced = compare({ topology: 'cache', before: [before], after: [after], given: 'cache' }).findings;
+    expect(announced.filter((finding) => finding.kind === 'refused').map((finding) => finding.field)).toContain(field);
+  });
+});

@@ -1,0 +1,104 @@
+// @module-tag long
+import { spawnSync } from 'node:child_process';
+import { mkdtempSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { afterAll, beforeAll, expect, it } from 'vitest';
+import { check } from '../../support/load/checker.js';
+import { objectsOf } from '../../unit/cli/diff/topologies.js';
+import { Deployment } from './support/deployment.js';
+import { investigated } from './support/diagnostics.js';
+import { resultsFolder, root, within } from './support/environment.js';
+import { record } from './support/figures.js';
+import { Load } from './support/load.js';
+import type { KubeObject } from './support/objects.js';
+import { RenderedTopology } from './support/rendered-topology.js';
+import { START_LIMIT } from './support/start.js';
+
+const topology = (memory: string, size: string) =>
+  `profile: strict\nmemory: ${memory}\npersistence: { size: ${size} }\nverification: true\n`;
+const BEFORE = topology('256Mi', '1Gi');
+const AFTER = topology('512Mi', '2Gi');
+
+/** Three pods, each with its hand-over, and ready for 15 s before the next one; s. */
+const ROLLED_WITHIN = 300;
+
+const rendered = (text: string) => RenderedTopology.from(objectsOf(text) as unknown as KubeObject[], 'cache');
+
+let deployment: Deployment;
+
+beforeAll(async () => {
+  deployment = await Deployment.create(rendered(BEFORE), 'resize');
+});
+
+afterAll(() => deployment?.delete());
+
+interface Answer {
+  readonly topologies?: readonly { readonly byHand: readonly string[] }[];
+  readonly error?: { readonly message: string };
+}
+
+/** The command, as a user runs it. */
+function resize(file: string, ...words: string[]): Answer {
+  const call = [join(root, 'build/main.js'), 'resize', file, '-n', deployment.kubectl.namespace, '--json', ...words];
+  return JSON.parse(spawnSync(process.execPath, call, { encoding: 'utf8', timeout: 300_000 }).stdout) as Answer;
+}
+
+const uids = async () => (await deployment.pods()).map(({ metadata }) => metadata.uid).sort();
+
+it('memory and volumes grow under load, and no write is lost', () =>
+  investigated([deployment], async () => {
+    const { kubectl } = deployment;
+    await deployment.apply();
+    await deployment.ready(START_LIMIT);
+    await deployment.verified(START_LIMIT);
+    await deployment.client.start();
+    await deployment.healthy(60);
+    const file = join(mkdtempSync(join(resultsFolder(), 'resize-')), 'cache.yaml');
+    writeFileSync(file, AFTER);
+    const load = await Load.start(deployment.client, 'resize');
+    const from = Date.now();
+
+    const pods = await uids();
+    const answer = resize(file);
+    // Where the volumes of this cluster cannot grow, each server gets a new one.
+    const canGrow = answer.error === undefined;
+    if (!canGrow) expect(answer.error?.message).toContain('--new-volumes');
+    const [done] = (canGrow ? answer : resize(file, '--new-volumes')).topologies ?? [];
+    expect(done?.byHand).toHaveLength(canGrow ? 0 : 3);
+    await deployment.healthy(60);
+    expect(await uids()).toEqual(pods);
+
+    for (const command of done?.byHand ?? []) {
+      for (const call of command.split(' && ')) await kubectl.run(call.split(' ').slice(1), { timeout: 120_000 });
+      await deployment.healthy(180);
+    }
+    await deployment.become(rendered(AFTER));
+    await kubectl.run(['rollout', 'status', 'statefulset/cache', `--timeout=${ROLLED_WITHIN}s`], {
+      timeout: ROLLED_WITHIN * 1000,
+    });
+    await deployment.healthy(60);
+    const window = load.clock.there('volumes and memory grow', from, Date.now());
+    const { lost, lostConfirmed, acknowledged, confirmed, unknown, outages } = check(await load.stop(), [window]);
+    // Beside other tests; what a hand-over takes by itself is measured in production.test.ts.
+    const limit = within(1000);
+    record({
+      kind: 'fault',
+      topology: 'cache',
+      fault: canGrow ? 'volumes enlarged, then more memory' : 'new volumes, then more memory',
+      outages: outages.map(({ ms }) => Math.round(ms)),
+      limit,
+      acknowledged,
+      confirmed,
+      unknown,
+      lost: lost.length,
+      lostEach: [lost.length],
+      lostConfirmed: lostConfirmed.length,
+    });
+    expect(lost).toEqual([]);
+    expect(Math.max(...outages.map(({ ms }) => ms))).toBeLessThanOrEqual(limit);
+
+    // As large as the file says, and nothing is left to do.
+    const claims = await kubectl.list<KubeObject & { spec: { resources: { requests: { storage: string } } } }>('pvc');
+    expect(claims.map(({ spec }) => spec.resources.requests.storage)).toEqual(['2Gi', '2Gi', '2Gi']);
+    expect(resize(file)).toMatchObject({ topologies: [{ steps: [], byHand: [] }] });
+  }));

@@ -1,0 +1,58 @@
+import { RCLONE_IMAGE } from '../../../../src/constructs/kube/images.js';
+import { commandOf } from './environment.js';
+import { provideImages } from './images.js';
+import type { Kubectl } from './kubectl.js';
+import { isReady, type KubeObject, type Pod } from './objects.js';
+import { Pending, until } from './wait.js';
+
+/** Whether the nodes can run rclone. Not found out by trying: a cluster may keep the name of an image that it does not have. */
+export const hasStore = commandOf('IMAGES') === undefined || process.env.CLUSTER_RCLONE === 'yes';
+
+const PORT = 9000;
+const KEY = 'key';
+const SECRET = 'secret';
+
+/** What `config` names: the store of this namespace, called `s3`. */
+const CONFIG = `[s3]
+type = s3
+provider = Rclone
+endpoint = http://store:${PORT}
+access_key_id = ${KEY}
+secret_access_key = ${SECRET}
+`;
+
+/** A store that speaks S3 in that namespace, with a bucket called `bucket`. @param config name of the Secret that leads to it */
+export async function startStore(kubectl: Kubectl, config: string): Promise<void> {
+  await provideImages([RCLONE_IMAGE]);
+  const labels = { store: 'yes' };
+  const serve = `mkdir -p /data/bucket && exec rclone serve s3 --auth-key ${KEY},${SECRET} --addr :${PORT} --dir-cache-time 1ms /data`;
+  const user = { runAsNonRoot: true, runAsUser: 1000, runAsGroup: 1000 };
+  const pod = {
+    apiVersion: 'v1',
+    kind: 'Pod',
+    metadata: { name: 'store', labels },
+    spec: {
+      securityContext: { ...user, fsGroup: 1000, seccompProfile: { type: 'RuntimeDefault' } },
+      containers: [
+        {
+          name: 'store',
+          image: RCLONE_IMAGE,
+          command: ['/bin/sh', '-c', serve],
+          env: [{ name: 'HOME', value: '/data' }],
+          securityContext: { allowPrivilegeEscalation: false, capabilities: { drop: ['ALL'] } },
+          volumeMounts: [{ name: 'data', mountPath: '/data' }],
+        },
+      ],
+      volumes: [{ name: 'data', emptyDir: {} }],
+    },
+  };
+  const service = { metadata: { name: 'store' }, spec: { selector: labels, ports: [{ port: PORT }] } };
+  await kubectl.create([
+    { apiVersion: 'v1', kind: 'Secret', metadata: { name: config }, stringData: { 'rclone.conf': CONFIG } },
+    { apiVersion: 'v1', kind: 'Service', ...service },
+    pod,
+  ] as KubeObject[]);
+  await until('the store', 60, async () =>
+    isReady(await kubectl.get<Pod>('pod', 'store')) ? true : new Pending('it is not ready'),
+  );
+}

@@ -1,0 +1,46 @@
+import { type AgentChange, changedAgent, withFile } from '../../support/changed-agent.js';
+import { RenderedTopology } from '../cluster/support/rendered-topology.js';
+import plainHandover from './scripts/plain-handover.sh';
+
+/** One protection of the topology, switched off where it is. */
+export interface Sabotage {
+  readonly name: string;
+  /** The file of the ConfigMap that is replaced. */
+  readonly file: 'agent.cjs' | 'hand-over.sh';
+  /** Its new content, or a change of the agent's source. */
+  readonly to: string | AgentChange;
+}
+
+const GUARD = 'function asMasterOfSentinels(context: StartContext): Step<StartMemory> {\n';
+
+/** The master that the Sentinels know starts at once, whatever it holds and whoever else may hold more. */
+export const NO_GUARD: Sabotage = {
+  name: 'the guard',
+  file: 'agent.cjs',
+  to: {
+    source: 'decide/start.ts',
+    from: GUARD,
+    to: `${GUARD}  if (context.known.now > 0) return startMaster(context, context.memory, { reason: 'sabotage' });\n`,
+  },
+};
+
+/** A replica may be promoted before it holds anything. */
+export const NO_PRIORITY_RULE: Sabotage = {
+  name: 'the priority rule',
+  file: 'agent.cjs',
+  to: { source: 'render/redis-conf.ts', from: "'replica-priority 0'", to: "'replica-priority 100'" },
+};
+
+/** Sentinel's plain FAILOVER in the place of the hand-over: the old master goes on to acknowledge writes meanwhile. */
+export const NO_HAND_OVER: Sabotage = { name: 'the hand-over', file: 'hand-over.sh', to: plainHandover };
+
+/** @throws when the topology or its source is no longer as the sabotage knows it: it would then prove nothing */
+export async function sabotaged(manifest: RenderedTopology, sabotage: Sabotage): Promise<RenderedTopology> {
+  const { name, file, to } = sabotage;
+  try {
+    const content = typeof to === 'string' ? to : await changedAgent(to);
+    return RenderedTopology.from(withFile(manifest.objects, file, content), `${manifest.path} without ${name}`);
+  } catch (error) {
+    throw new Error(`${name} cannot be switched off: ${(error as Error).message}`);
+  }
+}

@@ -1,0 +1,82 @@
+import { App, Chart, Size } from 'cdk8s';
+import { Spread } from '../../../src/constructs/kube/spread.js';
+import { Persistence } from '../../../src/constructs/topology/persistence.js';
+import { Profile } from '../../../src/constructs/topology/profile.js';
+import { RedisSentinel } from '../../../src/constructs/topology/redis-sentinel.js';
+import { Sentinels } from '../../../src/constructs/topology/sentinels.js';
+import { Engine, type EngineKind } from '../../../src/contract/engine/engine.js';
+import type { KubeObject, StatefulSet } from '../cluster/support/objects.js';
+import { RenderedTopology } from '../cluster/support/rendered-topology.js';
+import type { Facts, ProfileName } from './facts.js';
+import { securedProps } from './secured.js';
+
+const PROFILES: Record<ProfileName, Profile> = {
+  strict: Profile.STRICT,
+  default: Profile.DEFAULT,
+  cache: Profile.CACHE,
+};
+
+const detectsNodeLoss = process.env.FAULT_NODE_LOSS === 'yes';
+
+/** How a topology differs from the default one. */
+export interface Shape {
+  /** With an even number the Sentinels have pods of their own. @default 3 */
+  readonly servers?: number;
+  /** @default required */
+  readonly spread?: Spread;
+  /** Of each server, GiB. @default 2 */
+  readonly memory?: number;
+  /** The data is on a volume in memory that is soon full, and says so as a full disk does. It outlives the containers. */
+  readonly volume?: 'small';
+}
+
+/** In MiB: room for the data of a load; and what fills it counts as memory of the Sentinel, which has 128. */
+export const SMALL_VOLUME = 24;
+
+/** A topology of each profile and engine, with everything else as users get it by default. */
+export function topologyOf(profile: ProfileName, engine: EngineKind, shape: Shape = {}): RenderedTopology {
+  // Room for the fault with 1 GB of data: 65 % of this.
+  const { memory = 2, servers = 3 } = shape;
+  const chart = new Chart(new App(), 'faults');
+  new RedisSentinel(chart, 'cache', {
+    profile: PROFILES[profile],
+    servers,
+    sentinels: servers % 2 === 0 ? Sentinels.separate({ count: 3 }) : undefined,
+    // Nobody would take writes while the second one is away.
+    writeSafety: servers === 2 ? { minReplicasToWrite: 0 } : undefined,
+    spread: shape.spread ?? Spread.REQUIRED,
+    engine: engine === 'redis' ? Engine.redis() : Engine.valkey(),
+    memory: Size.mebibytes(1024 * memory),
+    ...securedProps,
+    failover: { detectNodeLoss: detectsNodeLoss && profile !== 'cache' && servers % 2 === 1 },
+    persistence:
+      profile === 'cache'
+        ? Persistence.none()
+        : Persistence.appendOnly({ size: Size.gibibytes(Math.max(8, 3 * memory)) }),
+    verification: true,
+  });
+  const manifest = RenderedTopology.from(chart.toJson() as KubeObject[], `${profile} on ${engine}`);
+  return shape.volume === 'small' ? manifest.with(onSmallVolume) : manifest;
+}
+
+function onSmallVolume(object: KubeObject): KubeObject {
+  if (object.kind !== 'StatefulSet') return object;
+  const { spec } = object as StatefulSet;
+  const pod = spec.template.spec;
+  const data = { name: 'data', emptyDir: { medium: 'Memory', sizeLimit: `${SMALL_VOLUME}Mi` } };
+  const template = { ...spec.template, spec: { ...pod, volumes: [...(pod.volumes ?? []), data] } };
+  return { ...object, spec: { ...spec, template, volumeClaimTemplates: undefined } } as KubeObject;
+}
+
+export function factsOf(manifest: RenderedTopology, profile: ProfileName): Facts {
+  const minReplicas = Number(manifest.setting('MIN_REPLICAS'));
+  return {
+    profile,
+    engine: manifest.setting('ENGINE') as EngineKind,
+    image: manifest.image,
+    downAfter: manifest.downAfter,
+    maxLag: minReplicas > 0 ? Number(manifest.setting('MAX_LAG')) * 1000 : 0,
+    persistent: manifest.setting('PERSISTENT') === 'yes',
+    abandonedAfter: Number(manifest.setting('WHEN_ABANDONED_AFTER')) * 1000,
+  };
+}
