@@ -1,4 +1,4 @@
-# How kube-linter is asked (test/build/checkers.test.ts). Exceptions are for all manifests, each with its reason.
+# How kube-linter is asked (test/repository/package/checkers.test.ts). Exceptions are for all manifests, each with its reason.
 checks:
   exclude:
     - dangling-service # It does not know the label of its name that Kubernetes sets on each pod of a StatefulSet

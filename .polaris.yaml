@@ -1,4 +1,4 @@
-# How polaris is asked (test/build/checkers.test.ts): its own checks, each exception with its reason.
+# How polaris is asked (test/repository/package/checkers.test.ts): its own checks, each exception with its reason.
 checks:
   deploymentMissingReplicas: warning
   tagNotSpecified: danger

@@ -2,7 +2,7 @@ import { execFile } from 'node:child_process';
 import { existsSync, mkdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { promisify } from 'node:util';
-import { root } from '../../docs/support/pages.js';
+import { root } from '../../repository/docs/support/pages.js';
 import type { Counting } from './counting.js';
 import { inBullMq } from './programs/bullmq.js';
 import { GoRedis } from './programs/go.js';

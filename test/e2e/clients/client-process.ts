@@ -2,7 +2,7 @@ import { type ChildProcess, spawn } from 'node:child_process';
 import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { createInterface } from 'node:readline';
-import { root } from '../../docs/support/pages.js';
+import { root } from '../../repository/docs/support/pages.js';
 import { own } from '../../support/own-processes.js';
 import { type Counting, environmentOf, type Told } from './counting.js';
 

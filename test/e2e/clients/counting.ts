@@ -1,4 +1,4 @@
-import { BLOCKS, read } from '../../docs/support/pages.js';
+import { BLOCKS, read } from '../../repository/docs/support/pages.js';
 
 /**
  * A program around a snippet of docs/clients.md. It loads what it needs, prints `loaded`, waits for a line on its standard input, and

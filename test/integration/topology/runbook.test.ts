@@ -3,7 +3,7 @@ import { execFile } from 'node:child_process';
 import { promisify } from 'node:util';
 import { expect, it } from 'vitest';
 import { Auth, Tls } from '../../../src/index.js';
-import { blocksOf } from '../../docs/support/pages.js';
+import { blocksOf } from '../../repository/docs/support/pages.js';
 import { hasOpenssl } from '../../support/openssl.js';
 import { healthyRehearsal } from './support/rehearsed.js';
 import { startWithUsers } from './support/users.js';

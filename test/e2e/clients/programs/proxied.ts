@@ -3,7 +3,7 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { settingsOf } from '../../../../src/cli/client/run.js';
 import { Sidecar } from '../../../../src/constructs/access/sidecar.js';
-import { root } from '../../../docs/support/pages.js';
+import { root } from '../../../repository/docs/support/pages.js';
 import type { Counting } from '../counting.js';
 
 const RUN = readFileSync(join(import.meta.dirname, 'proxied.sh'), 'utf8');

@@ -5,8 +5,8 @@ import { createInterface } from 'node:readline';
 import { expect, onTestFinished } from 'vitest';
 import type { Rehearsal } from '../../../../src/cli/rehearse/rehearsal.js';
 import { ask } from '../../../../src/redis/connection.js';
-import { root } from '../../../docs/support/pages.js';
 import { type Counting, environmentOf, type Told } from '../../../e2e/clients/counting.js';
+import { root } from '../../../repository/docs/support/pages.js';
 import { own } from '../../../support/own-processes.js';
 
 /** The content of each Secret key, where the topology has users. */

@@ -10,7 +10,7 @@ import { clientsDisconnected } from '../../../../src/programs/agent/observe/clie
 import { Counters } from '../../../../src/programs/agent/report/counters.js';
 import { metricsOf } from '../../../../src/programs/mover/state.js';
 import { withAlertTable } from '../../../../tools/docs/alerts.js';
-import { anchorsOf, read } from '../../../docs/support/pages.js';
+import { anchorsOf, read } from '../../../repository/docs/support/pages.js';
 import { knowing } from '../../../support/agent/knowledge.js';
 import { synth } from '../synth.js';
 import { alertsOf, dashboardOf, dashboardQueries, metricsIn, WATCHED } from './support/watched-topology.js';

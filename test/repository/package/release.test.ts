@@ -2,7 +2,7 @@ import { spawnSync } from 'node:child_process';
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
-import { notesOf } from '../../tools/build/release-notes.mjs';
+import { notesOf } from '../../../tools/build/release-notes.mjs';
 import { read, root } from '../docs/support/pages.js';
 
 const PAGE = 'https://github.com/example/redis';

@@ -9,7 +9,7 @@ import { afterAll, beforeAll, expect, it } from 'vitest';
 
 // What the tools of others find in the package as it would be published.
 
-const root = join(import.meta.dirname, '../..');
+const root = join(import.meta.dirname, '../../..');
 const folder = mkdtempSync(join(tmpdir(), 'redis-sentinel-published-'));
 afterAll(() => rmSync(folder, { recursive: true, force: true }));
 

@@ -1,8 +1,8 @@
 import { existsSync, readFileSync } from 'node:fs';
 import { gzipSync } from 'node:zlib';
 import { expect, it } from 'vitest';
-import { drawn, PICTURES } from '../../src/simulator/scenarios/pictures.js';
-import { buildPage } from '../../tools/build/page.mjs';
+import { drawn, PICTURES } from '../../../src/simulator/scenarios/pictures.js';
+import { buildPage } from '../../../tools/build/page.mjs';
 import { read } from './support/pages.js';
 
 /** What a person waits for at most, compressed. */
@@ -21,7 +21,7 @@ it('is the page of the present code, and not too large (npm run docs)', async ()
 });
 
 it('has the same stand-ins for Node as Node itself, in so far as they are used', async () => {
-  const own = await import('../../src/simulator/web/node-modules.js');
+  const own = await import('../../../src/simulator/web/node-modules.js');
   const { basename, extname } = await import('node:path');
   const { isIP } = await import('node:net');
   for (const path of ['topology.yaml', 'charts/a.b.yaml', '.yaml', 'plain']) {

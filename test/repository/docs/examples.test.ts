@@ -4,9 +4,9 @@ import { join } from 'node:path';
 import { build } from 'esbuild';
 import { afterAll, describe, expect, it } from 'vitest';
 import { parseAllDocuments } from 'yaml';
-import { topologyManifest } from '../../src/cli/shared/manifests.js';
-import { parseTopology } from '../../src/topology-file/load.js';
-import { esbuildAssets } from '../../tools/build/asset-plugins.mjs';
+import { topologyManifest } from '../../../src/cli/shared/manifests.js';
+import { parseTopology } from '../../../src/topology-file/load.js';
+import { esbuildAssets } from '../../../tools/build/asset-plugins.mjs';
 import { BLOCKS, type Block, root } from './support/pages.js';
 
 const blocks = BLOCKS.filter(({ language }) => language === 'ts');

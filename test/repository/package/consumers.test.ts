@@ -18,7 +18,7 @@ import { afterAll, beforeAll, expect, it } from 'vitest';
 // The library as an app gets it: packed, unpacked, compiled against with `skipLibCheck: false`, and run. Nothing is
 // downloaded: the peers are those of this repository.
 
-const root = join(import.meta.dirname, '../..');
+const root = join(import.meta.dirname, '../../..');
 const modules = join(root, 'node_modules');
 const folder = mkdtempSync(join(tmpdir(), 'redis-sentinel-consumers-'));
 afterAll(() => rmSync(folder, { recursive: true, force: true }));

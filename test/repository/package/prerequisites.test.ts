@@ -4,7 +4,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, expect, test } from 'vitest';
 
-const SCRIPT = join(import.meta.dirname, '../../tools/prerequisites.sh');
+const SCRIPT = join(import.meta.dirname, '../../../tools/prerequisites.sh');
 const TOOLS = ['sh', 'sed', 'head', 'grep', 'cat', 'env', 'chmod', 'touch'];
 
 let bin: string;

@@ -3,7 +3,7 @@ import { mkdirSync, mkdtempSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
-import { earlierReleases } from '../support/earlier-releases.js';
+import { earlierReleases } from '../../support/earlier-releases.js';
 
 it('the upgrade tests start from the two releases before this commit', () => {
   const cwd = mkdtempSync(join(tmpdir(), 'releases-'));

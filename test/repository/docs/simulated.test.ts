@@ -1,8 +1,8 @@
 import { expect, it } from 'vitest';
-import { rowOf } from '../../src/simulator/scenarios/again.js';
-import { CATALOGUE } from '../../src/simulator/scenarios/catalogue.js';
-import { measure } from '../../src/simulator/scenarios/measure.js';
-import { jobOfPage, lineOf } from '../../tools/docs/simulated.js';
+import { rowOf } from '../../../src/simulator/scenarios/again.js';
+import { CATALOGUE } from '../../../src/simulator/scenarios/catalogue.js';
+import { measure } from '../../../src/simulator/scenarios/measure.js';
+import { jobOfPage, lineOf } from '../../../tools/docs/simulated.js';
 import { read } from './support/pages.js';
 
 const page = read('docs/simulated-and-measured.md');

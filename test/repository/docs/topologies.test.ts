@@ -1,12 +1,12 @@
 import { describe, expect, it } from 'vitest';
 import { parseAllDocuments } from 'yaml';
-import { convert } from '../../src/cli/convert/convert.js';
-import { topologyManifest } from '../../src/cli/shared/manifests.js';
-import { clientLimits, memoryBudget } from '../../src/constructs/server/memory-budget.js';
-import { Engine } from '../../src/index.js';
-import { parseTopology } from '../../src/topology-file/load.js';
-import { TopologyFileError } from '../../src/topology-file/problem.js';
-import { withKeyTables } from '../../tools/docs/configuration.js';
+import { convert } from '../../../src/cli/convert/convert.js';
+import { topologyManifest } from '../../../src/cli/shared/manifests.js';
+import { clientLimits, memoryBudget } from '../../../src/constructs/server/memory-budget.js';
+import { Engine } from '../../../src/index.js';
+import { parseTopology } from '../../../src/topology-file/load.js';
+import { TopologyFileError } from '../../../src/topology-file/problem.js';
+import { withKeyTables } from '../../../tools/docs/configuration.js';
 import { BLOCKS, type Block, read } from './support/pages.js';
 
 const yaml = BLOCKS.filter(({ language }) => language === 'yaml');

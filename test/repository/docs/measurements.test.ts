@@ -1,10 +1,10 @@
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
-import type { ClientOutcome } from '../e2e/clients/record.js';
-import type { Figure } from '../e2e/cluster/support/figures.js';
-import type { Outcome } from '../e2e/faults/outcome.js';
-import { type Beyond, FOLDER, pagesOf } from '../e2e/faults/pages.js';
+import type { ClientOutcome } from '../../e2e/clients/record.js';
+import type { Figure } from '../../e2e/cluster/support/figures.js';
+import type { Outcome } from '../../e2e/faults/outcome.js';
+import { type Beyond, FOLDER, pagesOf } from '../../e2e/faults/pages.js';
 import { read, root } from './support/pages.js';
 
 const kept = <T>(file: string) => JSON.parse(readFileSync(join(root, 'bench/records', file), 'utf8')) as readonly T[];

@@ -1,10 +1,10 @@
 import { spawnSync } from 'node:child_process';
 import { transformSync } from 'esbuild';
 import { expect, it } from 'vitest';
-import { COMMANDS, DEFAULT_COMMAND } from '../../src/cli/commands.js';
-import { parseArguments } from '../../src/cli/shared/arguments.js';
-import { withCommands } from '../../tools/docs/commands.js';
-import { run } from '../unit/cli/command.js';
+import { COMMANDS, DEFAULT_COMMAND } from '../../../src/cli/commands.js';
+import { parseArguments } from '../../../src/cli/shared/arguments.js';
+import { withCommands } from '../../../tools/docs/commands.js';
+import { run } from '../../unit/cli/command.js';
 import { BLOCKS, PAGES, read } from './support/pages.js';
 
 const { scripts } = JSON.parse(read('package.json')) as { scripts: Record<string, string> };

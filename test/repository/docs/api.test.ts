@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
-import { librarySymbols } from '../../tools/docs/api.js';
-import { withApi } from '../../tools/docs/api-page.js';
+import { librarySymbols } from '../../../tools/docs/api.js';
+import { withApi } from '../../../tools/docs/api-page.js';
 import { read, root } from './support/pages.js';
 
 const symbols = librarySymbols(root);

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { KINDS } from '../../src/simulator/random/faults.js';
+import { KINDS } from '../../../src/simulator/random/faults.js';
 import { read } from './support/pages.js';
 
 const page = read('docs/simulation.md');

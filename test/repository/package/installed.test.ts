@@ -8,7 +8,7 @@ import { linksOf, PAGES } from '../docs/support/pages.js';
 
 // The package as somebody gets it who installs it into an empty folder, from an archive and from a git address.
 
-const root = join(import.meta.dirname, '../..');
+const root = join(import.meta.dirname, '../../..');
 const folder = mkdtempSync(join(tmpdir(), 'redis-sentinel-installed-'));
 afterAll(() => rmSync(folder, { recursive: true, force: true }));
 
