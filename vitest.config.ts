@@ -1,92 +1,125 @@
+// The mode selects the suite. Without one, Vitest runs everything that needs no cluster.
+//   --mode cluster   the end-to-end tests on a real cluster (npm run test:cluster)
+//   --mode faults    the fault catalogue on a real cluster (npm run test:faults)
 import { availableParallelism } from 'node:os';
-import { configDefaults, defineConfig } from 'vitest/config';
+import { defineConfig, type TestProjectInlineConfiguration, type TestUserConfig } from 'vitest/config';
 import { BaseSequencer, type TestSpecification } from 'vitest/node';
 import { isLong, longTag } from './test/support/long.js';
 import { viteAssets } from './tools/build/asset-plugins.mjs';
 
-/** Tests with real servers, which mostly wait: for elections, and for processes to start and to end. */
-const ENGINES = [
-  'test/{engines,rehearsal,mover,backup,fidelity,verification}/**/*.test.ts',
-  'test/integration/agent/launcher.test.ts',
-  'test/support/load/{program,sabotage}.test.ts',
-];
-/** Those of them that put a module with other time limits in the place of the program's: they share their worker with nobody. */
-const ISOLATED = ['test/integration/verify/{after-readiness,readiness,drill-faults,drill-refusal,time-up}.test.ts'];
+type ProjectOptions = NonNullable<TestProjectInlineConfiguration['test']>;
 
-/** What measures real time has no neighbour that computes. Four files keep a processor busy. */
-const WAITING = { sequence: { groupOrder: 1 }, maxWorkers: 4 * availableParallelism() };
-/** Each further worker would load and compile the same code again. One more than processors, since some tests do wait. */
-const COMPUTING = { sequence: { groupOrder: 2 }, maxWorkers: availableParallelism() + 1 };
+/** Tests that replace a module of the program with one that has shorter timeouts. They cannot share a worker. */
+const ISOLATED = 'test/integration/verify/{after-readiness,readiness,drill-faults,drill-refusal,time-up}.test.ts';
 
-/** All others would wait for these, were they not among the first. */
-const FIRST = [
-  'engines/tls-transition',
-  'engines/alerts-of-state',
-  'engines/other-clients',
-  'verification/faults',
-  'mover/follower',
-  'mover/faults',
-  'backup/failures',
-  'engines/agent/orders',
-  'engines/crash',
-  'engines/password-change',
-  'engines/tls-renewal',
-  'backup/any-second',
-  'rehearsal/rehearse',
-  'engines/tls-takeover',
-  'engines/environment',
-  'engines/status',
-  'engines/agent/driver',
+/** Cluster tests that measure short outages, take a node or DNS down, or need all CPUs. */
+const EXCLUSIVE =
+  'test/e2e/cluster/{any-order,charts,clients,cut-faults,encrypted,leaving,master-service,mover,other-dns,plain-origin,production,renamed,tls-transition,update}.test.ts';
+
+/** The slowest files start first, so that no worker is left running one of them after the others have finished. */
+const SLOWEST = [
+  'integration/topology/tls-transition',
+  'integration/topology/alerts-of-state',
+  'integration/topology/other-clients',
+  'integration/verify/faults',
+  'integration/mover/follower',
+  'integration/mover/faults',
+  'integration/backup/failures',
+  'integration/agent/orders',
+  'integration/topology/crash',
+  'integration/topology/password-change',
+  'integration/topology/tls-renewal',
+  'integration/backup/any-second',
+  'integration/rehearse/rehearse',
+  'integration/topology/tls-takeover',
+  'integration/topology/environment',
+  'integration/topology/status',
+  'integration/agent/driver',
   'simulation/schedules',
   'simulation/sabotage',
-  'docs/simulated',
-  'manifests/every-key',
-  'build/published',
+  'repository/docs/simulated',
+  'unit/constructs/every-key',
+  'repository/package/published',
+  'e2e/cluster/resize',
+  'e2e/cluster/apply-twice',
+  'e2e/cluster/configurations',
+  'e2e/cluster/engines',
 ];
 
-class LongestFirst extends BaseSequencer {
+class SlowestFirst extends BaseSequencer {
   override async sort(files: TestSpecification[]): Promise<TestSpecification[]> {
     const rank = ({ moduleId, project }: TestSpecification) => {
-      // They mostly wait, while the other workers load their code.
+      // Isolated tests mostly wait, so they can run while the other workers load their code.
       if (project.name === 'isolated') return -1;
-      const found = FIRST.findIndex((name) => moduleId.endsWith(`/test/${name}.test.ts`));
-      return found < 0 ? FIRST.length : found;
+      const index = SLOWEST.findIndex((name) => moduleId.endsWith(`/test/${name}.test.ts`));
+      return index < 0 ? SLOWEST.length : index;
     };
     return (await super.sort(files)).sort((one, other) => rank(one) - rank(other));
   }
 }
 
-export default defineConfig({
-  plugins: [viteAssets()],
-  test: {
+/** Projects of a lower group finish before those of a higher group start. */
+function project(name: string, groupOrder: number, options: ProjectOptions): TestProjectInlineConfiguration {
+  return { plugins: [viteAssets()], test: { name, sequence: { groupOrder }, ...options } };
+}
+
+function localSuite(): TestUserConfig {
+  const common: ProjectOptions = {
     testTimeout: 60_000,
     hookTimeout: 60_000,
-    // A test that passes only at the second attempt is a failing one.
-    retry: 0,
     tags: [longTag(isLong)],
-    globalSetup: 'test/support/whole-run.ts',
     setupFiles: ['test/support/ends-with-run.ts'],
-    // With it, a start of node takes three times as long, and there are thousands. Only long tests reach a registry.
+    // Extra CA certificates triple Node's start-up time, and only long tests contact a registry.
     env: isLong ? {} : { NODE_EXTRA_CA_CERTS: '' },
-    // To load the library and cdk8s takes a second, and there are 250 files: a worker loads them once. So no test may leave
-    // anything changed that others see, such as an environment variable.
+    // Loading the library and cdk8s takes a second, so test files share workers. No test may leave global state changed.
     isolate: false,
-    sequence: { sequencer: LongestFirst },
+  };
+  // Tests with real servers mostly wait, so four of them share a CPU. They run before the CPU-bound tests.
+  const waiting = { ...common, maxWorkers: 4 * availableParallelism() };
+  return {
+    globalSetup: 'test/support/whole-run.ts',
     projects: [
-      { extends: true, test: { ...WAITING, name: 'engines', include: ENGINES, exclude: ISOLATED } },
-      { extends: true, test: { ...WAITING, name: 'isolated', include: ISOLATED, isolate: true } },
-      {
-        extends: true,
-        test: {
-          ...COMPUTING,
-          name: 'pure',
-          include: ['{test,bench}/**/*.test.ts'],
-          // Those of test/e2e/cluster need a cluster: `npm run test:cluster`.
-          exclude: [...configDefaults.exclude, 'test/e2e/cluster/**', ...ENGINES],
-          // What computes takes as long as the machine lets it.
-          testTimeout: isLong ? 900_000 : 180_000,
-        },
-      },
+      project('integration', 1, { ...waiting, include: ['test/integration/**/*.test.ts'], exclude: [ISOLATED] }),
+      project('isolated', 1, { ...waiting, include: [ISOLATED], isolate: true }),
+      project('unit', 2, {
+        ...common,
+        include: ['test/{unit,simulation,repository,support}/**/*.test.ts', 'bench/**/*.test.ts'],
+        maxWorkers: availableParallelism() + 1,
+        testTimeout: isLong ? 900_000 : 180_000,
+      }),
     ],
-  },
-});
+  };
+}
+
+const CLUSTER_TIMEOUTS = { testTimeout: 25 * 60_000, hookTimeout: 10 * 60_000 };
+
+function clusterSuite(): TestUserConfig {
+  const common = { ...CLUSTER_TIMEOUTS, tags: [longTag(process.env.CLUSTER_LONG === 'yes')] };
+  return {
+    globalSetup: 'test/e2e/cluster/support/global-setup.ts',
+    projects: [
+      project('shared', 0, {
+        ...common,
+        include: ['test/e2e/cluster/**/*.test.ts'],
+        exclude: [EXCLUSIVE],
+        maxWorkers: 2,
+      }),
+      project('exclusive', 1, { ...common, include: [EXCLUSIVE], maxWorkers: 1 }),
+    ],
+  };
+}
+
+function faultSuite(): TestUserConfig {
+  return {
+    globalSetup: 'test/e2e/faults/global-setup.ts',
+    // Every test breaks something in the one cluster, so they run one at a time.
+    projects: [project('faults', 0, { ...CLUSTER_TIMEOUTS, include: ['test/e2e/faults/*.faults.ts'], maxWorkers: 1 })],
+  };
+}
+
+const SUITES: Record<string, () => TestUserConfig> = { cluster: clusterSuite, faults: faultSuite };
+
+export default defineConfig(({ mode }) => ({
+  plugins: [viteAssets()],
+  test: { sequence: { sequencer: SlowestFirst }, ...(SUITES[mode] ?? localSuite)() },
+}));

@@ -22,5 +22,5 @@ if (['check', 'pages', 'plot'].includes(args[0])) {
   rmSync(folder, { recursive: true });
 } else {
   const vitest = join(import.meta.dirname, '../../../node_modules/vitest/vitest.mjs');
-  process.exitCode = run(vitest, ['run', '--config', 'vitest.faults.config.ts', ...args]);
+  process.exitCode = run(vitest, ['run', '--mode', 'faults', ...args]);
 }

@@ -19,7 +19,7 @@ const FILES = [
     'cdk8s.yaml',
   ],
   ...['package.json', 'package-lock.json', 'tsconfig.json', 'renovate.json'],
-  ...['vitest.config.ts', 'vitest.cluster.config.ts', 'vitest.faults.config.ts'],
+  'vitest.config.ts',
   ...['README.md', 'CHANGELOG.md', 'CONTRIBUTING.md', 'LICENSE'],
 ];
 
