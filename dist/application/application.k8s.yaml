@@ -737,7 +737,7 @@ spec:
               - configMap:
                   name: application-config-401fffd4
               - configMap:
-                  name: application-agent-5bf24b3a
+                  name: application-agent-35b9f4f4
         - name: auth
           secret:
             defaultMode: 288

@@ -853,7 +853,7 @@ spec:
               - configMap:
                   name: cache-config-c1657a8f
               - configMap:
-                  name: cache-agent-5bf24b3a
+                  name: cache-agent-35b9f4f4
         - name: auth
           secret:
             defaultMode: 288

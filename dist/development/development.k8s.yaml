@@ -752,7 +752,7 @@ spec:
               - configMap:
                   name: development-config-a3124d19
               - configMap:
-                  name: development-agent-5bf24b3a
+                  name: development-agent-35b9f4f4
         - name: auth
           secret:
             defaultMode: 288

@@ -823,7 +823,7 @@ spec:
               - configMap:
                   name: observed-config-7a5be011
               - configMap:
-                  name: observed-agent-5bf24b3a
+                  name: observed-agent-35b9f4f4
         - name: auth
           secret:
             defaultMode: 288

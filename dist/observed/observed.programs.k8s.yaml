@@ -5,7 +5,7 @@ metadata:
     app.kubernetes.io/instance: observed
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
-  name: observed-agent-5bf24b3a
+  name: observed-agent-35b9f4f4
 data:
   agent.cjs: |
     "use strict";var Nt=require("node:fs"),fs=require("node:path");var Sr=require("node:path");var qd={};function h(t,e=qd,n=""){return{name:t,fields:e,text:n}}function bs({name:t,fields:e,text:n}){let r=t;for(let[s,o]of Object.entries(e))o!==void 0&&(r+=
@@ -797,21 +797,87 @@ data:
     decided(),this.pace.decided(a,o,i),this.leases.expectWithin(a.needs.lease,o),this.ask(o)}ask(e){this.askAt=this.peers.want(this.pace.needs,e),this.sleep(e)}sleep(e){
     let{host:n}=this.props,r=Math.min(this.askAt,this.leases.lateAt),s=Math.max(e+1,this.pace.sleepsUntil(e,r,this.peers.awaitsOwn));s!==this.wakesAt&&(this.wakesAt=
     s,n.clock.expect(s),n.sleep(s-e,()=>this.wake()))}wake(){this.wakesAt=void 0;let e=this.props.host.clock.now();e<this.leases.lateAt&&this.pace.onlyAsks(e,this.peers.
-    awaitsOwn)?this.ask(e):this.pass()}};var Gf=6e4,Na=5e3,Yf=1e3,Qf=500,qf=1e3,In=class{constructor(e,n){this.context=e;this.servers=n}context;servers;aheadMs;isOff=!1;dueAt=Number.NEGATIVE_INFINITY;tick(e){
-    return Pe(this.dueAt,Na,e)&&(this.dueAt=e+(this.aheadMs===void 0?Na:Gf),this.compare()),this.dueAt}async compare(){let{plan:e,say:n}=this.context,[r,...s]=await Promise.
-    all([e.me,...e.servers.filter(i=>i!==e.me)].map(i=>this.ask(i)));this.aheadMs=zf(r,s);let o=Math.abs(this.aheadMs??0)>=qf;o!==this.isOff&&n(o?h("clock-off",{ahead:`${Math.
+    awaitsOwn)?this.ask(e):this.pass()}};var Qa=require("node:fs"),ds=require("node:path");var J=require("node:fs"),_a=require("node:path");var Pt=class{constructor(e,n,r,s,o){this.prepare=s;this.changed=o;this.at=(0,_a.join)(e,n),this.process={state:"absent",since:r}}prepare;changed;process;at;waiting;running;preparing;prepared;stamp="";get waits(){
+    return this.process.state==="waiting"?this.waiting:void 0}get runs(){return this.process.state==="running"?this.running:void 0}ended(){let e=/^(\S+) (\d+)$/m.exec(
+    C(`${this.at}.ended`)??"");return e?{token:e[1],status:Number(e[2])}:void 0}look(e){let n=`${Ia(`${this.at}.waiting`)} ${Ia(`${this.at}.running`)}`;if(n!==this.
+    stamp){this.stamp=n,this.waiting=Na(`${this.at}.waiting`),this.running=Na(`${this.at}.running`)?.token;let{waiting:r}=this;r&&r.token!==this.preparing&&(this.preparing=
+    r.token,this.prepareFor(r))}this.settle(e)}order(e,n){let r=(0,J.openSync)(`${this.at}.orders`,J.constants.O_RDWR|J.constants.O_NONBLOCK);try{(0,J.writeSync)(r,
+    `${e} ${n}
+    `)}finally{(0,J.closeSync)(r)}}async prepareFor(e){await this.prepare(e),this.prepared=e.token,this.changed()}settle(e){let n=this.waiting?this.prepared===this.
+    waiting.token?"waiting":"absent":this.running?"running":"absent";n!==this.process.state&&(this.process.state=n,this.process.since=e)}};function Na(t){let[e,n=""]=(C(
+    t)??"").split(`
+    `);return e?{token:e,version:n}:void 0}function Ia(t){let e=(0,J.statSync)(t,{throwIfNoEntry:!1});return e?`${e.ino}:${e.mtimeMs}`:"-"}var Ca=require("node:fs"),In=require("node:fs/promises"),kt=require("node:path");var Ra=require("node:net");var Ta={canonical:t=>t,like:(t,e)=>e};function La(t,e,n){let r=new Map,s=new Map;for(let o of["servers","sentinels"])for(let[i,a]of n[o].entries()){let d=se(t[o][i]);
+    r.set(d,a).set(e[o][i],a),s.set(a,d)}return{canonical:o=>r.get(se(o))??o,like:(o,i)=>o!==void 0&&(0,Ra.isIP)(o)===0?s.get(i)??i:i}}function Da(t,e,n,{canonical:r}=Ta){let s=(0,kt.join)(t,"sentinel"),{master:o,...i}=Io(C((0,kt.join)(s,"sentinel.conf")),e);return{master:o===void 0?void 0:Gf(o,
+    C(Yt(t)),n,r),...i,hadData:(0,Ca.existsSync)(te(t,"had-data"))}}function Gf(t,e,n,r){for(let o of(e??"").split(`
+    `)){let[i,a]=o.split(" ");if(a===t)return n[Number(i)]}let s=r(t);return n.includes(s)?s:void 0}async function $a(t){let e=(0,kt.join)(t,"sentinel");for(let n of await(0,In.readdir)(
+    e))/^sentinel\.conf[-.].+/.test(n)&&await(0,In.rm)((0,kt.join)(e,n),{force:!0})}var I=require("node:fs/promises"),F=require("node:path");function is(t){let e=/^(?:REDIS0?|VALKEY)(\d{3})/.exec(t.toString("latin1",0,9));return e?{magic:t[0]===82?"REDIS":"VALKEY",version:Number(e[1]),writer:Yf(t)}:void 0}
+    function Yf(t){let e=9;for(;t[e]===250;){let n=ja(t,e+1),r=n&&ja(t,n.end);if(!r)return;if(n.text==="redis-ver")return`Redis ${r.text}`;if(n.text==="valkey-ver")
+    return`Valkey ${r.text}`;e=r.end}}function ja(t,e){let n=t[e];if(n===void 0)return;if(n<64)return{text:t.toString("latin1",e+1,e+1+n),end:e+1+n};let r=[1,2,4][n-
+    192];return r===void 0?void 0:{text:"",end:e+1+r}}function Fa(t){let e=/^(Redis|Valkey) server v=((\d+)\.(\d+)\S*)/i.exec(t);if(!e)return;let n=/^valkey/i.test(
+    e[1])?"valkey":"redis",r=`${n==="redis"?"Redis":"Valkey"} ${e[2]}`;return{engine:n,major:Number(e[3]),minor:Number(e[4]),name:r}}var Qf=80;function qf({engine:t,
+    major:e,minor:n}){return t==="valkey"?11:e===8&&n===6?13:e>8||e===8&&n>0?Number.POSITIVE_INFINITY:e===8||n>=4?12:n>=2?11:10}function Ka(t,e,n){if(zf(e,n))return;
+    let r=e.writer??"another engine";return`${t} was written by ${r} (format ${e.version}), which ${n.name} cannot read: give this topology ${r} or newer again, or \
+    an empty volume to this pod, which then copies from the master`}function zf({magic:t,version:e},n){return t==="REDIS"?e<=qf(n):n.engine==="redis"||n.major<9?!1:
+    n.major>9||e<=Qf}var Xf=65536,rt="dump.rdb",Jf=/^temp-.*\.(rdb|aof|manifest)$/,Zf=255,ep=9,_n=class{constructor(e,n,r=!1){this.dataDir=e;this.persistent=n;this.snapshots=r;this.
+    dir=(0,F.join)(e,"redis")}dataDir;persistent;snapshots;dir;async makeRoom(){await as(this.dir)}async look(e,n){let r=await this.removeLeftovers();if(this.snapshots)
+    return{...await this.lookAtSnapshot(e,n),removed:r};let s=(0,F.join)(this.dir,je),o=(await(0,I.readdir)(s).catch(()=>[])).sort(),i=await Ua(s,o),a=await Se(te(this.
+    dataDir,"first-start"));if(!(this.persistent&&await Va(s,o)))return{data:{there:!1,firstStart:a,position:ae},fingerprint:i,removed:r};let l=await ar(s,o).catch(
+    ()=>{}),c=await(0,I.readFile)(te(this.dataDir,"outdated"),"utf8").catch(()=>{}),u=c!==void 0&&c===(l?.base??""),p=c!==void 0&&!u||!await Se(te(this.dataDir,"inc\
+    omplete")),m=l?await Ba(s,l,e,Ha(n,i)?n:void 0):{fault:"its append-only files have no manifest that can be read"},y=p&&l&&!m?await ks(s,l):ae;return{data:{there:p,
+    firstStart:a,position:y,...u&&{outdated:u},...m},fingerprint:i,removed:r}}async lookAtSnapshot(e,n){let r=[rt],s=await Ua(this.dir,r),o=await Se((0,F.join)(this.
+    dataDir,"redis.first-start")),i=!await Se((0,F.join)(this.dataDir,"redis.incomplete"))&&await Va(this.dir,r);if(!i)return{data:{there:i,firstStart:o,position:ae},
+    fingerprint:s};let a={manifest:rt,base:rt,increments:[]},d=await Ba(this.dir,a,e,Ha(n,s)?n:void 0);return{data:{there:i,firstStart:o,position:d?ae:ut,...d},fingerprint:s}}async setAside(){
+    let e=this.snapshots?rt:je,n=(0,F.join)(this.dir,`${e}.damaged`);return await(0,I.rm)(n,{recursive:!0,force:!0}),await(0,I.rename)((0,F.join)(this.dir,e),n),await(0,I.rm)(
+    te(this.dataDir,"outdated"),{force:!0}),n}async putBack(){let e=(0,F.join)(this.dir,this.snapshots?rt:je),n=`${e}.damaged`;if(!await Se(n))return;let r=await Se(
+    te(this.dataDir,"incomplete"));if(!(await Se(e)&&!r))return await(0,I.rm)(e,{recursive:!0,force:!0}),await(0,I.rename)(n,e),e}async removeLeftovers(){let e=[];for(let n of[
+    this.dir,(0,F.join)(this.dir,je)])for(let r of await(0,I.readdir)(n).catch(()=>[])){let s=!this.persistent&&n===this.dir&&r===rt;if(!Jf.test(r)&&!s)continue;let o=(0,F.join)(
+    n,r),{size:i}=await(0,I.stat)(o);await(0,I.rm)(o,{force:!0}),e.push(`${r}(${i})`)}return e}};async function as(t){let e=(0,F.join)(t,".room");try{await(0,I.mkdir)(
+    t,{recursive:!0,mode:448}),await(0,I.writeFile)(e,Buffer.alloc(Xf))}catch(n){let{code:r}=n;throw new Error(`volume: ${t} cannot be written by uid ${process.getuid?.()}\
+    : it is read-only, full, or lacks fsGroup (${r}); nothing was started`)}finally{await(0,I.rm)(e,{force:!0}).catch(()=>{})}}function Ha(t,e){return t!==void 0&&(t.
+    fingerprint??e)===e}async function Ba(t,e,n,r){let{base:s,increments:o,manifest:i}=e;for(let l of s===void 0?o:[s,...o])if(!await Se((0,F.join)(t,l)))return{fault:`${l}\
+     is missing, which ${i} names`};let a=s&&await tp(t,s,n);if(a)return{fault:a,foreign:!0};let d=s&&await np(t,s);if(d)return{fault:d};if(r)return{fault:`its file\
+    s could not be loaded (status ${r.status}; the log of the redis container says why)`}}async function tp(t,e,n){let r=is(await mt((0,F.join)(t,e),0,512)),s=Fa(n);
+    return r&&s?Ka(e,r,s):void 0}async function np(t,e){let n=(0,F.join)(t,e),{size:r}=await(0,I.stat)(n);if(r===0)return`${e} is empty`;if(!(is(await mt(n,0,512))!==
+    void 0))return;let[o]=await mt(n,Math.max(0,r-ep),1);return o===Zf?void 0:`${e} is cut short`}async function Ua(t,e){let n=[];for(let r of e){let s=await(0,I.stat)(
+    (0,F.join)(t,r)).catch(()=>{});s&&n.push(`${r}:${s.size}:${Math.floor(s.mtimeMs)}`)}return n.join(" ")}async function Va(t,e){for(let n of e){let r=await(0,I.stat)(
+    (0,F.join)(t,n)).catch(()=>{});if(r&&r.size>0)return!0}return!1}async function Se(t){return(0,I.access)(t).then(()=>!0,()=>!1)}var Ga=require("node:path");var st=class{path;text;constructor(e){this.path=(0,Ga.join)(e,"agent.json"),this.text=C(this.path)??"{}"}read(){try{return JSON.parse(this.text)}catch{return{}}}write(e){
+    let n=JSON.stringify(e);n!==this.text&&(Y(this.path,n),this.text=n)}};var rp=5e3,Ya="start",qa=128,sp=[4,6,7,8,11].map(t=>qa+t),Rn=class{constructor(e,n,r,s){this.context=e;this.facts=n;this.waiting=r;this.somebodyAnswers=s;let{settings:o,
+    clock:i}=e,{runDir:a}=o,d=()=>e.changed();this.volume=new _n(o.dataDir,o.persistent,o.snapshots),this.redis=new Pt(a,"redis",i.now(),l=>this.prepareServer(l),d),
+    this.sentinel=new Pt(a,"sentinel",i.now(),()=>this.prepareSentinel(),d),this.sentinelState=this.readSentinelState(),this.stateFile=new st(a),this.remembered=this.
+    stateFile.read()}context;facts;waiting;somebodyAnswers;redis;sentinel;volume;data={there:!1,firstStart:!1,position:ae};sentinelState;stateFile;remembered;startedHere;look(e){
+    this.redis.look(e),this.sentinel.look(e)}started({token:e,aside:n}){this.startedHere=e,this.write({...this.remembered,server:{token:e,data:this.data,loaded:!1,aside:n}})}get hasStarted(){
+    return this.startedHere!==void 0&&this.startedHere===this.redis.runs}recall(){let{durable:e={},server:n,sentinelToken:r}=this.remembered,s=n!==void 0&&n.token===
+    this.redis.runs,o=r!==void 0&&r===this.sentinel.runs;s&&(this.data=n.data);let{patient:i,...a}=e,d=o?i:!0,l=this.sentinel.runs!==void 0&&d!==void 0;return{...s&&
+    a,...l&&{patient:d}}}remember(e,n){let{remembered:r}=this,{server:s}=r,o=this.redis.runs,i=this.sentinel.runs??r.sentinelToken;if(s&&s.token===o&&!s.loaded){let c=n.
+    servers.get(n.plan.me);c?.info?.loading===!1&&c.infoAt>=n.server.since&&(s={...s,loaded:!0})}else o!==void 0&&s?.token!==o&&(s={token:o,data:this.data,loaded:!0});
+    let a=s?.loaded===!0&&s.token===o;a&&this.waiting.over(Ya);let d=a?void 0:r.blameless;(!(s===r.server&&i===r.sentinelToken)||e!==r.durable||d!==r.blameless)&&this.
+    write({...r,durable:e,server:s,sentinelToken:i,blameless:d})}write(e){this.remembered=e;try{this.stateFile.write(e),this.waiting.over("notes")}catch(n){this.waiting.
+    because("notes",`volume: ${n.message}`,"error")}}async prepareServer(e){let{settings:n,say:r}=this.context;ie((0,ds.join)(n.runDir,"hand-over.asked"));let s=this.
+    endedEarly();if(s!==void 0){let o=`the server ended with status ${s} before it was ready; the log of the redis container says why`;this.waiting.because(Ya,o,"er\
+    ror")}await this.untilItWorks("server",async()=>{await this.volume.makeRoom();let o=this.failedToLoad(s);o!==void 0&&this.remembered.server?.aside&&await this.putBack();
+    let i=this.remembered.blameless?void 0:o,a=i===void 0?this.remembered.failure:{status:i},{data:d,fingerprint:l,removed:c}=await this.volume.look(e.version,a);i!==
+    void 0&&this.write({...this.remembered,failure:{status:i,fingerprint:l}}),c.length>0&&r(h("leftovers-removed",{files:c.join(",")})),d.fault!==void 0&&r(h("data-\
+    unreadable",{},d.fault)),this.data=d})}endedEarly(){let e=this.redis.ended(),{server:n}=this.remembered;return!n||e?.token!==n.token||n.loaded?void 0:e.status>0&&
+    e.status<qa||sp.includes(e.status)?e.status:void 0}failedToLoad(e){if((0,Qa.existsSync)(Qt(this.context.settings.runDir)))return this.somebodyAnswers()?void 0:e}async putBack(){
+    let{server:e}=this.remembered,n=await this.volume.putBack();e&&n!==void 0&&(e.data.there&&await this.facts.write("incomplete",!1),this.context.say(h("put-back",
+    {files:n,reason:"ends-without-them-too"})));let r={blameless:!0,failure:void 0};this.write({...this.remembered,...r,server:e&&{...e,aside:!1}})}async prepareSentinel(){
+    let{dataDir:e}=this.context.settings;await this.untilItWorks("sentinel",async()=>{await as((0,ds.join)(e,"sentinel")),await $a(e),this.sentinelState=this.readSentinelState()})}async untilItWorks(e,n){
+    for(;;)try{await n(),this.waiting.over(e);return}catch(r){this.waiting.because(e,r.message,"error"),await new Promise(s=>setTimeout(s,rp))}}readSentinelState(){
+    let{settings:e,plan:n,memberNames:r}=this.context;return Da(e.dataDir,e.masterName,n.servers,r)}};var op=6e4,za=5e3,ip=1e3,ap=500,dp=1e3,Tn=class{constructor(e,n){this.context=e;this.servers=n}context;servers;aheadMs;isOff=!1;dueAt=Number.NEGATIVE_INFINITY;tick(e){
+    return Pe(this.dueAt,za,e)&&(this.dueAt=e+(this.aheadMs===void 0?za:op),this.compare()),this.dueAt}async compare(){let{plan:e,say:n}=this.context,[r,...s]=await Promise.
+    all([e.me,...e.servers.filter(i=>i!==e.me)].map(i=>this.ask(i)));this.aheadMs=lp(r,s);let o=Math.abs(this.aheadMs??0)>=dp;o!==this.isOff&&n(o?h("clock-off",{ahead:`${Math.
     round(this.aheadMs??0)}ms`}):h("clock-right")),this.isOff=o}ask(e){return new Promise(n=>{let r=this.servers.link(e);if(!r)return n(void 0);let s=Date.now();r.ask(
-    ["INFO","server"],o=>{let i=Date.now(),a=o.kind==="reply"&&typeof o.reply=="string"?o.reply:"",d=Number(Ae(a).get("server_time_usec"))/1e3,l=i>=s&&i-s<=Qf;n(l&&
-    Number.isFinite(d)?d-(s+i)/2:void 0)},Yf)})}};function zf(t,e){let n=e.filter(i=>i!==void 0);if(t===void 0||n.length===0)return;let r=[t,...n].sort((i,a)=>i-a),
-    [s=t,o=t]=[r[r.length-1>>1],r[r.length>>1]];return Math.abs(t-s)>Math.abs(t-o)?t-s:t-o}var Ia=require("node:path");var Xf=6e4,Jf=65536,_n=class{constructor(e,n,r){this.context=e;this.planned=n;this.redis=r}context;planned;redis;status;isLow=!1;looks=new U(Xf);tick(e){return this.
-    looks.isUp(e)&&this.look(),this.looks.due}look(){let{settings:e,say:n}=this.context,r=C((0,Ia.join)(e.runDir,"redis.limit"))??"",{planned:s}=this,o=Number(r),i=o<=
-    s-Jf;this.status=/^\d+\n$/.test(r)?{limit:o,planned:s,isLowered:i}:void 0;let a=this.status?.isLowered===!0;a&&!this.isLow&&n(h("memory-limit-lowered",{limit:o,
-    planned:s})),this.isLow=a;let d=this.redis.runs;if(d!==void 0)try{this.redis.order("limit",d)}catch{}}};var Zf=["+switch-master","+sdown","-sdown","+odown","-odown","+try-failover","+promoted-slave","+failover-end","+failover-state-reconf-slaves"],ep=1e3,tp=1e4,Rn=class{link;attemptAt=-1/0;pinging=!1;constructor(e,n,r){
-    let{setup:s=[]}=e,o=typeof s=="function"?s():s;this.link=new V({...e,setup:[...o,["SUBSCRIBE",...n]],onPush:r})}tick(e){let n=this.link.standingSince===void 0?ep:
-    tp;return e<this.attemptAt+n?this.attemptAt+n:(this.pinging&&this.link.giveUp(),this.attemptAt=e,this.pinging=!0,this.link.ask(["PING"],()=>{this.pinging=!1}),e+
-    n)}};function _a(t,e){let{settings:n,plan:r,sentinelPasswords:s,reach:o,clock:i}=t,a={host:r.hasSentinel?n.local:r.nearest,port:n.sentinelPort,keys:He(n,s),reach:o,
-    now:()=>i.now()};return new Rn(a,Zf,e)}function Ra(t,e){return new Rn(ee(t,t.settings.local,"lease-events"),[Bt],e)}var Ta=require("node:path");var Tn=class{constructor(e){this.context=e}context;cpu;links=new Map;named=new Map;cpuBefore;line(e,n){let{settings:r,sentinelPasswords:s,trust:o,reach:i,clock:a}=this.
-    context,d=this.isOwn(e),l={host:d?r.local:e,port:r.sentinelPort,keys:He(r,s),reach:i,now:()=>a.now(),setup:o&&d?()=>np(r.dataDir):void 0,onReady:d?()=>this.setDebug():
+    ["INFO","server"],o=>{let i=Date.now(),a=o.kind==="reply"&&typeof o.reply=="string"?o.reply:"",d=Number(Ae(a).get("server_time_usec"))/1e3,l=i>=s&&i-s<=ap;n(l&&
+    Number.isFinite(d)?d-(s+i)/2:void 0)},ip)})}};function lp(t,e){let n=e.filter(i=>i!==void 0);if(t===void 0||n.length===0)return;let r=[t,...n].sort((i,a)=>i-a),
+    [s=t,o=t]=[r[r.length-1>>1],r[r.length>>1]];return Math.abs(t-s)>Math.abs(t-o)?t-s:t-o}var Xa=require("node:path");var cp=6e4,up=65536,Ln=class{constructor(e,n,r){this.context=e;this.planned=n;this.redis=r}context;planned;redis;status;isLow=!1;looks=new U(cp);tick(e){return this.
+    looks.isUp(e)&&this.look(),this.looks.due}look(){let{settings:e,say:n}=this.context,r=C((0,Xa.join)(e.runDir,"redis.limit"))??"",{planned:s}=this,o=Number(r),i=o<=
+    s-up;this.status=/^\d+\n$/.test(r)?{limit:o,planned:s,isLowered:i}:void 0;let a=this.status?.isLowered===!0;a&&!this.isLow&&n(h("memory-limit-lowered",{limit:o,
+    planned:s})),this.isLow=a;let d=this.redis.runs;if(d!==void 0)try{this.redis.order("limit",d)}catch{}}};var fp=["+switch-master","+sdown","-sdown","+odown","-odown","+try-failover","+promoted-slave","+failover-end","+failover-state-reconf-slaves"],pp=1e3,mp=1e4,Cn=class{link;attemptAt=-1/0;pinging=!1;constructor(e,n,r){
+    let{setup:s=[]}=e,o=typeof s=="function"?s():s;this.link=new V({...e,setup:[...o,["SUBSCRIBE",...n]],onPush:r})}tick(e){let n=this.link.standingSince===void 0?pp:
+    mp;return e<this.attemptAt+n?this.attemptAt+n:(this.pinging&&this.link.giveUp(),this.attemptAt=e,this.pinging=!0,this.link.ask(["PING"],()=>{this.pinging=!1}),e+
+    n)}};function Ja(t,e){let{settings:n,plan:r,sentinelPasswords:s,reach:o,clock:i}=t,a={host:r.hasSentinel?n.local:r.nearest,port:n.sentinelPort,keys:He(n,s),reach:o,
+    now:()=>i.now()};return new Cn(a,fp,e)}function Za(t,e){return new Cn(ee(t,t.settings.local,"lease-events"),[Bt],e)}var ed=require("node:path");var Dn=class{constructor(e){this.context=e}context;cpu;links=new Map;named=new Map;cpuBefore;line(e,n){let{settings:r,sentinelPasswords:s,trust:o,reach:i,clock:a}=this.
+    context,d=this.isOwn(e),l={host:d?r.local:e,port:r.sentinelPort,keys:He(r,s),reach:i,now:()=>a.now(),setup:o&&d?()=>hp(r.dataDir):void 0,onReady:d?()=>this.setDebug():
     void 0},c=new Ve(l,n);return this.links.set(e,c.link),c}link(e){return this.links.get(e)}namedBy(e){let n=this.named.get(e);return n||(n={},this.named.set(e,n)),
     n}isOwn(e){let{plan:n}=this.context;return n.hasSentinel&&e===n.nearest}questions(e,n){let r=this.isOwn(e),s=this.namedBy(e),{masterName:o}=this.context.settings,
     {canonical:i}=this.context.memberNames,a=["SENTINEL","MASTER",o],d=["SENTINEL","GET-MASTER-ADDR-BY-NAME",o],l=!1;return{view:{commands:()=>l?[d,a]:[a],take:(c,u,[
@@ -824,77 +890,11 @@ data:
     say:s}=this.context,{sentinelDebug:o}=e;this.links.get(n.nearest)?.ask(["SENTINEL","DEBUG",...o],i=>{i.kind==="error"&&s(h("error",{},`SENTINEL DEBUG ${o.join("\
      ")} was refused: ${r.redacted(i.message)}`))})}takeCpu(e){let n=Ae(typeof e=="string"?e:""),r=Number(n.get("used_cpu_sys"))+Number(n.get("used_cpu_user"));if(!Number.
     isFinite(r))return!1;let{clock:s}=this.context,o=s.realNow(),i=this.cpuBefore;return this.cpuBefore={realAt:o,ms:r*1e3},i&&this.cpuBefore.ms>=i.ms&&o>i.realAt&&
-    (this.cpu={at:s.now(),percent:(this.cpuBefore.ms-i.ms)/(o-i.realAt)*100}),this.cpu!==void 0&&this.cpu.percent<es?"same":!0}};function is(t){let e=C((0,Ta.join)(
-    t,"sentinel","sentinel.conf"))??"";return zt(/^tls-cert-file .*$/m.exec(e)?.[0]??"")}function np(t){let e=is(t);return e===void 0?[]:[["CLIENT","SETNAME",`agent\
-    -tls.${e}`]]}var Ln=class{constructor(e){this.context=e;this.servers=new Ht(e),this.sentinels=new Tn(e)}context;servers;sentinels;toServer(e,n,r){return this.servers.line(e,
+    (this.cpu={at:s.now(),percent:(this.cpuBefore.ms-i.ms)/(o-i.realAt)*100}),this.cpu!==void 0&&this.cpu.percent<es?"same":!0}};function ls(t){let e=C((0,ed.join)(
+    t,"sentinel","sentinel.conf"))??"";return zt(/^tls-cert-file .*$/m.exec(e)?.[0]??"")}function hp(t){let e=ls(t);return e===void 0?[]:[["CLIENT","SETNAME",`agent\
+    -tls.${e}`]]}var $n=class{constructor(e){this.context=e;this.servers=new Ht(e),this.sentinels=new Dn(e)}context;servers;sentinels;toServer(e,n,r){return this.servers.line(e,
     n,r)}toSentinel(e,n){return this.sentinels.line(e,n)}serverQuestions(e,n){let{plan:r,memberNames:s}=this.context,o=r.hasServer&&e===r.me;return{...uo(n,s),...o&&
-    {clients:this.servers.clientsQuestion()}}}confirmQuestion(e){return fo(this.context.plan,e)}sentinelQuestions(e,n){return this.sentinels.questions(e,n)}};var Za=require("node:fs"),ls=require("node:path");var J=require("node:fs"),Da=require("node:path");var Pt=class{constructor(e,n,r,s,o){this.prepare=s;this.changed=o;this.at=(0,Da.join)(e,n),this.process={state:"absent",since:r}}prepare;changed;process;at;waiting;running;preparing;prepared;stamp="";get waits(){
-    return this.process.state==="waiting"?this.waiting:void 0}get runs(){return this.process.state==="running"?this.running:void 0}ended(){let e=/^(\S+) (\d+)$/m.exec(
-    C(`${this.at}.ended`)??"");return e?{token:e[1],status:Number(e[2])}:void 0}look(e){let n=`${Ca(`${this.at}.waiting`)} ${Ca(`${this.at}.running`)}`;if(n!==this.
-    stamp){this.stamp=n,this.waiting=La(`${this.at}.waiting`),this.running=La(`${this.at}.running`)?.token;let{waiting:r}=this;r&&r.token!==this.preparing&&(this.preparing=
-    r.token,this.prepareFor(r))}this.settle(e)}order(e,n){let r=(0,J.openSync)(`${this.at}.orders`,J.constants.O_RDWR|J.constants.O_NONBLOCK);try{(0,J.writeSync)(r,
-    `${e} ${n}
-    `)}finally{(0,J.closeSync)(r)}}async prepareFor(e){await this.prepare(e),this.prepared=e.token,this.changed()}settle(e){let n=this.waiting?this.prepared===this.
-    waiting.token?"waiting":"absent":this.running?"running":"absent";n!==this.process.state&&(this.process.state=n,this.process.since=e)}};function La(t){let[e,n=""]=(C(
-    t)??"").split(`
-    `);return e?{token:e,version:n}:void 0}function Ca(t){let e=(0,J.statSync)(t,{throwIfNoEntry:!1});return e?`${e.ino}:${e.mtimeMs}`:"-"}var Ka=require("node:fs"),Cn=require("node:fs/promises"),kt=require("node:path");var $a=require("node:net");var ja={canonical:t=>t,like:(t,e)=>e};function Fa(t,e,n){let r=new Map,s=new Map;for(let o of["servers","sentinels"])for(let[i,a]of n[o].entries()){let d=se(t[o][i]);
-    r.set(d,a).set(e[o][i],a),s.set(a,d)}return{canonical:o=>r.get(se(o))??o,like:(o,i)=>o!==void 0&&(0,$a.isIP)(o)===0?s.get(i)??i:i}}function Ha(t,e,n,{canonical:r}=ja){let s=(0,kt.join)(t,"sentinel"),{master:o,...i}=Io(C((0,kt.join)(s,"sentinel.conf")),e);return{master:o===void 0?void 0:rp(o,
-    C(Yt(t)),n,r),...i,hadData:(0,Ka.existsSync)(te(t,"had-data"))}}function rp(t,e,n,r){for(let o of(e??"").split(`
-    `)){let[i,a]=o.split(" ");if(a===t)return n[Number(i)]}let s=r(t);return n.includes(s)?s:void 0}async function Ba(t){let e=(0,kt.join)(t,"sentinel");for(let n of await(0,Cn.readdir)(
-    e))/^sentinel\.conf[-.].+/.test(n)&&await(0,Cn.rm)((0,kt.join)(e,n),{force:!0})}var I=require("node:fs/promises"),F=require("node:path");function as(t){let e=/^(?:REDIS0?|VALKEY)(\d{3})/.exec(t.toString("latin1",0,9));return e?{magic:t[0]===82?"REDIS":"VALKEY",version:Number(e[1]),writer:sp(t)}:void 0}
-    function sp(t){let e=9;for(;t[e]===250;){let n=Ua(t,e+1),r=n&&Ua(t,n.end);if(!r)return;if(n.text==="redis-ver")return`Redis ${r.text}`;if(n.text==="valkey-ver")
-    return`Valkey ${r.text}`;e=r.end}}function Ua(t,e){let n=t[e];if(n===void 0)return;if(n<64)return{text:t.toString("latin1",e+1,e+1+n),end:e+1+n};let r=[1,2,4][n-
-    192];return r===void 0?void 0:{text:"",end:e+1+r}}function Va(t){let e=/^(Redis|Valkey) server v=((\d+)\.(\d+)\S*)/i.exec(t);if(!e)return;let n=/^valkey/i.test(
-    e[1])?"valkey":"redis",r=`${n==="redis"?"Redis":"Valkey"} ${e[2]}`;return{engine:n,major:Number(e[3]),minor:Number(e[4]),name:r}}var op=80;function ip({engine:t,
-    major:e,minor:n}){return t==="valkey"?11:e===8&&n===6?13:e>8||e===8&&n>0?Number.POSITIVE_INFINITY:e===8||n>=4?12:n>=2?11:10}function Wa(t,e,n){if(ap(e,n))return;
-    let r=e.writer??"another engine";return`${t} was written by ${r} (format ${e.version}), which ${n.name} cannot read: give this topology ${r} or newer again, or \
-    an empty volume to this pod, which then copies from the master`}function ap({magic:t,version:e},n){return t==="REDIS"?e<=ip(n):n.engine==="redis"||n.major<9?!1:
-    n.major>9||e<=op}var dp=65536,rt="dump.rdb",lp=/^temp-.*\.(rdb|aof|manifest)$/,cp=255,up=9,Dn=class{constructor(e,n,r=!1){this.dataDir=e;this.persistent=n;this.snapshots=r;this.
-    dir=(0,F.join)(e,"redis")}dataDir;persistent;snapshots;dir;async makeRoom(){await ds(this.dir)}async look(e,n){let r=await this.removeLeftovers();if(this.snapshots)
-    return{...await this.lookAtSnapshot(e,n),removed:r};let s=(0,F.join)(this.dir,je),o=(await(0,I.readdir)(s).catch(()=>[])).sort(),i=await Qa(s,o),a=await Se(te(this.
-    dataDir,"first-start"));if(!(this.persistent&&await qa(s,o)))return{data:{there:!1,firstStart:a,position:ae},fingerprint:i,removed:r};let l=await ar(s,o).catch(
-    ()=>{}),c=await(0,I.readFile)(te(this.dataDir,"outdated"),"utf8").catch(()=>{}),u=c!==void 0&&c===(l?.base??""),p=c!==void 0&&!u||!await Se(te(this.dataDir,"inc\
-    omplete")),m=l?await Ya(s,l,e,Ga(n,i)?n:void 0):{fault:"its append-only files have no manifest that can be read"},y=p&&l&&!m?await ks(s,l):ae;return{data:{there:p,
-    firstStart:a,position:y,...u&&{outdated:u},...m},fingerprint:i,removed:r}}async lookAtSnapshot(e,n){let r=[rt],s=await Qa(this.dir,r),o=await Se((0,F.join)(this.
-    dataDir,"redis.first-start")),i=!await Se((0,F.join)(this.dataDir,"redis.incomplete"))&&await qa(this.dir,r);if(!i)return{data:{there:i,firstStart:o,position:ae},
-    fingerprint:s};let a={manifest:rt,base:rt,increments:[]},d=await Ya(this.dir,a,e,Ga(n,s)?n:void 0);return{data:{there:i,firstStart:o,position:d?ae:ut,...d},fingerprint:s}}async setAside(){
-    let e=this.snapshots?rt:je,n=(0,F.join)(this.dir,`${e}.damaged`);return await(0,I.rm)(n,{recursive:!0,force:!0}),await(0,I.rename)((0,F.join)(this.dir,e),n),await(0,I.rm)(
-    te(this.dataDir,"outdated"),{force:!0}),n}async putBack(){let e=(0,F.join)(this.dir,this.snapshots?rt:je),n=`${e}.damaged`;if(!await Se(n))return;let r=await Se(
-    te(this.dataDir,"incomplete"));if(!(await Se(e)&&!r))return await(0,I.rm)(e,{recursive:!0,force:!0}),await(0,I.rename)(n,e),e}async removeLeftovers(){let e=[];for(let n of[
-    this.dir,(0,F.join)(this.dir,je)])for(let r of await(0,I.readdir)(n).catch(()=>[])){let s=!this.persistent&&n===this.dir&&r===rt;if(!lp.test(r)&&!s)continue;let o=(0,F.join)(
-    n,r),{size:i}=await(0,I.stat)(o);await(0,I.rm)(o,{force:!0}),e.push(`${r}(${i})`)}return e}};async function ds(t){let e=(0,F.join)(t,".room");try{await(0,I.mkdir)(
-    t,{recursive:!0,mode:448}),await(0,I.writeFile)(e,Buffer.alloc(dp))}catch(n){let{code:r}=n;throw new Error(`volume: ${t} cannot be written by uid ${process.getuid?.()}\
-    : it is read-only, full, or lacks fsGroup (${r}); nothing was started`)}finally{await(0,I.rm)(e,{force:!0}).catch(()=>{})}}function Ga(t,e){return t!==void 0&&(t.
-    fingerprint??e)===e}async function Ya(t,e,n,r){let{base:s,increments:o,manifest:i}=e;for(let l of s===void 0?o:[s,...o])if(!await Se((0,F.join)(t,l)))return{fault:`${l}\
-     is missing, which ${i} names`};let a=s&&await fp(t,s,n);if(a)return{fault:a,foreign:!0};let d=s&&await pp(t,s);if(d)return{fault:d};if(r)return{fault:`its file\
-    s could not be loaded (status ${r.status}; the log of the redis container says why)`}}async function fp(t,e,n){let r=as(await mt((0,F.join)(t,e),0,512)),s=Va(n);
-    return r&&s?Wa(e,r,s):void 0}async function pp(t,e){let n=(0,F.join)(t,e),{size:r}=await(0,I.stat)(n);if(r===0)return`${e} is empty`;if(!(as(await mt(n,0,512))!==
-    void 0))return;let[o]=await mt(n,Math.max(0,r-up),1);return o===cp?void 0:`${e} is cut short`}async function Qa(t,e){let n=[];for(let r of e){let s=await(0,I.stat)(
-    (0,F.join)(t,r)).catch(()=>{});s&&n.push(`${r}:${s.size}:${Math.floor(s.mtimeMs)}`)}return n.join(" ")}async function qa(t,e){for(let n of e){let r=await(0,I.stat)(
-    (0,F.join)(t,n)).catch(()=>{});if(r&&r.size>0)return!0}return!1}async function Se(t){return(0,I.access)(t).then(()=>!0,()=>!1)}var Xa=require("node:path");var st=class{path;text;constructor(e){this.path=(0,Xa.join)(e,"agent.json"),this.text=C(this.path)??"{}"}read(){try{return JSON.parse(this.text)}catch{return{}}}write(e){
-    let n=JSON.stringify(e);n!==this.text&&(Y(this.path,n),this.text=n)}};var mp=5e3,Ja="start",ed=128,hp=[4,6,7,8,11].map(t=>ed+t),$n=class{constructor(e,n,r,s){this.context=e;this.facts=n;this.waiting=r;this.somebodyAnswers=s;let{settings:o,
-    clock:i}=e,{runDir:a}=o,d=()=>e.changed();this.volume=new Dn(o.dataDir,o.persistent,o.snapshots),this.redis=new Pt(a,"redis",i.now(),l=>this.prepareServer(l),d),
-    this.sentinel=new Pt(a,"sentinel",i.now(),()=>this.prepareSentinel(),d),this.sentinelState=this.readSentinelState(),this.stateFile=new st(a),this.remembered=this.
-    stateFile.read()}context;facts;waiting;somebodyAnswers;redis;sentinel;volume;data={there:!1,firstStart:!1,position:ae};sentinelState;stateFile;remembered;startedHere;look(e){
-    this.redis.look(e),this.sentinel.look(e)}started({token:e,aside:n}){this.startedHere=e,this.write({...this.remembered,server:{token:e,data:this.data,loaded:!1,aside:n}})}get hasStarted(){
-    return this.startedHere!==void 0&&this.startedHere===this.redis.runs}recall(){let{durable:e={},server:n,sentinelToken:r}=this.remembered,s=n!==void 0&&n.token===
-    this.redis.runs,o=r!==void 0&&r===this.sentinel.runs;s&&(this.data=n.data);let{patient:i,...a}=e,d=o?i:!0,l=this.sentinel.runs!==void 0&&d!==void 0;return{...s&&
-    a,...l&&{patient:d}}}remember(e,n){let{remembered:r}=this,{server:s}=r,o=this.redis.runs,i=this.sentinel.runs??r.sentinelToken;if(s&&s.token===o&&!s.loaded){let c=n.
-    servers.get(n.plan.me);c?.info?.loading===!1&&c.infoAt>=n.server.since&&(s={...s,loaded:!0})}else o!==void 0&&s?.token!==o&&(s={token:o,data:this.data,loaded:!0});
-    let a=s?.loaded===!0&&s.token===o;a&&this.waiting.over(Ja);let d=a?void 0:r.blameless;(!(s===r.server&&i===r.sentinelToken)||e!==r.durable||d!==r.blameless)&&this.
-    write({...r,durable:e,server:s,sentinelToken:i,blameless:d})}write(e){this.remembered=e;try{this.stateFile.write(e),this.waiting.over("notes")}catch(n){this.waiting.
-    because("notes",`volume: ${n.message}`,"error")}}async prepareServer(e){let{settings:n,say:r}=this.context;ie((0,ls.join)(n.runDir,"hand-over.asked"));let s=this.
-    endedEarly();if(s!==void 0){let o=`the server ended with status ${s} before it was ready; the log of the redis container says why`;this.waiting.because(Ja,o,"er\
-    ror")}await this.untilItWorks("server",async()=>{await this.volume.makeRoom();let o=this.failedToLoad(s);o!==void 0&&this.remembered.server?.aside&&await this.putBack();
-    let i=this.remembered.blameless?void 0:o,a=i===void 0?this.remembered.failure:{status:i},{data:d,fingerprint:l,removed:c}=await this.volume.look(e.version,a);i!==
-    void 0&&this.write({...this.remembered,failure:{status:i,fingerprint:l}}),c.length>0&&r(h("leftovers-removed",{files:c.join(",")})),d.fault!==void 0&&r(h("data-\
-    unreadable",{},d.fault)),this.data=d})}endedEarly(){let e=this.redis.ended(),{server:n}=this.remembered;return!n||e?.token!==n.token||n.loaded?void 0:e.status>0&&
-    e.status<ed||hp.includes(e.status)?e.status:void 0}failedToLoad(e){if((0,Za.existsSync)(Qt(this.context.settings.runDir)))return this.somebodyAnswers()?void 0:e}async putBack(){
-    let{server:e}=this.remembered,n=await this.volume.putBack();e&&n!==void 0&&(e.data.there&&await this.facts.write("incomplete",!1),this.context.say(h("put-back",
-    {files:n,reason:"ends-without-them-too"})));let r={blameless:!0,failure:void 0};this.write({...this.remembered,...r,server:e&&{...e,aside:!1}})}async prepareSentinel(){
-    let{dataDir:e}=this.context.settings;await this.untilItWorks("sentinel",async()=>{await ds((0,ls.join)(e,"sentinel")),await Ba(e),this.sentinelState=this.readSentinelState()})}async untilItWorks(e,n){
-    for(;;)try{await n(),this.waiting.over(e);return}catch(r){this.waiting.because(e,r.message,"error"),await new Promise(s=>setTimeout(s,mp))}}readSentinelState(){
-    let{settings:e,plan:n,memberNames:r}=this.context;return Ha(e.dataDir,e.masterName,n.servers,r)}};var yp=["switched","proclaimed"],jn=class{decisions=new Map;silences=0;longestSilenceMs=0;failovers=0;lastFailover;masterSince;counted=!1;count({name:e,fields:n}){
+    {clients:this.servers.clientsQuestion()}}}confirmQuestion(e){return fo(this.context.plan,e)}sentinelQuestions(e,n){return this.sentinels.questions(e,n)}};var yp=["switched","proclaimed"],jn=class{decisions=new Map;silences=0;longestSilenceMs=0;failovers=0;lastFailover;masterSince;counted=!1;count({name:e,fields:n}){
     yp.includes(e)&&(this.failovers++,this.lastFailover={at:Date.now(),reason:`${n.reason??e}`}),this.decisions.set(e,(this.decisions.get(e)??0)+1)}silence(e,n){let r=e===
     void 0?0:n-e;if(r<500){this.counted=!1;return}this.counted||this.silences++,this.counted=!0,this.longestSilenceMs=Math.max(this.longestSilenceMs,r)}role(e){e!==
     "master"?this.masterSince=void 0:this.masterSince??=Date.now()}};var ad=require("node:fs"),cs=require("node:net"),dd=require("node:path");var nd=5e3,td=1e4,gp=3e4,wp=6e4;function rd(){return{lookedAt:Number.NEGATIVE_INFINITY}}function sd(t,e){let{current:n,lookedAt:r,now:s}=t;if(e.settled===n&&!t.
@@ -925,7 +925,7 @@ data:
     let{plan:e,say:n}=this.context,r=Object.entries(yr(this.trust.config.dir)).flat();this.wire.servers.link(e.me)?.ask(["CONFIG","SET",...r],({kind:s,...o})=>{s===
     "error"&&n(h("error",{},`the server does not take the new certificate: ${"message"in o?o.message:""}`))},us)}askCertificates(e){let{plan:n,settings:r}=this.context,
     s=n.hasSentinel?n.sentinels.indexOf(n.nearest):-1,o=Promise.all(n.sentinels.map(i=>this.askSentinel(i)));Promise.all([this.askServer(),o,this.isOwnAccepted()]).
-    then(([i,a,d])=>{let l=s<0?void 0:is(r.dataDir);e(i,a.map((c,u)=>u===s?{...c,id:l,untrusted:!d}:c))})}async askServer(){let{plan:e}=this.context,n=e.hasServer?this.
+    then(([i,a,d])=>{let l=s<0?void 0:ls(r.dataDir);e(i,a.map((c,u)=>u===s?{...c,id:l,untrusted:!d}:c))})}async askServer(){let{plan:e}=this.context,n=e.hasServer?this.
     wire.servers.link(e.me):void 0,r=n&&await id(n,["CONFIG","GET","tls-cert-file"]);return D(r??null)?zt(String(r[1])):void 0}async isOwnAccepted(){let{plan:e,settings:n,
     reach:r}=this.context;if(!e.hasSentinel||!r)return!0;let s=r(e.nearest,n.sentinelPort);return(await Fe(s,["PING"],us,be)).kind!=="untrusted"}async askSentinel(e){
     let n=this.wire.sentinels.link(e);if(!n)return{address:e,healthy:!1,away:!0};let[r,s]=await Promise.all([ld(n,["SENTINEL","MASTER",this.context.settings.masterName]),
@@ -933,13 +933,13 @@ data:
     r.reply).master,a=/\bname=agent-tls\.([0-9a-f]{16})\b/.exec(String(s));return{address:e,id:a?.[1],healthy:o!==""&&i.join(",")==="master"}}stampNow(){let e=this.
     context.settings.tls?.dir??"";return Object.values(T).map(n=>{let r=(0,ad.statSync)((0,dd.join)(e,n),{throwIfNoEntry:!1});return r?`${r.ino}:${r.mtimeMs}`:"-"}).
     join(" ")}};async function id(t,e){let n=await ld(t,e);return n.kind==="reply"?n.reply:void 0}function ld(t,e){return new Promise(n=>t.ask(e,n,us))}var bp=2e3,Ap=5e3,Bn=class{constructor(e,n,r){this.context=e;this.whenDecided=r;let{settings:s,plan:o,clock:i,trust:a,listed:d,accounts:l,passwords:c,sentinelPasswords:u,
-    say:f}=e;this.clock=i,this.wire=new Ln(e);let{servers:p,sentinels:m}=this.wire,y=new on(s.dataDir);this.lifecycle=new $n(e,y,n,()=>this.driver.peers.ownIsStanding);
+    say:f}=e;this.clock=i,this.wire=new $n(e);let{servers:p,sentinels:m}=this.wire,y=new on(s.dataDir);this.lifecycle=new Rn(e,y,n,()=>this.driver.peers.ownIsStanding);
     let{redis:g,sentinel:w,volume:A}=this.lifecycle,k=i.now();this.files.isUp(k)&&this.lifecycle.look(k);let b=this.lifecycle.recall(),{data:E,sentinelState:K}=this.
     lifecycle,z={server:g.process,sentinel:w.process,data:E,sentinelState:K,promoteOrdered:!1};this.driver=new Nn({host:this,plan:o,wire:this.wire,known:z,recalled:b});
     let{peers:L,results:Te}=this.driver,X=new en(e,m,L.sentinels,Te),Le=new Zt(e,g,w,A,ne=>this.lifecycle.started(ne));this.actor=new Wt(e,p,X,Le,y,Te,ne=>L.expireServer(
     ne)),this.passwordChanges=ui(e).map(ne=>new fn(e,ne,this.wire,L.sentinels,X));let Ce=()=>w.process.state==="running",Rt=()=>this.actor.carryOut({do:"end-sentine\
     l"});this.renewal=a&&new Hn(e,a,this.wire,Ce,Rt),this.listedChange=d&&new ln(e,d,l,this.wire),o.hasSentinel&&s.engine==="valkey"&&(this.staleVotes=new sn(e,m,Ce,
-    Rt)),o.hasServer&&(this.clocks=new In(e,p),this.memoryLimit=new _n(e,s.memory,g));let dt=[_a(e,()=>L.expireNearest()),o.detectNodeLoss&&o.hasServer&&Ra(e,()=>this.
+    Rt)),o.hasServer&&(this.clocks=new Tn(e,p),this.memoryLimit=new Ln(e,s.memory,g));let dt=[Ja(e,()=>L.expireNearest()),o.detectNodeLoss&&o.hasServer&&Za(e,()=>this.
     driver.leaseRenewed()),...this.passwordChanges,this.listedChange,new dn(s,c,u,f),this.renewal,this.staleVotes,this.clocks,this.memoryLimit];this.chores=dt.filter(
     ne=>!!ne)}context;whenDecided;clock;counters=new jn;passwordChanges;renewal;staleVotes;clocks;memoryLimit;listedChange;decidedAt=-1/0;driver;wire;lifecycle;actor;chores;files=new U(
     1e3);proxyAskedAt=-1/0;stalledAt;timer;watcher;get known(){return this.driver.known}get memory(){return this.driver.memory}get decision(){return this.driver.decision}get passwordStates(){
@@ -957,11 +957,11 @@ data:
     "its key is not in the Secret":i};let[a]=this.hashesOf(r),d=hr(s);return d===a?{user:r,changed:!1}:(e[r]=a===void 0?[d]:[d,a],{user:r,changed:!0})});return n.some(
     ({changed:r})=>r)&&(Y(this.path,JSON.stringify(e)),this.kept=e),n}};function Ep(t){try{return JSON.parse(t??"{}")}catch{return{}}}var Vn=class{constructor(e=()=>performance.now()){this.real=e}real;stalls=0;stalledMs=0;longestStallMs=0;due=Number.POSITIVE_INFINITY;now(){return this.notice(this.
     real())-this.stalledMs}realNow(){return this.real()}expect(e){this.due=e+this.stalledMs}notice(e){let n=e-this.due-50;return n>0&&(this.stalls++,this.stalledMs+=
-    n,this.longestStallMs=Math.max(this.longestStallMs,n),this.due=e),e}};var yd=require("node:net");var fd={downAfter:ot("DOWN_AFTER_MS",1,100),failoverTimeout:ot("FAILOVER_TIMEOUT_MS",1,1e3),whenEmpty:ud("WHEN_EMPTY",["stay-down","start"]),whenEmptyAfter:ot("\
+    n,this.longestStallMs=Math.max(this.longestStallMs,n),this.due=e),e}};var fd={downAfter:ot("DOWN_AFTER_MS",1,100),failoverTimeout:ot("FAILOVER_TIMEOUT_MS",1,1e3),whenEmpty:ud("WHEN_EMPTY",["stay-down","start"]),whenEmptyAfter:ot("\
     WHEN_EMPTY_AFTER",1e3),whenAbandoned:ud("WHEN_ABANDONED",["promote","promote-if-certain"]),whenAbandonedAfter:ot("WHEN_ABANDONED_AFTER",1e3),minReplicas:{variable:"\
     MIN_REPLICAS",write:t=>t,read:t=>t.number("MIN_REPLICAS",0,99)},maxLag:ot("MAX_LAG",1e3),strict:cd("FENCE"),detectNodeLoss:cd("DETECT_NODE_LOSS"),grace:ot("GRAC\
     E",1e3,1)};function ot(t,e,n=0){return{variable:t,write:r=>r/e,read:r=>r.number(t,n,864e5/e)*e}}function cd(t){return{variable:t,write:e=>e?"yes":"no",read:e=>e.
-    oneOf(t,["yes","no"])==="yes"}}function ud(t,e){return{variable:t,write:n=>n,read:n=>n.oneOf(t,e)}}var pd=Object.keys(fd);function md(t){return Object.fromEntries(pd.map(e=>[e,fd[e].read(t)]))}function hd(t){return Object.fromEntries(pd.map(e=>[e,t[e]]))}var Yn=class{constructor(e){this.environment=e}environment;faults=[];text(e,n=/^[^\r\n]+$/,r="not empty, and of one line"){return this.checked(e,s=>n.test(s),r)}oneOf(e,n){
+    oneOf(t,["yes","no"])==="yes"}}function ud(t,e){return{variable:t,write:n=>n,read:n=>n.oneOf(t,e)}}var pd=Object.keys(fd);function md(t){return Object.fromEntries(pd.map(e=>[e,fd[e].read(t)]))}function hd(t){return Object.fromEntries(pd.map(e=>[e,t[e]]))}var yd=require("node:net");var Yn=class{constructor(e){this.environment=e}environment;faults=[];text(e,n=/^[^\r\n]+$/,r="not empty, and of one line"){return this.checked(e,s=>n.test(s),r)}oneOf(e,n){
     let r=s=>n.includes(s);return this.checked(e,r,n.map(s=>`'${s}'`).join(" or "))}number(e,n,r){let s=o=>/^\d{1,9}$/.test(o)&&Number(o)>=n&&Number(o)<=r;return Number(
     this.checked(e,s,`a whole number from ${n} to ${r}`))}path(e){return this.text(e,/^\/[^\r\n]*$/,"an absolute path")}passwordFile(e){let n=this.text(e,/^(none$|\/[^\r\n]*$)/,
     "an absolute path, or 'none'");return n==="none"?void 0:n}hosts(e){let n=s=>Wn(s).length>0&&Wn(s).every(Mp),r=Wn(this.checked(e,n,"host names or addresses with \
@@ -1095,7 +1095,7 @@ data:
     write(await jd(e))}async function pm(t){ei(t,Z);let e=new Vn,n=new tr(()=>e.realNow()),r=new Qn,s,o={hasNames:!1},i=[],a=t.hasServer&&t.persistent?new er(t.dataDir):
     void 0,d=gm(e,n,{start:o,volume:a,doors:i,transition:t.tls?.transition?.stage},()=>s);await kd({port:t.agentPort,bind:t.bind,pages:d,held:r});let l=new nr(()=>Cd(
     d.readyz));t.hasServer&&await l.serve(t.rolePort,t.bind);let c=()=>To({settings:t,say:Z,waiting:L=>n.because("agent",L)}),u=t.tls&&await c();u&&Lo(t,u),o.hasNames=
-    !0;let f=await Kd(t,t.passwordFile,"passwords",n),p=await hm(t,f,n),m=await ym(t,n),y=u??await c();n.over("agent");let g=Xt(t,y),w=Id(t,g),A=Fa(t,y,g),k=Jt(t,m,
+    !0;let f=await Kd(t,t.passwordFile,"passwords",n),p=await hm(t,f,n),m=await ym(t,n),y=u??await c();n.over("agent");let g=Xt(t,y),w=Id(t,g),A=La(t,y,g),k=Jt(t,m,
     y),{users:b,keptDir:E}=t,K=b&&new Un(E,b.dir,Vs(t)),z=new $t(t,f,K);s=new Bn({settings:t,plan:w,passwords:f,sentinelPasswords:p,trust:m,reach:k,memberNames:A,accounts:z,
     listed:K,clock:e,say:Z,changed:()=>s?.changed()},n,()=>{r.look(),l.look()}),Z(h("watching-over",{me:w.me,ordinal:w.ordinal,parts:`${t.hasServer?"server":""}${t.
     hasSentinel?" sentinel":""}`})),s.start(),i.push(...mm(t,s));for(let L of i)L.start()}function mm(t,e){let{bind:n,redisPort:r,sentinelPort:s,hasServer:o,hasSentinel:i,

@@ -737,7 +737,7 @@ spec:
               - configMap:
                   name: production-config-b38ba823
               - configMap:
-                  name: production-agent-5bf24b3a
+                  name: production-agent-35b9f4f4
         - name: auth
           secret:
             defaultMode: 288

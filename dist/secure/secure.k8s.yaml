@@ -832,7 +832,7 @@ spec:
               - configMap:
                   name: secure-config-dc7589fe
               - configMap:
-                  name: secure-agent-5bf24b3a
+                  name: secure-agent-35b9f4f4
         - name: auth
           secret:
             defaultMode: 288

@@ -14,9 +14,9 @@ const CATCHING_UP_LOOK_MS = 200;
 const SPREADING_LOOK_MS = 50;
 /** Without any write a mark is written all the same after that, ms. */
 const IDLE_MARK_MS = 10_000;
-/** A mark sets a key and deletes it (know/append-only.ts): two changes. */
+/** A mark sets a key and deletes it (observe/append-only.ts): two changes. */
 export const MARK_CHANGES = 2;
-/** A look comes before its time where it can be done with something else (know/rhythm.ts); less than that is another's look. */
+/** A look comes before its time where it can be done with something else (observe/rhythm.ts); less than that is another's look. */
 const LOOKED_EARLY = 0.7;
 /** A view as old as that still says who is master, for the mark. */
 const VIEW_MS = 2500;

@@ -190,7 +190,7 @@ export class Renewal implements RenewalHost {
     if (master.kind === 'untrusted') return { address, healthy: false, untrusted: true };
     if (master.kind !== 'reply') return { address, healthy: false, away: true };
     const { id, flags } = viewOf(master.reply).master;
-    // The name that the agent of that pod gives its connection (know/sentinels.ts).
+    // The name that the agent of that pod gives its connection (observe/sentinels.ts).
     const told = /\bname=agent-tls\.([0-9a-f]{16})\b/.exec(String(clients));
     return { address, id: told?.[1], healthy: id !== '' && flags.join(',') === 'master' };
   }

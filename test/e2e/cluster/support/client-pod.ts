@@ -1,4 +1,3 @@
-import { join } from 'node:path';
 import { build } from 'esbuild';
 import { NODE_IMAGE } from '../../../../src/constructs/kube/images.js';
 import { clientLabels } from '../../../../src/contract/labels.js';
@@ -125,7 +124,7 @@ export class ClientPod {
 async function bundle(): Promise<string> {
   const { outputFiles } = await build({
     absWorkingDir: root,
-    entryPoints: [join('test', 'cluster', 'load', 'main.ts')],
+    entryPoints: ['test/support/load/main.ts'],
     bundle: true,
     minify: true,
     write: false,

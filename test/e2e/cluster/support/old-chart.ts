@@ -12,7 +12,7 @@ import type { KubeObject, StatefulSet } from './objects.js';
 import { RenderedTopology } from './rendered-topology.js';
 import { Pending, until } from './wait.js';
 
-const FIXTURES = join('test', 'cluster', 'fixtures', 'charts');
+const FIXTURES = 'test/e2e/cluster/fixtures/charts';
 
 export interface ChartProps {
   /** Of its values and objects in fixtures/charts. */
