@@ -157,7 +157,7 @@ function pageOf(profile: string, outcomes: readonly Outcome[]): string {
   return [
     `# Measurements: ${profile}`,
     '',
-    '`npm run docs` writes this page from the [record](../../test/faults/measured/report.json).',
+    '`npm run docs` writes this page from the [record](../../bench/records/report.json).',
     '[Measurements](../measurements.md) says how it was measured, what the columns mean, and what was missed.',
     '',
     `**Contents**: ${series.map(([title]) => `[${title}](#${anchorOf(title)})`).join(' · ')}`,
