@@ -16,6 +16,8 @@ const notOffered = (way: string) => `it is not offered; ${way}`;
  * docker-compose files, with ours; or with what to do where there is none.
  */
 const ANSWERS: readonly Answer[] = [
+  { key: 'origin', answer: say("'migrateFrom'") },
+  { key: 'successor', answer: say("'migrateTo'") },
   // How many, and what they are called.
   ...same(
     ['replicaCount', 'replicas', 'clusterSize', 'size', 'replica.replicaCount', 'nodes'],

@@ -6,7 +6,7 @@ import { ORIGIN_IDS } from './ids.js';
 export const convert: Command = {
   name: 'convert',
   summary: "Makes a topology file from another chart's values, or an operator's objects",
-  usage: 'FILE|- [-o FILE] [--from ORIGIN]',
+  usage: 'FILE|- [-o FILE] [--from CHART]',
   notes: [
     "Reads the values of Bitnami's charts of Redis and Valkey, and of redis-ha, also below another chart's key and in a HelmRelease or Application; and the objects of the operators of Spotahome and Opstree.",
     'Tells on standard error which keys were not taken, why, and what to do; and what applications must change. A password in plain text is never taken.',
@@ -22,7 +22,7 @@ export const convert: Command = {
     },
     {
       name: '--from',
-      value: 'ORIGIN',
+      value: 'CHART',
       choices: ORIGIN_IDS,
       meaning: 'what the file is for, where that cannot be told',
     },

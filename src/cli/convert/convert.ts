@@ -40,8 +40,8 @@ export interface Conversion {
   /** Commands that make the Secret. */
   readonly secret: readonly string[];
   readonly addresses: readonly Address[];
-  /** What takes the data along, as a line of the topology's file. */
-  readonly origin: string;
+  /** The line of the topology file that migrates the data. */
+  readonly migrateFrom: string;
   /** Of the pods of applications. */
   readonly clientLabel: string;
   /** Of the topology's file. */
@@ -80,7 +80,7 @@ export function convert(text: string, name: string, from?: string): Conversion {
     notTaken: grouped(draft.notTaken, leaves, source),
     secret: hasPassword && !isNamed ? secretCommands(source, name, settings) : [],
     addresses: addresses(source, name, settings),
-    origin: originLine(source, settings, hasPassword, draft.get('$sentinel') === true),
+    migrateFrom: migrateFromLine(source, settings, hasPassword, draft.get('$sentinel') === true),
     clientLabel: clientLabel(name),
   };
   return { ...conversion, text: fileText(conversion, draft.comments) };
@@ -165,7 +165,7 @@ function addresses({ origin, release, sentinels }: Source, name: string, { acces
 }
 
 /** Where the old side is found, and its password. */
-function originLine(
+function migrateFromLine(
   { origin, release, sentinels }: Source,
   { masterName, auth }: TopologySettings,
   hasPassword: boolean,
@@ -185,7 +185,7 @@ function originLine(
   const { source } = auth;
   const isNamed = source.kind === 'secret' && source.name !== undefined;
   const [secret, key] = isNamed ? [source.name, source.key] : [old, origin.secretKey];
-  return `origin: { ${place}${hasPassword ? `, password: { name: ${secret}, key: ${key} }` : ''} }`;
+  return `migrateFrom: { ${place}${hasPassword ? `, password: { name: ${secret}, key: ${key} }` : ''} }`;
 }
 
 const ORDER = GROUPS.flatMap(({ keys }) => Object.keys(keys));

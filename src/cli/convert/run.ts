@@ -57,7 +57,7 @@ function converted(file: string, name: string, from?: string): Conversion {
 const WIDTH = 110;
 
 /** For whoever reads it on a terminal. */
-export function report({ from, notTaken, secret, addresses, clientLabel, origin, file: output }: Written): string {
+export function report({ from, notTaken, secret, addresses, clientLabel, migrateFrom, file: output }: Written): string {
   const width = Math.max(...addresses.map(({ old }) => old.length));
   return [
     `${output ?? 'The topology above'} is made from ${from}.`,
@@ -73,8 +73,8 @@ export function report({ from, notTaken, secret, addresses, clientLabel, origin,
     ...addresses.map(({ old, now, hint }) => `  ${old.padEnd(width)}  ${now ?? hint}`),
     `  their pods need the label ${clientLabel}`,
     '',
-    'To take the data along while applications go on (docs/migration.md), add:',
-    `  ${origin}`,
+    'To migrate the data without downtime (docs/migration.md), add:',
+    `  ${migrateFrom}`,
     ...(output === undefined ? [] : ['', `Next: ${asInvoked(`cdk8s-redis-sentinel synth ${output}`)}`]),
   ].join('\n');
 }

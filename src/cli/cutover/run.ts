@@ -144,7 +144,7 @@ class MoverPod {
     const why = stderr.split('\n').filter((line) => line !== '' && !line.startsWith('command terminated'));
     if (/deployments.* not found/.test(stderr)) {
       throw new Error(
-        `${why.join('\n')}: nothing is moved for '${topology}'; give it 'origin' or 'successor', and apply it`,
+        `${why.join('\n')}: nothing is moved for '${topology}'; give it 'migrateFrom' or 'migrateTo', and apply it`,
       );
     }
     if (why.length > 0) throw new Error(why.join('\n'));

@@ -69,7 +69,8 @@ export async function patchOf(kubectl: Kubectl, topology: string, name: string, 
   const note = `/metadata/annotations/${BEFORE.replace('/', '~1')}`;
   if (isBack) {
     const before = metadata.annotations?.[BEFORE];
-    if (before === undefined) throw new Error(`the service '${name}' has led nowhere else: leave out --lead ${name}`);
+    if (before === undefined)
+      throw new Error(`the service '${name}' has led nowhere else: leave out --switch-service ${name}`);
     const { selector, ports } = JSON.parse(before) as Service['spec'];
     return {
       name,
@@ -86,12 +87,12 @@ export async function patchOf(kubectl: Kubectl, topology: string, name: string, 
   const settings = await settingsOfMover(kubectl, names);
   if (settings.get('DIRECTION') === 'out') {
     throw new Error(
-      `'${topology}' has a successor, and --lead leads to the topology: lead the service '${name}' to the successor yourself`,
+      `'${topology}' has a successor, and --switch-service leads to the topology: lead the service '${name}' to the successor yourself`,
     );
   }
   if (hostsOfOrigin(settings).some((host) => isServedBy(host, metadata))) {
     throw new Error(
-      `the topology finds its origin by the service '${name}', and would find itself afterwards: give 'origin' another address, such as the headless service of the same servers, and apply it`,
+      `the topology finds its origin by the service '${name}', and would find itself afterwards: give 'migrateFrom' another address, such as the headless service of the same servers, and apply it`,
     );
   }
   // A Service that leads to Sentinels has to lead to ours; one that does not, to the master.

@@ -41,7 +41,7 @@ export function writeRestoring(options: RestoreOptions): Restoring {
     options.output === undefined ? source.replace(/[^/\\]*$/, `${oldName}-restored.yaml`) : fileOf(options.output);
   const name = resolve(file) === resolve(source) ? oldName : basename(file, extname(file));
   const document = parseDocument(original);
-  for (const key of ['origin', 'successor']) document.delete(key);
+  for (const key of ['migrateFrom', 'migrateTo']) document.delete(key);
   const to = backup.to.replace(/\/+$/, '');
   // Its first backups, of next to nothing, must not be taken for the newest ones.
   if (name === oldName) document.setIn(['backup', 'to'], `${to}/restored`);

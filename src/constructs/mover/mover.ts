@@ -104,7 +104,7 @@ function containerOf(props: MoverProps): ContainerSpec {
       { name: 'NAMESPACE', valueFrom: { fieldRef: { fieldPath: 'metadata.namespace' } } },
       ...variables({
         PORT: MOVER_PORT,
-        // For `cutover --lead`; to the program both sides are alike.
+        // For `cutover --switch-service`; to the program both sides are alike.
         DIRECTION: direction,
         ...prefixed(`${ours}_`, topologyVariables(props)),
         ...prefixed(`${theirs}_`, of(external)),

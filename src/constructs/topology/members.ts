@@ -58,8 +58,8 @@ export function agentFacts(settings: TopologySettings): AgentFacts {
 
 /** Undefined: there are no users. */
 export function rightsOf(settings: TopologySettings): RightsProps | undefined {
-  const { auth, engine, verification, origin, successor, backup, restore } = settings;
+  const { auth, engine, verification, migrateFrom, migrateTo, backup, restore } = settings;
   const { users, defaultUser = 'closed' } = auth;
-  const isMoved = (origin ?? successor ?? restore) !== undefined;
+  const isMoved = (migrateFrom ?? migrateTo ?? restore) !== undefined;
   return users && { users, defaultUser, engine: engine.kind, verification, isMoved, isBackedUp: backup !== undefined };
 }

@@ -288,14 +288,14 @@ export class RedisSentinel extends Construct {
   }
 
   private addMover(): Mover | undefined {
-    const { origin, successor, masterName, images, pod } = this.settings;
-    const external = origin ?? successor;
+    const { migrateFrom, migrateTo, masterName, images, pod } = this.settings;
+    const external = migrateFrom ?? migrateTo;
     if (!external) return undefined;
     this.addPolicy('MoverPolicy', this.names.mover, ['mover'], ['anything']);
     return new Mover(this, 'Mover', {
       ...this.part,
       external,
-      direction: origin ? 'in' : 'out',
+      direction: migrateFrom ? 'in' : 'out',
       masterName,
       sentinelAddresses: this.verifiedAddresses,
       secrets: this.secrets,
@@ -416,8 +416,12 @@ export class RedisSentinel extends Construct {
   private get scraped(): readonly Scraped[] {
     const { hasSeparateSentinels, metrics, tls } = this.settings;
     const members = scrapedMembers({ hasSeparateSentinels, exporter: metrics.exporter, tls: tls?.isSpoken === true });
-    const { origin, successor } = this.settings;
-    return [...members, ...(this.roles.length > 0 ? [OF_PROXIES] : []), ...(origin || successor ? [OF_MOVER] : [])];
+    const { migrateFrom, migrateTo } = this.settings;
+    return [
+      ...members,
+      ...(this.roles.length > 0 ? [OF_PROXIES] : []),
+      ...(migrateFrom || migrateTo ? [OF_MOVER] : []),
+    ];
   }
 
   private addMonitors(): Monitors | undefined {

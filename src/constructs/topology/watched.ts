@@ -28,7 +28,7 @@ export function watchedBy(settings: TopologySettings): Watched {
     exporter: metrics.exporter !== undefined,
     tls: settings.tls !== undefined,
     masterProxies: access.master !== undefined,
-    hasMover: (settings.origin ?? settings.successor) !== undefined,
+    hasMover: (settings.migrateFrom ?? settings.migrateTo) !== undefined,
     backup: settings.backup && {
       lateAfter: lateAfter(settings.backup.schedule),
       testLateAfter: settings.backup.restoreTest === undefined ? undefined : lateAfter(settings.backup.restoreTest),

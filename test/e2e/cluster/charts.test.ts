@@ -62,7 +62,7 @@ it.each(CHARTS)(
         await cutover.inStep(60, ...direction);
         await sleep(WRITING_MS);
         const from = Date.now();
-        paused.push(await cutover.run(...direction, '--lead', service));
+        paused.push(await cutover.run(...direction, '--switch-service', service));
         await sleep(WRITING_MS);
         cuts.push(load.clock.there(direction[0] ?? 'there', from, Date.now()));
       }

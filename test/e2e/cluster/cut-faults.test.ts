@@ -88,7 +88,7 @@ describe.runIf(hasTime)('a fault in the midst of a cut, while applications write
       const load = await Load.start(client, fault.name.replaceAll(' ', '-'), { writers: 6, pause: 1 });
       const slowing = ['node', '-e', SLOW_CUT, old.master, heir.master, `${SLOWED_MS}`, client.passwordFile];
       await kubectl.dialogue(client.name, 'load', slowing).ask();
-      const cut = await cutover.begin(...direction, '--lead', SERVICE);
+      const cut = await cutover.begin(...direction, '--switch-service', SERVICE);
       const began = Date.now();
       try {
         await fault.inject(scene, cut);

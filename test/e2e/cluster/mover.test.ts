@@ -36,10 +36,10 @@ it('takes the place of another Redis, and gives it back, while an application wr
     await kubectl.apply([applicationOf(manifest.name, SECRET, SECONDS)]);
     await topology.ready(120);
     await cutover.inStep(60);
-    const there = await cutover.run('--lead', 'redis-master');
+    const there = await cutover.run('--switch-service', 'redis-master');
     expect(await ask(manifest.serverNames[0] as string, 'redis', 'GET', 'before')).toBe('here');
     await cutover.inStep(30, '--back');
-    const back = await cutover.run('--back', '--lead', 'redis-master');
+    const back = await cutover.run('--back', '--switch-service', 'redis-master');
     const clients = await endOf();
     const counted = Number(await ask('deployment/old-redis', 'redis', 'GET', 'patient'));
     const acknowledged = clients.reduce((sum, { writes }) => sum + writes, 0);

@@ -15,7 +15,7 @@ import { RenderedTopology } from './support/rendered-topology.js';
 const TOPOLOGY = `memory: 4Gi
 auth: { secret: { name: redis } }
 access: { master: true }
-origin: { server: redis-old, password: { name: redis } }
+migrateFrom: { server: redis-old, password: { name: redis } }
 `;
 const OLD = 'deployment/old-redis';
 

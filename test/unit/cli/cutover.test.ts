@@ -53,7 +53,7 @@ test.each([
   { address: 'redis-headless', lead: 'redis-headless', why: "the service 'redis-headless' is headless" },
 ])('changes nothing where the service $lead must stay, with the origin at $address', async ({ address, lead, why }) => {
   const standIn = new StandIn(cluster(address));
-  const { status, stderr } = await standIn.run('cutover', 'cache', '--lead', lead);
+  const { status, stderr } = await standIn.run('cutover', 'cache', '--switch-service', lead);
   expect(stderr).toContain(why);
   expect(status).not.toBe(0);
   expect(standIn.calls.every(({ words }) => words.includes('get'))).toBe(true);
@@ -63,7 +63,7 @@ test.each(['redis-headless:26379', 'redis.other:26379', 'redis.shop.example.com'
   'leads a service that is another one than %s',
   async (address) => {
     const standIn = new StandIn(cluster(address));
-    const { status, stdout } = await standIn.run('cutover', 'cache', '--lead', 'redis');
+    const { status, stdout } = await standIn.run('cutover', 'cache', '--switch-service', 'redis');
     expect(stdout).toContain('the service redis leads there now');
     expect(status).toBe(0);
     const patch = standIn.calls.find(({ words }) => words.includes('patch'));
@@ -73,7 +73,7 @@ test.each(['redis-headless:26379', 'redis.other:26379', 'redis.shop.example.com'
 
 test('leads nothing to a topology that is left for another Redis', async () => {
   const standIn = new StandIn(cluster('cache-sentinel-0:26379', 'out'));
-  const { status, stderr } = await standIn.run('cutover', 'cache', '--lead', 'redis');
+  const { status, stderr } = await standIn.run('cutover', 'cache', '--switch-service', 'redis');
   expect(stderr).toContain("'cache' has a successor");
   expect(status).not.toBe(0);
   expect(standIn.calls.every(({ words }) => words.includes('get'))).toBe(true);
@@ -85,7 +85,7 @@ test('leads nothing where the cut did not come about', async () => {
     [order('cutover')]: { out: 'failed: not all was there within 1500 ms\n', code: 1 },
     'patch -f -': { err: 'error: no objects passed to patch\n', code: 1 },
   });
-  const { status, stdout, stderr } = await standIn.run('cutover', 'cache', '--lead', 'redis');
+  const { status, stdout, stderr } = await standIn.run('cutover', 'cache', '--switch-service', 'redis');
   expect(stdout).toContain('not all was there');
   expect(stdout + stderr).not.toMatch(/leads there|no objects/);
   expect(status).not.toBe(0);
@@ -95,21 +95,21 @@ test('leads nothing where the cut did not come about', async () => {
 test.each([
   { when: 'the command is repeated', writers: ['successor'], more: [] },
   { when: 'the mover is lost late in the cut', writers: ['origin', 'undecided', 'successor'], more: [] },
-  { when: 'the origin is gone', writers: ['origin'], more: ['--without-origin'] },
+  { when: 'the origin is gone', writers: ['origin'], more: ['--without-source'] },
 ])('leads the service where $when', async ({ writers, more }) => {
   const standIn = new StandIn({
     ...cluster('other:26379'),
     [order('writer')]: writers.map(says),
     [order('cutover')]: { err: 'command terminated with exit code 137\n', code: 137 },
   });
-  const { status, stdout } = await standIn.run('cutover', 'cache', '--lead', 'redis', ...more);
+  const { status, stdout } = await standIn.run('cutover', 'cache', '--switch-service', 'redis', ...more);
   expect(stdout).toContain('the service redis leads there now');
   expect(status).toBe(0);
 });
 
 test('brings a cut to its end before Ctrl-C ends it', async () => {
   const standIn = new StandIn(cluster('other:26379'));
-  const { child, ended, printed } = standIn.start('cutover', 'cache', '--lead', 'redis');
+  const { child, ended, printed } = standIn.start('cutover', 'cache', '--switch-service', 'redis');
   child.stdout.on('data', () => !child.killed && printed().includes('nobody could write') && child.kill('SIGINT'));
   expect((await ended).stdout).toContain('the service redis leads there now');
   expect(standIn.calls.at(-1)?.words).toContain('send-away');

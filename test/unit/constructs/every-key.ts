@@ -36,8 +36,8 @@ export const CHANGES: Readonly<Record<string, string | readonly [without: string
   maxmemoryPolicy: 'maxmemoryPolicy: allkeys-lfu',
   redisConfig: 'redisConfig: { hz: 20 }',
   modules: 'modules: [redisbloom]',
-  ...ofAnotherRedis('origin'),
-  ...ofAnotherRedis('successor'),
+  ...ofAnotherRedis('migrateFrom'),
+  ...ofAnotherRedis('migrateTo'),
   'backup.schedule': [BACKUP(''), 'backup: { schedule: "0 4 * * *", to: s3:a }'],
   'backup.to': [BACKUP(''), 'backup: { schedule: "0 3 * * *", to: s3:b }'],
   'backup.prune': [BACKUP(''), BACKUP(', prune: false')],
@@ -232,7 +232,7 @@ function ofService(service: string): Record<string, readonly [string, string]> {
 }
 
 /** What is said of another Redis, as a key of the topology. */
-function ofAnotherRedis(prop: 'origin' | 'successor'): Record<string, string | readonly [string, string]> {
+function ofAnotherRedis(prop: 'migrateFrom' | 'migrateTo'): Record<string, string | readonly [string, string]> {
   const server = (keys: string) => `${prop}: { server: old${keys} }`;
   const sentinels = (keys: string) => `${prop}: { sentinels: { hosts: [old]${keys} } }`;
   return {

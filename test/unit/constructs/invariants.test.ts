@@ -85,7 +85,7 @@ describe.each(Object.entries(TOPOLOGIES))('%s', (_title, props) => {
         if (configMap) expect(has('ConfigMap', configMap.name), configMap.name).toBe(true);
         if (secret) {
           const tls = manifest.cache.certificate?.secret.name;
-          const ofOthers = [props.origin?.password?.name, props.origin?.tls?.name, props.backup?.config];
+          const ofOthers = [props.migrateFrom?.password?.name, props.migrateFrom?.tls?.name, props.backup?.config];
           expect([...secretNames(manifest.cache.secrets), tls, ...ofOthers]).toContain(
             secret.secretName ?? secret.name,
           );

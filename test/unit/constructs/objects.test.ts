@@ -21,8 +21,8 @@ test.each([
   ['cache-0:6379', 'cache'],
   ['redis.example.com:6379', undefined],
 ])('what copies from %s is a client of the topology behind it', (host, topology) => {
-  const origin = host.includes('sentinel') ? ExternalRedis.sentinels([host]) : ExternalRedis.server(host);
-  const { metadata } = synth({ origin }).one('Deployment', 'cache-mover').spec.template;
+  const migrateFrom = host.includes('sentinel') ? ExternalRedis.sentinels([host]) : ExternalRedis.server(host);
+  const { metadata } = synth({ migrateFrom }).one('Deployment', 'cache-mover').spec.template;
   const clientOf = ['cache', ...(topology === undefined ? [] : [topology])].map(
     (name) => `redis-sentinel.cdk8s.io/client-${name}`,
   );

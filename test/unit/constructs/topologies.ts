@@ -17,9 +17,9 @@ import {
 
 /**
  * Every prop, so that a new one breaks this file until somebody has decided what it does to the manifests. But for
- * `successor` and `restore`, which are refused beside `origin`.
+ * `migrateTo` and `restore`, which are refused beside `migrateFrom`.
  */
-export const EVERY_PROP: Required<Omit<RedisSentinelProps, 'successor' | 'restore'>> = {
+export const EVERY_PROP: Required<Omit<RedisSentinelProps, 'migrateTo' | 'restore'>> = {
   name: 'every',
   namespace: 'caches',
   masterName: 'primary',
@@ -70,7 +70,7 @@ export const EVERY_PROP: Required<Omit<RedisSentinelProps, 'successor' | 'restor
   maxmemory: Maxmemory.of(Size.gibibytes(5)),
   redisConfig: { 'slowlog-max-len': 512, hz: 20, 'tcp-keepalive': 30 },
   modules: ['redisjson'],
-  origin: ExternalRedis.sentinels(['old.shop:26379'], {
+  migrateFrom: ExternalRedis.sentinels(['old.shop:26379'], {
     masterName: 'main',
     sentinelPassword: false,
     password: { secret: 'old', key: 'redis-password' },

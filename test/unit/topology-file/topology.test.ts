@@ -60,7 +60,7 @@ maxmemoryPolicy: volatile-lru
 maxmemory: 70%
 redisConfig: { hz: 20, activedefrag: true, notify-keyspace-events: Ex, rename-command: ['FLUSHALL ""'] }
 modules: [redisjson, redisearch]
-origin:
+migrateFrom:
   sentinels: { hosts: [old.shop], masterName: main, password: false }
   password: { name: old, key: redis-password }
   user: admin
@@ -97,8 +97,8 @@ clusterDomain: k8s.example.com
 labels: { team: shop }
 annotations: { contact: shop@example.com }
 `;
-  // Required: a new prop that the file does not know fails to compile here. `successor` is said as `origin` is, `restore` as `backup`.
-  const expected: Required<Omit<TopologyFileProps, 'successor' | 'restore'>> = {
+  // Required: a new prop that the file does not know fails to compile here. `migrateTo` is said as `migrateFrom` is, `restore` as `backup`.
+  const expected: Required<Omit<TopologyFileProps, 'migrateTo' | 'restore'>> = {
     name: 'everything',
     namespace: 'caches',
     masterName: 'main',
@@ -169,7 +169,7 @@ annotations: { contact: shop@example.com }
       config: 'store',
       claim: 'backups',
     },
-    origin: ExternalRedis.sentinels(['old.shop'], {
+    migrateFrom: ExternalRedis.sentinels(['old.shop'], {
       masterName: 'main',
       sentinelPassword: false,
       password: { secret: 'old', key: 'redis-password' },

@@ -162,7 +162,11 @@ export function resolveBackup(
   };
 }
 
-export function* backupRules({ backup, restore, origin }: BackupSettings & ExternalSettings): Generator<Violation> {
+export function* backupRules({
+  backup,
+  restore,
+  migrateFrom,
+}: BackupSettings & ExternalSettings): Generator<Violation> {
   if (backup) {
     if (!Schedule.parse(backup.schedule)) {
       yield fault(
@@ -210,11 +214,11 @@ export function* backupRules({ backup, restore, origin }: BackupSettings & Exter
       'give another folder, or the topology another name',
     );
   }
-  if (restore && origin) {
+  if (restore && migrateFrom) {
     yield {
       path: ['restore'],
       message:
-        "'restore' must not be given together with 'origin', since a topology begins with one or the other: drop one of them",
+        "'restore' must not be given together with 'migrateFrom', since a topology begins with one or the other: drop one of them",
     };
   }
 }

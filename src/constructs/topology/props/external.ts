@@ -5,27 +5,27 @@ import { flag, listOf, text } from '../../schema/values.js';
 import { fault, type Violation } from '../violation.js';
 import { secretRules } from './secret.js';
 
-/** The props about data that come, or go. */
+/** The props that migrate data into or out of a topology. */
 export interface ExternalProps {
   /**
-   * Where the first data come from. The topology follows it, while applications go on there, until the cut
-   * (`cdk8s-redis-sentinel cutover`); from then on it follows the topology, so that there is a way back, until the prop is
-   * removed. A topology that has data of its own is left alone.
-   * @default - none: the topology begins empty
+   * The Redis or Valkey to migrate from. A new topology replicates from it and is read-only until you run `cdkrs cutover`.
+   * After the cutover, writes are copied back to the source until you remove this prop, so that you can roll back. A topology
+   * that has ever accepted writes is never overwritten.
+   * @default - the topology starts empty
    */
-  readonly origin?: ExternalRedis;
+  readonly migrateFrom?: ExternalRedis;
   /**
-   * Where the data go: the same in the other direction. It must be empty.
-   * @default - none: they stay
+   * An empty Redis or Valkey to migrate to. The topology's data is copied there, and `cdkrs cutover` moves the writes.
+   * @default - no migration
    */
-  readonly successor?: ExternalRedis;
+  readonly migrateTo?: ExternalRedis;
 }
 
 export interface ExternalSettings {
-  /** Absent: there is none. */
-  readonly origin?: ExternalRedis;
-  /** Absent: there is none. */
-  readonly successor?: ExternalRedis;
+  /** The source of a migration into this topology, if there is one. */
+  readonly migrateFrom?: ExternalRedis;
+  /** The target of a migration out of this topology, if there is one. */
+  readonly migrateTo?: ExternalRedis;
 }
 
 interface SecretFields {
@@ -123,28 +123,24 @@ const EXTERNAL = ways<ExternalWays, BesidesFields, ExternalRedis>(
 );
 
 export const externalKeys: EntriesOf<ExternalProps> = {
-  origin: entry(
-    EXTERNAL,
-    'where the first data come from, until the topology takes its place',
-    'none: it begins empty',
-  ),
-  successor: entry(EXTERNAL, 'where the data go, until it takes the place of the topology', 'none: they stay'),
+  migrateFrom: entry(EXTERNAL, 'the Redis or Valkey to migrate from', 'none: the topology starts empty'),
+  migrateTo: entry(EXTERNAL, 'an empty Redis or Valkey to migrate to', 'none'),
 };
 
-export function resolveExternal({ origin, successor }: ExternalProps): ExternalSettings {
-  return { origin, successor };
+export function resolveExternal({ migrateFrom, migrateTo }: ExternalProps): ExternalSettings {
+  return { migrateFrom, migrateTo };
 }
 
 const ADDRESS = /^(\[[0-9a-fA-F:.]+\]|[A-Za-z0-9]([-A-Za-z0-9.]*[A-Za-z0-9])?)(:\d{1,5})?$/;
 
-export function* externalRules({ origin, successor }: ExternalSettings): Generator<Violation> {
-  if (origin) yield* placeRules(origin, 'origin');
-  if (successor) yield* placeRules(successor, 'successor');
-  if (origin && successor) {
+export function* externalRules({ migrateFrom, migrateTo }: ExternalSettings): Generator<Violation> {
+  if (migrateFrom) yield* placeRules(migrateFrom, 'migrateFrom');
+  if (migrateTo) yield* placeRules(migrateTo, 'migrateTo');
+  if (migrateFrom && migrateTo) {
     yield {
-      path: ['successor'],
+      path: ['migrateTo'],
       message:
-        "'successor' must not be given together with 'origin', since data come or go: remove 'origin' once the topology has taken its place",
+        "'migrateTo' must not be given together with 'migrateFrom', because a topology has one migration at a time: remove 'migrateFrom' after its cutover",
     };
   }
 }

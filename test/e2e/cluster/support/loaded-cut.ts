@@ -24,7 +24,7 @@ export async function expectSeamlessCut(
   const load = await Load.start(client, 'cut', { writers: 6, pause: 1, wait: 0, plain: `${service}:6379` });
   await sleep(WRITING_MS);
   const from = Date.now();
-  const paused = await cutover.run('--lead', service);
+  const paused = await cutover.run('--switch-service', service);
   await sleep(WRITING_MS);
   const cut = load.clock.there('cut', from, Date.now());
   const { acknowledged, lost, outages } = check(await load.stop(), [cut]);

@@ -89,9 +89,9 @@ async function converted(name: string, more: string): Promise<RenderedTopology> 
   const small = readFileSync(join(root, FIXTURES, `${name}.values.yaml`), 'utf8');
   writeFileSync(values, sized(small));
   const { stdout, stderr } = await command('convert', values, '-o', file);
-  const [origin] = /^ *origin: .*$/m.exec(`${stdout}${stderr}`) ?? [];
-  if (origin === undefined) throw new Error(`convert prints no origin: ${stdout}${stderr}`);
-  writeFileSync(file, `${readFileSync(file, 'utf8')}${origin.trim().replaceAll('RELEASE', 'shop')}\n${more}\n`);
+  const [migrateFrom] = /^ *migrateFrom: .*$/m.exec(`${stdout}${stderr}`) ?? [];
+  if (migrateFrom === undefined) throw new Error(`convert prints no migrateFrom: ${stdout}${stderr}`);
+  writeFileSync(file, `${readFileSync(file, 'utf8')}${migrateFrom.trim().replaceAll('RELEASE', 'shop')}\n${more}\n`);
   await command('synth', file, '-o', folder);
   return RenderedTopology.read(join(folder, 'cache'));
 }

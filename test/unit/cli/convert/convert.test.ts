@@ -28,8 +28,8 @@ describe.each(INPUTS)('%s', (file, text) => {
   });
 
   test('can take its data along', () => {
-    const origin = conversion.origin.replaceAll('RELEASE', 'shop');
-    const { objects } = topologyManifest(parseTopology('cache.yaml', `${conversion.text}\n${origin}\n`));
+    const migrateFrom = conversion.migrateFrom.replaceAll('RELEASE', 'shop');
+    const { objects } = topologyManifest(parseTopology('cache.yaml', `${conversion.text}\n${migrateFrom}\n`));
     expect(objects.map(({ metadata }) => metadata.name)).toContain('cache-mover');
   });
 
@@ -154,16 +154,16 @@ function leavesOf(value: unknown, path: readonly string[] = []): string[] {
 test.each([
   [
     'architecture: replication',
-    'origin: { server: RELEASE-redis-headless, password: { name: RELEASE-redis, key: redis-password } }',
+    'migrateFrom: { server: RELEASE-redis-headless, password: { name: RELEASE-redis, key: redis-password } }',
   ],
   [
     'sentinel: { enabled: true, masterSet: shop }',
-    'origin: { sentinels: { hosts: [RELEASE-redis-headless], masterName: shop }, password: { name: RELEASE-redis, key: redis-password } }',
+    'migrateFrom: { sentinels: { hosts: [RELEASE-redis-headless], masterName: shop }, password: { name: RELEASE-redis, key: redis-password } }',
   ],
   [
     'architecture: replication\nauth: { existingSecret: ours, existingSecretPasswordKey: redis }',
-    'origin: { server: RELEASE-redis-headless, password: { name: ours, key: redis } }',
+    'migrateFrom: { server: RELEASE-redis-headless, password: { name: ours, key: redis } }',
   ],
-])('the data of %j are at %s', (text, origin) => {
-  expect(convert(text, 'cache').origin).toBe(origin);
+])('the data of %j are at %s', (text, migrateFrom) => {
+  expect(convert(text, 'cache').migrateFrom).toBe(migrateFrom);
 });

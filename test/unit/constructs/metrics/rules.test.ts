@@ -217,7 +217,7 @@ describe('the dashboard', () => {
     const told = metricsOf({ phase: 'copying', text: '', behind: 0, keysBehind: 0, keys: 0 }).match(
       /(?<=^# TYPE )\S+/gm,
     );
-    const asked = dashboardQueries({ ...WATCHED, origin: ExternalRedis.server('old') }).flatMap(metricsIn);
+    const asked = dashboardQueries({ ...WATCHED, migrateFrom: ExternalRedis.server('old') }).flatMap(metricsIn);
     expect(asked.filter((name) => !KNOWN.has(name)).sort()).toEqual(told?.sort());
   });
 
