@@ -74,6 +74,24 @@ function follow(
   const isOld = wasMaster && turned?.from === master && named.epoch <= turned.epoch;
   if (isOld && now - turned.at < plan.failoverTimeout)
     return { memory: {}, orders: [], needs: { sentinels: 500 }, why: 'the Sentinels have yet to name this server' };
+  return confirmAndFollow(known, memory, { info, master, epoch: named.epoch, followed });
+}
+
+interface Replacement {
+  /** The state of this pod's server. */
+  readonly info: NonNullable<ReturnType<typeof runningInfo>>;
+  /** The master that a majority of the Sentinels reports, and its epoch. */
+  readonly master: Address;
+  readonly epoch: number;
+  /** The master that this server replicated from before. */
+  readonly followed: Address | undefined;
+}
+
+/** Follows the reported master once a second poll of the Sentinels and the servers has confirmed it. */
+function confirmAndFollow(known: Known, memory: DemotionMemory, replacement: Replacement): Step<DemotionMemory> {
+  const { plan, now } = known;
+  const { info, master, epoch, followed } = replacement;
+  const wasMaster = info.role === 'master';
   const since = memory.master === master && memory.since !== undefined ? memory.since : now;
   const { orderedAt } = memory;
   const next: DemotionMemory = { since, master, orderedAt };
@@ -96,6 +114,6 @@ function follow(
     orders: [{ do: 'follow', server: plan.me, master }, ...(wasMaster ? [{ do: 'drop-clients' } as const] : [])],
     needs: { own: 0 },
     why: wasMaster ? `replaced by ${master}` : `follows ${master}`,
-    say: [event(wasMaster ? 'demote' : 'follow', { 'new-master': master, epoch: named.epoch })],
+    say: [event(wasMaster ? 'demote' : 'follow', { 'new-master': master, epoch })],
   };
 }

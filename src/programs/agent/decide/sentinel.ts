@@ -4,7 +4,8 @@ import { DEAD_MS } from './hang.js';
 import type { Address, Known, SentinelSeen } from './known.js';
 import type { Durable, SentinelMemory } from './memory.js';
 import type { Needs, Order, Step } from './orders.js';
-import { freshView, isReserved, isSilent, masterOfSentinels } from './views.js';
+import { SENTINEL_ORDER_MS, startSentinel, type Watched } from './sentinel-start.js';
+import { freshView } from './views.js';
 
 /** Longer than the patience lasts, ms: a down-after that no master's start reaches. */
 export const PATIENT_DOWN_AFTER_MS = 60_000;
@@ -12,18 +13,8 @@ export const PATIENT_DOWN_AFTER_MS = 60_000;
 export const PATIENCE_ENDS_MS = 10_000;
 /** Epoch 1 is that of a first start; a later one is a failover's, so there was data, though this pod's volume forgot it. */
 const FIRST_FAILOVER = 2;
-/** An election lasts as long as this at most, ms, whatever failover-timeout is. */
-const LONGEST_ELECTION_MS = 10_000;
-const ORDER_MS = 5000;
 /** A Sentinel that has not met for so long whom its agent reaches hangs in a connection that leads nowhere, ms. */
 const HANGS_MS = 3000;
-/** Whoever could not be reached, as it starts too or its network does, may be soon, ms. */
-const HOLDING_LOOK_MS = 500;
-
-export interface Watched {
-  readonly sentinel: SentinelMemory;
-  readonly durable: Durable;
-}
 
 /**
  * The own Sentinel: how it starts, always knowing all others and never forgetting an epoch; and what it needs once it runs.
@@ -57,138 +48,11 @@ export function decideSentinel(known: Known, memory: Watched): Step<Watched> {
   return watch(known, memory);
 }
 
-function mine(known: Known): Address {
-  const { plan } = known;
-  return plan.nearest;
-}
-
-function startSentinel(known: Known, memory: Watched): Step<Watched> {
-  const { now, sentinelState: state, plan } = known;
-  const { startedAt } = memory.sentinel;
-  if (startedAt !== undefined && startedAt >= known.sentinel.since && now - startedAt < ORDER_MS) {
-    return { memory, orders: [], needs: {}, why: 'ordered to start', again: 100 };
-  }
-  if (state.master !== undefined) {
-    return start(known, memory, state.master, state, [
-      event('remembered', { master: state.master, epoch: state.configEpoch }),
-    ]);
-  }
-  const me = mine(known);
-  const adoptingSince = memory.sentinel.adoptingSince ?? now;
-  const sentinelMemory: SentinelMemory = { ...memory.sentinel, adoptingSince, startedAt: undefined };
-  const waits = (why: string, needs: Needs, next = sentinelMemory): Step<Watched> => ({
-    memory: { ...memory, sentinel: next },
-    orders: [],
-    needs,
-    why,
-    again: 100,
-  });
-  const { heldUntil } = sentinelMemory;
-  const isHeld = heldUntil !== undefined && now < heldUntil;
-  const holds = (next = sentinelMemory) =>
-    waits('holds back: a vote of its own may be forgotten', { sentinels: HOLDING_LOOK_MS }, next);
-  const lately = Math.max(adoptingSince, now - 2000);
-  const since = isHeld ? lately : (heldUntil ?? lately);
-  const askedSince = isHeld ? lately : (heldUntil ?? adoptingSince);
-  const others = whatOthersSay(known, askedSince);
-  if (others.asking !== undefined) return isHeld ? holds() : waits(`asking ${others.asking}`, { sentinels: 200 });
-  const { denied, untrusted } = others;
-  const seesDown = sentinelMemory.seesDown === true || others.seesDown;
-  const named = masterOfSentinels(known, since, me);
-  if (named.answered === 0 && denied > 0)
-    return waits("the other Sentinels refuse this pod's password", { sentinels: 500 });
-  if (named.answered === 0 && untrusted > 0)
-    return waits("the other Sentinels' certificates are not accepted, or this pod's by them", { sentinels: 500 });
-  const adopted =
-    named.master !== undefined && named.epoch >= (sentinelMemory.adopted?.epoch ?? 0)
-      ? { master: named.master, epoch: named.epoch }
-      : sentinelMemory.adopted;
-  const unsure = seesDown || others.someUnreached;
-  if (isHeld && unsure) return holds({ ...sentinelMemory, adopted, seesDown });
-  if (unsure && heldUntil === undefined) {
-    const window = Math.min(plan.failoverTimeout, LONGEST_ELECTION_MS) + 1000;
-    const step = holds({ ...sentinelMemory, adopted, seesDown, heldUntil: now + window });
-    return { ...step, say: [event('holding-back', { seconds: window / 1000, reason: 'a-vote-may-be-forgotten' })] };
-  }
-  const epoch = adopted?.epoch ?? state.configEpoch;
-  const epochs = {
-    configEpoch: epoch,
-    leaderEpoch: Math.max(epoch, state.leaderEpoch),
-    currentEpoch: Math.max(epoch, state.currentEpoch),
-  };
-  const say = adopted ? [event('adopted', { master: adopted.master, epoch: adopted.epoch, from: named.answered })] : [];
-  return start(
-    known,
-    { ...memory, sentinel: { ...sentinelMemory, ...NOT_ADOPTING } },
-    adopted?.master ?? (plan.servers[0] as string),
-    epochs,
-    say,
-  );
-}
-
-interface Others {
-  /** One that has yet to answer, or not to. */
-  readonly asking?: Address;
-  readonly denied: number;
-  readonly untrusted: number;
-  /** One of them is silent, or keeps to itself what it knows: it lives, and may hold an election. */
-  readonly someUnreached: boolean;
-  readonly seesDown: boolean;
-}
-
-/** In answers to questions that were asked since then. */
-function whatOthersSay(known: Known, since: number): Others {
-  const found = { denied: 0, untrusted: 0, someUnreached: false, seesDown: false };
-  for (const address of known.plan.sentinels) {
-    if (address === mine(known)) continue;
-    const seen = known.sentinels.get(address);
-    const view = freshView(seen, since);
-    if (view) found.seesDown ||= view.subjectivelyDown || view.objectivelyDown || view.failoverInProgress;
-    else if (isSilent(seen, known.now)) found.someUnreached = true;
-    else if (isReserved(seen) && (seen?.askedAt ?? -Infinity) >= since) {
-      found.someUnreached = true;
-      if (seen?.contact === 'untrusted') found.untrusted++;
-      else found.denied++;
-    } else if (seen?.contact !== 'refused' || seen.askedAt < since) return { ...found, asking: address };
-  }
-  return found;
-}
-
-const NOT_ADOPTING: Partial<SentinelMemory> = {
-  adopted: undefined,
-  heldUntil: undefined,
-  seesDown: undefined,
-  adoptingSince: undefined,
-};
-
-interface Epochs {
-  readonly configEpoch: number;
-  readonly leaderEpoch: number;
-  readonly currentEpoch: number;
-}
-
-function start(known: Known, memory: Watched, master: Address, epochs: Epochs, say: AgentEvent[]): Step<Watched> {
-  const configEpoch = known.sentinelState.hadData && epochs.configEpoch === 0 ? 1 : epochs.configEpoch;
-  const currentEpoch = Math.max(1, epochs.currentEpoch, configEpoch);
-  const { leaderEpoch } = epochs;
-  return {
-    memory: {
-      sentinel: { ...memory.sentinel, startedAt: known.now, patientSince: undefined },
-      durable: { ...memory.durable, patient: true },
-    },
-    orders: [{ do: 'start-sentinel', master, configEpoch, leaderEpoch, currentEpoch }],
-    needs: {},
-    why: 'starts its Sentinel',
-    say: [...say, event('start-sentinel', { master, epoch: configEpoch })],
-    again: 100,
-  };
-}
-
 /** What a liveness probe is for elsewhere: it hangs, and would hang for ever. */
 function end(known: Known, memory: Watched): Step<Watched> {
   const { now } = known;
   const { endedAt } = memory.sentinel;
-  if (endedAt !== undefined && now - endedAt < ORDER_MS) {
+  if (endedAt !== undefined && now - endedAt < SENTINEL_ORDER_MS) {
     return { memory, orders: [], needs: { nearest: 1000 }, why: 'its Sentinel was ended', again: 1000 };
   }
   return {
@@ -200,71 +64,99 @@ function end(known: Known, memory: Watched): Step<Watched> {
   };
 }
 
+type View = NonNullable<SentinelSeen['view']>;
+
+/** The step for a running Sentinel, which the functions below build up in turn. */
+interface Draft {
+  sentinel: SentinelMemory;
+  durable: Durable;
+  why: string;
+  readonly orders: Order[];
+  readonly needs: Needs;
+  readonly say: AgentEvent[];
+}
+
 function watch(known: Known, memory: Watched): Step<Watched> {
   const { now, plan, sentinel, sentinelState } = known;
-  const seen = known.sentinels.get(mine(known));
+  const seen = known.sentinels.get(plan.nearest);
   // Not the contact, which is silent after the first answer that is missing.
   const silence = seen?.pendingSince === undefined ? 0 : now - Math.max(seen.pendingSince, sentinel.since);
   if (sentinel.state === 'running' && silence >= DEAD_MS) return end(known, memory);
   const view = freshView(seen, Math.max(sentinel.since, now - 2500));
-  const hadData = sentinelState.hadData || memory.sentinel.hadDataSigned;
-  const needs: Needs =
-    hadData && !memory.durable.patient ? { nearest: 1000 } : { nearest: 300, ...(hadData ? {} : { replicas: 1000 }) };
   if (sentinel.state !== 'running' || !view)
     return { memory, orders: [], needs: { nearest: 200 }, why: 'its Sentinel does not answer yet' };
-  const orders: Order[] = [];
-  const say: AgentEvent[] = [];
-  let next = memory.sentinel;
-  let { durable } = memory;
-  let why = 'its Sentinel runs';
-  if (!hadData && view.hasLinkedReplica) {
-    orders.push({ do: 'set-fact', fact: 'had-data', holds: true });
-    next = { ...next, hadDataSigned: true };
-  }
-  if (durable.patient) {
-    why = 'its Sentinel has not met the master yet';
-    const answers = !view.met && masterAnswers(known, view.master);
-    const { reconnectAfter = HANGS_MS } = next;
-    if (!answers && next.answersSince !== undefined) next = { ...next, answersSince: undefined };
-    if (next.patientSince === undefined) {
-      orders.push({ do: 'set-down-after', ms: PATIENT_DOWN_AFTER_MS, of: 'own' });
-      next = { ...next, patientSince: now };
-    } else if (answers) {
-      needs.servers = 1000;
-      if (next.answersSince === undefined) next = { ...next, answersSince: now };
-      else if (now - next.answersSince >= reconnectAfter) {
-        orders.push({ do: 'reconnect-sentinel' });
-        say.push(event('sentinel-reconnects', { reason: 'has-not-met-a-master-that-answers' }));
-        // Where it did not help, it may only be slow.
-        next = { ...next, answersSince: now, reconnectAfter: 2 * reconnectAfter };
-      }
-    } else if (view.met || ((hadData || view.epoch >= FIRST_FAILOVER) && now - next.patientSince >= PATIENCE_ENDS_MS)) {
-      // Else it waits for a master that runs a long script, and goes on to.
-      if (view.downAfter !== busyDownAfter(plan)) {
-        orders.push({ do: 'set-down-after', ms: plan.downAfter, of: 'own' });
-      }
-      durable = { ...durable, patient: false };
-      next = { ...next, patientSince: undefined, reconnectAfter: undefined };
-      why = view.met ? 'its Sentinel has met the master' : 'its patience is over';
-    } else needs.servers = 1000;
-  }
-  if (durable.patient || view.downAfter !== busyDownAfter(plan)) {
-    if (next.waitsSince !== undefined) next = { ...next, waitsSince: undefined };
-  } else if (next.waitsSince === undefined) {
-    next = { ...next, waitsSince: now };
-  } else if (heardAt(seen) > next.waitsSince) {
-    orders.push({ do: 'set-down-after', ms: plan.downAfter, of: 'own' });
-    // Once: what it answers next may be of after the next script has begun.
-    next = { ...next, waitsSince: now };
-    say.push(event('sentinel-waits-no-longer', { reason: 'it-hears-the-master' }));
-  }
-  return {
-    memory: next === memory.sentinel && durable === memory.durable ? memory : { sentinel: next, durable },
-    orders,
+  const hadData = Boolean(sentinelState.hadData || memory.sentinel.hadDataSigned);
+  const needs: Needs = hadData ? { nearest: memory.durable.patient ? 300 : 1000 } : { nearest: 300, replicas: 1000 };
+  const draft: Draft = {
+    sentinel: memory.sentinel,
+    durable: memory.durable,
+    why: 'its Sentinel runs',
+    orders: [],
     needs,
-    why,
-    say,
+    say: [],
   };
+  if (!hadData && view.hasLinkedReplica) {
+    draft.orders.push({ do: 'set-fact', fact: 'had-data', holds: true });
+    draft.sentinel = { ...draft.sentinel, hadDataSigned: true };
+  }
+  if (draft.durable.patient) awaitFirstContact(known, view, hadData, draft);
+  restoreDownAfter(known, view, heardAt(seen), draft);
+  const isUnchanged = draft.sentinel === memory.sentinel && draft.durable === memory.durable;
+  const next = isUnchanged ? memory : { sentinel: draft.sentinel, durable: draft.durable };
+  return { memory: next, orders: draft.orders, needs, why: draft.why, say: draft.say };
+}
+
+/** Keeps down-after high until the Sentinel has reached the master, or the grace period has expired. */
+function awaitFirstContact(known: Known, view: View, hadData: boolean, draft: Draft): void {
+  const { now, plan } = known;
+  const { patientSince, answersSince } = draft.sentinel;
+  const answers = !view.met && masterAnswers(known, view.master);
+  draft.why = 'its Sentinel has not met the master yet';
+  if (!answers && answersSince !== undefined) draft.sentinel = { ...draft.sentinel, answersSince: undefined };
+  if (patientSince === undefined) {
+    draft.orders.push({ do: 'set-down-after', ms: PATIENT_DOWN_AFTER_MS, of: 'own' });
+    draft.sentinel = { ...draft.sentinel, patientSince: now };
+    return;
+  }
+  const hasExpired = (hadData || view.epoch >= FIRST_FAILOVER) && now - patientSince >= PATIENCE_ENDS_MS;
+  if (answers || !(view.met || hasExpired)) {
+    draft.needs.servers = 1000;
+    if (answers) reconnectIfStuck(now, draft);
+    return;
+  }
+  // A down-after that was raised for a long script stays in force.
+  if (view.downAfter !== busyDownAfter(plan))
+    draft.orders.push({ do: 'set-down-after', ms: plan.downAfter, of: 'own' });
+  draft.durable = { ...draft.durable, patient: false };
+  draft.sentinel = { ...draft.sentinel, patientSince: undefined, reconnectAfter: undefined };
+  draft.why = view.met ? 'its Sentinel has met the master' : 'its patience is over';
+}
+
+/** Resets the Sentinel's links if it cannot reach a master that replies to this agent. */
+function reconnectIfStuck(now: number, draft: Draft): void {
+  const { answersSince, reconnectAfter = HANGS_MS } = draft.sentinel;
+  if (answersSince === undefined) draft.sentinel = { ...draft.sentinel, answersSince: now };
+  else if (now - answersSince >= reconnectAfter) {
+    draft.orders.push({ do: 'reconnect-sentinel' });
+    draft.say.push(event('sentinel-reconnects', { reason: 'has-not-met-a-master-that-answers' }));
+    // The interval doubles, because the Sentinel may only be slow.
+    draft.sentinel = { ...draft.sentinel, answersSince: now, reconnectAfter: 2 * reconnectAfter };
+  }
+}
+
+/** Lowers a down-after that was raised for a long script, once the master replies to the Sentinel again. */
+function restoreDownAfter({ now, plan }: Known, view: View, repliedAt: number, draft: Draft): void {
+  const { waitsSince } = draft.sentinel;
+  if (draft.durable.patient || view.downAfter !== busyDownAfter(plan)) {
+    if (waitsSince !== undefined) draft.sentinel = { ...draft.sentinel, waitsSince: undefined };
+  } else if (waitsSince === undefined) {
+    draft.sentinel = { ...draft.sentinel, waitsSince: now };
+  } else if (repliedAt > waitsSince) {
+    draft.orders.push({ do: 'set-down-after', ms: plan.downAfter, of: 'own' });
+    // The order is given only once, because the next script may have started before the next reply.
+    draft.sentinel = { ...draft.sentinel, waitsSince: now };
+    draft.say.push(event('sentinel-waits-no-longer', { reason: 'it-hears-the-master' }));
+  }
 }
 
 /** When the master last answered the PING of that Sentinel. */

@@ -54,16 +54,25 @@ export function decideTakeover(
   // One that has left its master for an election names itself.
   const old = hasLeft(info, plan.me) ? masterOfSentinels(known, now - FRESH_MS).master : info.master;
   if (old === undefined) return { memory: NOTHING, orders: [], needs, why: 'nobody is named', again: 100 };
-  let down = 0;
-  for (const seen of known.sentinels.values()) {
-    const view = freshView(seen, now - FRESH_MS);
-    if (view?.elected)
-      return { memory: NOTHING, orders: [], needs, why: 'a Sentinel was elected for a failover', again: 200 };
-    if (view && view.master === old && (view.subjectivelyDown || view.objectivelyDown)) down++;
-  }
+  const views = [...known.sentinels.values()].map((seen) => freshView(seen, now - FRESH_MS));
+  if (views.some((view) => view?.elected))
+    return { memory: NOTHING, orders: [], needs, why: 'a Sentinel was elected for a failover', again: 200 };
+  const down = views.filter((view) => view?.master === old && (view.subjectivelyDown || view.objectivelyDown)).length;
   if (down < majority(plan.sentinels.length)) {
     return { memory: NOTHING, orders: [], needs, why: `${down} Sentinels consider the master down`, again: 100 };
   }
+  return replaceMaster(known, memory, old, needs, nextNumber);
+}
+
+/** Chooses the replica to promote and starts the election. A majority of the Sentinels considers `old` down. */
+function replaceMaster(
+  known: Known,
+  memory: TakeoverMemory,
+  old: Address,
+  needs: Needs,
+  nextNumber: () => number,
+): Step<TakeoverMemory> {
+  const { now, plan } = known;
   const downSince = memory.downSince ?? now;
   const going: TakeoverMemory = { ...memory, downSince };
   if (memory.notBefore !== undefined && now < memory.notBefore) {

@@ -1,6 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { newMemory } from '../../../../../src/programs/agent/decide/memory.js';
-import { decideSentinel, type Watched } from '../../../../../src/programs/agent/decide/sentinel.js';
+import { decideSentinel } from '../../../../../src/programs/agent/decide/sentinel.js';
+import type { Watched } from '../../../../../src/programs/agent/decide/sentinel-start.js';
 import { Scene, type SceneProps } from './known.js';
 import { Play, playAgent } from './play.js';
 
