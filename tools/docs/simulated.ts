@@ -1,8 +1,9 @@
 import { Profile } from '../../src/constructs/topology/profile.js';
 import { Topology } from '../../src/constructs/topology/topology.js';
+import type { Row } from '../../src/simulator/scenarios/again.js';
 import { CATALOGUE } from '../../src/simulator/scenarios/catalogue.js';
 import { time } from '../../src/simulator/scenarios/figures.js';
-import type { Job, Row } from '../../src/simulator/scenarios/job.js';
+import type { Job } from '../../src/simulator/scenarios/job.js';
 import { agrees, type Medians, measuredOf } from '../../src/simulator/scenarios/measured.js';
 import { shapeOf } from '../../src/simulator/scenarios/shape.js';
 

@@ -1,10 +1,9 @@
 import { execFileSync } from 'node:child_process';
 import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { rowsOf } from '../../src/simulator/scenarios/again.js';
+import { runJob } from '../../src/simulator/scenarios/job.js';
 import { extract } from '../../src/simulator/scenarios/measured.js';
 import { drawn, PICTURES } from '../../src/simulator/scenarios/pictures.js';
-import { doAll } from '../../src/simulator/scenarios/pool.js';
 import { SCHEMA_FILE, topologyJsonSchema } from '../../src/topology-file/json-schema.js';
 import { withAlertTable } from './alerts.js';
 import { librarySymbols } from './api.js';
@@ -37,9 +36,8 @@ writeFileSync(join(ROOT, 'src/simulator/scenarios/measured.json'), `${JSON.strin
 mkdirSync(join(ROOT, 'docs/pictures'), { recursive: true });
 for (const picture of PICTURES) writeFileSync(join(ROOT, `docs/pictures/${picture.name}.svg`), drawn(picture));
 
-const job = jobOfPage();
-doAll(job, join(__dirname, 'simulator.js'), () => {}).then((done) => {
-  rewrite('docs/simulated-and-measured.md', (page) => withSimulated(page, rowsOf(job, done), medians));
+runJob(jobOfPage(), join(__dirname, 'simulator.js')).then((rows) => {
+  rewrite('docs/simulated-and-measured.md', (page) => withSimulated(page, rows, medians));
 });
 
 function rewrite(file: string, change: (page: string) => string): void {

@@ -156,6 +156,12 @@ export class World {
     return clock;
   }
 
+  /** The most recently promoted master that is running, ignoring the pods in `except`. */
+  newestMaster(except?: ReadonlySet<number>): Server | undefined {
+    const masters = this.servers.filter(({ alive, role, host }) => alive && role === 'master' && !except?.has(host));
+    return masters.sort((one, other) => other.reign - one.reign)[0];
+  }
+
   serverAt(address: string): Server | undefined {
     return this.byAddress.get(address);
   }

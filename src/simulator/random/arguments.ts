@@ -1,8 +1,9 @@
 import { parseArgs } from 'node:util';
 import type { Choice, ProfileName, Severity } from '../model/setting.js';
+import type { SeedRange } from '../seeds.js';
 
 export interface Arguments extends Choice {
-  readonly seeds: { readonly first: number; readonly last: number };
+  readonly seeds: SeedRange;
   readonly explain?: number;
   readonly workers?: number;
 }

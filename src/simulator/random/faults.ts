@@ -5,7 +5,7 @@ import type { Setting } from '../model/setting.js';
 export type Victim = number | 'master' | 'replica';
 
 /** What a person, or whoever renews certificates, changes while all runs; and a certificate that nobody renewed in time. */
-export const CHANGES = ['change-password', 'renew-certificate', 'expire-certificate'] as const;
+const CHANGES = ['change-password', 'renew-certificate', 'expire-certificate'] as const;
 
 const STRIKES = [
   'kill-server',
@@ -37,6 +37,12 @@ const DECEPTIONS = ['pause-node', 'pause-agents', 'lose-packets', 'delay-packets
 export const KINDS = [...STRIKES, ...DECEPTIONS, ...CHANGES] as const;
 
 export type Kind = (typeof KINDS)[number];
+
+export type Change = (typeof CHANGES)[number];
+
+export function isChange(kind: Kind): kind is Change {
+  return CHANGES.some((change) => change === kind);
+}
 
 /** A fault as it stands in a schedule. */
 export interface Fault {

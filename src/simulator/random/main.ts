@@ -1,16 +1,21 @@
 import { availableParallelism } from 'node:os';
-import { isMainThread } from 'node:worker_threads';
 import { type Choice, drawSetting } from '../model/setting.js';
+import { runInThreads, serveTasks } from '../pool.js';
+import { batchesOf } from '../seeds.js';
 import { type Arguments, parseArguments, USAGE } from './arguments.js';
 import { drawFaults, type Fault } from './faults.js';
-import { runAll, work } from './pool.js';
 import { type Outcome, runSeed } from './run.js';
 import { shrink } from './shrink.js';
 import { explanation, line } from './timeline.js';
-import { type Failure, summary } from './totals.js';
+import { addOutcome, type Failure, newTotals, summary } from './totals.js';
 
 /** Of so many failing seeds the shortest timeline is printed; the others are named. */
 const EXPLAINED = 3;
+
+interface Batch {
+  readonly seeds: readonly number[];
+  readonly choice: Choice;
+}
 
 /**
  * `npm run simulate`: runs the real decisions of all agents against models of everything else, in virtual time, each schedule
@@ -27,7 +32,12 @@ async function main(args: readonly string[]): Promise<number> {
   const { seeds, explain, workers = availableParallelism(), ...choice } = parsed;
   if (explain !== undefined) return explainSeed(explain, choice);
   const began = performance.now();
-  const totals = await runAll(process.argv[1] as string, seeds, choice, workers);
+  const totals = newTotals();
+  const batches = batchesOf(seeds).map((batch): Batch => ({ seeds: batch, choice }));
+  await runInThreads(process.argv[1] as string, workers, batches, (outcomes: Outcome[]) => {
+    for (const outcome of outcomes) addOutcome(totals, outcome);
+  });
+  totals.failures.sort((one, other) => one.seed - other.seed);
   const failing = new Map<number, Failure>();
   for (const failure of totals.failures) if (!failing.has(failure.seed)) failing.set(failure.seed, failure);
   for (const failure of [...failing.values()].slice(0, EXPLAINED)) {
@@ -37,6 +47,16 @@ async function main(args: readonly string[]): Promise<number> {
   for (const { seed, invariant, what } of totals.failures) print([`seed ${seed}: ${invariant}: ${what}`]);
   print([summary(totals, performance.now() - began)]);
   return failing.size > 0 ? 1 : 0;
+}
+
+function runBatch({ seeds, choice }: Batch): Outcome[] {
+  return seeds.map((seed) => {
+    try {
+      return runSeed(seed, choice);
+    } catch (cause) {
+      throw new Error(`seed ${seed}: ${(cause as Error).message}`, { cause });
+    }
+  });
 }
 
 /** The whole schedule; and where it breaks something, the shortest that still does. */
@@ -60,10 +80,8 @@ function print(lines: readonly string[]): void {
   process.stdout.write(`${lines.join('\n')}\n`);
 }
 
-if (isMainThread) {
+if (!serveTasks(runBatch)) {
   main(process.argv.slice(2)).then((status) => {
     process.exitCode = status;
   });
-} else {
-  work();
 }

@@ -4,7 +4,7 @@ import { type Choice, drawSetting, type Setting } from '../model/setting.js';
 import { type Differences, type Note, World } from '../model/world.js';
 import { drawFaults, FAULTS_END, type Fault, type Kind, losesNothing } from './faults.js';
 import { whatIsBroken } from './health.js';
-import { FaultInjector } from './injector.js';
+import { Schedule } from './schedule.js';
 
 /** A schedule is at least so long, ms. */
 const MIN_DURATION_MS = 60_000;
@@ -49,19 +49,19 @@ export function runSeed(seed: number, options: RunOptions = {}): Outcome {
   const setting = options.setting ?? drawSetting(seed, options);
   const faults = options.faults ?? drawFaults(setting, options.kinds);
   const world = new World(setting, options.differences, options.listener);
-  const injector = new FaultInjector(world, faults);
+  const schedule = new Schedule(world, faults);
   world.begin();
-  const quiet = new Quiet(world, injector);
+  const quiet = new Quiet(world, schedule);
   const run = () => world.events.runUntil(world.events.now + LOOK_EVERY_MS);
   while (!quiet.over) run();
   if (quiet.isPromised && quiet.what === '') {
     const since = world.events.now;
-    const { lost } = injector.victims;
+    const { lost } = schedule.victims;
     const left = () => whatIsOfBefore(world, lost) || whoCountsOldVotes(world, lost);
     while (left() !== '' && world.events.now - since < CHANGED_WITHIN_MS) run();
     world.checks.changed(whatIsOfBefore(world, lost), whoCountsOldVotes(world, lost));
   }
-  return conclude(world, injector, faults, quiet);
+  return conclude(world, schedule, faults, quiet);
 }
 
 /** Watches how the world becomes healthy again. */
@@ -73,12 +73,12 @@ class Quiet {
 
   constructor(
     private readonly world: World,
-    private readonly injector: FaultInjector,
+    private readonly schedule: Schedule,
   ) {}
 
   /** Since when nothing disturbs any more: neither a fault nor the kubelet's back-off. */
   private get since(): number {
-    return Math.max(this.injector.endsAt, this.world.lastContainerAt);
+    return Math.max(this.schedule.scheduledUntil, this.world.lastContainerAt);
   }
 
   get over(): boolean {
@@ -94,7 +94,7 @@ class Quiet {
     if (this.masterAfterMs === undefined && world.ledger.lastAcknowledgedAt > since) {
       this.masterAfterMs = world.ledger.lastAcknowledgedAt - since;
     }
-    this.broken = whatIsBroken(world, this.injector.victims);
+    this.broken = whatIsBroken(world, this.schedule.victims);
     if (this.broken === '') this.healthyAfterMs ??= passed;
     else this.healthyAfterMs = undefined;
     if (now < FAULTS_END) return false;
@@ -105,13 +105,13 @@ class Quiet {
   /** Enough servers are left for min-replicas-to-write. */
   get canWrite(): boolean {
     const { servers, engine } = this.world;
-    const left = servers.filter(({ host }) => !this.injector.victims.lost.has(host)).length;
+    const left = servers.filter(({ host }) => !this.schedule.victims.lost.has(host)).length;
     return left > engine.minReplicas;
   }
 
   /** What must be after the faults. */
   get isPromised(): boolean {
-    return this.world.setting.severity !== 'beyond' && !this.injector.waitsForPerson;
+    return this.world.setting.severity !== 'beyond' && !this.schedule.waitsForPerson;
   }
 
   get what(): string {
@@ -119,7 +119,7 @@ class Quiet {
   }
 }
 
-function conclude(world: World, injector: FaultInjector, faults: readonly Fault[], quiet: Quiet): Outcome {
+function conclude(world: World, schedule: Schedule, faults: readonly Fault[], quiet: Quiet): Outcome {
   const { setting, checks, ledger } = world;
   const { severity, profile } = setting;
   if (quiet.isPromised) {
@@ -127,9 +127,7 @@ function conclude(world: World, injector: FaultInjector, faults: readonly Fault[
     if (late && quiet.canWrite) checks.notAlive(quiet.what || 'no write was acknowledged');
     else if (quiet.healthyAfterMs === undefined) checks.notHealthy(quiet.what);
   }
-  const master = world.servers
-    .filter((server) => server.alive && server.role === 'master' && !injector.victims.lost.has(server.host))
-    .sort((one, other) => other.reign - one.reign)[0];
+  const master = world.newestMaster(schedule.victims.lost);
   let lost = 0;
   if (master) {
     const missing = ledger.missing(master.place);
@@ -143,7 +141,7 @@ function conclude(world: World, injector: FaultInjector, faults: readonly Fault[
     setting,
     violations: checks.violations,
     virtualMs: world.events.now,
-    faults: injector.counts,
+    faults: schedule.counts,
     failovers: checks.failovers,
     acknowledged: ledger.acknowledged,
     confirmed: ledger.confirmed,

@@ -8,7 +8,7 @@ export interface Failure {
   readonly what: string;
 }
 
-/** What many schedules come to; sent from the workers as it is. */
+/** The combined outcomes of many schedules. */
 export interface Totals {
   schedules: number;
   virtualMs: number;
@@ -58,24 +58,6 @@ export function addOutcome(totals: Totals, outcome: Outcome): void {
   }
   const { seed } = outcome.setting;
   for (const { invariant, what } of outcome.violations) totals.failures.push({ seed, invariant, what });
-}
-
-export function addTotals(sum: Totals, part: Totals): void {
-  sum.schedules += part.schedules;
-  sum.virtualMs += part.virtualMs;
-  sum.failovers += part.failovers;
-  sum.acknowledged += part.acknowledged;
-  sum.confirmed += part.confirmed;
-  sum.lost += part.lost;
-  sum.events += part.events;
-  sum.decisions += part.decisions;
-  sum.masterAfterMs = Math.max(sum.masterAfterMs, part.masterAfterMs);
-  sum.healthyAfterMs = Math.max(sum.healthyAfterMs, part.healthyAfterMs);
-  for (const kind of KINDS) {
-    const count = part.faults[kind];
-    if (count !== undefined) sum.faults[kind] = (sum.faults[kind] ?? 0) + count;
-  }
-  sum.failures.push(...part.failures);
 }
 
 /** One line. */

@@ -26,12 +26,9 @@ export class Victims {
   }
 
   private hostOf({ victim }: Fault): number | undefined {
-    const { servers, pods } = this.world;
-    const { setting } = this.world;
+    const { servers, pods, setting } = this.world;
     if (typeof victim === 'number') return victim < pods.length ? victim : undefined;
-    const masters = servers.filter((server) => server.alive && server.role === 'master');
-    const master = masters.sort((one, other) => other.reign - one.reign)[0];
-    if (victim === 'master') return master?.host ?? setting.seed % setting.servers;
+    if (victim === 'master') return this.world.newestMaster()?.host ?? setting.seed % setting.servers;
     const replicas = servers.filter((server) => server.alive && server.role === 'replica');
     return replicas[this.seed++ % Math.max(1, replicas.length)]?.host;
   }

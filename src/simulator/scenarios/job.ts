@@ -1,53 +1,57 @@
+import { availableParallelism } from 'node:os';
+import { runInThreads } from '../pool.js';
+import { batchesOf, type SeedRange } from '../seeds.js';
+import { type Row, rowOf } from './again.js';
 import type { Load } from './conditions.js';
-import type { Result } from './measure.js';
+import { type Measurement, measure, type Result } from './measure.js';
 import type { Shape } from './shape.js';
-import type { Summary } from './summary.js';
 
-export interface Range {
-  readonly first: number;
-  readonly last: number;
-}
+/** Up to this many runs finish sooner than a thread starts. */
+const MAX_RUNS_WITHOUT_THREADS = 40;
 
-/** What is to be simulated: each fault on each topology, with each seed. */
+/** A set of simulations: each fault on each topology, with each seed. */
 export interface Job {
   readonly shapes: readonly Shape[];
-  /** By their names in the catalogue. */
+  /** Names from the catalogue. */
   readonly faults: readonly string[];
-  readonly seeds: Range;
+  readonly seeds: SeedRange;
   readonly load: Load;
 }
 
-/** What one fault came to on one topology. */
-export interface Row {
-  readonly fault: string;
-  readonly shape: Shape;
-  readonly summary: Summary;
-  readonly why: string;
+export interface Progress {
+  readonly done: number;
+  readonly of: number;
 }
 
-/** A piece of the work, for a thread. */
-export interface Lot {
-  readonly shape: number;
-  readonly fault: string;
-  readonly seeds: Range;
+interface Batch {
+  readonly row: number;
+  readonly measurement: Measurement;
+  readonly seeds: readonly number[];
 }
 
-export interface Done {
-  readonly lot: Lot;
-  readonly results: readonly Result[];
+/**
+ * Runs a job on all CPUs. The rows are ordered by fault, then by topology.
+ * @param program the script of each thread, which must call `serveTasks(runBatch)`
+ */
+export async function runJob(job: Job, program: string, onProgress?: (progress: Progress) => void): Promise<Row[]> {
+  const { faults, shapes, load } = job;
+  const measurements = faults.flatMap((fault) => shapes.map((shape) => ({ shape, fault, load })));
+  const batches = measurements.flatMap((measurement, row) =>
+    batchesOf(job.seeds).map((seeds) => ({ row, measurement, seeds })),
+  );
+  const total = batches.reduce((sum, { seeds }) => sum + seeds.length, 0);
+  const resultsByRow = measurements.map((): Result[] => []);
+  let done = 0;
+  const collect = ({ row, results }: ReturnType<typeof runBatch>) => {
+    resultsByRow[row]?.push(...results);
+    done += results.length;
+    onProgress?.({ done, of: total });
+  };
+  if (total <= MAX_RUNS_WITHOUT_THREADS) for (const batch of batches) collect(runBatch(batch));
+  else await runInThreads(program, availableParallelism(), batches, collect);
+  return measurements.map((measurement, row) => rowOf(measurement, resultsByRow[row] ?? []));
 }
 
-/** Small enough that two threads end at about the same time. */
-const AT_ONCE = 20;
-
-export function lotsOf({ shapes, faults, seeds }: Job): Lot[] {
-  const lots: Lot[] = [];
-  for (const fault of faults) {
-    for (let shape = 0; shape < shapes.length; shape++) {
-      for (let first = seeds.first; first <= seeds.last; first += AT_ONCE) {
-        lots.push({ shape, fault, seeds: { first, last: Math.min(seeds.last, first + AT_ONCE - 1) } });
-      }
-    }
-  }
-  return lots;
+export function runBatch({ row, measurement, seeds }: Batch): { row: number; results: Result[] } {
+  return { row, results: seeds.map((seed) => measure(measurement, seed)) };
 }

@@ -1,13 +1,5 @@
 import { holds } from '../model/history.js';
-import type { Server } from '../model/server.js';
 import type { World } from '../model/world.js';
-
-/** The server that counts: of those that are master, the one promoted last. */
-export function newestMaster({ servers }: World): Server | undefined {
-  return servers
-    .filter(({ alive, role }) => alive && role === 'master')
-    .sort((one, other) => other.reign - one.reign)[0];
-}
 
 export interface Losses {
   /** Writes that a client was told were done, and that the newest master does not have. */
@@ -18,7 +10,7 @@ export interface Losses {
 
 /** Nothing is excused here: what is not there is lost. Undefined while there is no master. */
 export function lossesOf(world: World): Losses | undefined {
-  const master = newestMaster(world);
+  const master = world.newestMaster();
   if (master === undefined) return undefined;
   const { place } = master;
   let acknowledged = 0;

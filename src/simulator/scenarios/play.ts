@@ -2,7 +2,7 @@ import { type Choice, drawSetting } from '../model/setting.js';
 import { type Note, World } from '../model/world.js';
 import { drawFaults } from '../random/faults.js';
 import { whatIsBroken } from '../random/health.js';
-import { FaultInjector } from '../random/injector.js';
+import { Schedule } from '../random/schedule.js';
 import { Victims } from '../random/victims.js';
 import { type Act, readAct } from './acts.js';
 import { type Load, settingOf } from './conditions.js';
@@ -58,7 +58,7 @@ export class Play {
   static ofSchedule({ seed, acts, listener, ...choice }: ScheduleProps): Play {
     const setting = drawSetting(seed, choice);
     const world = new World(setting, {}, listener);
-    new FaultInjector(world, drawFaults(setting));
+    new Schedule(world, drawFaults(setting));
     return new Play(world, placesOf(setting.servers, setting.separateSentinels), acts, Number.POSITIVE_INFINITY);
   }
 

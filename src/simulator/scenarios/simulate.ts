@@ -1,15 +1,15 @@
-import { rowsOf } from './again.js';
-import type { Job, Row } from './job.js';
-import { doAll, type Progress, workIfThread } from './pool.js';
+import { serveTasks } from '../pool.js';
+import type { Row } from './again.js';
+import { type Job, type Progress, runBatch, runJob } from './job.js';
 
 export { shapeOf } from './shape.js';
 export { addressOfRun } from './show.js';
 export { rowsAsData, tableText } from './table.js';
 export { timelineText } from './timeline.js';
 
-/** Simulates all of it. The rows are in the order of the faults, and for each in that of the topologies. */
-export async function simulate(job: Job, progress: (progress: Progress) => void = () => {}): Promise<Row[]> {
-  return rowsOf(job, await doAll(job, __filename, progress));
+/** Runs a job, with this bundle as the program of its threads. */
+export function simulate(job: Job, onProgress?: (progress: Progress) => void): Promise<Row[]> {
+  return runJob(job, __filename, onProgress);
 }
 
-workIfThread();
+serveTasks(runBatch);

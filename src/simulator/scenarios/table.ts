@@ -1,6 +1,7 @@
+import type { Row } from './again.js';
 import { findFault } from './catalogue.js';
 import { time } from './figures.js';
-import type { Job, Row } from './job.js';
+import type { Job } from './job.js';
 import { agrees, measuredOf } from './measured.js';
 import { describeShape } from './shape.js';
 

@@ -1,7 +1,7 @@
 import type { Pod } from '../model/pod.js';
 import type { Sentinel } from '../model/sentinel.js';
 import type { Server } from '../model/server.js';
-import { type Losses, lossesOf, newestMaster } from './losses.js';
+import { type Losses, lossesOf } from './losses.js';
 import { podsOnNode } from './places.js';
 import type { Play } from './play.js';
 
@@ -63,7 +63,7 @@ export function viewOf(play: Play): View {
       pods: podsOnNode(places, node).map((host) => podOf(play, world.pods[host] as Pod)),
     };
   });
-  return { now: play.now, clients: clientsOf(play), nodes, master: newestMaster(world)?.name, broken: play.broken };
+  return { now: play.now, clients: clientsOf(play), nodes, master: world.newestMaster()?.name, broken: play.broken };
 }
 
 function clientsOf({ world, places }: Play): PartView[] {

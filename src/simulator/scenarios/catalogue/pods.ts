@@ -23,12 +23,12 @@ export const PODS: readonly NamedFault[] = [
     strike(target) {
       const roll = (ordinal: number) => {
         if (ordinal < 0) return;
-        target.delete(ordinal, () => {
+        const recreated = () =>
           target.when(
             () => isReady(target, ordinal),
             () => target.after(READY_MS, () => roll(ordinal - 1)),
           );
-        });
+        target.delete(ordinal, { recreated });
       };
       roll(target.world.setting.servers - 1);
     },

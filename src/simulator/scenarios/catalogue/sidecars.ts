@@ -37,7 +37,7 @@ export const SIDECARS: readonly NamedFault[] = [
       target.kill('server', master);
       target.when(
         () => target.replaced(master),
-        () => target.goOn('agent', master),
+        () => target.resume('agent', master),
       );
     },
   },

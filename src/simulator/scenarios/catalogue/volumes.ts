@@ -22,13 +22,13 @@ export const VOLUMES: readonly NamedFault[] = [
     does: 'all servers killed and all pods deleted; the master comes back with an empty volume',
     strike(target) {
       const { master } = target;
-      for (const pod of target.world.pods) target.crash(pod.host, pod.host === master);
+      for (const pod of target.world.pods) target.crash(pod.host, { volumeLost: pod.host === master });
     },
   },
   {
     name: 'volume of the master lost',
     does: 'the master killed and its pod deleted, and its volume with it',
-    strike: (target) => target.crash(target.master, true),
+    strike: (target) => target.crash(target.master, { volumeLost: true }),
   },
   {
     name: 'master of 1 GB killed',
@@ -47,7 +47,7 @@ export const VOLUMES: readonly NamedFault[] = [
     strike(target) {
       const { replica } = target;
       slowCopies(target);
-      target.crash(replica, true);
+      target.crash(replica, { volumeLost: true });
       target.when(
         () => isSynchronising(target, replica),
         () => target.kill('server', target.master),
@@ -61,14 +61,14 @@ export const VOLUMES: readonly NamedFault[] = [
       const { master, replica, replicas } = target;
       slowCopies(target);
       const others = replicas.filter((host) => host !== replica);
-      target.crash(replica, true);
+      target.crash(replica, { volumeLost: true });
       target.when(
         () => isSynchronising(target, replica),
         () => {
           for (const other of others) target.hang('server', other);
           target.kill('server', master);
           target.after(HANG_MS, () => {
-            for (const other of others) target.goOn('server', other);
+            for (const other of others) target.resume('server', other);
           });
         },
       );

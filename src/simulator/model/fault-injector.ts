@@ -1,0 +1,213 @@
+import type { Pod } from './pod.js';
+import { Random } from './random.js';
+import type { ModelEvent, World } from './world.js';
+
+const CONDITION_POLL_MS = 100;
+/** The time from a pod's exit to the creation of its replacement, as measured on a cluster. */
+const RECREATED_MS = [250, 500] as const;
+
+export type Part = 'server' | 'sentinel' | 'agent';
+
+/** One direction of a network link. */
+export type Direction = readonly [from: number, to: number];
+
+export interface RestartOptions {
+  /** How long the pod is absent, ms. @default - drawn from the times measured on a cluster */
+  readonly awayMs?: number;
+  /** Whether the pod returns with an empty volume. @default false */
+  readonly volumeLost?: boolean;
+  /** Called after the replacement pod has been created. */
+  readonly recreated?: () => void;
+}
+
+/** Injects faults into processes, pods, links and disks. Random schedules and named scenarios are both built on it. */
+export class FaultInjector {
+  /** The time at which the last fault ended, ms. Infinity while a fault is active. */
+  overAt = 0;
+  /** The time of the latest action that `after()` has scheduled, ms. */
+  scheduledUntil = 0;
+  protected readonly random: Random;
+  private activeCount = 0;
+  private readonly undoByKey = new Map<string, () => void>();
+
+  /** @param logsActions whether each action is written to the timeline */
+  constructor(
+    readonly world: World,
+    private readonly logsActions: boolean,
+  ) {
+    this.random = new Random(world.setting.seed, 'scene');
+  }
+
+  get now(): number {
+    return this.world.events.now;
+  }
+
+  /** @throws if the topology has no such pod */
+  pod(host: number): Pod {
+    const pod = this.world.pods[host];
+    if (!pod) throw new Error(`there is no pod ${host}; there are ${this.world.pods.length}, from 0`);
+    return pod;
+  }
+
+  /** Schedules an action, and counts as an active fault until then. A delay of Infinity schedules nothing. */
+  after(ms: number, run: () => void): void {
+    if (ms === Number.POSITIVE_INFINITY) return;
+    this.scheduledUntil = Math.max(this.scheduledUntil, this.now + ms);
+    const end = this.begin();
+    this.world.events.after(ms, () => {
+      run();
+      end();
+    });
+  }
+
+  /** Runs an action as soon as the condition holds, and counts as an active fault until then. */
+  when(holds: () => boolean, run: () => void): void {
+    const end = this.begin();
+    const poll = () => {
+      if (!holds()) {
+        this.world.events.after(CONDITION_POLL_MS, poll);
+        return;
+      }
+      run();
+      end();
+    };
+    poll();
+  }
+
+  /** Sends SIGKILL to a process. The kubelet restarts its container. */
+  kill(part: Part, host: number): void {
+    const pod = this.pod(host);
+    this.log(`kills ${this.describe(part, host)}`);
+    if (part === 'server') pod.killServer();
+    else if (part === 'sentinel') pod.sentinel?.end();
+    else pod.killAgent();
+  }
+
+  /** Sends SIGSTOP to a process, and returns a function that resumes it. Undefined if the process is not running. */
+  stop(part: Part, host: number): (() => void) | undefined {
+    const running = this.pod(host)[part];
+    return !running || ('alive' in running && !running.alive) ? undefined : running.stop();
+  }
+
+  /** Deletes a pod gracefully, as `kubectl delete pod` does. */
+  delete(host: number, options: RestartOptions = {}): void {
+    const pod = this.pod(host);
+    if (pod.state !== 'running') return;
+    this.log(`deletes pod ${pod.name}`);
+    const end = this.begin();
+    pod.delete(() => {
+      this.recreate(pod, options);
+      end();
+    });
+  }
+
+  /** Kills all containers of a pod at once, without a graceful shutdown. */
+  crash(host: number, options: RestartOptions = {}): void {
+    const pod = this.pod(host);
+    if (pod.state === 'gone') return;
+    this.log(`ends pod ${pod.name} at once${options.volumeLost ? ', and takes its volume' : ''}`);
+    pod.endAtOnce();
+    this.recreate(pod, options);
+  }
+
+  /** Removes a pod without closing its connections, and discards all data that was not synced to disk. */
+  cutPower(host: number): void {
+    const pod = this.pod(host);
+    pod.vanish(true);
+    pod.volume.losePower();
+  }
+
+  /** Cuts links, and returns a function that heals them. Several cuts of one link are healed separately. */
+  cut(directions: readonly Direction[]): () => void {
+    const { network } = this.world;
+    for (const [from, to] of directions) network.cut(from, to);
+    return () => {
+      for (const [from, to] of directions) network.heal(from, to);
+    };
+  }
+
+  /** Cuts a group of pods off from all other hosts, and returns a function that heals the partition. */
+  isolate(inside: readonly number[]): () => void {
+    const hosts = Array.from({ length: this.world.network.hosts }, (_, host) => host);
+    const outside = hosts.filter((host) => !inside.includes(host));
+    return this.cut(inside.flatMap((one) => outside.flatMap((other) => bothWays(one, other))));
+  }
+
+  /** Adds `ms` to each fsync. Zero restores the normal speed. */
+  slowDisk(host: number, ms: number): void {
+    const disk = this.world.disks[host];
+    if (!disk) return;
+    disk.slowness = ms;
+    this.log(
+      ms > 0 ? `makes each fsync of pod ${this.pod(host).name} take ${ms} ms more` : 'makes the disk quick again',
+    );
+  }
+
+  fillDisk(host: number): void {
+    const disk = this.world.disks[host];
+    if (!disk || disk.full) return;
+    disk.full = true;
+    this.log(`fills the disk of pod ${this.pod(host).name}`);
+  }
+
+  freeDisk(host: number): void {
+    const disk = this.world.disks[host];
+    if (!disk?.full) return;
+    disk.full = false;
+    this.log(`makes room on the disk of pod ${this.pod(host).name}`);
+  }
+
+  /** Registers a fault that stays active until `release(key)` undoes it. */
+  protected hold(key: string, undo: () => void): void {
+    const end = this.begin();
+    this.undoByKey.set(key, () => {
+      this.undoByKey.delete(key);
+      undo();
+      end();
+    });
+  }
+
+  /** Undoes a held fault. Returns false if there is no such fault. */
+  protected release(key: string): boolean {
+    const undo = this.undoByKey.get(key);
+    undo?.();
+    return undo !== undefined;
+  }
+
+  protected isHeld(key: string): boolean {
+    return this.undoByKey.has(key);
+  }
+
+  protected describe(part: Part, host: number): string {
+    return `the ${part === 'sentinel' ? 'Sentinel' : part} of pod ${this.pod(host).name}`;
+  }
+
+  protected log(action: string, event?: ModelEvent): void {
+    if (this.activeCount === 0) this.overAt = this.now;
+    if (this.logsActions) this.world.note(() => ['FAULT', action, event]);
+  }
+
+  private recreate(pod: Pod, { awayMs, volumeLost, recreated }: RestartOptions): void {
+    if (volumeLost) pod.loseVolume();
+    this.after(awayMs ?? this.random.between(...RECREATED_MS), () => {
+      pod.create();
+      recreated?.();
+    });
+  }
+
+  /** Counts a fault as active until the returned function is called. */
+  private begin(): () => void {
+    this.activeCount++;
+    this.overAt = Number.POSITIVE_INFINITY;
+    return () => {
+      if (--this.activeCount === 0) this.overAt = this.now;
+    };
+  }
+}
+
+export function bothWays(one: number, other: number): Direction[] {
+  return [
+    [one, other],
+    [other, one],
+  ];
+}

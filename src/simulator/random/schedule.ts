@@ -1,0 +1,89 @@
+import { FaultInjector, type Part } from '../model/fault-injector.js';
+import { MOUNTED_MS, whatIsOfBefore } from '../model/secrets.js';
+import type { World } from '../model/world.js';
+import { type Fault, isChange, type Kind } from './faults.js';
+import { STRIKES } from './strikes.js';
+import { Victims } from './victims.js';
+
+/** Clients write at their full rate from this long before a fault until this long after it, ms. */
+const LOAD_BEFORE_MS = 500;
+const LOAD_AFTER_MS = 3000;
+
+/** Injects the faults of a random schedule, and reports to the checks which pods are disturbed. */
+export class Schedule extends FaultInjector {
+  /** The number of injected faults of each kind. */
+  readonly counts = new Map<Kind, number>();
+  readonly victims: Victims;
+  /** True after a full outage that the last master did not survive with its data. An operator may have to decide. */
+  waitsForPerson = false;
+
+  constructor(world: World, faults: readonly Fault[]) {
+    super(world, false);
+    this.victims = new Victims(world);
+    for (const fault of faults) {
+      world.events.at(fault.at - LOAD_BEFORE_MS, () => this.raiseLoad());
+      world.events.at(fault.at, () => this.inject(fault));
+    }
+  }
+
+  /** Marks a pod as disturbed for `ms`, which allows a failover away from it. */
+  disturb(host: number, ms: number): void {
+    const { checks } = this.world;
+    checks.disturbed(host);
+    this.after(ms, () => checks.undisturbed(host));
+  }
+
+  /** Stops a process for `ms`. Several stalls of one process may overlap. */
+  stall(part: Part, host: number, ms: number): void {
+    const resume = this.stop(part, host);
+    if (resume) this.after(ms, resume);
+  }
+
+  private raiseLoad(): void {
+    const { world } = this;
+    world.isQuiet = false;
+    const lowerLoad = () => {
+      const until = this.scheduledUntil + LOAD_AFTER_MS;
+      if (this.now >= until) world.isQuiet = true;
+      else world.events.at(until, lowerLoad);
+    };
+    world.events.after(LOAD_BEFORE_MS + LOAD_AFTER_MS, lowerLoad);
+  }
+
+  private inject(fault: Fault): void {
+    const { kind, lasts } = fault;
+    if (isChange(kind)) {
+      this.changeCredentials(fault);
+      return;
+    }
+    const host = this.victims.of(fault);
+    if (host === undefined) return;
+    const duration = lasts === Number.POSITIVE_INFINITY ? 'for good' : `for ${lasts} ms`;
+    this.record(kind, `${kind} ${duration}: ${this.pod(host).name}`);
+    STRIKES[kind](this, host, fault);
+  }
+
+  /** Makes only one change at a time, as the runbook requires. */
+  private changeCredentials({ kind, lasts, chance }: Fault): void {
+    const { secrets } = this.world;
+    if (whatIsOfBefore(this.world, this.victims.lost) !== '') return;
+    this.record(kind, kind);
+    this.after(lasts + MOUNTED_MS, () => {});
+    if (kind === 'change-password') {
+      const { password } = secrets;
+      secrets.changePassword();
+      // Sometimes the change is reverted while it is in progress.
+      if (chance < 0.15) this.after(lasts, () => secrets.changePassword(password));
+    } else if (kind === 'renew-certificate') secrets.renewCertificate();
+    else {
+      secrets.expireCertificate();
+      this.after(lasts, () => secrets.renewCertificate());
+    }
+  }
+
+  private record(kind: Kind, description: string): void {
+    this.counts.set(kind, (this.counts.get(kind) ?? 0) + 1);
+    this.scheduledUntil = Math.max(this.scheduledUntil, this.now);
+    this.world.note(() => ['FAULT', description]);
+  }
+}
