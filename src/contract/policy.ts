@@ -1,4 +1,4 @@
-import type { EnvironmentReader } from '../programs/agent/config/environment-reader.js';
+import type { EnvironmentReader } from '../programs/runtime/settings.js';
 
 /**
  * What the agents of a topology decide by; all times in ms. The construct makes it of the props (`policyOf` in

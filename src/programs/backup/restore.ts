@@ -10,7 +10,7 @@ import type { Feed, ReplicationListener } from '../replication/replication.js';
 import { findMoment, type Log, lastMoment, MOMENT } from './archive/moment.js';
 import type { Written } from './archive/replay.js';
 import { backupsIn, dumpOf, type Manifest, manifestOf } from './manifest.js';
-import { settled } from './settled.js';
+import { settled } from '../runtime/deferred.js';
 import { type Store, textOf } from './store.js';
 
 /** What is restored: a backup by its name, or any dump by that of its file. */

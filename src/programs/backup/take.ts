@@ -3,7 +3,7 @@ import { PassThrough, Readable } from 'node:stream';
 import type { Side } from '../mover/side.js';
 import { type Position, Replication } from '../replication/replication.js';
 import { backupsIn, dumpOf, type Manifest, manifestOf, nameAt, testOf } from './manifest.js';
-import { settled } from './settled.js';
+import { settled } from '../runtime/deferred.js';
 import type { Store } from './store.js';
 
 /** Of a dump that no manifest came to: another run may still be writing it, ms. */

@@ -1,6 +1,6 @@
 // Whether every door is locked: each Redis server's and each Sentinel's.
 import { randomBytes } from 'node:crypto';
-import { type Address, formatAddress } from './address.js';
+import { type Address, formatAddress } from '../../redis/address.js';
 import type { Context } from './checks.js';
 import { Connection, isReplyError, withConnection } from './connection.js';
 import { judgeEach } from './finding.js';

@@ -1,5 +1,5 @@
 // Whether a write reaches every replica, and none takes a write of its own.
-import { formatAddress } from './address.js';
+import { formatAddress } from '../../redis/address.js';
 import type { Context } from './checks.js';
 import { Connection, isReplyError, loginIn, withConnection } from './connection.js';
 import { judgeEach, Unhealthy } from './finding.js';

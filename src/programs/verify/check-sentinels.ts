@@ -1,6 +1,6 @@
 // Whether the Sentinels are the ones that the topology has, and of one mind.
 
-import { formatAddress } from './address.js';
+import { formatAddress } from '../../redis/address.js';
 import type { Context } from './checks.js';
 import { listed, Unhealthy, Unknown } from './finding.js';
 import { downFlags, mastersOf, type SentinelAnswers, type Survey } from './survey.js';

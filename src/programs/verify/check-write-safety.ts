@@ -1,4 +1,4 @@
-import { formatAddress } from './address.js';
+import { formatAddress } from '../../redis/address.js';
 import type { Context } from './checks.js';
 import { Connection, loginIn, withConnection } from './connection.js';
 import { judgeEach } from './finding.js';

@@ -1,6 +1,6 @@
 // What a drill waits for, in surveys taken one after the other.
 import { setTimeout as sleep } from 'node:timers/promises';
-import { formatAddress } from './address.js';
+import { formatAddress } from '../../redis/address.js';
 import { listed, Unknown } from './finding.js';
 import type { ProgramSettings } from './job-settings.js';
 import { DRILL_LOOK_MS, DRILL_STEPS_MS } from './limits.js';

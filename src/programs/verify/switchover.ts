@@ -8,7 +8,7 @@
 // the failover is asked for it is given up in good time; from then on it lasts until a replica is promoted or the Sentinel
 // has given up, for a write that is acknowledged in between would be lost.
 import { setTimeout as sleep } from 'node:timers/promises';
-import { type Address, formatAddress } from './address.js';
+import { type Address, formatAddress } from '../../redis/address.js';
 import { messageOf, Unhealthy, Unknown } from './finding.js';
 import type { ProgramSettings } from './job-settings.js';
 import type { Survey } from './survey.js';

@@ -1,6 +1,6 @@
 import { MAX_MEMBERS, type Policy, readPolicy } from '../../../contract/policy.js';
 import type { Transition } from '../tls/transition.js';
-import { type Environment, EnvironmentReader } from './environment-reader.js';
+import { type Environment, EnvironmentReader } from '../../runtime/settings.js';
 
 export type Engine = 'redis' | 'valkey';
 

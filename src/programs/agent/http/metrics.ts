@@ -7,7 +7,7 @@ import type { Room } from '../observe/room.js';
 import type { Counters } from '../report/counters.js';
 import type { WaitingFor } from '../report/log.js';
 import type { CertificateStatus } from '../tls/renewal.js';
-import { family, flag, page, type Sample, single } from './exposition.js';
+import { family, flag, page, type Sample, single } from '../../runtime/metrics.js';
 
 export interface MetricsInput {
   readonly known: Known;

@@ -1,5 +1,5 @@
 import { isIP } from 'node:net';
-import { MAX_MEMBERS } from '../../../contract/policy.js';
+import { MAX_MEMBERS } from '../../contract/policy.js';
 
 export type Environment = Readonly<Record<string, string | undefined>>;
 
