@@ -1,4 +1,8 @@
-import type { EnvironmentReader } from '../programs/runtime/settings.js';
+/** The part of the programs' settings reader that the policy needs. */
+interface VariableReader {
+  number(name: string, min: number, max: number): number;
+  oneOf<Choice extends string>(name: string, choices: readonly Choice[]): Choice;
+}
 
 /**
  * What the agents of a topology decide by; all times in ms. The construct makes it of the props (`policyOf` in
@@ -29,7 +33,7 @@ export interface Policy {
 interface Carried<T> {
   readonly variable: string;
   write(value: T): string | number;
-  read(from: EnvironmentReader): T;
+  read(from: VariableReader): T;
 }
 
 const DAY_MS = 86_400_000;
@@ -86,7 +90,7 @@ export function policyVariables(policy: Policy): Record<string, string | number>
   );
 }
 
-export function readPolicy(from: EnvironmentReader): Policy {
+export function readPolicy(from: VariableReader): Policy {
   return Object.fromEntries(KEYS.map((key) => [key, CARRIED[key].read(from)])) as unknown as Policy;
 }
 

@@ -4,11 +4,11 @@ export interface Address {
   readonly port: number;
 }
 
-/** `10.96.0.7:6379` or `[fd00::7]:6379`; undefined when it is neither. */
-export function parseAddress(text: string): Address | undefined {
-  const match = /^(?:\[([0-9a-fA-F:.]+)\]|([^:[\],\s]+)):(\d{1,5})$/.exec(text);
+/** Parses `10.96.0.7:6379` or `[fd00::7]:6379`. The port is optional if there is a default. Undefined if invalid. */
+export function parseAddress(text: string, defaultPort?: number): Address | undefined {
+  const match = /^(?:\[([0-9a-fA-F:.]+)\]|([^:[\],\s]+))(?::(\d{1,5}))?$/.exec(text);
   const host = match?.[1] ?? match?.[2];
-  const port = Number(match?.[3]);
+  const port = Number(match?.[3] ?? defaultPort);
   return host !== undefined && port >= 1 && port <= 65535 ? { host, port } : undefined;
 }
 

@@ -1,5 +1,5 @@
 import type { Socket } from 'node:net';
-import { dial, type Endpoint, outcomeOfError } from './endpoint.js';
+import { authCommand, dial, type Endpoint, needsNoPassword, outcomeOfError } from './endpoint.js';
 import { type Failure, isList, kindOfError, type Outcome, type Reply } from './outcome.js';
 import { LIMITS, type Limits, Malformed, Parser } from './parser.js';
 import { Timer } from './timer.js';
@@ -148,14 +148,15 @@ export class Connection {
 
   /** Authenticates, and sends what is to come first. */
   private letIn(): void {
-    const { password, user, tls, connectTimeoutMs = CONNECT_TIMEOUT_MS } = this.endpoint;
+    const { tls, connectTimeoutMs = CONNECT_TIMEOUT_MS } = this.endpoint;
+    const auth = authCommand(this.endpoint);
     this.connectTimer = this.startTimer(connectTimeoutMs, () => {
       if (this.readyAt === undefined) this.end({ kind: 'silent', afterMs: this.silence() });
     });
-    if (password === undefined) {
+    if (!auth) {
       this.socket.once(tls ? 'secureConnect' : 'connect', () => this.becomeReady({ kind: 'reply', reply: 'OK' }));
     } else {
-      this.enqueue(user === undefined ? ['AUTH', password] : ['AUTH', user, password], (outcome) => {
+      this.enqueue(auth, (outcome) => {
         if (this.ended) return;
         if (outcome.kind === 'reply' || isWithoutPassword(outcome)) this.becomeReady(outcome);
         else this.end(outcome);
@@ -289,7 +290,7 @@ function outcomeOf(reply: Reply): Outcome {
 
 /** What a server says to AUTH that lets in whoever comes. */
 function isWithoutPassword(outcome: Outcome): boolean {
-  return outcome.kind === 'error' && /^ERR (AUTH .* without any password|Client sent AUTH)/.test(outcome.message);
+  return outcome.kind === 'error' && needsNoPassword(outcome.message);
 }
 
 /** A command as it is sent. */

@@ -21,6 +21,17 @@ export interface Endpoint {
   readonly connectTimeoutMs?: number;
 }
 
+/** Returns the AUTH command for an endpoint, or undefined if it has no password. */
+export function authCommand({ user, password }: Pick<Endpoint, 'user' | 'password'>): string[] | undefined {
+  if (password === undefined) return undefined;
+  return user === undefined ? ['AUTH', password] : ['AUTH', user, password];
+}
+
+/** Whether an error reply to AUTH only means that the server requires no password. The connection is then usable. */
+export function needsNoPassword(error: string): boolean {
+  return /^ERR (AUTH .* without any password|Client sent AUTH)/.test(error);
+}
+
 /** How soon the kernel asks whether the other side is still there, where nothing is being said. */
 const KEEP_ALIVE_MS = 10_000;
 

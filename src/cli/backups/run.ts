@@ -1,22 +1,8 @@
+import { BACKUP_LIST_VERSION, type BackupEvent, type BackupList } from '../../contract/backup.js';
+import { checkVersion, parseLog } from '../../contract/log.js';
 import { Names } from '../../contract/names.js';
-import type { Span } from '../../programs/backup/archive/coverage.js';
-import type { Manifest } from '../../programs/backup/manifest.js';
-import type { Tested } from '../../programs/backup/restore-test.js';
 import { Kubectl } from '../shared/kubectl.js';
 import type { Target } from '../shared/target.js';
-
-export interface Listed extends Manifest {
-  readonly name: string;
-  /** How a restore of it went. Absent: it was never tried. */
-  readonly tested?: Tested;
-}
-
-/** What the store has of a topology. */
-export interface InStore {
-  readonly backups: readonly Listed[];
-  /** From when to when any second can be restored. */
-  readonly spans: readonly Span[];
-}
 
 interface CronJob {
   readonly spec: {
@@ -29,7 +15,7 @@ interface CronJob {
 const WAIT_SECONDS = 120;
 
 /** @throws Error - where there is no such CronJob, or it could not look */
-export async function backupsOf({ name, kubectl: place }: Target): Promise<InStore> {
+export async function backupsOf({ name, kubectl: place }: Target): Promise<BackupList> {
   const kubectl = new Kubectl(place);
   const { backup } = new Names(name);
   const text = await kubectl.run(['get', 'cronjob', backup, '-o', 'json']).catch((error: Error) => {
@@ -51,10 +37,10 @@ export async function backupsOf({ name, kubectl: place }: Target): Promise<InSto
     ];
     await kubectl.run(wait, { timeout: (WAIT_SECONDS + 10) * 1000 });
     const log = await kubectl.run(['logs', `job/${job}`, '-c', 'backup']);
-    const lines = log.split('\n');
-    const [list, more = '{"spans":[]}'] = ['[', '{'].map((begin) => lines.find((line) => line.startsWith(begin)));
-    if (list === undefined) throw new Error(log.trim());
-    return { backups: JSON.parse(list) as Listed[], ...(JSON.parse(more) as Pick<InStore, 'spans'>) };
+    const events = parseLog<BackupEvent>(log);
+    const listed = events.find((line) => line.event === 'listed');
+    if (!listed) throw new Error(events.at(-1)?.message ?? log.trim());
+    return checkVersion(listed.list, BACKUP_LIST_VERSION);
   } finally {
     await kubectl.run(['delete', 'job', job, '--wait=false'], { undisturbed: true });
   }
@@ -62,7 +48,7 @@ export async function backupsOf({ name, kubectl: place }: Target): Promise<InSto
 
 const HOUR_MS = 3_600_000;
 
-export function backupsText({ backups, spans }: InStore, now: Date): string {
+export function backupsText({ backups, spans }: BackupList, now: Date): string {
   const seconds = spans.map(({ from, to }) => `any second can be restored from ${from} to ${to}`);
   if (backups.length === 0) return ['there is none yet', ...seconds].join('\n');
   const age = (time: string) => {

@@ -1,7 +1,8 @@
 import { setTimeout as sleep } from 'node:timers/promises';
+import { parseLogLine } from '../../contract/log.js';
+import type { MoverEvent, Writer } from '../../contract/mover.js';
 import { Names } from '../../contract/names.js';
 import { MOVER_PROGRAM } from '../../contract/paths.js';
-import type { Writer } from '../../programs/mover/direction.js';
 import { EXIT } from '../shared/exit-codes.js';
 import { interruptible } from '../shared/interrupt.js';
 import { Kubectl, type RunOptions } from '../shared/kubectl.js';
@@ -23,9 +24,6 @@ export interface CutoverChoices {
   /** Told each step. */
   readonly tell: (step: string) => void;
 }
-
-/** What the mover says when the other side takes writes. */
-const MOVED = ' takes writes: ';
 
 /** As long as nodes may take to lead a Service's connections elsewhere, ms. */
 const LED_WITHIN_MS = 1000;
@@ -87,8 +85,7 @@ class MoverPod {
 
   /** @returns whether nothing is in the way. A comparison takes as long as the data need. */
   check(): Promise<boolean> {
-    const { isBack, tell } = this.choices;
-    return this.order(isBack ? 'check-back' : 'check', { onLine: tell, timeout: Number.POSITIVE_INFINITY });
+    return this.order(this.choices.isBack ? 'check-back' : 'check', { timeout: Number.POSITIVE_INFINITY });
   }
 
   /**
@@ -98,12 +95,11 @@ class MoverPod {
    */
   async cut(moved: () => void, signal: AbortSignal): Promise<boolean> {
     const { isBack, isLost, tell } = this.choices;
-    const onLine = (line: string) => {
-      if (line.includes(MOVED)) moved();
-      tell(line);
+    const onEvent = ({ event }: MoverEvent) => {
+      if (event === 'writes-moved') moved();
     };
-    if (isLost) return this.order('let-go', { onLine, undisturbed: true });
-    const order = this.order(isBack ? 'back' : 'cutover', { onLine, undisturbed: true });
+    if (isLost) return this.order('let-go', { undisturbed: true }, onEvent);
+    const order = this.order(isBack ? 'back' : 'cutover', { undisturbed: true }, onEvent);
     if (await order.catch((error: Error) => void tell(error.message))) return true;
     // A cut that was broken off late is completed all the same.
     for (const limit = Date.now() + DECIDED_WITHIN_MS; ; await sleep(ASK_AGAIN_MS)) {
@@ -120,9 +116,11 @@ class MoverPod {
   }
 
   async writer(): Promise<Writer> {
-    const said: string[] = [];
-    await this.order('writer', { onLine: (line) => said.push(line) }).catch(() => {});
-    return said.find((line) => line === 'origin' || line === 'successor') ?? 'undecided';
+    let writer: Writer = 'undecided';
+    await this.order('writer', {}, (event) => {
+      if (event.event === 'writer') writer = event.writer;
+    }).catch(() => {});
+    return writer;
   }
 
   /** Clients that have come back to the old side meanwhile. The cut is done without it too. */
@@ -132,12 +130,17 @@ class MoverPod {
     );
   }
 
-  private async order(word: string, { onLine, ...options }: RunOptions): Promise<boolean> {
+  private async order(word: string, options: RunOptions, onEvent?: (event: MoverEvent) => void): Promise<boolean> {
     const { kubectl, topology } = this;
     const deployment = `deployment/${new Names(topology).mover}`;
+    const onLine = (line: string) => {
+      const event = parseLogLine<MoverEvent>(line);
+      if (event) onEvent?.(event);
+      if (event?.event !== 'done' && event?.event !== 'writer') this.choices.tell(event?.message ?? line);
+    };
     const { code, stderr } = await kubectl.attempt(
       ['exec', deployment, '-c', 'mover', '--', 'node', MOVER_PROGRAM, word, ...this.options],
-      { ...options, onLine: (line) => line !== 'done' && onLine?.(line) },
+      { ...options, onLine },
     );
     if (code === 0) return true;
     // What was said already needs no second word.

@@ -1,4 +1,4 @@
-import type { State } from '../../programs/mover/state.js';
+import type { MoverStatus } from '../../contract/mover.js';
 
 export type Verdict = 'healthy' | 'unhealthy' | 'unknown';
 
@@ -63,7 +63,7 @@ export interface Judgement {
   /** Where its data come from or go, in a sentence. @default - nothing is moved */
   readonly moving?: string;
   /** The same in a word. @default - nothing is moved */
-  readonly movingPhase?: State['phase'];
+  readonly movingPhase?: MoverStatus['phase'];
   /** How old the newest backup is, in a sentence. @default - none were taken, or it cannot be told */
   readonly backups?: string;
   readonly servers: readonly ServerRow[];

@@ -1,12 +1,14 @@
+import type { BackupEvent } from '../../contract/backup.js';
 import { COMPONENT } from '../../contract/labels.js';
+import { checkVersion, parseLogLine } from '../../contract/log.js';
+import { MOVER_STATUS_VERSION, type MoverEvent, type MoverStatus } from '../../contract/mover.js';
 import { MOVER_PROGRAM } from '../../contract/paths.js';
-import type { State } from '../../programs/mover/state.js';
 import type { Kubectl } from '../shared/kubectl.js';
 import type { Finding } from './judgement.js';
 import type { KubeItem } from './observe.js';
 
 /** How far data have come that are followed, copied or restored. */
-export interface MovingSeen extends Pick<State, 'phase' | 'text'> {
+export interface MovingSeen extends Pick<MoverStatus, 'phase' | 'text'> {
   /** Which does it. */
   readonly pod: string;
 }
@@ -45,16 +47,18 @@ export function* movingFindings(seen: MovingSeen | undefined): Generator<Finding
 }
 
 async function askMover(pod: string, ask: Ask): Promise<MovingSeen> {
-  const { isAnswer, line } = await ask('exec', pod, '-c', 'mover', '--', 'node', MOVER_PROGRAM, 'status');
-  if (isAnswer && line.startsWith('{')) return { ...(JSON.parse(line) as State), pod };
+  const { line } = await ask('exec', pod, '-c', 'mover', '--', 'node', MOVER_PROGRAM, 'status');
+  const event = parseLogLine<MoverEvent>(line);
+  if (event?.event === 'status') return { ...checkVersion(event.status, MOVER_STATUS_VERSION), pod };
   return { pod, phase: 'waiting', text: line };
 }
 
-/** A Job serves no page: the last line of its log tells, behind the time and the program's name. */
+/** A Job has no status endpoint, so its state is the last event in its log. */
 async function askRestore({ metadata: { name: pod }, status }: KubeItem, ask: Ask): Promise<MovingSeen> {
   const { isAnswer, line } = await ask('logs', pod, '-c', 'backup', '--tail=1');
-  const said = line.replace(/^\S+ backup /, '');
-  const isHeldUp = !isAnswer || status?.phase === 'Failed' || said.startsWith('waiting');
+  const last = parseLogLine<BackupEvent>(line);
+  const said = last?.message ?? line;
+  const isHeldUp = !isAnswer || status?.phase === 'Failed' || last?.event === 'waiting';
   const text = `the backup is not restored yet, and nobody must write${said === '' ? '' : `; last heard: ${said}`}`;
   return { pod, phase: isHeldUp ? 'waiting' : 'copying', text };
 }

@@ -9,7 +9,7 @@ import { event } from './events.js';
 import { Held } from './http/held.js';
 import { metrics, metricsBefore } from './http/metrics.js';
 import { whyNotReady } from './http/readiness.js';
-import { type Pages, serveHttp } from './http/server.js';
+import { type Pages, servePages } from './http/server.js';
 import { locate, writeHosts } from './observe/names.js';
 import { planOf } from './observe/plan.js';
 import { RoomGauge } from './observe/room.js';
@@ -53,7 +53,7 @@ async function run(settings: AgentSettings): Promise<void> {
   const doors: Door[] = [];
   const volume = settings.hasServer && settings.persistent ? new RoomGauge(settings.dataDir) : undefined;
   const all = pages(clock, waiting, { start, volume, doors, transition: settings.tls?.transition?.stage }, () => agent);
-  await serveHttp({ port: settings.agentPort, bind: settings.bind, pages: all, held });
+  await servePages({ port: settings.agentPort, bind: settings.bind, pages: all, held });
   const roles = new RoleFeed(() => roleOf(all.readyz));
   if (settings.hasServer) await roles.serve(settings.rolePort, settings.bind);
   const findAll = () => locate({ settings, say, waiting: (reason) => waiting.because('agent', reason) });

@@ -1,20 +1,3 @@
-/** What is known of a backup. It is written last: a dump without one is none. */
-export interface Manifest {
-  readonly version: 1;
-  readonly topology: string;
-  /** When the dump was begun, in UTC. */
-  readonly time: string;
-  /** What wrote it: `Redis 8.2.10`. */
-  readonly engine: string;
-  readonly keys: number;
-  readonly bytes: number;
-  /** Of the dump, in hexadecimal digits. */
-  readonly sha256: string;
-  /** Its place in the history of the master's writes. */
-  readonly history: string;
-  readonly offset: number;
-}
-
 /** `2026-12-22T03-00-00Z`: as a store sorts it, and without what some of them refuse. */
 export function nameAt(time: Date): string {
   return time

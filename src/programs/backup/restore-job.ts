@@ -1,6 +1,8 @@
 import { setTimeout as sleep } from 'node:timers/promises';
+import type { BackupEvent } from '../../contract/backup.js';
 import { HasOwnData } from '../mover/follower.js';
 import type { Side } from '../mover/side.js';
+import type { Logger } from '../runtime/log.js';
 import type { Log } from './archive/moment.js';
 import { findBackup, restoreBackup } from './restore.js';
 import type { Store } from './store.js';
@@ -12,7 +14,7 @@ import type { Store } from './store.js';
 const ATTEMPTS = 5;
 
 export interface RestoreJobOptions {
-  say(line: string): void;
+  readonly log: Logger<BackupEvent>;
   /** Between two attempts, ms. @default 2000 */
   readonly pauseMs?: number;
 }
@@ -25,7 +27,7 @@ export async function restoreWhenReady(
   side: Side,
   store: Store,
   name: string,
-  { say, pauseMs = 2000 }: RestoreJobOptions,
+  { log, pauseMs = 2000 }: RestoreJobOptions,
 ): Promise<void> {
   const backup = await findBackup(store, name);
   let said = '';
@@ -34,14 +36,20 @@ export async function restoreWhenReady(
       (await side.master()).close();
       attempts++;
       const keys = await restoreBackup(side, store, backup);
-      return say(`restored name=${backup.name} keys=${keys}${describeLog(backup.log)}`);
+      return log({
+        event: 'restored',
+        backup: backup.name,
+        keys,
+        message: `restored name=${backup.name} keys=${keys}${describeLog(backup.log)}`,
+      });
     } catch (error) {
       const { message } = error as Error;
       // A new master takes no writes until a replica follows it.
       if (message.includes('NOREPLICAS')) attempts = 0;
-      if (attempts >= ATTEMPTS && error instanceof HasOwnData) return say(`nothing to do: ${side.name} has data`);
+      if (attempts >= ATTEMPTS && error instanceof HasOwnData)
+        return log({ event: 'restore-skipped', message: `nothing to do: ${side.name} has data` });
       if (attempts >= ATTEMPTS) throw new Error(`${backup.name} cannot be restored: ${message}; ${remedyFor(message)}`);
-      if (message !== said) say(`waiting: ${message}`);
+      if (message !== said) log({ event: 'waiting', message: `waiting: ${message}` });
       said = message;
     }
   }

@@ -4,25 +4,13 @@ import { join } from 'node:path';
 import { Readable, Transform } from 'node:stream';
 import { pipeline } from 'node:stream/promises';
 import { setTimeout as sleep } from 'node:timers/promises';
+import type { Manifest, Tested } from '../../contract/backup.js';
 import { ask } from '../../redis/connection.js';
 import type { Endpoint } from '../../redis/endpoint.js';
 import { parseInfo } from '../../redis/info.js';
-import { dumpOf, type Manifest, testOf } from './manifest.js';
+import { dumpOf, testOf } from './manifest.js';
 import { findBackup } from './restore.js';
 import { type Store, textOf } from './store.js';
-
-/** How a backup came out of its test. Beside it in the store, and written by the test alone. */
-export interface Tested {
-  readonly version: 1;
-  /** When, in UTC. */
-  readonly time: string;
-  /** What read it: `Redis 8.2.10`. Absent: it did not come to that. */
-  readonly engine?: string;
-  /** From the store into the memory of a server. */
-  readonly seconds: number;
-  /** What is wrong with the backup. Absent: it is good. */
-  readonly problem?: string;
-}
 
 /** An empty server that begins with what is put into its folder (scripts/serve-dump.sh). */
 export interface EmptyServer {

@@ -1,5 +1,6 @@
 import { createHash } from 'node:crypto';
 import { Readable } from 'node:stream';
+import type { Manifest } from '../../contract/backup.js';
 import { writerOf } from '../mover/cutover.js';
 import { Follower, type Source } from '../mover/follower.js';
 import { MARKER } from '../mover/marker.js';
@@ -7,10 +8,10 @@ import { once, type Side } from '../mover/side.js';
 import { readRdb } from '../replication/rdb/entries.js';
 import { Reader } from '../replication/rdb/reader.js';
 import type { Feed, ReplicationListener } from '../replication/replication.js';
+import { deferred } from '../runtime/deferred.js';
 import { findMoment, type Log, lastMoment, MOMENT } from './archive/moment.js';
 import type { Written } from './archive/replay.js';
-import { backupsIn, dumpOf, type Manifest, manifestOf } from './manifest.js';
-import { settled } from '../runtime/deferred.js';
+import { backupsIn, dumpOf, manifestOf } from './manifest.js';
 import { type Store, textOf } from './store.js';
 
 /** What is restored: a backup by its name, or any dump by that of its file. */
@@ -50,7 +51,7 @@ export async function restoreBackup(side: Side, store: Store, backup: Restorable
   const { name, manifest } = backup;
   const target = await writerOf(side);
   const content = await (backup.store ?? store).read(manifest ? dumpOf(name) : name);
-  const { promise: read, resolve } = settled<number>();
+  const { promise: read, resolve } = deferred<number>();
   const follower = new Follower(fileAs(content, backup, resolve), target);
   // It may end before it has read anything.
   void follower.over.then(() => content.destroy());

@@ -1,5 +1,6 @@
 import { request } from 'node:http';
 import { type Readable, Transform } from 'node:stream';
+import { retry } from '../runtime/retry.js';
 import { withRemedy } from './remedies.js';
 
 /** A file that is kept. */
@@ -33,16 +34,9 @@ export class Store {
 
   /** Waits until rclone answers. */
   async ready(timeoutMs = 30_000): Promise<void> {
-    const until = performance.now() + timeoutMs;
-    for (;;) {
-      const failure = await this.order('rc/noop', {}).then(
-        () => undefined,
-        (error: Error) => error,
-      );
-      if (!failure) return;
-      if (performance.now() > until) throw new Error(`rclone does not answer: ${failure.message}`);
-      await new Promise((resolve) => setTimeout(resolve, 200));
-    }
+    await retry(() => this.order('rc/noop', {}), { delayMs: 200, timeoutMs }).catch((error: Error) => {
+      throw new Error(`rclone does not answer: ${error.message}`);
+    });
   }
 
   /** Without a copy on a disk of this pod. @throws Error - with what the store said; the file is not there then */

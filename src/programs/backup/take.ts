@@ -1,9 +1,10 @@
 import { createHash } from 'node:crypto';
 import { PassThrough, Readable } from 'node:stream';
+import type { Manifest } from '../../contract/backup.js';
 import type { Side } from '../mover/side.js';
 import { type Position, Replication } from '../replication/replication.js';
-import { backupsIn, dumpOf, type Manifest, manifestOf, nameAt, testOf } from './manifest.js';
-import { settled } from '../runtime/deferred.js';
+import { deferred } from '../runtime/deferred.js';
+import { backupsIn, dumpOf, manifestOf, nameAt, testOf } from './manifest.js';
 import type { Store } from './store.js';
 
 /** Of a dump that no manifest came to: another run may still be writing it, ms. */
@@ -23,7 +24,7 @@ export async function takeBackup(topology: string, side: Side, store: Store, now
   const about = new Map<string, string>();
   let keys = 0;
   let bytes = 0;
-  const { promise: copied, resolve, reject } = settled<Position>();
+  const { promise: copied, resolve, reject } = deferred<Position>();
   const replication = new Replication(source, undefined, {
     isReady: true,
     wantsCopyOnly: true,

@@ -1,5 +1,7 @@
+import type { MoverEvent } from '../../contract/mover.js';
 import type { Endpoint } from '../../redis/endpoint.js';
 import type { Position } from '../replication/replication.js';
+import type { Logger } from '../runtime/log.js';
 import type { Following } from './follower.js';
 import { closing, type Hold, watching, whyNotClosable } from './hold.js';
 import { BECOME_INDEPENDENT, MARKER, markerText } from './marker.js';
@@ -21,7 +23,7 @@ export interface Cut extends CutChoices {
   /** What keeps `to` in step. */
   readonly follower: Following;
   /** Told each step as it is done. */
-  say(line: string): void;
+  readonly log: Logger<MoverEvent>;
 }
 
 /** For what was written until the pause, ms. */
@@ -37,7 +39,7 @@ const MAX_BEHIND = 8 * 1024 * 1024;
 export class NotYet extends Error {}
 
 /** What speaks against it now; nothing is changed. */
-export async function obstacles({ from, to, follower, areWritersStopped }: Omit<Cut, 'say'>): Promise<string[]> {
+export async function obstacles({ from, to, follower, areWritersStopped }: Omit<Cut, 'log'>): Promise<string[]> {
   const found: string[] = [];
   const { phase, keys, written, keysBehind } = follower.progress;
   if (phase !== 'following' || !written) found.push(`the data are still being copied (${keys} keys so far)`);
@@ -63,7 +65,7 @@ export async function obstacles({ from, to, follower, areWritersStopped }: Omit<
  * @throws NotYet - and the old side goes on
  */
 export async function cutOver(cut: Cut): Promise<boolean> {
-  const { from, to, say } = cut;
+  const { from, to, log } = cut;
   const writer = await writerOf(to);
   const servers = await from.servers();
   const [old] = servers as [Server];
@@ -79,14 +81,22 @@ export async function cutOver(cut: Cut): Promise<boolean> {
     await leave(to, writer);
     // Goes on by itself.
     void sendAwayWriters(from).catch(() => {});
-    say(`${heir.address} takes writes: nobody could write for ${Math.round(performance.now() - began)} ms`);
+    const pausedMs = Math.round(performance.now() - began);
+    const message = `${heir.address} takes writes: nobody could write for ${pausedMs} ms`;
+    log({ event: 'writes-moved', master: heir.address, pausedMs, message });
     // The replicas last, as one that is away is waited for.
     await open(to).catch(() => {});
     if (failure) {
-      say(`${from.name} has failed meanwhile, and will follow when it is back: ${failure.message}`);
+      log({
+        event: 'progress',
+        message: `${from.name} has failed meanwhile, and will follow when it is back: ${failure.message}`,
+      });
       return false;
     }
-    say(await counted(old, cut).catch((error: Error) => `the keys were not counted: ${error.message}`));
+    log({
+      event: 'progress',
+      message: await counted(old, cut).catch((error: Error) => `the keys were not counted: ${error.message}`),
+    });
     // Where there are only snapshots, the marker is in none yet; a server that is started again must not forget it.
     await old.ask('BGSAVE').catch(() => {});
     return true;
@@ -96,8 +106,8 @@ export async function cutOver(cut: Cut): Promise<boolean> {
 }
 
 /** All that can be undone. @returns since when nobody writes, and where in its own history the heir has all */
-async function prepare({ to, follower, areWritersStopped, say }: Cut, hold: Hold, old: Server, heir: Server) {
-  const began = await hold.begin(() => caughtUp(old, follower, areWritersStopped ? UNHURRIED_MS : CATCH_UP_MS), say);
+async function prepare({ to, follower, areWritersStopped, log }: Cut, hold: Hold, old: Server, heir: Server) {
+  const began = await hold.begin(() => caughtUp(old, follower, areWritersStopped ? UNHURRIED_MS : CATCH_UP_MS), log);
   const { written } = follower.progress;
   follower.stop();
   if (!written) throw new NotYet('it has ended');

@@ -1,3 +1,4 @@
+import type { Writer } from '../../contract/mover.js';
 import { leave, open, writerOf } from './cutover.js';
 import { HasOwnData } from './follower.js';
 import type { Marker } from './marker.js';
@@ -6,9 +7,6 @@ import { isClosed } from './write-access.js';
 
 /** `in`: the origin takes writes, and the successor follows it. `back`: the other way round. */
 export type Direction = 'in' | 'back';
-
-/** Where applications belong. `undecided`: a cut was broken off, and is neither completed nor undone yet. */
-export type Writer = 'origin' | 'successor' | 'undecided';
 
 /**
  * Reads the direction from the markers, and completes or undoes a cut that was broken off.

@@ -1,5 +1,7 @@
 import { setTimeout as sleep } from 'node:timers/promises';
+import type { MoverEvent } from '../../contract/mover.js';
 import type { Endpoint } from '../../redis/endpoint.js';
+import type { Logger } from '../runtime/log.js';
 import { isWithheld } from './refusal.js';
 import type { Server, Side } from './side.js';
 import { OWN_USER, prepareClosing, reopen } from './write-access.js';
@@ -13,7 +15,7 @@ export interface Hold {
    * @param caughtUp resolves when all that was written has come over
    * @returns since when nobody writes, by `performance.now()`
    */
-  begin(caughtUp: () => Promise<void>, say: (line: string) => void): Promise<number>;
+  begin(caughtUp: () => Promise<void>, log: Logger<MoverEvent>): Promise<number>;
   /** Lets the `writer` write. */
   release(): Promise<void>;
   /** All may write again. It never fails. */
@@ -32,11 +34,11 @@ export function closing(side: Side, servers: readonly Server[]): Hold {
   const [master] = servers as [Server];
   return {
     writer: side.asOwner(master.endpoint),
-    async begin(caughtUp, say) {
+    async begin(caughtUp, log) {
       const closings = await Promise.all(servers.map((server) => prepareClosing(server, side.ownPassword)));
       const began = performance.now();
       await master.ask('CLIENT', 'PAUSE', String(PAUSE_MS), 'WRITE');
-      say(`writes wait at ${master.address}`);
+      log({ event: 'progress', message: `writes wait at ${master.address}` });
       await caughtUp();
       if (performance.now() - began > PAUSE_MS - CLOSING_MS) throw new Error('the pause is nearly over');
       await Promise.all(servers.flatMap((server, index) => closings[index]?.map((command) => server.ask(...command))));
@@ -61,7 +63,7 @@ export function closing(side: Side, servers: readonly Server[]): Hold {
 export function watching(master: Server): Hold {
   return {
     writer: master.endpoint,
-    async begin(caughtUp, say) {
+    async begin(caughtUp, log) {
       const began = performance.now();
       const before = await changesAt(master);
       await sleep(QUIET_MS);
@@ -71,7 +73,7 @@ export function watching(master: Server): Hold {
           `${master.address} is still written to, or has just saved: stop all that writes there, and try again`,
         );
       }
-      say(`nothing was written at ${master.address} for ${QUIET_MS} ms`);
+      log({ event: 'progress', message: `nothing was written at ${master.address} for ${QUIET_MS} ms` });
       return began;
     },
     release: async () => {},

@@ -2,8 +2,14 @@
 //
 //   node mover.cjs              follows, for as long as it runs
 //   node mover.cjs ORDER        tells the one that runs in this pod; orders.ts has them
+
 import { request } from 'node:http';
+import { createInterface } from 'node:readline';
 import { setTimeout as sleep } from 'node:timers/promises';
+import { parseLogLine } from '../../contract/log.js';
+import type { MoverEvent } from '../../contract/mover.js';
+import { sendRequest } from '../runtime/http.js';
+import { createLogger } from '../runtime/log.js';
 import { serve } from './http.js';
 import { Mover } from './mover.js';
 import { readSettings } from './mover-settings.js';
@@ -13,14 +19,14 @@ import { Side } from './side.js';
 /** For an order's answer to leave the container, whose processes all end with this one, ms. */
 const LAST_WORDS_MS = 300;
 
-const say = (line: string) => console.log(`${new Date().toISOString()} mover ${line}`);
+const log = createLogger<MoverEvent>('mover');
 
-function main(words: readonly string[]): void {
+async function main(words: readonly string[]): Promise<void> {
   const settings = readSettings(process.env);
   if (words.length === 0) {
-    const mover = new Mover(new Side(settings.origin), new Side(settings.successor), say);
+    const mover = new Mover(new Side(settings.origin), new Side(settings.successor), log);
     const orders = new Orders(mover);
-    serve(settings.port, mover, orders);
+    await serve(settings.port, mover, orders);
     process.once('SIGTERM', async () => {
       // A cut that is broken off may leave the old side closed until the next pod runs.
       await orders.idle;
@@ -32,30 +38,25 @@ function main(words: readonly string[]): void {
     return;
   }
   parseOrder(words);
-  order(settings.port, words);
+  await order(settings.port, words);
 }
 
-/** Prints what it hears; the exit status is 0 only where all was done. */
-function order(port: number, words: readonly string[]): void {
+/** Sends a command to the running mover and prints its events. Exits with 0 only if the command completed. */
+async function order(port: number, words: readonly string[]): Promise<void> {
   process.exitCode = 1;
-  const asked = request({ host: '127.0.0.1', port, method: 'POST', path: `/${words.join('/')}` }, (response) => {
-    let said = '';
-    response.setEncoding('utf8');
-    response.on('data', (text: string) => {
-      process.stdout.write(text);
-      said += text;
-    });
-    response.on('end', () => {
-      if (`\n${said}`.endsWith('\ndone\n')) process.exitCode = 0;
-    });
-  });
-  asked.on('error', (error) => console.error(`nobody answers in this pod: ${error.message}`));
-  asked.end();
+  try {
+    const path = `/${words.join('/')}`;
+    const response = await sendRequest(request({ host: '127.0.0.1', port, method: 'POST', path }));
+    for await (const line of createInterface({ input: response })) {
+      console.log(line);
+      if (parseLogLine<MoverEvent>(line)?.event === 'done') process.exitCode = 0;
+    }
+  } catch (error) {
+    console.error(`the connection to the mover in this pod failed: ${(error as Error).message}`);
+  }
 }
 
-try {
-  main(process.argv.slice(2));
-} catch (error) {
-  console.error((error as Error).message);
+main(process.argv.slice(2)).catch((error: Error) => {
+  console.error(error.message);
   process.exitCode = 2;
-}
+});

@@ -1,6 +1,7 @@
 import { readFileSync } from 'node:fs';
 import type { Endpoint, TlsOptions } from '../../redis/endpoint.js';
 import { derivedPassword, type OwnUser } from '../../redis/own-users.js';
+import { type Environment, type EnvironmentReader, readEnvironment, readPasswordFile } from '../runtime/settings.js';
 import type { Login, SideProps } from './side.js';
 
 export interface MoverSettings {
@@ -11,24 +12,20 @@ export interface MoverSettings {
   readonly successor: SideProps;
 }
 
-type Environment = Readonly<Record<string, string | undefined>>;
-
-export class SettingsError extends Error {}
-
 const DEFAULT_PORT = { server: 6379, sentinel: 26379 } as const;
 
-/** @throws SettingsError - with the variable that is wrong */
+/** @throws SettingsError if a variable is missing or invalid */
 export function readSettings(environment: Environment): MoverSettings {
-  return {
-    port: Number(environment.PORT),
-    origin: sideIn(environment, 'ORIGIN'),
-    successor: sideIn(environment, 'SUCCESSOR', true),
-  };
+  return readEnvironment(environment, (read) => ({
+    port: read.port('PORT'),
+    origin: sideIn(read, 'ORIGIN'),
+    successor: sideIn(read, 'SUCCESSOR', true),
+  }));
 }
 
 /** Variables of both sides have the same names behind a prefix. */
-export function sideIn(environment: Environment, prefix: string, isSuccessor = false): SideProps {
-  const value = (key: string) => environment[`${prefix}_${key}`];
+export function sideIn(read: EnvironmentReader, prefix: string, isSuccessor = false): SideProps {
+  const value = (key: string) => read.optional(`${prefix}_${key}`);
   const ownUser = value('OWN_USER') as OwnUser | undefined;
   const login = (own = 'PASSWORD_FILE'): Login => {
     const password = passwordIn(value(own));
@@ -43,10 +40,10 @@ export function sideIn(environment: Environment, prefix: string, isSuccessor = f
     const hasOwn = value('SENTINEL_PASSWORD_FILE') !== undefined;
     return { ...login(hasOwn ? 'SENTINEL_PASSWORD_FILE' : 'PASSWORD_FILE'), ...(hasOwn && { user: undefined }) };
   };
-  const sentinels = addresses(value('SENTINELS') ?? '', DEFAULT_PORT.sentinel);
-  const [server] = addresses(value('SERVER') ?? '', DEFAULT_PORT.server);
-  if (!server && sentinels.length === 0) {
-    throw new SettingsError(`${prefix}_SENTINELS or ${prefix}_SERVER must name a host: neither is set`);
+  const sentinels = value('SENTINELS') ? read.addresses(`${prefix}_SENTINELS`, DEFAULT_PORT.sentinel) : [];
+  const [server] = value('SERVER') ? read.addresses(`${prefix}_SERVER`, DEFAULT_PORT.server) : [];
+  if (!value('SENTINELS') && !value('SERVER')) {
+    read.problems.push(`${prefix}_SENTINELS or ${prefix}_SERVER must name a host: neither is set`);
   }
   return {
     isSuccessor,
@@ -61,20 +58,8 @@ export function sideIn(environment: Environment, prefix: string, isSuccessor = f
   };
 }
 
-function addresses(text: string, defaultPort: number): { readonly host: string; readonly port: number }[] {
-  return text
-    .split(',')
-    .filter((one) => one !== '')
-    .map((one) => {
-      const [, inBrackets, plain, port] = /^(?:\[(.+)\]|([^:]+))(?::(\d+))?$/.exec(one.trim()) ?? [];
-      const host = inBrackets ?? plain;
-      if (host === undefined) throw new SettingsError(`'${one}' is no address as host:port`);
-      return { host, port: Number(port ?? defaultPort) };
-    });
-}
-
 function passwordIn(file: string | undefined): string | undefined {
-  return file === undefined || file === 'none' ? undefined : readFileSync(file, 'utf8').replace(/\n+$/, '');
+  return file === undefined || file === 'none' ? undefined : readPasswordFile(file);
 }
 
 function tlsIn(dir: string | undefined, isKnown: boolean): TlsOptions | undefined {

@@ -1,24 +1,16 @@
 import { setTimeout as sleep } from 'node:timers/promises';
+import type { MoverEvent } from '../../contract/mover.js';
+import { MOVER_STATUS_VERSION, type MoverStatus, type Writer } from '../../contract/mover.js';
+import type { Logger } from '../runtime/log.js';
 import { type Comparison, compare, type Extent } from './compare.js';
-import {
-  type Cut,
-  type CutChoices,
-  caughtUp,
-  cutOver,
-  leave,
-  obstacles,
-  open,
-  UNHURRIED_MS,
-  writerOf,
-} from './cutover.js';
-import { assertApart, type Direction, findWriter, settleDirection, type Writer } from './direction.js';
+import { type CutChoices, caughtUp, cutOver, leave, obstacles, open, UNHURRIED_MS, writerOf } from './cutover.js';
+import { assertApart, type Direction, findWriter, settleDirection } from './direction.js';
 import { type Following, HasOwnData } from './follower.js';
 import { Followers } from './followers.js';
 import { BECOME_INDEPENDENT, MARKER, markerText, NO_POSITION } from './marker.js';
 import { unlessWithheld } from './refusal.js';
 import { sendAway } from './send-away.js';
 import { once, type Side } from './side.js';
-import type { State } from './state.js';
 import { close, isClosed } from './write-access.js';
 
 const FIRST_RETRY_MS = 250;
@@ -51,14 +43,15 @@ export class Mover {
   constructor(
     private readonly origin: Side,
     private readonly successor: Side,
-    private readonly say: (line: string) => void,
+    private readonly log: Logger<MoverEvent>,
   ) {}
 
-  get state(): State {
+  get state(): MoverStatus {
     const { from, to } = this.sides;
     const { phase = 'connecting', keys = 0, written, source, keysBehind } = this.follower?.progress ?? {};
     const behind = written && keysBehind === undefined ? Math.max(0, this.masterOffset - written.offset) : 0;
-    const told = (state: State['phase'], text: string): State => ({
+    const told = (state: MoverStatus['phase'], text: string): MoverStatus => ({
+      version: MOVER_STATUS_VERSION,
       phase: state,
       text,
       behind,
@@ -101,10 +94,10 @@ export class Mover {
       }
       if (why instanceof HasOwnData) {
         this.isIndependent = true;
-        this.say(`independent: ${why.message}`);
+        this.log({ event: 'independent', message: `independent: ${why.message}` });
         break;
       }
-      if (this.trouble !== why.message) this.say(`waiting: ${why.message}`);
+      if (this.trouble !== why.message) this.log({ event: 'waiting', message: `waiting: ${why.message}` });
       this.trouble = why.message;
       pause = performance.now() - began > LAST_RETRY_MS ? FIRST_RETRY_MS : Math.min(2 * pause, longest);
       await sleep(pause);
@@ -135,7 +128,7 @@ export class Mover {
   }
 
   /** @throws NotYet - and all is as it was */
-  async cutOver(say: Cut['say'], choices: CutChoices = {}): Promise<void> {
+  async cutOver(log: Logger<MoverEvent>, choices: CutChoices = {}): Promise<void> {
     const { follower } = this;
     if (!follower || this.isCutting) throw new Error('there is nothing to cut over now');
     this.isCutting = true;
@@ -143,7 +136,7 @@ export class Mover {
     await this.looking;
     try {
       const { from, to } = this.sides;
-      if (!(await cutOver({ ...choices, from, to, follower, say }))) this.unmarked = from;
+      if (!(await cutOver({ ...choices, from, to, follower, log }))) this.unmarked = from;
       this.direction = to === this.successor ? 'back' : 'in';
     } finally {
       this.trouble = undefined;
@@ -171,7 +164,7 @@ export class Mover {
     const follower = await this.followers.start(from, to);
     if (this.isOver) follower.stop();
     this.follower = follower;
-    this.say(this.state.text);
+    this.log({ event: 'progress', message: this.state.text });
     const why = await follower.over;
     this.follower = undefined;
     return why;
@@ -190,7 +183,7 @@ export class Mover {
   }
 
   /** With its origin gone for good: the topology keeps what it has. */
-  async letGo(say: Cut['say']): Promise<void> {
+  async letGo(log: Logger<MoverEvent>): Promise<void> {
     const marker = await this.successor.marker();
     if (marker === undefined || marker === 'independent') throw new Error(`${this.successor.name} follows nobody`);
     if (marker === 'copying') throw new Error(`${this.successor.name} has not copied all: what is there is a part`);
@@ -208,7 +201,7 @@ export class Mover {
     const bytes = marker.history === NO_POSITION.history ? 0 : this.masterOffset - marker.offset;
     const missing =
       bytes > 0 ? `at least ${bytes} bytes of its origin's last writes are` : "its origin's last writes may be";
-    say(`${this.successor.name} takes writes, with what it had; ${missing} missing`);
+    log({ event: 'progress', message: `${this.successor.name} takes writes, with what it had; ${missing} missing` });
   }
 
   /** Who was restarted, or has just become master, may have forgotten that it is closed. */

@@ -1,4 +1,6 @@
 import { parseArgs } from 'node:util';
+import type { MoverEvent } from '../../contract/mover.js';
+import type { Logger } from '../runtime/log.js';
 import { DEFAULT_SAMPLE, describeComparison, type Extent } from './compare.js';
 import type { Mover } from './mover.js';
 
@@ -11,8 +13,6 @@ export interface Order {
   readonly extent: Extent;
   readonly areWritersStopped: boolean;
 }
-
-type Say = (line: string) => void;
 
 /** @throws Error - with what is allowed */
 export function parseOrder(args: readonly string[]): Order {
@@ -33,48 +33,50 @@ export class Orders {
   constructor(private readonly mover: Mover) {}
 
   /** @throws Error - where it was not done */
-  async carryOut(order: Order, say: Say): Promise<void> {
+  async carryOut(order: Order, log: Logger<MoverEvent>): Promise<void> {
     const { mover } = this;
     switch (order.word) {
       case 'status':
-        return say(JSON.stringify(mover.state));
-      case 'writer':
+        return log({ event: 'status', status: mover.state, message: mover.state.text });
+      case 'writer': {
         await this.idle;
-        return say(await mover.writer());
+        const writer = await mover.writer();
+        return log({ event: 'writer', writer, message: `writer: ${writer}` });
+      }
       case 'let-go':
-        return mover.letGo(say);
+        return mover.letGo(log);
       case 'send-away':
         return mover.sendAway();
       case 'check':
       case 'check-back':
-        return this.check(order, say);
+        return this.check(order, log);
       default: {
-        const cut = this.idle.then(() => this.cut(order, say));
+        const cut = this.idle.then(() => this.cut(order, log));
         this.idle = cut.catch(() => {});
         return cut;
       }
     }
   }
 
-  private async check(order: Order, say: Say): Promise<void> {
-    say(this.mover.state.text);
-    await this.assertClear(order, say);
+  private async check(order: Order, log: Logger<MoverEvent>): Promise<void> {
+    log({ event: 'progress', message: this.mover.state.text });
+    await this.assertClear(order, log);
     if (order.extent === 0) return;
     const comparison = await this.mover.compare(order.extent);
     const text = describeComparison(comparison, order.extent);
-    if (comparison.different.length === 0) return say(text);
-    say(`in the way: ${text}`);
+    if (comparison.different.length === 0) return log({ event: 'progress', message: text });
+    log({ event: 'obstacle', message: `in the way: ${text}` });
     throw new Error('nothing was changed; --compare 0 cuts over all the same');
   }
 
-  private async cut(order: Order, say: Say): Promise<void> {
-    await this.assertClear(order, say);
-    await this.mover.cutOver(say, order);
+  private async cut(order: Order, log: Logger<MoverEvent>): Promise<void> {
+    await this.assertClear(order, log);
+    await this.mover.cutOver(log, order);
   }
 
-  private async assertClear(order: Order, say: Say): Promise<void> {
+  private async assertClear(order: Order, log: Logger<MoverEvent>): Promise<void> {
     const found = await this.mover.obstacles(order.word.endsWith('back') ? 'back' : 'in', order);
-    for (const one of found) say(`in the way: ${one}`);
+    for (const one of found) log({ event: 'obstacle', message: `in the way: ${one}` });
     if (found.length > 0) throw new Error('nothing was changed');
   }
 }

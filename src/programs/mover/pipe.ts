@@ -1,4 +1,4 @@
-import { dial, type Endpoint, outcomeOfError } from '../../redis/endpoint.js';
+import { authCommand, dial, type Endpoint, needsNoPassword, outcomeOfError } from '../../redis/endpoint.js';
 import { describe, isList, type Reply } from '../../redis/outcome.js';
 import { LIMITS, Parser } from '../../redis/parser.js';
 import type { Argument } from '../replication/rdb/restore.js';
@@ -70,11 +70,11 @@ export class Pipe {
       if (this.waiting.length === 0) this.heardAt = performance.now();
       else if (performance.now() - this.heardAt > SILENT_MS) this.end(new Error('no answer'));
     }, LOOK_MS);
-    const { password, user } = endpoint;
-    if (password !== undefined) {
-      this.send(user === undefined ? ['AUTH', password] : ['AUTH', user, password], (reply) => {
+    const auth = authCommand(endpoint);
+    if (auth) {
+      this.send(auth, (reply) => {
         const error = errorIn(reply);
-        if (error && !/without any password|no password is set/.test(error)) this.end(new Error(error));
+        if (error && !needsNoPassword(error)) this.end(new Error(error));
       });
     }
   }

@@ -1,5 +1,5 @@
 import { encode } from '../../redis/connection.js';
-import { dial, type Endpoint, outcomeOfError } from '../../redis/endpoint.js';
+import { authCommand, dial, type Endpoint, needsNoPassword, outcomeOfError } from '../../redis/endpoint.js';
 import { describe } from '../../redis/outcome.js';
 import { type Command, readCommand } from '../mover/commands.js';
 import { type RdbListener, readRdb } from './rdb/entries.js';
@@ -164,11 +164,10 @@ export class Replication implements Feed {
   private *read(): Reading<void> {
     const { endpoint, from, listener } = this;
     // The first turn is the connection itself.
-    if (endpoint.password !== undefined) {
-      const login = endpoint.user === undefined ? [endpoint.password] : [endpoint.user, endpoint.password];
-      const answer = yield* this.ask('AUTH', ...login);
-      // A server without a password is no reason to stay away.
-      if (answer[0] === '-' && !/without any password|no password is set/.test(answer)) this.refuse(answer);
+    const auth = authCommand(endpoint);
+    if (auth) {
+      const answer = yield* this.ask(...auth);
+      if (answer[0] === '-' && !needsNoPassword(answer.slice(1))) this.refuse(answer);
     }
     for (const capability of ['eof', 'psync2']) yield* this.ask('REPLCONF', 'capa', capability);
     yield* this.ask('REPLCONF', 'version', VALKEY);

@@ -1,10 +1,10 @@
-/** A promise that is settled from outside. */
-export function settled<T>() {
-  let resolve: (value: T) => void = () => {};
-  let reject: (why: Error) => void = () => {};
-  const promise = new Promise<T>((yes, no) => {
-    resolve = yes;
-    reject = no;
+/** A promise that is settled from outside. Node.js 20 lacks `Promise.withResolvers()`. */
+export function deferred<T>() {
+  let resolve!: (value: T) => void;
+  let reject!: (reason: Error) => void;
+  const promise = new Promise<T>((onValue, onError) => {
+    resolve = onValue;
+    reject = onError;
   });
   return { promise, resolve, reject };
 }

@@ -1,22 +1,34 @@
-export type Labels = Readonly<Record<string, string>>;
-export type Sample = readonly [labels: Labels, value: number];
+export type Sample = readonly [labels: Readonly<Record<string, string>>, value: number];
 
-const PREFIX = 'redis_sentinel_agent_';
-
-/** A family of samples in Prometheus' text format; nothing where there is no sample. */
-export function family(name: string, type: 'gauge' | 'counter', help: string, samples: readonly Sample[]): string {
-  if (samples.length === 0) return '';
-  const full = PREFIX + name;
-  const lines = samples.map(([labels, value]) => `${full}${labelText(labels)} ${value}`);
-  return [`# HELP ${full} ${help}`, `# TYPE ${full} ${type}`, ...lines].join('\n');
+export interface MetricFamily {
+  readonly name: string;
+  readonly type: 'gauge' | 'counter';
+  readonly help: string;
+  readonly samples: readonly Sample[];
 }
 
-/** Families as one page. */
-export function page(families: readonly string[]): string {
-  return `${families.filter((text) => text !== '').join('\n')}\n`;
+export function family(
+  name: string,
+  type: MetricFamily['type'],
+  help: string,
+  samples: readonly Sample[],
+): MetricFamily {
+  return { name, type, help, samples };
 }
 
-/** A sample without labels; none of a value that is not known. */
+/** Renders the Prometheus text format, with `prefix` before each name. Families without samples are omitted. */
+export function renderMetrics(prefix: string, families: readonly MetricFamily[]): string {
+  const lines = families
+    .filter(({ samples }) => samples.length > 0)
+    .flatMap(({ name, type, help, samples }) => [
+      `# HELP ${prefix}${name} ${help}`,
+      `# TYPE ${prefix}${name} ${type}`,
+      ...samples.map(([labels, value]) => `${prefix}${name}${renderLabels(labels)} ${value}`),
+    ]);
+  return `${lines.join('\n')}\n`;
+}
+
+/** Returns one sample without labels, or no sample if the value is unknown. */
 export function single(value: number | undefined): Sample[] {
   return value === undefined ? [] : [[{}, value]];
 }
@@ -25,11 +37,11 @@ export function flag(value: boolean): number {
   return value ? 1 : 0;
 }
 
-function labelText(labels: Labels): string {
-  const pairs = Object.entries(labels).map(([name, value]) => `${name}="${escaped(value)}"`);
+function renderLabels(labels: Sample[0]): string {
+  const pairs = Object.entries(labels).map(([name, value]) => `${name}="${escapeLabel(value)}"`);
   return pairs.length === 0 ? '' : `{${pairs.join(',')}}`;
 }
 
-function escaped(value: string): string {
+function escapeLabel(value: string): string {
   return value.replace(/\\/g, '\\\\').replace(/"/g, '\\"').replace(/\n/g, '\\n');
 }

@@ -1,7 +1,7 @@
 // Whether the certificates of all servers and Sentinels are good for a while yet.
 import type { TLSSocket } from 'node:tls';
-import { dial } from '../../redis/endpoint.js';
 import { type Address, formatAddress } from '../../redis/address.js';
+import { dial } from '../../redis/endpoint.js';
 import type { Context } from './checks.js';
 import { NoAnswer, silence } from './connection.js';
 import { judgeEach } from './finding.js';

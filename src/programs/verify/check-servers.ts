@@ -1,6 +1,7 @@
 // Whether the Redis servers are the ones that the topology has, each in its role.
-import type { ReplicaPeer } from '../../redis/sentinel.js';
+
 import { formatAddress } from '../../redis/address.js';
+import type { ReplicaPeer } from '../../redis/sentinel.js';
 import type { Context } from './checks.js';
 import { Unhealthy, Unknown } from './finding.js';
 import { downFlags, mastersOf, type Survey } from './survey.js';

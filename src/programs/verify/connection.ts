@@ -1,7 +1,7 @@
+import { type Address, formatAddress } from '../../redis/address.js';
 import { Connection as Client } from '../../redis/connection.js';
 import type { Endpoint } from '../../redis/endpoint.js';
 import type { Failure, Outcome, Reply } from '../../redis/outcome.js';
-import { type Address, formatAddress } from '../../redis/address.js';
 import { OPERATION_TIMEOUT_MS } from './limits.js';
 
 /** The network's failure, as against a server's error reply: it tells nothing about the server's configuration. */

@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs';
-import type { TlsOptions } from '../../redis/endpoint.js';
 import { type Address, parseAddress } from '../../redis/address.js';
+import type { TlsOptions } from '../../redis/endpoint.js';
 import { messageOf } from './finding.js';
 import { DEFAULT_READY_TIMEOUT_SECONDS, DRILL_LIMIT_BOUNDS, DRILL_LIMIT_SECONDS, DRILL_WRITERS } from './limits.js';
 

@@ -1,7 +1,7 @@
 import { lookup } from 'node:dns/promises';
+import { type Address, formatAddress, parseAddress } from '../../redis/address.js';
 import { parseInfo, replicasIn } from '../../redis/info.js';
 import { askFullView, type FullSentinelView, namedAddress, type Peer } from '../../redis/sentinel.js';
-import { type Address, formatAddress, parseAddress } from '../../redis/address.js';
 import { Connection, failure, type Login, loginIn, replyIn, withConnection } from './connection.js';
 import { messageOf, Unknown } from './finding.js';
 import type { ProgramSettings } from './job-settings.js';

@@ -1,8 +1,8 @@
 import { setTimeout as sleep } from 'node:timers/promises';
+import { type Address, formatAddress, parseAddress } from '../../redis/address.js';
 import { type Info, parseInfo } from '../../redis/info.js';
 import { isList, type Reply } from '../../redis/outcome.js';
 import { type SentinelView, viewOf } from '../../redis/sentinel.js';
-import { type Address, formatAddress, parseAddress } from '../../redis/address.js';
 import { Connection, isReplyError, loginIn, withConnection } from './connection.js';
 import { messageOf, Unknown } from './finding.js';
 import type { ProgramSettings } from './job-settings.js';

@@ -19,7 +19,7 @@ test.skipIf(!hasRclone)(
     const { real, store } = await realStore();
     const [master] = (await servers(1)) as [PlainServer];
     const said: string[] = [];
-    const archive = new Archive('cache', sideOf(master), store, (line) => said.push(line), 2 ** 20);
+    const archive = new Archive('cache', sideOf(master), store, ({ message }) => said.push(message), 2 ** 20);
     void archive.run();
     await until(() => archive.state.isReady);
     await master.ask('SET', 'before', 'here');

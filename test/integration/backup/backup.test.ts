@@ -104,7 +104,7 @@ test.skipIf(!hasRclone)(
     const good = readFileSync(file);
     writeFileSync(file, Buffer.from(good.toString('latin1').replace('value', 'wrong'), 'latin1'));
     const backup = await findBackup(store, 'latest');
-    const job = restoreWhenReady(sideOf(target), store, 'latest', { say() {}, pauseMs: 10 });
+    const job = restoreWhenReady(sideOf(target), store, 'latest', { log() {}, pauseMs: 10 });
     await expect(job).rejects.toThrow(/cannot be restored: .*checksum.*; choose another backup/);
     writeFileSync(file, good);
     await restoreBackup(sideOf(target), store, backup);
@@ -119,13 +119,13 @@ test.skipIf(!hasRclone)('the key that a verification writes for a moment is not 
   await takeBackup('cache', sideOf(source), store, NEWEST);
   await target.ask('SET', 'verification', 'token');
   const said: string[] = [];
-  const say = (line: string) => {
-    if (said.push(line) === 1) void target.ask('DEL', 'verification');
+  const log = ({ message }: { message: string }) => {
+    if (said.push(message) === 1) void target.ask('DEL', 'verification');
   };
   // Without an archive the last second is that of the newest backup.
-  await restoreWhenReady(sideOf(target), store, 'last-second', { say, pauseMs: 300 });
+  await restoreWhenReady(sideOf(target), store, 'last-second', { log, pauseMs: 300 });
   expect(await target.ask('KEYS', '*')).toEqual(['key']);
-  await restoreWhenReady(sideOf(target), store, 'latest', { say, pauseMs: 10 });
+  await restoreWhenReady(sideOf(target), store, 'latest', { log, pauseMs: 10 });
   expect(said.at(-1)).toMatch(/^nothing to do/);
 });
 

@@ -27,11 +27,11 @@ test.each(Object.entries(CHARTS))(
     const applications = Array.from({ length: WRITERS }, (_, index) => new Application([chart.master, heir], index));
     await sleep(500);
     const said: string[] = [];
-    await mover.cutOver((line) => said.push(line));
+    await mover.cutOver(({ message }) => said.push(message));
     await until(mover, 'moved');
     expect(await chart.replicasThatAreKnown()).toBe(2);
     await sleep(500);
-    await mover.cutOver((line) => said.push(line));
+    await mover.cutOver(({ message }) => said.push(message));
     await until(mover, 'following');
     await sleep(200);
     for (const application of applications) {

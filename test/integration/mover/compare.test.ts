@@ -28,7 +28,7 @@ test('a comparison finds each kind of difference, and a check fails by it', asyn
   await until(mover, 'following');
   const check = async (extent: string) => {
     const said: string[] = [];
-    await new Orders(mover).carryOut(parseOrder(['check', '--compare', extent]), (line) => said.push(line));
+    await new Orders(mover).carryOut(parseOrder(['check', '--compare', extent]), ({ message }) => said.push(message));
     return said.at(-1);
   };
   expect(await check('all')).toBe('all 14 keys are the same on both sides');

@@ -31,11 +31,11 @@ test('a cut and the way back lose nothing, and one side takes writes at a time',
   const said: string[] = [];
   expect(await mover.obstacles('in')).toEqual([]);
   expect((await mover.compare('all')).different).toEqual([]);
-  await mover.cutOver((line) => said.push(line));
+  await mover.cutOver(({ message }) => said.push(message));
   await expect(old.ask('SET', 'late', 'x')).rejects.toThrow('NOPERM');
   await until(mover, 'moved');
   await sleep(300);
-  await mover.cutOver((line) => said.push(line));
+  await mover.cutOver(({ message }) => said.push(message));
   await expect(heir.ask('SET', 'late', 'x')).rejects.toThrow('NOPERM');
   await until(mover, 'following');
   await sleep(300);
@@ -77,7 +77,7 @@ test('with its origin gone for good the successor goes on alone, when a person s
   await expect(mover.letGo(() => {})).rejects.toThrow('the origin answers');
   await old.end();
   const said: string[] = [];
-  await mover.letGo((line) => said.push(line));
+  await mover.letGo(({ message }) => said.push(message));
   expect(said).toEqual([expect.stringContaining('the topology takes writes, with what it had')]);
   expect(await keysOf(heir)).toEqual(['key']);
   // Should it come back, nothing of it is written any more.

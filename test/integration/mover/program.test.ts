@@ -5,7 +5,8 @@ import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import program from 'program:programs/mover/main.ts';
 import { afterAll, afterEach, beforeAll, expect, test } from 'vitest';
-import type { State } from '../../../src/programs/mover/state.js';
+import { parseLog } from '../../../src/contract/log.js';
+import type { MoverEvent, MoverStatus } from '../../../src/contract/mover.js';
 import { freePort } from '../../support/free-port.js';
 import { own } from '../../support/own-processes.js';
 import { Application } from './support/application.js';
@@ -77,7 +78,7 @@ class Pod {
     return { status, said };
   }
 
-  async until(...phases: State['phase'][]): Promise<void> {
+  async until(...phases: MoverStatus['phase'][]): Promise<void> {
     const limit = performance.now() + 30_000;
     for (let last = 'nothing'; ; await sleep(20)) {
       const page = await fetch(`http://127.0.0.1:${this.env.PORT}/status`).catch(() => undefined);
@@ -130,7 +131,9 @@ test('a pod that is deleted brings its cut to an end first', async () => {
   // The answer begins when writes wait.
   const answer = await fetch(`http://127.0.0.1:${pod.port}/cutover`, { method: 'POST' });
   pod.kill('SIGTERM');
-  expect(await answer.text()).toMatch(/takes writes: .*\ndone\n$/s);
+  const events = parseLog<MoverEvent>(await answer.text());
+  expect(events).toContainEqual(expect.objectContaining({ event: 'writes-moved', pausedMs: expect.any(Number) }));
+  expect(events.at(-1)?.event).toBe('done');
 });
 
 test('ended in the midst of a cut, at any moment: nothing is lost, and one side takes writes again', async () => {

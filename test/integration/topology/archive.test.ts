@@ -18,7 +18,7 @@ it.skipIf(!hasRclone)(
     const login = () => ({ password: server('', 0).password });
     const side = new Side({ name: 'the topology', masterName, sentinels: sentinels(), login });
     const said: string[] = [];
-    const archive = new Archive('cache', side, store, (line) => said.push(line));
+    const archive = new Archive('cache', side, store, ({ message }) => said.push(message));
     onTestFinished(() => void archive.stop());
     void archive.run();
     await until(() => archive.state.isReady);

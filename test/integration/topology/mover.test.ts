@@ -3,9 +3,9 @@ import { expect, it, onTestFinished } from 'vitest';
 import type { Rehearsal } from '../../../src/cli/rehearse/rehearsal.js';
 import { whereaboutsOf } from '../../../src/cli/rehearse/view.js';
 import { Profile } from '../../../src/constructs/topology/profile.js';
+import type { MoverStatus } from '../../../src/contract/mover.js';
 import { Mover } from '../../../src/programs/mover/mover.js';
 import { Side } from '../../../src/programs/mover/side.js';
-import type { State } from '../../../src/programs/mover/state.js';
 import { PlainServer, PROGRAMS } from '../mover/support/plain-server.js';
 import { timesSaid } from './support/agent.js';
 import { healthyRehearsal } from './support/rehearsed.js';
@@ -50,7 +50,7 @@ async function moved(origin: Side, successor: Side): Promise<Mover> {
   return mover;
 }
 
-async function reached(mover: Mover, phase: State['phase']): Promise<void> {
+async function reached(mover: Mover, phase: MoverStatus['phase']): Promise<void> {
   const limit = performance.now() + 40_000;
   while (mover.state.phase !== phase) {
     if (performance.now() > limit) throw new Error(`not ${phase}: ${JSON.stringify(mover.state)}`);

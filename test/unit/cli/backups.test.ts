@@ -40,7 +40,9 @@ test('a Job of the same kind as those that take them lists the backups, and is d
     'get cronjob cache-backup': { out: JSON.stringify(CRON_JOB) },
     create: {},
     wait: {},
-    logs: { out: `${JSON.stringify(LISTED)}\n${JSON.stringify({ spans: SPANS })}\n` },
+    logs: {
+      out: `[a warning]\n${JSON.stringify({ event: 'listed', message: '', list: { version: 1, backups: LISTED, spans: SPANS } })}\n`,
+    },
     'delete job': {},
   });
   const { status, stdout, stderr } = await standIn.run('backups', 'cache');

@@ -1,4 +1,5 @@
 import { expect, test } from 'vitest';
+import type { MoverEvent, Writer } from '../../../src/contract/mover.js';
 import { MOVER_PROGRAM } from '../../../src/contract/paths.js';
 import { type Answers, StandIn } from './support/stand-in.js';
 
@@ -10,7 +11,11 @@ const service = (name: string, spec: object = {}) => ({
 });
 
 const order = (word: string) => `exec deployment/cache-mover -c mover -- node ${MOVER_PROGRAM} ${word}`;
-const says = (line: string) => ({ out: `${line}\ndone\n` });
+const lines = (...events: MoverEvent[]) => events.map((event) => `${JSON.stringify(event)}\n`).join('');
+const succeeds = (...events: MoverEvent[]) => ({ out: lines(...events, { event: 'done', message: 'done' }) });
+const fails = (message: string) => ({ out: lines({ event: 'failed', message }), code: 1 });
+const says = (message: string) => succeeds({ event: 'progress', message });
+const writerIs = (writer: Writer) => succeeds({ event: 'writer', writer, message: '' });
 
 /** A topology whose mover finds its origin by that address. */
 const cluster = (sentinels: string, direction = 'in'): Answers => ({
@@ -35,11 +40,16 @@ const cluster = (sentinels: string, direction = 'in'): Answers => ({
       },
     }),
   },
-  [order('writer')]: says('origin'),
+  [order('writer')]: writerIs('origin'),
   [order('check')]: says('all 3 keys are the same on both sides'),
-  [order('cutover')]: says('10.0.0.1:6379 takes writes: nobody could write for 20 ms'),
+  [order('cutover')]: succeeds({
+    event: 'writes-moved',
+    master: '10.0.0.1:6379',
+    pausedMs: 20,
+    message: 'nobody could write for 20 ms',
+  }),
   [order('let-go')]: says('the topology takes writes, with what it had'),
-  [order('send-away')]: { out: 'done\n' },
+  [order('send-away')]: succeeds(),
   'patch -f -': {},
 });
 
@@ -82,7 +92,8 @@ test('leads nothing to a topology that is left for another Redis', async () => {
 test('leads nothing where the cut did not come about', async () => {
   const standIn = new StandIn({
     ...cluster('other:26379'),
-    [order('cutover')]: { out: 'failed: not all was there within 1500 ms\n', code: 1 },
+    // The wording of a message must never repoint a Service.
+    [order('cutover')]: fails('not all was there within 1500 ms; the origin takes writes: as before'),
     'patch -f -': { err: 'error: no objects passed to patch\n', code: 1 },
   });
   const { status, stdout, stderr } = await standIn.run('cutover', 'cache', '--lead', 'redis');
@@ -99,7 +110,7 @@ test.each([
 ])('leads the service where $when', async ({ writers, more }) => {
   const standIn = new StandIn({
     ...cluster('other:26379'),
-    [order('writer')]: writers.map(says),
+    [order('writer')]: (writers as Writer[]).map(writerIs),
     [order('cutover')]: { err: 'command terminated with exit code 137\n', code: 137 },
   });
   const { status, stdout } = await standIn.run('cutover', 'cache', '--lead', 'redis', ...more);
@@ -118,7 +129,7 @@ test('brings a cut to its end before Ctrl-C ends it', async () => {
 test('does not cut over where the sides differ', async () => {
   const standIn = new StandIn({
     ...cluster('other:26379'),
-    [order('check')]: { out: 'failed: keys differ\n', code: 1 },
+    [order('check')]: fails('keys differ'),
   });
   const { status } = await standIn.run('cutover', 'cache', '--compare', 'all', '--writers-stopped');
   expect(status).toBe(1);

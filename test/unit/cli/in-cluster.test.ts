@@ -67,14 +67,14 @@ describe('status', () => {
     {
       pod: 'mover',
       phase: 'Running',
-      out: '{"phase":"following","text":"7 keys behind"}',
+      out: '{"event":"status","message":"","status":{"version":1,"phase":"following","text":"7 keys behind"}}',
       told: /^following: 7 keys behind$/,
     },
     { pod: 'restore', phase: 'Running', out: '', told: /^copying: the backup is not restored yet/ },
     {
       pod: 'restore',
       phase: 'Failed',
-      out: '12:00 backup failed: no store',
+      out: '{"event":"failed","message":"failed: no store"}',
       told: /^waiting: .*heard: failed: no store$/,
     },
     { pod: 'restore', phase: 'Succeeded', out: '', told: /^none: $/ },

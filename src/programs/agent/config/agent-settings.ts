@@ -1,6 +1,6 @@
 import { MAX_MEMBERS, type Policy, readPolicy } from '../../../contract/policy.js';
+import { type Environment, type EnvironmentReader, readEnvironment } from '../../runtime/settings.js';
 import type { Transition } from '../tls/transition.js';
-import { type Environment, EnvironmentReader } from '../../runtime/settings.js';
 
 export type Engine = 'redis' | 'valkey';
 
@@ -71,13 +71,12 @@ export interface UserSettings {
   readonly default: 'closed' | 'open' | 'used';
 }
 
-export class SettingsError extends Error {}
-
-const MAX_PORT = 65_535;
-
-/** @throws SettingsError - with every fault that there is, in one line */
+/** @throws SettingsError if a variable is missing or invalid */
 export function readSettings(environment: Environment): AgentSettings {
-  const read = new EnvironmentReader(environment);
+  return readEnvironment(environment, agentSettings);
+}
+
+function agentSettings(read: EnvironmentReader): AgentSettings {
   const parts = read.oneOf('PARTS', ['server sentinel', 'server', 'sentinel']);
   const hasServer = parts.includes('server');
   const hasSentinel = parts.includes('sentinel');
@@ -86,9 +85,13 @@ export function readSettings(environment: Environment): AgentSettings {
   const servers = read.hosts('SERVERS');
   const sentinels = read.hosts('SENTINELS');
   const persistent = read.oneOf('PERSISTENT', ['yes', 'snapshots', 'no']);
-  if (hasServer) read.place('SERVERS', servers, ordinal);
-  if (hasSentinel) read.place('SENTINELS', sentinels, ordinal);
-  const settings: AgentSettings = {
+  const requireOwnHost = (name: string, hosts: readonly string[]) => {
+    if (hosts.length === 0 || ordinal < hosts.length) return;
+    read.problems.push(`${name} must name a host for ordinal ${ordinal}, got ${hosts.length}: ${hosts.join(' ')}`);
+  };
+  if (hasServer) requireOwnHost('SERVERS', servers);
+  if (hasSentinel) requireOwnHost('SENTINELS', sentinels);
+  return {
     ...readPolicy(read),
     namespace: read.text('NAMESPACE'),
     podName,
@@ -98,61 +101,62 @@ export function readSettings(environment: Environment): AgentSettings {
     engine: read.oneOf('ENGINE', ['redis', 'valkey']),
     hasServer,
     hasSentinel,
-    redisPort: read.number('REDIS_PORT', 1, MAX_PORT),
-    sentinelPort: read.number('SENTINEL_PORT', 1, MAX_PORT),
-    agentPort: read.number('AGENT_PORT', 1, MAX_PORT),
-    rolePort: read.number('ROLE_PORT', 1, MAX_PORT),
+    redisPort: read.port('REDIS_PORT'),
+    sentinelPort: read.port('SENTINEL_PORT'),
+    agentPort: read.port('AGENT_PORT'),
+    rolePort: read.port('ROLE_PORT'),
     bind: read.text('BIND'),
     local: read.text('LOCAL'),
     servers,
     sentinels,
     quorum: read.number('QUORUM', 1, MAX_MEMBERS),
-    sentinelDebug: read.pairs('SENTINEL_DEBUG'),
+    sentinelDebug: read
+      .text('SENTINEL_DEBUG', /^\s*([A-Z-]+ \d+\s*)+$/, "names and numbers, as 'TILT-PERIOD 5000 INFO-PERIOD 1000'")
+      .trim()
+      .split(/\s+/),
     persistent: persistent !== 'no',
     snapshots: persistent === 'snapshots',
-    memory: read.number('MEMORY_MIB', 1, 999_999_999) * 2 ** 20,
+    memory: read.number('MEMORY_MIB', 1) * 2 ** 20,
     passwordFile: read.passwordFile('PASSWORD_FILE'),
-    sentinelPassword: sentinelPassword(read, environment),
-    exporter: exporter(read, environment),
-    tls: tls(read, environment),
-    users: users(read, environment),
+    sentinelPassword: sentinelPassword(read),
+    exporter: exporter(read),
+    tls: tls(read),
+    users: users(read),
     configDir: read.path('CONFIG_DIR'),
     dataDir: read.path('DATA_DIR'),
     runDir: read.path('RUN_DIR'),
-    keptDir: read.path(environment.KEPT_DIR === undefined ? 'RUN_DIR' : 'KEPT_DIR'),
+    keptDir: read.path(read.has('KEPT_DIR') ? 'KEPT_DIR' : 'RUN_DIR'),
   };
-  if (read.faults.length > 0) throw new SettingsError(`environment: ${read.faults.join('; ')}`);
-  return settings;
 }
 
-function sentinelPassword(read: EnvironmentReader, environment: Environment): AgentSettings['sentinelPassword'] {
-  if (environment.SENTINEL_PASSWORD_FILE === undefined) return 'same';
+function sentinelPassword(read: EnvironmentReader): AgentSettings['sentinelPassword'] {
+  if (!read.has('SENTINEL_PASSWORD_FILE')) return 'same';
   const file = read.passwordFile('SENTINEL_PASSWORD_FILE');
   return file === undefined ? 'none' : { file };
 }
 
-function exporter(read: EnvironmentReader, environment: Environment): AgentSettings['exporter'] {
-  if (environment.EXPORTER_PASSWORDS === undefined) return undefined;
-  return { passwordsFile: read.path('EXPORTER_PASSWORDS'), port: read.number('EXPORTER_PORT', 1, MAX_PORT) };
+function exporter(read: EnvironmentReader): AgentSettings['exporter'] {
+  if (!read.has('EXPORTER_PASSWORDS')) return undefined;
+  return { passwordsFile: read.path('EXPORTER_PASSWORDS'), port: read.port('EXPORTER_PORT') };
 }
 
-function tls(read: EnvironmentReader, environment: Environment): AgentSettings['tls'] {
-  if (environment.TLS_DIR === undefined) return undefined;
+function tls(read: EnvironmentReader): AgentSettings['tls'] {
+  if (!read.has('TLS_DIR')) return undefined;
   const clients = read.oneOf('TLS_CLIENTS', ['none', 'optional', 'required']);
-  return { dir: read.path('TLS_DIR'), clients, transition: transition(read, environment) };
+  return { dir: read.path('TLS_DIR'), clients, transition: transition(read) };
 }
 
-function transition(read: EnvironmentReader, environment: Environment): Transition | undefined {
-  if (environment.TLS_TRANSITION === undefined) return undefined;
+function transition(read: EnvironmentReader): Transition | undefined {
+  if (!read.has('TLS_TRANSITION')) return undefined;
   const ports = (part: string) => ({
-    plain: read.number(`${part}_PLAIN_PORT`, 1, MAX_PORT),
-    tls: read.number(`${part}_TLS_PORT`, 1, MAX_PORT),
+    plain: read.port(`${part}_PLAIN_PORT`),
+    tls: read.port(`${part}_TLS_PORT`),
   });
   const stage = read.oneOf('TLS_TRANSITION', ['accept', 'prefer']);
   return { stage, redis: ports('REDIS'), sentinel: ports('SENTINEL') };
 }
 
-function users(read: EnvironmentReader, environment: Environment): AgentSettings['users'] {
-  if (environment.USERS_DIR === undefined) return undefined;
+function users(read: EnvironmentReader): AgentSettings['users'] {
+  if (!read.has('USERS_DIR')) return undefined;
   return { dir: read.path('USERS_DIR'), default: read.oneOf('DEFAULT_USER', ['closed', 'open', 'used']) };
 }

@@ -1,3 +1,4 @@
+import { family, flag, type MetricFamily, renderMetrics, type Sample, single } from '../../runtime/metrics.js';
 import type { Clock } from '../clock.js';
 import type { Decision } from '../decide/agent.js';
 import type { Known, ServerInfo } from '../decide/known.js';
@@ -7,7 +8,6 @@ import type { Room } from '../observe/room.js';
 import type { Counters } from '../report/counters.js';
 import type { WaitingFor } from '../report/log.js';
 import type { CertificateStatus } from '../tls/renewal.js';
-import { family, flag, page, type Sample, single } from '../../runtime/metrics.js';
 
 export interface MetricsInput {
   readonly known: Known;
@@ -36,7 +36,7 @@ const DEFAULT_LAG_MS = 10_000;
 export function metrics(input: MetricsInput): string {
   const { known, memory, counters, clock, certificate, now } = input;
   const named = masterOfSentinels(known, now - FRESH_MS);
-  return page([
+  return renderMetrics('redis_sentinel_agent_', [
     buildInfo(),
     ...(known.plan.hasServer ? ofServer(input) : []),
     family('sentinels_answering', 'gauge', 'Sentinels that have told who is master within five seconds.', [
@@ -96,14 +96,14 @@ export function metrics(input: MetricsInput): string {
 
 /** The same of an agent that has not begun: it waits for names, or for a password. */
 export function metricsBefore(waiting: ReadonlyMap<string, WaitingFor>, now: number): string {
-  return page([buildInfo(), ...ofWaiting([...waiting].map(waitingSample(now)))]);
+  return renderMetrics('redis_sentinel_agent_', [buildInfo(), ...ofWaiting([...waiting].map(waitingSample(now)))]);
 }
 
-function buildInfo(): string {
+function buildInfo(): MetricFamily {
   return family('build_info', 'gauge', 'The agent and the program that runs it.', [[{ node: process.version }, 1]]);
 }
 
-function ofServer({ known, memory, counters, room, clockAheadMs, memoryLimit, now }: MetricsInput): string[] {
+function ofServer({ known, memory, counters, room, clockAheadMs, memoryLimit, now }: MetricsInput): MetricFamily[] {
   const info = freshInfo(own(known), now - FRESH_MS);
   return [
     family('server_up', 'gauge', 'Whether the server of this pod answers.', [[{}, flag(info !== undefined)]]),
@@ -155,7 +155,7 @@ function ofServer({ known, memory, counters, room, clockAheadMs, memoryLimit, no
 }
 
 /** What a master knows of its replicas, by the ordinals of their pods. */
-function ofReplicas({ plan }: Known, info: ServerInfo | undefined): string[] {
+function ofReplicas({ plan }: Known, info: ServerInfo | undefined): MetricFamily[] {
   if (info?.role !== 'master') return [];
   const { offset, replicas } = info;
   const ofEach = (value: (replica: ServerInfo['replicas'][number]) => number) =>
@@ -180,7 +180,7 @@ function ofReplicas({ plan }: Known, info: ServerInfo | undefined): string[] {
   ];
 }
 
-function ofWaiting(samples: readonly Sample[]): string[] {
+function ofWaiting(samples: readonly Sample[]): MetricFamily[] {
   return [
     family(
       'waiting',

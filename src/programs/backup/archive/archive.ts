@@ -1,6 +1,8 @@
-import { setTimeout as sleep } from 'node:timers/promises';
+import type { BackupEvent } from '../../../contract/backup.js';
 import type { Side } from '../../mover/side.js';
 import type { Position } from '../../replication/replication.js';
+import type { Logger } from '../../runtime/log.js';
+import { Backoff } from '../../runtime/retry.js';
 import type { Store } from '../store.js';
 import { provideBase } from './base.js';
 import { archiveIn, basesIn, partsIn } from './contents.js';
@@ -46,11 +48,11 @@ export class Archive {
     private readonly topology: string,
     private readonly side: Side,
     private readonly store: Store,
-    private readonly say: (line: string) => void,
+    private readonly log: Logger<BackupEvent>,
     maxHeldBytes = MAX_HELD_BYTES,
   ) {
     this.archive = archiveIn(store);
-    this.outbox = new Outbox(this.archive, maxHeldBytes, say);
+    this.outbox = new Outbox(this.archive, maxHeldBytes, log);
   }
 
   get state(): ArchiveState {
@@ -63,14 +65,15 @@ export class Archive {
   }
 
   async run(): Promise<void> {
-    for (let pause = FIRST_RETRY_MS; !this.isOver; pause = Math.min(2 * pause, LAST_RETRY_MS)) {
+    const backoff = new Backoff(FIRST_RETRY_MS, LAST_RETRY_MS);
+    while (!this.isOver) {
       const began = performance.now();
       const { message } = await this.record().catch((error: Error) => error);
       if (this.isOver) break;
-      if (message !== this.trouble) this.say(`waiting: ${message}`);
+      if (message !== this.trouble) this.log({ event: 'waiting', message: `waiting: ${message}` });
       this.trouble = message;
-      if (performance.now() - began > LAST_RETRY_MS) pause = FIRST_RETRY_MS;
-      await sleep(pause);
+      if (performance.now() - began > LAST_RETRY_MS) backoff.reset();
+      await backoff.wait();
     }
   }
 
@@ -88,7 +91,11 @@ export class Archive {
     const { endpoint, position, isFirst } = await findPlace(this.side, this.position);
     if (this.isOver) throw new Error('it was ended here');
     if (isFirst) {
-      if (this.position) this.say(`gap: no replica knows any more what came after offset ${this.position.offset}`);
+      if (this.position)
+        this.log({
+          event: 'gap',
+          message: `gap: no replica knows any more what came after offset ${this.position.offset}`,
+        });
       this.begin();
     }
     const recorder = new Recorder(endpoint, position, isFirst, (part, content) => {
@@ -97,7 +104,10 @@ export class Archive {
       if (this.outbox.isFull) recorder.stop(new Error('the store takes nothing, and no more can be held'));
     });
     this.recorder = recorder;
-    this.say(`follows ${endpoint.host}:${endpoint.port} from offset ${position.offset}`);
+    this.log({
+      event: 'progress',
+      message: `follows ${endpoint.host}:${endpoint.port} from offset ${position.offset}`,
+    });
     const why = await recorder.over;
     this.position = recorder.position;
     return why;
@@ -125,8 +135,8 @@ export class Archive {
       await this.outbox.emptied();
       return this.last;
     };
-    const { topology, side, store, say } = this;
-    void provideBase({ topology, side, store, say, flush, isWanted }).then(() => {
+    const { topology, side, store, log } = this;
+    void provideBase({ topology, side, store, log, flush, isWanted }).then(() => {
       if (isWanted()) this.hasBase = true;
     });
   }

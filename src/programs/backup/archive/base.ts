@@ -1,5 +1,7 @@
 import { setTimeout as sleep } from 'node:timers/promises';
+import type { BackupEvent } from '../../../contract/backup.js';
 import type { Side } from '../../mover/side.js';
+import type { Logger } from '../../runtime/log.js';
 import { backupsIn } from '../manifest.js';
 import type { Store } from '../store.js';
 import { takeBackup } from '../take.js';
@@ -21,14 +23,14 @@ export interface BaseProps {
   flush(): Promise<Part | undefined>;
   /** Whether it still matters. */
   isWanted(): boolean;
-  say(line: string): void;
+  readonly log: Logger<BackupEvent>;
 }
 
 /**
  * Parts that begin again are of no use before there is a dump: one of the schedule, or one that is taken for them.
  * @returns once there is one, or it is not wanted any more
  */
-export async function provideBase({ topology, side, store, flush, isWanted, say }: BaseProps): Promise<void> {
+export async function provideBase({ topology, side, store, flush, isWanted, log }: BaseProps): Promise<void> {
   const archive = archiveIn(store);
   const begun = new Date().toISOString().slice(0, 10);
   let pause = FIRST_LOOK_MS;
@@ -42,10 +44,10 @@ export async function provideBase({ topology, side, store, flush, isWanted, say 
       const [last] = backupsIn(await archive.list());
       if (last && Date.now() / 1000 - secondOf(last.name) < AGAIN_SECONDS) continue;
       const { keys } = await takeBackup(topology, side, archive);
-      say(`took a dump of ${keys} keys, after which parts can be played`);
+      log({ event: 'progress', message: `took a dump of ${keys} keys, after which parts can be played` });
       pause = 0;
     } catch (error) {
-      say(`no dump yet: ${(error as Error).message}`);
+      log({ event: 'waiting', message: `no dump yet: ${(error as Error).message}` });
     }
   }
 }

@@ -1,4 +1,5 @@
-import { backupsIn, dumpOf, type Manifest, manifestOf } from '../manifest.js';
+import type { Manifest } from '../../../contract/backup.js';
+import { backupsIn, dumpOf, manifestOf } from '../manifest.js';
 import { type Store, textOf } from '../store.js';
 import { dayOf, PARTS_PATTERN, type Part, partNamed } from './parts.js';
 

@@ -1,14 +1,8 @@
-import type { Manifest } from '../manifest.js';
+import type { Manifest, Span } from '../../../contract/backup.js';
 import { nameOf, type Part } from './parts.js';
 
 /** A dump from which parts can be played on, by its place among the master's writes. */
 export type Base = Pick<Manifest, 'history' | 'offset'>;
-
-/** Any second of it can be restored, the first and the last included; in UTC. */
-export interface Span {
-  readonly from: string;
-  readonly to: string;
-}
 
 /** What restores a moment: a dump, and the parts to play after it. */
 export interface Plan<B extends Base> {

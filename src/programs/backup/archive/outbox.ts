@@ -1,6 +1,9 @@
 import { Readable } from 'node:stream';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { gzipSync } from 'node:zlib';
+import type { BackupEvent } from '../../../contract/backup.js';
+import type { Logger } from '../../runtime/log.js';
+import { retry } from '../../runtime/retry.js';
 import type { Store } from '../store.js';
 import { dayOf, nameOf, type Part } from './parts.js';
 
@@ -16,7 +19,7 @@ export class Outbox {
   constructor(
     private readonly store: Store,
     private readonly maxBytes: number,
-    private readonly say: (line: string) => void,
+    private readonly log: Logger<BackupEvent>,
   ) {}
 
   get isFull(): boolean {
@@ -42,29 +45,21 @@ export class Outbox {
 
   private async send(): Promise<void> {
     this.isSending = true;
-    let pause = FIRST_RETRY_MS;
-    let trouble: string | undefined;
     for (let first = this.waiting[0]; first; first = this.waiting[0]) {
       const { part, content } = first;
-      const failure = await this.store
-        .within(dayOf(part))
-        .write(nameOf(part), Readable.from([content]))
-        .then(
-          () => undefined,
-          (error: Error) => error.message,
-        );
-      if (failure === undefined) {
-        if (trouble !== undefined) this.say(`the store takes parts again, after ${Math.round(this.delay)} s`);
-        trouble = undefined;
-        pause = FIRST_RETRY_MS;
-        this.waiting.shift();
-        this.bytes -= content.length;
-        continue;
-      }
-      if (trouble === undefined) this.say(`waiting: ${failure}`);
-      trouble = failure;
-      await sleep(pause);
-      pause = Math.min(2 * pause, LAST_RETRY_MS);
+      let hasFailed = false;
+      await retry(() => this.store.within(dayOf(part)).write(nameOf(part), Readable.from([content])), {
+        delayMs: FIRST_RETRY_MS,
+        maxDelayMs: LAST_RETRY_MS,
+        onError: ({ message }) => {
+          if (!hasFailed) this.log({ event: 'waiting', message: `waiting: ${message}` });
+          hasFailed = true;
+        },
+      });
+      if (hasFailed)
+        this.log({ event: 'progress', message: `the store takes parts again, after ${Math.round(this.delay)} s` });
+      this.waiting.shift();
+      this.bytes -= content.length;
     }
     this.isSending = false;
   }

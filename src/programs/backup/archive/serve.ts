@@ -1,6 +1,8 @@
-import { createServer } from 'node:http';
 import { setTimeout as sleep } from 'node:timers/promises';
+import type { BackupEvent } from '../../../contract/backup.js';
 import type { Side } from '../../mover/side.js';
+import { probeReply, serveHttp } from '../../runtime/http.js';
+import type { Logger } from '../../runtime/log.js';
 import type { Store } from '../store.js';
 import { Archive } from './archive.js';
 
@@ -12,14 +14,16 @@ export async function archive(
   topology: string,
   side: Side,
   store: Store,
-  { port, say }: { readonly port: number; say(line: string): void },
+  { port, log }: { readonly port: number; readonly log: Logger<BackupEvent> },
 ): Promise<void> {
-  const one = new Archive(topology, side, store, say);
-  createServer((request, response) => {
-    const { isReady, text } = one.state;
-    if (request.url === '/livez') response.end('ok\n');
-    else response.writeHead(isReady ? 200 : 503).end(`${text}\n`);
-  }).listen(port);
+  const one = new Archive(topology, side, store, log);
+  await serveHttp({
+    port,
+    get: {
+      '/livez': () => probeReply(),
+      '/readyz': () => ({ status: one.state.isReady ? 200 : 503, body: one.state.text }),
+    },
+  });
   const ended = new Promise<void>((resolve) => {
     process.once('SIGTERM', () => void Promise.race([one.stop(), sleep(FAREWELL_MS)]).then(resolve));
   });

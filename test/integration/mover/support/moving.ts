@@ -1,8 +1,8 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import { onTestFinished } from 'vitest';
+import type { MoverStatus } from '../../../../src/contract/mover.js';
 import { Mover } from '../../../../src/programs/mover/mover.js';
 import { Side } from '../../../../src/programs/mover/side.js';
-import type { State } from '../../../../src/programs/mover/state.js';
 import type { Endpoint } from '../../../../src/redis/endpoint.js';
 import { PlainServer, type Program } from './plain-server.js';
 
@@ -45,7 +45,7 @@ export function begin(old: Reachable, heir: Reachable | Side): Mover {
 }
 
 /** Until it is in one of these phases. */
-export async function until(mover: Mover, ...phases: State['phase'][]): Promise<void> {
+export async function until(mover: Mover, ...phases: MoverStatus['phase'][]): Promise<void> {
   const limit = performance.now() + 30_000;
   while (!phases.includes(mover.state.phase)) {
     if (performance.now() > limit) throw new Error(`not ${phases.join(' or ')} but ${JSON.stringify(mover.state)}`);

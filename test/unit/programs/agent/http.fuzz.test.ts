@@ -2,7 +2,7 @@ import { connect } from 'node:net';
 import fc from 'fast-check';
 import { expect, it, onTestFinished } from 'vitest';
 import { Held } from '../../../../src/programs/agent/http/held.js';
-import { type Pages, serveHttp } from '../../../../src/programs/agent/http/server.js';
+import { type Pages, servePages } from '../../../../src/programs/agent/http/server.js';
 import { freshAddress } from '../../../support/agent/addresses.js';
 
 const PORT = 8379;
@@ -17,7 +17,7 @@ const PAGES: Pages = {
 
 async function serving(): Promise<string> {
   const host = freshAddress();
-  const server = await serveHttp({ port: PORT, bind: host, pages: PAGES, held: new Held() });
+  const server = await servePages({ port: PORT, bind: host, pages: PAGES, held: new Held() });
   onTestFinished(() => {
     server.closeAllConnections();
     server.close();

@@ -6,7 +6,7 @@ import { event } from '../../../../src/programs/agent/events.js';
 import { type Belief, beliefOf, Held, HOLD_MS, statusFor } from '../../../../src/programs/agent/http/held.js';
 import { metrics, metricsBefore } from '../../../../src/programs/agent/http/metrics.js';
 import { type NotReady, type ReadinessOf, whyNotReady } from '../../../../src/programs/agent/http/readiness.js';
-import { type Pages, serveHttp } from '../../../../src/programs/agent/http/server.js';
+import { type Pages, servePages } from '../../../../src/programs/agent/http/server.js';
 import { RoomGauge } from '../../../../src/programs/agent/observe/room.js';
 import { Counters } from '../../../../src/programs/agent/report/counters.js';
 import { freshAddress } from '../../../support/agent/addresses.js';
@@ -303,7 +303,7 @@ describe('the port', () => {
       ...pages,
     };
     const held = new Held();
-    const server = await serveHttp({ port: 8379, bind: `${host} ::1`, pages: all, held });
+    const server = await servePages({ port: 8379, bind: `${host} ::1`, pages: all, held });
     onTestFinished(() => void server.close());
     const get = async (path: string, init?: RequestInit) => {
       const response = await fetch(`http://${host}:8379${path}`, init);

@@ -1,0 +1,91 @@
+import { once } from 'node:events';
+import { type ClientRequest, createServer, type IncomingMessage, type Server, type ServerResponse } from 'node:http';
+
+export interface HttpReply {
+  readonly status: number;
+  readonly body: string;
+  /** @default - plain text */
+  readonly contentType?: string;
+}
+
+export interface HttpExchange {
+  readonly path: string;
+  readonly query: URLSearchParams;
+  readonly request: IncomingMessage;
+  readonly response: ServerResponse;
+}
+
+/** Returns the reply, or undefined if the handler writes the response itself. */
+export type HttpHandler = (exchange: HttpExchange) => HttpReply | undefined;
+
+export interface HttpServerOptions {
+  readonly port: number;
+  /** @default - all addresses */
+  readonly host?: string;
+  /** Handlers by path. Any client can call them, so they must not change anything or return secrets. */
+  readonly get: Readonly<Record<string, HttpHandler>>;
+  /** Handles every POST request. Only loopback clients are accepted, and the response may take any time. */
+  readonly post?: HttpHandler;
+}
+
+/** Enough for the kubelet, Prometheus and three health checks from each proxy. */
+const MAX_CONNECTIONS = 128;
+const REQUEST_TIMEOUT_MS = 5000;
+const MAX_HEADER_BYTES = 8192;
+const LOOPBACK = /^(::ffff:)?127\.|^::1$/;
+
+/** Starts a program's HTTP server. Rejects if it cannot listen. */
+export async function serveHttp(options: HttpServerOptions): Promise<Server> {
+  const limits = { maxHeaderSize: MAX_HEADER_BYTES, connectionsCheckingInterval: 2 * REQUEST_TIMEOUT_MS };
+  const server = createServer(limits, (request, response) => {
+    const [path = '/', query] = (request.url ?? '/').split('?', 2);
+    const reply = route(options, { path, query: new URLSearchParams(query), request, response });
+    if (reply) sendReply(response, reply);
+  });
+  server.maxConnections = MAX_CONNECTIONS;
+  server.headersTimeout = REQUEST_TIMEOUT_MS;
+  server.requestTimeout = REQUEST_TIMEOUT_MS;
+  server.timeout = REQUEST_TIMEOUT_MS;
+  await once(server.listen({ port: options.port, host: options.host }), 'listening');
+  // A failed accept(), for example with EMFILE, must not stop the program.
+  server.on('error', () => {});
+  return server;
+}
+
+function route({ get, post }: HttpServerOptions, exchange: HttpExchange): HttpReply | undefined {
+  const { method, socket } = exchange.request;
+  if (method === 'POST' && post) {
+    if (!LOOPBACK.test(socket.remoteAddress ?? '')) return { status: 403, body: 'POST is only accepted from this pod' };
+    socket.setTimeout(0);
+    return post(exchange);
+  }
+  if (method !== 'GET') return { status: 405, body: 'method not allowed' };
+  const handler = Object.hasOwn(get, exchange.path) ? get[exchange.path] : undefined;
+  return handler ? handler(exchange) : { status: 404, body: `not found; try ${Object.keys(get).join(', ')}` };
+}
+
+export function sendReply(response: ServerResponse, { status, body, contentType }: HttpReply): void {
+  response.writeHead(status, { 'Content-Type': contentType ?? 'text/plain; charset=utf-8', Connection: 'close' });
+  response.end(body.endsWith('\n') ? body : `${body}\n`);
+}
+
+/** The reply to a probe: 503 with the problem, or 200 if there is none. */
+export function probeReply(problem?: string): HttpReply {
+  return { status: problem === undefined ? 200 : 503, body: problem ?? 'ok' };
+}
+
+export function metricsReply(body: string): HttpReply {
+  return { status: 200, body, contentType: 'text/plain; version=0.0.4; charset=utf-8' };
+}
+
+export function jsonReply(value: unknown): HttpReply {
+  return { status: 200, body: JSON.stringify(value), contentType: 'application/json' };
+}
+
+/** Sends a request and waits for the response headers. Rejects on an error, or when the request's `timeout` expires. */
+export function sendRequest(request: ClientRequest, body?: string): Promise<IncomingMessage> {
+  return new Promise((resolve, reject) => {
+    request.on('timeout', () => request.destroy(new Error(`the request to ${request.host} timed out`)));
+    request.on('error', reject).on('response', resolve).end(body);
+  });
+}
