@@ -35,9 +35,9 @@ export class Names {
     return `${this.topology}-config-${hash}`;
   }
 
-  /** Likewise: the agent's program. */
-  agent(hash: string): string {
-    return `${this.topology}-agent-${hash}`;
+  /** Prefix of the ConfigMaps that hold the agent's program. */
+  get agent(): string {
+    return `${this.topology}-agent`;
   }
 
   /** The Secret with the password, where it is not one of another name. */
@@ -50,7 +50,7 @@ export class Names {
     return `${this.topology}-tls`;
   }
 
-  /** Job that creates the Secret, and the ConfigMap with its program: each named after its content. */
+  /** The Job that creates the Secret, named after its content. */
   secretJob(hash: string): string {
     return `${this.secret}-${hash}`;
   }

@@ -90,6 +90,8 @@ async function bundleProgram(entry) {
     platform: 'node',
     format: 'cjs',
     target: 'node20',
+    // A program that is split over several ConfigMaps runs through `vm.compileFunction`, which has no `import()`.
+    supported: { 'dynamic-import': false },
     // A manifest of a few long lines is unreadable in a diff and slow in editors.
     lineLimit: 160,
     logLevel: 'silent',

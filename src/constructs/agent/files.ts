@@ -3,5 +3,5 @@ import handOver from './scripts/hand-over.sh';
 import launch from './scripts/launch.sh';
 
 /** What the pods run beside the engine: a bundle that nobody reads, and scripts; by their names in the ConfigMaps. */
-export const AGENT_PROGRAM = { 'agent.cjs': agent } as const;
+export const AGENT_PROGRAM = { file: 'agent.cjs', text: agent } as const;
 export const AGENT_SCRIPTS = { 'launch.sh': launch, 'hand-over.sh': handOver } as const;

@@ -2,17 +2,17 @@ import program from 'program:programs/create-secret/main.ts';
 import { Construct } from 'constructs';
 import { labels } from '../../contract/labels.js';
 import { Names } from '../../contract/names.js';
+import { PROGRAM_DIR } from '../../contract/paths.js';
 import { contentHash } from '../kube/hash.js';
 import { addObject, metadata, type PartProps } from '../kube/objects.js';
 import { RESTRICTED_CONTAINER } from '../kube/pod.js';
 import { NODE_USER, podTemplate } from '../kube/pod-template.js';
+import { addProgram, configMapsVolume } from '../kube/program.js';
 import { type ContainerResources, resourcesSpec } from '../kube/resources.js';
 
 const PROGRAM_FILE = 'create-secret.cjs';
 /** Where Kubernetes mounts a ServiceAccount's token. */
 const ACCOUNT_DIR = '/var/run/secrets/kubernetes.io/serviceaccount';
-
-const PROGRAM_DIR = '/etc/redis-sentinel/program';
 
 export interface GeneratedSecretPartProps extends PartProps {
   readonly secretName: string;
@@ -38,7 +38,6 @@ export class GeneratedSecret extends Construct {
     const names = new Names(props.topology);
     const account = names.secret;
     const common = metadata(props, account, 'secret');
-    const config = names.secretJob(contentHash(program));
 
     addObject(this, 'Account', 'ServiceAccount', common, { automountServiceAccountToken: false });
     addObject(this, 'Role', 'Role', common, {
@@ -48,10 +47,7 @@ export class GeneratedSecret extends Construct {
       roleRef: { apiGroup: 'rbac.authorization.k8s.io', kind: 'Role', name: account },
       subjects: [{ kind: 'ServiceAccount', name: account }],
     });
-    addObject(this, 'Program', 'ConfigMap', metadata(props, config, 'secret'), {
-      immutable: true,
-      data: { [PROGRAM_FILE]: program },
-    });
+    const config = addProgram(this, 'Program', common, { file: PROGRAM_FILE, text: program });
 
     const spec = {
       // The API server or the RoleBinding may come later than the Job.
@@ -63,7 +59,7 @@ export class GeneratedSecret extends Construct {
   }
 }
 
-function template(props: GeneratedSecretPartProps, account: string, config: string) {
+function template(props: GeneratedSecretPartProps, account: string, config: readonly string[]) {
   const { secretKey, furtherKeys = [] } = props;
   return podTemplate({
     ...props,
@@ -91,6 +87,6 @@ function template(props: GeneratedSecretPartProps, account: string, config: stri
         volumeMounts: [{ name: 'program', mountPath: PROGRAM_DIR, readOnly: true }],
       },
     ],
-    volumes: [{ name: 'program', configMap: { name: config } }],
+    volumes: [configMapsVolume('program', config)],
   });
 }

@@ -11,8 +11,8 @@ import { type BackupPodProps, backupContainer, backupPod } from './container.js'
 
 export interface ArchiveProps extends BackupPodProps {
   readonly backup: BackupChoice;
-  /** ConfigMap with the program. */
-  readonly config: string;
+  /** ConfigMaps with the program. */
+  readonly config: readonly string[];
 }
 
 /** A part is one request, as it need not be cut; one that fails is soon tried again by the program, which says so. */

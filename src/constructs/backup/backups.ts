@@ -6,6 +6,7 @@ import { BACKUP_PROGRAM } from '../../contract/paths.js';
 import { contentHash } from '../kube/hash.js';
 import { addObject, metadata, type PodTemplate } from '../kube/objects.js';
 import { podTemplate } from '../kube/pod-template.js';
+import { addProgram } from '../kube/program.js';
 import { Archive } from './archive.js';
 import type { BackupChoice, BackupPlace, RestoreChoice } from './choices.js';
 import { type BackupPodProps, backupContainer, backupPod } from './container.js';
@@ -34,9 +35,8 @@ export class Backups extends Construct {
     super(scope, id);
     const { backup, restore, topology } = props;
     const names = new Names(topology);
-    const data = { [basename(BACKUP_PROGRAM)]: program, ...RESTORE_TEST_SCRIPTS };
-    const config = `${names.backup}-${contentHash(data)}`;
-    addObject(this, 'Program', 'ConfigMap', metadata(props, config, 'backup'), { immutable: true, data });
+    const files = { file: basename(BACKUP_PROGRAM), text: program, scripts: RESTORE_TEST_SCRIPTS };
+    const config = addProgram(this, 'Program', metadata(props, names.backup, 'backup'), files);
     if (backup) {
       addObject(this, 'Resource', 'CronJob', metadata(props, names.backup, 'backup'), {
         spec: {
@@ -78,7 +78,7 @@ function scheduled(schedule: string) {
 
 function template(
   props: BackupsProps,
-  config: string,
+  config: readonly string[],
   place: BackupPlace & { readonly keep?: number },
   order: readonly string[],
 ): PodTemplate {

@@ -6,6 +6,7 @@ import { variables } from '../kube/container.js';
 import type { PartProps } from '../kube/objects.js';
 import { type ContainerSpec, RESTRICTED_CONTAINER, type Volume } from '../kube/pod.js';
 import { NODE_USER, type PodTemplateProps } from '../kube/pod-template.js';
+import { configMapsVolume } from '../kube/program.js';
 import { type ContainerResources, resourcesSpec } from '../kube/resources.js';
 import {
   prefixed,
@@ -61,10 +62,10 @@ export function backupContainer(
   };
 }
 
-/** What the pods have in common. @param config ConfigMap with the program */
-export function backupPod(props: BackupPodProps, config: string, place: BackupPlace) {
+/** What the pods have in common. @param config ConfigMaps with the program */
+export function backupPod(props: BackupPodProps, config: readonly string[], place: BackupPlace) {
   const volumes: readonly Volume[] = [
-    { name: 'program', configMap: { name: config } },
+    configMapsVolume('program', config),
     ...topologyVolumes(props),
     ...rcloneVolumes(place, props),
   ];

@@ -5,6 +5,7 @@ import { variables } from '../kube/container.js';
 import type { PartProps, PodTemplate } from '../kube/objects.js';
 import { type ContainerSpec, RESTRICTED_CONTAINER } from '../kube/pod.js';
 import { podTemplate, REDIS_USER } from '../kube/pod-template.js';
+import { configMapsVolume } from '../kube/program.js';
 import { type ContainerResources, resourcesSpec } from '../kube/resources.js';
 import type { BackupPlace } from './choices.js';
 import { rcloneSidecar, rcloneVolumes } from './rclone.js';
@@ -45,7 +46,11 @@ export interface RestoreTestProps extends PartProps {
  * A pod in which an empty server begins with the newest backup. It reaches the store and nothing of the topology, and has none of its
  * passwords.
  */
-export function restoreTestTemplate(props: RestoreTestProps, place: BackupPlace, program: string): PodTemplate {
+export function restoreTestTemplate(
+  props: RestoreTestProps,
+  place: BackupPlace,
+  program: readonly string[],
+): PodTemplate {
   const { server, images } = props;
   const common = { securityContext: RESTRICTED_CONTAINER, terminationMessagePolicy: 'FallbackToLogsOnError' } as const;
   const mounts = [
@@ -82,7 +87,7 @@ export function restoreTestTemplate(props: RestoreTestProps, place: BackupPlace,
     sidecars: [rcloneSidecar(images.rclone, place, props), empty],
     containers: [test],
     volumes: [
-      { name: 'program', configMap: { name: program } },
+      configMapsVolume('program', program),
       { name: 'config', configMap: { name: server.config } },
       // A dump is smaller than the data in memory.
       { name: 'dump', emptyDir: { sizeLimit: server.memory.asString() } },

@@ -1,6 +1,7 @@
 import type { Size } from 'cdk8s';
 import { Construct } from 'constructs';
 import { type Component, type Labels, selector } from '../../contract/labels.js';
+import { configMapsVolume } from '../kube/program.js';
 import { VOLUMES } from './container.js';
 import { addObject, type ClaimRetention, metadata, type PartProps, type VolumeClaim } from './objects.js';
 import type { ContainerSpec, Volume } from './pod.js';
@@ -126,7 +127,7 @@ export class PodSet extends Construct {
 
 function volumes(props: PodSetProps): Volume[] {
   return [
-    { name: VOLUMES.config, projected: { sources: props.config.map((name) => ({ configMap: { name } })) } },
+    configMapsVolume(VOLUMES.config, props.config),
     ...secretVolume(VOLUMES.auth, props.secrets.servers, props),
     ...(isOther(props.secrets) ? secretVolume(VOLUMES.sentinelAuth, props.secrets.sentinels, props) : []),
     ...usersVolume(props),

@@ -7,11 +7,11 @@ import { Names, topologyOfService } from '../../contract/names.js';
 import { MOVER_PROGRAM, PROGRAM_DIR } from '../../contract/paths.js';
 import { MOVER_PORT } from '../../contract/ports.js';
 import { variables } from '../kube/container.js';
-import { contentHash } from '../kube/hash.js';
 import { addObject, metadata, type PartProps } from '../kube/objects.js';
 import { type ContainerSpec, RESTRICTED_CONTAINER, type Volume } from '../kube/pod.js';
 import { secretVolume } from '../kube/pod-set.js';
 import { NODE_USER, podTemplate, secretMode } from '../kube/pod-template.js';
+import { addProgram, configMapsVolume } from '../kube/program.js';
 import { type ContainerResources, resourcesSpec } from '../kube/resources.js';
 import { TLS_FILES, type TlsFile } from '../kube/tls-volume.js';
 import type { Listener } from '../network/exposure.js';
@@ -60,11 +60,8 @@ export class Mover extends Construct {
     super(scope, id);
     const names = new Names(props.topology);
     this.deploymentName = names.mover;
-    const config = `${names.mover}-${contentHash(program)}`;
-    addObject(this, 'Program', 'ConfigMap', metadata(props, config, 'mover'), {
-      immutable: true,
-      data: { [basename(MOVER_PROGRAM)]: program },
-    });
+    const files = { file: basename(MOVER_PROGRAM), text: program };
+    const config = addProgram(this, 'Program', metadata(props, names.mover, 'mover'), files);
     addObject(this, 'Resource', 'Deployment', metadata(props, names.mover, 'mover'), {
       spec: {
         replicas: 1,
@@ -140,10 +137,10 @@ function of({ server, sentinels, masterName, user, password, sentinelPassword, t
   };
 }
 
-function volumesOf(props: MoverProps, config: string): Volume[] {
+function volumesOf(props: MoverProps, config: readonly string[]): Volume[] {
   const { external } = props;
   return [
-    { name: 'program', configMap: { name: config } },
+    configMapsVolume('program', config),
     ...topologyVolumes(props),
     ...secretVolume('external-password', external.password, props),
     ...externalTls(props),

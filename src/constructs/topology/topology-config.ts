@@ -3,6 +3,7 @@ import { Names } from '../../contract/names.js';
 import { AGENT_PROGRAM, AGENT_SCRIPTS } from '../agent/files.js';
 import { contentHash } from '../kube/hash.js';
 import { addObject, metadata, type PartProps } from '../kube/objects.js';
+import { addProgram } from '../kube/program.js';
 import { SentinelConfig, type SentinelConfigProps } from '../sentinel/sentinel-config.js';
 import { RedisConfig, type RedisConfigProps } from '../server/redis-config.js';
 import { type RightsProps, sentinelUsers, serverUsers } from './rights.js';
@@ -15,15 +16,15 @@ export interface TopologyConfigProps extends PartProps {
 }
 
 /**
- * The configuration from which each pod's own is rendered, with the launcher's scripts; and the agent's program, in a
- * ConfigMap of its own, so that a person can review how the other one changes.
+ * The configuration from which each pod's own is rendered, with the launcher's scripts; and the agent's program, in
+ * separate ConfigMaps, so that a person can review how the other one changes.
  *
  * Their names carry a hash of their content and they are immutable: a change makes a new one, and so rolls the pods. The
  * pods that run keep theirs, which a tool that prunes must therefore delete only after the roll.
  */
 export class TopologyConfig extends Construct {
   /** Names of the immutable ConfigMaps, each with a hash of its content. */
-  readonly configMapNames: readonly [config: string, agent: string];
+  readonly configMapNames: readonly [config: string, ...agent: string[]];
 
   constructor(scope: Construct, id: string, props: TopologyConfigProps) {
     super(scope, id);
@@ -38,9 +39,7 @@ export class TopologyConfig extends Construct {
     };
     const names = new Names(props.topology);
     const config = names.config(contentHash(data));
-    const agent = names.agent(contentHash(AGENT_PROGRAM));
     addObject(this, 'Resource', 'ConfigMap', metadata(props, config), { immutable: true, data });
-    addObject(this, 'Agent', 'ConfigMap', metadata(props, agent), { immutable: true, data: AGENT_PROGRAM });
-    this.configMapNames = [config, agent];
+    this.configMapNames = [config, ...addProgram(this, 'Agent', metadata(props, names.agent), AGENT_PROGRAM)];
   }
 }

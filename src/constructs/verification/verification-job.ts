@@ -18,6 +18,7 @@ import { addObject, metadata, type PartProps, type PodTemplate } from '../kube/o
 import { type ContainerSpec, RESTRICTED_CONTAINER } from '../kube/pod.js';
 import { isOther, type Secrets, secretVolume } from '../kube/pod-set.js';
 import { NODE_USER, podTemplate } from '../kube/pod-template.js';
+import { addProgram, configMapsVolume } from '../kube/program.js';
 import { type ContainerResources, resourcesSpec } from '../kube/resources.js';
 import { TLS_FILES, type TlsSecret, tlsVolume } from '../kube/tls-volume.js';
 import type { Drill } from './drill.js';
@@ -89,8 +90,8 @@ export interface VerificationJobProps extends PartProps {
 export class VerificationJob extends Construct {
   /** Name of the Job, `<topology>-verify-<hash>`. */
   readonly jobName: string;
-  /** Name of the ConfigMap with the program, `<topology>-verify-<hash>` with a hash of its own. */
-  readonly configMapName: string;
+  /** Names of the ConfigMaps that hold the program, each `<topology>-verify-<hash>`. */
+  readonly configMapNames: readonly string[];
   /** How long the program waits for the topology to become ready. */
   readonly readyTimeout: Duration;
 
@@ -106,11 +107,8 @@ export class VerificationJob extends Construct {
     if (fault !== undefined) throw new Error(fault.message);
     this.readyTimeout = props.readyTimeout ?? Duration.seconds(DEFAULT_READY_TIMEOUT_SECONDS);
 
-    this.configMapName = `${props.topology}-verify-${contentHash(program)}`;
-    addObject(this, 'Program', 'ConfigMap', metadata(props, this.configMapName, 'verification'), {
-      immutable: true,
-      data: { [PROGRAM_FILE]: program },
-    });
+    const meta = metadata(props, `${props.topology}-verify`, 'verification');
+    this.configMapNames = addProgram(this, 'Program', meta, { file: PROGRAM_FILE, text: program });
 
     const spec = {
       // A second run would hide what the first one found.
@@ -137,7 +135,7 @@ export class VerificationJob extends Construct {
       containers: [this.container(props)],
       // Not optional: without a password there is nothing that the program could tell.
       volumes: [
-        { name: 'program', configMap: { name: this.configMapName } },
+        configMapsVolume('program', this.configMapNames),
         ...secretVolume('password', servers && { ...servers, optional: undefined }, props),
         ...(isOther(props.secrets)
           ? secretVolume('sentinel-password', sentinels && { ...sentinels, optional: undefined }, props)

@@ -34,7 +34,7 @@ async function apply(text: string, kubectl: Kubectl): Promise<Kubectl> {
   // Programs are never edited, but are another ConfigMap; and they are most of it.
   const objects = objectsOf(text)
     .filter(isBuiltIn)
-    .filter(({ data }) => !Object.keys(data ?? {}).some((file) => file.endsWith('.cjs')));
+    .filter(({ data }) => !Object.keys(data ?? {}).some((file) => file.includes('.cjs')));
   await kubectl.run(['apply', '-f', '-'], { stdin: inPlace(objects), ...PATIENT });
   return kubectl;
 }

@@ -40,7 +40,10 @@ async function emptyServer(program = PROGRAMS.at(-1)) {
   const objects = synth({ backup: { schedule: '0 3 * * *', to: 's3:bucket' } });
   const { spec } = objects.one('CronJob', 'cache-restore-test').spec.jobTemplate.spec.template;
   const { command } = spec.initContainers.find(({ name }: PlainObject) => name === 'server');
-  const configured = (kind: string) => spec.volumes.find(({ name }: PlainObject) => name === kind).configMap.name;
+  const configured = (kind: string) => {
+    const volume = spec.volumes.find(({ name }: PlainObject) => name === kind);
+    return (volume.projected?.sources[0] ?? volume).configMap.name;
+  };
   const [kind = '', version = ''] = program?.name.split(' ') ?? [];
   const common = objects.one('ConfigMap', configured('config')).data['redis.conf'];
   const files = {

@@ -39,8 +39,8 @@ describe('the verification Job', () => {
     const { configMap, container, pod } = synth();
     expect(configMap.immutable).toBe(true);
     expect(configMap.metadata.name).toMatch(NAME);
-    const volume = pod.spec.volumes.find((one: { configMap?: { name: string } }) => one.configMap);
-    expect(volume.configMap.name).toBe(configMap.metadata.name);
+    const volume = pod.spec.volumes.find((one: { name: string }) => one.name === 'program');
+    expect(volume.projected.sources).toContainEqual({ configMap: { name: configMap.metadata.name } });
     const mount = container.volumeMounts.find((one: { name: string }) => one.name === volume.name);
     expect(container.command).toEqual(['node', `${mount.mountPath}/${Object.keys(configMap.data)[0]}`]);
   });

@@ -142,7 +142,10 @@ describe.each(NAMED)('$name', ({ name, manifest }) => {
       `${folder}/${name}.k8s.yaml`,
       `${folder}/${name}.programs.k8s.yaml`,
     ]);
-    expect(inOne.map(({ objects }) => JSON.stringify(objects).includes('.cjs":'))).toEqual([false, true]);
+    expect(inOne.map(({ objects }) => JSON.stringify(objects).match(/\.cjs(\.part\d+)?":/) !== null)).toEqual([
+      false,
+      true,
+    ]);
     expect(inMany.every(({ objects }) => objects.length === 1)).toBe(true);
     expect(sorted(inMany.flatMap((file) => file.objects))).toEqual(sorted(inOne.flatMap((file) => file.objects)));
     expect(inMany).toHaveLength(manifest.objects.length);
@@ -364,10 +367,11 @@ describe('a Helm chart', () => {
     const kept = chartObjects(files, 'cache').filter(
       ({ metadata }) => metadata.annotations?.['helm.sh/resource-policy'] === 'keep',
     );
-    expect(kept.map(({ metadata }) => metadata.name)).toEqual([
-      expect.stringMatching(/^cache-config-/),
-      expect.stringMatching(/^cache-agent-/),
-    ]);
+    const mounted = manifest.objects
+      .map(({ metadata }) => metadata.name)
+      .filter((name) => /-(config|agent)-/.test(name));
+    expect(mounted.length).toBeGreaterThan(2);
+    expect(kept.map(({ metadata }) => metadata.name)).toEqual(mounted);
   });
 
   it('runs the verification as its test', () => {

@@ -1,6 +1,7 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
 import type { RedisSentinel } from '../../../src/index.js';
+import { appliedAnnotationBytes, MAX_ANNOTATION_BYTES } from '../../support/annotation-size.js';
 import { type PlainObject, synth } from './synth.js';
 import { TOPOLOGIES } from './topologies.js';
 
@@ -116,7 +117,7 @@ describe.each(Object.entries(TOPOLOGIES))('%s', (_title, props) => {
   test('every pod passes Pod Security restricted, and no root file system can be written to', () => {
     for (const { spec } of pods) {
       expect(spec.securityContext).toMatchObject({ runAsNonRoot: true, seccompProfile: { type: 'RuntimeDefault' } });
-      expect(spec.hostNetwork ?? spec.hostPID ?? spec.hostIPC ?? false).toBe(false);
+      expect(['hostNetwork', 'hostPID', 'hostIPC'].filter((key) => spec[key])).toEqual([]);
       for (const volume of spec.volumes) {
         expect(Object.keys(volume).filter((key) => key !== 'name')).toEqual([
           expect.stringMatching(/^(configMap|secret|projected|emptyDir|persistentVolumeClaim)$/),
@@ -198,11 +199,11 @@ describe.each(Object.entries(TOPOLOGIES))('%s', (_title, props) => {
     }
   });
 
-  test('one ConfigMap holds the configuration with every script as it is, another the agent', () => {
+  test('one ConfigMap holds the configuration with every script as it is, others the agent', () => {
     const [{ data }, agent] = sets[0].spec.volumes[0].projected.sources.map((source: PlainObject) =>
       manifest.one('ConfigMap', source.configMap.name),
     );
-    expect(Object.keys(agent.data)).toEqual(['agent.cjs']);
+    expect(Object.keys(agent.data)).toEqual(['agent.cjs', 'agent.cjs.part1']);
     for (const { name, text } of SCRIPTS) expect(data[name], name).toBe(text);
     const ofUsers = props.auth?.users ? ['sentinel-users.acl', 'users.acl'] : [];
     const always = ['hand-over.sh', 'launch.sh', 'redis.conf', 'sentinel.conf'];
@@ -214,7 +215,8 @@ describe.each(Object.entries(TOPOLOGIES))('%s', (_title, props) => {
   });
 
   test("kubectl apply can keep a copy of every object in its annotations, beside the object's own", () => {
-    for (const object of objects) expect(bytesOfAnnotations(object), object.metadata.name).toBeLessThanOrEqual(262_144);
+    for (const object of objects)
+      expect(appliedAnnotationBytes(object), object.metadata.name).toBeLessThanOrEqual(MAX_ANNOTATION_BYTES);
   });
 
   test('sidecars outlive the server: they are init containers that restart always, and wait for no other but for names', () => {
@@ -295,14 +297,6 @@ describe.each(Object.entries(TOPOLOGIES))('%s', (_title, props) => {
 /** What a volume's files come from. */
 function sourcesOf(volume: PlainObject): PlainObject[] {
   return volume.projected?.sources ?? [volume];
-}
-
-/** What the API server counts (`TotalAnnotationSizeLimitB`) of an object that kubectl applies. */
-function bytesOfAnnotations(object: PlainObject): number {
-  // Go writes these characters as six.
-  const copy = `${JSON.stringify(object).replaceAll(/[<>&]/g, '\\u0000')}\n`;
-  const annotations = { ...object.metadata.annotations, 'kubectl.kubernetes.io/last-applied-configuration': copy };
-  return Buffer.byteLength(Object.entries(annotations).flat().join(''));
 }
 
 /** Not those of the proxies and of the Job that makes a password, which speak to nobody. */

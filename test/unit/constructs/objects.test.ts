@@ -470,7 +470,9 @@ describe('separate Sentinels', () => {
 });
 
 function identities({ objects }: ReturnType<typeof synth>): string[] {
-  return objects.map(({ kind, metadata }) => `${kind} ${metadata.name.replace(/-[0-9a-f]{8}$/, '-<hash>')}`);
+  const all = objects.map(({ kind, metadata }) => `${kind} ${metadata.name.replace(/-[0-9a-f]{8}$/, '-<hash>')}`);
+  // A large program takes several ConfigMaps, whose names differ only in the hash.
+  return all.filter((name, index) => !(name.endsWith('<hash>') && name === all[index - 1]));
 }
 
 /** What an agent beside a server is told. */

@@ -48,7 +48,7 @@ export function objectFiles(
   });
 }
 
-/** Whether it has a bundled program. */
+/** Whether an object holds a bundled program, or a part of one. */
 function holdsPrograms({ kind, data }: KubeObject): boolean {
-  return kind === 'ConfigMap' && Object.keys(data ?? {}).some((file) => file.endsWith('.cjs'));
+  return kind === 'ConfigMap' && Object.keys(data ?? {}).some((file) => /\.cjs(\.part\d+)?$/.test(file));
 }
