@@ -1,5 +1,6 @@
 import type { JsonSchema } from '../constructs/schema/value-kind.js';
 import { topologyKeys } from '../constructs/topology/keys.js';
+import { keyDocs } from './key-docs.js';
 
 /** Where editors find it: in the package, and in a copy of this repository. */
 export const SCHEMA_FILE = 'docs/topology.schema.json';
@@ -18,6 +19,20 @@ export function topologyJsonSchema(): JsonSchema {
     $schema: 'http://json-schema.org/draft-07/schema#',
     title: 'A topology of Redis or Valkey with Sentinel',
     description: 'A file of charts/, from which cdk8s-redis-sentinel makes the manifests.',
-    ...topologyKeys.schema(),
+    ...described(topologyKeys.schema(), []),
   };
+}
+
+/** Adds a description to every property below `path`. */
+function described(schema: JsonSchema, path: readonly string[]): JsonSchema {
+  const { properties, items, anyOf } = schema as { properties?: JsonSchema; items?: JsonSchema; anyOf?: JsonSchema[] };
+  if (items) return { ...schema, items: described(items, path) };
+  if (anyOf) return { ...schema, anyOf: anyOf.map((each) => described(each, path)) };
+  if (!properties) return schema;
+  const entries = Object.entries(properties).map(([key, property]) => {
+    const docs = keyDocs([...path, key]);
+    const description = docs.default ? `${docs.description} Default: ${docs.default}` : docs.description;
+    return [key, { description, ...described(property as JsonSchema, [...path, key]) }];
+  });
+  return { ...schema, properties: Object.fromEntries(entries) };
 }

@@ -1,6 +1,7 @@
 // Imports that TypeScript does not know, taught to both tools that meet them: esbuild (the build) and vite (the tests).
 //   import script from './launch.sh', page from './page.md'        the file's text
 //   import program from 'program:programs/verify/main.ts'  that program, bundled into one CommonJS file, as text
+//   import docstrings from 'docstrings:props'              the docstrings of the props (see prop-docs.mjs)
 // and to esbuild alone, for the command:
 //   import { charts } from 'charts:typescript'                     every charts/*.ts
 // The tests thus see the same bytes that the build ships.
@@ -8,10 +9,12 @@ import { readdir, readFile } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { build } from 'esbuild';
+import { propDocs } from './prop-docs.mjs';
 
 export const root = join(dirname(fileURLToPath(import.meta.url)), '../..');
 
 const PROGRAM = 'program:';
+const DOCSTRINGS = 'docstrings:props';
 const TEXTS = /\.(sh|lua|md)$/;
 
 /** For esbuild's `plugins`. Each program is bundled once, however many outputs embed it. */
@@ -27,6 +30,11 @@ export function esbuildAssets() {
       build.onLoad({ filter: /.*/, namespace: 'program' }, async ({ path }) => {
         const { text, inputs } = await bundleProgram(path);
         return { contents: text, loader: 'text', watchFiles: inputs };
+      });
+      build.onResolve({ filter: /^docstrings:props$/ }, ({ path }) => ({ path, namespace: 'docstrings' }));
+      build.onLoad({ filter: /.*/, namespace: 'docstrings' }, () => {
+        const { docstrings, inputs } = propDocs();
+        return { contents: asModule(docstrings).code, watchFiles: inputs };
       });
       build.onLoad({ filter: TEXTS }, async ({ path }) => ({
         contents: await readFile(path, 'utf8'),
@@ -61,7 +69,7 @@ export function viteAssets() {
     name: 'assets',
     enforce: 'pre',
     resolveId(source) {
-      return source.startsWith(PROGRAM) ? `\0${source}` : null;
+      return source.startsWith(PROGRAM) || source === DOCSTRINGS ? `\0${source}` : null;
     },
     async load(id) {
       if (id.startsWith(`\0${PROGRAM}`)) {
@@ -69,13 +77,18 @@ export function viteAssets() {
         for (const input of inputs) this.addWatchFile(input);
         return asModule(text);
       }
+      if (id === `\0${DOCSTRINGS}`) {
+        const { docstrings, inputs } = propDocs();
+        for (const input of inputs) this.addWatchFile(input);
+        return asModule(docstrings);
+      }
       return TEXTS.test(id) ? asModule(await readFile(id, 'utf8')) : null;
     },
   };
 }
 
-function asModule(text) {
-  return { code: `export default ${JSON.stringify(text)};`, map: null };
+function asModule(value) {
+  return { code: `export default ${JSON.stringify(value)};`, map: null };
 }
 
 /** A pod's program runs in the stock `node` image of its verification Job, which is Node 20 or newer. */

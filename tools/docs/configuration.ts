@@ -1,6 +1,7 @@
 import { entriesOf } from '../../src/constructs/schema/mappings.js';
-import type { Entry } from '../../src/constructs/schema/value-kind.js';
+import type { ValueKind } from '../../src/constructs/schema/value-kind.js';
 import { GROUPS } from '../../src/constructs/topology/keys.js';
+import { keyDocs } from '../../src/topology-file/key-docs.js';
 
 const MARKED = /<!-- keys -->[\s\S]*?<!-- end -->/;
 
@@ -19,9 +20,10 @@ function keyTables(): string {
 }
 
 /** Of a key, and of those in it. */
-function rowsOf(path: string, { kind, meaning, default: byDefault, required }: Entry<unknown>): string[] {
+function rowsOf(path: string, kind: ValueKind<unknown>): string[] {
+  const { description, default: byDefault } = keyDocs(path.split('.'));
   const inside = Object.entries(entriesOf(kind)).flatMap(([name, entry]) => rowsOf(`${path}.${name}`, entry));
   const example = inside.length > 0 && kind.example.includes(':') ? '' : `\`${kind.example}\``;
-  const cells = [`\`${path}\``, meaning, example, required ? 'must be given' : (byDefault ?? 'none')];
+  const cells = [`\`${path}\``, description, example, kind.required ? 'must be given' : (byDefault ?? 'none')];
   return [`| ${cells.map((cell) => cell.replaceAll('|', '\\|')).join(' | ')} |`, ...inside];
 }

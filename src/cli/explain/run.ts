@@ -1,9 +1,10 @@
-import { entriesOf } from '../../constructs/schema/mappings.js';
+import { type AnyEntries, entriesOf } from '../../constructs/schema/mappings.js';
 import { nearest } from '../../constructs/schema/nearest.js';
 import { pathsOf, placeOf } from '../../constructs/schema/places.js';
-import type { Entry, JsonSchema } from '../../constructs/schema/value-kind.js';
+import type { JsonSchema, ValueKind } from '../../constructs/schema/value-kind.js';
 import { GROUPS, topologyKeys } from '../../constructs/topology/keys.js';
 import { FOREIGN_KEYS } from '../../topology-file/foreign-keys.js';
+import { keyDocs } from '../../topology-file/key-docs.js';
 import { UsageError } from '../shared/command.js';
 
 /** All that is known of a key of a topology file, from the one place where the key stands. */
@@ -20,43 +21,45 @@ export interface Explanation {
   readonly keys: readonly { readonly key: string; readonly meaning: string }[];
 }
 
-type Entries = Readonly<Record<string, Entry<unknown>>>;
-
 /**
  * @param key with dots: `persistence.appendOnly`
  * @throws UsageError where there is no such key, with the one that is meant
  */
 export function explain(key: string): Explanation {
   const path = key.split('.');
-  let entries: Entries = topologyKeys.entries;
-  let found: Entry<unknown> | undefined;
-  let above: Entry<unknown> | undefined;
+  let entries: AnyEntries = topologyKeys.entries;
+  let found: ValueKind<unknown> | undefined;
+  let above: ValueKind<unknown> | undefined;
   const steps: Step[] = [];
   for (const [depth, name] of path.entries()) {
     found = Object.hasOwn(entries, name) ? entries[name] : undefined;
     if (!found) throw unknown(path.slice(0, depth), name, Object.keys(entries), path);
-    steps.push({ name, beside: companion(name, above), inList: above !== undefined && 'isList' in above.kind });
+    steps.push({ name, beside: companion(name, above), inList: above !== undefined && 'isList' in above });
     above = found;
-    entries = entriesOf(found.kind);
+    entries = entriesOf(found);
   }
-  const { kind, meaning, default: byDefault, required = false } = found as Entry<unknown>;
+  const kind = found as ValueKind<unknown>;
+  const { required = false } = kind;
+  const { description, default: byDefault } = keyDocs(path);
   return {
     key,
-    meaning,
+    meaning: description,
     type: typeText(kind.schema()),
     default: required ? 'must be given' : (byDefault ?? 'none'),
     required,
     example: exampleLine(steps, kind.example),
-    keys: Object.entries(entries).map(([name, below]) => ({ key: `${key}.${name}`, meaning: below.meaning })),
+    keys: summaries(entries, path),
   };
 }
 
 /** The keys at the top, by what they are about. */
 export function groups() {
-  return GROUPS.map(({ title, keys }) => ({
-    title,
-    keys: Object.entries(keys as Entries).map(([key, { meaning }]) => ({ key, meaning })),
-  }));
+  return GROUPS.map(({ title, keys }) => ({ title, keys: summaries(keys) }));
+}
+
+function summaries(entries: object, parent: readonly string[] = []): Explanation['keys'] {
+  const paths = Object.keys(entries).map((name) => [...parent, name]);
+  return paths.map((path) => ({ key: path.join('.'), meaning: keyDocs(path).summary }));
 }
 
 /** Of all keys, with those below them. */
@@ -117,13 +120,13 @@ interface Step {
 }
 
 /** What is required stands beside a key; of several ways the first, beside one that is none of them. */
-function companion(key: string, above: Entry<unknown> | undefined): string | undefined {
+function companion(key: string, above: ValueKind<unknown> | undefined): string | undefined {
   if (!above) return undefined;
-  const entries = entriesOf(above.kind);
-  const names = 'ways' in above.kind ? (above.kind.ways as readonly string[]) : [];
+  const entries = entriesOf(above);
+  const names = 'ways' in above ? (above.ways as readonly string[]) : [];
   const beside = names.includes(key) ? [] : names.slice(0, 1);
   const needed = Object.keys(entries).filter((name) => name !== key && entries[name]?.required);
-  const texts = [...beside, ...needed].map((name) => `${name}: ${valueText(name, entries[name]?.kind.example ?? '')}`);
+  const texts = [...beside, ...needed].map((name) => `${name}: ${valueText(name, entries[name]?.example ?? '')}`);
   return texts.length > 0 ? texts.join(', ') : undefined;
 }
 

@@ -1,9 +1,9 @@
 import { existsSync, mkdirSync, writeFileSync } from 'node:fs';
 import { dirname, join, relative, resolve } from 'node:path';
 import { SCHEMA_FILE, schemaLine } from '../../topology-file/json-schema.js';
+import { keyDocs } from '../../topology-file/key-docs.js';
 import { parseTopology } from '../../topology-file/load.js';
 import { STDIN } from '../../topology-file/read.js';
-import { explain } from '../explain/run.js';
 import { CHARTS } from '../shared/charts.js';
 
 export interface InitOptions {
@@ -70,8 +70,8 @@ export function fileOf(given: string): string {
 /** @param file that the schema's place is told from */
 export function topologyText(file: string, home: string): string {
   const block = (choice: (typeof CHOICES)[number]) => {
-    const { meaning, default: byDefault } = explain(choice.key);
-    const about = `${choice.key}: ${meaning} (default: ${byDefault})`;
+    const { summary, default: byDefault = 'none' } = keyDocs(choice.key.split('.'));
+    const about = `${choice.key}: ${summary} Default: ${byDefault}`;
     return [...wrapped(about), choice.stands ? choice.line : `#${choice.line}`, ''];
   };
   return [

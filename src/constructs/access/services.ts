@@ -57,17 +57,18 @@ export class PodServices extends Construct {
 /** From where a Service can be reached, in Kubernetes' own words. */
 export interface ServiceChoices {
   /**
-   * `NodePort` and `LoadBalancer` are reached from outside of the cluster too, by whom the network lets in (`network.from`).
-   * @default ClusterIP
+   * The type of the Service. External clients of a `NodePort` or `LoadBalancer` Service must also be allowed by
+   * `network.from`.
+   * @default - Kubernetes assumes `ClusterIP`
    */
   readonly type?: ServiceType;
-  /** Of this Service alone, beside those of all objects. @default - none */
+  /** Additional annotations for this Service only. @default - none */
   readonly annotations?: Labels;
-  /** Which of several implementations of load balancers it is. @default - the cluster's default */
+  /** The load balancer implementation of a `LoadBalancer` Service. @default - the cluster's default */
   readonly loadBalancerClass?: string;
-  /** Addresses whose packets the load balancer takes, as `10.0.0.0/8`. @default - all */
+  /** The CIDR ranges from which the load balancer accepts connections. @default - all addresses */
   readonly loadBalancerSourceRanges?: readonly string[];
-  /** The port on each node. @default - Kubernetes chooses one */
+  /** The port of the Service on each node. @default - Kubernetes chooses a port */
   readonly nodePort?: number;
 }
 

@@ -41,7 +41,7 @@ export interface NamedSecret {
 /** Where in a Secret the password is. */
 export interface SecretKeyProps {
   /**
-   * Key of the Secret that holds the password.
+   * The key in the Secret that holds the password.
    * @default password
    */
   readonly key?: string;
@@ -50,19 +50,20 @@ export interface SecretKeyProps {
 /** What every source of the servers' password can be given besides. */
 export interface AuthProps {
   /**
-   * The Sentinels' password, where it is another.
-   * @default - the Sentinels want the servers' password
+   * A separate password for the Sentinels, or `none` for no Sentinel password.
+   * @default - the Sentinels use the servers' password
    */
   readonly sentinels?: SentinelAuth;
   /**
-   * Whom applications log in as. With them the topology itself logs in with users of its own, each with no more rights than its
-   * work needs, and the password above is sent to nobody: theirs are computed from it.
-   * @default - all log in as Redis' default user, with all rights
+   * ACL users for applications. If set, the topology's own components also log in as least-privilege users. Their
+   * passwords are derived from the topology's password.
+   * @default - all clients log in as the `default` user, with all permissions
    */
   readonly users?: readonly ApplicationUser[];
   /**
-   * Who may log in as Redis' default user; only with `users`.
-   * @default closed - nobody
+   * Access to the Redis `default` user if `users` is set. `closed` disables the user. `open` accepts the topology's
+   * password. `used` also makes the topology's own components log in as that user.
+   * @default closed
    */
   readonly defaultUser?: DefaultUser;
 }
@@ -72,25 +73,25 @@ export interface SecretProps extends SecretKeyProps, AuthProps {}
 
 /** A store of External Secrets Operator. */
 export interface SecretStoreReference {
-  /** Of the store. */
+  /** The name of the SecretStore or ClusterSecretStore. */
   readonly name: string;
-  /** Whether it is of one namespace or of the cluster. @default SecretStore */
+  /** The kind of secret store: namespaced or cluster-wide. @default SecretStore */
   readonly kind?: 'SecretStore' | 'ClusterSecretStore';
 }
 
 /** A Secret that the External Secrets Operator makes. */
 export interface ExternalSecretProps extends AuthProps {
-  /** The store of External Secrets Operator that knows the password. */
+  /** The External Secrets Operator store that holds the password. */
   readonly store: SecretStoreReference;
-  /** Name of the entry in that store. */
+  /** The name of the password's entry in the secret store. */
   readonly remoteKey: string;
   /**
-   * Property of the entry, where it holds several.
+   * The property that holds the password, if the entry in the secret store has several.
    * @default - the whole entry
    */
   readonly property?: string;
   /**
-   * How often the operator reads it again; whole seconds.
+   * The interval at which External Secrets Operator reads the password again, in whole seconds.
    * @default Duration.hours(1)
    */
   readonly refreshInterval?: Duration;
@@ -99,13 +100,13 @@ export interface ExternalSecretProps extends AuthProps {
 /** A Secret that a Job in the cluster makes once. */
 export interface GeneratedSecretProps extends AuthProps {
   /**
-   * Length of the password in characters, out of 64 (6 bits each).
+   * The length of the generated password, from 22 to 512 characters. Each character holds 6 random bits.
    * @default 43
    */
   readonly length?: number;
   /**
-   * Image with Node ≥ 20 that creates it.
-   * @default - that of the agents
+   * The image of the Job that generates the password. It must contain Node.js 20 or newer.
+   * @default - the agents' image
    */
   readonly image?: string;
 }

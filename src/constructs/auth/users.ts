@@ -6,34 +6,39 @@ import type { SecretKey } from '../kube/pod-set.js';
  * @see https://redis.io/docs/latest/operate/oss_and_stack/management/security/acl/
  */
 export interface ApplicationUser {
+  /** The user name that the application logs in with. */
   readonly name: string;
   /**
-   * Patterns of the keys that it may read and write, as `shop:*`; with `%R~` before one it may only read them.
-   * @default * - all keys
+   * The key patterns that the user may read and write, such as `shop:*`. The prefix `%R~` makes a pattern read-only.
+   * @default ['*']
    */
   readonly keys?: readonly string[];
   /**
-   * Patterns of the channels.
-   * @default * - all channels
+   * The Pub/Sub channel patterns that the user may access.
+   * @default ['*']
    */
   readonly channels?: readonly string[];
   /**
-   * Commands and categories, in this order, beginning with none.
-   * @default +@all -@admin -@dangerous +info +role - clients ask a server by the last two what it is
+   * ACL rules for commands and categories, applied in order. Commands that no rule allows are denied. Clients need INFO
+   * and ROLE to check a server's role.
+   * @default ['+@all', '-@admin', '-@dangerous', '+info', '+role']
    */
   readonly commands?: readonly string[];
   /**
-   * Where its password is.
-   * @default - the topology's Secret, under the user's name
+   * The Secret that holds the user's password.
+   * @default - the topology's Secret, with the user's name as the key
    */
   readonly secret?: UserSecret;
 }
 
 /** Where a user's password is. */
 export interface UserSecret {
-  /** Name of the Secret. @default - the topology's */
+  /** The name of the Secret that holds the user's password. @default - the topology's Secret */
   readonly name?: string;
-  /** Key of the Secret that holds the password. @default - the user's name in the topology's Secret, `password` in another */
+  /**
+   * The key in the Secret that holds the user's password.
+   * @default - the user's name in the topology's Secret, or `password` in another Secret
+   */
   readonly key?: string;
 }
 

@@ -145,9 +145,9 @@ export interface DeploymentSpec {
  * @see https://kubernetes.io/docs/concepts/workloads/controllers/statefulset/#persistentvolumeclaim-retention
  */
 export interface ClaimRetention {
-  /** When the StatefulSet is deleted. @default Retain */
+  /** Whether the PVCs are kept or deleted when the StatefulSet is deleted. @default - Kubernetes keeps them */
   readonly whenDeleted?: 'Retain' | 'Delete';
-  /** When there are fewer pods than before. @default Retain */
+  /** Whether the PVCs of removed pods are kept or deleted after scaling down. @default - Kubernetes keeps them */
   readonly whenScaled?: 'Retain' | 'Delete';
 }
 

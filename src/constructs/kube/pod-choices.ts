@@ -7,22 +7,23 @@ import type { PodSpec } from './pod.js';
  * @see https://kubernetes.io/docs/concepts/scheduling-eviction/taint-and-toleration/
  */
 export interface Toleration {
-  /** Name of the taint; absent with `Exists`: every taint. */
+  /** The key of the taint to tolerate. @default - all keys; `operator` must then be `Exists` */
   readonly key?: string;
-  /** Whether its value counts; Kubernetes takes `Equal` where nothing is said. */
+  /** `Equal` matches the taint's value, and `Exists` matches any value. @default - Kubernetes assumes `Equal` */
   readonly operator?: 'Exists' | 'Equal';
-  /** Of the taint, with `Equal`. */
+  /** The value of the taint, for the operator `Equal`. @default - an empty value */
   readonly value?: string;
-  /** Which effect of the taint; absent: every one. */
+  /** The effect of the taint to tolerate. @default - all effects */
   readonly effect?: 'NoSchedule' | 'PreferNoSchedule' | 'NoExecute';
-  /** How long it stays on a node that gets the taint, in seconds. */
+  /** The number of seconds that a pod stays on a node with a `NoExecute` taint. @default - no limit */
   readonly tolerationSeconds?: number;
 }
 
 /** Which nodes the pods of a topology want, in Kubernetes' own words. */
 export interface Affinity {
   /**
-   * On which nodes, as Kubernetes says it: `requiredDuringSchedulingIgnoredDuringExecution` and the preferred one.
+   * The node affinity, in the same format as in a pod spec.
+   * @default - any node
    * @see https://kubernetes.io/docs/concepts/scheduling-eviction/assign-pod-node/#node-affinity
    */
   readonly nodeAffinity?: object;
@@ -31,67 +32,67 @@ export interface Affinity {
 /** Numbers of user and group in place of the image's. */
 export interface PodUser {
   /**
-   * Number of the user.
-   * @default - 999 for servers and Sentinels, 1000 for Jobs: the users of the official images
+   * The user ID that the containers run as. It must not be 0.
+   * @default - 999 for servers and Sentinels and 1000 for Jobs, as in the official images
    */
   readonly runAsUser?: number;
   /**
-   * Number of the group.
-   * @default - the number of the user
+   * The group ID that the containers run as.
+   * @default - the user ID
    */
   readonly runAsGroup?: number;
-  /** Group of the volumes' files. @default - the number of the user */
+  /** The group ID that owns the files on the volumes. @default - the user ID */
   readonly fsGroup?: number;
 }
 
 /** What all pods of a topology have in common: servers, Sentinels and Jobs. */
 export interface PodChoices {
   /**
-   * Taints of nodes that the pods put up with.
+   * The node taints that the pods tolerate.
    * @default - none
    */
   readonly tolerations?: readonly Toleration[];
-  /** Labels that a node must have. @default - any node */
+  /** The labels that a node must have to run the pods. @default - any node */
   readonly nodeSelector?: Labels;
-  /** How the pods keep apart is what `spread` says. @default - any node */
+  /** The node affinity of the pods. Use `spread` for pod anti-affinity. @default - any node */
   readonly affinity?: Affinity;
   /**
-   * Who goes first where there is no room for all.
+   * The PriorityClass of the pods.
    * @default - the cluster's default priority
    */
   readonly priorityClassName?: string;
   /**
-   * What runs the containers, such as `gvisor`.
+   * The RuntimeClass of the pods, such as `gvisor`.
    * @default - the cluster's default runtime
    */
   readonly runtimeClassName?: string;
   /**
-   * A scheduler that runs in the cluster beside Kubernetes' own.
-   * @default - Kubernetes' own
+   * The scheduler that places the pods.
+   * @default - the default scheduler
    * @see https://kubernetes.io/docs/tasks/extend-kubernetes/configure-multiple-schedulers/
    */
   readonly schedulerName?: string;
-  /** Names of Secrets with which images are pulled. @default - none */
+  /** The names of Secrets with credentials for pulling images. @default - none */
   readonly imagePullSecrets?: readonly string[];
-  /** Further labels of pods. @default - none but `labels` */
+  /** Additional labels for the pods only. @default - none */
   readonly labels?: Labels;
-  /** Annotations of pods. @default - none */
+  /** Additional annotations for the pods only. @default - none */
   readonly annotations?: Labels;
   /**
-   * `none`: no fixed user or group, for a cluster that gives each namespace its own, as OpenShift's restricted-v2 does.
-   * What Pod Security `restricted` demands beside that stays in any case.
+   * The user and group IDs of the pods. `none` sets no IDs, for clusters that assign them per namespace, such as
+   * OpenShift with restricted-v2. The pods always meet the `restricted` Pod Security Standard.
    * @default - the users of the official images
    */
   readonly securityContext?: 'none' | PodUser;
   /**
-   * Time that servers and Sentinels are given to stop; whole seconds, at least 45. A hand-over takes a few; the rest is for
-   * replicas that lag, and for the last write to disk.
+   * The time that servers and Sentinels have to shut down, in whole seconds. The minimum is 45 s, which covers a
+   * switchover, lagging replicas and the final write to disk.
    * @default Duration.seconds(60)
    */
   readonly terminationGracePeriod?: Duration;
   /**
-   * A ServiceAccount that exists, for servers, Sentinels and the verification. No token of it is mounted.
-   * @default - one of the topology's own is made, without rights
+   * An existing ServiceAccount for the servers, the Sentinels and the verification Job. Its token is not mounted.
+   * @default - a ServiceAccount without permissions is created
    */
   readonly serviceAccountName?: string;
 }

@@ -8,8 +8,8 @@ export enum Spread {
 
 /** What the pods of one set keep apart by. */
 export interface SpreadChoices {
-  /** Whether two servers may share a node. */
+  /** Whether pods of a set must run on different nodes, or only prefer to. @default Spread.REQUIRED */
   readonly nodes: Spread;
-  /** Whether servers must be in different zones. */
+  /** Whether pods of a set must be spread evenly across zones, or only prefer to be. @default Spread.PREFERRED */
   readonly zones: Spread;
 }

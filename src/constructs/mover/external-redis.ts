@@ -8,7 +8,7 @@ export interface ExternalRedisProps {
    * @default - there is no password
    */
   readonly password?: { readonly secret: SecretName } & SecretKeyProps;
-  /** Whom to log in as: with all rights, as the mover follows, pauses writes and closes it to them. @default - the default user */
+  /** The ACL user to log in as. It needs all permissions. @default - the `default` user */
   readonly user?: string;
   /** @default - without TLS */
   readonly tls?: ExternalTlsProps;
@@ -16,7 +16,7 @@ export interface ExternalRedisProps {
 
 /** Sentinels that know where it is. */
 export interface ExternalSentinelProps extends ExternalRedisProps {
-  /** The name under which they know the master. @default mymaster */
+  /** The master name that the external Sentinels use. @default mymaster */
   readonly masterName?: string;
   /** Whether they want the servers' password too. @default true */
   readonly sentinelPassword?: boolean;

@@ -8,18 +8,19 @@ export type Dns = 'any' | 'cluster' | readonly NetworkPeer[];
 
 /** Who may read metrics. */
 export interface MetricsNetworkProps {
-  /** Namespaces, by name, all of whose pods may read the metrics. @default - none */
+  /** The namespaces whose pods may scrape the metrics. @default - none */
   readonly namespaces?: readonly string[];
-  /** Who may read them besides, as Kubernetes' peers: some pods of a namespace, say. @default - nobody */
+  /** Additional NetworkPolicy peers that may scrape the metrics. @default - none */
   readonly from?: readonly NetworkPeer[];
 }
 
 /** What an open network limits all the same. */
 export interface OpenNetworkProps {
-  /** Who may read the metrics of agents and exporters. @default - nobody but the topology's own pods */
+  /** The pods that may scrape the metrics of the agents and exporters. @default - only the topology's own pods */
   readonly metrics?: MetricsNetworkProps;
   /**
-   * Where names may be looked up.
+   * The DNS servers that the pods may query: `any` for every address on the DNS ports, `cluster` for kube-dns only, or
+   * a list of NetworkPolicy peers.
    * @default any
    */
   readonly dns?: Dns;
@@ -28,13 +29,13 @@ export interface OpenNetworkProps {
 /** Who may connect beside pods with the client label, and which names are looked up where. */
 export interface ClientNetworkProps extends OpenNetworkProps {
   /**
-   * Further namespaces, by name, whose pods with the client label may connect.
-   * @default - the topology's own namespace only
+   * Additional namespaces from which pods with the client label may connect.
+   * @default - only the topology's namespace
    */
   readonly namespaces?: readonly string[];
   /**
-   * Who may connect without the client label, as Kubernetes' peers.
-   * @default - nobody
+   * NetworkPolicy peers that may connect without the client label.
+   * @default - none
    * @see https://kubernetes.io/docs/concepts/services-networking/network-policies/
    */
   readonly from?: readonly NetworkPeer[];

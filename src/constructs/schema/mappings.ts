@@ -1,11 +1,14 @@
 import { nearest } from './nearest.js';
 import type { Reading } from './reading.js';
-import { anyOf, type Entry, isMapping, type JsonSchema, shown, type ValueKind } from './value-kind.js';
+import { anyOf, isMapping, type JsonSchema, shown, type ValueKind } from './value-kind.js';
 
-/** An entry for each prop of an interface: one without an entry fails to compile. */
-export type EntriesOf<P> = { readonly [K in keyof P]-?: Entry<NonNullable<P[K]>> };
+/**
+ * The kind of value of each prop of an interface. A prop without an entry fails to compile. The key's description and
+ * default come from the prop's docstring (see topology-file/key-docs.ts).
+ */
+export type EntriesOf<P> = { readonly [K in keyof P]-?: ValueKind<NonNullable<P[K]>> };
 
-export type AnyEntries = Readonly<Record<string, Entry<unknown>>>;
+export type AnyEntries = Readonly<Record<string, ValueKind<unknown>>>;
 
 /** The keys below one; none where it holds a plain value. */
 export function entriesOf(kind: ValueKind<unknown>): AnyEntries {
@@ -13,10 +16,10 @@ export function entriesOf(kind: ValueKind<unknown>): AnyEntries {
 }
 
 /** @returns undefined where there is no such key */
-export function entryAt(entries: AnyEntries, path: readonly PropertyKey[]): Entry<unknown> | undefined {
+export function entryAt(entries: AnyEntries, path: readonly PropertyKey[]): ValueKind<unknown> | undefined {
   const [first = '', ...rest] = path.filter((step) => typeof step === 'string');
   const found = Object.hasOwn(entries, first) ? entries[first] : undefined;
-  return found && rest.length > 0 ? entryAt(entriesOf(found.kind), rest) : found;
+  return found && rest.length > 0 ? entryAt(entriesOf(found), rest) : found;
 }
 
 /** A mapping of known keys. */
@@ -61,13 +64,13 @@ function withSpace(typed: string): string | undefined {
 function readEntries(entries: AnyEntries, input: Readonly<Record<string, unknown>>, at: Reading, example: string) {
   const values: Record<string, unknown> = {};
   const tooShallow = keysOfEmptyOnes(entries, input);
-  for (const [key, { kind, required }] of Object.entries(entries)) {
+  for (const [key, kind] of Object.entries(entries)) {
     const there = at.at(key);
     if ([...tooShallow.values()].includes(key)) continue;
     if (Object.hasOwn(input, key)) {
       const value = there.valid(() => kind.read(input[key], there));
       if (value !== undefined) values[key] = value;
-    } else if (required) {
+    } else if (kind.required) {
       there.fault(`is missing, as in ${example}`);
     }
   }
@@ -90,7 +93,7 @@ function keysOfEmptyOnes(entries: AnyEntries, input: Readonly<Record<string, unk
   for (const [key, value] of Object.entries(input)) {
     const entry = Object.hasOwn(entries, key) ? entries[key] : undefined;
     if (entry) empty = value === null ? key : undefined;
-    else if (empty !== undefined && Object.hasOwn(entriesOf((entries[empty] as Entry<unknown>).kind), key)) {
+    else if (empty !== undefined && Object.hasOwn(entriesOf(entries[empty] as ValueKind<unknown>), key)) {
       found.set(key, empty);
     }
   }
@@ -107,11 +110,8 @@ function tellUnknown(at: Reading, key: string, known: readonly string[]): void {
   else at.unknown(`is unknown here; known are ${known.join(', ')}`);
 }
 
-export function schemaOf(entries: AnyEntries): JsonSchema {
-  const properties = Object.entries(entries).map(([key, { kind, meaning, default: byDefault }]) => {
-    const description = byDefault === undefined ? meaning : `${meaning}. Default: ${byDefault}`;
-    return [key, { description, ...kind.schema() }];
-  });
+function schemaOf(entries: AnyEntries): JsonSchema {
+  const properties = Object.entries(entries).map(([key, kind]) => [key, kind.schema()]);
   const needed = Object.entries(entries).flatMap(([key, { required }]) => (required ? [key] : []));
   return {
     type: 'object',
@@ -147,6 +147,11 @@ function shapesOf(further: Mapping<unknown> | Ways<unknown>): string[] {
   if ('ways' in further) return further.ways.map((way) => `{ ${way}: … }`);
   const [first = ''] = Object.keys(further.entries);
   return [`{ ${first}: … }`];
+}
+
+/** `true` (all defaults), `false`, or further keys. */
+export function flagOr<P extends object>(entries: EntriesOf<P>, example: string): ValueKind<boolean | P> {
+  return either<boolean | P>({ true: true, false: false }, mapping(entries, example));
 }
 
 /** One of several ways, each with a key of its own. */
@@ -187,14 +192,14 @@ export function ways<W extends object, B extends object, T>(
       return at.fault(`must be ${allowed}, got ${shown(input)}${hint}`);
     }
     return at.valid(() => {
-      const values = readEntries({ [name]: each[name] as Entry<unknown>, ...further }, input, at, name);
+      const values = readEntries({ [name]: each[name] as ValueKind<unknown>, ...further }, input, at, name);
       return make(values as Partial<W>, values as B);
     });
   };
   return {
     ways: names,
     entries: { ...each, ...further },
-    example: `{ ${names[0]}: ${each[names[0] ?? '']?.kind.example} }`,
+    example: `{ ${names[0]}: ${each[names[0] ?? '']?.example} }`,
     schema: () => ({
       ...schemaOf({ ...each, ...further }),
       oneOf: names.map((name) => ({ required: [name] })),

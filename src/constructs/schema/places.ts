@@ -3,7 +3,7 @@ import { sameKey } from './nearest.js';
 
 /** Of all keys, with those below them: `failover`, `failover.downAfter`. */
 export function pathsOf(entries: AnyEntries, above: readonly string[] = []): string[][] {
-  return Object.entries(entries).flatMap(([name, { kind }]) => {
+  return Object.entries(entries).flatMap(([name, kind]) => {
     const path = [...above, name];
     return [path, ...pathsOf(entriesOf(kind), path)];
   });

@@ -10,28 +10,15 @@ export type JsonSchema = { readonly [key: string]: unknown };
 export interface ValueKind<T> {
   /** As it stands in a file: `3s`, `{ downAfter: 3s }`. */
   readonly example: string;
+  readonly required?: true;
   schema(): JsonSchema;
   /** @returns undefined where something is wrong, which `at` is then told */
   read(input: unknown, at: Reading): T | undefined;
 }
 
-/** A key of a file with its value: one entry of a mapping. */
-export interface Entry<T> {
-  readonly kind: ValueKind<T>;
-  /** In one line. */
-  readonly meaning: string;
-  /** In prose; undefined: none. */
-  readonly default?: string;
-  readonly required?: true;
-}
-
-/** @param byDefault in prose */
-export function entry<T>(kind: ValueKind<T>, meaning: string, byDefault?: string): Entry<T> {
-  return { kind, meaning, default: byDefault };
-}
-
-export function required<T>(kind: ValueKind<T>, meaning: string): Entry<T> {
-  return { kind, meaning, required: true };
+/** Marks a key that must be present in its mapping. */
+export function required<T>(kind: ValueKind<T>): ValueKind<T> {
+  return { ...kind, required: true };
 }
 
 /** The same values, turned into something else. What the kind has besides, such as its entries, stays. */

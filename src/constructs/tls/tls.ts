@@ -16,47 +16,54 @@ export const TLS_TRANSITIONS = ['accept', 'prefer'] as const;
 
 /** Keys of the Secret. The defaults are those of `kubectl create secret tls` and of cert-manager. */
 export interface TlsKeys {
-  /** The certificate, and behind it those of the authorities between it and the root. @default tls.crt */
+  /** The key in the Secret that holds the certificate and any intermediate CAs. @default tls.crt */
   readonly certificate?: string;
-  /** Its private key, without a passphrase. @default tls.key */
+  /** The key in the Secret that holds the private key, without a passphrase. @default tls.key */
   readonly key?: string;
-  /** The authorities that are trusted, one or several. @default ca.crt */
+  /** The key in the Secret that holds the trusted CA certificates. @default ca.crt */
   readonly ca?: string;
 }
 
 export interface TlsProps {
   /**
-   * `required`: nobody is let in without a certificate of an authority that is trusted (mutual TLS).
+   * Whether clients must present a certificate from a trusted CA (mutual TLS).
    * @default none
    */
   readonly clients?: TlsClients;
   /**
-   * While TLS is turned on or off for a topology that runs: `accept` comes after none, then `prefer`, then TLS alone; turned off
-   * it goes the other way. Plain text is taken in both, so neither is a state to stay in.
-   * @default - nobody listens without TLS
+   * A temporary stage for enabling or disabling TLS on a running topology. To enable TLS, roll out `accept`, then
+   * `prefer`, then remove this setting. To disable it, reverse the order. Both stages also accept plain-text
+   * connections.
+   * @default - only TLS connections are accepted
    */
   readonly transition?: TlsTransition;
 }
 
 export interface TlsSecretProps extends TlsProps {
-  /** @default - tls.crt, tls.key and ca.crt */
+  /**
+   * The keys in the Secret that hold the TLS files.
+   * @default { certificate: 'tls.crt', key: 'tls.key', ca: 'ca.crt' }
+   */
   readonly keys?: TlsKeys;
 }
 
 /** An issuer of cert-manager. */
 export interface IssuerReference {
-  /** Of the issuer. */
+  /** The name of the Issuer or ClusterIssuer. */
   readonly name: string;
-  /** Whether it is of one namespace or of the cluster. @default Issuer */
+  /** The kind of issuer: namespaced or cluster-wide. @default Issuer */
   readonly kind?: 'Issuer' | 'ClusterIssuer';
 }
 
 export interface CertManagerProps extends TlsProps {
-  /** Who signs it. Not one that leaves `ca.crt` empty, as ACME does. */
+  /** The cert-manager issuer that signs the certificate. It must provide `ca.crt`, which ACME issuers do not. */
   readonly issuer: IssuerReference;
-  /** For how long it is valid. @default - cert-manager's own 90 days */
+  /** The lifetime of the certificate. @default - cert-manager's default of 90 days */
   readonly duration?: Duration;
-  /** How long before its end it is renewed. @default - cert-manager's own third of the duration */
+  /**
+   * The time before expiry at which the certificate is renewed.
+   * @default - cert-manager's default, a third of `duration`
+   */
   readonly renewBefore?: Duration;
 }
 

@@ -4,10 +4,9 @@ import type { ClaimRetention } from '../kube/objects.js';
 /** An append-only file: every write is logged on a volume. */
 export interface AppendOnlyProps {
   /**
-   * When the append-only file is forced to disk: `always` before each answer, `everysec` once a second (a power failure
-   * costs up to a second of writes, a crash of the process none).
-   * `always` gives about a quarter of the write rate.
-   * @default - the profile's choice: `always` in strict, else `everysec`
+   * The fsync policy of the append-only file. With `everysec`, a power failure loses up to one second of writes, and a
+   * process crash loses none. `always` syncs before each reply and gives about a quarter of the write throughput.
+   * @default everysec - `always` with the strict profile
    * @see https://redis.io/docs/latest/operate/oss_and_stack/management/persistence/
    */
   readonly fsync?: 'always' | 'everysec';
@@ -16,14 +15,14 @@ export interface AppendOnlyProps {
 /** The volume of each server. Kubernetes refuses to change either later; the command `resize` finds the way. */
 export interface VolumeProps {
   /**
-   * Size of each server's volume.
-   * @default - 8 GiB, or three times `memory` if that is more: the rewrite of the append-only file needs room for the old
-   * base, the new one, and what is written meanwhile
+   * The size of each server's volume. It must be at least twice `memory`, because rewriting the append-only file needs
+   * room for the old and the new file. Use the `resize` command to change it later.
+   * @default Size.gibibytes(8) - or three times `memory` if that is larger
    */
   readonly size?: Size;
   /**
-   * Of the volume.
-   * @default - the cluster's default storage class
+   * The StorageClass of the servers' volumes.
+   * @default - the cluster's default StorageClass
    */
   readonly storageClass?: string;
 }
@@ -31,8 +30,8 @@ export interface VolumeProps {
 /** Snapshots: the whole data, written from time to time. */
 export interface SnapshotProps {
   /**
-   * When a snapshot is taken: seconds, and the changes within them. Without `appendOnly` it is all that a restart of all
-   * servers finds, so that the writes since are lost then; a single server copies from the others as usual.
+   * The snapshot schedule, as Redis `save` rules: a number of seconds and a minimum number of changes. Without
+   * `appendOnly`, writes since the last snapshot are lost if all servers restart at once.
    * @default ['3600 1', '300 100', '60 10000']
    * @see https://redis.io/docs/latest/operate/oss_and_stack/management/persistence/#snapshotting
    */
@@ -41,10 +40,10 @@ export interface SnapshotProps {
 
 /** Of the claims that are made for the servers. Kubernetes refuses to change them later; the command `resize` finds the way. */
 export interface ClaimProps {
-  /** Further labels. @default - none */
+  /** Additional labels for the PVCs. @default - none */
   readonly labels?: Readonly<Record<string, string>>;
   /**
-   * Further annotations of the claims.
+   * Additional annotations for the PVCs.
    * @default - none
    */
   readonly annotations?: Readonly<Record<string, string>>;
@@ -53,21 +52,21 @@ export interface ClaimProps {
 /** What is kept on volumes, and how. */
 export interface PersistenceProps extends VolumeProps {
   /**
-   * Every write, in an append-only file.
-   * @default - there is no append-only file
+   * Logs every write to an append-only file (AOF).
+   * @default - enabled, unless only `snapshots` is set
    */
   readonly appendOnly?: AppendOnlyProps;
   /**
-   * The whole data from time to time.
-   * @default - there are none
+   * Saves RDB snapshots on a schedule, with or without the append-only file.
+   * @default - no scheduled snapshots
    */
   readonly snapshots?: SnapshotProps;
   /**
-   * What else the claims of the volumes carry.
-   * @default - see ClaimProps
+   * Labels and annotations of the PVCs. Kubernetes rejects later changes to them; use the `resize` command.
+   * @default - none
    */
   readonly claim?: ClaimProps;
-  /** What becomes of the volumes when the topology is deleted, or made smaller. @default - they stay */
+  /** Whether PVCs are deleted when the topology is deleted or scaled down. @default - the PVCs are kept */
   readonly retention?: ClaimRetention;
 }
 

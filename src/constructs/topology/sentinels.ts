@@ -2,17 +2,16 @@ import type { Size } from 'cdk8s';
 
 /** Sentinels in pods of their own. */
 export interface SeparateSentinelsProps {
-  /** How many Sentinels: odd, at least 3. */
+  /** The number of Sentinels. It must be odd and at least 3. */
   readonly count: number;
   /**
-   * Size of each Sentinel's volume, which holds one small file: the master it knows and the epochs of its votes.
-   * Without persistence no volume is made.
+   * The size of each Sentinel's volume, which holds one small state file. No volume is created without persistence.
    * @default Size.mebibytes(100)
    */
   readonly size?: Size;
   /**
-   * Of each Sentinel's volume.
-   * @default - the cluster's default storage class
+   * The StorageClass of the Sentinels' volumes.
+   * @default - the cluster's default StorageClass
    */
   readonly storageClass?: string;
 }

@@ -4,14 +4,13 @@ import { DRILL_LIMIT_SECONDS, DRILL_WRITERS } from '../../programs/verify/limits
 /** How hard a drill is. */
 export interface DrillProps {
   /**
-   * How long it may take from the first write until the topology is healthy again; whole seconds, 10 s to 10 min. What is
-   * not recovered by then is unhealthy.
-   * @default - of a switchover 1 minute: it takes a few seconds, or some twenty where a Sentinel has to try again. To
-   * observe 5 minutes: somebody has to cause the failover first.
+   * The time from the drill's first write until the topology must be healthy again. It must be whole seconds, from 10 s
+   * to 10 min.
+   * @default - `1m` for `switchover`, and `5m` for `observe`
    */
   readonly limit?: Duration;
   /**
-   * Clients that write at the same time, each 50 times a second at most; 1 to 8.
+   * The number of concurrent writers, from 1 to 8. Each writes at most 50 times per second.
    * @default 4
    */
   readonly writers?: number;

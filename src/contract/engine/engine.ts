@@ -11,13 +11,13 @@ export interface EngineProps {
   /** Version of the server in the image, as `8.2.10`: what the engine can do is decided from it. */
   readonly version: string;
   /**
-   * Image without tag or digest, where a mirror or an image of your own is used.
+   * The name of a custom or mirrored image, without a tag or digest. The version is used as the tag.
    * @default - the official image, `docker.io/library/redis` or `docker.io/valkey/valkey`
    */
   readonly image?: string;
   /**
-   * Digest of the image, `sha256:` and 64 hexadecimal digits. With it the pods run exactly these bytes.
-   * @default - the tag alone; no digest is invented
+   * A digest that pins the image: `sha256:` followed by 64 hexadecimal digits.
+   * @default - the image is pulled by its tag
    */
   readonly digest?: string;
 }

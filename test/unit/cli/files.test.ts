@@ -167,15 +167,18 @@ test.each(allKeys())('the example of explain %s is read without a fault', (key) 
 
 test('explain tells type, default, meaning and example of a key, and what is below it', () => {
   const { stdout } = run(['explain', 'failover.downAfter']);
-  expect(stdout).toBe(`failover.downAfter: so long a server may not answer before a Sentinel considers it down
+  expect(stdout).toBe(`failover.downAfter: The time without a reply after which a Sentinel considers a server down.
 
   type     a time: a whole number of ms, s, m or h
-  default  3s, in \`cache\` 1s
+  default  3s (\`1s\` with the cache profile)
   example  failover: { downAfter: 3s }
 `);
   const { keys, required } = JSON.parse(run(['explain', 'persistence', '--json']).stdout);
   expect(required).toBe(false);
-  expect(keys).toContainEqual({ key: 'persistence.appendOnly', meaning: 'an append-only file' });
+  expect(keys).toContainEqual({
+    key: 'persistence.appendOnly',
+    meaning: 'Logs every write to an append-only file (AOF).',
+  });
 });
 
 test('explain knows the keys of a list as it knows those of a mapping', () => {

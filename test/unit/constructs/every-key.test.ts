@@ -1,14 +1,14 @@
 import { describe, expect, test } from 'vitest';
 import { topologyManifest } from '../../../src/cli/shared/manifests.js';
-import type { Entry } from '../../../src/constructs/schema/value-kind.js';
+import type { AnyEntries } from '../../../src/constructs/schema/mappings.js';
 import { topologyKeys } from '../../../src/constructs/topology/keys.js';
 import { parseTopology } from '../../../src/topology-file/load.js';
 import { BARE, CHANGES } from './every-key.js';
 
 /** Every key that holds no further ones. */
-function leaves(entries: Readonly<Record<string, Entry<unknown>>>, path = ''): string[] {
-  return Object.entries(entries).flatMap(([name, { kind }]) => {
-    const inner = 'entries' in kind ? (kind.entries as Readonly<Record<string, Entry<unknown>>>) : undefined;
+function leaves(entries: AnyEntries, path = ''): string[] {
+  return Object.entries(entries).flatMap(([name, kind]) => {
+    const inner = 'entries' in kind ? (kind.entries as AnyEntries) : undefined;
     return inner ? leaves(inner, `${path}${name}.`) : [`${path}${name}`];
   });
 }

@@ -1,33 +1,33 @@
 import { isIP } from 'node:net';
 import type { ServiceChoices } from '../../access/services.js';
-import { type EntriesOf, either, mapping } from '../../schema/mappings.js';
-import { entry } from '../../schema/value-kind.js';
+import { type EntriesOf, flagOr, mapping } from '../../schema/mappings.js';
 import { choice, count, listOf, text, textsByName } from '../../schema/values.js';
 import { fault, QUALIFIED_NAME, type Violation } from '../violation.js';
 import { annotationRules } from './naming.js';
 
 /** A Service in front of the proxies. */
 export interface ProxyServiceProps extends ServiceChoices {
-  /** Proxies; `master` and `read` are served by the same ones. @default 2 */
+  /** The number of proxy pods. The `master` and `read` Services share the same pods. @default 2 */
   readonly replicas?: number;
 }
 
 /** Services for clients that know no Sentinel. */
 export interface Access {
   /**
-   * A Service `<name>-master` that leads to the master, for clients that know no Sentinel: to HAProxy, which ends the
-   * connections to a server that is master no more. `true` for one without further choices.
+   * Creates the Service `<name>-master` for clients without Sentinel support. It routes to the master through HAProxy,
+   * which closes connections to a server that is no longer the master.
    * @default false
    */
   readonly master?: boolean | ProxyServiceProps;
   /**
-   * The same, `<name>-read`, to the replicas that are linked to the master; to the master where there is none.
+   * Creates the Service `<name>-read` for read-only clients without Sentinel support. It routes to the replicas that
+   * are connected to the master, or to the master if there are none.
    * @default false
    */
   readonly read?: boolean | ProxyServiceProps;
   /**
-   * Service `<name>-sentinel`. The Sentinels answer with the servers' addresses in the cluster, wherever they are asked from.
-   * @default - a ClusterIP
+   * Settings of the Service `<name>-sentinel`. Sentinels always return in-cluster addresses, even to external clients.
+   * @default - a ClusterIP Service
    */
   readonly sentinel?: ServiceChoices;
 }
@@ -35,8 +35,8 @@ export interface Access {
 /** The props about Services. */
 export interface AccessProps {
   /**
-   * Services for clients that know no Sentinel, and the type of the Sentinels' own.
-   * @default - see Access
+   * The Services that clients connect to.
+   * @default - only the Sentinel Service
    */
   readonly access?: Access;
 }
@@ -58,48 +58,24 @@ export interface AccessSettings {
   readonly access: AccessServices;
 }
 
-function serviceKeys(): EntriesOf<ServiceChoices> {
-  return {
-    type: entry(
-      choice('ClusterIP', 'NodePort', 'LoadBalancer'),
-      'from where it is reached; from outside by whom `network.from` lets in',
-      'ClusterIP',
-    ),
-    annotations: entry(
-      textsByName('{ external-dns.alpha.kubernetes.io/hostname: a.example }'),
-      'of this Service alone',
-    ),
-    loadBalancerClass: entry(text('tailscale'), 'which implementation of load balancers', "the cluster's default"),
-    loadBalancerSourceRanges: entry(listOf(text('10.0.0.0/8')), 'whose packets the load balancer takes', 'all'),
-    nodePort: entry(count(30001), 'the port on each node', 'Kubernetes chooses one'),
-  };
-}
+const serviceKeys: EntriesOf<ServiceChoices> = {
+  type: choice('ClusterIP', 'NodePort', 'LoadBalancer'),
+  annotations: textsByName('{ external-dns.alpha.kubernetes.io/hostname: a.example }'),
+  loadBalancerClass: text('tailscale'),
+  loadBalancerSourceRanges: listOf(text('10.0.0.0/8')),
+  nodePort: count(30001),
+};
 
-function proxyServiceKeys(meaning: string) {
-  const keys: EntriesOf<ProxyServiceProps> = {
-    ...serviceKeys(),
-    replicas: entry(count(2), 'proxies; the same ones serve `master` and `read`', '2'),
-  };
-  const service = mapping<ProxyServiceProps>(keys, '{ type: LoadBalancer }');
-  return entry(either<boolean | ProxyServiceProps>({ true: true, false: false }, service), meaning, 'false');
-}
+const proxyService = flagOr<ProxyServiceProps>({ ...serviceKeys, replicas: count(2) }, '{ type: LoadBalancer }');
 
 export const accessKeys: EntriesOf<AccessProps> = {
-  access: entry(
-    mapping<Access>(
-      {
-        master: proxyServiceKeys('a Service `<name>-master` for clients that know no Sentinel'),
-        read: proxyServiceKeys('a Service `<name>-read`: replicas in step, else the master'),
-        sentinel: entry(
-          mapping<ServiceChoices>(serviceKeys(), 'sentinel: { type: LoadBalancer }'),
-          'the Service `<name>-sentinel`; what the Sentinels answer are addresses in the cluster',
-          'a ClusterIP',
-        ),
-      },
-      'access: { master: true }',
-    ),
-    'the Services that clients connect to',
-    'Sentinels alone',
+  access: mapping<Access>(
+    {
+      master: proxyService,
+      read: proxyService,
+      sentinel: mapping<ServiceChoices>(serviceKeys, 'sentinel: { type: LoadBalancer }'),
+    },
+    'access: { master: true }',
   ),
 };
 

@@ -3,12 +3,13 @@ import {
   type AuthProps,
   type ExternalSecretProps,
   type GeneratedSecretProps,
+  type SecretKeyProps,
   SentinelAuth,
 } from '../../auth/auth.js';
 import { NODE_IMAGE } from '../../kube/images.js';
 import { type EntriesOf, either, mapping, ways } from '../../schema/mappings.js';
 import { duration } from '../../schema/quantities.js';
-import { entry, required } from '../../schema/value-kind.js';
+import { required } from '../../schema/value-kind.js';
 import { choice, count, text } from '../../schema/values.js';
 import { Environment } from '../environment.js';
 import { seconds } from '../units.js';
@@ -23,116 +24,88 @@ import { userKeys, userRules } from './users.js';
 /** The props about the password. */
 export interface AuthGroupProps {
   /**
-   * Where the password comes from.
-   * @default Auth.fromSecret() - the Secret `<name>-auth`, which must exist
+   * The source of the password. `none` is allowed only on a closed network or in development.
+   * @default - the key `password` of the Secret `<name>-auth`, which must exist
    */
   readonly auth?: Auth;
 }
 
-export interface AuthSettings {
-  /** Where the password comes from. */
-  readonly auth: Auth;
-}
+export type AuthSettings = Required<AuthGroupProps>;
 
-interface SecretFields {
+interface SecretFields extends SecretKeyProps {
+  /** The name of the Secret. @default - `<name>-auth` */
   readonly name?: string;
-  readonly key?: string;
 }
 
-interface AuthWays {
+interface SentinelSecretFields extends SecretKeyProps {
+  /** The name of the Secret. */
+  readonly name: string;
+}
+
+type ExternalSecretFields = Omit<ExternalSecretProps, keyof AuthProps>;
+type GeneratedFields = Omit<GeneratedSecretProps, keyof AuthProps>;
+
+/** `SentinelAuth` in a topology file. */
+interface SentinelAuthFields {
+  /** Reads the Sentinels' password from an existing Secret. */
+  readonly secret?: SentinelSecretFields;
+}
+
+/** `Auth` in a topology file. */
+interface AuthFields extends AuthProps {
+  /** Reads the password from an existing Secret. */
   readonly secret?: SecretFields;
-  readonly externalSecret?: Omit<ExternalSecretProps, keyof AuthProps>;
-  readonly generated?: Omit<GeneratedSecretProps, keyof AuthProps>;
+  /** Creates an ExternalSecret, from which External Secrets Operator creates the Secret `<name>-auth`. */
+  readonly externalSecret?: ExternalSecretFields;
+  /** Runs a Job that creates the Secret `<name>-auth` with a random password, unless the Secret exists. */
+  readonly generated?: GeneratedFields;
+  /** The password in plain text. It appears in the manifests, so `environment` must be `development`. */
   readonly literal?: string;
 }
 
-export const authKeys: EntriesOf<AuthGroupProps> = {
-  auth: entry(
-    either(
-      { none: Auth.none() },
-      ways<AuthWays, AuthProps, Auth>(
-        {
-          secret: entry(
-            mapping<SecretFields>(
-              {
-                name: entry(text('cache-auth'), 'of the Secret', '`<name>-auth`'),
-                key: entry(text('password'), 'in the Secret', 'password'),
-              },
-              'secret: { name: cache-auth }',
-            ),
-            'a Secret that exists already',
-          ),
-          externalSecret: entry(
-            mapping<Omit<ExternalSecretProps, keyof AuthProps>>(
-              {
-                store: required(
-                  mapping<ExternalSecretProps['store']>(
-                    {
-                      name: required(text('vault'), 'of the store'),
-                      kind: entry(choice('SecretStore', 'ClusterSecretStore'), 'of the store', 'SecretStore'),
-                    },
-                    'store: { name: vault }',
-                  ),
-                  'the store of External Secrets Operator that knows the password',
-                ),
-                remoteKey: required(text('redis/cache'), 'name of the entry in that store'),
-                property: entry(text('password'), 'of the entry, where it holds several', 'the whole entry'),
-                refreshInterval: entry(duration('1h'), 'how often the operator reads it again', '1h'),
-              },
-              'externalSecret: { store: { name: vault }, remoteKey: redis/cache }',
-            ),
-            'an ExternalSecret, of which External Secrets Operator makes the Secret',
-          ),
-          generated: entry(
-            mapping<Omit<GeneratedSecretProps, keyof AuthProps>>(
-              {
-                length: entry(count(43), 'of the password in characters', '43'),
-                image: entry(text(NODE_IMAGE), 'with Node ≥ 20, that makes it', 'that of the agents'),
-              },
-              'generated: {}',
-            ),
-            'a Job that makes the Secret in the cluster, once',
-          ),
-          literal: entry(text('a password, only for development'), 'the password itself, only in development'),
-        },
-        {
-          sentinels: entry(
-            either(
-              { none: SentinelAuth.none() },
-              ways<{ secret?: SecretFields }, object, SentinelAuth>(
-                {
-                  secret: entry(
-                    mapping<SecretFields>(
-                      {
-                        name: required(text('sentinel-auth'), 'of the Secret') as never,
-                        key: entry(text('password'), 'in the Secret', 'password'),
-                      },
-                      'secret: { name: sentinel-auth }',
-                    ),
-                    'another Secret that exists already',
-                  ),
-                },
-                {},
-                ({ secret }) => SentinelAuth.fromSecret(secret?.name ?? '', { key: secret?.key }),
-              ),
-            ),
-            'what the Sentinels want: `none`, or another password',
-            "the servers' password",
-          ),
-          ...userKeys,
-        },
-        ({ secret, externalSecret, generated, literal }, besides) => {
-          if (secret) return Auth.fromSecret(secret.name, { key: secret.key, ...besides });
-          if (externalSecret) return Auth.externalSecret({ ...externalSecret, ...besides });
-          if (generated) return Auth.generated({ ...generated, ...besides });
-          return Auth.literal(literal ?? '', besides);
-        },
+const externalSecret = mapping<ExternalSecretFields>(
+  {
+    store: required(
+      mapping<ExternalSecretProps['store']>(
+        { name: required(text('vault')), kind: choice('SecretStore', 'ClusterSecretStore') },
+        'store: { name: vault }',
       ),
     ),
-    'where the password comes from; `none` only where the network is closed, or in development',
-    'the Secret `<name>-auth`, key `password`',
-  ),
-};
+    remoteKey: required(text('redis/cache')),
+    property: text('password'),
+    refreshInterval: duration('1h'),
+  },
+  'externalSecret: { store: { name: vault }, remoteKey: redis/cache }',
+);
+
+const sentinelAuth = ways<SentinelAuthFields, object, SentinelAuth>(
+  {
+    secret: mapping<SentinelSecretFields>(
+      { name: required(text('sentinel-auth')), key: text('password') },
+      'secret: { name: sentinel-auth }',
+    ),
+  },
+  {},
+  ({ secret }) => SentinelAuth.fromSecret(secret?.name ?? '', { key: secret?.key }),
+);
+
+const passwordSource = ways<Omit<AuthFields, keyof AuthProps>, AuthProps, Auth>(
+  {
+    secret: mapping<SecretFields>({ name: text('cache-auth'), key: text('password') }, 'secret: { name: cache-auth }'),
+    externalSecret,
+    generated: mapping<GeneratedFields>({ length: count(43), image: text(NODE_IMAGE) }, 'generated: {}'),
+    literal: text('a password, only for development'),
+  },
+  { sentinels: either({ none: SentinelAuth.none() }, sentinelAuth), ...userKeys },
+  ({ secret, externalSecret, generated, literal }, besides) => {
+    if (secret) return Auth.fromSecret(secret.name, { key: secret.key, ...besides });
+    if (externalSecret) return Auth.externalSecret({ ...externalSecret, ...besides });
+    if (generated) return Auth.generated({ ...generated, ...besides });
+    return Auth.literal(literal ?? '', besides);
+  },
+);
+
+export const authKeys: EntriesOf<AuthGroupProps> = { auth: either({ none: Auth.none() }, passwordSource) };
 
 export function resolveAuth({ auth }: AuthGroupProps): AuthSettings {
   return { auth: auth ?? Auth.fromSecret() };
@@ -192,11 +165,7 @@ function* openDoorRules({
   };
 }
 
-function* externalRules({
-  store,
-  remoteKey,
-  refreshInterval,
-}: Omit<ExternalSecretProps, keyof AuthProps>): Generator<Violation> {
+function* externalRules({ store, remoteKey, refreshInterval }: ExternalSecretFields): Generator<Violation> {
   const path = ['auth', 'externalSecret'];
   if (!isDnsSubdomain(store.name)) {
     yield fault(
@@ -217,7 +186,7 @@ function* externalRules({
   }
 }
 
-function* generatedRules({ length = 43, image }: Omit<GeneratedSecretProps, keyof AuthProps>): Generator<Violation> {
+function* generatedRules({ length = 43, image }: GeneratedFields): Generator<Violation> {
   if (!Number.isInteger(length) || length < 22 || length > 512) {
     yield fault(
       ['auth', 'generated', 'length'],

@@ -2,7 +2,7 @@ import type { BackupChoice, RestoreChoice } from '../../backup/choices.js';
 import { CLAIM_DIR } from '../../backup/rclone.js';
 import { Schedule } from '../../kube/schedule.js';
 import { type EntriesOf, mapping } from '../../schema/mappings.js';
-import { entry, required } from '../../schema/value-kind.js';
+import { required } from '../../schema/value-kind.js';
 import { count, flag, text } from '../../schema/values.js';
 import { fault, isDnsSubdomain, type Violation } from '../violation.js';
 import type { ExternalSettings } from './external.js';
@@ -10,12 +10,12 @@ import type { ExternalSettings } from './external.js';
 /** How a store of backups is reached. */
 export interface BackupStoreProps {
   /**
-   * Name of the Secret whose key `rclone.conf` is the configuration of rclone: the store, its credentials, and whether it encrypts.
-   * @default - `<name>-backup`; with `claim` none
+   * The name of a Secret whose key `rclone.conf` configures the remote, its credentials and any encryption.
+   * @default - `<name>-backup`, or no Secret if `claim` is set
    */
   readonly config?: string;
   /**
-   * Name of a PersistentVolumeClaim that takes the place of a store. It is mounted as `/backups`.
+   * The name of a PVC that holds the backups instead of a remote. It is mounted at `/backups`.
    * @default - none
    */
   readonly claim?: string;
@@ -23,26 +23,27 @@ export interface BackupStoreProps {
 
 /** When backups are taken, and where they go. */
 export interface BackupProps extends BackupStoreProps {
-  /** As `cron` has it, in UTC: `0 3 * * *` is at three each night. */
+  /** The backup schedule, as a cron expression in UTC. `0 3 * * *` is every night at 03:00. */
   readonly schedule: string;
-  /** Folder of the store, as rclone writes it: `s3:bucket/redis`. The topology's backups are in a folder below, of its name. */
+  /**
+   * The destination, as an rclone path such as `s3:bucket/redis`. Backups go into a subfolder named after the topology.
+   */
   readonly to: string;
-  /** How many are kept. @default 14 */
+  /** The number of backups to keep. @default 14 */
   readonly keep?: number;
   /**
-   * Whether older ones are deleted. Turn it off where the bucket has lifecycle rules, or an object lock.
+   * Whether backups beyond `keep` are deleted. Disable this if the bucket has lifecycle rules or an object lock.
    * @default true
    */
   readonly prune?: boolean;
   /**
-   * When an empty server begins with the newest backup, as `schedule` has it, or `never`. It reserves some 70 % of `memory` for the
-   * minutes that it takes.
-   * @default 0 5 * * 0
+   * The schedule for test restores of the newest backup, as a cron expression in UTC, or `never`. A test reserves about
+   * 70% of `memory` while it runs.
+   * @default '0 5 * * 0' - Sundays at 05:00
    */
   readonly restoreTest?: string;
   /**
-   * Whether what is written between them is carried off too, every few seconds, so that any second can be restored. It takes one
-   * more pod.
+   * Also uploads all writes every few seconds, for point-in-time recovery (PITR). This runs one more pod.
    * @default false
    */
   readonly continuous?: boolean;
@@ -50,25 +51,25 @@ export interface BackupProps extends BackupStoreProps {
 
 /** A backup with which a topology begins. */
 export interface RestoreProps extends BackupStoreProps {
-  /** The folder that it is in, the topology's own that wrote it: `s3:bucket/redis/production`. */
+  /** The rclone path of the backups, including the source topology's subfolder: `s3:bucket/redis/production`. */
   readonly from: string;
-  /** Its name, as `cdk8s-redis-sentinel backups` lists it, or that of a dump of any origin, `dump.rdb`. @default latest */
+  /** The name of a backup, as listed by the `backups` command, or the name of any `.rdb` file. @default latest */
   readonly backup?: string;
   /**
-   * A moment in UTC, `2026-12-22T14:03:07Z`, in place of a backup: all is restored that was written until the end of that second.
-   * `latest` is the last second that was saved. For a topology with `backup.continuous`.
-   * @default - what the backup has
+   * The point in time to recover to, in UTC, such as `2026-12-22T14:03:07Z`. Writes up to the end of that second are
+   * restored. `latest` is the last uploaded second. The source topology must have used `backup.continuous`.
+   * @default - the time of the backup
    */
   readonly time?: string;
 }
 
 /** The props about backups. */
 export interface BackupGroupProps {
-  /** @default - none is taken */
+  /** Takes scheduled backups from a replica. @default - no backups */
   readonly backup?: BackupProps;
   /**
-   * The first data of the topology. One that has data is left alone.
-   * @default - none: it begins empty
+   * A backup to load when the topology first starts. A topology that already has data is not changed.
+   * @default - the topology starts empty
    */
   readonly restore?: RestoreProps;
 }
@@ -81,54 +82,31 @@ export interface BackupSettings {
 }
 
 const STORE: EntriesOf<BackupStoreProps> = {
-  config: entry(
-    text('cache-backup'),
-    "Secret with rclone's configuration, under the key rclone.conf",
-    '`<name>-backup`; with `claim` none',
-  ),
-  claim: entry(text('backups'), 'PersistentVolumeClaim in place of a store, mounted as /backups', 'none'),
+  config: text('cache-backup'),
+  claim: text('backups'),
 };
 
 export const backupKeys: EntriesOf<BackupGroupProps> = {
-  backup: entry(
-    mapping<BackupProps>(
-      {
-        schedule: required(text('"0 3 * * *"'), 'when, as cron has it, in UTC'),
-        to: required(
-          text('s3:bucket/redis'),
-          'folder of the store, as rclone writes it; each topology has its own in it',
-        ),
-        keep: entry(count(14), 'how many are kept', '14'),
-        prune: entry(flag(), 'whether older ones are deleted; not where the bucket has rules of its own', 'yes'),
-        restoreTest: entry(
-          text('"0 5 * * 0"'),
-          'when an empty server begins with the newest one, to see that it can; `never`',
-          '"0 5 * * 0", Sundays at five',
-        ),
-        continuous: entry(flag(), 'also what is written between them: any second can be restored', 'no'),
-        ...STORE,
-      },
-      'backup: { schedule: "0 3 * * *", to: s3:bucket/redis }',
-    ),
-    'dumps of a replica, on a schedule',
-    'none',
+  backup: mapping<BackupProps>(
+    {
+      schedule: required(text('"0 3 * * *"')),
+      to: required(text('s3:bucket/redis')),
+      keep: count(14),
+      prune: flag(),
+      restoreTest: text('"0 5 * * 0"'),
+      continuous: flag(),
+      ...STORE,
+    },
+    'backup: { schedule: "0 3 * * *", to: s3:bucket/redis }',
   ),
-  restore: entry(
-    mapping<RestoreProps>(
-      {
-        from: required(text('s3:bucket/redis/production'), 'folder of the topology that wrote it'),
-        backup: entry(text('2026-12-22T03-00-00Z'), 'which one', 'latest'),
-        time: entry(
-          text('"2026-12-22T14:03:07Z"'),
-          'up to which second, in UTC, or `latest`; where backups are continuous',
-          'what the backup has',
-        ),
-        ...STORE,
-      },
-      'restore: { from: s3:bucket/redis/production }',
-    ),
-    'a backup that the topology begins with; one that has data is left alone',
-    'none: it begins empty',
+  restore: mapping<RestoreProps>(
+    {
+      from: required(text('s3:bucket/redis/production')),
+      backup: text('2026-12-22T03-00-00Z'),
+      time: text('"2026-12-22T14:03:07Z"'),
+      ...STORE,
+    },
+    'restore: { from: s3:bucket/redis/production }',
   ),
 };
 
@@ -185,7 +163,7 @@ export function* backupRules({ backup, restore, origin }: BackupSettings & Exter
         ['backup', 'keep'],
         "'backup.keep' must be a whole number of at least 1",
         backup.keep,
-        'leave it out for 14',
+        `leave it out for ${DEFAULT_KEEP}`,
       );
     }
     yield* placeRules(backup, 'backup', 'to');

@@ -1,36 +1,36 @@
-import { Engine, type EngineKind, OLDEST_VERSION } from '../../../contract/engine/engine.js';
+import { Engine, type EngineKind, type EngineProps, OLDEST_VERSION } from '../../../contract/engine/engine.js';
 import { REDIS_VERSION, VALKEY_VERSION } from '../../../contract/versions/images.js';
 import { EXPORTER_IMAGE, fromRegistry, HAPROXY_IMAGE, NODE_IMAGE, RCLONE_IMAGE } from '../../kube/images.js';
 import { type EntriesOf, either, mapping, type Ways, ways } from '../../schema/mappings.js';
-import { entry } from '../../schema/value-kind.js';
 import { text } from '../../schema/values.js';
 import { fault, type Violation } from '../violation.js';
 
 /** Images other than the official ones, each as it is to be pulled: with tag or digest. */
 export interface ImagesProps {
   /**
-   * Of servers and Sentinels, Valkey's too. What it can do is still told from the version of `engine`.
-   * @default - that of `engine`
+   * The image of the servers and Sentinels, also for Valkey. The version in `engine` still determines which features
+   * are used.
+   * @default - the image of `engine`
    */
   readonly redis?: string;
   /**
-   * With Node ≥ 20, of the agents and the Jobs.
-   * @default - the official image, in the version that this release was made with
+   * The image of the agents and Jobs. It must contain Node.js 20 or newer.
+   * @default - the official image, in the version pinned by this release
    */
   readonly node?: string;
   /**
-   * With redis_exporter, as the program `/redis_exporter`.
-   * @default - the official image, in the version that this release was made with
+   * The image of the exporters. It must contain the program `/redis_exporter`.
+   * @default - the official image, in the version pinned by this release
    */
   readonly exporter?: string;
   /**
-   * HAProxy 2.6 or newer, of the proxies that `access` asks for.
-   * @default - the official image, in the version that this release was made with
+   * The image of the proxies that `access` creates. It must contain HAProxy 2.6 or newer.
+   * @default - the official image, in the version pinned by this release
    */
   readonly haproxy?: string;
   /**
-   * rclone 1.65 or newer, of backups.
-   * @default - the official image, in the version that this release was made with
+   * The image that transfers backups. It must contain rclone 1.65 or newer.
+   * @default - the official image, in the version pinned by this release
    */
   readonly rclone?: string;
 }
@@ -38,17 +38,17 @@ export interface ImagesProps {
 /** The props about engine and images. */
 export interface EngineGroupProps {
   /**
-   * Redis or Valkey, and which version.
-   * @default Engine.redis()
+   * The server software, Redis or Valkey, and optionally its version.
+   * @default Engine.redis() - in the version pinned by this release
    */
   readonly engine?: Engine;
   /**
-   * Registry in place of the official images' own, with an optional path: `mirror.example.com/docker-hub`.
+   * A registry to pull the official images from. It may include a path, such as `mirror.example.com/docker-hub`.
    * @default - docker.io
    */
   readonly registry?: string;
   /**
-   * Images of everything beside the engine.
+   * Overrides for individual images. Each is a complete reference with a tag or digest.
    * @default - the official images
    */
   readonly images?: ImagesProps;
@@ -76,51 +76,34 @@ export interface EngineSettings {
 }
 
 export const engineKeys: EntriesOf<EngineGroupProps> = {
-  engine: entry(
-    either({ redis: Engine.redis(), valkey: Engine.valkey() }, engineOfVersion()),
-    '`redis` or `valkey`, or one of them with its version; `image` is without a tag: the version is the tag',
-    `redis (${REDIS_VERSION}); valkey is ${VALKEY_VERSION}`,
-  ),
-  registry: entry(text('mirror.example.com'), "replaces the official images' registry", 'docker.io'),
-  images: entry(
-    mapping<ImagesProps>(
-      {
-        redis: entry(
-          text(`registry.example.com/redis:${REDIS_VERSION}`),
-          "of servers and Sentinels, Valkey's too",
-          "the engine's",
-        ),
-        node: entry(text(NODE_IMAGE), 'with Node ≥ 20, of agents and Jobs', NODE_IMAGE),
-        exporter: entry(text(EXPORTER_IMAGE), 'of the exporters', EXPORTER_IMAGE),
-        haproxy: entry(text(HAPROXY_IMAGE), 'HAProxy ≥ 2.6, of the proxies', HAPROXY_IMAGE),
-        rclone: entry(text(RCLONE_IMAGE), 'rclone ≥ 1.65, of backups', RCLONE_IMAGE),
-      },
-      `images: { redis: registry.example.com/redis:${REDIS_VERSION} }`,
-    ),
-    'single images as they are to be pulled, with tag or digest',
-    'the official ones',
+  engine: either({ redis: Engine.redis(), valkey: Engine.valkey() }, engineOfVersion()),
+  registry: text('mirror.example.com'),
+  images: mapping<ImagesProps>(
+    {
+      redis: text(`registry.example.com/redis:${REDIS_VERSION}`),
+      node: text(NODE_IMAGE),
+      exporter: text(EXPORTER_IMAGE),
+      haproxy: text(HAPROXY_IMAGE),
+      rclone: text(RCLONE_IMAGE),
+    },
+    `images: { redis: registry.example.com/redis:${REDIS_VERSION} }`,
   ),
 };
 
-interface EngineWays {
+/** `Engine` in a topology file: `{ redis: "8.2", image: …, digest: … }`. */
+interface EngineFields extends EngineDetails {
+  /** Runs this version of Redis. Put the version in quotes. It is also the tag of the image. */
   readonly redis?: string;
+  /** Runs this version of Valkey. Put the version in quotes. It is also the tag of the image. */
   readonly valkey?: string;
 }
 
-interface EngineDetails {
-  readonly image?: string;
-  readonly digest?: string;
-}
+type EngineDetails = Pick<EngineProps, 'image' | 'digest'>;
 
-/** `{ redis: "8.2", image: …, digest: … }`. */
 function engineOfVersion(): Ways<Engine> {
-  const version = (example: string) => entry(text(`"${example}"`), 'its version, in quotes', example);
-  return ways<EngineWays, EngineDetails, Engine>(
-    { redis: version(REDIS_VERSION), valkey: version(VALKEY_VERSION) },
-    {
-      image: entry(text('registry.example.com/redis'), 'without a tag', 'the official one'),
-      digest: entry(text('sha256:…'), 'of exactly these bytes', 'none'),
-    },
+  return ways<Omit<EngineFields, keyof EngineDetails>, EngineDetails, Engine>(
+    { redis: text(`"${REDIS_VERSION}"`), valkey: text(`"${VALKEY_VERSION}"`) },
+    { image: text('registry.example.com/redis'), digest: text('sha256:…') },
     ({ redis, valkey }, details) => {
       const kind: EngineKind = valkey === undefined ? 'redis' : 'valkey';
       return Engine.of({ kind, version: valkey ?? redis ?? '', ...details });

@@ -1,6 +1,7 @@
+import type { SecretKeyProps } from '../../auth/auth.js';
 import { ExternalRedis, type ExternalRedisProps, type ExternalSentinelProps } from '../../mover/external-redis.js';
 import { type EntriesOf, mapping, ways } from '../../schema/mappings.js';
-import { entry, required } from '../../schema/value-kind.js';
+import { required } from '../../schema/value-kind.js';
 import { flag, listOf, text } from '../../schema/values.js';
 import { fault, type Violation } from '../violation.js';
 import { secretRules } from './secret.js';
@@ -8,15 +9,15 @@ import { secretRules } from './secret.js';
 /** The props about data that come, or go. */
 export interface ExternalProps {
   /**
-   * Where the first data come from. The topology follows it, while applications go on there, until the cut
-   * (`cdk8s-redis-sentinel cutover`); from then on it follows the topology, so that there is a way back, until the prop is
-   * removed. A topology that has data of its own is left alone.
-   * @default - none: the topology begins empty
+   * An external Redis to migrate from. The topology replicates it until you run `cutover`. After that, the source
+   * replicates the topology so that you can roll back, until you remove this setting. A topology that already has data
+   * is not changed.
+   * @default - the topology starts empty
    */
   readonly origin?: ExternalRedis;
   /**
-   * Where the data go: the same in the other direction. It must be empty.
-   * @default - none: they stay
+   * An external Redis to migrate to. It must be empty. It replicates the topology until you run `cutover`.
+   * @default - no migration
    */
   readonly successor?: ExternalRedis;
 }
@@ -28,82 +29,83 @@ export interface ExternalSettings {
   readonly successor?: ExternalRedis;
 }
 
-interface SecretFields {
+interface SecretFields extends SecretKeyProps {
+  /** The name of the Secret, in the topology's namespace. */
   readonly name: string;
+}
+
+interface ExternalTlsFields {
+  /** The name of the Secret that holds the certificates. */
+  readonly name: string;
+  /** The keys in the Secret that hold the TLS files. @default { ca: 'ca.crt' } */
+  readonly keys?: TlsKeyFields;
+}
+
+interface TlsKeyFields {
+  /** The key in the Secret that holds the trusted CA certificates. @default ca.crt */
+  readonly ca?: string;
+  /** The key in the Secret that holds the client certificate. @default - no client certificate */
+  readonly certificate?: string;
+  /** The key in the Secret that holds the client certificate's private key. @default - no client certificate */
   readonly key?: string;
 }
 
-interface TlsFields {
-  readonly name: string;
-  readonly keys?: { readonly ca?: string; readonly certificate?: string; readonly key?: string };
-}
-
-interface SentinelFields {
+interface SentinelFields extends Pick<ExternalSentinelProps, 'masterName'> {
+  /** The addresses of one or more Sentinels, or of a Service in front of them. */
   readonly hosts: readonly string[];
-  readonly masterName?: string;
+  /** Whether the Sentinels require the servers' password too. @default true */
   readonly password?: boolean;
 }
 
-interface ExternalWays {
+interface BesidesFields extends Pick<ExternalRedisProps, 'user'> {
+  /** The Secret that holds the password of the external Redis. @default - no password */
+  readonly password?: SecretFields;
+  /** Connects to the external Redis with TLS. @default - no encryption */
+  readonly tls?: ExternalTlsFields;
+}
+
+/** `ExternalRedis` in a topology file. */
+interface ExternalRedisFields extends BesidesFields {
+  /** The address of a server, or of a Service in front of it, as `host` or `host:port`. */
   readonly server?: string;
+  /** The Sentinels that monitor the external Redis. */
   readonly sentinels?: SentinelFields;
 }
 
-interface BesidesFields {
-  readonly password?: SecretFields;
-  readonly user?: string;
-  readonly tls?: TlsFields;
-}
-
-const EXTERNAL = ways<ExternalWays, BesidesFields, ExternalRedis>(
+const EXTERNAL = ways<Omit<ExternalRedisFields, keyof BesidesFields>, BesidesFields, ExternalRedis>(
   {
-    server: entry(text('redis-master.shop:6379'), 'a server, or a Service that leads to one'),
-    sentinels: entry(
-      mapping<SentinelFields>(
-        {
-          hosts: required(listOf(text('redis.shop:26379')), 'one or more of them, or a Service in front of them'),
-          masterName: entry(text('mymaster'), 'under which they know the master', 'mymaster'),
-          password: entry(flag(), "whether they want the servers' password too", 'true'),
-        },
-        'sentinels: { hosts: [redis.shop:26379] }',
-      ),
-      'Sentinels that know the master',
+    server: text('redis-master.shop:6379'),
+    sentinels: mapping<SentinelFields>(
+      {
+        hosts: required(listOf(text('redis.shop:26379'))),
+        masterName: text('mymaster'),
+        password: flag(),
+      },
+      'sentinels: { hosts: [redis.shop:26379] }',
     ),
   },
   {
-    password: entry(
-      mapping<SecretFields>(
-        {
-          name: required(text('redis'), 'of the Secret, in the namespace of the topology'),
-          key: entry(text('redis-password'), 'in the Secret', 'password'),
-        },
-        'password: { name: redis, key: redis-password }',
-      ),
-      'where its password is',
-      'none',
+    password: mapping<SecretFields>(
+      {
+        name: required(text('redis')),
+        key: text('redis-password'),
+      },
+      'password: { name: redis, key: redis-password }',
     ),
-    user: entry(text('default'), 'whom to log in as; it needs all rights', 'the default user'),
-    tls: entry(
-      mapping<TlsFields>(
-        {
-          name: required(text('redis-tls'), 'of the Secret with the certificates'),
-          keys: entry(
-            mapping<NonNullable<TlsFields['keys']>>(
-              {
-                ca: entry(text('ca.crt'), 'the authorities that are trusted', 'ca.crt'),
-                certificate: entry(text('tls.crt'), 'what is shown there, where that is asked for', 'none'),
-                key: entry(text('tls.key'), 'its private key', 'none'),
-              },
-              'keys: { ca: ca.crt }',
-            ),
-            'in the Secret',
-            'ca.crt',
-          ),
-        },
-        'tls: { name: redis-tls }',
-      ),
-      'where it speaks TLS',
-      'none',
+    user: text('default'),
+    tls: mapping<ExternalTlsFields>(
+      {
+        name: required(text('redis-tls')),
+        keys: mapping<TlsKeyFields>(
+          {
+            ca: text('ca.crt'),
+            certificate: text('tls.crt'),
+            key: text('tls.key'),
+          },
+          'keys: { ca: ca.crt }',
+        ),
+      },
+      'tls: { name: redis-tls }',
     ),
   },
   ({ server, sentinels }, { password, user, tls }) => {
@@ -123,12 +125,8 @@ const EXTERNAL = ways<ExternalWays, BesidesFields, ExternalRedis>(
 );
 
 export const externalKeys: EntriesOf<ExternalProps> = {
-  origin: entry(
-    EXTERNAL,
-    'where the first data come from, until the topology takes its place',
-    'none: it begins empty',
-  ),
-  successor: entry(EXTERNAL, 'where the data go, until it takes the place of the topology', 'none: they stay'),
+  origin: EXTERNAL,
+  successor: EXTERNAL,
 };
 
 export function resolveExternal({ origin, successor }: ExternalProps): ExternalSettings {

@@ -1,7 +1,6 @@
 import { Duration } from 'cdk8s';
 import { type EntriesOf, mapping } from '../../schema/mappings.js';
 import { duration } from '../../schema/quantities.js';
-import { entry } from '../../schema/value-kind.js';
 import { count, flag } from '../../schema/values.js';
 import { milliseconds } from '../units.js';
 import type { Violation } from '../violation.js';
@@ -12,17 +11,18 @@ import type { SafetySettings } from './safety.js';
 /** How often a Sentinel looks. Each of its own defaults is slower than these. */
 export interface PollPeriods {
   /**
-   * INFO to each server, which is how a promotion is noticed.
+   * The interval between INFO commands to each server. Sentinel detects a promotion from the reply.
    * @default Duration.seconds(1)
    */
   readonly info?: Duration;
   /**
-   * The question to the other Sentinels whether they too consider the master down.
+   * The interval at which a Sentinel asks the other Sentinels whether they also consider the master down.
    * @default Duration.millis(500)
    */
   readonly ask?: Duration;
   /**
-   * PING to everybody. Not below 500 ms: a replica is eligible only while its last answers are younger than 5 periods.
+   * The interval between PING commands to each server and Sentinel. The minimum is 500 ms, because a replica can be
+   * promoted only if it replied within the last five intervals.
    * @default Duration.millis(500)
    */
   readonly ping?: Duration;
@@ -31,36 +31,37 @@ export interface PollPeriods {
 /** When a master is considered down, and how it is replaced. */
 export interface Failover {
   /**
-   * How long a server may not answer before a Sentinel considers it down.
-   * @default - the profile's: 3 s, in cache 1 s
+   * The time without a reply after which a Sentinel considers a server down.
+   * @default Duration.seconds(3) - `1s` with the cache profile
    * @see https://redis.io/docs/latest/operate/oss_and_stack/management/sentinel/
    */
   readonly downAfter?: Duration;
   /**
-   * After twice this time a failed election is tried again.
+   * Sentinel's `failover-timeout`. A failed election is retried after twice this time.
    * @default Duration.seconds(10)
    */
   readonly failoverTimeout?: Duration;
   /**
-   * How long a Sentinel only watches after its own clock or process stalled.
-   * @default - 5 s, or three times `downAfter` if that is less
+   * The time that a Sentinel stays in TILT mode after a stall or a clock jump. In TILT mode it monitors but does not
+   * act.
+   * @default Duration.seconds(5) - or three times `downAfter` if that is shorter
    */
   readonly tiltPeriod?: Duration;
   /**
-   * How many replicas copy from the new master at the same time.
+   * The number of replicas that sync with the new master at the same time after a failover.
    * @default 1
    */
   readonly parallelSyncs?: number;
   /**
-   * Whether a master whose node is lost is replaced after a second, in place of `downAfter`. The master then holds a lease, which its
-   * agent renews, and refuses writes for a moment whenever the agent does not run for 0.7 s. Needs a Sentinel beside each server, and
-   * `minReplicasToWrite` of 1 or more.
+   * Replaces a master whose node is lost after one second instead of `downAfter`. The master then holds a lease that
+   * its agent renews, and briefly rejects writes if the agent stalls for 0.7 s. It requires a Sentinel in each server's
+   * pod and `minReplicasToWrite` of at least 1.
    * @default false
    */
   readonly detectNodeLoss?: boolean;
   /**
-   * How often Sentinels ask.
-   * @default - see PollPeriods
+   * The intervals at which each Sentinel polls the servers and the other Sentinels.
+   * @default - each interval's default
    */
   readonly pollPeriods?: PollPeriods;
 }
@@ -68,75 +69,37 @@ export interface Failover {
 /** The props about failover. */
 export interface FailoverProps {
   /**
-   * When a master is considered down, and how it is replaced.
-   * @default - the profile's
+   * Timeouts and other settings for failure detection and failover.
+   * @default - set by the profile
    */
   readonly failover?: Failover;
 }
 
 /** `PollPeriods` with all defaults filled in. */
-export interface PollPeriodSettings {
-  /** INFO to each server. */
-  readonly info: Duration;
-  /** The question to the other Sentinels whether they too consider the master down. */
-  readonly ask: Duration;
-  /** PING to everybody. */
-  readonly ping: Duration;
-}
+export type PollPeriodSettings = Required<PollPeriods>;
 
-export interface FailoverSettings {
-  /** A master that is silent for so long is considered down. */
-  readonly downAfter: Duration;
-  /** A failed failover is tried again after twice this time. */
-  readonly failoverTimeout: Duration;
-  /** How long a Sentinel whose clock jumped takes part in nothing. */
-  readonly tiltPeriod: Duration;
-  /** Whether the loss of the master's node is found out within a second. */
-  readonly detectNodeLoss: boolean;
-  /** Replicas that copy from a new master at the same time. */
-  readonly parallelSyncs: number;
-  /** How often a Sentinel asks for INFO, asks the other Sentinels, and pings. */
+export interface FailoverSettings extends Required<Failover> {
   readonly pollPeriods: PollPeriodSettings;
 }
 
 export const failoverKeys: EntriesOf<FailoverProps> = {
-  failover: entry(
-    mapping<Failover>(
-      {
-        downAfter: entry(
-          duration('3s'),
-          'so long a server may not answer before a Sentinel considers it down',
-          '3s, in `cache` 1s',
-        ),
-        failoverTimeout: entry(duration('10s'), 'after twice this time a failed election is tried again', '10s'),
-        tiltPeriod: entry(
-          duration('5s'),
-          'so long a Sentinel only watches after it stalled itself',
-          '5s, or 3 × `downAfter` if less',
-        ),
-        detectNodeLoss: entry(
-          flag(),
-          'whether a master whose node is lost is replaced after a second, in place of `downAfter`',
-          'false',
-        ),
-        parallelSyncs: entry(count(1), 'how many replicas copy from the new master at the same time', '1'),
-        pollPeriods: entry(
-          mapping<PollPeriods>(
-            {
-              info: entry(duration('1s'), 'between two INFO to each server, by which a promotion is noticed', '1s'),
-              ask: entry(duration('500ms'), 'between two questions to the other Sentinels', '500ms'),
-              ping: entry(duration('500ms'), 'between two PING to everybody', '500ms'),
-            },
-            'pollPeriods: { info: 1s }',
-          ),
-          'how often a Sentinel looks',
-          'see each',
-        ),
-      },
-      'failover: { downAfter: 3s }',
-    ),
-    'timeouts and other settings of failover',
-    "the profile's",
+  failover: mapping<Failover>(
+    {
+      downAfter: duration('3s'),
+      failoverTimeout: duration('10s'),
+      tiltPeriod: duration('5s'),
+      detectNodeLoss: flag(),
+      parallelSyncs: count(1),
+      pollPeriods: mapping<PollPeriods>(
+        {
+          info: duration('1s'),
+          ask: duration('500ms'),
+          ping: duration('500ms'),
+        },
+        'pollPeriods: { info: 1s }',
+      ),
+    },
+    'failover: { downAfter: 3s }',
   ),
 };
 

@@ -1,6 +1,6 @@
 import { type EntriesOf, either, mapping, ways } from '../../schema/mappings.js';
 import { size } from '../../schema/quantities.js';
-import { entry, required } from '../../schema/value-kind.js';
+import { required } from '../../schema/value-kind.js';
 import { count, text } from '../../schema/values.js';
 import { Sentinels, type SeparateSentinelsProps } from '../sentinels.js';
 import type { Violation } from '../violation.js';
@@ -9,18 +9,19 @@ import type { ProfileSettings } from './profile.js';
 /** The props about servers and Sentinels. */
 export interface MemberProps {
   /**
-   * Redis servers: one master, the others its replicas.
+   * The number of servers: one master and its replicas. It must be odd unless the Sentinels run in their own pods.
    * @default 3
    */
   readonly servers?: number;
   /**
-   * Beside the servers, or in pods of their own.
+   * The placement of the Sentinels: one in each server's pod, or in separate pods.
    * @default Sentinels.withServers()
    */
   readonly sentinels?: Sentinels;
   /**
-   * How many Sentinels must agree that the master is down before one of them replaces it by itself; a majority.
-   * @default - the smallest majority, in strict all of them
+   * The number of Sentinels that must agree that the master is down before they start a failover. It must be a
+   * majority.
+   * @default - the smallest majority, or all Sentinels with the strict profile
    */
   readonly quorum?: number;
 }
@@ -36,37 +37,32 @@ export interface MemberSettings {
   readonly quorum: number;
 }
 
+/** `Sentinels` in a topology file. */
+interface SentinelsFields {
+  /** Runs the Sentinels in their own pods. The `strict` profile does not allow this. */
+  readonly separate?: SeparateSentinelsProps;
+}
+
 export const memberKeys: EntriesOf<MemberProps> = {
-  servers: entry(count(3), 'one master, the others its replicas', '3'),
-  sentinels: entry(
-    either(
-      { 'with-servers': Sentinels.withServers() },
-      ways<{ separate?: SeparateSentinelsProps }, object, Sentinels>(
-        {
-          separate: entry(
-            mapping<SeparateSentinelsProps>(
-              {
-                count: required(count(3), 'how many: odd, at least 3'),
-                size: entry(size('100Mi'), 'of the volume of each', '100Mi'),
-                storageClass: entry(text('fast'), 'of the volume', "the cluster's default"),
-              },
-              'separate: { count: 3 }',
-            ),
-            'Sentinels in pods of their own',
-          ),
-        },
-        {},
-        ({ separate }) => Sentinels.separate(separate as SeparateSentinelsProps),
-      ),
+  servers: count(3),
+  sentinels: either(
+    { 'with-servers': Sentinels.withServers() },
+    ways<SentinelsFields, object, Sentinels>(
+      {
+        separate: mapping<SeparateSentinelsProps>(
+          {
+            count: required(count(3)),
+            size: size('100Mi'),
+            storageClass: text('fast'),
+          },
+          'separate: { count: 3 }',
+        ),
+      },
+      {},
+      ({ separate }) => Sentinels.separate(separate as SeparateSentinelsProps),
     ),
-    "one in each server's pod, or in pods of their own",
-    'with-servers',
   ),
-  quorum: entry(
-    count(2),
-    'how many Sentinels must consider the master down before one of them replaces it by itself; a majority',
-    'the smallest majority, in `strict` all of them',
-  ),
+  quorum: count(2),
 };
 
 /** The smallest majority of `sentinels`. */

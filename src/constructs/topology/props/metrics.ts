@@ -3,9 +3,8 @@ import type { Labels } from '../../../contract/labels.js';
 import type { RuleChoices } from '../../metrics/alert-rules.js';
 import type { DashboardChoices } from '../../metrics/dashboard-config.js';
 import type { MonitorChoices, MonitorKind } from '../../metrics/monitors.js';
-import { type EntriesOf, either, mapping } from '../../schema/mappings.js';
+import { type EntriesOf, flagOr, mapping } from '../../schema/mappings.js';
 import { duration } from '../../schema/quantities.js';
-import { entry } from '../../schema/value-kind.js';
 import { choice, flag, text, textsByName } from '../../schema/values.js';
 import { seconds } from '../units.js';
 import { fault, type Violation } from '../violation.js';
@@ -14,7 +13,7 @@ import { annotationRules, labelRules } from './naming.js';
 /** What the exporters tell of. */
 export interface ExporterChoice {
   /**
-   * Whether it tells of the Sentinels too.
+   * Whether the metrics of the Sentinels are exported too.
    * @default true
    */
   readonly sentinels?: boolean;
@@ -23,63 +22,64 @@ export interface ExporterChoice {
 /** An object of Prometheus Operator's, by which Prometheus finds the metrics. */
 export interface MonitorProps {
   /**
-   * A ServiceMonitor needs a Service to go by, and one is made for it.
+   * The kind of Prometheus Operator monitor. For a ServiceMonitor, a Service is created too.
    * @default PodMonitor
    * @see https://prometheus-operator.dev/docs/developer/getting-started/
    */
   readonly kind?: MonitorKind;
-  /** How often the metrics are read; whole seconds. @default - Prometheus' own */
+  /** The scrape interval, in whole seconds. @default - the global interval of Prometheus */
   readonly interval?: Duration;
-  /** Of the monitor, where Prometheus looks for those with certain labels alone. @default - none */
+  /** Labels for the monitor, to match the selector of your Prometheus. @default - none */
   readonly labels?: Labels;
 }
 
 /** A PrometheusRule with alerts for all that should not be. Prometheus Operator takes it, and others that know its kinds. */
 export interface RulesProps {
-  /** Of the PrometheusRule, where Prometheus looks for those with certain labels alone. @default - none */
+  /** Labels for the PrometheusRule, to match the selector of your Prometheus. @default - none */
   readonly labels?: Labels;
   /**
-   * URL where you have put `docs/runbooks.md`: each alert then has the annotation `runbook_url`, which leads to its section.
-   * @default - the annotation `runbook` has the text of the section, and there is no URL
+   * The URL of your copy of `docs/runbooks.md`. Each alert then links to its section in the `runbook_url` annotation.
+   * @default - no URL; the `runbook` annotation contains the text of the section
    */
   readonly runbooks?: string;
 }
 
 /** A ConfigMap with a dashboard for Grafana. */
 export interface DashboardProps {
-  /** Of the ConfigMap, besides `grafana_dashboard: "1"`, which this may change. @default - none */
+  /** Labels for the dashboard's ConfigMap. They are merged over the default. @default { grafana_dashboard: '1' } */
   readonly labels?: Labels;
-  /** Of the ConfigMap, such as `grafana_folder: Redis`. @default - none */
+  /** Annotations for the dashboard's ConfigMap, such as `grafana_folder: Redis`. @default - none */
   readonly annotations?: Labels;
 }
 
 /** The agents have metrics in any case; these are further ones, and how Prometheus finds all of them. */
 export interface MetricsProps {
   /**
-   * redis_exporter in each pod of a server, and of a Sentinel; `true` for one without options.
+   * Runs redis_exporter in each server and Sentinel pod.
    * @default false
    */
   readonly exporter?: boolean | ExporterChoice;
   /**
-   * An object by which the Prometheus Operator finds the metrics; `true` for a PodMonitor without options.
-   * @default false - name the pods' ports in Prometheus' own configuration
+   * Creates a PodMonitor or ServiceMonitor, so that Prometheus scrapes the agents and exporters. Use `network.metrics`
+   * to allow Prometheus to connect.
+   * @default false
    */
   readonly monitor?: boolean | MonitorProps;
   /**
-   * Alerts; `true` for those without options. What they need is what `monitor` has Prometheus read, or the labels
-   * `namespace`, `topology`, `pod` and `endpoint` by other means.
+   * Creates a PrometheusRule with alerts. The alerts need the metric labels `namespace`, `topology`, `pod` and
+   * `endpoint`, which `monitor` adds.
    * @default false
    */
   readonly rules?: boolean | RulesProps;
-  /** A dashboard; `true` for one without options. It needs the same labels. @default false */
+  /** Creates a ConfigMap with a Grafana dashboard. It needs the same metric labels as `rules`. @default false */
   readonly dashboard?: boolean | DashboardProps;
 }
 
 /** The props about metrics. */
 export interface MetricsGroupProps {
   /**
-   * What is measured, and who is told of it.
-   * @default - the agents' metrics, and nobody is told of them
+   * The Prometheus exporter, monitor, alerts and Grafana dashboard. The agents always serve their own metrics.
+   * @default - only the agents' metrics, without a monitor
    */
   readonly metrics?: MetricsProps;
 }
@@ -97,95 +97,33 @@ export interface MetricsChoices {
 }
 
 /** `ExporterChoice` with all defaults filled in. */
-export interface ExporterSettings {
-  /** Whether it tells of the Sentinels too. */
-  readonly sentinels: boolean;
-}
+export type ExporterSettings = Required<ExporterChoice>;
 
 export interface MetricsSettings {
   /** What is measured, and who is told of it. */
   readonly metrics: MetricsChoices;
 }
 
+const prometheusLabels = textsByName('{ release: prometheus }');
+
 export const metricsKeys: EntriesOf<MetricsGroupProps> = {
-  metrics: entry(
-    mapping<MetricsProps>(
-      {
-        exporter: entry(
-          either<boolean | ExporterChoice>(
-            { true: true, false: false },
-            mapping<ExporterChoice>(
-              { sentinels: entry(flag(), 'whether it tells of the Sentinels too', 'true') },
-              'exporter: { sentinels: false }',
-            ),
-          ),
-          'redis_exporter beside each server and Sentinel',
-          'false',
-        ),
-        monitor: entry(
-          either<boolean | MonitorProps>(
-            { true: true, false: false },
-            mapping<MonitorProps>(
-              {
-                kind: entry(choice('PodMonitor', 'ServiceMonitor'), "of Prometheus Operator's", 'PodMonitor'),
-                interval: entry(duration('30s'), 'how often the metrics are read', "Prometheus' own"),
-                labels: entry(
-                  textsByName('{ release: prometheus }'),
-                  'of the monitor, where Prometheus looks for some alone',
-                  'none',
-                ),
-              },
-              'monitor: { kind: PodMonitor }',
-            ),
-          ),
-          'by which Prometheus finds the metrics of agents and exporters; `network.metrics` lets it in',
-          'false',
-        ),
-        rules: entry(
-          either<boolean | RulesProps>(
-            { true: true, false: false },
-            mapping<RulesProps>(
-              {
-                labels: entry(
-                  textsByName('{ release: prometheus }'),
-                  'of the PrometheusRule, where Prometheus looks for some alone',
-                  'none',
-                ),
-                runbooks: entry(
-                  text('https://wiki.example/runbooks'),
-                  'URL of the page of runbooks, for the annotation `runbook_url`',
-                  'none; `runbook` has the text',
-                ),
-              },
-              'rules: { labels: { release: prometheus } }',
-            ),
-          ),
-          'alerts: a PrometheusRule',
-          'false',
-        ),
-        dashboard: entry(
-          either<boolean | DashboardProps>(
-            { true: true, false: false },
-            mapping<DashboardProps>(
-              {
-                labels: entry(
-                  textsByName('{ grafana_dashboard: "1" }'),
-                  "of the ConfigMap, where Grafana's sidecar looks for others",
-                  '`grafana_dashboard: "1"`',
-                ),
-                annotations: entry(textsByName('{ grafana_folder: Redis }'), 'of the ConfigMap', 'none'),
-              },
-              'dashboard: { annotations: { grafana_folder: Redis } }',
-            ),
-          ),
-          'a dashboard for Grafana, in a ConfigMap',
-          'false',
-        ),
-      },
-      'metrics: { exporter: true }',
-    ),
-    'exporter, monitors, alerts and dashboard; the agents always serve their own metrics',
-    'nothing',
+  metrics: mapping<MetricsProps>(
+    {
+      exporter: flagOr<ExporterChoice>({ sentinels: flag() }, 'exporter: { sentinels: false }'),
+      monitor: flagOr<MonitorProps>(
+        { kind: choice('PodMonitor', 'ServiceMonitor'), interval: duration('30s'), labels: prometheusLabels },
+        'monitor: { kind: PodMonitor }',
+      ),
+      rules: flagOr<RulesProps>(
+        { labels: prometheusLabels, runbooks: text('https://wiki.example/runbooks') },
+        'rules: { labels: { release: prometheus } }',
+      ),
+      dashboard: flagOr<DashboardProps>(
+        { labels: textsByName('{ grafana_dashboard: "1" }'), annotations: textsByName('{ grafana_folder: Redis }') },
+        'dashboard: { annotations: { grafana_folder: Redis } }',
+      ),
+    },
+    'metrics: { exporter: true }',
   ),
 };
 

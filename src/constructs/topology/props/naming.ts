@@ -1,68 +1,47 @@
 import { OWN_LABELS } from '../../../contract/labels.js';
 import { LONGEST_TOPOLOGY_NAME } from '../../../contract/names.js';
 import type { EntriesOf } from '../../schema/mappings.js';
-import { entry } from '../../schema/value-kind.js';
 import { text, textsByName } from '../../schema/values.js';
 import { DNS_SUBDOMAIN, fault, isDnsLabel, LABEL_VALUE, QUALIFIED_NAME, type Violation } from '../violation.js';
 
 /** The props about names. */
 export interface NamingProps {
   /**
-   * Name of the topology; every object's name begins with it. A renamed topology is a new one, with empty volumes.
-   * @default - the construct's id
+   * The name of the topology, and the prefix of every object's name. Renaming creates a new topology with empty
+   * volumes.
+   * @default - the name of the topology file, or the construct's id
    */
   readonly name?: string;
   /**
-   * Namespace of the objects; it is not made.
-   * @default - the chart's namespace, else the one that the manifests are applied to
+   * The namespace of all objects. It must already exist.
+   * @default - the cdk8s chart's namespace if there is one, otherwise the namespace that the manifests are applied to
    */
   readonly namespace?: string;
   /**
-   * Name under which clients ask a Sentinel for the master.
+   * The master name that clients use to query the Sentinels.
    * @default mymaster
    */
   readonly masterName?: string;
   /**
-   * The cluster's DNS domain.
+   * The DNS domain of the Kubernetes cluster.
    * @default cluster.local
    */
   readonly clusterDomain?: string;
-  /** Further labels on every object and pod. @default - none */
+  /** Additional labels for every object and pod. @default - none */
   readonly labels?: Readonly<Record<string, string>>;
-  /** Further annotations on every object. @default - none */
+  /** Additional annotations for every object. @default - none */
   readonly annotations?: Readonly<Record<string, string>>;
 }
 
-export interface NamingSettings {
-  /** Of the topology. */
-  readonly name: string;
-  /** Of the objects. Absent: the one that they are applied to. */
-  readonly namespace?: string;
-  /** Under which clients ask for the master. */
-  readonly masterName: string;
-  /** The cluster's DNS domain. */
-  readonly clusterDomain: string;
-  /** Further labels of every object and pod. */
-  readonly labels: Readonly<Record<string, string>>;
-  /** Further annotations of every object. */
-  readonly annotations: Readonly<Record<string, string>>;
-}
+export type NamingSettings = Required<Omit<NamingProps, 'namespace'>> & Pick<NamingProps, 'namespace'>;
 
 export const namingKeys: EntriesOf<NamingProps> = {
-  name: entry(
-    text('cache'),
-    'prefix of all object names; changing it creates a new, empty topology',
-    "the file's name",
-  ),
-  namespace: entry(
-    text('caches'),
-    'namespace of the objects; it must already exist',
-    'the one that they are applied to',
-  ),
-  masterName: entry(text('mymaster'), 'the name that clients ask a Sentinel for', 'mymaster'),
-  clusterDomain: entry(text('cluster.local'), "the cluster's DNS domain", 'cluster.local'),
-  labels: entry(textsByName('{ team: shop }'), 'further labels of every object and pod', 'none'),
-  annotations: entry(textsByName('{ contact: shop@example.com }'), 'further annotations of every object', 'none'),
+  name: text('cache'),
+  namespace: text('caches'),
+  masterName: text('mymaster'),
+  clusterDomain: text('cluster.local'),
+  labels: textsByName('{ team: shop }'),
+  annotations: textsByName('{ contact: shop@example.com }'),
 };
 
 export function resolveNaming(props: NamingProps & { readonly name: string }): NamingSettings {

@@ -1,103 +1,63 @@
 import type { NetworkPeer } from '../../kube/objects.js';
-import { type Dns, type MetricsNetworkProps, Network } from '../../network/network.js';
+import { type ClientNetworkProps, type Dns, type MetricsNetworkProps, Network } from '../../network/network.js';
 import { type EntriesOf, either, mapping } from '../../schema/mappings.js';
-import { entry, mapped, type ValueKind } from '../../schema/value-kind.js';
+import { mapped, type ValueKind } from '../../schema/value-kind.js';
 import { choice, kubernetes, listOf, text } from '../../schema/values.js';
 import { fault, isDnsLabel, type Violation } from '../violation.js';
 
 /** The props about the network. */
 export interface NetworkProps {
   /**
-   * Who may connect.
-   * @default Network.clients()
+   * The NetworkPolicy that controls which clients may connect. `open` allows all clients, and `none` creates no
+   * NetworkPolicy.
+   * @default - only pods with the client label in the topology's namespace may connect
    */
   readonly network?: Network;
 }
 
-export interface NetworkSettings {
-  /** Who may connect. */
-  readonly network: Network;
-}
+export type NetworkSettings = Required<NetworkProps>;
 
-interface ClientFields {
-  readonly namespaces?: readonly string[];
-}
+type ClientFields = Pick<ClientNetworkProps, 'namespaces'>;
 
-interface NetworkFields {
+/** `Network` in a topology file. */
+interface NetworkFields extends Omit<ClientNetworkProps, 'namespaces'> {
+  /**
+   * The namespaces from which pods with the client label may connect. `any` allows all clients, like `network: open`.
+   * @default - only the topology's namespace
+   */
   readonly clients?: 'any' | ClientFields;
-  readonly from?: readonly NetworkPeer[];
-  readonly metrics?: MetricsNetworkProps;
-  readonly dns?: Dns;
 }
 
 const PEER = '{ namespaceSelector: { matchLabels: { team: shop } } }';
 
-export const networkKeys: EntriesOf<NetworkProps> = {
-  network: entry(
-    either(
-      { open: Network.open(), none: Network.none() },
-      mapped(
-        mapping<NetworkFields>(
-          {
-            clients: entry(
-              either<'any' | ClientFields>(
-                { any: 'any' },
-                mapping<ClientFields>(
-                  {
-                    namespaces: entry(
-                      listOf(text('shop')),
-                      'whose pods with the client label may connect too',
-                      "the topology's own only",
-                    ),
-                  },
-                  'clients: { namespaces: [shop] }',
-                ),
-              ),
-              'pods with the client label; `any`: everybody, as `open`',
-              "of the topology's own namespace",
-            ),
-            from: entry(
-              listOf(kubernetes<NetworkPeer>('NetworkPolicyPeer', PEER)),
-              "who may connect without the label, as Kubernetes' peers",
-              'nobody',
-            ),
-            metrics: entry(
-              mapping<MetricsNetworkProps>(
-                {
-                  namespaces: entry(listOf(text('monitoring')), 'all of whose pods may read them', 'none'),
-                  from: entry(
-                    listOf(kubernetes<NetworkPeer>('NetworkPolicyPeer', PEER)),
-                    "who may read them besides, as Kubernetes' peers",
-                    'nobody',
-                  ),
-                },
-                'metrics: { namespaces: [monitoring] }',
-              ),
-              'who may read the metrics of agents and exporters',
-              'nobody else',
-            ),
-            dns: entry(
-              dnsServers(),
-              '`any`: whatever answers at the ports of DNS; `cluster`: kube-dns alone; or peers',
-              'any',
-            ),
-          },
-          'network: { clients: { namespaces: [shop] } }',
-        ),
-        ({ clients, ...others }) => {
-          if (clients === 'any') return Network.open(others);
-          return Network.clients({ ...clients, ...others });
-        },
-      ),
+const peers = listOf(kubernetes<NetworkPeer>('NetworkPolicyPeer', PEER));
+
+const networkFields = mapping<NetworkFields>(
+  {
+    clients: either<'any' | ClientFields>(
+      { any: 'any' },
+      mapping<ClientFields>({ namespaces: listOf(text('shop')) }, 'clients: { namespaces: [shop] }'),
     ),
-    'who may connect: pods with the client label; `open`: everybody; `none`: no NetworkPolicy',
-    '`{ clients: {} }`',
-  ),
+    from: peers,
+    metrics: mapping<MetricsNetworkProps>(
+      { namespaces: listOf(text('monitoring')), from: peers },
+      'metrics: { namespaces: [monitoring] }',
+    ),
+    dns: dnsServers(),
+  },
+  'network: { clients: { namespaces: [shop] } }',
+);
+
+export const networkKeys: EntriesOf<NetworkProps> = {
+  network: either({ open: Network.open(), none: Network.none() }, mapped(networkFields, networkOf)),
 };
+
+function networkOf({ clients, ...others }: NetworkFields): Network {
+  return clients === 'any' ? Network.open(others) : Network.clients({ ...clients, ...others });
+}
 
 function dnsServers(): ValueKind<Dns> {
   const known = choice('any', 'cluster');
-  const peers = listOf(kubernetes<NetworkPeer>('NetworkPolicyPeer', PEER));
   return {
     example: 'any',
     schema: () => ({ anyOf: [known.schema(), peers.schema()] }),

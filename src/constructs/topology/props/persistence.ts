@@ -3,7 +3,7 @@ import type { ClaimRetention } from '../../kube/objects.js';
 import type { Storage } from '../../kube/pod-set.js';
 import { type EntriesOf, either, mapping } from '../../schema/mappings.js';
 import { size } from '../../schema/quantities.js';
-import { entry, mapped } from '../../schema/value-kind.js';
+import { mapped } from '../../schema/value-kind.js';
 import { choice, listOf, text, textsByName } from '../../schema/values.js';
 import {
   type AppendOnlyProps,
@@ -23,8 +23,8 @@ import { atLeast, type ResourceSettings } from './resources.js';
 /** The props about persistence. */
 export interface PersistenceGroupProps {
   /**
-   * What is kept on volumes.
-   * @default - Persistence.appendOnly(), in the cache profile Persistence.none()
+   * The way each server stores its data on a volume, or `none` for no volumes.
+   * @default - an append-only file; `none` with the cache profile
    */
   readonly persistence?: Persistence;
 }
@@ -44,71 +44,46 @@ export interface PersistenceSettings {
 
 const SNAPSHOTS = ['3600 1', '300 100', '60 10000'];
 
+/** `Persistence` in a topology file. */
+type PersistenceFields = PersistenceProps;
+
 export const persistenceKeys: EntriesOf<PersistenceGroupProps> = {
-  persistence: entry(
-    either(
-      { none: Persistence.none() },
-      mapped(mapping<PersistenceProps>(persistenceEntries(), 'persistence: { size: 8Gi }'), Persistence.of),
-    ),
-    '`none`, or what the servers keep on a volume of their own',
-    '`{ appendOnly: {} }`, in `cache` `none`',
+  persistence: either(
+    { none: Persistence.none() },
+    mapped(mapping<PersistenceFields>(persistenceEntries(), 'persistence: { size: 8Gi }'), Persistence.of),
   ),
 };
 
 function persistenceEntries(): EntriesOf<PersistenceProps> {
   const kept = () => choice('Retain', 'Delete');
   return {
-    appendOnly: entry(
-      mapping<AppendOnlyProps>(
-        {
-          fsync: entry(
-            choice('everysec', 'always'),
-            'when it is forced to disk',
-            "the profile's: `always` in strict, else `everysec`",
-          ),
-        },
-        'appendOnly: { fsync: always }',
-      ),
-      'an append-only file',
-      'there, unless there are snapshots alone',
+    appendOnly: mapping<AppendOnlyProps>(
+      {
+        fsync: choice('everysec', 'always'),
+      },
+      'appendOnly: { fsync: always }',
     ),
-    size: entry(size('8Gi'), "of each server's volume", '8Gi, or three times `memory` if that is more'),
-    storageClass: entry(text('fast'), 'of the volumes', "the cluster's default"),
-    snapshots: entry(
-      mapping<SnapshotProps>(
-        {
-          save: entry(
-            listOf(text('"900 1"')),
-            'seconds, and the changes within them, after which one is taken',
-            SNAPSHOTS.join(', '),
-          ),
-        },
-        'snapshots: { save: ["900 1"] }',
-      ),
-      'snapshots by the clock, beside the append-only file or alone',
-      'none',
+    size: size('8Gi'),
+    storageClass: text('fast'),
+    snapshots: mapping<SnapshotProps>(
+      {
+        save: listOf(text('"900 1"')),
+      },
+      'snapshots: { save: ["900 1"] }',
     ),
-    claim: entry(
-      mapping<ClaimProps>(
-        {
-          labels: entry(textsByName('{ backup: daily }'), 'further labels', 'none'),
-          annotations: entry(textsByName('{ backup: daily }'), 'annotations', 'none'),
-        },
-        'claim: { labels: { backup: daily } }',
-      ),
-      'what else the claims of the volumes carry; Kubernetes refuses to change it later',
-      'see each',
+    claim: mapping<ClaimProps>(
+      {
+        labels: textsByName('{ backup: daily }'),
+        annotations: textsByName('{ backup: daily }'),
+      },
+      'claim: { labels: { backup: daily } }',
     ),
-    retention: entry(
-      mapping<ClaimRetention>(
-        {
-          whenDeleted: entry(kept(), 'when the topology is deleted', 'Retain'),
-          whenScaled: entry(kept(), 'when it has fewer servers than before', 'Retain'),
-        },
-        'retention: { whenDeleted: Retain }',
-      ),
-      'what becomes of the volumes',
-      'they stay',
+    retention: mapping<ClaimRetention>(
+      {
+        whenDeleted: kept(),
+        whenScaled: kept(),
+      },
+      'retention: { whenDeleted: Retain }',
     ),
   };
 }

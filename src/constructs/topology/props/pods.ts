@@ -3,7 +3,6 @@ import { GRACE_SECONDS } from '../../kube/pod-set.js';
 import { Spread, type SpreadChoices } from '../../kube/spread.js';
 import { type EntriesOf, either, mapping } from '../../schema/mappings.js';
 import { duration } from '../../schema/quantities.js';
-import { entry } from '../../schema/value-kind.js';
 import { choice, count, kubernetes, listOf, named, text, textsByName } from '../../schema/values.js';
 import { seconds } from '../units.js';
 import { fault, isDnsSubdomain, LABEL_VALUE, QUALIFIED_NAME, type Violation } from '../violation.js';
@@ -12,13 +11,13 @@ import { annotationRules, labelRules } from './naming.js';
 /** The props about pods. */
 export interface PodProps {
   /**
-   * What all pods have in common.
-   * @default - see PodChoices
+   * Scheduling, security and metadata settings for the pods of servers, Sentinels and Jobs.
+   * @default - each setting's default
    */
   readonly pod?: PodChoices;
   /**
-   * How pods are spread over nodes and zones. A single value applies to nodes only.
-   * @default - Spread.REQUIRED for nodes, Spread.PREFERRED for zones
+   * The spreading of pods across nodes and zones. A single value, `required` or `preferred`, applies to nodes only.
+   * @default { nodes: Spread.REQUIRED, zones: Spread.PREFERRED }
    */
   readonly spread?: Spread | Partial<SpreadChoices>;
   /**
@@ -43,82 +42,58 @@ export interface PodSettings {
 const SPREADS = { required: Spread.REQUIRED, preferred: Spread.PREFERRED };
 
 export const podKeys: EntriesOf<Omit<PodProps, 'podTemplate'>> = {
-  pod: entry(
-    mapping<PodChoices>(
-      {
-        tolerations: entry(listOf(toleration()), 'taints that do not keep the pods away', 'none'),
-        nodeSelector: entry(textsByName('{ disk: ssd }'), 'labels that a node must have', 'any node'),
-        affinity: entry(
-          mapping<Affinity>(
-            {
-              nodeAffinity: entry(
-                kubernetes<object>('NodeAffinity', '{ requiredDuringSchedulingIgnoredDuringExecution: … }'),
-                'which nodes to use, as in a pod spec',
-                'any node',
-              ),
-            },
-            'affinity: { nodeAffinity: {} }',
-          ),
-          'on which nodes; how the pods keep apart is what `spread` says',
-          'any node',
-        ),
-        priorityClassName: entry(text('important'), 'of all pods', "the cluster's default"),
-        runtimeClassName: entry(text('gvisor'), 'of all pods', "the cluster's default"),
-        schedulerName: entry(text('volcano'), 'of all pods', "Kubernetes' own"),
-        imagePullSecrets: entry(listOf(text('registry')), 'names of Secrets with which images are pulled', 'none'),
-        labels: entry(textsByName('{ team: shop }'), 'further labels of the pods', 'none'),
-        annotations: entry(textsByName('{ sidecar.istio.io/inject: "false" }'), 'annotations of the pods', 'none'),
-        securityContext: entry(
-          either<'none' | PodUser>(
-            { none: 'none' },
-            mapping<PodUser>(
-              {
-                runAsUser: entry(count(1000), 'number of the user', '999, of Jobs 1000'),
-                runAsGroup: entry(count(1000), 'number of the group', "the user's"),
-                fsGroup: entry(count(1000), "group of the volumes' files", "the user's"),
-              },
-              'securityContext: { runAsUser: 1000 }',
-            ),
-          ),
-          "`none`: no fixed user or group, as OpenShift's restricted-v2 wants it",
-          'the users of the official images',
-        ),
-        terminationGracePeriod: entry(
-          duration('60s'),
-          'that servers and Sentinels are given to stop',
-          `${GRACE_SECONDS}s`,
-        ),
-        serviceAccountName: entry(text('cache'), 'a ServiceAccount that exists', 'one is made, without rights'),
-      },
-      'pod: { nodeSelector: { disk: ssd } }',
-    ),
-    'what all pods have in common: servers, Sentinels and Jobs',
-    'see each',
-  ),
-  spread: entry(
-    either<Spread | Partial<SpreadChoices>>(
-      SPREADS,
-      mapping<Partial<SpreadChoices>>(
+  pod: mapping<PodChoices>(
+    {
+      tolerations: listOf(toleration()),
+      nodeSelector: textsByName('{ disk: ssd }'),
+      affinity: mapping<Affinity>(
         {
-          nodes: entry(named(SPREADS), '`required`: no two pods of a set share a node', 'required'),
-          zones: entry(named(SPREADS), '`required`: no zone has two pods more than another', 'preferred'),
+          nodeAffinity: kubernetes<object>('NodeAffinity', '{ requiredDuringSchedulingIgnoredDuringExecution: … }'),
         },
-        'spread: { nodes: required, zones: preferred }',
+        'affinity: { nodeAffinity: {} }',
       ),
+      priorityClassName: text('important'),
+      runtimeClassName: text('gvisor'),
+      schedulerName: text('volcano'),
+      imagePullSecrets: listOf(text('registry')),
+      labels: textsByName('{ team: shop }'),
+      annotations: textsByName('{ sidecar.istio.io/inject: "false" }'),
+      securityContext: either<'none' | PodUser>(
+        { none: 'none' },
+        mapping<PodUser>(
+          {
+            runAsUser: count(1000),
+            runAsGroup: count(1000),
+            fsGroup: count(1000),
+          },
+          'securityContext: { runAsUser: 1000 }',
+        ),
+      ),
+      terminationGracePeriod: duration('60s'),
+      serviceAccountName: text('cache'),
+    },
+    'pod: { nodeSelector: { disk: ssd } }',
+  ),
+  spread: either<Spread | Partial<SpreadChoices>>(
+    SPREADS,
+    mapping<Partial<SpreadChoices>>(
+      {
+        nodes: named(SPREADS),
+        zones: named(SPREADS),
+      },
+      'spread: { nodes: required, zones: preferred }',
     ),
-    'how pods are spread over nodes and zones; `required` or `preferred` alone applies to nodes',
-    '`{ nodes: required, zones: preferred }`',
   ),
 };
 
 function toleration() {
   return mapping<Toleration>(
     {
-      key: entry(text('dedicated'), 'of the taint', 'every key'),
-      operator: entry(choice('Exists', 'Equal'), 'how it is compared', 'Equal'),
-      value: entry(text('redis'), 'of the taint'),
-      effect: entry(choice('NoSchedule', 'PreferNoSchedule', 'NoExecute'), 'of the taint', 'every effect'),
-      tolerationSeconds: entry(count(60), 'how long a pod stays, in seconds', 'for ever'),
+      key: text('dedicated'),
+      operator: choice('Exists', 'Equal'),
+      value: text('redis'),
+      effect: choice('NoSchedule', 'PreferNoSchedule', 'NoExecute'),
+      tolerationSeconds: count(60),
     },
     '{ key: dedicated, operator: Exists }',
   );

@@ -1,5 +1,4 @@
 import type { EntriesOf } from '../../schema/mappings.js';
-import { entry } from '../../schema/value-kind.js';
 import { named } from '../../schema/values.js';
 import { Environment } from '../environment.js';
 import { Profile } from '../profile.js';
@@ -7,35 +6,24 @@ import { Profile } from '../profile.js';
 /** The props that others take their defaults from. */
 export interface ProfileProps {
   /**
-   * How consistency is weighed against performance and availability.
+   * A preset that trades consistency against speed and availability: `default`, `strict` (safest) or `cache` (fastest).
+   * Other settings override its values.
    * @default Profile.DEFAULT
    */
   readonly profile?: Profile;
   /**
-   * What the topology is for: only one for development may have its password in the manifests.
+   * The purpose of the topology: `production` or `development`. Only `development` allows a literal password, or no
+   * password on an open network.
    * @default Environment.PRODUCTION
    */
   readonly environment?: Environment;
 }
 
-export interface ProfileSettings {
-  /** The profile that defaults came from. */
-  readonly profile: Profile;
-  /** What the topology is for. */
-  readonly environment: Environment;
-}
+export type ProfileSettings = Required<ProfileProps>;
 
 export const profileKeys: EntriesOf<ProfileProps> = {
-  profile: entry(
-    named({ default: Profile.DEFAULT, strict: Profile.STRICT, cache: Profile.CACHE }),
-    'a preset: `default`, `strict` (safest) or `cache` (fastest); other keys override its values',
-    'default',
-  ),
-  environment: entry(
-    named({ production: Environment.PRODUCTION, development: Environment.DEVELOPMENT }),
-    'only `development` may have a literal password, or none with an open network',
-    'production',
-  ),
+  profile: named({ default: Profile.DEFAULT, strict: Profile.STRICT, cache: Profile.CACHE }),
+  environment: named({ production: Environment.PRODUCTION, development: Environment.DEVELOPMENT }),
 };
 
 export function resolveProfile({ profile, environment }: ProfileProps): ProfileSettings {

@@ -1,7 +1,7 @@
 import { takenSince, takes } from '../../../contract/engine/directives.js';
 import type { EntriesOf } from '../../schema/mappings.js';
 import { size, sizeText } from '../../schema/quantities.js';
-import { entry, isMapping, shown, type ValueKind } from '../../schema/value-kind.js';
+import { isMapping, shown, type ValueKind } from '../../schema/value-kind.js';
 import { choice, listOf } from '../../schema/values.js';
 import { Maxmemory } from '../../server/maxmemory.js';
 import { describeBudget, MIN_MEMORY, maxmemoryBounds, memoryBudget } from '../../server/memory-budget.js';
@@ -29,57 +29,44 @@ import type { ResourceSettings } from './resources.js';
 /** The props about Redis itself. */
 export interface RedisProps {
   /**
-   * How much of its memory Redis counts as its own: data, replication backlog and clients' buffers.
+   * The Redis `maxmemory` limit, as a percentage of `memory` or as a size. It covers data, the replication backlog and
+   * client buffers.
    * @default Maxmemory.percent(65)
    * @see https://redis.io/docs/latest/develop/reference/eviction/
    */
   readonly maxmemory?: Maxmemory;
   /**
-   * What a full server does.
-   * @default - `noeviction`, in the cache profile `allkeys-lru`
+   * The eviction policy (`maxmemory-policy`) that applies when a server reaches `maxmemory`.
+   * @default noeviction - `allkeys-lru` with the cache profile
    */
   readonly maxmemoryPolicy?: MaxmemoryPolicy;
   /**
-   * Further directives of redis.conf; a list for one that may stand several times. Refused are those that the agent or
-   * another prop owns (src/constructs/server/owned-directives.ts). One that the server does not know keeps it from starting.
+   * Additional redis.conf directives. Use a list to repeat a directive. Directives that the agent or another setting
+   * manages are rejected. A directive that the server does not recognize prevents it from starting.
    * @default - none
    * @see https://redis.io/docs/latest/operate/oss_and_stack/management/config/
    */
   readonly redisConfig?: Directives;
   /**
-   * Modules that the official image of Redis 8 and newer brings along. What they hold counts towards `maxmemory`; they
-   * themselves take some memory beyond it.
+   * The modules to load from the official image of Redis 8 or newer. Their data counts towards `maxmemory`, but their
+   * code needs additional memory.
    * @default - none
    */
   readonly modules?: readonly Module[];
 }
 
-export interface RedisSettings {
-  /** In bytes. Absent: the share that the memory budget gives it. */
+export interface RedisSettings extends Required<Omit<RedisProps, 'maxmemory'>> {
+  /** The `maxmemory` limit in bytes. If undefined, the memory budget sets the limit. */
   readonly maxmemory?: number;
-  /** What is dropped when the memory is full. */
-  readonly maxmemoryPolicy: MaxmemoryPolicy;
-  /** Further lines of redis.conf. */
-  readonly redisConfig: Directives;
-  /** Modules that are loaded. */
-  readonly modules: readonly Module[];
 }
 
 const NAMES = Object.keys(MODULES) as Module[];
 
 export const redisKeys: EntriesOf<RedisProps> = {
-  maxmemory: entry(share(), "of `memory`, or a size: data, replication backlog and clients' buffers", '65%'),
-  maxmemoryPolicy: entry(
-    choice(...MAXMEMORY_POLICIES),
-    "what a server does when its memory is full: Redis' `maxmemory-policy`",
-    '`noeviction`, in `cache` `allkeys-lru`',
-  ),
-  redisConfig: entry(
-    directives('{ notify-keyspace-events: Ex, slowlog-max-len: 512 }'),
-    'further directives of redis.conf; those that the agent or another key owns are refused, with the reason',
-    'none',
-  ),
-  modules: entry(listOf(choice(...NAMES), '[redisjson, redisearch]'), "Redis 8's own, from its official image", 'none'),
+  maxmemory: share(),
+  maxmemoryPolicy: choice(...MAXMEMORY_POLICIES),
+  redisConfig: directives('{ notify-keyspace-events: Ex, slowlog-max-len: 512 }'),
+  modules: listOf(choice(...NAMES), '[redisjson, redisearch]'),
 };
 
 /** `70%` or `700Mi`. */

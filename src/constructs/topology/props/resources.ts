@@ -3,7 +3,6 @@ import { clientsOfProxy } from '../../access/proxies.js';
 import type { ContainerResources } from '../../kube/resources.js';
 import { type EntriesOf, mapping } from '../../schema/mappings.js';
 import { cpu, size, sizeText } from '../../schema/quantities.js';
-import { type Entry, entry } from '../../schema/value-kind.js';
 import { clientsOfSentinel, MIN_SENTINEL_MEMORY } from '../../sentinel/sentinel-memory.js';
 import { describeBudget, MIN_MEMORY, memoryBudget } from '../../server/memory-budget.js';
 import { bytes } from '../units.js';
@@ -18,23 +17,26 @@ export interface CpuAmount {
 
 /** CPU and memory, in Kubernetes' quantities. */
 export interface Amounts {
-  /** `100m` or `1`, or a `Cpu` of cdk8s-plus. */
+  /**
+   * An amount of CPU, such as `100m` or `1`. In TypeScript, a cdk8s-plus `Cpu` also works.
+   * @default - see `requests` and `limits`
+   */
   readonly cpu?: string | CpuAmount;
-  /** In whole bytes. */
+  /** An amount of memory. @default - see `requests` and `limits` */
   readonly memory?: Size;
 }
 
 /** What a container reserves, and may take. */
 export interface ContainerResourcesProps extends Amounts {
-  /** CPU that is reserved, short for `requests: { cpu }`. @default - see Resources */
+  /** The CPU request. Shorthand for `requests.cpu`. @default - the container's default */
   readonly cpu?: string | CpuAmount;
-  /** Memory, reserved and limit in one. @default - see Resources */
+  /** The memory request and limit, set to the same value. @default - the container's default */
   readonly memory?: Size;
-  /** What is reserved. @default - as much memory as its limit */
+  /** The container's resource requests. @default - the container's default CPU, and as much memory as the limit */
   readonly requests?: Amounts;
   /**
-   * What it may take at most.
-   * @default - no limit of CPU: a throttled Sentinel calls healthy masters dead
+   * The container's resource limits. Avoid CPU limits: a throttled Sentinel can mark a healthy master as down.
+   * @default - the container's default memory, and no CPU limit
    */
   readonly limits?: Amounts;
 }
@@ -42,64 +44,55 @@ export interface ContainerResourcesProps extends Amounts {
 /** CPU and memory, by kind of container. */
 export interface Resources {
   /**
-   * Of a server.
-   * @default - cpu 100m; its memory is the prop `memory`
+   * Resources of each server's container. Set its memory with the top-level `memory`, or with `limits.memory`.
+   * @default { cpu: '100m' }
    */
   readonly redis?: Omit<ContainerResourcesProps, 'memory'>;
   /**
-   * Every client that learns of a new master from a Sentinel holds a connection to one; in the worst case all of them to the
-   * same. 25 KiB for each: 128 MiB is enough for some 4,000, the least (64 MiB) for 2,000.
-   * @default - cpu 50m, memory 128 MiB
+   * Resources of each Sentinel's container. Each connected client needs 25 KiB, and all clients may connect to the same
+   * Sentinel. 128Mi is enough for about 4,000 clients, and the minimum of 64Mi for about 2,000.
+   * @default { cpu: '50m', memory: Size.mebibytes(128) }
    */
   readonly sentinel?: ContainerResourcesProps;
   /**
-   * Of the agent in each pod.
-   * @default - cpu 50m, memory 128 MiB; cpu 200m while TLS is turned on or off, when all connections go through it
+   * Resources of the agent's container in each pod.
+   * @default { cpu: '50m', memory: Size.mebibytes(128) } - 200m CPU during a `tls.transition`, when the agent forwards
+   * all connections
    */
   readonly agent?: ContainerResourcesProps;
-  /** Of the exporters. @default - cpu 10m, memory 64 MiB */
+  /** Resources of each exporter's container. @default { cpu: '10m', memory: Size.mebibytes(64) } */
   readonly exporter?: ContainerResourcesProps;
   /**
-   * Of the proxies that `access` asks for. A client takes up to 40 KiB: 128 MiB is enough for 2,457 at the same time on each
-   * of them, of both Services; those beyond wait. A limit of CPU is also the number of HAProxy's threads, else 2.
-   * @default - cpu 50m, memory 128 MiB
+   * Resources of each proxy's container. Each client needs up to 40 KiB, so 128Mi allows 2,457 connections per proxy;
+   * further clients wait. A CPU limit also sets the number of HAProxy threads, which is otherwise 2.
+   * @default { cpu: '50m', memory: Size.mebibytes(128) }
    */
   readonly proxy?: ContainerResourcesProps;
-  /** Of the Job that makes a Secret, and of the verification. @default - cpu 50m, memory 128 MiB */
+  /**
+   * Resources of the verification Job and of the Job that generates the password.
+   * @default { cpu: '50m', memory: Size.mebibytes(128) }
+   */
   readonly jobs?: ContainerResourcesProps;
 }
 
 /** The props about memory and CPU. */
 export interface ResourceProps {
   /**
-   * Memory of each server, reserved and limit in one; at least 128 MiB. Redis counts up to 65 % of it as its own: the data, the
-   * replication backlog (64 MiB, at most a quarter, or 1 %) and its clients' buffers (6.5 %). The rest is for replicas that
-   * copy, for the pages that a fork copies, and for the process (src/constructs/server/memory-budget.ts).
+   * The memory request and limit of each server's container. It must be at least 128Mi. Redis uses the `maxmemory`
+   * share of it for data, the replication backlog and client buffers. The rest is reserved for full syncs,
+   * copy-on-write during a fork, and the process itself.
    * @default Size.gibibytes(1)
    */
   readonly memory?: Size;
   /**
-   * CPU and memory of each kind of container.
-   * @default - see Resources
+   * CPU and memory for each kind of container.
+   * @default - each container's default
    */
   readonly resources?: Resources;
 }
 
 /** `Resources` with all defaults filled in. */
-export interface ResourcesOfAll {
-  /** Of a server. */
-  readonly redis: ContainerResources;
-  /** Of a Sentinel. */
-  readonly sentinel: ContainerResources;
-  /** Of an agent. */
-  readonly agent: ContainerResources;
-  /** Of an exporter. */
-  readonly exporter: ContainerResources;
-  /** Of a proxy. */
-  readonly proxy: ContainerResources;
-  /** Of each Job. */
-  readonly jobs: ContainerResources;
-}
+export type ResourcesOfAll = Readonly<Record<keyof Resources, ContainerResources>>;
 
 export interface ResourceSettings {
   /** Of each server: the limit of its container. */
@@ -108,50 +101,33 @@ export interface ResourceSettings {
   readonly resources: ResourcesOfAll;
 }
 
-export const resourceKeys: EntriesOf<ResourceProps> = {
-  memory: entry(size('1Gi'), "memory request and limit of each server's container", '1Gi'),
-  resources: entry(
-    mapping<Resources>(
-      {
-        redis: entry(
-          mapping(requestsAndLimits(), 'redis: { cpu: 1 }'),
-          'of the servers; their memory is `memory`, or `limits.memory`',
-          'cpu 100m',
-        ),
-        sentinel: sidecar('of the Sentinels; a client that waits for a new master takes 25 KiB of one'),
-        agent: sidecar('of the agents; cpu 200m in a `tls.transition`, when all connections go through them'),
-        exporter: sidecar('of the exporters', 'cpu 10m, memory 64Mi'),
-        proxy: sidecar('of the proxies; a client takes up to 40 KiB of one'),
-        jobs: sidecar('of the Job that makes a Secret, and of the verification'),
-      },
-      'resources: { redis: { cpu: 1 } }',
-    ),
-    'CPU and memory of each kind of container',
-    'see each',
-  ),
+const amounts = (example: string) => mapping<Amounts>({ cpu: cpu(), memory: size('512Mi') }, example);
+
+const requestsAndLimits: EntriesOf<Omit<ContainerResourcesProps, 'memory'>> = {
+  cpu: cpu(),
+  requests: amounts('requests: { cpu: 100m, memory: 512Mi }'),
+  limits: amounts('limits: { memory: 1Gi }'),
 };
 
-function requestsAndLimits(): EntriesOf<Omit<ContainerResourcesProps, 'memory'>> {
-  const amounts = (example: string) =>
-    mapping<Amounts>(
-      { cpu: entry(cpu(), 'as Kubernetes counts it'), memory: entry(size('512Mi'), 'as Kubernetes counts it') },
-      example,
-    );
-  return {
-    cpu: entry(cpu(), 'short for `requests.cpu`'),
-    requests: entry(
-      amounts('requests: { cpu: 100m, memory: 512Mi }'),
-      'what is reserved',
-      'as much memory as its limit',
-    ),
-    limits: entry(amounts('limits: { memory: 1Gi }'), 'what it may take', 'no limit of CPU'),
-  };
-}
+const container = mapping<ContainerResourcesProps>(
+  { ...requestsAndLimits, memory: size('128Mi') },
+  '{ cpu: 100m, memory: 128Mi }',
+);
 
-function sidecar(meaning: string, byDefault = 'cpu 50m, memory 128Mi'): Entry<ContainerResourcesProps> {
-  const memory = entry(size('128Mi'), 'request and limit in one');
-  return entry(mapping({ ...requestsAndLimits(), memory }, '{ cpu: 100m, memory: 128Mi }'), meaning, byDefault);
-}
+export const resourceKeys: EntriesOf<ResourceProps> = {
+  memory: size('1Gi'),
+  resources: mapping<Resources>(
+    {
+      redis: mapping(requestsAndLimits, 'redis: { cpu: 1 }'),
+      sentinel: container,
+      agent: container,
+      exporter: container,
+      proxy: container,
+      jobs: container,
+    },
+    'resources: { redis: { cpu: 1 } }',
+  ),
+};
 
 /**
  * 128 MiB is enough for a Sentinel with some 4,000 clients (sentinel-memory.ts), and for an agent twice over: it takes 45 to

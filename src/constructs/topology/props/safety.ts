@@ -1,7 +1,6 @@
 import { Duration } from 'cdk8s';
 import { type EntriesOf, mapping } from '../../schema/mappings.js';
 import { duration } from '../../schema/quantities.js';
-import { entry } from '../../schema/value-kind.js';
 import { count } from '../../schema/values.js';
 import { Profile } from '../profile.js';
 import { milliseconds, seconds } from '../units.js';
@@ -14,15 +13,16 @@ import type { ProfileSettings } from './profile.js';
 /** The choice between consistency and availability, as values. */
 export interface WriteSafety {
   /**
-   * The master refuses writes while fewer replicas than this are linked. 0 turns it off; at most `servers` - 2, so that
-   * the loss of one server does not stop all writes.
-   * @default - the profile's: 1, in cache 0, in strict half of the servers (1 of 3, 2 of 5)
-   * @see https://redis.io/docs/latest/operate/oss_and_stack/management/replication/#allow-writes-only-with-n-attached-replicas
+   * The number of replicas that must be in sync for the master to accept writes. 0 disables the check. It can be at
+   * most `servers` - 2, so that losing one server does not stop writes.
+   * @default 1 - `0` with the cache profile; half of `servers`, rounded down, with the strict profile
+   * @see
+   * https://redis.io/docs/latest/operate/oss_and_stack/management/replication/#allow-writes-only-with-n-attached-replicas
    */
   readonly minReplicasToWrite?: number;
   /**
-   * A replica counts only while its last acknowledgement is younger than this; whole seconds.
-   * @default - the profile's: 3 s, in strict 2 s
+   * The maximum age of a replica's last acknowledgement for the replica to count as in sync, in whole seconds.
+   * @default Duration.seconds(3) - `2s` with the strict profile
    */
   readonly maxLag?: Duration;
 }
@@ -30,38 +30,22 @@ export interface WriteSafety {
 /** The props about the safety of writes. */
 export interface SafetyProps {
   /**
-   * When a master refuses writes.
-   * @default - the profile's
+   * The number of replicas that must be in sync for the master to accept writes, and the lag they may have.
+   * @default - set by the profile
    */
   readonly writeSafety?: WriteSafety;
 }
 
-export interface SafetySettings {
-  /** A master with fewer replicas in step refuses writes; 0: it never does. */
-  readonly minReplicasToWrite: number;
-  /** 0 when `minReplicasToWrite` is 0. */
-  readonly maxLag: Duration;
-}
+/** `maxLag` is 0 if `minReplicasToWrite` is 0. */
+export type SafetySettings = Required<WriteSafety>;
 
 export const safetyKeys: EntriesOf<SafetyProps> = {
-  writeSafety: entry(
-    mapping<WriteSafety>(
-      {
-        minReplicasToWrite: entry(
-          count(1),
-          'the master refuses writes while fewer replicas are linked',
-          '1, in `cache` 0, in `strict` half of `servers`, rounded down',
-        ),
-        maxLag: entry(
-          duration('2s'),
-          'a replica counts while its last acknowledgement is younger',
-          '3s, in `strict` 2s',
-        ),
-      },
-      'writeSafety: { minReplicasToWrite: 1, maxLag: 2s }',
-    ),
-    'how many replicas must be in sync for the master to accept writes',
-    "the profile's",
+  writeSafety: mapping<WriteSafety>(
+    {
+      minReplicasToWrite: count(1),
+      maxLag: duration('2s'),
+    },
+    'writeSafety: { minReplicasToWrite: 1, maxLag: 2s }',
   ),
 };
 

@@ -1,6 +1,6 @@
 import { type EntriesOf, mapping, ways } from '../../schema/mappings.js';
 import { duration } from '../../schema/quantities.js';
-import { entry, required } from '../../schema/value-kind.js';
+import { required } from '../../schema/value-kind.js';
 import { choice, text } from '../../schema/values.js';
 import {
   type CertManagerProps,
@@ -9,102 +9,63 @@ import {
   Tls,
   type TlsKeys,
   type TlsProps,
+  type TlsSecretProps,
 } from '../../tls/tls.js';
 import { seconds } from '../units.js';
 import { fault, isDnsSubdomain, type Violation } from '../violation.js';
 import type { NamingSettings } from './naming.js';
 
 export interface TlsGroupProps {
-  /** @default - none: what goes over the network can be read there */
+  /** Encrypts all connections to and between the servers and Sentinels with TLS. @default - no encryption */
   readonly tls?: Tls;
 }
 
-export interface TlsSettings {
-  /** Absent: there is none. */
-  readonly tls?: Tls;
-}
+export type TlsSettings = TlsGroupProps;
 
-interface TlsSecretFields {
+interface TlsSecretFields extends Pick<TlsSecretProps, 'keys'> {
+  /** The name of the Secret that holds the certificate. @default - `<name>-tls` */
   readonly name?: string;
-  readonly keys?: TlsKeys;
 }
 
 type IssuedProps = Omit<CertManagerProps, keyof TlsProps>;
 
-interface TlsWays {
+/** `Tls` in a topology file. */
+interface TlsFields extends TlsProps {
+  /** Reads the certificate from an existing Secret. */
   readonly secret?: TlsSecretFields;
+  /** Creates a Certificate, from which cert-manager creates and renews the Secret `<name>-tls`. */
   readonly certManager?: IssuedProps;
 }
 
-export const tlsKeys: EntriesOf<TlsGroupProps> = {
-  tls: entry(
-    ways<TlsWays, TlsProps, Tls>(
-      {
-        secret: entry(
-          mapping<TlsSecretFields>(
-            {
-              name: entry(text('cache-tls'), 'of the Secret', '`<name>-tls`'),
-              keys: entry(
-                mapping<TlsKeys>(
-                  {
-                    certificate: entry(
-                      text('tls.crt'),
-                      'the certificate, and those between it and the root',
-                      'tls.crt',
-                    ),
-                    key: entry(text('tls.key'), 'its private key, without a passphrase', 'tls.key'),
-                    ca: entry(text('ca.crt'), 'the authorities that are trusted, one or several', 'ca.crt'),
-                  },
-                  '{ ca: ca.crt }',
-                ),
-                'in the Secret',
-                'see each',
-              ),
-            },
-            '{ name: cache-tls }',
-          ),
-          'a Secret that exists already',
-        ),
-        certManager: entry(
-          mapping<IssuedProps>(
-            {
-              issuer: required(
-                mapping<CertManagerProps['issuer']>(
-                  {
-                    name: required(text('ca'), 'of the issuer'),
-                    kind: entry(choice('Issuer', 'ClusterIssuer'), 'of the issuer', 'Issuer'),
-                  },
-                  '{ name: ca }',
-                ),
-                'who signs it; not one that leaves ca.crt empty, as ACME does',
-              ),
-              duration: entry(duration('2160h'), 'for which it is valid', "cert-manager's own 90 days"),
-              renewBefore: entry(duration('720h'), 'before its end it is renewed', 'a third of the duration'),
-            },
-            '{ issuer: { name: ca } }',
-          ),
-          'a Certificate with all names, of which cert-manager makes the Secret `<name>-tls`',
-        ),
-      },
-      {
-        clients: entry(
-          choice(...TLS_CLIENTS),
-          'whether who connects is asked for a certificate of its own (mutual TLS)',
-          'none',
-        ),
-        transition: entry(
-          choice(...TLS_TRANSITIONS),
-          'while TLS is turned on or off for a topology that runs: plain text is taken beside it',
-          'none',
-        ),
-      },
-      ({ secret, certManager }, common) =>
-        certManager
-          ? Tls.certManager({ ...certManager, ...common })
-          : Tls.fromSecret(secret?.name, { keys: secret?.keys, ...common }),
+const secret = mapping<TlsSecretFields>(
+  {
+    name: text('cache-tls'),
+    keys: mapping<TlsKeys>(
+      { certificate: text('tls.crt'), key: text('tls.key'), ca: text('ca.crt') },
+      '{ ca: ca.crt }',
     ),
-    'TLS on every connection of servers and Sentinels; nobody listens without it',
-    'none',
+  },
+  '{ name: cache-tls }',
+);
+
+const issuer = mapping<CertManagerProps['issuer']>(
+  { name: required(text('ca')), kind: choice('Issuer', 'ClusterIssuer') },
+  '{ name: ca }',
+);
+
+const certManager = mapping<IssuedProps>(
+  { issuer: required(issuer), duration: duration('2160h'), renewBefore: duration('720h') },
+  '{ issuer: { name: ca } }',
+);
+
+export const tlsKeys: EntriesOf<TlsGroupProps> = {
+  tls: ways<Omit<TlsFields, keyof TlsProps>, TlsProps, Tls>(
+    { secret, certManager },
+    { clients: choice(...TLS_CLIENTS), transition: choice(...TLS_TRANSITIONS) },
+    ({ secret, certManager }, common) =>
+      certManager
+        ? Tls.certManager({ ...certManager, ...common })
+        : Tls.fromSecret(secret?.name, { keys: secret?.keys, ...common }),
   ),
 };
 

@@ -1,56 +1,34 @@
-import type { Auth } from '../../auth/auth.js';
+import type { Auth, AuthProps } from '../../auth/auth.js';
 import { listedUsers, secretsOf } from '../../auth/password.js';
-import { type ApplicationUser, DEFAULT_USERS, type DefaultUser, RESERVED_USERS } from '../../auth/users.js';
+import { type ApplicationUser, DEFAULT_USERS, RESERVED_USERS } from '../../auth/users.js';
 import { type EntriesOf, mapping } from '../../schema/mappings.js';
 import { nearest } from '../../schema/nearest.js';
-import { entry, required } from '../../schema/value-kind.js';
+import { required } from '../../schema/value-kind.js';
 import { choice, listOf, text } from '../../schema/values.js';
 import { fault, type Violation } from '../violation.js';
 import { secretRules } from './secret.js';
 
-/** What may stand beside each way to a password, of users. */
-export interface UserFields {
-  readonly users?: readonly ApplicationUser[];
-  readonly defaultUser?: DefaultUser;
-}
-
-export const userKeys: EntriesOf<UserFields> = {
-  users: entry(
-    listOf(
-      mapping<ApplicationUser>(
-        {
-          name: required(text('shop'), 'whom the application logs in as'),
-          keys: entry(listOf(text('"shop:*"')), 'patterns of keys; `%R~` before one: only to read', '`["*"]`'),
-          channels: entry(listOf(text('"shop:*"')), 'patterns of channels', '`["*"]`'),
-          commands: entry(
-            listOf(text('"+@read"')),
-            'allowed commands and categories, as ACL rules; all others are denied',
-            '`[+@all, -@admin, -@dangerous, +info, +role]`',
-          ),
-          secret: entry(
-            mapping<NonNullable<ApplicationUser['secret']>>(
-              {
-                name: entry(text('shop-redis'), 'of the Secret', "the topology's"),
-                key: entry(text('password'), 'in the Secret', "the user's name; password in a Secret of its own"),
-              },
-              'secret: { name: shop-redis }',
-            ),
-            'where its password is',
-            "the topology's Secret, under the user's name",
-          ),
-        },
-        'users: [{ name: shop }]',
-      ),
-      '[{ name: shop }]',
+export const userKeys: EntriesOf<Pick<AuthProps, 'users' | 'defaultUser'>> = {
+  users: listOf(
+    mapping<ApplicationUser>(
+      {
+        name: required(text('shop')),
+        keys: listOf(text('"shop:*"')),
+        channels: listOf(text('"shop:*"')),
+        commands: listOf(text('"+@read"')),
+        secret: mapping<NonNullable<ApplicationUser['secret']>>(
+          {
+            name: text('shop-redis'),
+            key: text('password'),
+          },
+          'secret: { name: shop-redis }',
+        ),
+      },
+      'users: [{ name: shop }]',
     ),
-    'whom applications log in as; the topology then has users of its own',
-    'none: all log in as the default user',
+    '[{ name: shop }]',
   ),
-  defaultUser: entry(
-    choice(...DEFAULT_USERS),
-    "with users: `closed`; `open` to whoever has the topology's password; `used` by the topology itself too",
-    'closed',
-  ),
+  defaultUser: choice(...DEFAULT_USERS),
 };
 
 /** Each pod looks at a file for each of them once a second. */

@@ -1,8 +1,7 @@
 import type { Duration } from 'cdk8s';
 import { NODE_IMAGE } from '../../kube/images.js';
-import { type EntriesOf, either, mapping, ways } from '../../schema/mappings.js';
+import { type EntriesOf, either, flagOr, mapping, ways } from '../../schema/mappings.js';
 import { duration } from '../../schema/quantities.js';
-import { entry } from '../../schema/value-kind.js';
 import { count, named, text } from '../../schema/values.js';
 import { Drill, type DrillProps } from '../../verification/drill.js';
 import { verificationFaults } from '../../verification/verification-faults.js';
@@ -13,23 +12,23 @@ import { isImage } from './engine.js';
 /** How the verification's Job runs. */
 export interface VerificationOptions {
   /**
-   * A failover under load, after the checks.
-   * @default - none: the Job changes nothing but keys of its own
+   * Tests a failover under load after the checks have passed.
+   * @default - no drill; the Job only writes its own keys
    */
   readonly drill?: Drill;
   /**
-   * How a GitOps tool treats the Job.
-   * @default - none: it runs once, when it is first applied, and again when its spec has changed
+   * Makes Argo CD or Flux run the verification Job again on deployment.
+   * @default - the Job runs when it is first applied, and again when its spec changes
    */
   readonly hook?: VerificationHook;
-  /** With Node ≥ 20. @default - that of the agents */
+  /** The image of the verification Job. It must contain Node.js 20 or newer. @default - the agents' image */
   readonly image?: string;
-  /** How long it waits for the topology to become ready; whole seconds. @default Duration.minutes(5) */
+  /** The time that the Job waits for the topology to become ready, in whole seconds. @default Duration.minutes(5) */
   readonly readyTimeout?: Duration;
   /**
-   * How long after its end Kubernetes deletes the Job; whole seconds. To a GitOps tool the Job is then missing: it creates
-   * it again.
-   * @default - it stays, with its result
+   * The time after which Kubernetes deletes the finished Job, in whole seconds. A GitOps tool then creates the Job
+   * again.
+   * @default - the Job and its result are kept
    */
   readonly ttl?: Duration;
 }
@@ -37,7 +36,7 @@ export interface VerificationOptions {
 /** The props about verification. */
 export interface VerificationProps {
   /**
-   * A Job that connects as an application does, and tells whether the topology is healthy; `true` for one without options.
+   * Creates a Job that connects like an application and checks that the topology is healthy.
    * @default false
    */
   readonly verification?: boolean | VerificationOptions;
@@ -48,58 +47,32 @@ export interface VerificationSettings {
   readonly verification?: VerificationOptions;
 }
 
-function drillKeys(example: string) {
-  return mapping<DrillProps>(
-    {
-      limit: entry(
-        duration('1m'),
-        'within which the topology must be healthy again',
-        'of a switchover 1m, to observe 5m',
-      ),
-      writers: entry(count(4), 'clients that write at the same time', '4'),
-    },
-    example,
-  );
+/** `Drill` in a topology file. */
+interface DrillFields {
+  /** Makes the Job trigger a switchover. No acknowledged write may be lost. */
+  readonly switchover?: DrillProps;
+  /** Makes the Job wait for a failover that you cause. Writes that no replica confirmed may be lost. */
+  readonly observe?: DrillProps;
 }
 
+const drillKeys = (example: string) => mapping<DrillProps>({ limit: duration('1m'), writers: count(4) }, example);
+
+const drill = ways<DrillFields, object, Drill>(
+  { switchover: drillKeys('switchover: { limit: 1m }'), observe: drillKeys('observe: { limit: 5m }') },
+  {},
+  ({ switchover, observe }) => (switchover ? Drill.switchover(switchover) : Drill.observe(observe)),
+);
+
 export const verificationKeys: EntriesOf<VerificationProps> = {
-  verification: entry(
-    either<boolean | VerificationOptions>(
-      { true: true, false: false },
-      mapping<VerificationOptions>(
-        {
-          drill: entry(
-            either(
-              { switchover: Drill.switchover(), observe: Drill.observe() },
-              ways<{ switchover?: DrillProps; observe?: DrillProps }, object, Drill>(
-                {
-                  switchover: entry(drillKeys('switchover: { limit: 1m }'), 'the Job has the master switched'),
-                  observe: entry(
-                    drillKeys('observe: { limit: 5m }'),
-                    'the Job waits for a failover that somebody causes',
-                  ),
-                },
-                {},
-                ({ switchover, observe }) => (switchover ? Drill.switchover(switchover) : Drill.observe(observe)),
-              ),
-            ),
-            'a failover under load, after the checks',
-            'none',
-          ),
-          hook: entry(
-            named({ argo: VerificationHook.argoPostSync(), flux: VerificationHook.fluxForce() }),
-            'what runs it again at each deployment',
-            'none: it runs once',
-          ),
-          image: entry(text(NODE_IMAGE), 'with Node ≥ 20', 'that of the agents'),
-          readyTimeout: entry(duration('5m'), 'how long it waits for the topology', '5m'),
-          ttl: entry(duration('1h'), 'how long after its end the Job is deleted', 'it stays'),
-        },
-        'verification: { hook: argo }',
-      ),
-    ),
-    'a Job that tells whether the topology is healthy',
-    'false',
+  verification: flagOr<VerificationOptions>(
+    {
+      drill: either({ switchover: Drill.switchover(), observe: Drill.observe() }, drill),
+      hook: named({ argo: VerificationHook.argoPostSync(), flux: VerificationHook.fluxForce() }),
+      image: text(NODE_IMAGE),
+      readyTimeout: duration('5m'),
+      ttl: duration('1h'),
+    },
+    'verification: { hook: argo }',
   ),
 };
 

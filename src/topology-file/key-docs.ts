@@ -1,0 +1,44 @@
+import docstrings from 'docstrings:props';
+
+/** The documentation of a key in a topology file. Its only source is the docstring of the prop. */
+export interface KeyDocs {
+  readonly description: string;
+  /** The first sentence of the description. */
+  readonly summary: string;
+  /** The default for display: the value, a remark, or both. */
+  readonly default?: string;
+  /** The default as YAML, if the docstring states a value. A test checks it against the manifests. */
+  readonly defaultValue?: string;
+}
+
+/** @throws Error if the prop has no docstring */
+export function keyDocs(path: readonly string[]): KeyDocs {
+  const { description, defaultTag = '' } = docstrings[path.join('.')] ?? {};
+  if (!description) throw new Error(`The key '${path.join('.')}' has no description. Add a docstring to its prop.`);
+  // The tag is `VALUE`, `VALUE - remark` or `- remark`.
+  const [, value, remark] = /^(.*?)(?:(?:^| )- (.*))?$/.exec(defaultTag) ?? [];
+  const defaultValue = value ? toYaml(value) : undefined;
+  return {
+    description,
+    summary: description.replace(/(?<=\.) .*/, ''),
+    default: defaultValue && remark ? `${defaultValue} (${remark})` : (defaultValue ?? remark),
+    defaultValue,
+  };
+}
+
+const UNITS: Readonly<Record<string, string>> = {
+  millis: 'ms',
+  seconds: 's',
+  minutes: 'm',
+  hours: 'h',
+  mebibytes: 'Mi',
+  gibibytes: 'Gi',
+  percent: '%',
+};
+
+/** Converts `Duration.seconds(3)` to `3s`, `Profile.DEFAULT` to `default` and `Sentinels.withServers()` to `with-servers`. */
+function toYaml(expression: string): string {
+  return expression.replaceAll(/\b[A-Z]\w+\.(\w+)(?:\((\d*)\))?/g, (_, member: string, amount?: string) =>
+    amount ? `${amount}${UNITS[member]}` : member.replaceAll(/(?<=[a-z])(?=[A-Z])/g, '-').toLowerCase(),
+  );
+}
