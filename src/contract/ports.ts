@@ -13,7 +13,7 @@ export const INNER_PORTS = {
   sentinel: { plain: 16381, tls: 16382 },
 } as const;
 
-/** Port of the agent in every pod, on which it answers probes and tells what it knows (HTTP). It has no Service. */
+/** Port of the agent in every pod, on which it answers probes and tells what it knows (HTTP). Each pod's Service exposes it. */
 export const AGENT_PORT = 8379;
 
 /**
@@ -27,6 +27,9 @@ export const MOVER_PORT = 8382;
 
 /** Port of the pod that carries off what is written (HTTP): probes. */
 export const ARCHIVE_PORT = 8383;
+
+/** Port on which a feeder (the mover or the restore Job) acts as the master of a receiving topology. */
+export const FEED_PORT = 8384;
 
 /** Port of the rclone beside what takes a backup, on the loopback interface of their pod alone; its own by default. */
 export const RCLONE_PORT = 5572;

@@ -17,11 +17,11 @@ export interface AgentContainerProps {
 }
 
 /**
- * The agents ask each other nothing but read what the others' servers say; a person may, who collects metrics, and a proxy,
- * whose turn it is. Proxies in clients' pods are told on a port of its own, so that clients reach nothing else of an agent.
+ * The HTTP port serves the other agents, feeders, metrics collectors and the proxies' health checks. Proxies in clients'
+ * pods use a separate port, so that clients can reach nothing else of an agent.
  */
 export const AGENT_LISTENERS: readonly Listener[] = [
-  { port: AGENT_PORT, audience: ['members', 'proxies', 'metrics'] },
+  { port: AGENT_PORT, audience: ['members', 'proxies', 'metrics', 'feeders'] },
   { port: ROLE_PORT, audience: ['sidecars'] },
 ];
 

@@ -29,6 +29,8 @@ export interface AgentFacts extends Policy {
   readonly tiltPeriod: Duration;
   readonly pollPeriods: { readonly info: Duration; readonly ask: Duration; readonly ping: Duration };
   readonly persistent: 'yes' | 'snapshots' | 'no';
+  /** A new topology waits for a mover or a restore Job to load its data. */
+  readonly mayReceive: boolean;
   /** Of a server's container. */
   readonly memory: Size;
   readonly auth: AuthFacts;
@@ -100,6 +102,7 @@ export function agentEnvironment(facts: AgentFacts, parts: Parts): EnvVar[] {
         .map(([name, period]) => `${name} ${period.toMilliseconds()}`)
         .join(' '),
       PERSISTENT: facts.persistent,
+      ...(facts.mayReceive && { RECEIVE: 'yes' }),
       MEMORY_MIB: facts.memory.toMebibytes({ rounding: SizeRoundingBehavior.FLOOR }),
       ...passwordFiles(facts.auth),
       ...(facts.tls && tlsVariables(facts.tls)),

@@ -1,4 +1,5 @@
 import { AUTH_DIR, PASSWORD_FILE, SENTINEL_AUTH_DIR, SENTINEL_PASSWORD_FILE, TLS_DIR } from '../../contract/paths.js';
+import { REDIS_PORT } from '../../contract/ports.js';
 import type { OwnUser } from '../../redis/own-users.js';
 import type { PartProps } from '../kube/objects.js';
 import type { ContainerSpec, Volume } from '../kube/pod.js';
@@ -9,6 +10,10 @@ import { type TlsSecret, tlsVolume } from '../kube/tls-volume.js';
 export interface TopologySide {
   /** `host:port` of each Sentinel of the topology; with TLS full names, which may hold `$(NAMESPACE)`. */
   readonly sentinelAddresses: readonly string[];
+  /** The host name of each server and its agent, by ordinal. @default - the pod only needs the Sentinels */
+  readonly servers?: readonly string[];
+  /** The pod acts as the master of server 0, so it needs the certificate's private key. @default false */
+  readonly isFeeder?: boolean;
   readonly masterName: string;
   readonly secrets: Secrets;
   /** As whom it logs in there. @default - the default user */
@@ -27,6 +32,7 @@ export function prefixed(prefix: string, variables: Variables): Variables {
 export function topologyVariables({
   topology,
   sentinelAddresses,
+  servers,
   masterName,
   secrets,
   user,
@@ -35,6 +41,7 @@ export function topologyVariables({
   return {
     NAME: `the topology '${topology}'`,
     SENTINELS: sentinelAddresses.join(','),
+    ...(servers && { SERVERS: servers.map((host) => `${host}:${REDIS_PORT}`).join(',') }),
     MASTER_NAME: masterName,
     ...(secrets.servers && { PASSWORD_FILE }),
     ...(user && { OWN_USER: user }),
@@ -45,11 +52,11 @@ export function topologyVariables({
 }
 
 export function topologyVolumes(props: TopologySide & PartProps): Volume[] {
-  const { secrets, tls } = props;
+  const { secrets, tls, isFeeder } = props;
   return [
     ...secretVolume('password', secrets.servers && { ...secrets.servers, optional: undefined }, props),
     ...(isOther(secrets) ? secretVolume('sentinel-password', secrets.sentinels, props) : []),
-    ...tlsVolume('tls', tls?.secret, props, undefined, tls?.clients === 'none' ? ['ca'] : undefined),
+    ...tlsVolume('tls', tls?.secret, props, undefined, tls?.clients === 'none' && !isFeeder ? ['ca'] : undefined),
   ];
 }
 

@@ -1,5 +1,6 @@
 import { Construct } from 'constructs';
 import { COMPONENT, type Component, clientLabels, selector } from '../../contract/labels.js';
+import { FEED_PORT } from '../../contract/ports.js';
 import {
   addObject,
   type LabelSelector,
@@ -24,6 +25,8 @@ export interface TopologyNetworkPolicyProps extends PartProps {
   readonly members: readonly Listener[];
   /** Whether the topology has proxies. @default false */
   readonly hasProxies?: boolean;
+  /** Whether the topology has a mover, backups or a restore Job. @default false */
+  readonly hasFeeders?: boolean;
 }
 
 /** 5353 is where the pods of OpenShift's DNS listen: a policy is applied after a Service's port has become a pod's. */
@@ -61,7 +64,9 @@ export class TopologyNetworkPolicy extends Construct {
 function ingress(props: TopologyNetworkPolicyProps): NonNullable<NetworkPolicySpec['ingress']> {
   const rules = new Map<string, { from?: readonly NetworkPeer[]; ports: NetworkPort[] }>();
   for (const { port, audience: whole } of props.listens ?? []) {
-    const audience = props.hasProxies ? whole : whole.filter((one) => one !== 'proxies');
+    const audience = whole.filter(
+      (one) => (one !== 'proxies' || props.hasProxies) && (one !== 'feeders' || props.hasFeeders),
+    );
     const key = audience.join();
     const rule = rules.get(key) ?? { from: peers(props, audience), ports: [] };
     rule.ports.push({ protocol: 'TCP', port });
@@ -79,6 +84,7 @@ function peers(props: TopologyNetworkPolicyProps, audience: readonly Audience[])
   return [
     ...(audience.includes('members') ? [{ podSelector: members(topology) }] : []),
     ...(audience.includes('proxies') ? [{ podSelector: podsOf(topology, ['proxy']) }] : []),
+    ...(audience.includes('feeders') ? [{ podSelector: podsOf(topology, ['mover', 'backup', 'archive']) }] : []),
     ...(isForClients ? clients(topology, network) : []),
     ...(audience.includes('metrics') && network.metrics ? collectors(network.metrics) : []),
   ];
@@ -101,6 +107,11 @@ function egress(props: TopologyNetworkPolicyProps, reach: Reach): NetworkPolicyS
         props,
         props.members.filter(({ audience }) => audience.includes('proxies')),
       );
+    case 'feeders':
+      return {
+        to: [{ podSelector: podsOf(props.topology, ['mover', 'backup']) }],
+        ports: [{ protocol: 'TCP', port: FEED_PORT }],
+      };
     case 'dns':
       return { to: dnsServers(props.network.dns), ports: DNS };
     case 'api':

@@ -47,6 +47,7 @@ export function agentFacts(settings: TopologySettings): AgentFacts {
     servers: serverPods(settings),
     sentinels: sentinelPods(settings),
     persistent: settings.storage ? (settings.fsync === 'none' ? 'snapshots' : 'yes') : 'no',
+    mayReceive: (settings.migrateFrom ?? settings.restore) !== undefined,
     auth: {
       servers: auth.source.kind !== 'none',
       sentinels: !auth.sentinels ? 'same' : auth.sentinels.secret ? 'own' : 'none',

@@ -2,6 +2,7 @@ import { Chart } from 'cdk8s';
 import { Construct } from 'constructs';
 import { type Component, clientLabels } from '../../contract/labels.js';
 import { Names } from '../../contract/names.js';
+import { FEED_PORT } from '../../contract/ports.js';
 import type { BindableContainer, BindableWorkload } from '../access/bindable.js';
 import { type BindOptions, ClientAccess } from '../access/client-access.js';
 import { ClientConfig } from '../access/client-config.js';
@@ -43,6 +44,9 @@ import { watchedBy } from './watched.js';
 
 /** On what servers and Sentinels listen, wherever each of them runs. */
 const MEMBER_LISTENERS: readonly Listener[] = [...SERVER_LISTENERS, ...SENTINEL_LISTENERS, ...AGENT_LISTENERS];
+
+/** Server 0 of a receiving topology replicates from the mover or from the restore Job. */
+const FEED_LISTENER: Listener = { port: FEED_PORT, audience: ['members'] };
 
 /**
  * Redis or Valkey servers, the Sentinels that watch over them, and all that they need in a cluster.
@@ -180,7 +184,7 @@ export class RedisSentinel extends Construct {
       'NetworkPolicy',
       this.names.networkPolicy,
       ['server', 'sentinel'],
-      ['members', 'dns'],
+      ['members', ...(this.hasFeeders ? (['feeders'] as const) : []), 'dns'],
     );
     if (this.proxies) this.addPolicy('ProxyPolicy', this.names.proxies, ['proxy'], ['as-proxy', 'dns']);
     if (settings.auth.source.kind === 'generated')
@@ -300,6 +304,8 @@ export class RedisSentinel extends Construct {
       sentinelAddresses: this.verifiedAddresses,
       secrets: this.secrets,
       user: this.goesByUsers ? 'mover' : undefined,
+      servers: this.serverHosts,
+      isFeeder: migrateFrom !== undefined,
       tls: this.tls,
       clientLabels: this.clientLabels,
       image: images.node,
@@ -308,19 +314,13 @@ export class RedisSentinel extends Construct {
   }
 
   private addServerServices(): PodServices {
-    const { hasSeparateSentinels, access } = this.settings;
+    const { hasSeparateSentinels } = this.settings;
     return new PodServices(this, 'ServerServices', {
       ...this.part,
       component: 'server',
       pods: serverPods(this.settings),
       headless: this.names.serversHeadless,
-      // The proxies go where the servers' clients go, and ask the agent there whose turn it is.
-      ports: [
-        'redis',
-        'role',
-        ...(hasSeparateSentinels ? [] : (['sentinel'] as const)),
-        ...(access.master || access.read ? (['agent'] as const) : []),
-      ],
+      ports: ['redis', 'role', ...(hasSeparateSentinels ? [] : (['sentinel'] as const)), 'agent'],
     });
   }
 
@@ -331,7 +331,7 @@ export class RedisSentinel extends Construct {
       component: 'sentinel',
       pods: sentinelPods(this.settings),
       headless: this.names.sentinelsHeadless,
-      ports: ['sentinel'],
+      ports: ['sentinel', 'agent'],
     });
   }
 
@@ -377,6 +377,18 @@ export class RedisSentinel extends Construct {
     const { namespace, clusterDomain } = this.settings;
     if (!this.tls || namespace !== undefined) return this.sentinelAddresses;
     return this.sentinelAddresses.map((address) => address.replace(':', `.$(NAMESPACE).svc.${clusterDomain}:`));
+  }
+
+  /** The Service of each server, in the same form as `verifiedAddresses`. */
+  private get serverHosts(): readonly string[] {
+    const { namespace = '$(NAMESPACE)', clusterDomain } = this.settings;
+    const isShort = !this.tls && this.settings.namespace === undefined;
+    return serverPods(this.settings).map((pod) => (isShort ? pod : `${pod}.${namespace}.svc.${clusterDomain}`));
+  }
+
+  private get hasFeeders(): boolean {
+    const { migrateFrom, migrateTo, backup, restore } = this.settings;
+    return (migrateFrom ?? migrateTo ?? backup ?? restore) !== undefined;
   }
 
   /** What the verification is told of TLS. */
@@ -453,11 +465,13 @@ export class RedisSentinel extends Construct {
       : components.includes('proxy')
         ? proxyListeners(this.roles)
         : components.includes('mover')
-          ? MOVER_LISTENERS
-          : [];
-    const hasProxies = this.roles.length > 0;
-    const props = { ...this.part, name, network, components, reaches, listens, members: MEMBER_LISTENERS, hasProxies };
-    return new TopologyNetworkPolicy(this, id, props);
+          ? [...MOVER_LISTENERS, FEED_LISTENER]
+          : components.includes('backup')
+            ? [FEED_LISTENER]
+            : [];
+    const audiences = { hasProxies: this.roles.length > 0, hasFeeders: this.hasFeeders };
+    const props = { ...this.part, name, network, components, reaches, listens, members: MEMBER_LISTENERS };
+    return new TopologyNetworkPolicy(this, id, { ...props, ...audiences });
   }
 }
 

@@ -13,11 +13,12 @@ import type { Decision } from './decide/agent.js';
 import { mayBeReached } from './decide/door.js';
 import type { Known } from './decide/known.js';
 import type { Durable, Memory } from './decide/memory.js';
-import type { Order } from './decide/orders.js';
 import { freshInfo } from './decide/views.js';
-import { Driver, type Host, type MutableKnown } from './drive/driver.js';
+import { Driver, type Host, type HostOrder, type MutableKnown } from './drive/driver.js';
 import { LOOK_AT_FILES_MS, Rhythm } from './drive/rhythm.js';
 import type { AgentEvent } from './events.js';
+import type { IncarnationEndpoint } from './http/incarnation.js';
+import { PodIncarnation } from './incarnation.js';
 import { Lifecycle } from './lifecycle.js';
 import { Clocks } from './observe/clock-skew.js';
 import { MemoryLimit } from './observe/memory-limit.js';
@@ -89,7 +90,8 @@ export class Agent implements Host {
     const recalled = this.lifecycle.recall();
     const { data, sentinelState } = this.lifecycle;
     const known = { server: redis.process, sentinel: sentinel.process, data, sentinelState, promoteOrdered: false };
-    this.driver = new Driver({ host: this, plan, wire: this.wire, known, recalled });
+    const incarnation = new PodIncarnation(context, (job) => this.actor.inFiles('save-incarnation', job));
+    this.driver = new Driver({ host: this, plan, wire: this.wire, known, recalled, incarnation });
     const { peers, results } = this.driver;
     const orders = new SentinelOrders(context, sentinels, peers.sentinels, results);
     const engines = new Engines(context, redis, sentinel, volume, (life) => this.lifecycle.started(life));
@@ -132,6 +134,11 @@ export class Agent implements Host {
 
   get decision(): Decision | undefined {
     return this.driver.decision;
+  }
+
+  get incarnation(): IncarnationEndpoint | undefined {
+    const { incarnation: driver } = this.driver;
+    return driver && { driver, passwords: this.context.passwords };
   }
 
   /** Where the change of each password stands, by whose it is. */
@@ -195,7 +202,7 @@ export class Agent implements Host {
     return due;
   }
 
-  carryOut(order: Order): void {
+  carryOut(order: HostOrder): void {
     this.actor.carryOut(order);
   }
 

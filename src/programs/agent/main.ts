@@ -31,15 +31,15 @@ const STUCK_MS = 30_000;
 /** What an engine is whose door is not open: a moment after its start, or of this agent's. */
 const CLOSED = { reason: 'nobody is led to it yet', certain: false };
 
-const USAGE = 'usage: agent.cjs [promote|status]';
+const USAGE = 'usage: agent.cjs [promote [--incomplete] | status]';
 
 async function main(words: readonly string[]): Promise<void> {
   const settings = readSettings(process.env);
   if (words.length === 0) return run(settings);
-  if (words.length > 1 || !['promote', 'status'].includes(words[0] ?? '')) {
+  if (!['promote', 'promote --incomplete', 'status'].includes(words.join(' '))) {
     throw new Error(`${USAGE}, got '${words.join(' ')}'`);
   }
-  if (words[0] === 'promote') say(await promote(settings));
+  if (words[0] === 'promote') say(await promote(settings, words.length > 1));
   else process.stdout.write(await status(settings));
 }
 
@@ -202,6 +202,7 @@ function pages(
       const door = doors.find((one) => one.of === (of === 'sentinel' ? of : 'redis'));
       return reason ?? (door?.isOpen === false ? CLOSED : undefined);
     },
+    incarnation: () => running()?.incarnation,
     proxyAsks(of) {
       if (of === 'master') running()?.askedByProxy();
     },
@@ -233,6 +234,7 @@ function pages(
       const password = agent.passwordChanges.map((change) => change.why).join('; ') || 'there is none';
       return {
         now: clock.now(),
+        incarnation: agent.incarnation?.driver.status,
         waiting: waiting.all(server),
         why: { ...why, password, staleVotes: agent.staleVotes?.why },
         transition,

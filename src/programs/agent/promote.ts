@@ -1,5 +1,6 @@
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
+import { HEAD_ORDINAL, type IncarnationStatus } from '../../contract/receiving.js';
 import { ask } from '../../redis/connection.js';
 import { serverInfo } from '../../redis/info.js';
 import { loginOf } from './auth/accounts.js';
@@ -7,8 +8,10 @@ import { Passwords, readSecret } from './auth/passwords.js';
 import type { AgentSettings } from './config/agent-settings.js';
 import { type AgentEvent, event } from './events.js';
 import { writePrivate } from './files.js';
+import { readIncarnation } from './incarnation.js';
 import { AGENT_LIMITS } from './observe/link.js';
 import { type Addresses, readKept } from './observe/names.js';
+import { status } from './report/status.js';
 import { StateFile } from './state-file.js';
 import { readCertificate } from './tls/certificate.js';
 import { reachAll } from './tls/transition.js';
@@ -20,11 +23,16 @@ const ASK_MS = 1000;
  * A person's order that this pod's server is to be the master, although another may have newer data that is then lost. For the
  * two cases that are not decided by themselves: no server has data any more, which may be meant to last; or the last master
  * does not come back, and in a strict topology it is not certain who has every confirmed write.
+ * While the topology is receiving, it ends that phase instead.
+ * @param acceptsIncomplete allows promoting a receiving topology whose load has failed or has not finished
  * @returns what was done
  * @throws Error - why nothing was done, in a person's words
  */
-export async function promote(settings: AgentSettings): Promise<AgentEvent> {
+export async function promote(settings: AgentSettings, acceptsIncomplete = false): Promise<AgentEvent> {
   const { runDir, keptDir, podName, redisPort } = settings;
+  const record = readIncarnation(settings.dataDir);
+  const isReceiving = record?.phase === 'receiving' || record?.phase === 'promoting';
+  if (isReceiving) await checkReceiving(settings, acceptsIncomplete);
   const addresses = readKept(settings);
   if (!addresses) throw new Error("the pod's agent has not found its addresses yet (see its log); nothing was done");
   const file = settings.passwordFile;
@@ -50,13 +58,34 @@ export async function promote(settings: AgentSettings): Promise<AgentEvent> {
     }
   }
   const isWaiting = existsSync(join(runDir, 'redis.waiting'));
-  if (!isWaiting && !new StateFile(runDir).read().durable?.candidate) {
+  if (!isReceiving && !isWaiting && !new StateFile(runDir).read().durable?.candidate) {
     throw new Error(
       'the server of this pod is not waiting to start, and no candidate (see the log of the agent); nothing was done',
     );
   }
   writePrivate(join(runDir, 'promote'), '');
   return event('promote', { pod: podName }, ": ordered; follow the log of this pod's agent");
+}
+
+/** @throws Error if a promotion by hand would lose data that the person has not agreed to lose */
+async function checkReceiving(settings: AgentSettings, acceptsIncomplete: boolean): Promise<void> {
+  if (!settings.hasServer || settings.ordinal !== HEAD_ORDINAL) {
+    throw new Error('The topology is receiving data, and only server 0 can end that. Run promote in its pod.');
+  }
+  const { incarnation } = JSON.parse(await status(settings)) as { incarnation?: IncarnationStatus };
+  if (incarnation?.phase !== 'receiving') throw new Error('The agent is starting, or is already promoting. Try again.');
+  if (incarnation.attached) {
+    throw new Error(
+      'A mover or a restore Job is still attached. Use cutover, or remove migrateFrom or restore and wait 30 s.',
+    );
+  }
+  const { load } = incarnation;
+  if (load && load.state !== 'complete' && !acceptsIncomplete) {
+    const problem = load.problem === undefined ? '' : ` (${load.problem})`;
+    throw new Error(
+      `The copy of ${load.source} is incomplete${problem}. Run 'promote --incomplete' to use the partial data anyway.`,
+    );
+  }
 }
 
 /** @throws Error - without a valid certificate nobody can be asked */

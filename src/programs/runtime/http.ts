@@ -24,7 +24,9 @@ export interface HttpServerOptions {
   readonly host?: string;
   /** Handlers by path. Any client can call them, so they must not change anything or return secrets. */
   readonly get: Readonly<Record<string, HttpHandler>>;
-  /** Handles every POST request. Only loopback clients are accepted, and the response may take any time. */
+  /** POST handlers by path that any client can call, so they must authenticate the request themselves. */
+  readonly signedPost?: Readonly<Record<string, HttpHandler>>;
+  /** Handles every other POST request. Only loopback clients are accepted, and the response may take any time. */
   readonly post?: HttpHandler;
 }
 
@@ -52,8 +54,9 @@ export async function serveHttp(options: HttpServerOptions): Promise<Server> {
   return server;
 }
 
-function route({ get, post }: HttpServerOptions, exchange: HttpExchange): HttpReply | undefined {
+function route({ get, signedPost = {}, post }: HttpServerOptions, exchange: HttpExchange): HttpReply | undefined {
   const { method, socket } = exchange.request;
+  if (method === 'POST' && Object.hasOwn(signedPost, exchange.path)) return signedPost[exchange.path]?.(exchange);
   if (method === 'POST' && post) {
     if (!LOOPBACK.test(socket.remoteAddress ?? '')) return { status: 403, body: 'POST is only accepted from this pod' };
     socket.setTimeout(0);

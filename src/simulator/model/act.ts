@@ -1,6 +1,7 @@
 import { inPlaceOf } from '../../programs/agent/decide/election.js';
 import type { Address, Result } from '../../programs/agent/decide/known.js';
 import type { Order } from '../../programs/agent/decide/orders.js';
+import type { HostOrder } from '../../programs/agent/drive/driver.js';
 import type { SentinelState } from '../../programs/agent/drive/seen.js';
 import type { Agent } from './agent.js';
 import type { Answer } from './line.js';
@@ -17,7 +18,7 @@ const ANNOUNCE_MS = 2000;
 const THROUGH_FILES_MS = 2;
 
 /** Carries an order out as the agent's driver (act/) does: bounded in time, with its result where it has a number. */
-export function carryOut(agent: Agent, order: Order): void {
+export function carryOut(agent: Agent, order: HostOrder): void {
   const { pod, world } = agent;
   const own = pod.server;
   switch (order.do) {

@@ -1,8 +1,7 @@
 import type { Clock } from '../../programs/agent/clock.js';
 import type { Address, EngineProcess, Known, Plan } from '../../programs/agent/decide/known.js';
 import type { Durable } from '../../programs/agent/decide/memory.js';
-import type { Order } from '../../programs/agent/decide/orders.js';
-import { Driver, type Host, type MutableKnown } from '../../programs/agent/drive/driver.js';
+import { Driver, type Host, type HostOrder, type MutableKnown } from '../../programs/agent/drive/driver.js';
 import type { LineEvents } from '../../programs/agent/drive/line.js';
 import { PasswordDriver } from '../../programs/agent/drive/password.js';
 import { RenewalDriver } from '../../programs/agent/drive/renewal.js';
@@ -231,7 +230,7 @@ export class Agent implements Host, Wire<Question> {
     return now + LOOK_AT_FILES_MS;
   }
 
-  carryOut(order: Order): void {
+  carryOut(order: HostOrder): void {
     carryOut(this, order);
   }
 

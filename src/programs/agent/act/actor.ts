@@ -2,13 +2,14 @@ import { join } from 'node:path';
 import type { AgentContext } from '../agent-context.js';
 import type { Address } from '../decide/known.js';
 import type { Order, VolumeFact } from '../decide/orders.js';
+import type { HostOrder } from '../drive/driver.js';
 import type { Results } from '../drive/results.js';
 import { event } from '../events.js';
 import { remove, writePrivate } from '../files.js';
 import { markCommands } from '../observe/append-only.js';
 import { Link } from '../observe/link.js';
 import { POSITION_SETTING, type Servers, serverLink } from '../observe/servers.js';
-import { positionText } from '../render/redis-conf.js';
+import { CLOSED_PORT, positionText } from '../render/redis-conf.js';
 import type { Engines } from './engines.js';
 import { ExtraDatabase } from './extra-database.js';
 import { heldSentinels } from './held-clients.js';
@@ -20,11 +21,6 @@ import type { VolumeFacts } from './volume-facts.js';
 
 /** For one server, ms. */
 const ORDER_MS = 1000;
-/**
- * Where a server follows itself, to have no master. It must not reach itself: with TLS it can block for 5 s in the handshake of
- * replication, waiting for its own answer.
- */
-const CLOSED_PORT = 1;
 
 /** Carries orders out, each bounded in time, and says how the numbered ones ended. It decides nothing. */
 export class Actor {
@@ -51,11 +47,11 @@ export class Actor {
     this.marks = new Link(serverLink(context, context.settings.local, 'mark'));
   }
 
-  carryOut(order: Order): void {
+  carryOut(order: HostOrder): void {
     (this.byKind[order.do] as (order: Order) => void)(order);
   }
 
-  private readonly byKind: { readonly [Kind in Order['do']]: (order: Extract<Order, { do: Kind }>) => void } = {
+  private readonly byKind: { readonly [Kind in HostOrder['do']]: (order: Extract<Order, { do: Kind }>) => void } = {
     'start-server': (order) => this.inFiles(order.do, () => this.startServer(order)),
     'start-sentinel': (order) => this.inFiles(order.do, () => this.engines.startSentinel(order)),
     'end-server': (order) => this.attempt(order.do, () => this.engines.endServer()),
@@ -66,6 +62,7 @@ export class Actor {
       this.attempt(order.do, () => writePrivate(join(this.context.settings.runDir, 'hand-over.done'), '')),
     'set-priority': ({ value }) => this.tellOwn(['CONFIG', 'SET', 'replica-priority', String(value)]),
     follow: ({ server, master, number }) => this.follow(server, master, number),
+    'follow-feeder': ({ host, port, number }) => this.tellOwn(['REPLICAOF', host, String(port)], number),
     'drop-clients': () => this.tellOwn(['CLIENT', 'KILL', 'TYPE', 'normal', 'SKIPME', 'yes']),
     pause: ({ ms, number }) => this.tellOwn(['CLIENT', 'PAUSE', String(ms), 'WRITE'], number),
     'hold-lease': (order) => this.lease.hold(order),
@@ -171,7 +168,8 @@ export class Actor {
     }
   }
 
-  private inFiles(what: string, job: () => Promise<void>): void {
+  /** Runs a job after all earlier jobs that write to the volume. */
+  inFiles(what: string, job: () => Promise<void>): void {
     this.files = this.files.then(job).catch((error: Error) => this.failed(what, error));
   }
 

@@ -12,7 +12,7 @@ import { event } from '../events.js';
 import { remove, replaceFile, replaceFileOnDisk } from '../files.js';
 import type { Container } from '../observe/container.js';
 import type { Volume } from '../observe/volume.js';
-import { redisConf } from '../render/redis-conf.js';
+import { CLOSED_PORT, redisConf } from '../render/redis-conf.js';
 import { sentinelConf } from '../render/sentinel-conf.js';
 import { bindOf } from '../tls/transition.js';
 import { ownName } from '../tls/trust.js';
@@ -52,6 +52,7 @@ export class Engines {
       login: loginOf(settings, 'replication', passwords.used),
       tls: trust?.config,
       master,
+      ...(master === plan.me && { masterPort: CLOSED_PORT }),
       position,
     });
     replaceFile(join(settings.runDir, 'redis.conf'), config);

@@ -33,6 +33,8 @@ export interface AgentSettings extends Policy {
   readonly persistent: boolean;
   /** The data is kept in snapshots, without an append-only file. */
   readonly snapshots: boolean;
+  /** An empty volume may enter the receiving phase. It has no effect on a volume that is in use. */
+  readonly mayReceive: boolean;
   /** Of the server's container, as planned, bytes. */
   readonly memory: number;
   /** Of the servers' password, and of the Sentinels' unless they have another. Undefined: there is none. */
@@ -116,6 +118,7 @@ function agentSettings(read: EnvironmentReader): AgentSettings {
       .split(/\s+/),
     persistent: persistent !== 'no',
     snapshots: persistent === 'snapshots',
+    mayReceive: read.has('RECEIVE') && read.oneOf('RECEIVE', ['yes', 'no']) === 'yes',
     memory: read.number('MEMORY_MIB', 1) * 2 ** 20,
     passwordFile: read.passwordFile('PASSWORD_FILE'),
     sentinelPassword: sentinelPassword(read),

@@ -1,4 +1,5 @@
 import type { Policy } from '../../../contract/policy.js';
+import type { IncarnationRecord, ReceiveOrder } from '../../../contract/receiving.js';
 import type { ServerInfo } from '../../../redis/info.js';
 
 export type { ReplicaOfMaster, ServerInfo } from '../../../redis/info.js';
@@ -166,6 +167,34 @@ export type ClientLimit = 'maxmemory-clients' | 'client-output-buffer-limit' | '
 /** How many clients a server has disconnected, or not let in, since its start; and when that was last seen to grow. */
 export type ClientsDisconnected = Readonly<Record<ClientLimit, { readonly count: number; readonly at?: number }>>;
 
+/** The last reply of another member's agent. A failed request removes it. */
+export interface PeerReport {
+  readonly record: IncarnationRecord;
+  readonly askedAt: number;
+}
+
+/** A feeder's order whose signature was valid, and that has no reply yet. */
+export interface PendingOrder {
+  readonly order: ReceiveOrder;
+  readonly receivedAt: number;
+  /** The order carried the current nonce when it arrived. */
+  readonly hasCurrentNonce: boolean;
+}
+
+/** The inputs of the decisions about the incarnation. */
+export interface ObservedIncarnation {
+  /** The pod's environment allows an empty volume to enter the receiving phase. */
+  readonly mayReceive: boolean;
+  /** The record on this pod's volume. Undefined if the volume has none. */
+  readonly record?: IncarnationRecord;
+  /** A new record is being written. */
+  readonly isSaving: boolean;
+  /** A random ID that was never saved. The decisions have no other source of randomness. */
+  readonly unusedId: string;
+  readonly peers: ReadonlyMap<Address, PeerReport>;
+  readonly pending?: PendingOrder;
+}
+
 export interface Known {
   readonly now: number;
   readonly realNow: number;
@@ -177,6 +206,8 @@ export interface Known {
   readonly sentinel: EngineProcess;
   readonly data: Data;
   readonly sentinelState: SentinelState;
+  /** Undefined only in simulations of topologies that never receive data, which count as active. */
+  readonly incarnation?: ObservedIncarnation;
   /** The newest finished round of `PUBLISH`, `WAIT minReplicas 100` on a connection of its own: how many confirmed. */
   readonly confirmed?: { readonly askedAt: number; readonly replicas: number };
   /** Since when such a round is open. */

@@ -1,5 +1,9 @@
 import type { HandOverMemory } from './hand-over-memory.js';
+import type { IncarnationIdMemory } from './incarnation-id.js';
 import type { Address, Position } from './known.js';
+import type { ChainMemory } from './receiving/chain.js';
+import type { FeederOrderMemory } from './receiving/feeder-orders.js';
+import type { PromotionMemory } from './receiving/promotion.js';
 import type { StaleRoleMemory } from './stale-role.js';
 
 /** What the decisions remember from one time to the next. Only `durable` outlives the agent; a new agent finds the rest out. */
@@ -29,6 +33,10 @@ export interface Memory {
   readonly sentinel: SentinelMemory;
   readonly spinning: SpinningMemory;
   readonly waiting: WaitingMemory;
+  readonly incarnationId: IncarnationIdMemory;
+  readonly chain: ChainMemory;
+  readonly feederOrder: FeederOrderMemory;
+  readonly promotion: PromotionMemory;
 }
 
 /** Kept in the pod's memory volume: an agent that was restarted goes on with it. */
@@ -340,5 +348,9 @@ export function newMemory(durable: Partial<Durable> = {}): Memory {
     sentinel: { hadDataSigned: false },
     spinning: { everyMs: SPINNING_LOOK_MS, seenAt: -Infinity },
     waiting: { since: -Infinity },
+    incarnationId: {},
+    chain: {},
+    feederOrder: {},
+    promotion: {},
   };
 }

@@ -1,3 +1,4 @@
+import type { IncarnationRecord } from '../../../contract/receiving.js';
 import type { AgentEvent } from '../events.js';
 import type { Address, Position } from './known.js';
 
@@ -67,6 +68,12 @@ export type Order =
   | { readonly do: 'set-down-after'; readonly ms: number; readonly of: 'all' | 'own'; readonly number?: number }
   /** The own Sentinel makes its links again. */
   | { readonly do: 'reconnect-sentinel' }
+  /** Makes the own server a replica of a feeder. */
+  | { readonly do: 'follow-feeder'; readonly host: string; readonly port: number; readonly number: number }
+  /** Writes the incarnation record to the volume. */
+  | { readonly do: 'save-incarnation'; readonly record: IncarnationRecord }
+  /** Replies to the feeder's pending order. */
+  | { readonly do: 'reply-to-feeder'; readonly refusal?: string }
   /** The preStop hook may return. */
   | { readonly do: 'release-hook' };
 
@@ -103,6 +110,10 @@ export interface Needs {
   lease?: number;
   /** CPU of the own Sentinel. */
   cpu?: number;
+  /** The incarnation records of the other members. They are long-polled, so changes arrive at once. */
+  agents?: number;
+  /** The interval between attempts to connect to a Sentinel that is not listening. */
+  reconnect?: number;
 }
 
 /** What every decision comes to, whatever it is about. `Does`: the orders that it may give. */

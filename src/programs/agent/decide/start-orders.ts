@@ -1,7 +1,7 @@
 import { type EventFields, event } from '../events.js';
 import type { Known } from './known.js';
 import type { StartMemory } from './memory.js';
-import type { Step } from './orders.js';
+import type { Order, Step } from './orders.js';
 import type { Peers } from './peers.js';
 import { hasData, positionText, provenPosition } from './position.js';
 import type { Named } from './views.js';
@@ -30,12 +30,20 @@ export function startMaster(
     orders: [
       { do: 'set-fact', fact: 'incomplete', holds: false },
       ...(known.promoteOrdered ? [{ do: 'forget-promote' } as const] : []),
+      ...newIncarnation(known),
       { do: 'start-server', as: 'master', setAside: data.fault !== undefined },
     ],
     needs: {},
     why: `starts as master: ${reason.reason}`,
     say: [event('start-master', { epoch: named.epoch, ...reason, ...setAside(data.fault) })],
   };
+}
+
+/** An empty master begins a new incarnation, so that its backups are never taken for those of the lost data. */
+function newIncarnation(known: Known): Order[] {
+  const { incarnation } = known;
+  if (!incarnation || hasData(known)) return [];
+  return [{ do: 'save-incarnation', record: { phase: 'active', id: incarnation.unusedId } }];
 }
 
 /** It serves nobody, but the others see its position: one of a majority is then promoted. */

@@ -57,7 +57,7 @@ export function decideStart(known: Known, memory: Started, nextNumber: () => num
 }
 
 /** What was true of the server before is not true of the one that starts. */
-function ofTheServer(durable: Durable, orders: readonly Order[]): Durable {
+export function ofTheServer(durable: Durable, orders: readonly Order[]): Durable {
   for (const order of orders) {
     if (order.do !== 'start-server') continue;
     const { position } = order;

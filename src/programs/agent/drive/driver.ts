@@ -5,12 +5,15 @@ import type { Durable, Memory } from '../decide/memory.js';
 import type { Order } from '../decide/orders.js';
 import type { AgentEvent } from '../events.js';
 import { HeardLeases } from './heard-leases.js';
+import { IncarnationDriver, type IncarnationHost } from './incarnation.js';
 import { Pace } from './pace.js';
 import { Peers } from './peers.js';
 import { Results } from './results.js';
 import type { Wire } from './wire.js';
 
 export type MutableKnown = { -readonly [K in keyof Known]: Known[K] };
+/** The orders that a host executes. The driver executes the others itself. */
+export type HostOrder = Exclude<Order, { do: 'save-incarnation' | 'reply-to-feeder' }>;
 export type Decide = (known: Known, memory: Memory) => Decision;
 
 /** What the driver knows of by itself: who says what, and how orders ended. */
@@ -24,6 +27,7 @@ type Told =
   | 'confirmPendingSince'
   | 'busySince'
   | 'lease'
+  | 'incarnation'
   | 'results';
 
 /** Where an agent runs: a pod, or the simulation of one. It does as it is told, and decides nothing. */
@@ -38,7 +42,7 @@ export interface Host {
    * @returns when to look at it again
    */
   look(known: MutableKnown, now: number): number;
-  carryOut(order: Order): void;
+  carryOut(order: HostOrder): void;
   /** What an agent that comes after this one must know. */
   remember(durable: Durable, known: Known): void;
   /** A line for the log. */
@@ -55,6 +59,8 @@ export interface DriverProps<Question> {
   readonly known: Omit<Known, Told>;
   /** What an agent before this one knew. */
   readonly recalled: Partial<Durable>;
+  /** @default - the topology counts as active, and has no incarnation ID */
+  readonly incarnation?: IncarnationHost;
   /** @default - the decisions */
   readonly decide?: Decide;
 }
@@ -67,6 +73,7 @@ export class Driver<Question> {
   readonly peers: Peers<Question>;
   readonly results: Results;
   readonly known: MutableKnown;
+  readonly incarnation?: IncarnationDriver;
   memory: Memory;
   decision?: Decision;
   private readonly pace = new Pace();
@@ -84,6 +91,7 @@ export class Driver<Question> {
     const changed = () => this.changed();
     this.results = new Results(now, changed);
     this.peers = new Peers({ plan, wire, now, changed, unchanged: () => this.unchanged() });
+    this.incarnation = props.incarnation && new IncarnationDriver(props.incarnation, () => this.known, now, changed);
     this.known = {
       ...known,
       now: now(),
@@ -94,6 +102,7 @@ export class Driver<Question> {
       confirmed: undefined,
       confirmPendingSince: undefined,
       results: this.results.map,
+      incarnation: this.incarnation?.observed,
     };
     this.memory = newMemory(recalled);
   }
@@ -138,7 +147,7 @@ export class Driver<Question> {
     this.decision = decision;
     this.memory = decision.memory;
     for (const event of decision.say) host.say(event);
-    for (const order of decision.orders) host.carryOut(order);
+    for (const order of decision.orders) this.carryOut(order);
     host.remember(this.memory.durable, known);
     host.decided();
     this.pace.decided(decision, now, due);
@@ -146,8 +155,16 @@ export class Driver<Question> {
     this.ask(now);
   }
 
+  private carryOut(order: Order): void {
+    if (order.do === 'save-incarnation') this.incarnation?.save(order.record);
+    else if (order.do === 'reply-to-feeder') this.incarnation?.reply(order.refusal);
+    else this.props.host.carryOut(order);
+  }
+
   private ask(now: number): void {
-    this.askAt = this.peers.want(this.pace.needs, now);
+    const { needs } = this.pace;
+    const watchAt = this.incarnation?.watchPeers(needs.agents !== undefined, now) ?? Number.POSITIVE_INFINITY;
+    this.askAt = Math.min(this.peers.want(needs, now), watchAt);
     this.sleep(now);
   }
 

@@ -1,7 +1,7 @@
 import type { Address, EngineProcess, Plan } from '../decide/known.js';
 import type { Needs } from '../decide/orders.js';
 import { OWN_MIN_PAUSE_MS, OWN_SENTINEL_PAUSE_MS, ownServerPause } from './pauses.js';
-import { type MutableSeen, Peer } from './peer.js';
+import { type MutableSeen, Peer, RECONNECT_MS } from './peer.js';
 import { type SentinelState, type ServerState, unseenSentinel, unseenServer } from './seen.js';
 import type { Confirmed, Wire } from './wire.js';
 
@@ -37,6 +37,8 @@ export class Peers<Question> {
   private ownProcess: EngineProcess = { state: 'absent', since: -Infinity };
   /** Since when the own server has refused connections. */
   private goneSince?: number;
+  /** Overrides the pause between attempts to connect to a Sentinel. */
+  private sentinelPause?: number;
 
   constructor(private readonly props: PeersProps<Question>) {
     const { plan } = props;
@@ -125,6 +127,7 @@ export class Peers<Question> {
 
   private wantOfSentinels(needs: Needs, now: number): number {
     const { hasSentinel } = this.props.plan;
+    this.sentinelPause = needs.reconnect;
     let next = Number.POSITIVE_INFINITY;
     for (const peer of this.ofSentinels) {
       const isNearest = peer === this.nearest;
@@ -197,7 +200,7 @@ export class Peers<Question> {
       now,
       changed,
       unchanged,
-      ...(isOwn && { reconnectPause: () => OWN_SENTINEL_PAUSE_MS }),
+      reconnectPause: () => this.sentinelPause ?? (isOwn ? OWN_SENTINEL_PAUSE_MS : RECONNECT_MS),
     });
   }
 

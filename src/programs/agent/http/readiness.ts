@@ -16,12 +16,22 @@ export interface NotReady {
 
 /** Why something of this pod is not ready; undefined where it is. */
 export function whyNotReady(of: ReadinessOf, known: Known, memory: Memory, now: number): NotReady | undefined {
+  const phase = known.incarnation?.record?.phase;
+  if (phase === 'receiving' || phase === 'promoting') return whileReceiving(of, known);
   if (of === 'sentinel') return doubt(sentinel(known, now));
   const server = doubt(redis(known, now));
   // Nobody listens: a connection that is led to it fails, and what is started in its place may be a replica.
   if (server) return { ...server, certain: known.servers.get(known.plan.me)?.contact === 'refused' };
   if (of === 'redis') return undefined;
   return of === 'master' ? master(known, memory, now) : replica(known, now);
+}
+
+/** The pods are ready, so that their Services have endpoints before the cutover. Proxies route no client to them. */
+function whileReceiving(of: ReadinessOf, { plan, servers }: Known): NotReady | undefined {
+  if (of === 'sentinel') return undefined;
+  if (of !== 'redis') return certain('the topology is receiving data');
+  const contact = servers.get(plan.me)?.contact ?? 'unknown';
+  return contact === 'answered' ? undefined : doubt(`the server does not answer (${contact})`);
 }
 
 /** It serves reads: as master, or as a replica in step. */

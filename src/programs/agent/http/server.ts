@@ -1,4 +1,5 @@
 import type { Server } from 'node:http';
+import { INCARNATION_PATH } from '../../../contract/receiving.js';
 import {
   type HttpExchange,
   type HttpReply,
@@ -8,9 +9,10 @@ import {
   serveHttp,
 } from '../../runtime/http.js';
 import { beliefOf, type Held, HOLD_MS, PATIENT_HOLD_MS, statusFor } from './held.js';
+import { type IncarnationEndpoint, serveIncarnation } from './incarnation.js';
 import { type NotReady, READINESS, type ReadinessOf } from './readiness.js';
 
-/** What the agent answers. Only reads: nothing can be ordered here, and nothing of it is secret. */
+/** The agent's HTTP endpoints. None returns a secret, and only signed orders to `/incarnation` change anything. */
 export interface Pages {
   /** Why the agent itself is not well; undefined where it is. */
   livez(): string | undefined;
@@ -20,6 +22,8 @@ export interface Pages {
   readyz(of: ReadinessOf): NotReady | undefined;
   /** Told that it is a proxy that asks for this. */
   proxyAsks(of: ReadinessOf): void;
+  /** Undefined until the agent has started. */
+  incarnation(): IncarnationEndpoint | undefined;
   metrics(): string;
   status(): unknown;
 }
@@ -35,10 +39,14 @@ export interface HttpProps {
 
 /** Starts the agent's HTTP server. Rejects if it cannot listen. */
 export function servePages({ port, bind, pages, held }: HttpProps): Promise<Server> {
+  const incarnation = (exchange: HttpExchange) =>
+    void serveIncarnation(exchange, pages.incarnation(), held).then((reply) => sendReply(exchange.response, reply));
   return serveHttp({
     port,
     host: bind.startsWith('*') ? undefined : bind.split(' ')[0],
+    signedPost: { [INCARNATION_PATH]: incarnation },
     get: {
+      [INCARNATION_PATH]: incarnation,
       '/livez': () => probeReply(pages.livez()),
       '/startedz': () => probeReply(pages.startedz()),
       '/readyz': (exchange) => readyz(exchange, pages, held),

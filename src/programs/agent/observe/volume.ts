@@ -81,11 +81,13 @@ export class Volume {
     const names = [SNAPSHOT];
     const fingerprint = await fingerprintOf(this.dir, names);
     const firstStart = await exists(join(this.dataDir, 'redis.first-start'));
-    const there = !(await exists(join(this.dataDir, 'redis.incomplete'))) && (await hasContent(this.dir, names));
-    if (!there) return { data: { there, firstStart, position: NO_DATA }, fingerprint };
+    if (!(await hasContent(this.dir, names)))
+      return { data: { there: false, firstStart, position: NO_DATA }, fingerprint };
+    // A full sync that the engine could not load leaves its dump behind, and the server would exit on it at every start.
+    const there = !(await exists(join(this.dataDir, 'redis.incomplete')));
     const file = { manifest: SNAPSHOT, base: SNAPSHOT, increments: [] };
     const fault = await faultOf(this.dir, file, version, isOf(failure, fingerprint) ? failure : undefined);
-    return { data: { there, firstStart, position: fault ? NO_DATA : UNTOLD, ...fault }, fingerprint };
+    return { data: { there, firstStart, position: there && !fault ? UNTOLD : NO_DATA, ...fault }, fingerprint };
   }
 
   /** Puts what cannot be read aside, in the place of what was put aside before: once the data's size at the most. */

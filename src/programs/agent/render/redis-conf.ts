@@ -4,6 +4,12 @@ import type { TlsConfig } from '../tls/trust.js';
 import { listening } from './listening.js';
 import { quoted } from './quoted.js';
 
+/**
+ * The port that a replica follows to have no master. It must not reach itself: with TLS it would block for 5 s in the
+ * replication handshake, waiting for its own reply.
+ */
+export const CLOSED_PORT = 1;
+
 export interface RedisConfInput {
   /** What is the same in every pod: redis.conf of the ConfigMap. */
   readonly common: string;
@@ -25,6 +31,8 @@ export interface RedisConfInput {
   readonly tls?: TlsConfig;
   /** Undefined: it starts as a master. */
   readonly master?: Address;
+  /** @default - the same as `port` */
+  readonly masterPort?: number;
   readonly position?: Position;
 }
 
@@ -49,7 +57,7 @@ export function redisConf(input: RedisConfInput): string {
     ...(login.password === undefined ? [] : [`masterauth ${quoted(login.password)}`]),
     'replica-priority 0',
     ...(position ? [`cluster-announce-hostname ${positionText(position)}`] : []),
-    ...(master === undefined ? [] : [`replicaof ${master} ${port}`]),
+    ...(master === undefined ? [] : [`replicaof ${master} ${input.masterPort ?? port}`]),
   ];
   return `${lines.join('\n')}\n`;
 }

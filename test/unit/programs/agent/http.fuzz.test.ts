@@ -9,6 +9,7 @@ const PORT = 8379;
 const PAGES: Pages = {
   livez: () => undefined,
   proxyAsks: () => {},
+  incarnation: () => undefined,
   startedz: () => undefined,
   readyz: (of) => (of === 'redis' ? undefined : { reason: 'x', certain: false }),
   metrics: () => '# metrics\n',

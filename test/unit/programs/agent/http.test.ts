@@ -296,6 +296,7 @@ describe('the port', () => {
     const all: Pages = {
       livez: () => undefined,
       proxyAsks: () => {},
+      incarnation: () => undefined,
       startedz: () => undefined,
       readyz: () => undefined,
       metrics: () => 'm 1\n',
@@ -337,6 +338,7 @@ describe('the port', () => {
     const { get } = await serving({
       readyz: () => ({ reason: 'not', certain: false }),
       proxyAsks: (of) => asked.push(of),
+      incarnation: () => undefined,
     });
     await get('/readyz?of=redis');
     await get('/readyz?of=master');

@@ -1,7 +1,12 @@
 import { Clock } from '../../../../../src/programs/agent/clock.js';
 import type { Known } from '../../../../../src/programs/agent/decide/known.js';
-import type { Order } from '../../../../../src/programs/agent/decide/orders.js';
-import { type Decide, Driver, type Host, type MutableKnown } from '../../../../../src/programs/agent/drive/driver.js';
+import {
+  type Decide,
+  Driver,
+  type Host,
+  type HostOrder,
+  type MutableKnown,
+} from '../../../../../src/programs/agent/drive/driver.js';
 import { LOOK_AT_FILES_MS } from '../../../../../src/programs/agent/drive/rhythm.js';
 import type { AgentEvent } from '../../../../../src/programs/agent/events.js';
 import type { Question } from './line.js';
@@ -75,7 +80,7 @@ export class WorldHost implements Host {
     return now + LOOK_AT_FILES_MS;
   }
 
-  carryOut(order: Order): void {
+  carryOut(order: HostOrder): void {
     this.player?.carryOut(order);
   }
 

@@ -1,0 +1,76 @@
+import { event } from '../../events.js';
+import type { ServerInfo } from '../known.js';
+import { idle, type Order, type Step } from '../orders.js';
+import { hasData } from '../position.js';
+import { setAside } from '../start-orders.js';
+import { infoAt, runningInfo } from '../views.js';
+import { headOf, isHead, type ReceivingKnown, unconfirmedMembers } from './state.js';
+
+/** An order to start or to follow is not repeated sooner. */
+const REPEAT_ORDER_MS = 5000;
+/** Kubernetes gives the address of a deleted pod to other pods, so the head must not dial a lost feeder forever. */
+const FEEDER_TIMEOUT_MS = 30_000;
+
+export interface ChainMemory {
+  readonly orderedAt?: number;
+  /** Since when the server has been a master, has followed the wrong server, or has had no link to its feeder. */
+  readonly faultySince?: number;
+}
+
+/**
+ * Keeps the server of a receiving topology a replica. The head follows the feeder, or a closed port while no feeder is
+ * attached. The other servers follow the head.
+ *
+ * | server                                   | condition                                  | result                    |
+ * |------------------------------------------|--------------------------------------------|---------------------------|
+ * | waits to start                           | its files are from a newer engine          | waits                     |
+ * | waits to start                           |                                            | starts as a replica       |
+ * | is a master, or follows the wrong server | a peer does not reply: it may be promoted  | waits                     |
+ * | is a master, or follows the wrong server | all peers are still `new` or `receiving`   | rejoins the chain         |
+ * | is the head                              | no link to the feeder for 30 s             | detaches from the feeder  |
+ */
+export function decideChain(known: ReceivingKnown, memory: ChainMemory): Step<ChainMemory> {
+  const { now, plan, server } = known;
+  const { orderedAt = Number.NEGATIVE_INFINITY } = memory;
+  if (orderedAt >= server.since && now - orderedAt < REPEAT_ORDER_MS) return idle(memory, 'an order is under way');
+  if (server.state === 'waiting') return startReplica(known);
+  const info = runningInfo(known);
+  if (!info || info.loading) return idle({}, 'the server is not available');
+  const isMisplaced = info.role === 'master' || (!isHead(plan) && info.master !== headOf(plan));
+  // A feeder that attaches again restarts the timeout.
+  const hasLostFeeder = isAttached(known, info) && !info.linkUp && !info.syncing && !known.incarnation.pending;
+  if (!isMisplaced && !hasLostFeeder) return idle({}, 'the server is in the chain');
+  const faultySince = memory.faultySince ?? now;
+  if (isMisplaced) {
+    const missing = unconfirmedMembers(known, faultySince);
+    if (missing.length > 0 || infoAt(known) < faultySince) return idle({ faultySince }, 'asking for a promotion');
+  } else if (now - faultySince < FEEDER_TIMEOUT_MS) return idle({ faultySince }, 'waiting for the feeder');
+  const reason = isMisplaced ? 'not-promoted' : 'feeder-lost';
+  return {
+    memory: { orderedAt: now },
+    orders: [{ do: 'follow', server: plan.me, master: headOf(plan) }],
+    needs: {},
+    why: reason,
+    say: [event('follow', { master: headOf(plan), reason })],
+  };
+}
+
+/** Whether the server is the head and dials a feeder. A detached head follows its own address. */
+export function isAttached({ plan }: Pick<ReceivingKnown, 'plan'>, info: ServerInfo | undefined): boolean {
+  return isHead(plan) && info?.role === 'replica' && info.master !== plan.me;
+}
+
+function startReplica(known: ReceivingKnown): Step<ChainMemory> {
+  const { data, plan, now } = known;
+  if (data.there && data.foreign) return idle({}, `${data.fault}`);
+  const master = headOf(plan);
+  const orders: Order[] = hasData(known) ? [] : [{ do: 'set-fact', fact: 'incomplete', holds: true }];
+  orders.push({ do: 'start-server', as: 'replica', master, setAside: data.fault !== undefined });
+  return {
+    memory: { orderedAt: now },
+    orders,
+    needs: {},
+    why: 'starts as a replica',
+    say: [event('start-replica', { master, reason: 'receiving', ...setAside(data.fault) })],
+  };
+}

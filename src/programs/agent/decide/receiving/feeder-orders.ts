@@ -1,0 +1,192 @@
+import type { IncarnationRecord, LoadRecord, ReceiveOrder } from '../../../../contract/receiving.js';
+import { event } from '../../events.js';
+import type { PendingOrder, ServerInfo } from '../known.js';
+import { idle, type Needs, type Order, type Step } from '../orders.js';
+import { freshInfo, others, own } from '../views.js';
+import { isAttached } from './chain.js';
+import { save } from './phase.js';
+import { isHead, isPastReceiving, type ReceivingKnown } from './state.js';
+
+/** An order is refused if its preconditions do not hold by then. */
+const PRECONDITION_TIMEOUT_MS = 2000;
+/** A promotion that takes longer gets the reply `promoting`. The HTTP server closes idle connections after 5 s. */
+const REPLY_TIMEOUT_MS = 4000;
+const POLL: Needs = { own: 0, servers: 0 };
+const NO_FEEDER = 'Server 0 has no link to the feeder.';
+
+export interface FeederOrderMemory {
+  /** The `REPLICAOF` that the pending order has sent to the head. */
+  readonly command?: { readonly number: number; readonly sentAt: number };
+}
+
+type OrderStep = Step<FeederOrderMemory>;
+type OrderOf<Kind> = Extract<ReceiveOrder, { order: Kind }>;
+
+/**
+ * Executes or refuses a feeder's order.
+ *
+ * | order     | condition                                                        | result                            |
+ * |-----------|------------------------------------------------------------------|-----------------------------------|
+ * | `promote` | repeats the order that promoted this incarnation                 | succeeds again                    |
+ * | any       | the ID or the nonce is not current                               | refused                           |
+ * | `migration` | the phase is `receiving` or `active`                           | stores the mover's record         |
+ * | any other | the phase is not `receiving`, or a peer is `active`              | refused                           |
+ * | any other | this is not the head                                             | refused                           |
+ * | `attach`  | would replace a complete copy of another source, without `discard` | refused                         |
+ * | `attach`  |                                                                  | records `loading`, then follows the feeder |
+ * | `record`  | `complete`, but the head has no link to a feeder                 | refused                           |
+ * | `record`  |                                                                  | records the load                  |
+ * | `promote` | the load is not complete, or a server is not in sync within 2 s  | refused                           |
+ * | `promote` |                                                                  | detaches, checks again, then records `promoting` |
+ */
+export function decideFeederOrder(
+  known: ReceivingKnown,
+  memory: FeederOrderMemory,
+  nextNumber: () => number,
+): OrderStep {
+  const { pending, record, isSaving } = known.incarnation;
+  if (!pending || !record) return idle({}, 'no order');
+  const { order, receivedAt } = pending;
+  const isOverdue = known.now - receivedAt >= REPLY_TIMEOUT_MS;
+  // A reply must not overtake a record that is being written, even if the disk is slow.
+  if (isSaving) return idle(memory, 'writing to the volume');
+  if (order.order === 'promote' && order.id === record.id && record.promotedOffset === order.offset) {
+    return record.phase === 'active' || isOverdue ? reply(order) : { ...idle({}, 'promoting'), again: 100 };
+  }
+  const refusal = whyRefused(known, record, pending);
+  if (refusal) return reply(order, refusal);
+  const step = execute({ known, record, memory, receivedAt, nextNumber }, order);
+  return isOverdue && step.orders[0]?.do !== 'reply-to-feeder' ? reply(order, 'The order timed out.') : step;
+}
+
+function whyRefused(known: ReceivingKnown, record: IncarnationRecord, pending: PendingOrder): string | undefined {
+  const { order, hasCurrentNonce } = pending;
+  if (order.order !== 'migration' || (record.phase !== 'active' && record.phase !== 'receiving')) {
+    if (record.phase !== 'receiving') return `The topology is ${record.phase}. Only a receiving topology accepts data.`;
+    if (!isHead(known.plan)) return 'Only the agent of server 0 accepts this order.';
+    const [active] = [...known.incarnation.peers].find(([, peer]) => isPastReceiving(peer.record)) ?? [];
+    if (active) return `The member at ${active} is active, so it may hold live data.`;
+  }
+  if (order.id !== record.id) return 'The order is for another incarnation of the topology.';
+  return hasCurrentNonce ? undefined : 'The nonce is stale: another order was accepted, or the agent has restarted.';
+}
+
+function execute(context: OrderContext, order: ReceiveOrder): OrderStep {
+  switch (order.order) {
+    case 'attach':
+      return attach(context, order);
+    case 'record':
+      return recordLoad(context, order);
+    case 'promote':
+      return promote(context, order);
+    case 'migration':
+      if (JSON.stringify(order.record) === JSON.stringify(context.record.migration)) return reply(order);
+      return { ...save({ ...context.record, migration: order.record }, 'migration-recorded'), memory: {} };
+  }
+}
+
+interface OrderContext {
+  readonly known: ReceivingKnown;
+  readonly record: IncarnationRecord;
+  readonly memory: FeederOrderMemory;
+  readonly receivedAt: number;
+  readonly nextNumber: () => number;
+}
+
+function attach(context: OrderContext, order: OrderOf<'attach'>): OrderStep {
+  const { known, record, memory } = context;
+  const { source, host, port, discard } = order;
+  const { load } = record;
+  if (load?.state === 'complete' && !discard) {
+    if (load.source !== source) {
+      return reply(
+        order,
+        `The topology holds a complete copy of ${load.source}. Replacing it needs an explicit order.`,
+      );
+    }
+  } else if (load?.state !== 'loading' || load.source !== source) return saveLoad(record, { source, state: 'loading' });
+  if (!memory.command) {
+    const info = freshInfo(own(known), context.receivedAt);
+    if (!info || info.loading) return waitOrRefuse(context, order, 'Server 0 is not running, or is loading its files.');
+    return send(context, (number) => ({ do: 'follow-feeder', host, port, number }));
+  }
+  const result = known.results.get(memory.command.number);
+  if (result !== undefined && result !== 'done') return reply(order, 'Server 0 did not accept REPLICAOF.');
+  const isSeen = result === 'done' && isAttached(known, freshInfo(own(known), memory.command.sentAt));
+  return isSeen ? reply(order) : poll(memory, 'attaching');
+}
+
+function recordLoad(context: OrderContext, order: OrderOf<'record'>): OrderStep {
+  const { known, record, receivedAt } = context;
+  if (JSON.stringify(order.load) === JSON.stringify(record.load)) return reply(order);
+  if (order.load.state === 'complete' && record.load?.state !== 'complete') {
+    const info = freshInfo(own(known), receivedAt);
+    if (!info || !isInSync(info)) return waitOrRefuse(context, order, NO_FEEDER);
+  }
+  return saveLoad(record, order.load);
+}
+
+function promote(context: OrderContext, order: OrderOf<'promote'>): OrderStep {
+  const { known, record, memory, receivedAt } = context;
+  const { me } = known.plan;
+  if (record.load?.state !== 'complete') return reply(order, 'The load is not complete.');
+  if (!memory.command) {
+    const info = freshInfo(own(known), receivedAt);
+    const problem = info && isInSync(info) ? whyBehind(known, info, order.offset, receivedAt) : NO_FEEDER;
+    if (problem) return waitOrRefuse(context, order, problem);
+    // From here on the feeder cannot start another full sync, so the second check stays true.
+    return send(context, (number) => ({ do: 'follow', server: me, master: me, number }));
+  }
+  const info = freshInfo(own(known), memory.command.sentAt);
+  if (!info || isAttached(known, info)) return poll(memory, 'detaching from the feeder');
+  const problem = whyBehind(known, info, order.offset, receivedAt);
+  if (problem) return reply(order, problem);
+  return { ...save({ ...record, phase: 'promoting', promotedOffset: order.offset }, 'ordered-by-the-feeder'), memory };
+}
+
+/** Every server must hold the whole load, because any of them may be elected if the head fails during the promotion. */
+function whyBehind(known: ReceivingKnown, head: ServerInfo, offset: number, since: number): string | undefined {
+  const { plan } = known;
+  if (head.loading || head.offset < offset) return `Server 0 has not reached offset ${offset}.`;
+  for (const address of others(known)) {
+    const info = freshInfo(known.servers.get(address), since);
+    const isListed = head.replicas.some((replica) => replica.address === address && replica.online);
+    if (!isListed || !info || !isInSync(info) || info.offset < offset || info.priority <= 0) {
+      return `Server ${plan.servers.indexOf(address)} is not in sync at offset ${offset}.`;
+    }
+  }
+  return undefined;
+}
+
+function isInSync({ linkUp, syncing, loading }: ServerInfo): boolean {
+  return linkUp && !syncing && !loading;
+}
+
+function saveLoad(record: IncarnationRecord, load: LoadRecord): OrderStep {
+  const say = [event('load', { state: load.state, source: load.source }, load.problem)];
+  return {
+    memory: {},
+    orders: [{ do: 'save-incarnation', record: { ...record, load } }],
+    needs: {},
+    why: 'saving',
+    say,
+  };
+}
+
+function send({ known, nextNumber }: OrderContext, order: (number: number) => Order): OrderStep {
+  const number = nextNumber();
+  return { ...poll({ command: { number, sentAt: known.now } }, 'sending REPLICAOF'), orders: [order(number)] };
+}
+
+function waitOrRefuse({ known, receivedAt }: OrderContext, order: ReceiveOrder, problem: string): OrderStep {
+  return known.now - receivedAt < PRECONDITION_TIMEOUT_MS ? poll({}, problem) : reply(order, problem);
+}
+
+function poll(memory: FeederOrderMemory, why: string): OrderStep {
+  return { memory, orders: [], needs: POLL, why, again: 20 };
+}
+
+function reply({ order }: ReceiveOrder, refusal?: string): OrderStep {
+  const say = [refusal ? event('order-refused', { order }, refusal) : event('order-accepted', { order })];
+  return { memory: {}, orders: [{ do: 'reply-to-feeder', refusal }], needs: {}, why: refusal ?? 'done', say };
+}

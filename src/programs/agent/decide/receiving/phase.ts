@@ -1,0 +1,110 @@
+import type { IncarnationRecord } from '../../../../contract/receiving.js';
+import { event } from '../../events.js';
+import { idle, type Step } from '../orders.js';
+import {
+  headOf,
+  isHead,
+  isPastReceiving,
+  otherMembers,
+  type ReceivingKnown,
+  unconfirmedMembers,
+  WATCH_PEERS,
+} from './state.js';
+
+/**
+ * Determines the phase of a volume that is not active, from its contents and from the records of the other members.
+ *
+ * | own phase      | volume and peers                                         | result                             |
+ * |----------------|----------------------------------------------------------|------------------------------------|
+ * | none or `new`  | the volume has data or a Sentinel epoch, or the server runs | `active`                        |
+ * | none           | the volume is empty                                      | `new`                              |
+ * | `new`          | any peer is `promoting` or `active`                      | `active`                           |
+ * | `new`          | nothing asks for the receiving phase                     | starts like any other topology     |
+ * | `new`          | a peer does not reply                                    | waits                              |
+ * | `new`, head    | it has no ID                                             | proposes a new ID                  |
+ * | `new`, head    | all peers are `receiving` with that ID                   | `receiving`, with their load       |
+ * | `new` or `receiving`, not the head | the head has another ID, and all peers are `new` or `receiving` | `receiving`, with that ID |
+ * | `receiving`    | the head, or a peer with the same ID, is `promoting` or `active` | `active`; the head becomes `promoting` |
+ * | `receiving`, not the head | the head has another load record              | copies it                          |
+ */
+export function decidePhase(known: ReceivingKnown): Step<undefined> {
+  const { record, isSaving } = known.incarnation;
+  if (isSaving) return idle(undefined, 'writing the phase to the volume', WATCH_PEERS);
+  if (record?.phase === 'receiving') return whileReceiving(known, record);
+  if (hasHistory(known)) return save({ phase: 'active' }, 'volume-in-use');
+  if (record) return whileNew(known, record);
+  const isInspected = !known.plan.hasServer || known.server.state === 'waiting';
+  return isInspected ? save({ phase: 'new' }, 'empty-volume') : idle(undefined, 'inspecting the volume', WATCH_PEERS);
+}
+
+/**
+ * Whether an empty volume must learn the phase before it starts anything. Peers count too, so that removing
+ * `migrateFrom` or `restore` from the file does not end the receiving phase.
+ */
+export function expectsToReceive({ incarnation }: ReceivingKnown): boolean {
+  const records = [incarnation.record, ...[...incarnation.peers.values()].map(({ record }) => record)];
+  return incarnation.mayReceive || records.some((record) => record?.id !== undefined && !isPastReceiving(record));
+}
+
+function hasHistory({ data, server, sentinelState }: ReceivingKnown): boolean {
+  return data.there || server.state === 'running' || sentinelState.configEpoch > 0 || sentinelState.hadData;
+}
+
+function whileNew(known: ReceivingKnown, record: IncarnationRecord): Step<undefined> {
+  const { plan, incarnation } = known;
+  const peers = [...incarnation.peers.values()].map((report) => report.record);
+  const promoted = peers.find(isPastReceiving);
+  if (promoted) return save({ ...promoted, phase: 'active', hasReceived: undefined }, 'peer-is-active');
+  if (!expectsToReceive(known)) return idle(undefined, 'no data is expected', WATCH_PEERS);
+  const missing = unconfirmedMembers(known);
+  if (missing.length > 0)
+    return wait(`the volume is empty, and the agents at ${missing.join(' ')} must report the phase`);
+  if (!isHead(plan)) return joinHead(known, record) ?? wait('the agent of server 0 has not proposed an incarnation ID');
+  if (record.id === undefined) return save({ phase: 'new', id: incarnation.unusedId }, 'proposed');
+  // A member that repeats the new ID can no longer receive a delayed promotion from the head's previous volume.
+  const behind = otherMembers(plan).filter((address) => incarnation.peers.get(address)?.record.id !== record.id);
+  if (behind.length > 0) return wait(`the agents at ${behind.join(' ')} have not accepted the incarnation ID`);
+  const loads = peers.map(({ load }) => load);
+  const load = loads.find((one) => one?.state === 'complete') ?? loads.find((one) => one !== undefined);
+  return save({ phase: 'receiving', id: record.id, load, hasReceived: true }, 'all-members-agree');
+}
+
+function whileReceiving(known: ReceivingKnown, record: IncarnationRecord): Step<undefined> {
+  const { plan, incarnation } = known;
+  for (const [address, { record: theirs }] of incarnation.peers) {
+    // A volume that is left over from another incarnation must not promote this one.
+    if (!isPastReceiving(theirs) || (theirs.id !== record.id && address !== headOf(plan))) continue;
+    const { load = record.load, promotedOffset } = theirs;
+    return save({ ...record, phase: isHead(plan) ? 'promoting' : 'active', load, promotedOffset }, 'peer-is-active');
+  }
+  const head = incarnation.peers.get(headOf(plan))?.record;
+  if (
+    head?.phase === 'receiving' &&
+    head.id === record.id &&
+    JSON.stringify(head.load) !== JSON.stringify(record.load)
+  ) {
+    return { ...save({ ...record, load: head.load }, 'copying the load record'), say: [] };
+  }
+  return joinHead(known, record) ?? idle(undefined, 'receiving', WATCH_PEERS);
+}
+
+function joinHead(known: ReceivingKnown, record: IncarnationRecord): Step<undefined> | undefined {
+  const head = known.incarnation.peers.get(headOf(known.plan))?.record;
+  if (head?.id === undefined || head.id === record.id || unconfirmedMembers(known).length > 0) return undefined;
+  return save({ phase: 'receiving', id: head.id, load: head.load ?? record.load, hasReceived: true }, 'joins-the-head');
+}
+
+function wait(why: string): Step<undefined> {
+  return idle(undefined, why, WATCH_PEERS);
+}
+
+/** The step that writes a record to the volume and logs the reason. */
+export function save(record: IncarnationRecord, reason: string): Step<undefined> {
+  return {
+    memory: undefined,
+    orders: [{ do: 'save-incarnation', record }],
+    needs: WATCH_PEERS,
+    why: reason,
+    say: [event('incarnation', { phase: record.phase, id: record.id, reason })],
+  };
+}

@@ -1,0 +1,105 @@
+import type { IncarnationRecord } from '../../../../contract/receiving.js';
+import { event } from '../../events.js';
+import type { Known } from '../known.js';
+import { idle, type Needs, type Order, type Step } from '../orders.js';
+import { hasData } from '../position.js';
+import { freshInfo, freshView, majority, others, own, runningInfo } from '../views.js';
+import { isAttached } from './chain.js';
+import { save } from './phase.js';
+import { headOf, isHead, type ReceivingKnown, WATCH_PEERS } from './state.js';
+
+/** Epochs 0 and 1 would allow server 0 to start empty, so a promotion counts as the first failover. */
+const PROMOTION_EPOCH = 2;
+/** An older reply of a Sentinel does not rule out a failover. */
+const VIEW_MAX_AGE_MS = 250;
+const REPEAT_ORDER_MS = 1000;
+/** Clients are paused during a cutover, so the Sentinels are polled quickly while they start. */
+const POLL: Needs = { ...WATCH_PEERS, own: 0, sentinels: 10, reconnect: 10 };
+
+export interface PromotionMemory {
+  readonly orderedAt?: number;
+}
+
+/**
+ * Completes a promotion that the head has recorded. The other members become `active` and start their Sentinels as soon
+ * as they see that record. The head's server is never started in this phase, because a restart may have lost data.
+ *
+ * | servers that recorded it | the head's server              | the Sentinels                          | result            |
+ * |--------------------------|--------------------------------|----------------------------------------|-------------------|
+ * | no majority              |                                |                                        | waits             |
+ * | a majority               | is master, or does not run     |                                        | `active`          |
+ * | a majority               | does not hold the loaded data  |                                        | kills the server, so that a replica is elected |
+ * | a majority               | is a replica                   | one has begun or finished a failover   | kills the server  |
+ * | a majority               | is a replica                   | no majority names it yet               | waits             |
+ * | a majority               | is a replica                   | a majority names it                    | `REPLICAOF NO ONE` |
+ *
+ * @param hasSynced the running server has been in sync with a feeder
+ */
+export function decidePromotion(
+  known: ReceivingKnown,
+  record: IncarnationRecord,
+  memory: PromotionMemory,
+  hasSynced: boolean,
+): Step<PromotionMemory> {
+  const { plan, now, data } = known;
+  const wait = (why: string): Step<PromotionMemory> => ({ ...idle(memory, why, POLL), again: 20 });
+  const give = (order: Order, why: string): Step<PromotionMemory> => {
+    if (now - (memory.orderedAt ?? Number.NEGATIVE_INFINITY) < REPEAT_ORDER_MS) return wait(why);
+    const say = order.do === 'end-server' ? [event('ended-server', { reason: why })] : [];
+    return { ...wait(why), memory: { orderedAt: now }, orders: [order], say };
+  };
+  // Once the topology is active, the same file would mean that data may be lost.
+  if (known.promoteOrdered) return { ...wait('promoting'), orders: [{ do: 'forget-promote' }] };
+  if (known.incarnation.isSaving) return wait('writing the phase to the volume');
+  if (!isRecordedByMajority(known))
+    return idle(memory, 'a majority of the servers must record the promotion', WATCH_PEERS);
+  const info = runningInfo(known);
+  if (known.server.state !== 'running' || info?.role === 'master') {
+    return { ...save({ ...record, phase: 'active' }, info ? 'promoted' : 'promoted-without-the-head'), memory };
+  }
+  if (!info || info.loading) return wait('the server is not available');
+  const holdsLoad = record.load === undefined || hasSynced || (hasData(known) && !data.outdated);
+  if (!holdsLoad || isAttached(known, info)) return give({ do: 'end-server' }, 'does-not-hold-the-load');
+  const views = plan.sentinels.flatMap(
+    (address) => freshView(known.sentinels.get(address), now - VIEW_MAX_AGE_MS) ?? [],
+  );
+  if (views.some((view) => view.master !== plan.me || view.subjectivelyDown || view.failoverInProgress)) {
+    return give({ do: 'end-server' }, 'failover-during-promotion');
+  }
+  if (views.length < majority(plan.sentinels.length)) return wait('a majority of the Sentinels must start');
+  return give({ do: 'follow', server: plan.me }, 'promoting');
+}
+
+/** Whether the promotion survives the loss of a minority of the volumes. The caller has recorded it itself. */
+export function isRecordedByMajority(known: ReceivingKnown): boolean {
+  const recorded = others(known).filter((address) => known.incarnation.peers.get(address)?.record.phase === 'active');
+  return recorded.length + 1 >= majority(known.plan.servers.length);
+}
+
+/**
+ * A person's `promote` ends the receiving phase with the data that the servers hold. It is refused while a feeder is
+ * connected, because the source may still accept writes.
+ */
+export function decideManualPromotion(known: ReceivingKnown, record: IncarnationRecord): Step<undefined> {
+  const { plan, incarnation, now } = known;
+  if (!known.promoteOrdered || incarnation.isSaving || incarnation.pending) return idle(undefined, 'not ordered');
+  const info = freshInfo(own(known), now - VIEW_MAX_AGE_MS);
+  const wait = { ...idle(undefined, 'promoting', { own: 20 }), again: 20 };
+  if (!isHead(plan) || info?.linkUp || info?.syncing) {
+    const say = [event('order-refused', { order: 'promote' }, 'This is not server 0, or a feeder is connected.')];
+    return { ...wait, orders: [{ do: 'forget-promote' }], say };
+  }
+  if (known.server.state === 'running' && (!info || info.loading)) return wait;
+  if (isAttached(known, info)) return { ...wait, orders: [{ do: 'follow', server: plan.me, master: plan.me }] };
+  return save({ ...record, phase: 'promoting' }, 'ordered-by-a-person');
+}
+
+/**
+ * Gives a Sentinel that never ran on this volume the configuration of the promotion. It cannot have voted, so it need
+ * not wait for the other Sentinels, as one that has lost its volume must.
+ */
+export function withPromotedSentinel(known: Known): Known {
+  const { sentinelState, incarnation, plan } = known;
+  if (!incarnation?.record?.hasReceived || sentinelState.configEpoch > 0) return known;
+  return { ...known, sentinelState: { ...sentinelState, master: headOf(plan), configEpoch: PROMOTION_EPOCH } };
+}

@@ -1,0 +1,35 @@
+import { HEAD_ORDINAL, type IncarnationRecord } from '../../../../contract/receiving.js';
+import type { Address, Known, ObservedIncarnation, Plan } from '../known.js';
+import type { Needs } from '../orders.js';
+
+/** The observed state of an agent that tracks its incarnation. */
+export type ReceivingKnown = Known & { readonly incarnation: ObservedIncarnation };
+
+/** Keeps a request open to every other member, so that changes of their records arrive at once. */
+export const WATCH_PEERS: Needs = { agents: 2000 };
+
+export function headOf(plan: Plan): Address {
+  return plan.servers[HEAD_ORDINAL] as Address;
+}
+
+export function isHead(plan: Plan): boolean {
+  return plan.hasServer && plan.ordinal === HEAD_ORDINAL;
+}
+
+/** The addresses of all other pods that run an agent, including separate Sentinels. */
+export function otherMembers({ servers, sentinels, me }: Plan): Address[] {
+  return [...new Set([...servers, ...sentinels])].filter((address) => address !== me);
+}
+
+/** Whether the member has recorded the promotion, or has never received data. */
+export function isPastReceiving({ phase }: IncarnationRecord): boolean {
+  return phase === 'promoting' || phase === 'active';
+}
+
+/** The members that have not confirmed, in reply to a request since `since`, that there was no promotion. */
+export function unconfirmedMembers(known: ReceivingKnown, since = Number.NEGATIVE_INFINITY): Address[] {
+  return otherMembers(known.plan).filter((address) => {
+    const report = known.incarnation.peers.get(address);
+    return !report || report.askedAt < since || isPastReceiving(report.record);
+  });
+}

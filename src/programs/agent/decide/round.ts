@@ -1,0 +1,123 @@
+import { type AgentEvent, event } from '../events.js';
+import type { Memory, WaitingMemory } from './memory.js';
+import type { Needs, Order, Step } from './orders.js';
+
+/** What all decisions come to, at one moment. */
+export interface Decision {
+  readonly memory: Memory;
+  readonly orders: readonly Order[];
+  readonly needs: Needs;
+  /** For the log. */
+  readonly say: readonly AgentEvent[];
+  /** Why each decision does what it does, or nothing. */
+  readonly why: Readonly<Record<string, string>>;
+  /** What the server (or the Sentinel of a pod without one) waits for, and since when; undefined where it does not wait. */
+  readonly waiting?: { readonly reason: string; readonly since: number };
+  /** Decide again after so many ms although nothing new has come. */
+  readonly again: number;
+}
+
+/** The safety net: decided again at least so often, ms. */
+const SAFETY_NET_MS = 1000;
+/** A reason that is gone sooner is not worth a line, ms. */
+const SAY_AFTER_MS = 1000;
+const SAY_AGAIN_MS = 30_000;
+const SAID_KEPT = 8;
+
+/** Gathers what the decisions come to. */
+export class Round {
+  private readonly orders: Order[] = [];
+  private readonly say: AgentEvent[] = [];
+  private readonly needs = newNeeds();
+  private readonly names: string[] = [];
+  private readonly reasons: string[] = [];
+  private again = SAFETY_NET_MS;
+
+  constructor(public numbers: number) {}
+
+  readonly nextNumber = (): number => {
+    this.numbers++;
+    return this.numbers;
+  };
+
+  take<M>(name: string, step: Step<M>): M {
+    for (const order of step.orders) this.orders.push(order);
+    if (step.say) for (const event of step.say) this.say.push(event);
+    for (const key in step.needs) {
+      const kind = key as keyof Needs;
+      const age = step.needs[kind];
+      const known = this.needs[kind];
+      if (age !== undefined && (known === undefined || age < known)) this.needs[kind] = age;
+    }
+    this.names.push(name);
+    this.reasons.push(step.why);
+    if (step.again !== undefined && step.again < this.again) this.again = step.again;
+    return step.memory;
+  }
+
+  hasOrdered(kind: Order['do']): boolean {
+    return this.orders.some((order) => order.do === kind);
+  }
+
+  reasonOf(name: string): string | undefined {
+    return this.reasons[this.names.indexOf(name)];
+  }
+
+  sayWaiting(now: number, memory: WaitingMemory, reason: string | undefined): WaitingMemory {
+    if (reason === undefined) return memory.reason === undefined ? memory : { since: now };
+    const since = memory.reason === undefined ? now : memory.since;
+    const changedAt = memory.reason === reason ? (memory.changedAt ?? now) : now;
+    const said = memory.said ?? [];
+    const saidAt = said.find((one) => one.reason === reason)?.at ?? Number.NEGATIVE_INFINITY;
+    const isNew = now - changedAt >= SAY_AFTER_MS && now - saidAt >= SAY_AGAIN_MS;
+    // Reasons that take turns, each too short to be said.
+    const isMute = now - (said[0]?.at ?? since) >= SAY_AGAIN_MS;
+    if (!isNew && !isMute) return { reason, since, changedAt, said };
+    this.say.push(event('waiting', {}, reason));
+    const before = said.filter((one) => one.reason !== reason).slice(0, SAID_KEPT - 1);
+    return { reason, since, changedAt, said: [{ reason, at: now }, ...before] };
+  }
+
+  end(memory: Memory): Decision {
+    const { orders, say, needs, names, reasons, again } = this;
+    const { reason, since } = memory.waiting;
+    const waiting = reason === undefined ? undefined : { reason, since };
+    return new Decided(memory, orders, needs, say, waiting, again, names, reasons);
+  }
+}
+
+/** Seldom does anybody ask why: that is put together only then. */
+class Decided implements Decision {
+  constructor(
+    readonly memory: Memory,
+    readonly orders: readonly Order[],
+    readonly needs: Needs,
+    readonly say: readonly AgentEvent[],
+    readonly waiting: Decision['waiting'],
+    readonly again: number,
+    private readonly names: readonly string[],
+    private readonly reasons: readonly string[],
+  ) {}
+
+  get why(): Readonly<Record<string, string>> {
+    return Object.fromEntries(this.names.map((name, index) => [name, this.reasons[index] as string]));
+  }
+}
+
+/** All kinds by name, so that they are found in the same place each time. */
+function newNeeds(): Needs {
+  return {
+    own: undefined,
+    servers: undefined,
+    positions: undefined,
+    nearest: undefined,
+    sentinels: undefined,
+    replicas: undefined,
+    allReplicas: undefined,
+    confirmed: undefined,
+    lease: undefined,
+    cpu: undefined,
+    agents: undefined,
+    reconnect: undefined,
+  };
+}

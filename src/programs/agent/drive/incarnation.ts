@@ -1,0 +1,139 @@
+import {
+  HEAD_ORDINAL,
+  type IncarnationRecord,
+  type IncarnationStatus,
+  type OrderReply,
+  type ReceiveOrder,
+} from '../../../contract/receiving.js';
+import type { Address, Known, ObservedIncarnation, PeerReport } from '../decide/known.js';
+import { isAttached } from '../decide/receiving/chain.js';
+import { otherMembers } from '../decide/receiving/state.js';
+import { runningInfo } from '../decide/views.js';
+
+/** The pause after a request that failed, or whose reply cannot be long-polled. */
+const RETRY_MS = 250;
+
+/** The volume, the network and the source of randomness: real in a pod, modeled in the simulator. */
+export interface IncarnationHost {
+  readonly mayReceive: boolean;
+  /** The record that was on the volume when the agent started. */
+  readonly stored?: IncarnationRecord;
+  randomId(): string;
+  /** Calls `done` once the record is durable, or once writing it has failed. Records are written in order. */
+  save(record: IncarnationRecord, done: (isSaved: boolean) => void): void;
+  /**
+   * Requests the status of another member's agent. Calls `done` without a status if the request fails or times out.
+   * @param after the agent delays its reply for up to 2 s while its nonce equals this value
+   */
+  fetch(member: Address, after: string | undefined, done: (status?: IncarnationStatus) => void): void;
+}
+
+interface Watch {
+  isOpen: boolean;
+  retryAt: number;
+  nonce?: string;
+}
+
+/** Tracks this agent's incarnation record, the records of its peers, and the order that a feeder is waiting on. */
+export class IncarnationDriver {
+  readonly observed: { -readonly [K in keyof ObservedIncarnation]: ObservedIncarnation[K] };
+  private readonly peers = new Map<Address, PeerReport>();
+  private readonly watches = new Map<Address, Watch>();
+  private nonce: string;
+  private openSaves = 0;
+  private replyToFeeder?: (reply: OrderReply) => void;
+
+  /** @param changed called when the decisions must be taken again */
+  constructor(
+    private readonly host: IncarnationHost,
+    private readonly known: () => Known,
+    private readonly now: () => number,
+    private readonly changed: () => void,
+  ) {
+    const { mayReceive, stored: record } = host;
+    this.nonce = host.randomId();
+    this.observed = { mayReceive, record, isSaving: false, unusedId: host.randomId(), peers: this.peers };
+  }
+
+  /** Only reports what is durable. Undefined until the volume has a record. */
+  get status(): IncarnationStatus | undefined {
+    const { record } = this.observed;
+    if (!record) return undefined;
+    const known = this.known();
+    const chain = { head: HEAD_ORDINAL, attached: isAttached(known, runningInfo(known)) };
+    return { version: 1, ...record, ...(record.phase === 'receiving' && chain), nonce: this.nonce };
+  }
+
+  /** Accepts an order whose signature is valid. The caller must have checked that there is a status. */
+  submit(order: ReceiveOrder, reply: (reply: OrderReply) => void): void {
+    if (this.observed.pending) {
+      reply({ ...(this.status as IncarnationStatus), refusal: 'Another order is being executed.' });
+      return;
+    }
+    const hasCurrentNonce = order.nonce === this.nonce;
+    // A replayed order leaves the nonce unchanged, so it cannot invalidate the next order of the real feeder.
+    if (hasCurrentNonce) this.nonce = this.host.randomId();
+    this.observed.pending = { order, receivedAt: this.now(), hasCurrentNonce };
+    this.replyToFeeder = reply;
+    this.changed();
+  }
+
+  reply(refusal: string | undefined): void {
+    const { replyToFeeder } = this;
+    this.observed.pending = undefined;
+    this.replyToFeeder = undefined;
+    replyToFeeder?.({ ...(this.status as IncarnationStatus), refusal });
+  }
+
+  save(record: IncarnationRecord): void {
+    const { observed, host } = this;
+    this.openSaves++;
+    observed.isSaving = true;
+    observed.unusedId = host.randomId();
+    host.save(record, (isSaved) => {
+      observed.isSaving = --this.openSaves > 0;
+      if (isSaved) {
+        observed.record = record;
+        this.nonce = host.randomId();
+      }
+      this.changed();
+    });
+  }
+
+  /**
+   * Keeps one request open to each other member, so that replies from one member cannot overtake each other.
+   * @param isNeeded if false, the replies are dropped: they would be stale by the time they are needed again
+   * @returns when to call this again
+   */
+  watchPeers(isNeeded: boolean, now: number): number {
+    let next = Number.POSITIVE_INFINITY;
+    if (!isNeeded) {
+      this.watches.clear();
+      this.peers.clear();
+      return next;
+    }
+    for (const member of otherMembers(this.known().plan)) {
+      const watch = this.watches.get(member) ?? { isOpen: false, retryAt: now };
+      this.watches.set(member, watch);
+      if (watch.isOpen) continue;
+      if (watch.retryAt <= now) this.request(member, watch, now);
+      else next = Math.min(next, watch.retryAt);
+    }
+    return next;
+  }
+
+  private request(member: Address, watch: Watch, askedAt: number): void {
+    watch.isOpen = true;
+    this.host.fetch(member, watch.nonce, (status) => {
+      if (this.watches.get(member) !== watch) return;
+      watch.isOpen = false;
+      watch.nonce = status?.nonce || undefined;
+      if (!watch.nonce) watch.retryAt = this.now() + RETRY_MS;
+      if (status) {
+        const { phase, id, load, promotedOffset } = status;
+        this.peers.set(member, { record: { phase, id, load, promotedOffset }, askedAt });
+      } else this.peers.delete(member);
+      this.changed();
+    });
+  }
+}

@@ -1,0 +1,94 @@
+import type { Readable } from 'node:stream';
+import {
+  type IncarnationRecord,
+  type IncarnationStatus,
+  type LoadRecord,
+  MAX_ORDER_BYTES,
+  type MigrationRecord,
+  PHASES,
+  type ReceiveOrder,
+} from '../../../contract/receiving.js';
+
+/** IDs become parts of file names and of marks. */
+const ID = /^[\w-]{1,64}$/;
+const HOST = /^[\w.:-]{1,253}$/;
+const LOAD_STATES = ['loading', 'complete', 'failed'] as const;
+/** A status holds the records of two orders, and a few short fields. */
+const MAX_MESSAGE_BYTES = 2 * MAX_ORDER_BYTES + 1024;
+
+type Fields = Readonly<Record<string, unknown>>;
+
+/** @throws Error if the body is too large or is not JSON */
+export async function readJson(body: Readable): Promise<{ readonly text: string; readonly value: unknown }> {
+  let bytes = Buffer.alloc(0);
+  for await (const chunk of body) {
+    bytes = Buffer.concat([bytes, chunk]);
+    if (bytes.length > MAX_MESSAGE_BYTES) throw new Error('the message is too large');
+  }
+  const text = bytes.toString('utf8');
+  return { text, value: JSON.parse(text) };
+}
+
+/** @throws Error that names the invalid field */
+export function parseOrder(value: unknown): ReceiveOrder {
+  const fields = object(value);
+  const common = { id: text(fields, 'id', ID), nonce: text(fields, 'nonce') };
+  const order = oneOf(fields, 'order', ['attach', 'record', 'promote', 'migration']);
+  if (order === 'record') return { ...common, order, load: parseLoad(fields.load) };
+  if (order === 'migration') return { ...common, order, record: parseMigration(fields.record) };
+  if (order === 'promote') return { ...common, order, offset: integer(fields, 'offset', 0) };
+  const feeder = { host: text(fields, 'host', HOST), port: integer(fields, 'port', 1, 65_535) };
+  return { ...common, order, ...feeder, source: text(fields, 'source'), discard: fields.discard === true };
+}
+
+/** @throws Error that names the invalid field */
+export function parseRecord(value: unknown): IncarnationRecord {
+  const fields = object(value);
+  return {
+    phase: oneOf(fields, 'phase', PHASES),
+    ...(fields.id !== undefined && { id: text(fields, 'id', ID) }),
+    ...(fields.load !== undefined && { load: parseLoad(fields.load) }),
+    ...(fields.promotedOffset !== undefined && { promotedOffset: integer(fields, 'promotedOffset', 0) }),
+    ...(fields.migration !== undefined && { migration: parseMigration(fields.migration) }),
+    ...(fields.hasReceived === true && { hasReceived: true }),
+  };
+}
+
+/** @throws Error that names the invalid field */
+export function parseStatus(value: unknown): IncarnationStatus {
+  return { ...parseRecord(value), version: 1, nonce: text(object(value), 'nonce', ID) };
+}
+
+function parseLoad(value: unknown): LoadRecord {
+  const fields = object(value);
+  const load = { source: text(fields, 'source'), state: oneOf(fields, 'state', LOAD_STATES) };
+  return fields.problem === undefined ? load : { ...load, problem: text(fields, 'problem') };
+}
+
+function parseMigration(value: unknown): MigrationRecord {
+  const fields = object(value);
+  return { ...fields, version: integer(fields, 'version', 0) };
+}
+
+function object(value: unknown): Fields {
+  if (typeof value === 'object' && value !== null) return value as Fields;
+  throw new Error('expected a JSON object');
+}
+
+function text(fields: Fields, name: string, pattern = /^/): string {
+  const value = fields[name];
+  if (typeof value === 'string' && pattern.test(value)) return value;
+  throw new Error(`'${name}' is missing or invalid`);
+}
+
+function oneOf<const Choice extends string>(fields: Fields, name: string, choices: readonly Choice[]): Choice {
+  const choice = choices.find((one) => one === fields[name]);
+  if (choice !== undefined) return choice;
+  throw new Error(`'${name}' must be one of ${choices.join(', ')}`);
+}
+
+function integer(fields: Fields, name: string, min: number, max = Number.MAX_SAFE_INTEGER): number {
+  const value = fields[name];
+  if (typeof value === 'number' && Number.isInteger(value) && value >= min && value <= max) return value;
+  throw new Error(`'${name}' must be an integer from ${min} to ${max}`);
+}

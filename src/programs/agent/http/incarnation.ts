@@ -1,0 +1,70 @@
+import { timingSafeEqual } from 'node:crypto';
+import type { IncomingMessage } from 'node:http';
+import { MAX_ORDER_BYTES, type OrderReply, SIGNATURE_HEADER, signOrder } from '../../../contract/receiving.js';
+import { derivedPassword } from '../../../redis/own-users.js';
+import { type HttpExchange, type HttpReply, jsonReply } from '../../runtime/http.js';
+import type { IncarnationDriver } from '../drive/incarnation.js';
+import type { InForce } from '../render/admission.js';
+import type { Held } from './held.js';
+import { parseOrder, readJson } from './incarnation-messages.js';
+
+/** A long poll is answered after this time even if nothing has changed, so that a dead agent is noticed. */
+const LONG_POLL_MS = 2000;
+
+/** The running agent's side of the endpoint. */
+export interface IncarnationEndpoint {
+  readonly driver: Pick<IncarnationDriver, 'status' | 'submit'>;
+  readonly passwords: InForce;
+}
+
+/** Handles `GET` and `POST` of `/incarnation`. The protocol is described in `contract/receiving.ts`. */
+export async function serveIncarnation(
+  { request, query }: HttpExchange,
+  endpoint: IncarnationEndpoint | undefined,
+  held: Held,
+): Promise<HttpReply> {
+  if (!endpoint?.driver.status) return { status: 503, body: 'The agent has not inspected its volume yet.' };
+  if (request.method === 'POST') return takeOrder(request, endpoint);
+  const { driver } = endpoint;
+  const after = query.get('after');
+  const hasChanged = () => driver.status?.nonce !== after;
+  if (!hasChanged()) {
+    await new Promise<void>((resolve) => {
+      const answer = () => {
+        if (hasChanged()) resolve();
+        return hasChanged();
+      };
+      request.socket.once('close', held.hold(answer, resolve, LONG_POLL_MS));
+    });
+  }
+  return jsonReply(driver.status);
+}
+
+async function takeOrder(request: IncomingMessage, { driver, passwords }: IncarnationEndpoint): Promise<HttpReply> {
+  if (Number(request.headers['content-length']) > MAX_ORDER_BYTES) {
+    return { status: 413, body: `An order must not exceed ${MAX_ORDER_BYTES} bytes.` };
+  }
+  try {
+    const { text, value } = await readJson(request);
+    if (!isSigned(text, String(request.headers[SIGNATURE_HEADER]), passwords)) {
+      return { status: 401, body: "The signature is invalid. Sign the order with the topology's password." };
+    }
+    const order = parseOrder(value);
+    const reply = await new Promise<OrderReply>((resolve) => driver.submit(order, resolve));
+    if (reply.refusal !== undefined) return { ...jsonReply(reply), status: 409 };
+    return { ...jsonReply(reply), status: reply.phase === 'promoting' ? 202 : 200 };
+  } catch (error) {
+    return { status: 400, body: `The order is invalid: ${(error as Error).message}.` };
+  }
+}
+
+/** During a password change, the feeder's pod may have either password. */
+function isSigned(body: string, signature: string, { used, accepted }: InForce): boolean {
+  const passwords = [used, accepted].filter((password) => password !== undefined);
+  const keys = passwords.length === 0 ? [''] : passwords.flatMap((one) => [one, derivedPassword(one, 'replication')]);
+  const given = Buffer.from(signature);
+  return keys.some((key) => {
+    const expected = Buffer.from(signOrder(body, key));
+    return expected.length === given.length && timingSafeEqual(expected, given);
+  });
+}

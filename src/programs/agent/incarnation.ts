@@ -1,0 +1,84 @@
+import { randomBytes } from 'node:crypto';
+import { existsSync, readFileSync } from 'node:fs';
+import { request } from 'node:http';
+import { join } from 'node:path';
+import { INCARNATION_PATH, type IncarnationRecord, type IncarnationStatus } from '../../contract/receiving.js';
+import { sendRequest } from '../runtime/http.js';
+import type { AgentContext } from './agent-context.js';
+import type { Address } from './decide/known.js';
+import type { IncarnationHost } from './drive/incarnation.js';
+import { event } from './events.js';
+import { replaceFileOnDisk } from './files.js';
+import { parseRecord, parseStatus, readJson } from './http/incarnation-messages.js';
+
+/** Longer than a peer delays a long poll. */
+const REQUEST_TIMEOUT_MS = 3000;
+/** The decisions would repeat a failed write at once, so its failure is reported with this delay. */
+const FAILED_SAVE_DELAY_MS = 1000;
+/** An agent of an earlier version has no such endpoint, and its topology is always active. */
+const EARLIER_VERSION: IncarnationStatus = { version: 1, phase: 'active', nonce: '' };
+
+/**
+ * Reads the incarnation record from a data volume.
+ * @throws Error if the file exists but is unreadable or invalid, because guessing the phase could lose data
+ */
+export function readIncarnation(dataDir: string): IncarnationRecord | undefined {
+  const path = recordPath(dataDir);
+  if (!existsSync(path)) return undefined;
+  try {
+    return parseRecord(JSON.parse(readFileSync(path, 'utf8')));
+  } catch (error) {
+    throw new Error(`volume: ${path} is unreadable (${(error as Error).message}). Copy it from another server.`);
+  }
+}
+
+function recordPath(dataDir: string): string {
+  return join(dataDir, 'incarnation.json');
+}
+
+/** The incarnation record on the pod's volume, and HTTP requests to the other agents. */
+export class PodIncarnation implements IncarnationHost {
+  readonly mayReceive: boolean;
+  readonly stored?: IncarnationRecord;
+
+  /** @param enqueue runs a job after the earlier writes to the volume, and before a server that is started later */
+  constructor(
+    private readonly context: AgentContext,
+    private readonly enqueue: (job: () => Promise<void>) => void,
+  ) {
+    this.mayReceive = context.settings.mayReceive;
+    this.stored = readIncarnation(context.settings.dataDir);
+  }
+
+  randomId(): string {
+    return randomBytes(8).toString('hex');
+  }
+
+  save(record: IncarnationRecord, done: (isSaved: boolean) => void): void {
+    const path = recordPath(this.context.settings.dataDir);
+    this.enqueue(() =>
+      replaceFileOnDisk(path, `${JSON.stringify(record)}\n`).then(
+        () => done(true),
+        (error: Error) => {
+          this.context.say(event('error', {}, `volume: ${path} cannot be written: ${error.message}`));
+          setTimeout(() => done(false), FAILED_SAVE_DELAY_MS);
+        },
+      ),
+    );
+  }
+
+  fetch(member: Address, after: string | undefined, done: (status?: IncarnationStatus) => void): void {
+    this.requestStatus(member, after).then(done, () => done());
+  }
+
+  private async requestStatus(member: Address, after: string | undefined): Promise<IncarnationStatus | undefined> {
+    const { reach, settings } = this.context;
+    const host = reach?.(member, settings.agentPort).host ?? member;
+    const path = after === undefined ? INCARNATION_PATH : `${INCARNATION_PATH}?after=${after}`;
+    const signal = AbortSignal.timeout(REQUEST_TIMEOUT_MS);
+    const response = await sendRequest(request({ host, port: settings.agentPort, path, signal }));
+    if (response.statusCode === 200) return parseStatus((await readJson(response)).value);
+    response.resume();
+    return response.statusCode === 404 ? EARLIER_VERSION : undefined;
+  }
+}

@@ -1,0 +1,44 @@
+import type { Rehearsal } from '../../src/cli/rehearse/rehearsal.js';
+import { ExternalRedis } from '../../src/constructs/mover/external-redis.js';
+import {
+  INCARNATION_PATH,
+  type IncarnationStatus,
+  type OrderReply,
+  type Phase,
+  SIGNATURE_HEADER,
+  signOrder,
+} from '../../src/contract/receiving.js';
+
+/** Props of a topology that starts in the receiving phase. A rehearsal runs no mover, so the source is never contacted. */
+export const RECEIVING = { migrateFrom: ExternalRedis.server('source.example.com') };
+
+function urlOf({ sites }: Rehearsal, pod: string): string {
+  return `http://${sites.addressOf(pod)}:${sites.agentPort}${INCARNATION_PATH}`;
+}
+
+/** The status of a pod's agent. Rejects while the agent is starting. */
+export async function incarnationOf(rehearsal: Rehearsal, pod = 'cache-0'): Promise<IncarnationStatus> {
+  return (await (await fetch(urlOf(rehearsal, pod))).json()) as IncarnationStatus;
+}
+
+/** Waits until the agents of all pods report the phase, and all pods are ready. */
+export async function untilPhase(rehearsal: Rehearsal, phase: Phase): Promise<void> {
+  for (const pod of rehearsal.pods) {
+    const isReached = async () => (await incarnationOf(rehearsal, pod)).phase === phase && rehearsal.ready(pod);
+    await rehearsal.until(isReached, `${pod} is not ${phase}`, { everyMs: 100 });
+  }
+}
+
+/** Sends an order with the current ID and nonce, unless `order` has its own. */
+export async function sendOrder(
+  rehearsal: Rehearsal,
+  order: object,
+  { pod = 'cache-0', password = rehearsal.sites.password ?? '' } = {},
+): Promise<{ readonly code: number } & Partial<OrderReply>> {
+  const { id, nonce } = await incarnationOf(rehearsal, pod);
+  const body = JSON.stringify({ id, nonce, ...order });
+  const headers = { [SIGNATURE_HEADER]: signOrder(body, password) };
+  const response = await fetch(urlOf(rehearsal, pod), { method: 'POST', body, headers });
+  const isJson = response.headers.get('content-type') === 'application/json';
+  return { code: response.status, ...(isJson && ((await response.json()) as OrderReply)) };
+}
