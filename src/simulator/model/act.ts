@@ -115,6 +115,9 @@ export function carryOut(agent: Agent, order: HostOrder): void {
     case 'follow':
       follow(agent, order);
       return;
+    case 'follow-feeder':
+      tellOwn(agent, (server) => server.follow(world.feeder?.server), order.number);
+      return;
     case 'ask-failover':
       sentinelOf(agent, agent.plan.nearest, (sentinel) => sentinel.failoverAsked());
       return;

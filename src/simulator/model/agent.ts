@@ -12,6 +12,7 @@ import type { Confirmed, Purpose, Wire } from '../../programs/agent/drive/wire.j
 import { type AgentEvent, lineOf } from '../../programs/agent/events.js';
 import { carryOut } from './act.js';
 import type { Timer } from './events.js';
+import { SimulatedIncarnation } from './incarnation.js';
 import { Line, type Question } from './line.js';
 import type { Container, Pod } from './pod.js';
 import type { Process } from './process.js';
@@ -35,6 +36,8 @@ export class Agent implements Host, Wire<Question> {
   readonly plan: Plan;
   readonly clock: Clock;
   readonly driver: Driver<Question>;
+  /** Undefined unless the topology receives data. */
+  readonly incarnation?: SimulatedIncarnation;
   dead = false;
   /** Those that orders go over, by address. */
   private readonly toServers = new Map<Address, Line>();
@@ -56,6 +59,7 @@ export class Agent implements Host, Wire<Question> {
     this.plan = pod.plan;
     this.clock = world.newClock();
     const { serverContainer, sentinelContainer, data, sentinelState } = pod;
+    this.incarnation = world.feeder && new SimulatedIncarnation(this);
     this.driver = driver({
       host: this,
       plan: this.plan,
@@ -68,6 +72,7 @@ export class Agent implements Host, Wire<Question> {
         promoteOrdered: false,
       },
       recalled: pod.recall(),
+      incarnation: this.incarnation,
       decide,
     });
     this.unnoted = this.driver.memory.durable;
@@ -162,7 +167,8 @@ export class Agent implements Host, Wire<Question> {
     from.send(this.host, () => this.take(run), since);
   }
 
-  private take(run: () => void): void {
+  /** Runs input in this agent: later if it is stopped, and never if it is dead. */
+  take(run: () => void): void {
     if (this.dead) return;
     if (this.stops > 0) this.inbox.push(run);
     else run();
@@ -245,6 +251,7 @@ export class Agent implements Host, Wire<Question> {
 
   decided(): void {
     this.world.decisions++;
+    this.incarnation?.notify();
   }
 
   private readonly processes = new Map<Container, EngineProcess & { readonly change: number }>();

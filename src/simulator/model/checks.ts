@@ -15,7 +15,10 @@ export type Invariant =
   | 'a planned stop lost a write'
   | 'two Sentinels were restarted at a time'
   | 'a password or certificate of before is in use'
-  | 'votes that are over still count';
+  | 'votes that are over still count'
+  | 'a server was writable before the promotion'
+  | 'a promoted topology was loaded'
+  | 'loaded data is lost';
 
 export interface Violation {
   readonly invariant: Invariant;
@@ -73,7 +76,7 @@ export class Checks {
     return this.world.events.now;
   }
 
-  private violated(invariant: Invariant, what: string): void {
+  violated(invariant: Invariant, what: string): void {
     if (this.violations.some((other) => other.invariant === invariant)) return;
     this.violations.push({ invariant, at: this.now, what });
     this.world.note(() => ['VIOLATION', `${invariant}: ${what}`]);
@@ -211,7 +214,8 @@ export class Checks {
 
   /** An agent ends its server. */
   ends(server: Server): void {
-    if (!server.alive || server.loading) return;
+    // The head gives way to a replica if it is unfit for its promotion.
+    if (!server.alive || server.loading || server.volume.incarnation?.phase === 'promoting') return;
     const silent = this.silence(server);
     if (silent >= ANSWERS_MS) return;
     this.violated('a healthy server was ended', `${server.name}, which answered ${Math.round(silent)} ms ago`);

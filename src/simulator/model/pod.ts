@@ -113,6 +113,7 @@ export class Pod {
     const empty = this.volume.aof === undefined && this.volume.sentinel === undefined;
     if (this.plan.persistent) this.world.ledger.volumeLost(this);
     this.volume = new Volume();
+    this.world.receivingChecks?.volumeLost(this);
     if (empty) return;
     this.world.checks.forgotten();
     this.world.note(() => [`pod-${this.name}`, 'has lost its volume']);

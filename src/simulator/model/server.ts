@@ -127,7 +127,7 @@ export class Server extends Process {
     return `redis-${this.ordinal}`;
   }
 
-  private rules(): void {
+  protected rules(): void {
     this.filled = true;
     this.reign = this.world.newReign(this);
   }

@@ -59,6 +59,8 @@ export interface Setting {
   readonly waitShare: number;
   /** Proxies ask the agents, so a hand-over waits until they know of the heir. @default false */
   readonly isProxied?: boolean;
+  /** The topology starts in the receiving phase, and a feeder loads and promotes it. @default false */
+  readonly receives?: boolean;
 }
 
 /** `repl-timeout`, `shutdown-timeout` and failover settings as redis.conf and sentinel.conf have them (src/constructs/topology). */
@@ -83,6 +85,8 @@ export interface Choice {
   readonly servers?: number;
   /** With it, only topologies that may have it are drawn, and their faults include what could deceive it. @default false */
   readonly detectNodeLoss?: boolean;
+  /** See `Setting.receives`. @default false */
+  readonly receives?: boolean;
 }
 
 export function drawSetting(seed: number, choice: Choice = {}): Setting {
@@ -152,6 +156,7 @@ export function drawSetting(seed: number, choice: Choice = {}): Setting {
     writeEveryMs: random.scaled(60, 250),
     waitShare: random.pick([0.3, 0.7, 1]),
     isProxied: new Random(seed, 'access').chance(PROXIED_SHARE),
+    ...(choice.receives && { receives: true }),
   };
 }
 
@@ -201,6 +206,7 @@ export function describeSetting(setting: Setting): string {
     `questions +${round(setting.questionMs)}`,
     `copy ${round(setting.copyMs)}, load ${round(setting.loadMs)}, rewrite ${round(setting.rewriteMs)}`,
     ...(setting.policy.detectNodeLoss ? ['detectNodeLoss'] : []),
+    ...(setting.receives ? ['receives data'] : []),
     ...(setting.isProxied ? ['behind proxies'] : []),
     ...(engine.keepsVotes ? ['Sentinels that keep votes'] : []),
     `fsync ${round(setting.fsyncMs)}, launch ${round(setting.launchMs)}, backlog ${engine.backlogBytes} bytes`,

@@ -1,3 +1,4 @@
+import type { IncarnationRecord } from '../../contract/receiving.js';
 import type { VolumeFact } from '../../programs/agent/decide/orders.js';
 import { Branch, depthOf, type Place } from './history.js';
 import type { Random } from './random.js';
@@ -28,6 +29,7 @@ export class Volume {
   /** Its append-only file cannot be read. */
   damaged = false;
   sentinel?: SentinelFile;
+  incarnation?: IncarnationRecord;
   readonly facts = new Set<VolumeFact>();
   /** The file that was there when it was noted as outdated. */
   private outdated?: AppendOnlyFile;

@@ -8,6 +8,7 @@ import type { AgentEvent, EventFields } from '../../programs/agent/events.js';
 import { Agent } from './agent.js';
 import { Checks } from './checks.js';
 import { Events } from './events.js';
+import { Feeder } from './feeder.js';
 import { Branch, type Place } from './history.js';
 import { Ledger } from './ledger.js';
 import type { Question } from './line.js';
@@ -15,6 +16,7 @@ import { Network } from './network.js';
 import { Pod } from './pod.js';
 import type { Peer } from './process.js';
 import { Random } from './random.js';
+import { ReceivingChecks } from './receiving-checks.js';
 import { Secrets } from './secrets.js';
 import { type Hello, Sentinel } from './sentinel.js';
 import { Server } from './server.js';
@@ -65,6 +67,9 @@ export class World {
   readonly ledger: Ledger;
   readonly checks: Checks;
   readonly secrets: Secrets;
+  /** Both are undefined unless the topology receives data. */
+  readonly feeder?: Feeder;
+  readonly receivingChecks?: ReceivingChecks;
   readonly startPriority: number;
   /** No fault is at work. */
   isQuiet = true;
@@ -96,6 +101,8 @@ export class World {
     this.ledger = new Ledger(this);
     this.checks = new Checks(this);
     this.secrets = new Secrets(this);
+    this.feeder = setting.receives ? new Feeder(this) : undefined;
+    this.receivingChecks = this.feeder && new ReceivingChecks(this, this.feeder);
     for (let ordinal = 0; ordinal < pods; ordinal++) this.addPod(ordinal, ordinal < servers);
     for (const server of this.servers) for (const other of this.servers) if (other !== server) other.watch(server);
     for (const process of [...this.servers, ...this.sentinels]) {
@@ -144,6 +151,7 @@ export class World {
   begin(): void {
     for (const pod of this.pods) this.events.after(this.random.between(0, 500), () => pod.create());
     for (const writer of this.writers) writer.begin();
+    this.feeder?.begin();
   }
 
   newAgent(pod: Pod): Agent {
@@ -208,6 +216,7 @@ export class World {
   newReign(server: Server): number {
     const reign = ++this.reigns;
     this.checks.reigns(server, reign);
+    this.receivingChecks?.becomesMaster(server);
     return reign;
   }
 

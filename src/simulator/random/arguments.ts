@@ -9,7 +9,7 @@ export interface Arguments extends Choice {
 }
 
 export const USAGE =
-  'usage: npm run simulate -- [--seeds N|A..B] [--profile strict|default|cache] [--severity few|many|beyond] [--node-loss] [--explain SEED] [--workers N]';
+  'usage: npm run simulate -- [--seeds N|A..B] [--profile strict|default|cache] [--severity few|many|beyond] [--node-loss] [--receive] [--explain SEED] [--workers N]';
 
 const PROFILES: readonly ProfileName[] = ['strict', 'default', 'cache'];
 const SEVERITIES: readonly Severity[] = ['few', 'many', 'beyond'];
@@ -23,6 +23,7 @@ export function parseArguments(args: readonly string[]): Arguments {
       profile: { type: 'string' },
       severity: { type: 'string' },
       'node-loss': { type: 'boolean' },
+      receive: { type: 'boolean' },
       explain: { type: 'string' },
       workers: { type: 'string' },
     },
@@ -37,6 +38,7 @@ export function parseArguments(args: readonly string[]): Arguments {
     profile: oneOf('--profile', PROFILES, values.profile),
     severity: oneOf('--severity', SEVERITIES, values.severity),
     detectNodeLoss: values['node-loss'],
+    receives: values.receive,
     explain: wholeNumber('--explain', values.explain),
     workers: wholeNumber('--workers', values.workers),
   };

@@ -16,6 +16,8 @@ export const HEALTHY_WITHIN_MS = 75_000;
  * restarted for that one after the other, and each waits until the others have been healthy for long.
  */
 const CHANGED_WITHIN_MS = 600_000;
+/** A load may have to start again after the faults, and it takes two full syncs in a row. */
+const PROMOTED_WITHIN_MS = 120_000;
 const LOOK_EVERY_MS = 500;
 
 export interface Outcome {
@@ -78,7 +80,8 @@ class Quiet {
 
   /** Since when nothing disturbs any more: neither a fault nor the kubelet's back-off. */
   private get since(): number {
-    return Math.max(this.schedule.scheduledUntil, this.world.lastContainerAt);
+    const { lastContainerAt, receivingChecks } = this.world;
+    return Math.max(this.schedule.scheduledUntil, lastContainerAt, receivingChecks?.promotedAt ?? 0);
   }
 
   get over(): boolean {
@@ -98,6 +101,7 @@ class Quiet {
     if (this.broken === '') this.healthyAfterMs ??= passed;
     else this.healthyAfterMs = undefined;
     if (now < FAULTS_END) return false;
+    if (world.receivingChecks?.isPromoted === false) return passed >= PROMOTED_WITHIN_MS;
     if (passed >= HEALTHY_WITHIN_MS) return true;
     return now >= MIN_DURATION_MS && this.broken === '' && (this.masterAfterMs !== undefined || !this.canWrite);
   }
@@ -111,7 +115,12 @@ class Quiet {
 
   /** What must be after the faults. */
   get isPromised(): boolean {
-    return this.world.setting.severity !== 'beyond' && !this.schedule.waitsForPerson;
+    const { setting, pods } = this.world;
+    const { lost } = this.schedule.victims;
+    // A promotion needs all servers to begin, but not to finish.
+    const isActive = pods.some(({ host, volume }) => !lost.has(host) && volume.incarnation?.phase === 'active');
+    if (setting.receives && lost.size > 0 && !isActive) return false;
+    return setting.severity !== 'beyond' && !this.schedule.waitsForPerson;
   }
 
   get what(): string {
@@ -136,6 +145,9 @@ function conclude(world: World, schedule: Schedule, faults: readonly Fault[], qu
     // Without a volume, the only server that has data must not be stopped.
     const isKept = world.engine.fsync !== 'none' || severity !== 'beyond';
     if (isKept && losesNothing(faults)) checks.lostByPlan(missing.acknowledged);
+    // Only `strict` keeps the latest writes through a full outage.
+    const isOutageLossy = profile !== 'strict' && schedule.counts.has('stop-all');
+    if (severity !== 'beyond' && !isOutageLossy) world.receivingChecks?.checkLoad(master);
   }
   return {
     setting,

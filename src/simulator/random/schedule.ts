@@ -1,4 +1,5 @@
 import { FaultInjector, type Part } from '../model/fault-injector.js';
+import { detailsOf } from '../model/random.js';
 import { MOUNTED_MS, whatIsOfBefore } from '../model/secrets.js';
 import type { World } from '../model/world.js';
 import { type Fault, isChange, type Kind } from './faults.js';
@@ -8,6 +9,8 @@ import { Victims } from './victims.js';
 /** Clients write at their full rate from this long before a fault until this long after it, ms. */
 const LOAD_BEFORE_MS = 500;
 const LOAD_AFTER_MS = 3000;
+/** The range of delays between a `promote` order and a fault that is aimed at it. */
+const INTO_PROMOTION_MS = [3, 600] as const;
 
 /** Injects the faults of a random schedule, and reports to the checks which pods are disturbed. */
 export class Schedule extends FaultInjector {
@@ -21,6 +24,7 @@ export class Schedule extends FaultInjector {
     super(world, false);
     this.victims = new Victims(world);
     for (const fault of faults) {
+      if (this.aimAtPromotion(fault)) continue;
       world.events.at(fault.at - LOAD_BEFORE_MS, () => this.raiseLoad());
       world.events.at(fault.at, () => this.inject(fault));
     }
@@ -37,6 +41,21 @@ export class Schedule extends FaultInjector {
   stall(part: Part, host: number, ms: number): void {
     const resume = this.stop(part, host);
     if (resume) this.after(ms, resume);
+  }
+
+  /** A promotion is too short to be hit by chance, so half of the faults wait for the first `promote` order. */
+  private aimAtPromotion(fault: Fault): boolean {
+    const { feeder } = this.world;
+    const random = detailsOf(fault.chance, 'promotion');
+    if (!feeder || !random.chance(0.5)) return false;
+    let isPending = true;
+    feeder.onPromote.push(() => {
+      if (!isPending) return;
+      isPending = false;
+      this.raiseLoad();
+      this.after(random.scaled(...INTO_PROMOTION_MS), () => this.inject(fault));
+    });
+    return true;
   }
 
   private raiseLoad(): void {

@@ -1,3 +1,4 @@
+import { HEAD_ORDINAL } from '../../contract/receiving.js';
 import type { World } from '../model/world.js';
 import type { Fault, Kind } from './faults.js';
 
@@ -28,7 +29,8 @@ export class Victims {
   private hostOf({ victim }: Fault): number | undefined {
     const { servers, pods, setting } = this.world;
     if (typeof victim === 'number') return victim < pods.length ? victim : undefined;
-    if (victim === 'master') return this.world.newestMaster()?.host ?? setting.seed % setting.servers;
+    const withoutMaster = setting.receives ? HEAD_ORDINAL : setting.seed % setting.servers;
+    if (victim === 'master') return this.world.newestMaster()?.host ?? withoutMaster;
     const replicas = servers.filter((server) => server.alive && server.role === 'replica');
     return replicas[this.seed++ % Math.max(1, replicas.length)]?.host;
   }
@@ -56,10 +58,15 @@ export class Victims {
     if (pod?.state !== 'running' || pod.agent === undefined || this.lost.has(host)) return false;
     if (world.checks.isDisturbed(host)) return false;
     const { server, sentinel } = pod;
-    if (sentinel && (!sentinel.alive || sentinel.stopped)) return false;
+    const { phase, hasReceived } = pod.volume.incarnation ?? {};
+    const isBeforeFirstSentinel = hasReceived && sentinel?.life === 0;
+    if (sentinel && !isBeforeFirstSentinel && (!sentinel.alive || sentinel.stopped)) return false;
     if (!server) return true;
     if (!server.alive || server.stopped || server.loading) return false;
     if (server.role === 'master') return !server.isPaused;
+    // The head has no link while it waits for the feeder or for its promotion.
+    if (host === HEAD_ORDINAL && (phase === 'receiving' || phase === 'promoting')) return true;
+    if (phase === 'receiving' && !world.receivingChecks?.isOrdered) return true;
     return server.link.state === 'up' && server.priority > 0;
   }
 }

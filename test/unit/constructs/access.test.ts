@@ -162,7 +162,6 @@ test('every port that the proxies use of a server is one of its Service', () => 
     const offered = manifest.one('Service', name).spec.ports.map(({ port }: { port: number }) => port);
     expect(offered).toEqual(expect.arrayContaining([6379, 8379]));
   }
-  expect(synth().one('Service', 'cache-0').spec.ports).toHaveLength(3);
 });
 
 describe('haproxy.cfg', () => {

@@ -215,7 +215,7 @@ describe('a topology that gives every prop', () => {
     expect(ingress[2].ports).toEqual([{ protocol: 'TCP', port: 8379 }]);
     expect(ingress[2].from.at(-1).namespaceSelector.matchExpressions[0].values).toEqual(['monitoring']);
     expect(ingress.at(-1)).toEqual({ from: [ingress[2].from.at(-1)], ports: [{ protocol: 'TCP', port: 9121 }] });
-    expect(egress[1].to[0].podSelector.matchLabels).toEqual({ 'k8s-app': 'kube-dns' });
+    expect(egress.at(-1).to[0].podSelector.matchLabels).toEqual({ 'k8s-app': 'kube-dns' });
   });
 
   test('has so many proxies, with the image and what they may take', () => {

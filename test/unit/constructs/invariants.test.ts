@@ -272,12 +272,9 @@ describe.each(Object.entries(TOPOLOGIES))('%s', (_title, props) => {
     }
   });
 
-  test('no Service leads to the agents but those for a ServiceMonitor, and for proxies those of servers', () => {
-    const hasProxies = all('Deployment').length > 0;
+  test("only the members' own Services and those for a ServiceMonitor expose the agents", () => {
     const services = all('Service').filter(
-      ({ metadata }) =>
-        !('redis-sentinel.cdk8s.io/metrics' in metadata.labels) &&
-        !(hasProxies && metadata.labels['app.kubernetes.io/component'] === 'server'),
+      ({ metadata, spec }) => !('redis-sentinel.cdk8s.io/metrics' in metadata.labels) && !spec.publishNotReadyAddresses,
     );
     for (const { spec } of services) {
       for (const { name, port } of spec.ports)

@@ -451,7 +451,11 @@ describe('separate Sentinels', () => {
   test('leave servers with an agent, and Services without a Sentinel port', () => {
     const { initContainers } = one('StatefulSet', 'cache').spec.template.spec;
     expect(initContainers.map((container: PlainObject) => container.name)).toEqual(['agent']);
-    expect(one('Service', 'cache-0').spec.ports.map((port: PlainObject) => port.name)).toEqual(['redis', 'role']);
+    expect(one('Service', 'cache-0').spec.ports.map((port: PlainObject) => port.name)).toEqual([
+      'redis',
+      'role',
+      'agent',
+    ]);
   });
 
   test('have agents that know which parts are beside them', () => {

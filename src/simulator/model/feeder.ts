@@ -1,0 +1,141 @@
+import { HEAD_ORDINAL, type IncarnationStatus, type OrderReply, type ReceiveOrder } from '../../contract/receiving.js';
+import { requestAgent } from './incarnation.js';
+import type { Pod } from './pod.js';
+import type { Greeting } from './process.js';
+import { Random } from './random.js';
+import { Server } from './server.js';
+import { Disk, Volume } from './volume.js';
+import type { World } from './world.js';
+
+const STEP_MS = 300;
+const ORDER_TIMEOUT_MS = 5000;
+const WRITE_EVERY_MS = 100;
+const WRITE_BYTES = 60;
+/** Loaded entries are not in the ledger of the clients' writes. */
+const LOADED = -1;
+const SOURCE = 'the-source';
+
+/** The master that the head replicates from. It takes no part in elections, and accepts any password. */
+class FeedServer extends Server {
+  override get name(): string {
+    return 'feeder';
+  }
+
+  protected override rules(): void {}
+
+  override greet(): Greeting {
+    return 'in';
+  }
+
+  override syncAsked(replica: Server, link: number, history: number, offset: number): void {
+    this.world.feeder?.onSync?.(replica);
+    super.syncAsked(replica, link, history, offset);
+  }
+}
+
+/**
+ * A mover together with its source. It loads the topology, pauses the source and promotes.
+ *
+ * It is as hostile as a feeder with the right password can be: it leaves the check of the offsets to the agents, sends
+ * old orders again, and keeps trying to load a topology that is promoted.
+ */
+export class Feeder {
+  readonly server: Server;
+  /** Called whenever it sends a new `promote` order. */
+  readonly onPromote: (() => void)[] = [];
+  /** Called whenever a server requests data. */
+  onSync?: (replica: Server) => void;
+  private readonly random: Random;
+  private readonly cutoverAt: number;
+  private readonly sent: ReceiveOrder[] = [];
+  /** The nonce of the last reply. Any other nonce means that the load must be verified again. */
+  private nonce?: string;
+  private isSourcePaused = false;
+
+  constructor(private readonly world: World) {
+    const { seed, fsyncMs } = world.setting;
+    this.random = new Random(seed, 'feeder');
+    this.cutoverAt = this.random.between(0, 25_000);
+    this.server = new FeedServer(world, -1, 'feeder', world.clientHost, new Disk(this.random, fsyncMs));
+  }
+
+  begin(): void {
+    this.server.start(new Volume(), { priority: 0 });
+    this.write();
+    this.step();
+    this.attack();
+  }
+
+  private write(): void {
+    const { server } = this;
+    this.world.events.after(WRITE_EVERY_MS, () => this.write());
+    if (this.isSourcePaused) return;
+    server.offset += WRITE_BYTES;
+    server.count = server.branch.append(LOADED, server.offset, WRITE_BYTES) + 1;
+    server.changed(1);
+  }
+
+  private step(): void {
+    const next = () => this.world.events.after(STEP_MS, () => this.step());
+    const head = this.world.pods[HEAD_ORDINAL] as Pod;
+    this.getStatus(head, (status) => {
+      const order = status && this.nextOrder(status);
+      if (!order) return void next();
+      if (order.order === 'promote') {
+        this.isSourcePaused = true;
+        for (const listener of this.onPromote) listener();
+      }
+      this.sent.push(order);
+      this.send(head, order, (reply) => {
+        this.nonce = reply?.refusal === undefined ? reply?.nonce : undefined;
+        // Only an order that was accepted later proves that an earlier `promote` can no longer succeed.
+        if (reply?.phase === 'receiving' && reply.refusal === undefined) this.isSourcePaused = false;
+        next();
+      });
+    });
+  }
+
+  private nextOrder({ id = '', nonce, phase, attached, load }: IncarnationStatus): ReceiveOrder | undefined {
+    const { servers, events } = this.world;
+    if (phase !== 'receiving') return undefined;
+    if (nonce !== this.nonce || !attached)
+      return { id, nonce, order: 'attach', host: 'feeder', port: 1, source: SOURCE };
+    // Whether the append-only files are complete is the one check that the agents leave to the feeder.
+    if (servers.some(({ file, link }) => file.rewriting || link.state === 'loading')) return undefined;
+    if (load?.state !== 'complete') return { id, nonce, order: 'record', load: { source: SOURCE, state: 'complete' } };
+    return events.now < this.cutoverAt ? undefined : { id, nonce, order: 'promote', offset: this.server.offset };
+  }
+
+  private attack(): void {
+    const { world, random, sent } = this;
+    world.events.after(random.between(100, 1500), () => this.attack());
+    const pod = random.chance(0.7) ? (world.pods[HEAD_ORDINAL] as Pod) : random.pick(world.pods);
+    if (sent.length > 0) this.send(pod, random.pick(sent), () => {});
+    if (!world.receivingChecks?.isPromoted) return;
+    this.getStatus(pod, (status) => {
+      if (!status || !world.receivingChecks?.isPromoted) return;
+      const { id = '', nonce } = status;
+      this.send(pod, { id, nonce, order: 'attach', host: 'feeder', port: 1, source: SOURCE, discard: true }, () => {});
+    });
+  }
+
+  private getStatus(to: Pod, done: (status?: IncarnationStatus) => void): void {
+    requestAgent<IncarnationStatus>(this.world, {
+      from: this.server.host,
+      to,
+      timeoutMs: ORDER_TIMEOUT_MS,
+      handle: (agent, reply) => reply(agent.driver.incarnation?.status),
+      done,
+    });
+  }
+
+  private send(to: Pod, order: ReceiveOrder, done: (reply?: OrderReply) => void): void {
+    requestAgent<OrderReply>(this.world, {
+      from: this.server.host,
+      to,
+      timeoutMs: ORDER_TIMEOUT_MS,
+      handle: (agent, reply) => agent.driver.incarnation?.submit(order, reply),
+      done,
+    });
+  }
+}

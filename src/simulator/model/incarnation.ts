@@ -1,0 +1,91 @@
+import type { IncarnationRecord, IncarnationStatus } from '../../contract/receiving.js';
+import type { Address } from '../../programs/agent/decide/known.js';
+import type { IncarnationHost } from '../../programs/agent/drive/incarnation.js';
+import type { Agent } from './agent.js';
+import type { Pod } from './pod.js';
+import type { World } from './world.js';
+
+/** The same timeouts as in a pod. */
+const LONG_POLL_MS = 2000;
+const PEER_TIMEOUT_MS = 3000;
+
+interface AgentRequest<Reply> {
+  readonly from: number;
+  readonly to: Pod;
+  readonly timeoutMs: number;
+  /** Runs in the agent that receives the request. */
+  handle(agent: Agent, reply: (reply?: Reply) => void): void;
+  /** Called once, without a reply if the request fails or times out. */
+  done(reply?: Reply): void;
+}
+
+/** An HTTP request to an agent. A request that a partition has delayed is still executed after the client gave up. */
+export function requestAgent<Reply>({ events, network }: World, request: AgentRequest<Reply>): void {
+  const { from, to } = request;
+  let isOver = false;
+  const finish = (reply?: Reply) => {
+    if (!isOver) request.done(reply);
+    isOver = true;
+  };
+  events.after(request.timeoutMs, finish);
+  const since = events.now;
+  const reply = (value?: Reply) => network.send(to.host, from, () => finish(value), since);
+  network.connect(from, to.host, () => {
+    const { agent } = to;
+    if (agent?.driver.incarnation?.status) agent.take(() => request.handle(agent, reply));
+    else reply();
+  });
+}
+
+/** The incarnation record and the long polls of one simulated agent. */
+export class SimulatedIncarnation implements IncarnationHost {
+  readonly mayReceive = true;
+  readonly stored?: IncarnationRecord;
+  private readonly longPolls = new Set<(isExpired: boolean) => void>();
+  private writtenAt = 0;
+
+  constructor(private readonly agent: Agent) {
+    this.stored = agent.pod.volume.incarnation;
+  }
+
+  randomId(): string {
+    return this.agent.world.random.below(2 ** 32).toString(16);
+  }
+
+  save(record: IncarnationRecord, done: (isSaved: boolean) => void): void {
+    const { world, pod } = this.agent;
+    const { now } = world.events;
+    // The file and its directory are synced one after the other.
+    this.writtenAt = Math.max(now, this.writtenAt) + 2 * (world.disks[pod.host]?.fsync() ?? 0);
+    this.agent.later(this.writtenAt - now, () => {
+      pod.volume.incarnation = record;
+      done(true);
+    });
+  }
+
+  fetch(member: Address, after: string | undefined, done: (status?: IncarnationStatus) => void): void {
+    const { agent } = this;
+    requestAgent<IncarnationStatus>(agent.world, {
+      from: agent.host,
+      to: agent.world.pods.find(({ plan }) => plan.me === member) as Pod,
+      timeoutMs: PEER_TIMEOUT_MS,
+      handle: (peer, reply) => peer.incarnation?.serve(after, reply),
+      done: (status) => agent.take(() => done(status)),
+    });
+  }
+
+  /** Replies to the long polls whose status has changed. */
+  notify(): void {
+    for (const poll of this.longPolls) poll(false);
+  }
+
+  private serve(after: string | undefined, reply: (status?: IncarnationStatus) => void): void {
+    const poll = (isExpired: boolean) => {
+      const status = this.agent.driver.incarnation?.status;
+      if ((isExpired || status?.nonce !== after) && this.longPolls.delete(poll)) reply(status);
+    };
+    this.longPolls.add(poll);
+    this.agent.later(LONG_POLL_MS, () => poll(true));
+    poll(false);
+  }
+}
