@@ -1,37 +1,4 @@
-/** What a server says of itself: INFO replication and persistence. */
-export interface ServerInfo {
-  readonly role: 'master' | 'replica';
-  /** It reads its file, or a copy from its master, and serves nobody. */
-  readonly loading: boolean;
-  /** `master_repl_offset` of a master, `slave_repl_offset` of a replica. */
-  readonly offset: number;
-  /** `slave_priority`; 0: it must not be promoted. -1 of a master, which does not say. */
-  readonly priority: number;
-  /** Of a replica: whom it follows; of a master empty. */
-  readonly master: string;
-  /** Of a replica: `master_link_status:up`. */
-  readonly linkUp: boolean;
-  /** Of a replica: a full copy is on its way. */
-  readonly syncing: boolean;
-  /** Of a replica: ms since it last heard of its master; Infinity without a link. To the second. */
-  readonly heardMs: number;
-  /** Of a replica: ms for which its link has been down; 0 where it is up, Infinity where it never was. To the second. */
-  readonly linkDownMs: number;
-  /** Of a master: those that follow it. */
-  readonly replicas: readonly ReplicaOfMaster[];
-  /** Counts every change of the data (`rdb_changes_since_last_save`). */
-  readonly changes: number;
-  /** Its append-only file is being rewritten, or is about to be; until then a server that has copied everything has none of it. */
-  readonly rewriting: boolean;
-}
-
-export interface ReplicaOfMaster {
-  readonly address: string;
-  readonly offset: number;
-  /** Since it last confirmed, ms, to the second. */
-  readonly lagMs: number;
-  readonly online: boolean;
-}
+import type { ServerInfo } from '../contract/agent-status.js';
 
 /** INFO's lines `name:value`; headings and empty lines are left out. */
 export type Info = ReadonlyMap<string, string>;

@@ -1,9 +1,9 @@
+import type { ServerInfo, TopologyStatus } from '../../contract/agent-status.js';
 import { agedImages } from '../../contract/versions/age.js';
-import type { Address, ServerInfo } from '../../programs/agent/decide/known.js';
 import type { Finding, SentinelRow, ServerRow, Wait } from './judgement.js';
 import type { Observation, PodSeen } from './observe.js';
 import { described } from './pod-problem.js';
-import type { InfoSeen, Known, Seen, ViewSeen } from './seen.js';
+import type { InfoSeen, Seen, ViewSeen } from './seen.js';
 
 // What is wrong, or could not be told, each with what to do about it.
 
@@ -107,8 +107,8 @@ export function* replicaFindings(
   servers: readonly ServerRow[],
   infos: readonly InfoSeen[],
   master: ServerInfo | undefined,
-  plan: Known['plan'],
-  podOf: (address: Address, kind: 'server') => string,
+  plan: TopologyStatus['plan'],
+  podOf: (address: string, kind: 'server') => string,
 ): Generator<Finding> {
   const named = servers.find(({ role }) => role === 'master')?.pod;
   for (const [i, row] of servers.entries()) {
@@ -153,11 +153,10 @@ export function* replicaFindings(
 
 export function* handOverFindings(pods: readonly PodSeen[]): Generator<Finding> {
   for (const { name, agent } of pods) {
-    const { durable, handOver } = agent?.memory ?? {};
-    if (handOver?.phase !== undefined && handOver.phase !== 'over') {
+    if (agent?.isSwitchingOver) {
       yield { kind: 'wrong', what: `${name} is handing over`, fix: 'wait a second' };
     }
-    if (durable?.candidate !== undefined) {
+    if (agent?.isCandidate) {
       yield {
         kind: 'wrong',
         what: `${name} stands for election without a master`,
@@ -250,7 +249,7 @@ const MIN_VALIDITY_DAYS = 14;
 /** Its own pod's agent may accept it, and show it as healthy; to all others it is away. */
 export function* trustFindings(
   agents: readonly Seen[],
-  podOf: (address: Address, kind: 'server' | 'sentinel') => string,
+  podOf: (address: string, kind: 'server' | 'sentinel') => string,
 ): Generator<Finding> {
   const plan = agents[0]?.known.plan;
   for (const kind of ['server', 'sentinel'] as const) {

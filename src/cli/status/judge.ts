@@ -1,4 +1,4 @@
-import type { Address, MasterView, Plan, ServerInfo } from '../../programs/agent/decide/known.js';
+import type { MasterView, ServerInfo, TopologyStatus } from '../../contract/agent-status.js';
 import { backupFindings, describeBackups } from './backups.js';
 import {
   certificateFindings,
@@ -89,7 +89,7 @@ export function judge(observation: Observation): Judgement {
 /** While TLS is turned on or off, some agents call the members by address and some by name: all are given the first one's way. */
 function inOneForm(agents: readonly Seen[]): Seen[] {
   const first = agents[0]?.known.plan;
-  const all = ({ servers, sentinels }: Pick<Plan, 'servers' | 'sentinels'>) => [...servers, ...sentinels];
+  const all = ({ servers, sentinels }: TopologyStatus['plan']) => [...servers, ...sentinels];
   return agents.map(({ pod, known }) => {
     if (!first || all(known.plan).join() === all(first).join()) return { pod, known };
     const ours = new Map(all(known.plan).map((address, place) => [address, all(first)[place] ?? address]));
@@ -116,7 +116,7 @@ function certificateOf(pods: readonly PodSeen[]): Pick<Judgement, 'certificateEx
 function podNames(topology: string, { sets }: Observation, agents: readonly Seen[]) {
   const plan = agents[0]?.known.plan;
   const separate = sets.some(({ component }) => component === 'sentinel');
-  return (address: Address, kind: 'server' | 'sentinel'): string => {
+  return (address: string, kind: 'server' | 'sentinel'): string => {
     const list = kind === 'server' ? plan?.servers : plan?.sentinels;
     const ordinal = list?.indexOf(address) ?? -1;
     if (ordinal < 0) return address === '' ? 'nobody' : address;
@@ -141,11 +141,11 @@ function serverRow(
   pod: string,
   { info, down }: InfoSeen,
   master: ServerInfo | undefined,
-  address: Address,
+  address: string,
   pods: readonly PodSeen[],
 ): ServerRow {
   const seen = pods.find(({ name }) => name === pod);
-  const fenced = seen?.agent?.memory?.durable.fenced ?? false;
+  const fenced = seen?.agent?.fenced ?? false;
   const base = { pod, node: seen?.node, fenced };
   if (!info) return { ...base, role: down ? 'down' : 'unknown' };
   if (info.role === 'master') return { ...base, role: 'master', offset: info.offset };
@@ -165,7 +165,6 @@ function waitsOf({ name, agent }: PodSeen): Wait[] {
   if (!agent) return [];
   const { waiting, known } = agent;
   return Object.entries(waiting).flatMap(([part, wait]): Wait[] => {
-    if (!wait) return [];
     // What a decision waits for; of a pod without a server it is the Sentinel's.
     const decided = part === 'server';
     const who = decided && known?.plan.hasServer === false ? 'sentinel' : part;

@@ -1,3 +1,4 @@
+import type { PasswordStatus } from '../../contract/agent-status.js';
 import type { MoverStatus } from '../../contract/mover.js';
 
 export type Verdict = 'healthy' | 'unhealthy' | 'unknown';
@@ -43,7 +44,7 @@ export interface PasswordRow {
   /** `the topology`, or the name of a user. */
   readonly of: string;
   /** What the pods say, with those that say it. */
-  readonly states: readonly { readonly state: string; readonly pods: readonly string[] }[];
+  readonly states: readonly (PasswordStatus & { readonly pods: readonly string[] })[];
 }
 
 export interface Finding {

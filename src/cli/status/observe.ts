@@ -1,48 +1,12 @@
+import { type AgentStatus, parseAgentStatus } from '../../contract/agent-status.js';
 import { COMPONENT, selector } from '../../contract/labels.js';
 import { CONFIG_DIR } from '../../contract/paths.js';
-import type { ClientsDisconnected, Plan, SentinelSeen, ServerSeen } from '../../programs/agent/decide/known.js';
-import type { MemoryLimitStatus } from '../../programs/agent/observe/memory-limit.js';
 import { today } from '../shared/aged.js';
 import type { Kubectl } from '../shared/kubectl.js';
 import type { Target } from '../shared/target.js';
 import { type BackupsSeen, observeBackups } from './backups.js';
 import { type MovingSeen, observeMoving } from './moving.js';
 import { type PodProblem, podProblem } from './pod-problem.js';
-
-/** What an agent says at /status: as much of it as is judged. Times are ms of the agent's own clock. */
-export interface AgentStatus {
-  /** What of the pod waits, and for what. */
-  readonly waiting: Readonly<Record<string, { readonly reason: string; readonly since: number } | undefined>>;
-  /** Absent while it starts. */
-  readonly known?: {
-    readonly now: number;
-    readonly realNow: number;
-    readonly plan: Plan;
-    readonly servers: Readonly<Record<string, ServerSeen>>;
-    readonly sentinels: Readonly<Record<string, SentinelSeen>>;
-    readonly clientsDisconnected?: ClientsDisconnected;
-    readonly server: { readonly state: 'absent' | 'waiting' | 'running'; readonly since: number };
-  };
-  /** Absent: there is no TLS. */
-  readonly certificate?: {
-    readonly expires: string;
-    readonly days: number;
-    readonly ignored?: string;
-    readonly why: string;
-  };
-  /** By how much the clock of its server is ahead of that of most; negative: behind. Absent: not known. */
-  readonly clockAheadMs?: number;
-  /** Memory that the container of its server may take, and what was planned, bytes. Absent: not told. */
-  readonly memoryLimit?: MemoryLimitStatus;
-  /** How far TLS is turned on or off. Absent: plain text, or TLS alone. */
-  readonly transition?: string;
-  /** Where the change of each password stands, by whose it is. */
-  readonly passwords?: Readonly<Record<string, string>>;
-  readonly memory?: {
-    readonly durable: { readonly fenced: boolean; readonly candidate?: unknown };
-    readonly handOver: { readonly phase?: string };
-  };
-}
 
 export interface PodSeen {
   readonly name: string;
@@ -125,7 +89,7 @@ export async function observe({ name }: Target, kubectl: Kubectl, signal?: Abort
 
 async function versionOf(kubectl: Kubectl, signal?: AbortSignal): Promise<string | undefined> {
   const { code, stdout } = await kubectl.attempt(['version', '-o', 'json'], { timeout: ASK_TIMEOUT_MS, signal });
-  return code === 0 ? /"serverVersion".*?"gitVersion": *"([^"]+)"/s.exec(stdout)?.[1] : undefined;
+  return code === 0 ? JSON.parse(stdout).serverVersion?.gitVersion : undefined;
 }
 
 async function askAgent(pod: PodSeen, kubectl: Kubectl, signal?: AbortSignal) {
@@ -136,16 +100,10 @@ async function askAgent(pod: PodSeen, kubectl: Kubectl, signal?: AbortSignal) {
   });
   if (late) return { silence: `no answer in ${ASK_TIMEOUT_MS / 1000} s` };
   if (code !== 0) return { silence: stderr.trim().split('\n').at(-1) || `exec ended with status ${code}` };
-  const agent = parseStatus(stdout);
-  return agent ? { agent } : { silence: 'what it answered is no JSON' };
-}
-
-/** @returns undefined where it is none */
-export function parseStatus(text: string): AgentStatus | undefined {
   try {
-    return JSON.parse(text, (_, value) => (value === 'Infinity' || value === '-Infinity' ? Number(value) : value));
-  } catch {
-    return undefined;
+    return { agent: parseAgentStatus(stdout) };
+  } catch (error) {
+    return { silence: `its status cannot be read: ${(error as Error).message}` };
   }
 }
 

@@ -1,31 +1,26 @@
 import type { Finding, PasswordRow } from './judgement.js';
 import type { PodSeen } from './observe.js';
 
-/** As an agent calls it. */
-const ONE = 'one password';
-const NONE = 'no password';
-
-/** Where each change of a password stands, by whose it is; what the pods say, each with those that say it. */
+/** Groups the pods by the state that they report for each password. */
 export function passwordRows(pods: readonly PodSeen[]): PasswordRow[] {
-  const rows = new Map<string, Map<string, string[]>>();
+  const rows = new Map<string, Map<string, PasswordRow['states'][number]>>();
   for (const { name, agent } of pods) {
-    for (const [of, state] of Object.entries(agent?.passwords ?? {})) {
-      const states = rows.get(of) ?? new Map<string, string[]>();
-      states.set(state, [...(states.get(state) ?? []), name]);
-      rows.set(of, states);
+    for (const [of, status] of Object.entries(agent?.passwords ?? {})) {
+      const states = rows.get(of) ?? new Map();
+      rows.set(of, states.set(status.text, { ...status, pods: [...(states.get(status.text)?.pods ?? []), name] }));
     }
   }
-  return [...rows].map(([of, states]) => ({ of, states: [...states].map(([state, one]) => ({ state, pods: one })) }));
+  return [...rows].map(([of, states]) => ({ of, states: [...states.values()] }));
 }
 
 /** Those of which a change is under way: a pod knows more than one. */
 export function changing(rows: readonly PasswordRow[]): PasswordRow[] {
-  return rows.filter(({ states }) => states.some(({ state }) => state !== ONE));
+  return rows.filter(({ states }) => states.some(({ state }) => state !== 'stable'));
 }
 
 export function* passwordFindings(rows: readonly PasswordRow[]): Generator<Finding> {
   for (const { of, states } of rows) {
-    const { pods = [] } = states.find(({ state }) => state === NONE) ?? {};
+    const { pods = [] } = states.find(({ state }) => state === 'missing') ?? {};
     if (pods.length === 0) continue;
     yield {
       kind: 'wrong',

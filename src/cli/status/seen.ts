@@ -1,11 +1,10 @@
-import type { Address, MasterView, ServerInfo } from '../../programs/agent/decide/known.js';
-import type { AgentStatus, PodSeen } from './observe.js';
+import type { MasterView, ServerInfo, TopologyStatus } from '../../contract/agent-status.js';
+import type { PodSeen } from './observe.js';
 
 /** An answer older than that is none, ms: the agents' own limit (http/readiness.ts). */
 const FRESH_MS = 5000;
 
-export type Known = NonNullable<AgentStatus['known']>;
-export type Seen = { readonly pod: PodSeen; readonly known: Known };
+export type Seen = { readonly pod: PodSeen; readonly known: TopologyStatus };
 
 /** What is known of a server: its own agent's report, else the newest of the others'. */
 export interface InfoSeen {
@@ -16,7 +15,7 @@ export interface InfoSeen {
 
 export const NOTHING: InfoSeen = { down: false };
 
-export function infoOf(address: Address, agents: readonly Seen[]): InfoSeen {
+export function infoOf(address: string, agents: readonly Seen[]): InfoSeen {
   const ownAgent = agents.find(({ known }) => known.plan.hasServer && known.plan.me === address);
   if (ownAgent && ownAgent.known.server.state !== 'running') return { down: true };
   for (const { known } of inOrder(ownAgent, agents, ({ known }) => known.now - (known.servers[address]?.infoAt ?? 0))) {
@@ -33,7 +32,7 @@ export interface ViewSeen {
   readonly down: boolean;
 }
 
-export function viewOf(address: Address, agents: readonly Seen[]): ViewSeen {
+export function viewOf(address: string, agents: readonly Seen[]): ViewSeen {
   const ownAgent = agents.find(({ known }) => known.plan.hasSentinel && known.plan.nearest === address);
   for (const { known } of inOrder(
     ownAgent,

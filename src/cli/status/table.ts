@@ -57,7 +57,7 @@ function sentinelCells({ pod, names, epoch, flags }: SentinelRow): string[] {
 const PASSWORD_HEADS = ['PASSWORD OF', 'STANDS', 'ON'];
 
 function passwordCells({ of, states }: PasswordRow): string[][] {
-  return states.map(({ state, pods }) => [of, state, pods.join(', ')]);
+  return states.map(({ text, pods }) => [of, text, pods.join(', ')]);
 }
 
 function table(rows: readonly (readonly string[])[]): string[] {

@@ -1,5 +1,6 @@
 import { existsSync, type FSWatcher, watch } from 'node:fs';
 import { join } from 'node:path';
+import type { PasswordStatus } from '../../contract/agent-status.js';
 import { Actor } from './act/actor.js';
 import { Engines } from './act/engines.js';
 import { SentinelOrders } from './act/sentinel-orders.js';
@@ -135,8 +136,8 @@ export class Agent implements Host {
   }
 
   /** Where the change of each password stands, by whose it is. */
-  get passwordStates(): Readonly<Record<string, string>> {
-    const own = this.passwordChanges.map(({ of, why }) => [of, why] as const);
+  get passwordStates(): Readonly<Record<string, PasswordStatus>> {
+    const own = this.passwordChanges.map(({ of, status }) => [of, status] as const);
     return { ...Object.fromEntries(own), ...this.listedChange?.states };
   }
 

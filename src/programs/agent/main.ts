@@ -1,3 +1,4 @@
+import { AGENT_STATUS_VERSION } from '../../contract/agent-status.js';
 import { Agent } from './agent.js';
 import { Accounts, listedUsers } from './auth/accounts.js';
 import { prepareExporter } from './auth/exporter.js';
@@ -227,13 +228,17 @@ function pages(
     },
     status() {
       const agent = running();
-      if (!agent) return { waiting: waiting.all() };
+      if (!agent) return { version: AGENT_STATUS_VERSION, waiting: waiting.all() };
       const { known, memory, decision } = agent;
       const { why, needs, waiting: server } = decision ?? {};
-      const password = agent.passwordChanges.map((change) => change.why).join('; ') || 'there is none';
+      const password = agent.passwordChanges.map((change) => change.status.text).join('; ') || 'there is none';
       return {
+        version: AGENT_STATUS_VERSION,
         now: clock.now(),
         waiting: waiting.all(server),
+        fenced: memory.durable.fenced,
+        isSwitchingOver: memory.handOver.phase !== undefined && memory.handOver.phase !== 'over',
+        isCandidate: memory.durable.candidate !== undefined,
         why: { ...why, password, staleVotes: agent.staleVotes?.why },
         transition,
         ...(doors.length > 0 && { doors: Object.fromEntries(doors.map((door) => [door.of, door.status])) }),
@@ -242,7 +247,7 @@ function pages(
         clockAheadMs: agent.clocks?.aheadMs,
         memoryLimit: agent.memoryLimit?.status,
         needs,
-        known,
+        known: { ...known, servers: Object.fromEntries(known.servers), sentinels: Object.fromEntries(known.sentinels) },
         memory,
       };
     },

@@ -1,10 +1,11 @@
+import type { EventFields } from '../../contract/agent-events.js';
 import { Clock } from '../../programs/agent/clock.js';
 import type { Plan } from '../../programs/agent/decide/known.js';
 import type { decidePassword } from '../../programs/agent/decide/password.js';
 import type { decideRenewal } from '../../programs/agent/decide/renewal.js';
 import type { decideStaleVotes } from '../../programs/agent/decide/stale-votes.js';
 import type { Decide, Driver, DriverProps } from '../../programs/agent/drive/driver.js';
-import type { AgentEvent, EventFields } from '../../programs/agent/events.js';
+import type { AgentEvent } from '../../programs/agent/events.js';
 import { Agent } from './agent.js';
 import { Checks } from './checks.js';
 import { Events } from './events.js';

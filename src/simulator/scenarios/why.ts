@@ -1,4 +1,4 @@
-import type { EventName } from '../../programs/agent/events.js';
+import type { EventName } from '../../contract/agent-events.js';
 import type { ModelEvent, Note } from '../model/world.js';
 import type { Result } from './measure.js';
 import type { Shape } from './shape.js';
@@ -43,19 +43,14 @@ function eventsIn(notes: readonly TimedNote[], name: EventName | ModelEvent['nam
   );
 }
 
-/** Of a field such as `58ms`. */
-function milliseconds(field: string | number | undefined): number {
-  return Number.parseInt(String(field ?? 0), 10);
-}
-
 function howReplaced(shape: Shape, notes: readonly TimedNote[], { server, by, at }: Promotion, began: number): string {
   const took = seconds(at - began);
   const before = notes.filter((one) => one.at <= at);
-  const paused = eventsIn(notes, 'handed-over').find(({ who }) => who === by)?.fields['writes-paused'];
-  if (paused !== undefined) return `${by} handed over to ${server}: writes were paused for ${milliseconds(paused)} ms.`;
+  const paused = eventsIn(notes, 'handed-over').find(({ who }) => who === by)?.fields.writesPausedMs;
+  if (paused !== undefined) return `${by} handed over to ${server}: writes were paused for ${paused} ms.`;
   const [ended] = eventsIn(before, 'ended-server');
   if (ended)
-    return `${ended.who} ended its server, which had not answered for ${seconds(milliseconds(ended.fields.silent))}, before any other could be elected, and had ${server} promoted ${took} after the fault.`;
+    return `${ended.who} ended its server, which had not answered for ${seconds(ended.fields.silentMs ?? 0)}, before any other could be elected, and had ${server} promoted ${took} after the fault.`;
   const switched = eventsIn(notes, 'switched').find((one) => one.at >= at && one.who === by);
   if (switched?.fields.reason === 'server-gone')
     return `${by} saw its own server end and had ${server} promoted at once, ${took} after the fault.`;

@@ -42,7 +42,7 @@ it('keeps its password to itself: not in its log, its pages, its notes, nor on a
   const pods = await topology();
   const [master] = pods;
   master.secret('another-password');
-  await master.said('password-changed accepted-by=server,sentinel');
+  await master.said('password-changed acceptedBy=server,sentinel');
   const pages = await Promise.all(['/status', '/metrics', '/readyz?of=master'].map((path) => page(master, path)));
   const notes = readFileSync(join(master.runDir, 'agent.json'), 'utf8');
   const lines = [master.agent.pid, master.pid('redis'), master.pid('sentinel')].map((pid) => [
@@ -171,7 +171,7 @@ it('says in one line what it does not understand', () => {
   const [pod] = makePods({ count: 1, env: { QUORUM: 'two' } }) as [Pod];
   expect(promoted(pod)).toMatchObject({
     status: 1,
-    stderr: expect.stringMatching(/^\S+Z agent error environment: QUORUM must be .*\n$/),
+    stderr: expect.stringMatching(/^\{"time":"\S+Z","program":"agent","event":"error",.*QUORUM must be .*\}\n$/),
   });
 });
 
@@ -182,6 +182,6 @@ it('tells by a sub-command what it tells at /status, and says so where it is not
   expect(Object.keys(JSON.parse(stdout))).toEqual(Object.keys(JSON.parse(await page(pod, '/status'))));
   process.kill(pod.agent.pid, 'SIGKILL');
   await until(() => subCommand(pod, 'status').status === 1, 'it is noticed that the agent is gone');
-  expect(subCommand(pod, 'status').stderr).toMatch(/ agent error .*ECONNREFUSED/);
+  expect(subCommand(pod, 'status').stderr).toMatch(/"event":"error".*ECONNREFUSED/);
   expect(subCommand(pod, 'stat').stderr).toMatch(/usage: agent\.cjs \[promote\|status\], got 'stat'/);
 });

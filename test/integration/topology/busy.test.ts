@@ -32,7 +32,7 @@ it('neither ends nor replaces a strict master that runs a long script', async ()
   await rehearsal.until(watchful, 'a Sentinel stays patient after its start');
   // Longer than down-after, within which a Sentinel wants another answer than BUSY.
   expect(await run(rehearsal, master, WRITES, 6)).toEqual({ kind: 'reply', reply: 'done' });
-  expect(timesSaid(rehearsal, master, 'busy down-after=')).toBe(1);
+  expect(timesSaid(rehearsal, master, 'busy downAfterMs=')).toBe(1);
   expect(await rehearsal.view.redis(master, 'GET', 'written')).toBe('yes');
   await rehearsal.until(watchful, 'a Sentinel goes on waiting after the script');
 

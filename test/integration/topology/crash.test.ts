@@ -28,7 +28,7 @@ it('replaces a killed master at once, and hands over before a planned stop, unde
   await said(rehearsal, 'handed-over', [second]);
   expect(timesSaid(rehearsal, second, 'handed-over')).toBe(1);
   expect(await epochOf(rehearsal, third)).toBe(epoch + 2);
-  const paused = /handed-over .*writes-paused=(\d+)ms/.exec(rehearsal.log(second, 'agent'))?.[1];
+  const paused = /handed-over .*writesPausedMs=(\d+)/.exec(rehearsal.log(second, 'agent'))?.[1];
   expect(Number(paused)).toBeLessThan(3000);
 
   await acknowledged(rehearsal, writer, 500);

@@ -20,7 +20,7 @@ async function withBases(environment = {}): Promise<{ rehearsal: Rehearsal; mast
   return { rehearsal, master };
 }
 
-const PUT_ASIDE = 'put-aside=damaged-file';
+const PUT_ASIDE = 'putAside=damaged-file';
 const LEFTOVERS = ['temp-4711.rdb', 'temp-rewriteaof-4711.aof', 'appendonlydir/temp-rewriteaof-bg-4711.aof'];
 
 it('copies from the master where a replica’s or an old master’s append-only file is damaged, and keeps what there was', async () => {

@@ -83,7 +83,8 @@ it('the passwords of servers and of Sentinels are each changed while everything 
   rehearsal.changePassword('another');
   for (const pod of rehearsal.servers) rehearsal.refreshSecret(pod);
   await rehearsal.until(
-    async () => rehearsal.servers.every((pod) => rehearsal.log(pod, 'agent').split('password-used').length === 3),
+    async () =>
+      rehearsal.servers.every((pod) => rehearsal.log(pod, 'agent').split('"event":"password-used"').length === 3),
     'not all use both new passwords',
   );
   expect(await answers(rehearsal, 'another')).toEqual({ servers: ['reply'], sentinels: ['reply'] });

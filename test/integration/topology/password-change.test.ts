@@ -11,7 +11,7 @@ it('is changed by a roll of the pods: no write is lost, and both are accepted un
   rehearsal.changePassword(NEW);
   for (const pod of rehearsal.servers) {
     rehearsal.refreshSecret(pod);
-    await said(rehearsal, 'password-changed accepted-by=server,sentinel', [pod]);
+    await said(rehearsal, 'password-changed acceptedBy=server,sentinel', [pod]);
     // All the time with what the pod's own processes know.
     expect(await rehearsal.ready(pod)).toBe(true);
     expect(await accepting(rehearsal, OLD)).toBe(6);

@@ -2,7 +2,8 @@ import { expect, it } from 'vitest';
 import type { Rehearsal } from '../../../src/cli/rehearse/rehearsal.js';
 import { judge } from '../../../src/cli/status/judge.js';
 import type { Judgement } from '../../../src/cli/status/judgement.js';
-import { type Observation, parseStatus } from '../../../src/cli/status/observe.js';
+import type { Observation } from '../../../src/cli/status/observe.js';
+import { parseAgentStatus } from '../../../src/contract/agent-status.js';
 import { healthyRehearsal } from './support/rehearsed.js';
 
 /** The same that `status` judges in a cluster, with what real agents say. */
@@ -11,7 +12,7 @@ async function judged(rehearsal: Rehearsal): Promise<Judgement> {
   const pods = servers.map(async (name): Promise<Observation['pods'][number]> => {
     const url = `http://${sites.addressOf(name)}:${sites.agentPort}/status`;
     const text = await fetch(url, { signal: AbortSignal.timeout(5000) }).then((answer) => answer.text());
-    return { name, component: 'server', ready: await sites.ready(name), agent: parseStatus(text) };
+    return { name, component: 'server', ready: await sites.ready(name), agent: parseAgentStatus(text) };
   });
   return judge({
     topology: 'cache',

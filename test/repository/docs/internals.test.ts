@@ -1,7 +1,7 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
-import { EVENTS } from '../../../src/programs/agent/events.js';
+import { EVENTS } from '../../../src/contract/agent-events.js';
 import { marksOf, tablesOf, withTables } from '../../../tools/build/docs.mjs';
 import { read, root } from './support/pages.js';
 

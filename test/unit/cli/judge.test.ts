@@ -1,9 +1,10 @@
 import { expect, test } from 'vitest';
 import { judge } from '../../../src/cli/status/judge.js';
 import type { Verdict } from '../../../src/cli/status/judgement.js';
-import { type KubeItem, parseStatus } from '../../../src/cli/status/observe.js';
+import type { KubeItem } from '../../../src/cli/status/observe.js';
 import { described, podProblem } from '../../../src/cli/status/pod-problem.js';
 import { judgementText } from '../../../src/cli/status/table.js';
+import { parseAgentStatus } from '../../../src/contract/agent-status.js';
 import { ADDRESSES, type Deviation, observed, statusOf } from './support/observed.js';
 
 const [, SECOND = ''] = ADDRESSES;
@@ -192,25 +193,15 @@ const CASES: [string, Deviation, Verdict, string[]][] = [
   ],
   [
     'a fenced master',
-    { agents: { 0: { memory: { durable: { fenced: true }, handOver: {} } } } },
+    { agents: { 0: { fenced: true } } },
     'unhealthy',
     ['writes on cache-0 are paused: it is cut off from its replicas and from the Sentinels'],
   ],
-  [
-    'a hand-over',
-    { agents: { 0: { memory: { durable: { fenced: false }, handOver: { phase: 'pause' } } } } },
-    'unhealthy',
-    ['cache-0 is handing over'],
-  ],
-  [
-    'a hand-over that is over',
-    { agents: { 0: { memory: { durable: { fenced: false }, handOver: { phase: 'over' } } } } },
-    'healthy',
-    [],
-  ],
+  ['a hand-over', { agents: { 0: { isSwitchingOver: true } } }, 'unhealthy', ['cache-0 is handing over']],
+  ['a hand-over that is over', { agents: { 0: { isSwitchingOver: false } } }, 'healthy', []],
   [
     'a candidate',
-    { agents: { 1: { memory: { durable: { fenced: false, candidate: {} }, handOver: {} } } } },
+    { agents: { 1: { isCandidate: true } } },
     'unhealthy',
     ['cache-1 stands for election without a master'],
   ],
@@ -321,8 +312,12 @@ test('of a pod whose agent is silent, the others tell', () => {
 });
 
 test('what an agent writes for infinite times is read as such', () => {
-  expect(parseStatus('{"known":{"at":"-Infinity","text":"x"}}')).toEqual({ known: { at: -Infinity, text: 'x' } });
-  expect(parseStatus('<html>')).toBeUndefined();
+  expect(parseAgentStatus('{"version":1,"known":{"at":"-Infinity","text":"x"}}')).toEqual({
+    version: 1,
+    known: { at: -Infinity, text: 'x' },
+  });
+  expect(() => parseAgentStatus('<html>')).toThrow();
+  expect(() => parseAgentStatus('{"version":2}')).toThrow('format version 2');
 });
 
 const pod = (status: KubeItem['status'], deletionTimestamp?: string): KubeItem => ({
@@ -404,12 +399,19 @@ wrong  cache-1 has no link to cache-0
 });
 
 test('where a change of passwords stands is told while one is under way, and a user without one is wrong', () => {
-  const of = (shop: string) => ({ passwords: { 'the topology': 'one password', shop } });
+  const states = {
+    'no password': { state: 'missing', text: 'any wording' },
+    'one password': { state: 'stable', text: 'settled' },
+    'two passwords': { state: 'rotating', text: 'two passwords' },
+  } as const;
+  const of = (shop: keyof typeof states) => ({
+    passwords: { 'the topology': states['one password'], shop: states[shop] },
+  });
   const calm = judge(observed({ agents: { 0: of('one password'), 1: of('one password'), 2: of('one password') } }));
   expect(judgementText(calm)).not.toContain('PASSWORD');
   const amid = judge(observed({ agents: { 0: of('two passwords'), 1: of('one password'), 2: of('two passwords') } }));
   expect(amid.verdict).toBe('healthy');
-  expect(judgementText(amid)).toMatch(/shop +two passwords +cache-0, cache-2\nshop +one password +cache-1/);
+  expect(judgementText(amid)).toMatch(/shop +two passwords +cache-0, cache-2\nshop +settled +cache-1/);
   const lacking = judge(observed({ agents: { 0: of('no password'), 1: of('one password'), 2: of('one password') } }));
   expect(lacking.verdict).toBe('unhealthy');
   expect(lacking.findings.map(({ what }) => what)).toEqual([

@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest';
-import { parseInfo, replicasIn, type ServerInfo, serverInfo } from '../../../src/redis/info.js';
+import type { ServerInfo } from '../../../src/contract/agent-status.js';
+import { parseInfo, replicasIn, serverInfo } from '../../../src/redis/info.js';
 
 const MASTER = `# Replication
 role:master

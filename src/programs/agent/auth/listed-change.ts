@@ -1,3 +1,4 @@
+import type { PasswordStatus } from '../../../contract/agent-status.js';
 import type { AgentContext } from '../agent-context.js';
 import type { Part } from '../decide/password.js';
 import { Rhythm } from '../drive/rhythm.js';
@@ -9,9 +10,6 @@ import type { ListedPasswords } from './listed-passwords.js';
 /** The mounted files are looked at so often, ms. */
 const LOOK_MS = 1000;
 const ASK_MS = 1000;
-
-/** Where the change of one user's password stands in this pod. */
-export type UserState = 'no password' | 'one password' | 'two passwords' | 'two passwords, not told yet';
 
 /**
  * Follows the Secrets of the users that are not the topology's own. A new password is let in beside the one of before, by the
@@ -33,7 +31,7 @@ export class ListedChange {
   }
 
   /** For /status. */
-  get states(): Readonly<Record<string, UserState>> {
+  get states(): Readonly<Record<string, PasswordStatus>> {
     return Object.fromEntries(this.listed.users.map((user) => [user, this.stateOf(user)]));
   }
 
@@ -46,10 +44,12 @@ export class ListedChange {
     return this.looks.due;
   }
 
-  private stateOf(user: string): UserState {
+  private stateOf(user: string): PasswordStatus {
     const count = this.listed.hashesOf(user).length;
-    if (count < 2) return count === 0 ? 'no password' : 'one password';
-    return this.parts().some((part) => this.owed[part].has(user)) ? 'two passwords, not told yet' : 'two passwords';
+    if (count === 0) return { state: 'missing', text: 'no password' };
+    if (count === 1) return { state: 'stable', text: 'one password' };
+    const isPending = this.parts().some((part) => this.owed[part].has(user));
+    return { state: 'rotating', text: isPending ? 'two passwords, not told yet' : 'two passwords' };
   }
 
   private look(): void {

@@ -1,3 +1,4 @@
+import type { PasswordStatus } from '../../../contract/agent-status.js';
 import { ask } from '../../../redis/connection.js';
 import type { OutcomeKind } from '../../../redis/outcome.js';
 import { replicaPeers, sentinelPeers, viewOf } from '../../../redis/sentinel.js';
@@ -56,9 +57,8 @@ export class PasswordChange implements PasswordHost {
     return { all: 'the topology', servers: 'the servers', sentinels: 'the Sentinels' }[this.changing.of];
   }
 
-  /** Why nothing more is done, for /status. */
-  get why(): string {
-    return this.driver.why;
+  get status(): PasswordStatus {
+    return this.driver.status;
   }
 
   /** @returns when to look at it again */

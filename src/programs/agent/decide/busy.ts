@@ -55,7 +55,7 @@ export function decideBusy(
   if (memory.order === undefined) {
     const order = nextNumber();
     const patience: Order = { do: 'set-down-after', ms: busyDownAfter(plan), of: 'all', number: order };
-    const say = [event('busy', { 'down-after': `${patience.ms}ms`, reason: 'it-runs-a-long-script' })];
+    const say = [event('busy', { downAfterMs: patience.ms, reason: 'it-runs-a-long-script' })];
     return {
       memory: { order },
       orders: [patience],
@@ -80,7 +80,7 @@ export function decideBusy(
     const reason = told ? 'its-script-does-not-end' : 'it-runs-a-script-and-not-all-sentinels-wait';
     return {
       ...step([{ do: 'end-server' }], 'busy for too long', [
-        event('ended-server', { busy: `${Math.round(busy)}ms`, reason }),
+        event('ended-server', { busyMs: Math.round(busy), reason }),
       ]),
       memory: { ...next, endedAt: now },
     };
@@ -90,8 +90,8 @@ export function decideBusy(
   return {
     ...step([{ do: 'set-down-after', ms: plan.downAfter, of }], 'busy for too long', [
       event('busy-for-too-long', {
-        'left-to': of === 'own' ? 'own-sentinel' : 'all-sentinels',
-        busy: `${Math.round(busy)}ms`,
+        leftTo: of === 'own' ? 'own-sentinel' : 'all-sentinels',
+        busyMs: Math.round(busy),
       }),
     ]),
     memory: { ...next, leftTo: of },

@@ -85,7 +85,7 @@ function waitForMaster(known: Known, memory: Standing, info: ServerInfo): Step<S
   const position = provenPosition(known);
   const reason = isOrdered
     ? { reason: 'ordered-by-a-person' }
-    : { reason: 'never-let-in', after: `${plan.whenAbandonedAfter / 1000}s` };
+    : { reason: 'never-let-in', afterMs: plan.whenAbandonedAfter };
   return {
     memory: { candidacy: {}, durable: { ...memory.durable, candidate: { position } } },
     orders: [{ do: 'show-position', position }],

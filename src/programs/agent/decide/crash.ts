@@ -145,7 +145,7 @@ function proceed(known: Known, memory: CrashMemory, nextNumber: () => number): S
         epoch: step.epoch,
         offset: switching.offset,
         reason: 'server-gone',
-        after: `${lastMs}ms`,
+        afterMs: lastMs,
       }),
     ],
   };

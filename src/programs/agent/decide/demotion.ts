@@ -114,6 +114,6 @@ function confirmAndFollow(known: Known, memory: DemotionMemory, replacement: Rep
     orders: [{ do: 'follow', server: plan.me, master }, ...(wasMaster ? [{ do: 'drop-clients' } as const] : [])],
     needs: { own: 0 },
     why: wasMaster ? `replaced by ${master}` : `follows ${master}`,
-    say: [event(wasMaster ? 'demote' : 'follow', { 'new-master': master, epoch })],
+    say: [event(wasMaster ? 'demote' : 'follow', { newMaster: master, epoch })],
   };
 }

@@ -66,7 +66,7 @@ export function agree(known: Known, memory: HandOverAgreeing, nextNumber: () => 
   const master = switched(known, since);
   if (master) {
     return over(memory, 'handed over', [
-      event('handed-over', { to: master, epoch: memory.epoch, 'writes-paused': `${memory.lastMs}ms` }),
+      event('handed-over', { to: master, epoch: memory.epoch, writesPausedMs: memory.lastMs }),
     ]);
   }
   if (known.now - since < AGREE_MS) {
@@ -112,7 +112,7 @@ export function bySentinel(known: Known, memory: HandOverBySentinel, nextNumber:
   if (master) {
     const lastMs = Math.round(known.realNow - memory.pausedAt);
     const done = over({ lastMs }, 'handed over', [
-      event('handed-over', { to: master, by: 'sentinel', 'writes-paused': `${lastMs}ms` }),
+      event('handed-over', { to: master, by: 'sentinel', writesPausedMs: lastMs }),
     ]);
     return { ...done, orders: [{ do: 'follow', server: plan.me, master }, { do: 'drop-clients' }, ...done.orders] };
   }

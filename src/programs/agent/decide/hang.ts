@@ -66,7 +66,7 @@ export function decideHang(known: Known, memory: HangMemory, seenAsMaster: boole
     orders: [{ do: 'end-server' }],
     needs: {},
     why: 'it hangs',
-    say: [event('ended-server', { silent: `${Math.round(silence)}ms`, limit: `${limit}ms`, reason: 'it-hangs' })],
+    say: [event('ended-server', { silentMs: Math.round(silence), limitMs: limit, reason: 'it-hangs' })],
   };
 }
 

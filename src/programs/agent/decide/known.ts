@@ -1,7 +1,14 @@
+import type { ClientsDisconnected, Contact, MasterView, ServerInfo } from '../../../contract/agent-status.js';
 import type { Policy } from '../../../contract/policy.js';
-import type { ServerInfo } from '../../../redis/info.js';
 
-export type { ReplicaOfMaster, ServerInfo } from '../../../redis/info.js';
+export type {
+  ClientLimit,
+  ClientsDisconnected,
+  Contact,
+  MasterView,
+  ReplicaOfMaster,
+  ServerInfo,
+} from '../../../contract/agent-status.js';
 
 /**
  * What an agent knows, as the decisions see it. Whoever runs the decisions (`agent.ts` in a pod, the simulation in virtual
@@ -13,20 +20,6 @@ export type { ReplicaOfMaster, ServerInfo } from '../../../redis/info.js';
 
 /** The address of a server or of a Sentinel: the ClusterIP of its Service. */
 export type Address = string;
-
-/**
- * How the last question to someone ended. No decision takes one for another; "no answer" is never "no".
- *
- *  - `unknown`    not asked yet, or not to the end
- *  - `answered`   it said what it was asked for
- *  - `refused`    nobody listens there: a new connection is refused. One that was closed only tells to try: clients are ended
- *                 for many reasons
- *  - `denied`     it lives, and refuses the password
- *  - `untrusted`  it lives, and the certificate is not accepted
- *  - `busy`       it lives, and does not say: LOADING, BUSY, or an error
- *  - `silent`     no answer in the time that a question may take
- */
-export type Contact = 'unknown' | 'answered' | 'refused' | 'denied' | 'untrusted' | 'busy' | 'silent';
 
 export interface Asked {
   readonly contact: Contact;
@@ -55,26 +48,6 @@ export interface Position {
   readonly epoch: number;
   readonly offset: number;
   readonly bytes: number;
-}
-
-/** What a Sentinel says: `SENTINEL MASTER`, the address as clients are given it (`GET-MASTER-ADDR-BY-NAME`). */
-export interface MasterView {
-  readonly master: Address;
-  /** `config-epoch` */
-  readonly epoch: number;
-  readonly subjectivelyDown: boolean;
-  readonly objectivelyDown: boolean;
-  readonly failoverInProgress: boolean;
-  /** It was elected for that failover, and has a replica promoted, or is about to. */
-  readonly elected: boolean;
-  /** It has had an INFO of the master (it knows the master's run id). */
-  readonly met: boolean;
-  /** ms since the master last answered its PING (`last-ok-ping-reply`). */
-  readonly heardMs: number;
-  /** After how long it considers the master down, ms; undefined where it does not tell. */
-  readonly downAfter?: number;
-  /** A replica whose link to that master is up (`SENTINEL REPLICAS`); asked of the own Sentinel only. */
-  readonly hasLinkedReplica?: boolean;
 }
 
 /** A Sentinel's answer to a request for its vote. */
@@ -159,12 +132,6 @@ export interface Plan extends Policy {
   /** The data is on a volume. */
   readonly persistent: boolean;
 }
-
-/** Why a server disconnects clients, or does not let them in: the directive of its limit. */
-export type ClientLimit = 'maxmemory-clients' | 'client-output-buffer-limit' | 'maxclients';
-
-/** How many clients a server has disconnected, or not let in, since its start; and when that was last seen to grow. */
-export type ClientsDisconnected = Readonly<Record<ClientLimit, { readonly count: number; readonly at?: number }>>;
 
 export interface Known {
   readonly now: number;

@@ -82,7 +82,7 @@ function lookForMachine(
       orders: [{ do: 'set-down-after', ms: DOWN_AFTER_MS, of: 'own' }],
       needs: URGENT,
       why: 'the node is lost',
-      say: [event('node-lost', { master, silent: `${Math.round(silent)}ms`, attempts: probes.length })],
+      say: [event('node-lost', { master, silentMs: Math.round(silent), attempts: probes.length })],
       again: PROBE_EVERY_MS,
     };
   }

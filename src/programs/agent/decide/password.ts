@@ -72,7 +72,10 @@ export type PasswordOrder =
   /** The own Sentinel makes its links again. */
   | { readonly do: 'reconnect-sentinel' };
 
-export type PasswordStep = BaseStep<PasswordMemory, PasswordOrder>;
+export type PasswordStep = BaseStep<PasswordMemory, PasswordOrder> & {
+  /** Whether no rotation is in progress. */
+  readonly isStable?: boolean;
+};
 
 /** Beyond `down-after`, the time for which one without an answer is waited for, ms: by then it is considered down. */
 const SILENT_MS = 10_000;
@@ -166,6 +169,7 @@ function use(known: PasswordKnown, before: PasswordMemory, look: boolean): Passw
     if (isChangedBack) return idle(told.memory, 'the Secret was changed back');
     return {
       ...told,
+      isStable: known.accepted === undefined,
       why: known.accepted === undefined ? 'one password' : 'uses the new one, accepts the old one too',
     };
   }
@@ -194,7 +198,7 @@ function logInAgain(
     if (due) orders.push({ do: 'survey', password: used });
   }
   if (survey?.password !== used || survey.askedAt <= memory.surveyedAt)
-    return { memory, orders, say, why: 'one password' };
+    return { memory, orders, say, why: 'one password', isStable: true };
   const { refusers, unanswered } = survey;
   const changed = memory.refusedBy.length > 0 && memory.refusedBy.join(' ') !== refusers.join(' ');
   const allLetIn = refusers.length === 0 && unanswered.length === 0;
@@ -213,7 +217,7 @@ function logInAgain(
     seesDownSince: isStuck ? undefined : seesDownSince,
     surveyedAt: survey.askedAt,
   };
-  return { memory: looked, orders, say, why };
+  return { memory: looked, orders, say, why, isStable: refusers.length === 0 };
 }
 
 /** Each part that has not been told. One that does not run is told again: it may be just starting with what was before. */
@@ -226,7 +230,7 @@ function tell(known: PasswordKnown, memory: PasswordMemory, step: PasswordStepNa
   const parts = known.parts.join(',');
   say.push(
     step === 'accept'
-      ? event('password-changed', { 'accepted-by': parts })
+      ? event('password-changed', { acceptedBy: parts })
       : event('password-used', { towards: 'all', by: parts }),
   );
   return { orders, say, memory: { ...begun, said: true } };

@@ -81,7 +81,7 @@ export function decideProclamation(
     orders: tellAll(known, plan.me, elected.epoch, nextNumber()),
     needs: { sentinels: 100 },
     why: 'proclaimed',
-    say: [event('proclaimed', { epoch: elected.epoch, elected: ordinal, 'old-master': old })],
+    say: [event('proclaimed', { epoch: elected.epoch, elected: `${ordinal}`, oldMaster: old })],
   };
 }
 
@@ -110,6 +110,6 @@ function byAgent(
     orders: tellAll(known, plan.me, epoch, nextNumber()),
     needs: { sentinels: 100 },
     why: 'proclaimed, as the agent that promoted it is gone',
-    say: [event('proclaimed', { epoch, elected: 'agent', 'old-master': old })],
+    say: [event('proclaimed', { epoch, elected: 'agent', oldMaster: old })],
   };
 }

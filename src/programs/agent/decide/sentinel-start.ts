@@ -75,7 +75,7 @@ function startAdopted(known: Known, memory: Watched, adopted: Adopted, answered:
     leaderEpoch: Math.max(epoch, state.leaderEpoch),
     currentEpoch: Math.max(epoch, state.currentEpoch),
   };
-  const say = adopted ? [event('adopted', { master: adopted.master, epoch: adopted.epoch, from: answered })] : [];
+  const say = adopted ? [event('adopted', { master: adopted.master, epoch: adopted.epoch, answering: answered })] : [];
   return start(known, memory, adopted?.master ?? (plan.servers[0] as string), epochs, say);
 }
 

@@ -60,7 +60,7 @@ function end(known: Known, memory: Watched): Step<Watched> {
     orders: [{ do: 'end-sentinel' }],
     needs: { nearest: 1000 },
     why: 'its Sentinel hangs',
-    say: [event('ended-sentinel', { limit: `${DEAD_MS}ms`, reason: 'it-hangs' })],
+    say: [event('ended-sentinel', { limitMs: DEAD_MS, reason: 'it-hangs' })],
   };
 }
 

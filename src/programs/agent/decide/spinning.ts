@@ -48,6 +48,6 @@ export function decideSpinning(known: Known, memory: SpinningMemory): Step<Spinn
     orders: [{ do: 'reconnect-sentinel' }],
     needs: { cpu: everyMs },
     why: 'it spins',
-    say: [event('sentinel-reconnects', { reason: 'spins', cpu: `${Math.round(cpu.percent)}%` })],
+    say: [event('sentinel-reconnects', { reason: 'spins', cpuPercent: Math.round(cpu.percent) })],
   };
 }

@@ -1,4 +1,5 @@
-import { type EventFields, event } from '../events.js';
+import type { EventFields } from '../../../contract/agent-events.js';
+import { event } from '../events.js';
 import type { Known } from './known.js';
 import type { StartMemory } from './memory.js';
 import type { Step } from './orders.js';
@@ -63,7 +64,7 @@ export function startCandidate({ known, named }: StartContext, master: string, r
 }
 
 export function setAside(fault: string | undefined): EventFields {
-  return fault === undefined ? {} : { 'put-aside': `damaged-file (${fault})` };
+  return fault === undefined ? {} : { putAside: `damaged-file (${fault})` };
 }
 
 export function wait(memory: StartMemory, why: string, maxAge = 200): Step<StartMemory> {

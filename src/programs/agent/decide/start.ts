@@ -145,8 +145,7 @@ function asMasterOfSentinels(context: StartContext): Step<StartMemory> {
   if (hasData(known)) return asOutdated(context, { ...memory, emptySince }, now - emptySince);
   if (plan.whenEmpty === 'start') {
     const after = plan.whenEmptyAfter;
-    if (now - emptySince >= after)
-      return startMaster(context, memory, { reason: 'nobody-has-data', after: `${after / 1000}s` });
+    if (now - emptySince >= after) return startMaster(context, memory, { reason: 'nobody-has-data', afterMs: after });
     return wait(
       { ...memory, emptySince },
       `this master has lost its data and no other server has any; it starts empty after ${after / 1000} s`,
@@ -170,7 +169,7 @@ function asOutdated(context: StartContext, memory: StartMemory, waited: number):
   const after = plan.whenAbandonedAfter + OTHERS_ELECT_MS;
   if (waited >= after) {
     const loss = 'what-was-written-since-its-last-full-copy';
-    return startMaster(context, memory, { reason: 'nobody-else-goes-on', after: `${after / 1000}s`, loss });
+    return startMaster(context, memory, { reason: 'nobody-else-goes-on', afterMs: after, loss });
   }
   return wait(memory, `${file}; ${others}, or it starts with that after ${after / 1000} s`);
 }
@@ -216,7 +215,7 @@ function asAnother(context: StartContext, master: string): Step<StartMemory> {
   const after = plan.whenAbandonedAfter;
   if (known.promoteOrdered) return startCandidate(context, master, { reason: 'ordered-by-a-person' });
   if (now - abandonedSince >= after) {
-    return startCandidate(context, master, { reason: 'master-away', after: `${after / 1000}s` });
+    return startCandidate(context, master, { reason: 'master-away', afterMs: after });
   }
   return wait(
     { ...memory, abandonedSince },

@@ -57,9 +57,10 @@ export function decideStuck(known: Known, memory: StuckMemory, candidate: boolea
     why: 'down-after is raised',
     say: [
       event('unstick', {
-        'link-down': `${Math.round(info.linkDownMs / 1000)}s`,
-        'down-after': `${raised}ms`,
-        reason: `no-failover-in-${Math.round(limit / 1000)}s`,
+        linkDownMs: info.linkDownMs,
+        downAfterMs: raised,
+        limitMs: limit,
+        reason: 'no-failover',
       }),
     ],
   };

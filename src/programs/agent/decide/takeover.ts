@@ -167,7 +167,7 @@ export function proceedTakeover<M extends Taking>(
     needs: { own: 0, sentinels: 100 },
     why: `promoted ${switching.heir}`,
     say: [
-      event('switched', { to: switching.heir, epoch: step.epoch, offset: switching.offset, reason, 'old-master': old }),
+      event('switched', { to: switching.heir, epoch: step.epoch, offset: switching.offset, reason, oldMaster: old }),
     ],
   };
 }

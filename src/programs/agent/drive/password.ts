@@ -1,3 +1,4 @@
+import type { PasswordStatus } from '../../../contract/agent-status.js';
 import type { OutcomeKind } from '../../../redis/outcome.js';
 import type { Plan } from '../decide/known.js';
 import {
@@ -53,8 +54,7 @@ export interface PasswordHost {
 
 /** Follows a Secret: knows what it holds and what all say to it, and has carried out what is decided (decide/password.ts). */
 export class PasswordDriver {
-  /** Why nothing more is done, for /status. */
-  why = 'not looked at yet';
+  status: PasswordStatus = { state: 'rotating', text: 'not checked yet' };
   private memory = newPasswordMemory();
   private readonly told = new Map<Part, PasswordStepName>();
   private readonly telling = new Set<Part>();
@@ -84,10 +84,10 @@ export class PasswordDriver {
     for (let step = 0; step < MAX_STEPS; step++) {
       const { used, accepted } = host.inForce;
       const known = { now: host.now(), ordinal, parts, downAfter, secret, used, accepted, told, survey };
-      const { memory, orders, say = [], why } = this.decide(known, this.memory, again);
+      const { memory, orders, say = [], why, isStable } = this.decide(known, this.memory, again);
       const before = this.memory;
       this.memory = memory;
-      this.why = why;
+      this.status = { state: isStable ? 'stable' : 'rotating', text: why };
       for (const event of say) host.say(event);
       const put = orders.find((order) => order.do === 'put-in-force');
       if (!put) {

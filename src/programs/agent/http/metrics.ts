@@ -1,3 +1,4 @@
+import type { CertificateStatus } from '../../../contract/agent-status.js';
 import { family, flag, type MetricFamily, renderMetrics, type Sample, single } from '../../runtime/metrics.js';
 import type { Clock } from '../clock.js';
 import type { Decision } from '../decide/agent.js';
@@ -7,7 +8,6 @@ import { freshInfo, masterOfSentinels, own } from '../decide/views.js';
 import type { Room } from '../observe/room.js';
 import type { Counters } from '../report/counters.js';
 import type { WaitingFor } from '../report/log.js';
-import type { CertificateStatus } from '../tls/renewal.js';
 
 export interface MetricsInput {
   readonly known: Known;

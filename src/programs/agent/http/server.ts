@@ -1,4 +1,5 @@
 import type { Server } from 'node:http';
+import { type AgentStatus, formatAgentStatus } from '../../../contract/agent-status.js';
 import {
   type HttpExchange,
   type HttpReply,
@@ -21,7 +22,7 @@ export interface Pages {
   /** Told that it is a proxy that asks for this. */
   proxyAsks(of: ReadinessOf): void;
   metrics(): string;
-  status(): unknown;
+  status(): AgentStatus;
 }
 
 export interface HttpProps {
@@ -45,7 +46,7 @@ export function servePages({ port, bind, pages, held }: HttpProps): Promise<Serv
       '/metrics': () => metricsReply(pages.metrics()),
       '/status': () => ({
         status: 200,
-        body: JSON.stringify(pages.status(), readable, 2),
+        body: formatAgentStatus(pages.status()),
         contentType: 'application/json',
       }),
     },
@@ -75,10 +76,4 @@ function readyz({ query, request, response }: HttpExchange, pages: Pages, held: 
   );
   request.socket.once('close', release);
   return undefined;
-}
-
-/** Maps as objects, and infinite numbers as words. */
-function readable(_key: string, value: unknown): unknown {
-  if (value instanceof Map) return Object.fromEntries(value);
-  return typeof value === 'number' && !Number.isFinite(value) ? String(value) : value;
 }

@@ -46,7 +46,7 @@ export class Clocks {
     this.aheadMs = aheadOf(own, others);
     const isOff = Math.abs(this.aheadMs ?? 0) >= OFF_MS;
     if (isOff !== this.isOff)
-      say(isOff ? event('clock-off', { ahead: `${Math.round(this.aheadMs ?? 0)}ms` }) : event('clock-right'));
+      say(isOff ? event('clock-off', { aheadMs: Math.round(this.aheadMs ?? 0) }) : event('clock-right'));
     this.isOff = isOff;
   }
 

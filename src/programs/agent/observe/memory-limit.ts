@@ -1,4 +1,5 @@
 import { join } from 'node:path';
+import type { MemoryLimitStatus } from '../../../contract/agent-status.js';
 import type { AgentContext } from '../agent-context.js';
 import { Rhythm } from '../drive/rhythm.js';
 import { event } from '../events.js';
@@ -8,13 +9,6 @@ import type { Container } from './container.js';
 const LOOK_MS = 60_000;
 /** A cgroup counts whole pages, of so many bytes at the most. */
 const PAGE = 65_536;
-
-/** In bytes. */
-export interface MemoryLimitStatus {
-  readonly limit: number;
-  readonly planned: number;
-  readonly isLowered: boolean;
-}
 
 /**
  * The memory that the server's container may take, as its cgroup reports it, against what the topology was made for. An
@@ -47,7 +41,7 @@ export class MemoryLimit {
     const isLowered = limit <= planned - PAGE;
     this.status = /^\d+\n$/.test(text) ? { limit, planned, isLowered } : undefined;
     const isLow = this.status?.isLowered === true;
-    if (isLow && !this.isLow) say(event('memory-limit-lowered', { limit, planned }));
+    if (isLow && !this.isLow) say(event('memory-limit-lowered', { limitBytes: limit, plannedBytes: planned }));
     this.isLow = isLow;
     const token = this.redis.runs;
     if (token === undefined) return;

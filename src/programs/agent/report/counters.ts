@@ -1,4 +1,5 @@
-import type { AgentEvent, EventName } from '../events.js';
+import type { EventName } from '../../../contract/agent-events.js';
+import type { AgentEvent } from '../events.js';
 
 /** Silences shorter than that are a busy node's or a slow disk's everyday, ms. */
 const SILENCE_MS = 500;

@@ -1,3 +1,5 @@
+import type { AgentLogEvent } from '../../../contract/agent-events.js';
+import { createLogger } from '../../runtime/log.js';
 import { type AgentEvent, event, lineOf } from '../events.js';
 
 /** How often what goes on is said again, ms. */
@@ -5,11 +7,11 @@ const AGAIN_MS = 30_000;
 /** Reasons that are remembered to have been said. */
 const REMEMBERED = 32;
 
-/** One line per event, on standard error: `time agent event key=value… text`. */
+const log = createLogger<AgentLogEvent>('agent', process.stderr);
+
+/** Logs an event on standard error, because standard output carries the result of the `status` command. */
 export function say(event: AgentEvent): void {
-  const time = new Date().toISOString().replace(/\.\d+Z$/, 'Z');
-  // What others sent may stand in a line, and is not to make a second one.
-  process.stderr.write(`${time} agent ${lineOf(event).replace(/[\r\n]+/g, ' ')}\n`);
+  log({ event: event.name, ...event.fields, message: lineOf(event) });
 }
 
 export interface WaitingFor {

@@ -1,6 +1,7 @@
 import { statSync } from 'node:fs';
 import { isIP } from 'node:net';
 import { join } from 'node:path';
+import type { CertificateStatus } from '../../../contract/agent-status.js';
 import { ask } from '../../../redis/connection.js';
 import { isList, type Outcome, type Reply } from '../../../redis/outcome.js';
 import { viewOf } from '../../../redis/sentinel.js';
@@ -20,17 +21,6 @@ const ASK_MS = 1000;
 const DAY_MS = 86_400_000;
 /** Whoever renews certificates does so weeks before; from here on it is worth a line a day. */
 const WARN_MS = 14 * DAY_MS;
-
-/** What /status and /metrics tell of the certificate. */
-export interface CertificateStatus {
-  readonly why: string;
-  /** In UTC. */
-  readonly expires: string;
-  /** Until then. */
-  readonly days: number;
-  /** Why that of the mounted files is not taken. */
-  readonly ignored?: string;
-}
 
 /** The certificate of a pod: its mounted files, the one in force, and who runs with which. */
 export class Renewal implements RenewalHost {
@@ -127,7 +117,7 @@ export class Renewal implements RenewalHost {
     const leftMs = expiresAt - Date.now();
     if (leftMs > WARN_MS || now - this.warnedAt < DAY_MS) return;
     this.warnedAt = now;
-    const days = (leftMs / DAY_MS).toFixed(1);
+    const days = Number((leftMs / DAY_MS).toFixed(1));
     this.context.say(event('certificate-ends', { days, expires: new Date(expiresAt).toISOString() }));
   }
 

@@ -1,5 +1,6 @@
 import type { Outcome } from '../../../../src/cli/rehearse/container.js';
 import type { Rehearsal } from '../../../../src/cli/rehearse/rehearsal.js';
+import { parseLog } from '../../../../src/contract/log.js';
 
 /** What the agent of that pod answers on HTTP: the status code, and 0 where nobody answers within 2 s. */
 export async function asked(rehearsal: Rehearsal, pod: string, path: string): Promise<number> {
@@ -10,7 +11,7 @@ export async function asked(rehearsal: Rehearsal, pod: string, path: string): Pr
 
 /** How often the agent of that pod has said it, over all its lives. */
 export function timesSaid(rehearsal: Rehearsal, pod: string, words: string): number {
-  return rehearsal.log(pod, 'agent').split(words).length - 1;
+  return parseLog(rehearsal.log(pod, 'agent')).filter(({ message }) => message.includes(words)).length;
 }
 
 /** Waits until the agents of these pods have said it. @param timeoutMs for each; less than the test's, which then says why */

@@ -1,5 +1,5 @@
-import type { AgentStatus, Observation, PodSeen } from '../../../../src/cli/status/observe.js';
-import type { MasterView, ServerInfo } from '../../../../src/programs/agent/decide/known.js';
+import type { Observation, PodSeen } from '../../../../src/cli/status/observe.js';
+import type { AgentStatus, MasterView, ServerInfo } from '../../../../src/contract/agent-status.js';
 
 export const ADDRESSES = ['10.0.0.1', '10.0.0.2', '10.0.0.3'];
 const NOW = 100_000;
@@ -81,6 +81,7 @@ export function statusOf(ordinal: number, deviation: Deviation = {}): AgentStatu
   const silent = { contact: 'silent', askedAt: at } as const;
   const distrusted = { contact: 'untrusted', askedAt: at } as const;
   return {
+    version: 1,
     waiting: {},
     known: {
       now: NOW,
@@ -124,8 +125,7 @@ export function statusOf(ordinal: number, deviation: Deviation = {}): AgentStatu
           ];
         }),
       ),
-      server: { state: 'running', since: 0 },
+      server: { state: 'running' },
     },
-    memory: { durable: { fenced: false }, handOver: {} },
   };
 }

@@ -43,7 +43,7 @@ it('says once that the clock of the own server is off, and once that it is right
     await sleep(20);
   }
   expect(clocks.aheadMs).toBeGreaterThan(299_000);
-  expect(said).toEqual([expect.stringMatching(/^clock-off ahead=(300|299)\d{3}ms$/)]);
+  expect(said).toEqual([expect.stringMatching(/^clock-off aheadMs=(300|299)\d{3}$/)]);
   ahead[0] = 0;
   clocks.tick(now + 6 * 60_000);
   await until(() => said.length > 1, 'not said');

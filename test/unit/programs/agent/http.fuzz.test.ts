@@ -12,7 +12,7 @@ const PAGES: Pages = {
   startedz: () => undefined,
   readyz: (of) => (of === 'redis' ? undefined : { reason: 'x', certain: false }),
   metrics: () => '# metrics\n',
-  status: () => ({ n: Number.POSITIVE_INFINITY, m: new Map([['a', 1]]) }),
+  status: () => ({ version: 1 as const, waiting: {}, n: Number.POSITIVE_INFINITY, m: new Map([['a', 1]]) }),
 };
 
 async function serving(): Promise<string> {

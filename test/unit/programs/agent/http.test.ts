@@ -299,7 +299,7 @@ describe('the port', () => {
       startedz: () => undefined,
       readyz: () => undefined,
       metrics: () => 'm 1\n',
-      status: () => ({}),
+      status: () => ({ version: 1, waiting: {} }),
       ...pages,
     };
     const held = new Held();
@@ -423,9 +423,11 @@ describe('the port', () => {
   });
 
   it('tells all that it knows as JSON', async () => {
-    const { get } = await serving({ status: () => ({ servers: new Map([['a', -Infinity]]) }) });
+    const { get } = await serving({
+      status: () => ({ version: 1, waiting: {}, servers: new Map([['a', -Infinity]]) }),
+    });
     const { text, type } = await get('/status');
-    expect(JSON.parse(text)).toEqual({ servers: { a: '-Infinity' } });
+    expect(JSON.parse(text)).toEqual({ version: 1, waiting: {}, servers: { a: '-Infinity' } });
     expect(type).toBe('application/json');
   });
 

@@ -26,6 +26,6 @@ it('asks the server’s container for its memory limit, and says once that it is
   expect(answers(`${GIB}\n`, 3)).toEqual({ limit: GIB, planned: GIB, isLowered: false });
   expect(context.said).toEqual([]);
   for (const minute of [4, 5]) expect(answers(`${GIB / 2}\n`, minute)).toMatchObject({ isLowered: true });
-  expect(context.said).toEqual([`memory-limit-lowered limit=${GIB / 2} planned=${GIB}`]);
+  expect(context.said).toEqual([`memory-limit-lowered limitBytes=${GIB / 2} plannedBytes=${GIB}`]);
   expect(asked).toEqual(Array.from({ length: 6 }, () => 'limit token'));
 });

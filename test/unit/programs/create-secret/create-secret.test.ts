@@ -65,7 +65,9 @@ test('creates the Secret with a random password of the asked length', async () =
   for (let run = 0; run < 2; run++) {
     expect(await runJob()).toMatchObject({
       code: 0,
-      output: "created the Secret 'cache-auth' in namespace 'caches'\n",
+      output: expect.stringMatching(
+        /^\{"time":"\S+","program":"create-secret","event":"created","message":"created the Secret 'cache-auth' in namespace 'caches'"\}\n$/,
+      ),
     });
     const call = calls.at(-1);
     expect(call).toMatchObject({

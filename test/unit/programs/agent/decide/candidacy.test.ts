@@ -49,7 +49,7 @@ describe('a replica that was never let in', () => {
     expect(scenario.at).toBeGreaterThanOrEqual(WAIT_MS);
     expect(scenario.at).toBeLessThan(WAIT_MS + 1500);
     expect(scenario.orders()).toEqual([{ do: 'show-position', position: POSITION }]);
-    expect(scenario.said).toEqual(['candidate master=s0 position=5/1000/50 reason=never-let-in after=30s']);
+    expect(scenario.said).toEqual(['candidate master=s0 position=5/1000/50 reason=never-let-in afterMs=30000']);
   });
 
   it.each<[string, (scene: Scene) => void]>([

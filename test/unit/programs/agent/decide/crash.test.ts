@@ -38,7 +38,7 @@ describe('a server that has died, and is named master', () => {
     ]);
     expect(scenario.orders('announce')).toMatchObject([{ master: 's2', epoch: 6 }]);
     expect(scenario.said).toEqual([
-      expect.stringMatching(/^switched to=s2 epoch=6 offset=1001 reason=server-gone after=\d+ms$/),
+      expect.stringMatching(/^switched to=s2 epoch=6 offset=1001 reason=server-gone afterMs=\d+$/),
     ]);
     expect(scenario.memory.lastMs).toBeLessThan(300);
   });

@@ -23,7 +23,7 @@ describe('a master that was replaced', () => {
   it('follows the new one, and drops its clients', () => {
     const scenario = play(replaced()).run(3000);
     expect(scenario.orders()).toEqual(FOLLOWS);
-    expect(scenario.said).toEqual(['demote new-master=s1 epoch=6']);
+    expect(scenario.said).toEqual(['demote newMaster=s1 epoch=6']);
   });
 
   it('does so within a second or two of the healing, and not before it was told so twice, 0.2 s apart', () => {
@@ -134,7 +134,7 @@ describe('a replica', () => {
   it('that was not told of the new master follows it, and keeps its clients', () => {
     const scenario = playReplica(untold()).run(3000);
     expect(scenario.orders()).toEqual([{ do: 'follow', server: 's2', master: 's1' }]);
-    expect(scenario.said).toEqual(['follow new-master=s1 epoch=6']);
+    expect(scenario.said).toEqual(['follow newMaster=s1 epoch=6']);
   });
 
   it.each<[string, () => Scene]>([

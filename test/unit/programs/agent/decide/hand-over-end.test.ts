@@ -27,7 +27,7 @@ describe('without an election', () => {
       { do: 'drop-clients' },
       { do: 'release-hook' },
     ]);
-    expect(scenario.said).toContainEqual(expect.stringMatching(/^handed-over to=s1 by=sentinel writes-paused=/));
+    expect(scenario.said).toContainEqual(expect.stringMatching(/^handed-over to=s1 by=sentinel writesPausedMs=/));
   });
 
   it('a Sentinel is asked again every 2 s, for 15 s; then the pod may stop, with writes paused', () => {

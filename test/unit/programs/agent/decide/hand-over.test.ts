@@ -20,7 +20,7 @@ describe('a planned stop of the master', () => {
       { do: 'release-hook' },
     ]);
     expect(scenario.said[0]).toBe('hand-over from=s0 to=s1,s2');
-    expect(scenario.said.at(-1)).toMatch(/^handed-over to=s1 epoch=6 writes-paused=\d+ms$/);
+    expect(scenario.said.at(-1)).toMatch(/^handed-over to=s1 epoch=6 writesPausedMs=\d+$/);
     expect(scenario.said).toHaveLength(2);
   });
 

@@ -97,7 +97,7 @@ describe('a server that does not answer', () => {
     const scenario = play(new Scene());
     endedAfter(scenario, 10_000);
     expect(scenario.said).toEqual([
-      expect.stringMatching(/^ended-server silent=2\d\d\dms limit=2000ms reason=it-hangs$/),
+      expect.stringMatching(/^ended-server silentMs=2\d\d\d limitMs=2000 reason=it-hangs$/),
     ]);
   });
 });

@@ -37,7 +37,7 @@ describe('a replica whose master falls silent', () => {
     scenario.until(() => scenario.said.length > 0, 3000);
     expect(scenario.at - 5000).toBeLessThanOrEqual(1100);
     expect(scenario.orders('set-down-after')).toEqual([LOST]);
-    expect(scenario.said[0]).toMatch(/^node-lost master=s0 silent=\d+ms attempts=1\d$/);
+    expect(scenario.said[0]).toMatch(/^node-lost master=s0 silentMs=\d+ attempts=1\d$/);
   });
 
   it('takes it back when the master is heard of again', () => {

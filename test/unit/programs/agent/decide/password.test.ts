@@ -175,7 +175,7 @@ describe('the log', () => {
 
   it('says once that all parts accept, and once that all parts use it', () => {
     const accepted = decidePassword(accepting(), memory(), true);
-    expect(accepted.say?.map(lineOf)).toEqual(['password-changed accepted-by=server,sentinel']);
+    expect(accepted.say?.map(lineOf)).toEqual(['password-changed acceptedBy=server,sentinel']);
     expect(decidePassword(accepting(), accepted.memory, true).say).toEqual([]);
     const using = known({
       secret: { value: NEW },

@@ -46,7 +46,7 @@ describe('a server that a Sentinel has just promoted', () => {
       { do: 'follow', server: 's0', master: 's1' },
       { do: 'follow', server: 's2', master: 's1' },
     ]);
-    expect(scenario.said).toEqual(['proclaimed epoch=6 elected=2 old-master=s0']);
+    expect(scenario.said).toEqual(['proclaimed epoch=6 elected=2 oldMaster=s0']);
   });
 
   it('does so within 0.2 s', () => {
@@ -141,7 +141,7 @@ describe('a server that an agent has just promoted', () => {
     expect(scenario.orders('announce')).toEqual([]);
     scenario.run(2000);
     expect(scenario.orders('announce')).toMatchObject([{ master: 's1', epoch: 6 }]);
-    expect(scenario.said).toEqual(['proclaimed epoch=6 elected=agent old-master=s0']);
+    expect(scenario.said).toEqual(['proclaimed epoch=6 elected=agent oldMaster=s0']);
   });
 
   it('says nothing while the old master answers as one: a person has promoted it, long after that election', () => {

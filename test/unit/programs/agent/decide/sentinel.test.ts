@@ -38,7 +38,7 @@ describe('a Sentinel that waits to start', () => {
     expect(scenario.orders()).toEqual([
       { do: 'start-sentinel', master: 's2', configEpoch: 7, leaderEpoch: 7, currentEpoch: 7 },
     ]);
-    expect(scenario.said[0]).toBe('adopted master=s2 epoch=7 from=2');
+    expect(scenario.said[0]).toBe('adopted master=s2 epoch=7 answering=2');
   });
 
   it('starts with server 0 in epoch 0 where no other is there: the first start of all', () => {
@@ -275,7 +275,7 @@ describe('a Sentinel that hangs', () => {
     expect(scenario.orders()).toEqual([]);
     scenario.run(6000);
     expect(scenario.orders()).toEqual([{ do: 'end-sentinel' }]);
-    expect(scenario.said).toEqual(['ended-sentinel limit=60000ms reason=it-hangs']);
+    expect(scenario.said).toEqual(['ended-sentinel limitMs=60000 reason=it-hangs']);
   });
 
   it('is left alone where it is not there: its container starts it', () => {

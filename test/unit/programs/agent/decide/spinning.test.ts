@@ -23,7 +23,9 @@ function looksAt(percent: (second: number) => number, seconds: number, props: Sc
       memory = step.memory;
       if (step.orders.length > 0) {
         expect(step.orders).toEqual([{ do: 'reconnect-sentinel' }]);
-        expect(step.say?.map(lineOf)).toEqual([`sentinel-reconnects reason=spins cpu=${Math.round(percent(second))}%`]);
+        expect(step.say?.map(lineOf)).toEqual([
+          `sentinel-reconnects reason=spins cpuPercent=${Math.round(percent(second))}`,
+        ]);
         reconnects.push(second);
       }
     }

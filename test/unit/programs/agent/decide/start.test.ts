@@ -347,7 +347,7 @@ describe('what goes with a start', () => {
 
   it('says in one line what a damaged file comes to', () => {
     const scenario = play(sceneOf({ me: 's1', damaged: true, s0: { role: 'master' } })).run(1500);
-    expect(scenario.said).toEqual(['start-replica master=s0 epoch=5 put-aside=damaged-file (base.rdb is cut short)']);
+    expect(scenario.said).toEqual(['start-replica master=s0 epoch=5 putAside=damaged-file (base.rdb is cut short)']);
   });
 });
 

@@ -46,7 +46,7 @@ describe('a replica that no Sentinel promotes', () => {
     scenario.run(1500);
     expect(scenario.orders()).toHaveLength(2);
     expect(scenario.said).toHaveLength(2);
-    expect(scenario.said[0]).toBe('unstick link-down=23s down-after=5300ms reason=no-failover-in-23s');
+    expect(scenario.said[0]).toBe('unstick linkDownMs=23000 downAfterMs=5300 limitMs=23000 reason=no-failover');
   });
 
   it('asks the nearest Sentinel itself, and does not go by what that said before', () => {

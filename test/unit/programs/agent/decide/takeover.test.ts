@@ -52,7 +52,7 @@ describe('a replica whose master is considered down by a majority', () => {
   it('is elected where it is the most up-to-date one, and promotes itself', () => {
     const scenario = play(lost({ s1: { offset: 1001 } })).run(3000);
     expect(scenario.orders()).toMatchObject(TAKES_OVER);
-    expect(scenario.said).toEqual(['switched to=s1 epoch=6 offset=1001 reason=master-down old-master=s0']);
+    expect(scenario.said).toEqual(['switched to=s1 epoch=6 offset=1001 reason=master-down oldMaster=s0']);
   });
 
   it('does so within 0.4 s, though each question takes 5 ms', () => {

@@ -1,0 +1,80 @@
+import type { LogEvent } from './log.js';
+
+/** The names of the events in an agent's log. The `decisions_total` metric uses them as labels. */
+export const EVENTS = [
+  'adopted',
+  'busy',
+  'busy-for-too-long',
+  'candidate',
+  'candidate-chosen',
+  'certificate-ends',
+  'certificate-ignored',
+  'certificate-in-use',
+  'certificate-renewed',
+  'clients-sent-away',
+  'clock-off',
+  'clock-right',
+  'data-unreadable',
+  'demote',
+  'ended-sentinel',
+  'ended-server',
+  'error',
+  'extra-database-used',
+  'failover-wanted',
+  'fence-lifted',
+  'fenced',
+  'follow',
+  'hand-over',
+  'hand-over-ended',
+  'hand-over-failed',
+  'hand-over-impossible',
+  'hand-over-not-elected',
+  'hand-over-unconfirmed',
+  'handed-over',
+  'holding-back',
+  'leftovers-removed',
+  'memory-limit-lowered',
+  'names-unresolved',
+  'no-heir',
+  'node-lost',
+  'password-changed',
+  'password-ignored',
+  'password-used',
+  'priority',
+  'proclaimed',
+  'promote',
+  'put-aside',
+  'put-back',
+  'remembered',
+  'sentinel-reconnects',
+  'sentinel-waits-no-longer',
+  'sentinels-disagree',
+  'settled-disagreement',
+  'start-candidate',
+  'start-master',
+  'start-replica',
+  'start-sentinel',
+  'switch-lost',
+  'switched',
+  'unstick',
+  'user-password-changed',
+  'user-password-ignored',
+  'waiting',
+  'watching-over',
+] as const;
+
+export type EventName = (typeof EVENTS)[number];
+
+type Fields<Name extends string, Value> = { readonly [Key in Name]?: Value };
+
+/** The fields that events can have. A quantity is always a number, and a duration has its unit in its name. */
+export type EventFields = Fields<'silentMs' | 'limitMs' | 'busyMs' | 'afterMs' | 'aheadMs', number> &
+  Fields<'writesPausedMs' | 'linkDownMs' | 'downAfterMs' | 'seconds' | 'days' | 'cpuPercent', number> &
+  Fields<'epoch' | 'offset' | 'ordinal' | 'value' | 'answering' | 'of' | 'attempts' | 'keys', number> &
+  Fields<'limitBytes' | 'plannedBytes', number> &
+  Fields<'me' | 'master' | 'oldMaster' | 'newMaster' | 'server' | 'from' | 'to' | 'named' | 'pod', string> &
+  Fields<'reason' | 'by' | 'elected' | 'leftTo' | 'position' | 'loss' | 'files' | 'parts' | 'names' | 'using', string> &
+  Fields<'user' | 'accepted' | 'acceptedBy' | 'towards' | 'id' | 'expires' | 'putAside', string>;
+
+/** An event in an agent's log. */
+export type AgentLogEvent = LogEvent & { readonly event: EventName } & EventFields;
