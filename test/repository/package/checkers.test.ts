@@ -42,7 +42,7 @@ const wordsOf = (file: string) =>
 
 describe('every manifest of dist/ is content to', () => {
   it.runIf(has('kube-linter')).each(MANIFESTS)('kube-linter: %s', (_, manifest) => {
-    const { status, said } = run('kube-linter', ['lint', '--config', '.kube-linter.yaml', manifest]);
+    const { status, said } = run('kube-linter', ['lint', '--config', 'tools/lint/kube-linter.yaml', manifest]);
     expect(said).toContain('No lint errors found!');
     expect(status).toBe(0);
   });
@@ -54,7 +54,7 @@ describe('every manifest of dist/ is content to', () => {
       'v1.29',
       '--output-format',
       'ci',
-      ...wordsOf('.kube-score'),
+      ...wordsOf('tools/lint/kube-score.args'),
       manifest,
     ]);
     expect(said.split('\n').filter((line) => !/^(\[(OK|SKIPPED)\].*)?$/.test(line))).toEqual([]);
@@ -63,7 +63,7 @@ describe('every manifest of dist/ is content to', () => {
 
   it.runIf(has('polaris')).each(MANIFESTS)('polaris: %s', (_, manifest) => {
     const { said } = run('polaris', [
-      ...['audit', '--config', '.polaris.yaml', '--audit-path', manifest],
+      ...['audit', '--config', 'tools/lint/polaris.yaml', '--audit-path', manifest],
       ...['--only-show-failed-tests', '--format', 'pretty', '--color=false'],
     ]);
     expect(said).toMatch(/Final score: 100/i);
@@ -71,9 +71,12 @@ describe('every manifest of dist/ is content to', () => {
   });
 });
 
-it.each(['.kube-linter.yaml', '.kube-score', '.polaris.yaml'])('each exception of %s is argued in its line', (file) => {
-  const text = readFileSync(join(root, file), 'utf8');
-  const exceptions = text.split('\n').filter((line) => /^\s*(- |--|\w+: ignore)/.test(line));
-  expect(exceptions.length).toBeGreaterThan(0);
-  for (const line of exceptions) expect(line).toMatch(/# [A-Z].{20,}/);
-});
+it.each(['tools/lint/kube-linter.yaml', 'tools/lint/kube-score.args', 'tools/lint/polaris.yaml'])(
+  'each exception of %s is argued in its line',
+  (file) => {
+    const text = readFileSync(join(root, file), 'utf8');
+    const exceptions = text.split('\n').filter((line) => /^\s*(- |--|\w+: ignore)/.test(line));
+    expect(exceptions.length).toBeGreaterThan(0);
+    for (const line of exceptions) expect(line).toMatch(/# [A-Z].{20,}/);
+  },
+);

@@ -6,18 +6,7 @@ import { root } from '../docs/support/pages.js';
 
 const FOLDERS = ['.ci', '.github', 'bench', 'charts', 'dist', 'docs', 'src', 'test', 'tools'];
 const FILES = [
-  ...[
-    '.gitattributes',
-    '.gitignore',
-    '.node-version',
-    '.npmrc',
-    '.shellcheckrc',
-    '.kube-linter.yaml',
-    '.kube-score',
-    '.polaris.yaml',
-    'biome.json',
-    'cdk8s.yaml',
-  ],
+  ...['.gitattributes', '.gitignore', '.node-version', '.npmrc', '.shellcheckrc', 'biome.json', 'cdk8s.yaml'],
   ...['package.json', 'package-lock.json', 'tsconfig.json', 'renovate.json'],
   'vitest.config.ts',
   ...['README.md', 'CHANGELOG.md', 'CONTRIBUTING.md', 'LICENSE'],
