@@ -6,48 +6,64 @@ interface Place {
 
 const CLOSING: Readonly<Record<string, string>> = { '{': '}', '[': ']' };
 
+interface Scan {
+  /** The line in which the value ends. */
+  readonly end: number;
+  readonly problem?: Place & { readonly message: string };
+}
+
+type OpenBracket = Place & { readonly bracket: string };
+
 /**
- * Follows a value in brackets or quotes to its end.
+ * Finds the end of a value in brackets or quotes. An unclosed bracket or quote is reported at its opening position.
  * @param ends whether a line is no longer part of a value that is still open
- * @returns the line in which it ends, and what is wrong with it: a bracket or a quote that is never closed is told where it
- * was opened
  */
-export function unclosed(
-  lines: readonly string[],
-  start: Place,
-  ends: (line: string) => boolean,
-): { readonly end: number; readonly problem?: Place & { readonly message: string } } {
-  const open: (Place & { readonly bracket: string })[] = [];
-  const stop = (place: Place, message: string) => ({ end: place.line, problem: { ...place, message } });
+export function unclosed(lines: readonly string[], start: Place, ends: (line: string) => boolean): Scan {
+  const open: OpenBracket[] = [];
   for (let line = start.line; line < lines.length; line++) {
     const text = lines[line] ?? '';
     if (line > start.line && ends(text)) break;
-    for (let column = line === start.line ? start.column : 0; column < text.length; column++) {
-      const letter = text[column] ?? '';
-      const here = { line, column };
-      const before = text[column - 1] ?? ' ';
-      if (letter === '#' && /\s/.test(before)) break;
-      // In a word, it is an apostrophe.
-      if ((letter === '"' || letter === "'") && /[\s[{,:]/.test(before)) {
-        const end = endOfQuote(text, column);
-        if (end === undefined) return stop(here, `this ${letter} is never closed: put another behind the text`);
-        column = end;
-      } else if (letter in CLOSING) {
-        open.push({ ...here, bracket: letter });
-      } else if (letter === '}' || letter === ']') {
-        const { bracket = '' } = open.pop() ?? {};
-        const expected = CLOSING[bracket];
-        if (expected !== letter) return stop(here, `here must be a ${expected}, which closes the ${bracket} before it`);
-      }
-      if (open.length > 0) continue;
-      const behind = /^\s*([^\s#].*)$/.exec(text.slice(column + 1))?.[1];
-      if (behind === undefined) return { end: line };
-      return stop({ line, column: text.indexOf(behind, column + 1) }, `the value ends before this: remove '${behind}'`);
-    }
+    const scan = scanLine(text, line === start.line ? start : { line, column: 0 }, open);
+    if (scan) return scan;
   }
   const last = open.at(-1);
   if (!last) return { end: start.line };
   return stop(last, `this ${last.bracket} is never closed: put a ${CLOSING[last.bracket]} behind what belongs to it`);
+}
+
+/** Updates `open` with the brackets of one line. Returns undefined if the value continues in the next line. */
+function scanLine(text: string, { line, column: first }: Place, open: OpenBracket[]): Scan | undefined {
+  for (let column = first; column < text.length; column++) {
+    const letter = text[column] ?? '';
+    const here = { line, column };
+    const before = text[column - 1] ?? ' ';
+    if (letter === '#' && /\s/.test(before)) break;
+    // Inside a word, a single quote is an apostrophe.
+    if ((letter === '"' || letter === "'") && /[\s[{,:]/.test(before)) {
+      const end = endOfQuote(text, column);
+      if (end === undefined) return stop(here, `this ${letter} is never closed: put another behind the text`);
+      column = end;
+    } else if (letter in CLOSING) {
+      open.push({ ...here, bracket: letter });
+    } else if (letter === '}' || letter === ']') {
+      const { bracket = '' } = open.pop() ?? {};
+      const expected = CLOSING[bracket];
+      if (expected !== letter) return stop(here, `here must be a ${expected}, which closes the ${bracket} before it`);
+    }
+    if (open.length === 0) return endOfValue(text, { line, column: column + 1 });
+  }
+  return undefined;
+}
+
+/** Only a comment may follow a value in its line. */
+function endOfValue(text: string, { line, column }: Place): Scan {
+  const behind = /^\s*([^\s#].*)$/.exec(text.slice(column))?.[1];
+  if (behind === undefined) return { end: line };
+  return stop({ line, column: text.indexOf(behind, column) }, `the value ends before this: remove '${behind}'`);
+}
+
+function stop(place: Place, message: string): Scan {
+  return { end: place.line, problem: { ...place, message } };
 }
 
 /** @returns the column of the closing quote; undefined where there is none in this line */

@@ -19,40 +19,38 @@ export function walk(values: Readonly<Record<string, unknown>>, origin: Origin, 
   const structure = partsOf(Object.keys(origin.table));
   const isDefault = (value: unknown, key: string) =>
     Object.hasOwn(origin.defaults, key) && String(origin.defaults[key]) === String(value);
+  const convert = (row: Origin['table'][string], value: unknown, key: string) => {
+    leaves.push(...leavesOf(value, key));
+    let chosen = value;
+    if (isMapping(value)) {
+      const [defaults, others] = split(Object.entries(value), ([name, one]) => isDefault(one, `${key}.${name}`));
+      for (const [name] of defaults) draft.refuse(`${key}.${name}`, NO_CHOICE);
+      if (others.length === 0) return;
+      chosen = Object.fromEntries(others);
+    }
+    const reason = row(draft, chosen, key);
+    if (reason === undefined) draft.agree(key);
+    else draft.refuse(key, reason);
+  };
   const visit = (value: unknown, path: readonly string[], off?: string): void => {
     const key = path.join('.');
     const row = Object.hasOwn(origin.table, key) ? origin.table[key] : undefined;
     if (isEmpty(value)) return;
-    if (off === undefined && isDefault(value, key)) {
+    const isOn = off === undefined;
+    if (isOn && isDefault(value, key)) {
       draft.refuse(key, NO_CHOICE);
       leaves.push(key);
-      return;
-    }
-    if (off === undefined && row !== undefined) {
-      leaves.push(...leavesOf(value, key));
-      let chosen = value;
-      if (isMapping(value)) {
-        const [defaults, others] = split(Object.entries(value), ([name, one]) => isDefault(one, `${key}.${name}`));
-        for (const [name] of defaults) draft.refuse(`${key}.${name}`, NO_CHOICE);
-        if (others.length === 0) return;
-        chosen = Object.fromEntries(others);
-      }
-      const reason = row(draft, chosen, key);
-      if (reason === undefined) draft.agree(key);
-      else draft.refuse(key, reason);
-      return;
-    }
-    if (off === undefined && !structure.has(key) && path.length > 0) {
-      draft.refuse(key, answerTo(path, origin));
-      leaves.push(...leavesOf(value, key));
-      return;
-    }
-    if (!isMapping(value)) {
+    } else if (isOn && row !== undefined) {
+      convert(row, value, key);
+    } else if (!isMapping(value) || (isOn && !structure.has(key) && path.length > 0)) {
       draft.refuse(key, off ?? answerTo(path, origin));
-      leaves.push(key);
-      return;
+      leaves.push(...leavesOf(value, key));
+    } else {
+      visitEntries(value, path, off);
     }
-    const switched = off ?? whyOff(value, key, origin);
+  };
+  const visitEntries = (value: Readonly<Record<string, unknown>>, path: readonly string[], off?: string) => {
+    const switched = off ?? whyOff(value, path.join('.'), origin);
     for (const [name, one] of inOrder(value, path.length === 0 ? origin.order : [])) {
       // The switch itself is read in any case.
       visit(one, [...path, name], name === 'enabled' ? off : switched);

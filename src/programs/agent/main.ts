@@ -21,8 +21,8 @@ import { status } from './report/status.js';
 import { isOf, readCertificate } from './tls/certificate.js';
 import { Door } from './tls/door.js';
 import { memberNamesOf } from './tls/member-names.js';
-import { dialsTls, insideOf, reachAll } from './tls/transition.js';
-import { announced, demandsOf, Trust } from './tls/trust.js';
+import { insideOf, reachAll } from './tls/transition.js';
+import { announced, demandsOf, dialsTls, Trust } from './tls/trust.js';
 
 /** A Secret that comes after the pods is looked for so often, ms. */
 const SECRET_AGAIN_MS = 500;

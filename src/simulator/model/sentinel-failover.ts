@@ -1,7 +1,8 @@
-import { type Sentinel, slaveof } from './sentinel.js';
+import type { Sentinel } from './sentinel.js';
 import type { Instance } from './sentinel-instance.js';
 import { vote } from './sentinel-votes.js';
 import type { Server } from './server.js';
+import { slaveof } from './server-commands.js';
 
 export type FailoverState =
   | 'none'

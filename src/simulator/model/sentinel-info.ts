@@ -1,6 +1,10 @@
-import { PUBLISH_PERIOD, type Sentinel, slaveof } from './sentinel.js';
+import type { Sentinel } from './sentinel.js';
 import type { Instance } from './sentinel-instance.js';
 import type { Server } from './server.js';
+import { slaveof } from './server-commands.js';
+
+/** The interval between a Sentinel's hello messages, ms. */
+export const PUBLISH_PERIOD = 2000;
 
 /** What an INFO tells a Sentinel of a server, and what it does about it (`sentinelRefreshInstanceInfo`). */
 export function takeInfo(sentinel: Sentinel, instance: Instance, server: Server): void {

@@ -1,7 +1,7 @@
 import type { Address } from '../../programs/agent/decide/known.js';
 import { Process } from './process.js';
 import { type FailoverState, selectReplica, stepFailover } from './sentinel-failover.js';
-import { takeInfo } from './sentinel-info.js';
+import { PUBLISH_PERIOD, takeInfo } from './sentinel-info.js';
 import { Instance } from './sentinel-instance.js';
 import { askOthers, MAX_DESYNC } from './sentinel-votes.js';
 import type { Server } from './server.js';
@@ -10,7 +10,6 @@ import type { SentinelFile, Volume } from './volume.js';
 import type { ModelEvent, World } from './world.js';
 
 const TILT_TRIGGER = 2000;
-export const PUBLISH_PERIOD = 2000;
 const HELLO_BYTES = 200;
 
 /**
@@ -314,9 +313,4 @@ export interface Hello {
   readonly currentEpoch: number;
   readonly master: Server;
   readonly configEpoch: number;
-}
-
-/** SLAVEOF, as a Sentinel sends it: it ends the clients too. */
-export function slaveof(server: Server, master: Server | undefined): void {
-  if (server.follow(master)) server.dropClients();
 }

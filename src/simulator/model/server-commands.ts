@@ -126,3 +126,8 @@ export function shutDown(server: Server): void {
   };
   look();
 }
+
+/** SLAVEOF as a Sentinel sends it, which also disconnects the clients. */
+export function slaveof(server: Server, master: Server | undefined): void {
+  if (server.follow(master)) server.dropClients();
+}

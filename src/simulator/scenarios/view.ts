@@ -1,4 +1,4 @@
-import type { Pod } from '../model/pod.js';
+import type { Container, Pod } from '../model/pod.js';
 import type { Sentinel } from '../model/sentinel.js';
 import type { Server } from '../model/server.js';
 import { type Losses, lossesOf } from './losses.js';
@@ -60,7 +60,7 @@ export function viewOf(play: Play): View {
       zone: places.zoneOf[node] as number,
       text: isPowerless ? 'without power' : isCutOff ? 'cut off' : 'up',
       health: isPowerless || isCutOff ? 'broken' : 'well',
-      pods: podsOnNode(places, node).map((host) => podOf(play, world.pods[host] as Pod)),
+      pods: podsOnNode(places, node).map((host) => podOf(world.pods[host] as Pod)),
     };
   });
   return { now: play.now, clients: clientsOf(play), nodes, master: world.newestMaster()?.name, broken: play.broken };
@@ -74,56 +74,50 @@ function clientsOf({ world, places }: Play): PartView[] {
   });
 }
 
-function podOf({ target, world }: Play, pod: Pod): PodView {
+function podOf(pod: Pod): PodView {
   const { host, server, sentinel, agent, state } = pod;
-  const hangs = (part: 'server' | 'sentinel' | 'agent') => target.isHanging(part, host);
   return {
     host,
     name: `pod ${pod.name}`,
     text: state === 'running' ? 'runs' : state === 'deleting' ? 'is being deleted' : 'is gone',
-    ...(server && { server: serverOf(server, pod, hangs('server') || server.stopped) }),
+    ...(server && { server: serverOf(server, pod) }),
     ...(sentinel && { sentinel: sentinelOf(sentinel, pod) }),
     agent: {
       name: `agent ${pod.name}`,
       text: agent === undefined ? 'is down' : agent.stopped ? 'hangs' : 'watches',
       health: agent === undefined || agent.stopped ? 'broken' : 'well',
     },
-    reasons: agent === undefined || world.pods.length === 0 ? [] : Object.entries(agent.why),
+    reasons: agent === undefined ? [] : Object.entries(agent.why),
   };
 }
 
-function serverOf(server: Server, pod: Pod, isStopped: boolean): ServerView {
-  const { name, link, role } = server;
-  if (!server.alive) {
-    const waits =
-      pod.serverContainer.state === 'waiting' ? `waits: ${pod.agent?.why.start ?? 'for its agent'}` : 'is down';
-    return {
-      name,
-      role: 'none',
-      inStep: false,
-      text: waits,
-      health: pod.serverContainer.state === 'waiting' ? 'busy' : 'broken',
-    };
-  }
-  const disk = server.disk.full ? ', its disk is full' : server.disk.slowness > 0 ? ', its disk is slow' : '';
-  if (role === 'master') {
-    const online = server.feed.slots.filter((slot) => slot.state === 'online').length;
-    const state = isStopped
-      ? 'hangs'
-      : server.loading
-        ? 'loads its file'
-        : server.isPaused
-          ? 'writes are paused'
-          : `offset ${server.offset}`;
-    const text = `master, ${state}, ${online} ${online === 1 ? 'replica' : 'replicas'} in step${disk}`;
-    return {
-      name,
-      role,
-      inStep: true,
-      text,
-      health: isStopped ? 'broken' : server.loading || server.isPaused ? 'busy' : 'well',
-    };
-  }
+function serverOf(server: Server, { serverContainer, agent }: Pod): ServerView {
+  if (server.alive) return server.role === 'master' ? masterOf(server) : replicaOf(server);
+  return { name: server.name, role: 'none', inStep: false, ...notRunning(serverContainer, agent?.why.start) };
+}
+
+function notRunning({ state }: Container, reason = 'for its agent'): Omit<PartView, 'name'> {
+  return state === 'waiting' ? { text: `waits: ${reason}`, health: 'busy' } : { text: 'is down', health: 'broken' };
+}
+
+function diskText({ disk }: Server): string {
+  if (disk.full) return ', its disk is full';
+  return disk.slowness > 0 ? ', its disk is slow' : '';
+}
+
+function masterOf(server: Server): ServerView {
+  const online = server.feed.slots.filter((slot) => slot.state === 'online').length;
+  const view = (state: string, health: Health): ServerView => {
+    const text = `master, ${state}, ${online} ${online === 1 ? 'replica' : 'replicas'} in step${diskText(server)}`;
+    return { name: server.name, role: 'master', inStep: true, text, health };
+  };
+  if (server.stopped) return view('hangs', 'broken');
+  if (server.loading) return view('loads its file', 'busy');
+  return server.isPaused ? view('writes are paused', 'busy') : view(`offset ${server.offset}`, 'well');
+}
+
+function replicaOf(server: Server): ServerView {
+  const { name, link, role, stopped: isStopped } = server;
   const follows = link.master?.ordinal;
   const master = link.master?.name ?? 'nobody';
   const state = {
@@ -140,18 +134,14 @@ function serverOf(server: Server, pod: Pod, isStopped: boolean): ServerView {
     role,
     inStep,
     ...(follows !== undefined && { follows }),
-    text: `replica, ${isStopped ? 'hangs' : state}${disk}`,
+    text: `replica, ${isStopped ? 'hangs' : state}${diskText(server)}`,
     health: isStopped ? 'broken' : inStep ? 'well' : 'busy',
   };
 }
 
 function sentinelOf(sentinel: Sentinel, { sentinelContainer, agent }: Pod): PartView {
   const name = sentinel.name;
-  if (!sentinel.alive) {
-    const isWaiting = sentinelContainer.state === 'waiting';
-    const text = isWaiting ? `waits: ${agent?.why.sentinel ?? 'for its agent'}` : 'is down';
-    return { name, text, health: isWaiting ? 'busy' : 'broken' };
-  }
+  if (!sentinel.alive) return { name, ...notRunning(sentinelContainer, agent?.why.sentinel) };
   if (sentinel.stopped) return { name, text: 'hangs', health: 'broken' };
   const { master, configEpoch, objectivelyDown, tiltSince } = sentinel;
   const down = objectivelyDown

@@ -75,13 +75,11 @@ describe.each(Object.entries(TOPOLOGIES))('%s', (_title, props) => {
 
   test('every name that an object refers to exists', () => {
     const has = (kind: string, name: string) => all(kind).some(({ metadata }) => metadata.name === name);
-    for (const { kind, spec, metadata } of workloads) {
+    for (const { kind, spec } of workloads) {
       const pod = spec.template.spec;
       if (kind === 'StatefulSet') expect(has('Service', spec.serviceName)).toBe(true);
       if (pod.serviceAccountName !== props.pod?.serviceAccountName)
         expect(has('ServiceAccount', pod.serviceAccountName)).toBe(true);
-      const volumes = pod.volumes.map((volume: PlainObject) => volume.name);
-      const claims = (spec.volumeClaimTemplates ?? []).map((claim: PlainObject) => claim.metadata.name);
       for (const { configMap, secret } of pod.volumes.flatMap(sourcesOf)) {
         if (configMap) expect(has('ConfigMap', configMap.name), configMap.name).toBe(true);
         if (secret) {
@@ -92,13 +90,21 @@ describe.each(Object.entries(TOPOLOGIES))('%s', (_title, props) => {
           );
         }
       }
+    }
+    for (const service of hostsIn(containers)) expect(has('Service', service), service).toBe(true);
+  });
+
+  test('every mounted volume exists', () => {
+    for (const { spec, metadata } of workloads) {
+      const pod = spec.template.spec;
+      const volumes = pod.volumes.map((volume: PlainObject) => volume.name);
+      const claims = (spec.volumeClaimTemplates ?? []).map((claim: PlainObject) => claim.metadata.name);
       for (const { name, volumeMounts } of [...(pod.initContainers ?? []), ...pod.containers]) {
         for (const mount of volumeMounts) {
           expect([...volumes, ...claims], `${metadata.name} ${name}`).toContain(mount.name);
         }
       }
     }
-    for (const service of hostsIn(containers)) expect(has('Service', service), service).toBe(true);
   });
 
   test('no Service hides a pod that its peers wait for', () => {

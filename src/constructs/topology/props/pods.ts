@@ -139,31 +139,7 @@ export function* podRules({ pod, grace }: PodSettings): Generator<Violation> {
       'write it as kubectl shows it',
     );
   }
-  for (const [index, { key, operator, value, effect, tolerationSeconds }] of (pod.tolerations ?? []).entries()) {
-    const path = ['pod', 'tolerations', index];
-    if (operator === 'Exists' && value !== undefined) {
-      yield fault(
-        path,
-        "'tolerations' must have no 'value' with the operator Exists, as Kubernetes demands",
-        value,
-        "drop it, or give 'operator: Equal'",
-      );
-    } else if (key === undefined && operator !== 'Exists') {
-      yield fault(
-        path,
-        "'tolerations' must have a 'key', or the operator Exists for all of them, as Kubernetes demands",
-        operator,
-        "give 'operator: Exists'",
-      );
-    } else if (tolerationSeconds !== undefined && effect !== 'NoExecute') {
-      yield fault(
-        [...path, 'tolerationSeconds'],
-        "'tolerationSeconds' must be given with the effect NoExecute alone, as Kubernetes demands",
-        effect ?? 'no effect',
-        "add 'effect: NoExecute'",
-      );
-    }
-  }
+  yield* tolerationRules(pod);
   for (const key of Object.keys(pod.affinity?.nodeAffinity ?? {})) {
     if (NODE_AFFINITY.includes(key)) continue;
     yield fault(
@@ -197,4 +173,32 @@ function notAName(path: Violation['path'], got: string): Violation {
     got,
     'write it as kubectl shows it',
   );
+}
+
+function* tolerationRules(pod: PodSettings['pod']): Generator<Violation> {
+  for (const [index, { key, operator, value, effect, tolerationSeconds }] of (pod.tolerations ?? []).entries()) {
+    const path = ['pod', 'tolerations', index];
+    if (operator === 'Exists' && value !== undefined) {
+      yield fault(
+        path,
+        "'tolerations' must have no 'value' with the operator Exists, as Kubernetes demands",
+        value,
+        "drop it, or give 'operator: Equal'",
+      );
+    } else if (key === undefined && operator !== 'Exists') {
+      yield fault(
+        path,
+        "'tolerations' must have a 'key', or the operator Exists for all of them, as Kubernetes demands",
+        operator,
+        "give 'operator: Exists'",
+      );
+    } else if (tolerationSeconds !== undefined && effect !== 'NoExecute') {
+      yield fault(
+        [...path, 'tolerationSeconds'],
+        "'tolerationSeconds' must be given with the effect NoExecute alone, as Kubernetes demands",
+        effect ?? 'no effect',
+        "add 'effect: NoExecute'",
+      );
+    }
+  }
 }

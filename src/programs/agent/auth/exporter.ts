@@ -3,7 +3,7 @@ import { get } from 'node:http';
 import type { AgentSettings } from '../config/agent-settings.js';
 import { type AgentEvent, event } from '../events.js';
 import { replaceFile } from '../files.js';
-import { dialsTls } from '../tls/transition.js';
+import { dialsTls } from '../tls/trust.js';
 import { loginOf } from './accounts.js';
 import type { Passwords } from './passwords.js';
 

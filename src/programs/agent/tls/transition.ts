@@ -1,7 +1,7 @@
 import type { AgentSettings } from '../config/agent-settings.js';
 import type { Addresses } from '../observe/names.js';
 import type { Inside } from './door.js';
-import { addressesByName, ownName, type Reach, type Trust } from './trust.js';
+import { addressesByName, dialsTls, ownName, type Reach, type Trust } from './trust.js';
 
 /** The ports of one engine on the loopback interface, while TLS is turned on or off. */
 export interface InnerPorts {
@@ -22,11 +22,6 @@ export interface Transition {
 }
 
 type Facts = Pick<AgentSettings, 'tls'>;
-
-/** Whether what this pod opens has TLS; members are then known by the names that their certificate holds. */
-export function dialsTls({ tls }: Facts): boolean {
-  return tls !== undefined && tls.transition?.stage !== 'accept';
-}
 
 /** Where the engine listens: in a transition for this pod alone, since the agent takes the connections of others. */
 export function bindOf({ tls, bind, local }: Facts & Pick<AgentSettings, 'bind' | 'local'>): string {

@@ -6,7 +6,7 @@ import type { Endpoint } from '../../../redis/endpoint.js';
 import type { AgentSettings } from '../config/agent-settings.js';
 import { type Addresses, withoutDot } from '../observe/names.js';
 import { type Certificate, type Demands, TLS_FILES } from './certificate.js';
-import { dialsTls, type Transition } from './transition.js';
+import type { Transition } from './transition.js';
 
 /** Where a server or Sentinel is reached that has this address. */
 export type Reach = (address: string, port: number) => Pick<Endpoint, 'host' | 'port' | 'tls'>;
@@ -146,4 +146,9 @@ export function demandsOf(settings: AgentSettings, { clients }: NonNullable<Agen
 /** The name by which this pod is reached. */
 export function ownName({ hasServer, servers, sentinels, ordinal }: AgentSettings): string {
   return withoutDot((hasServer ? servers : sentinels)[ordinal] as string);
+}
+
+/** Whether this pod's outgoing connections use TLS. Members are then addressed by the names in their certificates. */
+export function dialsTls({ tls }: Pick<AgentSettings, 'tls'>): boolean {
+  return tls !== undefined && tls.transition?.stage !== 'accept';
 }

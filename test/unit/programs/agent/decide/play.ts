@@ -91,6 +91,16 @@ export class Play<M> {
     return this.decision;
   }
 
+  private castVotes(order: Extract<Order, { do: 'ask-votes' }>): void {
+    const { scene } = this;
+    const { plan } = scene;
+    for (const address of plan.sentinels) {
+      if (!scene.viewOf(address)) continue;
+      const vote = this.votes ? this.votes(address, order.epoch) : { leader: plan.electorId, epoch: order.epoch };
+      if (vote) scene.vote(address, { order: order.number, ...vote });
+    }
+  }
+
   private obey(order: Order): void {
     const { scene } = this;
     const { plan } = scene;
@@ -106,14 +116,7 @@ export class Play<M> {
         break;
       case 'follow':
         if (!scene.infoOf(order.server)) break;
-        scene.says(
-          order.server,
-          order.master === undefined
-            ? { role: 'master' }
-            : order.master === order.server
-              ? { role: 'replica', master: order.master, linkUp: false, heardMs: Infinity }
-              : { role: 'replica', master: order.master, linkUp: true, heardMs: 0, linkDownMs: 0 },
-        );
+        scene.says(order.server, infoAfter(order));
         scene.driver.peers.expireServer(order.server);
         done(order.number);
         break;
@@ -132,11 +135,7 @@ export class Play<M> {
         done(order.number);
         break;
       case 'ask-votes':
-        for (const address of plan.sentinels) {
-          if (!scene.viewOf(address)) continue;
-          const vote = this.votes ? this.votes(address, order.epoch) : { leader: plan.electorId, epoch: order.epoch };
-          if (vote) scene.vote(address, { order: order.number, ...vote });
-        }
+        this.castVotes(order);
         break;
       case 'pause':
       case 'flush-sentinels':
@@ -146,6 +145,12 @@ export class Play<M> {
       default:
     }
   }
+}
+
+function infoAfter({ server, master }: Extract<Order, { do: 'follow' }>): Parameters<Scene['says']>[1] {
+  if (master === undefined) return { role: 'master' };
+  if (master === server) return { role: 'replica', master, linkUp: false, heardMs: Infinity };
+  return { role: 'replica', master, linkUp: true, heardMs: 0, linkDownMs: 0 };
 }
 
 /** The whole agent. */
