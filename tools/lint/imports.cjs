@@ -1,0 +1,62 @@
+// The import rules of src/, for dependency-cruiser. They apply to type imports and to subfolders too.
+
+const DECIDE = '^src/programs/[^/]+/decide/';
+const DRIVE = '^src/programs/[^/]+/drive/';
+/** The modules that a decision may use. biome.json bans clocks, timers and randomness in the same set. */
+const PURE = [DECIDE, '^src/contract/', '^src/programs/agent/events\\.ts$', '^src/redis/(info|outcome)\\.ts$'];
+
+/** The other folders of src/ that each folder may import. */
+const LAYERS = {
+  contract: [],
+  redis: ['contract'],
+  programs: ['contract', 'redis'],
+  constructs: ['contract', 'redis'],
+  'topology-file': ['contract', 'constructs'],
+  simulator: ['contract', 'redis', 'programs', 'constructs', 'topology-file'],
+  cli: ['contract', 'redis', 'constructs', 'topology-file', 'simulator'],
+};
+
+const layerRules = Object.entries(LAYERS).map(([folder, allowed]) => ({
+  name: `${folder}-imports`,
+  comment: `src/${folder} may import ${allowed.join(', ') || 'no other folder'}. Move shared code to src/contract.`,
+  from: { path: `^src/${folder}/` },
+  to: { path: '^(src|test|tools|bench)/', pathNot: `^src/(${[folder, ...allowed].join('|')})/` },
+}));
+
+const rules = [
+  ...layerRules,
+  {
+    name: 'decide-is-pure',
+    comment: 'A decision may use only pure modules, directly or indirectly. Pass it data, and return an order.',
+    from: { path: DECIDE },
+    to: { pathNot: PURE, reachable: true },
+  },
+  {
+    name: 'drive-has-no-io',
+    comment: 'The driver also runs in the simulator and in a browser. Do I/O through its Host or Wire.',
+    from: { path: DRIVE },
+    to: { pathNot: '^src/', reachable: true },
+  },
+  {
+    name: 'cdk8s-at-synth-time-only',
+    comment: 'cdk8s must not be bundled into the programs that run in pods.',
+    from: { path: '^src/(contract|redis|programs)/' },
+    to: { path: 'node_modules/(cdk8s[^/]*|constructs)/' },
+  },
+  {
+    name: 'resolvable',
+    comment: 'The other rules cannot check an import that does not resolve.',
+    from: {},
+    to: { couldNotResolve: true, pathNot: '^(program|charts|docstrings):' },
+  },
+];
+
+module.exports = {
+  forbidden: rules.map((rule) => ({ severity: 'error', ...rule })),
+  options: {
+    // TypeScript 7 has no compiler API, so swc parses the sources.
+    parser: 'swc',
+    doNotFollow: { path: 'node_modules' },
+    enhancedResolveOptions: { exportsFields: ['exports'], conditionNames: ['import', 'require', 'node', 'default'] },
+  },
+};
