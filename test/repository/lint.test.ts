@@ -1,0 +1,94 @@
+import { spawnSync } from 'node:child_process';
+import { cpSync, mkdirSync, mkdtempSync, readFileSync, symlinkSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { dirname, join } from 'node:path';
+import { describe, expect, it } from 'vitest';
+import { root } from './docs/support/pages.js';
+
+const DECIDE = 'src/programs/agent/decide';
+
+/** Runs an npm script in a new project that has this repository's lint configuration and only the given sources. */
+function runScript(args: readonly string[], files: Record<string, string>) {
+  const folder = mkdtempSync(join(tmpdir(), 'lint-'));
+  for (const path of ['package.json', 'biome.json', 'tools/lint']) {
+    cpSync(join(root, path), join(folder, path), { recursive: true });
+  }
+  symlinkSync(join(root, 'node_modules'), join(folder, 'node_modules'));
+  for (const [path, text] of Object.entries(files)) {
+    mkdirSync(dirname(join(folder, path)), { recursive: true });
+    writeFileSync(join(folder, path), `${text}\n`);
+  }
+  const { status, stdout, stderr } = spawnSync('npm', ['run', '-s', ...args], { cwd: folder, encoding: 'utf8' });
+  return { status, output: stdout + stderr, folder };
+}
+
+it('rejects forbidden imports, including type imports, subfolders and indirect imports', () => {
+  const { status, output } = runScript(['lint:imports'], {
+    [`${DECIDE}/reads.ts`]: "import { readFileSync } from 'node:fs';",
+    [`${DECIDE}/nested/indirect.ts`]: "import type { Policy } from '../../../../contract/policy.js';",
+    [`${DECIDE}/allowed.ts`]: "import { PORT } from '../../../contract/ports.js';",
+    'src/programs/mover/decide/acts.ts': "import { main } from '../main.js';",
+    'src/programs/mover/main.ts': "import type { Chart } from '../../constructs/chart.js';",
+    'src/programs/agent/drive/nested/dials.ts': "import type { Socket } from 'node:net';",
+    'src/constructs/chart.ts': "export type { Status } from '../programs/agent/status.js';",
+    'src/cli/status.ts': "import type { Status } from '../programs/agent/status.js';",
+    'src/contract/policy.ts': "import { isIP } from 'node:net';",
+    'src/contract/status.ts': "import type { Status } from '../programs/agent/status.js';",
+    'src/contract/ports.ts': 'export const PORT = 6379;',
+    'src/programs/agent/status.ts': 'export type Status = string;',
+  });
+  const violations = new Set(output.match(/(?<=error )\S+ \S+/g));
+  expect([...violations].sort()).toEqual([
+    'cli-imports: src/cli/status.ts',
+    'constructs-imports: src/constructs/chart.ts',
+    'contract-imports: src/contract/status.ts',
+    `decide-is-pure: ${DECIDE}/nested/indirect.ts`,
+    `decide-is-pure: ${DECIDE}/reads.ts`,
+    'decide-is-pure: src/programs/mover/decide/acts.ts',
+    'drive-has-no-io: src/programs/agent/drive/nested/dials.ts',
+    'programs-imports: src/programs/mover/main.ts',
+  ]);
+  expect(status).not.toBe(0);
+});
+
+it('rejects clocks, timers, randomness and process in decisions, and import cycles everywhere', () => {
+  const { status, output } = runScript(['lint'], {
+    [`${DECIDE}/date.ts`]: 'export const now = Date.now();',
+    [`${DECIDE}/nested/performance.ts`]: 'export const now = performance.now();',
+    [`${DECIDE}/timer.ts`]: 'setTimeout(() => {}, 1);',
+    [`${DECIDE}/allowed.ts`]: 'export const half = Math.floor(3 / 2);',
+    'src/programs/mover/decide/random.ts': 'export const draw = Math.random();',
+    'src/contract/environment.ts': 'export const home = process.env.HOME;',
+    'src/programs/agent/clock.ts': 'export const now = Date.now() + Math.random();',
+    'src/cli/one.ts': "import './two.js';",
+    'src/cli/two.ts': "import './one.js';",
+  });
+  const violations = [...output.matchAll(/^(src\S+?):\d+:\d+ (\S+)/gm)].map(([, file, rule]) => `${file} ${rule}`);
+  expect(violations.sort()).toEqual([
+    'src/cli/one.ts lint/suspicious/noImportCycles',
+    'src/cli/two.ts lint/suspicious/noImportCycles',
+    'src/contract/environment.ts lint/style/noRestrictedGlobals',
+    `${DECIDE}/date.ts lint/style/noRestrictedGlobals`,
+    `${DECIDE}/nested/performance.ts lint/style/noRestrictedGlobals`,
+    `${DECIDE}/timer.ts lint/style/noRestrictedGlobals`,
+    'src/programs/mover/decide/random.ts plugin',
+  ]);
+  expect(status).not.toBe(0);
+});
+
+describe('the committed number of prose findings', () => {
+  const COUNT_FILE = 'tools/lint/prose-count.txt';
+  const THREE_FINDINGS = {
+    'docs/page.md': 'A replica takes a full copy.',
+    'src/cli/run.ts': "// Whoever asks.\nexport const message = 'it failed in vain';",
+  };
+
+  it.each([
+    { case: 'is not raised', before: 2, status: 1, after: 2 },
+    { case: 'is lowered', before: 4, status: 0, after: 3 },
+  ])('$case by --write', ({ before, status, after }) => {
+    const result = runScript(['lint:prose', '--', '--write'], { ...THREE_FINDINGS, [COUNT_FILE]: String(before) });
+    expect(result.status, result.output).toBe(status);
+    expect(readFileSync(join(result.folder, COUNT_FILE), 'utf8')).toBe(`${after}\n`);
+  });
+});
