@@ -1,3 +1,4 @@
+import { AGENT_STATUS_VERSION } from '../../contract/agent-status.js';
 import { Agent } from './agent.js';
 import { Accounts, listedUsers } from './auth/accounts.js';
 import { prepareExporter } from './auth/exporter.js';
@@ -20,8 +21,8 @@ import { status } from './report/status.js';
 import { isOf, readCertificate } from './tls/certificate.js';
 import { Door } from './tls/door.js';
 import { memberNamesOf } from './tls/member-names.js';
-import { dialsTls, insideOf, reachAll } from './tls/transition.js';
-import { announced, demandsOf, Trust } from './tls/trust.js';
+import { insideOf, reachAll } from './tls/transition.js';
+import { announced, demandsOf, dialsTls, Trust } from './tls/trust.js';
 
 /** A Secret that comes after the pods is looked for so often, ms. */
 const SECRET_AGAIN_MS = 500;
@@ -228,14 +229,18 @@ function pages(
     },
     status() {
       const agent = running();
-      if (!agent) return { waiting: waiting.all() };
+      if (!agent) return { version: AGENT_STATUS_VERSION, waiting: waiting.all() };
       const { known, memory, decision } = agent;
       const { why, needs, waiting: server } = decision ?? {};
-      const password = agent.passwordChanges.map((change) => change.why).join('; ') || 'there is none';
+      const password = agent.passwordChanges.map((change) => change.status.text).join('; ') || 'there is none';
       return {
+        version: AGENT_STATUS_VERSION,
         now: clock.now(),
         incarnation: agent.incarnation?.driver.status,
         waiting: waiting.all(server),
+        fenced: memory.durable.fenced,
+        isSwitchingOver: memory.handOver.phase !== undefined && memory.handOver.phase !== 'over',
+        isCandidate: memory.durable.candidate !== undefined,
         why: { ...why, password, staleVotes: agent.staleVotes?.why },
         transition,
         ...(doors.length > 0 && { doors: Object.fromEntries(doors.map((door) => [door.of, door.status])) }),
@@ -244,7 +249,7 @@ function pages(
         clockAheadMs: agent.clocks?.aheadMs,
         memoryLimit: agent.memoryLimit?.status,
         needs,
-        known,
+        known: { ...known, servers: Object.fromEntries(known.servers), sentinels: Object.fromEntries(known.sentinels) },
         memory,
       };
     },
