@@ -1,11 +1,11 @@
-/** CRC-64/Jones, with which DUMP ends; reflected. */
+/** The reflected polynomial of CRC-64/Jones, the checksum of dumps and DUMP payloads. */
 const POLYNOMIAL = 0x95ac9329ac4bc9b5n;
-/** Bytes that are taken in at a time, which is twice as fast as one by one. */
+/** Slicing-by-8 processes this many bytes in each step. */
 const STRIDE = 8;
 
-/** Both halves of the remainder of each byte, with 0 to 7 zeros behind it: numbers of 64 bits would take twenty times as long. */
-const HIGH = new Uint32Array(STRIDE * 256);
-const LOW = new Uint32Array(STRIDE * 256);
+/** The lookup tables are split into 32-bit halves, because BigInt arithmetic is about twenty times slower. */
+const HIGH = new Int32Array(STRIDE * 256);
+const LOW = new Int32Array(STRIDE * 256);
 for (let byte = 0; byte < 256; byte++) {
   let rest = BigInt(byte);
   for (let bit = 0; bit < 8; bit++) rest = rest & 1n ? (rest >> 1n) ^ POLYNOMIAL : rest >> 1n;
@@ -18,7 +18,7 @@ for (let place = 256; place < STRIDE * 256; place++) {
   LOW[place] = ((low >>> 8) | (high << 24)) ^ (LOW[low & 0xff] as number);
 }
 
-/** As `readInt32LE`, which takes three times as long. */
+/** Three times faster than `readInt32LE`. */
 function wordAt(bytes: Buffer, at: number): number {
   return (
     (bytes[at] as number) |
@@ -28,8 +28,7 @@ function wordAt(bytes: Buffer, at: number): number {
   );
 }
 
-/** Of eight bytes: the first has seven zeros behind it, and the last none. */
-function remainder(half: Uint32Array, first: number, second: number): number {
+function remainder(half: Int32Array, first: number, second: number): number {
   return (
     (half[0x700 | (first & 0xff)] as number) ^
     (half[0x600 | ((first >>> 8) & 0xff)] as number) ^
@@ -42,10 +41,10 @@ function remainder(half: Uint32Array, first: number, second: number): number {
   );
 }
 
-/** Of all these bytes in a row, as 8 bytes, the lowest first. */
-export function crc64(pieces: readonly Buffer[]): Buffer {
-  let high = 0;
-  let low = 0;
+/** Returns the checksum of the pieces as 8 little-endian bytes. @param previous the checksum of all earlier bytes */
+export function crc64(pieces: readonly Buffer[], previous: Buffer = Buffer.alloc(8)): Buffer {
+  let low = previous.readInt32LE(0);
+  let high = previous.readInt32LE(4);
   for (const piece of pieces) {
     let at = 0;
     for (; at + STRIDE <= piece.length; at += STRIDE) {

@@ -1,10 +1,10 @@
-import { Malformed } from './reader.js';
+import { Malformed } from './malformed.js';
 
-/** Its length and the number of its elements come first. */
+/** A listpack starts with its size and its number of elements. */
 const HEADER = 6;
 const END = 0xff;
 
-/** The elements of a listpack, the form in which Redis keeps small values; numbers as text. */
+/** Decodes a listpack, the encoding of small collections. Integers are returned as text. */
 export function* elementsOf(pack: Buffer): Generator<Buffer> {
   let at = HEADER;
   while (at < pack.length && pack[at] !== END) {
@@ -33,10 +33,10 @@ function elementAt(pack: Buffer, at: number): { value: Buffer; size: number } {
   if (first === 0xf2) return number(4, pack.readIntLE(at + 1, 3));
   if (first === 0xf3) return number(5, pack.readInt32LE(at + 1));
   if (first === 0xf4) return number(9, pack.readBigInt64LE(at + 1));
-  throw new Malformed(`${first} begins no element of a listpack`);
+  throw new Malformed(`invalid listpack element prefix ${first}`);
 }
 
-/** Behind each element stands how long it is, in 7 bits a byte. */
+/** Each element is followed by its own size, at 7 bits in each byte. */
 function lengthOfLength(size: number): number {
   if (size <= 127) return 1;
   if (size < 16_383) return 2;

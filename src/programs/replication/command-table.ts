@@ -1,0 +1,24 @@
+import type { Endpoint } from '../../redis/endpoint.js';
+import { query } from './query.js';
+
+/** The commands of a server, including those of its modules, in upper case. */
+export interface CommandTable {
+  readonly known: ReadonlySet<string>;
+  /** The commands that only change the server's own data, and that a master can replicate. */
+  readonly writes: ReadonlySet<string>;
+}
+
+/** Reads a server's commands with COMMAND. */
+export async function commandTable(server: Endpoint): Promise<CommandTable> {
+  const commands = (await query(server, 'COMMAND')) as [name: string, arity: number, flags: string[]][];
+  const known = new Set<string>();
+  // PFCOUNT is flagged as read-only, but it caches its result in the value and is replicated.
+  const writes = new Set(['PFCOUNT']);
+  for (const [name, , flags] of commands) {
+    known.add(name.toUpperCase());
+    if (flags.includes('write') && !flags.includes('admin') && !flags.includes('blocking')) writes.add(name.toUpperCase());
+  }
+  // MIGRATE connects to another host. A master replicates it as DEL.
+  writes.delete('MIGRATE');
+  return { known, writes };
+}

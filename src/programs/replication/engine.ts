@@ -1,0 +1,89 @@
+import type { Info } from '../../redis/info.js';
+import { TYPE } from './rdb/format.js';
+
+/** A release of Redis or Valkey. */
+export interface Release {
+  /** For messages, for example `Redis 7.2.4`. */
+  readonly name: string;
+  readonly family: 'redis' | 'valkey';
+  readonly version: string;
+}
+
+/** A running server's release, and the data that it can load. */
+export interface Engine extends Release {
+  readonly modules: readonly string[];
+  /** The newest RDB version that the server is known to load. */
+  readonly rdbVersion: number;
+  /** The newest of Redis' value types that the server is known to load. */
+  readonly newestType: number;
+  readonly hasFieldTtls: boolean;
+}
+
+/** The target cannot hold a value, or cannot run a command. The message names the key or the module. */
+export class Untranslatable extends Error {
+  constructor(
+    message: string,
+    readonly key?: Buffer,
+  ) {
+    super(message);
+  }
+}
+
+/** Valkey forked at RDB version 11, and continues at 80. The versions in between belong to Redis. */
+export const RDB_VERSION = { fork: 11, valkey: 80 } as const;
+
+const FORMATS = {
+  redis: [
+    { since: '8.8', rdbVersion: 14, newestType: TYPE.stream5, hasFieldTtls: true },
+    { since: '8.6', rdbVersion: 13, newestType: TYPE.stream4, hasFieldTtls: true },
+    { since: '7.4', rdbVersion: 12, newestType: TYPE.hashListpackWithTtls, hasFieldTtls: true },
+    { since: '7.2', rdbVersion: 11, newestType: TYPE.stream3, hasFieldTtls: false },
+    { since: '7.0', rdbVersion: 10, newestType: TYPE.stream2, hasFieldTtls: false },
+  ],
+  valkey: [
+    { since: '9.0', rdbVersion: RDB_VERSION.valkey, newestType: TYPE.stream3, hasFieldTtls: true },
+    { since: '7.2', rdbVersion: RDB_VERSION.fork, newestType: TYPE.stream3, hasFieldTtls: false },
+  ],
+};
+const OLDEST_FORMAT = { rdbVersion: 9, newestType: TYPE.stream, hasFieldTtls: false };
+
+/** Valkey also reports a Redis version for the sake of old clients, so its own version takes precedence. */
+export function releaseOf(redisVersion: string, valkeyVersion?: string): Release {
+  return valkeyVersion === undefined
+    ? { name: `Redis ${redisVersion}`, family: 'redis', version: redisVersion }
+    : { name: `Valkey ${valkeyVersion}`, family: 'valkey', version: valkeyVersion };
+}
+
+/** @param info the result of `queryInfo` */
+export function engineOf(info: Info): Engine {
+  const release = releaseOf(info.get('redis_version') ?? '0.0', info.get('valkey_version'));
+  const { rdbVersion, newestType, hasFieldTtls } =
+    FORMATS[release.family].find(({ since }) => isAtLeast(release, since)) ?? OLDEST_FORMAT;
+  // Valkey lists its built-in scripting engine as a module.
+  const modules = (info.get('modules') ?? '').split(',').filter((name) => name !== '' && name !== 'lua');
+  return { ...release, modules, rdbVersion, newestType, hasFieldTtls };
+}
+
+/** Compares only the major and minor version, because patch releases do not change formats or commands. */
+export function isAtLeast(release: Release, version: string): boolean {
+  const [major = 0, minor = 0] = release.version.split('.').map(Number);
+  const [neededMajor = 0, neededMinor = 0] = version.split('.').map(Number);
+  return major > neededMajor || (major === neededMajor && minor >= neededMinor);
+}
+
+/** Whether the target is the same engine as the source, in the same or a newer version. */
+export function isSameOrNewer(source: Release, target: Release): boolean {
+  return source.family === target.family && isAtLeast(target, source.version);
+}
+
+/** Whether the target loads dumps and DUMP payloads of this RDB version. */
+export function readsRdbVersion(target: Engine, version: number): boolean {
+  const isForeign = target.family === 'valkey' && version > RDB_VERSION.fork && version < RDB_VERSION.valkey;
+  return !isForeign && version <= target.rdbVersion;
+}
+
+/** Whether the target runs every command that the source can replicate, so that none needs translation. */
+export function sameDialect(source: Release, target: Release): boolean {
+  if (source.family === target.family) return isSameOrNewer(source, target);
+  return source.family === 'redis' ? !isAtLeast(source, '7.3') : !isAtLeast(source, '8.1') && isAtLeast(target, '7.2');
+}

@@ -1,0 +1,125 @@
+import { createHash, randomBytes, timingSafeEqual } from 'node:crypto';
+import { EventEmitter, once } from 'node:events';
+import { type AddressInfo, createServer, type Server, type Socket } from 'node:net';
+import { createServer as createTlsServer, type SecureContextOptions } from 'node:tls';
+import { CommandFramer, type Frame } from './framer.js';
+import { ReplicaLink } from './replica-link.js';
+
+export { emptyDump } from './rdb/format.js';
+export type { ReplicaLink };
+
+export interface FeedServerOptions {
+  /** The TCP port, or 0 for any free port. */
+  readonly port: number;
+  /** @default - all interfaces */
+  readonly host?: string;
+  /** The replication password. A function is called for each login. @default - no password is required */
+  readonly password?: string | (() => string | undefined);
+  /** @default - no TLS */
+  readonly tls?: Pick<SecureContextOptions, 'cert' | 'key' | 'ca'>;
+}
+
+const HANDSHAKE_TIMEOUT_MS = 10_000;
+const MAX_HANDSHAKE_BYTES = 16 * 1024;
+const MAX_CONNECTIONS = 64;
+
+export function newReplicationId(): string {
+  return randomBytes(20).toString('hex');
+}
+
+/** Listens for the head of a receiving topology, and plays the master's part in the replication handshake. */
+export class FeedServer {
+  private readonly server: Server;
+  private readonly sockets = new Set<Socket>();
+  private readonly events = new EventEmitter();
+  /** The newest replica that has sent PSYNC and has not been accepted yet. */
+  private waiting?: ReplicaLink;
+
+  static async listen(options: FeedServerOptions): Promise<FeedServer> {
+    const feed = new FeedServer(options);
+    await once(feed.server.listen(options.port, options.host), 'listening');
+    return feed;
+  }
+
+  private constructor(private readonly options: FeedServerOptions) {
+    const serve = (socket: Socket) => this.serve(socket);
+    const { tls } = options;
+    this.server = tls ? createTlsServer({ ...tls, handshakeTimeout: HANDSHAKE_TIMEOUT_MS }, serve) : createServer(serve);
+    this.server.maxConnections = MAX_CONNECTIONS;
+  }
+
+  get port(): number {
+    return (this.server.address() as AddressInfo).port;
+  }
+
+  /** Waits for a replica that has logged in and sent PSYNC. */
+  async accept(signal?: AbortSignal): Promise<ReplicaLink> {
+    while (!this.waiting) await once(this.events, 'replica', { signal });
+    const link = this.waiting;
+    this.waiting = undefined;
+    return link;
+  }
+
+  /** Stops listening, and closes all links. */
+  close(): void {
+    this.server.close();
+    for (const socket of this.sockets) socket.destroy();
+  }
+
+  private serve(socket: Socket): void {
+    const framer = new CommandFramer();
+    let isLoggedIn = this.password === undefined;
+    let link: ReplicaLink | undefined;
+    const handshakeTimer = setTimeout(() => link ?? socket.destroy(), HANDSHAKE_TIMEOUT_MS).unref();
+    const handle = ({ name, args }: Frame) => {
+      const [, first = '', second = ''] = args.map(String);
+      if (link) {
+        if (name === 'REPLCONF' && first.toUpperCase() === 'ACK') link.onAcknowledged(Number(second));
+      } else if (name === 'AUTH') {
+        isLoggedIn = this.accepts(String(args.at(-1)));
+        socket.write(isLoggedIn ? '+OK\r\n' : '-WRONGPASS invalid replication password\r\n');
+      } else if (!isLoggedIn) socket.write('-NOAUTH Authentication required.\r\n');
+      else if (name === 'PSYNC') link = this.enqueue(socket, first, Number(second));
+      else if (name === 'PING') socket.write('+PONG\r\n');
+      else socket.write(name === 'REPLCONF' ? '+OK\r\n' : '-ERR this server only feeds replicas\r\n');
+    };
+    this.sockets.add(socket);
+    socket.setNoDelay(true).setKeepAlive(true, HANDSHAKE_TIMEOUT_MS);
+    socket.on('timeout', () => socket.destroy());
+    socket.on('error', () => socket.destroy());
+    socket.on('close', () => {
+      clearTimeout(handshakeTimer);
+      this.sockets.delete(socket);
+      if (this.waiting === link) this.waiting = undefined;
+    });
+    socket.on('data', (chunk: Buffer) => {
+      try {
+        if (!link && socket.bytesRead > MAX_HANDSHAKE_BYTES) socket.destroy();
+        else for (const frame of framer.push(chunk)) handle(frame);
+      } catch {
+        // The peer does not speak the protocol.
+        socket.destroy();
+      }
+    });
+  }
+
+  /** @param nextOffset PSYNC names the first byte that the replica lacks, counted from 1 */
+  private enqueue(socket: Socket, replicationId: string, nextOffset: number): ReplicaLink {
+    this.waiting?.close();
+    const link = new ReplicaLink(socket, nextOffset > 0 ? { replicationId, offset: nextOffset - 1 } : undefined);
+    this.waiting = link;
+    this.events.emit('replica');
+    return link;
+  }
+
+  private get password(): string | undefined {
+    const { password } = this.options;
+    return typeof password === 'function' ? password() : password;
+  }
+
+  private accepts(offered: string): boolean {
+    const { password } = this;
+    const digest = (text: string) => createHash('sha256').update(text).digest();
+    return password === undefined || timingSafeEqual(digest(offered), digest(password));
+  }
+}

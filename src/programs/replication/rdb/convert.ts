@@ -1,0 +1,155 @@
+import { type Engine, isSameOrNewer, RDB_VERSION, readsRdbVersion, Untranslatable } from '../engine.js';
+import { Copier } from './copier.js';
+import { checkChecksum, TailChecksum } from './checksum.js';
+import { CHECKSUM_BYTES, MAGIC_BYTES, OPCODE, TYPE, UnknownRecord } from './format.js';
+import { type Chunks, type DumpHeader, peekHeader } from './header.js';
+import { Malformed } from './malformed.js';
+import type { Reading } from './reader.js';
+import { readMetadata } from './records.js';
+import { refuseKey } from './refusals.js';
+import { translatedType, translateValue } from './translate-value.js';
+
+export interface ConvertOptions {
+  /**
+   * Also parses a dump that needs no translation, to check its checksum, modules and databases. An engine exits when it
+   * cannot load a dump, so a file of unknown origin should be checked first.
+   * @default false
+   */
+  readonly check?: boolean;
+  /** The number of databases that the target has. @default - not checked */
+  readonly databases?: number;
+}
+
+export interface ConvertedDump {
+  readonly header: DumpHeader;
+  readonly isTranslated: boolean;
+  /** The dump for the target. It throws `Untranslatable` or `Malformed` before it ends if the dump is refused. */
+  readonly bytes: AsyncIterable<Buffer>;
+  /** The number of keys, once `bytes` has ended. Undefined if the dump was not parsed to its end. */
+  keys(): number | undefined;
+}
+
+/** RDB files have had a checksum since this version. */
+const FIRST_VERSION_WITH_CHECKSUM = 5;
+
+/**
+ * Prepares a dump for a target. The dump passes through unchanged if the target reads its version, and is otherwise
+ * rewritten to the target's version. Memory use does not depend on the size of the dump or of its collections.
+ */
+export async function convertDump(dump: Chunks, target: Engine, options: ConvertOptions = {}): Promise<ConvertedDump> {
+  const { header, bytes } = await peekHeader(dump);
+  const { version, engine } = header;
+  // The table of RDB versions does not include future releases, but each release reads the dumps of its predecessors.
+  const isPredecessor = engine !== undefined && isSameOrNewer(engine, target);
+  const isTranslated = !readsRdbVersion(target, version) && !isPredecessor;
+  if (!isTranslated && !options.check) return { header, isTranslated, bytes, keys: () => undefined };
+  const parser = new DumpParser(version, target, isTranslated, options.databases ?? Number.POSITIVE_INFINITY);
+  return { header, isTranslated, bytes: parser.run(bytes), keys: () => parser.keys };
+}
+
+class DumpParser {
+  keys?: number;
+  private readonly copier = new Copier();
+
+  constructor(
+    private readonly version: number,
+    private readonly target: Engine,
+    private readonly isTranslated: boolean,
+    private readonly databases: number,
+  ) {}
+
+  async *run(dump: AsyncIterable<Buffer>): AsyncGenerator<Buffer> {
+    const { copier } = this;
+    const reading = this.readDump();
+    let isComplete = false;
+    let tail: TailChecksum | undefined;
+    // The input is always read to its end, because its producer may check it only then.
+    for await (const chunk of dump) {
+      if (isComplete) continue;
+      if (tail) {
+        yield tail.add(chunk);
+        continue;
+      }
+      copier.reader.feed(chunk);
+      try {
+        isComplete = reading.next().done === true;
+      } catch (error) {
+        if (!(error instanceof UnknownRecord)) throw error;
+        if (this.isTranslated) throw new Untranslatable(`${this.target.name} cannot load the dump's ${error.message}.`);
+        // The target may know a record that this program does not, so only the checksum is checked from here on.
+        tail = new TailChecksum(copier.inputChecksum());
+        yield copier.takeOutput();
+        copier.reader.skipAvailable();
+        yield tail.add(copier.reader.cut());
+        continue;
+      }
+      yield copier.takeOutput();
+    }
+    if (tail) tail.check();
+    else if (!isComplete) throw new Malformed('the dump is truncated');
+  }
+
+  private *readDump(): Reading<void> {
+    const { copier, target } = this;
+    const { reader } = copier;
+    yield* this.replace(reader.skip(MAGIC_BYTES), Buffer.from(magicOf(target)));
+    let keys = 0;
+    for (;;) {
+      const first = reader.peekNow() ?? (yield* reader.peek());
+      if (first === OPCODE.end) break;
+      if (first < OPCODE.lowest) {
+        yield* this.readKey(first);
+        keys++;
+      } else if (first === OPCODE.slotInfo) {
+        yield* this.replace(readMetadata(reader, target), Buffer.alloc(0));
+      } else {
+        this.checkDatabase((yield* readMetadata(reader, target)).database ?? 0);
+      }
+    }
+    yield* reader.skip(1);
+    if (this.version >= FIRST_VERSION_WITH_CHECKSUM) {
+      const computed = copier.inputChecksum();
+      checkChecksum(yield* this.replace(reader.take(CHECKSUM_BYTES), Buffer.alloc(CHECKSUM_BYTES)), computed);
+    }
+    this.keys = keys;
+  }
+
+  private *readKey(type: number): Reading<void> {
+    const { copier, target } = this;
+    const { reader } = copier;
+    const newType = translatedType(type, target);
+    const isPreRelease = type === TYPE.valkeyHashWithTtls && this.version < RDB_VERSION.valkey;
+    if (newType === type) reader.byteNow();
+    else if (this.isTranslated) yield* this.replace(reader.skip(1), Buffer.of(newType));
+    else throw new UnknownRecord(`value type ${type}`);
+    const key = reader.stringNow() ?? (yield* reader.string());
+    if (type === TYPE.string && reader.skipStringNow() !== undefined) return;
+    try {
+      if (isPreRelease) throw new UnknownRecord(`value type ${type}`);
+      yield* translateValue(copier, key, type, target);
+    } catch (error) {
+      if (error instanceof UnknownRecord && this.isTranslated) throw refuseKey(target, key, `has the ${error.message}`);
+      throw error;
+    }
+  }
+
+  /** Runs a parser. If the dump is translated, the bytes that the parser reads are replaced. */
+  private *replace<T>(reading: Reading<T>, replacement: Buffer): Reading<T> {
+    if (!this.isTranslated) return yield* reading;
+    const result = yield* this.copier.drop(reading);
+    this.copier.insert(replacement);
+    return result;
+  }
+
+  private checkDatabase(database: number): void {
+    if (database < this.databases) return;
+    throw new Untranslatable(
+      `The dump has keys in database ${database}, but the topology has only ${this.databases} databases. Set redisConfig.databases to at least ${database + 1}.`,
+    );
+  }
+}
+
+function magicOf({ rdbVersion }: Engine): string {
+  const digits = String(rdbVersion).padStart(3, '0');
+  return rdbVersion >= RDB_VERSION.valkey ? `VALKEY${digits}` : `REDIS0${digits}`;
+}

@@ -1,0 +1,97 @@
+import type { Argument } from '../resp.js';
+import { TYPE } from './format.js';
+import { FIELD_TTL_TYPES, readHashFields } from './hash-fields.js';
+import { elementsOf } from './listpack.js';
+import type { Reader, Reading } from './reader.js';
+import { repeat } from './skip-value.js';
+
+export interface ElementVisitor {
+  /** Receives the arguments that add one element. */
+  add(...element: Argument[]): void;
+  expireField(field: Buffer, expiresAt: number): void;
+}
+
+/** How to write a collection element by element. */
+export interface Collection {
+  readonly command: string;
+  read(reader: Reader, visitor: ElementVisitor): Reading<void>;
+}
+
+/** A node of a list holds either a listpack or one large element. */
+const PACKED_NODE = 2;
+
+/** The collections that can be large, or that older servers do not load. */
+export const COLLECTIONS: Readonly<Record<number, Collection>> = {
+  [TYPE.set]: { command: 'SADD', read: readMembers },
+  [TYPE.list]: { command: 'RPUSH', read: readMembers },
+  [TYPE.hash]: {
+    command: 'HSET',
+    read: (reader, { add }) =>
+      repeat(reader, function* () {
+        add(reader.stringNow() ?? (yield* reader.string()), reader.stringNow() ?? (yield* reader.string()));
+      }),
+  },
+  [TYPE.sortedSet]: {
+    command: 'ZADD',
+    read: (reader, { add }) =>
+      repeat(reader, function* () {
+        const member = yield* reader.string();
+        add(formatScore((yield* reader.take(8)).readDoubleLE()), member);
+      }),
+  },
+  [TYPE.listQuicklist2]: {
+    command: 'RPUSH',
+    read: (reader, { add }) =>
+      repeat(reader, function* () {
+        const isPacked = (yield* reader.length()) === PACKED_NODE;
+        const node = yield* reader.string();
+        for (const element of isPacked ? elementsOf(node) : [node]) add(element);
+      }),
+  },
+  [TYPE.setListpack]: {
+    command: 'SADD',
+    *read(reader, { add }) {
+      for (const member of elementsOf(yield* reader.string())) add(member);
+    },
+  },
+  [TYPE.hashListpack]: {
+    command: 'HSET',
+    *read(reader, { add }) {
+      for (const [field, value] of pairsIn(yield* reader.string())) add(field, value);
+    },
+  },
+  [TYPE.sortedSetListpack]: {
+    command: 'ZADD',
+    *read(reader, { add }) {
+      for (const [member, score] of pairsIn(yield* reader.string())) add(score, member);
+    },
+  },
+  ...Object.fromEntries(FIELD_TTL_TYPES.map((type) => [type, hashWithTtls(type)])),
+};
+
+function hashWithTtls(type: number): Collection {
+  return {
+    command: 'HSET',
+    read: (reader, { add, expireField }) =>
+      readHashFields(reader, type, {
+        field(name, value, expiresAt) {
+          add(name, value);
+          if (expiresAt !== undefined) expireField(name, expiresAt);
+        },
+      }),
+  };
+}
+
+function* readMembers(reader: Reader, { add }: ElementVisitor): Reading<void> {
+  for (let left = yield* reader.length(); left > 0; left--) add(reader.stringNow() ?? (yield* reader.string()));
+}
+
+function* pairsIn(listpack: Buffer): Generator<[Buffer, Buffer]> {
+  const elements = [...elementsOf(listpack)];
+  for (let at = 0; at + 1 < elements.length; at += 2) yield [elements[at] as Buffer, elements[at + 1] as Buffer];
+}
+
+function formatScore(score: number): string {
+  if (Number.isFinite(score)) return String(score);
+  return score > 0 ? '+inf' : '-inf';
+}

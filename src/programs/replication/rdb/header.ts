@@ -1,0 +1,61 @@
+import { type Release, releaseOf } from '../engine.js';
+import { MAGIC_BYTES, OPCODE } from './format.js';
+import { Malformed } from './malformed.js';
+import { Reader, type Reading } from './reader.js';
+
+/** The information at the start of a dump. */
+export interface DumpHeader {
+  readonly version: number;
+  /** The auxiliary fields, such as `used-mem` and `repl-stream-db`. */
+  readonly aux: ReadonlyMap<string, string>;
+  /** The release that wrote the dump. Dumps older than Redis 3.2 do not record it. */
+  readonly engine?: Release;
+}
+
+export type Chunks = AsyncIterable<Buffer> | Iterable<Buffer>;
+
+/** The fields of interest come first, so a longer header is not read to its end. */
+const MAX_HEADER_BYTES = 64 * 1024;
+
+/**
+ * Reads the header of a dump.
+ * @returns the header, and the whole dump including the header
+ * @throws Malformed - if the input is not an RDB file
+ */
+export async function peekHeader(dump: Chunks): Promise<{ header: DumpHeader; bytes: AsyncIterable<Buffer> }> {
+  const rest = (async function* () {
+    yield* dump;
+  })();
+  const reader = new Reader();
+  const aux = new Map<string, string>();
+  const reading = readAux(reader, aux);
+  let start = Buffer.alloc(0);
+  while (!reading.next().done && start.length < MAX_HEADER_BYTES) {
+    const chunk = await rest.next();
+    if (chunk.done) throw new Malformed('the dump is truncated');
+    start = Buffer.concat([start, chunk.value]);
+    reader.feed(chunk.value);
+  }
+  const isKnown = aux.has('redis-ver') || aux.has('valkey-ver');
+  const engine = isKnown ? releaseOf(aux.get('redis-ver') ?? '', aux.get('valkey-ver')) : undefined;
+  async function* bytes() {
+    yield start;
+    yield* rest;
+  }
+  return { header: { version: versionIn(start), aux, engine }, bytes: bytes() };
+}
+
+/** Returns the RDB version in the first bytes of a dump. */
+export function versionIn(start: Buffer): number {
+  const version = Number(/^(?:REDIS0|VALKEY)(\d{3})$/.exec(start.toString('latin1', 0, MAGIC_BYTES))?.[1]);
+  if (!(version > 0)) throw new Malformed('the file is not an RDB file');
+  return version;
+}
+
+function* readAux(reader: Reader, aux: Map<string, string>): Reading<void> {
+  versionIn(yield* reader.take(MAGIC_BYTES));
+  while ((yield* reader.byte()) === OPCODE.aux) {
+    const name = yield* reader.string();
+    aux.set(name.toString(), (yield* reader.string()).toString());
+  }
+}

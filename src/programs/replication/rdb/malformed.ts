@@ -1,0 +1,2 @@
+/** A dump or a command stream does not follow its format. */
+export class Malformed extends Error {}

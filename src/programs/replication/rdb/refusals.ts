@@ -1,0 +1,34 @@
+import { type Engine, Untranslatable } from '../engine.js';
+
+/** The only module that is built into Redis. Its data type has the same name. */
+const VECTOR_SET = 'vectorset';
+
+/** Quotes a key for a message. Keys can be long, and can contain any bytes. */
+export function quoteKey(key: Buffer): string {
+  return JSON.stringify(key.toString('utf8', 0, 200));
+}
+
+/** @param reason completes the sentence "it …" */
+export function refuseKey(target: Engine, key: Buffer, reason: string): Untranslatable {
+  return new Untranslatable(
+    `${target.name} cannot hold the key ${quoteKey(key)}: it ${reason}. Delete or convert the key, or use the source's engine.`,
+    key,
+  );
+}
+
+/**
+ * Refuses a module's data if the target has no module that could load it. A dump names only the data type and not its
+ * module, so a target that has other modules is left to decide for itself.
+ * @param key the key that holds the data, or undefined for data outside keys
+ */
+export function checkModuleType(target: Engine, type: string, key?: Buffer): void {
+  const candidates = target.modules.filter((name) => (name === VECTOR_SET) === (type === VECTOR_SET));
+  if (candidates.length > 0) return;
+  if (key) throw refuseKey(target, key, `has the module type ${type}`);
+  throw new Untranslatable(
+    `${target.name} cannot load the data that the module type ${type} keeps outside keys, such as search indexes. Use an image that has the module, or drop that data on the source.`,
+  );
+}
+
+export const FIELD_TTLS = 'is a hash with field TTLs';
+export const RELEASED_ENTRIES = 'is a stream with entries that were released with XNACK';

@@ -1,0 +1,143 @@
+import { STREAM_TYPES, TYPE, UnknownRecord } from './format.js';
+import { Malformed } from './malformed.js';
+import type { Reader, Reading } from './reader.js';
+
+export const STREAM_ID_BYTES = 16;
+export const TIME_BYTES = 8;
+
+/** Types that are stored as a single string. */
+const PACKED_TYPES = new Set<number>([
+  TYPE.string,
+  TYPE.hashZipmap,
+  TYPE.listZiplist,
+  TYPE.setIntset,
+  TYPE.sortedSetZiplist,
+  TYPE.hashZiplist,
+  TYPE.hashListpack,
+  TYPE.sortedSetListpack,
+  TYPE.setListpack,
+]);
+
+/**
+ * Reads past a value without decoding it. Module values and hashes with field TTLs have their own readers.
+ * @throws UnknownRecord - if the type is unknown
+ */
+export function* skipValue(reader: Reader, type: number): Reading<void> {
+  if (PACKED_TYPES.has(type)) return yield* reader.skipString();
+  if (STREAM_TYPES.includes(type)) return yield* skipStream(reader, type, (_, section) => section);
+  switch (type) {
+    case TYPE.list:
+    case TYPE.set:
+    case TYPE.listQuicklist:
+      return yield* skipStrings(reader, yield* reader.length());
+    case TYPE.hash:
+      return yield* skipStrings(reader, 2 * (yield* reader.length()));
+    case TYPE.sortedSetAsText:
+      return yield* repeat(reader, function* () {
+        yield* reader.skipString();
+        const length = yield* reader.byte();
+        // The lengths from 253 on stand for NaN and the infinities.
+        if (length < 253) yield* reader.skip(length);
+      });
+    case TYPE.sortedSet:
+      return yield* repeat(reader, function* () {
+        yield* reader.skipString();
+        yield* reader.skip(8);
+      });
+    case TYPE.listQuicklist2:
+      return yield* repeat(reader, function* () {
+        yield* reader.length();
+        yield* reader.skipString();
+      });
+    default:
+      throw new UnknownRecord(`value type ${type}`);
+  }
+}
+
+/** Reads a count, and then that many items. */
+export function* repeat(reader: Reader, readItem: () => Reading<void>): Reading<void> {
+  for (let left = yield* reader.length(); left > 0; left--) yield* readItem();
+}
+
+export function* skipLengths(reader: Reader, count: number): Reading<void> {
+  for (let left = count; left > 0; left--) yield* reader.length();
+}
+
+function* skipStrings(reader: Reader, count: number): Reading<void> {
+  for (let left = count; left > 0; left--) if (reader.skipStringNow() === undefined) yield* reader.skipString();
+}
+
+const MODULE_NAME_CHARACTERS = 'ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789-_';
+
+/** Reads the ID that starts a module's data. It holds the data type's name in nine characters of 6 bits, and a version. */
+export function* readModuleType(reader: Reader): Reading<string> {
+  const id = (yield* reader.bigLength()) >> 10n;
+  return Array.from({ length: 9 }, (_, at) => MODULE_NAME_CHARACTERS[Number((id >> BigInt(48 - 6 * at)) & 63n)]).join('');
+}
+
+/** Reads past the tagged fields that follow a module ID. */
+export function* skipModuleFields(reader: Reader): Reading<void> {
+  for (let tag = yield* reader.length(); tag !== 0; tag = yield* reader.length()) {
+    if (tag === 1 || tag === 2) yield* reader.length();
+    else if (tag === 3) yield* reader.skip(4);
+    else if (tag === 4) yield* reader.skip(8);
+    else if (tag === 5) yield* reader.skipString();
+    else throw new Malformed(`invalid tag ${tag} in a module's data`);
+  }
+}
+
+/**
+ * Reads a section that was added to the stream format with the type `since`.
+ * The section returns true if it holds data that applications would miss.
+ */
+export type StreamSectionReader = (since: number, section: Reading<unknown>) => Reading<unknown>;
+
+export function* skipStream(reader: Reader, type: number, readSection: StreamSectionReader): Reading<void> {
+  yield* skipStrings(reader, 2 * (yield* reader.length()));
+  // The number of entries and the last ID.
+  yield* skipLengths(reader, 3);
+  // The first ID, the highest deleted ID and the number of added entries.
+  if (type >= TYPE.stream2) yield* readSection(TYPE.stream2, skipLengths(reader, 5));
+  yield* repeat(reader, () => skipGroup(reader, type, readSection));
+  if (type >= TYPE.stream4) yield* readSection(TYPE.stream4, skipProducers(reader));
+}
+
+function* skipGroup(reader: Reader, type: number, readSection: StreamSectionReader): Reading<void> {
+  yield* reader.skipString();
+  yield* skipLengths(reader, 2);
+  // The number of entries that the group has read.
+  if (type >= TYPE.stream2) yield* readSection(TYPE.stream2, skipLengths(reader, 1));
+  yield* repeat(reader, function* () {
+    yield* reader.skip(STREAM_ID_BYTES + TIME_BYTES);
+    yield* reader.length();
+  });
+  yield* repeat(reader, function* () {
+    yield* reader.skipString();
+    yield* reader.skip(TIME_BYTES);
+    // The time at which the consumer last received an entry.
+    if (type >= TYPE.stream3) yield* readSection(TYPE.stream3, reader.skip(TIME_BYTES));
+    yield* skipIds(reader);
+  });
+  // The entries that consumers released with XNACK.
+  if (type >= TYPE.stream5) yield* readSection(TYPE.stream5, skipIds(reader));
+}
+
+/** Returns whether the list has any IDs. */
+export function* skipIds(reader: Reader): Reading<boolean> {
+  const count = yield* reader.length();
+  yield* reader.skip(STREAM_ID_BYTES * count);
+  return count > 0;
+}
+
+/** Skips the message IDs that idempotent producers sent recently. They expire after minutes, so they may be dropped. */
+export function* skipProducers(reader: Reader): Reading<void> {
+  yield* skipLengths(reader, 2);
+  yield* repeat(reader, function* () {
+    yield* reader.skipString();
+    yield* repeat(reader, function* () {
+      yield* reader.skipString();
+      yield* skipLengths(reader, 2);
+    });
+  });
+  yield* skipLengths(reader, 2);
+}

@@ -1,0 +1,83 @@
+import { type Engine, readsRdbVersion, Untranslatable } from '../engine.js';
+import type { Argument } from '../resp.js';
+import { CHECKSUM_BYTES, MAGIC_BYTES, OPCODE, TYPE, UnknownRecord } from './format.js';
+import { type Chunks, versionIn } from './header.js';
+import { Malformed } from './malformed.js';
+import { Reader, type Reading, readAll } from './reader.js';
+import { type Metadata, readMetadata } from './records.js';
+import { MAX_RESTORE_BYTES, restoreCommand, valueToCommands } from './value-commands.js';
+
+/** A DUMP payload ends with a version of two bytes and a checksum. */
+export const PAYLOAD_FOOTER_BYTES = 2 + CHECKSUM_BYTES;
+
+/** A key as DUMP returns it. */
+export interface DumpedKey {
+  readonly key: Buffer;
+  readonly payload: Buffer;
+  /** In milliseconds since 1970. @default - no TTL */
+  readonly expiresAt?: number;
+}
+
+/**
+ * Returns the commands that replace a key on the target.
+ * @throws Untranslatable - if the target cannot hold the value
+ */
+export function restoreCommands({ key, payload, expiresAt }: DumpedKey, target: Engine): Argument[][] {
+  if (payload.length <= PAYLOAD_FOOTER_BYTES) throw new Malformed('a DUMP payload is truncated');
+  const type = payload.readUInt8();
+  const isReadable = readsRdbVersion(target, payload.readUInt16LE(payload.length - PAYLOAD_FOOTER_BYTES));
+  // A type that is newer than this program can only be passed on unchanged.
+  const needsParsing = type === TYPE.module || (payload.length > MAX_RESTORE_BYTES && type <= TYPE.stream5);
+  if (isReadable && !needsParsing) return [restoreCommand(key, payload, { expiresAt })];
+  const commands: Argument[][] = [];
+  const emit = (command: Argument[]) => commands.push(command);
+  readAll(payload.subarray(1), (reader) => valueToCommands({ reader, key, type, target, emit }, { expiresAt }));
+  return commands;
+}
+
+/**
+ * Converts a dump from a live server to batches of commands, for a target that cannot be made a replica.
+ * Memory use depends only on the largest single element, module value and list of pending stream entries.
+ * @param onKey called after the commands for a key have been added to a batch
+ * @throws Untranslatable - if the target cannot hold a value
+ */
+export async function* dumpToCommands(dump: Chunks, target: Engine, onKey?: () => void): AsyncGenerator<Argument[][]> {
+  const reader = new Reader();
+  const batch: Argument[][] = [];
+  const reading = readDump(reader, target, (command) => batch.push(command), onKey);
+  let isComplete = false;
+  for await (const chunk of dump) {
+    if (isComplete) continue;
+    reader.feed(chunk);
+    try {
+      isComplete = reading.next().done === true;
+    } catch (error) {
+      if (error instanceof UnknownRecord) throw new Untranslatable(`The dump's ${error.message} cannot be translated.`);
+      throw error;
+    }
+    if (batch.length > 0) yield batch.splice(0);
+  }
+  if (!isComplete) throw new Malformed('the dump is truncated');
+}
+
+function* readDump(reader: Reader, target: Engine, emit: (command: Argument[]) => void, onKey?: () => void): Reading<void> {
+  versionIn(yield* reader.take(MAGIC_BYTES));
+  let metadata: Metadata = {};
+  for (let first = yield* reader.peek(); first !== OPCODE.end; first = reader.peekNow() ?? (yield* reader.peek())) {
+    if (first >= OPCODE.lowest) {
+      const { database, library, ...ofNextKey } = yield* readMetadata(reader, target);
+      if (database !== undefined) emit(['SELECT', String(database)]);
+      if (library) emit(['FUNCTION', 'LOAD', 'REPLACE', library]);
+      metadata = { ...metadata, ...ofNextKey };
+      continue;
+    }
+    reader.byteNow();
+    const key = reader.stringNow() ?? (yield* reader.string());
+    // SET is much cheaper than RESTORE, which needs a checksum.
+    const text = first === TYPE.string && Object.keys(metadata).length === 0 ? reader.stringNow() : undefined;
+    if (text) emit(['SET', key, text]);
+    else yield* valueToCommands({ reader, key, type: first, target, emit }, metadata);
+    metadata = {};
+    onKey?.();
+  }
+}

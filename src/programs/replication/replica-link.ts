@@ -1,0 +1,121 @@
+import { randomBytes } from 'node:crypto';
+import type { Socket } from 'node:net';
+import { END_MARK_BYTES } from './rdb/format.js';
+import type { Chunks } from './rdb/header.js';
+import { encodeCommands } from './resp.js';
+import type { Position } from './source-link.js';
+
+const KEEP_ALIVE_INTERVAL_MS = 1000;
+
+/** A replica sends an acknowledgement every second, but none while it flushes its old data or runs a slow command. */
+const SILENCE_TIMEOUT_MS = 300_000;
+
+/** A connection on which this program acts as the master of a replica that has sent PSYNC. */
+export class ReplicaLink {
+  /** The replication offset after the last byte that was written. */
+  offset = 0;
+  /** The highest offset that the replica has reported as applied. Replicas report once a second. */
+  acknowledged = -1;
+  /** Resolves with the reason when the connection ends. */
+  readonly closed: Promise<Error>;
+  private keepAliveTimer: NodeJS.Timeout;
+  private failure?: Error;
+  /** Callbacks that are run when the socket drains or closes, or when an acknowledgement arrives. */
+  private readonly waiting: (() => void)[] = [];
+
+  /** @param requested the position that the replica has reached, or undefined if it asks for a full sync */
+  constructor(
+    private readonly socket: Socket,
+    readonly requested: Position | undefined,
+  ) {
+    // A replica accepts newlines while it waits for the reply to PSYNC.
+    this.keepAliveTimer = setInterval(() => socket.write('\n'), KEEP_ALIVE_INTERVAL_MS);
+    socket.setTimeout(SILENCE_TIMEOUT_MS);
+    socket.on('drain', () => this.wake());
+    this.closed = new Promise((resolve) => {
+      socket.once('close', () => {
+        clearInterval(this.keepAliveTimer);
+        this.failure = new Error('The replication link to the receiving server was closed.');
+        this.wake();
+        resolve(this.failure);
+      });
+    });
+  }
+
+  /**
+   * Replaces the replica's data with a dump, and waits until the replica has loaded it.
+   * The replica loads nothing before the end mark, so it keeps its old data if reading `dump` throws.
+   */
+  async fullSync(position: Position, dump: Chunks): Promise<void> {
+    const mark = randomBytes(END_MARK_BYTES / 2).toString('hex');
+    let hasStarted = false;
+    try {
+      for await (const chunk of dump) {
+        if (!hasStarted) this.reply(`+FULLRESYNC ${position.replicationId} ${position.offset}\r\n$EOF:${mark}`, position);
+        hasStarted = true;
+        await this.send(chunk);
+      }
+    } catch (error) {
+      this.close();
+      throw error;
+    }
+    await this.send(Buffer.from(mark));
+    // The replica only finds the mark at the end of its input, so nothing may follow before it has acknowledged the dump.
+    await this.waitUntil(() => this.acknowledged >= position.offset);
+  }
+
+  /** Accepts a partial resync. The replication ID may be newer than the requested one. */
+  resume(position: Position): void {
+    this.reply(`+CONTINUE ${position.replicationId}`, position);
+  }
+
+  /** Appends bytes to the command stream, and waits while the socket's buffer is full. */
+  write(bytes: Buffer): Promise<void> {
+    this.offset += bytes.length;
+    return this.send(bytes);
+  }
+
+  /**
+   * Sends a PING every second from now on, which advances `offset`.
+   * @param isAtBoundary returns false while a command is only partly written
+   */
+  keepAlive(isAtBoundary: () => boolean = () => true): void {
+    clearInterval(this.keepAliveTimer);
+    if (this.failure) return;
+    this.keepAliveTimer = setInterval(() => {
+      if (isAtBoundary()) this.write(encodeCommands([['PING']])).catch(() => {});
+    }, KEEP_ALIVE_INTERVAL_MS);
+  }
+
+  close(): void {
+    this.socket.destroy();
+  }
+
+  /** Called by the feed server for each `REPLCONF ACK`. */
+  onAcknowledged(offset: number): void {
+    this.acknowledged = offset;
+    this.wake();
+  }
+
+  private reply(line: string, { offset }: Position): void {
+    clearInterval(this.keepAliveTimer);
+    this.offset = offset;
+    this.socket.write(`${line}\r\n`);
+  }
+
+  private async send(bytes: Buffer): Promise<void> {
+    if (this.socket.destroyed) throw await this.closed;
+    if (!this.socket.write(bytes)) await this.waitUntil(() => !this.socket.writableNeedDrain && !this.socket.destroyed);
+  }
+
+  private async waitUntil(isDone: () => boolean): Promise<void> {
+    while (!isDone()) {
+      if (this.failure) throw this.failure;
+      await new Promise<void>((resolve) => this.waiting.push(resolve));
+    }
+  }
+
+  private wake(): void {
+    for (const resolve of this.waiting.splice(0)) resolve();
+  }
+}

@@ -1,0 +1,191 @@
+import type { Socket } from 'node:net';
+import { dial, type Endpoint, outcomeOfError } from '../../redis/endpoint.js';
+import { describe } from '../../redis/outcome.js';
+import { Malformed } from './rdb/malformed.js';
+import { encodeCommands } from './resp.js';
+
+/** A point in a master's replication stream. */
+export interface Position {
+  readonly replicationId: string;
+  /** The number of bytes of the stream before this point. */
+  readonly offset: number;
+}
+
+export interface SourceLinkOptions {
+  /** Requests a partial resync from this position. The source may still reply with a full sync. */
+  readonly from?: Position;
+  /** Requests only the dump, so that the source does not buffer writes for this link. @default false */
+  readonly dumpOnly?: boolean;
+}
+
+/** The source replied with an error to AUTH or PSYNC. */
+export class SyncRefused extends Error {}
+
+const HANDSHAKE_TIMEOUT_MS = 5000;
+/** By default a master sends a PING every 10 seconds. */
+const STREAM_TIMEOUT_MS = 25_000;
+/** A source is silent while it serves a slower replica from the same fork. This is the default of `repl-timeout`. */
+const DUMP_TIMEOUT_MS = 60_000;
+const ACK_INTERVAL_MS = 1000;
+const MAX_LINE_BYTES = 64 * 1024;
+
+/** Valkey refuses to send hash field TTLs to a replica that announces no version. Redis rejects the option harmlessly. */
+const VALKEY_VERSION = '9.0.0';
+
+/**
+ * A connection on which this program acts as a replica. The source counts it for WAIT, so it acknowledges only the
+ * offsets that are passed to `acknowledge()`. Reading applies backpressure.
+ */
+export class SourceLink {
+  /** The position of the dump, or the position at which a partial resync continues. */
+  position: Position = { replicationId: '', offset: 0 };
+  isFullSync = false;
+  private readonly socket: Socket;
+  private readonly chunks: AsyncIterator<Buffer>;
+  private unread: Buffer = Buffer.alloc(0);
+  private acknowledged = 0;
+  private ackTimer?: NodeJS.Timeout;
+
+  /** @throws SyncRefused - if the source rejects the credentials or the sync */
+  static async open(source: Endpoint, options: SourceLinkOptions = {}): Promise<SourceLink> {
+    const link = new SourceLink(source, options);
+    try {
+      await link.handshake();
+      return link;
+    } catch (error) {
+      link.close();
+      throw error;
+    }
+  }
+
+  private constructor(
+    private readonly source: Endpoint,
+    private readonly options: SourceLinkOptions,
+  ) {
+    this.socket = dial(source);
+    // The next read reports the error.
+    this.socket.on('error', () => {});
+    this.chunks = this.socket[Symbol.asyncIterator]();
+  }
+
+  /** The bytes of the dump of a full sync. It throws if the transfer is incomplete. */
+  async *dump(): AsyncGenerator<Buffer> {
+    const line = await this.readLine(DUMP_TIMEOUT_MS);
+    if (/^\$EOF:.{40}$/.test(line)) yield* this.readUntil(Buffer.from(line.slice('$EOF:'.length), 'latin1'));
+    else if (/^\$\d+$/.test(line)) yield* this.readExactly(Number(line.slice(1)));
+    else throw new Malformed(`${this.name} sent '${line.slice(0, 80)}' instead of a dump`);
+    if (this.options.dumpOnly) this.close();
+    else this.startAcknowledging();
+  }
+
+  /** The bytes of the command stream after `position`. It ends only by throwing. */
+  async *stream(): AsyncGenerator<Buffer> {
+    for (;;) yield await this.read(STREAM_TIMEOUT_MS);
+  }
+
+  /** Sets the offset that is reported to the source every second. */
+  acknowledge(offset: number, sendNow = false): void {
+    this.acknowledged = offset;
+    if (sendNow && this.ackTimer) this.sendAck();
+  }
+
+  close(): void {
+    clearInterval(this.ackTimer);
+    this.socket.destroy();
+  }
+
+  private get name(): string {
+    return `${this.source.host}:${this.source.port}`;
+  }
+
+  private async handshake(): Promise<void> {
+    const { user, password } = this.source;
+    const { from, dumpOnly } = this.options;
+    if (password !== undefined) {
+      const reply = await this.request('AUTH', ...(user === undefined ? [] : [user]), password);
+      if (reply.startsWith('-') && !/without any password|no password is set/.test(reply)) throw this.refusal(reply);
+    }
+    await this.request('REPLCONF', 'capa', 'eof', 'capa', 'psync2');
+    await this.request('REPLCONF', 'version', VALKEY_VERSION);
+    if (dumpOnly) await this.request('REPLCONF', 'rdb-only', '1');
+    this.socket.write(encodeCommands([['PSYNC', from?.replicationId ?? '?', from ? String(from.offset + 1) : '-1']]));
+    const reply = await this.readLine(DUMP_TIMEOUT_MS);
+    const [word, replicationId = from?.replicationId ?? '', offset] = reply.split(' ');
+    this.isFullSync = word === '+FULLRESYNC';
+    if (this.isFullSync) this.position = { replicationId, offset: Number(offset) };
+    else if (word === '+CONTINUE' && from) this.position = { replicationId, offset: from.offset };
+    else throw this.refusal(reply);
+    if (this.isFullSync) return;
+    this.acknowledged = this.position.offset;
+    this.startAcknowledging();
+  }
+
+  private refusal(reply: string): SyncRefused {
+    return new SyncRefused(`${this.name} refused replication: ${reply.replace(/^-/, '')}`);
+  }
+
+  /** After a diskless sync the source waits for the first acknowledgement before it sends commands. */
+  private startAcknowledging(): void {
+    if (this.socket.destroyed) return;
+    this.sendAck();
+    this.ackTimer = setInterval(() => this.sendAck(), ACK_INTERVAL_MS).unref();
+  }
+
+  private sendAck(): void {
+    this.socket.write(encodeCommands([['REPLCONF', 'ACK', String(this.acknowledged)]]));
+  }
+
+  private request(...command: string[]): Promise<string> {
+    this.socket.write(encodeCommands([command]));
+    return this.readLine(HANDSHAKE_TIMEOUT_MS);
+  }
+
+  /** Skips the empty lines that a source sends as keep-alives while it prepares the dump. */
+  private async readLine(timeoutMs: number): Promise<string> {
+    let bytes: Buffer = Buffer.alloc(0);
+    while (!bytes.includes('\n')) {
+      if (bytes.length > MAX_LINE_BYTES) throw new Malformed(`${this.name} is not a Redis or Valkey server`);
+      bytes = Buffer.concat([bytes, await this.read(timeoutMs)]);
+      while (bytes[0] === 0x0a) bytes = bytes.subarray(1);
+    }
+    const end = bytes.indexOf('\n');
+    this.unread = bytes.subarray(end + 1);
+    return bytes.toString('latin1', 0, end).trimEnd();
+  }
+
+  private async *readExactly(length: number): AsyncGenerator<Buffer> {
+    for (let left = length; left > 0; ) {
+      const chunk = await this.read(DUMP_TIMEOUT_MS);
+      const size = Math.min(left, chunk.length);
+      this.unread = chunk.subarray(size);
+      left -= size;
+      yield chunk.subarray(0, size);
+    }
+  }
+
+  /** The source sends nothing after the mark until it is acknowledged, so the mark is always at the end of a chunk. */
+  private async *readUntil(mark: Buffer): AsyncGenerator<Buffer> {
+    let held: Buffer = Buffer.alloc(0);
+    while (!held.subarray(-mark.length).equals(mark)) {
+      const chunk = await this.read(DUMP_TIMEOUT_MS);
+      if (chunk.length >= mark.length && held.length > 0) yield held;
+      held = chunk.length >= mark.length ? chunk : Buffer.concat([held, chunk]);
+    }
+    yield held.subarray(0, -mark.length);
+  }
+
+  private async read(timeoutMs: number): Promise<Buffer> {
+    const { unread } = this;
+    if (unread.length > 0) {
+      this.unread = unread.subarray(0, 0);
+      return unread;
+    }
+    const timer = setTimeout(() => this.socket.destroy(new Error(`no data for ${timeoutMs / 1000} s`)), timeoutMs);
+    const next = await this.chunks
+      .next()
+      .catch((error: Error) => Promise.reject(new Error(`${this.name}: ${describe(outcomeOfError(error, timeoutMs))}`)))
+      .finally(() => clearTimeout(timer));
+    if (next.done) throw new Error(`${this.name} closed the replication link`);
+    return next.value;
+  }
+}

@@ -1,0 +1,46 @@
+import { type Engine, Untranslatable } from './engine.js';
+import type { Frame } from './framer.js';
+import { quoteKey } from './rdb/refusals.js';
+import { encodeCommands } from './resp.js';
+import { REWRITES } from './rewrites.js';
+
+/**
+ * Overwrites the channel of a PUBLISH or SPUBLISH in place, so that replication offsets stay the same. Otherwise a lagging
+ * replica could deliver an old message of the source's Sentinels or agents to ours.
+ */
+export function silencePublish(frame: Frame): void {
+  if (frame.name === 'PUBLISH' || frame.name === 'SPUBLISH') frame.args[1]?.fill('-');
+}
+
+/** Rewrites the commands that one engine replicates into commands that another engine runs. */
+export class CommandTranslator {
+  /** @param known the target's commands, from `commandTable` */
+  constructor(
+    private readonly target: Engine,
+    private readonly known: ReadonlySet<string>,
+  ) {}
+
+  /**
+   * Returns the bytes to send in place of the frame. They may hold no command or several.
+   * @throws Untranslatable - if the target has no equivalent of the command
+   */
+  translate(frame: Frame): Buffer {
+    const { name, bytes, isFirst, isLast } = frame;
+    const { target, known } = this;
+    if (!isFirst || name === '') return bytes;
+    const result = REWRITES[name]?.(frame.args, { target, known, isWhole: isLast }) ?? 'unchanged';
+    if (result === 'unchanged' && known.has(name)) return bytes;
+    if (typeof result === 'string') throw this.refusal(frame);
+    const encoded = encodeCommands(result);
+    if (isLast) return encoded;
+    // The rewrite saw only the leading arguments, so the count must include those that are still to come.
+    const count = Number.parseInt(bytes.toString('latin1', 1, 24), 10) - frame.args.length + (result[0]?.length ?? 0);
+    return Buffer.concat([Buffer.from(`*${count}`), encoded.subarray(encoded.indexOf('\r\n')), frame.remainder]);
+  }
+
+  private refusal({ name, args }: Frame): Untranslatable {
+    const key = args[name === 'BITOP' || name === 'MSETEX' ? 2 : 1];
+    const subject = key ? `${name} on the key ${quoteKey(key)}` : name;
+    return new Untranslatable(`${this.target.name} has no equivalent of the command ${subject}.`, key);
+  }
+}
