@@ -1,5 +1,6 @@
 import { type Engine, isSameOrNewer, RDB_VERSION, readsRdbVersion, Untranslatable } from '../engine.js';
 import { Copier } from './copier.js';
+import { databaseProblem } from '../preflight.js';
 import { checkChecksum, TailChecksum } from './checksum.js';
 import { CHECKSUM_BYTES, MAGIC_BYTES, OPCODE, TYPE, UnknownRecord } from './format.js';
 import { type Chunks, type DumpHeader, peekHeader } from './header.js';
@@ -142,10 +143,8 @@ class DumpParser {
   }
 
   private checkDatabase(database: number): void {
-    if (database < this.databases) return;
-    throw new Untranslatable(
-      `The dump has keys in database ${database}, but the topology has only ${this.databases} databases. Set redisConfig.databases to at least ${database + 1}.`,
-    );
+    const problem = databaseProblem(database + 1, this.databases);
+    if (problem) throw new Untranslatable(problem);
   }
 }
 

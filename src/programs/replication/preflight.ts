@@ -1,0 +1,57 @@
+import type { Endpoint } from '../../redis/endpoint.js';
+import type { Info } from '../../redis/info.js';
+import { engineOf } from './engine.js';
+import { query, queryInfo } from './query.js';
+
+/** What a data set needs from its target. Unknown needs are not checked. */
+export interface Needs {
+  /** In bytes. See {@link dataMemory}. */
+  readonly usedMemory?: number;
+  /** The highest database index that is in use, plus one. */
+  readonly databases?: number;
+  readonly modules?: readonly string[];
+}
+
+const MIB = 2 ** 20;
+
+/** A full cache stays slightly above `maxmemory`, and must still fit into a topology of the same size. */
+const MEMORY_TOLERANCE = 1.05;
+
+/** The data gets at least this share of a topology's `memory`, once the replication backlog has its 64 MiB. */
+const DATA_SHARE = 0.55;
+const BACKLOG_BYTES = 64 * MIB;
+
+/** The memory that a server uses, in bytes, without the buffers for clients, replicas and the append-only file. */
+export function dataMemory(info: Info): number {
+  const bytes = (field: string) => Number(info.get(field) ?? 0);
+  const buffers = ['mem_replication_backlog', 'mem_clients_slaves', 'mem_clients_normal', 'mem_aof_buffer'];
+  return buffers.reduce((left, field) => left - bytes(field), bytes('used_memory'));
+}
+
+/** Returns the reasons why the target cannot hold a data set, each with its fix. */
+export async function checkCapacity({ usedMemory = 0, databases = 0, modules = [] }: Needs, target: Endpoint): Promise<string[]> {
+  const info = await queryInfo(target);
+  const engine = engineOf(info);
+  const missing = modules.filter((name) => name !== 'lua' && !engine.modules.includes(name));
+  const problems = [memoryProblem(usedMemory, info), databaseProblem(databases, await databaseCount(target))];
+  if (missing.length > 0) problems.push(`${engine.name} lacks the modules ${missing.join(', ')}. Use an image that has them.`);
+  return problems.filter((problem) => problem !== undefined);
+}
+
+export async function databaseCount(server: Endpoint): Promise<number> {
+  return Number(((await query(server, 'CONFIG', 'GET', 'databases')) as string[])[1]);
+}
+
+export function databaseProblem(needed: number, available: number): string | undefined {
+  if (needed <= available) return undefined;
+  return `The data uses database ${needed - 1}, but the topology has only ${available} databases. Set redisConfig.databases to at least ${needed}.`;
+}
+
+/** A replica ignores `maxmemory`, so too much data would get it killed, or be evicted after the promotion. */
+export function memoryProblem(needed: number, target: Info): string | undefined {
+  const maxmemory = Number(target.get('maxmemory'));
+  if (!(maxmemory > 0) || needed <= maxmemory * MEMORY_TOLERANCE) return undefined;
+  const mebibytes = (bytes: number) => `${Math.ceil(bytes / MIB)}Mi`;
+  const memory = mebibytes((needed + BACKLOG_BYTES) / DATA_SHARE);
+  return `The data needs ${mebibytes(needed)}, but the topology's maxmemory is ${mebibytes(maxmemory)}. Set memory to at least ${memory}.`;
+}

@@ -1,0 +1,93 @@
+import { setTimeout as sleep } from 'node:timers/promises';
+import type { Endpoint } from '../../redis/endpoint.js';
+import type { Info } from '../../redis/info.js';
+import { dataMemory, memoryProblem } from './preflight.js';
+import { keyCounts, queryInfo, totalKeys } from './query.js';
+import type { Position } from './source-link.js';
+
+/** What the servers of a receiving topology must hold. */
+export interface ExpectedCopy {
+  /** The position on the feeder's link that every server must have applied. */
+  readonly position: Position;
+  /** The number of keys in all databases at that position. @default - the servers are only compared with each other */
+  readonly keys?: number;
+  /** The result of {@link errorCount} for the head before the load. */
+  readonly errors: number;
+}
+
+export interface VerifyOptions {
+  readonly signal?: AbortSignal;
+  /** Called after each poll with the reason for waiting. */
+  onWait?(reason: string): void;
+}
+
+/** The servers have applied all data, and it is not what it should be. Waiting does not fix this. */
+export class BadCopy extends Error {}
+
+const FIRST_POLL_MS = 2;
+const MAX_POLL_MS = 100;
+
+/** A replica never replies to its master, so this counter is the only sign that a replicated command failed. */
+export function errorCount(info: Info): number {
+  return Number(info.get('unexpected_error_replies'));
+}
+
+/**
+ * Waits until all servers have applied and persisted the data, and then checks it.
+ * @param servers the head, followed by its replicas
+ * @returns the number of keys
+ * @throws BadCopy - if a command failed, a key count differs or the data exceeds `maxmemory`
+ * @throws Error - if the head no longer replicates from the feeder
+ */
+export async function verifyCopy(servers: readonly Endpoint[], expected: ExpectedCopy, options: VerifyOptions = {}): Promise<number> {
+  const { signal, onWait } = options;
+  for (let delay = FIRST_POLL_MS; ; delay = Math.min(2 * delay, MAX_POLL_MS)) {
+    const infos = await Promise.all(servers.map((server) => queryInfo(server).catch((error: Error) => error)));
+    const [head] = infos;
+    if (!head || head instanceof Error) throw head;
+    if (!isLinked(head, expected.position)) throw new Error('The receiving server has lost its replication link.');
+    const reasons = infos.map((info) => (info instanceof Error ? info.message : waitReason(info, expected.position)));
+    const waiting = reasons.findIndex((reason) => reason !== undefined);
+    if (waiting < 0) return checkCopy(head, infos as Info[], expected);
+    onWait?.(`server ${waiting}: ${reasons[waiting]}`);
+    await sleep(delay, undefined, { signal });
+  }
+}
+
+function isLinked(info: Info, { replicationId }: Position): boolean {
+  return info.get('master_link_status') === 'up' && info.get('master_replid') === replicationId;
+}
+
+function waitReason(info: Info, position: Position): string | undefined {
+  if (!isLinked(info, position)) return 'the full sync has not finished';
+  if (!(Number(info.get('slave_repl_offset')) >= position.offset)) return 'it has not applied all commands';
+  // After a full sync, a server has no append-only file until the rewrite has finished.
+  if (info.get('aof_enabled') !== '1') return undefined;
+  if (info.get('aof_last_bgrewrite_status') !== 'ok' || info.get('aof_last_write_status') !== 'ok') {
+    return 'its append-only file cannot be written; check its volume';
+  }
+  const isRewriting = info.get('aof_rewrite_in_progress') === '1' || info.get('aof_rewrite_scheduled') === '1';
+  return isRewriting ? 'it is rewriting its append-only file' : undefined;
+}
+
+function checkCopy(head: Info, infos: readonly Info[], expected: ExpectedCopy): number {
+  const failed = errorCount(head) - expected.errors;
+  if (failed !== 0) {
+    throw new BadCopy(`${failed} replicated commands failed. Search the log of server 0 for CRITICAL to see them.`);
+  }
+  const keys = totalKeys(head);
+  if (expected.keys !== undefined && keys !== expected.keys) {
+    throw new BadCopy(`The copy has ${keys} keys instead of ${expected.keys}.`);
+  }
+  const counts = (info: Info) => [...keyCounts(info)].map(([database, count]) => `db${database}=${count}`).join(' ');
+  for (const [ordinal, info] of infos.entries()) {
+    // While writes continue, only servers at the same offset can be compared.
+    const isComparable = expected.keys !== undefined || info.get('slave_repl_offset') === head.get('slave_repl_offset');
+    if (isComparable && counts(info) !== counts(head)) {
+      throw new BadCopy(`The key counts differ: server 0 has [${counts(head)}], and server ${ordinal} has [${counts(info)}].`);
+    }
+    const problem = memoryProblem(dataMemory(info), info);
+    if (problem) throw new BadCopy(problem);
+  }
+  return keys;
+}
