@@ -16,7 +16,8 @@ export async function commandTable(server: Endpoint): Promise<CommandTable> {
   const writes = new Set(['PFCOUNT']);
   for (const [name, , flags] of commands) {
     known.add(name.toUpperCase());
-    if (flags.includes('write') && !flags.includes('admin') && !flags.includes('blocking')) writes.add(name.toUpperCase());
+    if (flags.includes('write') && !flags.includes('admin') && !flags.includes('blocking'))
+      writes.add(name.toUpperCase());
   }
   // MIGRATE connects to another host. A master replicates it as DEL.
   writes.delete('MIGRATE');

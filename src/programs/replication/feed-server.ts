@@ -44,7 +44,9 @@ export class FeedServer {
   private constructor(private readonly options: FeedServerOptions) {
     const serve = (socket: Socket) => this.serve(socket);
     const { tls } = options;
-    this.server = tls ? createTlsServer({ ...tls, handshakeTimeout: HANDSHAKE_TIMEOUT_MS }, serve) : createServer(serve);
+    this.server = tls
+      ? createTlsServer({ ...tls, handshakeTimeout: HANDSHAKE_TIMEOUT_MS }, serve)
+      : createServer(serve);
     this.server.maxConnections = MAX_CONNECTIONS;
   }
 

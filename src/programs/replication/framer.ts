@@ -28,7 +28,9 @@ export class Frame {
   /** The name and the arguments, as views of `bytes`. A large command has only its leading ones, in its first frame. */
   get args(): Buffer[] {
     const { bytes, bounds } = this;
-    this.parsed ??= Array.from({ length: bounds.length / 2 }, (_, at) => bytes.subarray(bounds[2 * at], bounds[2 * at + 1]));
+    this.parsed ??= Array.from({ length: bounds.length / 2 }, (_, at) =>
+      bytes.subarray(bounds[2 * at], bounds[2 * at + 1]),
+    );
     return this.parsed;
   }
 

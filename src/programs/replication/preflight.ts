@@ -29,12 +29,16 @@ export function dataMemory(info: Info): number {
 }
 
 /** Returns the reasons why the target cannot hold a data set, each with its fix. */
-export async function checkCapacity({ usedMemory = 0, databases = 0, modules = [] }: Needs, target: Endpoint): Promise<string[]> {
+export async function checkCapacity(
+  { usedMemory = 0, databases = 0, modules = [] }: Needs,
+  target: Endpoint,
+): Promise<string[]> {
   const info = await queryInfo(target);
   const engine = engineOf(info);
   const missing = modules.filter((name) => name !== 'lua' && !engine.modules.includes(name));
   const problems = [memoryProblem(usedMemory, info), databaseProblem(databases, await databaseCount(target))];
-  if (missing.length > 0) problems.push(`${engine.name} lacks the modules ${missing.join(', ')}. Use an image that has them.`);
+  if (missing.length > 0)
+    problems.push(`${engine.name} lacks the modules ${missing.join(', ')}. Use an image that has them.`);
   return problems.filter((problem) => problem !== undefined);
 }
 

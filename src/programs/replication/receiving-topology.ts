@@ -90,9 +90,9 @@ export class ReceivingTopology {
    */
   async order(ordinal: number, { id, nonce }: IncarnationStatus, order: UnsignedOrder): Promise<IncarnationStatus> {
     const reply = await this.exchange(ordinal, JSON.stringify({ ...order, id, nonce }));
-    // An accepted order of any kind changes the nonce. After a refusal the nonce may be another feeder's.
-    if (reply.refusal !== undefined) throw new OrderRefused(reply);
+    // A refused order also changes the nonce.
     if (ordinal === HEAD_ORDINAL && this.last?.nonce === nonce) this.last = reply;
+    if (reply.refusal !== undefined) throw new OrderRefused(reply);
     return reply;
   }
 
@@ -103,7 +103,8 @@ export class ReceivingTopology {
 
   private async exchange(ordinal: number, body?: string): Promise<OrderReply> {
     const { agents, password = '' } = this.options;
-    const post = body === undefined ? {} : { method: 'POST', headers: { [SIGNATURE_HEADER]: signOrder(body, password) } };
+    const post =
+      body === undefined ? {} : { method: 'POST', headers: { [SIGNATURE_HEADER]: signOrder(body, password) } };
     const options = { ...agents[ordinal], path: INCARNATION_PATH, timeout: TIMEOUT_MS, agent: false, ...post };
     const response = await sendRequest(request(options), body);
     const content = await text(response);

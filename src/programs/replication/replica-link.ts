@@ -51,7 +51,8 @@ export class ReplicaLink {
     let hasStarted = false;
     try {
       for await (const chunk of dump) {
-        if (!hasStarted) this.reply(`+FULLRESYNC ${position.replicationId} ${position.offset}\r\n$EOF:${mark}`, position);
+        if (!hasStarted)
+          this.reply(`+FULLRESYNC ${position.replicationId} ${position.offset}\r\n$EOF:${mark}`, position);
         hasStarted = true;
         await this.send(chunk);
       }

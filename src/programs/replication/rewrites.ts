@@ -69,7 +69,8 @@ export const REWRITES: Readonly<Record<string, Rewrite>> = {
   XIDMPRECORD: (_, { known }) => (known.has('XIDMPRECORD') ? 'unchanged' : []),
 
   // The other operators were added in the same release as XDELEX.
-  BITOP: (args, { known }) => (known.has('XDELEX') || /^(AND|OR|XOR|NOT)$/.test(word(args[1])) ? 'unchanged' : 'refused'),
+  BITOP: (args, { known }) =>
+    known.has('XDELEX') || /^(AND|OR|XOR|NOT)$/.test(word(args[1])) ? 'unchanged' : 'refused',
 
   RESTORE([, key, ttl, payload, ...options], { target, isWhole }) {
     if (!isWhole || !key || !payload) return 'unchanged';

@@ -39,7 +39,11 @@ export function errorCount(info: Info): number {
  * @throws BadCopy - if a command failed, a key count differs or the data exceeds `maxmemory`
  * @throws Error - if the head no longer replicates from the feeder
  */
-export async function verifyCopy(servers: readonly Endpoint[], expected: ExpectedCopy, options: VerifyOptions = {}): Promise<number> {
+export async function verifyCopy(
+  servers: readonly Endpoint[],
+  expected: ExpectedCopy,
+  options: VerifyOptions = {},
+): Promise<number> {
   const { signal, onWait } = options;
   for (let delay = FIRST_POLL_MS; ; delay = Math.min(2 * delay, MAX_POLL_MS)) {
     const infos = await Promise.all(servers.map((server) => queryInfo(server).catch((error: Error) => error)));
@@ -84,7 +88,9 @@ function checkCopy(head: Info, infos: readonly Info[], expected: ExpectedCopy): 
     // While writes continue, only servers at the same offset can be compared.
     const isComparable = expected.keys !== undefined || info.get('slave_repl_offset') === head.get('slave_repl_offset');
     if (isComparable && counts(info) !== counts(head)) {
-      throw new BadCopy(`The key counts differ: server 0 has [${counts(head)}], and server ${ordinal} has [${counts(info)}].`);
+      throw new BadCopy(
+        `The key counts differ: server 0 has [${counts(head)}], and server ${ordinal} has [${counts(info)}].`,
+      );
     }
     const problem = memoryProblem(dataMemory(info), info);
     if (problem) throw new BadCopy(problem);

@@ -30,4 +30,3 @@ export function checkChecksum(stored: Buffer, computed: Buffer): void {
   const isDisabled = stored.every((byte) => byte === 0);
   if (!isDisabled && !stored.equals(computed)) throw new Malformed('the dump is damaged: its checksum does not match');
 }
-

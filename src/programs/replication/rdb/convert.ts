@@ -1,7 +1,7 @@
 import { type Engine, isSameOrNewer, RDB_VERSION, readsRdbVersion, Untranslatable } from '../engine.js';
-import { Copier } from './copier.js';
 import { databaseProblem } from '../preflight.js';
 import { checkChecksum, TailChecksum } from './checksum.js';
+import { Copier } from './copier.js';
 import { CHECKSUM_BYTES, MAGIC_BYTES, OPCODE, TYPE, UnknownRecord } from './format.js';
 import { type Chunks, type DumpHeader, peekHeader } from './header.js';
 import { Malformed } from './malformed.js';

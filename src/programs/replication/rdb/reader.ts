@@ -135,7 +135,8 @@ export class Reader {
   *line(): Reading<string> {
     for (;;) {
       const found = this.bytes.indexOf('\r\n', this.at);
-      if (found >= 0 && found + 2 <= this.end) return (yield* this.take(found + 2 - this.at)).toString('latin1').slice(0, -2);
+      if (found >= 0 && found + 2 <= this.end)
+        return (yield* this.take(found + 2 - this.at)).toString('latin1').slice(0, -2);
       yield;
     }
   }

@@ -72,7 +72,9 @@ const MODULE_NAME_CHARACTERS = 'ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuv
 /** Reads the ID that starts a module's data. It holds the data type's name in nine characters of 6 bits, and a version. */
 export function* readModuleType(reader: Reader): Reading<string> {
   const id = (yield* reader.bigLength()) >> 10n;
-  return Array.from({ length: 9 }, (_, at) => MODULE_NAME_CHARACTERS[Number((id >> BigInt(48 - 6 * at)) & 63n)]).join('');
+  return Array.from({ length: 9 }, (_, at) => MODULE_NAME_CHARACTERS[Number((id >> BigInt(48 - 6 * at)) & 63n)]).join(
+    '',
+  );
 }
 
 /** Reads past the tagged fields that follow a module ID. */

@@ -60,7 +60,12 @@ export async function* dumpToCommands(dump: Chunks, target: Engine, onKey?: () =
   if (!isComplete) throw new Malformed('the dump is truncated');
 }
 
-function* readDump(reader: Reader, target: Engine, emit: (command: Argument[]) => void, onKey?: () => void): Reading<void> {
+function* readDump(
+  reader: Reader,
+  target: Engine,
+  emit: (command: Argument[]) => void,
+  onKey?: () => void,
+): Reading<void> {
   versionIn(yield* reader.take(MAGIC_BYTES));
   let metadata: Metadata = {};
   for (let first = yield* reader.peek(); first !== OPCODE.end; first = reader.peekNow() ?? (yield* reader.peek())) {
