@@ -5,8 +5,6 @@
  * other servers replicate from the head. No Sentinel runs until the topology is promoted, and promotion is final.
  */
 
-import { createHmac } from 'node:crypto';
-
 /**
  * `GET` returns an {@link IncarnationStatus}, or 503 while the agent starts. With `?after=NONCE`, the reply is delayed
  * for up to 2 s until the nonce differs.
@@ -16,7 +14,7 @@ import { createHmac } from 'node:crypto';
  */
 export const INCARNATION_PATH = '/incarnation';
 
-/** The request header that holds the result of {@link signOrder}. */
+/** The request header that holds the result of `signOrder`. */
 export const SIGNATURE_HEADER = 'x-signature';
 
 /** The size limit of an order's JSON body. */
@@ -24,14 +22,6 @@ export const MAX_ORDER_BYTES = 8192;
 
 /** The server that replicates from the feeder. Only its agent accepts orders. */
 export const HEAD_ORDINAL = 0;
-
-/**
- * Returns the hex HMAC-SHA256 of an order's body.
- * @param password the topology's password, or that of its `replication` user; empty with `auth: none`
- */
-export function signOrder(body: string, password: string): string {
-  return createHmac('sha256', password).update(body).digest('hex');
-}
 
 export const PHASES = ['new', 'receiving', 'promoting', 'active'] as const;
 

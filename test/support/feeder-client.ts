@@ -1,12 +1,12 @@
 import type { Rehearsal } from '../../src/cli/rehearse/rehearsal.js';
 import { ExternalRedis } from '../../src/constructs/mover/external-redis.js';
+import { signOrder } from '../../src/contract/order-signature.js';
 import {
   INCARNATION_PATH,
   type IncarnationStatus,
   type OrderReply,
   type Phase,
   SIGNATURE_HEADER,
-  signOrder,
 } from '../../src/contract/receiving.js';
 
 /** Props of a topology that starts in the receiving phase. A rehearsal runs no mover, so the source is never contacted. */

@@ -1,5 +1,6 @@
 import { request } from 'node:http';
 import { text } from 'node:stream/consumers';
+import { signOrder } from '../../contract/order-signature.js';
 import {
   HEAD_ORDINAL,
   INCARNATION_PATH,
@@ -8,7 +9,6 @@ import {
   type OrderReply,
   type ReceiveOrder,
   SIGNATURE_HEADER,
-  signOrder,
 } from '../../contract/receiving.js';
 import type { Address } from '../../redis/address.js';
 import type { Endpoint } from '../../redis/endpoint.js';

@@ -1,6 +1,7 @@
 import { timingSafeEqual } from 'node:crypto';
 import type { IncomingMessage } from 'node:http';
-import { MAX_ORDER_BYTES, type OrderReply, SIGNATURE_HEADER, signOrder } from '../../../contract/receiving.js';
+import { signOrder } from '../../../contract/order-signature.js';
+import { MAX_ORDER_BYTES, type OrderReply, SIGNATURE_HEADER } from '../../../contract/receiving.js';
 import { derivedPassword } from '../../../redis/own-users.js';
 import { type HttpExchange, type HttpReply, jsonReply } from '../../runtime/http.js';
 import type { IncarnationDriver } from '../drive/incarnation.js';
