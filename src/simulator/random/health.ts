@@ -16,6 +16,7 @@ export function whatIsBroken(world: World, victims: Victims): string {
     if (server && server !== master && server.link.master !== master)
       return `${server.name} follows ${server.link.master?.name}`;
     if (server && pod.volume.incarnation?.id !== master.volume.incarnation?.id) return `pod-${pod.name} has another ID`;
+    if (sentinel?.life === 0) return `${sentinel.name} has not started`;
     if (sentinel && sentinel.master.target !== master) return `${sentinel.name} names ${sentinel.master.address}`;
     if (sentinel && sentinel.downAfter !== world.engine.downAfter)
       return `${sentinel.name} has down-after ${sentinel.downAfter}`;
