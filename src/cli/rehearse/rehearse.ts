@@ -1,4 +1,6 @@
 import { setTimeout as sleep } from 'node:timers/promises';
+import { parseLog } from '../../contract/log.js';
+import type { VerificationEvent } from '../../contract/verification.js';
 import { type KubernetesObject, Rehearsal, type RehearsalOptions } from './rehearsal.js';
 import type { Writer } from './writer.js';
 
@@ -152,10 +154,12 @@ class Story {
       this.say('not verified', 'the manifest has no verification Job');
       return;
     }
-    const lines = result.output.trimEnd().split('\n');
-    if (result.code !== 0)
-      throw new Error(`the verification ended with code ${result.code}:\n${lines.slice(0, -1).join('\n')}`);
-    this.say('verified', `${lines.filter((line) => line.startsWith('ok')).length} checks, all passed`);
+    const events = parseLog<VerificationEvent>(result.output);
+    if (result.code !== 0) {
+      const text = events.map(({ message }) => message).join('\n') || result.output;
+      throw new Error(`the verification ended with code ${result.code}:\n${text}`);
+    }
+    this.say('verified', `${events.filter(({ event }) => event === 'check').length} checks, all passed`);
   }
 
   private say(what: string, detail: string): void {

@@ -1,6 +1,7 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import { COMPONENT, selector } from '../../contract/labels.js';
-import type { Report } from '../../programs/verify/report.js';
+import { checkVersion, parseLogLine } from '../../contract/log.js';
+import type { Report, VerificationEvent } from '../../contract/verification.js';
 import { EXIT } from '../shared/exit-codes.js';
 import { Kubectl } from '../shared/kubectl.js';
 import type { KubeObject } from '../shared/manifests.js';
@@ -107,7 +108,7 @@ class Follower {
       } else {
         await this.readLog();
         signal.throwIfAborted();
-        if (this.report) return { job: this.job, exitCode: this.report.exitCode, report: this.report };
+        if (this.report) return { job: this.job, exitCode: this.report.exitCode, report: checkVersion(this.report, 1) };
         if (state.phase === 'ended') return { job: this.job, exitCode: EXIT.unknown, why: state.why };
       }
       await sleep(everyMs, undefined, { signal });
@@ -124,9 +125,9 @@ class Follower {
         line++;
         if (line <= this.told) return;
         this.told = line;
-        const report = reportOf(text);
-        if (report) this.report = report;
-        else this.options.line(text);
+        const event = parseLogLine<VerificationEvent>(text);
+        if (event?.event === 'report') this.report = event.report;
+        else this.options.line(event?.message ?? text);
       },
     });
   }
@@ -148,14 +149,5 @@ class Follower {
     if (!pod) return { phase: 'waiting', why: 'it is not there yet' };
     const problem = podProblem(pod, true);
     return { phase: 'waiting', why: problem ? described(pod.metadata.name, problem).what : 'its image is pulled' };
-  }
-}
-
-function reportOf(line: string): Report | undefined {
-  if (!line.startsWith('{"report":"redis-sentinel-verification"')) return undefined;
-  try {
-    return JSON.parse(line) as Report;
-  } catch {
-    return undefined;
   }
 }

@@ -1,6 +1,5 @@
+import { CONFIRM_CHANNEL, LEASE_CHANNEL, MARK_KEY } from '../../contract/agent-keys.js';
 import { OLD_MARK_KEY } from '../../programs/agent/act/extra-database.js';
-import { MARK_KEY } from '../../programs/agent/observe/append-only.js';
-import { CONFIRM_CHANNEL, LEASE_CHANNEL } from '../../programs/agent/observe/servers.js';
 import { type ApplicationUser, type DefaultUser, VERIFICATION_USER } from '../auth/users.js';
 import type { Drill } from '../verification/drill.js';
 

@@ -1,5 +1,5 @@
 import { Duration } from 'cdk8s';
-import { DRILL_LIMIT_SECONDS, DRILL_WRITERS } from '../../programs/verify/limits.js';
+import { DRILL_LIMIT_SECONDS, DRILL_WRITERS } from '../../contract/verification-limits.js';
 
 /** How hard a drill is. */
 export interface DrillProps {

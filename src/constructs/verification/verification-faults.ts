@@ -1,5 +1,5 @@
 import type { Duration } from 'cdk8s';
-import { DRILL_LIMIT_BOUNDS, DRILL_LIMIT_SECONDS, DRILL_WRITERS } from '../../programs/verify/limits.js';
+import { DRILL_LIMIT_BOUNDS, DRILL_LIMIT_SECONDS, DRILL_WRITERS } from '../../contract/verification-limits.js';
 import type { Drill } from './drill.js';
 import { ARGO_HOOK, type VerificationHook } from './verification-hook.js';
 

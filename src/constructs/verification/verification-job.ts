@@ -10,7 +10,11 @@ import {
   SENTINEL_PASSWORD_FILE,
   TLS_DIR,
 } from '../../contract/paths.js';
-import { CHECKS_TIMEOUT_MS, DEFAULT_READY_TIMEOUT_SECONDS, DRILL_ALLOWANCE_MS } from '../../programs/verify/limits.js';
+import {
+  CHECKS_TIMEOUT_MS,
+  DEFAULT_READY_TIMEOUT_SECONDS,
+  DRILL_ALLOWANCE_MS,
+} from '../../contract/verification-limits.js';
 import { VERIFICATION_USER } from '../auth/users.js';
 import { contentHash } from '../kube/hash.js';
 import { NODE_IMAGE } from '../kube/images.js';

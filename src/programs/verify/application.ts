@@ -1,10 +1,10 @@
 // The one place where ioredis is used: where it is tried what an application would go through, it must be a client that
 // applications have.
 import { Redis, type RedisOptions, ReplyError as RedisReplyError } from 'ioredis';
+import { OPERATION_TIMEOUT_MS } from '../../contract/verification-limits.js';
 import { type Asked, NoAnswer, ReplyError, silence } from './connection.js';
 import { messageOf } from './finding.js';
 import type { ProgramSettings } from './job-settings.js';
-import { OPERATION_TIMEOUT_MS } from './limits.js';
 
 /** How soon a broken connection is tried again. */
 const RETRY_MS = 50;

@@ -1,12 +1,12 @@
 // Whether the certificates of all servers and Sentinels are good for a while yet.
 import type { TLSSocket } from 'node:tls';
+import { MIN_VALIDITY_DAYS, OPERATION_TIMEOUT_MS } from '../../contract/verification-limits.js';
 import { type Address, formatAddress } from '../../redis/address.js';
 import { dial } from '../../redis/endpoint.js';
 import type { Context } from './checks.js';
 import { NoAnswer, silence } from './connection.js';
 import { judgeEach } from './finding.js';
 import type { ProgramSettings } from './job-settings.js';
-import { MIN_VALIDITY_DAYS, OPERATION_TIMEOUT_MS } from './limits.js';
 import { knownServers } from './survey.js';
 
 const DAY_MS = 86_400_000;

@@ -1,9 +1,10 @@
 // Whether a write reaches every replica, and none takes a write of its own.
+
+import { WAIT_TIMEOUT_MS } from '../../contract/verification-limits.js';
 import { formatAddress } from '../../redis/address.js';
 import type { Context } from './checks.js';
 import { Connection, isReplyError, loginIn, withConnection } from './connection.js';
 import { judgeEach, Unhealthy } from './finding.js';
-import { WAIT_TIMEOUT_MS } from './limits.js';
 import { knownServers, mastersOf } from './survey.js';
 
 const VALUE = 'replicated by the verification';

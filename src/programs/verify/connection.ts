@@ -1,8 +1,8 @@
+import { OPERATION_TIMEOUT_MS } from '../../contract/verification-limits.js';
 import { type Address, formatAddress } from '../../redis/address.js';
 import { Connection as Client } from '../../redis/connection.js';
 import type { Endpoint } from '../../redis/endpoint.js';
 import type { Failure, Outcome, Reply } from '../../redis/outcome.js';
-import { OPERATION_TIMEOUT_MS } from './limits.js';
 
 /** The network's failure, as against a server's error reply: it tells nothing about the server's configuration. */
 export class NoAnswer extends Error {}

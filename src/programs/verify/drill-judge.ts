@@ -1,8 +1,8 @@
 // What a finished drill's history says. Pure, so that it can be tried with a history of any kind.
+import type { DrillFigures } from '../../contract/verification.js';
 import { longestGap } from '../../redis/outages.js';
 import type { DrillSettings } from './job-settings.js';
 import type { Ack, History } from './load.js';
-import type { DrillFigures } from './report.js';
 
 /** The story of a drill: what was done to the topology, or seen, and when. Times in ms of `performance.now()`. */
 export interface Story {

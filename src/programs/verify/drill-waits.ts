@@ -1,9 +1,9 @@
 // What a drill waits for, in surveys taken one after the other.
 import { setTimeout as sleep } from 'node:timers/promises';
+import { DRILL_LOOK_MS, DRILL_STEPS_MS } from '../../contract/verification-limits.js';
 import { formatAddress } from '../../redis/address.js';
 import { listed, Unknown } from './finding.js';
 import type { ProgramSettings } from './job-settings.js';
-import { DRILL_LOOK_MS, DRILL_STEPS_MS } from './limits.js';
 import type { Load } from './load.js';
 import { before, missing, unsettled } from './readiness.js';
 import { type Survey, takeSurvey } from './survey.js';

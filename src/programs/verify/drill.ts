@@ -1,15 +1,16 @@
 // A failover tried out: load runs while the master moves, by this program's order or by somebody else's doing, until the
 // topology is healthy again; then every acknowledged write is looked for.
+
 import { setTimeout as sleep } from 'node:timers/promises';
+import type { CheckReport, DrillFigures } from '../../contract/verification.js';
+import { DRILL_STEPS_MS } from '../../contract/verification-limits.js';
 import { describe, judge, measure, type Story } from './drill-judge.js';
 import { flowing, health, moved, waitFor } from './drill-waits.js';
 import { listed, messageOf, Unhealthy, Unknown } from './finding.js';
 import type { DrillSettings, ProgramSettings } from './job-settings.js';
 import { Keys } from './keys.js';
-import { DRILL_STEPS_MS } from './limits.js';
 import { Load } from './load.js';
 import { deleteKeys, readBack } from './read-back.js';
-import type { CheckReport, DrillFigures } from './report.js';
 import { mastersOf, type Survey } from './survey.js';
 import { switchOver } from './switchover.js';
 

@@ -1,8 +1,13 @@
-import { readFileSync } from 'node:fs';
-import { type Address, parseAddress } from '../../redis/address.js';
+import {
+  DEFAULT_READY_TIMEOUT_SECONDS,
+  DRILL_LIMIT_BOUNDS,
+  DRILL_LIMIT_SECONDS,
+  DRILL_WRITERS,
+} from '../../contract/verification-limits.js';
+import { type Address, formatAddress } from '../../redis/address.js';
 import type { TlsOptions } from '../../redis/endpoint.js';
+import { type Environment, type EnvironmentReader, readEnvironment, readPasswordFile } from '../runtime/settings.js';
 import { messageOf } from './finding.js';
-import { DEFAULT_READY_TIMEOUT_SECONDS, DRILL_LIMIT_BOUNDS, DRILL_LIMIT_SECONDS, DRILL_WRITERS } from './limits.js';
 
 /**
  * What the Job asks for. `verify` changes nothing but its own keys. After the same checks, `switchover` moves the master
@@ -42,154 +47,67 @@ export interface ProgramSettings {
   readonly drill?: DrillSettings;
 }
 
-/** Every problem of the environment at once, so that fixing takes one round. */
-export class SettingsError extends Error {
-  constructor(readonly problems: readonly string[]) {
-    super(problems.join('; '));
-  }
-}
-
-/**
- * Reads and checks the environment.
- * @throws SettingsError naming each variable that is wrong, its value, what is allowed, and the prop that sets it
- */
-export function readSettings(env: Readonly<Record<string, string | undefined>>): ProgramSettings {
-  const problems: string[] = [];
-  const passwordAt = readPassword(problems);
-
-  function read<T>(
-    name: string,
-    parse: (value: string) => T | undefined,
-    allowed: string,
-    fix: string,
-    fallback?: string,
-  ) {
-    const value = env[name] ?? fallback;
-    const parsed = value === undefined ? undefined : parse(value);
-    if (parsed === undefined) {
-      const got = value === undefined ? 'is not set' : `is '${value}'`;
-      problems.push(`environment variable ${name} ${got}, must be ${allowed}: ${fix}`);
-    }
-    return parsed as T;
-  }
-  const count = (name: string, min: number, prop: string, fallback?: string) =>
-    read(name, (value) => wholeNumber(value, min), `a whole number of at least ${min}`, prop, fallback);
-  const within = (name: string, min: number, max: number, prop: string, fallback: number) => {
-    const parse = (value: string) => {
-      const number = wholeNumber(value, min);
-      return number !== undefined && number <= max ? number : undefined;
+/** @throws SettingsError if a variable is missing or invalid, or a mounted file cannot be read */
+export function readSettings(environment: Environment): ProgramSettings {
+  const defaults = { MODE: 'verify', READY_TIMEOUT: `${DEFAULT_READY_TIMEOUT_SECONDS}` };
+  return readEnvironment({ ...defaults, ...environment }, (read) => {
+    const mode = read.oneOf('MODE', MODES);
+    const password = readPassword(read, 'PASSWORD_FILE');
+    return {
+      mode,
+      topology: read.text('TOPOLOGY', /^[a-z]([-a-z0-9]*[a-z0-9])?$/, "a topology's name"),
+      masterName: read.text('MASTER_NAME', /^[\w.-]+$/, "letters, digits, '.', '-', '_'"),
+      sentinels: readSentinels(read),
+      servers: read.number('EXPECTED_SERVERS', 1),
+      quorum: read.number('EXPECTED_QUORUM', 1),
+      minReplicas: read.number('EXPECTED_MIN_REPLICAS', 0),
+      maxLagSeconds: read.number('EXPECTED_MAX_LAG', 0),
+      user: read.optional('USER_NAME'),
+      password,
+      sentinelPassword: read.has('SENTINEL_PASSWORD_FILE') ? readPassword(read, 'SENTINEL_PASSWORD_FILE') : password,
+      tls: read.has('TLS_CA_FILE') ? readTls(read) : undefined,
+      readyTimeoutSeconds: read.number('READY_TIMEOUT', 1),
+      drill: mode === 'switchover' || mode === 'observe' ? readDrill(read, mode) : undefined,
     };
-    return read(name, parse, `a whole number from ${min} to ${max}`, prop, `${fallback}`);
-  };
+  });
+}
 
-  const passwordOf = (name: string) =>
-    env[name] === 'none'
-      ? undefined
-      : read(name, passwordAt, "the path of a file, or 'none'", "mount the topology's Secret there");
-  const password = passwordOf('PASSWORD_FILE');
-  const sentinels = read(
-    'SENTINEL_ADDRESSES',
-    parseAddresses,
-    "different addresses 'host:port', separated by commas",
-    "set the Job's 'sentinelAddresses', one for each Sentinel",
-  );
-  const sentinelCount = count('EXPECTED_SENTINELS', 1, "set the Job's 'sentinels'");
-  const mode = read('MODE', oneOf(MODES), `one of ${MODES.join(', ')}`, "leave it unset for 'verify'", 'verify');
-  const settings: ProgramSettings = {
-    mode,
-    topology: read(
-      'TOPOLOGY',
-      matching(/^[a-z]([-a-z0-9]*[a-z0-9])?$/),
-      "a topology's name",
-      "set the Job's 'topology'",
-    ),
-    masterName: read(
-      'MASTER_NAME',
-      matching(/^[A-Za-z0-9._-]+$/),
-      "letters, digits, '.', '-', '_', as in 'sentinel monitor'",
-      "set the Job's 'masterName'",
-    ),
-    sentinels,
-    servers: count('EXPECTED_SERVERS', 1, "set the Job's 'servers'"),
-    quorum: count('EXPECTED_QUORUM', 1, "set the Job's 'quorum'"),
-    minReplicas: count('EXPECTED_MIN_REPLICAS', 0, "set the Job's 'minReplicasToWrite'"),
-    maxLagSeconds: count('EXPECTED_MAX_LAG', 0, "set the Job's 'maxLagSeconds'"),
-    user: env.USER_NAME,
-    password,
-    sentinelPassword: env.SENTINEL_PASSWORD_FILE === undefined ? password : passwordOf('SENTINEL_PASSWORD_FILE'),
-    tls: readTls(env, problems),
-    readyTimeoutSeconds: count('READY_TIMEOUT', 1, "set the Job's 'readyTimeout'", `${DEFAULT_READY_TIMEOUT_SECONDS}`),
-    drill: mode && mode !== 'verify' ? readDrill(mode, within) : undefined,
-  };
-  if (sentinels && sentinelCount && sentinels.length !== sentinelCount) {
-    problems.push(
-      `environment variable SENTINEL_ADDRESSES names ${sentinels.length}, must name each of the ${sentinelCount} Sentinels ` +
-        `of EXPECTED_SENTINELS, for each is asked itself: set the Job's 'sentinelAddresses' and 'sentinels' alike`,
-    );
+function readSentinels(read: EnvironmentReader): Address[] {
+  const sentinels = read.addresses('SENTINEL_ADDRESSES');
+  const expected = read.number('EXPECTED_SENTINELS', 1);
+  const distinct = new Set(sentinels.map(formatAddress)).size;
+  if (distinct > 0 && expected > 0 && (distinct !== expected || sentinels.length !== expected)) {
+    read.problems.push(`SENTINEL_ADDRESSES must name each of the ${expected} Sentinels once, because each is checked`);
   }
-  if (problems.length > 0) throw new SettingsError(problems);
-  return settings;
+  return sentinels;
 }
 
-function readTls(env: Readonly<Record<string, string | undefined>>, problems: string[]): ProgramSettings['tls'] {
-  if (env.TLS_CA_FILE === undefined) return undefined;
-  const read = (name: string) => {
-    const path = env[name];
-    if (path === undefined) return undefined;
-    try {
-      return readFileSync(path, 'utf8');
-    } catch (error) {
-      problems.push(`'${path}' (${name}) cannot be read: ${messageOf(error)}: mount the certificate's Secret there`);
-      return undefined;
-    }
-  };
-  return { ca: read('TLS_CA_FILE'), cert: read('TLS_CERT_FILE'), key: read('TLS_KEY_FILE') };
-}
-
-function readDrill(
-  mode: DrillSettings['mode'],
-  within: (name: string, min: number, max: number, prop: string, fallback: number) => number,
-): DrillSettings {
+function readDrill(read: EnvironmentReader, mode: DrillSettings['mode']): DrillSettings {
   const { min, max } = DRILL_LIMIT_BOUNDS;
   return {
     mode,
-    limitSeconds: within('DRILL_LIMIT', min, max, "set the drill's 'limit'", DRILL_LIMIT_SECONDS[mode]),
-    writers: within('DRILL_WRITERS', 1, DRILL_WRITERS.max, "set the drill's 'writers'", DRILL_WRITERS.default),
+    limitSeconds: read.has('DRILL_LIMIT') ? read.number('DRILL_LIMIT', min, max) : DRILL_LIMIT_SECONDS[mode],
+    writers: read.has('DRILL_WRITERS') ? read.number('DRILL_WRITERS', 1, DRILL_WRITERS.max) : DRILL_WRITERS.default,
   };
 }
 
-function wholeNumber(value: string, min: number): number | undefined {
-  return /^\d{1,9}$/.test(value) && Number(value) >= min ? Number(value) : undefined;
+function readTls(read: EnvironmentReader): ProgramSettings['tls'] {
+  const pem = (name: string) => readMounted(read, name, read.optional(name));
+  return { ca: pem('TLS_CA_FILE'), cert: pem('TLS_CERT_FILE'), key: pem('TLS_KEY_FILE') };
 }
 
-function matching(pattern: RegExp) {
-  return (value: string) => (pattern.test(value) ? value : undefined);
+function readPassword(read: EnvironmentReader, name: string): string | undefined {
+  const file = read.passwordFile(name);
+  const password = readMounted(read, name, file);
+  if (password === '') read.problems.push(`password file '${file}' is empty: put the password into the Secret's key`);
+  return password;
 }
 
-function oneOf<T extends string>(choices: readonly T[]) {
-  return (value: string) => choices.find((choice) => choice === value);
-}
-
-function parseAddresses(value: string): Address[] | undefined {
-  const texts = value.split(',').map((text) => text.trim());
-  const addresses = texts.map(parseAddress);
-  if (new Set(texts).size !== texts.length) return undefined;
-  return addresses.every((address) => address !== undefined) ? addresses : undefined;
-}
-
-/** As the servers' scripts read it, with `$(cat file)`: without the newlines at its end. */
-function readPassword(problems: string[]) {
-  return (path: string): string | undefined => {
-    if (path === '') return undefined;
-    try {
-      const password = readFileSync(path, 'utf8').replace(/\n+$/, '');
-      if (password === '') problems.push(`password file '${path}' is empty: put the password into the Secret's key`);
-      return password;
-    } catch (error) {
-      problems.push(
-        `password file '${path}' (PASSWORD_FILE) cannot be read: ${messageOf(error)}: mount the Secret there`,
-      );
-      return '';
-    }
-  };
+function readMounted(read: EnvironmentReader, name: string, file: string | undefined): string | undefined {
+  try {
+    return file ? readPasswordFile(file) : undefined;
+  } catch (error) {
+    read.problems.push(`'${file}' (${name}) cannot be read: ${messageOf(error)}: mount the Secret there`);
+    return undefined;
+  }
 }

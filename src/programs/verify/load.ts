@@ -1,9 +1,9 @@
 import { setTimeout as sleep } from 'node:timers/promises';
+import { DRILL_RATE, DRILL_WRITES } from '../../contract/verification-limits.js';
 import { isRefusal, LastingApplicationConnection } from './application.js';
 import { messageOf } from './finding.js';
 import type { DrillSettings, ProgramSettings } from './job-settings.js';
 import type { Keys } from './keys.js';
-import { DRILL_RATE, DRILL_WRITES } from './limits.js';
 
 /** A write that the master acknowledged. */
 export interface Ack {

@@ -13,20 +13,24 @@
 //              - no answer in time from the master, or from anyone whom a check needs;
 //              - ended from outside (SIGTERM), or the checks' time was up;
 //              - a drill that was refused, or to which nobody did a failover
+import type { CheckReport, Report, VerificationEvent } from '../../contract/verification.js';
+import { createLogger } from '../runtime/log.js';
+import { SettingsError } from '../runtime/settings.js';
 import { messageOf } from './finding.js';
-import { type ProgramSettings, readSettings, SettingsError } from './job-settings.js';
-import { type CheckReport, EXIT_CODES, formatCheck, formatWaiting, overall, type Report } from './report.js';
+import { type ProgramSettings, readSettings } from './job-settings.js';
+import { EXIT_CODES, formatCheck, formatWaiting, overall } from './report.js';
 import { verify } from './verification.js';
 
+const log = createLogger<VerificationEvent>('verify');
 const started = new Date();
 const checks: CheckReport[] = [];
 const stop = new AbortController();
 
 const listener = {
-  waiting: (text: string, name?: string) => console.log(formatWaiting(text, name)),
+  waiting: (text: string, name?: string) => log({ event: 'waiting', message: formatWaiting(text, name) }),
   checked: (check: CheckReport) => {
     checks.push(check);
-    console.log(formatCheck(check));
+    log({ event: 'check', message: formatCheck(check), check });
   },
 };
 
@@ -56,7 +60,7 @@ async function main(): Promise<Report['exitCode']> {
     master,
     checks,
   };
-  console.log(JSON.stringify(report));
+  log({ event: 'report', message: `${report.topology}: ${verdict}`, report });
   return report.exitCode;
 }
 

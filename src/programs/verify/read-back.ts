@@ -1,9 +1,9 @@
 import { setTimeout as sleep } from 'node:timers/promises';
+import { DRILL_STEPS_MS } from '../../contract/verification-limits.js';
 import { Connection } from '../../redis/connection.js';
 import { findMaster, type Whereabouts } from '../../redis/find-master.js';
 import { describe, isList, type Outcome, type Reply } from '../../redis/outcome.js';
 import type { ProgramSettings } from './job-settings.js';
-import { DRILL_STEPS_MS } from './limits.js';
 
 /** Keys a request: short enough for one command's time on a busy machine. */
 const CHUNK = 500;

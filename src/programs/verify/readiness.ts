@@ -1,7 +1,7 @@
+import { POLL_INTERVAL_MS, SETTLE_MS, WAITING_NOTICE_MS } from '../../contract/verification-limits.js';
 import type { Peer } from '../../redis/sentinel.js';
 import { listed, Unknown } from './finding.js';
 import type { ProgramSettings } from './job-settings.js';
-import { POLL_INTERVAL_MS, SETTLE_MS, WAITING_NOTICE_MS } from './limits.js';
 import { downFlags, mastersOf, type SentinelAnswers, type Survey, takeSurvey } from './survey.js';
 
 /**

@@ -1,11 +1,11 @@
 import { lookup } from 'node:dns/promises';
+import { OPERATION_TIMEOUT_MS } from '../../contract/verification-limits.js';
 import { type Address, formatAddress, parseAddress } from '../../redis/address.js';
 import { parseInfo, replicasIn } from '../../redis/info.js';
 import { askFullView, type FullSentinelView, namedAddress, type Peer } from '../../redis/sentinel.js';
 import { Connection, failure, type Login, loginIn, replyIn, withConnection } from './connection.js';
 import { messageOf, Unknown } from './finding.js';
 import type { ProgramSettings } from './job-settings.js';
-import { OPERATION_TIMEOUT_MS } from './limits.js';
 
 /** What one Sentinel says, all asked over one connection. */
 export interface SentinelAnswers extends FullSentinelView {

@@ -1,4 +1,5 @@
 import { setTimeout as sleep } from 'node:timers/promises';
+import { DRILL_STEPS_MS } from '../../contract/verification-limits.js';
 import { type Address, formatAddress, parseAddress } from '../../redis/address.js';
 import { type Info, parseInfo } from '../../redis/info.js';
 import { isList, type Reply } from '../../redis/outcome.js';
@@ -6,7 +7,6 @@ import { type SentinelView, viewOf } from '../../redis/sentinel.js';
 import { Connection, isReplyError, loginIn, withConnection } from './connection.js';
 import { messageOf, Unknown } from './finding.js';
 import type { ProgramSettings } from './job-settings.js';
-import { DRILL_STEPS_MS } from './limits.js';
 import { mastersOf, type Survey } from './survey.js';
 
 const LONGEST_PAUSE_MS = 5000;

@@ -1,3 +1,5 @@
+import type { CheckReport, DrillFigures } from '../../contract/verification.js';
+import { CHECKS_TIMEOUT_MS } from '../../contract/verification-limits.js';
 import { ApplicationConnection } from './application.js';
 import { type Check, type Context, checksFor } from './checks.js';
 import { isReplyError, withConnection } from './connection.js';
@@ -5,9 +7,7 @@ import { runDrill } from './drill.js';
 import { messageOf, Unhealthy, Unknown } from './finding.js';
 import type { DrillSettings, ProgramSettings } from './job-settings.js';
 import { Keys } from './keys.js';
-import { CHECKS_TIMEOUT_MS } from './limits.js';
 import { settledSurvey, waitUntilReady } from './readiness.js';
-import type { CheckReport, DrillFigures } from './report.js';
 import { mastersOf, type Survey } from './survey.js';
 
 /** Who is told what happens while it happens. */

@@ -1,8 +1,8 @@
 import { connect, createServer } from 'node:net';
 import { describe, expect, it, onTestFinished } from 'vitest';
+import { CONFIRM_CHANNEL } from '../../../src/contract/agent-keys.js';
 import type { EngineProcess } from '../../../src/programs/agent/decide/known.js';
 import type { Needs } from '../../../src/programs/agent/decide/orders.js';
-import { CONFIRM_CHANNEL } from '../../../src/programs/agent/observe/servers.js';
 import { Connection } from '../../../src/redis/connection.js';
 import { freshAddress } from '../../support/agent/addresses.js';
 import { asking, known } from '../../support/agent/asking.js';

@@ -13,8 +13,8 @@ import {
 } from 'node:fs';
 import { basename, join } from 'node:path';
 import { describe, expect, it } from 'vitest';
+import { MARK_KEY } from '../../../src/contract/agent-keys.js';
 import { VolumeFacts } from '../../../src/programs/agent/act/volume-facts.js';
-import { MARK_KEY } from '../../../src/programs/agent/observe/append-only.js';
 import { Volume } from '../../../src/programs/agent/observe/volume.js';
 import { encode } from '../../../src/redis/connection.js';
 import { hasEngine, type ServerOptions, startServer, temporary } from '../../support/agent/engine.js';

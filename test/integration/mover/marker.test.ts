@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
+import { MARK_KEY } from '../../../src/contract/agent-keys.js';
 import { OLD_MARK_KEY } from '../../../src/programs/agent/act/extra-database.js';
-import { MARK_KEY } from '../../../src/programs/agent/observe/append-only.js';
 import { isOwnKey, MARKER } from '../../../src/programs/mover/marker.js';
 
 test('keys that merely look like our own are data', () => {

@@ -4,7 +4,7 @@ import { LiveTopology } from './live-topology.js';
 import { verifyLive } from './verify-live.js';
 
 // A check of something that hangs takes this long, and there are many.
-vi.mock('../../../src/programs/verify/limits.js', async (original) => ({
+vi.mock('../../../src/contract/verification-limits.js', async (original) => ({
   ...(await original<object>()),
   OPERATION_TIMEOUT_MS: 800,
   WAIT_TIMEOUT_MS: 600,

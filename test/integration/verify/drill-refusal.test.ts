@@ -4,8 +4,8 @@ import { LiveTopology, until } from './live-topology.js';
 import { runProgram } from './run-program.js';
 import { verifyLive } from './verify-live.js';
 
-vi.mock('../../../src/programs/verify/limits.js', async (original) => {
-  const limits = await original<typeof import('../../../src/programs/verify/limits.js')>();
+vi.mock('../../../src/contract/verification-limits.js', async (original) => {
+  const limits = await original<typeof import('../../../src/contract/verification-limits.js')>();
   return { ...limits, DRILL_STEPS_MS: { ...limits.DRILL_STEPS_MS, promotable: 1500 } };
 });
 

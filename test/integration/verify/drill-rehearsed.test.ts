@@ -1,5 +1,6 @@
 // @module-tag long
 // Drills in topologies that have the agents of their pods, which look on, and do their part.
+
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { Chart, Testing } from 'cdk8s';
@@ -8,8 +9,8 @@ import { type KubernetesObject, Rehearsal } from '../../../src/cli/rehearse/rehe
 import type { RedisSentinelProps } from '../../../src/constructs/topology/props.js';
 import { RedisSentinel } from '../../../src/constructs/topology/redis-sentinel.js';
 import { Drill } from '../../../src/constructs/verification/drill.js';
+import type { Report } from '../../../src/contract/verification.js';
 import { Profile } from '../../../src/index.js';
-import type { Report } from '../../../src/programs/verify/report.js';
 import { endsWithTest } from '../../support/ends-with.js';
 
 async function rehearsed(props: RedisSentinelProps, drill: Drill) {
@@ -23,7 +24,7 @@ async function rehearsed(props: RedisSentinelProps, drill: Drill) {
 
 async function verdict(rehearsal: Rehearsal) {
   const { code, output } = (await rehearsal.verify()) ?? { code: -1, output: 'no Job' };
-  const report: Report = JSON.parse(output.trimEnd().split('\n').at(-1) ?? '');
+  const { report }: { report: Report } = JSON.parse(output.trimEnd().split('\n').at(-1) ?? '');
   return { code, output, figures: report.checks.at(-1)?.figures };
 }
 

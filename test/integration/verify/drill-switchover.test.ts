@@ -1,6 +1,7 @@
 // The drill that moves the master itself, against real servers and Sentinels.
+
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
-import type { DrillFigures } from '../../../src/programs/verify/report.js';
+import type { DrillFigures } from '../../../src/contract/verification.js';
 import { LiveTopology } from './live-topology.js';
 import { type Outcome, runProgram } from './run-program.js';
 

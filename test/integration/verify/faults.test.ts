@@ -168,8 +168,7 @@ describe('the program ends with 2 when', () => {
     const outcome = await runProgram(live.settings, { EXPECTED_QUORUM: 'two' });
     expect(outcome.code).toBe(2);
     expect(line(outcome, 'environment')).toBe(
-      "?     environment    could not tell: environment variable EXPECTED_QUORUM is 'two', must be a whole number of at " +
-        "least 1: set the Job's 'quorum'",
+      "?     environment    could not tell: EXPECTED_QUORUM must be a whole number from 1 to 999999999, got 'two'",
     );
     expect(outcome.report).toMatchObject({ verdict: 'unknown', exitCode: 2, master: null });
   });

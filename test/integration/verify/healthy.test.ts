@@ -1,6 +1,6 @@
 import { spawnSync } from 'node:child_process';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
-import type { Report } from '../../../src/programs/verify/report.js';
+import type { Report } from '../../../src/contract/verification.js';
 import { LiveTopology } from './live-topology.js';
 import { type Outcome, runProgram } from './run-program.js';
 

@@ -2,7 +2,7 @@ import { expect, test, vi } from 'vitest';
 import type { ProgramSettings } from '../../../src/programs/verify/job-settings.js';
 import { waitUntilReady } from '../../../src/programs/verify/readiness.js';
 
-vi.mock('../../../src/programs/verify/limits.js', async (original) => ({
+vi.mock('../../../src/contract/verification-limits.js', async (original) => ({
   ...(await original<object>()),
   POLL_INTERVAL_MS: 20,
   WAITING_NOTICE_MS: 200,

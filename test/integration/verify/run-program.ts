@@ -3,13 +3,14 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import program from 'program:programs/verify/main.ts';
+import { parseLog } from '../../../src/contract/log.js';
+import type { Report } from '../../../src/contract/verification.js';
 import type { ProgramSettings } from '../../../src/programs/verify/job-settings.js';
-import type { Report } from '../../../src/programs/verify/report.js';
 import { own } from '../../support/own-processes.js';
 
 export interface Outcome {
   readonly code: number | null;
-  /** Standard output without the report. */
+  /** The messages of all events before the report. */
   readonly lines: readonly string[];
   readonly report: Report;
 }
@@ -54,12 +55,15 @@ export async function runProgram(
     let output = '';
     child.stdout.setEncoding('utf8').on('data', (text) => {
       output += text;
-      for (const line of text.trimEnd().split('\n')) told(line);
+      for (const { message } of parseLog(text)) told(message);
     });
     during?.((signal) => child.kill(signal));
     const code = await new Promise<number | null>((resolve) => child.once('close', resolve));
-    const lines = output.trimEnd().split('\n');
-    return { code, lines: lines.slice(0, -1), report: JSON.parse(lines.at(-1) ?? '') };
+    const events = output
+      .trimEnd()
+      .split('\n')
+      .map((line) => JSON.parse(line));
+    return { code, lines: events.slice(0, -1).map(({ message }) => message), report: events.at(-1).report };
   } finally {
     rmSync(folder, { recursive: true, force: true });
   }

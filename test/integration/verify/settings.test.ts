@@ -1,5 +1,6 @@
 import { describe, expect, test } from 'vitest';
-import { readSettings, type SettingsError } from '../../../src/programs/verify/job-settings.js';
+import type { SettingsError } from '../../../src/programs/runtime/settings.js';
+import { readSettings } from '../../../src/programs/verify/job-settings.js';
 
 const HEALTHY = {
   TOPOLOGY: 'cache',
@@ -38,25 +39,25 @@ describe('the environment', () => {
 
   test.each(Object.keys(HEALTHY))('is refused without %s', (name) => {
     expect(problems({ [name]: undefined })).toEqual([
-      expect.stringMatching(new RegExp(`^environment variable ${name} is not set, must be .+: .+`)),
+      expect.stringMatching(new RegExp(`^${name} must be .+, but is not set`)),
     ]);
   });
 
   const BAD: [string, string, string][] = [
-    ['MODE', 'drill', 'must be one of verify, switchover, observe'],
+    ['MODE', 'drill', "must be 'verify' or 'switchover' or 'observe'"],
     ['TOPOLOGY', 'Cache', "must be a topology's name"],
     ['MASTER_NAME', 'my master', "must be letters, digits, '.', '-', '_'"],
-    ['SENTINEL_ADDRESSES', 'cache-0', "must be different addresses 'host:port'"],
-    ['SENTINEL_ADDRESSES', 'a:1,b:2,c:70000', "must be different addresses 'host:port'"],
-    ['SENTINEL_ADDRESSES', 'a:1,b:2,b:2', "must be different addresses 'host:port'"],
-    ['SENTINEL_ADDRESSES', 'a:1,b:2', 'names 2, must name each of the 3 Sentinels'],
-    ['EXPECTED_SERVERS', '0', 'must be a whole number of at least 1'],
-    ['EXPECTED_SENTINELS', '3.5', 'must be a whole number of at least 1'],
-    ['EXPECTED_QUORUM', '-2', 'must be a whole number of at least 1'],
-    ['EXPECTED_MIN_REPLICAS', '', 'must be a whole number of at least 0'],
-    ['EXPECTED_MAX_LAG', '2s', 'must be a whole number of at least 0'],
-    ['READY_TIMEOUT', '0', 'must be a whole number of at least 1'],
-    ['PASSWORD_FILE', '', 'must be the path of a file'],
+    ['SENTINEL_ADDRESSES', 'cache-0', "must be addresses 'host:port'"],
+    ['SENTINEL_ADDRESSES', 'a:1,b:2,c:70000', "must be addresses 'host:port'"],
+    ['SENTINEL_ADDRESSES', 'a:1,b:2,b:2', 'must name each of the 3 Sentinels once'],
+    ['SENTINEL_ADDRESSES', 'a:1,b:2', 'must name each of the 3 Sentinels'],
+    ['EXPECTED_SERVERS', '0', 'must be a whole number from 1 to'],
+    ['EXPECTED_SENTINELS', '3.5', 'must be a whole number from 1 to'],
+    ['EXPECTED_QUORUM', '-2', 'must be a whole number from 1 to'],
+    ['EXPECTED_MIN_REPLICAS', '', 'must be a whole number from 0 to'],
+    ['EXPECTED_MAX_LAG', '2s', 'must be a whole number from 0 to'],
+    ['READY_TIMEOUT', '0', 'must be a whole number from 1 to'],
+    ['PASSWORD_FILE', '', 'must be an absolute path'],
     ['PASSWORD_FILE', '/nowhere', "'/nowhere' (PASSWORD_FILE) cannot be read: ENOENT"],
     ['PASSWORD_FILE', '/dev/null', "'/dev/null' is empty"],
   ];
@@ -78,9 +79,9 @@ describe('the environment', () => {
   });
 
   const BAD_DRILLS: [string, string, string][] = [
-    ['DRILL_LIMIT', '9', "DRILL_LIMIT is '9', must be a whole number from 10 to 600: set the drill's 'limit'"],
+    ['DRILL_LIMIT', '9', "DRILL_LIMIT must be a whole number from 10 to 600, got '9'"],
     ['DRILL_LIMIT', '601', 'must be a whole number from 10 to 600'],
-    ['DRILL_WRITERS', '0', "DRILL_WRITERS is '0', must be a whole number from 1 to 8: set the drill's 'writers'"],
+    ['DRILL_WRITERS', '0', "DRILL_WRITERS must be a whole number from 1 to 8, got '0'"],
     ['DRILL_WRITERS', '9', 'must be a whole number from 1 to 8'],
   ];
   test.each(BAD_DRILLS)('is refused with %s=%s in a drill', (name, value, problem) => {

@@ -2,7 +2,7 @@ import { expect, test, vi } from 'vitest';
 import { LiveTopology } from './live-topology.js';
 import { verifyLive } from './verify-live.js';
 
-vi.mock('../../../src/programs/verify/limits.js', async (original) => ({
+vi.mock('../../../src/contract/verification-limits.js', async (original) => ({
   ...(await original<object>()),
   OPERATION_TIMEOUT_MS: 2000,
   // One command hangs to its end, the second does not; what is before them has the rest.

@@ -238,7 +238,13 @@ const REPORT = {
   milliseconds: 1500,
   checks: [{}, {}],
 };
-const LOG = `ok    ping   all answer\nFAIL  quorum found 1\n${JSON.stringify(REPORT)}\n`;
+const LOG = [
+  { event: 'check', message: 'ok    ping   all answer' },
+  { event: 'check', message: 'FAIL  quorum found 1' },
+  { event: 'report', message: '', report: REPORT },
+]
+  .map((event) => `${JSON.stringify(event)}\n`)
+  .join('');
 const run = (phase: string, more: object = {}) => ({
   out: JSON.stringify({
     items: [

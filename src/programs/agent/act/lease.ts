@@ -1,8 +1,9 @@
+import { LEASE_CHANNEL } from '../../../contract/agent-keys.js';
 import type { AgentContext } from '../agent-context.js';
 import type { Order } from '../decide/orders.js';
 import type { Results } from '../drive/results.js';
 import { Link } from '../observe/link.js';
-import { LEASE_CHANNEL, serverLink } from '../observe/servers.js';
+import { serverLink } from '../observe/servers.js';
 
 /** More than a topology has: nobody ever confirms to so many, and WAIT waits for as long as it is told. */
 const NEVER_SO_MANY = 999;

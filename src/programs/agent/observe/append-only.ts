@@ -1,15 +1,8 @@
 import { open, readdir, readFile, stat } from 'node:fs/promises';
 import { basename, join } from 'node:path';
+import { MARK_KEY } from '../../../contract/agent-keys.js';
 import type { Position } from '../decide/known.js';
 import { UNTOLD } from '../decide/position.js';
-
-/**
- * The key of the mark. An append-only file does not tell the replication offset. So the master's agent writes a mark every
- * second in which there were writes: its reign, and the offset. It reaches the file of each server at the same place
- * among the writes, and what follows there is the same on all servers, byte for byte. So the newest mark, and the number of
- * bytes after it, tell who has more; the one that has most has all that the others have.
- */
-export const MARK_KEY = 'redis-sentinel:agent:mark';
 
 /**
  * What writes a mark. The key is gone with the transaction that sets it: the files have both commands, and the data never have

@@ -1,3 +1,4 @@
+import { CONFIRM_CHANNEL } from '../../../contract/agent-keys.js';
 import { serverInfo } from '../../../redis/info.js';
 import { isList } from '../../../redis/outcome.js';
 import type { AgentContext } from '../agent-context.js';
@@ -17,9 +18,6 @@ import { type Question, RespLine } from './resp-line.js';
 export const POSITION_SETTING = 'cluster-announce-hostname';
 /** How long WAIT waits, ms: a healthy replica confirms within a millisecond or two. */
 const CONFIRM_MS = 100;
-export const CONFIRM_CHANNEL = 'agent:confirm';
-/** On it a master tells its replicas each time that its lease is renewed. */
-export const LEASE_CHANNEL = 'agent:lease';
 
 /** The connections to the servers. */
 export class Servers {

@@ -1,7 +1,8 @@
+import { LEASE_CHANNEL } from '../../../contract/agent-keys.js';
 import type { AgentContext } from '../agent-context.js';
 import { agentKeys } from '../auth/accounts.js';
 import { Link, type LinkProps } from './link.js';
-import { LEASE_CHANNEL, serverLink } from './servers.js';
+import { serverLink } from './servers.js';
 
 /** What changes who is master, or may be about to. */
 const SENTINEL_CHANNELS = [
