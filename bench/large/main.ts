@@ -3,11 +3,12 @@
 //   feel, how long until all is as before, and what it takes. The nodes need three times the memory (twice with two
 //   servers, which `strict` does not take), and volumes three times that.
 //   The environment is that of test:faults.
+
 import { parseArgs } from 'node:util';
 import { NODE_IMAGE } from '../../src/constructs/kube/images.js';
 import { parseInfo } from '../../src/redis/info.js';
 import { NodeAgents } from '../../test/e2e/cluster/support/node-agents.js';
-import type { KubeObject } from '../../test/e2e/cluster/support/objects.js';
+import type { StatefulSet } from '../../test/e2e/cluster/support/objects.js';
 import { faultNamed } from '../../test/e2e/faults/catalogue.js';
 import { ClusterTarget } from '../../test/e2e/faults/cluster-target.js';
 import type { ProfileName } from '../../test/e2e/faults/facts.js';
@@ -117,19 +118,11 @@ function memoryOf(info: ReadonlyMap<string, string>): number {
 /** Of a server's container, bytes. */
 function limitOf({ deployment }: ClusterTarget): number {
   const [set] = deployment.manifest.ofKind<StatefulSet>('StatefulSet');
-  const limit = set?.spec.template.spec.containers.find(({ name }) => name === 'redis')?.resources.limits.memory ?? '';
+  const limit =
+    set?.spec.template.spec.containers.find(({ name }) => name === 'redis')?.resources?.limits?.memory ?? '';
   const [, number, unit = ''] = /^(\d+)([MG]i)$/.exec(limit) ?? [];
   if (number === undefined) throw new Error(`the container has a limit of '${limit}', neither Mi nor Gi`);
   return Number(number) * (unit === 'Gi' ? 2 ** 30 : 2 ** 20);
-}
-
-interface StatefulSet extends KubeObject {
-  readonly spec: { readonly template: { readonly spec: { readonly containers: readonly Container[] } } };
-}
-
-interface Container {
-  readonly name: string;
-  readonly resources: { readonly limits: { readonly memory: string } };
 }
 
 /** The longest time from a container's start until its server began, s: its agent checks the files, and finds out what it is to be. */

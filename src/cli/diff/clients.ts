@@ -1,3 +1,5 @@
+import type { ServiceSpec } from 'kubernetes-types/core/v1.js';
+import type { NetworkPolicySpec } from 'kubernetes-types/networking/v1.js';
 import { INSTANCE } from '../../contract/labels.js';
 import { Names } from '../../contract/names.js';
 import type { Rule } from './finding.js';
@@ -62,7 +64,7 @@ export const CLIENTS: readonly Rule[] = [
       field: 'Service spec.type',
       read: (topology) => {
         const found = topology.find('Service', new Names(topology.name)[service]);
-        return found && String((found.spec as { type?: string }).type ?? 'ClusterIP');
+        return found && String((found.spec as ServiceSpec).type ?? 'ClusterIP');
       },
       tell: (to, from, { after }) =>
         to && from ? `The Service ${new Names(after.name)[service]} is a ${to} instead of a ${from}` : undefined,
@@ -102,14 +104,10 @@ function isKnown(topology: TopologyManifest): boolean {
   return topology.clientVariable('REDIS_SENTINELS') !== undefined;
 }
 
-interface Ingress {
-  readonly from?: readonly { readonly podSelector?: { readonly matchLabels?: Readonly<Record<string, string>> } }[];
-}
-
 /** Whom the NetworkPolicy lets in beside the topology's own pods. */
 function letIn(topology: TopologyManifest): string | undefined {
   const policy = topology.find('NetworkPolicy', new Names(topology.name).networkPolicy);
-  const rules = (policy?.spec as { readonly ingress?: readonly Ingress[] } | undefined)?.ingress;
+  const rules = (policy?.spec as NetworkPolicySpec | undefined)?.ingress;
   const others = rules?.map(
     ({ from }) => from?.filter(({ podSelector }) => !podSelector?.matchLabels?.[INSTANCE]) ?? 'all',
   );

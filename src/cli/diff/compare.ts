@@ -1,5 +1,5 @@
 import type { KubectlProps } from '../shared/kubectl.js';
-import type { KubeObject } from '../shared/manifests.js';
+import type { KubeObject } from '../shared/kubernetes.js';
 import { aimedAt } from '../shared/suggested.js';
 import { AREAS, type Finding, type Rule } from './finding.js';
 import { textOf } from './normal.js';

@@ -1,7 +1,8 @@
 import { amountOf } from '../../constructs/schema/quantities.js';
+import type { Workload } from '../shared/kubernetes.js';
 import type { Rule } from './finding.js';
 import { roughly } from './phrases.js';
-import { claimsOf, storageOf, type TopologyManifest, type Workload } from './topology-manifest.js';
+import { claimsOf, storageOf, type TopologyManifest } from './topology-manifest.js';
 
 /** What all pods of the topology reserve together; its Jobs end. */
 export const COST: readonly Rule[] = [

@@ -1,6 +1,6 @@
 import { parseAllDocuments } from 'yaml';
 import { COMPONENT, INSTANCE, MANAGED_BY } from '../../contract/labels.js';
-import type { KubeObject } from '../shared/manifests.js';
+import type { KubeObject } from '../shared/kubernetes.js';
 
 /** The objects of each topology, by its name. */
 export type Side = ReadonlyMap<string, readonly KubeObject[]>;

@@ -1,9 +1,11 @@
+import type { Container } from 'kubernetes-types/core/v1.js';
 import type { Component } from '../../contract/labels.js';
 import { recorded } from '../../simulator/scenarios/measured.js';
+import type { Workload } from '../shared/kubernetes.js';
 import type { Rule, Sides } from './finding.js';
 import { templateText, textOf } from './normal.js';
 import { counted, inSeconds, listed } from './phrases.js';
-import type { Container, TopologyManifest, Workload } from './topology-manifest.js';
+import type { TopologyManifest } from './topology-manifest.js';
 
 /** Which pods are replaced, in which order, and what clients notice. */
 export const PODS: readonly Rule[] = [

@@ -1,4 +1,4 @@
-import type { KubeObject } from '../shared/manifests.js';
+import type { KubeObject } from '../shared/kubernetes.js';
 import type { Told } from './finding.js';
 import { textOf } from './normal.js';
 

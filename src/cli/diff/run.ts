@@ -1,7 +1,7 @@
 import { type Call, UsageError } from '../shared/command.js';
 import { EXIT } from '../shared/exit-codes.js';
 import { Kubectl } from '../shared/kubectl.js';
-import type { KubeObject } from '../shared/manifests.js';
+import type { KubeObject } from '../shared/kubernetes.js';
 import { type Comparison, compare } from './compare.js';
 import { type Side, topologiesIn, withoutNamespace } from './objects.js';
 import { allWanted, running, sideOf, written } from './sides.js';

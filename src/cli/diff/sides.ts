@@ -6,7 +6,8 @@ import { readTopologyText, STDIN } from '../../topology-file/read.js';
 import { fileOfTopology, isName } from '../shared/charts.js';
 import { UsageError } from '../shared/command.js';
 import type { Kubectl } from '../shared/kubectl.js';
-import { type KubeObject, type ManifestFile, topologyManifest } from '../shared/manifests.js';
+import type { KubeObject } from '../shared/kubernetes.js';
+import { type ManifestFile, topologyManifest } from '../shared/manifests.js';
 import { PROJECT } from '../shared/project.js';
 import { DIST, manifests } from '../synth/run.js';
 import { objectsIn, objectsTogether, type Side, topologiesIn } from './objects.js';
@@ -56,9 +57,7 @@ const KINDS = ['statefulsets', 'deployments', 'services', 'configmaps', 'network
 
 /** As the cluster has it now; none where there is no such topology. */
 export async function running(name: string, kubectl: Kubectl, signal?: AbortSignal): Promise<readonly KubeObject[]> {
-  const labels = Object.entries(selector(name)).map(([key, value]) => `${key}=${value}`);
-  const text = await kubectl.run(['get', KINDS.join(','), '-l', labels.join(','), '-o', 'json'], { signal });
-  const { items } = JSON.parse(text) as { items: readonly KubeObject[] };
+  const items = await kubectl.list(KINDS.join(','), selector(name), { signal });
   // A generated Secret's job and what else outlives a topology is no topology.
   return topologiesIn(items).get(name) ?? [];
 }

@@ -1,53 +1,9 @@
+import type { Container } from 'kubernetes-types/core/v1.js';
 import { amountOf } from '../../constructs/schema/quantities.js';
 import { COMPONENT, type Component, INSTANCE } from '../../contract/labels.js';
 import { Names } from '../../contract/names.js';
-import type { KubeObject } from '../shared/manifests.js';
-
-/** As much of a StatefulSet or Deployment as is compared. */
-export interface Workload extends KubeObject {
-  readonly spec: {
-    readonly replicas?: number;
-    readonly minReadySeconds?: number;
-    readonly template: { readonly spec: PodSpec };
-    readonly volumeClaimTemplates?: readonly ClaimTemplate[];
-    readonly persistentVolumeClaimRetentionPolicy?: { readonly whenDeleted?: string; readonly whenScaled?: string };
-  };
-}
-
-export interface ClaimTemplate {
-  readonly metadata: {
-    readonly name: string;
-    readonly labels?: Readonly<Record<string, string>>;
-    readonly annotations?: Readonly<Record<string, string>>;
-  };
-  readonly spec: {
-    readonly storageClassName?: string;
-    readonly resources: { readonly requests: { readonly storage: string } };
-  };
-}
-
-export interface PodSpec {
-  readonly initContainers?: readonly Container[];
-  readonly containers: readonly Container[];
-  readonly volumes?: readonly Volume[];
-  readonly affinity?: { readonly podAntiAffinity?: Readonly<Record<string, unknown>> };
-}
-
-export interface Container {
-  readonly name: string;
-  readonly image: string;
-  readonly restartPolicy?: string;
-  readonly env?: readonly { readonly name: string; readonly value?: string }[];
-  readonly resources?: {
-    readonly requests?: Readonly<Record<string, string>>;
-    readonly limits?: Readonly<Record<string, string>>;
-  };
-}
-
-interface Volume {
-  readonly name: string;
-  readonly projected?: { readonly sources: readonly { readonly configMap?: { readonly name: string } }[] };
-}
+import type { KubeObject } from '../shared/kubernetes.js';
+import { type Claim, containersOf, type Workload } from '../shared/kubernetes.js';
 
 /** A topology as its manifests say it, whoever made them: a file, a chart in TypeScript, or a cluster that gives them back. */
 export class TopologyManifest {
@@ -77,8 +33,7 @@ export class TopologyManifest {
   }
 
   container(name: string): Container | undefined {
-    const { initContainers = [], containers = [] } = this.workload('server')?.spec.template.spec ?? {};
-    return [...initContainers, ...containers].find((container) => container.name === name);
+    return containersOf(this.workload('server')?.spec.template.spec).find((container) => container.name === name);
   }
 
   /** A variable of the agents beside the servers. */
@@ -121,11 +76,11 @@ export class TopologyManifest {
 }
 
 /** The claims of a StatefulSet by their names. */
-export function claimsOf(set: Workload | undefined): ReadonlyMap<string, ClaimTemplate> {
+export function claimsOf(set: Workload | undefined): ReadonlyMap<string, Claim> {
   return new Map((set?.spec.volumeClaimTemplates ?? []).map((claim) => [claim.metadata.name, claim]));
 }
 
 /** In bytes. */
-export function storageOf({ spec }: ClaimTemplate): number {
-  return amountOf(spec.resources.requests.storage) ?? 0;
+export function storageOf({ spec }: Claim): number {
+  return amountOf(spec.resources?.requests?.storage ?? '') ?? 0;
 }

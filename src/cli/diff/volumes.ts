@@ -1,8 +1,9 @@
 import type { Component } from '../../contract/labels.js';
+import type { Claim } from '../shared/kubernetes.js';
 import type { Finding, Rule, Sides } from './finding.js';
 import { textOf } from './normal.js';
 import { roughly } from './phrases.js';
-import { type ClaimTemplate, claimsOf, storageOf, type TopologyManifest } from './topology-manifest.js';
+import { claimsOf, storageOf, type TopologyManifest } from './topology-manifest.js';
 
 const FIELD = 'StatefulSet spec.volumeClaimTemplates';
 
@@ -10,7 +11,7 @@ const WHOSE = { server: 'server', sentinel: 'Sentinel' } as const;
 type Kept = keyof typeof WHOSE;
 
 /** The one claim that each pod of a component has. */
-function claimOf(topology: TopologyManifest, component: Component): ClaimTemplate | undefined {
+function claimOf(topology: TopologyManifest, component: Component): Claim | undefined {
   const [claim] = claimsOf(topology.workload(component)).values();
   return claim;
 }
@@ -19,7 +20,7 @@ function claimOf(topology: TopologyManifest, component: Component): ClaimTemplat
 function ofClaims(
   component: Kept,
   field: string,
-  read: (claim: ClaimTemplate) => string | undefined,
+  read: (claim: Claim) => string | undefined,
   tell: Rule['tell'],
 ): Rule {
   return {

@@ -3,10 +3,11 @@ import { existsSync, mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { TLS_FILES } from '../../constructs/kube/tls-volume.js';
+import type { KubeObject } from '../shared/kubernetes.js';
 import { type AddressBlock, claimAddresses, nameOf } from './addresses.js';
 import { type Binaries, type EngineName, gatherBinaries } from './binaries.js';
 import { Authority } from './certificates.js';
-import { type KubernetesObject, type PodPlan, RehearsedManifest } from './manifest.js';
+import { type PodPlan, RehearsedManifest } from './manifest.js';
 import { Modules } from './modules.js';
 import type { RehearsalOptions } from './options.js';
 import { Pod } from './pod.js';
@@ -19,7 +20,7 @@ const FIRST_SENTINEL_HOST = 101;
 const VERIFICATION_HOST = 201;
 
 /** Claims a folder and addresses for a manifest; nothing is left of them where it fails. */
-export async function assemble(objects: readonly KubernetesObject[], options: RehearsalOptions): Promise<Assembly> {
+export async function assemble(objects: readonly KubeObject[], options: RehearsalOptions): Promise<Assembly> {
   sweep();
   const manifest = new RehearsedManifest(objects);
   const folder = mkdtempSync(join(tmpdir(), FOLDER_PREFIX));
@@ -90,7 +91,7 @@ export class Assembly {
   }
 
   /** Other objects of the same pods are applied: each pod is theirs once it is recreated. */
-  apply(objects: readonly KubernetesObject[]): void {
+  apply(objects: readonly KubeObject[]): void {
     this.applied = new RehearsedManifest(objects);
     this.provideCertificate();
     this.verification = this.applied.verification && this.podOf(this.applied.verification);

@@ -1,4 +1,5 @@
-import type { ContainerSpec, EnvVar, PodPlan, RehearsedManifest } from './manifest.js';
+import type { Container as ContainerSpec, EnvVar } from 'kubernetes-types/core/v1.js';
+import type { PodPlan, RehearsedManifest } from './manifest.js';
 
 /** What a pod's environment is resolved with. */
 export interface PodContext {

@@ -1,62 +1,7 @@
+import type { ConfigMapProjection, Container, PodSpec, ServiceSpec, Volume } from 'kubernetes-types/core/v1.js';
 import { EXPORTER, VOLUMES } from '../../constructs/kube/container.js';
 import { type Component, POD_NAME_LABEL, selector } from '../../contract/labels.js';
-
-/** A Kubernetes object as it stands in a manifest. */
-export interface KubernetesObject {
-  readonly apiVersion: string;
-  readonly kind: string;
-  readonly metadata: { readonly name: string; readonly namespace?: string; readonly labels?: Record<string, string> };
-  readonly [field: string]: unknown;
-}
-
-/** What the rehearsal reads of a container; everything else (image, limits, security) it cannot honour. */
-export interface ContainerSpec {
-  readonly name: string;
-  readonly image?: string;
-  readonly command?: string[];
-  readonly args?: string[];
-  readonly env?: EnvVar[];
-  readonly ports?: { name?: string; containerPort: number }[];
-  readonly volumeMounts?: { name: string; mountPath: string; subPath?: string }[];
-  readonly restartPolicy?: string;
-  readonly lifecycle?: { preStop?: { exec?: { command: string[] } } };
-  readonly startupProbe?: ProbeSpec;
-  readonly livenessProbe?: ProbeSpec;
-  readonly readinessProbe?: ProbeSpec;
-}
-export interface EnvVar {
-  readonly name: string;
-  readonly value?: string;
-  readonly valueFrom?: { fieldRef?: { fieldPath: string } };
-}
-export interface ProbeSpec {
-  readonly exec?: { command: string[] };
-  readonly httpGet?: { path?: string; port: string | number };
-  readonly timeoutSeconds?: number;
-}
-export interface Volume {
-  readonly name: string;
-  readonly configMap?: ConfigMapSource;
-  readonly secret?: { secretName: string; optional?: boolean; items?: KeyToPath[] };
-  readonly projected?: {
-    sources: { configMap?: ConfigMapSource; secret?: { name: string; optional?: boolean; items?: KeyToPath[] } }[];
-  };
-  readonly emptyDir?: object;
-}
-export interface ConfigMapSource {
-  readonly name: string;
-  readonly items?: KeyToPath[];
-}
-export interface KeyToPath {
-  readonly key: string;
-  readonly path: string;
-}
-export interface PodSpec {
-  readonly containers: ContainerSpec[];
-  readonly initContainers?: ContainerSpec[];
-  readonly volumes?: Volume[];
-  readonly terminationGracePeriodSeconds?: number;
-}
+import { containersOf, type KubeObject, type Workload } from '../shared/kubernetes.js';
 
 /** One pod that a StatefulSet or a Job of the manifest will have. */
 export interface PodPlan {
@@ -83,7 +28,7 @@ export class RehearsedManifest {
   /** The pods of Sentinels that have their own StatefulSet; empty when they run beside the servers. */
   readonly separateSentinels: PodPlan[];
 
-  constructor(private readonly objects: readonly KubernetesObject[]) {
+  constructor(private readonly objects: readonly KubeObject[]) {
     const servers = objects.find((set) => set.kind === 'StatefulSet' && isOf(set, set.metadata.name, 'server'));
     if (!servers) throw new Error('the manifest has no StatefulSet of Redis servers made by this project');
     this.topology = servers.metadata.name;
@@ -107,8 +52,7 @@ export class RehearsedManifest {
 
   /** A variable of the servers' containers, where it has a plain value. */
   declared(name: string, otherwise: string): string {
-    const { initContainers = [], containers = [] } = this.servers[0]?.spec ?? {};
-    const found = [...initContainers, ...containers]
+    const found = containersOf(this.servers[0]?.spec)
       .flatMap(({ env = [] }) => env)
       .find((variable) => variable.name === name);
     return found?.value ?? otherwise;
@@ -117,7 +61,7 @@ export class RehearsedManifest {
   /** `redis.conf` of the servers; empty where there is none. */
   get serverConfiguration(): string {
     const maps = (this.servers[0]?.spec.volumes ?? []).flatMap(configMapsIn);
-    const found = maps.map(({ name }) => this.content('ConfigMap', name)?.[SERVER_CONFIGURATION]);
+    const found = maps.map(({ name = '' }) => this.content('ConfigMap', name)?.[SERVER_CONFIGURATION]);
     return String(found.find((content) => content !== undefined) ?? '');
   }
 
@@ -143,7 +87,7 @@ export class RehearsedManifest {
 
   /** The pods behind a Service, in the order of the pods; empty when the manifest has no such Service. */
   podsBehind(service: string): PodPlan[] {
-    const spec = this.find('Service', service)?.spec as { selector?: Record<string, string> } | undefined;
+    const spec = this.find('Service', service)?.spec as ServiceSpec | undefined;
     if (!spec?.selector) return [];
     const selected = spec.selector;
     return [...this.servers, ...this.separateSentinels].filter(({ labels }) => matches(labels, selected));
@@ -156,17 +100,17 @@ export class RehearsedManifest {
     return [...new Set(mounted)].filter((name) => !this.find('Secret', name));
   }
 
-  private find(kind: string, name: string): KubernetesObject | undefined {
+  private find(kind: string, name: string): KubeObject | undefined {
     return this.objects.find((object) => object.kind === kind && object.metadata.name === name);
   }
 
-  private findOf(kind: string, component: Component): KubernetesObject | undefined {
+  private findOf(kind: string, component: Component): KubeObject | undefined {
     return this.objects.find((object) => object.kind === kind && isOf(object, this.topology, component));
   }
 }
 
 /** The ConfigMaps whose keys are files of a volume. */
-export function configMapsIn({ configMap, projected }: Volume): ConfigMapSource[] {
+export function configMapsIn({ configMap, projected }: Volume): ConfigMapProjection[] {
   return [configMap, ...(projected?.sources ?? []).map((source) => source.configMap)].filter(
     (each) => each !== undefined,
   );
@@ -179,7 +123,7 @@ export function secretsIn({ secret, projected }: Volume): string[] {
   );
 }
 
-function isOf(object: KubernetesObject, topology: string, component: Component): boolean {
+function isOf(object: KubeObject, topology: string, component: Component): boolean {
   return matches(template(object).labels, selector(topology, component));
 }
 
@@ -187,20 +131,17 @@ function matches(labels: Readonly<Record<string, string>>, selected: Readonly<Re
   return Object.entries(selected).every(([key, value]) => labels[key] === value);
 }
 
-function template(object: KubernetesObject): { spec: PodSpec; labels: Record<string, string> } {
-  const spec = object.spec as { template: { spec: PodSpec; metadata?: { labels?: Record<string, string> } } };
+function template(object: KubeObject): { spec: PodSpec; labels: Record<string, string> } {
+  const spec = (object as Workload).spec;
   return { spec: spec.template.spec, labels: spec.template.metadata?.labels ?? {} };
 }
 
-function isExporter({ name }: ContainerSpec): boolean {
+function isExporter({ name }: Container): boolean {
   return name === EXPORTER;
 }
 
-function podsOf(set: KubernetesObject): PodPlan[] {
-  const { replicas = 1, volumeClaimTemplates = [] } = set.spec as {
-    replicas?: number;
-    volumeClaimTemplates?: KubernetesObject[];
-  };
+function podsOf(set: KubeObject): PodPlan[] {
+  const { replicas = 1, volumeClaimTemplates = [] } = (set as Workload).spec;
   const claims = volumeClaimTemplates.map(({ metadata }) => metadata.name);
   return Array.from({ length: replicas }, (_, ordinal) => {
     const { spec: whole, labels } = template(set);

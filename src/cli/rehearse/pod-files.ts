@@ -1,18 +1,9 @@
 import { mkdirSync, renameSync, rmSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
+import type { ConfigMapProjection, Container as ContainerSpec, KeyToPath, Volume } from 'kubernetes-types/core/v1.js';
 import { VOLUMES } from '../../constructs/kube/container.js';
 import { type CertificateFiles, contentOf } from './certificates.js';
-import {
-  type ConfigMapSource,
-  type ContainerSpec,
-  configMapsIn,
-  type KeyToPath,
-  type PodPlan,
-  type RehearsedManifest,
-  SERVER_CONFIGURATION,
-  secretsIn,
-  type Volume,
-} from './manifest.js';
+import { configMapsIn, type PodPlan, type RehearsedManifest, SERVER_CONFIGURATION, secretsIn } from './manifest.js';
 import type { Modules } from './modules.js';
 
 /** The topology's Secret, as it is now: what pods mount that are made from now on. */
@@ -102,12 +93,12 @@ export class PodFiles {
     if (configMaps.length > 0) return configMaps.flatMap((source) => this.configFiles(volume.name, source));
     if (volume.secret && volume.name === VOLUMES.tls) return this.certificateFiles(volume.secret);
     if (volume.secret) {
-      const { secretName, items, optional } = volume.secret;
+      const { secretName = '', items, optional } = volume.secret;
       return this.secretFiles(secretName, items, optional);
     }
     if (volume.projected) {
-      const files = volume.projected.sources.flatMap(({ secret }) =>
-        secret ? this.secretFiles(secret.name, secret.items, secret.optional) : [],
+      const files = (volume.projected.sources ?? []).flatMap(({ secret }) =>
+        secret ? this.secretFiles(secret.name ?? '', secret.items, secret.optional) : [],
       );
       return [...files, [REHEARSAL_USER, this.secret.standIn]];
     }
@@ -117,7 +108,7 @@ export class PodFiles {
     );
   }
 
-  private configFiles(volume: string, { name, items }: ConfigMapSource): [string, string | Buffer][] {
+  private configFiles(volume: string, { name = '', items }: ConfigMapProjection): [string, string | Buffer][] {
     const content = this.manifest.content('ConfigMap', name);
     if (!content) throw new Error(`volume '${volume}' is ConfigMap '${name}', which the manifest does not hold`);
     return select(content, items, `ConfigMap '${name}'`)
@@ -130,7 +121,7 @@ export class PodFiles {
   }
 
   private certificateFiles({
-    secretName,
+    secretName = '',
     items = [],
     optional,
   }: NonNullable<Volume['secret']>): [string, string | Buffer][] {

@@ -1,8 +1,8 @@
 import { mkdirSync } from 'node:fs';
 import { join } from 'node:path';
+import type { Container as ContainerSpec } from 'kubernetes-types/core/v1.js';
 import { Container, type ContainerPlan } from './container.js';
 import { environmentOf, type PodContext } from './environment.js';
-import type { ContainerSpec } from './manifest.js';
 import type { Modules } from './modules.js';
 import { PodFiles, type SecretValue } from './pod-files.js';
 import { isContent, type ProbeKind, planProbe } from './probe.js';

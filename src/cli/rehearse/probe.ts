@@ -1,6 +1,6 @@
 import { get } from 'node:http';
+import type { Container as ContainerSpec, Probe } from 'kubernetes-types/core/v1.js';
 import type { Container } from './container.js';
-import type { ContainerSpec, ProbeSpec } from './manifest.js';
 
 export type ProbeKind = 'startup' | 'liveness' | 'readiness';
 
@@ -14,9 +14,9 @@ export interface Here {
 }
 
 /** A probe's time limit is 1 s where the manifest says nothing, as in Kubernetes. */
-export function planProbe(probe: ProbeSpec | undefined, container: ContainerSpec, here: Here): ProbePlan | undefined {
+export function planProbe(probe: Probe | undefined, container: ContainerSpec, here: Here): ProbePlan | undefined {
   const timeoutMs = (probe?.timeoutSeconds ?? 1) * 1000;
-  if (probe?.exec) return { timeoutMs, command: here.command(probe.exec.command) };
+  if (probe?.exec) return { timeoutMs, command: here.command(probe.exec.command ?? []) };
   if (!probe?.httpGet) return undefined;
   const { path = '/', port } = probe.httpGet;
   return { timeoutMs, url: `http://${here.address}:${numberOf(port, container)}${path}` };

@@ -1,11 +1,11 @@
 import { rmSync } from 'node:fs';
 import { setTimeout as sleep } from 'node:timers/promises';
+import type { KubeObject } from '../shared/kubernetes.js';
 import { type Assembly, assemble } from './assembly.js';
 import { atEnd } from './at-end.js';
 import type { EngineName } from './binaries.js';
 import type { Authority } from './certificates.js';
 import { type Container, within } from './container.js';
-import type { KubernetesObject } from './manifest.js';
 import type { RehearsalOptions } from './options.js';
 import type { Pod } from './pod.js';
 import { type ProcessInfo, signalAll } from './processes.js';
@@ -13,7 +13,6 @@ import { disown } from './sweep.js';
 import { View } from './view.js';
 import { Writer, type WriterOptions } from './writer.js';
 
-export type { KubernetesObject } from './manifest.js';
 export type { RehearsalOptions } from './options.js';
 
 /** How long waits last where nothing else is said: ample for an election that fails once, less than a test may take. */
@@ -46,7 +45,7 @@ export class Rehearsal {
   private closed = false;
 
   /** Prepares everything, and starts nothing. */
-  static async create(objects: readonly KubernetesObject[], options: RehearsalOptions = {}): Promise<Rehearsal> {
+  static async create(objects: readonly KubeObject[], options: RehearsalOptions = {}): Promise<Rehearsal> {
     return new Rehearsal(await assemble(objects, options));
   }
 
@@ -120,7 +119,7 @@ export class Rehearsal {
   }
 
   /** Other objects of the same pods: what is recreated by `replacePod`, and the verification, is theirs from now on. */
-  apply(objects: readonly KubernetesObject[]): void {
+  apply(objects: readonly KubeObject[]): void {
     this.assembly.apply(objects);
   }
 

@@ -1,7 +1,8 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import { parseLog } from '../../contract/log.js';
 import type { VerificationEvent } from '../../contract/verification.js';
-import { type KubernetesObject, Rehearsal, type RehearsalOptions } from './rehearsal.js';
+import type { KubeObject } from '../shared/kubernetes.js';
+import { Rehearsal, type RehearsalOptions } from './rehearsal.js';
 import type { Writer } from './writer.js';
 
 export interface RehearseOptions extends RehearsalOptions {
@@ -34,7 +35,7 @@ const WRITING_MS = 1000;
  * verification failed, or the planned hand-over lost a write. Writes lost in the crash are told, and are no failure:
  * replication is asynchronous.
  */
-export async function rehearse(objects: readonly KubernetesObject[], options: RehearseOptions = {}): Promise<number> {
+export async function rehearse(objects: readonly KubeObject[], options: RehearseOptions = {}): Promise<number> {
   const { print = console.log, event = () => {}, keep = false } = options;
   const rehearsal = await Rehearsal.create(objects, options);
   let failed = false;

@@ -1,10 +1,7 @@
 import { textOf } from '../diff/normal.js';
 import { roughly } from '../diff/phrases.js';
-import { type ClaimTemplate, claimsOf, storageOf, type Workload } from '../diff/topology-manifest.js';
-import type { KubeObject } from '../shared/manifests.js';
-
-/** A claim as the cluster has it. */
-export type Claim = KubeObject & ClaimTemplate;
+import { claimsOf, storageOf } from '../diff/topology-manifest.js';
+import type { Claim, Workload } from '../shared/kubernetes.js';
 
 /** One change of the cluster, which `kubectl` makes. */
 export type Step =
@@ -72,13 +69,13 @@ export function planOf(
 function planOfClaim(
   set: Workload,
   volume: string,
-  wanted: ClaimTemplate,
+  wanted: Claim,
   claims: readonly Claim[],
   newVolumes: boolean,
 ): Plan {
   const { name } = set.metadata;
   const own = claims.filter(({ metadata }) => new RegExp(`^${volume}-${name}-\\d+$`).test(metadata.name));
-  const current = claimsOf(set).get(volume) as ClaimTemplate;
+  const current = claimsOf(set).get(volume) as Claim;
   const isSmaller = storageOf(wanted) < storageOf(current);
   const isOfOtherClass = wanted.spec.storageClassName !== current.spec.storageClassName;
   const isMoved = newVolumes || isSmaller || isOfOtherClass;
@@ -100,20 +97,21 @@ function planOfClaim(
 }
 
 /** The class of a claim is known where the manifest names one. */
-function isAsWanted(claim: Claim, wanted: ClaimTemplate): boolean {
+function isAsWanted(claim: Claim, wanted: Claim): boolean {
   const { storageClassName = claim.spec.storageClassName } = wanted.spec;
   return storageOf(claim) === storageOf(wanted) && claim.spec.storageClassName === storageClassName;
 }
 
 /** What of a claim can be changed, and is to be: a larger size, labels and annotations. */
-function changeOf(claim: Claim, { metadata, spec }: ClaimTemplate): Step[] {
+function changeOf(claim: Claim, wanted: Claim): Step[] {
+  const { metadata, spec } = wanted;
   const { name } = claim.metadata;
-  const [from, to] = [storageOf(claim), storageOf({ metadata, spec })];
+  const [from, to] = [storageOf(claim), storageOf(wanted)];
   const labels = missing(metadata.labels, claim.metadata.labels);
   const annotations = missing(metadata.annotations, claim.metadata.annotations);
   const patch = {
     ...((labels || annotations) && { metadata: { labels, annotations } }),
-    ...(to > from && { spec: { resources: { requests: spec.resources.requests } } }),
+    ...(to > from && { spec: { resources: { requests: spec.resources?.requests } } }),
   };
   if (Object.keys(patch).length === 0) return [];
   const what = [
@@ -131,7 +129,7 @@ function missing(wanted: Texts = {}, there: Texts = {}): Texts | undefined {
 }
 
 /** The same for two that ask for the same volume. */
-export function claimText(claim: ClaimTemplate): string {
+export function claimText(claim: Claim): string {
   const { labels, annotations } = claim.metadata;
   return textOf({ labels, annotations, storageClass: claim.spec.storageClassName, size: storageOf(claim) });
 }
@@ -143,14 +141,8 @@ function withoutHistory(set: Workload): Workload {
   return { ...rest, metadata: { name, namespace, labels, annotations } } as Workload;
 }
 
-interface Managed {
-  readonly manager: string;
-  readonly operation: 'Apply' | 'Update';
-  readonly subresource?: string;
-}
-
 function managerOf({ metadata }: Workload): Manager {
-  const { managedFields = [] } = metadata as { readonly managedFields?: readonly Managed[] };
+  const { managedFields = [] } = metadata;
   const own = managedFields.filter(({ subresource }) => !subresource);
   const found = own.find(({ operation }) => operation === 'Apply') ?? own[0];
   return { name: found?.manager ?? 'kubectl', isApplied: found?.operation === 'Apply' };

@@ -1,11 +1,11 @@
 import { selector } from '../../contract/labels.js';
 import { namespaceOf } from '../diff/run.js';
 import { sideOf } from '../diff/sides.js';
-import { claimsOf, type Workload } from '../diff/topology-manifest.js';
+import { claimsOf } from '../diff/topology-manifest.js';
 import { type Ended, Kubectl } from '../shared/kubectl.js';
-import type { KubeObject } from '../shared/manifests.js';
+import type { Claim, KubeObject, Workload } from '../shared/kubernetes.js';
 import { aimedAt } from '../shared/suggested.js';
-import { type Claim, claimText, planOf, type Step } from './plan.js';
+import { claimText, planOf, type Step } from './plan.js';
 
 export interface ResizeOptions {
   /** A topology's file, its name in charts/, or its manifests. */
@@ -69,12 +69,10 @@ async function resizeOne(topology: string, objects: readonly KubeObject[], optio
 }
 
 async function lookAt(topology: string, kubectl: Kubectl, signal: AbortSignal) {
-  const labels = Object.entries(selector(topology)).map(([key, value]) => `${key}=${value}`);
-  const kinds = 'statefulsets,persistentvolumeclaims';
-  const text = await kubectl.run(['get', kinds, '-l', labels.join(','), '-o', 'json', '--show-managed-fields'], {
+  const items = await kubectl.list('statefulsets,persistentvolumeclaims', selector(topology), {
     signal,
+    flags: ['--show-managed-fields'],
   });
-  const { items } = JSON.parse(text) as { items: readonly KubeObject[] };
   return {
     sets: items.filter(({ kind }) => kind === 'StatefulSet') as Workload[],
     claims: items.filter(({ kind }) => kind === 'PersistentVolumeClaim') as Claim[],

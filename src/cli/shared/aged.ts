@@ -1,14 +1,9 @@
 import { MANAGED_BY } from '../../contract/labels.js';
 import { agedImages } from '../../contract/versions/age.js';
 import { COMPARED } from '../../contract/versions/known.js';
-import type { KubeObject, ManifestFile } from './manifests.js';
-
-interface PodTemplate {
-  readonly spec?: {
-    readonly initContainers?: readonly { readonly image?: string }[];
-    readonly containers?: readonly { readonly image?: string }[];
-  };
-}
+import type { KubeObject } from './kubernetes.js';
+import { containersOf, type Workload } from './kubernetes.js';
+import type { ManifestFile } from './manifests.js';
 
 /**
  * What is known against the images of these manifests, a line for each image. The manifests never depend on the day; these
@@ -24,11 +19,9 @@ export function imageWarnings(manifests: readonly ManifestFile[], today: string)
 }
 
 /** Of ours alone: a chart in TypeScript also has applications. */
-function imagesOf({ metadata, spec }: KubeObject): string[] {
-  if (metadata.labels?.[MANAGED_BY] !== 'cdk8s-redis-sentinel') return [];
-  const { template } = (spec ?? {}) as { readonly template?: PodTemplate };
-  const { initContainers = [], containers = [] } = template?.spec ?? {};
-  return [...initContainers, ...containers].flatMap(({ image }) => image ?? []);
+function imagesOf(object: KubeObject): string[] {
+  if (object.metadata.labels?.[MANAGED_BY] !== 'cdk8s-redis-sentinel') return [];
+  return containersOf((object as Partial<Workload>).spec?.template?.spec).flatMap(({ image }) => image ?? []);
 }
 
 /** In UTC. `SOURCE_DATE_EPOCH`, in seconds, takes the place of the clock, as reproducible builds have it. */

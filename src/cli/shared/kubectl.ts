@@ -1,4 +1,6 @@
 import { spawn } from 'node:child_process';
+import type { Labels } from '../../contract/labels.js';
+import type { KubeObject } from './kubernetes.js';
 
 /** The cluster and namespace that are asked. */
 export interface KubectlProps {
@@ -44,6 +46,17 @@ export class Kubectl {
     if (code === 0) return stdout;
     const said = late ? `no answer in ${(options.timeout ?? TIMEOUT_MS) / 1000} s` : spoken(stderr) || `status ${code}`;
     throw new Error(`kubectl ${args.slice(0, 2).join(' ')}: ${said}`);
+  }
+
+  /** Lists the objects of the given comma-separated kinds that have all of these labels. */
+  async list<T = KubeObject>(
+    kinds: string,
+    labels: Labels,
+    options: RunOptions & { flags?: string[] } = {},
+  ): Promise<T[]> {
+    const selector = Object.entries(labels).map(([key, value]) => `${key}=${value}`);
+    const args = ['get', kinds, '-l', selector.join(','), '-o', 'json', ...(options.flags ?? [])];
+    return JSON.parse(await this.run(args, options)).items;
   }
 
   /** Like `run`, but a failure is a result. */

@@ -2,6 +2,7 @@ import { App, Chart } from 'cdk8s';
 import type { NamedProps } from '../../constructs/topology/props.js';
 import { RedisSentinel } from '../../constructs/topology/redis-sentinel.js';
 import type { LoadedTopology } from '../../topology-file/load.js';
+import type { KubeObject } from './kubernetes.js';
 import { encode } from './yaml.js';
 
 /** What a chart gives: the name of its folder, and the objects in it. */
@@ -17,19 +18,6 @@ export interface ManifestFile {
   readonly renamed?: (name: string, namespace?: string) => readonly KubeObject[];
   /** That its file names. @default - none */
   readonly namespace?: string;
-}
-
-/** As much of a Kubernetes object as tells one from another. */
-export interface KubeObject {
-  readonly apiVersion: string;
-  readonly kind: string;
-  readonly metadata: {
-    readonly name: string;
-    readonly namespace?: string;
-    readonly labels?: Readonly<Record<string, string>>;
-    readonly annotations?: Readonly<Record<string, string>>;
-  };
-  readonly [field: string]: unknown;
 }
 
 /** A chart in TypeScript: the default export of a file in charts/. */

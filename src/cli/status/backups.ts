@@ -1,9 +1,10 @@
+import type { CronJobSpec, CronJobStatus } from 'kubernetes-types/batch/v1.js';
 import { Schedule } from '../../constructs/kube/schedule.js';
 import { COMPONENT, selector } from '../../contract/labels.js';
 import { Names } from '../../contract/names.js';
 import type { Kubectl } from '../shared/kubectl.js';
+import type { Pod, Resource } from '../shared/kubernetes.js';
 import type { Finding } from './judgement.js';
-import type { KubeItem } from './observe.js';
 
 /** How long ago something succeeded that is done on a schedule, as its CronJob says. */
 export interface ScheduledSeen {
@@ -21,11 +22,7 @@ export interface BackupsSeen {
   readonly restoreTest?: ScheduledSeen;
 }
 
-interface CronJob {
-  readonly metadata: { readonly name: string; readonly creationTimestamp: string };
-  readonly spec: { readonly schedule: string };
-  readonly status?: { readonly lastSuccessfulTime?: string };
-}
+type CronJob = Resource<CronJobSpec, CronJobStatus>;
 
 const TIMEOUT_MS = 4000;
 
@@ -35,16 +32,14 @@ const TIMEOUT_MS = 4000;
  */
 export async function observeBackups(
   topology: string,
-  items: readonly KubeItem[],
+  items: readonly Pod[],
   kubectl: Kubectl,
   signal?: AbortSignal,
 ): Promise<BackupsSeen | undefined> {
   if (!items.some(({ metadata }) => metadata.labels?.[COMPONENT] === 'backup')) return undefined;
-  const labels = Object.entries(selector(topology, 'backup')).map(([key, value]) => `${key}=${value}`);
-  const command = ['get', 'cronjobs', '-l', labels.join(','), '-o', 'json'];
-  const { code, stdout } = await kubectl.attempt(command, { timeout: TIMEOUT_MS, signal });
-  if (code !== 0) return undefined;
-  const found = (JSON.parse(stdout) as { items: readonly CronJob[] }).items.map((one) => seen(one, Date.now()));
+  const options = { timeout: TIMEOUT_MS, signal };
+  const cronJobs = await kubectl.list<CronJob>('cronjobs', selector(topology, 'backup'), options).catch(() => []);
+  const found = cronJobs.map((cronJob) => seen(cronJob, Date.now()));
   const names = new Names(topology);
   const backup = found.find(({ name }) => name === names.backup);
   return backup && { backup, restoreTest: found.find(({ name }) => name === names.restoreTest) };
@@ -52,7 +47,7 @@ export async function observeBackups(
 
 function seen({ metadata, spec, status }: CronJob, now: number): ScheduledSeen {
   const last = status?.lastSuccessfulTime;
-  const age = Math.max(0, Math.round((now - Date.parse(last ?? metadata.creationTimestamp)) / 1000));
+  const age = Math.max(0, Math.round((now - Date.parse(last ?? metadata.creationTimestamp ?? '')) / 1000));
   const lateAfter = Schedule.parse(spec.schedule)?.lateAfter ?? Number.POSITIVE_INFINITY;
   return { name: metadata.name, age, hasSucceeded: last !== undefined, isLate: age > lateAfter };
 }

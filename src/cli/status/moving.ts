@@ -4,8 +4,8 @@ import { checkVersion, parseLogLine } from '../../contract/log.js';
 import { MOVER_STATUS_VERSION, type MoverEvent, type MoverStatus } from '../../contract/mover.js';
 import { MOVER_PROGRAM } from '../../contract/paths.js';
 import type { Kubectl } from '../shared/kubectl.js';
+import type { Pod } from '../shared/kubernetes.js';
 import type { Finding } from './judgement.js';
-import type { KubeItem } from './observe.js';
 
 /** How far data have come that are followed, copied or restored. */
 export interface MovingSeen extends Pick<MoverStatus, 'phase' | 'text'> {
@@ -19,7 +19,7 @@ const TIMEOUT_MS = 4000;
 
 /** @returns undefined where there is no mover, and no restore that has yet to succeed */
 export async function observeMoving(
-  items: readonly KubeItem[],
+  items: readonly Pod[],
   kubectl: Kubectl,
   signal?: AbortSignal,
 ): Promise<MovingSeen | undefined> {
@@ -28,8 +28,8 @@ export async function observeMoving(
     if (code === 0) return { isAnswer: true, line: stdout.split('\n')[0] ?? '' };
     return { isAnswer: false, line: stderr.trim().split('\n').at(-1) || 'it does not answer' };
   };
-  const created = ({ metadata }: KubeItem) => metadata.creationTimestamp ?? '';
-  const newestFirst = items.filter(({ kind }) => kind === 'Pod').sort((a, b) => created(b).localeCompare(created(a)));
+  const created = ({ metadata }: Pod) => metadata.creationTimestamp ?? '';
+  const newestFirst = items.toSorted((a, b) => created(b).localeCompare(created(a)));
   const restore = newestFirst.find(({ spec }) => spec.containers?.some(({ command }) => command?.includes('restore')));
   if (restore && restore.status?.phase !== 'Succeeded') return askRestore(restore, ask);
   const mover = newestFirst.find(({ metadata }) => metadata.labels?.[COMPONENT] === 'mover');
@@ -54,7 +54,7 @@ async function askMover(pod: string, ask: Ask): Promise<MovingSeen> {
 }
 
 /** A Job has no status endpoint, so its state is the last event in its log. */
-async function askRestore({ metadata: { name: pod }, status }: KubeItem, ask: Ask): Promise<MovingSeen> {
+async function askRestore({ metadata: { name: pod }, status }: Pod, ask: Ask): Promise<MovingSeen> {
   const { isAnswer, line } = await ask('logs', pod, '-c', 'backup', '--tail=1');
   const last = parseLogLine<BackupEvent>(line);
   const said = last?.message ?? line;

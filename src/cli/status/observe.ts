@@ -3,6 +3,7 @@ import { COMPONENT, selector } from '../../contract/labels.js';
 import { CONFIG_DIR } from '../../contract/paths.js';
 import { today } from '../shared/aged.js';
 import type { Kubectl } from '../shared/kubectl.js';
+import { containersOf, type KubeObject, type Pod, type Workload } from '../shared/kubernetes.js';
 import type { Target } from '../shared/target.js';
 import { type BackupsSeen, observeBackups } from './backups.js';
 import { type MovingSeen, observeMoving } from './moving.js';
@@ -57,14 +58,10 @@ const ASK = ['node', '--max-semi-space-size=1', '--v8-pool-size=1', `${CONFIG_DI
  * @throws Error where the cluster does not answer, or has no such topology
  */
 export async function observe({ name }: Target, kubectl: Kubectl, signal?: AbortSignal): Promise<Observation> {
-  const labels = Object.entries(selector(name)).map(([key, value]) => `${key}=${value}`);
-  const text = await kubectl.run(['get', 'pods,statefulsets', '-l', labels.join(','), '-o', 'json'], {
-    timeout: LIST_TIMEOUT_MS,
-    signal,
-  });
-  const { items } = JSON.parse(text) as { items: readonly KubeItem[] };
-  const sets = items.filter(({ kind }) => kind === 'StatefulSet').flatMap(setOf);
-  const pods = items.filter(({ kind }) => kind === 'Pod').flatMap(podOf);
+  const items = await kubectl.list('pods,statefulsets', selector(name), { timeout: LIST_TIMEOUT_MS, signal });
+  const allPods = items.filter(({ kind }) => kind === 'Pod') as Pod[];
+  const sets = (items.filter(({ kind }) => kind === 'StatefulSet') as Workload[]).flatMap(setOf);
+  const pods = allPods.flatMap(podOf);
   if (sets.length === 0 && pods.length === 0) {
     throw new Error(`there is no topology '${name}' in this namespace of the cluster; name another with --namespace`);
   }
@@ -72,8 +69,8 @@ export async function observe({ name }: Target, kubectl: Kubectl, signal?: Abort
   // Only there does it matter.
   const kubernetes = asked.some(({ agent }) => agent?.certificate) ? await versionOf(kubectl, signal) : undefined;
   const [moving, backups] = await Promise.all([
-    observeMoving(items, kubectl, signal),
-    observeBackups(name, items, kubectl, signal),
+    observeMoving(allPods, kubectl, signal),
+    observeBackups(name, allPods, kubectl, signal),
   ]);
   return {
     topology: name,
@@ -82,7 +79,7 @@ export async function observe({ name }: Target, kubectl: Kubectl, signal?: Abort
     backups,
     sets,
     pods: asked.sort(byName),
-    images: items.flatMap(imagesOf),
+    images: allPods.flatMap(({ spec }) => containersOf(spec)).flatMap(({ image }) => image ?? []),
     day: today(),
   };
 }
@@ -122,56 +119,18 @@ function byName(a: PodSeen, b: PodSeen): number {
   return a.name.localeCompare(b.name, 'en', { numeric: true });
 }
 
-/** As much of a pod or StatefulSet as is looked at. */
-export interface KubeItem {
-  readonly kind: string;
-  readonly metadata: {
-    readonly name: string;
-    readonly labels?: Readonly<Record<string, string>>;
-    readonly creationTimestamp?: string;
-    readonly deletionTimestamp?: string;
-  };
-  readonly spec: {
-    readonly replicas?: number;
-    readonly nodeName?: string;
-    readonly initContainers?: readonly { readonly image: string }[];
-    readonly containers?: readonly { readonly image: string; readonly command?: readonly string[] }[];
-  };
-  readonly status?: {
-    readonly phase?: string;
-    readonly conditions?: readonly {
-      readonly type: string;
-      readonly status: string;
-      readonly reason?: string;
-      readonly message?: string;
-    }[];
-    readonly initContainerStatuses?: readonly ContainerStatus[];
-    readonly containerStatuses?: readonly ContainerStatus[];
-  };
-}
-
-export interface ContainerStatus {
-  readonly name: string;
-  readonly ready: boolean;
-  readonly state?: { readonly waiting?: { readonly reason?: string; readonly message?: string } };
-}
-
 /** The pods of Jobs are none of it. */
-function componentOf({ metadata }: KubeItem): 'server' | 'sentinel' | undefined {
+function componentOf({ metadata }: KubeObject): 'server' | 'sentinel' | undefined {
   const component = metadata.labels?.[COMPONENT];
   return component === 'server' || component === 'sentinel' ? component : undefined;
 }
 
-function imagesOf({ spec: { initContainers = [], containers = [] } }: KubeItem): string[] {
-  return [...initContainers, ...containers].map(({ image }) => image);
-}
-
-function setOf(item: KubeItem): SetSeen[] {
+function setOf(item: Workload): SetSeen[] {
   const component = componentOf(item);
   return component ? [{ name: item.metadata.name, component, replicas: item.spec.replicas ?? 0 }] : [];
 }
 
-function podOf(item: KubeItem): PodSeen[] {
+function podOf(item: Pod): PodSeen[] {
   const component = componentOf(item);
   if (!component) return [];
   const { name } = item.metadata;

@@ -1,4 +1,4 @@
-import type { ContainerStatus, KubeItem } from './observe.js';
+import type { Pod } from '../shared/kubernetes.js';
 
 /** What Kubernetes says is wrong with a pod. */
 export type PodProblem =
@@ -13,14 +13,11 @@ export type PodProblem =
 const STARTING = ['PodInitializing', 'ContainerCreating'];
 
 /** The cause rather than its consequence. */
-export function podProblem({ metadata, status }: KubeItem, ready: boolean): PodProblem | undefined {
+export function podProblem({ metadata, status }: Pod, ready: boolean): PodProblem | undefined {
   if (metadata.deletionTimestamp) return { kind: 'stopping' };
   const unscheduled = status?.conditions?.find(({ type, status }) => type === 'PodScheduled' && status !== 'True');
   if (unscheduled) return { kind: 'without-node', why: unscheduled.message ?? unscheduled.reason };
-  const containers: ContainerStatus[] = [
-    ...(status?.initContainerStatuses ?? []),
-    ...(status?.containerStatuses ?? []),
-  ];
+  const containers = [...(status?.initContainerStatuses ?? []), ...(status?.containerStatuses ?? [])];
   for (const { name, state } of containers) {
     const { reason, message } = state?.waiting ?? {};
     if (reason && !STARTING.includes(reason)) return { kind: 'waiting', container: name, reason, message };

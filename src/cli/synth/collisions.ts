@@ -1,4 +1,5 @@
-import type { KubeObject, ManifestFile } from '../shared/manifests.js';
+import type { KubeObject } from '../shared/kubernetes.js';
+import type { ManifestFile } from '../shared/manifests.js';
 
 /**
  * Remembers every object that was made, and finds the two manifests that make the same one: applied one after the other,

@@ -1,8 +1,10 @@
 import { randomBytes } from 'node:crypto';
+import type { JobSpec } from 'kubernetes-types/batch/v1.js';
 import type { NamedProps } from '../../constructs/topology/props.js';
-import { COMPONENT } from '../../contract/labels.js';
+import { COMPONENT, type Labels } from '../../contract/labels.js';
 import { Names } from '../../contract/names.js';
-import { type KubeObject, topologyManifest } from '../shared/manifests.js';
+import type { KubeObject } from '../shared/kubernetes.js';
+import { topologyManifest } from '../shared/manifests.js';
 
 /** A Job with what it needs beside itself. */
 export interface Verification {
@@ -35,12 +37,6 @@ export function verificationOf(props: NamedProps): Verification {
   return { job, needs };
 }
 
-type Labels = Readonly<Record<string, string>>;
-
-interface Job extends KubeObject {
-  readonly spec: { readonly template: { readonly metadata: { readonly labels: Labels } } & Record<string, unknown> };
-}
-
 /** Labels by which Kubernetes' own controller knows the pods of one Job. */
 const OF_CONTROLLER = [
   'controller-uid',
@@ -55,11 +51,10 @@ const OF_CONTROLLER = [
  */
 export function anotherRun(job: KubeObject, topology: string, id = randomBytes(4).toString('hex')): KubeObject {
   const { apiVersion, kind, metadata } = job;
-  const { selector: _, manualSelector: __, ...spec } = job.spec as Job['spec'] & Record<string, unknown>;
+  const { selector: _, manualSelector: __, ...spec } = job.spec as JobSpec;
   const name = `${new Names(topology).verification}-${id}`;
   const ofRun = { [RUN_LABEL]: name };
-  const pods = spec.template.metadata.labels;
-  const kept = Object.fromEntries(Object.entries(pods).filter(([key]) => !OF_CONTROLLER.includes(key)));
+  const kept = withoutController(spec.template.metadata?.labels);
   return {
     apiVersion,
     kind,

@@ -1,12 +1,12 @@
 import { setTimeout as sleep } from 'node:timers/promises';
-import { COMPONENT, selector } from '../../contract/labels.js';
+import type { Job } from 'kubernetes-types/batch/v1.js';
+import { selector } from '../../contract/labels.js';
 import { checkVersion, parseLogLine } from '../../contract/log.js';
 import type { Report, VerificationEvent } from '../../contract/verification.js';
 import { EXIT } from '../shared/exit-codes.js';
 import { Kubectl } from '../shared/kubectl.js';
-import type { KubeObject } from '../shared/manifests.js';
+import type { KubeObject, Pod } from '../shared/kubernetes.js';
 import type { Target } from '../shared/target.js';
-import type { KubeItem } from '../status/observe.js';
 import { described, podProblem } from '../status/pod-problem.js';
 import { anotherRun, RUN_LABEL, type Verification, verificationOf } from './job.js';
 
@@ -56,11 +56,8 @@ export async function verifyInCluster(target: Target, options: VerifyOptions): P
 
 /** The newest that is in the cluster. */
 async function lastVerification(topology: string, kubectl: Kubectl): Promise<Verification> {
-  const labels = { ...selector(topology), [COMPONENT]: 'verification' };
-  const list = Object.entries(labels).map(([key, value]) => `${key}=${value}`);
-  const text = await kubectl.run(['get', 'jobs', '-l', list.join(','), '-o', 'json']);
-  const { items } = JSON.parse(text) as { items: readonly KubeObject[] };
-  const created = ({ metadata }: KubeObject) => String((metadata as { creationTimestamp?: string }).creationTimestamp);
+  const items = await kubectl.list('jobs', selector(topology, 'verification'));
+  const created = ({ metadata }: KubeObject) => metadata.creationTimestamp ?? '';
   const [job] = [...items].sort((a, b) => created(b).localeCompare(created(a)));
   if (job) return { job, needs: [] };
   throw new Error(
@@ -133,19 +130,15 @@ class Follower {
   }
 
   private async look(): Promise<{ phase: 'waiting' | 'running' | 'ended'; why: string }> {
-    const text = await this.kubectl.run(['get', 'jobs,pods', '-l', `${RUN_LABEL}=${this.job}`, '-o', 'json'], {
-      signal: this.options.signal,
-    });
-    const { items } = JSON.parse(text) as { items: readonly (KubeItem & { status?: { phase?: string } })[] };
-    const failed = items
-      .find(({ kind }) => kind === 'Job')
-      ?.status?.conditions?.find(({ type, status }) => type === 'Failed' && status === 'True');
-    const pod = items.find(({ kind }) => kind === 'Pod');
+    const items = await this.kubectl.list('jobs,pods', { [RUN_LABEL]: this.job }, { signal: this.options.signal });
+    const job = items.find(({ kind }) => kind === 'Job') as Job | undefined;
+    const pod = items.find(({ kind }) => kind === 'Pod') as Pod | undefined;
+    const failed = job?.status?.conditions?.find(({ type, status }) => type === 'Failed' && status === 'True');
     if (pod?.status?.phase === 'Running') return { phase: 'running', why: '' };
     if (failed || pod?.status?.phase === 'Failed' || pod?.status?.phase === 'Succeeded') {
       return { phase: 'ended', why: failed?.message ?? 'it ended without a report' };
     }
-    if (!items.some(({ kind }) => kind === 'Job')) return { phase: 'ended', why: 'the Job was deleted meanwhile' };
+    if (!job) return { phase: 'ended', why: 'the Job was deleted meanwhile' };
     if (!pod) return { phase: 'waiting', why: 'it is not there yet' };
     const problem = podProblem(pod, true);
     return { phase: 'waiting', why: problem ? described(pod.metadata.name, problem).what : 'its image is pulled' };

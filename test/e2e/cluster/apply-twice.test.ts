@@ -155,19 +155,15 @@ async function withoutPods(purpose: string, work: (kubectl: Kubectl) => Promise<
 
 type ByObject = Readonly<Record<string, string | undefined>>;
 
-interface Stored extends KubeObject {
-  readonly metadata: KubeObject['metadata'] & { readonly resourceVersion: string; readonly generation?: number };
-}
-
-const versions = (kubectl: Kubectl) => read(kubectl, ({ metadata }) => metadata.resourceVersion);
+const versions = (kubectl: Kubectl) => read(kubectl, ({ metadata }) => `${metadata.resourceVersion}`);
 const generations = (kubectl: Kubectl) =>
   read(kubectl, ({ metadata }) => `${metadata.uid} ${metadata.generation ?? 'none'}`);
 
 /** Of all objects of all topologies. */
-async function read(kubectl: Kubectl, what: (object: Stored) => string): Promise<ByObject> {
+async function read(kubectl: Kubectl, what: (object: KubeObject) => string): Promise<ByObject> {
   const kinds = [...new Set(TOPOLOGIES.flatMap((name) => RenderedTopology.of(name).objects).map(resourceOf))];
   const text = await kubectl.run(['get', kinds.join(','), '-l', 'app.kubernetes.io/instance', '-o', 'yaml']);
-  const [list] = parseAllDocuments(text).map((document) => document.toJS() as { items: Stored[] });
+  const [list] = parseAllDocuments(text).map((document) => document.toJS() as { items: KubeObject[] });
   return Object.fromEntries(
     (list?.items ?? []).map((object) => [`${object.kind} ${object.metadata.name}`, what(object)]),
   );

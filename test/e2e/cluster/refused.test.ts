@@ -1,9 +1,10 @@
+import type { StatefulSetSpec } from 'kubernetes-types/apps/v1.js';
 import { afterAll, describe, expect, it } from 'vitest';
 import { compare } from '../../../src/cli/diff/compare.js';
 import { textOf } from '../../../src/cli/diff/normal.js';
 import { withoutNamespace } from '../../../src/cli/diff/objects.js';
 import { FIXED } from '../../../src/cli/diff/refused.js';
-import type { KubeObject } from '../../../src/cli/shared/manifests.js';
+import type { KubeObject } from '../../../src/cli/shared/kubernetes.js';
 import { objectsOf } from '../../unit/cli/diff/topologies.js';
 import { BARE, CHANGES } from '../../unit/constructs/every-key.js';
 import { hasTime, namespaceOf } from './support/environment.js';
@@ -92,19 +93,14 @@ describe.skipIf(!hasTime)('of all edits of a topology, those are refused of whic
   });
 });
 
-interface Spec {
-  readonly selector?: { readonly matchLabels: object };
-  readonly template: { readonly metadata: { readonly labels: object } };
-}
-
-const withSpec = (change: (spec: Spec) => object) => (object: KubeObject) => ({
+const withSpec = (change: (spec: StatefulSetSpec) => object) => (object: KubeObject) => ({
   ...object,
-  spec: { ...(object.spec as Spec), ...change(object.spec as Spec) },
+  spec: { ...(object.spec as StatefulSetSpec), ...change(object.spec as StatefulSetSpec) },
 });
 
 /** Pods must have the labels of the selector. */
 const otherSelector = withSpec(({ selector, template }) => {
-  const labels = { ...template.metadata.labels, more: 'yes' };
+  const labels = { ...template.metadata?.labels, more: 'yes' };
   return {
     selector: { matchLabels: { ...selector?.matchLabels, more: 'yes' } },
     template: { ...template, metadata: { ...template.metadata, labels } },
@@ -122,7 +118,7 @@ const OTHER: Readonly<Record<string, (object: KubeObject) => object>> = {
   'StatefulSet spec.selector': otherSelector,
   'Deployment spec.selector': otherSelector,
   'Job spec.template': withSpec(({ template }) => ({
-    template: { ...template, metadata: { labels: { ...template.metadata.labels, more: 'yes' } } },
+    template: { ...template, metadata: { labels: { ...template.metadata?.labels, more: 'yes' } } },
   })),
   'Job spec.selector': withSpec(() => ({ selector: { matchLabels: { more: 'yes' } } })),
   'Service spec.clusterIP': withSpec(() => ({ clusterIP: 'None' })),

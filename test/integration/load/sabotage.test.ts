@@ -1,7 +1,9 @@
 // @module-tag long
+
 import { setTimeout as sleep } from 'node:timers/promises';
 import { expect, it } from 'vitest';
-import { type KubernetesObject, Rehearsal } from '../../../src/cli/rehearse/rehearsal.js';
+import { Rehearsal } from '../../../src/cli/rehearse/rehearsal.js';
+import type { KubeObject } from '../../../src/cli/shared/kubernetes.js';
 import { NO_GUARD, NO_HAND_OVER, NO_PRIORITY_RULE, type Sabotage, sabotaged } from '../../e2e/faults/sabotage.js';
 import { topologyOf } from '../../e2e/faults/topologies.js';
 import { endsWithTest } from '../../support/ends-with.js';
@@ -12,7 +14,7 @@ import { ALL, fill, kept } from '../topology/support/data.js';
 
 async function healthyWithout(sabotage: Sabotage) {
   const manifest = await sabotaged(topologyOf('default', 'redis'), sabotage);
-  const rehearsal = await Rehearsal.create(manifest.objects as KubernetesObject[]);
+  const rehearsal = await Rehearsal.create(manifest.objects as KubeObject[]);
   endsWithTest(rehearsal);
   rehearsal.start();
   const master = await rehearsal.healthy();
@@ -60,7 +62,7 @@ it('with the plain FAILOVER of Sentinel in its place, a hand-over loses acknowle
 });
 
 it('with all of them, the same hand-over loses none', async () => {
-  const rehearsal = await Rehearsal.create(topologyOf('default', 'redis').objects as KubernetesObject[]);
+  const rehearsal = await Rehearsal.create(topologyOf('default', 'redis').objects as KubeObject[]);
   endsWithTest(rehearsal);
   rehearsal.start();
   const master = await rehearsal.healthy();

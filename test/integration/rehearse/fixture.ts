@@ -1,4 +1,4 @@
-import type { KubernetesObject } from '../../../src/cli/rehearse/rehearsal.js';
+import type { KubeObject } from '../../../src/cli/shared/kubernetes.js';
 import { selector } from '../../../src/contract/labels.js';
 
 export interface Fixture {
@@ -11,7 +11,7 @@ export interface Fixture {
   /** @default - `probe.sh ready` */
   readonly readiness?: object;
   readonly env?: object[];
-  readonly objects?: KubernetesObject[];
+  readonly objects?: KubeObject[];
 }
 
 /** Notes its own end when it is asked for it, and lives until then. */
@@ -23,7 +23,7 @@ while :; do sleep 0.05; done
 `;
 
 /** A manifest of the shape this project makes, with scripts of the test's own: two pods, one container and one sidecar. */
-export function manifest(fixture: Fixture): KubernetesObject[] {
+export function manifest(fixture: Fixture): KubeObject[] {
   const { scripts, claim = true, graceSeconds = 5, env = [], objects = [] } = fixture;
   const { readiness = { exec: { command: ['/bin/sh', '/etc/toy/config/probe.sh', 'ready'] } } } = fixture;
   const metadata = { name: 'toy', labels: selector('toy', 'server') };
@@ -75,5 +75,5 @@ export function manifest(fixture: Fixture): KubernetesObject[] {
       },
     },
     ...objects,
-  ] as KubernetesObject[];
+  ] as KubeObject[];
 }

@@ -1,7 +1,7 @@
 import { existsSync, rmSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import type { KubernetesObject } from '../../../src/cli/rehearse/rehearsal.js';
 import { type RehearsalEvent, rehearse } from '../../../src/cli/rehearse/rehearse.js';
+import type { KubeObject } from '../../../src/cli/shared/kubernetes.js';
 import { healthyRehearsal, objectsOf } from '../topology/support/rehearsed.js';
 
 test('tells the story of a crash and of a hand-over, each verified, and ends with 0', async () => {
@@ -69,8 +69,8 @@ test.each(['system', 'busybox'] as const)(
   },
 );
 
-function expecting(job: KubernetesObject, name: string, value: string): KubernetesObject {
-  const copy = structuredClone(job) as KubernetesObject & {
+function expecting(job: KubeObject, name: string, value: string): KubeObject {
+  const copy = structuredClone(job) as KubeObject & {
     spec: { template: { spec: { containers: { env: { name: string; value?: string }[] }[] } } };
   };
   const variable = copy.spec.template.spec.containers[0]?.env.find((entry) => entry.name === name);

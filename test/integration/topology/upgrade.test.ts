@@ -1,9 +1,11 @@
 // @module-tag long
+
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
 import { parseAllDocuments } from 'yaml';
-import { type KubernetesObject, Rehearsal } from '../../../src/cli/rehearse/rehearsal.js';
+import { Rehearsal } from '../../../src/cli/rehearse/rehearsal.js';
+import type { KubeObject } from '../../../src/cli/shared/kubernetes.js';
 import { earlierReleases } from '../../support/earlier-releases.js';
 import { endsWithTest } from '../../support/ends-with.js';
 import { roll } from './support/passwords.js';
@@ -13,9 +15,9 @@ const FOLDER = join(import.meta.dirname, '../../../dist/production');
 
 const present = readdirSync(FOLDER)
   .flatMap((file) => parseAllDocuments(readFileSync(join(FOLDER, file), 'utf8')))
-  .map((document) => document.toJS() as KubernetesObject);
+  .map((document) => document.toJS() as KubeObject);
 
-it.for(earlierReleases<KubernetesObject>('production'))(
+it.for(earlierReleases<KubeObject>('production'))(
   'an update from $name and the way back lose no write',
   { timeout: 240_000 },
   async ({ objects: earlier }, { skip }) => {
@@ -25,7 +27,7 @@ it.for(earlierReleases<KubernetesObject>('production'))(
     rehearsal.start();
     await rehearsal.healthy();
     const writer = rehearsal.writer({ confirm: true });
-    const become = async (objects: KubernetesObject[]) => {
+    const become = async (objects: KubeObject[]) => {
       await acknowledged(rehearsal, writer, 50);
       rehearsal.apply(objects);
       // Agents of both versions run side by side until the last pod is replaced.

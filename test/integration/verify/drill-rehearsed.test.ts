@@ -5,7 +5,8 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { Chart, Testing } from 'cdk8s';
 import { expect, test } from 'vitest';
-import { type KubernetesObject, Rehearsal } from '../../../src/cli/rehearse/rehearsal.js';
+import { Rehearsal } from '../../../src/cli/rehearse/rehearsal.js';
+import type { KubeObject } from '../../../src/cli/shared/kubernetes.js';
 import type { RedisSentinelProps } from '../../../src/constructs/topology/props.js';
 import { RedisSentinel } from '../../../src/constructs/topology/redis-sentinel.js';
 import { Drill } from '../../../src/constructs/verification/drill.js';
@@ -16,7 +17,7 @@ import { endsWithTest } from '../../support/ends-with.js';
 async function rehearsed(props: RedisSentinelProps, drill: Drill) {
   const chart = new Chart(Testing.app(), 'test');
   new RedisSentinel(chart, 'cache', props).addVerification({ drill });
-  const rehearsal = await Rehearsal.create(chart.toJson() as KubernetesObject[]);
+  const rehearsal = await Rehearsal.create(chart.toJson() as KubeObject[]);
   endsWithTest(rehearsal);
   rehearsal.start();
   return { rehearsal, master: await rehearsal.healthy() };

@@ -6,12 +6,8 @@ import { Ajv } from 'ajv';
 import { describe, expect, it, onTestFinished } from 'vitest';
 import { parse, parseAllDocuments } from 'yaml';
 import application from '../../../charts/application.js';
-import {
-  chartManifest,
-  type KubeObject,
-  type ManifestFile,
-  topologyManifest,
-} from '../../../src/cli/shared/manifests.js';
+import type { KubeObject } from '../../../src/cli/shared/kubernetes.js';
+import { chartManifest, type ManifestFile, topologyManifest } from '../../../src/cli/shared/manifests.js';
 import { FORMATS, type Form, type Format } from '../../../src/cli/synth/forms/form.js';
 import { formOf } from '../../../src/cli/synth/forms/index.js';
 import { withoutNamespace } from '../../../src/cli/synth/forms/kustomize.js';

@@ -1,7 +1,9 @@
 import { spawnSync } from 'node:child_process';
 import { setTimeout as sleep } from 'node:timers/promises';
+import type { JobSpec } from 'kubernetes-types/batch/v1.js';
 import { describe, expect, test } from 'vitest';
-import { type KubeObject, topologyManifest } from '../../../src/cli/shared/manifests.js';
+import type { KubeObject, Resource } from '../../../src/cli/shared/kubernetes.js';
+import { topologyManifest } from '../../../src/cli/shared/manifests.js';
 import { anotherRun, verificationOf } from '../../../src/cli/verify/job.js';
 import { MAIN } from './command.js';
 import { observed } from './support/observed.js';
@@ -380,12 +382,7 @@ test('the Job of verify is that of synth, by another name and without what belon
   expect(labels).toEqual(emitted.spec.template.metadata.labels);
 });
 
-interface JobObject extends KubeObject {
-  readonly spec: {
-    selector?: object;
-    readonly template: { readonly metadata: { readonly labels: Record<string, string> }; readonly spec: object };
-  };
-}
+type JobObject = Resource<JobSpec & { template: { metadata: { labels: Record<string, string> } } }>;
 
 async function until(condition: () => boolean): Promise<void> {
   const end = performance.now() + 30_000;

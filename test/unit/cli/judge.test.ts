@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
+import type { Pod } from '../../../src/cli/shared/kubernetes.js';
 import { judge } from '../../../src/cli/status/judge.js';
 import type { Verdict } from '../../../src/cli/status/judgement.js';
-import type { KubeItem } from '../../../src/cli/status/observe.js';
 import { described, podProblem } from '../../../src/cli/status/pod-problem.js';
 import { judgementText } from '../../../src/cli/status/table.js';
 import { parseAgentStatus } from '../../../src/contract/agent-status.js';
@@ -320,14 +320,17 @@ test('what an agent writes for infinite times is read as such', () => {
   expect(() => parseAgentStatus('{"version":2}')).toThrow('format version 2');
 });
 
-const pod = (status: KubeItem['status'], deletionTimestamp?: string): KubeItem => ({
+const STARTED = { image: 'redis', imageID: '', restartCount: 0 };
+
+const pod = (status: Pod['status'], deletionTimestamp?: string): Pod => ({
+  apiVersion: 'v1',
   kind: 'Pod',
   metadata: { name: 'cache-0', deletionTimestamp },
-  spec: {},
+  spec: { containers: [] },
   status,
 });
 
-test.each<[string, KubeItem, boolean, string?, RegExp?]>([
+test.each<[string, Pod, boolean, string?, RegExp?]>([
   ['a ready pod', pod({}), true],
   ['one that is deleted', pod({}, '2026-01-01'), true, 'is being stopped', /^wait/],
   [
@@ -340,7 +343,9 @@ test.each<[string, KubeItem, boolean, string?, RegExp?]>([
   [
     'an image that is not there',
     pod({
-      initContainerStatuses: [{ name: 'agent', ready: false, state: { waiting: { reason: 'ImagePullBackOff' } } }],
+      initContainerStatuses: [
+        { ...STARTED, name: 'agent', ready: false, state: { waiting: { reason: 'ImagePullBackOff' } } },
+      ],
     }),
     false,
     'container agent: ImagePullBackOff',
@@ -351,6 +356,7 @@ test.each<[string, KubeItem, boolean, string?, RegExp?]>([
     pod({
       containerStatuses: [
         {
+          ...STARTED,
           name: 'redis',
           ready: false,
           state: { waiting: { reason: 'CrashLoopBackOff', message: 'see the ImagePullSecrets' } },
@@ -363,14 +369,18 @@ test.each<[string, KubeItem, boolean, string?, RegExp?]>([
   ],
   [
     'one that starts',
-    pod({ containerStatuses: [{ name: 'redis', ready: false, state: { waiting: { reason: 'PodInitializing' } } }] }),
+    pod({
+      containerStatuses: [
+        { ...STARTED, name: 'redis', ready: false, state: { waiting: { reason: 'PodInitializing' } } },
+      ],
+    }),
     false,
     'is not ready: redis',
     /^kubectl describe pod cache-0$/,
   ],
   [
     'one whose node is gone',
-    pod({ containerStatuses: [{ name: 'redis', ready: true }] }),
+    pod({ containerStatuses: [{ ...STARTED, name: 'redis', ready: true }] }),
     false,
     'is not ready; perhaps its node is gone',
     /^kubectl describe/,

@@ -1,5 +1,6 @@
 import { describe, expect, it, test } from 'vitest';
-import { type KubeObject, topologyManifest } from '../../../src/cli/shared/manifests.js';
+import type { Claim, KubeObject } from '../../../src/cli/shared/kubernetes.js';
+import { topologyManifest } from '../../../src/cli/shared/manifests.js';
 import { parseTopology } from '../../../src/topology-file/load.js';
 import { type Answers, StandIn } from './support/stand-in.js';
 
@@ -10,12 +11,8 @@ const MANAGED = [
   { manager: 'kube-controller-manager', operation: 'Update', subresource: 'status' },
 ];
 
-interface Claim extends KubeObject {
-  readonly spec: { readonly resources: { readonly requests: { readonly storage: string } } };
-}
-
 /** The StatefulSet of that file as it runs, with a claim for each pod. */
-function items(text = BEFORE, managedFields: readonly object[] = MANAGED): KubeObject[] {
+function items(text = BEFORE, managedFields: object[] = MANAGED): KubeObject[] {
   const { objects } = topologyManifest(parseTopology('shop.yaml', text));
   return (objects.filter(({ kind }) => kind === 'StatefulSet') as (KubeObject & Record<'spec', never>)[]).flatMap(
     (set) => {

@@ -1,4 +1,5 @@
-import type { KubeObject, ManifestFile } from '../../shared/manifests.js';
+import type { KubeObject } from '../../shared/kubernetes.js';
+import type { ManifestFile } from '../../shared/manifests.js';
 import { encode } from '../../shared/yaml.js';
 
 /** What manifests can be written as. */

@@ -96,7 +96,7 @@ export class RenderedTopology {
   }
 
   get image(): string {
-    return this.containerOf(SERVER).image;
+    return this.containerOf(SERVER).image ?? '';
   }
 
   /** The Secret that the servers mount, and the key of the password in it; undefined where there is no password. */
@@ -131,7 +131,7 @@ export class RenderedTopology {
     const specs = this.objects
       .map((object) => (object as { spec?: { template?: { spec?: PodSpec } } }).spec?.template?.spec)
       .filter((spec) => spec !== undefined);
-    return specs.flatMap((spec) => containersOf(spec).map((container) => container.image));
+    return specs.flatMap((spec) => containersOf(spec).flatMap((container) => container.image ?? []));
   }
 
   private containerOf(name: string): Container {

@@ -1,11 +1,10 @@
+import type { NetworkPolicySpec } from 'kubernetes-types/networking/v1.js';
 import type { KubeObject } from '../../cluster/support/objects.js';
 import type { ClusterTarget } from '../cluster-target.js';
 import type { CatalogueFault } from '../fault.js';
 import { killed } from './promises.js';
 
-interface Policy extends KubeObject {
-  readonly spec: { readonly egress: readonly { readonly ports?: readonly { readonly port: number }[] }[] };
-}
+type Policy = KubeObject & { readonly spec: Required<NetworkPolicySpec> };
 
 /** The topology's own NetworkPolicy, with or without the rule that lets its pods ask for names. */
 async function policy(target: ClusterTarget, names: boolean): Promise<void> {

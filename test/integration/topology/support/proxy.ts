@@ -3,7 +3,8 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, onTestFinished } from 'vitest';
-import type { KubernetesObject, Rehearsal } from '../../../../src/cli/rehearse/rehearsal.js';
+import type { Rehearsal } from '../../../../src/cli/rehearse/rehearsal.js';
+import type { KubeObject } from '../../../../src/cli/shared/kubernetes.js';
 import { Connection } from '../../../../src/redis/connection.js';
 import type { Outcome } from '../../../../src/redis/outcome.js';
 import { own } from '../../../support/own-processes.js';
@@ -27,7 +28,7 @@ export class RehearsedProxy {
 
   /** @param address where it listens */
   private constructor(
-    objects: readonly KubernetesObject[],
+    objects: readonly KubeObject[],
     private readonly hosts: Readonly<Record<string, string>>,
     names: Names,
     readonly address: string,
@@ -45,7 +46,7 @@ export class RehearsedProxy {
    * @param known whether these names have addresses
    */
   static async of(
-    objects: readonly KubernetesObject[],
+    objects: readonly KubeObject[],
     { sites, servers }: Rehearsal,
     known = true,
   ): Promise<RehearsedProxy> {

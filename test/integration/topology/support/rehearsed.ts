@@ -1,5 +1,6 @@
 import { App, Chart } from 'cdk8s';
-import { type KubernetesObject, Rehearsal, type RehearsalOptions } from '../../../../src/cli/rehearse/rehearsal.js';
+import { Rehearsal, type RehearsalOptions } from '../../../../src/cli/rehearse/rehearsal.js';
+import type { KubeObject } from '../../../../src/cli/shared/kubernetes.js';
 import type { RedisSentinelProps } from '../../../../src/constructs/topology/props.js';
 import { RedisSentinel } from '../../../../src/constructs/topology/redis-sentinel.js';
 import { withFile } from '../../../support/changed-agent.js';
@@ -15,7 +16,7 @@ export interface AgentContext extends RehearsalOptions {
 }
 
 /** The objects of a topology named `cache`, with its verification Job. */
-export function objectsOf(props: RedisSentinelProps = {}): KubernetesObject[] {
+export function objectsOf(props: RedisSentinelProps = {}): KubeObject[] {
   const chart = new Chart(new App(), 'test');
   const cache = new RedisSentinel(chart, 'cache', props);
   if (!cache.verification) cache.addVerification();
@@ -39,15 +40,12 @@ export async function healthyRehearsal(props?: RedisSentinelProps, testContext?:
   return { rehearsal, master: await rehearsal.healthy() };
 }
 
-export function withSecret(
-  objects: KubernetesObject[],
-  stringData: Readonly<Record<string, string>>,
-): KubernetesObject[] {
+export function withSecret(objects: KubeObject[], stringData: Readonly<Record<string, string>>): KubeObject[] {
   const secret = { apiVersion: 'v1', kind: 'Secret', metadata: { name: 'cache-auth' }, stringData };
   return [...objects.filter(({ kind }) => kind !== 'Secret'), secret];
 }
 
-function withEnvironment(object: KubernetesObject, environment: Readonly<Record<string, string>>): KubernetesObject {
+function withEnvironment(object: KubeObject, environment: Readonly<Record<string, string>>): KubeObject {
   return JSON.parse(JSON.stringify(object), (_, value) =>
     value?.name in environment && typeof value.value === 'string'
       ? { ...value, value: environment[value.name] }

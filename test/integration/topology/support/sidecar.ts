@@ -4,7 +4,8 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { onTestFinished } from 'vitest';
 import { nameOf } from '../../../../src/cli/rehearse/addresses.js';
-import type { KubernetesObject, Rehearsal } from '../../../../src/cli/rehearse/rehearsal.js';
+import type { Rehearsal } from '../../../../src/cli/rehearse/rehearsal.js';
+import type { KubeObject } from '../../../../src/cli/shared/kubernetes.js';
 import { Connection } from '../../../../src/redis/connection.js';
 import { own } from '../../../support/own-processes.js';
 import type { PlainObject } from '../../../unit/constructs/synth.js';
@@ -28,7 +29,7 @@ export class RehearsedSidecar {
   output = '';
 
   private constructor(
-    objects: readonly KubernetesObject[],
+    objects: readonly KubeObject[],
     /** Where it listens. */
     readonly address: string,
     change: (text: string) => string,
@@ -45,7 +46,7 @@ export class RehearsedSidecar {
 
   /** On an address that no pod has; not started. */
   static async of(
-    objects: readonly KubernetesObject[],
+    objects: readonly KubeObject[],
     { sites, servers }: Rehearsal,
     { host = 251, verified }: SidecarChanges = {},
   ): Promise<RehearsedSidecar> {

@@ -1,6 +1,7 @@
 import { contentHash } from '../../../../constructs/kube/hash.js';
 import { COMPONENT } from '../../../../contract/labels.js';
-import type { KubeObject, ManifestFile } from '../../../shared/manifests.js';
+import type { KubeObject } from '../../../shared/kubernetes.js';
+import type { ManifestFile } from '../../../shared/manifests.js';
 import { encode } from '../../../shared/yaml.js';
 import { MADE_BY } from '../../output.js';
 import { type Form, type FormFile, objectFiles } from '../form.js';

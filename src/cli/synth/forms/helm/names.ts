@@ -1,4 +1,5 @@
-import type { KubeObject, ManifestFile } from '../../../shared/manifests.js';
+import type { KubeObject } from '../../../shared/kubernetes.js';
+import type { ManifestFile } from '../../../shared/manifests.js';
 
 /** What stands for the topology's name in a template. */
 export const NAME = '{{ .Values.name }}';

@@ -1,4 +1,4 @@
-import type { KubeObject } from '../../../shared/manifests.js';
+import type { KubeObject } from '../../../shared/kubernetes.js';
 import { MADE_BY } from '../../output.js';
 import { NAME } from './names.js';
 

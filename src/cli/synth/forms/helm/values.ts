@@ -1,5 +1,7 @@
+import type { Container, PodSpec } from 'kubernetes-types/core/v1.js';
 import { COMPONENT } from '../../../../contract/labels.js';
-import type { KubeObject } from '../../../shared/manifests.js';
+import type { KubeObject } from '../../../shared/kubernetes.js';
+import { type Claim, containersOf, type Workload } from '../../../shared/kubernetes.js';
 
 /** Of a chart: what can be chosen at its installation, by component where it is one's own. */
 export interface Values {
@@ -13,24 +15,6 @@ export interface Values {
 
 type Tree<T> = Readonly<Record<string, Readonly<Record<string, T>>>>;
 
-interface PodSpec {
-  readonly initContainers?: readonly Container[];
-  readonly containers: readonly Container[];
-}
-
-interface Container {
-  readonly name: string;
-  image: string;
-  readonly resources?: {
-    readonly requests?: { cpu?: string };
-    readonly limits?: { cpu?: string };
-  };
-}
-
-interface Claim {
-  readonly spec: { storageClassName?: string; readonly resources: { readonly requests: { storage: string } } };
-}
-
 /** Components whose pods stay; a Job's template cannot be changed. */
 const LASTING = ['server', 'sentinel', 'proxy'];
 
@@ -43,11 +27,13 @@ export function useValues(objects: readonly KubeObject[], name: string | undefin
   const storage: Record<string, { size: string; className: string }> = {};
   for (const object of objects) {
     const component = object.metadata.labels?.[COMPONENT] ?? '';
-    for (const container of containersOf(object)) {
-      container.image = imageFrom(container.image);
+    for (const container of podSpecsIn(object).flatMap(containersOf)) {
+      container.image = container.image && imageFrom(container.image);
       if (LASTING.includes(component)) useCpu(container, component, cpu);
     }
-    for (const claim of claimsOf(object)) storage[component] = useStorage(claim, component);
+    if (object.kind !== 'StatefulSet') continue;
+    for (const claim of (object as Workload).spec.volumeClaimTemplates ?? [])
+      storage[component] = useStorage(claim, component);
   }
   return { name, cpu, storage };
 }
@@ -73,8 +59,8 @@ function useCpu(
 }
 
 function useStorage({ spec }: Claim, component: string): { size: string; className: string } {
-  const { requests } = spec.resources;
-  const given = { size: requests.storage, className: spec.storageClassName ?? '' };
+  const { requests = {} } = spec.resources ?? {};
+  const given = { size: requests.storage ?? '', className: spec.storageClassName ?? '' };
   requests.storage = `{{ ${place('storage', component, 'size')} }}`;
   spec.storageClassName = whereGiven(place('storage', component, 'className'));
   return given;
@@ -99,18 +85,9 @@ export function withOptionalLines(text: string): string {
   );
 }
 
-function containersOf(object: KubeObject): readonly Container[] {
-  return podSpecsIn(object).flatMap(({ initContainers = [], containers }) => [...initContainers, ...containers]);
-}
-
 /** Of a workload of any kind, however deep its pods' template is. */
 function podSpecsIn(value: unknown): PodSpec[] {
   if (typeof value !== 'object' || value === null) return [];
   if ('containers' in value && Array.isArray(value.containers)) return [value as unknown as PodSpec];
   return Object.values(value).flatMap(podSpecsIn);
-}
-
-function claimsOf(object: KubeObject): readonly Claim[] {
-  const spec = object.spec as { volumeClaimTemplates?: readonly Claim[] } | undefined;
-  return object.kind === 'StatefulSet' ? (spec?.volumeClaimTemplates ?? []) : [];
 }

@@ -1,0 +1,30 @@
+import type { StatefulSetSpec } from 'kubernetes-types/apps/v1.js';
+import type { Container, PersistentVolumeClaimSpec, PodSpec, PodStatus } from 'kubernetes-types/core/v1.js';
+import type { ObjectMeta } from 'kubernetes-types/meta/v1.js';
+
+/** Any Kubernetes object. The published types make every field optional, but the objects that we read always have these. */
+export interface KubeObject {
+  readonly apiVersion: string;
+  readonly kind: string;
+  readonly metadata: ObjectMeta & { readonly name: string };
+  readonly [field: string]: unknown;
+}
+
+/** An object of a known kind, such as `Resource<JobSpec, JobStatus>`. */
+export interface Resource<Spec, Status = unknown> extends KubeObject {
+  readonly spec: Spec;
+  readonly status?: Status;
+}
+
+export type Pod = Resource<PodSpec, PodStatus>;
+export type Claim = Resource<PersistentVolumeClaimSpec>;
+
+/** A StatefulSet, or a Deployment or Job as far as its fields are the same. */
+export type Workload = Resource<
+  Omit<StatefulSetSpec, 'volumeClaimTemplates'> & { template: { spec: PodSpec }; volumeClaimTemplates?: Claim[] }
+>;
+
+/** Returns the init containers and the containers of a pod. */
+export function containersOf(spec: PodSpec | undefined): Container[] {
+  return [...(spec?.initContainers ?? []), ...(spec?.containers ?? [])];
+}
