@@ -1,5 +1,8 @@
 import { setTimeout as sleep } from 'node:timers/promises';
-import { type KubernetesObject, Rehearsal, type RehearsalOptions } from './rehearsal.js';
+import { parseLog } from '../../contract/log.js';
+import type { VerificationEvent } from '../../contract/verification.js';
+import type { KubeObject } from '../shared/kubernetes.js';
+import { Rehearsal, type RehearsalOptions } from './rehearsal.js';
 import type { Writer } from './writer.js';
 
 export interface RehearseOptions extends RehearsalOptions {
@@ -32,7 +35,7 @@ const WRITING_MS = 1000;
  * verification failed, or the planned hand-over lost a write. Writes lost in the crash are told, and are no failure:
  * replication is asynchronous.
  */
-export async function rehearse(objects: readonly KubernetesObject[], options: RehearseOptions = {}): Promise<number> {
+export async function rehearse(objects: readonly KubeObject[], options: RehearseOptions = {}): Promise<number> {
   const { print = console.log, event = () => {}, keep = false } = options;
   const rehearsal = await Rehearsal.create(objects, options);
   let failed = false;
@@ -152,10 +155,12 @@ class Story {
       this.say('not verified', 'the manifest has no verification Job');
       return;
     }
-    const lines = result.output.trimEnd().split('\n');
-    if (result.code !== 0)
-      throw new Error(`the verification ended with code ${result.code}:\n${lines.slice(0, -1).join('\n')}`);
-    this.say('verified', `${lines.filter((line) => line.startsWith('ok')).length} checks, all passed`);
+    const events = parseLog<VerificationEvent>(result.output);
+    if (result.code !== 0) {
+      const text = events.map(({ message }) => message).join('\n') || result.output;
+      throw new Error(`the verification ended with code ${result.code}:\n${text}`);
+    }
+    this.say('verified', `${events.filter(({ event }) => event === 'check').length} checks, all passed`);
   }
 
   private say(what: string, detail: string): void {

@@ -1,21 +1,23 @@
 // @module-tag long
 // Drills in topologies that have the agents of their pods, which look on, and do their part.
+
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { Chart, Testing } from 'cdk8s';
 import { expect, test } from 'vitest';
-import { type KubernetesObject, Rehearsal } from '../../../src/cli/rehearse/rehearsal.js';
+import { Rehearsal } from '../../../src/cli/rehearse/rehearsal.js';
+import type { KubeObject } from '../../../src/cli/shared/kubernetes.js';
 import type { RedisSentinelProps } from '../../../src/constructs/topology/props.js';
 import { RedisSentinel } from '../../../src/constructs/topology/redis-sentinel.js';
 import { Drill } from '../../../src/constructs/verification/drill.js';
+import type { Report } from '../../../src/contract/verification.js';
 import { Profile } from '../../../src/index.js';
-import type { Report } from '../../../src/programs/verify/report.js';
 import { endsWithTest } from '../../support/ends-with.js';
 
 async function rehearsed(props: RedisSentinelProps, drill: Drill) {
   const chart = new Chart(Testing.app(), 'test');
   new RedisSentinel(chart, 'cache', props).addVerification({ drill });
-  const rehearsal = await Rehearsal.create(chart.toJson() as KubernetesObject[]);
+  const rehearsal = await Rehearsal.create(chart.toJson() as KubeObject[]);
   endsWithTest(rehearsal);
   rehearsal.start();
   return { rehearsal, master: await rehearsal.healthy() };
@@ -23,7 +25,7 @@ async function rehearsed(props: RedisSentinelProps, drill: Drill) {
 
 async function verdict(rehearsal: Rehearsal) {
   const { code, output } = (await rehearsal.verify()) ?? { code: -1, output: 'no Job' };
-  const report: Report = JSON.parse(output.trimEnd().split('\n').at(-1) ?? '');
+  const { report }: { report: Report } = JSON.parse(output.trimEnd().split('\n').at(-1) ?? '');
   return { code, output, figures: report.checks.at(-1)?.figures };
 }
 
