@@ -8,7 +8,7 @@ export const status: Command = {
   usage: 'FILE|NAME [-n NAMESPACE] [--context CONTEXT] [--watch]',
   notes: [
     'Asks the agents of all pods at the same time, through your own kubectl (KUBECTL names another) with your own rights: get pods and statefulsets, and create pods/exec; for the age of backups also cronjobs. It changes nothing.',
-    'Exit status: 0 healthy, 1 unhealthy, 2 unknown.',
+    'Exit status: 0 healthy, 1 unhealthy, 2 unknown. A topology that is receiving data is read-only, and healthy unless its load has failed.',
   ],
   operands: { kind: 'topology', min: 1, max: 1 },
   options: [

@@ -19,6 +19,7 @@ import type { Finding, Judgement, SentinelRow, ServerRow, Wait } from './judgeme
 import { movingFindings } from './moving.js';
 import type { Observation, PodSeen } from './observe.js';
 import { passwordFindings, passwordRows } from './passwords.js';
+import { incarnationOf, isReceiving, receivingFindings } from './receiving.js';
 import { type InfoSeen, infoOf, NOTHING, type Seen, viewOf } from './seen.js';
 
 /** What is seen of a topology, and what is wrong with it: no I/O, no clock. */
@@ -42,11 +43,15 @@ export function judge(observation: Observation): Judgement {
   });
   const waiting = pods.flatMap(waitsOf);
   const passwords = passwordRows(pods);
-  const findings = [
-    ...podFindings(pods, sets, waiting),
+  const incarnation = incarnationOf(pods);
+  const activeFindings = () => [
     ...(plan ? masterFindings(servers, master) : []),
     ...sentinelFindings(sentinels, views, servers),
     ...(plan ? replicaFindings(servers, infos, master, plan, podOf) : []),
+  ];
+  const findings = [
+    ...podFindings(pods, sets, waiting),
+    ...(isReceiving(incarnation) ? receivingFindings(incarnation, servers) : activeFindings()),
     ...handOverFindings(pods),
     ...clientFindings(agents),
     ...movingFindings(observation.moving),
@@ -73,13 +78,14 @@ export function judge(observation: Observation): Judgement {
   return {
     topology,
     verdict,
+    incarnation,
     moving: observation.moving?.text,
     movingPhase: observation.moving?.phase,
     backups: observation.backups && describeBackups(observation.backups),
     master: named.length === 1 ? named[0]?.pod : undefined,
     ...certificateOf(pods),
     servers,
-    sentinels,
+    sentinels: isReceiving(incarnation) ? [] : sentinels,
     waiting,
     passwords,
     findings,

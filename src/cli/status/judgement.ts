@@ -1,5 +1,6 @@
 import type { PasswordStatus } from '../../contract/agent-status.js';
 import type { MoverStatus } from '../../contract/mover.js';
+import type { IncarnationStatus } from '../../contract/receiving.js';
 
 export type Verdict = 'healthy' | 'unhealthy' | 'unknown';
 
@@ -57,6 +58,8 @@ export interface Finding {
 export interface Judgement {
   readonly topology: string;
   readonly verdict: Verdict;
+  /** The phase, the incarnation ID and the state of the load. @default - no agent reports them */
+  readonly incarnation?: Pick<IncarnationStatus, 'phase' | 'id' | 'load' | 'attached'>;
   /** Pod of the one master. @default - there is none, or more than one */
   readonly master?: string;
   /** In UTC, of the one that ends first. @default - there is no TLS */

@@ -51,7 +51,7 @@ function textOf(shown: Judgement | Error, json: boolean): string {
 /** What has not changed as long as this has not: offsets and seconds always do. */
 function gist(shown: Judgement | Error): string {
   if (shown instanceof Error) return shown.message;
-  const { verdict, servers, sentinels, waiting, passwords, movingPhase } = shown;
+  const { verdict, servers, sentinels, waiting, passwords, movingPhase, incarnation } = shown;
   return JSON.stringify([
     verdict,
     servers.map(({ pod, role, link, priority, fenced, node }) => [pod, role, link, priority, fenced, node]),
@@ -59,5 +59,6 @@ function gist(shown: Judgement | Error): string {
     waiting.map(({ pod, who, reason }) => [pod, who, reason]),
     passwords,
     movingPhase,
+    incarnation,
   ]);
 }

@@ -1,6 +1,7 @@
 import { coloured } from '../shared/terminal.js';
 import type { Finding, Judgement, PasswordRow, SentinelRow, ServerRow, Verdict } from './judgement.js';
 import { changing } from './passwords.js';
+import { isReceiving } from './receiving.js';
 
 const COLOUR = { healthy: 'green', unhealthy: 'red', unknown: 'yellow' } as const satisfies Record<Verdict, string>;
 const LABELS: Readonly<Record<Verdict, string>> = {
@@ -13,9 +14,9 @@ const MARKS: Readonly<Record<Finding['kind'], string>> = { wrong: 'wrong', uncle
 
 /** A judgement for people. */
 export function judgementText(judgement: Judgement): string {
-  const { topology, verdict, master, certificateExpires, moving, backups, servers, sentinels, findings } = judgement;
+  const { topology, verdict, certificateExpires, moving, backups, servers, sentinels, findings } = judgement;
   const passwords = changing(judgement.passwords);
-  const who = master === undefined ? 'no one master' : `${master} is master`;
+  const who = roleText(judgement);
   return [
     `${coloured('bold', topology)}: ${coloured(COLOUR[verdict], LABELS[verdict])}; ${who}`,
     ...(certificateExpires === undefined ? [] : [`the certificate ends on ${certificateExpires.slice(0, 10)}`]),
@@ -30,6 +31,12 @@ export function judgementText(judgement: Judgement): string {
       `  to fix: ${fix}`,
     ]),
   ].join('\n');
+}
+
+function roleText({ master, incarnation }: Judgement): string {
+  if (!isReceiving(incarnation)) return master === undefined ? 'no one master' : `${master} is master`;
+  const load = incarnation?.load;
+  return `receiving data, read-only (${load ? `${load.source}: ${load.state}` : 'nothing is loaded yet'})`;
 }
 
 const SERVER_HEADS = ['SERVER', 'ROLE', 'LINK', 'OFFSET', 'BEHIND', 'LAG', 'PRIORITY', 'NODE'];

@@ -32,6 +32,8 @@ export interface ProxiesProps extends PartProps {
   readonly roles: readonly ProxyRole[];
   readonly replicas: number;
   readonly downAfterMs: number;
+  /** The topology may start in the receiving phase. @default false */
+  readonly mayReceive?: boolean;
   /** Seconds that a pod is given to stop. */
   readonly grace: number;
   readonly image: string;
@@ -100,12 +102,13 @@ export class Proxies extends Construct {
   }
 }
 
-function configOf({ servers, roles, downAfterMs, grace, resources }: ProxiesProps): ProxyConfig {
+function configOf({ servers, roles, downAfterMs, mayReceive, grace, resources }: ProxiesProps): ProxyConfig {
   const threads = Math.ceil(amountOf(resources.limits.cpu) ?? DEFAULT_THREADS);
   return new ProxyConfig({
     servers,
     roles,
     downAfterMs,
+    mayReceive,
     threads: Math.min(threads, MAX_THREADS),
     clients: clientsOfProxy(resources),
     hardStopAfter: grace - STAY_SECONDS - SPARE_SECONDS,

@@ -1,4 +1,5 @@
 import { AGENT_PORT, MASTER_PROXY_PORT, PROXY_STATUS_PORT, READ_PROXY_PORT, REDIS_PORT } from '../../contract/ports.js';
+import { HEAD_ORDINAL, INCARNATION_PATH } from '../../contract/receiving.js';
 import { defaults, resolvers, sectionsText } from './haproxy.js';
 
 export interface ProxyConfigProps {
@@ -8,6 +9,8 @@ export interface ProxyConfigProps {
   readonly roles: readonly ProxyRole[];
   /** For how long the Sentinels wait before they consider a server down, ms. */
   readonly downAfterMs: number;
+  /** The topology may start in the receiving phase. @default false */
+  readonly mayReceive?: boolean;
   readonly threads: number;
   /** Clients at the same time. */
   readonly clients: number;
@@ -74,6 +77,7 @@ export class ProxyConfig {
       this.masters(),
       this.lastMasters(),
       ...(roles.includes('read') ? [this.readers()] : []),
+      ...(this.props.mayReceive ? [this.receiving()] : []),
       this.status(),
     ]);
   }
@@ -141,6 +145,19 @@ export class ProxyConfig {
     ];
   }
 
+  /**
+   * No client is routed to this backend. It lets the proxy start while the topology has no master yet, so that its
+   * Services already have endpoints at the cutover.
+   */
+  private receiving(): string[] {
+    return [
+      'backend receiving',
+      `option httpchk GET ${INCARNATION_PATH}`,
+      `http-check expect string '"phase":"receiving"'`,
+      `server head ${host(HEAD_ORDINAL)} check port ${AGENT_PORT} inter 1s downinter 5s fall 1 rise 1 resolvers cluster init-addr none`,
+    ];
+  }
+
   private checks(of: 'master' | 'master&unsure=404' | 'replica', failures = this.failures): string[] {
     return [
       `option httpchk GET /readyz?of=${of}`,
@@ -161,6 +178,7 @@ export class ProxyConfig {
 
   private status(): string[] {
     const backend = this.props.roles.includes('read') ? 'read' : 'master';
+    const notReceiving = this.props.mayReceive ? ' { nbsrv(receiving) lt 1 }' : '';
     const text = 'content-type text/plain string';
     return [
       'frontend status',
@@ -169,7 +187,7 @@ export class ProxyConfig {
       `maxconn ${STATUS_CONNECTIONS}`,
       'timeout client 10s',
       'http-request use-service prometheus-exporter if { path /metrics }',
-      `http-request return status 503 ${text} "no server to lead to" if { path /startedz } { nbsrv(${backend}) lt 1 }`,
+      `http-request return status 503 ${text} "no server to lead to" if { path /startedz } { nbsrv(${backend}) lt 1 }${notReceiving}`,
       `http-request return status 200 ${text} ok if { path /livez /startedz }`,
       `http-request return status 404 ${text} "there are /livez, /startedz and /metrics"`,
     ];

@@ -1,7 +1,7 @@
 /**
  * Who is let in to a port: the topology's own servers and Sentinels, its proxies, its clients, who collects metrics, or
  * everybody where the network is open. `sidecars` are proxies in clients' own pods. `feeders` are the pods
- * of the mover, of backups and of restores.
+ * of the mover, of backups and of restores, and the verification, which reads the phase.
  */
 export type Audience = 'members' | 'proxies' | 'clients' | 'sidecars' | 'metrics' | 'feeders';
 
@@ -13,6 +13,6 @@ export interface Listener {
 
 /**
  * Whom the pods of a part must reach: servers and Sentinels at every port (as another member) or at those that are there
- * for clients or for proxies, the port of a feeder, DNS, the Kubernetes API, or anything: the origin of data may be anywhere.
+ * for clients, for feeders or for proxies, the port of a feeder, DNS, the Kubernetes API, or anything: the origin of data may be anywhere.
  */
-export type Reach = 'members' | 'feeders' | 'as-client' | 'as-proxy' | 'dns' | 'api' | 'anything';
+export type Reach = 'members' | 'feeders' | 'as-feeder' | 'as-client' | 'as-proxy' | 'dns' | 'api' | 'anything';

@@ -84,7 +84,9 @@ function peers(props: TopologyNetworkPolicyProps, audience: readonly Audience[])
   return [
     ...(audience.includes('members') ? [{ podSelector: members(topology) }] : []),
     ...(audience.includes('proxies') ? [{ podSelector: podsOf(topology, ['proxy']) }] : []),
-    ...(audience.includes('feeders') ? [{ podSelector: podsOf(topology, ['mover', 'backup', 'archive']) }] : []),
+    ...(audience.includes('feeders')
+      ? [{ podSelector: podsOf(topology, ['mover', 'backup', 'archive', 'verification']) }]
+      : []),
     ...(isForClients ? clients(topology, network) : []),
     ...(audience.includes('metrics') && network.metrics ? collectors(network.metrics) : []),
   ];
@@ -106,6 +108,11 @@ function egress(props: TopologyNetworkPolicyProps, reach: Reach): NetworkPolicyS
       return toMembers(
         props,
         props.members.filter(({ audience }) => audience.includes('proxies')),
+      );
+    case 'as-feeder':
+      return toMembers(
+        props,
+        props.members.filter(({ audience }) => audience.includes('feeders')),
       );
     case 'feeders':
       return {

@@ -36,6 +36,11 @@ export function policyOf(settings: TopologySettings): Policy {
   };
 }
 
+/** Whether a new topology waits for a mover or a restore Job to load its data. */
+export function mayReceive({ migrateFrom, restore }: TopologySettings): boolean {
+  return (migrateFrom ?? restore) !== undefined;
+}
+
 /** What the agents are told. */
 export function agentFacts(settings: TopologySettings): AgentFacts {
   const { auth } = settings;
@@ -47,7 +52,7 @@ export function agentFacts(settings: TopologySettings): AgentFacts {
     servers: serverPods(settings),
     sentinels: sentinelPods(settings),
     persistent: settings.storage ? (settings.fsync === 'none' ? 'snapshots' : 'yes') : 'no',
-    mayReceive: (settings.migrateFrom ?? settings.restore) !== undefined,
+    mayReceive: mayReceive(settings),
     auth: {
       servers: auth.source.kind !== 'none',
       sentinels: !auth.sentinels ? 'same' : auth.sentinels.secret ? 'own' : 'none',

@@ -3,6 +3,7 @@ import { Construct } from 'constructs';
 import { type Component, clientLabels } from '../../contract/labels.js';
 import { Names } from '../../contract/names.js';
 import { FEED_PORT } from '../../contract/ports.js';
+import { HEAD_ORDINAL } from '../../contract/receiving.js';
 import type { BindableContainer, BindableWorkload } from '../access/bindable.js';
 import { type BindOptions, ClientAccess } from '../access/client-access.js';
 import { ClientConfig } from '../access/client-config.js';
@@ -30,7 +31,7 @@ import { dataMemory } from '../server/memory-budget.js';
 import { SERVER_LISTENERS, ServerSet } from '../server/server-set.js';
 import { Certificate } from '../tls/certificate.js';
 import { VerificationJob } from '../verification/verification-job.js';
-import { agentFacts, rightsOf, sentinelPods, serverPods } from './members.js';
+import { agentFacts, mayReceive, rightsOf, sentinelPods, serverPods } from './members.js';
 import { refuseNamesakes } from './namesakes.js';
 import { type VerificationOptions, verificationRules } from './props/verification.js';
 import type { RedisSentinelProps } from './props.js';
@@ -216,7 +217,11 @@ export class RedisSentinel extends Construct {
     const violations = [...verificationRules({ verification: options })];
     if (violations.length > 0) throw refusal(`the verification of '${settings.name}'`, violations);
     this.demandUserOfVerification(options);
-    this.addPolicy('VerificationPolicy', this.names.verification, ['verification'], ['as-client', 'dns']);
+    const receiving = mayReceive(settings)
+      ? { head: this.names.server(HEAD_ORDINAL), awaitsCutover: settings.migrateFrom !== undefined }
+      : undefined;
+    const reaches: Reach[] = ['as-client', ...(receiving ? (['as-feeder'] as const) : []), 'dns'];
+    this.addPolicy('VerificationPolicy', this.names.verification, ['verification'], reaches);
     this.verification = new VerificationJob(this, 'Verification', {
       ...this.part,
       ...options,
@@ -227,6 +232,7 @@ export class RedisSentinel extends Construct {
       servers: settings.servers,
       sentinels: settings.sentinels,
       quorum: settings.quorum,
+      receiving,
       minReplicasToWrite: settings.minReplicasToWrite,
       maxLagSeconds: settings.maxLag.toSeconds(),
       sentinelAddresses: this.verifiedAddresses,
@@ -364,6 +370,7 @@ export class RedisSentinel extends Construct {
       roles,
       replicas: access.proxies,
       downAfterMs: downAfter.toMilliseconds(),
+      mayReceive: mayReceive(this.settings),
       grace,
       image: images.haproxy,
       resources: resources.proxy,

@@ -10,6 +10,7 @@ import {
   SENTINEL_PASSWORD_FILE,
   TLS_DIR,
 } from '../../contract/paths.js';
+import { AGENT_PORT } from '../../contract/ports.js';
 import {
   CHECKS_TIMEOUT_MS,
   DEFAULT_READY_TIMEOUT_SECONDS,
@@ -59,6 +60,11 @@ export interface VerificationJobProps extends PartProps {
   readonly secrets: Secrets;
   /** Where the certificate is, and whether one is asked for. @default - there is no TLS */
   readonly tls?: { readonly secret: TlsSecret; readonly clients: 'none' | 'optional' | 'required' };
+  /**
+   * The Service of server 0, and whether the receiving phase only ends with a cutover.
+   * @default - the topology never receives data
+   */
+  readonly receiving?: { readonly head: string; readonly awaitsCutover: boolean };
   /** Labels that let the pod through the topology's NetworkPolicy. */
   readonly clientLabels: Labels;
   /** @default NODE_IMAGE: the stock image of Node; any with Node ≥ 20 does */
@@ -162,6 +168,10 @@ export class VerificationJob extends Construct {
       EXPECTED_MAX_LAG: props.maxLagSeconds,
       ...login(props.secrets),
       ...(props.tls && tlsFiles(props.tls.clients)),
+      ...(props.receiving && {
+        HEAD_AGENT: `${props.receiving.head}:${AGENT_PORT}`,
+        AWAITS_CUTOVER: props.receiving.awaitsCutover ? 'yes' : 'no',
+      }),
       READY_TIMEOUT: this.readyTimeout.toSeconds(),
       ...(props.drill && { DRILL_LIMIT: props.drill.limit.toSeconds(), DRILL_WRITERS: props.drill.writers }),
     };

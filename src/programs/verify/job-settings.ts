@@ -43,6 +43,13 @@ export interface ProgramSettings {
   /** Whom to trust, and with what to make oneself known; undefined: there is no TLS. */
   readonly tls?: Pick<TlsOptions, 'ca' | 'cert' | 'key'>;
   readonly readyTimeoutSeconds: number;
+  /** Undefined if the topology never receives data. */
+  readonly receiving?: {
+    /** The agent of server 0. */
+    readonly agent: Address;
+    /** Only a person ends the receiving phase, so a complete copy is healthy. A restore ends the phase by itself. */
+    readonly awaitsCutover: boolean;
+  };
   /** Absent in mode `verify`. */
   readonly drill?: DrillSettings;
 }
@@ -67,6 +74,7 @@ export function readSettings(environment: Environment): ProgramSettings {
       sentinelPassword: read.has('SENTINEL_PASSWORD_FILE') ? readPassword(read, 'SENTINEL_PASSWORD_FILE') : password,
       tls: read.has('TLS_CA_FILE') ? readTls(read) : undefined,
       readyTimeoutSeconds: read.number('READY_TIMEOUT', 1),
+      receiving: read.has('HEAD_AGENT') ? readReceiving(read) : undefined,
       drill: mode === 'switchover' || mode === 'observe' ? readDrill(read, mode) : undefined,
     };
   });
@@ -80,6 +88,11 @@ function readSentinels(read: EnvironmentReader): Address[] {
     read.problems.push(`SENTINEL_ADDRESSES must name each of the ${expected} Sentinels once, because each is checked`);
   }
   return sentinels;
+}
+
+function readReceiving(read: EnvironmentReader): ProgramSettings['receiving'] {
+  const [agent] = read.addresses('HEAD_AGENT');
+  return agent && { agent, awaitsCutover: read.oneOf('AWAITS_CUTOVER', ['yes', 'no']) === 'yes' };
 }
 
 function readDrill(read: EnvironmentReader, mode: DrillSettings['mode']): DrillSettings {

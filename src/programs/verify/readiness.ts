@@ -70,6 +70,7 @@ function unsettledView(view: SentinelAnswers, settings: ProgramSettings): string
 /**
  * Looks again and again until the topology is ready and settled, READY_TIMEOUT at most. No check is tried twice.
  * @param say is told what is waited for, when that changes and every WAITING_NOTICE_MS
+ * @param started when READY_TIMEOUT began
  * @returns what was last seen
  * @throws Unknown when it is not ready in time, with what is missing
  */
@@ -77,8 +78,8 @@ export async function waitUntilReady(
   settings: ProgramSettings,
   say: (text: string) => void,
   stop: AbortSignal,
+  started = Date.now(),
 ): Promise<Survey> {
-  const started = Date.now();
   const deadline = started + settings.readyTimeoutSeconds * 1000;
   let said = { text: '', at: 0 };
   let survey: Survey | undefined;

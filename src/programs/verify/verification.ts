@@ -8,6 +8,7 @@ import { messageOf, Unhealthy, Unknown } from './finding.js';
 import type { DrillSettings, ProgramSettings } from './job-settings.js';
 import { Keys } from './keys.js';
 import { settledSurvey, waitUntilReady } from './readiness.js';
+import { waitWhileReceiving } from './receiving.js';
 import { mastersOf, type Survey } from './survey.js';
 
 /** Who is told what happens while it happens. */
@@ -47,7 +48,10 @@ async function becomeReady(
   let ready: Survey | undefined;
   listener.checked(
     await judged('readiness', async () => {
-      ready = await waitUntilReady(settings, listener.waiting, stop);
+      const deadline = began + settings.readyTimeoutSeconds * 1000;
+      const copy = await waitWhileReceiving(settings, listener.waiting, stop, deadline);
+      if (copy !== undefined) return copy;
+      ready = await waitUntilReady(settings, listener.waiting, stop, began);
       return `${describe(ready)} after ${((Date.now() - began) / 1000).toFixed(1)} s`;
     }),
   );

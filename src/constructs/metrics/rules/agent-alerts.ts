@@ -1,6 +1,7 @@
 import { Series, type Watched } from '../watched.js';
 import { type AlertProps, promDuration } from './alert.js';
 import { Patience } from './patience.js';
+import { receivingAlerts, unlessReceiving } from './receiving-alerts.js';
 
 /**
  * What the agents' own metrics tell. Each expression aggregates before it compares, by `namespace` and `topology` or by the
@@ -9,6 +10,7 @@ import { Patience } from './patience.js';
 export function agentAlerts(watched: Watched): AlertProps[] {
   return [
     ...ofMaster(watched),
+    ...receivingAlerts(watched),
     ...ofServers(watched),
     ...ofSentinels(watched),
     ...ofCertificate(watched),
@@ -47,7 +49,7 @@ function ofMaster(watched: Watched): AlertProps[] {
     {
       name: 'NoMaster',
       severity: 'critical',
-      expr: `${masters} == 0`,
+      expr: unlessReceiving(`${masters} == 0`, watched),
       lasting: patience.ofMaster,
       summary: 'has no master',
       description: 'No server says that it is master: nothing can be written. The agents say what they wait for.',
@@ -110,7 +112,10 @@ function ofServers(watched: Watched): AlertProps[] {
     {
       name: 'ReplicaOutOfSync',
       severity: 'warning',
-      expr: `max ${BY_POD} (${series.agent('server_role', { role: 'replica' })}) == 1 unless max ${BY_POD} (${series.agent('server_link_up')}) == 1`,
+      expr: unlessReceiving(
+        `max ${BY_POD} (${series.agent('server_role', { role: 'replica' })}) == 1 unless max ${BY_POD} (${series.agent('server_link_up')}) == 1`,
+        watched,
+      ),
       lasting: patience.ofPod,
       ofPod: true,
       summary: 'is a replica without a link to its master',
@@ -182,7 +187,7 @@ function ofSentinels(watched: Watched): AlertProps[] {
     {
       name: 'NoSentinelMajority',
       severity: 'critical',
-      expr: `${answering} < ${quorate}`,
+      expr: unlessReceiving(`${answering} < ${quorate}`, watched),
       lasting: patience.ofMaster,
       summary: `has {{ $value }} Sentinels that answer; ${quorate} of ${sentinels} must`,
       description:
@@ -191,7 +196,7 @@ function ofSentinels(watched: Watched): AlertProps[] {
     {
       name: 'SentinelsMissing',
       severity: 'warning',
-      expr: `${answering} < ${sentinels}`,
+      expr: unlessReceiving(`${answering} < ${sentinels}`, watched),
       lasting: patience.ofTopology,
       summary: `has {{ $value }} Sentinels that answer, of ${sentinels}`,
       description: 'A Sentinel is away for longer than a roll takes. Fewer faults than planned are survived meanwhile.',

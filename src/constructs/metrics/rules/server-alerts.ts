@@ -1,6 +1,7 @@
 import { Series, type Watched } from '../watched.js';
 import type { AlertProps } from './alert.js';
 import { Patience } from './patience.js';
+import { unlessReceiving } from './receiving-alerts.js';
 
 const BY_TOPOLOGY = 'by (namespace, topology)';
 const BY_POD = 'by (namespace, topology, pod)';
@@ -69,7 +70,10 @@ export function proxyAlerts(watched: Watched): AlertProps[] {
     {
       name: 'ProxyWithoutMaster',
       severity: 'critical',
-      expr: `max ${BY_POD} (${series.other('haproxy_backend_active_servers', { proxy: 'master' })}) == 0`,
+      expr: unlessReceiving(
+        `max ${BY_POD} (${series.other('haproxy_backend_active_servers', { proxy: 'master' })}) == 0`,
+        watched,
+      ),
       lasting: new Patience(watched).ofMaster,
       ofPod: true,
       summary: 'is a proxy that knows no master',

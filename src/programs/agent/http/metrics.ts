@@ -1,4 +1,5 @@
 import type { CertificateStatus } from '../../../contract/agent-status.js';
+import { type IncarnationRecord, PHASES } from '../../../contract/receiving.js';
 import { family, flag, type MetricFamily, renderMetrics, type Sample, single } from '../../runtime/metrics.js';
 import type { Clock } from '../clock.js';
 import type { Decision } from '../decide/agent.js';
@@ -39,6 +40,7 @@ export function metrics(input: MetricsInput): string {
   return renderMetrics('redis_sentinel_agent_', [
     buildInfo(),
     ...(known.plan.hasServer ? ofServer(input) : []),
+    ...ofIncarnation(known.incarnation?.record),
     family('sentinels_answering', 'gauge', 'Sentinels that have told who is master within five seconds.', [
       [{}, named.answered],
     ]),
@@ -101,6 +103,20 @@ export function metricsBefore(waiting: ReadonlyMap<string, WaitingFor>, now: num
 
 function buildInfo(): MetricFamily {
   return family('build_info', 'gauge', 'The agent and the program that runs it.', [[{ node: process.version }, 1]]);
+}
+
+function ofIncarnation(record: IncarnationRecord | undefined): MetricFamily[] {
+  return [
+    family(
+      'phase',
+      'gauge',
+      'The phase that is recorded on the volume of this pod: 1 for the current phase.',
+      PHASES.map((phase): Sample => [{ phase }, flag(record?.phase === phase)]),
+    ),
+    family('load_failed', 'gauge', 'Whether the topology is receiving data and the load has failed.', [
+      [{}, flag(record?.phase === 'receiving' && record.load?.state === 'failed')],
+    ]),
+  ];
 }
 
 function ofServer({ known, memory, counters, room, clockAheadMs, memoryLimit, now }: MetricsInput): MetricFamily[] {

@@ -39,6 +39,26 @@ const FAULTS: readonly Case[] = [
     fires: [[22, { NoMaster: 1 }]],
   },
   {
+    what: 'a topology keeps receiving data, without a master, links or Sentinels',
+    history: receiving(),
+    fires: [[35, { Receiving: 1 }]],
+  },
+  {
+    what: 'a load fails',
+    history: agents('load_failed', {}, 1),
+    fires: [[21.5, { LoadFailed: 1 }]],
+  },
+  {
+    what: 'no server is master, and one member has missed the promotion',
+    history: agents('server_role', { role: 'master' }, 0).set(
+      `${AGENT}phase`,
+      { pod: 'cache-2', phase: 'receiving' },
+      FAULT,
+      1,
+    ),
+    fires: [[22, { NoMaster: 1 }]],
+  },
+  {
     what: 'two servers are master',
     history: agents('server_role', { role: 'master', pod: 'cache-1' }, 1),
     fires: [[22, { SeveralMasters: 1 }]],
@@ -211,6 +231,16 @@ const FAULTS: readonly Case[] = [
     fires: [[35.5, { RestoreTestTooOld: 1 }]],
   },
 ];
+
+function receiving(): History {
+  const all = agents('phase', { phase: 'receiving' }, 1)
+    .set(`${AGENT}phase`, { phase: 'active' }, FAULT, 0)
+    .set(`${AGENT}server_role`, { role: 'master' }, FAULT, 0)
+    .set('haproxy_backend_active_servers', {}, FAULT, 0);
+  for (const name of ['server_link_up', 'sentinels_answering', 'sentinels_agreeing'])
+    all.set(AGENT + name, {}, FAULT, 0);
+  return all;
+}
 
 /** A reason, and then another: the time goes on, and it is one alert. */
 function waiting(): History {

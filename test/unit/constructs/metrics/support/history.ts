@@ -42,6 +42,9 @@ export class History {
       agent('sentinels_answering', 3);
       agent('sentinels_agreeing', 3);
       agent('fenced', 0);
+      agent('phase', 1, { phase: 'active' });
+      agent('phase', 0, { phase: 'receiving' });
+      agent('load_failed', 0);
       agent('failovers_total', 0);
       agent('server_clients_disconnected_total', 0);
       agent('stalled_seconds_total', (step) => step * 0.01);

@@ -1,0 +1,49 @@
+import { HEAD_ORDINAL, type IncarnationStatus } from '../../contract/receiving.js';
+import type { Finding, Judgement, ServerRow } from './judgement.js';
+import type { PodSeen } from './observe.js';
+
+/** The phase of the topology. One active member makes it active, and until then the head's record is the newest. */
+export function incarnationOf(pods: readonly PodSeen[]): Judgement['incarnation'] {
+  const statuses = pods.flatMap(({ agent }) => agent?.incarnation ?? []);
+  const inPhase = (phase: IncarnationStatus['phase']) => statuses.filter((status) => status.phase === phase);
+  const [status] = [...inPhase('active'), ...inPhase('promoting'), ...inPhase('receiving'), ...statuses];
+  if (!status) return undefined;
+  const { phase, id, load, attached } = status;
+  return { phase, id, load, attached };
+}
+
+/** Whether the topology is read-only by design, without a master and without Sentinels. */
+export function isReceiving(incarnation: Judgement['incarnation']): boolean {
+  return incarnation?.phase === 'receiving' || incarnation?.phase === 'promoting';
+}
+
+/** Replaces the findings about masters, Sentinels and replicas while the topology is receiving data. */
+export function* receivingFindings(
+  incarnation: Judgement['incarnation'],
+  servers: readonly ServerRow[],
+): Generator<Finding> {
+  const { load, attached, phase } = incarnation ?? {};
+  if (load?.state === 'failed') {
+    yield {
+      kind: 'wrong',
+      what: `the load of ${load.source} failed: ${load.problem ?? 'no reason was recorded'}`,
+      fix: 'read the log of the mover or of the restore Job; the topology stays read-only until a load is complete',
+    };
+  } else if (phase === 'receiving' && !attached) {
+    yield {
+      kind: 'warning',
+      what: 'no mover or restore Job is attached, so the topology stays read-only',
+      fix: 'check their pods, or see "RedisSentinelReceiving" in the runbooks',
+    };
+  }
+  for (const { pod, role, link } of servers) {
+    const fix = `kubectl logs ${pod} -c redis; and -c agent`;
+    if (role === 'down') yield { kind: 'wrong', what: `the server of ${pod} is down`, fix };
+    else if (role === 'unknown') yield { kind: 'unclear', what: `no agent reports on the server of ${pod}`, fix };
+    else if (role === 'master' && phase === 'receiving') {
+      yield { kind: 'wrong', what: `${pod} is master although the topology was not promoted`, fix };
+    } else if (link === 'down' && servers[HEAD_ORDINAL]?.link === 'up') {
+      yield { kind: 'warning', what: `${pod} has no link to server 0, which prevents the promotion`, fix };
+    }
+  }
+}

@@ -1,0 +1,53 @@
+import { request } from 'node:http';
+import { json } from 'node:stream/consumers';
+import { INCARNATION_PATH, type IncarnationStatus } from '../../contract/receiving.js';
+import { OPERATION_TIMEOUT_MS, POLL_INTERVAL_MS } from '../../contract/verification-limits.js';
+import type { Address } from '../../redis/address.js';
+import { sendRequest } from '../runtime/http.js';
+import { Unhealthy, Unknown } from './finding.js';
+import type { ProgramSettings } from './job-settings.js';
+import { before } from './readiness.js';
+import { mastersOf, takeSurvey } from './survey.js';
+
+/**
+ * Waits while the topology is receiving data. It has no Sentinels and no master then, so the other checks cannot run.
+ * @returns the state of a complete copy that awaits its cutover, or undefined if the topology is active
+ * @throws Unhealthy if the load has failed
+ * @throws Unknown if the load has not finished by the deadline
+ */
+export async function waitWhileReceiving(
+  settings: ProgramSettings,
+  report: (text: string) => void,
+  stop: AbortSignal,
+  deadline: number,
+): Promise<string | undefined> {
+  if (!settings.receiving) return undefined;
+  const { agent, awaitsCutover } = settings.receiving;
+  // Server 0 may be down in an active topology. Sentinels only run after the promotion.
+  const isActive = async () => mastersOf(await takeSurvey(settings)).length > 0;
+  let reported: string | undefined;
+  for (;;) {
+    const status = await fetchStatus(agent).catch(() => undefined);
+    if (status ? status.phase === 'active' : await isActive()) return undefined;
+    const { load, attached } = status ?? {};
+    if (load?.state === 'failed') {
+      const found = `a failed load of ${load.source}: ${load.problem ?? 'no reason was recorded'}`;
+      throw new Unhealthy(found, 'a complete copy', 'read the log of the mover or of the restore Job');
+    }
+    // A drill needs a master, so it cannot succeed before the cutover.
+    if (awaitsCutover && !settings.drill && attached && load?.state === 'complete') {
+      return `receiving data: the copy of ${load.source} is complete. The other checks need the cutover first`;
+    }
+    const progress = load ? `the load of ${load.source} is ${load.state}` : 'the load has not started';
+    const text = status ? `receiving data: ${progress}` : 'the agent of server 0 does not reply';
+    if (Date.now() >= deadline) throw new Unknown(`not ready (READY_TIMEOUT): ${text}`);
+    if (text !== reported) report(text);
+    reported = text;
+    await before(Math.min(deadline, Date.now() + POLL_INTERVAL_MS), stop);
+  }
+}
+
+async function fetchStatus(agent: Address): Promise<IncarnationStatus> {
+  const response = await sendRequest(request({ ...agent, path: INCARNATION_PATH, timeout: OPERATION_TIMEOUT_MS }));
+  return (await json(response)) as IncarnationStatus;
+}

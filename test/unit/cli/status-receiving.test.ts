@@ -1,0 +1,36 @@
+import { expect, test } from 'vitest';
+import { judge } from '../../../src/cli/status/judge.js';
+import { judgementText } from '../../../src/cli/status/table.js';
+import type { IncarnationStatus } from '../../../src/contract/receiving.js';
+import { type Deviation, observed } from './support/observed.js';
+
+const RECEIVING: IncarnationStatus = { version: 1, phase: 'receiving', id: 'a', nonce: 'n', attached: true };
+const HEAD = { role: 'replica', master: '10.0.0.99', linkUp: true } as const;
+
+function judged(head: Partial<IncarnationStatus>, servers: Deviation['servers'] = {}, last = RECEIVING) {
+  const agents = [{ incarnation: { ...RECEIVING, ...head } }, { incarnation: RECEIVING }, { incarnation: last }];
+  return judge(observed({ servers: { 0: HEAD, ...servers }, sentinels: [null, null, null], agents }));
+}
+
+test('a receiving topology is healthy without a master and without Sentinels, and is shown as read-only', () => {
+  const judgement = judged({ load: { source: 'old', state: 'loading' } });
+  expect(judgement).toMatchObject({ verdict: 'healthy', findings: [], incarnation: { phase: 'receiving', id: 'a' } });
+  expect(judgementText(judgement)).toContain('cache: healthy; receiving data, read-only (old: loading)');
+});
+
+test.each([
+  [
+    'a failed load',
+    judged({ load: { source: 'old', state: 'failed', problem: "key 'a' was refused" } }),
+    'unhealthy',
+    "the load of old failed: key 'a' was refused",
+  ],
+  ['a missing feeder', judged({ attached: false }), 'healthy', 'no mover or restore Job is attached'],
+  ['a server that is down', judged({}, { 1: null }), 'unhealthy', 'the server of cache-1 is down'],
+  ['a replica without a link', judged({}, { 1: { linkUp: false } }), 'healthy', 'cache-1 has no link to server 0'],
+  ['a master', judged({}, { 1: { role: 'master' } }), 'unhealthy', 'cache-1 is master although'],
+  ['one active member', judged({}, {}, { ...RECEIVING, phase: 'active' }), 'unhealthy', 'no server is master'],
+])('%s is reported', (_, { verdict, findings }, expectedVerdict, what) => {
+  expect(verdict).toBe(expectedVerdict);
+  expect(findings[0]?.what).toContain(what);
+});
