@@ -19,7 +19,6 @@ export const EVENTS = [
   'ended-sentinel',
   'ended-server',
   'error',
-  'extra-database-used',
   'failover-wanted',
   'fence-lifted',
   'fenced',

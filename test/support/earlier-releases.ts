@@ -2,11 +2,8 @@ import { spawnSync } from 'node:child_process';
 import { join } from 'node:path';
 import { parseAllDocuments } from 'yaml';
 
-/**
- * Commits that stand in for releases until there are two tags, the newest first: one from before the agent's `Policy`, and the
- * last one before everything in the changelog.
- */
-const BEFORE_RELEASES = ['692f79bece41ec669d15058ab4fc44ef4f9d3a33', '5279775eb69a024b3c5f7abcb247fec059ebcdb3'];
+/** The commit whose dist/ the upgrade tests start from until there is a release tag. */
+const BASELINE = '05abb3a7659db40edfcb22537f2fda3e2e212257';
 
 const ROOT = join(import.meta.dirname, '../..');
 
@@ -18,7 +15,7 @@ export interface Release<T> {
 }
 
 /**
- * A topology of dist/ as the two releases before this commit have it, the newest first.
+ * A topology of dist/ in the last two releases before this commit, newest first. Without releases, in the baseline commit.
  * @param from a tag or commit to take instead of both
  * @throws Error where git does not know `from`: a test that was asked for must not be skipped
  */
@@ -32,8 +29,7 @@ export function earlierReleases<T>(topology: string, from = process.env.UPGRADE_
   };
   const lines = (...args: string[]) => git(...args).match(/.+/g) ?? [];
   const objectsOf = (release: string) =>
-    // Once a file, now a folder.
-    lines('ls-tree', '-r', '--name-only', release, `dist/${topology}.k8s.yaml`, `dist/${topology}/`)
+    lines('ls-tree', '-r', '--name-only', release, `dist/${topology}/`)
       .flatMap((path) => parseAllDocuments(git('show', `${release}:${path}`)))
       .map((document) => document.toJS() as T | null)
       .filter((object) => object !== null);
@@ -41,9 +37,10 @@ export function earlierReleases<T>(topology: string, from = process.env.UPGRADE_
   if (from) return [{ name: from, objects: objectsOf(from) }];
   const tags = isKnown('HEAD') ? lines('tag', '--merged=HEAD', '--no-contains=HEAD', '--sort=-version:refname') : [];
   // Without release candidates, which git would sort above their release.
-  const releases = [...tags.filter((tag) => /^v[\d.]+$/.test(tag)), ...BEFORE_RELEASES];
+  const releases = tags.filter((tag) => /^v[\d.]+$/.test(tag));
+  if (releases.length === 0) return [{ name: 'the baseline', objects: isKnown(BASELINE) ? objectsOf(BASELINE) : [] }];
   return releases.slice(0, 2).map((release, age) => ({
     name: age === 0 ? 'the last release' : 'the release before the last',
-    objects: isKnown(release) ? objectsOf(release) : [],
+    objects: objectsOf(release),
   }));
 }

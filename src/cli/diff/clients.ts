@@ -89,19 +89,14 @@ export const CLIENTS: readonly Rule[] = [
   },
 ];
 
-/** Of a variable of that ConfigMap, in topologies that both have one. */
+/** A rule that compares one variable of the client ConfigMap. */
 function told(name: string, say: (to: string | undefined, from: string | undefined) => string | undefined): Rule {
   return {
     area: 'clients',
     field: `ConfigMap ${name}`,
     read: (topology) => topology.clientVariable(name),
-    tell: (to, from, { before, after }) => (isKnown(before) && isKnown(after) ? say(to, from) : undefined),
+    tell: say,
   };
-}
-
-/** Versions before there was such a ConfigMap do not tell. */
-function isKnown(topology: TopologyManifest): boolean {
-  return topology.clientVariable('REDIS_SENTINELS') !== undefined;
 }
 
 /** Whom the NetworkPolicy lets in beside the topology's own pods. */

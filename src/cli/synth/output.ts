@@ -12,13 +12,11 @@ import {
   statSync,
   writeFileSync,
 } from 'node:fs';
-import { basename, dirname, join } from 'node:path';
+import { dirname, join } from 'node:path';
 
 /** What became of one file of the output folder. */
 export type Change = 'new' | 'changed' | 'unchanged' | 'removed';
 
-/** Of manifests in the folder itself, as `cdk8s synth` of other apps and earlier versions of this one write them. */
-const SUFFIX = '.k8s.yaml';
 /** In every file that is written beside the objects, such as a kustomization. */
 export const MADE_BY = 'Made by cdk8s-redis-sentinel';
 /** A file that has neither this, which is on every object, nor the words above came from somebody else. */
@@ -68,30 +66,22 @@ export class Output {
   }
 
   /**
-   * Files of ours that were not added: manifests in the folder itself, and all in the topologies' own folders. `commit`
-   * removes them, and the folders that are then empty.
-   * @param only of these topologies. @default - of all
-   * @returns the manifests, and the folders of which nothing is to stay
+   * Schedules the removal of generated files that were not added in this run. `commit` removes them, and the folders that
+   * become empty.
+   * @param isManaged Selects the topologies' folders to clean up, by name.
+   * @returns The names of the folders that will be removed completely.
    */
-  removeOthers(only?: readonly string[]): string[] {
-    const isMeant = (topology: string) => only === undefined || only.includes(topology);
-    const entries = entriesOf(this.folder);
-    const manifests = entries
-      .filter((entry) => !entry.isDirectory() && entry.name.endsWith(SUFFIX))
-      .map(({ name }) => name)
-      .filter((name) => isMeant(basename(name, SUFFIX)) && this.isLeftOver(name));
-    this.removals = [...this.removals, ...manifests];
-    const folders = entries
-      .filter((entry) => entry.isDirectory() && !entry.name.startsWith('.') && isMeant(entry.name))
+  removeOthers(isManaged: (folder: string) => boolean): string[] {
+    const folders = entriesOf(this.folder)
+      .filter((entry) => entry.isDirectory() && !entry.name.startsWith('.') && isManaged(entry.name))
       .map(({ name }) => name);
-    const gone = folders.filter((folder) => {
+    return folders.sort().filter((folder) => {
       const files = filesBelow(this.folder, folder, DEPTH);
       const others = files.filter((file) => this.isLeftOver(file));
       this.removals = [...this.removals, ...others];
       const stays = [...this.kept].some((file) => file.startsWith(join(folder, '/')));
       return !stays && others.length > 0 && others.length === files.length;
     });
-    return [...manifests, ...gone].sort();
   }
 
   /** Those of the files that `commit` will remove which have this text in them. */

@@ -88,7 +88,6 @@ const IN_FORCE: Readonly<Record<string, string>> = {
   'replica-serve-stale-data': 'yes',
   'replica-ignore-disk-write-errors': 'no',
   'cluster-enabled': 'no',
-  // The 17th is nobody's.
   databases: '16',
   'repl-diskless-sync': 'yes',
   'repl-diskless-sync-delay': '0',

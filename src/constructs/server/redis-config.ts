@@ -73,9 +73,6 @@ export class RedisConfig {
       ['protected-mode', 'no'],
       ['tcp-keepalive', 60],
       ['loglevel', 'notice'],
-      // Redis' own 16, and one that stays empty. Earlier versions kept a key there, and a server with fewer ends at once on a
-      // file or a master that still has it. 16 will do once nobody comes from such a version, or goes back to it.
-      ['databases', 17],
       // How long a SIGTERM waits for replicas that lag.
       ['shutdown-timeout', 20],
       // What held up the whole server for as long, a slow disk say, is in `LATENCY LATEST` afterwards.

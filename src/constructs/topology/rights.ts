@@ -1,5 +1,4 @@
 import { CONFIRM_CHANNEL, LEASE_CHANNEL, MARK_KEY } from '../../contract/agent-keys.js';
-import { OLD_MARK_KEY } from '../../programs/agent/act/extra-database.js';
 import { type ApplicationUser, type DefaultUser, VERIFICATION_USER } from '../auth/users.js';
 import type { Drill } from '../verification/drill.js';
 
@@ -37,11 +36,10 @@ export function serverUsers(props: RightsProps): string {
     default: [...defaultUser(props), '~*', '&*', '+@all'],
     agent: [
       `~${MARK_KEY}`,
-      `~${OLD_MARK_KEY}`,
       `&${CONFIRM_CHANNEL}`,
       `&${LEASE_CHANNEL}`,
       ...commands(
-        'ping info wait publish subscribe select multi exec set del dbsize replicaof acl|setuser config|get config|set',
+        'ping info wait publish subscribe multi exec set del replicaof acl|setuser config|get config|set',
         'client|setname client|no-evict client|reply client|list client|kill client|pause client|unpause',
       ),
     ],

@@ -282,7 +282,7 @@ const REMOVE = `local found = redis.call('SCAN', ARGV[1], 'COUNT', 1000)
 for _, key in ipairs(found[2]) do if key ~= ARGV[2] then redis.call('UNLINK', key) end end
 return found[1]`;
 
-/** `db0:keys=1,expires=0,…`. Older agents kept their mark in a database behind all others. */
+/** `db0:keys=1,expires=0,…`. */
 function hasKeys(keyspace: string): boolean {
-  return /^db\d+:keys=[1-9]/m.test(keyspace.replace(/^db16:keys=1,.*$/m, ''));
+  return /^db\d+:keys=[1-9]/m.test(keyspace);
 }

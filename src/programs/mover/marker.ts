@@ -39,9 +39,9 @@ export function parseMarker(text: string): Marker {
 /** Written and deleted in one transaction, to see whether a server tells of writes. */
 export const PROBE = 'cdk8s-redis-sentinel:probe';
 
-/** With which the agents of a topology mark the files of their servers (`src/programs/agent/observe/append-only.ts`), now and in older versions. */
-const AGENTS_MARKS = ['redis-sentinel:agent:mark', 'agent:mark'];
-const OWN_KEYS = [MARKER, ...AGENTS_MARKS].map((key) => Buffer.from(key));
+/** The key with which agents mark the append-only files (`src/programs/agent/observe/append-only.ts`). */
+const AGENT_MARK = 'redis-sentinel:agent:mark';
+const OWN_KEYS = [MARKER, AGENT_MARK].map((key) => Buffer.from(key));
 
 /** Whether a key is one of this project's own, and stays where it is. */
 export function isOwnKey(key: Buffer): boolean {

@@ -41,7 +41,7 @@ function acting(hosts: readonly string[], askEveryMs = 20) {
 
 describe('orders to the own server', () => {
   it('set what they say', async () => {
-    const server = await startServer({}, '--databases', '17');
+    const server = await startServer();
     const { actor } = acting([server.host]);
     const has = (setting: string, value: string) =>
       until(
@@ -139,7 +139,7 @@ describe('orders to the own server', () => {
   });
 
   it('pause writes, and lift the pause although a mark waits', async () => {
-    const server = await startServer({}, '--databases', '17');
+    const server = await startServer();
     const { actor, ended } = acting([server.host]);
     const waiting = async () =>
       Number(/blocked_clients:(\d+)/.exec(String(await server.redis('INFO', 'clients')))?.[1] ?? Number.NaN);
@@ -165,9 +165,9 @@ describe.each(['redis', 'valkey'])('the mark in a server of %s', (engine) => {
   const AOF = ['--appendonly', 'yes', '--appendfsync', 'always'];
 
   /** A server with its own agent's actor. */
-  async function marking(databases: number, ...args: string[]) {
-    const server = await startServer({ engine }, ...AOF, '--databases', String(databases), ...args);
-    const { actor, context } = acting([server.host]);
+  async function marking() {
+    const server = await startServer({ engine }, ...AOF);
+    const { actor } = acting([server.host]);
     const folder = join(server.dir, 'appendonlydir');
     const order = (epoch: number, offset: number) => actor.carryOut({ do: 'mark', epoch, offset });
     const mark = async (epoch: number, offset: number) => {
@@ -178,7 +178,7 @@ describe.each(['redis', 'valkey'])('the mark in a server of %s', (engine) => {
       }, `the mark ${epoch}/${offset} is in the file`);
     };
     const told = async (section: string) => String(await server.redis('INFO', section));
-    return { server, context, order, mark, told };
+    return { server, order, mark, told };
   }
 
   async function positionIn(folder: string) {
@@ -187,7 +187,7 @@ describe.each(['redis', 'valkey'])('the mark in a server of %s', (engine) => {
   }
 
   it.skipIf(!hasEngine(engine))('is written into its file, and never into its data', async () => {
-    const { server, mark, told } = await marking(17);
+    const { server, mark, told } = await marking();
     await mark(3, 100);
     await mark(3, 200);
     // A connection that was just closed is opened again.
@@ -197,7 +197,7 @@ describe.each(['redis', 'valkey'])('the mark in a server of %s', (engine) => {
   });
 
   it.skipIf(!hasEngine(engine))('counts as so many changes as the agent takes for its own', async () => {
-    const { mark, told } = await marking(17);
+    const { mark, told } = await marking();
     await mark(3, 100);
     const changes = async () => Number(/rdb_changes_since_last_save:(\d+)/.exec(await told('persistence'))?.[1]);
     const before = await changes();
@@ -205,53 +205,17 @@ describe.each(['redis', 'valkey'])('the mark in a server of %s', (engine) => {
     expect((await changes()) - before).toBe(MARK_CHANGES);
   });
 
-  it.skipIf(!hasEngine(engine))('needs no database but the first', async () => {
-    const { server, mark } = await marking(1);
-    // There is none to clear, so this is somebody else's.
-    await server.redis('SET', 'agent:mark', 'kept');
+  it.skipIf(!hasEngine(engine))('is refused as a whole where memory is full', async () => {
+    const { server, order, mark, told } = await marking();
     await mark(3, 100);
-    await mark(3, 200);
-    expect(await server.redis('GET', 'agent:mark')).toBe('kept');
-  });
-
-  it.skipIf(!hasEngine(engine))('is refused as a whole where memory is full, and removes what it can', async () => {
-    const { server, order, mark, told } = await marking(17);
-    await mark(3, 100);
-    await server.redis('EVAL', OLD_MARK, '0');
     await server.redis('CONFIG', 'SET', 'maxmemory', '1000');
     order(3, 200);
     await until(async () => (await told('errorstats')).includes('errorstat_EXECABORT'), 'it is refused');
-    await until(async () => !(await told('keyspace')).includes('db'), 'nothing is left');
+    expect(await told('keyspace')).not.toContain('db');
     await server.redis('CONFIG', 'SET', 'maxmemory', '0');
     await mark(3, 300);
   });
-
-  it.skipIf(!hasEngine(engine))(
-    'takes the place of the one that earlier versions left in a 17th database',
-    async () => {
-      const { server, context, mark, told } = await marking(17);
-      await server.redis('EVAL', OLD_MARK, '0');
-      expect(await told('keyspace')).toContain('db16:keys=1');
-      await mark(3, 200);
-      await until(async () => !(await told('keyspace')).includes('db16'), 'the old one is gone');
-      expect(context.said).toEqual([]);
-      // An agent of such a version is the master's for a while.
-      await server.redis('EVAL', OLD_MARK, '0');
-      await mark(5, 300);
-      await until(async () => !(await told('keyspace')).includes('db16'), 'it is gone again');
-      // What a client keeps there is its own; but only servers with as many databases read it.
-      await server.redis('EVAL', "redis.call('SELECT', 16) redis.call('SET', 'a', '1')", '0');
-      await mark(5, 400);
-      await mark(5, 500);
-      await until(() => context.said.length > 0, 'it is told');
-      expect(context.said).toEqual(['extra-database-used keys=1']);
-      expect(await told('keyspace')).toContain('db16:keys=1');
-    },
-  );
 });
-
-/** As earlier versions wrote it. */
-const OLD_MARK = "redis.call('SELECT', 16) redis.call('SET', 'agent:mark', '3/150')";
 
 describe('the result of an order', () => {
   it.each([

@@ -31,7 +31,7 @@ describe.each(['redis', 'valkey'])('with %s', (engine) => {
     const position = { epoch: 4, offset: 4711, bytes: 23 };
     const text = redisConf({
       busyReplyMs: 1500,
-      common: 'databases 17\n',
+      common: 'databases 16\n',
       bind: me,
       port: PORT,
       dir,

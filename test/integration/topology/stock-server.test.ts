@@ -6,8 +6,7 @@ import type { Rehearsal } from '../../../src/cli/rehearse/rehearsal.js';
 import { Profile } from '../../../src/constructs/topology/profile.js';
 import { Engine } from '../../../src/contract/engine/engine.js';
 import { type EngineServer, startServer, temporary } from '../../support/agent/engine.js';
-import { crashAll } from './support/all-stopped.js';
-import { ALL, fill, KEYS, kept, rewrite } from './support/data.js';
+import { ALL, fill, KEYS, rewrite } from './support/data.js';
 import { healthyRehearsal } from './support/rehearsed.js';
 import { appendOnlyFile, onVolume } from './support/volume.js';
 
@@ -37,34 +36,6 @@ describe.each(['redis', 'valkey'] as const)('a %s server as it comes', (engine) 
       expect(await outside.redis('INFO', 'replication')).toContain('master_link_status:up');
       // What it cannot carry out it tells its master, and counts.
       expect(await outside.redis('INFO', 'errorstats')).not.toContain('errorstat_ERR');
-    },
-  );
-
-  it.skipIf(skipped)(
-    'takes them too after an update from a version whose mark stayed in the data',
-    { tags: 'long', timeout: TIMEOUT },
-    async () => {
-      const { rehearsal, master } = await healthyRehearsal({ engine: ENGINES[engine], profile: Profile.STRICT });
-      await fill(rehearsal, master);
-      // As that version leaves the volumes: one mark in the base, and one after it.
-      rehearsal.signalAgent(master, 'SIGSTOP');
-      await leaveOldMark(rehearsal, master);
-      for (const pod of rehearsal.servers) await rewrite(rehearsal, pod);
-      await leaveOldMark(rehearsal, master);
-      await crashAll(rehearsal);
-      for (const pod of rehearsal.servers) {
-        expect(readFileSync(appendOnlyFile(rehearsal, pod, 'base'), 'latin1')).toContain('agent:mark');
-      }
-      rehearsal.start();
-      expect(await rehearsal.healthy()).toBe(master);
-      expect(await kept(rehearsal, ...rehearsal.servers)).toBe(ALL);
-      await rehearsal.until(async () => {
-        const keyspaces = rehearsal.servers.map((pod) => rehearsal.view.redis(pod, 'INFO', 'keyspace'));
-        return !String(await Promise.all(keyspaces)).includes('db16');
-      }, 'the old mark stays');
-      for (const pod of rehearsal.servers) await takesFiles(rehearsal, master, pod);
-      const replica = rehearsal.servers.find((pod) => pod !== master) as string;
-      expect(await holds(await replicaOutside(rehearsal, replica))).toBe(ALL);
     },
   );
 });
@@ -112,14 +83,4 @@ async function holds(server: EngineServer): Promise<number> {
 async function marked(rehearsal: Rehearsal, pod: string): Promise<void> {
   const hasMark = () => readFileSync(appendOnlyFile(rehearsal, pod, 'incr'), 'latin1').includes('agent:mark');
   await rehearsal.until(hasMark, `no mark reaches ${pod}`);
-}
-
-async function leaveOldMark(rehearsal: Rehearsal, master: string): Promise<void> {
-  const replicas = rehearsal.servers.length - 1;
-  const script = "redis.call('SELECT', 16) redis.call('SET', 'agent:mark', '1/100')";
-  await rehearsal.view.redis(master, 'EVAL', script, '0');
-  await rehearsal.until(async () => {
-    const keyspaces = rehearsal.servers.map((pod) => rehearsal.view.redis(pod, 'INFO', 'keyspace'));
-    return String(await Promise.all(keyspaces)).split('db16').length === replicas + 2;
-  }, 'not all have the old mark');
 }

@@ -12,7 +12,6 @@ import { PASSWORD, temporary } from './engine.js';
 import { sleep, until } from './wait.js';
 
 const REDIS_CONF = `protected-mode no
-databases 17
 save ""
 appendonly yes
 appendfsync everysec

@@ -61,13 +61,6 @@ test('removes the folder of a topology that is gone, and nothing that somebody e
   expect(Object.fromEntries(files.filter(([file]) => !file.startsWith('four/')))).toEqual(before);
 });
 
-test('removes the one file that an earlier version wrote for a topology', () => {
-  const ours = 'labels:\n  app.kubernetes.io/managed-by: cdk8s-redis-sentinel\nspec:\n  volumeClaimTemplates: []\n';
-  const cwd = folderWith({ ...VALID, 'dist/one.k8s.yaml': ours, 'dist/two.k8s.yaml': ours });
-  expect(run(['synth', 'charts/one.yaml'], { cwd }).stdout).toBe('dist/one new\ndist/one.k8s.yaml removed\n');
-  expect(readdirSync(join(cwd, 'dist')).sort()).toEqual(['one', 'two.k8s.yaml']);
-});
-
 const RENAMED = { 'charts/one.yaml': 'memory: 1Gi\n', 'charts/two.yaml': 'memory: 1Gi\n' };
 
 test.each([[], ['--format', 'kustomize'], ['--format', 'helm'], ['--split']])(

@@ -10,7 +10,6 @@ import { Link } from '../observe/link.js';
 import { POSITION_SETTING, type Servers, serverLink } from '../observe/servers.js';
 import { positionText } from '../render/redis-conf.js';
 import type { Engines } from './engines.js';
-import { ExtraDatabase } from './extra-database.js';
 import { heldSentinels } from './held-clients.js';
 import { Lease } from './lease.js';
 import { probe } from './probe.js';
@@ -30,7 +29,6 @@ const CLOSED_PORT = 1;
 export class Actor {
   /** A pause of writes holds the mark up, and nothing else is to wait for it. */
   private readonly marks: Link;
-  private readonly extraDatabase: ExtraDatabase;
   private readonly lease: Lease;
   /** What goes through files is done in the order in which it was decided: a fact is on the disk before a server starts. */
   private files: Promise<void> = Promise.resolve();
@@ -46,7 +44,6 @@ export class Actor {
     /** What that server said of itself holds no more. */
     private readonly expire: (server: Address) => void,
   ) {
-    this.extraDatabase = new ExtraDatabase(context);
     this.lease = new Lease(context, results);
     this.marks = new Link(serverLink(context, context.settings.local, 'mark'));
   }
@@ -73,10 +70,7 @@ export class Actor {
     probe: ({ machine, number }) => this.probe(machine, number),
     'free-sentinels': () => this.freeSentinels(),
     unpause: () => this.tellOwn(['CLIENT', 'UNPAUSE']),
-    mark: ({ epoch, offset }) => {
-      this.extraDatabase.clear();
-      this.mark(`${epoch}/${offset}`);
-    },
+    mark: ({ epoch, offset }) => this.mark(`${epoch}/${offset}`),
     'show-position': ({ position }) =>
       this.tellOwn(['CONFIG', 'SET', POSITION_SETTING, position ? positionText(position) : '']),
     'ask-votes': ({ old, epoch, number }) => this.sentinels.askVotes(old, epoch, number),

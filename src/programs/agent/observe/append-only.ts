@@ -86,11 +86,8 @@ export async function readAt(path: string, position: number, length: number): Pr
   }
 }
 
-/**
- * The end of the key, and what only a value follows. Agents of earlier versions look for the same, and theirs is the whole of
- * the key: in a rolling update, forth or back, each reads the marks of both.
- */
-const MARK = Buffer.from('agent:mark\r\n$');
+/** The key with its length prefix, followed by the start of a value. This matches the `SET` of a mark, but not its `DEL`. */
+const MARK = Buffer.from(`$${MARK_KEY.length}\r\n${MARK_KEY}\r\n$`);
 const LINE_END = '\r\n';
 
 /** A mark is `EPOCH/OFFSET`, behind its length. */

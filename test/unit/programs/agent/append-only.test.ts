@@ -3,7 +3,7 @@ import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
 import { UNTOLD } from '../../../../src/programs/agent/decide/position.js';
-import { markCommands, readManifest, readPosition } from '../../../../src/programs/agent/observe/append-only.js';
+import { MARK_KEY, markCommands, readManifest, readPosition } from '../../../../src/programs/agent/observe/append-only.js';
 import { temporary } from '../../../support/agent/engine.js';
 
 const command = (...words: string[]) =>
@@ -17,8 +17,6 @@ const mark = (at: string) =>
     .join('');
 /** What comes after the mark itself. */
 const REST = mark('4/200').length - mark('4/200').lastIndexOf('4/200\r\n') - '4/200\r\n'.length;
-/** As earlier versions wrote it. */
-const oldMark = (at: string) => command('SELECT', '16') + command('SET', 'agent:mark', at);
 
 /** @param files append-only files, from the oldest to the newest */
 async function positionOf(...files: (string | Buffer)[]) {
@@ -43,18 +41,9 @@ it('is the newest mark, and the bytes that came after it', async () => {
   expect(await positionOf(`${mark('4/200')}${INCR}${INCR}`)).toEqual({ epoch: 4, offset: 200, bytes });
 });
 
-it('is the same for agents of earlier versions, and theirs is read, as in a rolling update forth or back', async () => {
-  expect(await positionOf(`${mark('4/100')}${oldMark('5/200')}${INCR}`)).toEqual({
-    epoch: 5,
-    offset: 200,
-    bytes: INCR.length,
-  });
-  const file = `${oldMark('5/200')}${INCR}${mark('6/300')}${INCR}`;
-  // What they look for, and what they take for the value and all that came after it.
-  const key = 'agent:mark\r\n$';
-  const found = file.slice(file.lastIndexOf(key) + key.length);
-  expect(found).toBe(`5\r\n6/300\r\n${mark('6/300').slice(-REST)}${INCR}`);
-  expect(await positionOf(file)).toEqual({ epoch: 6, offset: 300, bytes: REST + INCR.length });
+it('ignores an application key whose name ends like the key of the mark', async () => {
+  const foreign = command('SET', `shop:${MARK_KEY}`, '9/900');
+  expect(await positionOf(`${mark('4/200')}${foreign}`)).toEqual({ epoch: 4, offset: 200, bytes: REST + foreign.length });
 });
 
 it('counts no SELECT, which each server has where it needs one', async () => {
@@ -83,7 +72,7 @@ it('counts bytes of any value, and what is there of a command that was torn', as
 it.each([
   ['there is no mark', INCR],
   ['the file is empty', ''],
-  ['the value is somebody else’s', command('SET', 'agent:mark', "somebody else's")],
+  ['the value is somebody else’s', command('SET', MARK_KEY, "somebody else's")],
   ['the last mark was torn', `${mark('4/100')}${mark('4/200').slice(0, -REST - 1)}`],
   [
     'the last mark is further away than is looked',
