@@ -25,12 +25,6 @@ declare module 'program:*' {
   export default text;
 }
 
-/** The charts in TypeScript of charts/, compiled into the command. */
-declare module 'charts:typescript' {
-  import type { BundledChart } from './cli/shared/charts.js';
-  export const charts: readonly BundledChart[];
-}
-
 /** The docstrings of all props, by the dotted path of their key in a topology file (see tools/build/prop-docs.mjs). */
 declare module 'docstrings:props' {
   const docstrings: Readonly<Record<string, { readonly description: string; readonly defaultTag?: string }>>;

@@ -10,6 +10,9 @@ import { FOREIGN_KEYS } from './foreign-keys.js';
 import { type Position, type Problem, sortProblems, TopologyFileError } from './problem.js';
 import { readTopologyText, STDIN } from './read.js';
 
+const TYPESCRIPT_REFUSAL =
+  'this command reads YAML topologies only. Synthesize a TypeScript chart with its cdk8s app, and use bind() to connect clients.';
+
 /** A topology as its file says it, found to be valid. */
 export interface LoadedTopology {
   readonly file: string;
@@ -28,6 +31,7 @@ export function loadTopologies(files: readonly string[]): LoadedTopology[] {
   const topologies: LoadedTopology[] = [];
   for (const file of withoutRepetitions(files)) {
     try {
+      if (/\.[cm]?tsx?$/.test(file)) throw new Error(TYPESCRIPT_REFUSAL);
       topologies.push(file === STDIN ? readStandardInput() : parseTopology(file, readTopologyText(file)));
     } catch (error) {
       if (error instanceof TopologyFileError) problems.push(...error.problems);

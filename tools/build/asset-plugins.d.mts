@@ -3,6 +3,5 @@ import type { Plugin as VitePlugin } from 'vitest/config';
 
 /** The repository's folder. */
 export declare const root: string;
-export declare function esbuildAssets(): EsbuildPlugin;
-export declare function esbuildCharts(): EsbuildPlugin;
+export declare function esbuildAssets(allNotices?: Set<string>): EsbuildPlugin;
 export declare function viteAssets(): VitePlugin;

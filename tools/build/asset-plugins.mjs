@@ -2,13 +2,12 @@
 //   import script from './launch.sh', page from './page.md'        the file's text
 //   import program from 'program:programs/verify/main.ts'  that program, bundled into one CommonJS file, as text
 //   import docstrings from 'docstrings:props'              the docstrings of the props (see prop-docs.mjs)
-// and to esbuild alone, for the command:
-//   import { charts } from 'charts:typescript'                     every charts/*.ts
 // The tests thus see the same bytes that the build ships.
-import { readdir, readFile } from 'node:fs/promises';
+import { readFile } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { build } from 'esbuild';
+import { asComment, noticesOf } from './notices.mjs';
 import { propDocs } from './prop-docs.mjs';
 
 export const root = join(dirname(fileURLToPath(import.meta.url)), '../..');
@@ -17,8 +16,12 @@ const PROGRAM = 'program:';
 const DOCSTRINGS = 'docstrings:props';
 const TEXTS = /\.(sh|lua|md)$/;
 
-/** For esbuild's `plugins`. Each program is bundled once, however many outputs embed it. */
-export function esbuildAssets() {
+/**
+ * For esbuild's `plugins`. One instance bundles each program once, however many outputs embed it.
+ * @param allNotices Receives the licence notices of the embedded programs.
+ */
+export function esbuildAssets(allNotices = new Set()) {
+  const programs = new Map();
   return {
     name: 'assets',
     setup(build) {
@@ -28,7 +31,9 @@ export function esbuildAssets() {
         sideEffects: false,
       }));
       build.onLoad({ filter: /.*/, namespace: 'program' }, async ({ path }) => {
-        const { text, inputs } = await bundleProgram(path);
+        if (!programs.has(path)) programs.set(path, bundleProgram(path));
+        const { text, inputs, notices } = await programs.get(path);
+        for (const notice of notices) allNotices.add(notice);
         return { contents: text, loader: 'text', watchFiles: inputs };
       });
       build.onResolve({ filter: /^docstrings:props$/ }, ({ path }) => ({ path, namespace: 'docstrings' }));
@@ -40,25 +45,6 @@ export function esbuildAssets() {
         contents: await readFile(path, 'utf8'),
         loader: 'text',
       }));
-    },
-  };
-}
-
-/** For esbuild's `plugins`. Each chart is evaluated only when it is asked for. */
-export function esbuildCharts() {
-  return {
-    name: 'charts',
-    setup(build) {
-      const folder = join(root, 'charts');
-      build.onResolve({ filter: /^charts:typescript$/ }, ({ path }) => ({ path, namespace: 'charts' }));
-      build.onLoad({ filter: /.*/, namespace: 'charts' }, async () => {
-        const files = (await readdir(folder)).filter((file) => file.endsWith('.ts') && !file.endsWith('.d.ts')).sort();
-        const charts = files.map(async (file) => {
-          const text = JSON.stringify(await readFile(join(folder, file), 'utf8'));
-          return `{ file: ${JSON.stringify(file)}, text: ${text}, load: () => require(${JSON.stringify(`./${file}`)}) },`;
-        });
-        return { contents: `export const charts = [${(await Promise.all(charts)).join('\n')}];`, resolveDir: folder };
-      });
     },
   };
 }
@@ -111,9 +97,11 @@ async function bundleProgram(entry) {
     plugins: [leanRedisClient()],
   });
   const [output] = result.outputFiles;
+  const notices = noticesOf(result.metafile, root);
   // The text becomes a YAML block scalar, which cannot end in spaces and is not to end without a newline.
   return {
-    text: `${output.text.trimEnd()}\n`,
+    text: `${output.text.trimEnd()}\n${asComment(notices)}`,
+    notices,
     inputs: Object.keys(result.metafile.inputs).map((path) => join(root, path)),
   };
 }
@@ -128,7 +116,7 @@ const UNUSED_BY_REDIS_CLIENT = new Map([
   ['debug', 'exports.default = () => () => {};'],
 ]);
 
-/** A quarter of the bundle: a ConfigMap has no room for it. */
+/** Leaves out a quarter of ioredis, which would otherwise be in every user's manifests. */
 function leanRedisClient() {
   return {
     name: 'lean-redis-client',

@@ -1,9 +1,11 @@
 // Builds everything that runs or is published, into build/:
-//   main.js       the command; loads cli.js, which has all its dependencies
+//   main.js       the command; loads cli.js, which takes the declared dependencies from node_modules
 //   rehearse.js   the rehearsal, which the command loads only when asked for it
 //   simulator.js  simulates a topology, likewise
 //   simulate.js   the agents' decisions in virtual time
 //   docs.js       writes into docs/ what the sources say of keys, commands and the library
+//   synth-charts.js          synthesizes charts/*.ts
+//   THIRD-PARTY-NOTICES.txt  the licences of all bundled third-party code
 //   lib/          the library with its type declarations; its peers stay what the application installed
 // All of it is CommonJS: node starts it some milliseconds sooner than ES modules, and most cdk8s apps are of that kind. The
 // library has a door for ES modules beside it, which leads to the same classes.
@@ -12,10 +14,14 @@ import { mkdirSync, readFileSync, renameSync, writeFileSync } from 'node:fs';
 import { createRequire } from 'node:module';
 import { join } from 'node:path';
 import { build } from 'esbuild';
-import { esbuildAssets, esbuildCharts, root } from './asset-plugins.mjs';
+import { esbuildAssets, root } from './asset-plugins.mjs';
+import { noticesOf } from './notices.mjs';
 
 const out = join(root, 'build');
-const { version } = JSON.parse(readFileSync(join(root, 'package.json'), 'utf8'));
+const { version, dependencies, peerDependencies } = JSON.parse(readFileSync(join(root, 'package.json'), 'utf8'));
+
+const notices = new Set();
+const assets = esbuildAssets(notices);
 
 const shared = {
   absWorkingDir: root,
@@ -31,6 +37,8 @@ const program = {
   format: 'cjs',
   minify: true,
   write: false,
+  metafile: true,
+  outdir: 'build',
   supported: { 'dynamic-import': false },
 };
 
@@ -53,14 +61,17 @@ const declarations = run('node', [
 ]);
 await Promise.all([
   buildLibrary(),
-  buildCommand(),
+  buildProgram('cli', 'src/cli/main.ts', [separatePrograms]),
   buildProgram('rehearse', 'src/cli/rehearse/rehearse.ts'),
   buildProgram('simulator', 'src/simulator/scenarios/simulate.ts'),
-  buildProgram('simulate', 'src/simulator/random/main.ts'),
-  buildProgram('docs', 'tools/docs/write.ts', ['typescript5']),
-  buildDownloader(),
+  buildTool('simulate', 'src/simulator/random/main.ts'),
+  buildTool('docs', 'tools/docs/write.ts'),
+  buildTool('synth-charts', 'tools/synth-charts.ts'),
   declarations,
 ]);
+write('main.js', "#!/usr/bin/env node\nrequire('./cli.js');\n", 0o755);
+const heading = 'The files in this directory contain code from the following third-party packages.';
+write('THIRD-PARTY-NOTICES.txt', `${[heading, ...[...notices].sort()].join('\n\n')}\n`);
 
 async function buildLibrary() {
   await build({
@@ -69,7 +80,7 @@ async function buildLibrary() {
     outdir: 'build/lib',
     format: 'cjs',
     packages: 'external',
-    plugins: [esbuildAssets()],
+    plugins: [assets],
   });
   const path = join(out, 'lib/index.js');
   const names = Object.keys(createRequire(path)(path)).sort();
@@ -78,40 +89,18 @@ async function buildLibrary() {
   write('lib/index.d.mts', "export * from './index.js';\n");
 }
 
-async function buildProgram(name, entry, external = []) {
-  const result = await build({
-    ...program,
-    entryPoints: [entry],
-    outdir: 'build',
-    external,
-    plugins: [esbuildAssets()],
-  });
+/** Builds a program of the package. Only the package's declared dependencies are left to node_modules. */
+async function buildProgram(name, entry, plugins = []) {
+  const external = Object.keys({ ...dependencies, ...peerDependencies });
+  const result = await build({ ...program, entryPoints: [entry], external, plugins: [assets, ...plugins] });
+  for (const notice of noticesOf(result.metafile, root)) notices.add(notice);
   write(`${name}.js`, result.outputFiles[0].contents);
 }
 
-async function buildCommand() {
-  const result = await build({
-    ...program,
-    entryPoints: ['src/cli/main.ts'],
-    outdir: 'build',
-    plugins: [esbuildAssets(), esbuildCharts(), separatePrograms],
-  });
-  write('cli.js', result.outputFiles[0].contents);
-  write('main.js', "#!/usr/bin/env node\nrequire('./cli.js');\n", 0o755);
-}
-
-/** cdk8s' `Include` and `Helm` start this script, which they expect beside themselves. */
-async function buildDownloader() {
-  const result = await build({
-    ...shared,
-    entryPoints: ['node_modules/cdk8s/lib/_loadurl.mjs'],
-    outdir: 'build',
-    format: 'cjs',
-    write: false,
-  });
-  // CommonJS in a file called .mjs would be a contradiction; node takes it through this.
-  write('_loadurl.cjs', result.outputFiles[0].contents);
-  write('_loadurl.mjs', "import './_loadurl.cjs';\n");
+/** Builds a tool that is not published, and can therefore load development dependencies. */
+async function buildTool(name, entry) {
+  const result = await build({ ...program, entryPoints: [entry], packages: 'external', plugins: [assets] });
+  write(`${name}.js`, result.outputFiles[0].contents);
 }
 
 /** By a rename, so that nobody who runs the command meanwhile reads half of it. */

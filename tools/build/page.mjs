@@ -4,6 +4,7 @@ import { createRequire } from 'node:module';
 import { join } from 'node:path';
 import { build } from 'esbuild';
 import { root } from './asset-plugins.mjs';
+import { asComment, noticesOf } from './notices.mjs';
 
 const FOLDER = join(root, 'src/simulator/web');
 const require = createRequire(import.meta.url);
@@ -27,6 +28,7 @@ export async function buildPage() {
     bundle: true,
     minify: true,
     write: false,
+    metafile: true,
     platform: 'browser',
     format: 'iife',
     target: 'es2022',
@@ -41,7 +43,7 @@ export async function buildPage() {
   return {
     'index.html': text('index.html'),
     'simulator.css': text('simulator.css'),
-    'simulator.js': `${result.outputFiles[0].text.trimEnd()}\n`,
+    'simulator.js': `${result.outputFiles[0].text.trimEnd()}\n${asComment(noticesOf(result.metafile, root))}`,
   };
 }
 

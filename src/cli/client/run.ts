@@ -17,11 +17,6 @@ export function clientFactsOf(given: string): ClientFacts {
 /** The same, and what else is known of the topology. */
 export function settingsOf(given: string): TopologySettings {
   const file = isName(given) ? fileOfTopology(given) : given;
-  if (file.endsWith('.ts')) {
-    throw new UsageError(
-      `client reads a topology file in YAML, got ${file}; in TypeScript it is bind(), or clientLabels`,
-    );
-  }
   const [topology] = loadTopologies([file]);
   const { settings } = topology ? Topology.resolve(topology.props) : {};
   if (!settings) throw new Error(`${file} holds no topology`);

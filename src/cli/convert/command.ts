@@ -34,9 +34,9 @@ export const convert: Command = {
   ],
   async run({ operands: [file = ''], json, value, has }) {
     const { convertFile, report } = await import('./run.js');
-    const { PROJECT } = await import('../shared/project.js');
+    const { PACKAGE_DIR } = await import('../shared/package-dir.js');
     const output = value('--output');
-    const conversion = convertFile({ file, output, from: value('--from'), force: has('--force'), home: PROJECT.home });
+    const conversion = convertFile({ file, output, from: value('--from'), force: has('--force'), home: PACKAGE_DIR });
     if (json) printJson(conversion);
     else {
       if (output === undefined) print(conversion.text.trimEnd());

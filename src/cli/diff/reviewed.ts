@@ -10,7 +10,7 @@ export function reviewed(folder: string): string[] {
   return names.includes('Chart.yaml') ? [] : names.map((name) => readFileSync(join(folder, name), 'utf8'));
 }
 
-function readdirIfThere(folder: string): string[] {
+export function readdirIfThere(folder: string): string[] {
   try {
     return readdirSync(folder);
   } catch {

@@ -2,9 +2,10 @@ import { type Call, UsageError } from '../shared/command.js';
 import { EXIT } from '../shared/exit-codes.js';
 import { Kubectl } from '../shared/kubectl.js';
 import type { KubeObject } from '../shared/kubernetes.js';
+import { manifests } from '../synth/run.js';
 import { type Comparison, compare } from './compare.js';
 import { type Side, topologiesIn, withoutNamespace } from './objects.js';
-import { allWanted, running, sideOf, written } from './sides.js';
+import { running, sideOf, written } from './sides.js';
 
 /** What the command line asks to compare, each topology by itself. */
 export async function comparisons(call: Call, signal: AbortSignal): Promise<Comparison[]> {
@@ -25,7 +26,7 @@ export async function comparisons(call: Call, signal: AbortSignal): Promise<Comp
   if (first === undefined) {
     const sources = new Map<string, string>();
     const after = new Map<string, readonly KubeObject[]>();
-    for (const { source, objects } of allWanted()) {
+    for (const { source, objects } of manifests([])) {
       for (const [name, own] of topologiesIn(objects)) {
         sources.set(name, source);
         after.set(name, own);

@@ -3,22 +3,16 @@ import { basename, extname, join } from 'node:path';
 import { selector } from '../../contract/labels.js';
 import { parseTopology } from '../../topology-file/load.js';
 import { readTopologyText, STDIN } from '../../topology-file/read.js';
-import { fileOfTopology, isName } from '../shared/charts.js';
+import { DIST, fileOfTopology, isName, isTypeScriptChart } from '../shared/charts.js';
 import { UsageError } from '../shared/command.js';
 import type { Kubectl } from '../shared/kubectl.js';
 import type { KubeObject } from '../shared/kubernetes.js';
-import { type ManifestFile, topologyManifest } from '../shared/manifests.js';
-import { PROJECT } from '../shared/project.js';
-import { DIST, manifests } from '../synth/run.js';
+import { topologyManifest } from '../shared/manifests.js';
 import { objectsIn, objectsTogether, type Side, topologiesIn } from './objects.js';
+import { readdirIfThere } from './reviewed.js';
 
 /** Manifests of a topology have 300 KiB, most of it programs. */
 const MAX_BYTES = 4 * 2 ** 20;
-
-/** What `synth` would write of all of charts/. */
-export function allWanted(): readonly ManifestFile[] {
-  return manifests({ files: [], ...PROJECT });
-}
 
 /**
  * The topologies of a file, of manifests (a file or a folder), or of a name in charts/.
@@ -34,7 +28,8 @@ export function sideOf(given: string, as?: string): Side {
 }
 
 function objectsOf(path: string, as: string | undefined): readonly KubeObject[] {
-  if (extname(path) === '.ts') return manifests({ files: [path], ...PROJECT }).flatMap(({ objects }) => objects);
+  if (extname(path) === '.ts')
+    throw new UsageError(`${path} is a TypeScript chart. Synthesize it, and pass the folder of its manifests.`);
   const text = readTopologyText(path, MAX_BYTES);
   const objects = objectsIn(text);
   if (objects.length > 0) return objects;
@@ -46,10 +41,13 @@ function objectsOf(path: string, as: string | undefined): readonly KubeObject[] 
   return topologyManifest({ ...topology, name: props.name, props }).objects;
 }
 
-/** What `synth` wrote before. @param only of this topology, whose folder has its name unless it is of a chart in TypeScript */
+/**
+ * The topologies that `synth` wrote to dist/.
+ * @param only Read only this topology's folder. @default - all folders, except those of TypeScript charts
+ */
 export function written(only?: string): Side {
-  const own = only === undefined ? undefined : topologiesIn(objectsBelow(join(DIST, only)));
-  return own?.has(only ?? '') ? own : topologiesIn(objectsBelow(DIST));
+  const folders = only === undefined ? readdirIfThere(DIST).filter((name) => !isTypeScriptChart(name)) : [only];
+  return topologiesIn(folders.sort().flatMap((name) => objectsBelow(join(DIST, name))));
 }
 
 /** What of a topology is compared with what runs. Secrets are not read, and a Job that changes is another one. */

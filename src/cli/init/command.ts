@@ -15,8 +15,8 @@ export const init: Command = {
   examples: [{ command: 'init shop', meaning: "a topology called 'shop', in shop.yaml or charts/shop.yaml" }],
   async run({ operands: [file], json, has }) {
     const { initialise } = await import('./run.js');
-    const { PROJECT } = await import('../shared/project.js');
-    const { path, text } = initialise({ file, force: has('--force'), home: PROJECT.home });
+    const { PACKAGE_DIR } = await import('../shared/package-dir.js');
+    const { path, text } = initialise({ file, force: has('--force'), home: PACKAGE_DIR });
     if (json) printJson({ file: path, text });
     else if (path === undefined) print(text.trimEnd());
     else print(`${path} new\nNext: ${asInvoked(`cdk8s-redis-sentinel synth ${path}`)}`);

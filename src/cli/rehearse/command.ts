@@ -14,11 +14,10 @@ export const rehearse: Command = {
   options: [],
   examples: [{ command: 'rehearse charts/production.yaml', meaning: 'how long a failover takes, and what it loses' }],
   async run({ operands: [file = DEVELOPMENT], json }) {
-    const { PROJECT } = await import('../shared/project.js');
-    const { objectsOf } = await import('../synth/run.js');
+    const { manifests } = await import('../synth/run.js');
     // A program of its own, read only now.
     const { rehearse } = await import('./rehearse.js');
-    const objects = objectsOf(file, PROJECT);
+    const objects = manifests([file])[0]?.objects ?? [];
     if (!json) {
       const { Progress } = await import('../shared/progress.js');
       const progress = new Progress();

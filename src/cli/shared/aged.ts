@@ -1,4 +1,3 @@
-import { MANAGED_BY } from '../../contract/labels.js';
 import { agedImages } from '../../contract/versions/age.js';
 import { COMPARED } from '../../contract/versions/known.js';
 import type { KubeObject } from './kubernetes.js';
@@ -18,9 +17,7 @@ export function imageWarnings(manifests: readonly ManifestFile[], today: string)
   );
 }
 
-/** Of ours alone: a chart in TypeScript also has applications. */
 function imagesOf(object: KubeObject): string[] {
-  if (object.metadata.labels?.[MANAGED_BY] !== 'cdk8s-redis-sentinel') return [];
   return containersOf((object as Partial<Workload>).spec?.template?.spec).flatMap(({ image }) => image ?? []);
 }
 

@@ -13,15 +13,12 @@ export interface ManifestFile {
   readonly objects: readonly KubeObject[];
   /**
    * The same topology under another name, and where its file names a namespace in another, or in none: from the difference
-   * is seen where they are used. @default - it cannot be renamed: a chart in TypeScript
+   * is seen where they are used.
    */
-  readonly renamed?: (name: string, namespace?: string) => readonly KubeObject[];
+  readonly renamed: (name: string, namespace?: string) => readonly KubeObject[];
   /** That its file names. @default - none */
   readonly namespace?: string;
 }
-
-/** A chart in TypeScript: the default export of a file in charts/. */
-export type ChartFactory = (app: App) => Chart;
 
 type Named = Pick<LoadedTopology, 'name' | 'file' | 'props'>;
 
@@ -41,11 +38,6 @@ function topologyObjects(props: NamedProps): readonly KubeObject[] {
   const chart = new Chart(new App(), props.name, { namespace: props.namespace });
   new RedisSentinel(chart, 'topology', props);
   return chart.toJson();
-}
-
-export function chartManifest(source: string, factory: ChartFactory): ManifestFile {
-  const chart = factory(new App());
-  return { name: chart.node.id, source, objects: chart.toJson() };
 }
 
 /** All of them in one stream of YAML documents. */

@@ -20,9 +20,6 @@ export function targetOf(given: string, namespace: string | undefined, context: 
   if (isName(given)) {
     return { name: given, kubectl: { namespace: namespace ?? findTopology(given)?.namespace, context } };
   }
-  if (given.endsWith('.ts')) {
-    throw new UsageError(`a chart in TypeScript can hold several topologies; give the name of one instead of ${given}`);
-  }
   const [topology] = loadTopologies([given]);
   if (!topology) throw new UsageError(`${given} holds no topology`);
   const { props } = topology;

@@ -1,10 +1,11 @@
-import { join } from 'node:path';
+import { join, resolve } from 'node:path';
 import { type Command, UsageError } from '../shared/command.js';
 import { EXIT } from '../shared/exit-codes.js';
 import type { ManifestFile } from '../shared/manifests.js';
 import { print, printBytes, printJson } from '../shared/print.js';
 import { coloured } from '../shared/terminal.js';
-import { FORMATS, type Format } from './forms/form.js';
+import type { Form } from './forms/form.js';
+import { FORMATS, type Format } from './forms/formats.js';
 
 /** Set by the build. */
 declare const VERSION: string;
@@ -65,43 +66,44 @@ export const synth: Command = {
         `${what} gives several files, which --stdout has no place for; give --output FOLDER instead`,
       );
     }
-    const { PROJECT } = await import('../shared/project.js');
-    const { DIST, manifests, synth } = await import('./run.js');
+    const { manifests } = await import('./run.js');
     const { imageWarnings, today } = await import('../shared/aged.js');
-    const warn = (of: readonly ManifestFile[]) => {
-      for (const warning of imageWarnings(of, today())) process.stderr.write(`${warning}\n`);
-    };
-    if (!toStdout) {
+    const built = manifests(files);
+    if (toStdout) {
+      const { objectsAsList, stream } = await import('../shared/manifests.js');
+      if (json) printJson(objectsAsList(built));
+      else printBytes(stream(built));
+    } else {
       const { formOf } = await import('./forms/index.js');
-      const form = formOf(format, split, VERSION);
-      const { reviewed } = await import('../diff/reviewed.js');
-      const seen: ManifestFile[] = [];
-      const before = new Map<string, string[]>();
-      const look = (manifest: ManifestFile) => {
-        seen.push(manifest);
-        before.set(manifest.name, reviewed(join(output ?? DIST, manifest.name)));
-      };
-      const written = synth({ files, output, form, seen: look, ...PROJECT });
-      if (json) printJson({ files: written });
-      else print(written.map(({ path, change }) => `${path} ${coloured(COLOUR[change], change)}`).join('\n'));
-      for (const { name, path, hadVolumes } of written) if (hadVolumes) console.error(farewell(name, path));
-      const changed = written.flatMap(({ name, change }) => (change === 'changed' ? [name] : []));
-      if (changed.length > 0) {
-        // A module of its own for most runs to do without: they change nothing.
-        const { warnings } = await import('../diff/warnings.js');
-        for (const manifest of seen.filter(({ name }) => changed.includes(name))) {
-          for (const warning of warnings(before.get(manifest.name) ?? [], manifest))
-            process.stderr.write(`${warning}\n`);
-        }
-      }
-      warn(seen);
-      return EXIT.ok;
+      await write(built, { files, output, form: formOf(format, split, VERSION), json });
     }
-    const { objectsAsList, stream } = await import('../shared/manifests.js');
-    const built = manifests({ files, ...PROJECT });
-    if (json) printJson(objectsAsList(built));
-    else printBytes(stream(built));
-    warn(built);
+    for (const warning of imageWarnings(built, today())) process.stderr.write(`${warning}\n`);
     return EXIT.ok;
   },
 };
+
+interface WriteRequest {
+  readonly files: readonly string[];
+  readonly output: string | undefined;
+  readonly form: Form;
+  readonly json: boolean;
+}
+
+/** Writes the manifests, reports which folders changed, and warns about dangerous changes. */
+async function write(built: readonly ManifestFile[], { files, output, form, json }: WriteRequest): Promise<void> {
+  const { CHARTS, DIST } = await import('../shared/charts.js');
+  const { reviewed } = await import('../diff/reviewed.js');
+  const { writeFolders } = await import('./write.js');
+  const before = built.map(({ name }) => reviewed(join(output ?? DIST, name)));
+  const folders = built.map((manifest) => ({ ...manifest, files: form(manifest) }));
+  const written = writeFolders(folders, { output, prune: files.every((file) => resolve(file) === resolve(CHARTS)) });
+  if (json) printJson({ files: written });
+  else print(written.map(({ path, change }) => `${path} ${coloured(COLOUR[change], change)}`).join('\n'));
+  for (const { name, path, hadVolumes } of written) if (hadVolumes) console.error(farewell(name, path));
+  for (const [index, manifest] of built.entries()) {
+    if (written[index]?.change !== 'changed') continue;
+    // Most runs change nothing, so the rules of `diff` are loaded only now.
+    const { warnings } = await import('../diff/warnings.js');
+    for (const warning of warnings(before[index] ?? [], manifest)) process.stderr.write(`${warning}\n`);
+  }
+}

@@ -16,11 +16,10 @@ export const validate: Command = {
     { command: 'validate --json cache.yaml', meaning: 'for a tool: { "valid": …, "problems": […] }' },
   ],
   async run({ operands: files, json }) {
-    const { PROJECT } = await import('../shared/project.js');
     const { manifests } = await import('../synth/run.js');
     const { TopologyFileError } = await import('../../topology-file/problem.js');
     try {
-      const topologies = manifests({ files, ...PROJECT }).map(({ name, source }) => ({ name, file: source }));
+      const topologies = manifests(files).map(({ name, source }) => ({ name, file: source }));
       if (json) printJson({ valid: true, topologies, problems: [] });
       else print(topologies.map(({ name, file }) => `${file}: '${name}' is valid`).join('\n'));
       return EXIT.ok;

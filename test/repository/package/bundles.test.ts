@@ -1,39 +1,56 @@
-import { readFileSync } from 'node:fs';
+import { mkdirSync, mkdtempSync, readFileSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import agent from 'program:programs/agent/main.ts';
+import backup from 'program:programs/backup/main.ts';
+import createSecret from 'program:programs/create-secret/main.ts';
+import mover from 'program:programs/mover/main.ts';
+import verify from 'program:programs/verify/main.ts';
 import { build } from 'esbuild';
 import { expect, it } from 'vitest';
+import { noticesOf } from '../../../tools/build/notices.mjs';
+import { synth } from '../../unit/constructs/synth.js';
+import { read, root } from '../docs/support/pages.js';
 
-const root = join(import.meta.dirname, '../../..');
-const page = readFileSync(join(root, 'docs/security.md'), 'utf8');
+const PROGRAMS = { agent, 'create-secret': createSecret, mover, backup, verify };
 
-/** Packages whose code is in a program, by name. */
-async function packagesIn(program: string): Promise<string[]> {
-  const { metafile } = await build({
-    absWorkingDir: root,
-    entryPoints: [program],
-    bundle: true,
-    platform: 'node',
-    format: 'cjs',
-    write: false,
-    metafile: true,
-    logLevel: 'silent',
-  });
-  const names = Object.keys(metafile.inputs).flatMap((path) => {
-    const [, within] = /.*node_modules\/((?:@[^/]+\/)?[^/]+)/.exec(path) ?? [];
-    return within ?? [];
-  });
-  return [...new Set(names)].sort();
+/** The names of the packages that have a notice in a text. */
+function packagesIn(text: string): string[] {
+  return [...text.matchAll(/^(?:\/\/ )?=== (\S+) .* ===$/gm)].map(([, name]) => name ?? '');
 }
 
-it.each([
-  ['agent.cjs', 'src/programs/agent/main.ts'],
-  ['create-secret.cjs', 'src/programs/create-secret/main.ts'],
-  ['mover.cjs', 'src/programs/mover/main.ts'],
-  ['backup.cjs', 'src/programs/backup/main.ts'],
-  ['verify.cjs', 'src/programs/verify/main.ts'],
-])('the threat model names all third-party code in %s', async (file, program) => {
-  const [, row = ''] = new RegExp(`^\\| \`${file.replace('.', '\\.')}\`[^|]*\\|([^|]*)\\|$`, 'm').exec(page) ?? [];
+it.each(Object.keys(PROGRAMS))('the threat model names all third-party code in %s.cjs', (name) => {
+  const [, row = ''] =
+    new RegExp(`^\\| \`${name}\\.cjs\`[^|]*\\|([^|]*)\\|$`, 'm').exec(read('docs/security.md')) ?? [];
   expect(row).not.toBe('');
   const named = row.trim().startsWith('none') ? [] : [...row.matchAll(/`([^`]+)`/g)].map(([, name]) => name);
-  expect(await packagesIn(program)).toEqual(named);
+  expect(packagesIn(PROGRAMS[name as keyof typeof PROGRAMS])).toEqual(named);
+});
+
+it('manifests with the verification Job contain the full licence of ioredis', () => {
+  const configMaps = synth({ verification: true }).all('ConfigMap');
+  const files = configMaps.flatMap(({ data }) => Object.values(data)).join('');
+  const licence = readFileSync(join(root, 'node_modules/ioredis/LICENSE'), 'utf8').trim();
+  expect(files.replace(/^\/\/ ?/gm, '').includes(licence)).toBe(true);
+});
+
+it('the package has a notice for everything in the programs, and bundles nothing else', () => {
+  const inPrograms = new Set(Object.values(PROGRAMS).flatMap(packagesIn));
+  expect(packagesIn(read('build/THIRD-PARTY-NOTICES.txt'))).toEqual([...inPrograms].sort());
+});
+
+it('a package without a licence file fails the build', async () => {
+  const project = mkdtempSync(join(tmpdir(), 'notices-'));
+  const unlicensed = join(project, 'node_modules/unlicensed');
+  mkdirSync(unlicensed, { recursive: true });
+  writeFileSync(join(unlicensed, 'package.json'), '{ "name": "unlicensed", "version": "1.0.0" }');
+  writeFileSync(join(unlicensed, 'index.js'), 'console.log(1);');
+  const { metafile } = await build({
+    absWorkingDir: project,
+    entryPoints: ['unlicensed'],
+    bundle: true,
+    write: false,
+    metafile: true,
+  });
+  expect(() => noticesOf(metafile, project)).toThrow('unlicensed 1.0.0 has no licence file');
 });

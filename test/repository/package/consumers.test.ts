@@ -1,15 +1,6 @@
 // @module-tag long
 import { execFileSync, spawnSync } from 'node:child_process';
-import {
-  mkdirSync,
-  mkdtempSync,
-  readdirSync,
-  readFileSync,
-  renameSync,
-  rmSync,
-  symlinkSync,
-  writeFileSync,
-} from 'node:fs';
+import { cpSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
 import { createRequire } from 'node:module';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
@@ -170,25 +161,27 @@ console.log(JSON.stringify({ names, same: names.every((name) => imported[name] =
   expect(names).toContain('RedisSentinel');
 });
 
-it('needs nothing at run time but its peers', () => {
+it('the CLI runs with the declared dependencies only, and does not contain a copy of them', () => {
   const { dependencies, peerDependencies } = JSON.parse(readFileSync(join(folder, 'package/package.json'), 'utf8'));
-  expect(dependencies).toBeUndefined();
-  expect(Object.keys(peerDependencies)).toEqual(['cdk8s', 'constructs']);
-});
-
-it('has the command in it, which needs not even these', () => {
-  const alone = join(folder, 'alone');
-  mkdirSync(alone);
-  renameSync(join(folder, 'package'), join(alone, 'package'));
-  const words = [join(alone, 'package/build/main.js'), 'synth', '-', '--stdout'];
-  const { status, stdout, stderr } = spawnSync(process.execPath, words, { input: 'name: cache\n', encoding: 'utf8' });
-  renameSync(join(alone, 'package'), join(folder, 'package'));
-  expect({ status, stderr }).toEqual({ status: 0, stderr: '' });
-  expect(stdout).toContain('kind: StatefulSet');
+  const declared = Object.keys({ ...dependencies, ...peerDependencies });
+  const synthWith = (installed: readonly string[]) => {
+    const own = join(mkdtempSync(join(folder, 'cli-')), 'node_modules');
+    mkdirSync(own);
+    // Copies, because Node.js would resolve the imports of a symlinked package in this repository.
+    for (const name of installed) cpSync(join(modules, name), join(own, name), { recursive: true });
+    cpSync(join(folder, 'package'), join(own, 'cdk8s-redis-sentinel'), { recursive: true });
+    const words = [join(own, 'cdk8s-redis-sentinel/build/main.js'), 'synth', '-', '--stdout'];
+    return spawnSync(process.execPath, words, { input: 'name: cache\n', encoding: 'utf8' });
+  };
+  expect(synthWith(declared)).toMatchObject({ status: 0, stdout: expect.stringContaining('kind: StatefulSet') });
+  for (const missing of ['cdk8s', 'constructs', 'yaml']) {
+    const { stderr } = synthWith(declared.filter((name) => name !== missing));
+    expect(stderr).toContain(`Cannot find module '${missing}'`);
+  }
 });
 
 it('packs what runs, and not what builds it', () => {
   const packed = readdirSync(join(folder, 'package/build'));
-  expect(packed).toEqual(expect.arrayContaining(['main.js', 'rehearse.js', 'lib']));
-  for (const file of ['simulate.js', 'docs.js', 'synth']) expect(packed).not.toContain(file);
+  expect(packed).toEqual(expect.arrayContaining(['main.js', 'rehearse.js', 'lib', 'THIRD-PARTY-NOTICES.txt']));
+  for (const file of ['simulate.js', 'docs.js', 'synth', 'synth-charts.js']) expect(packed).not.toContain(file);
 });

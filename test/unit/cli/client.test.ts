@@ -57,7 +57,7 @@ test('client --json has the facts, and never a password', () => {
 
 test('client refuses a chart in TypeScript, and says what there is instead', () => {
   expect(run(['client', 'charts/application.ts'])).toMatchObject({
-    status: 64,
-    stderr: expect.stringContaining('in TypeScript it is bind()'),
+    status: 1,
+    stderr: expect.stringContaining('use bind() to connect clients'),
   });
 });

@@ -5,10 +5,10 @@ import { dirname, join } from 'node:path';
 import { Ajv } from 'ajv';
 import { describe, expect, it, onTestFinished } from 'vitest';
 import { parse, parseAllDocuments } from 'yaml';
-import application from '../../../charts/application.js';
 import type { KubeObject } from '../../../src/cli/shared/kubernetes.js';
-import { chartManifest, type ManifestFile, topologyManifest } from '../../../src/cli/shared/manifests.js';
-import { FORMATS, type Form, type Format } from '../../../src/cli/synth/forms/form.js';
+import { type ManifestFile, topologyManifest } from '../../../src/cli/shared/manifests.js';
+import type { Form } from '../../../src/cli/synth/forms/form.js';
+import { FORMATS, type Format } from '../../../src/cli/synth/forms/formats.js';
 import { formOf } from '../../../src/cli/synth/forms/index.js';
 import { withoutNamespace } from '../../../src/cli/synth/forms/kustomize.js';
 import { parseTopology } from '../../../src/topology-file/load.js';
@@ -39,7 +39,6 @@ verification: true
 `,
   ),
   topologyManifest({ name: 'every', file: 'every.yaml', props: EVERY_PROP }),
-  chartManifest('charts/application.ts', application),
 ];
 const NAMED = MANIFESTS.map((manifest) => ({ name: manifest.name, manifest }));
 
@@ -348,7 +347,7 @@ describe('a Helm chart', () => {
   });
 
   it('leaves a braced text of an object as it is', () => {
-    const braced = { ...manifest, renamed: undefined, objects: [CONFIG] };
+    const braced = { ...manifest, renamed: () => [CONFIG], objects: [CONFIG] };
     expect(withoutHelm(chartObjects(filesOf(formOf('helm', false, '1.2.3'), braced), 'cache'))).toEqual([CONFIG]);
   });
 
@@ -381,11 +380,6 @@ describe('a Helm chart', () => {
     const values = parse(files['cache/values.yaml'] ?? '');
     expect(files['cache/templates/NOTES.txt']).toContain('{{ .Values.name }}-sentinel:26379');
     expect(values).toMatchObject({ name: 'cache', imageRegistry: '' });
-  });
-
-  it('of two topologies is refused', () => {
-    const two = { ...manifest, objects: [...manifest.objects, ...manifest.objects], renamed: undefined };
-    expect(() => filesOf(formOf('helm', false, '1.2.3'), two)).toThrow('a Helm chart is made of one topology');
   });
 });
 

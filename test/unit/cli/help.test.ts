@@ -65,6 +65,15 @@ test('tells its version', async () => {
   expect(JSON.parse(run(['version', '--json']).stdout)).toEqual({ version: manifest.version, node: process.version });
 });
 
+test.each(['help', 'version'])('%s loads no package, so that it starts quickly', (name) => {
+  const cwd = folderWith({
+    'list.cjs': "process.on('exit', () => console.error(Object.keys(require.cache).join('\\n')));",
+  });
+  const { stderr } = runAgain([name], { cwd, env: { NODE_OPTIONS: '--require ./list.cjs' } });
+  expect(stderr).toContain('build/cli.js');
+  expect(stderr).not.toContain('node_modules');
+});
+
 test('a mistake of the command line is JSON where JSON is asked for', () => {
   const { status, stdout, stderr } = run(['synth', '--jsn', '--json']);
   expect({ status, stderr }).toEqual({ status: 64, stderr: '' });

@@ -1,4 +1,4 @@
-import { mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { mkdirSync, readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { Output } from '../../../src/cli/synth/output.js';
@@ -17,18 +17,18 @@ test('nothing is in its place before the commit, and everything after it', () =>
 });
 
 test('when one file cannot be put in its place, all others are taken back', () => {
-  const folder = folderWith({ 'a.k8s.yaml': 'old', 'gone.k8s.yaml': OURS });
+  const folder = folderWith({ 'a.k8s.yaml': 'old', 'gone/gone.yaml': OURS });
   const before = contents(folder);
   const output = new Output(folder);
   output.add('a.k8s.yaml', Buffer.from('new'));
   output.add('b.k8s.yaml', Buffer.from('new'));
   output.add('c.k8s.yaml', Buffer.from('new'));
-  output.removeOthers();
+  output.removeOthers(() => true);
   // Somebody makes a folder of that name in the meantime.
   mkdirSync(join(folder, 'c.k8s.yaml'));
   expect(() => output.commit()).toThrow();
   expect(contents(folder)).toEqual(before);
-  expect(readdirSync(folder).sort()).toEqual(['a.k8s.yaml', 'c.k8s.yaml', 'gone.k8s.yaml']);
+  expect(readdirSync(folder).sort()).toEqual(['a.k8s.yaml', 'c.k8s.yaml', 'gone']);
 });
 
 test('discarded, it leaves no trace, not even of a folder that it made', () => {
@@ -51,12 +51,11 @@ test('a run that is still going on keeps its staging folder', () => {
 });
 
 test('only what bears the label of this project counts as left over', () => {
-  const folder = folderWith({ 'a.k8s.yaml': OURS, 'b.k8s.yaml': 'kind: Secret\n', 'c.yaml': OURS });
+  const folder = folderWith({ 'a/a.yaml': OURS, 'b/b.yaml': 'kind: Secret\n' });
   const output = new Output(folder);
-  expect(output.removeOthers()).toEqual(['a.k8s.yaml']);
+  expect(output.removeOthers(() => true)).toEqual(['a']);
   output.commit();
-  expect(Object.keys(contents(folder))).toEqual(['b.k8s.yaml', 'c.yaml']);
-  writeFileSync(join(folder, 'x'), '');
+  expect(Object.keys(contents(folder))).toEqual(['b/b.yaml']);
 });
 
 test('in its own folders it removes what it once made and makes no more, and what is then empty', () => {
@@ -66,12 +65,11 @@ test('in its own folders it removes what it once made and makes no more, and wha
     'gone/templates/gone.yaml': OURS,
     'mixed/notes.md': 'mine',
     'mixed/old.yaml': OURS,
-    'top.k8s.yaml': OURS,
   });
   const output = new Output(folder);
   expect(output.add('one/kustomization.yaml', Buffer.from('new'))).toBe('changed');
   expect(output.add('two/deep/new.yaml', Buffer.from('new'))).toBe('new');
-  expect(output.removeOthers()).toEqual(['gone', 'top.k8s.yaml']);
+  expect(output.removeOthers(() => true)).toEqual(['gone']);
   expect(Object.keys(contents(folder)).filter((file) => !file.startsWith('.'))).toContain('gone/templates/gone.yaml');
   output.commit();
   expect(contents(folder)).toEqual({
@@ -83,12 +81,12 @@ test('in its own folders it removes what it once made and makes no more, and wha
 });
 
 test('with topologies named it leaves what others have alone', () => {
-  const folder = folderWith({ 'one.k8s.yaml': OURS, 'one/old.yaml': OURS, 'two.k8s.yaml': OURS, 'two/old.yaml': OURS });
+  const folder = folderWith({ 'one/old.yaml': OURS, 'two/old.yaml': OURS });
   const output = new Output(folder);
   output.add('one/new.yaml', Buffer.from('new'));
-  expect(output.removeOthers(['one'])).toEqual(['one.k8s.yaml']);
+  expect(output.removeOthers((name) => name === 'one')).toEqual([]);
   output.commit();
-  expect(Object.keys(contents(folder))).toEqual(['one/new.yaml', 'two.k8s.yaml', 'two/old.yaml']);
+  expect(Object.keys(contents(folder))).toEqual(['one/new.yaml', 'two/old.yaml']);
 });
 
 test('folders that it made are gone again when another file cannot be put in its place', () => {
@@ -98,7 +96,7 @@ test('folders that it made are gone again when another file cannot be put in its
   output.add('one/a.yaml', Buffer.from('new'));
   output.add('two/b.yaml', Buffer.from('new'));
   output.add('z.k8s.yaml', Buffer.from('new'));
-  output.removeOthers();
+  output.removeOthers(() => true);
   mkdirSync(join(folder, 'z.k8s.yaml'));
   expect(() => output.commit()).toThrow();
   expect(contents(folder)).toEqual(before);

@@ -5,7 +5,7 @@ import { App, Chart, Yaml } from 'cdk8s';
 import { expect, test } from 'vitest';
 import { RedisSentinel } from '../../../src/index.js';
 import { parseTopology } from '../../../src/topology-file/load.js';
-import { contents, folderWith, HOME, MAIN, run } from './command.js';
+import { contents, folderWith, HOME, run } from './command.js';
 
 const TOPOLOGIES = ['cache', 'development', 'production'];
 
@@ -29,6 +29,7 @@ test('the committed dist/ is what charts/ give', () => {
   cpSync(join(HOME, 'dist'), output, { recursive: true });
   const before = contents(output);
   expect(run(['synth', '-o', output])).toMatchObject({ status: 0, stderr: '' });
+  execFileSync(process.execPath, [join(HOME, 'build/synth-charts.js'), output], { cwd: HOME });
   const after = contents(output);
   expect(Object.keys(after)).toEqual(Object.keys(before));
   for (const [file, text] of Object.entries(after)) expect(text, `dist/${file}; run: npm run synth`).toBe(before[file]);
@@ -70,7 +71,7 @@ function project(): { cwd: string; cdk8s: (...words: string[]) => string } {
   mkdirSync(join(cwd, 'charts'));
   for (const name of TOPOLOGIES) cpSync(join(HOME, `charts/${name}.yaml`), join(cwd, `charts/${name}.yaml`));
   mkdirSync(join(cwd, 'build'));
-  symlinkSync(MAIN, join(cwd, 'build/main.js'));
+  for (const file of ['build/main.js', 'build/synth-charts.js']) symlinkSync(join(HOME, file), join(cwd, file));
   const env = { ...process.env, CDK8S_CHECK_UPGRADE: 'false', HOME: cwd };
   const cdk8s = (...words: string[]) =>
     execFileSync(join(HOME, 'node_modules/.bin/cdk8s'), words, { cwd, env, encoding: 'utf8', stdio: 'pipe' });

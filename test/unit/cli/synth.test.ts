@@ -151,20 +151,20 @@ test('a topology named like one that another makes objects of is refused, with b
   expect(run(['synth'], { cwd: apart })).toMatchObject({ status: 0, stderr: '' });
 });
 
-test('a chart in TypeScript that is not part of the build is refused', () => {
-  const cwd = folderWith({ 'charts/mine.ts': 'export default () => {};\n' });
-  const { status, stderr } = run(['synth'], { cwd });
+test('a TypeScript chart is refused as an operand', () => {
+  const { status, stderr } = run(['synth', 'charts/application.ts', '-o', folderWith()]);
   expect(status).toBe(1);
-  expect(stderr).toBe(
-    "charts/mine.ts: a chart in TypeScript is compiled into the command, so it must be in the project's charts/\n",
-  );
+  expect(stderr).toMatch(/^charts\/application\.ts: this command reads YAML topologies only\./);
 });
 
-test('a chart in TypeScript of this project can be named by itself', () => {
-  const output = join(folderWith(), 'out');
-  const { status, stdout } = run(['synth', 'charts/application.ts', '-o', output]);
-  expect(status).toBe(0);
-  expect(stdout).toBe(`${output}/application new\n`);
+test('the manifests of a TypeScript chart in charts/ are neither removed nor reported as gone', () => {
+  const cwd = folderWith(VALID);
+  run(['synth'], { cwd });
+  const before = contents(join(cwd, 'dist'));
+  renameSync(join(cwd, 'charts/two.yaml'), join(cwd, 'charts/two.ts'));
+  expect(run(['synth'], { cwd })).toEqual({ status: 0, stdout: 'dist/one unchanged\n', stderr: '' });
+  expect(contents(join(cwd, 'dist'))).toEqual(before);
+  expect(run(['diff'], { cwd })).toEqual({ status: 0, stdout: 'one: no change\n', stderr: '' });
 });
 
 test.runIf(process.getuid?.() !== 0)('a folder that may not be written to is named', () => {

@@ -2,10 +2,6 @@ import type { KubeObject } from '../../shared/kubernetes.js';
 import type { ManifestFile } from '../../shared/manifests.js';
 import { encode } from '../../shared/yaml.js';
 
-/** What manifests can be written as. */
-export const FORMATS = ['plain', 'kustomize', 'helm'] as const;
-export type Format = (typeof FORMATS)[number];
-
 /** How the objects of a topology become the files of its folder. The objects are the same in every form. */
 export type Form = (manifest: ManifestFile) => readonly FormFile[];
 

@@ -1,4 +1,5 @@
-import { type Form, type Format, PLAIN, PLAIN_SPLIT } from './form.js';
+import { type Form, PLAIN, PLAIN_SPLIT } from './form.js';
+import type { Format } from './formats.js';
 import { helmForm } from './helm/chart.js';
 import { kustomizeForm } from './kustomize.js';
 

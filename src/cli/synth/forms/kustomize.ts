@@ -33,7 +33,7 @@ export function kustomizeForm(split: boolean): Form {
  */
 export function withoutNamespace(manifest: ManifestFile): Pick<ManifestFile, 'namespace' | 'objects'> {
   const { name, namespace, renamed, objects } = manifest;
-  if (namespace === undefined || !renamed || isFixed(manifest)) return { objects };
+  if (namespace === undefined || isFixed(manifest)) return { objects };
   return { namespace, objects: renamed(name) };
 }
 

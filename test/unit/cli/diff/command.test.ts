@@ -37,8 +37,9 @@ it.each(Object.entries(EDITS))('%s against what was written before', (file, [fro
   expect(stdout.replace(/\s+/g, ' ')).toMatch(what);
 });
 
-test('a chart in TypeScript is compared by its manifests', () => {
-  expect(run(['diff', 'charts/application.ts'])).toEqual({ status: 0, stdout: 'application: no change\n', stderr: '' });
+test('a TypeScript chart is compared by its manifests', () => {
+  expect(run(['diff', 'charts/application.ts']).stderr).toContain('pass the folder of its manifests');
+  expect(run(['diff', 'dist/application'])).toEqual({ status: 0, stdout: 'application: no change\n', stderr: '' });
 });
 
 describe('diff', () => {

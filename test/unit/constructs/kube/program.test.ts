@@ -6,7 +6,7 @@ import { join } from 'node:path';
 import { Testing } from 'cdk8s';
 import { expect, test } from 'vitest';
 import { parseAllDocuments } from 'yaml';
-import { PLAIN } from '../../../../src/cli/synth/forms/form.js';
+import { objectFiles } from '../../../../src/cli/synth/forms/form.js';
 import { metadata } from '../../../../src/constructs/kube/objects.js';
 import { addProgram } from '../../../../src/constructs/kube/program.js';
 import { appliedAnnotationBytes, MAX_ANNOTATION_BYTES } from '../../../support/annotation-size.js';
@@ -40,7 +40,7 @@ test('a program far above the limit is split into ConfigMaps that kubectl apply 
 });
 
 test('a split program runs unchanged from the files that synth writes', () => {
-  const [, programs] = PLAIN({ name: 'cache', source: '', objects: synth(programWith(PAYLOAD)).objects });
+  const [, programs] = objectFiles({ name: 'cache', objects: synth(programWith(PAYLOAD)).objects }, 'cache', false);
   const volume = mkdtempSync(join(tmpdir(), 'program-'));
   for (const document of parseAllDocuments(String(programs?.bytes), { version: '1.1' })) {
     for (const [file, text] of Object.entries<string>(document.toJS().data)) {

@@ -2,8 +2,9 @@ import { randomBytes } from 'node:crypto';
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
+import { MARK_KEY } from '../../../../src/contract/agent-keys.js';
 import { UNTOLD } from '../../../../src/programs/agent/decide/position.js';
-import { MARK_KEY, markCommands, readManifest, readPosition } from '../../../../src/programs/agent/observe/append-only.js';
+import { markCommands, readManifest, readPosition } from '../../../../src/programs/agent/observe/append-only.js';
 import { temporary } from '../../../support/agent/engine.js';
 
 const command = (...words: string[]) =>
@@ -43,7 +44,11 @@ it('is the newest mark, and the bytes that came after it', async () => {
 
 it('ignores an application key whose name ends like the key of the mark', async () => {
   const foreign = command('SET', `shop:${MARK_KEY}`, '9/900');
-  expect(await positionOf(`${mark('4/200')}${foreign}`)).toEqual({ epoch: 4, offset: 200, bytes: REST + foreign.length });
+  expect(await positionOf(`${mark('4/200')}${foreign}`)).toEqual({
+    epoch: 4,
+    offset: 200,
+    bytes: REST + foreign.length,
+  });
 });
 
 it('counts no SELECT, which each server has where it needs one', async () => {

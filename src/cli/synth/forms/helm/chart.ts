@@ -20,15 +20,10 @@ export function helmForm(split: boolean, version: string): Form {
 }
 
 function chartFiles(manifest: ManifestFile, split: boolean, version: string): FormFile[] {
-  const { name, source } = manifest;
-  if (serversOf(manifest.objects).length > 1) {
-    throw new Error(
-      `${source}: a Helm chart is made of one topology, since its values are; give each a chart of its own`,
-    );
-  }
+  const { name } = manifest;
   const objects = templateObjects(manifest);
-  const values = useValues(objects, manifest.renamed && name);
-  const notes = notesText(objects, manifest.renamed ? undefined : name);
+  const values = useValues(objects, name);
+  const notes = notesText(objects);
   const templates = objects.map((object) => adapted(object, objects, name));
   const encoded = (of: readonly KubeObject[]) => Buffer.from(withOptionalLines(encode(of).toString()));
   const files = [
@@ -70,10 +65,6 @@ function imagesOf(objects: readonly KubeObject[]): string {
     ({ kind, metadata }) => kind === 'StatefulSet' && metadata.labels?.[COMPONENT] === 'server',
   );
   return (JSON.stringify(servers).match(/"image":"[^"]*"/g) ?? []).join('\n');
-}
-
-function serversOf(objects: readonly KubeObject[]): KubeObject[] {
-  return objects.filter(({ kind, metadata }) => kind === 'StatefulSet' && metadata.labels?.[COMPONENT] === 'server');
 }
 
 function helpersText(chart: string): string {

@@ -21,7 +21,7 @@ const HASH = /-[0-9a-f]{8}(?![0-9a-z])/g;
  * Hashes in names stay those of the manifest, as a name with another one before it is another object anyway.
  */
 export function templateObjects({ name, namespace = '', objects, renamed }: ManifestFile): KubeObject[] {
-  const others = renamed?.(OTHER_NAME, OTHER_NAMESPACE) ?? objects;
+  const others = renamed(OTHER_NAME, OTHER_NAMESPACE);
   return objects.map((object, i) => merge(object, others[i]) as KubeObject);
 
   function merge(plain: unknown, other: unknown): unknown {

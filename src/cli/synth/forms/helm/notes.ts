@@ -4,22 +4,22 @@ import { NAME } from './names.js';
 
 /**
  * What Helm says after an installation: how the topology is reached, and how it is verified.
- * @param objects as templates. @param name where it is fixed
+ * @param objects as templates
  */
-export function notesText(objects: readonly KubeObject[], name = NAME): string {
+export function notesText(objects: readonly KubeObject[]): string {
   const hasTest = objects.some(({ kind, metadata }) => kind === 'Job' && /-verify-/.test(metadata.name));
   return [
     `{{- /* ${MADE_BY}. */ -}}`,
-    `The topology ${name} is being started in the namespace {{ .Release.Namespace }}.`,
+    `The topology ${NAME} is being started in the namespace {{ .Release.Namespace }}.`,
     ...clientLines(objects),
-    ...(hasTest ? ['', 'Once its pods are ready, this verifies it, and shows the report:', ...verifyLines(name)] : []),
+    ...(hasTest ? ['', 'Once its pods are ready, this verifies it, and shows the report:', ...verifyLines()] : []),
     '',
   ].join('\n');
 }
 
 /** `helm test --logs` finds no logs: it takes a hook for a pod of that very name, and this one is a Job. */
-function verifyLines(name: string): string[] {
-  const labels = `app.kubernetes.io/instance=${name},app.kubernetes.io/component=verification`;
+function verifyLines(): string[] {
+  const labels = `app.kubernetes.io/instance=${NAME},app.kubernetes.io/component=verification`;
   return [
     '  helm test {{ .Release.Name }} --namespace {{ .Release.Namespace }}',
     `  kubectl logs --namespace {{ .Release.Namespace }} --tail=-1 -l ${labels}`,

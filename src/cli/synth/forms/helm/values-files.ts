@@ -10,13 +10,9 @@ export function valuesText({ name, cpu, storage }: Values): string {
   return [
     `# ${MADE_BY}. Give values of your own with -f or --set; this file is rewritten by synth.`,
     '# All else is chosen in the topology file, since it is checked there: run synth again.',
-    ...(name === undefined
-      ? []
-      : [
-          '',
-          '# Begins the name of every object. Another name is another topology, with empty volumes.',
-          `name: ${name}`,
-        ]),
+    '',
+    '# Begins the name of every object. Another name is another topology, with empty volumes.',
+    `name: ${name}`,
     '',
     '# In place of the registry that images are named with, such as registry.example.com. Their paths stay.',
     'imageRegistry: ""',
@@ -49,12 +45,10 @@ export function valuesText({ name, cpu, storage }: Values): string {
 }
 
 /** values.schema.json: Helm refuses what is not in it, and shows the reason for what is refused on purpose. */
-export function valuesSchema({ name, cpu, storage }: Values): object {
+export function valuesSchema({ cpu, storage }: Values): object {
   const amount = { type: ['string', 'number'], pattern: QUANTITY };
   const own = {
-    ...(name !== undefined && {
-      name: { type: 'string', pattern: '^[a-z]([-a-z0-9]*[a-z0-9])?$', maxLength: LONGEST_TOPOLOGY_NAME },
-    }),
+    name: { type: 'string', pattern: '^[a-z]([-a-z0-9]*[a-z0-9])?$', maxLength: LONGEST_TOPOLOGY_NAME },
     imageRegistry: { type: 'string', pattern: '^[^\\s/]*$' },
     resources: object(
       mapValues(cpu, (containers) =>
@@ -70,7 +64,7 @@ export function valuesSchema({ name, cpu, storage }: Values): object {
   return {
     $schema: 'http://json-schema.org/draft-07/schema#',
     $comment: `${MADE_BY}.`,
-    ...object({ ...refusals(name), ...own }),
+    ...object({ ...refusals(), ...own }),
   };
 }
 
@@ -79,7 +73,7 @@ const MEMORY = refused(
 );
 
 /** What somebody may look for here, with the reason why it is not. */
-function refusals(name: string | undefined): Record<string, object> {
+function refusals(): Record<string, object> {
   const keys = GROUPS.flatMap((group) => Object.keys(group.keys));
   const inFile = (key: string) =>
     refused(`\`${key}\` is chosen in the topology file, which is checked: run synth again`);
@@ -89,7 +83,6 @@ function refusals(name: string | undefined): Record<string, object> {
   return {
     ...Object.fromEntries(keys.map((key) => [key, inFile(key)])),
     namespace: refused('the namespace is that of the release: helm --namespace'),
-    ...(name === undefined && { name: refused('the names of a chart in TypeScript are fixed') }),
     replicas: count,
     replicaCount: count,
     servers: count,

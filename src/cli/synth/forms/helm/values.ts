@@ -5,8 +5,7 @@ import { type Claim, containersOf, type Workload } from '../../../shared/kuberne
 
 /** Of a chart: what can be chosen at its installation, by component where it is one's own. */
 export interface Values {
-  /** Undefined: the objects' names are fixed. */
-  readonly name?: string;
+  readonly name: string;
   /** What the containers ask for, by component and container. */
   readonly cpu: Tree<{ requests?: string; limits?: string }>;
   /** Volumes, by component. */
@@ -22,7 +21,7 @@ const LASTING = ['server', 'sentinel', 'proxy'];
  * Puts the chart's values where the objects have what they stand for.
  * @param objects are changed
  */
-export function useValues(objects: readonly KubeObject[], name: string | undefined): Values {
+export function useValues(objects: readonly KubeObject[], name: string): Values {
   const cpu: Record<string, Record<string, { requests?: string; limits?: string }>> = {};
   const storage: Record<string, { size: string; className: string }> = {};
   for (const object of objects) {

@@ -1,0 +1,121 @@
+import { join, resolve } from 'node:path';
+import { DIST, isTypeScriptChart } from '../shared/charts.js';
+import type { FormFile } from './forms/form.js';
+import { type Change, Output } from './output.js';
+
+/**
+ * Where `cdk8s synth` lets the app write (`output` of cdk8s.yaml). It empties that folder before it starts the app, so
+ * it must not be the one whose files are to outlive an error.
+ */
+const CDK8S_STAGING = 'build/synth';
+
+/** The generated files of one topology. */
+export interface TopologyFolder {
+  readonly name: string;
+  /** The file that the topology comes from, for messages. */
+  readonly source: string;
+  readonly files: readonly FormFile[];
+}
+
+export interface WriteOptions {
+  /** The output folder. @default - dist/, or the folder that `cdk8s synth` asks for */
+  readonly output?: string;
+  /** Also remove the folders of all other topologies, except those of TypeScript charts. @default false */
+  readonly prune?: boolean;
+}
+
+/** The result for one topology. */
+export interface Written {
+  readonly name: string;
+  /** The topology's folder. */
+  readonly path: string;
+  readonly change: Change;
+  /** Set if the folder was removed and the servers in it had volumes. */
+  readonly hadVolumes?: true;
+}
+
+/**
+ * Writes all folders, or none if there is an error.
+ * @throws Error if a file cannot be written, or if a topology with volumes appears to have been renamed
+ */
+export function writeFolders(folders: readonly TopologyFolder[], { output, prune }: WriteOptions): Written[] {
+  const [shown = DIST, ...further] = targets(output);
+  const outputs: Output[] = [];
+  const release = holdSignals();
+  try {
+    for (const folder of [shown, ...further]) outputs.push(openOutput(folder));
+    const written = folders.map(({ name, files }): Written => {
+      const changes = files.map(({ path, bytes }) => outputs.map((each) => each.add(path, bytes))[0] ?? 'new');
+      return { name, path: join(shown, name), change: changeOfAll(changes) };
+    });
+    const begun = folders.filter((_, index) => written[index]?.change === 'new').map(({ source }) => source);
+    const names = new Set(folders.map(({ name }) => name));
+    const isManaged = (name: string) => names.has(name) || (prune === true && !isTypeScriptChart(name));
+    const [removed = []] = outputs.map((each) => each.removeOthers(isManaged));
+    const withVolumes = outputs[0]?.removalsWith('volumeClaimTemplates') ?? [];
+    for (const name of removed) {
+      const gone = { name, path: join(shown, name), change: 'removed' } as const;
+      const hadVolumes = withVolumes.some((file) => file.startsWith(join(name, '/')));
+      if (hadVolumes && begun.length > 0) throw new Error(renamed(gone, begun));
+      written.push(hadVolumes ? { ...gone, hadVolumes } : gone);
+    }
+    // dist/ is committed last, so that it is unchanged if another folder fails.
+    for (const each of outputs.reverse()) each.commit();
+    return written;
+  } catch (error) {
+    for (const each of outputs) each.discard();
+    throw error;
+  } finally {
+    release();
+  }
+}
+
+/**
+ * One topology goes and another comes: most likely its file was renamed. The new one begins empty, and a deployment that
+ * prunes deletes the old one.
+ */
+function renamed({ name, path }: Pick<Written, 'name' | 'path'>, begun: readonly string[]): string {
+  return `${path} would be removed while ${begun.join(', ')} is new. If this is '${name}' under another name, the new one begins empty, and what deploys ${path} with pruning (Argo CD, Flux) deletes the servers of '${name}'.
+  to keep '${name}' with its data: write 'name: ${name}' into ${begun.length === 1 ? begun[0] : 'the file that was renamed'}
+  if '${name}' is to go: delete ${path} yourself, and run this again`;
+}
+
+/** What became of a topology, by what became of its files. */
+function changeOfAll(changes: readonly Change[]): Change {
+  const [first = 'new', ...others] = changes;
+  return others.every((change) => change === first) ? first : 'changed';
+}
+
+/**
+ * A signal that comes meanwhile ends the process only afterwards: half a second later, and without leaving a file behind.
+ * @returns takes it back
+ */
+function holdSignals(): () => void {
+  const signals = ['SIGINT', 'SIGTERM', 'SIGHUP'] as const;
+  const hold = () => {};
+  for (const signal of signals) process.on(signal, hold);
+  return () => {
+    for (const signal of signals) process.off(signal, hold);
+  };
+}
+
+/**
+ * Where the manifests go; the first is the one to tell about.
+ * `-o` wins; else the folder in which `cdk8s synth` expects them, and dist/ besides when that is only the staging one.
+ */
+function targets(output: string | undefined): string[] {
+  const { CDK8S_OUTDIR: cdk8s } = process.env;
+  if (output !== undefined) return [output];
+  if (!cdk8s) return [DIST];
+  return resolve(cdk8s) === resolve(CDK8S_STAGING) ? [DIST, cdk8s] : [cdk8s];
+}
+
+function openOutput(folder: string): Output {
+  try {
+    return new Output(folder);
+  } catch (error) {
+    const { code, message } = error as NodeJS.ErrnoException;
+    const reason = code === 'EEXIST' || code === 'ENOTDIR' ? 'there is a file of that name' : message;
+    throw new Error(`${folder}: the manifests cannot be written to this folder: ${reason}`);
+  }
+}
