@@ -127,7 +127,11 @@ export class Participants {
   }
 
   private ask(address: Address, command: string, ...args: (string | number)[]): Promise<Reply> {
-    return withConnection(Connection.to(address, loginIn(this.settings)), (one) => one.call(command, ...args));
+    const { settings } = this;
+    const password = settings.sentinels.includes(address) ? settings.sentinelPassword : settings.password;
+    return withConnection(Connection.to(address, { ...loginIn(settings), password }), (one) =>
+      one.call(command, ...args),
+    );
   }
 }
 

@@ -11,7 +11,7 @@ import type { RedisSentinelProps } from '../../../src/constructs/topology/props.
 import { RedisSentinel } from '../../../src/constructs/topology/redis-sentinel.js';
 import { Drill } from '../../../src/constructs/verification/drill.js';
 import type { Report } from '../../../src/contract/verification.js';
-import { Profile } from '../../../src/index.js';
+import { Auth, Profile, SentinelAuth } from '../../../src/index.js';
 import { endsWithTest } from '../../support/ends-with.js';
 
 async function rehearsed(props: RedisSentinelProps, drill: Drill) {
@@ -44,6 +44,14 @@ test.each([
   const { code, output, figures } = await verdict(rehearsal);
   expect(code, output).toBe(0);
   expect(figures).toMatchObject({ lost: 0, lostConfirmed: 0 });
+  expect(await rehearsal.healthy()).not.toBe(master);
+});
+
+test('a switchover logs in to the Sentinels with their own password', async () => {
+  const auth = Auth.fromSecret('servers', { sentinels: SentinelAuth.fromSecret('sentinels') });
+  const { rehearsal, master } = await rehearsed({ auth }, Drill.switchover());
+  const { code, output } = await verdict(rehearsal);
+  expect(code, output).toBe(0);
   expect(await rehearsal.healthy()).not.toBe(master);
 });
 
