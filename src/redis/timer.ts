@@ -40,3 +40,19 @@ export class Timer {
     if (!referenced) this.timeout.unref();
   }
 }
+
+/** Resolves with the promise's value, or with undefined after the timeout. Rejects with the signal's reason if it is aborted. */
+export function within<T>(timeoutMs: number, promise: Promise<T>, signal?: AbortSignal): Promise<T | undefined> {
+  let cleanUp: () => void;
+  return new Promise<T | undefined>((resolve, reject) => {
+    const timer = setTimeout(() => resolve(undefined), Math.max(0, timeoutMs));
+    const abort = () => reject(signal?.reason);
+    cleanUp = () => {
+      clearTimeout(timer);
+      signal?.removeEventListener('abort', abort);
+    };
+    if (signal?.aborted) abort();
+    signal?.addEventListener('abort', abort);
+    promise.then(resolve, reject);
+  }).finally(() => cleanUp());
+}

@@ -1,20 +1,18 @@
+import type { Container, EnvVar, PodSpec, Probe, ResourceRequirements, Volume } from 'kubernetes-types/core/v1.js';
 import { amountOf } from '../../constructs/schema/quantities.js';
 import { tagOf } from '../../contract/versions/images.js';
+import type { Workload } from '../shared/kubernetes.js';
 
 // An API server gives an object back with its defaults filled in, and amounts written its own way. So that a manifest can be
 // compared with what runs, both are brought into that form: what is filled in here is what Kubernetes fills in.
-
-type Fields = Readonly<Record<string, unknown>>;
 
 /** Written into it by `kubectl rollout restart`, and left alone by whoever applies a manifest. */
 const RESTARTED_AT = 'kubectl.kubernetes.io/restartedAt';
 
 /** A pod template as text: the same for two that give the same pods. */
-export function templateText(template: unknown): string {
-  const { metadata, spec } = fields(template);
-  const { labels, annotations } = fields(metadata);
-  const { [RESTARTED_AT]: _, ...others } = fields(annotations);
-  return textOf({ labels, annotations: others, spec: normalPod(fields(spec)) });
+export function templateText({ metadata, spec }: Workload['spec']['template']): string {
+  const { [RESTARTED_AT]: _, ...annotations } = metadata?.annotations ?? {};
+  return textOf({ labels: metadata?.labels, annotations, spec: normalPod(spec) });
 }
 
 /** With the keys in their order, and without what is empty. */
@@ -38,7 +36,7 @@ function isEmpty(value: unknown): boolean {
   return typeof value === 'object' && !Array.isArray(value) && Object.keys(value).length === 0;
 }
 
-function normalPod(pod: Fields): Fields {
+function normalPod(pod: PodSpec) {
   return {
     restartPolicy: 'Always',
     dnsPolicy: 'ClusterFirst',
@@ -47,75 +45,65 @@ function normalPod(pod: Fields): Fields {
     ...pod,
     // A copy of serviceAccountName, under its old name.
     serviceAccount: undefined,
-    initContainers: list(pod.initContainers).map(normalContainer),
-    containers: list(pod.containers).map(normalContainer),
-    volumes: list(pod.volumes).map(normalVolume),
+    initContainers: (pod.initContainers ?? []).map(normalContainer),
+    containers: pod.containers.map(normalContainer),
+    volumes: (pod.volumes ?? []).map(normalVolume),
   };
 }
 
-function normalContainer(container: Fields): Fields {
-  const { image, env, ports, resources } = container;
-  const tag = tagOf(String(image ?? ''));
+function normalContainer(container: Container) {
+  const { image = '', env = [], ports = [], resources = {} } = container;
+  const tag = tagOf(image);
   return {
     terminationMessagePath: '/dev/termination-log',
     terminationMessagePolicy: 'File',
     imagePullPolicy: tag === 'latest' || tag === '' ? 'Always' : 'IfNotPresent',
     ...container,
-    env: list(env).map(normalVariable),
-    ports: list(ports).map((port) => ({ protocol: 'TCP', ...port })),
-    resources: normalResources(fields(resources)),
-    ...Object.fromEntries(
-      PROBES.flatMap((name) => (container[name] ? [[name, normalProbe(fields(container[name]))]] : [])),
-    ),
+    env: env.map(normalVariable),
+    ports: ports.map((port) => ({ protocol: 'TCP', ...port })),
+    resources: normalResources(resources),
+    startupProbe: container.startupProbe && normalProbe(container.startupProbe),
+    livenessProbe: container.livenessProbe && normalProbe(container.livenessProbe),
+    readinessProbe: container.readinessProbe && normalProbe(container.readinessProbe),
   };
 }
 
-const PROBES = ['startupProbe', 'livenessProbe', 'readinessProbe'] as const;
-
-function normalProbe({ httpGet, ...probe }: Fields): Fields {
+function normalProbe({ httpGet, ...probe }: Probe) {
   return {
     timeoutSeconds: 1,
     periodSeconds: 10,
     successThreshold: 1,
     failureThreshold: 3,
     ...probe,
-    httpGet: httpGet && { scheme: 'HTTP', path: '/', ...fields(httpGet) },
+    httpGet: httpGet && { scheme: 'HTTP', path: '/', ...httpGet },
   };
 }
 
-function normalVariable(variable: Fields): Fields {
-  const { fieldRef, ...source } = fields(variable.valueFrom);
+function normalVariable(variable: EnvVar) {
+  const { fieldRef, ...source } = variable.valueFrom ?? {};
   // An empty value and none are the same.
   const value = variable.value === '' ? undefined : variable.value;
   return {
     ...variable,
     value,
-    valueFrom: { ...source, fieldRef: fieldRef && { apiVersion: 'v1', ...fields(fieldRef) } },
+    valueFrom: { ...source, fieldRef: fieldRef && { apiVersion: 'v1', ...fieldRef } },
   };
 }
 
 /** What is not requested is as much as the limit. */
-function normalResources({ requests, limits }: Fields): Fields {
-  const amounts = (of: unknown) =>
-    Object.fromEntries(Object.entries(fields(of)).map(([what, amount]) => [what, amountOf(amount)]));
+function normalResources({ requests, limits }: ResourceRequirements) {
+  const amounts = (of: Record<string, string> = {}) =>
+    Object.fromEntries(Object.entries(of).map(([what, amount]) => [what, amountOf(amount)]));
   return { requests: { ...amounts(limits), ...amounts(requests) }, limits: amounts(limits) };
 }
 
 /** Kinds of volumes whose files have a mode; 420 is 0644. */
 const WITH_MODE = ['secret', 'configMap', 'projected', 'downwardAPI'] as const;
 
-function normalVolume(volume: Fields): Fields {
+function normalVolume(volume: Volume) {
   const kind = WITH_MODE.find((each) => volume[each]);
-  if (kind) return { ...volume, [kind]: { defaultMode: 420, ...fields(volume[kind]) } };
+  if (kind) return { ...volume, [kind]: { defaultMode: 420, ...volume[kind] } };
   if (!volume.emptyDir) return volume;
-  const { sizeLimit, ...emptyDir } = fields(volume.emptyDir);
+  const { sizeLimit, ...emptyDir } = volume.emptyDir;
   return { name: volume.name, emptyDir: { ...emptyDir, kind: 'emptyDir', sizeLimit: amountOf(sizeLimit) } };
-}
-
-function fields(value: unknown): Fields {
-  return (value ?? {}) as Fields;
-}
-
-function list(value: unknown): readonly Fields[] {
-  return (value ?? []) as readonly Fields[];
 }

@@ -2,6 +2,7 @@ import type { Container } from 'kubernetes-types/core/v1.js';
 import type { Component } from '../../contract/labels.js';
 import { recorded } from '../../simulator/scenarios/measured.js';
 import type { Workload } from '../shared/kubernetes.js';
+import { containersOf } from '../shared/kubernetes.js';
 import type { Rule, Sides } from './finding.js';
 import { templateText, textOf } from './normal.js';
 import { counted, inSeconds, listed } from './phrases.js';
@@ -74,10 +75,7 @@ function resized(before: TopologyManifest, after: TopologyManifest): string {
 /** What of the pods is another, in the words of a person who reads the manifests. */
 function causes(before: Workload, after: Workload, sides: Sides): string[] {
   const found = new Set<string>();
-  const containers = (workload: Workload) => {
-    const { initContainers = [], containers } = workload.spec.template.spec;
-    return new Map([...initContainers, ...containers].map((container) => [container.name, container]));
-  };
+  const containers = ({ spec }: Workload) => new Map(containersOf(spec.template.spec).map((one) => [one.name, one]));
   const [old, now] = [containers(before), containers(after)];
   for (const [name, container] of now) {
     const other = old.get(name);

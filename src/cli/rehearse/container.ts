@@ -1,4 +1,5 @@
 import { appendFileSync, closeSync, readFileSync } from 'node:fs';
+import { within } from '../../redis/timer.js';
 import type { ProbeKind, ProbePlan } from './probe.js';
 import { exitOf, handlesTerm, killSession, sessionMembers, signalAll, spawnSession } from './processes.js';
 
@@ -160,13 +161,4 @@ export class Container {
   private note(text: string): void {
     appendFileSync(this.plan.log, `--- ${new Date().toISOString()} ${this.plan.title} ${text}\n`);
   }
-}
-
-/** The promise's value, or `undefined` after the time. */
-export async function within<T>(timeoutMs: number, promise: Promise<T>): Promise<T | undefined> {
-  let timer: NodeJS.Timeout | undefined;
-  const late = new Promise<undefined>((resolve) => {
-    timer = setTimeout(() => resolve(undefined), timeoutMs);
-  });
-  return Promise.race([promise, late]).finally(() => clearTimeout(timer));
 }

@@ -1,11 +1,12 @@
 import { rmSync } from 'node:fs';
 import { setTimeout as sleep } from 'node:timers/promises';
+import { within } from '../../redis/timer.js';
 import type { KubeObject } from '../shared/kubernetes.js';
 import { type Assembly, assemble } from './assembly.js';
 import { atEnd } from './at-end.js';
 import type { EngineName } from './binaries.js';
 import type { Authority } from './certificates.js';
-import { type Container, within } from './container.js';
+import type { Container } from './container.js';
 import type { RehearsalOptions } from './options.js';
 import type { Pod } from './pod.js';
 import { type ProcessInfo, signalAll } from './processes.js';

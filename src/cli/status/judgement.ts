@@ -1,7 +1,6 @@
 import type { PasswordStatus } from '../../contract/agent-status.js';
 import type { MoverStatus } from '../../contract/mover.js';
-
-export type Verdict = 'healthy' | 'unhealthy' | 'unknown';
+import type { Verdict } from '../../contract/verification.js';
 
 export interface ServerRow {
   readonly pod: string;

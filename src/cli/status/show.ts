@@ -1,11 +1,12 @@
 import { setTimeout as sleep } from 'node:timers/promises';
+import type { Verdict } from '../../contract/verification.js';
 import { EXIT } from '../shared/exit-codes.js';
 import { Kubectl } from '../shared/kubectl.js';
 import { print, printJson } from '../shared/print.js';
 import type { Target } from '../shared/target.js';
 import { CLEAR, onTerminal } from '../shared/terminal.js';
 import { judge } from './judge.js';
-import type { Judgement, Verdict } from './judgement.js';
+import type { Judgement } from './judgement.js';
 import { observe } from './observe.js';
 import { judgementText } from './table.js';
 

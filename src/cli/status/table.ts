@@ -1,5 +1,6 @@
+import type { Verdict } from '../../contract/verification.js';
 import { coloured } from '../shared/terminal.js';
-import type { Finding, Judgement, PasswordRow, SentinelRow, ServerRow, Verdict } from './judgement.js';
+import type { Finding, Judgement, PasswordRow, SentinelRow, ServerRow } from './judgement.js';
 import { changing } from './passwords.js';
 
 const COLOUR = { healthy: 'green', unhealthy: 'red', unknown: 'yellow' } as const satisfies Record<Verdict, string>;

@@ -1,5 +1,6 @@
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
+import { retry } from '../runtime/retry.js';
 import type { VolumeFacts } from './act/volume-facts.js';
 import type { AgentContext } from './agent-context.js';
 import { pidFilePath } from './config/paths.js';
@@ -182,16 +183,9 @@ export class Lifecycle {
   }
 
   private async untilItWorks(part: string, job: () => Promise<void>): Promise<void> {
-    for (;;) {
-      try {
-        await job();
-        this.waiting.over(part);
-        return;
-      } catch (error) {
-        this.waiting.because(part, (error as Error).message, 'error');
-        await new Promise((resolve) => setTimeout(resolve, VOLUME_AGAIN_MS));
-      }
-    }
+    const onError = ({ message }: Error) => this.waiting.because(part, message, 'error');
+    await retry(job, { delayMs: VOLUME_AGAIN_MS, onError });
+    this.waiting.over(part);
   }
 
   private readSentinelState(): SentinelState {

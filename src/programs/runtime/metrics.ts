@@ -7,13 +7,15 @@ export interface MetricFamily {
   readonly samples: readonly Sample[];
 }
 
-export function family(
-  name: string,
-  type: MetricFamily['type'],
-  help: string,
-  samples: readonly Sample[],
-): MetricFamily {
-  return { name, type, help, samples };
+/** One value without labels, or labelled samples. Undefined means unknown, and the metric is omitted. */
+type MetricValue = number | undefined | readonly Sample[];
+
+export function gauge(name: string, help: string, value: MetricValue): MetricFamily {
+  return { name, type: 'gauge', help, samples: typeof value === 'number' ? [[{}, value]] : (value ?? []) };
+}
+
+export function counter(name: string, help: string, value: MetricValue): MetricFamily {
+  return { ...gauge(name, help, value), type: 'counter' };
 }
 
 /** Renders the Prometheus text format, with `prefix` before each name. Families without samples are omitted. */
@@ -26,11 +28,6 @@ export function renderMetrics(prefix: string, families: readonly MetricFamily[])
       ...samples.map(([labels, value]) => `${prefix}${name}${renderLabels(labels)} ${value}`),
     ]);
   return `${lines.join('\n')}\n`;
-}
-
-/** Returns one sample without labels, or no sample if the value is unknown. */
-export function single(value: number | undefined): Sample[] {
-  return value === undefined ? [] : [[{}, value]];
 }
 
 export function flag(value: boolean): number {

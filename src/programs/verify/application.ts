@@ -1,7 +1,9 @@
 // The one place where ioredis is used: where it is tried what an application would go through, it must be a client that
 // applications have.
+
 import { Redis, type RedisOptions, ReplyError as RedisReplyError } from 'ioredis';
 import { OPERATION_TIMEOUT_MS } from '../../contract/verification-limits.js';
+import { within } from '../../redis/timer.js';
 import { type Asked, NoAnswer, ReplyError, silence } from './connection.js';
 import { messageOf } from './finding.js';
 import type { ProgramSettings } from './job-settings.js';
@@ -13,14 +15,8 @@ const RETRY_MS = 50;
 const COMMAND_TIMEOUT_MS = 1000;
 
 /** Whom an application asks for the master. */
-export function theMaster({
-  sentinels,
-  masterName,
-  user,
-  password,
-  sentinelPassword,
-  tls,
-}: ProgramSettings): RedisOptions {
+function theMaster(settings: ProgramSettings): RedisOptions {
+  const { sentinels, masterName, user, password, sentinelPassword, tls } = settings;
   return {
     sentinels: sentinels.map(({ host, port }) => ({ host, port })),
     name: masterName,
@@ -64,7 +60,7 @@ export class ApplicationConnection implements Asked {
 
   async call(command: string, ...args: (string | number)[]): Promise<unknown> {
     try {
-      if (this.redis.status === 'wait') await bounded(this.redis.connect());
+      if (this.redis.status === 'wait') await this.connect();
       return await this.redis.call(command, ...args);
     } catch (error) {
       throw this.explained(error);
@@ -73,6 +69,12 @@ export class ApplicationConnection implements Asked {
 
   close(): void {
     this.redis.disconnect();
+  }
+
+  /** ioredis limits each step, but not the total time spent on several unresponsive Sentinels. */
+  private async connect(): Promise<void> {
+    const connected = this.redis.connect().then(() => true);
+    if (!(await within(2 * OPERATION_TIMEOUT_MS, connected))) throw new Error('connecting timed out');
   }
 
   private explained(error: unknown): Error {
@@ -136,15 +138,6 @@ export class LastingApplicationConnection {
   private reopen(): void {
     if (!this.closed) this.redis.connect().catch(() => {});
   }
-}
-
-/** ioredis bounds connecting and each command, but not the whole way through several silent Sentinels. */
-async function bounded<T>(promise: Promise<T>): Promise<T> {
-  let timer: NodeJS.Timeout | undefined;
-  const silent = new Promise<never>((_, reject) => {
-    timer = setTimeout(() => reject(new Error('connecting timed out')), 2 * OPERATION_TIMEOUT_MS);
-  });
-  return Promise.race([promise, silent]).finally(() => clearTimeout(timer));
 }
 
 /** What ioredis throws where a server answers with an error. */

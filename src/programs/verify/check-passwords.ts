@@ -2,20 +2,18 @@
 import { randomBytes } from 'node:crypto';
 import { type Address, formatAddress } from '../../redis/address.js';
 import type { Context } from './checks.js';
-import { Connection, isReplyError, withConnection } from './connection.js';
+import { Connection, withConnection } from './connection.js';
 import { judgeEach } from './finding.js';
-import type { ProgramSettings } from './job-settings.js';
 import { knownServers } from './survey.js';
 
 /** Who gives no password gets nothing; where there is to be none, everybody is let in. */
 export async function noPassword(context: Context): Promise<string> {
   const { locked, open } = await allDoors(context);
-  const { tls } = context.settings;
-  await judgeEach(locked, (door) => refusal(door, tls, ['PING'], 'NOAUTH', 'without a password'), {
+  await judgeEach(locked, (door) => unexpectedReply(door, context, ['PING'], 'NOAUTH'), {
     expected: "the error 'NOAUTH' from each",
     fix: "set requirepass there from the topology's Secret, by restarting the pod; look for who changed it",
   });
-  await judgeEach(open, (door) => lockedAgainst(door, tls), {
+  await judgeEach(open, (door) => unexpectedReply(door, context, ['PING']), {
     expected: "'PONG' from each that is to have no password",
     fix: 'restart the pod there, whose configuration is rendered without one; look for who set it',
   });
@@ -26,14 +24,10 @@ export async function noPassword(context: Context): Promise<string> {
 export async function wrongPassword(context: Context): Promise<string> {
   const { locked, open } = await allDoors(context);
   const wrong = randomBytes(16).toString('hex');
-  await judgeEach(
-    locked,
-    (door) => refusal(door, context.settings.tls, ['AUTH', wrong], 'WRONGPASS', 'with a wrong password'),
-    {
-      expected: "the error 'WRONGPASS' from each",
-      fix: "look at ACL LIST there: the default user must have the topology's password, not 'nopass'",
-    },
-  );
+  await judgeEach(locked, (door) => unexpectedReply(door, context, ['AUTH', wrong], 'WRONGPASS'), {
+    expected: "the error 'WRONGPASS' from each",
+    fix: "look at ACL LIST there: the default user must have the topology's password, not 'nopass'",
+  });
   return found(locked, open);
 }
 
@@ -60,35 +54,11 @@ function found({ length: locked }: Doors['locked'], { length: open }: Doors['ope
   return locked === 0 ? `all ${are}` : `refused on ${locked}; ${are}`;
 }
 
-async function lockedAgainst(address: Address, tls: ProgramSettings['tls']): Promise<string | undefined> {
-  return withConnection(Connection.to(address, { tls }), async (door) => {
-    try {
-      await door.call('PING');
-      return undefined;
-    } catch (refused) {
-      if (!isReplyError(refused)) throw refused;
-      return `${formatAddress(address)} answered '${refused.message}' without a password`;
-    }
-  });
-}
-
-/** What is wrong with the answer, if anything. */
-function refusal(
-  address: Address,
-  tls: ProgramSettings['tls'],
-  [command, ...args]: [string, ...string[]],
-  error: string,
-  how: string,
-): Promise<string | undefined> {
-  return withConnection(Connection.to(address, { tls }), async (door) => {
-    try {
-      await door.call(command, ...args);
-      return `${formatAddress(address)} lets in ${how}`;
-    } catch (refused) {
-      if (!isReplyError(refused)) throw refused;
-      return refused.message.startsWith(error)
-        ? undefined
-        : `${formatAddress(address)} answered '${refused.message}' ${how}`;
-    }
-  });
+/** Sends a command without logging in, and describes the reply unless it is the expected one. */
+async function unexpectedReply(address: Address, { settings }: Context, command: string[], expectedError?: string) {
+  const error = await withConnection(Connection.to(address, { tls: settings.tls }), (one) => one.errorOf(...command));
+  const how = command[0] === 'AUTH' ? 'with a wrong password' : 'without a password';
+  if (error === undefined) return expectedError && `${formatAddress(address)} lets in ${how}`;
+  if (expectedError && error.startsWith(expectedError)) return undefined;
+  return `${formatAddress(address)} answered '${error}' ${how}`;
 }

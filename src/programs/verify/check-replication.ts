@@ -3,7 +3,7 @@
 import { WAIT_TIMEOUT_MS } from '../../contract/verification-limits.js';
 import { formatAddress } from '../../redis/address.js';
 import type { Context } from './checks.js';
-import { Connection, isReplyError, loginIn, withConnection } from './connection.js';
+import { Connection, withConnection } from './connection.js';
 import { judgeEach, Unhealthy } from './finding.js';
 import { knownServers, mastersOf } from './survey.js';
 
@@ -28,7 +28,9 @@ export async function replicatedWrite(context: Context): Promise<string> {
   await judgeEach(
     await replicas(context),
     async (address) => {
-      const value = await asking(context, address, (replica) => replica.call('GET', key));
+      const value = await withConnection(Connection.to(address, context.settings), (replica) =>
+        replica.call('GET', key),
+      );
       return value === VALUE ? undefined : `${formatAddress(address)} has ${JSON.stringify(value)}`;
     },
     {
@@ -46,15 +48,10 @@ export async function readOnlyReplicas(context: Context): Promise<string> {
   await judgeEach(
     addresses,
     (address) =>
-      asking(context, address, async (replica) => {
-        try {
-          await replica.call('SET', key, VALUE);
-        } catch (error) {
-          if (!isReplyError(error)) throw error;
-          return error.message.startsWith('READONLY')
-            ? undefined
-            : `${formatAddress(address)} answered '${error.message}'`;
-        }
+      withConnection(Connection.to(address, context.settings), async (replica) => {
+        const error = await replica.errorOf('SET', key, VALUE);
+        if (error?.startsWith('READONLY')) return undefined;
+        if (error !== undefined) return `${replica.address} answered '${error}'`;
         // Here and not at the end: the key exists on this replica alone.
         await replica.call('DEL', key);
         return `${formatAddress(address)} took a write`;
@@ -71,12 +68,4 @@ async function replicas({ survey }: Context) {
   const seen = await survey();
   const masters = mastersOf(seen);
   return knownServers(seen).filter((address) => !masters.includes(formatAddress(address)));
-}
-
-function asking<T>(
-  { settings }: Context,
-  address: Parameters<typeof formatAddress>[0],
-  ask: (one: Connection) => Promise<T>,
-) {
-  return withConnection(Connection.to(address, loginIn(settings)), ask);
 }

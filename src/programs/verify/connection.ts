@@ -37,8 +37,8 @@ export class Connection implements Asked {
   ) {}
 
   /** To this very address. Without a password nothing is sent before the first command. */
-  static to(address: Address, login: Login = {}): Connection {
-    const client = Client.open({ ...address, ...login, connectTimeoutMs: OPERATION_TIMEOUT_MS });
+  static to(address: Address, { user, password, tls }: Login = {}): Connection {
+    const client = Client.open({ ...address, user, password, tls, connectTimeoutMs: OPERATION_TIMEOUT_MS });
     return new Connection(client, formatAddress(address));
   }
 
@@ -48,6 +48,15 @@ export class Connection implements Asked {
 
   async call(command: string, ...args: (string | number)[]): Promise<Reply> {
     return replyIn(await this.send([command, ...args.map(String)]), this.address);
+  }
+
+  /** Sends a command that is expected to fail. Returns the error reply, or undefined if the command succeeded. */
+  async errorOf(...command: string[]): Promise<string | undefined> {
+    const outcome = await this.send(command);
+    if (outcome.kind === 'reply') return undefined;
+    const error = failure(outcome, this.address);
+    if (isReplyError(error)) return error.message;
+    throw error;
   }
 
   close(): void {
@@ -92,9 +101,4 @@ export async function withConnection<C extends Asked, T>(
 
 export function isReplyError(error: unknown): error is ReplyError {
   return error instanceof ReplyError;
-}
-
-/** Of the servers' login in a topology's settings, nothing else. */
-export function loginIn({ user, password, tls }: Login): Login {
-  return { user, password, tls };
 }

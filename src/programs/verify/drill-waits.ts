@@ -1,11 +1,13 @@
 // What a drill waits for, in surveys taken one after the other.
+
 import { setTimeout as sleep } from 'node:timers/promises';
 import { DRILL_LOOK_MS, DRILL_STEPS_MS } from '../../contract/verification-limits.js';
 import { formatAddress } from '../../redis/address.js';
+import { within } from '../../redis/timer.js';
 import { listed, Unknown } from './finding.js';
 import type { ProgramSettings } from './job-settings.js';
 import type { Load } from './load.js';
-import { before, missing, unsettled } from './readiness.js';
+import { missing, pause, unsettled } from './readiness.js';
 import { type Survey, takeSurvey } from './survey.js';
 
 const LAST_LOOK_MS = 1000;
@@ -49,11 +51,11 @@ export async function waitFor(
   const deadline = Date.now() + Math.max(milliseconds, LAST_LOOK_MS);
   let lacking = ['the first answers'];
   for (;;) {
-    const survey = await before(deadline, stop, takeSurvey(settings));
+    const survey = await within(deadline - Date.now(), takeSurvey(settings), stop);
     if (survey !== undefined) lacking = lack(survey);
     if (survey !== undefined && lacking.length === 0) return survey;
     if (Date.now() >= deadline) return listed(lacking);
-    await before(Math.min(deadline, Date.now() + DRILL_LOOK_MS), stop);
+    await pause(DRILL_LOOK_MS, deadline, stop);
   }
 }
 

@@ -1,8 +1,8 @@
-import { setTimeout as sleep } from 'node:timers/promises';
 import { DRILL_STEPS_MS } from '../../contract/verification-limits.js';
 import { Connection } from '../../redis/connection.js';
 import { findMaster, type Whereabouts } from '../../redis/find-master.js';
-import { describe, isList, type Outcome, type Reply } from '../../redis/outcome.js';
+import { describe, isList, type Reply } from '../../redis/outcome.js';
+import { retry } from '../runtime/retry.js';
 import type { ProgramSettings } from './job-settings.js';
 
 /** Keys a request: short enough for one command's time on a busy machine. */
@@ -38,25 +38,22 @@ async function byChunks(
   command: string,
   take: (chunk: readonly string[], reply: Reply) => void,
 ): Promise<void> {
-  const deadline = Date.now() + DRILL_STEPS_MS.readBack;
-  const whereabouts = whereaboutsOf(settings);
+  const deadline = performance.now() + DRILL_STEPS_MS.readBack;
   let connection: Connection | undefined;
+  let turn = 0;
+  const send = async (chunk: readonly string[]): Promise<Reply> => {
+    const master = connection ?? (await findMaster(whereaboutsOf(settings), turn++));
+    if (!(master instanceof Connection)) throw new Error(describe(master));
+    const outcome = await master.send([command, ...chunk], COMMAND_TIMEOUT_MS);
+    connection = outcome.kind === 'reply' ? master : undefined;
+    if (outcome.kind === 'reply') return outcome.reply;
+    master.close();
+    throw new Error(describe(outcome));
+  };
   try {
-    for (let from = 0, attempt = 0; from < keys.length; ) {
+    for (let from = 0; from < keys.length; from += CHUNK) {
       const chunk = keys.slice(from, from + CHUNK);
-      const master = connection ?? (await findMaster(whereabouts, attempt++));
-      connection = master instanceof Connection ? master : undefined;
-      const outcome: Outcome =
-        master instanceof Connection ? await master.send([command, ...chunk], COMMAND_TIMEOUT_MS) : master;
-      if (outcome.kind === 'reply') {
-        take(chunk, outcome.reply);
-        from += CHUNK;
-      } else {
-        connection?.close();
-        connection = undefined;
-        if (Date.now() > deadline) throw new Error(describe(outcome));
-        await sleep(50);
-      }
+      take(chunk, await retry(() => send(chunk), { delayMs: 50, timeoutMs: deadline - performance.now() }));
     }
   } finally {
     connection?.close();

@@ -1,5 +1,6 @@
 import { POLL_INTERVAL_MS, SETTLE_MS, WAITING_NOTICE_MS } from '../../contract/verification-limits.js';
 import type { Peer } from '../../redis/sentinel.js';
+import { within } from '../../redis/timer.js';
 import { listed, Unknown } from './finding.js';
 import type { ProgramSettings } from './job-settings.js';
 import { downFlags, mastersOf, type SentinelAnswers, type Survey, takeSurvey } from './survey.js';
@@ -83,7 +84,7 @@ export async function waitUntilReady(
   let said = { text: '', at: 0 };
   let survey: Survey | undefined;
   for (;;) {
-    survey = (await before(deadline, stop, takeSurvey(settings))) ?? survey;
+    survey = (await within(deadline - Date.now(), takeSurvey(settings), stop)) ?? survey;
     const lacking = survey === undefined ? ['the first answers'] : missing(survey, settings);
     const waitingFor = survey === undefined || lacking.length > 0 ? lacking : unsettled(survey, settings);
     if (survey !== undefined && waitingFor.length === 0) return survey;
@@ -99,7 +100,7 @@ export async function waitUntilReady(
       say(`${waited}: ${text}`);
       said = { text, at: now };
     }
-    await before(Math.min(deadline, now + POLL_INTERVAL_MS), stop);
+    await pause(POLL_INTERVAL_MS, deadline, stop);
   }
 }
 
@@ -117,22 +118,11 @@ export async function settledSurvey(
     const survey = await look();
     const now = Date.now();
     if (now >= deadline || unsettled(survey, settings).length === 0) return survey;
-    await before(Math.min(deadline, now + POLL_INTERVAL_MS), stop);
+    await pause(POLL_INTERVAL_MS, deadline, stop);
   }
 }
 
-/** The promise's value, or undefined when the time is up first. */
-export async function before<T>(deadline: number, stop: AbortSignal, promise?: Promise<T>): Promise<T | undefined> {
-  stop.throwIfAborted();
-  let timer: NodeJS.Timeout | undefined;
-  let abort: (() => void) | undefined;
-  const time = new Promise<undefined>((resolve, reject) => {
-    timer = setTimeout(() => resolve(undefined), Math.max(0, deadline - Date.now()));
-    abort = () => reject(stop.reason);
-    stop.addEventListener('abort', abort);
-  });
-  return Promise.race(promise === undefined ? [time] : [promise, time]).finally(() => {
-    clearTimeout(timer);
-    if (abort) stop.removeEventListener('abort', abort);
-  });
+/** Sleeps for one polling interval, but not beyond the deadline. Rejects with the signal's reason if it is aborted. */
+export async function pause(intervalMs: number, deadline: number, stop: AbortSignal): Promise<void> {
+  await within(Math.min(intervalMs, deadline - Date.now()), new Promise(() => {}), stop);
 }

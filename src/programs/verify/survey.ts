@@ -3,7 +3,7 @@ import { OPERATION_TIMEOUT_MS } from '../../contract/verification-limits.js';
 import { type Address, formatAddress, parseAddress } from '../../redis/address.js';
 import { parseInfo, replicasIn } from '../../redis/info.js';
 import { askFullView, type FullSentinelView, namedAddress, type Peer } from '../../redis/sentinel.js';
-import { Connection, failure, type Login, loginIn, replyIn, withConnection } from './connection.js';
+import { Connection, failure, type Login, replyIn, withConnection } from './connection.js';
 import { messageOf, Unknown } from './finding.js';
 import type { ProgramSettings } from './job-settings.js';
 
@@ -106,7 +106,7 @@ async function see<T>(address: Address, login: Login, view: (connection: Connect
   try {
     return {
       address: formatAddress(address),
-      view: await withConnection(Connection.to(address, loginIn(login)), view),
+      view: await withConnection(Connection.to(address, login), view),
     };
   } catch (error) {
     const text = formatAddress(address);

@@ -4,7 +4,7 @@ import { type Address, formatAddress, parseAddress } from '../../redis/address.j
 import { type Info, parseInfo } from '../../redis/info.js';
 import { isList, type Reply } from '../../redis/outcome.js';
 import { type SentinelView, viewOf } from '../../redis/sentinel.js';
-import { Connection, isReplyError, loginIn, withConnection } from './connection.js';
+import { Connection, isReplyError, withConnection } from './connection.js';
 import { messageOf, Unknown } from './finding.js';
 import type { ProgramSettings } from './job-settings.js';
 import { mastersOf, type Survey } from './survey.js';
@@ -108,7 +108,7 @@ export class Participants {
    * @returns whether it does; if not, its agent and the Sentinels demote it, and what was lost by then is found
    */
   retire(heir: Address): Promise<boolean> {
-    const tell = withConnection(Connection.to(this.master, loginIn(this.settings)), async (old) => {
+    const tell = withConnection(Connection.to(this.master, this.settings), async (old) => {
       await old.call('REPLICAOF', heir.host, heir.port);
       await old.call('CLIENT', 'KILL', 'TYPE', 'normal', 'SKIPME', 'yes');
     });
@@ -129,9 +129,7 @@ export class Participants {
   private ask(address: Address, command: string, ...args: (string | number)[]): Promise<Reply> {
     const { settings } = this;
     const password = settings.sentinels.includes(address) ? settings.sentinelPassword : settings.password;
-    return withConnection(Connection.to(address, { ...loginIn(settings), password }), (one) =>
-      one.call(command, ...args),
-    );
+    return withConnection(Connection.to(address, { ...settings, password }), (one) => one.call(command, ...args));
   }
 }
 

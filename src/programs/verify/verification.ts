@@ -1,5 +1,6 @@
 import type { CheckReport, DrillFigures } from '../../contract/verification.js';
 import { CHECKS_TIMEOUT_MS } from '../../contract/verification-limits.js';
+import { within } from '../../redis/timer.js';
 import { ApplicationConnection } from './application.js';
 import { type Check, type Context, checksFor } from './checks.js';
 import { isReplyError, withConnection } from './connection.js';
@@ -92,31 +93,29 @@ async function drilled(
 }
 
 export function runCheck(check: Check, context: Context, end: AbortSignal): Promise<CheckReport> {
-  return judged(check.name, () => untilAborted(check.run(context), end));
+  return judged(check.name, async () => {
+    const found = await within(CHECKS_TIMEOUT_MS, check.run(context), end).catch((error) => {
+      if (!(error instanceof DOMException && error.name === 'TimeoutError')) throw error;
+    });
+    if (found === undefined) throw new Unknown(`the time for all checks was up (${CHECKS_TIMEOUT_MS / 1000} s)`);
+    return found;
+  });
 }
 
 /** The table of verdicts: a fault that was seen, a server's error reply, or a failure to see. */
 async function judged(name: string, run: () => Promise<string>): Promise<CheckReport> {
   const started = Date.now();
-  const verdict = await run().then(
-    (found) => ({ verdict: 'healthy' as const, found }),
-    (error: unknown) => {
-      if (error instanceof Unhealthy) {
-        return { verdict: 'unhealthy' as const, found: error.found, expected: error.expected, fix: error.fix };
-      }
-      if (isReplyError(error)) {
-        const found = `error reply '${messageOf(error)}'`;
-        return {
-          verdict: 'unhealthy' as const,
-          found,
-          expected: 'no error',
-          fix: "see the server's log for this error",
-        };
-      }
-      return { verdict: 'unknown' as const, found: messageOf(error) };
-    },
-  );
+  const verdict = await run().then((found) => ({ verdict: 'healthy' as const, found }), verdictOf);
   return { name, milliseconds: Date.now() - started, ...verdict };
+}
+
+function verdictOf(error: unknown): Omit<CheckReport, 'name' | 'milliseconds'> {
+  if (error instanceof Unhealthy) {
+    return { verdict: 'unhealthy', found: error.found, expected: error.expected, fix: error.fix };
+  }
+  if (!isReplyError(error)) return { verdict: 'unknown', found: messageOf(error) };
+  const found = `error reply '${error.message}'`;
+  return { verdict: 'unhealthy', found, expected: 'no error', fix: "see the server's log for this error" };
 }
 
 /** Deletes the keys, also after a failure and where the client's own connection is gone. */
@@ -137,25 +136,6 @@ async function cleanUp({ client, keys, settings }: Context): Promise<CheckReport
     return report.verdict === 'healthy' ? undefined : report;
   }
   return undefined;
-}
-
-function untilAborted<T>(promise: Promise<T>, signal: AbortSignal): Promise<T> {
-  return new Promise((resolve, reject) => {
-    const abort = () => reject(isTimeUp(signal.reason) ? timeUp() : signal.reason);
-    // Without this the abandoned promise's failure would end the process.
-    promise.then(resolve, reject).finally(() => signal.removeEventListener('abort', abort));
-    if (signal.aborted) abort();
-    signal.addEventListener('abort', abort);
-  });
-}
-
-function timeUp(): Unknown {
-  return new Unknown(`the time for all checks was up (${CHECKS_TIMEOUT_MS / 1000} s)`);
-}
-
-/** How AbortSignal.timeout says so. */
-function isTimeUp(reason: unknown): boolean {
-  return reason instanceof DOMException && reason.name === 'TimeoutError';
 }
 
 function describe(survey: Survey): string {

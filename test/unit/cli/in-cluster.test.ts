@@ -341,7 +341,7 @@ describe('verify', () => {
       FILES,
     );
     const { stdout } = await standIn.run('verify', 'cache.yaml');
-    expect(stdout.split('\n').filter((line) => line === first)).toHaveLength(1);
+    expect(stdout.split('\n').filter((line) => line === JSON.parse(first).message)).toHaveLength(1);
     expect(stdout).toContain('unhealthy, 2 checks');
   });
 

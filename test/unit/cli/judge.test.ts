@@ -1,10 +1,10 @@
 import { expect, test } from 'vitest';
 import type { Pod } from '../../../src/cli/shared/kubernetes.js';
 import { judge } from '../../../src/cli/status/judge.js';
-import type { Verdict } from '../../../src/cli/status/judgement.js';
 import { described, podProblem } from '../../../src/cli/status/pod-problem.js';
 import { judgementText } from '../../../src/cli/status/table.js';
 import { parseAgentStatus } from '../../../src/contract/agent-status.js';
+import type { Verdict } from '../../../src/contract/verification.js';
 import { ADDRESSES, type Deviation, observed, statusOf } from './support/observed.js';
 
 const [, SECOND = ''] = ADDRESSES;

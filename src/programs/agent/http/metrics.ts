@@ -1,5 +1,5 @@
 import type { CertificateStatus } from '../../../contract/agent-status.js';
-import { family, flag, type MetricFamily, renderMetrics, type Sample, single } from '../../runtime/metrics.js';
+import { counter, flag, gauge, type MetricFamily, renderMetrics, type Sample } from '../../runtime/metrics.js';
 import type { Clock } from '../clock.js';
 import type { Decision } from '../decide/agent.js';
 import type { Known, ServerInfo } from '../decide/known.js';
@@ -39,58 +39,53 @@ export function metrics(input: MetricsInput): string {
   return renderMetrics('redis_sentinel_agent_', [
     buildInfo(),
     ...(known.plan.hasServer ? ofServer(input) : []),
-    family('sentinels_answering', 'gauge', 'Sentinels that have told who is master within five seconds.', [
-      [{}, named.answered],
-    ]),
-    family('sentinels_agreeing', 'gauge', 'Sentinels that name the same master, of the newest configuration.', [
-      [{}, named.master === undefined ? 0 : named.votes],
-    ]),
-    family('config_epoch', 'gauge', 'The newest configuration epoch that a Sentinel tells.', [
-      [{}, Math.max(0, named.epoch)],
-    ]),
+    gauge('sentinels_answering', 'Sentinels that have told who is master within five seconds.', named.answered),
+    gauge(
+      'sentinels_agreeing',
+      'Sentinels that name the same master, of the newest configuration.',
+      named.master === undefined ? 0 : named.votes,
+    ),
+    gauge('config_epoch', 'The newest configuration epoch that a Sentinel tells.', Math.max(0, named.epoch)),
     ...ofWaiting(waitingSamples(input)),
-    family(
+    gauge(
       'last_hand_over_seconds',
-      'gauge',
       'For how long writes stood still in the last hand-over.',
       seconds(memory.handOver.lastMs),
     ),
-    family('failovers_total', 'counter', 'Failovers that this agent carried out, or told to all.', [
-      [{}, counters.failovers],
-    ]),
-    family(
+    counter('failovers_total', 'Failovers that this agent carried out, or told to all.', counters.failovers),
+    gauge(
       'last_failover_timestamp_seconds',
-      'gauge',
       'When that was last, and why.',
       counters.lastFailover ? [[{ reason: counters.lastFailover.reason }, counters.lastFailover.at / 1000]] : [],
     ),
-    family(
+    gauge(
       'last_failover_seconds',
-      'gauge',
       'From the end of the server to the promotion of another, last time.',
       seconds(memory.crash.lastMs),
     ),
-    family('stalls_total', 'counter', 'How often the agent itself did not run when it was to.', [[{}, clock.stalls]]),
-    family('stalled_seconds_total', 'counter', 'For how long it did not; that is left out of every silence.', [
-      [{}, clock.stalledMs / 1000],
-    ]),
-    family('longest_stall_seconds', 'gauge', 'The longest of these times.', [[{}, clock.longestStallMs / 1000]]),
-    family('decisions_total', 'counter', 'Events of the log that decisions came to, by their names.', [
-      ...[...counters.decisions].map(([decision, count]): Sample => [{ decision }, count]),
-    ]),
-    family(
+    counter('stalls_total', 'How often the agent itself did not run when it was to.', clock.stalls),
+    counter(
+      'stalled_seconds_total',
+      'For how long it did not; that is left out of every silence.',
+      clock.stalledMs / 1000,
+    ),
+    gauge('longest_stall_seconds', 'The longest of these times.', clock.longestStallMs / 1000),
+    counter(
+      'decisions_total',
+      'Events of the log that decisions came to, by their names.',
+      [...counters.decisions].map(([decision, count]): Sample => [{ decision }, count]),
+    ),
+    gauge(
       'certificate_expires_timestamp_seconds',
-      'gauge',
       'When the certificate in force ends, in seconds since 1970.',
-      certificate ? [[{}, Date.parse(certificate.expires) / 1000]] : [],
+      certificate && Date.parse(certificate.expires) / 1000,
     ),
-    family(
+    gauge(
       'certificate_ignored',
-      'gauge',
       'Whether the mounted certificate is not taken, as it is not valid.',
-      certificate ? [[{}, flag(certificate.ignored !== undefined)]] : [],
+      certificate && flag(certificate.ignored !== undefined),
     ),
-    family('resident_memory_bytes', 'gauge', 'Memory of the agent.', [[{}, process.memoryUsage.rss()]]),
+    gauge('resident_memory_bytes', 'Memory of the agent.', process.memoryUsage.rss()),
   ]);
 }
 
@@ -100,57 +95,49 @@ export function metricsBefore(waiting: ReadonlyMap<string, WaitingFor>, now: num
 }
 
 function buildInfo(): MetricFamily {
-  return family('build_info', 'gauge', 'The agent and the program that runs it.', [[{ node: process.version }, 1]]);
+  return gauge('build_info', 'The agent and the program that runs it.', [[{ node: process.version }, 1]]);
 }
 
 function ofServer({ known, memory, counters, room, clockAheadMs, memoryLimit, now }: MetricsInput): MetricFamily[] {
   const info = freshInfo(own(known), now - FRESH_MS);
   return [
-    family('server_up', 'gauge', 'Whether the server of this pod answers.', [[{}, flag(info !== undefined)]]),
-    family('server_role', 'gauge', 'The role of the server of this pod: 1 for the one that it has.', [
+    gauge('server_up', 'Whether the server of this pod answers.', flag(info !== undefined)),
+    gauge('server_role', 'The role of the server of this pod: 1 for the one that it has.', [
       [{ role: 'master' }, flag(info?.role === 'master')],
       [{ role: 'replica' }, flag(info?.role === 'replica')],
     ]),
-    family(
+    gauge(
       'server_master_since_timestamp_seconds',
-      'gauge',
       'Since when the server of this pod is master, as far as this agent has seen.',
       seconds(counters.masterSince),
     ),
-    family('server_link_up', 'gauge', 'Whether the replica is linked to its master.', [
-      [{}, flag(info?.role === 'replica' && info.linkUp)],
-    ]),
-    family('server_offset_bytes', 'gauge', 'The replication offset of the server.', single(info?.offset)),
+    gauge(
+      'server_link_up',
+      'Whether the replica is linked to its master.',
+      flag(info?.role === 'replica' && info.linkUp),
+    ),
+    gauge('server_offset_bytes', 'The replication offset of the server.', info?.offset),
     ...ofReplicas(known, info),
-    family('server_silences_total', 'counter', 'How often the server did not answer for half a second.', [
-      [{}, counters.silences],
-    ]),
-    family('server_longest_silence_seconds', 'gauge', 'The longest time for which it did not answer.', [
-      [{}, counters.longestSilenceMs / 1000],
-    ]),
-    family(
+    counter('server_silences_total', 'How often the server did not answer for half a second.', counters.silences),
+    gauge(
+      'server_longest_silence_seconds',
+      'The longest time for which it did not answer.',
+      counters.longestSilenceMs / 1000,
+    ),
+    counter(
       'server_clients_disconnected_total',
-      'counter',
       'Clients that the server has disconnected, or not let in, by the limit that it names as the reason.',
       Object.entries(known.clientsDisconnected ?? {}).map(([limit, { count }]): Sample => [{ limit }, count]),
     ),
-    family('fenced', 'gauge', 'Whether writes are paused since the master is cut off.', [
-      [{}, flag(memory.durable.fenced)],
-    ]),
-    family(
+    gauge('fenced', 'Whether writes are paused since the master is cut off.', flag(memory.durable.fenced)),
+    gauge(
       'server_clock_ahead_seconds',
-      'gauge',
       'By how much the clock of the server is ahead of that of most servers.',
       seconds(clockAheadMs),
     ),
-    family(
-      'server_memory_limit_bytes',
-      'gauge',
-      'Memory that the container of the server may take.',
-      single(memoryLimit),
-    ),
-    family('volume_size_bytes', 'gauge', 'Size of the volume with the data.', single(room?.size)),
-    family('volume_available_bytes', 'gauge', 'What is left on it.', single(room?.available)),
+    gauge('server_memory_limit_bytes', 'Memory that the container of the server may take.', memoryLimit),
+    gauge('volume_size_bytes', 'Size of the volume with the data.', room?.size),
+    gauge('volume_available_bytes', 'What is left on it.', room?.available),
   ];
 }
 
@@ -162,18 +149,14 @@ function ofReplicas({ plan }: Known, info: ServerInfo | undefined): MetricFamily
     replicas.map((each): Sample => [{ ordinal: String(plan.servers.indexOf(each.address)) }, value(each)]);
   const inStep = replicas.filter(({ online, lagMs }) => online && lagMs <= (plan.maxLag || DEFAULT_LAG_MS));
   return [
-    family('replicas_in_step', 'gauge', 'Replicas whose last acknowledgement is young enough to count.', [
-      [{}, inStep.length],
-    ]),
-    family(
+    gauge('replicas_in_step', 'Replicas whose last acknowledgement is young enough to count.', inStep.length),
+    gauge(
       'replica_lag_seconds',
-      'gauge',
       'Since when a replica has not acknowledged.',
       ofEach(({ lagMs }) => lagMs / 1000),
     ),
-    family(
+    gauge(
       'replica_behind_bytes',
-      'gauge',
       'What a replica has not acknowledged of the replication stream.',
       ofEach((each) => Math.max(0, offset - each.offset)),
     ),
@@ -182,13 +165,12 @@ function ofReplicas({ plan }: Known, info: ServerInfo | undefined): MetricFamily
 
 function ofWaiting(samples: readonly Sample[]): MetricFamily[] {
   return [
-    family(
+    gauge(
       'waiting',
-      'gauge',
       'What of this pod waits, and for what: 1 for each.',
       samples.map(([labels]) => [labels, 1]),
     ),
-    family('waiting_seconds', 'gauge', 'For how long it has waited, for this reason or one before it.', samples),
+    gauge('waiting_seconds', 'For how long it has waited, for this reason or one before it.', samples),
   ];
 }
 
@@ -205,6 +187,6 @@ function waitingSample(now: number) {
   ];
 }
 
-function seconds(ms: number | undefined): Sample[] {
-  return single(ms === undefined ? undefined : ms / 1000);
+function seconds(ms: number | undefined): number | undefined {
+  return ms === undefined ? undefined : ms / 1000;
 }

@@ -2,6 +2,7 @@ import { lookup } from 'node:dns/promises';
 import { readFileSync, rmdirSync, statSync, writeFileSync } from 'node:fs';
 import { isIP } from 'node:net';
 import { join } from 'node:path';
+import { setTimeout as sleep } from 'node:timers/promises';
 import type { AgentSettings } from '../config/agent-settings.js';
 import { type AgentEvent, event } from '../events.js';
 import { replaceFile } from '../files.js';
@@ -109,8 +110,4 @@ export function readKept(settings: NamesProps['settings']): Addresses | undefine
 
 function keptIn({ runDir }: Pick<AgentSettings, 'runDir'>): string {
   return join(runDir, 'located');
-}
-
-function sleep(ms: number): Promise<void> {
-  return new Promise((resolve) => setTimeout(resolve, ms));
 }

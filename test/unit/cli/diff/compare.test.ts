@@ -100,6 +100,6 @@ test('a pod template is the same when an API server gives it back', () => {
   expect(recorded).toHaveLength(3);
   for (const { written, given } of recorded) {
     expect(given).not.toEqual(written);
-    expect(JSON.parse(templateText(given))).toEqual(JSON.parse(templateText(written)));
+    expect(JSON.parse(templateText(given as never))).toEqual(JSON.parse(templateText(written as never)));
   }
 });
