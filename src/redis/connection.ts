@@ -53,8 +53,6 @@ export class Connection {
   readonly ready: Promise<Outcome>;
   /** How it ended, whoever ended it. */
   readonly closed: Promise<Failure>;
-  /** When something last came, in ms of `performance.now()`; -Infinity before that. */
-  lastReplyAt = Number.NEGATIVE_INFINITY;
   private readonly socket: Socket;
   private readonly parser: Parser;
   private readonly openedAt = performance.now();
@@ -71,7 +69,6 @@ export class Connection {
    */
   private held = false;
   private subscribed = false;
-  private referenced = true;
   private connectTimer?: Timer;
 
   /** Returns at once. Commands may be sent at once too: they leave as soon as it is let in. */
@@ -138,14 +135,6 @@ export class Connection {
     this.finish({ kind: 'refused', message: 'the connection was closed here' });
   }
 
-  /** Does not keep the process alive. */
-  unref(): void {
-    this.referenced = false;
-    this.socket.unref();
-    this.connectTimer?.unref();
-    for (const { timer } of this.pending) timer?.unref();
-  }
-
   /** Authenticates, and sends what is to come first. */
   private letIn(): void {
     const { tls, connectTimeoutMs = CONNECT_TIMEOUT_MS } = this.endpoint;
@@ -202,7 +191,6 @@ export class Connection {
 
   private take(chunk: Buffer): void {
     if (this.ended) return;
-    this.lastReplyAt = performance.now();
     try {
       this.parser.take(chunk);
     } catch (error) {
@@ -256,7 +244,6 @@ export class Connection {
 
   private startTimer(ms: number, act: () => void): Timer {
     const timer = new Timer(ms, act);
-    if (!this.referenced) timer.unref();
     return timer;
   }
 }

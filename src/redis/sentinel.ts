@@ -29,7 +29,6 @@ export interface SentinelView {
   readonly configEpoch: number;
   readonly quorum: number;
   readonly downAfterMs: number;
-  readonly failoverTimeoutMs: number;
   /** How many replicas it knows, and how many Sentinels beside itself. */
   readonly replicaCount: number;
   readonly otherSentinelCount: number;
@@ -54,7 +53,6 @@ export function viewOf(reply: Reply): SentinelView {
     configEpoch: number('config-epoch'),
     quorum: number('quorum'),
     downAfterMs: number('down-after-milliseconds'),
-    failoverTimeoutMs: number('failover-timeout'),
     replicaCount: number('num-slaves'),
     otherSentinelCount: number('num-other-sentinels'),
     failoverState: fields.get('failover-state') ?? '',
@@ -101,14 +99,6 @@ export async function askFullView(
   }
   const [master = [], replicas = [], sentinels = []] = replies;
   return { ...viewOf(master), replicas: replicaPeers(replicas), otherSentinels: sentinelPeers(sentinels) };
-}
-
-/** Whom to believe where Sentinels differ: the one that knows of the last failover. The first of equals. */
-export function newestView<T extends Pick<SentinelView, 'configEpoch'>>(views: readonly T[]): T | undefined {
-  return views.reduce<T | undefined>(
-    (newest, view) => (newest === undefined || view.configEpoch > newest.configEpoch ? view : newest),
-    undefined,
-  );
 }
 
 /** Names and values in turn, as Sentinel answers, in RESP3 too. */

@@ -23,10 +23,6 @@ export class Timer {
     clearTimeout(this.timeout);
   }
 
-  unref(): void {
-    this.timeout.unref();
-  }
-
   private due(): void {
     const lateMs = performance.now() - this.dueAt;
     // Sockets are read between timers and immediates.
@@ -35,9 +31,7 @@ export class Timer {
       act();
       return;
     }
-    const referenced = this.timeout.hasRef();
     this.timeout = setTimeout(act, Math.min(lateMs, this.ms));
-    if (!referenced) this.timeout.unref();
   }
 }
 

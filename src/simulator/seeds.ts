@@ -15,3 +15,10 @@ export function batchesOf({ first, last }: SeedRange): number[][] {
   }
   return batches;
 }
+
+/** Parses `A..B`, or a number `N` as the seeds 1 to N. Returns undefined if the text is invalid or the range is empty. */
+export function parseSeeds(text: string): SeedRange | undefined {
+  const [, first, last] = /^(\d{1,9})(?:\.\.(\d{1,9}))?$/.exec(text) ?? [];
+  const range = last === undefined ? { first: 1, last: Number(first) } : { first: Number(first), last: Number(last) };
+  return range.last >= range.first ? range : undefined;
+}

@@ -49,13 +49,15 @@ it('what is sent to the address of a pod that is gone is lost until the address 
 
 it('a cut goes on when an address within it is settled', () => {
   const { events, network, arrived, arrives } = networkOf(2);
-  network.isolate(1);
+  network.cut(0, 1);
+  network.cut(1, 0);
   network.lose(1);
   network.settle(1);
   network.connect(0, 1, arrives('into the cut'));
   events.runUntil(5000);
   expect(arrived).toEqual([]);
-  network.join(1);
+  network.heal(0, 1);
+  network.heal(1, 0);
   events.runUntil(30_000);
   expect(arrived).toEqual(['into the cut']);
 });

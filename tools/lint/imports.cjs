@@ -3,7 +3,12 @@
 const DECIDE = '^src/programs/[^/]+/decide/';
 const DRIVE = '^src/programs/[^/]+/drive/';
 /** The modules that a decision may use. biome.json bans clocks, timers and randomness in the same set. */
-const PURE = [DECIDE, '^src/contract/', '^src/programs/agent/events\\.ts$', '^src/redis/(info|outcome)\\.ts$'];
+const PURE = [
+  DECIDE,
+  '^src/contract/(?!backups/)',
+  '^src/programs/agent/events\\.ts$',
+  '^src/redis/(info|outcome)\\.ts$',
+];
 
 /** The other folders of src/ that each folder may import. */
 const LAYERS = {

@@ -1,4 +1,4 @@
-import { sizeText } from '../../constructs/schema/quantities.js';
+import { amountOf, sizeText } from '../../constructs/schema/quantities.js';
 import { isMapping } from '../../constructs/schema/value-kind.js';
 import type { Draft, Place, Wins } from './draft.js';
 
@@ -59,14 +59,9 @@ export function sizeIn(value: unknown): string | undefined {
   return /^\d{1,9}(\.\d{1,3})?([kMGT]|[KMGT]i)$/.test(text) ? text : sizeText(Math.ceil(bytes / 1024) * 1024);
 }
 
-export function millicores(value: unknown): number {
-  const text = String(value);
-  return text.endsWith('m') ? Number(text.slice(0, -1)) : Number(text) * 1000;
-}
-
 function cpuIn(value: unknown): string | number | undefined {
   const text = plainText(value) ?? '';
-  if (!/^(\d+m|\d+(\.\d{1,3})?)$/.test(text) || millicores(text) === 0) return undefined;
+  if (!/^(\d+m|\d+(\.\d{1,3})?)$/.test(text) || amountOf(text) === 0) return undefined;
   return text.endsWith('m') ? text : Number(text);
 }
 
@@ -106,7 +101,7 @@ export const size = to({ read: sizeIn, what: 'an amount of bytes', wins: largerS
 export const cpu = to({
   read: cpuIn,
   what: 'an amount of CPU',
-  wins: (one, other) => millicores(one) >= millicores(other),
+  wins: (one, other) => Number(amountOf(one)) >= Number(amountOf(other)),
 });
 export const time = to({ read: timeIn, what: 'a time with its unit' });
 export const texts = to({ read: textsIn, what: 'names with texts' });

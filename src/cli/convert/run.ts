@@ -3,9 +3,9 @@ import { schemaLine } from '../../topology-file/json-schema.js';
 import { parseTopology } from '../../topology-file/load.js';
 import { MAX_FOREIGN_BYTES, readTopologyText, STDIN } from '../../topology-file/read.js';
 import { fileOf, schemaPath, writeNew } from '../init/run.js';
+import { wrapped } from '../shared/print.js';
 import { asInvoked } from '../shared/suggested.js';
 import { type Conversion, convert } from './convert.js';
-import { wrapped } from './text.js';
 
 export interface ConvertOptions {
   /** Of another chart or operator; `-` is standard input. */

@@ -1,5 +1,6 @@
 import { stringify } from 'yaml';
 import { isMapping } from '../../constructs/schema/value-kind.js';
+import { wrapped } from '../shared/print.js';
 
 const WIDTH = 110;
 
@@ -44,18 +45,4 @@ function block(value: unknown, indent: string): string[] {
 /** Comment lines of at most the default width. @param hanging before each line but the first */
 export function commented(text: string, hanging = ''): string[] {
   return wrapped(text, WIDTH - 2, hanging).map((line) => `# ${line}`.trimEnd());
-}
-
-export function wrapped(text: string, width: number, hanging: string): string[] {
-  const lines: string[] = [];
-  let line = '';
-  for (const word of text.split(' ')) {
-    if (line !== '' && line.length + 1 + word.length > width) {
-      lines.push(line);
-      line = `${hanging}${word}`;
-    } else {
-      line = line === '' ? word : `${line} ${word}`;
-    }
-  }
-  return [...lines, line];
 }

@@ -1,4 +1,5 @@
-import { WIDTH, wrapped } from '../help/run.js';
+import { WIDTH } from '../help/run.js';
+import { wrapped } from '../shared/print.js';
 import { asInvoked } from '../shared/suggested.js';
 import { coloured } from '../shared/terminal.js';
 import type { Comparison } from './compare.js';

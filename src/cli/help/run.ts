@@ -1,5 +1,6 @@
 import { COMMON_OPTIONS, type Command, type Option, PROGRAM, SHORT } from '../shared/command.js';
 import { EXIT_MEANINGS } from '../shared/exit-codes.js';
+import { wrapped } from '../shared/print.js';
 import { coloured } from '../shared/terminal.js';
 
 /** Of all that is written for people. */
@@ -61,19 +62,4 @@ function columns(rows: readonly (readonly [string, string])[]): string[] {
     const [first = '', ...rest] = wrapped(right, WIDTH - width - 4);
     return [`  ${left.padEnd(width)}  ${first}`, ...rest.map((line) => `${' '.repeat(width + 4)}${line}`)];
   });
-}
-
-/** Broken between words. */
-export function wrapped(text: string, width: number): string[] {
-  const lines: string[] = [];
-  let line = '';
-  for (const word of text.split(' ')) {
-    if (line !== '' && line.length + 1 + word.length > width) {
-      lines.push(line);
-      line = word;
-    } else {
-      line = line === '' ? word : `${line} ${word}`;
-    }
-  }
-  return [...lines, line];
 }

@@ -5,6 +5,7 @@ import { keyDocs } from '../../topology-file/key-docs.js';
 import { parseTopology } from '../../topology-file/load.js';
 import { STDIN } from '../../topology-file/read.js';
 import { CHARTS } from '../shared/charts.js';
+import { wrapped } from '../shared/print.js';
 
 export interface InitOptions {
   /** A file, or a topology's name; `-`: nothing is written. @default - a topology called `topology` */
@@ -72,7 +73,7 @@ export function topologyText(file: string, home: string): string {
   const block = (choice: (typeof CHOICES)[number]) => {
     const { summary, default: byDefault = 'none' } = keyDocs(choice.key.split('.'));
     const about = `${choice.key}: ${summary} Default: ${byDefault}`;
-    return [...wrapped(about), choice.stands ? choice.line : `#${choice.line}`, ''];
+    return [...wrapped(`# ${about}`, 120, '# '), choice.stands ? choice.line : `#${choice.line}`, ''];
   };
   return [
     schemaLine(schemaPath(file, home)),
@@ -93,17 +94,4 @@ export function schemaPath(file: string, home: string): string {
   const schema = join(inside ? home : join(here, 'node_modules/cdk8s-redis-sentinel'), SCHEMA_FILE);
   const path = relative(dirname(resolve(file)), schema);
   return path.startsWith('.') ? path : `./${path}`;
-}
-
-function wrapped(text: string): string[] {
-  const lines: string[] = [];
-  let line = '#';
-  for (const word of text.split(' ')) {
-    if (line.length + 1 + word.length > 120) {
-      lines.push(line);
-      line = '#';
-    }
-    line += ` ${word}`;
-  }
-  return [...lines, line];
 }

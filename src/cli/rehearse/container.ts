@@ -20,7 +20,6 @@ export interface ContainerPlan {
 export interface Outcome {
   /** The exit code; 137 when it was ended at its time limit. */
   readonly code: number;
-  readonly timedOut: boolean;
 }
 
 /** A container that ran this long is restarted at once again, and its pauses begin again. The kubelet: 10 minutes. */
@@ -109,12 +108,12 @@ export class Container {
     const { child, output } = spawnSession(command, env, folder, log);
     const exit = exitOf(child).finally(() => closeSync(output));
     const session = child.pid;
-    if (session === undefined) return { code: await exit, timedOut: false };
+    if (session === undefined) return { code: await exit };
     this.executing.add(session);
     const code = await within(timeoutMs, exit);
     killSession(session);
     this.executing.delete(session);
-    return code === undefined ? { code: 137, timedOut: true } : { code, timedOut: false };
+    return { code: code ?? 137 };
   }
 
   /** The log so far: the output of all its lives, hooks and probes, between lines of the rehearsal's own. */

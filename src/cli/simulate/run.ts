@@ -8,6 +8,7 @@ import type { Address } from '../../simulator/scenarios/address.js';
 import { CATALOGUE, FAULT_NAMES, findFault, type NamedFault } from '../../simulator/scenarios/catalogue.js';
 import type { Job, Progress } from '../../simulator/scenarios/job.js';
 import type { Room, Shape } from '../../simulator/scenarios/shape.js';
+import { parseSeeds } from '../../simulator/seeds.js';
 import { loadTopologies, parseTopology } from '../../topology-file/load.js';
 import { readTopologyText } from '../../topology-file/read.js';
 import { pathOf } from '../shared/charts.js';
@@ -180,10 +181,8 @@ function list(value: string | undefined): string[] {
 
 function readSeeds(value: string | undefined): Job['seeds'] {
   if (value === undefined) return DEFAULT_SEEDS;
-  const [, first, last] = /^(\d{1,9})(?:\.\.(\d{1,9}))?$/.exec(value) ?? [];
-  // One number is how many.
-  const range = last === undefined ? { first: 1, last: Number(first) } : { first: Number(first), last: Number(last) };
-  if (range.last >= range.first) return range;
+  const range = parseSeeds(value);
+  if (range) return range;
   throw new UsageError(
     `--seeds must be a number of seeds, or A..B, whole numbers of which the second is not less, got '${value}'`,
   );

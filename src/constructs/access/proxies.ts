@@ -12,6 +12,7 @@ import { HAPROXY_USER, podTemplate } from '../kube/pod-template.js';
 import { type ContainerResources, resourcesSpec } from '../kube/resources.js';
 import type { SpreadChoices } from '../kube/spread.js';
 import type { Listener } from '../network/exposure.js';
+import { amountOf } from '../schema/quantities.js';
 import { hostVariable, ProxyConfig, type ProxyRole } from './proxy-config.js';
 import drain from './scripts/drain.sh';
 
@@ -115,12 +116,6 @@ function configOf({ servers, roles, downAfterMs, grace, resources }: ProxiesProp
 /** The full name with a dot at its end, so that a resolver asks once. */
 function hostOf(server: string, { clusterDomain }: ProxiesProps): string {
   return `${server}.$(NAMESPACE).svc.${clusterDomain}.`;
-}
-
-/** `500m` is 0.5. */
-function amountOf(cpu: string | undefined): number | undefined {
-  if (cpu === undefined) return undefined;
-  return cpu.endsWith('m') ? Number.parseInt(cpu, 10) / 1000 : Number(cpu);
 }
 
 function containerOf(props: ProxiesProps): ContainerSpec {

@@ -49,39 +49,23 @@ export function carryOut(agent: Agent, order: Order): void {
     case 'set-priority':
       tellOwn(agent, (server) => {
         server.priority = order.value;
-        return true;
       });
       return;
     case 'drop-clients':
-      tellOwn(agent, (server) => {
-        server.dropClients();
-        return true;
-      });
+      tellOwn(agent, (server) => server.dropClients());
       return;
     case 'pause':
-      tellOwn(
-        agent,
-        (server) => {
-          if (server.loading) return false;
-          server.pause(order.ms);
-          return true;
-        },
-        order.number,
-      );
+      tellOwn(agent, (server) => (server.loading ? false : server.pause(order.ms)), order.number);
       return;
     case 'hold-lease':
       tellOwn(agent, (server) => {
         const since = world.events.now;
         const ranOut = () => agent.driver.results.set(order.number, 'done');
         server.lease.hold(order.ms, order.refuseMs, () => agent.answered(server, since, ranOut));
-        return true;
       });
       return;
     case 'end-lease':
-      tellOwn(agent, (server) => {
-        server.lease.end(order.mayWrite);
-        return true;
-      });
+      tellOwn(agent, (server) => server.lease.end(order.mayWrite));
       return;
     case 'probe':
       probe(agent, order);
@@ -89,19 +73,14 @@ export function carryOut(agent: Agent, order: Order): void {
     case 'free-sentinels':
       tellOwn(agent, (server) => {
         for (const sentinel of world.sentinels) sentinel.freedFrom(server);
-        return true;
       });
       return;
     case 'unpause':
-      tellOwn(agent, (server) => {
-        server.unpause();
-        return true;
-      });
+      tellOwn(agent, (server) => server.unpause());
       return;
     case 'show-position':
       tellOwn(agent, (server) => {
         server.position = order.position;
-        return true;
       });
       return;
     case 'mark':
@@ -121,7 +100,6 @@ export function carryOut(agent: Agent, order: Order): void {
       for (const address of order.of === 'own' ? [agent.plan.nearest] : agent.plan.sentinels) {
         sentinelOf(agent, address, (sentinel) => {
           sentinel.downAfter = order.ms;
-          return true;
         });
       }
       return;
@@ -129,17 +107,11 @@ export function carryOut(agent: Agent, order: Order): void {
       const master = world.serverAt(order.master) as Server;
       const hello = { currentEpoch: order.epoch, master, configEpoch: order.epoch };
       world.note(() => [agent.name, `announces ${order.master} in epoch ${order.epoch}`]);
-      tellAll(agent, order.number, (sentinel) => {
-        sentinel.takeHello(hello);
-        return true;
-      });
+      tellAll(agent, order.number, (sentinel) => sentinel.takeHello(hello));
       return;
     }
     case 'flush-sentinels':
-      tellAll(agent, order.number, (sentinel) => {
-        sentinel.flush();
-        return true;
-      });
+      tellAll(agent, order.number, (sentinel) => sentinel.flush());
       return;
     case 'ask-votes':
       askVotes(agent, order.number, order.old, order.epoch, agent.plan.electorId);
@@ -158,9 +130,10 @@ function probe({ world, host, driver }: Agent, { machine, number }: Extract<Orde
   });
 }
 
-function tellOwn(agent: Agent, run: (server: Server) => boolean, number?: number): void {
+/** Sends a command to this pod's server. The reply is an error if `run` returns false. */
+function tellOwn(agent: Agent, run: (server: Server) => unknown, number?: number): void {
   const server = agent.pod.server as Server;
-  tell(agent, agent.plan.me, (answer) => answer(run(server) ? () => {} : false), number);
+  tell(agent, agent.plan.me, (answer) => answer(run(server) === false ? false : () => {}), number);
 }
 
 function follow(agent: Agent, order: Extract<Order, { do: 'follow' }>): void {
@@ -187,16 +160,16 @@ function tell(agent: Agent, address: Address, question: (answer: Answer) => void
 function sentinelOf(
   agent: Agent,
   address: Address,
-  run: (sentinel: Sentinel) => boolean,
+  run: (sentinel: Sentinel) => unknown,
   done: (result: Result) => void = () => {},
   timeout = ORDER_MS,
 ): void {
   const sentinel = agent.world.sentinelAt(address) as Sentinel;
-  agent.sentinelLine(address).order((answer) => answer(run(sentinel) ? () => {} : false), timeout, done);
+  agent.sentinelLine(address).order((answer) => answer(run(sentinel) === false ? false : () => {}), timeout, done);
 }
 
 /** `done` when all have carried it out; the result is there when all have answered, or can no longer. */
-function tellAll(agent: Agent, number: number | undefined, run: (sentinel: Sentinel) => boolean): void {
+function tellAll(agent: Agent, number: number | undefined, run: (sentinel: Sentinel) => unknown): void {
   const ended = agent.driver.results.ofSeveral(number, agent.plan.sentinels.length);
   for (const address of agent.plan.sentinels) sentinelOf(agent, address, run, ended, ANNOUNCE_MS);
 }

@@ -244,9 +244,7 @@ export class Agent implements Host, Wire<Question> {
     this.world.note(() => [this.name, lineOf(event), event]);
   }
 
-  decided(): void {
-    this.world.decisions++;
-  }
+  decided(): void {}
 
   private readonly processes = new Map<Container, EngineProcess & { readonly change: number }>();
 

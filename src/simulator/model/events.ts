@@ -35,8 +35,6 @@ const SLOTS = 512;
 export class Events {
   /** ms since the beginning. */
   now = 0;
-  /** How many have happened. */
-  count = 0;
   private asked = 0;
   private readonly due = new Heap();
   private readonly far = new Heap();
@@ -74,7 +72,6 @@ export class Events {
       if (next.at > end) break;
       due.removeFirst();
       this.now = next.at;
-      this.count++;
       next.run();
     }
     this.now = end;

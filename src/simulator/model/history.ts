@@ -6,8 +6,6 @@
 export class Branch {
   /** Replication offset after each entry. */
   readonly ends: number[] = [];
-  /** The write of each entry; MARK for a mark. */
-  readonly writes: number[] = [];
   /** Bytes of the append-only file after each entry, counted from the root. */
   readonly bytes: number[] = [];
   readonly marks: Mark[] = [];
@@ -26,16 +24,15 @@ export class Branch {
     this.bytesBefore = parent === undefined ? 0 : parent.bytesAt(from);
   }
 
-  append(write: number, end: number, bytes: number): number {
+  append(end: number, bytes: number): number {
     const index = this.ends.length;
     this.ends.push(end);
-    this.writes.push(write);
     this.bytes.push(this.bytesAt(index) + bytes);
     return index;
   }
 
   appendMark(mark: Omit<Mark, 'index'>, end: number, bytes: number): void {
-    const index = this.append(MARK, end, bytes);
+    const index = this.append(end, bytes);
     this.marks.push({ index, ...mark });
   }
 
@@ -43,8 +40,6 @@ export class Branch {
     return count === 0 ? this.bytesBefore : (this.bytes[count - 1] as number);
   }
 }
-
-export const MARK = 0;
 
 /** A reign (configuration epoch), and the replication offset that its master had reached. */
 interface Mark {
@@ -88,21 +83,6 @@ export function lastMark(place: Place, hidden: number): { epoch: number; offset:
       return { epoch: mark.epoch, offset: mark.offset, bytes: end - branch.bytesAt(mark.index + 1) + mark.after };
     }
     if (branch.parent === undefined) return undefined;
-    count = branch.from;
-    branch = branch.parent;
-  }
-}
-
-/** All writes before a place, oldest first. */
-export function writesOf(place: Place): number[] {
-  const result: number[] = [];
-  let { branch, count } = place;
-  for (;;) {
-    for (let at = count - 1; at >= 0; at--) {
-      const write = branch.writes[at] as number;
-      if (write !== MARK) result.push(write);
-    }
-    if (branch.parent === undefined) return result.reverse();
     count = branch.from;
     branch = branch.parent;
   }

@@ -77,6 +77,12 @@ export class Ledger {
     }
   }
 
+  /** The times at which writes were acknowledged to clients outside the pods, in ascending order. */
+  get acknowledgedTimes(): number[] {
+    const outside = this.entries.filter(({ host }) => host === this.world.clientHost);
+    return outside.flatMap(({ acknowledgedAt }) => acknowledgedAt ?? []).sort((one, other) => one - other);
+  }
+
   /** What a server with that place lacks. */
   missing(place: Place): { acknowledged: number[]; confirmed: number[] } {
     const acknowledged: number[] = [];

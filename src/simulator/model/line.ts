@@ -52,6 +52,18 @@ export class Line implements DriversLine<Question> {
     this.send(question, once);
   }
 
+  /** Evaluates `read` in the other process. `done` receives the value, or undefined if no reply arrives in time. */
+  query<T>(read: () => T, timeout: number, done: (value: T | undefined, end: End) => void): void {
+    let received: T | undefined;
+    const question = (answer: Answer) => {
+      const value = read();
+      answer(() => {
+        received = value;
+      });
+    };
+    this.order(question, timeout, (_, end) => done(received, end));
+  }
+
   giveUp(): void {
     if (this.life) this.finish(this.life, 'silent');
   }

@@ -213,23 +213,6 @@ export class Network {
       this.heal(other, host);
     }
   }
-
-  /** All that leads to and from a host. */
-  isolate(host: number): void {
-    for (let other = 0; other < this.hosts; other++) {
-      if (other === host) continue;
-      this.cut(host, other);
-      this.cut(other, host);
-    }
-  }
-
-  join(host: number): void {
-    for (let other = 0; other < this.hosts; other++) {
-      if (other === host) continue;
-      this.heal(host, other);
-      this.heal(other, host);
-    }
-  }
 }
 
 /** When what was first sent at `first` is sent again for the first time at or after `healed`. */

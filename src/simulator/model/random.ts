@@ -48,15 +48,6 @@ export class Random {
   pick<T>(choices: readonly T[]): T {
     return choices[this.below(choices.length)] as T;
   }
-
-  shuffled<T>(items: readonly T[]): T[] {
-    const result = [...items];
-    for (let last = result.length - 1; last > 0; last--) {
-      const other = this.below(last + 1);
-      [result[last], result[other]] = [result[other] as T, result[last] as T];
-    }
-    return result;
-  }
 }
 
 /** The stream from which one fault draws its details. @param chance of that fault, from 0 up to 1 */

@@ -32,7 +32,7 @@ export function takeWrite(
     return;
   }
   server.offset += WRITE_BYTES;
-  const index = server.branch.append(write, server.offset, WRITE_BYTES);
+  const index = server.branch.append(server.offset, WRITE_BYTES);
   server.count = index + 1;
   server.world.ledger.accepted(server, write, server.branch, index);
   server.changed(1);

@@ -157,17 +157,8 @@ export class SimulatedPassword extends StepHost implements PasswordHost {
       done(false);
       return;
     }
-    let seen = false;
-    this.ownSentinel.order(
-      (answer) => {
-        const told = seesDown(sentinel);
-        answer(() => {
-          seen = told;
-        });
-      },
-      ASK_MS,
-      () => done(seen),
-    );
+    const read = () => seesDown(sentinel);
+    this.ownSentinel.query(read, ASK_MS, (seen = false) => done(seen));
   }
 }
 
@@ -216,52 +207,34 @@ export class SimulatedCertificate extends StepHost implements RenewalHost {
       end();
       return;
     }
-    agent.serverLine(plan.me).order(
-      (answer) => {
-        const { id } = server.certificate;
-        answer(() => {
-          ofServer = id;
-        });
-      },
-      ASK_MS,
-      end,
-    );
+    const read = () => server.certificate.id;
+    agent.serverLine(plan.me).query(read, ASK_MS, (id) => {
+      ofServer = id;
+      end();
+    });
   }
 
   /** With which certificate it runs is told by the agent beside it. */
   private askSentinel(address: string, sentinel: Sentinel, done: (seen: SentinelCertificate) => void): void {
     const { agent } = this;
     const isOwn = sentinel.host === agent.host;
-    let seen: SentinelCertificate = { address, healthy: false, away: true };
-    agent.sentinelLine(address).order(
-      (answer) => {
-        const teller = isOwn ? agent : agent.world.pods[sentinel.host]?.agent;
-        const { id, expiresAt } = sentinel.certificate;
-        const untrusted = isOwn && expiresAt <= agent.world.events.now;
-        const told = { address, healthy: isCalm(sentinel), id: teller && id, untrusted };
-        answer(() => {
-          seen = told;
-        });
-      },
-      ASK_MS,
-      (_, end) => done(end === 'untrusted' ? { address, healthy: false, untrusted: true } : seen),
-    );
+    const read = () => {
+      const teller = isOwn ? agent : agent.world.pods[sentinel.host]?.agent;
+      const { id, expiresAt } = sentinel.certificate;
+      const untrusted = isOwn && expiresAt <= agent.world.events.now;
+      return { address, healthy: isCalm(sentinel), id: teller && id, untrusted };
+    };
+    agent.sentinelLine(address).query(read, ASK_MS, (seen, end) => {
+      if (end === 'untrusted') done({ address, healthy: false, untrusted: true });
+      else done(seen ?? { address, healthy: false, away: true });
+    });
   }
 }
 
 export class SimulatedVotes extends StepHost implements StaleVotesHost {
   askVotes(done: (seen: Pick<StaleVotesKnown, 'isCalm' | 'others'>) => void): void {
     const sentinel = this.agent.pod.sentinel as Sentinel;
-    let seen: Pick<StaleVotesKnown, 'isCalm' | 'others'> = { isCalm: false, others: [] };
-    this.ownSentinel.order(
-      (answer) => {
-        const told = { isCalm: isCalm(sentinel), others: flagsOfOthers(sentinel) };
-        answer(() => {
-          seen = told;
-        });
-      },
-      ASK_MS,
-      () => done(seen),
-    );
+    const read = () => ({ isCalm: isCalm(sentinel), others: flagsOfOthers(sentinel) });
+    this.ownSentinel.query(read, ASK_MS, (seen) => done(seen ?? { isCalm: false, others: [] }));
   }
 }

@@ -1,5 +1,5 @@
 import type { VolumeFact } from '../../programs/agent/decide/orders.js';
-import { Branch, depthOf, type Place } from './history.js';
+import { depthOf, type Place } from './history.js';
 import type { Random } from './random.js';
 
 /** An append-only file. */
@@ -76,13 +76,4 @@ export class Disk {
     this.lastFsync = this.fsyncMs * (0.5 + this.random.next()) + this.slowness * (0.8 + 0.4 * this.random.next());
     return this.lastFsync;
   }
-}
-
-/** A place where nothing was ever written. */
-export function emptyPlace(id: number): Place {
-  return { branch: new Branch(id), count: 0 };
-}
-
-export function isEmpty(place: Place): boolean {
-  return depthOf(place) === 0;
 }

@@ -73,8 +73,6 @@ export class World {
   lastContainerAt = 0;
   /** By how much copies, loads and rewrites take longer than the seed drew: there is so much more data. */
   growth = 1;
-  /** How often agents have decided. */
-  decisions = 0;
   private branches = 0;
   private reigns = 0;
   private readonly addresses: Addresses;
@@ -194,10 +192,6 @@ export class World {
   /** @param note made only where somebody listens */
   note(note: () => Note): void {
     this.listener?.(this.events.now, note());
-  }
-
-  get isListenedTo(): boolean {
-    return this.listener !== undefined;
   }
 
   reaches(one: Server | Sentinel, other: Server | Sentinel): boolean {

@@ -1,6 +1,6 @@
 import { parseArgs } from 'node:util';
 import type { Choice, ProfileName, Severity } from '../model/setting.js';
-import type { SeedRange } from '../seeds.js';
+import { parseSeeds, type SeedRange } from '../seeds.js';
 
 export interface Arguments extends Choice {
   readonly seeds: SeedRange;
@@ -27,13 +27,10 @@ export function parseArguments(args: readonly string[]): Arguments {
       workers: { type: 'string' },
     },
   });
-  const range = /^(\d+)(?:\.\.(\d+))?$/.exec(values.seeds);
-  // One number is how many.
-  const first = range?.[2] === undefined ? 1 : Number(range[1]);
-  const last = Number(range?.[2] ?? range?.[1]);
-  if (!range || last < first) throw new Error(`--seeds must be a number, or A..B, got '${values.seeds}'`);
+  const seeds = parseSeeds(values.seeds);
+  if (!seeds) throw new Error(`--seeds must be a number, or A..B, got '${values.seeds}'`);
   return {
-    seeds: { first, last },
+    seeds,
     profile: oneOf('--profile', PROFILES, values.profile),
     severity: oneOf('--severity', SEVERITIES, values.severity),
     detectNodeLoss: values['node-loss'],

@@ -27,8 +27,6 @@ export interface Outcome {
   readonly acknowledged: number;
   readonly confirmed: number;
   readonly lost: number;
-  readonly events: number;
-  readonly decisions: number;
   /** After the faults, ms; nothing where it did not come to that. */
   readonly masterAfterMs?: number;
   readonly healthyAfterMs?: number;
@@ -146,8 +144,6 @@ function conclude(world: World, schedule: Schedule, faults: readonly Fault[], qu
     acknowledged: ledger.acknowledged,
     confirmed: ledger.confirmed,
     lost,
-    events: world.events.count,
-    decisions: world.decisions,
     masterAfterMs: quiet.masterAfterMs,
     healthyAfterMs: quiet.healthyAfterMs,
   };

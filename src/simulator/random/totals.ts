@@ -17,8 +17,6 @@ export interface Totals {
   acknowledged: number;
   confirmed: number;
   lost: number;
-  events: number;
-  decisions: number;
   /** The longest, ms. */
   masterAfterMs: number;
   healthyAfterMs: number;
@@ -34,8 +32,6 @@ export function newTotals(): Totals {
     acknowledged: 0,
     confirmed: 0,
     lost: 0,
-    events: 0,
-    decisions: 0,
     masterAfterMs: 0,
     healthyAfterMs: 0,
     failures: [],
@@ -49,8 +45,6 @@ export function addOutcome(totals: Totals, outcome: Outcome): void {
   totals.acknowledged += outcome.acknowledged;
   totals.confirmed += outcome.confirmed;
   totals.lost += outcome.lost;
-  totals.events += outcome.events;
-  totals.decisions += outcome.decisions;
   for (const [kind, count] of outcome.faults) totals.faults[kind] = (totals.faults[kind] ?? 0) + count;
   if (outcome.setting.severity !== 'beyond') {
     totals.masterAfterMs = Math.max(totals.masterAfterMs, outcome.masterAfterMs ?? 0);

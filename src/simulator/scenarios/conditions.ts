@@ -11,7 +11,6 @@ export interface Load {
   readonly confirmed: boolean;
 }
 
-export const DEFAULT_LOAD: Load = { rate: 200, confirmed: false };
 const WRITERS = 4;
 
 /**

@@ -81,13 +81,9 @@ export function measure(
 
 /** Of the writers outside the pods; the gap may have begun just before the fault. */
 function longestGap({ world, now }: Play, at: number): number {
-  const times: number[] = [];
-  for (const { host, acknowledgedAt } of world.ledger.entries) {
-    if (host === world.clientHost && acknowledgedAt !== undefined) times.push(acknowledgedAt);
-  }
   let longest = 0;
   let before = at;
-  for (const time of Float64Array.from(times).sort()) {
+  for (const time of world.ledger.acknowledgedTimes) {
     if (time > at) longest = Math.max(longest, time - before);
     before = time;
   }

@@ -1,3 +1,4 @@
+import { longestGap } from '../../redis/outages.js';
 import type { Container, Pod } from '../model/pod.js';
 import type { Sentinel } from '../model/sentinel.js';
 import type { Server } from '../model/server.js';
@@ -29,8 +30,6 @@ export interface PodView {
   readonly server?: ServerView;
   readonly sentinel?: PartView;
   readonly agent: PartView;
-  /** Why each of its agent's decisions does what it does, or nothing. */
-  readonly reasons: readonly (readonly [decision: string, why: string])[];
 }
 
 export interface NodeView {
@@ -87,7 +86,6 @@ function podOf(pod: Pod): PodView {
       text: agent === undefined ? 'is down' : agent.stopped ? 'hangs' : 'watches',
       health: agent === undefined || agent.stopped ? 'broken' : 'well',
     },
-    reasons: agent === undefined ? [] : Object.entries(agent.why),
   };
 }
 
@@ -170,17 +168,8 @@ export interface LedgerView {
 }
 
 export function ledgerOf({ world, now }: Play, from: number): LedgerView {
-  const { acknowledged, confirmed, refused, entries } = world.ledger;
-  const times: number[] = [];
-  for (const { host, acknowledgedAt } of entries) {
-    if (host === world.clientHost && acknowledgedAt !== undefined && acknowledgedAt >= from) times.push(acknowledgedAt);
-  }
-  times.sort((one, other) => one - other);
-  let gap = 0;
-  let before = Math.min(from, now);
-  for (const time of [...times, now]) {
-    gap = Math.max(gap, time - before);
-    before = time;
-  }
+  const { acknowledged, confirmed, refused, acknowledgedTimes } = world.ledger;
+  const times = acknowledgedTimes.filter((time) => time >= from);
+  const gap = longestGap(times, { from: Math.min(from, now), to: now }).ms;
   return { acknowledged, confirmed, refused, losses: lossesOf(world), gap };
 }

@@ -1,4 +1,3 @@
-import { TopologyFileError } from '../../topology-file/problem.js';
 import {
   type Address,
   DEFAULT_ADDRESS,
@@ -8,10 +7,10 @@ import {
   writeAddress,
 } from '../scenarios/address.js';
 import { Session } from '../scenarios/session.js';
-import { findStory, STORIES, toldAt } from '../scenarios/stories.js';
+import { findStory, STORIES, type Story, toldAt } from '../scenarios/stories.js';
 import { viewOf } from '../scenarios/view.js';
 import { Board } from './board.js';
-import { h, setText } from './dom.js';
+import { h, section, setText } from './dom.js';
 import { FaultButtons } from './fault-buttons.js';
 import { SettingsForm } from './settings-form.js';
 import { Told } from './told.js';
@@ -98,8 +97,7 @@ export class App {
     try {
       this.session = new Session(address);
     } catch (error) {
-      const isFault = error instanceof TopologyFileError || error instanceof Error;
-      setText(this.problems, isFault ? error.message : String(error));
+      setText(this.problems, error instanceof Error ? error.message : String(error));
       this.settings.show(address);
       return;
     }
@@ -188,27 +186,10 @@ export class App {
     this.range.addEventListener('input', () => this.seek(Number(this.range.value)));
     this.root.replaceChildren(
       this.problems,
-      h(
-        'section',
-        { 'aria-labelledby': 'stories' },
-        h('h2', { id: 'stories' }, 'Stories'),
-        h(
-          'div',
-          { class: 'row' },
-          ...STORIES.map(({ title, address }) =>
-            h(
-              'button',
-              {
-                type: 'button',
-                onclick: () => {
-                  this.begin(address);
-                  this.run(true);
-                },
-              },
-              title,
-            ),
-          ),
-        ),
+      section(
+        'stories',
+        'Stories',
+        h('div', { class: 'row' }, ...STORIES.map((story) => this.storyButton(story))),
         this.told,
       ),
       h(
@@ -234,13 +215,7 @@ export class App {
         h(
           'div',
           {},
-          h(
-            'section',
-            { 'aria-labelledby': 'topology' },
-            h('h2', { id: 'topology' }, 'The topology'),
-            this.description,
-            this.boardPlace,
-          ),
+          section('topology', 'The topology', this.description, this.boardPlace),
           this.writes.chart,
           this.happened.root,
         ),
@@ -249,16 +224,19 @@ export class App {
           {},
           this.writes.ledger,
           this.faultButtons.root,
-          h(
-            'section',
-            { 'aria-labelledby': 'reasons' },
-            h('h2', { id: 'reasons' }, 'Why its agent does what it does'),
-            this.reasons,
-          ),
+          section('reasons', 'Why its agent does what it does', this.reasons),
         ),
       ),
       this.settings.root,
     );
+  }
+
+  private storyButton({ title, address }: Story): HTMLElement {
+    const onclick = () => {
+      this.begin(address);
+      this.run(true);
+    };
+    return h('button', { type: 'button', onclick }, title);
   }
 
   private show(now: number): void {

@@ -29,3 +29,8 @@ export function setClass(element: Element, name: string): void {
 export function setAttribute(element: Element, name: string, value: string): void {
   if (element.getAttribute(name) !== value) element.setAttribute(name, value);
 }
+
+/** A section that is labelled by its heading. */
+export function section(id: string, title: string, ...children: readonly Node[]): HTMLElement {
+  return h('section', { 'aria-labelledby': id }, h('h2', { id }, title), ...children);
+}

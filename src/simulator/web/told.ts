@@ -1,5 +1,5 @@
 import type { Session } from '../scenarios/session.js';
-import { h } from './dom.js';
+import { h, section } from './dom.js';
 
 /** So many lines are kept on the page. */
 const SHOWN = 200;
@@ -17,7 +17,7 @@ export class Told {
   private shown = 0;
 
   constructor() {
-    this.root = h('section', { 'aria-labelledby': 'events' }, h('h2', { id: 'events' }, 'What happened'), this.list);
+    this.root = section('events', 'What happened', this.list);
   }
 
   /** All is told again. */

@@ -2,7 +2,7 @@ import { STARTED_MS } from '../scenarios/address.js';
 import { chartSvg, seriesOf } from '../scenarios/chart.js';
 import type { Session } from '../scenarios/session.js';
 import { ledgerOf } from '../scenarios/view.js';
-import { h, setText } from './dom.js';
+import { h, section, setText } from './dom.js';
 
 const CHART_MS = 20_000;
 const CHART_SLOT_MS = 100;
@@ -14,7 +14,7 @@ const FACTS = ['acknowledged', 'confirmed', 'lost', 'lost, though confirmed', 'r
 /** What clients were told of their writes, as figures and as a chart; and what a cluster showed for the same fault. */
 export class Writes {
   readonly ledger: HTMLElement;
-  readonly chart = h('section', { 'aria-labelledby': 'writes' }, h('h2', { id: 'writes' }, 'Acknowledged writes'));
+  readonly chart = section('writes', 'Acknowledged writes');
   private readonly picture = h('div', {
     class: 'chart',
     tabindex: 0,
@@ -31,13 +31,7 @@ export class Writes {
       this.values.set(fact, value);
       list.append(h('div', {}, h('dt', {}, fact), value));
     }
-    this.ledger = h(
-      'section',
-      { 'aria-labelledby': 'ledger' },
-      h('h2', { id: 'ledger' }, 'What clients were told'),
-      list,
-      this.measured,
-    );
+    this.ledger = section('ledger', 'What clients were told', list, this.measured);
     this.chart.append(this.picture);
   }
 

@@ -25,7 +25,6 @@ const SENTINELS: SentinelAnswers[] = [0, 1, 2].map((n) => ({
   configEpoch: 1,
   quorum: 2,
   downAfterMs: 3000,
-  failoverTimeoutMs: 10_000,
   replicaCount: 2,
   otherSentinelCount: 2,
   failoverState: '',

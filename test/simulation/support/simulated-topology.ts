@@ -1,4 +1,5 @@
 import type { Invariant } from '../../../src/simulator/model/checks.js';
+import { bothWays, FaultInjector } from '../../../src/simulator/model/fault-injector.js';
 import type { Sentinel } from '../../../src/simulator/model/sentinel.js';
 import type { Server } from '../../../src/simulator/model/server.js';
 import { type Choice, drawSetting, type Setting } from '../../../src/simulator/model/setting.js';
@@ -15,10 +16,12 @@ const HEALTHY_MS = 60_000;
 export class SimulatedTopology {
   readonly world: World;
   readonly lines: string[] = [];
+  private readonly faults: FaultInjector;
 
   constructor(seed: number, choice: Choice, setting: Partial<Setting> = {}, differences: Differences = {}) {
     const drawn: Setting = { ...drawSetting(seed, { servers: 3, ...choice }), questionMs: 0, ...setting };
     this.world = new World(drawn, differences, (at, note) => this.lines.push(line(at, note)));
+    this.faults = new FaultInjector(this.world, false);
     this.world.begin();
     this.world.isQuiet = false;
   }
@@ -142,54 +145,36 @@ export class SimulatedTopology {
   /** kubectl delete pod; the next one comes after `awayMs`, unless it never does. */
   delete(ordinal: number, awayMs = 1000, volume: 'kept' | 'lost' = 'kept'): void {
     this.strikes(ordinal, `deletes pod ${ordinal}`);
-    const pod = this.pod(ordinal);
-    pod.delete(() => {
-      if (volume === 'lost') pod.loseVolume();
-      if (awayMs !== Number.POSITIVE_INFINITY) this.world.events.after(awayMs, () => pod.create());
-    });
+    this.faults.delete(ordinal, { awayMs, volumeLost: volume === 'lost' });
   }
 
   /** All of it is killed, its node stays; the next one comes after `awayMs`, unless it never does. */
   killPod(ordinal: number, awayMs = Number.POSITIVE_INFINITY): void {
     this.strikes(ordinal, `kills pod ${ordinal}`);
-    const pod = this.pod(ordinal);
-    pod.endAtOnce();
-    if (awayMs !== Number.POSITIVE_INFINITY) this.world.events.after(awayMs, () => pod.create());
+    this.faults.crash(ordinal, { awayMs });
   }
 
   /** Its node loses its power, and comes back after `awayMs`, unless it never does. */
   crash(ordinal: number, awayMs = Number.POSITIVE_INFINITY): void {
     this.strikes(ordinal, `crashes the node of pod ${ordinal}`);
-    const pod = this.pod(ordinal);
-    this.world.network.isolate(ordinal);
-    pod.vanish(true);
-    pod.volume.losePower();
-    if (awayMs === Number.POSITIVE_INFINITY) return;
-    this.world.events.after(awayMs, () => {
-      this.world.network.join(ordinal);
-      pod.create();
+    const heal = this.faults.isolate([ordinal]);
+    this.faults.cutPower(ordinal);
+    this.faults.after(awayMs, () => {
+      heal();
+      this.pod(ordinal).create();
     });
   }
 
   isolate(ordinal: number, ms: number): void {
     this.strikes(ordinal, `isolates pod ${ordinal} for ${ms} ms`);
-    this.world.network.isolate(ordinal);
-    this.world.events.after(ms, () => this.world.network.join(ordinal));
+    this.faults.after(ms, this.faults.isolate([ordinal]));
   }
 
   /** Only from the other pods: clients reach both sides. */
   cutFromOthers(ordinal: number, ms: number): void {
     this.strikes(ordinal, `cuts pod ${ordinal} off from the others for ${ms} ms`);
-    const { network, pods } = this.world;
-    for (const { host } of pods) {
-      if (host === ordinal) continue;
-      network.cut(ordinal, host);
-      network.cut(host, ordinal);
-      this.world.events.after(ms, () => {
-        network.heal(ordinal, host);
-        network.heal(host, ordinal);
-      });
-    }
+    const others = this.world.pods.filter(({ host }) => host !== ordinal);
+    this.faults.after(ms, this.faults.cut(others.flatMap(({ host }) => bothWays(ordinal, host))));
   }
 
   slowDisks(ms: number): void {

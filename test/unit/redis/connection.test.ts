@@ -44,7 +44,6 @@ describe('answers', () => {
     expect(outcomes).toEqual(['a', 'b', 'c'].map((word) => ({ kind: 'reply', reply: `ECHO ${word}` })));
     expect(await connection.ready).toEqual({ kind: 'reply', reply: 'OK' });
     expect(connection.state).toBe('ready');
-    expect(connection.lastReplyAt).toBeGreaterThan(0);
   });
 
   test('a command that is to stay unanswered goes just before the one it belongs to, and takes nobody an answer', async () => {

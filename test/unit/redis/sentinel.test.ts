@@ -1,6 +1,6 @@
 import { afterEach, expect, test } from 'vitest';
 import { Connection } from '../../../src/redis/connection.js';
-import { askFullView, namedAddress, newestView, replicaPeers, viewOf } from '../../../src/redis/sentinel.js';
+import { askFullView, namedAddress, replicaPeers, viewOf } from '../../../src/redis/sentinel.js';
 import { FakeServer } from './server.js';
 
 const atEnd: (() => unknown)[] = [];
@@ -28,7 +28,6 @@ test('what a Sentinel says of the master', () => {
     configEpoch: 7,
     quorum: 2,
     downAfterMs: 3000,
-    failoverTimeoutMs: 10_000,
     replicaCount: 2,
     otherSentinelCount: 2,
     failoverState: '',
@@ -56,12 +55,6 @@ test('a Sentinel that knows no master of that name gives no address', () => {
   expect(namedAddress(['message', '+switch-master'])).toBeUndefined();
   expect(namedAddress(['10.96.0.1', '65536'])).toBeUndefined();
   expect(namedAddress(['10.96.0.1', '6379'])).toEqual({ host: '10.96.0.1', port: 6379 });
-});
-
-test('of several views the newest is that of the highest epoch, the first of equals', () => {
-  const views = [3, 9, 9, 4].map((configEpoch, index) => ({ configEpoch, index }));
-  expect(newestView(views)?.index).toBe(1);
-  expect(newestView([])).toBeUndefined();
 });
 
 test('everything that one Sentinel knows is asked in one go', async () => {

@@ -78,7 +78,6 @@ describe('what is seen', () => {
     expect(first?.server?.text).toMatch(/^master, offset \d+, 2 replicas in step$/);
     expect(second?.server?.text).toMatch(/^replica, follows redis-0, offset \d+$/);
     expect(second?.sentinel?.text).toBe('names redis-0 in epoch 1');
-    expect(Object.fromEntries(first?.reasons ?? []).start).toBeTypeOf('string');
   });
 
   it('is another master after the failover', () => {

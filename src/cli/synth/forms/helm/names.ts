@@ -1,3 +1,4 @@
+import { isMapping } from '../../../../constructs/schema/value-kind.js';
 import type { KubeObject } from '../../../shared/kubernetes.js';
 import type { ManifestFile } from '../../../shared/manifests.js';
 
@@ -56,8 +57,4 @@ export function templateObjects({ name, namespace = '', objects, renamed }: Mani
 /** So that Helm gives back the text as it is. */
 export function escaped(text: string): string {
   return text.replaceAll('{{', '{{ `{{` }}');
-}
-
-function isMapping(value: unknown): value is Record<string, unknown> {
-  return typeof value === 'object' && value !== null && !Array.isArray(value);
 }
