@@ -139,7 +139,7 @@ export class Connection {
   private letIn(): void {
     const { tls, connectTimeoutMs = CONNECT_TIMEOUT_MS } = this.endpoint;
     const auth = authCommand(this.endpoint);
-    this.connectTimer = this.startTimer(connectTimeoutMs, () => {
+    this.connectTimer = new Timer(connectTimeoutMs, () => {
       if (this.readyAt === undefined) this.end({ kind: 'silent', afterMs: this.silence() });
     });
     if (!auth) {
@@ -170,7 +170,7 @@ export class Connection {
     const entry: Pending = { settle, sentAt, confirmations };
     if (timeoutMs !== undefined) {
       const late = () => conclude(entry, { kind: 'silent', afterMs: performance.now() - sentAt });
-      entry.timer = this.startTimer(timeoutMs, late);
+      entry.timer = new Timer(timeoutMs, late);
     }
     this.pending.push(entry);
     this.outbox += encode(args);
@@ -240,11 +240,6 @@ export class Connection {
     for (const entry of this.pending.splice(0)) conclude(entry, outcome);
     this.settleReady(outcome);
     this.settleClosed(outcome);
-  }
-
-  private startTimer(ms: number, act: () => void): Timer {
-    const timer = new Timer(ms, act);
-    return timer;
   }
 }
 
