@@ -53,8 +53,6 @@ export class Connection {
   readonly ready: Promise<Outcome>;
   /** How it ended, whoever ended it. */
   readonly closed: Promise<Failure>;
-  /** When something last came, in ms of `performance.now()`; -Infinity before that. */
-  lastReplyAt = Number.NEGATIVE_INFINITY;
   private readonly socket: Socket;
   private readonly parser: Parser;
   private readonly openedAt = performance.now();
@@ -71,7 +69,6 @@ export class Connection {
    */
   private held = false;
   private subscribed = false;
-  private referenced = true;
   private connectTimer?: Timer;
 
   /** Returns at once. Commands may be sent at once too: they leave as soon as it is let in. */
@@ -138,19 +135,11 @@ export class Connection {
     this.finish({ kind: 'refused', message: 'the connection was closed here' });
   }
 
-  /** Does not keep the process alive. */
-  unref(): void {
-    this.referenced = false;
-    this.socket.unref();
-    this.connectTimer?.unref();
-    for (const { timer } of this.pending) timer?.unref();
-  }
-
   /** Authenticates, and sends what is to come first. */
   private letIn(): void {
     const { tls, connectTimeoutMs = CONNECT_TIMEOUT_MS } = this.endpoint;
     const auth = authCommand(this.endpoint);
-    this.connectTimer = this.startTimer(connectTimeoutMs, () => {
+    this.connectTimer = new Timer(connectTimeoutMs, () => {
       if (this.readyAt === undefined) this.end({ kind: 'silent', afterMs: this.silence() });
     });
     if (!auth) {
@@ -181,7 +170,7 @@ export class Connection {
     const entry: Pending = { settle, sentAt, confirmations };
     if (timeoutMs !== undefined) {
       const late = () => conclude(entry, { kind: 'silent', afterMs: performance.now() - sentAt });
-      entry.timer = this.startTimer(timeoutMs, late);
+      entry.timer = new Timer(timeoutMs, late);
     }
     this.pending.push(entry);
     this.outbox += encode(args);
@@ -202,7 +191,6 @@ export class Connection {
 
   private take(chunk: Buffer): void {
     if (this.ended) return;
-    this.lastReplyAt = performance.now();
     try {
       this.parser.take(chunk);
     } catch (error) {
@@ -252,12 +240,6 @@ export class Connection {
     for (const entry of this.pending.splice(0)) conclude(entry, outcome);
     this.settleReady(outcome);
     this.settleClosed(outcome);
-  }
-
-  private startTimer(ms: number, act: () => void): Timer {
-    const timer = new Timer(ms, act);
-    if (!this.referenced) timer.unref();
-    return timer;
   }
 }
 

@@ -23,10 +23,6 @@ export class Timer {
     clearTimeout(this.timeout);
   }
 
-  unref(): void {
-    this.timeout.unref();
-  }
-
   private due(): void {
     const lateMs = performance.now() - this.dueAt;
     // Sockets are read between timers and immediates.
@@ -35,8 +31,22 @@ export class Timer {
       act();
       return;
     }
-    const referenced = this.timeout.hasRef();
     this.timeout = setTimeout(act, Math.min(lateMs, this.ms));
-    if (!referenced) this.timeout.unref();
   }
+}
+
+/** Resolves with the promise's value, or with undefined after the timeout. Rejects with the signal's reason if it is aborted. */
+export function within<T>(timeoutMs: number, promise: Promise<T>, signal?: AbortSignal): Promise<T | undefined> {
+  let cleanUp: () => void;
+  return new Promise<T | undefined>((resolve, reject) => {
+    const timer = setTimeout(() => resolve(undefined), Math.max(0, timeoutMs));
+    const abort = () => reject(signal?.reason);
+    cleanUp = () => {
+      clearTimeout(timer);
+      signal?.removeEventListener('abort', abort);
+    };
+    if (signal?.aborted) abort();
+    signal?.addEventListener('abort', abort);
+    promise.then(resolve, reject);
+  }).finally(() => cleanUp());
 }

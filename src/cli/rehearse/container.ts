@@ -1,4 +1,5 @@
 import { appendFileSync, closeSync, readFileSync } from 'node:fs';
+import { within } from '../../redis/timer.js';
 import type { ProbeKind, ProbePlan } from './probe.js';
 import { exitOf, handlesTerm, killSession, sessionMembers, signalAll, spawnSession } from './processes.js';
 
@@ -19,7 +20,6 @@ export interface ContainerPlan {
 export interface Outcome {
   /** The exit code; 137 when it was ended at its time limit. */
   readonly code: number;
-  readonly timedOut: boolean;
 }
 
 /** A container that ran this long is restarted at once again, and its pauses begin again. The kubelet: 10 minutes. */
@@ -108,12 +108,12 @@ export class Container {
     const { child, output } = spawnSession(command, env, folder, log);
     const exit = exitOf(child).finally(() => closeSync(output));
     const session = child.pid;
-    if (session === undefined) return { code: await exit, timedOut: false };
+    if (session === undefined) return { code: await exit };
     this.executing.add(session);
     const code = await within(timeoutMs, exit);
     killSession(session);
     this.executing.delete(session);
-    return code === undefined ? { code: 137, timedOut: true } : { code, timedOut: false };
+    return { code: code ?? 137 };
   }
 
   /** The log so far: the output of all its lives, hooks and probes, between lines of the rehearsal's own. */
@@ -160,13 +160,4 @@ export class Container {
   private note(text: string): void {
     appendFileSync(this.plan.log, `--- ${new Date().toISOString()} ${this.plan.title} ${text}\n`);
   }
-}
-
-/** The promise's value, or `undefined` after the time. */
-export async function within<T>(timeoutMs: number, promise: Promise<T>): Promise<T | undefined> {
-  let timer: NodeJS.Timeout | undefined;
-  const late = new Promise<undefined>((resolve) => {
-    timer = setTimeout(() => resolve(undefined), timeoutMs);
-  });
-  return Promise.race([promise, late]).finally(() => clearTimeout(timer));
 }

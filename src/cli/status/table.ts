@@ -1,5 +1,6 @@
+import type { Verdict } from '../../contract/verification.js';
 import { coloured } from '../shared/terminal.js';
-import type { Finding, Judgement, PasswordRow, SentinelRow, ServerRow, Verdict } from './judgement.js';
+import type { Finding, Judgement, PasswordRow, SentinelRow, ServerRow } from './judgement.js';
 import { changing } from './passwords.js';
 import { isReceiving } from './receiving.js';
 

@@ -250,7 +250,6 @@ export class Agent implements Host, Wire<Question> {
   }
 
   decided(): void {
-    this.world.decisions++;
     this.incarnation?.notify();
   }
 
