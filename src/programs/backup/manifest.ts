@@ -1,24 +1,84 @@
-/** `2026-12-22T03-00-00Z`: as a store sorts it, and without what some of them refuse. */
-export function nameAt(time: Date): string {
-  return time
-    .toISOString()
-    .replace(/\.\d+Z$/, 'Z')
-    .replaceAll(':', '-');
-}
+import type { Manifest, RestoreTestResult } from '../../contract/backups/catalog.js';
 
-const NAME = /^\d{4}-\d\d-\d\dT\d\d-\d\d-\d\dZ$/;
+/** Sequence numbers stop growing here, so that a forged one cannot make the next manifest invalid. */
+export const MAX_SEQUENCE = 2 ** 48;
 
 export const dumpOf = (name: string) => `${name}.rdb`;
 export const manifestOf = (name: string) => `${name}.json`;
-/** What came of the test of a restore. */
 export const testOf = (name: string) => `${name}.test.json`;
 
-/** Of all files those that belong to backups, by name, the newest first. */
-export function backupsIn(files: readonly { readonly name: string }[]): { name: string; isComplete: boolean }[] {
-  const names = new Set(files.map(({ name }) => name));
-  const found = new Set([...names].map((name) => name.replace(/\.(rdb|json)$/, '')).filter((name) => NAME.test(name)));
-  return [...found]
-    .sort()
-    .reverse()
-    .map((name) => ({ name, isComplete: names.has(dumpOf(name)) && names.has(manifestOf(name)) }));
+const BACKUP_FILE = /^(\d{4}-\d\d-\d\dT\d\d-\d\d-\d\dZ-[0-9a-f]{4})\.(?:rdb|json|test\.json)$/;
+
+/** Formats a time for file names, such as `2026-12-22T03-00-00Z`. Some remotes do not allow colons. */
+export function nameAt(time: Date): string {
+  return `${time.toISOString().slice(0, 19).replaceAll(':', '-')}Z`;
+}
+
+/** Returns the name of the backup that a file belongs to, or undefined for any other file. */
+export function backupNameOf(file: string): string | undefined {
+  return BACKUP_FILE.exec(file)?.[1];
+}
+
+type Check = (value: unknown) => boolean;
+
+const isCount: Check = (value) => Number.isSafeInteger(value) && (value as number) >= 0;
+const isFlag: Check = (value) => typeof value === 'boolean';
+const matches = (pattern: RegExp) => (value: unknown) => typeof value === 'string' && pattern.test(value);
+/** These texts are printed on terminals, so they must not hold control characters. */
+const isText = matches(/^[ -~]{1,200}$/);
+const isTime: Check = (value) => typeof value === 'string' && new Date(value).toJSON() === value;
+
+const MANIFEST_FIELDS: Readonly<Record<keyof Manifest, Check>> = {
+  version: (value) => value === 2,
+  name: isText,
+  topology: isText,
+  namespace: isText,
+  incarnation: isText,
+  sequence: (value) => isCount(value) && (value as number) <= MAX_SEQUENCE,
+  time: isTime,
+  forArchive: isFlag,
+  engine: isText,
+  keys: isCount,
+  exactKeys: isFlag,
+  databases: isCount,
+  modules: (value) => Array.isArray(value) && value.every(isText),
+  usedMemory: isCount,
+  bytes: (value) => isCount(value) && value !== 0,
+  sha256: matches(/^[0-9a-f]{64}$/),
+  replicationId: matches(/^[0-9a-f]{40}$/),
+  offset: isCount,
+};
+
+const TEST_FIELDS: Readonly<Record<keyof RestoreTestResult, Check>> = {
+  time: isTime,
+  seconds: Number.isFinite,
+  problem: (value) => value === undefined || typeof value === 'string',
+};
+
+/** Parses a manifest from the bucket, which is not trusted. @returns the manifest, or why it is invalid */
+export function parseManifest(text: string): Manifest | string {
+  return parse<Manifest>(text, MANIFEST_FIELDS);
+}
+
+/** Parses a test result from the bucket. @returns undefined if it is invalid */
+export function parseTestResult(text: string): RestoreTestResult | undefined {
+  const result = parse<RestoreTestResult>(text, TEST_FIELDS);
+  if (typeof result === 'string') return undefined;
+  return { ...result, problem: result.problem?.replace(/\p{Cc}/gu, ' ') };
+}
+
+/** Copies only the known fields. */
+function parse<T>(text: string, fields: Readonly<Record<string, Check>>): T | string {
+  let input: Record<string, unknown> | null;
+  try {
+    input = JSON.parse(text);
+  } catch {
+    return 'it is not JSON';
+  }
+  const known: Record<string, unknown> = {};
+  for (const [field, isValid] of Object.entries(fields)) {
+    if (!isValid(input?.[field])) return `its field ${field} is missing or invalid`;
+    known[field] = input?.[field];
+  }
+  return known as T;
 }

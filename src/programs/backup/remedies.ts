@@ -1,23 +1,24 @@
-/** What stores and rclone say, by the services' own codes and the words of Go's errors, and what helps. The first that fits. */
-const REMEDIES: readonly (readonly [said: RegExp, remedy: string])[] = [
-  [/didn't find section in config file/, 'its rclone.conf has no remote of this name: it stands there in brackets'],
+/** Errors of rclone and of storage services, each with its fix. The first match wins. */
+const REMEDIES: readonly (readonly [error: RegExp, remedy: string])[] = [
+  [/didn't find section in config file/, 'rclone.conf has no remote of this name. Add it, or correct the path.'],
   [
     /no space left|disk quota|QuotaExceeded|StorageFull|InsufficientStorage|StatusCode: 507|Error 507/i,
-    "it is full: give it room, or lower 'keep'",
+    'The storage is full. Enlarge it, or lower backup.keep.',
   ],
   [
     /StatusCode: 40[13]|AccessDenied|Forbidden|SignatureDoesNotMatch|InvalidAccessKeyId|unable to authenticate|Error 40[13]/i,
-    'it refuses the credentials in rclone.conf, or does not let them do this',
+    'Access was denied. Check the credentials in rclone.conf and their permissions.',
   ],
-  [/NoSuchBucket|bucket.*not.*exist/i, 'create the bucket, or correct the folder'],
+  [/x509: certificate signed by unknown/, "The certificate is not trusted. Add the CA to rclone's Secret as ca.crt."],
+  [/NoSuchBucket|bucket.*not.*exist/i, 'The bucket does not exist. Create it, or correct the path.'],
   [
     /connection refused|no such host|i\/o timeout|network is unreachable|no route to host|connection reset/i,
-    'it does not answer: the next run makes up for it. Else look at its address, and at the NetworkPolicy',
+    'The remote is unreachable. Check its address and backup.egress.',
   ],
 ];
 
-/** What the store said, behind what to do about it where that is known. */
-export function withRemedy(said: string): string {
-  const remedy = REMEDIES.find(([pattern]) => pattern.test(said))?.[1];
-  return remedy === undefined ? said : `${remedy} (${said})`;
+/** Puts the fix, if one is known, in front of an error message from rclone. */
+export function withRemedy(message: string): string {
+  const remedy = REMEDIES.find(([pattern]) => pattern.test(message))?.[1];
+  return remedy === undefined ? message : `${remedy} (${message})`;
 }

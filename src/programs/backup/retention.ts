@@ -1,17 +1,64 @@
-import { pruneArchive } from './archive/contents.js';
-import type { Store } from './store.js';
-import { prune } from './take.js';
+import {
+  type Backup,
+  type Collapse,
+  type Manifest,
+  newestFirst,
+  protectedCollapses,
+} from '../../contract/backups/catalog.js';
+import type { RetentionPolicy } from '../../contract/backups/retention-policy.js';
+
+const DAY_MS = 24 * 60 * 60 * 1000;
+
+/** Maps a time to its period, in UTC. Weeks start on Monday, and 1 January 1970 was a Thursday. */
+const PERIODS = {
+  daily: (time: string) => time.slice(0, 10),
+  weekly: (time: string) => String(Math.floor((Date.parse(time) / DAY_MS + 3) / 7)),
+  monthly: (time: string) => time.slice(0, 7),
+} as const;
+
+export interface RetentionPlan {
+  readonly remove: readonly Backup[];
+  /** The backups that `last` keeps. The archive is kept back to the oldest of them. */
+  readonly recent: readonly Backup[];
+  readonly collapses: readonly Collapse[];
+}
 
 /**
- * Removes those beyond the newest `keep`, and what was written before them, where the store lets it. A key that may not delete and an object lock are there on
- * purpose, and the backup just taken is good all the same.
- * @returns what to say of it. Undefined: there was nothing to remove
+ * Decides which backups to delete. Rules count backups and never compare ages, so a wrong clock cannot expire them all.
+ * @param backups the valid backups of one incarnation
+ * @param taken the backup that this Job has just taken
  */
-export async function retain(store: Store, keep: number, now?: Date): Promise<string | undefined> {
-  try {
-    const removed = [...(await prune(store, keep, now)), ...(await pruneArchive(store))];
-    return removed.length > 0 ? `removed ${removed.join(' ')}` : undefined;
-  } catch (error) {
-    return `kept more than ${keep}, as the store does not let them be removed: leave that to its own rules, or allow it (${(error as Error).message})`;
+export function planRetention(backups: readonly Backup[], taken: Manifest, policy: RetentionPolicy): RetentionPlan {
+  const sorted = backups.toSorted(newestFirst);
+  // Backups from the future, by sequence or by time, are neither counted nor deleted.
+  const past = sorted.filter((one) => newestFirst(taken, one) <= 0 && one.time <= taken.time);
+  const counted = past.filter((one) => !one.forArchive && !hasFailedTest(one));
+  const recent = counted.slice(0, policy.last);
+  const oldestRecent = recent.at(-1) ?? taken;
+  // If the last backup before a collapse failed its test, the one before it is needed too.
+  const collapses = [...protectedCollapses(sorted), ...protectedCollapses(sorted.filter((one) => !hasFailedTest(one)))];
+  const keep = new Set([
+    ...past.filter((one) => newestFirst(one, oldestRecent) <= 0),
+    ...newestPerPeriod(counted, PERIODS.daily, policy.daily),
+    ...newestPerPeriod(counted, PERIODS.weekly, policy.weekly),
+    ...newestPerPeriod(counted, PERIODS.monthly, policy.monthly),
+    sorted.find((one) => one.tested && !hasFailedTest(one)),
+    // The backup after a collapse stays as well, because later runs detect the collapse by comparing the two.
+    ...collapses.flatMap(({ before, after }) => [before, after]),
+  ]);
+  return { remove: past.filter((one) => !keep.has(one)), recent, collapses };
+}
+
+function hasFailedTest({ tested }: Backup): boolean {
+  return tested?.problem !== undefined;
+}
+
+/** As in restic, periods without a backup do not count. */
+function newestPerPeriod(backups: readonly Backup[], periodOf: (time: string) => string, count = 0): Backup[] {
+  const newest = new Map<string, Backup>();
+  for (const backup of backups) {
+    const period = periodOf(backup.time);
+    if (newest.size < count && !newest.has(period)) newest.set(period, backup);
   }
+  return [...newest.values()];
 }

@@ -1,92 +1,76 @@
-import { createHash } from 'node:crypto';
-import { PassThrough, Readable } from 'node:stream';
-import type { Manifest } from '../../contract/backup.js';
-import type { Side } from '../mover/side.js';
-import { type Position, Replication } from '../replication/replication.js';
-import { deferred } from '../runtime/deferred.js';
-import { backupsIn, dumpOf, manifestOf, nameAt, testOf } from './manifest.js';
-import type { Store } from './store.js';
+import { createHash, randomBytes } from 'node:crypto';
+import type { Manifest } from '../../contract/backups/catalog.js';
+import { readIncarnation } from './catalog.js';
+import { dumpOf, MAX_SEQUENCE, manifestOf, nameAt } from './manifest.js';
+import { type Store, writeJson } from './store.js';
 
-/** Of a dump that no manifest came to: another run may still be writing it, ms. */
-const UNFINISHED_MS = 24 * 60 * 60 * 1000;
+/** A dump that a replica has started to send. */
+export interface Dump {
+  readonly facts: Pick<
+    Manifest,
+    'engine' | 'keys' | 'exactKeys' | 'databases' | 'modules' | 'usedMemory' | 'replicationId' | 'offset'
+  >;
+  /** The RDB file. It throws if the transfer is incomplete. */
+  readonly content: AsyncIterable<Buffer>;
+  close(): void;
+}
+
+/** A replica of the topology. */
+export interface DumpSource {
+  /** Returns the ID of the replica's incarnation. @throws Error unless the topology is active */
+  incarnation(): Promise<string>;
+  dump(): Promise<Dump>;
+}
+
+export interface TakeOptions {
+  readonly topology: string;
+  readonly namespace: string;
+  /** Whether the archiver is taking the backup. @default false */
+  readonly forArchive?: boolean;
+  /** @default - the current time */
+  readonly now?: Date;
+  /** Four hexadecimal digits that keep two backups of the same second apart. @default - random */
+  readonly suffix?: string;
+}
 
 /**
- * Takes a dump of a replica, as a new replica of it would get one, and hands it to the store while it comes. All of it is read on
- * the way, so that a dump that cannot be read is never kept.
+ * Streams a replica's dump into the folder of its incarnation. The dump is not parsed, so any type of value works.
+ * @param root the folder of the topology name
  */
-export async function takeBackup(topology: string, side: Side, store: Store, now = new Date()): Promise<Manifest> {
-  const name = nameAt(now);
-  // No replica forks for a store that is away, or lets nobody in.
-  await store.list();
-  const source = await side.source();
-  const content = new PassThrough({ highWaterMark: 4 * 1024 * 1024 });
-  const sum = createHash('sha256');
-  const about = new Map<string, string>();
-  let keys = 0;
-  let bytes = 0;
-  const { promise: copied, resolve, reject } = deferred<Position>();
-  const replication = new Replication(source, undefined, {
-    isReady: true,
-    wantsCopyOnly: true,
-    copying() {},
-    entry() {
-      keys++;
-    },
-    functions() {},
-    about: (key, value) => about.set(key, value),
-    raw(chunk) {
-      bytes += chunk.length;
-      sum.update(chunk);
-      if (content.write(chunk)) return;
-      replication.pause();
-      content.once('drain', () => replication.resume());
-    },
-    copied: resolve,
-    resumed() {},
-    command() {},
-    ended: reject,
-  });
-  copied.then(
-    // A turn later: the last bytes are handed on behind the news that all is there. What follows is not wanted.
-    () =>
-      setImmediate(() => {
-        replication.close();
-        content.end();
-      }),
-    (error: Error) => content.destroy(error),
-  );
-  await store.write(dumpOf(name), content);
-  const { history, offset } = await copied;
-  const manifest: Manifest = {
-    version: 1,
-    topology,
-    time: now.toISOString(),
-    engine: about.has('valkey-ver') ? `Valkey ${about.get('valkey-ver')}` : `Redis ${about.get('redis-ver')}`,
-    keys,
-    bytes,
-    sha256: sum.digest('hex'),
-    history,
-    offset,
-  };
-  const stored = (await store.list()).find((file) => file.name === dumpOf(name));
-  if (stored?.bytes !== bytes && stored?.bytes !== -1) {
-    throw new Error(`the store has ${stored?.bytes ?? 'no'} bytes of ${dumpOf(name)}, and was given ${bytes}`);
+export async function takeBackup(source: DumpSource, root: Store, options: TakeOptions): Promise<Manifest> {
+  const { topology, namespace, forArchive = false, now = new Date(), suffix = randomBytes(2).toString('hex') } = options;
+  const name = `${nameAt(now)}-${suffix}`;
+  const incarnation = await source.incarnation();
+  // Reading the folder first also spares the replica a fork when the bucket is unavailable.
+  const { folder, backups } = await readIncarnation(root, { namespace, id: incarnation });
+  const sequence = Math.min((backups[0]?.sequence ?? 0) + 1, MAX_SEQUENCE);
+  const store = root.within(folder);
+  const dump = await source.dump();
+  let content: Pick<Manifest, 'bytes' | 'sha256'>;
+  try {
+    if ((await source.incarnation()) !== incarnation) throw new Error('The topology was recreated during the backup.');
+    content = await upload(store, dumpOf(name), dump.content);
+  } finally {
+    dump.close();
   }
-  await store.write(manifestOf(name), Readable.from([`${JSON.stringify(manifest, null, 2)}\n`]));
+  const identity = { name, topology, namespace, incarnation, sequence, time: now.toISOString(), forArchive };
+  const manifest: Manifest = { version: 2, ...identity, ...dump.facts, ...content };
+  await writeJson(store, manifestOf(name), manifest);
   return manifest;
 }
 
-/** Removes those beyond the newest `keep`, and dumps that came to nothing. @returns their names */
-export async function prune(store: Store, keep: number, now = new Date()): Promise<string[]> {
-  const all = backupsIn(await store.list());
-  const complete = all.filter(({ isComplete }) => isComplete);
-  const old = new Set(complete.slice(keep).map(({ name }) => name));
-  const unfinished = nameAt(new Date(now.getTime() - UNFINISHED_MS));
-  const files = new Set((await store.list()).map(({ name }) => name));
-  const removed = all.filter(({ name, isComplete }) => old.has(name) || (!isComplete && name < unfinished));
-  for (const { name } of removed) {
-    // The manifest first: what is left without one is none.
-    for (const file of [manifestOf(name), dumpOf(name), testOf(name)]) if (files.has(file)) await store.remove(file);
+async function upload(store: Store, file: string, content: AsyncIterable<Buffer>) {
+  const hash = createHash('sha256');
+  let bytes = 0;
+  async function* measured() {
+    for await (const chunk of content) {
+      hash.update(chunk);
+      bytes += chunk.length;
+      yield chunk;
+    }
   }
-  return removed.map(({ name }) => name);
+  await store.write(file, measured());
+  const stored = (await store.list()).find(({ name }) => name === file)?.bytes;
+  if (stored !== bytes && stored !== -1) throw new Error(`Uploaded ${bytes} bytes as ${file}, but found ${stored ?? 0}.`);
+  return { bytes, sha256: hash.digest('hex') };
 }

@@ -1,49 +1,49 @@
+import type { Flush } from '../../../contract/backups/catalog.js';
 import { nameAt } from '../manifest.js';
 
-/** A stretch of what a master wrote, as the store keeps it. Its name says all this. */
+/** A segment of the replication stream in the archive. All fields are encoded in the file's name. */
 export interface Part {
-  /** From when to when it was heard, in s since 1970; what was written in the second `end` may be in the next one. */
+  /** When recording started and ended, in seconds since 1970. The next segment may also have writes of second `end`. */
   readonly begin: number;
   readonly end: number;
-  /** Replication offsets before it and behind it. */
+  /** The replication offsets at the start and at the end. */
   readonly from: number;
   readonly to: number;
-  /** The replication ID to which they belong. */
-  readonly history: string;
-  /** What was written just before it is in no part. */
+  readonly replicationId: string;
+  /** True if the writes just before this segment were not recorded. */
   readonly isFirst: boolean;
+  /** Set if the segment starts with this command, or with a transaction that contains it. */
+  readonly flush?: Flush['command'];
 }
 
-const NAME = /^(\d{4}-\d\d-\d\dT\d\d-\d\d-\d\dZ)_(\d+)s_(\d+)-(\d+)_([0-9a-f]{40})(_first)?\.aof\.gz$/;
+const NAME =
+  /^(\d{4}-\d\d-\d\d)T(\d\d)-(\d\d)-(\d\d)Z_(\d{1,9})s_(\d{1,15})-(\d{1,15})_([0-9a-f]{40})(_first)?(?:_(FLUSHALL|FLUSHDB))?\.aof\.gz$/;
 
-/** What the names of all parts, and of nothing else, match for rclone. */
+/** An rclone filter that matches the names of segments. */
 export const PARTS_PATTERN = '*Z_*s_*-*_*.aof.gz';
 
-export function nameOf({ begin, end, from, to, history, isFirst }: Part): string {
-  return `${nameAt(new Date(begin * 1000))}_${end - begin}s_${from}-${to}_${history}${isFirst ? '_first' : ''}.aof.gz`;
+export function nameOf({ begin, end, from, to, replicationId, isFirst, flush }: Part): string {
+  const marks = `${isFirst ? '_first' : ''}${flush ? `_${flush}` : ''}`;
+  return `${nameAt(new Date(begin * 1000))}_${end - begin}s_${from}-${to}_${replicationId}${marks}.aof.gz`;
 }
 
-/** @returns undefined where it is the name of something else */
+/** Parses a file name. @returns undefined if the file is not a segment */
 export function partNamed(name: string): Part | undefined {
-  const [, time, seconds, from, to, history, first] = NAME.exec(name) ?? [];
-  if (time === undefined || history === undefined) return undefined;
-  const begin = secondOf(time);
+  const [, day, hour, minute, second, duration, from, to, replicationId, first, flush] = NAME.exec(name) ?? [];
+  const begin = Date.parse(`${day}T${hour}:${minute}:${second}Z`) / 1000;
+  if (replicationId === undefined || Number.isNaN(begin) || Number(to) <= Number(from)) return undefined;
   return {
     begin,
-    end: begin + Number(seconds),
+    end: begin + Number(duration),
     from: Number(from),
     to: Number(to),
-    history,
+    replicationId,
     isFirst: first !== undefined,
+    flush: flush as Part['flush'],
   };
 }
 
-/** @param name as `nameAt` writes a time */
-export function secondOf(name: string): number {
-  return Date.parse(name.replace(/T(\d\d)-(\d\d)-(\d\d)Z$/, 'T$1:$2:$3Z')) / 1000;
-}
-
-/** The folder of a part: the day on which it begins. */
+/** Returns the segment's folder, which is the day on which it begins. */
 export function dayOf({ begin }: Part): string {
   return new Date(begin * 1000).toISOString().slice(0, 10);
 }

@@ -1,0 +1,85 @@
+import type { Backup, IncarnationBackups } from './catalog.js';
+
+/** Chooses what to restore. Without `backup`, `time` and `beforeFlush`, everything that was saved is restored. */
+export interface RestoreSelector {
+  /** An incarnation's ID, the start of its ID, or its folder's name. */
+  readonly incarnation?: string;
+  /** A backup's name, the start of its name, or the name of a foreign dump that ends in `.rdb`. */
+  readonly backup?: string;
+  /** The last second to restore, in UTC. */
+  readonly time?: string;
+  /** The time of a flush, in UTC. The restore stops just before that command. */
+  readonly beforeFlush?: string;
+  /** Restores even if the target topology has newer backups in another incarnation. */
+  readonly ignoreNewerBackups?: boolean;
+}
+
+/** The topology that asks for a restore. */
+export interface RestoreRequester {
+  readonly namespace: string;
+  /** The ID of its running incarnation, if that is known. */
+  readonly running?: string;
+}
+
+/** Whether the text is a valid second in UTC, such as `2026-12-22T14:03:07Z`. */
+export function isUtcSecond(text: string): boolean {
+  const time = Date.parse(text);
+  return !Number.isNaN(time) && new Date(time).toISOString().replace('.000', '') === text;
+}
+
+/**
+ * Chooses the incarnation to restore from. Namesakes in other clusters look exactly like earlier incarnations, so this
+ * never guesses between several candidates, and never crosses namespaces unless the incarnation is named.
+ * @throws Error that lists the incarnations, if there is not exactly one candidate
+ */
+export function chooseIncarnation<T extends IncarnationBackups>(
+  incarnations: readonly T[],
+  selector: RestoreSelector,
+  requester: RestoreRequester,
+): T {
+  const usable = incarnations.filter(({ backups }) => backups.length > 0);
+  if (usable.length === 0) throw new Error('The folder holds no valid backup. Check the path of the bucket.');
+  const [chosen, ...others] = candidates(usable, selector, requester);
+  if (chosen && others.length === 0) return chosen;
+  const wanted = selector.incarnation ?? `the namespace ${requester.namespace}`;
+  const problem = chosen ? `Several incarnations match ${wanted}.` : `No incarnation matches ${wanted}.`;
+  const lines = usable.map(({ folder, backups: [newest] }) => {
+    return `  ${folder}: newest backup ${newest?.time}, ${newest?.keys} keys`;
+  });
+  throw new Error([`${problem} Choose one with --incarnation or restore.incarnation:`, ...lines].join('\n'));
+}
+
+function candidates<T extends IncarnationBackups>(
+  usable: readonly T[],
+  { incarnation, backup, time, beforeFlush }: RestoreSelector,
+  { namespace, running }: RestoreRequester,
+): T[] {
+  if (incarnation !== undefined) {
+    return usable.filter(({ id, folder }) => folder === incarnation || id.startsWith(incarnation));
+  }
+  const local = usable.filter((one) => one.namespace === namespace);
+  const current = local.find(({ id }) => id === running);
+  if (!current) return local;
+  // A topology that was recreated empty has backups too, but restoring them would only repeat the loss.
+  if (current.backups.every(({ keys }) => keys === 0) && local.length > 1) {
+    return local.filter((one) => one !== current);
+  }
+  const second = time ?? beforeFlush;
+  const isInCurrent = current.backups.some((one) =>
+    backup === undefined ? second !== undefined && one.time <= second : one.name.startsWith(backup),
+  );
+  return isInCurrent ? [current] : local;
+}
+
+/**
+ * Returns the backup with that name, or the newest one.
+ * @throws Error unless exactly one backup starts with `name`
+ */
+export function chooseBackup({ backups, folder }: IncarnationBackups, name?: string): Backup {
+  const matches = name === undefined ? backups.slice(0, 1) : backups.filter((one) => one.name.startsWith(name));
+  const [chosen, ...others] = matches;
+  if (chosen && others.length === 0) return chosen;
+  const names = backups.slice(0, 10).map((one) => one.name);
+  const problem = chosen ? 'several backups' : 'no valid backup';
+  throw new Error(`${folder} has ${problem} named ${name ?? 'latest'}. Its backups: ${names.join(', ') || 'none'}.`);
+}

@@ -1,0 +1,80 @@
+import { type Backup, type IncarnationBackups, type Manifest, newestFirst } from '../../contract/backups/catalog.js';
+import { backupNameOf, dumpOf, manifestOf, nameAt, parseManifest, parseTestResult, testOf } from './manifest.js';
+import { type Store, textOf } from './store.js';
+
+/** Manifests and test results have less than 2 KiB. Larger files are not downloaded. */
+const MAX_JSON_BYTES = 64 * 1024;
+
+/** The namespace is part of the name because a copy of the volumes in another namespace has the same ID. */
+const INCARNATION_FOLDER = /^([a-z0-9-]{1,63})_([A-Za-z0-9-]{1,64})$/;
+
+/** The incarnation that owns a folder. */
+export type Owner = Pick<IncarnationBackups, 'namespace' | 'id'>;
+
+export const folderOf = ({ namespace, id }: Owner) => `${namespace}_${id}`;
+
+/** Reads the backups of every incarnation. @param root the folder of a topology name */
+export async function readIncarnations(root: Store): Promise<IncarnationBackups[]> {
+  const incarnations: IncarnationBackups[] = [];
+  for (const folder of (await root.folders()).sort()) {
+    const [, namespace, id] = INCARNATION_FOLDER.exec(folder) ?? [];
+    if (namespace !== undefined && id !== undefined) incarnations.push(await readIncarnation(root, { namespace, id }));
+  }
+  return incarnations;
+}
+
+/**
+ * Reads the backups of one incarnation.
+ * @throws Error if a file cannot be read, so that an outage never makes a good backup look invalid
+ */
+export async function readIncarnation(root: Store, owner: Owner): Promise<IncarnationBackups> {
+  const folder = folderOf(owner);
+  const store = root.within(folder);
+  const sizes = new Map((await store.list()).map(({ name, bytes }) => [name, bytes]));
+  const backups: Backup[] = [];
+  const invalid: string[] = [];
+  for (const file of sizes.keys()) {
+    const name = backupNameOf(file);
+    if (name === undefined || file !== manifestOf(name)) continue;
+    const text = await readSmallFile(store, file, sizes);
+    if (text === undefined) continue;
+    const manifest = checked(parseManifest(text), name, owner, sizes.get(dumpOf(name)));
+    if (typeof manifest === 'string') {
+      invalid.push(`${file} is ignored because ${manifest}`);
+      continue;
+    }
+    const test = await readSmallFile(store, testOf(name), sizes);
+    backups.push({ ...manifest, tested: test === undefined ? undefined : parseTestResult(test) });
+  }
+  return { folder, namespace: owner.namespace, id: owner.id, backups: backups.sort(newestFirst), invalid };
+}
+
+/** @returns the manifest, or why it does not describe a backup of this folder */
+function checked(manifest: Manifest | string, name: string, owner: Owner, dumpBytes?: number): Manifest | string {
+  if (typeof manifest === 'string') return manifest;
+  if (manifest.incarnation !== owner.id || manifest.namespace !== owner.namespace) {
+    return 'it belongs to another incarnation';
+  }
+  if (manifest.name !== name || !name.startsWith(nameAt(new Date(manifest.time)))) {
+    return 'it describes another backup';
+  }
+  if (dumpBytes === undefined) return 'its dump is missing';
+  if (dumpBytes !== manifest.bytes && dumpBytes !== -1) {
+    return `its dump has ${dumpBytes} bytes instead of ${manifest.bytes}`;
+  }
+  return manifest;
+}
+
+/** @returns undefined if the file does not exist, and an empty text if it is too large */
+async function readSmallFile(store: Store, file: string, sizes: ReadonlyMap<string, number>) {
+  const bytes = sizes.get(file);
+  if (bytes === undefined) return undefined;
+  if (bytes > MAX_JSON_BYTES) return '';
+  try {
+    return await textOf(await store.read(file), MAX_JSON_BYTES);
+  } catch (error) {
+    // Another Job may have pruned the file since the folder was listed.
+    if ((await store.list()).some(({ name }) => name === file)) throw error;
+    return undefined;
+  }
+}

@@ -1,0 +1,129 @@
+import type { Backup, Catalog, IncarnationBackups, Manifest } from '../../contract/backups/catalog.js';
+import { chooseBackup, chooseIncarnation, type RestoreSelector } from '../../contract/backups/selection.js';
+import { archiveIn, partsIn } from './archive/contents.js';
+import { flushesOf, missingIn, planAfter, planBeforeFlush, planFor, timeText, windowsOf } from './archive/coverage.js';
+import type { Part } from './archive/parts.js';
+import { readIncarnations } from './catalog.js';
+import { dumpOf } from './manifest.js';
+import type { Store } from './store.js';
+
+/** The part of the archive to replay after a dump. */
+export interface Log {
+  readonly archive: Store;
+  readonly parts: readonly Part[];
+  /** The dump's offset. Commands up to it are skipped. */
+  readonly after: number;
+  /** The last second to replay, since 1970. Infinity replays the segments to their end. */
+  readonly until: number;
+}
+
+/** A dump and the writes that follow it. */
+export interface Restorable {
+  /** The name of the backup, or of the foreign dump. */
+  readonly name: string;
+  /** The folder that holds the dump. */
+  readonly store: Store;
+  readonly file: string;
+  /** Undefined for a foreign dump. */
+  readonly manifest?: Manifest;
+  readonly log?: Log;
+  /** The restored point in words, for logs. */
+  readonly description: string;
+}
+
+export interface FindOptions {
+  /** The namespace of the topology that is being restored. */
+  readonly namespace: string;
+  /** The folder to which that topology writes its own backups, if this pod can read it. */
+  readonly ownRoot?: Store;
+}
+
+/**
+ * Resolves a selector to files in the bucket.
+ * @param root the folder of a topology name
+ * @throws Error that lists the alternatives, if nothing matches or the choice is ambiguous
+ */
+export async function findBackup(root: Store, selector: RestoreSelector, options: FindOptions): Promise<Restorable> {
+  const { backup } = selector;
+  if (backup?.endsWith('.rdb')) {
+    await refuseStaleRestore(selector, options);
+    return { name: backup, store: root, file: backup, description: `the dump ${backup}` };
+  }
+  const incarnation = chooseIncarnation(await readIncarnations(root), selector, options);
+  const restorable = await findInIncarnation(root, incarnation, selector);
+  await refuseStaleRestore(selector, options, restorable.manifest);
+  return restorable;
+}
+
+/** Resolves the point in time of a selector within one incarnation. */
+export async function findInIncarnation(root: Store, incarnation: IncarnationBackups, selector: RestoreSelector) {
+  const store = root.within(incarnation.folder);
+  const archive = archiveIn(store);
+  const parts = selector.backup === undefined ? await partsIn(archive) : [];
+  const { base, parts: replayed, until, point } = planOf(incarnation, parts, selector);
+  return {
+    name: base.name,
+    store,
+    file: dumpOf(base.name),
+    manifest: base,
+    log: replayed.length === 0 ? undefined : { archive, parts: replayed, after: base.offset, until },
+    description: `backup ${base.name} of ${incarnation.folder}${point && ` and the archive ${point}`}`,
+  } satisfies Restorable;
+}
+
+function planOf(incarnation: IncarnationBackups, parts: readonly Part[], selector: RestoreSelector) {
+  const { backups } = incarnation;
+  const { time, beforeFlush } = selector;
+  const until = Number.POSITIVE_INFINITY;
+  if (beforeFlush !== undefined) {
+    const plan = planBeforeFlush(Date.parse(beforeFlush) / 1000, parts, backups);
+    if (plan) return { ...plan, until, point: `until just before the flush at ${beforeFlush}` };
+    const flushes = flushesOf(parts, backups).map((flush) => flush.time);
+    throw new Error(`The archive has no flush at ${beforeFlush}. Its flushes: ${flushes.join(', ') || 'none'}.`);
+  }
+  if (time !== undefined) {
+    const second = Date.parse(time) / 1000;
+    const plan = planFor(second, parts, backups);
+    if (!plan) throw notCovered(time, parts, backups);
+    const [before, last] = plan.parts.slice(-2) as [Part, Part];
+    // Writes during an outage of the archiver carry the later time at which they were received.
+    const point = last.begin > second ? `until ${timeText(before.end)}, when an archiver outage began` : `until ${time}`;
+    return { ...plan, until: second, point };
+  }
+  const plan = planAfter(chooseBackup(incarnation, selector.backup), parts);
+  const last = plan.parts.at(-1);
+  const [missing] = missingIn(parts, last?.end ?? Date.parse(plan.base.time) / 1000);
+  if (missing) throw new Error(`The latest writes cannot be restored: ${missing}. Choose a time or a backup.`);
+  return { ...plan, until, point: last ? `until ${timeText(last.end)}` : '' };
+}
+
+function notCovered(time: string, parts: readonly Part[], backups: readonly Backup[]): Error {
+  const windows = windowsOf(parts, backups).map(({ from, to }) => `${from} to ${to}`);
+  const facts = [`Recovery windows: ${windows.join(', ') || 'none'}`, ...missingIn(parts)];
+  return new Error(`${time} is not in a recovery window. ${facts.join('; ')}.`);
+}
+
+/** A `restore` key that stayed in the file must not bring back old data after a second disaster. */
+async function refuseStaleRestore(selector: RestoreSelector, options: FindOptions, base?: Manifest): Promise<void> {
+  if (selector.ignoreNewerBackups || !options.ownRoot) return;
+  for (const { id, namespace, folder, backups } of await readIncarnations(options.ownRoot)) {
+    if (namespace !== options.namespace || id === base?.incarnation) continue;
+    const newer = backups.find(({ time, keys }) => keys > 0 && time > (base?.time ?? ''));
+    if (!newer) continue;
+    throw new Error(
+      `This topology has a newer backup than the one that 'restore' selects: ${newer.name} of ${folder}. ` +
+        'Restore it with the restore command, or set restore.ignoreNewerBackups.',
+    );
+  }
+}
+
+/** Lists the backups, recovery windows and flushes of every incarnation. */
+export async function readCatalog(root: Store, namespace: string): Promise<Catalog> {
+  const incarnations = [];
+  for (const incarnation of await readIncarnations(root)) {
+    const parts = await partsIn(archiveIn(root.within(incarnation.folder)));
+    const { backups } = incarnation;
+    incarnations.push({ ...incarnation, windows: windowsOf(parts, backups), flushes: flushesOf(parts, backups) });
+  }
+  return { namespace, incarnations };
+}

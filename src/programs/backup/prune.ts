@@ -1,0 +1,54 @@
+import type { Backup, Manifest } from '../../contract/backups/catalog.js';
+import type { RetentionPolicy } from '../../contract/backups/retention-policy.js';
+import { archiveIn, daysIn } from './archive/contents.js';
+import { PARTS_PATTERN } from './archive/parts.js';
+import { readIncarnation } from './catalog.js';
+import { backupNameOf, dumpOf, manifestOf, nameAt, testOf } from './manifest.js';
+import { planRetention, type RetentionPlan } from './retention.js';
+import type { Store } from './store.js';
+
+/** A dump without a manifest is left alone for this long, because another Job may still be uploading it. */
+const UNFINISHED_MS = 24 * 60 * 60 * 1000;
+/** The segment that covers a backup can start before midnight when the backup starts after it. */
+const SEGMENT_MARGIN_MS = 60 * 60 * 1000;
+
+/**
+ * Applies the retention policy to the folder of the backup that was just taken. Unknown and invalid files are left alone.
+ * @param root the folder of the topology name
+ * @returns the names of the deleted backups and days of the archive
+ */
+export async function prune(root: Store, taken: Manifest, policy: RetentionPolicy): Promise<string[]> {
+  const { folder, backups } = await readIncarnation(root, { namespace: taken.namespace, id: taken.incarnation });
+  if (!backups.some(({ name }) => name === taken.name)) throw new Error(`${taken.name} is not listed in ${folder}.`);
+  const store = root.within(folder);
+  const plan = planRetention(backups, taken, policy);
+  const files = new Set((await store.list()).map(({ name }) => name));
+  const names = [...plan.remove.map(({ name }) => name), ...unfinishedUploads(files, backups)];
+  for (const name of names) {
+    // The manifest goes first, so a crash never leaves a backup that is listed but has no dump.
+    for (const file of [manifestOf(name), dumpOf(name), testOf(name)]) {
+      if (files.has(file)) await store.remove(file);
+    }
+  }
+  return [...names, ...(await pruneArchive(archiveIn(store), plan))];
+}
+
+/** The age is measured against the two newest backups, so that one wrong clock cannot make an upload look old. */
+function unfinishedUploads(files: ReadonlySet<string>, backups: readonly Backup[]): string[] {
+  if (backups.length < 2) return [];
+  const now = Math.min(...backups.slice(0, 2).map(({ time }) => Date.parse(time)));
+  const cutoff = nameAt(new Date(now - UNFINISHED_MS));
+  const names = new Set([...files].flatMap((file) => backupNameOf(file) ?? []));
+  return [...names].filter((name) => name < cutoff && !files.has(manifestOf(name)));
+}
+
+/** Keeps the days since the oldest recent backup, the days of each protected collapse, and the day in progress. */
+async function pruneArchive(archive: Store, { recent, collapses }: RetentionPlan): Promise<string[]> {
+  const firstDayOf = ({ time }: Backup) => new Date(Date.parse(time) - SEGMENT_MARGIN_MS).toISOString().slice(0, 10);
+  const isNeeded = (day: string) =>
+    recent.some((backup) => day >= firstDayOf(backup)) ||
+    collapses.some(({ before, after }) => day >= firstDayOf(before) && day <= after.time.slice(0, 10));
+  const expired = recent.length === 0 ? [] : (await daysIn(archive)).slice(0, -1).filter((day) => !isNeeded(day));
+  for (const day of expired) await archive.within(day).clear(PARTS_PATTERN);
+  return expired;
+}

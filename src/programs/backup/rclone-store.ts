@@ -1,0 +1,127 @@
+import { type IncomingMessage, type RequestOptions, request } from 'node:http';
+import { pipeline } from 'node:stream/promises';
+import { setTimeout as sleep } from 'node:timers/promises';
+import { withRemedy } from './remedies.js';
+import { type Store, type StoredFile, textOf } from './store.js';
+
+type Content = AsyncIterable<Buffer> | Iterable<Buffer>;
+
+/** A server sends its dump in pieces of 16 KiB. Larger blocks wake rclone less often. */
+const BLOCK_BYTES = 512 * 1024;
+const START_TIMEOUT_MS = 30_000;
+const START_POLL_MS = 100;
+
+/**
+ * A folder on any remote that rclone supports. It is reached through the rclone sidecar (`rclone rcd`), which holds the
+ * credentials, encrypts if it is configured to, and retries failed requests.
+ */
+export class RcloneStore implements Store {
+  /**
+   * @param socket the path of the sidecar's Unix socket
+   * @param folder in rclone's notation, such as `s3:bucket/path`
+   */
+  constructor(
+    private readonly socket: string,
+    private readonly folder: string,
+  ) {}
+
+  within(name: string): Store {
+    return new RcloneStore(this.socket, `${this.folder}/${name}`);
+  }
+
+  /** Waits until the sidecar has started. */
+  async ready(): Promise<void> {
+    const deadline = performance.now() + START_TIMEOUT_MS;
+    for (;;) {
+      try {
+        await this.call('rc/noop', {});
+        return;
+      } catch (error) {
+        if (performance.now() > deadline) throw new Error(`rclone did not start: ${(error as Error).message}`);
+      }
+      await sleep(START_POLL_MS);
+    }
+  }
+
+  async write(name: string, content: Content): Promise<void> {
+    const query = new URLSearchParams({ fs: this.folder, remote: '' });
+    // A volume stores no checksums, so rclone would only compare two hashes of the same bytes, at 4 s per GB.
+    if (this.folder.startsWith('/')) query.set('_config', JSON.stringify({ IgnoreChecksum: true }));
+    // The boundary is random because a dump holds arbitrary bytes that applications choose.
+    const boundary = crypto.randomUUID();
+    const headers = { 'content-type': `multipart/form-data; boundary=${boundary}` };
+    const options = { method: 'POST', path: `/operations/uploadfile?${query}`, headers };
+    await textOf(await this.send(`upload ${name} to`, options, multipart(name, content, boundary)));
+  }
+
+  list(): Promise<StoredFile[]> {
+    return this.entries({ filesOnly: true });
+  }
+
+  async folders(): Promise<string[]> {
+    return (await this.entries({ dirsOnly: true })).map(({ name }) => name);
+  }
+
+  async clear(pattern: string): Promise<void> {
+    await this.call('operations/delete', { fs: this.folder, _filter: { IncludeRule: [pattern] } });
+    if ((await this.list()).length > 0) return;
+    // In a bucket, the folder has already disappeared with its last file.
+    await this.call('operations/rmdir', { fs: this.folder, remote: '' }).catch(() => {});
+  }
+
+  async remove(name: string): Promise<void> {
+    await this.call('operations/deletefile', { fs: this.folder, remote: name });
+  }
+
+  read(name: string): Promise<AsyncIterable<Buffer>> {
+    const path = `/${encodeURIComponent(`[${this.folder}]`)}/${encodeURIComponent(name)}`;
+    return this.send(`download ${name} from`, { path }, []);
+  }
+
+  private async entries(filter: object): Promise<StoredFile[]> {
+    const opt = { ...filter, noModTime: true, noMimeType: true };
+    const reply = await this.call('operations/list', { fs: this.folder, remote: '', opt }).catch((error: Error) => {
+      if (error.message.includes('directory not found')) return { list: [] };
+      throw error;
+    });
+    const { list } = reply as { list: readonly { readonly Name: string; readonly Size: number }[] };
+    return list.map(({ Name, Size }) => ({ name: Name, bytes: Size }));
+  }
+
+  private async call(method: string, parameters: object): Promise<object> {
+    const options = { method: 'POST', path: `/${method}`, headers: { 'content-type': 'application/json' } };
+    return JSON.parse(await textOf(await this.send('access', options, [Buffer.from(JSON.stringify(parameters))])));
+  }
+
+  private async send(action: string, options: RequestOptions, body: Content): Promise<IncomingMessage> {
+    const response = await new Promise<IncomingMessage>((resolve, reject) => {
+      const outgoing = request({ socketPath: this.socket, agent: false, ...options }, resolve).on('error', reject);
+      // If the body throws, the request is destroyed, so rclone never takes a truncated upload for a whole file.
+      pipeline(body, outgoing).catch(reject);
+    });
+    if (response.statusCode === 200) return response;
+    throw new Error(`Cannot ${action} ${this.folder}. ${withRemedy(errorIn(await textOf(response)))}`);
+  }
+}
+
+async function* multipart(name: string, content: Content, boundary: string): AsyncGenerator<Buffer> {
+  const block = [Buffer.from(`--${boundary}\r\ncontent-disposition: form-data; name="file"; filename="${name}"\r\n\r\n`)] as Buffer[];
+  let bytes = 0;
+  for await (const piece of content) {
+    block.push(piece);
+    bytes += piece.length;
+    if (bytes < BLOCK_BYTES) continue;
+    bytes = 0;
+    yield Buffer.concat(block.splice(0));
+  }
+  yield Buffer.concat([...block, Buffer.from(`\r\n--${boundary}--\r\n`)]);
+}
+
+/** The API returns errors as JSON, and the file server returns them as plain text. */
+function errorIn(text: string): string {
+  try {
+    return String((JSON.parse(text) as { error?: unknown }).error);
+  } catch {
+    return text.trim();
+  }
+}
