@@ -81,8 +81,11 @@ export interface CatalogEntry extends IncarnationBackups {
   readonly flushes: readonly Flush[];
 }
 
+export const CATALOG_VERSION = 2;
+
 /** Everything in the bucket under one topology name. */
 export interface Catalog {
+  readonly version: typeof CATALOG_VERSION;
   /** The namespace from which the bucket was listed. */
   readonly namespace: string;
   readonly incarnations: readonly CatalogEntry[];

@@ -1,4 +1,4 @@
-import type { Backup, Catalog, IncarnationBackups, Manifest } from '../../contract/backups/catalog.js';
+import { type Backup, CATALOG_VERSION, type Catalog, type IncarnationBackups, type Manifest } from '../../contract/backups/catalog.js';
 import { chooseBackup, chooseIncarnation, type RestoreSelector } from '../../contract/backups/selection.js';
 import { archiveIn, partsIn } from './archive/contents.js';
 import { flushesOf, missingIn, planAfter, planBeforeFlush, planFor, timeText, windowsOf } from './archive/coverage.js';
@@ -125,5 +125,5 @@ export async function readCatalog(root: Store, namespace: string): Promise<Catal
     const { backups } = incarnation;
     incarnations.push({ ...incarnation, windows: windowsOf(parts, backups), flushes: flushesOf(parts, backups) });
   }
-  return { namespace, incarnations };
+  return { version: CATALOG_VERSION, namespace, incarnations };
 }

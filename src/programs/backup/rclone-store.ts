@@ -1,6 +1,7 @@
+import { randomUUID } from 'node:crypto';
 import { type IncomingMessage, type RequestOptions, request } from 'node:http';
 import { pipeline } from 'node:stream/promises';
-import { setTimeout as sleep } from 'node:timers/promises';
+import { retry } from '../runtime/retry.js';
 import { withRemedy } from './remedies.js';
 import { type Store, type StoredFile, textOf } from './store.js';
 
@@ -31,16 +32,7 @@ export class RcloneStore implements Store {
 
   /** Waits until the sidecar has started. */
   async ready(): Promise<void> {
-    const deadline = performance.now() + START_TIMEOUT_MS;
-    for (;;) {
-      try {
-        await this.call('rc/noop', {});
-        return;
-      } catch (error) {
-        if (performance.now() > deadline) throw new Error(`rclone did not start: ${(error as Error).message}`);
-      }
-      await sleep(START_POLL_MS);
-    }
+    await retry(() => this.call('rc/noop', {}), { delayMs: START_POLL_MS, timeoutMs: START_TIMEOUT_MS });
   }
 
   async write(name: string, content: Content): Promise<void> {
@@ -48,7 +40,7 @@ export class RcloneStore implements Store {
     // A volume stores no checksums, so rclone would only compare two hashes of the same bytes, at 4 s per GB.
     if (this.folder.startsWith('/')) query.set('_config', JSON.stringify({ IgnoreChecksum: true }));
     // The boundary is random because a dump holds arbitrary bytes that applications choose.
-    const boundary = crypto.randomUUID();
+    const boundary = randomUUID();
     const headers = { 'content-type': `multipart/form-data; boundary=${boundary}` };
     const options = { method: 'POST', path: `/operations/uploadfile?${query}`, headers };
     await textOf(await this.send(`upload ${name} to`, options, multipart(name, content, boundary)));
@@ -105,7 +97,8 @@ export class RcloneStore implements Store {
 }
 
 async function* multipart(name: string, content: Content, boundary: string): AsyncGenerator<Buffer> {
-  const block = [Buffer.from(`--${boundary}\r\ncontent-disposition: form-data; name="file"; filename="${name}"\r\n\r\n`)] as Buffer[];
+  const head = `--${boundary}\r\ncontent-disposition: form-data; name="file"; filename="${name}"\r\n\r\n`;
+  const block: Buffer[] = [Buffer.from(head)];
   let bytes = 0;
   for await (const piece of content) {
     block.push(piece);

@@ -1,143 +1,168 @@
-import type { BackupEvent } from '../../../contract/backup.js';
-import type { Side } from '../../mover/side.js';
-import type { Position } from '../../replication/replication.js';
+import { setTimeout as sleep } from 'node:timers/promises';
+import type { ArchiveStatus, BackupEvent } from '../../../contract/backup.js';
+import { SourceLink } from '../../replication/source-link.js';
 import type { Logger } from '../../runtime/log.js';
 import { Backoff } from '../../runtime/retry.js';
+import { folderOf } from '../catalog.js';
+import type { BackupSource } from '../source.js';
 import type { Store } from '../store.js';
-import { provideBase } from './base.js';
-import { archiveIn, basesIn, partsIn } from './contents.js';
-import { isOfUse } from './coverage.js';
+import { archiveIn, partsIn } from './contents.js';
+import { timeText } from './coverage.js';
 import { Outbox } from './outbox.js';
 import type { Part } from './parts.js';
-import { findPlace } from './place.js';
+import { findPlace, type StreamPosition } from './place.js';
 import { Recorder } from './recorder.js';
+import { WindowKeeper } from './window.js';
 
 const FIRST_RETRY_MS = 250;
 const LAST_RETRY_MS = 5000;
-/** Held while the store is away, compressed. */
-const MAX_HELD_BYTES = 64 * 1024 * 1024;
-/** What is not in the store after so long is said, s. */
-const MAX_DELAY = 30;
+/** Replicas in sync can be 2 s apart. A dump taken sooner than this could be older than the first segment. */
+const DUMP_POLL_MS = 2500;
+const WINDOW_POLL_MS = 60_000;
+const MAX_QUEUED_BYTES = 64 * 1024 * 1024;
+const MAX_UPLOAD_DELAY_SECONDS = 30;
 
-/** Whether any second up to a moment ago can be restored, and why not. */
-export interface ArchiveState {
-  readonly isReady: boolean;
-  readonly text: string;
+export interface ArchiveOptions {
+  readonly topology: string;
+  readonly namespace: string;
+  readonly incarnation: string;
+  readonly source: BackupSource;
+  /** The folder of the topology name. */
+  readonly root: Store;
+  readonly log: Logger<BackupEvent>;
+  /** How many compressed bytes to hold while the bucket is unavailable. @default - 64 MiB */
+  readonly maxQueuedBytes?: number;
 }
 
-/**
- * Carries what is written to the store, every few seconds, for as long as it runs. A restore begins with any dump that was taken
- * meanwhile, those of the schedule among them; it takes one by itself only where there is none yet since the beginning or a gap.
- */
+/** Uploads the writes of one incarnation every few seconds. It keeps no state, and resumes where the bucket ends. */
 export class Archive {
-  private readonly archive: Store;
+  private readonly store: Store;
   private readonly outbox: Outbox;
+  private readonly window: WindowKeeper;
   private recorder?: Recorder;
-  private isLearnt = false;
-  /** Up to there all has been heard. */
-  private position?: Position;
-  /** The newest part since parts began again. */
+  /** The last segment of the current chain, whether it is uploaded or queued. */
   private last?: Part;
-  private hasBase = false;
-  /** How often parts have begun again. */
-  private beginnings = 0;
-  private trouble = 'it begins';
-  private isOver = false;
+  private position?: StreamPosition;
+  private recordingProblem = 'The archiver is starting.';
+  private dumpProblem?: string;
+  private isStopped = false;
 
-  constructor(
-    private readonly topology: string,
-    private readonly side: Side,
-    private readonly store: Store,
-    private readonly log: Logger<BackupEvent>,
-    maxHeldBytes = MAX_HELD_BYTES,
-  ) {
-    this.archive = archiveIn(store);
-    this.outbox = new Outbox(this.archive, maxHeldBytes, log);
+  constructor(private readonly options: ArchiveOptions) {
+    const { root, namespace, incarnation: id, log, maxQueuedBytes = MAX_QUEUED_BYTES } = options;
+    this.store = archiveIn(root.within(folderOf({ namespace, id })));
+    this.outbox = new Outbox(this.store, maxQueuedBytes, log);
+    this.window = new WindowKeeper(options);
   }
 
-  get state(): ArchiveState {
-    const { outbox } = this;
-    const not = (text: string) => ({ isReady: false, text });
-    if (!this.recorder?.isFollowing) return not(this.trouble);
-    if (outbox.delay > MAX_DELAY) return not(`the store has nothing of the last ${Math.round(outbox.delay)} s yet`);
-    if (!this.hasBase) return not('there is no dump yet since the last gap');
-    return { isReady: true, text: 'any second can be restored' };
+  get status(): ArchiveStatus {
+    const { start } = this.window;
+    const end = (this.outbox.uploaded?.end ?? 0) - 1;
+    const window = start !== undefined && start <= end ? { from: timeText(start), to: timeText(end) } : undefined;
+    return { window, problem: this.problem };
   }
 
+  private get problem(): string | undefined {
+    const { problem, delaySeconds } = this.outbox;
+    if (problem !== undefined) return problem;
+    if (!this.recorder) return this.recordingProblem;
+    if (delaySeconds > MAX_UPLOAD_DELAY_SECONDS) return `An upload has been stalled for ${Math.round(delaySeconds)} s.`;
+    if (this.window.start !== undefined) return undefined;
+    return this.dumpProblem ?? 'The archive is waiting for a backup to start its recovery window.';
+  }
+
+  /** Runs until `stop()` is called or the topology has a new incarnation. */
   async run(): Promise<void> {
+    void this.keepWindow();
     const backoff = new Backoff(FIRST_RETRY_MS, LAST_RETRY_MS);
-    while (!this.isOver) {
-      const began = performance.now();
-      const { message } = await this.record().catch((error: Error) => error);
-      if (this.isOver) break;
-      if (message !== this.trouble) this.log({ event: 'waiting', message: `waiting: ${message}` });
-      this.trouble = message;
-      if (performance.now() - began > LAST_RETRY_MS) backoff.reset();
+    while (!this.isStopped) {
+      const started = performance.now();
+      const message = await this.record().then(
+        () => 'The replication link was closed.',
+        (error: Error) => error.message,
+      );
+      if (this.isStopped) break;
+      if (message !== this.recordingProblem) this.options.log({ event: 'waiting', message });
+      this.recordingProblem = message;
+      if (performance.now() - started > LAST_RETRY_MS) backoff.reset();
       await backoff.wait();
     }
   }
 
-  /** What it has heard is in the store afterwards. */
+  /** Stops recording, and waits until everything that was recorded is uploaded. */
   async stop(): Promise<void> {
-    this.isOver = true;
+    this.isStopped = true;
     this.recorder?.stop();
-    await this.outbox.emptied();
+    await this.flush();
   }
 
-  /** @returns why it came to an end */
-  private async record(): Promise<Error> {
-    if (!this.isLearnt) await this.learn();
-    if (this.outbox.isFull) await this.outbox.emptied();
-    const { endpoint, position, isFirst } = await findPlace(this.side, this.position);
-    if (this.isOver) throw new Error('it was ended here');
-    if (isFirst) {
-      if (this.position)
-        this.log({
-          event: 'gap',
-          message: `gap: no replica knows any more what came after offset ${this.position.offset}`,
-        });
-      this.begin();
+  private async record(): Promise<void> {
+    const { source, incarnation, log } = this.options;
+    if (!this.position) await this.resumeFromBucket();
+    if (this.outbox.isFull) await this.outbox.drain();
+    const { endpoint, position, isFirst } = await findPlace(source, this.position);
+    // The ID is checked after the replication ID is known, so another incarnation's stream never enters this folder.
+    if ((await source.incarnation()) !== incarnation) this.isStopped = true;
+    if (this.isStopped) return;
+    const link = await SourceLink.open(endpoint, { from: position });
+    if (link.isFullSync || this.isStopped) {
+      link.close();
+      throw new Error('The replica refused a partial resync.');
     }
-    const recorder = new Recorder(endpoint, position, isFirst, (part, content) => {
+    if (isFirst) this.startChain();
+    const recorder = new Recorder(link, isFirst, (part, content) => {
       this.last = part;
+      this.position = recorder.position;
       this.outbox.add(part, content);
-      if (this.outbox.isFull) recorder.stop(new Error('the store takes nothing, and no more can be held'));
+      if (!this.outbox.isFull) return;
+      log({ event: 'waiting', message: 'The upload queue is full. Recording pauses until it is empty.' });
+      recorder.stop();
     });
+    log({ event: 'progress', message: `Recording ${endpoint.host}:${endpoint.port} from offset ${position.offset}.` });
     this.recorder = recorder;
-    this.log({
-      event: 'progress',
-      message: `follows ${endpoint.host}:${endpoint.port} from offset ${position.offset}`,
+    await recorder.run().finally(() => {
+      this.recorder = undefined;
     });
-    const why = await recorder.over;
-    this.position = recorder.position;
-    return why;
   }
 
-  /** Where the last pod ended. */
-  private async learn(): Promise<void> {
-    const parts = await partsIn(this.archive);
-    const [newest] = parts.sort((one, other) => other.begin - one.begin || other.to - one.to);
-    if (newest) {
-      this.position = { history: newest.history, offset: newest.to, database: 0 };
-      if (isOfUse(newest, parts, await basesIn(this.store))) this.hasBase = true;
-      else this.begin();
+  private async resumeFromBucket(): Promise<void> {
+    const [newest] = (await partsIn(this.store)).sort((one, other) => other.begin - one.begin || other.to - one.to);
+    this.last = newest;
+    this.outbox.uploaded = newest;
+    this.position = newest && { replicationId: newest.replicationId, offset: newest.to };
+  }
+
+  private startChain(): void {
+    if (this.position) {
+      const message = `The archive has a gap: no replica's backlog continues at offset ${this.position.offset}.`;
+      this.options.log({ event: 'gap', message });
     }
-    this.isLearnt = true;
+    this.last = undefined;
+    this.window.reset();
   }
 
-  private begin(): void {
-    this.hasBase = false;
-    this.last = undefined;
-    const beginning = ++this.beginnings;
-    const isWanted = () => !this.isOver && beginning === this.beginnings;
-    const flush = async () => {
-      this.recorder?.cut();
-      await this.outbox.emptied();
-      return this.last;
-    };
-    const { topology, side, store, log } = this;
-    void provideBase({ topology, side, store, log, flush, isWanted }).then(() => {
-      if (isWanted()) this.hasBase = true;
-    });
+  private async flush(): Promise<Part | undefined> {
+    this.recorder?.cut();
+    const { last } = this;
+    await this.outbox.drain();
+    return last;
+  }
+
+  private async keepWindow(): Promise<void> {
+    let updatedAt = 0;
+    while (!this.isStopped) {
+      const { recorder } = this;
+      await sleep(DUMP_POLL_MS);
+      const isDue = this.window.start === undefined || performance.now() - updatedAt > WINDOW_POLL_MS;
+      if (this.isStopped || !recorder || recorder !== this.recorder || !isDue) continue;
+      updatedAt = performance.now();
+      try {
+        await this.window.update(() => this.flush());
+        this.dumpProblem = undefined;
+      } catch (error) {
+        const { message } = error as Error;
+        if (message !== this.dumpProblem) this.options.log({ event: 'waiting', message });
+        this.dumpProblem = message;
+      }
+    }
   }
 }

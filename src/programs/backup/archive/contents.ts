@@ -11,11 +11,10 @@ export async function daysIn(archive: Store): Promise<string[]> {
   return (await archive.folders()).filter((name) => DAY.test(name)).sort();
 }
 
-/** Returns the segments of the archive. @param since the first day to list */
-export async function partsIn(archive: Store, since = ''): Promise<Part[]> {
+/** Returns the segments of the archive. */
+export async function partsIn(archive: Store): Promise<Part[]> {
   const parts: Part[] = [];
   for (const day of await daysIn(archive)) {
-    if (day < since) continue;
     for (const { name, bytes } of await archive.within(day).list()) {
       const part = partNamed(name);
       if (part && bytes !== 0 && dayOf(part) === day) parts.push(part);

@@ -1,44 +1,39 @@
 import type { Part } from './parts.js';
 
-/** Begins the line that says when what follows was written, as servers put it into their own files (`aof-timestamp-enabled`). */
+/** Starts a line with the time of the commands that follow, as in an append-only file with `aof-timestamp-enabled`. */
 export const STAMP = '#TS:';
 
-/** A part that is being written: an append-only file with a time before the first command of each second. */
+/** A segment that is being recorded: an append-only file with a timestamp before the first command of each second. */
 export class Draft {
   private readonly pieces: Buffer[] = [];
   private second = 0;
-  private to: number;
+  /** The length of the commands, without timestamps. */
   bytes = 0;
-  /** When the first of what somebody has stored came, in ms since 1970. */
-  dataSince?: number;
+  /** When the first write arrived, in ms since 1970. */
+  firstWriteAt?: number;
 
+  /** @param startedAt in ms since 1970 */
   constructor(
-    readonly begin: number,
-    private readonly start: Pick<Part, 'history' | 'from' | 'isFirst'>,
-  ) {
-    this.to = start.from;
-  }
+    readonly startedAt: number,
+    readonly start: Pick<Part, 'replicationId' | 'from' | 'isFirst' | 'flush'>,
+  ) {}
 
-  /**
-   * @param commands that belong together: no part and no time divides a transaction
-   * @param offset behind them
-   */
-  add(commands: readonly Buffer[], offset: number, now: number): void {
+  /** Appends one command or one whole transaction. */
+  add(pieces: readonly Buffer[], now: number): void {
     const second = Math.floor(now / 1000);
     if (second !== this.second) this.pieces.push(Buffer.from(`${STAMP}${second}\r\n`));
     this.second = second;
-    this.pieces.push(...commands);
-    this.bytes += offset - this.to;
-    this.to = offset;
+    for (const piece of pieces) {
+      this.pieces.push(piece);
+      this.bytes += piece.length;
+    }
   }
 
-  /** @returns undefined where nothing has come */
+  /** @returns undefined if nothing was recorded */
   finish(now: number): { readonly part: Part; readonly content: Buffer } | undefined {
-    if (this.pieces.length === 0) return undefined;
-    const [begin, end] = [this.begin, now].map((ms) => Math.floor(ms / 1000)) as [number, number];
-    return {
-      part: { ...this.start, to: this.to, begin, end: Math.max(begin, end) },
-      content: Buffer.concat(this.pieces),
-    };
+    if (this.bytes === 0) return undefined;
+    const begin = Math.floor(this.startedAt / 1000);
+    const end = Math.max(begin, Math.floor(now / 1000));
+    return { part: { ...this.start, to: this.start.from + this.bytes, begin, end }, content: Buffer.concat(this.pieces) };
   }
 }

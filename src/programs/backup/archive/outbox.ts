@@ -1,4 +1,3 @@
-import { Readable } from 'node:stream';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { gzipSync } from 'node:zlib';
 import type { BackupEvent } from '../../../contract/backup.js';
@@ -9,12 +8,16 @@ import { dayOf, nameOf, type Part } from './parts.js';
 
 const FIRST_RETRY_MS = 500;
 const LAST_RETRY_MS = 10_000;
+const EMPTY_POLL_MS = 50;
 
-/** Parts on their way to the store, one at a time and in their order: what is there has no holes. */
+/** Uploads segments one at a time and in order, so that the archive never has a hole. */
 export class Outbox {
-  private readonly waiting: { readonly part: Part; readonly content: Buffer }[] = [];
+  /** The last segment that was uploaded. */
+  uploaded?: Part;
+  /** Why the current upload is failing. */
+  problem?: string;
+  private readonly queue: { readonly part: Part; readonly content: Buffer }[] = [];
   private bytes = 0;
-  private isSending = false;
 
   constructor(
     private readonly store: Store,
@@ -26,41 +29,40 @@ export class Outbox {
     return this.bytes >= this.maxBytes;
   }
 
-  /** For how long the oldest one has waited, s. */
-  get delay(): number {
-    const [first] = this.waiting;
+  /** How long the oldest segment has been waiting. */
+  get delaySeconds(): number {
+    const [first] = this.queue;
     return first ? Date.now() / 1000 - first.part.end : 0;
   }
 
   add(part: Part, raw: Buffer): void {
     const content = gzipSync(raw, { level: 1 });
-    this.waiting.push({ part, content });
     this.bytes += content.length;
-    if (!this.isSending) void this.send();
+    if (this.queue.push({ part, content }) === 1) void this.send();
   }
 
-  async emptied(): Promise<void> {
-    while (this.waiting.length > 0) await sleep(50);
+  /** Waits until the segments that are queued now have been uploaded. */
+  async drain(): Promise<void> {
+    const last = this.queue.at(-1);
+    while (last && this.queue.includes(last)) await sleep(EMPTY_POLL_MS);
   }
 
   private async send(): Promise<void> {
-    this.isSending = true;
-    for (let first = this.waiting[0]; first; first = this.waiting[0]) {
+    for (let first = this.queue[0]; first; first = this.queue[0]) {
       const { part, content } = first;
-      let hasFailed = false;
-      await retry(() => this.store.within(dayOf(part)).write(nameOf(part), Readable.from([content])), {
+      await retry(() => this.store.within(dayOf(part)).write(nameOf(part), [content]), {
         delayMs: FIRST_RETRY_MS,
         maxDelayMs: LAST_RETRY_MS,
         onError: ({ message }) => {
-          if (!hasFailed) this.log({ event: 'waiting', message: `waiting: ${message}` });
-          hasFailed = true;
+          if (this.problem === undefined) this.log({ event: 'waiting', message });
+          this.problem = message;
         },
       });
-      if (hasFailed)
-        this.log({ event: 'progress', message: `the store takes parts again, after ${Math.round(this.delay)} s` });
-      this.waiting.shift();
+      if (this.problem !== undefined) this.log({ event: 'progress', message: 'Uploads have resumed.' });
+      this.problem = undefined;
+      this.uploaded = part;
+      this.queue.shift();
       this.bytes -= content.length;
     }
-    this.isSending = false;
   }
 }

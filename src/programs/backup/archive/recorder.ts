@@ -1,114 +1,104 @@
-import type { Endpoint } from '../../../redis/endpoint.js';
-import { isData } from '../../mover/batches.js';
-import type { Command } from '../../mover/commands.js';
-import { type Position, Replication, type ReplicationListener } from '../../replication/replication.js';
+import { CommandFramer, type Frame } from '../../replication/framer.js';
+import type { SourceLink } from '../../replication/source-link.js';
 import { Draft } from './draft.js';
 import type { Part } from './parts.js';
+import type { StreamPosition } from './place.js';
 
-/** What was written waits so long at most before it is carried off, ms: each part is a request that a store may charge for. */
-const PART_MS = 5000;
-/** Where nobody writes, servers still talk. That may wait longer, ms. */
-const IDLE_PART_MS = 60_000;
-const MAX_PART_BYTES = 8 * 1024 * 1024;
-const LOOK_MS = 250;
+/** A write waits at most this long for its upload. Shorter segments would mean more requests, which cost money. */
+const SEGMENT_MS = 5000;
+/** The limit for a segment that holds only the servers' own messages. */
+const IDLE_SEGMENT_MS = 60_000;
+const MAX_SEGMENT_BYTES = 8 * 1024 * 1024;
+const POLL_MS = 250;
 
-/** Follows a server from a known place on, and makes parts of what it hears, until something goes wrong. */
-export class Recorder implements ReplicationListener {
-  readonly isReady = true;
-  /** Why it has ended; all that it heard is in parts then. */
-  readonly over: Promise<Error>;
-  private readonly settle: (why: Error) => void;
-  private readonly replication: Replication;
-  private readonly timer: NodeJS.Timeout;
-  private draft?: Draft;
-  private transaction?: Buffer[];
+/** Commands in the replication stream that do not change data. */
+const NOT_WRITES = new Set(['PING', 'REPLCONF', 'SELECT', 'PUBLISH', 'SPUBLISH', 'MULTI', 'EXEC']);
 
-  /**
-   * @param position up to which all is in parts
-   * @param isFirst whether what was written before it is in none
-   */
+/** Cuts a replica's replication stream into segments. */
+export class Recorder {
+  /** The end of the last segment. */
+  position: StreamPosition;
+  private draft: Draft;
+  /** The command or transaction that has not arrived completely. Segments never split one. */
+  private pending: Buffer[] = [];
+  private pendingFlush?: Part['flush'];
+  private isInTransaction = false;
+
+  /** @param isFirst true if the writes before the link's position were not recorded */
   constructor(
-    endpoint: Endpoint,
-    public position: Position,
+    private readonly link: SourceLink,
     private isFirst: boolean,
-    private readonly done: (part: Part, content: Buffer) => void,
+    private readonly onSegment: (part: Part, content: Buffer) => void,
   ) {
-    let settle: (why: Error) => void = () => {};
-    this.over = new Promise((resolve) => {
-      settle = resolve;
-    });
-    this.settle = settle;
-    this.replication = new Replication(endpoint, position, this);
-    this.timer = setInterval(() => this.look(), LOOK_MS);
+    this.position = { replicationId: link.position.replicationId, offset: link.position.offset };
+    this.draft = this.newDraft();
   }
 
-  get isFollowing(): boolean {
-    return this.draft !== undefined;
+  /** Records until the link closes or fails. Every complete command is in a segment by then. */
+  async run(): Promise<void> {
+    const timer = setInterval(() => this.poll(), POLL_MS);
+    const framer = new CommandFramer();
+    try {
+      for await (const chunk of this.link.stream()) {
+        for (const frame of framer.push(chunk)) this.record(frame);
+      }
+    } finally {
+      clearInterval(timer);
+      this.link.close();
+      this.cut();
+    }
   }
 
-  stop(why = new Error('it was ended here')): void {
-    this.replication.close();
-    this.ended(why);
+  stop(): void {
+    this.link.close();
   }
 
-  /** Ends the part that is being written, and begins the next one. */
-  cut(): void {
+  /** Finishes the current segment, unless it is empty, and starts the next one. */
+  cut(flush?: Part['flush']): void {
+    const finished = this.draft.finish(Date.now());
+    if (!finished && !flush) return;
+    if (finished) {
+      this.isFirst = false;
+      this.position = { ...this.position, offset: finished.part.to };
+    }
+    this.draft = this.newDraft(flush);
+    if (finished) this.onSegment(finished.part, finished.content);
+  }
+
+  private record({ name, bytes, isLast }: Frame): void {
+    this.pending.push(bytes);
+    if (name === 'MULTI' || name === 'EXEC') this.isInTransaction = name === 'MULTI';
+    if (name === 'FLUSHALL' || name === 'FLUSHDB') this.pendingFlush ??= name;
+    if (!NOT_WRITES.has(name)) this.draft.firstWriteAt ??= Date.now();
+    if (isLast && !this.isInTransaction) this.commit();
+  }
+
+  private commit(): void {
+    // A flush starts a new segment, so that a restore can stop exactly before it. One such cut per second is enough.
+    const { start, startedAt } = this.draft;
+    const isMarked = start.flush && Math.floor(startedAt / 1000) === Math.floor(Date.now() / 1000);
+    if (this.pendingFlush && !isMarked) {
+      this.cut(this.pendingFlush);
+      this.draft.firstWriteAt = Date.now();
+    }
+    this.draft.add(this.pending, Date.now());
+    this.pending = [];
+    this.pendingFlush = undefined;
+    if (this.draft.bytes >= MAX_SEGMENT_BYTES) this.cut();
+  }
+
+  private newDraft(flush?: Part['flush']): Draft {
+    const { replicationId, offset } = this.position;
+    const draft = new Draft(Date.now(), { replicationId, from: offset, isFirst: this.isFirst, flush });
+    // A write that is still arriving belongs to the new segment.
+    if (this.pending.length > 0) draft.firstWriteAt = Date.now();
+    return draft;
+  }
+
+  private poll(): void {
+    const { startedAt, firstWriteAt = Number.POSITIVE_INFINITY } = this.draft;
     const now = Date.now();
-    const finished = this.draft?.finish(now);
-    if (!finished) return;
-    this.isFirst = false;
-    this.position = { ...this.position, offset: finished.part.to };
-    this.begin(now);
-    // At last, since whoever is told may end it all.
-    this.done(finished.part, finished.content);
-  }
-
-  // What replication tells.
-
-  resumed(history: string): void {
-    this.position = { ...this.position, history };
-    this.begin(Date.now());
-  }
-
-  command(command: Command, offset: number): void {
-    const { draft } = this;
-    if (!draft) return;
-    const now = Date.now();
-    if (isData(command)) draft.dataSince ??= now;
-    if (command.name === 'MULTI') this.transaction = [];
-    this.transaction?.push(command.bytes);
-    if (this.transaction && command.name !== 'EXEC') return;
-    draft.add(this.transaction ?? [command.bytes], offset, now);
-    this.transaction = undefined;
-    if (draft.bytes >= MAX_PART_BYTES) this.cut();
-  }
-
-  ended(why: Error): void {
-    clearInterval(this.timer);
-    this.cut();
-    this.draft = undefined;
-    this.settle(why);
-  }
-
-  /** A full copy is no use here: it was asked for what comes after a place that the server has just named. */
-  copying(): void {
-    this.stop(new Error('the replica has forgotten what it had a moment ago'));
-  }
-
-  copied(): void {}
-  entry(): void {}
-  functions(): void {}
-  about(): void {}
-
-  private begin(now: number): void {
-    const { history, offset } = this.position;
-    this.draft = new Draft(now, { history, from: offset, isFirst: this.isFirst });
-  }
-
-  private look(): void {
-    const { begin = 0, dataSince = Number.POSITIVE_INFINITY } = this.draft ?? {};
-    const now = Date.now();
-    if (now - dataSince >= PART_MS || now - begin >= IDLE_PART_MS) this.cut();
-    this.replication.confirm(this.position.offset);
+    if (now - firstWriteAt >= SEGMENT_MS || now - startedAt >= IDLE_SEGMENT_MS) this.cut();
+    this.link.acknowledge(this.position.offset);
   }
 }

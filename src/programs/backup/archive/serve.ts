@@ -1,32 +1,51 @@
+import { once } from 'node:events';
+import { request as httpRequest } from 'node:http';
 import { setTimeout as sleep } from 'node:timers/promises';
-import type { BackupEvent } from '../../../contract/backup.js';
-import type { Side } from '../../mover/side.js';
-import { probeReply, serveHttp } from '../../runtime/http.js';
-import type { Logger } from '../../runtime/log.js';
-import type { Store } from '../store.js';
-import { Archive } from './archive.js';
+import type { ArchiveStatus } from '../../../contract/backup.js';
+import { jsonReply, probeReply, sendRequest, serveHttp } from '../../runtime/http.js';
+import { retry } from '../../runtime/retry.js';
+import { textOf } from '../store.js';
+import { Archive, type ArchiveOptions } from './archive.js';
 
-/** For what was heard last, when the pod is ended, ms: less than it is given. */
-const FAREWELL_MS = 8000;
+/** The time for the last uploads after SIGTERM. It is shorter than the pod's grace period. */
+const SHUTDOWN_MS = 8000;
+const INCARNATION_POLL_MS = 1000;
+const STATUS_TIMEOUT_MS = 2000;
 
-/** Carries off what is written until the pod is ended, and answers its probes. */
-export async function archive(
-  topology: string,
-  side: Side,
-  store: Store,
-  { port, log }: { readonly port: number; readonly log: Logger<BackupEvent> },
-): Promise<void> {
-  const one = new Archive(topology, side, store, log);
+/** Archives each incarnation of the topology into its own folder, and serves probes, until the pod is terminated. */
+export async function serveArchive(options: Omit<ArchiveOptions, 'incarnation'>, port: number): Promise<void> {
+  let archive: Archive | undefined;
+  let isTerminating = false;
+  let problem = 'The archiver is starting.';
+  const status = (): ArchiveStatus => archive?.status ?? { problem };
+  const onError = ({ message }: Error) => {
+    if (message !== problem) options.log({ event: 'waiting', message });
+    problem = message;
+  };
+  const archiveForever = async () => {
+    while (!isTerminating) {
+      const incarnation = await retry(() => options.source.incarnation(), { delayMs: INCARNATION_POLL_MS, onError });
+      archive = new Archive({ ...options, incarnation });
+      await archive.run();
+      await archive.stop();
+      archive = undefined;
+    }
+  };
   await serveHttp({
     port,
     get: {
       '/livez': () => probeReply(),
-      '/readyz': () => ({ status: one.state.isReady ? 200 : 503, body: one.state.text }),
+      '/readyz': () => probeReply(status().problem),
+      '/status': () => jsonReply(status()),
     },
   });
-  const ended = new Promise<void>((resolve) => {
-    process.once('SIGTERM', () => void Promise.race([one.stop(), sleep(FAREWELL_MS)]).then(resolve));
-  });
-  void one.run();
-  await ended;
+  await Promise.race([archiveForever(), once(process, 'SIGTERM')]);
+  isTerminating = true;
+  await Promise.race([archive?.stop(), sleep(SHUTDOWN_MS)]);
+}
+
+/** Asks the archiver in the same container for its status. */
+export async function fetchArchiveStatus(port: number): Promise<ArchiveStatus> {
+  const request = httpRequest({ host: '127.0.0.1', port, path: '/status', timeout: STATUS_TIMEOUT_MS });
+  return JSON.parse(await textOf(await sendRequest(request)));
 }

@@ -1,0 +1,92 @@
+import { request as httpRequest } from 'node:http';
+import { INCARNATION_PATH, type IncarnationStatus } from '../../contract/receiving.js';
+import type { Address } from '../../redis/address.js';
+import { ask, Connection } from '../../redis/connection.js';
+import type { Endpoint } from '../../redis/endpoint.js';
+import { findMaster } from '../../redis/find-master.js';
+import { type Info, parseInfo, replicasIn } from '../../redis/info.js';
+import { describe } from '../../redis/outcome.js';
+import { sendRequest } from '../runtime/http.js';
+import { textOf } from './store.js';
+
+const REPLY_TIMEOUT_MS = 2000;
+/** A replica that lags more than this is not used. */
+const MAX_LAG_MS = 2000;
+const MAX_STATUS_BYTES = 64 * 1024;
+
+/** The topology that is backed up. */
+export interface BackupSource {
+  /** Returns the ID of its incarnation. @throws Error unless the topology is active */
+  incarnation(): Promise<string>;
+  master(): Promise<Endpoint>;
+  /** Returns the replicas that are in sync. @throws Error if there is none */
+  replicas(): Promise<[Endpoint, ...Endpoint[]]>;
+}
+
+export interface SentinelSourceOptions {
+  readonly masterName: string;
+  readonly sentinels: readonly Address[];
+  readonly agentPort: number;
+  /** Called for each connection, because passwords and certificates can change. */
+  login(): Pick<Endpoint, 'user' | 'password' | 'tls'>;
+}
+
+/** Finds the servers of a topology through its Sentinels. */
+export class SentinelSource implements BackupSource {
+  constructor(private readonly options: SentinelSourceOptions) {}
+
+  /** Asks the master's agent, because the replicas' agents adopt a new ID slightly later. */
+  async incarnation(): Promise<string> {
+    const { host } = await this.master();
+    const request = httpRequest({ host, port: this.options.agentPort, path: INCARNATION_PATH, timeout: REPLY_TIMEOUT_MS });
+    const response = await sendRequest(request);
+    const text = await textOf(response, MAX_STATUS_BYTES);
+    const status = response.statusCode === 200 ? (JSON.parse(text) as IncarnationStatus) : undefined;
+    if (status?.phase === 'active' && status.id !== undefined) return status.id;
+    throw new Error(`The agent at ${host} does not report an active incarnation yet.`);
+  }
+
+  async master(): Promise<Endpoint> {
+    const { masterName, sentinels } = this.options;
+    const whereabouts = {
+      masterName,
+      sentinels: () => sentinels.map((address) => this.endpoint(address)),
+      server: (host: string, port: number) => this.endpoint({ host, port }),
+    };
+    let failure = '';
+    for (const turn of sentinels.keys()) {
+      const found = await findMaster(whereabouts, turn);
+      if (found instanceof Connection) {
+        found.close();
+        return found.endpoint;
+      }
+      failure = describe(found);
+    }
+    throw new Error(`No master was found: ${failure}`);
+  }
+
+  /** The master is never used. Sentinels would take the backup for one of its replicas, and never forget it. */
+  async replicas(): Promise<[Endpoint, ...Endpoint[]]> {
+    const inSync = replicasIn(await infoOf(await this.master())).filter(
+      ({ state, port, lagMs }) => state === 'online' && port > 0 && lagMs <= MAX_LAG_MS,
+    );
+    const [first, ...others] = inSync.map((replica) => this.endpoint(replica));
+    if (!first) throw new Error('No replica is in sync with the master.');
+    return [first, ...others];
+  }
+
+  private endpoint({ host, port }: Address): Endpoint {
+    return { host, port, connectTimeoutMs: REPLY_TIMEOUT_MS, ...this.options.login() };
+  }
+}
+
+/** Returns the default sections of a server's INFO. */
+export async function infoOf(endpoint: Endpoint): Promise<Info> {
+  return parseInfo(await infoText(endpoint));
+}
+
+export async function infoText(endpoint: Endpoint): Promise<string> {
+  const outcome = await ask(endpoint, ['INFO'], REPLY_TIMEOUT_MS);
+  if (outcome.kind === 'reply') return String(outcome.reply);
+  throw new Error(`INFO failed on ${endpoint.host}:${endpoint.port}: ${describe(outcome)}`);
+}
