@@ -114,7 +114,17 @@ export class Names {
     return `${this.topology}-restore-test`;
   }
 
-  /** Deployment that carries off what is written between backups. */
+  /** The Secret with the password of the ACL user `backup`, and the ServiceAccount of the Job that generates it. */
+  get backupSecret(): string {
+    return `${this.backup}-auth`;
+  }
+
+  /** The suspended CronJob from which `restore` creates its Job, and the ConfigMap that exists while it does so. */
+  get recovery(): string {
+    return `${this.topology}-recovery`;
+  }
+
+  /** The Deployment that archives the writes between backups. */
   get archive(): string {
     return `${this.topology}-archive`;
   }

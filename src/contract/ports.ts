@@ -31,9 +31,6 @@ export const ARCHIVE_PORT = 8383;
 /** Port on which a feeder (the mover or the restore Job) acts as the master of a receiving topology. */
 export const FEED_PORT = 8384;
 
-/** Port of the rclone beside what takes a backup, on the loopback interface of their pod alone; its own by default. */
-export const RCLONE_PORT = 5572;
-
 /** Port of the exporter beside a server or Sentinel (HTTP); the one that it has by default. */
 export const EXPORTER_PORT = 9121;
 /** Ports of a proxy: for clients of the master, for readers, and for probes and metrics (HTTP). */

@@ -1,8 +1,11 @@
 import { createHmac } from 'node:crypto';
 
 /** Whom a topology logs in as itself, where it has users: each with no more rights than its work needs. */
-export const OWN_USERS = ['agent', 'replication', 'sentinel', 'exporter', 'mover', 'backup'] as const;
+export const OWN_USERS = ['agent', 'replication', 'sentinel', 'exporter', 'mover'] as const;
 export type OwnUser = (typeof OWN_USERS)[number];
+
+/** The user that takes backups. Its password has a Secret of its own, and is not derived from the topology's. */
+export const BACKUP_USER = 'backup';
 
 /**
  * The password of one of these, computed from the topology's, which is itself sent to nobody: whoever learns that of one user

@@ -33,6 +33,8 @@ export function environmentOf(
 ): Record<string, string> {
   const environment: Record<string, string> = {};
   for (const variable of container.env ?? []) {
+    // An optional ConfigMap only exists during a recovery in a cluster.
+    if (variable.valueFrom?.configMapKeyRef?.optional) continue;
     environment[variable.name] = expand(valueOfVariable(variable, container, context), environment);
   }
   const mapped = Object.entries(environment).map(([name, value]) => [name, mapPaths(toAddresses(value, context))]);

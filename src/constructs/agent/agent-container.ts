@@ -82,10 +82,10 @@ const STARTED: Probe = {
   failureThreshold: 600,
 };
 
-function authVolumes({ servers, sentinels, users }: AuthFacts): ('auth' | 'sentinelAuth' | 'users' | 'kept')[] {
+function authVolumes({ servers, sentinels, users, hasBackupUser }: AuthFacts): ('auth' | 'sentinelAuth' | 'users' | 'kept')[] {
   return [
     ...(servers ? (['auth'] as const) : []),
     ...(sentinels === 'own' ? (['sentinelAuth'] as const) : []),
-    ...(users ? (['users', 'kept'] as const) : []),
+    ...(users || hasBackupUser ? (['users', 'kept'] as const) : []),
   ];
 }

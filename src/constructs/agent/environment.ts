@@ -1,4 +1,5 @@
 import { Duration, type Size, SizeRoundingBehavior } from 'cdk8s';
+import { Names } from '../../contract/names.js';
 import {
   CONFIG_DIR,
   DATA_DIR,
@@ -31,6 +32,8 @@ export interface AgentFacts extends Policy {
   readonly persistent: 'yes' | 'snapshots' | 'no';
   /** A new topology waits for a mover or a restore Job to load its data. */
   readonly mayReceive: boolean;
+  /** The `restore` command can make the topology wait in the same way, by creating a ConfigMap. @default false */
+  readonly mayRecover?: boolean;
   /** Of a server's container. */
   readonly memory: Size;
   readonly auth: AuthFacts;
@@ -52,6 +55,8 @@ export interface AuthFacts {
   readonly sentinels: 'same' | 'own' | 'none';
   /** What becomes of the default user. Absent: there are no others. */
   readonly users?: 'closed' | 'open' | 'used';
+  /** Whether the ACL user `backup` exists. It does not depend on `users`. @default false */
+  readonly hasBackupUser?: boolean;
 }
 
 /** Whether the topology logs in as users of its own. */
@@ -110,7 +115,14 @@ export function agentEnvironment(facts: AgentFacts, parts: Parts): EnvVar[] {
       DATA_DIR,
       RUN_DIR,
     }),
+    ...(facts.mayRecover && !facts.mayReceive ? [receiveOnRecovery(facts.topology)] : []),
   ];
+}
+
+/** The ConfigMap is not part of the manifests, so a recovery needs no change in Git, and leaves none behind. */
+function receiveOnRecovery(topology: string): EnvVar {
+  const configMapKeyRef = { name: new Names(topology).recovery, key: 'receive', optional: true };
+  return { name: 'RECEIVE', valueFrom: { configMapKeyRef } };
 }
 
 function tlsVariables({ clients, transition }: TlsFacts): Record<string, string | number> {
@@ -127,11 +139,12 @@ function tlsVariables({ clients, transition }: TlsFacts): Record<string, string 
   };
 }
 
-function passwordFiles({ servers, sentinels, users }: AuthFacts): Record<string, string> {
+function passwordFiles({ servers, sentinels, users, hasBackupUser }: AuthFacts): Record<string, string> {
   const file = servers ? PASSWORD_FILE : 'none';
   if (users) return { PASSWORD_FILE: file, USERS_DIR, KEPT_DIR, DEFAULT_USER: users };
-  if (sentinels === 'same') return { PASSWORD_FILE: file };
-  return { PASSWORD_FILE: file, SENTINEL_PASSWORD_FILE: sentinels === 'own' ? SENTINEL_PASSWORD_FILE : 'none' };
+  const common = { PASSWORD_FILE: file, ...(hasBackupUser && { USERS_DIR, KEPT_DIR }) };
+  if (sentinels === 'same') return common;
+  return { ...common, SENTINEL_PASSWORD_FILE: sentinels === 'own' ? SENTINEL_PASSWORD_FILE : 'none' };
 }
 
 /** Where an exporter in the agent's pod has its passwords from, and where it answers. */

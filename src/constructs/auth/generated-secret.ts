@@ -1,7 +1,6 @@
 import program from 'program:programs/create-secret/main.ts';
 import { Construct } from 'constructs';
 import { labels } from '../../contract/labels.js';
-import { Names } from '../../contract/names.js';
 import { PROGRAM_DIR } from '../../contract/paths.js';
 import { contentHash } from '../kube/hash.js';
 import { addObject, metadata, type PartProps } from '../kube/objects.js';
@@ -35,8 +34,7 @@ export interface GeneratedSecretPartProps extends PartProps {
 export class GeneratedSecret extends Construct {
   constructor(scope: Construct, id: string, props: GeneratedSecretPartProps) {
     super(scope, id);
-    const names = new Names(props.topology);
-    const account = names.secret;
+    const account = props.secretName;
     const common = metadata(props, account, 'secret');
 
     addObject(this, 'Account', 'ServiceAccount', common, { automountServiceAccountToken: false });
@@ -55,7 +53,7 @@ export class GeneratedSecret extends Construct {
       template: template(props, account, config),
     };
     // A Job's template cannot be changed: a changed one is a new Job, which finds the Secret and ends.
-    addObject(this, 'Resource', 'Job', metadata(props, names.secretJob(contentHash(spec)), 'secret'), { spec });
+    addObject(this, 'Resource', 'Job', metadata(props, `${account}-${contentHash(spec)}`, 'secret'), { spec });
   }
 }
 

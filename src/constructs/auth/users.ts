@@ -1,4 +1,4 @@
-import { OWN_USERS } from '../../redis/own-users.js';
+import { BACKUP_USER, OWN_USERS } from '../../redis/own-users.js';
 import type { SecretKey } from '../kube/pod-set.js';
 
 /**
@@ -54,7 +54,7 @@ export const DEFAULT_USERS = ['closed', 'open', 'used'] as const;
 export const VERIFICATION_USER = 'verification';
 
 /** Names that no application may have. */
-export const RESERVED_USERS: readonly string[] = ['default', ...OWN_USERS, VERIFICATION_USER];
+export const RESERVED_USERS: readonly string[] = ['default', ...OWN_USERS, BACKUP_USER, VERIFICATION_USER];
 
 /** A user whose password is under a key of a Secret. */
 export interface ListedUser {

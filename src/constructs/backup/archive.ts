@@ -7,15 +7,13 @@ import { addObject, metadata } from '../kube/objects.js';
 import { podTemplate } from '../kube/pod-template.js';
 import { type ContainerResources, resourcesSpec } from '../kube/resources.js';
 import type { BackupChoice } from './choices.js';
-import { type BackupPodProps, backupContainer, backupPod } from './container.js';
+import { type BackupPodProps, backupContainer, backupPod, readOnlyAccess } from './container.js';
 
 export interface ArchiveProps extends BackupPodProps {
   readonly backup: BackupChoice;
-  /** ConfigMaps with the program. */
-  readonly config: readonly string[];
 }
 
-/** A part is one request, as it need not be cut; one that fails is soon tried again by the program, which says so. */
+/** Each segment is uploaded in one request. rclone gives up early, because the archiver retries and reports the error. */
 const RCLONE = {
   RCLONE_STREAMING_UPLOAD_CUTOFF: '16M',
   RCLONE_TIMEOUT: '30s',
@@ -23,27 +21,25 @@ const RCLONE = {
   RCLONE_LOW_LEVEL_RETRIES: '2',
 };
 
-/** At 2,000 writes a second it takes 95 MiB, and 64 more while the store is away; a value of some hundred MB passes through it. */
+/** The archiver uses 95 MiB at 2,000 writes a second, plus up to 64 MiB while the bucket is unavailable. */
 const RESOURCES: ContainerResources = {
   requests: { cpu: '50m', memory: Size.mebibytes(192) },
   limits: { memory: Size.mebibytes(512) },
 };
-/** Measured likewise: 129 MiB. */
+/** rclone uses 129 MiB at the same load. */
 const RCLONE_RESOURCES: ContainerResources = {
   requests: { cpu: '10m', memory: Size.mebibytes(160) },
   limits: { memory: Size.mebibytes(256) },
 };
 
-/**
- * One pod that carries to the store what is written, every few seconds, so that any second can be restored. It keeps nothing: where
- * it ended, the next one learns from the store.
- */
+/** The pod that uploads all writes every few seconds, for point-in-time recovery. It keeps no state of its own. */
 export class Archive extends Construct {
   constructor(scope: Construct, id: string, props: ArchiveProps) {
     super(scope, id);
-    const { topology, backup, config } = props;
-    const pod = backupPod(props, config, backup);
-    const container = backupContainer(props, backup, ['archive']);
+    const { topology, backup } = props;
+    const access = readOnlyAccess(props);
+    const pod = backupPod(props, backup, access.volumes);
+    const container = backupContainer(props, backup, 'archive', access);
     const probe = (path: string) => ({
       httpGet: { path, port: 'archive' },
       periodSeconds: 10,
@@ -53,7 +49,7 @@ export class Archive extends Construct {
     addObject(this, 'Resource', 'Deployment', metadata(props, new Names(topology).archive, 'archive'), {
       spec: {
         replicas: 1,
-        // Two of them would write everything twice.
+        // Two archivers would upload every write twice.
         strategy: { type: 'Recreate' },
         selector: { matchLabels: selector(topology, 'archive') },
         template: podTemplate({
@@ -71,7 +67,7 @@ export class Archive extends Construct {
               env: [...(container.env ?? []), { name: 'PORT', value: `${ARCHIVE_PORT}` }],
               ports: [{ name: 'archive', containerPort: ARCHIVE_PORT }],
               livenessProbe: probe('/livez'),
-              // Whether any second up to a moment ago can be restored.
+              // The pod is ready while recent writes can be restored.
               readinessProbe: { ...probe('/readyz'), failureThreshold: 1 },
             },
           ],

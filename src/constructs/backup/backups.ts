@@ -3,89 +3,114 @@ import program from 'program:programs/backup/main.ts';
 import { Construct } from 'constructs';
 import { Names } from '../../contract/names.js';
 import { BACKUP_PROGRAM } from '../../contract/paths.js';
+import { variables } from '../kube/container.js';
 import { contentHash } from '../kube/hash.js';
 import { addObject, metadata, type PodTemplate } from '../kube/objects.js';
 import { podTemplate } from '../kube/pod-template.js';
 import { addProgram } from '../kube/program.js';
 import { Archive } from './archive.js';
-import type { BackupChoice, BackupPlace, RestoreChoice } from './choices.js';
-import { type BackupPodProps, backupContainer, backupPod } from './container.js';
+import type { BackupChoice, RestoreChoice } from './choices.js';
+import { type BackupPodProps, backupContainer, backupPod, readOnlyAccess } from './container.js';
+import { RCLONE_SCRIPTS } from './rclone.js';
+import { restoreTemplate } from './restore-job.js';
 import { RESTORE_TEST_SCRIPTS, restoreTestTemplate, type TestServer } from './restore-test.js';
 
-/** A run that could not begin in time, as the cluster was down, is caught up with once, s. */
+/** A run that missed its time, for example while the cluster was down, still starts within this period. */
 const CATCH_UP_SECONDS = 12 * 3600;
-/** Beside the first. rclone repeats for four minutes what fails: together they outlast a store that is away for ten. */
-const ATTEMPTS = 2;
-/** A test that waits for room in the cluster does so until then: the next one is to have its turn, s. */
-const TEST_SECONDS = 6 * 3600;
+/** rclone retries each request for about four minutes, so three attempts outlast a bucket outage of ten minutes. */
+const RETRIES = 2;
+/** A restore test may have to wait for a node with enough free memory. */
+const RESTORE_TEST_TIMEOUT_SECONDS = 6 * 3600;
+/** A suspended CronJob still needs a valid schedule. */
+const UNUSED_SCHEDULE = '0 0 1 1 *';
 
-export interface BackupsProps extends BackupPodProps {
+export interface BackupsProps extends Omit<BackupPodProps, 'program'> {
   readonly backup?: BackupChoice;
   readonly restore?: RestoreChoice;
-  /** What a backup is tried with. */
+  /** The server that restore tests load the backup into. */
   readonly server: TestServer;
 }
 
 /**
- * Takes backups on a schedule, and begins a topology with one. Each is a dump of a replica, streamed to the store without a copy on
- * a disk of the pod; rclone beside it knows the store.
+ * The CronJobs that take and test backups, the archiver, and the Job that loads a backup into a new topology.
+ *
+ * A backup is a replica's dump, streamed to the bucket through an rclone sidecar. The `restore` command creates its
+ * Jobs from these CronJobs, so the CronJobs that have no schedule exist too, and are suspended.
  */
 export class Backups extends Construct {
   constructor(scope: Construct, id: string, props: BackupsProps) {
     super(scope, id);
-    const { backup, restore, topology } = props;
-    const names = new Names(topology);
-    const files = { file: basename(BACKUP_PROGRAM), text: program, scripts: RESTORE_TEST_SCRIPTS };
-    const config = addProgram(this, 'Program', metadata(props, names.backup, 'backup'), files);
+    const { backup, restore } = props;
+    const names = new Names(props.topology);
+    const scripts = { ...RCLONE_SCRIPTS, ...RESTORE_TEST_SCRIPTS };
+    const files = { file: basename(BACKUP_PROGRAM), text: program, scripts };
+    const pods = { ...props, program: addProgram(this, 'Program', metadata(props, names.backup, 'backup'), files) };
+    this.addServiceAccount(props);
     if (backup) {
-      addObject(this, 'Resource', 'CronJob', metadata(props, names.backup, 'backup'), {
-        spec: {
-          ...scheduled(backup.schedule),
-          jobTemplate: { spec: { backoffLimit: ATTEMPTS, template: template(props, config, backup, ['take']) } },
-        },
+      this.addCronJob('Resource', props, names.backup, backup.schedule, {
+        activeDeadlineSeconds: backup.timeoutSeconds,
+        template: backupTemplate(pods, backup),
       });
-    }
-    if (backup?.restoreTest !== undefined) {
-      const spec = {
-        backoffLimit: ATTEMPTS,
-        activeDeadlineSeconds: TEST_SECONDS,
-        template: restoreTestTemplate(props, backup, config),
-      };
-      addObject(this, 'RestoreTest', 'CronJob', metadata(props, names.restoreTest, 'backup'), {
-        spec: { ...scheduled(backup.restoreTest), jobTemplate: { spec } },
+      this.addCronJob('RestoreTest', props, names.restoreTest, backup.restoreTest, {
+        activeDeadlineSeconds: RESTORE_TEST_TIMEOUT_SECONDS,
+        template: restoreTestTemplate(pods, backup),
       });
+      this.addCronJob('Recovery', props, names.recovery, undefined, {
+        template: restoreTemplate(pods, { ...backup, selector: {} }),
+      });
+      if (backup.continuous) new Archive(this, 'Archive', { ...pods, backup });
     }
-    if (backup?.continuous) new Archive(this, 'Archive', { ...props, backup, config });
     if (restore) {
-      const order = ['restore', restore.time === 'latest' ? 'last-second' : (restore.time ?? restore.backup)];
-      const spec = { backoffLimit: ATTEMPTS, template: template(props, config, restore, order) };
+      const spec = { backoffLimit: RETRIES, template: restoreTemplate(pods, restore, backup) };
       addObject(this, 'Restore', 'Job', metadata(props, names.restore(contentHash(spec)), 'backup'), { spec });
     }
   }
+
+  private addServiceAccount(props: BackupsProps): void {
+    const place = [props.backup, props.restore].find((one) => one && one.serviceAccount?.name === undefined);
+    if (!place) return;
+    const annotations = place.serviceAccount?.annotations;
+    const annotated = annotations ? { ...props, annotations: { ...props.annotations, ...annotations } } : props;
+    const account = metadata(annotated, new Names(props.topology).backup, 'backup');
+    addObject(this, 'ServiceAccount', 'ServiceAccount', account, { automountServiceAccountToken: false });
+  }
+
+  /** Runs never overlap, so without a deadline one stuck Job would block all later runs. */
+  private addCronJob(
+    id: string,
+    props: BackupsProps,
+    name: string,
+    schedule: string | undefined,
+    job: { readonly activeDeadlineSeconds?: number; readonly template: PodTemplate },
+  ): void {
+    addObject(this, id, 'CronJob', metadata(props, name, 'backup'), {
+      spec: {
+        schedule: schedule ?? UNUSED_SCHEDULE,
+        ...(schedule === undefined && { suspend: true }),
+        timeZone: 'Etc/UTC',
+        concurrencyPolicy: 'Forbid',
+        startingDeadlineSeconds: CATCH_UP_SECONDS,
+        successfulJobsHistoryLimit: 1,
+        failedJobsHistoryLimit: 3,
+        jobTemplate: { spec: { backoffLimit: RETRIES, ...job } },
+      },
+    });
+  }
 }
 
-/** One at a time, by UTC. */
-function scheduled(schedule: string) {
-  return {
-    schedule,
-    timeZone: 'Etc/UTC',
-    concurrencyPolicy: 'Forbid',
-    startingDeadlineSeconds: CATCH_UP_SECONDS,
-    successfulJobsHistoryLimit: 1,
-    failedJobsHistoryLimit: 3,
-  } as const;
-}
-
-function template(
-  props: BackupsProps,
-  config: readonly string[],
-  place: BackupPlace & { readonly keep?: number },
-  order: readonly string[],
-): PodTemplate {
+function backupTemplate(props: BackupPodProps, backup: BackupChoice): PodTemplate {
+  const { env, mounts, volumes } = readOnlyAccess(props);
+  const { last, daily, weekly, monthly } = backup.retention ?? {};
+  const retention = variables({
+    ...(last && { KEEP: last }),
+    ...(daily && { KEEP_DAILY: daily }),
+    ...(weekly && { KEEP_WEEKLY: weekly }),
+    ...(monthly && { KEEP_MONTHLY: monthly }),
+  });
   return podTemplate({
-    ...backupPod(props, config, place),
+    ...backupPod(props, backup, volumes),
     component: 'backup',
     restartPolicy: 'Never',
-    containers: [backupContainer(props, place, order)],
+    containers: [backupContainer(props, backup, 'take', { env: [...env, ...retention], mounts })],
   });
 }

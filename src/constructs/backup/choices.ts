@@ -1,27 +1,45 @@
-/** A folder of a store, and how it is reached. */
+import type { RetentionPolicy } from '../../contract/backups/retention-policy.js';
+import type { RestoreSelector } from '../../contract/backups/selection.js';
+import type { Labels } from '../../contract/labels.js';
+import type { NetworkEgressRule } from '../kube/objects.js';
+
+/** The ServiceAccount of the backup, archive and restore pods. */
+export interface BackupServiceAccountProps {
+  /** The name of an existing ServiceAccount. @default - `<name>-backup` is created */
+  readonly name?: string;
+  /** Annotations of the created ServiceAccount, such as `eks.amazonaws.com/role-arn` for IRSA. @default - none */
+  readonly annotations?: Labels;
+  /** Labels of the pods that use it, such as `azure.workload.identity/use`. @default - none */
+  readonly podLabels?: Labels;
+}
+
+/** The folder of a topology name, and how pods reach it. */
 export interface BackupPlace {
-  /** As rclone writes it, `REMOTE:PATH`; with a claim a path below `/backups`. */
+  /** An rclone path, or a path below `/backups` if `claim` is set. */
   readonly folder: string;
-  /** Secret whose key `rclone.conf` is rclone's configuration. */
+  /** The Secret with `rclone.conf`. */
   readonly config?: string;
-  /** A PersistentVolumeClaim in the place of a store. */
+  /** The PVC that replaces a bucket. */
   readonly claim?: string;
+  readonly serviceAccount?: BackupServiceAccountProps;
+  readonly egress?: readonly NetworkEgressRule[];
 }
 
 export interface BackupChoice extends BackupPlace {
-  /** As `cron` has it, in UTC. */
+  /** A cron expression in UTC. */
   readonly schedule: string;
-  /** How many are kept. Absent: nothing is ever deleted. */
-  readonly keep?: number;
-  /** When the newest one is tried, likewise. Absent: never. */
+  /** Undefined if nothing is ever deleted. */
+  readonly retention?: RetentionPolicy;
+  /** The deadline of a backup Job. */
+  readonly timeoutSeconds: number;
+  /** The schedule of restore tests. Undefined if they only run on demand. */
   readonly restoreTest?: string;
-  /** Whether what is written between them is carried off too. */
+  /** Whether writes are archived between backups. */
   readonly continuous: boolean;
+  /** An existing Secret with the backup user's password. Undefined if a Job generates it. */
+  readonly passwordSecret?: string;
 }
 
 export interface RestoreChoice extends BackupPlace {
-  /** Its name, or `latest`. */
-  readonly backup: string;
-  /** In its place: up to which second, `2026-12-22T14:03:07Z`, or `latest`. */
-  readonly time?: string;
+  readonly selector: RestoreSelector;
 }

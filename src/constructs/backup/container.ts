@@ -1,80 +1,100 @@
 import { Size } from 'cdk8s';
 import type { Labels } from '../../contract/labels.js';
-import { BACKUP_PROGRAM, PROGRAM_DIR } from '../../contract/paths.js';
-import { RCLONE_PORT } from '../../contract/ports.js';
+import { Names } from '../../contract/names.js';
+import { AUTH_DIR, BACKUP_PROGRAM, PASSWORD_FILE, PROGRAM_DIR, TLS_DIR } from '../../contract/paths.js';
+import { AGENT_PORT } from '../../contract/ports.js';
+import { BACKUP_USER } from '../../redis/own-users.js';
 import { variables } from '../kube/container.js';
 import type { PartProps } from '../kube/objects.js';
-import { type ContainerSpec, RESTRICTED_CONTAINER, type Volume } from '../kube/pod.js';
+import { type ContainerSpec, type EnvVar, RESTRICTED_CONTAINER, type Volume, type VolumeMount } from '../kube/pod.js';
+import { secretVolume } from '../kube/pod-set.js';
 import { NODE_USER, type PodTemplateProps } from '../kube/pod-template.js';
 import { configMapsVolume } from '../kube/program.js';
 import { type ContainerResources, resourcesSpec } from '../kube/resources.js';
-import {
-  prefixed,
-  type TopologySide,
-  topologyMounts,
-  topologyVariables,
-  topologyVolumes,
-} from '../mover/topology-side.js';
+import { tlsVolume } from '../kube/tls-volume.js';
+import type { TopologySide } from '../mover/topology-side.js';
 import type { BackupPlace } from './choices.js';
-import { rcloneSidecar, rcloneVolumes } from './rclone.js';
+import { RCLONE_SOCKET, RCLONE_SOCKET_MOUNT, rcloneSidecar, rcloneVolumes } from './rclone.js';
 
-/** A value of some hundred MB passes through the memory as a whole. */
 const RESOURCES: ContainerResources = {
   requests: { cpu: '100m', memory: Size.mebibytes(512) },
   limits: { memory: Size.mebibytes(512) },
 };
 
-/** What a pod needs that brings data from a topology to a store, or back. */
+/** The settings that all pods of the backup program share. */
 export interface BackupPodProps extends PartProps, Omit<TopologySide, 'user'> {
-  /** Whether the topology has users of its own, one for taking backups and one for moving data in among them. */
+  /** Whether the topology uses ACL users internally. A restore then logs in as `mover`. */
   readonly hasUsers: boolean;
-  /** Labels that let the pods through the topology's NetworkPolicy. */
+  /** The labels that let the pods through the topology's NetworkPolicy. */
   readonly clientLabels: Labels;
   readonly images: { readonly node: string; readonly rclone: string };
-  readonly serviceAccount?: string;
+  /** The ConfigMaps with the program. */
+  readonly program: readonly string[];
 }
 
-/** @param order what the program is to do */
+/** What a container needs to connect to the topology. */
+export interface TopologyAccess {
+  readonly env: readonly EnvVar[];
+  readonly mounts: readonly VolumeMount[];
+  readonly volumes: readonly Volume[];
+}
+
+/** Access as the `backup` user, which can replicate but not write. The topology's own password is not mounted. */
+export function readOnlyAccess(props: BackupPodProps): TopologyAccess {
+  const { secrets, tls } = props;
+  const password = secrets.users?.[BACKUP_USER];
+  return {
+    env: variables({
+      TOPOLOGY: props.topology,
+      SENTINELS: props.sentinelAddresses.join(','),
+      MASTER_NAME: props.masterName,
+      AGENT_PORT,
+      BACKUP_PASSWORD_FILE: password ? PASSWORD_FILE : 'none',
+      ...(tls && { TLS_DIR, TLS_CLIENT: tls.clients === 'none' ? 'no' : 'yes' }),
+    }),
+    mounts: [
+      ...(password ? [{ name: 'password', mountPath: AUTH_DIR, readOnly: true }] : []),
+      ...(tls ? [{ name: 'tls', mountPath: TLS_DIR, readOnly: true }] : []),
+    ],
+    volumes: [
+      ...secretVolume('password', password, props),
+      ...tlsVolume('tls', tls?.secret, props, undefined, tls?.clients === 'none' ? ['ca'] : undefined),
+    ],
+  };
+}
+
+/** The container that runs one command of the backup program. */
 export function backupContainer(
   props: BackupPodProps,
-  place: BackupPlace & { readonly keep?: number },
-  order: readonly string[],
+  place: BackupPlace,
+  command: string,
+  { env, mounts }: Omit<TopologyAccess, 'volumes'>,
 ): ContainerSpec {
-  const user = order[0] === 'restore' ? 'mover' : 'backup';
   return {
     name: 'backup',
     image: props.images.node,
-    command: ['node', '--max-old-space-size=256', BACKUP_PROGRAM, ...order],
+    command: ['node', '--max-old-space-size=256', BACKUP_PROGRAM, command],
     env: [
       { name: 'NAMESPACE', valueFrom: { fieldRef: { fieldPath: 'metadata.namespace' } } },
-      ...variables({
-        TOPOLOGY: props.topology,
-        FOLDER: place.folder,
-        RCLONE_PORT,
-        ...(place.keep !== undefined && { KEEP: place.keep }),
-        ...prefixed('TOPOLOGY_', topologyVariables({ ...props, user: props.hasUsers ? user : undefined })),
-      }),
+      ...variables({ FOLDER: place.folder, RCLONE_SOCKET }),
+      ...env,
     ],
     resources: resourcesSpec(RESOURCES),
     securityContext: RESTRICTED_CONTAINER,
     terminationMessagePolicy: 'FallbackToLogsOnError',
-    volumeMounts: [{ name: 'program', mountPath: PROGRAM_DIR, readOnly: true }, ...topologyMounts(props)],
+    volumeMounts: [{ name: 'program', mountPath: PROGRAM_DIR, readOnly: true }, RCLONE_SOCKET_MOUNT, ...mounts],
   };
 }
 
-/** What the pods have in common. @param config ConfigMaps with the program */
-export function backupPod(props: BackupPodProps, config: readonly string[], place: BackupPlace) {
-  const volumes: readonly Volume[] = [
-    configMapsVolume('program', config),
-    ...topologyVolumes(props),
-    ...rcloneVolumes(place, props),
-  ];
+/** The parts of a pod template that all pods of the backup program share. */
+export function backupPod(props: BackupPodProps, place: BackupPlace, volumes: readonly Volume[]) {
   return {
     ...props,
     user: NODE_USER,
     grace: 10,
-    podLabels: props.clientLabels,
+    serviceAccount: place.serviceAccount?.name ?? new Names(props.topology).backup,
+    podLabels: { ...place.serviceAccount?.podLabels, ...props.clientLabels },
     sidecars: [rcloneSidecar(props.images.rclone, place, props)],
-    volumes,
+    volumes: [configMapsVolume('program', props.program), ...volumes, ...rcloneVolumes(place, props)],
   } satisfies Partial<PodTemplateProps>;
 }

@@ -1,51 +1,68 @@
 import { Size } from 'cdk8s';
 import { Names } from '../../contract/names.js';
-import { RCLONE_PORT } from '../../contract/ports.js';
+import { PROGRAM_DIR } from '../../contract/paths.js';
 import type { PartProps } from '../kube/objects.js';
-import { type ContainerSpec, RESTRICTED_CONTAINER, type Volume } from '../kube/pod.js';
+import { type ContainerSpec, RESTRICTED_CONTAINER, type Volume, type VolumeMount } from '../kube/pod.js';
 import { secretMode } from '../kube/pod-template.js';
 import { type ContainerResources, resourcesSpec } from '../kube/resources.js';
+import type { Reach } from '../network/exposure.js';
 import type { BackupPlace } from './choices.js';
+import serveRclone from './scripts/serve-rclone.sh';
+
+/** The scripts of the sidecar, by their names in the program's ConfigMap. */
+export const RCLONE_SCRIPTS = { 'serve-rclone.sh': serveRclone } as const;
 
 const CONFIG_DIR = '/etc/redis-sentinel/rclone';
-const RCLONE_CONF = { key: 'rclone.conf', path: 'rclone.conf' };
-/** Where a claim is mounted. */
+const SOCKET_DIR = '/run/rclone';
+export const RCLONE_SOCKET = `${SOCKET_DIR}/socket`;
+export const RCLONE_SOCKET_MOUNT: VolumeMount = { name: 'rclone-socket', mountPath: SOCKET_DIR };
+/** The mount point of a PVC that replaces a bucket. */
 export const CLAIM_DIR = '/backups';
 
-/** It holds parts of 5 MiB, some at a time. */
+/** rclone buffers a few upload chunks of 5 MiB at a time. */
 const RESOURCES: ContainerResources = {
   requests: { cpu: '100m', memory: Size.mebibytes(256) },
   limits: { memory: Size.mebibytes(256) },
 };
 
-/** The rclone beside a program: it alone has the store's credentials. */
+/** The rclone sidecar. It is the only container that mounts the bucket's credentials. */
 export function rcloneSidecar(image: string, place: BackupPlace, props: PartProps): ContainerSpec {
-  const secret = secretOf(place, props);
   return {
     name: 'rclone',
     image,
-    command: [
-      ...['rclone', 'rcd', '--rc-no-auth', '--rc-serve', `--rc-addr=127.0.0.1:${RCLONE_PORT}`],
-      `--config=${secret === undefined ? '' : `${CONFIG_DIR}/rclone.conf`}`,
-    ],
+    command: ['/bin/sh', `${PROGRAM_DIR}/serve-rclone.sh`, RCLONE_SOCKET, CONFIG_DIR],
     resources: resourcesSpec(RESOURCES),
     securityContext: RESTRICTED_CONTAINER,
     terminationMessagePolicy: 'FallbackToLogsOnError',
     volumeMounts: [
-      ...(secret === undefined ? [] : [{ name: 'rclone', mountPath: CONFIG_DIR, readOnly: true }]),
+      { name: 'program', mountPath: PROGRAM_DIR, readOnly: true },
+      RCLONE_SOCKET_MOUNT,
+      ...(secretOf(place, props) === undefined ? [] : [{ name: 'rclone', mountPath: CONFIG_DIR, readOnly: true }]),
       ...(place.claim === undefined ? [] : [{ name: 'backups', mountPath: CLAIM_DIR }]),
     ],
   };
 }
 
-/** What it must be given of the pod. */
+/** The sidecar's volumes. The whole Secret is mounted, so `rclone.conf` can refer to other keys such as a key file. */
 export function rcloneVolumes(place: BackupPlace, props: PartProps): Volume[] {
   const secretName = secretOf(place, props);
-  const secret = secretName && { secretName, defaultMode: secretMode(props.pod), items: [RCLONE_CONF] };
   return [
-    ...(secret ? [{ name: 'rclone', secret }] : []),
+    { name: RCLONE_SOCKET_MOUNT.name, emptyDir: { medium: 'Memory', sizeLimit: '1Mi' } },
+    ...(secretName === undefined ? [] : [{ name: 'rclone', secret: { secretName, defaultMode: secretMode(props.pod) } }]),
     ...(place.claim === undefined ? [] : [{ name: 'backups', persistentVolumeClaim: { claimName: place.claim } }]),
   ];
+}
+
+/** Returns the egress that the sidecars of these places need. */
+export function bucketEgress(places: readonly (BackupPlace | undefined)[]): Reach[] {
+  const remotes = places.flatMap((place) => (place && (place.claim === undefined || place.egress) ? [place] : []));
+  if (remotes.some(({ egress }) => egress === undefined)) return ['anything'];
+  return [...new Set(remotes.flatMap(({ egress = [] }) => egress))];
+}
+
+/** Whether one sidecar can reach both places. */
+export function sharesRemote(one: BackupPlace, other: BackupPlace, props: PartProps): boolean {
+  return secretOf(one, props) === secretOf(other, props) && one.claim === other.claim;
 }
 
 function secretOf({ config, claim }: BackupPlace, { topology }: PartProps): string | undefined {

@@ -1,14 +1,13 @@
-import { Size } from 'cdk8s';
-import { BACKUP_PROGRAM, CONFIG_DIR, PROGRAM_DIR } from '../../contract/paths.js';
-import { RCLONE_PORT, REDIS_PORT } from '../../contract/ports.js';
+import type { Size } from 'cdk8s';
+import { CONFIG_DIR, PROGRAM_DIR } from '../../contract/paths.js';
+import { REDIS_PORT } from '../../contract/ports.js';
 import { variables } from '../kube/container.js';
-import type { PartProps, PodTemplate } from '../kube/objects.js';
+import type { PodTemplate } from '../kube/objects.js';
 import { type ContainerSpec, RESTRICTED_CONTAINER } from '../kube/pod.js';
 import { podTemplate, REDIS_USER } from '../kube/pod-template.js';
-import { configMapsVolume } from '../kube/program.js';
-import { type ContainerResources, resourcesSpec } from '../kube/resources.js';
+import { resourcesSpec } from '../kube/resources.js';
 import type { BackupPlace } from './choices.js';
-import { rcloneSidecar, rcloneVolumes } from './rclone.js';
+import { type BackupPodProps, backupContainer, backupPod } from './container.js';
 import serveDump from './scripts/serve-dump.sh';
 
 /** By their names in the ConfigMap of the program. */
@@ -16,12 +15,6 @@ export const RESTORE_TEST_SCRIPTS = { 'serve-dump.sh': serveDump } as const;
 
 /** Where the dump lies between the store and the server. */
 const DUMP_DIR = '/dump';
-
-/** It hands the dump on, and holds little of it. */
-const RESOURCES: ContainerResources = {
-  requests: { cpu: '100m', memory: Size.mebibytes(128) },
-  limits: { memory: Size.mebibytes(128) },
-};
 
 /** The server that a backup is tried with: as those of the topology. */
 export interface TestServer {
@@ -36,22 +29,16 @@ export interface TestServer {
   readonly memory: Size;
 }
 
-export interface RestoreTestProps extends PartProps {
+export interface RestoreTestProps extends BackupPodProps {
   readonly server: TestServer;
-  readonly images: { readonly node: string; readonly rclone: string };
-  readonly serviceAccount?: string;
 }
 
 /**
  * A pod in which an empty server begins with the newest backup. It reaches the store and nothing of the topology, and has none of its
  * passwords.
  */
-export function restoreTestTemplate(
-  props: RestoreTestProps,
-  place: BackupPlace,
-  program: readonly string[],
-): PodTemplate {
-  const { server, images } = props;
+export function restoreTestTemplate(props: RestoreTestProps, place: BackupPlace): PodTemplate {
+  const { server } = props;
   const common = { securityContext: RESTRICTED_CONTAINER, terminationMessagePolicy: 'FallbackToLogsOnError' } as const;
   const mounts = [
     { name: 'program', mountPath: PROGRAM_DIR, readOnly: true },
@@ -68,31 +55,21 @@ export function restoreTestTemplate(
     }),
     volumeMounts: [...mounts, { name: 'config', mountPath: CONFIG_DIR, readOnly: true }],
   };
-  const test: ContainerSpec = {
-    ...common,
-    name: 'backup',
-    image: images.node,
-    command: ['node', '--max-old-space-size=64', BACKUP_PROGRAM, 'test'],
-    env: variables({ FOLDER: place.folder, RCLONE_PORT, DUMP_DIR, SERVER_PORT: REDIS_PORT }),
-    resources: resourcesSpec(RESOURCES),
-    volumeMounts: mounts,
-  };
+  const env = variables({ TOPOLOGY: props.topology, DUMP_DIR, SERVER_PORT: REDIS_PORT });
+  const test = backupContainer(props, place, 'test', { env, mounts: [{ name: 'dump', mountPath: DUMP_DIR }] });
+  const pod = backupPod({ ...props, clientLabels: {} }, place, [
+    { name: 'config', configMap: { name: server.config } },
+    // A dump is smaller than the data in memory.
+    { name: 'dump', emptyDir: { sizeLimit: server.memory.asString() } },
+  ]);
   return podTemplate({
-    ...props,
+    ...pod,
     component: 'backup',
     // Server and program write into the same folder.
     user: REDIS_USER,
     restartPolicy: 'Never',
-    grace: 10,
-    sidecars: [rcloneSidecar(images.rclone, place, props), empty],
+    sidecars: [...pod.sidecars, empty],
     containers: [test],
-    volumes: [
-      configMapsVolume('program', program),
-      { name: 'config', configMap: { name: server.config } },
-      // A dump is smaller than the data in memory.
-      { name: 'dump', emptyDir: { sizeLimit: server.memory.asString() } },
-      ...rcloneVolumes(place, props),
-    ],
   });
 }
 

@@ -76,6 +76,7 @@ interface Bodies {
   CronJob: {
     spec: {
       schedule: string;
+      suspend?: boolean;
       timeZone: string;
       concurrencyPolicy: 'Forbid';
       startingDeadlineSeconds: number;
@@ -217,7 +218,15 @@ export interface NetworkPolicySpec {
   readonly policyTypes: readonly ('Ingress' | 'Egress')[];
   /** Absent: nobody is let in. */
   readonly ingress?: readonly { from?: readonly NetworkPeer[]; ports: readonly NetworkPort[] }[];
-  readonly egress: readonly { to?: readonly NetworkPeer[]; ports?: readonly NetworkPort[] }[];
+  readonly egress: readonly NetworkEgressRule[];
+}
+
+/** An egress rule of a NetworkPolicy. */
+export interface NetworkEgressRule {
+  /** The allowed destinations. @default - any */
+  readonly to?: readonly NetworkPeer[];
+  /** The allowed ports. @default - any */
+  readonly ports?: readonly NetworkPort[];
 }
 
 const API_VERSIONS: Record<keyof Bodies, string> = {

@@ -6,7 +6,10 @@ import type { ResourcesSpec } from './resources.js';
 export interface EnvVar {
   readonly name: string;
   readonly value?: string;
-  readonly valueFrom?: { readonly fieldRef: { readonly fieldPath: string } };
+  readonly valueFrom?: {
+    readonly fieldRef?: { readonly fieldPath: string };
+    readonly configMapKeyRef?: { readonly name: string; readonly key: string; readonly optional: boolean };
+  };
 }
 
 /**
@@ -56,7 +59,7 @@ export interface Volume {
     readonly secretName: string;
     readonly optional?: boolean;
     readonly defaultMode: number;
-    readonly items: readonly { readonly key: string; readonly path: string }[];
+    readonly items?: readonly { readonly key: string; readonly path: string }[];
   };
   readonly projected?: {
     /** @default 0644 */

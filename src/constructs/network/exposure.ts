@@ -1,3 +1,5 @@
+import type { NetworkEgressRule } from '../kube/objects.js';
+
 /**
  * Who is let in to a port: the topology's own servers and Sentinels, its proxies, its clients, who collects metrics, or
  * everybody where the network is open. `sidecars` are proxies in clients' own pods. `feeders` are the pods
@@ -15,4 +17,13 @@ export interface Listener {
  * Whom the pods of a part must reach: servers and Sentinels at every port (as another member) or at those that are there
  * for clients, for feeders or for proxies, the port of a feeder, DNS, the Kubernetes API, or anything: the origin of data may be anywhere.
  */
-export type Reach = 'members' | 'feeders' | 'as-feeder' | 'as-client' | 'as-proxy' | 'dns' | 'api' | 'anything';
+export type Reach =
+  | 'members'
+  | 'feeders'
+  | 'as-feeder'
+  | 'as-client'
+  | 'as-proxy'
+  | 'dns'
+  | 'api'
+  | 'anything'
+  | NetworkEgressRule;

@@ -126,6 +126,8 @@ function egress(props: TopologyNetworkPolicyProps, reach: Reach): NetworkPolicyS
       return { ports: API };
     case 'anything':
       return {};
+    default:
+      return reach;
   }
 }
 

@@ -52,20 +52,30 @@ export function agentFacts(settings: TopologySettings): AgentFacts {
     servers: serverPods(settings),
     sentinels: sentinelPods(settings),
     persistent: settings.storage ? (settings.fsync === 'none' ? 'snapshots' : 'yes') : 'no',
+    mayRecover: settings.backup !== undefined,
     mayReceive: mayReceive(settings),
     auth: {
       servers: auth.source.kind !== 'none',
       sentinels: !auth.sentinels ? 'same' : auth.sentinels.secret ? 'own' : 'none',
       users: auth.users && (auth.defaultUser ?? 'closed'),
+      hasBackupUser: hasBackupUser(settings),
     },
     tls: settings.tls && { clients: settings.tls.clients, transition: settings.tls.transition },
   };
 }
 
-/** Undefined: there are no users. */
+/** Returns undefined if the default user is the only one. */
 export function rightsOf(settings: TopologySettings): RightsProps | undefined {
   const { auth, engine, verification, migrateFrom, migrateTo, backup, restore } = settings;
   const { users, defaultUser = 'closed' } = auth;
-  const isMoved = (migrateFrom ?? migrateTo ?? restore) !== undefined;
-  return users && { users, defaultUser, engine: engine.kind, verification, isMoved, isBackedUp: backup !== undefined };
+  // A topology with backups can be restored in place at any time, and a restore logs in as `mover`.
+  const isMoved = (migrateFrom ?? migrateTo ?? restore ?? backup) !== undefined;
+  const isBackedUp = hasBackupUser(settings);
+  if (!users && !isBackedUp) return undefined;
+  return { users, defaultUser, engine: engine.kind, verification, isMoved, isBackedUp };
+}
+
+/** Without a password, backups connect as the default user like every other client. */
+export function hasBackupUser({ backup, auth }: TopologySettings): boolean {
+  return backup !== undefined && auth.source.kind !== 'none';
 }

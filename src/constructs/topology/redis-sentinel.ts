@@ -15,6 +15,9 @@ import { Sidecar } from '../access/sidecar.js';
 import { SidecarConfigMap } from '../access/sidecar-config-map.js';
 import { AGENT_LISTENERS } from '../agent/agent-container.js';
 import { listedUsers, Password } from '../auth/password.js';
+import { addBackupPassword } from '../backup/backup-password.js';
+import { bucketEgress } from '../backup/rclone.js';
+import { BACKUP_USER } from '../../redis/own-users.js';
 import { Backups } from '../backup/backups.js';
 import { addObject, metadata, type PartProps } from '../kube/objects.js';
 import type { SecretKey, Secrets } from '../kube/pod-set.js';
@@ -31,7 +34,7 @@ import { dataMemory } from '../server/memory-budget.js';
 import { SERVER_LISTENERS, ServerSet } from '../server/server-set.js';
 import { Certificate } from '../tls/certificate.js';
 import { VerificationJob } from '../verification/verification-job.js';
-import { agentFacts, mayReceive, rightsOf, sentinelPods, serverPods } from './members.js';
+import { agentFacts, hasBackupUser, mayReceive, rightsOf, sentinelPods, serverPods } from './members.js';
 import { refuseNamesakes } from './namesakes.js';
 import { type VerificationOptions, verificationRules } from './props/verification.js';
 import type { RedisSentinelProps } from './props.js';
@@ -152,7 +155,8 @@ export class RedisSentinel extends Construct {
       resources: settings.resources.jobs,
     });
     const users = Object.fromEntries(listed.map(({ name, secret }) => [name, secret]));
-    this.secrets = { ...this.passwords.secrets, ...(settings.auth.users && { users }) };
+    if (hasBackupUser(settings)) users[BACKUP_USER] = addBackupPassword(this, this.part, settings);
+    this.secrets = { ...this.passwords.secrets, ...(Object.keys(users).length > 0 && { users }) };
     this.password = this.secrets.servers;
     this.certificate =
       settings.tls &&
@@ -188,7 +192,7 @@ export class RedisSentinel extends Construct {
       ['members', ...(this.hasFeeders ? (['feeders'] as const) : []), 'dns'],
     );
     if (this.proxies) this.addPolicy('ProxyPolicy', this.names.proxies, ['proxy'], ['as-proxy', 'dns']);
-    if (settings.auth.source.kind === 'generated')
+    if (settings.auth.source.kind === 'generated' || (hasBackupUser(settings) && !settings.backup?.passwordSecret))
       this.addPolicy('SecretPolicy', this.names.secret, ['secret'], ['api']);
     this.monitors = this.addMonitors();
     this.alertRules = this.addAlertRules();
@@ -261,13 +265,13 @@ export class RedisSentinel extends Construct {
   }
 
   private addBackups(): Backups | undefined {
-    const { backup, restore, masterName, images, pod, engine, memory, maxmemory } = this.settings;
+    const { backup, restore, masterName, images, engine, memory, maxmemory } = this.settings;
     if (!backup && !restore) return undefined;
     this.addPolicy(
       'BackupPolicy',
       this.names.backup,
       ['backup', ...(backup?.continuous ? (['archive'] as const) : [])],
-      ['anything'],
+      ['members', 'dns', ...bucketEgress([backup, restore])],
     );
     return new Backups(this, 'Backups', {
       ...this.part,
@@ -287,7 +291,7 @@ export class RedisSentinel extends Construct {
       tls: this.tls,
       clientLabels: this.clientLabels,
       images,
-      serviceAccount: pod.serviceAccountName,
+      servers: this.serverHosts,
     });
   }
 

@@ -1,10 +1,12 @@
 import { CONFIRM_CHANNEL, LEASE_CHANNEL, MARK_KEY } from '../../contract/agent-keys.js';
+import { BACKUP_USER } from '../../redis/own-users.js';
 import { type ApplicationUser, type DefaultUser, VERIFICATION_USER } from '../auth/users.js';
 import type { Drill } from '../verification/drill.js';
 
 /** What decides on the rights of users. */
 export interface RightsProps {
-  readonly users: readonly ApplicationUser[];
+  /** @default - applications and the topology use the default user, and only `backup` is added */
+  readonly users?: readonly ApplicationUser[];
   readonly defaultUser: DefaultUser;
   readonly engine: 'redis' | 'valkey';
   /** @default - there is no verification */
@@ -32,6 +34,9 @@ const VERIFICATION_KEYS = 'redis-sentinel:verification:*';
  */
 export function serverUsers(props: RightsProps): string {
   const { users, engine, verification, isMoved, isBackedUp } = props;
+  // The backup user reads all data through replication, and can write nothing.
+  const backup = isBackedUp && { [BACKUP_USER]: commands('ping info role psync replconf') };
+  if (!users) return lines({ ...backup });
   return lines({
     default: [...defaultUser(props), '~*', '&*', '+@all'],
     agent: [
@@ -54,8 +59,7 @@ export function serverUsers(props: RightsProps): string {
     ],
     exporter: commands('ping info slowlog|get slowlog|len latency|latest latency|histogram client|setname'),
     ...(isMoved && { mover: ['~*', '&*', '+@all'] }),
-    // It reads all data, as a replica does, and writes none.
-    ...(isBackedUp && { backup: commands('ping info role psync replconf') }),
+    ...backup,
     ...(verification && {
       [VERIFICATION_USER]: [
         `~${VERIFICATION_KEYS}`,
@@ -76,6 +80,8 @@ export function serverUsers(props: RightsProps): string {
  */
 export function sentinelUsers(props: RightsProps): string {
   const { users, verification, isMoved, isBackedUp } = props;
+  const backup = isBackedUp && { [BACKUP_USER]: commands('ping sentinel|get-master-addr-by-name') };
+  if (!users) return lines({ ...backup });
   const asking = commands(
     'subscribe psubscribe unsubscribe punsubscribe info role sentinel|get-master-addr-by-name',
     'sentinel|master sentinel|masters sentinel|replicas sentinel|slaves sentinel|sentinels sentinel|myid',
@@ -98,7 +104,7 @@ export function sentinelUsers(props: RightsProps): string {
       'sentinel|ckquorum',
     ),
     ...(isMoved && { mover: application }),
-    ...(isBackedUp && { backup: application }),
+    ...backup,
     ...(verification && {
       [VERIFICATION_USER]: [...application, ...(isSwitching(verification) ? ['+sentinel|failover'] : [])],
     }),

@@ -1,6 +1,7 @@
 import { accessRules, resolveAccess } from './props/access.js';
 import { authRules, resolveAuth } from './props/auth.js';
-import { backupRules, resolveBackup } from './props/backup.js';
+import { resolveBackup } from './props/backup.js';
+import { backupRules } from './props/backup-rules.js';
 import { engineRules, resolveEngine } from './props/engine.js';
 import { externalRules, resolveExternal } from './props/external.js';
 import { failoverRules, nodeLossRules, resolveFailover } from './props/failover.js';
@@ -76,7 +77,7 @@ function settle(props: NamedProps): TopologySettings {
     ...resolveMetrics(props),
     ...resolveAccess(props),
     ...resolveExternal(props),
-    ...resolveBackup(props, props),
+    ...resolveBackup(props, { name: props.name, memory: resources.memory }),
     ...resolvePods(props),
     ...resolveVerification(props),
   };

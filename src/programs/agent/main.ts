@@ -71,8 +71,8 @@ async function run(settings: AgentSettings): Promise<void> {
   const plan = planOf(settings, planned);
   const memberNames = memberNamesOf(settings, addresses, planned);
   const reach = reachAll(settings, trust, addresses);
-  const { users, keptDir } = settings;
-  const listed = users && new ListedPasswords(keptDir, users.dir, listedUsers(settings));
+  const { usersDir, keptDir } = settings;
+  const listed = usersDir === undefined ? undefined : new ListedPasswords(keptDir, usersDir, listedUsers(settings));
   const accounts = new Accounts(settings, passwords, listed);
   agent = new Agent(
     {

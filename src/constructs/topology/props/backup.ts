@@ -1,16 +1,18 @@
-import type { BackupChoice, RestoreChoice } from '../../backup/choices.js';
+import type { Duration, Size } from 'cdk8s';
+import type { BackupChoice, BackupPlace, BackupServiceAccountProps, RestoreChoice } from '../../backup/choices.js';
 import { CLAIM_DIR } from '../../backup/rclone.js';
-import { Schedule } from '../../kube/schedule.js';
+import type { NetworkEgressRule } from '../../kube/objects.js';
 import { type EntriesOf, mapping } from '../../schema/mappings.js';
+import { duration } from '../../schema/quantities.js';
 import { required } from '../../schema/value-kind.js';
-import { count, flag, text } from '../../schema/values.js';
-import { fault, isDnsSubdomain, type Violation } from '../violation.js';
-import type { ExternalSettings } from './external.js';
+import { count, flag, kubernetes, listOf, text, textsByName } from '../../schema/values.js';
+import { bytes, milliseconds } from '../units.js';
 
-/** How a store of backups is reached. */
+/** How pods reach the bucket. */
 export interface BackupStoreProps {
   /**
-   * The name of a Secret whose key `rclone.conf` configures the remote, its credentials and any encryption.
+   * The name of a Secret whose key `rclone.conf` configures the remote, its credentials and any encryption. If the
+   * Secret has a key `ca.crt`, rclone trusts that CA instead of the public ones.
    * @default - `<name>-backup`, or no Secret if `claim` is set
    */
   readonly config?: string;
@@ -19,23 +21,45 @@ export interface BackupStoreProps {
    * @default - none
    */
   readonly claim?: string;
+  /**
+   * The ServiceAccount of the pods that access the bucket, for IRSA or Workload Identity.
+   * @default - `<name>-backup` is created, without permissions
+   */
+  readonly serviceAccount?: BackupServiceAccountProps;
+  /**
+   * NetworkPolicy egress rules that lead to the bucket. DNS and the topology itself are always allowed.
+   * @default - any destination, or none if `claim` is set
+   */
+  readonly egress?: readonly NetworkEgressRule[];
 }
 
-/** When backups are taken, and where they go. */
+/** When backups are taken, where they go, and how long they are kept. */
 export interface BackupProps extends BackupStoreProps {
   /** The backup schedule, as a cron expression in UTC. `0 3 * * *` is every night at 03:00. */
   readonly schedule: string;
   /**
-   * The destination, as an rclone path such as `s3:bucket/redis`. Backups go into a subfolder named after the topology.
+   * The destination, as an rclone path such as `s3:bucket/redis`. Each incarnation of the topology writes to its own
+   * subfolder, `<name>/<namespace>_<ID>`.
    */
   readonly to: string;
-  /** The number of backups to keep. @default 14 */
+  /** The number of most recent backups to keep. @default 14 */
   readonly keep?: number;
+  /** The number of days for which the day's last backup is also kept. @default 0 */
+  readonly keepDaily?: number;
+  /** The number of weeks for which the week's last backup is also kept. Weeks start on Monday. @default 0 */
+  readonly keepWeekly?: number;
+  /** The number of months for which the month's last backup is also kept. @default 0 */
+  readonly keepMonthly?: number;
   /**
-   * Whether backups beyond `keep` are deleted. Disable this if the bucket has lifecycle rules or an object lock.
+   * Whether old backups are deleted. Disable this if the bucket has lifecycle rules or an object lock.
    * @default true
    */
   readonly prune?: boolean;
+  /**
+   * The deadline of a backup Job, including retries. A Job that exceeds it is stopped, so that the next one can run.
+   * @default - 15 minutes, plus 5 minutes for each GiB of `memory`
+   */
+  readonly timeout?: Duration;
   /**
    * The schedule for test restores of the newest backup, as a cron expression in UTC, or `never`. A test reserves about
    * 70% of `memory` while it runs.
@@ -47,20 +71,44 @@ export interface BackupProps extends BackupStoreProps {
    * @default false
    */
   readonly continuous?: boolean;
+  /**
+   * The name of an existing Secret whose key `password` becomes the password of the read-only ACL user `backup`.
+   * @default - a Job generates the Secret `<name>-backup-auth`
+   */
+  readonly passwordSecret?: string;
 }
 
-/** A backup with which a topology begins. */
+/** A backup to load into a new topology. */
 export interface RestoreProps extends BackupStoreProps {
   /** The rclone path of the backups, including the source topology's subfolder: `s3:bucket/redis/production`. */
   readonly from: string;
-  /** The name of a backup, as listed by the `backups` command, or the name of any `.rdb` file. @default latest */
+  /**
+   * The ID of the incarnation to restore from, as listed by the `backups` command.
+   * @default - the only incarnation from the same namespace. If there are several, the restore fails and lists them.
+   */
+  readonly incarnation?: string;
+  /**
+   * The name of a backup, as listed by the `backups` command, or the name of any `.rdb` file in `from`.
+   * @default - the newest backup, and all writes that were archived after it
+   */
   readonly backup?: string;
   /**
    * The point in time to recover to, in UTC, such as `2026-12-22T14:03:07Z`. Writes up to the end of that second are
-   * restored. `latest` is the last uploaded second. The source topology must have used `backup.continuous`.
-   * @default - the time of the backup
+   * restored. The source topology must have used `backup.continuous`.
+   * @default - the last archived write
    */
   readonly time?: string;
+  /**
+   * The time of a `FLUSHALL` or `FLUSHDB`, as listed by the `backups` command. The restore stops just before it.
+   * @default - flushes are replayed like other writes
+   */
+  readonly beforeFlush?: string;
+  /**
+   * Restores even if this topology has newer backups of its own. Without it, a `restore` key that stays in the file
+   * cannot bring back old data after a later disaster.
+   * @default false
+   */
+  readonly ignoreNewerBackups?: boolean;
 }
 
 /** The props about backups. */
@@ -68,22 +116,31 @@ export interface BackupGroupProps {
   /** Takes scheduled backups from a replica. @default - no backups */
   readonly backup?: BackupProps;
   /**
-   * A backup to load when the topology first starts. A topology that already has data is not changed.
+   * A backup to load when the topology first starts. A topology that has accepted writes is never changed.
    * @default - the topology starts empty
    */
   readonly restore?: RestoreProps;
 }
 
 export interface BackupSettings {
-  /** Absent: none is taken. */
+  /** The resolved `backup` prop. Undefined if no backups are taken. */
   readonly backup?: BackupChoice;
-  /** Absent: it begins empty. */
+  /** The resolved `restore` prop. Undefined if the topology starts empty. */
   readonly restore?: RestoreChoice;
 }
 
 const STORE: EntriesOf<BackupStoreProps> = {
   config: text('cache-backup'),
   claim: text('backups'),
+  serviceAccount: mapping<BackupServiceAccountProps>(
+    {
+      name: text('redis-backups'),
+      annotations: textsByName('{ eks.amazonaws.com/role-arn: "arn:aws:iam::123456789012:role/backups" }'),
+      podLabels: textsByName('{ azure.workload.identity/use: "true" }'),
+    },
+    'serviceAccount: { name: redis-backups }',
+  ),
+  egress: listOf(kubernetes<NetworkEgressRule>('NetworkPolicyEgressRule', '{ ports: [{ protocol: TCP, port: 443 }] }')),
 };
 
 export const backupKeys: EntriesOf<BackupGroupProps> = {
@@ -92,9 +149,14 @@ export const backupKeys: EntriesOf<BackupGroupProps> = {
       schedule: required(text('"0 3 * * *"')),
       to: required(text('s3:bucket/redis')),
       keep: count(14),
+      keepDaily: count(7),
+      keepWeekly: count(4),
+      keepMonthly: count(12),
       prune: flag(),
+      timeout: duration('30m'),
       restoreTest: text('"0 5 * * 0"'),
       continuous: flag(),
+      passwordSecret: text('cache-backup-auth'),
       ...STORE,
     },
     'backup: { schedule: "0 3 * * *", to: s3:bucket/redis }',
@@ -102,8 +164,11 @@ export const backupKeys: EntriesOf<BackupGroupProps> = {
   restore: mapping<RestoreProps>(
     {
       from: required(text('s3:bucket/redis/production')),
+      incarnation: text('3f9a1c2e'),
       backup: text('2026-12-22T03-00-00Z'),
       time: text('"2026-12-22T14:03:07Z"'),
+      beforeFlush: text('"2026-12-22T14:03:07Z"'),
+      ignoreNewerBackups: flag(),
       ...STORE,
     },
     'restore: { from: s3:bucket/redis/production }',
@@ -111,132 +176,46 @@ export const backupKeys: EntriesOf<BackupGroupProps> = {
 };
 
 export const DEFAULT_KEEP = 14;
-/** Once a week, when most are asleep: it takes the memory of a server for some minutes. */
+/** A test needs the memory of a server for a few minutes, so it runs at a quiet time. */
 export const DEFAULT_RESTORE_TEST = '0 5 * * 0';
+/** The base outlasts a bucket outage of ten minutes. The rest allows for an upload speed of only 3.5 MiB/s. */
+const DEFAULT_TIMEOUT_SECONDS = { base: 15 * 60, perGibibyte: 5 * 60 };
 
 export function resolveBackup(
   { backup, restore }: BackupGroupProps,
-  { name }: { readonly name: string },
+  topology: { readonly name: string; readonly memory: Size },
 ): BackupSettings {
-  const folder = (path: string, claim?: string) =>
-    claim === undefined ? path : `${CLAIM_DIR}/${path.replace(/^\/+/, '')}`;
   return {
-    backup: backup && {
-      schedule: backup.schedule,
-      keep: backup.prune === false ? undefined : (backup.keep ?? DEFAULT_KEEP),
-      restoreTest: backup.restoreTest === 'never' ? undefined : (backup.restoreTest ?? DEFAULT_RESTORE_TEST),
-      continuous: backup.continuous ?? false,
-      folder: `${folder(backup.to, backup.claim).replace(/\/+$/, '')}/${name}`,
-      config: backup.config,
-      claim: backup.claim,
-    },
-    restore: restore && {
-      backup: restore.backup ?? 'latest',
-      time: restore.time,
-      folder: folder(restore.from, restore.claim).replace(/\/+$/, ''),
-      config: restore.config,
-      claim: restore.claim,
-    },
+    backup: backup && backupChoice(backup, topology.name, topology.memory),
+    restore: restore && restoreChoice(restore, backup),
   };
 }
 
-export function* backupRules({
-  backup,
-  restore,
-  migrateFrom,
-}: BackupSettings & ExternalSettings): Generator<Violation> {
-  if (backup) {
-    if (!Schedule.parse(backup.schedule)) {
-      yield fault(
-        ['backup', 'schedule'],
-        "'backup.schedule' must be five fields as cron has them, of a time that comes",
-        backup.schedule,
-        "write '0 3 * * *' for three o'clock each night, in UTC",
-      );
-    }
-    if (backup.restoreTest !== undefined && !Schedule.parse(backup.restoreTest)) {
-      yield fault(
-        ['backup', 'restoreTest'],
-        "'backup.restoreTest' must be five fields as cron has them, of a time that comes, or never",
-        backup.restoreTest,
-        'leave it out for Sundays at five, in UTC',
-      );
-    }
-    if (backup.keep !== undefined && (!Number.isInteger(backup.keep) || backup.keep < 1)) {
-      yield fault(
-        ['backup', 'keep'],
-        "'backup.keep' must be a whole number of at least 1",
-        backup.keep,
-        `leave it out for ${DEFAULT_KEEP}`,
-      );
-    }
-    yield* placeRules(backup, 'backup', 'to');
-  }
-  if (restore) {
-    if (!/^(latest|\d{4}-\d\d-\d\dT\d\d-\d\d-\d\dZ|[^/]+\.rdb)$/.test(restore.backup)) {
-      yield fault(
-        ['restore', 'backup'],
-        "'restore.backup' must be latest, the name of a backup, or that of a dump that ends in .rdb",
-        restore.backup,
-        'write it as 2026-12-22T03-00-00Z',
-      );
-    }
-    if (restore.time !== undefined) yield* timeRules(restore.time, restore.backup);
-    yield* placeRules(restore, 'restore', 'from');
-  }
-  if (restore && restore.folder === backup?.folder && restore.claim === backup.claim) {
-    yield fault(
-      ['backup', 'to'],
-      "'backup.to' must lead to another folder than 'restore.from', since a backup of the topology while it is empty would be the newest one there",
-      backup.folder,
-      'give another folder, or the topology another name',
-    );
-  }
-  if (restore && migrateFrom) {
-    yield {
-      path: ['restore'],
-      message:
-        "'restore' must not be given together with 'migrateFrom', since a topology begins with one or the other: drop one of them",
-    };
-  }
+function backupChoice(backup: BackupProps, name: string, memory: Size): BackupChoice {
+  const { keep = DEFAULT_KEEP, keepDaily: daily, keepWeekly: weekly, keepMonthly: monthly, timeout } = backup;
+  const { base, perGibibyte } = DEFAULT_TIMEOUT_SECONDS;
+  return {
+    ...placeOf(`${backup.to.replace(/\/+$/, '')}/${name}`, backup),
+    schedule: backup.schedule,
+    retention: backup.prune === false ? undefined : { last: keep, daily, weekly, monthly },
+    timeoutSeconds: Math.ceil(timeout ? milliseconds(timeout) / 1000 : base + (perGibibyte * bytes(memory)) / 2 ** 30),
+    restoreTest: backup.restoreTest === 'never' ? undefined : (backup.restoreTest ?? DEFAULT_RESTORE_TEST),
+    continuous: backup.continuous ?? false,
+    passwordSecret: backup.passwordSecret,
+  };
 }
 
-function* timeRules(time: string, backup: string): Generator<Violation> {
-  const isSecond = /^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\dZ$/.test(time) && !Number.isNaN(Date.parse(time));
-  if (!isSecond && time !== 'latest') {
-    yield fault(
-      ['restore', 'time'],
-      "'restore.time' must be a second in UTC",
-      time,
-      'write it as 2026-12-22T14:03:07Z, or latest for the last one that was saved',
-    );
-  }
-  if (backup !== 'latest') {
-    yield {
-      path: ['restore', 'backup'],
-      message:
-        "'restore.backup' must not be given together with 'restore.time', which finds the backup before it by itself: drop one of them",
-    };
-  }
+function restoreChoice(restore: RestoreProps, backup?: BackupProps): RestoreChoice {
+  const { incarnation, beforeFlush, ignoreNewerBackups, serviceAccount = backup?.serviceAccount } = restore;
+  const unlessLatest = (value?: string) => (value === 'latest' ? undefined : value);
+  const point = { backup: unlessLatest(restore.backup), time: unlessLatest(restore.time), beforeFlush };
+  return {
+    ...placeOf(restore.from, { egress: backup?.egress, ...restore, serviceAccount }),
+    selector: { incarnation, ...point, ignoreNewerBackups: ignoreNewerBackups || undefined },
+  };
 }
 
-function* placeRules(place: BackupChoice | RestoreChoice, prop: string, key: string): Generator<Violation> {
-  if (place.claim === undefined && !/^[\w.-]+:/.test(place.folder)) {
-    yield fault(
-      [prop, key],
-      `'${prop}.${key}' must be a folder as rclone writes it, with a remote of its configuration before the colon`,
-      place.folder,
-      "write it as s3:bucket/redis, or give 'claim' for a volume",
-    );
-  }
-  for (const name of ['config', 'claim'] as const) {
-    const value = place[name];
-    if (value === undefined || isDnsSubdomain(value)) continue;
-    yield fault(
-      [prop, name],
-      `'${prop}.${name}' must be the name of a ${name === 'config' ? 'Secret' : 'PersistentVolumeClaim'}`,
-      value,
-      'write the name as kubectl shows it',
-    );
-  }
+function placeOf(path: string, { config, claim, serviceAccount, egress }: BackupStoreProps): BackupPlace {
+  const folder = claim === undefined ? path : `${CLAIM_DIR}/${path.replace(/^\/+/, '')}`;
+  return { folder: folder.replace(/\/+$/, ''), config, claim, serviceAccount, egress };
 }

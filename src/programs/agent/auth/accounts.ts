@@ -49,7 +49,11 @@ export class Accounts {
 
   /** @param passwords of that part, where there are no users */
   lines(part: Part, passwords: InForce): string[] {
-    if (!this.settings.users) return admission(passwords);
+    if (this.settings.users) return this.userLines(part);
+    return [...admission(passwords), ...(this.listed ? this.userLines(part) : [])];
+  }
+
+  private userLines(part: Part): string[] {
     return this.templates(part).map(({ name, rights }) => {
       const hashes = this.hashesOf(name, rights);
       if (hashes === undefined) return `user ${name} ${rights}`;

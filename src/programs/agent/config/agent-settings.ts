@@ -52,6 +52,8 @@ export interface AgentSettings extends Policy {
   readonly runDir: string;
   /** Where the passwords in force are kept: for the agent alone where there are users, else with all that a pod shares. */
   readonly keptDir: string;
+  /** Holds a password file for each user with a Secret of its own. The `backup` user can exist without `users`. */
+  readonly usersDir?: string;
 }
 
 /** Where a topology has TLS. */
@@ -125,6 +127,7 @@ function agentSettings(read: EnvironmentReader): AgentSettings {
     exporter: exporter(read),
     tls: tls(read),
     users: users(read),
+    usersDir: read.has('USERS_DIR') || read.has('DEFAULT_USER') ? read.path('USERS_DIR') : undefined,
     configDir: read.path('CONFIG_DIR'),
     dataDir: read.path('DATA_DIR'),
     runDir: read.path('RUN_DIR'),
@@ -160,6 +163,6 @@ function transition(read: EnvironmentReader): Transition | undefined {
 }
 
 function users(read: EnvironmentReader): AgentSettings['users'] {
-  if (!read.has('USERS_DIR')) return undefined;
-  return { dir: read.path('USERS_DIR'), default: read.oneOf('DEFAULT_USER', ['closed', 'open', 'used']) };
+  if (!read.has('DEFAULT_USER')) return undefined;
+  return { default: read.oneOf('DEFAULT_USER', ['closed', 'open', 'used']) };
 }

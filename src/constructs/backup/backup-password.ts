@@ -1,0 +1,32 @@
+import type { Construct } from 'constructs';
+import { Names } from '../../contract/names.js';
+import { GeneratedSecret } from '../auth/generated-secret.js';
+import type { PartProps } from '../kube/objects.js';
+import type { SecretKey } from '../kube/pod-set.js';
+import type { ContainerResources } from '../kube/resources.js';
+import type { BackupChoice } from './choices.js';
+
+export interface BackupPasswordOptions {
+  readonly backup?: BackupChoice;
+  readonly images: { readonly node: string };
+  readonly resources: { readonly jobs: ContainerResources };
+}
+
+/**
+ * Returns the Secret of the ACL user `backup`, and adds the Job that generates it unless the user names one. The password
+ * is independent of the topology's, so backup pods never hold a password that can write.
+ */
+export function addBackupPassword(scope: Construct, part: PartProps, options: BackupPasswordOptions): SecretKey {
+  const existing = options.backup?.passwordSecret;
+  const secret = { name: existing ?? new Names(part.topology).backupSecret, key: 'password' };
+  if (existing === undefined) {
+    new GeneratedSecret(scope, 'BackupPassword', {
+      ...part,
+      secretName: secret.name,
+      secretKey: secret.key,
+      image: options.images.node,
+      resources: options.resources.jobs,
+    });
+  }
+  return secret;
+}

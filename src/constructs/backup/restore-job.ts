@@ -1,0 +1,28 @@
+import { SELECTOR_VARIABLE } from '../../contract/backup.js';
+import { variables } from '../kube/container.js';
+import type { PodTemplate } from '../kube/objects.js';
+import { podTemplate } from '../kube/pod-template.js';
+import { prefixed, topologyMounts, topologyVariables, topologyVolumes } from '../mover/topology-side.js';
+import type { BackupPlace, RestoreChoice } from './choices.js';
+import { type BackupPodProps, backupContainer, backupPod } from './container.js';
+import { sharesRemote } from './rclone.js';
+
+/**
+ * The pod that loads a backup into a receiving topology. It acts as the master of server 0 and signs orders, so unlike
+ * the other backup pods it needs the topology's password.
+ * @param own the place of the topology's own backups, which the pod checks for newer data
+ */
+export function restoreTemplate(props: BackupPodProps, restore: RestoreChoice, own?: BackupPlace): PodTemplate {
+  const side = { ...props, isFeeder: true, user: props.hasUsers ? ('mover' as const) : undefined };
+  const env = variables({
+    [SELECTOR_VARIABLE]: JSON.stringify(restore.selector),
+    ...(own && sharesRemote(own, restore, props) && { OWN_FOLDER: own.folder }),
+    ...prefixed('TOPOLOGY_', topologyVariables(side)),
+  });
+  return podTemplate({
+    ...backupPod(props, restore, topologyVolumes(side)),
+    component: 'backup',
+    restartPolicy: 'Never',
+    containers: [backupContainer(props, restore, 'restore', { env, mounts: topologyMounts(side) })],
+  });
+}

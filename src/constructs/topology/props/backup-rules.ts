@@ -1,0 +1,108 @@
+import { isUtcSecond } from '../../../contract/backups/selection.js';
+import type { BackupChoice, BackupPlace, RestoreChoice } from '../../backup/choices.js';
+import { Schedule } from '../../kube/schedule.js';
+import { fault, isDnsSubdomain, type Violation } from '../violation.js';
+import type { BackupSettings } from './backup.js';
+import type { ExternalSettings } from './external.js';
+
+/** A pod needs about this long to be scheduled and to start. */
+const MIN_TIMEOUT_SECONDS = 30;
+const MAX_KEEP = 100_000;
+const CRON = 'a five-field cron expression that matches at least one date';
+
+export function* backupRules({ backup, restore, migrateFrom }: BackupSettings & ExternalSettings): Generator<Violation> {
+  if (backup) {
+    yield* scheduleRules(backup);
+    yield* retentionRules(backup);
+    yield* placeRules(backup, 'backup', 'to');
+    yield* nameRule(['backup', 'passwordSecret'], backup.passwordSecret, 'Secret');
+  }
+  if (!restore) return;
+  yield* selectorRules(restore);
+  yield* placeRules(restore, 'restore', 'from');
+  if (migrateFrom) {
+    const message = "'restore' and 'migrateFrom' both provide the topology's first data. Remove one of them";
+    yield { path: ['restore'], message };
+  }
+  const annotationsOf = ({ serviceAccount }: BackupPlace) => JSON.stringify(serviceAccount?.annotations);
+  const isShared = backup && (backup.serviceAccount?.name ?? restore.serviceAccount?.name) === undefined;
+  if (isShared && annotationsOf(backup) !== annotationsOf(restore)) {
+    yield {
+      path: ['restore', 'serviceAccount'],
+      message:
+        "'restore.serviceAccount' and 'backup.serviceAccount' give one ServiceAccount different annotations. Remove the first, or name an existing ServiceAccount in it",
+    };
+  }
+}
+
+function* scheduleRules({ schedule, restoreTest, timeoutSeconds }: BackupChoice): Generator<Violation> {
+  if (!Schedule.parse(schedule)) {
+    const fix = "write '0 3 * * *' for every night at 03:00 UTC";
+    yield fault(['backup', 'schedule'], `'backup.schedule' must be ${CRON}`, schedule, fix);
+  }
+  if (restoreTest !== undefined && !Schedule.parse(restoreTest)) {
+    const fix = 'leave it out for Sundays at 05:00 UTC';
+    yield fault(['backup', 'restoreTest'], `'backup.restoreTest' must be never, or ${CRON}`, restoreTest, fix);
+  }
+  if (timeoutSeconds < MIN_TIMEOUT_SECONDS) {
+    const rule = `'backup.timeout' must be at least ${MIN_TIMEOUT_SECONDS}s`;
+    yield fault(['backup', 'timeout'], rule, `${timeoutSeconds}s`, 'leave it out for a default that fits the memory');
+  }
+}
+
+function* retentionRules({ retention }: BackupChoice): Generator<Violation> {
+  const { last, daily, weekly, monthly } = retention ?? {};
+  for (const [key, value] of Object.entries({ keep: last, keepDaily: daily, keepWeekly: weekly, keepMonthly: monthly })) {
+    const least = key === 'keep' ? 1 : 0;
+    if (value === undefined || (Number.isInteger(value) && value >= least && value <= MAX_KEEP)) continue;
+    const rule = `'backup.${key}' must be a whole number from ${least} to ${MAX_KEEP}`;
+    yield fault(['backup', key], rule, value, "leave it out, or set 'prune: false' to keep everything");
+  }
+}
+
+function* selectorRules({ selector }: RestoreChoice): Generator<Violation> {
+  const { backup, time, beforeFlush, incarnation } = selector;
+  if (backup !== undefined && !/^(\d{4}-\d\d-\d\dT\d\d-\d\d-\d\dZ(-[0-9a-f]{4})?|[^/]+\.rdb)$/.test(backup)) {
+    const rule = "'restore.backup' must be the name of a backup, or of a file that ends in .rdb";
+    yield fault(['restore', 'backup'], rule, backup, 'write it as 2026-12-22T03-00-00Z');
+  }
+  if (incarnation !== undefined && !/^[\w-]{4,}$/.test(incarnation)) {
+    const rule = "'restore.incarnation' must be at least the first four characters of an incarnation's ID";
+    yield fault(['restore', 'incarnation'], rule, incarnation, "copy it from the output of 'backups'");
+  }
+  for (const [key, value] of Object.entries({ time, beforeFlush })) {
+    if (value === undefined || isUtcSecond(value)) continue;
+    yield fault(['restore', key], `'restore.${key}' must be a second in UTC`, value, 'write it as 2026-12-22T14:03:07Z');
+  }
+  const [first, second] = Object.entries({ backup, time, beforeFlush }).filter(([, value]) => value !== undefined);
+  if (first && second) {
+    const message = `'restore.${first[0]}' and 'restore.${second[0]}' both choose the point to restore. Remove one of them`;
+    yield { path: ['restore', first[0]], message };
+  }
+}
+
+function* placeRules(place: BackupPlace, prop: string, key: string): Generator<Violation> {
+  const { claim, folder, config, serviceAccount, egress = [] } = place;
+  if (claim === undefined && !/^[\w.-]+:/.test(folder)) {
+    const rule = `'${prop}.${key}' must be an rclone path that starts with the name of a remote and a colon`;
+    yield fault([prop, key], rule, folder, "write it as s3:bucket/redis, or set 'claim' for a volume");
+  }
+  yield* nameRule([prop, 'config'], config, 'Secret');
+  yield* nameRule([prop, 'claim'], claim, 'PersistentVolumeClaim');
+  yield* nameRule([prop, 'serviceAccount', 'name'], serviceAccount?.name, 'ServiceAccount');
+  if (serviceAccount?.name !== undefined && serviceAccount.annotations) {
+    const message = `'${prop}.serviceAccount.annotations' cannot change an existing ServiceAccount. Remove them or 'name'`;
+    yield { path: [prop, 'serviceAccount', 'annotations'], message };
+  }
+  for (const [index, rule] of egress.entries()) {
+    const keys = Object.keys(rule);
+    if (keys.length > 0 && keys.every((one) => one === 'to' || one === 'ports')) continue;
+    const message = `'${prop}.egress' must hold rules with 'to', 'ports' or both. Write { ports: [{ protocol: TCP, port: 443 }] }`;
+    yield { path: [prop, 'egress', index], message };
+  }
+}
+
+function* nameRule(path: string[], name: string | undefined, kind: string): Generator<Violation> {
+  if (name === undefined || isDnsSubdomain(name)) return;
+  yield fault(path, `'${path.join('.')}' must be the name of a ${kind}`, name, 'write the name as kubectl shows it');
+}
