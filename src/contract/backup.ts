@@ -30,7 +30,7 @@ export type BackupEvent = LogEvent &
     | { readonly event: 'progress' | 'waiting' | 'gap' | 'retention' | 'restore-skipped' | 'failed' }
     | BackupTaken
     | { readonly event: 'restored'; readonly backup: string; readonly keys: number }
-    | { readonly event: 'tested'; readonly backup: string; readonly seconds: number }
+    | { readonly event: 'tested'; readonly backup: string; readonly keys: number; readonly seconds: number }
     | { readonly event: 'listed'; readonly catalog: Catalog }
     | { readonly event: 'archive-status'; readonly status: ArchiveStatus }
   );

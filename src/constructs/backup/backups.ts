@@ -13,7 +13,7 @@ import type { BackupChoice, RestoreChoice } from './choices.js';
 import { type BackupPodProps, backupContainer, backupPod, readOnlyAccess } from './container.js';
 import { RCLONE_SCRIPTS } from './rclone.js';
 import { restoreTemplate } from './restore-job.js';
-import { RESTORE_TEST_SCRIPTS, restoreTestTemplate, type TestServer } from './restore-test.js';
+import { restoreTestTemplate, type TestServer } from './restore-test.js';
 
 /** A run that missed its time, for example while the cluster was down, still starts within this period. */
 const CATCH_UP_SECONDS = 12 * 3600;
@@ -42,8 +42,7 @@ export class Backups extends Construct {
     super(scope, id);
     const { backup, restore } = props;
     const names = new Names(props.topology);
-    const scripts = { ...RCLONE_SCRIPTS, ...RESTORE_TEST_SCRIPTS };
-    const files = { file: basename(BACKUP_PROGRAM), text: program, scripts };
+    const files = { file: basename(BACKUP_PROGRAM), text: program, scripts: RCLONE_SCRIPTS };
     const pods = { ...props, program: addProgram(this, 'Program', metadata(props, names.backup, 'backup'), files) };
     this.addServiceAccount(props);
     if (backup) {
@@ -56,7 +55,7 @@ export class Backups extends Construct {
         template: restoreTestTemplate(pods, backup),
       });
       this.addCronJob('Recovery', props, names.recovery, undefined, {
-        template: restoreTemplate(pods, { ...backup, selector: {} }),
+        template: restoreTemplate(pods, { ...backup, selector: {}, allowFunctions: false }),
       });
       if (backup.continuous) new Archive(this, 'Archive', { ...pods, backup });
     }

@@ -42,4 +42,5 @@ export interface BackupChoice extends BackupPlace {
 
 export interface RestoreChoice extends BackupPlace {
   readonly selector: RestoreSelector;
+  readonly allowFunctions: boolean;
 }

@@ -1,4 +1,5 @@
 import { SELECTOR_VARIABLE } from '../../contract/backup.js';
+import { AGENT_PORT, FEED_PORT } from '../../contract/ports.js';
 import { variables } from '../kube/container.js';
 import type { PodTemplate } from '../kube/objects.js';
 import { podTemplate } from '../kube/pod-template.js';
@@ -14,11 +15,15 @@ import { sharesRemote } from './rclone.js';
  */
 export function restoreTemplate(props: BackupPodProps, restore: RestoreChoice, own?: BackupPlace): PodTemplate {
   const side = { ...props, isFeeder: true, user: props.hasUsers ? ('mover' as const) : undefined };
-  const env = variables({
+  const settings = variables({
+    AGENT_PORT,
+    FEED_PORT,
+    ...(restore.allowFunctions && { ALLOW_FUNCTIONS: 'yes' }),
     [SELECTOR_VARIABLE]: JSON.stringify(restore.selector),
     ...(own && sharesRemote(own, restore, props) && { OWN_FOLDER: own.folder }),
     ...prefixed('TOPOLOGY_', topologyVariables(side)),
   });
+  const env = [{ name: 'POD_IP', valueFrom: { fieldRef: { fieldPath: 'status.podIP' } } }, ...settings];
   return podTemplate({
     ...backupPod(props, restore, topologyVolumes(side)),
     component: 'backup',

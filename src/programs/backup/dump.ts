@@ -1,7 +1,9 @@
 import { randomInt } from 'node:crypto';
-import { parseInfo } from '../../redis/info.js';
+import { engineOf } from '../replication/engine.js';
+import { dataMemory } from '../replication/preflight.js';
+import { keyCounts, queryInfo, totalKeys } from '../replication/query.js';
 import { SourceLink } from '../replication/source-link.js';
-import { type BackupSource, infoText } from './source.js';
+import type { BackupSource } from './source.js';
 import type { Dump, DumpSource } from './take.js';
 
 /** Takes dumps from a replica over the replication protocol. */
@@ -13,22 +15,16 @@ async function openDump(source: BackupSource): Promise<Dump> {
   const replicas = await source.replicas();
   // A random choice lets the next attempt succeed if one replica cannot fork.
   const replica = replicas[randomInt(replicas.length)] ?? replicas[0];
-  const text = await infoText(replica);
-  const info = parseInfo(text);
+  const info = await queryInfo(replica);
+  const { name: engine, modules } = engineOf(info);
   const link = await SourceLink.open(replica, { dumpOnly: true });
-  const databases = [...text.matchAll(/^db(\d+):keys=(\d+)/gm)];
-  const valkeyVersion = info.get('valkey_version');
+  const { replicationId, offset } = link.position;
+  // A server without a backlog does not advance its offset, and then gets a new replication ID for the dump.
+  const exactKeys = info.get('master_replid') === replicationId && Number(info.get('master_repl_offset')) === offset;
+  const databases = Math.max(-1, ...keyCounts(info).keys()) + 1;
+  const usedMemory = Math.max(0, dataMemory(info));
   return {
-    facts: {
-      engine: valkeyVersion === undefined ? `Redis ${info.get('redis_version')}` : `Valkey ${valkeyVersion}`,
-      keys: databases.reduce((sum, [, , keys]) => sum + Number(keys), 0),
-      exactKeys: Number(info.get('master_repl_offset')) === link.position.offset,
-      databases: Math.max(0, ...databases.map(([, index]) => Number(index) + 1)),
-      modules: [...text.matchAll(/^module:name=([^,]+)/gm)].map(([, name]) => name as string),
-      usedMemory: Math.max(0, Number(info.get('used_memory')) - Number(info.get('mem_not_counted_for_evict'))),
-      replicationId: link.position.replicationId,
-      offset: link.position.offset,
-    },
+    facts: { engine, modules, keys: totalKeys(info), exactKeys, databases, usedMemory, replicationId, offset },
     content: link.dump(),
     close: () => link.close(),
   };

@@ -1,87 +1,136 @@
-// Takes a backup of a topology, or makes one its data again; an rclone in the same pod keeps it.
+// The backup program. An rclone sidecar gives it access to the bucket.
 //
-//   node backup.cjs take            and removes those that are beyond KEEP, where that is set
-//   node backup.cjs restore NAME    into a topology that is empty; `latest` is the newest one;
-//                                   or a moment, as 2026-12-22T14:03:07Z, or `last-second`
-//   node backup.cjs test            has an empty server beside it begin with the newest one
-//   node backup.cjs archive         carries off what is written, for as long as it runs
-//   node backup.cjs list            as JSON
-
-import { BACKUP_LIST_VERSION, type BackupEvent } from '../../contract/backup.js';
-import { sideIn } from '../mover/mover-settings.js';
-import { Side } from '../mover/side.js';
+//   node backup.cjs take             Takes a backup, and applies the retention policy.
+//   node backup.cjs list             Logs the backups of all incarnations.
+//   node backup.cjs test             Restores a backup into the disposable server in this pod.
+//   node backup.cjs restore          Restores a backup into the receiving topology, and promotes it.
+//   node backup.cjs archive          Uploads all writes until the pod is terminated.
+//   node backup.cjs archive-status   Logs the state of the archiver in this container.
+import { existsSync, writeFileSync } from 'node:fs';
+import { type BackupEvent, SELECTOR_VARIABLE } from '../../contract/backup.js';
 import { createLogger } from '../runtime/log.js';
-import { readEnvironment } from '../runtime/settings.js';
-import { archiveIn, basesIn, partsIn } from './archive/contents.js';
-import { spansOf } from './archive/coverage.js';
-import { archive } from './archive/serve.js';
-import { backupsIn, testOf } from './manifest.js';
-import { findBackup } from './restore.js';
-import { restoreWhenReady } from './restore-job.js';
-import { testedOf, testNewest } from './restore-test.js';
-import { retain } from './retention.js';
-import { Store } from './store.js';
-import { takeBackup } from './take.js';
+import { retry } from '../runtime/retry.js';
+import { type EnvironmentReader, readEnvironment } from '../runtime/settings.js';
+import { fetchArchiveStatus, serveArchive } from './archive/serve.js';
+import { runBackup } from './backup-job.js';
+import { replicaDumps } from './dump.js';
+import { findBackup, type Restorable, readCatalog } from './find.js';
+import { runRestoreJob } from './restore/job.js';
+import { loadIntoScratchServer } from './restore/scratch-server.js';
+import { restoreSettings } from './restore/settings.js';
+import { testLatest, testRestore } from './restore-test.js';
+import { readRetention, readSelector, readSource, readStore } from './settings.js';
+import { activeIncarnation } from './source.js';
+
+/** Kubernetes copies this file into the pod's status, where `status` reads it. */
+const TERMINATION_LOG = '/dev/termination-log';
+/** Kubernetes truncates termination messages at 4096 bytes, or sooner in a pod with many containers. */
+const MAX_TERMINATION_TEXT = 900;
+/** A failover takes seconds, and the kubelet needs up to two minutes to mount the backup user's new Secret. */
+const SOURCE_RETRY = { delayMs: 1000, timeoutMs: 150_000 };
 
 const log = createLogger<BackupEvent>('backup');
+const settings = <T>(build: (read: EnvironmentReader) => T) => readEnvironment(process.env, build);
 
-async function main([order, name = 'latest']: readonly string[]): Promise<void> {
-  const store = readEnvironment(process.env, (read) => new Store(read.port('RCLONE_PORT'), read.text('FOLDER')));
-  await store.ready();
-  if (order === 'test') return test(store);
-  const { side, topology, port, keep } = readEnvironment(process.env, (read) => ({
-    side: new Side(sideIn(read, 'TOPOLOGY')),
-    topology: read.optional('TOPOLOGY') ?? '',
-    port: order === 'archive' ? read.port('PORT') : 0,
-    keep: read.has('KEEP') ? read.number('KEEP', 1) : undefined,
-  }));
-  if (order === 'take') await take(topology, side, store, keep);
-  else if (order === 'restore') await restoreWhenReady(side, store, name, { log });
-  else if (order === 'archive') await archive(topology, side, store, { port, log });
-  else if (order === 'list') await list(store);
-  else throw new Error(`an order must be take, restore, archive, test or list, got '${order ?? ''}'`);
-}
-
-async function take(topology: string, side: Side, store: Store, keep?: number): Promise<void> {
-  const began = performance.now();
-  const { keys, bytes, time } = await takeBackup(topology, side, store);
-  const seconds = Math.round((performance.now() - began) / 100) / 10;
-  log({ event: 'taken', keys, bytes, seconds, message: `took a backup at ${time}` });
-  const message = keep === undefined ? undefined : await retain(store, keep);
-  if (message !== undefined) log({ event: 'retention', message });
-}
-
-async function test(store: Store): Promise<void> {
-  const server = readEnvironment(process.env, (read) => ({
-    endpoint: { host: '127.0.0.1', port: read.port('SERVER_PORT') },
-    folder: read.path('DUMP_DIR'),
-  }));
-  const { name, engine, seconds, problem } = await testNewest(store, server);
-  if (problem !== undefined) throw new Error(`the backup ${name} cannot be restored: ${problem}`);
-  log({ event: 'tested', backup: name, engine, seconds, message: `the backup ${name} passed the restore test` });
-}
-
-async function list(store: Store): Promise<void> {
-  const files = await store.list();
-  const manifests = [];
-  for (const { name } of backupsIn(files).filter(({ isComplete }) => isComplete)) {
-    const isTested = files.some((file) => file.name === testOf(name));
-    const tested = isTested ? await testedOf(store, name) : undefined;
-    const { manifest } = await findBackup(store, name);
-    if (manifest) manifests.push({ name, ...manifest, tested });
-  }
-  const spans = spansOf(await partsIn(archiveIn(store)), await basesIn(store));
-  log({
-    event: 'listed',
-    list: { version: BACKUP_LIST_VERSION, backups: manifests, spans },
-    message: `found ${manifests.length} backups`,
-  });
-}
-
-main(process.argv.slice(2)).then(
-  () => process.exit(0),
-  (error: Error) => {
-    log({ event: 'failed', message: `failed: ${error.message}` });
-    process.exit(1);
+/** Each command returns its final event. */
+const COMMANDS: Readonly<Record<string, () => Promise<BackupEvent>>> = {
+  async take() {
+    const { root, namespace } = await openBucket();
+    const { source, ...options } = settings((read) => ({
+      source: readSource(read),
+      topology: read.text('TOPOLOGY'),
+      retention: readRetention(read),
+    }));
+    await waitForSource(() => Promise.all([source.incarnation(), source.replicas()]));
+    return runBackup(replicaDumps(source), root, { ...options, namespace, log });
   },
-);
+
+  async list() {
+    const { root, namespace } = await openBucket();
+    const catalog = await readCatalog(root, namespace);
+    return { event: 'listed', catalog, message: `Found ${catalog.incarnations.length} incarnations.` };
+  },
+
+  async test() {
+    const { root, namespace } = await openBucket();
+    const { server, agents, selector } = settings((read) => ({
+      server: { host: '127.0.0.1', port: read.port('SERVER_PORT') },
+      agents: read.addresses('AGENTS'),
+      selector: read.has(SELECTOR_VARIABLE) ? readSelector(read) : undefined,
+    }));
+    const load = (backup: Restorable) => loadIntoScratchServer(backup, server);
+    if (selector) return testRestore(await findBackup(root, selector, { namespace }), load);
+    return testLatest(root, { namespace, id: await waitForSource(() => activeIncarnation(agents)) }, load);
+  },
+
+  async restore() {
+    const { root, namespace } = await openBucket();
+    const { folder, selector, ownRoot, job } = settings((read) => ({
+      folder: read.text('FOLDER'),
+      selector: readSelector(read),
+      ownRoot: read.has('OWN_FOLDER') ? readStore(read, 'OWN_FOLDER') : undefined,
+      job: restoreSettings(read),
+    }));
+    const find = async () => {
+      const backup = await findBackup(root, selector, { namespace, ownRoot });
+      log({ event: 'progress', message: `Restoring ${backup.description}.` });
+      return backup;
+    };
+    const request = `${folder} ${JSON.stringify(selector)}`;
+    const onWait = (message: string) => log({ event: 'waiting', message });
+    // The settings have getters that read rotated passwords, so they are extended instead of copied.
+    const result = await runRestoreJob(Object.assign(job, { request, find, onWait }));
+    if (result.outcome === 'skipped') return { event: 'restore-skipped', message: 'This restore was already done.' };
+    const { backup, keys } = result;
+    return { event: 'restored', backup, keys, message: `Restored ${keys} keys. The topology accepts writes.` };
+  },
+
+  async archive() {
+    const { port, ...options } = settings((read) => ({
+      source: readSource(read),
+      topology: read.text('TOPOLOGY'),
+      port: read.port('PORT'),
+    }));
+    await serveArchive({ ...options, ...(await openBucket()), log }, port);
+    return { event: 'progress', message: 'The archiver has stopped.' };
+  },
+
+  async 'archive-status'() {
+    const status = await fetchArchiveStatus(settings((read) => read.port('PORT')));
+    return { event: 'archive-status', status, message: status.problem ?? 'The archive is up to date.' };
+  },
+};
+
+async function openBucket() {
+  const bucket = settings((read) => ({ root: readStore(read), namespace: read.text('NAMESPACE') }));
+  await bucket.root.ready();
+  return bucket;
+}
+
+function waitForSource<T>(operation: () => Promise<T>): Promise<T> {
+  let previous = '';
+  const onError = ({ message }: Error) => {
+    if (message !== previous) log({ event: 'waiting', message });
+    previous = message;
+  };
+  return retry(operation, { ...SOURCE_RETRY, onError });
+}
+
+async function main(command = ''): Promise<void> {
+  const unknown = () => Promise.reject(new Error(`The command must be one of ${Object.keys(COMMANDS).join(', ')}.`));
+  const event = await (COMMANDS[command] ?? unknown)().catch(
+    ({ message }: Error): BackupEvent => ({ event: 'failed', message }),
+  );
+  log(event);
+  if (['take', 'test', 'restore'].includes(command) && existsSync(TERMINATION_LOG)) {
+    const line = JSON.stringify({ ...event, message: event.message.slice(0, MAX_TERMINATION_TEXT) });
+    // The result is in the log as well, so a read-only file must not fail the Job.
+    try {
+      writeFileSync(TERMINATION_LOG, line);
+    } catch {}
+  }
+  // A long catalog may still be buffered.
+  process.stdout.write('', () => process.exit(event.event === 'failed' ? 1 : 0));
+}
+
+void main(process.argv[2]);

@@ -1,123 +1,43 @@
-import { createHash } from 'node:crypto';
-import { createWriteStream, existsSync, readFileSync, renameSync } from 'node:fs';
-import { join } from 'node:path';
-import { Readable, Transform } from 'node:stream';
-import { pipeline } from 'node:stream/promises';
-import { setTimeout as sleep } from 'node:timers/promises';
-import type { Manifest, Tested } from '../../contract/backup.js';
-import { ask } from '../../redis/connection.js';
-import type { Endpoint } from '../../redis/endpoint.js';
-import { parseInfo } from '../../redis/info.js';
-import { dumpOf, testOf } from './manifest.js';
-import { findBackup } from './restore.js';
-import { type Store, textOf } from './store.js';
+import type { BackupEvent } from '../../contract/backup.js';
+import type { RestoreTestResult } from '../../contract/backups/catalog.js';
+import { type Owner, readIncarnation } from './catalog.js';
+import { findInIncarnation, type Restorable } from './find.js';
+import { testOf } from './manifest.js';
+import { BadBackup } from './restore/bad-backup.js';
+import { type Store, writeJson } from './store.js';
 
-/** An empty server that begins with what is put into its folder (scripts/serve-dump.sh). */
-export interface EmptyServer {
-  readonly endpoint: Endpoint;
-  readonly folder: string;
-}
-
-/** What is wrong with a backup, and not with the way to it. */
-class BadBackup extends Error {}
-
-const EVERY_MS = 200;
-const ANSWER_MS = 5000;
+/** Restores a backup into a disposable server. @throws BadBackup if the backup is at fault */
+export type TestLoader = (backup: Restorable) => Promise<{ readonly keys: number }>;
 
 /**
- * Has a server begin with the newest backup, as one does whose `dump.rdb` was restored by hand, and compares it with its manifest.
- * The outcome is noted beside the backup.
- * @throws Error - where it could not be tested: nothing is said of the backup then
+ * Restores an incarnation's newest backup and all writes archived after it, and records the result next to the backup.
+ * @param root the folder of the topology name
+ * @throws Error if the test failed. Nothing is recorded if the cause is not the backup, for example a bucket outage.
  */
-export async function testNewest(store: Store, server: EmptyServer): Promise<Tested & { readonly name: string }> {
-  const { name, manifest } = await findBackup(store, 'latest');
-  if (!manifest) throw new Error(`${name} has no manifest`);
-  const began = performance.now();
-  const problem = await restored(store, name, manifest, server).then(
-    () => undefined,
-    (error: Error) => {
-      if (error instanceof BadBackup) return error.message;
-      throw error;
-    },
-  );
-  const tested: Tested = {
-    version: 1,
-    time: new Date().toISOString(),
-    engine: engineIn(logOf(server)),
-    seconds: Math.round((performance.now() - began) / 100) / 10,
-    problem,
+export async function testLatest(root: Store, owner: Owner, load: TestLoader): Promise<BackupEvent> {
+  const backup = await findInIncarnation(root, await readIncarnation(root, owner), {});
+  const started = performance.now();
+  const record = (problem?: string) => {
+    const result: RestoreTestResult = { time: new Date().toISOString(), seconds: secondsSince(started), problem };
+    return writeJson(backup.store, testOf(backup.name), result);
   };
-  await store.write(testOf(name), Readable.from([`${JSON.stringify(tested, null, 2)}\n`]));
-  return { name, ...tested };
-}
-
-/** @returns undefined where it was never tested */
-export async function testedOf(store: Store, name: string): Promise<Tested> {
-  return JSON.parse(await textOf(await store.read(testOf(name)))) as Tested;
-}
-
-async function restored(store: Store, name: string, manifest: Manifest, server: EmptyServer): Promise<void> {
-  await fetchDump(store, name, manifest, server.folder);
-  const keys = await keysLoaded(server, manifest);
-  if (keys !== manifest.keys) {
-    throw new BadBackup(`a server that begins with it has ${keys} keys, its manifest says ${manifest.keys}`);
-  }
-}
-
-/** The server sees it only once all of it is there. */
-async function fetchDump(store: Store, name: string, { sha256, bytes }: Manifest, folder: string): Promise<void> {
-  const sum = createHash('sha256');
-  let read = 0;
-  const counted = new Transform({
-    transform(chunk: Buffer, _, done) {
-      sum.update(chunk);
-      read += chunk.length;
-      done(null, chunk);
-    },
+  const event = await testRestore(backup, load).catch(async (error: Error) => {
+    if (error instanceof BadBackup) await record(error.message);
+    throw error;
   });
-  const part = join(folder, 'part');
-  await pipeline(await store.read(dumpOf(name)), counted, createWriteStream(part));
-  if (read !== bytes) throw new BadBackup(`the store has ${read} bytes of it, its manifest says ${bytes}`);
-  if (sum.digest('hex') !== sha256) throw new BadBackup('it is not the one that was written: its checksum is another');
-  renameSync(part, join(folder, 'dump.rdb'));
+  await record();
+  return event;
 }
 
-/** Those that have expired since are counted too. */
-async function keysLoaded(server: EmptyServer, manifest: Manifest): Promise<number> {
-  for (;;) {
-    const outcome = await ask(server.endpoint, ['INFO', 'persistence'], ANSWER_MS);
-    const info = outcome.kind === 'reply' ? parseInfo(String(outcome.reply)) : undefined;
-    if (info?.get('loading') === '0') {
-      const count = (what: string) => Number(info.get(`rdb_last_load_keys_${what}`));
-      // Its memory is wanted elsewhere.
-      await ask(server.endpoint, ['SHUTDOWN', 'NOSAVE'], ANSWER_MS);
-      return count('loaded') + count('expired');
-    }
-    if (existsSync(join(server.folder, 'ended'))) throw new BadBackup(whyEnded(logOf(server), manifest));
-    await sleep(EVERY_MS);
-  }
+/** Restores any backup into a disposable server. It writes nothing, because the backup may be another incarnation's. */
+export async function testRestore(backup: Restorable, load: TestLoader): Promise<BackupEvent> {
+  const started = performance.now();
+  const { keys } = await load(backup);
+  const seconds = secondsSince(started);
+  const message = `The test restored ${keys} keys in ${seconds} s, from ${backup.description}.`;
+  return { event: 'tested', backup: backup.name, keys, seconds, message };
 }
 
-function logOf({ folder }: EmptyServer): string {
-  const file = join(folder, 'log');
-  return existsSync(file) ? readFileSync(file, 'utf8') : '';
-}
-
-/** `Redis 7.2.4`, from the line with which a server begins. */
-function engineIn(log: string): string | undefined {
-  return /(Redis|Valkey) version=[\d.]+/.exec(log)?.[0].replace(' version=', ' ');
-}
-
-/** @param log of a server that has ended while it read the dump */
-export function whyEnded(log: string, { engine }: Pick<Manifest, 'engine'>): string {
-  const reader = engineIn(log) ?? 'the server';
-  if (/Can't handle RDB format version|Wrong signature trying to load/.test(log)) {
-    return `${reader} cannot read what ${engine} has written: give 'engine' that version or a newer one`;
-  }
-  const said = log
-    .trim()
-    .split('\n')
-    .at(-1)
-    ?.replace(/^\S+ .*?\d\d:\d\d:\d\d\.\d+ [*#.-] /, '');
-  return `${reader} ended while it read the dump, of ${engine}: ${said ?? 'it has said nothing'}`;
+function secondsSince(started: number): number {
+  return Math.round((performance.now() - started) / 100) / 10;
 }

@@ -1,11 +1,12 @@
 import { request as httpRequest } from 'node:http';
 import { INCARNATION_PATH, type IncarnationStatus } from '../../contract/receiving.js';
 import type { Address } from '../../redis/address.js';
-import { ask, Connection } from '../../redis/connection.js';
+import { Connection } from '../../redis/connection.js';
 import type { Endpoint } from '../../redis/endpoint.js';
 import { findMaster } from '../../redis/find-master.js';
-import { type Info, parseInfo, replicasIn } from '../../redis/info.js';
+import { replicasIn } from '../../redis/info.js';
 import { describe } from '../../redis/outcome.js';
+import { queryInfo } from '../replication/query.js';
 import { sendRequest } from '../runtime/http.js';
 import { textOf } from './store.js';
 
@@ -38,12 +39,7 @@ export class SentinelSource implements BackupSource {
   /** Asks the master's agent, because the replicas' agents adopt a new ID slightly later. */
   async incarnation(): Promise<string> {
     const { host } = await this.master();
-    const request = httpRequest({ host, port: this.options.agentPort, path: INCARNATION_PATH, timeout: REPLY_TIMEOUT_MS });
-    const response = await sendRequest(request);
-    const text = await textOf(response, MAX_STATUS_BYTES);
-    const status = response.statusCode === 200 ? (JSON.parse(text) as IncarnationStatus) : undefined;
-    if (status?.phase === 'active' && status.id !== undefined) return status.id;
-    throw new Error(`The agent at ${host} does not report an active incarnation yet.`);
+    return incarnationAt({ host, port: this.options.agentPort });
   }
 
   async master(): Promise<Endpoint> {
@@ -67,7 +63,7 @@ export class SentinelSource implements BackupSource {
 
   /** The master is never used. Sentinels would take the backup for one of its replicas, and never forget it. */
   async replicas(): Promise<[Endpoint, ...Endpoint[]]> {
-    const inSync = replicasIn(await infoOf(await this.master())).filter(
+    const inSync = replicasIn(await queryInfo(await this.master())).filter(
       ({ state, port, lagMs }) => state === 'online' && port > 0 && lagMs <= MAX_LAG_MS,
     );
     const [first, ...others] = inSync.map((replica) => this.endpoint(replica));
@@ -80,13 +76,15 @@ export class SentinelSource implements BackupSource {
   }
 }
 
-/** Returns the default sections of a server's INFO. */
-export async function infoOf(endpoint: Endpoint): Promise<Info> {
-  return parseInfo(await infoText(endpoint));
+/** Returns the incarnation ID from the first of these agents that reports one. */
+export function activeIncarnation(agents: readonly Address[]): Promise<string> {
+  return Promise.any(agents.map(incarnationAt)).catch(({ errors }: AggregateError) => Promise.reject(errors[0]));
 }
 
-export async function infoText(endpoint: Endpoint): Promise<string> {
-  const outcome = await ask(endpoint, ['INFO'], REPLY_TIMEOUT_MS);
-  if (outcome.kind === 'reply') return String(outcome.reply);
-  throw new Error(`INFO failed on ${endpoint.host}:${endpoint.port}: ${describe(outcome)}`);
+async function incarnationAt({ host, port }: Address): Promise<string> {
+  const response = await sendRequest(httpRequest({ host, port, path: INCARNATION_PATH, timeout: REPLY_TIMEOUT_MS }));
+  const text = await textOf(response, MAX_STATUS_BYTES);
+  const status = response.statusCode === 200 ? (JSON.parse(text) as IncarnationStatus) : undefined;
+  if (status?.phase === 'active' && status.id !== undefined) return status.id;
+  throw new Error(`The agent at ${host} does not report an active incarnation yet.`);
 }

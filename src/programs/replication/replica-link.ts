@@ -10,6 +10,9 @@ const KEEP_ALIVE_INTERVAL_MS = 1000;
 /** A replica sends an acknowledgement every second, but none while it flushes its old data or runs a slow command. */
 const SILENCE_TIMEOUT_MS = 300_000;
 
+/** The replica closed the connection, exited or stopped responding. */
+export class LinkClosed extends Error {}
+
 /** A connection on which this program acts as the master of a replica that has sent PSYNC. */
 export class ReplicaLink {
   /** The replication offset after the last byte that was written. */
@@ -35,7 +38,7 @@ export class ReplicaLink {
     this.closed = new Promise((resolve) => {
       socket.once('close', () => {
         clearInterval(this.keepAliveTimer);
-        this.failure = new Error('The replication link to the receiving server was closed.');
+        this.failure = new LinkClosed('The replication link to the receiving server was closed.');
         this.wake();
         resolve(this.failure);
       });

@@ -3,6 +3,7 @@ import type { Endpoint } from '../../redis/endpoint.js';
 import type { Info } from '../../redis/info.js';
 import { dataMemory, memoryProblem } from './preflight.js';
 import { keyCounts, queryInfo, totalKeys } from './query.js';
+import { LinkClosed } from './replica-link.js';
 import type { Position } from './source-link.js';
 
 /** What the servers of a receiving topology must hold. */
@@ -37,7 +38,7 @@ export function errorCount(info: Info): number {
  * @param servers the head, followed by its replicas
  * @returns the number of keys
  * @throws BadCopy - if a command failed, a key count differs or the data exceeds `maxmemory`
- * @throws Error - if the head no longer replicates from the feeder
+ * @throws LinkClosed - if the head no longer replicates from the feeder
  */
 export async function verifyCopy(
   servers: readonly Endpoint[],
@@ -49,7 +50,7 @@ export async function verifyCopy(
     const infos = await Promise.all(servers.map((server) => queryInfo(server).catch((error: Error) => error)));
     const [head] = infos;
     if (!head || head instanceof Error) throw head;
-    if (!isLinked(head, expected.position)) throw new Error('The receiving server has lost its replication link.');
+    if (!isLinked(head, expected.position)) throw new LinkClosed('The receiving server has lost its replication link.');
     const reasons = infos.map((info) => (info instanceof Error ? info.message : waitReason(info, expected.position)));
     const waiting = reasons.findIndex((reason) => reason !== undefined);
     if (waiting < 0) return checkCopy(head, infos as Info[], expected);

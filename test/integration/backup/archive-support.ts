@@ -1,18 +1,22 @@
 import { setTimeout as sleep } from 'node:timers/promises';
-import { findBackup, restoreBackup } from '../../../src/programs/backup/restore.js';
+import { onTestFinished } from 'vitest';
+import type { BackupEvent } from '../../../src/contract/backup.js';
+import { Archive, type ArchiveOptions } from '../../../src/programs/backup/archive/archive.js';
+import type { BackupSource } from '../../../src/programs/backup/source.js';
 import type { Store } from '../../../src/programs/backup/store.js';
 import type { PlainServer } from '../mover/support/plain-server.js';
-import { server, sideOf } from './servers.js';
+import { server } from './servers.js';
+import { INCARNATION, OWNER, sourceOf } from './source.js';
 
 export async function until(isSo: () => Promise<boolean> | boolean): Promise<void> {
   const end = performance.now() + 45_000;
   while (!(await isSo())) {
-    if (performance.now() > end) throw new Error(`it does not come to pass: ${isSo}`);
+    if (performance.now() > end) throw new Error(`timed out waiting for ${isSo}`);
     await sleep(50);
   }
 }
 
-/** A master, and replicas in step. */
+/** Starts a master and its replicas, and waits until they are in sync. */
 export async function servers(replicas: number): Promise<PlainServer[]> {
   const all = await Promise.all(Array.from({ length: replicas + 1 }, () => server()));
   const [master, ...others] = all as [PlainServer, ...PlainServer[]];
@@ -21,15 +25,27 @@ export async function servers(replicas: number): Promise<PlainServer[]> {
   return all;
 }
 
-/** The last second in which nothing more will be written. */
+/** A topology whose master can change, and whose archive is recorded from one replica. */
+export function replicated(master: () => PlainServer, replica: PlainServer): BackupSource {
+  return { ...sourceOf(replica), master: async () => master().endpoint };
+}
+
+/** Starts an archiver, and waits until it has a recovery window. */
+export async function startArchive(source: BackupSource, root: Store, options: Partial<ArchiveOptions> = {}) {
+  const events: BackupEvent[] = [];
+  const log = (event: BackupEvent) => void events.push(event);
+  const archive = new Archive({ ...OWNER, incarnation: INCARNATION, source, root, log, ...options });
+  onTestFinished(() => void archive.stop());
+  const ended = archive.run();
+  await until(() => archive.status.problem === undefined);
+  return { archive, events, ended };
+}
+
+/** Waits for the current second to end, and returns it. */
 export async function pastSecond(): Promise<string> {
+  // The archiver must receive the last write within the returned second.
+  await sleep(200);
   const now = Date.now();
   await sleep(1050 - (now % 1000));
   return new Date(now).toISOString().replace(/\.\d+Z$/, 'Z');
-}
-
-export async function restored(store: Store, moment: string): Promise<PlainServer> {
-  const target = await server();
-  await restoreBackup(sideOf(target), store, await findBackup(store, moment));
-  return target;
 }

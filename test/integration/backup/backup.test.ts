@@ -1,139 +1,132 @@
-import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { Readable } from 'node:stream';
-import { expect, onTestFinished, test } from 'vitest';
-import { serverUsers } from '../../../src/constructs/topology/rights.js';
-import { findBackup, restoreBackup } from '../../../src/programs/backup/restore.js';
-import { restoreWhenReady } from '../../../src/programs/backup/restore-job.js';
-import { Store } from '../../../src/programs/backup/store.js';
-import { prune, takeBackup } from '../../../src/programs/backup/take.js';
-import { MARKER } from '../../../src/programs/mover/marker.js';
-import { once } from '../../../src/programs/mover/side.js';
+import { describe, expect, test } from 'vitest';
+import { runBackup } from '../../../src/programs/backup/backup-job.js';
+import { readIncarnations } from '../../../src/programs/backup/catalog.js';
+import { replicaDumps } from '../../../src/programs/backup/dump.js';
+import { findBackup } from '../../../src/programs/backup/find.js';
+import type { Store } from '../../../src/programs/backup/store.js';
 import { contents, fillWithAll } from '../mover/support/contents.js';
-import { PROGRAMS } from '../mover/support/plain-server.js';
-import { hasRclone, RealStore } from './real-store.js';
-import { server, sideOf } from './servers.js';
+import { type PlainServer, PROGRAMS } from '../mover/support/plain-server.js';
+import { hasRclone } from './real-store.js';
+import { backUp, restored, server } from './servers.js';
+import { FOLDER, INCARNATION, OWNER, sourceOf } from './source.js';
+import { realStore } from './store.js';
 
-async function realStore(): Promise<{ store: Store; files: () => string[]; folder: string }> {
-  const real = await RealStore.start();
-  onTestFinished(() => real.stop());
-  const store = new Store(real.port, 's3:bucket/cache');
-  await store.ready();
-  const folder = join(real.folder, 'cache');
-  return { store, folder, files: () => readdirSync(folder).sort() };
+const day = (number: number) => new Date(Date.UTC(2026, 11, number, 3));
+
+/** Runs a backup Job that keeps two backups. */
+function job(source: PlainServer, root: Store, now: Date, { id = INCARNATION, namespace = 'shop' } = {}) {
+  const options = { ...OWNER, namespace, now, retention: { last: 2 }, log() {} };
+  return runBackup(replicaDumps(sourceOf(source, id)), root, options);
 }
 
-const DAY = 24 * 60 * 60 * 1000;
-const [OLDEST, NEWEST] = [new Date('2026-12-01T03:00:00Z'), new Date('2026-12-05T03:00:00Z')];
-
-test.skipIf(!hasRclone)('a backup in a real store is what was there, on any engine (rclone)', async () => {
-  const { store, files } = await realStore();
-  const [source, target] = [await server(), await server(PROGRAMS.at(-1))];
-  await fillWithAll(source);
-  const taken = await takeBackup('cache', sideOf(source), store, NEWEST);
-  expect(taken).toMatchObject({ topology: 'cache', keys: 13, engine: expect.stringMatching(/^(Redis|Valkey) \d/) });
-  expect(files()).toEqual(['2026-12-05T03-00-00Z.json', '2026-12-05T03-00-00Z.rdb']);
-  const before = await contents(source);
-  await source.ask('FLUSHALL');
-  await restoreBackup(sideOf(target), store, await findBackup(store, 'latest'));
-  expect(await contents(target)).toEqual(before);
-  // And never over data.
-  await expect(restoreBackup(sideOf(target), store, { name: 'latest' })).rejects.toThrow();
-});
-
-test.skipIf(!hasRclone)(
-  'a backup is taken and restored where applications have users of their own (rclone)',
-  async () => {
-    const { store } = await realStore();
-    const [source, target] = [await server(), await server(PROGRAMS.at(-1))];
-    await source.ask('SET', 'key', 'value');
-    const props = { users: [{ name: 'shop' }], defaultUser: 'closed', engine: 'redis' } as const;
-    for (const [one, users] of [
-      [source, serverUsers({ ...props, isBackedUp: true })],
-      [target, serverUsers({ ...props, isMoved: true })],
-    ] as const) {
-      for (const [, name = '', rights = ''] of users.matchAll(/^user (\S+) (.*)$/gm))
-        if (name !== 'default') await one.ask('ACL', 'SETUSER', name, 'on', '>secret', ...rights.split(' '));
-    }
-    expect(await takeBackup('cache', sideOf(source, 'backup'), store)).toMatchObject({ keys: 1 });
-    expect(await restoreBackup(sideOf(target, 'mover'), store, await findBackup(store, 'latest'))).toBe(1);
-    // Sentinel's word that a server is master is checked with it.
-    expect(await once({ ...source.endpoint, user: 'backup' }, 'ROLE')).toContain('master');
-    // Whoever takes backups can change nothing.
-    await expect(once({ ...source.endpoint, user: 'backup' }, 'SET', 'key', 'another')).rejects.toThrow('NOPERM');
-  },
-);
-
-test.skipIf(!hasRclone)("a dump that somebody else has written is restored by its file's name (rclone)", async () => {
-  const { store, folder } = await realStore();
-  const [source, target] = [await server(), await server()];
-  await source.ask('SET', 'key', 'value');
-  await takeBackup('cache', sideOf(source), store, NEWEST);
-  const dump = readFileSync(join(folder, '2026-12-05T03-00-00Z.rdb'));
-  await store.write('export.rdb', Readable.from([dump]));
-  expect(await restoreBackup(sideOf(target), store, await findBackup(store, 'export.rdb'))).toBe(1);
-  expect(await target.ask('KEYS', '*')).toEqual(['key']);
-});
-
-test.skipIf(!hasRclone)('those beyond the number that is kept go, and dumps without a manifest (rclone)', async () => {
-  const { store, files, folder } = await realStore();
-  const side = sideOf(await server());
-  for (let day = 0; day < 5; day++) await takeBackup('cache', side, store, new Date(OLDEST.getTime() + day * DAY));
-  writeFileSync(join(folder, '2026-11-30T03-00-00Z.rdb'), 'half of one');
-  writeFileSync(join(folder, 'notes.txt'), "somebody's");
-  const removed = await prune(store, 2, NEWEST);
-  expect(removed).toEqual([
-    '2026-12-03T03-00-00Z',
-    '2026-12-02T03-00-00Z',
-    '2026-12-01T03-00-00Z',
-    '2026-11-30T03-00-00Z',
-  ]);
-  const left = ['2026-12-04T03-00-00Z', '2026-12-05T03-00-00Z'].flatMap((name) => [`${name}.json`, `${name}.rdb`]);
-  expect(files()).toEqual([...left, 'notes.txt']);
-  await expect(findBackup(store, '2026-12-01T03-00-00Z')).rejects.toThrow('there are 2026-12-05T03-00-00Z, 2026-12-04');
-});
-
-test.skipIf(!hasRclone)(
-  'a dump that was changed in the store is never taken for complete, and a new attempt begins again (rclone)',
-  async () => {
-    const { store, folder } = await realStore();
-    const [source, target] = [await server(), await server()];
-    await source.ask('SET', 'key', 'value');
-    await takeBackup('cache', sideOf(source), store, NEWEST);
-    const file = join(folder, '2026-12-05T03-00-00Z.rdb');
-    const good = readFileSync(file);
-    writeFileSync(file, Buffer.from(good.toString('latin1').replace('value', 'wrong'), 'latin1'));
-    const backup = await findBackup(store, 'latest');
-    const job = restoreWhenReady(sideOf(target), store, 'latest', { log() {}, pauseMs: 10 });
-    await expect(job).rejects.toThrow(/cannot be restored: .*checksum.*; choose another backup/);
-    writeFileSync(file, good);
-    await restoreBackup(sideOf(target), store, backup);
-    expect([await target.ask('GET', 'key'), await target.ask('DBSIZE')]).toEqual(['value', 1]);
-  },
-);
-
-test.skipIf(!hasRclone)('the key that a verification writes for a moment is not taken for data (rclone)', async () => {
-  const { store } = await realStore();
-  const [source, target] = [await server(), await server()];
-  await source.ask('SET', 'key', 'value');
-  await takeBackup('cache', sideOf(source), store, NEWEST);
-  await target.ask('SET', 'verification', 'token');
-  const said: string[] = [];
-  const log = ({ message }: { message: string }) => {
-    if (said.push(message) === 1) void target.ask('DEL', 'verification');
+async function setUp() {
+  const [{ real, store }, source] = await Promise.all([realStore(), server()]);
+  await source.lua("for i = 1, 100 do r('SET', 'order:' .. i, i) end");
+  const days = async (id = INCARNATION) => {
+    const { backups = [] } = (await readIncarnations(store)).find((one) => one.id === id) ?? {};
+    return backups.map(({ time }) => new Date(time).getUTCDate());
   };
-  // Without an archive the last second is that of the newest backup.
-  await restoreWhenReady(sideOf(target), store, 'last-second', { log, pauseMs: 300 });
-  expect(await target.ask('KEYS', '*')).toEqual(['key']);
-  await restoreWhenReady(sideOf(target), store, 'latest', { log, pauseMs: 10 });
-  expect(said.at(-1)).toMatch(/^nothing to do/);
-});
+  return { real, store, source, days, folder: join(real.folder, FOLDER) };
+}
 
-test.skipIf(!hasRclone)('a backup from the time of a migration is restored, without its marker (rclone)', async () => {
-  const { store } = await realStore();
-  const [source, target] = [await server(), await server()];
-  await source.ask('MSET', 'key', 'value', MARKER, 'independent');
-  await takeBackup('cache', sideOf(source), store, NEWEST);
-  await restoreBackup(sideOf(target), store, await findBackup(store, 'latest'));
-  expect(await target.ask('KEYS', '*')).toEqual(['key']);
+describe.skipIf(!hasRclone)('backups in an S3 bucket (rclone)', () => {
+  test('restore every type of value, also as a foreign dump', async () => {
+    const { store, source, folder } = await setUp();
+    await fillWithAll(source);
+    const { name, ...manifest } = await backUp(source, store);
+    expect(manifest).toMatchObject({ keys: 113, engine: expect.stringMatching(/^(Redis|Valkey) \d/) });
+    expect(readdirSync(folder).sort()).toEqual([`${name}.json`, `${name}.rdb`]);
+    expect(await contents(await restored(store))).toEqual(await contents(source));
+    await store.write('export.rdb', [readFileSync(join(folder, `${name}.rdb`))]);
+    expect(await contents(await restored(store, { backup: 'export.rdb' }))).toEqual(await contents(source));
+  });
+
+  test.each(PROGRAMS)('of $name are the bytes that the server sent', async (program) => {
+    const [{ real, store }, source] = await Promise.all([realStore(), server(program)]);
+    const types = [['SET', 'string', '1'], ['ARSET', 'array', '0', 'x'], ['VADD', 'vectors', 'VALUES', '1', '1', 'a']];
+    for (const command of types) {
+      const [known] = (await source.ask('COMMAND', 'INFO', command[0] as string)) as unknown[];
+      if (known) await source.ask(...command);
+    }
+    const { name, keys } = await backUp(source, store);
+    const target = await server(program, { config: ['--dir', join(real.folder, FOLDER), '--dbfilename', `${name}.rdb`] });
+    expect([keys, await target.ask('DBSIZE')]).toEqual(Array(2).fill(await source.ask('DBSIZE')));
+  });
+
+  test("row 30: namesakes neither prune nor restore each other's backups", async () => {
+    const [{ store, source, days }, staging] = await Promise.all([setUp(), server()]);
+    await staging.ask('SET', 'staging', '1');
+    await job(source, store, day(1));
+    // Copied volumes have the same ID, so only the namespace separates these two.
+    for (const number of [2, 3, 4]) await job(staging, store, day(number), { namespace: 'staging' });
+    expect(await days()).toEqual([1]);
+    expect(await (await restored(store)).ask('DBSIZE')).toBe(100);
+    await expect(restored(store, {}, 'third')).rejects.toThrow('No incarnation matches the namespace third');
+    // A namesake in another cluster can have the same namespace too.
+    for (const number of [2, 3, 4]) await job(staging, store, day(number), { id: 'bbbb2222' });
+    await expect(restored(store)).rejects.toThrow(/Several incarnations.*shop_aaaa1111.*100 keys.*shop_bbbb2222/s);
+    expect(await (await restored(store, { incarnation: 'shop_aaaa1111' })).ask('DBSIZE')).toBe(100);
+  });
+
+  test('row 31: a topology that was recreated empty leaves the earlier backups alone', async () => {
+    const [{ store, source, days }, empty] = await Promise.all([setUp(), server()]);
+    await job(source, store, day(1));
+    for (const number of [2, 3, 4]) await job(empty, store, day(number), { id: 'bbbb2222' });
+    expect([await days(), await days('bbbb2222')]).toEqual([[1], [4, 3]]);
+    await expect(restored(store)).rejects.toThrow('Several incarnations');
+    expect(await (await restored(store, { incarnation: 'aaaa' })).ask('DBSIZE')).toBe(100);
+  });
+
+  test('a restore key that stayed in the file is refused after a second disaster', async () => {
+    const { store, source } = await setUp();
+    await job(source, store, day(1));
+    const find = (ignoreNewerBackups = false) =>
+      findBackup(store, { incarnation: 'aaaa', ignoreNewerBackups }, { namespace: 'shop', ownRoot: store });
+    await find();
+    await job(source, store, day(2), { id: 'bbbb2222' });
+    await expect(find()).rejects.toThrow(/has a newer backup .* of shop_bbbb2222/);
+    await find(true);
+  });
+
+  test('row 32: retention keeps the last backup before a flush, and reports it', async () => {
+    const { store, source, days } = await setUp();
+    for (const number of [1, 2]) await job(source, store, day(number));
+    await source.ask('FLUSHALL');
+    const { message } = await job(source, store, day(3));
+    expect(message).toMatch(/collapsed from 100 keys .* to 0 keys .* Retention keeps the backup 2026-12-02T03/);
+    for (const number of [4, 5, 6]) await job(source, store, day(number));
+    expect(await days()).toEqual([6, 5, 3, 2]);
+    expect(await (await restored(store, { backup: '2026-12-02T03-00-00Z' })).ask('DBSIZE')).toBe(100);
+  });
+
+  test('row 33: empty files dated 2099 neither count nor get deleted', async () => {
+    const { store, source, days, folder } = await setUp();
+    await job(source, store, day(1));
+    const junk = Array.from({ length: 14 }, (_, index) => `2099-01-${10 + index}T03-00-00Z-abcd`).flatMap((name) => [
+      `${name}.json`,
+      `${name}.rdb`,
+    ]);
+    for (const file of junk) writeFileSync(join(folder, file), '');
+    await job(source, store, day(2));
+    expect(await days()).toEqual([2, 1]);
+    expect(readdirSync(folder)).toEqual(expect.arrayContaining(junk));
+    expect(await (await restored(store)).ask('DBSIZE')).toBe(100);
+  });
+
+  test('retention deletes abandoned uploads and old days of the archive, but no unknown file', async () => {
+    const { store, source, folder } = await setUp();
+    await job(source, store, day(1));
+    const segment = (date: string) => `archive/${date}/${date}T04-00-00Z_5s_1-2_${'a'.repeat(40)}.aof.gz`;
+    const kept = ['notes.txt', 'archive/2026-12-01/notes.txt', segment('2026-12-02'), segment('2026-12-03')];
+    const deleted = ['2026-11-01T03-00-00Z-abcd.rdb', segment('2026-12-01')];
+    for (const file of [...kept, ...deleted]) {
+      mkdirSync(join(folder, file, '..'), { recursive: true });
+      writeFileSync(join(folder, file), 'x');
+    }
+    for (const number of [2, 3]) await job(source, store, day(number));
+    const files = readdirSync(folder, { recursive: true });
+    expect([...kept, ...deleted].filter((file) => files.includes(file))).toEqual(kept);
+  });
 });

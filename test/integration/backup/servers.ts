@@ -1,8 +1,14 @@
 import { onTestFinished } from 'vitest';
-import { Side } from '../../../src/programs/mover/side.js';
+import type { RestoreSelector } from '../../../src/contract/backups/selection.js';
+import { replicaDumps } from '../../../src/programs/backup/dump.js';
+import { findBackup } from '../../../src/programs/backup/find.js';
+import { loadIntoScratchServer } from '../../../src/programs/backup/restore/scratch-server.js';
+import type { Store } from '../../../src/programs/backup/store.js';
+import { type TakeOptions, takeBackup } from '../../../src/programs/backup/take.js';
 import { PlainServer, PROGRAMS, type ServerChoices } from '../mover/support/plain-server.js';
+import { OWNER, sourceOf } from './source.js';
 
-/** A server that ends with the test. */
+/** Starts a server that is removed when the test ends. */
 export async function server(program = PROGRAMS[0], choices: ServerChoices = {}): Promise<PlainServer> {
   if (!program) throw new Error('there is no redis-server');
   const one = await PlainServer.start(program, { password: 'secret', ...choices });
@@ -10,12 +16,14 @@ export async function server(program = PROGRAMS[0], choices: ServerChoices = {})
   return one;
 }
 
-/** It as the one server of a topology. @param user as whom it is asked. @default - the default user */
-export const sideOf = ({ endpoint: { host, port, password } }: PlainServer, user?: string) =>
-  new Side({
-    name: 'the topology',
-    sentinels: [],
-    masterName: '',
-    server: { host, port },
-    login: () => ({ user, password }),
-  });
+export function backUp(source: PlainServer, root: Store, options: Partial<TakeOptions> & { id?: string } = {}) {
+  return takeBackup(replicaDumps(sourceOf(source, options.id)), root, { ...OWNER, ...options });
+}
+
+/** Restores into a new server. */
+export async function restored(root: Store, selector: RestoreSelector = {}, namespace: string = OWNER.namespace) {
+  const backup = await findBackup(root, selector, { namespace });
+  const target = await server();
+  await loadIntoScratchServer(backup, target.endpoint);
+  return target;
+}

@@ -109,6 +109,12 @@ export interface RestoreProps extends BackupStoreProps {
    * @default false
    */
   readonly ignoreNewerBackups?: boolean;
+  /**
+   * Accepts `FUNCTION LOAD` and `FUNCTION RESTORE` in the archive. They are refused by default, because anyone who can
+   * write to the bucket could add code this way.
+   * @default false
+   */
+  readonly allowFunctions?: boolean;
 }
 
 /** The props about backups. */
@@ -169,6 +175,7 @@ export const backupKeys: EntriesOf<BackupGroupProps> = {
       time: text('"2026-12-22T14:03:07Z"'),
       beforeFlush: text('"2026-12-22T14:03:07Z"'),
       ignoreNewerBackups: flag(),
+      allowFunctions: flag(),
       ...STORE,
     },
     'restore: { from: s3:bucket/redis/production }',
@@ -212,6 +219,7 @@ function restoreChoice(restore: RestoreProps, backup?: BackupProps): RestoreChoi
   return {
     ...placeOf(restore.from, { egress: backup?.egress, ...restore, serviceAccount }),
     selector: { incarnation, ...point, ignoreNewerBackups: ignoreNewerBackups || undefined },
+    allowFunctions: restore.allowFunctions ?? false,
   };
 }
 

@@ -1,6 +1,6 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { ArchiveStatus, BackupEvent } from '../../../contract/backup.js';
-import { SourceLink } from '../../replication/source-link.js';
+import { type Position, SourceLink } from '../../replication/source-link.js';
 import type { Logger } from '../../runtime/log.js';
 import { Backoff } from '../../runtime/retry.js';
 import { folderOf } from '../catalog.js';
@@ -10,7 +10,7 @@ import { archiveIn, partsIn } from './contents.js';
 import { timeText } from './coverage.js';
 import { Outbox } from './outbox.js';
 import type { Part } from './parts.js';
-import { findPlace, type StreamPosition } from './place.js';
+import { findPlace } from './place.js';
 import { Recorder } from './recorder.js';
 import { WindowKeeper } from './window.js';
 
@@ -42,7 +42,7 @@ export class Archive {
   private recorder?: Recorder;
   /** The last segment of the current chain, whether it is uploaded or queued. */
   private last?: Part;
-  private position?: StreamPosition;
+  private position?: Position;
   private recordingProblem = 'The archiver is starting.';
   private dumpProblem?: string;
   private isStopped = false;

@@ -1,17 +1,13 @@
 import type { Endpoint } from '../../../redis/endpoint.js';
 import type { Info } from '../../../redis/info.js';
-import { type BackupSource, infoOf } from '../source.js';
-
-/** A position in the replication stream. */
-export interface StreamPosition {
-  readonly replicationId: string;
-  readonly offset: number;
-}
+import { queryInfo } from '../../replication/query.js';
+import type { Position } from '../../replication/source-link.js';
+import type { BackupSource } from '../source.js';
 
 /** The replica to record from, and the position to start at. */
 export interface Place {
   readonly endpoint: Endpoint;
-  readonly position: StreamPosition;
+  readonly position: Position;
   /** True if recording starts at the replica's current offset, because earlier writes are not available. */
   readonly isFirst: boolean;
 }
@@ -21,12 +17,12 @@ export interface Place {
  * a partial resync is possible, so no replica is made to fork.
  * @throws Error if no replica can be used at the moment
  */
-export async function findPlace(source: BackupSource, previous: StreamPosition | undefined): Promise<Place> {
-  const position = previous && renamed(previous, await infoOf(await source.master()));
+export async function findPlace(source: BackupSource, previous: Position | undefined): Promise<Place> {
+  const position = previous && renamed(previous, await queryInfo(await source.master()));
   let fallback: Place | undefined;
   let isBehind = false;
   for (const endpoint of await source.replicas()) {
-    const info = await infoOf(endpoint);
+    const info = await queryInfo(endpoint);
     if (info.get('repl_backlog_active') !== '1') continue;
     const replicationId = info.get('master_replid') ?? '';
     const offset = Number(info.get('master_repl_offset'));
@@ -43,7 +39,7 @@ export async function findPlace(source: BackupSource, previous: StreamPosition |
 }
 
 /** Returns the position under the master's current replication ID, or undefined if the master's history lacks it. */
-export function renamed(position: StreamPosition, master: Info): StreamPosition | undefined {
+export function renamed(position: Position, master: Info): Position | undefined {
   const replicationId = master.get('master_replid') ?? '';
   if (position.replicationId === replicationId) return position;
   const isPast =

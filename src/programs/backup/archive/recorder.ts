@@ -1,8 +1,7 @@
 import { CommandFramer, type Frame } from '../../replication/framer.js';
-import type { SourceLink } from '../../replication/source-link.js';
+import type { Position, SourceLink } from '../../replication/source-link.js';
 import { Draft } from './draft.js';
 import type { Part } from './parts.js';
-import type { StreamPosition } from './place.js';
 
 /** A write waits at most this long for its upload. Shorter segments would mean more requests, which cost money. */
 const SEGMENT_MS = 5000;
@@ -17,7 +16,7 @@ const NOT_WRITES = new Set(['PING', 'REPLCONF', 'SELECT', 'PUBLISH', 'SPUBLISH',
 /** Cuts a replica's replication stream into segments. */
 export class Recorder {
   /** The end of the last segment. */
-  position: StreamPosition;
+  position: Position;
   private draft: Draft;
   /** The command or transaction that has not arrived completely. Segments never split one. */
   private pending: Buffer[] = [];

@@ -1,0 +1,153 @@
+import { setTimeout as sleep } from 'node:timers/promises';
+import type { IncarnationStatus } from '../../../contract/receiving.js';
+import { FeedServer, type FeedServerOptions } from '../../replication/feed-server.js';
+import { query } from '../../replication/query.js';
+import { ReceivingTopology, type ReceivingTopologyOptions } from '../../replication/receiving-topology.js';
+import { retry } from '../../runtime/retry.js';
+import { BadBackup } from './bad-backup.js';
+import { loadBackup, type Restorable } from './load.js';
+
+/** How the restore Job reaches the topology, and how the topology reaches the Job. */
+export interface RestoreSettings {
+  readonly topology: ReceivingTopologyOptions;
+  readonly feed: FeedServerOptions;
+  /** The address at which the head reaches the feed server. */
+  readonly host: string;
+  readonly allowFunctions: boolean;
+}
+
+export interface RestoreJobOptions extends RestoreSettings {
+  /** The user's request as one line. It must be the same whenever the same Job runs again. */
+  readonly request: string;
+  /** Resolves the request. It is not called if the topology is already active. */
+  find(): Promise<Restorable>;
+  onWait(reason: string): void;
+  /** @default 2000 */
+  readonly retryDelayMs?: number;
+}
+
+/** `skipped` means that an earlier run has completed the same request. */
+export type RestoreResult =
+  | { readonly outcome: 'restored'; readonly backup: string; readonly keys: number }
+  | { readonly outcome: 'skipped' };
+
+/** A restarted pod or an interrupted download spoils one attempt. */
+const MAX_ATTEMPTS = 5;
+const CONNECT_TIMEOUT_MS = 30_000;
+const POLL_MS = 250;
+const SOURCE_PREFIX = 'restore: ';
+
+/** The state of the topology rules out this restore. */
+class NotRestorable extends Error {}
+
+/**
+ * Restores a backup into a receiving topology, and promotes the topology. It waits as long as the topology takes to start.
+ * It never changes an active topology.
+ * @throws Error - if the topology does not hold the requested backup at the end
+ */
+export async function runRestoreJob(options: RestoreJobOptions): Promise<RestoreResult> {
+  const job = new RestoreJob(options);
+  return retry(() => job.attempt(), {
+    delayMs: options.retryDelayMs ?? 2000,
+    onError(error, failures) {
+      if (error instanceof BadBackup || error instanceof NotRestorable || failures >= MAX_ATTEMPTS) throw error;
+      options.onWait(`attempt ${failures} failed: ${error.message}`);
+    },
+  });
+}
+
+class RestoreJob {
+  private readonly source: string;
+  private backup?: Restorable;
+  private hasAttached = false;
+  /** Set once the copy is verified, because the reply to the promotion can get lost. */
+  private result?: RestoreResult;
+  private lastReason?: string;
+
+  constructor(private readonly options: RestoreJobOptions) {
+    this.source = `${SOURCE_PREFIX}${options.request}`;
+  }
+
+  async attempt(): Promise<RestoreResult> {
+    const topology = new ReceivingTopology(this.options.topology);
+    const status = await this.waitUntilSettled(topology);
+    if (status.phase === 'active') return this.resultWhenActive(status);
+    const { load } = status;
+    const isOtherLoad = load !== undefined && load.source !== this.source;
+    if (isOtherLoad && this.hasAttached) throw new NotRestorable(`Another load has taken over: ${load.source}.`);
+    if (isOtherLoad && load.state === 'complete' && !load.source.startsWith(SOURCE_PREFIX)) {
+      throw new NotRestorable('The topology holds a complete copy from a migration. Restore into a new topology.');
+    }
+    const feed = await FeedServer.listen(this.options.feed);
+    try {
+      return await this.restore(topology, feed);
+    } catch (error) {
+      await this.recordFailure(topology, error as Error);
+      throw error;
+    } finally {
+      feed.close();
+    }
+  }
+
+  private async restore(topology: ReceivingTopology, feed: FeedServer): Promise<RestoreResult> {
+    const { source, options } = this;
+    this.backup ??= await options.find();
+    const { keys, offset } = await loadBackup(this.backup, {
+      servers: options.topology.servers,
+      allowFunctions: options.allowFunctions,
+      onWait: (reason) => this.wait(reason),
+      connect: async () => {
+        // Whatever an earlier restore has loaded is still in the bucket.
+        await topology.attach({ host: options.host, port: feed.port, source, discard: true });
+        this.hasAttached = true;
+        return feed.accept(AbortSignal.timeout(CONNECT_TIMEOUT_MS)).catch(() => {
+          throw new Error(
+            `Server 0 did not connect to ${options.host}:${feed.port}. Check its log and the NetworkPolicies.`,
+          );
+        });
+      },
+    });
+    await topology.record({ source, state: 'complete' });
+    this.result = { outcome: 'restored', backup: this.backup.name, keys };
+    while ((await topology.promote(offset)).phase !== 'active') this.wait('the promotion is under way');
+    return this.result;
+  }
+
+  private async waitUntilSettled(topology: ReceivingTopology): Promise<IncarnationStatus> {
+    for (; ; await sleep(POLL_MS)) {
+      try {
+        const status = await topology.status();
+        if (status.phase === 'active') return status;
+        if (status.phase !== 'receiving') throw new Error(`its phase is ${status.phase}`);
+        await query(topology.head(), 'PING');
+        return status;
+      } catch (error) {
+        this.wait(`the topology is not ready: ${(error as Error).message}`);
+      }
+    }
+  }
+
+  private resultWhenActive({ load }: IncarnationStatus): RestoreResult {
+    if (load?.source === this.source && load.state === 'complete') return this.result ?? { outcome: 'skipped' };
+    throw new NotRestorable(
+      "Nothing was restored or changed, because the topology already accepts writes. Restore into a new topology, or remove 'restore' from this one.",
+    );
+  }
+
+  /** Makes `status` show the problem, unless that would overwrite another load's record or a verified copy. */
+  private async recordFailure(topology: ReceivingTopology, { message }: Error): Promise<void> {
+    try {
+      const status = await topology.status();
+      const isReplaceable = status.load?.source === this.source || !this.hasAttached;
+      if (!isReplaceable || status.load?.state === 'complete') return;
+      await topology.record({ source: this.source, state: 'failed', problem: message });
+    } catch (error) {
+      this.wait(`the failure was not recorded: ${(error as Error).message}`);
+    }
+  }
+
+  private wait(reason: string): void {
+    if (reason !== this.lastReason) this.options.onWait(reason);
+    this.lastReason = reason;
+  }
+}

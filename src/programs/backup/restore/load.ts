@@ -1,0 +1,123 @@
+import { createHash } from 'node:crypto';
+import type { Endpoint } from '../../../redis/endpoint.js';
+import { commandTable } from '../../replication/command-table.js';
+import { type Engine, engineOf } from '../../replication/engine.js';
+import { newReplicationId, type ReplicaLink } from '../../replication/feed-server.js';
+import { checkCapacity, databaseCount, type Needs } from '../../replication/preflight.js';
+import { queryInfo, totalKeys } from '../../replication/query.js';
+import { type ConvertedDump, convertDump } from '../../replication/rdb/convert.js';
+import { Malformed } from '../../replication/rdb/malformed.js';
+import { CommandTranslator } from '../../replication/translate-command.js';
+import { errorCount, type VerifyOptions, verifyCopy } from '../../replication/verify-copy.js';
+import type { Part } from '../archive/parts.js';
+import { BadBackup, classify } from './bad-backup.js';
+import { Replay } from './replay.js';
+
+interface Folder {
+  read(name: string): Promise<AsyncIterable<Buffer>>;
+}
+
+export interface Log {
+  readonly archive: { within(name: string): Folder };
+  readonly parts: readonly Part[];
+  readonly after: number;
+  readonly until: number;
+}
+
+export interface Restorable {
+  readonly name: string;
+  readonly store: Folder;
+  readonly file: string;
+  readonly manifest?: Needs & { readonly sha256: string; readonly keys: number; readonly exactKeys?: boolean };
+  readonly log?: Log;
+}
+
+export interface LoadOptions extends VerifyOptions {
+  /** The server that loads the backup, followed by its replicas. */
+  readonly servers: readonly Endpoint[];
+  /** Makes the first server a replica of this program. It is only called after the preflight checks have passed. */
+  connect(): Promise<ReplicaLink>;
+  /** Accepts FUNCTION LOAD and FUNCTION RESTORE in the archive. */
+  readonly allowFunctions: boolean;
+}
+
+export interface Loaded {
+  /** The release that loaded the backup, for example `Redis 8.2.1`. */
+  readonly engine: string;
+  readonly keys: number;
+  /** The replication offset that all servers have reached. */
+  readonly offset: number;
+}
+
+/**
+ * Sends a backup and its archived writes to a server over a replication link, and verifies the result. The restore and
+ * the restore test both use this function. The link stays open, and the caller closes it.
+ * @throws BadBackup - if the backup is damaged or does not fit the target
+ */
+export async function loadBackup(backup: Restorable, options: LoadOptions): Promise<Loaded> {
+  const download = (await backup.store.read(backup.file))[Symbol.asyncIterator]();
+  try {
+    return await load(backup, { [Symbol.asyncIterator]: () => download }, options);
+  } catch (error) {
+    throw classify(error as Error, `The dump ${backup.file}`);
+  } finally {
+    await download.return?.();
+  }
+}
+
+async function load(backup: Restorable, content: AsyncIterable<Buffer>, options: LoadOptions): Promise<Loaded> {
+  const { manifest, log } = backup;
+  const head = options.servers[0] as Endpoint;
+  const before = await queryInfo(head);
+  const engine = engineOf(before);
+  const dump = await openDump(backup, content, engine, await databaseCount(head));
+  const usedMemory = manifest?.usedMemory ?? Number(dump.header.aux.get('used-mem') ?? 0);
+  const problems = await checkCapacity({ usedMemory, databases: manifest?.databases }, head);
+  if (problems.length > 0) throw new BadBackup(problems.join(' '));
+
+  const link = await options.connect();
+  const replicationId = newReplicationId();
+  await link.fullSync({ replicationId, offset: 0 }, dump.bytes);
+  let replay: Replay | undefined;
+  link.keepAlive(() => replay?.isAtBoundary ?? true);
+  checkKeyCount(backup, dump, totalKeys(await queryInfo(head)));
+
+  if (log) {
+    const commands = await commandTable(head);
+    const translator = new CommandTranslator(engine, commands.known);
+    const { allowFunctions } = options;
+    replay = new Replay(log, { commands, allowFunctions, translator });
+    for await (const bytes of replay.bytes()) await link.write(bytes);
+  }
+  const { offset } = link;
+  const expected = { position: { replicationId, offset }, errors: errorCount(before) };
+  return { engine: engine.name, offset, keys: await verifyCopy(options.servers, expected, options) };
+}
+
+/**
+ * A dump that matches its manifest was written by an engine, so it passes through unparsed and the target checks its CRC.
+ * Other dumps are parsed, because the target would exit on a damaged dump or on data of a module that it lacks.
+ */
+function openDump({ manifest }: Restorable, content: AsyncIterable<Buffer>, engine: Engine, databases: number) {
+  const lacksModule = manifest?.modules?.some((name) => name !== 'lua' && !engine.modules.includes(name));
+  const check = manifest === undefined || lacksModule;
+  return convertDump(manifest ? withDigest(content, manifest.sha256) : content, engine, { check, databases });
+}
+
+async function* withDigest(content: AsyncIterable<Buffer>, sha256: string): AsyncGenerator<Buffer> {
+  const digest = createHash('sha256');
+  for await (const chunk of content) {
+    digest.update(chunk);
+    yield chunk;
+  }
+  if (digest.digest('hex') !== sha256) throw new Malformed('its checksum does not match the manifest');
+}
+
+/** A replica also loads expired keys, so the counts are exact. Engines skip the empty keys of some old foreign dumps. */
+function checkKeyCount({ manifest }: Restorable, dump: ConvertedDump, loaded: number): void {
+  const counted = manifest || dump.isTranslated ? dump.keys() : undefined;
+  const expected = manifest?.exactKeys ? manifest.keys : counted;
+  if (expected !== undefined && loaded !== expected) {
+    throw new BadBackup(`The server loaded ${loaded} keys, but the backup has ${expected}.`);
+  }
+}

@@ -1,0 +1,127 @@
+import { pipeline } from 'node:stream/promises';
+import { createGunzip, type Gunzip } from 'node:zlib';
+import type { CommandTable } from '../../replication/command-table.js';
+import { ANNOTATION, CommandFramer, type Frame } from '../../replication/framer.js';
+import { Malformed } from '../../replication/rdb/malformed.js';
+import type { CommandTranslator } from '../../replication/translate-command.js';
+import { STAMP } from '../archive/draft.js';
+import { dayOf, nameOf, type Part } from '../archive/parts.js';
+import { BadBackup, classify } from './bad-backup.js';
+import type { Log } from './load.js';
+
+export interface ReplayOptions {
+  /** The target's commands. */
+  readonly commands: CommandTable;
+  readonly allowFunctions: boolean;
+  readonly translator: CommandTranslator;
+}
+
+/** Segments are requested ahead, because each request to a bucket has a high latency. */
+const PREFETCHED_SEGMENTS = 8;
+
+/** Commands in a replication stream that change no data. */
+const SKIPPED = new Set(['', 'PING', 'REPLCONF', 'PUBLISH', 'SPUBLISH']);
+const STRUCTURE = new Set(['SELECT', 'MULTI', 'EXEC']);
+
+/**
+ * Reads the archive's writes from the dump's offset until the requested second. A replication link has all permissions
+ * and the bucket is not trusted, so only commands that write data pass.
+ */
+export class Replay {
+  /** False while the bytes that were returned so far end inside a command. */
+  isAtBoundary = true;
+  private isPastEnd = false;
+  private isInTransaction = false;
+  private isSending = false;
+
+  constructor(
+    private readonly log: Log,
+    private readonly options: ReplayOptions,
+  ) {}
+
+  /** @throws BadBackup - if a segment is damaged or forged, or if the target lacks one of its commands */
+  async *bytes(): AsyncGenerator<Buffer> {
+    const { parts } = this.log;
+    const opened: Gunzip[] = [];
+    try {
+      for (const [index, part] of parts.entries()) {
+        for (const next of parts.slice(index + opened.length, index + PREFETCHED_SEGMENTS))
+          opened.push(this.open(next));
+        try {
+          yield* this.readSegment(part, opened.shift() as Gunzip);
+        } catch (error) {
+          throw classify(error as Error, `The segment ${nameOf(part)}`);
+        }
+        if (this.isPastEnd) return;
+      }
+    } finally {
+      for (const content of opened) content.destroy();
+    }
+  }
+
+  private open(part: Part): Gunzip {
+    // An error is reported when the segment is read.
+    const content = createGunzip({ chunkSize: 64 * 1024 }).on('error', () => {});
+    this.log.archive
+      .within(dayOf(part))
+      .read(nameOf(part))
+      .then((compressed) => pipeline(compressed, content))
+      .catch((error: Error) => content.destroy(error));
+    return content;
+  }
+
+  /** Always reads the whole segment, because gzip's checksum is at the end. */
+  private async *readSegment(part: Part, content: AsyncIterable<Buffer>): AsyncGenerator<Buffer> {
+    const framer = new CommandFramer();
+    let offset = part.from;
+    for await (const chunk of content) {
+      const output: Buffer[] = [];
+      let { isAtBoundary } = this;
+      for (const frame of framer.push(chunk)) {
+        if (frame.name === ANNOTATION) {
+          this.readTimestamp(frame);
+          continue;
+        }
+        if (frame.isFirst) this.isSending = offset >= this.log.after && !this.isPastEnd && this.admit(frame, part);
+        offset += frame.bytes.length;
+        if (!this.isSending) continue;
+        output.push(this.options.translator.translate(frame));
+        isAtBoundary = frame.isLast;
+      }
+      // A keep-alive must not be sent between the change of this flag and the write of the output.
+      this.isAtBoundary = false;
+      if (output.length > 0) yield Buffer.concat(output);
+      this.isAtBoundary = isAtBoundary;
+    }
+    if (!framer.isAtBoundary || this.isInTransaction) throw new Malformed('it ends inside a command or transaction');
+    if (offset !== part.to) throw new Malformed(`it ends at offset ${offset} instead of ${part.to}`);
+  }
+
+  private readTimestamp({ bytes }: Frame): void {
+    const line = bytes.toString('latin1');
+    const second = line.startsWith(STAMP) ? Number(line.slice(STAMP.length)) : Number.NaN;
+    if (Number.isNaN(second)) throw new Malformed('it has an invalid timestamp');
+    if (second > this.log.until) this.isPastEnd = true;
+  }
+
+  /** Returns whether to send a command. */
+  private admit(frame: Frame, part: Part): boolean {
+    const { name } = frame;
+    const { known, writes } = this.options.commands;
+    if (SKIPPED.has(name)) return false;
+    if (name === 'MULTI' || name === 'EXEC') this.isInTransaction = name === 'MULTI';
+    // The translator rewrites a command that the target lacks into plain writes, or refuses it.
+    if (writes.has(name) || STRUCTURE.has(name) || !known.has(name)) return true;
+    const subcommand = name === 'FUNCTION' ? String(frame.args[1]).toUpperCase() : '';
+    if (subcommand === 'DELETE' || subcommand === 'FLUSH') return true;
+    if (subcommand !== 'LOAD' && subcommand !== 'RESTORE') {
+      throw new BadBackup(
+        `The segment ${nameOf(part)} contains ${name}, which no server replicates. The bucket may have been tampered with. Restore to an earlier time.`,
+      );
+    }
+    if (this.options.allowFunctions) return true;
+    throw new BadBackup(
+      `The segment ${nameOf(part)} contains FUNCTION ${subcommand}, which runs code. If your applications load functions, set restore.allowFunctions. Otherwise restore to an earlier time.`,
+    );
+  }
+}

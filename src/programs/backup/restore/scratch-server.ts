@@ -1,0 +1,38 @@
+import type { Endpoint } from '../../../redis/endpoint.js';
+import { FeedServer } from '../../replication/feed-server.js';
+import { query } from '../../replication/query.js';
+import { LinkClosed } from '../../replication/replica-link.js';
+import { retry } from '../../runtime/retry.js';
+import { BadBackup } from './bad-backup.js';
+import { type Loaded, loadBackup, type Restorable } from './load.js';
+
+const LOOPBACK = '127.0.0.1';
+const START_TIMEOUT_MS = 60_000;
+/** With this timeout a slow bucket does not break the link, so a closed link means that the server has exited. */
+const REPLICATION_TIMEOUT_SECONDS = 24 * 3600;
+
+/**
+ * Restores a backup into a disposable server on this host, in the same way as into a topology. The server's data is lost.
+ * Functions are accepted, because the server has no credentials and no clients.
+ * @throws BadBackup - if the backup cannot be restored
+ * @throws Error - if the test itself failed, which says nothing about the backup
+ */
+export async function loadIntoScratchServer(backup: Restorable, server: Endpoint): Promise<Loaded> {
+  const configure = () => query(server, 'CONFIG', 'SET', 'repl-timeout', String(REPLICATION_TIMEOUT_SECONDS));
+  await retry(configure, { delayMs: 200, timeoutMs: START_TIMEOUT_MS });
+  const feed = await FeedServer.listen({ host: LOOPBACK, port: 0, password: server.password });
+  const connect = async () => {
+    await query(server, 'REPLICAOF', LOOPBACK, String(feed.port));
+    return feed.accept(AbortSignal.timeout(START_TIMEOUT_MS));
+  };
+  try {
+    const loaded = await loadBackup(backup, { servers: [server], connect, allowFunctions: true });
+    await query(server, 'REPLICAOF', 'NO', 'ONE');
+    return loaded;
+  } catch (error) {
+    if (!(error instanceof LinkClosed)) throw error;
+    throw new BadBackup("The server exited while it loaded the backup. See the log of the container 'server'.");
+  } finally {
+    feed.close();
+  }
+}
