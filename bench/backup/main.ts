@@ -9,15 +9,18 @@ import { createHash, randomBytes } from 'node:crypto';
 import { createWriteStream, mkdtempSync, rmSync, statSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
+import { Readable } from 'node:stream';
 import { pipeline } from 'node:stream/promises';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { parseArgs, promisify } from 'node:util';
-import backupProgram from 'program:programs/backup/main.ts';
-import { dumpOf } from '../../src/programs/backup/manifest.js';
-import { findBackup } from '../../src/programs/backup/restore.js';
-import { Store } from '../../src/programs/backup/store.js';
+import { replicaDumps } from '../../src/programs/backup/dump.js';
+import { findBackup, type Restorable } from '../../src/programs/backup/find.js';
+import { RcloneStore } from '../../src/programs/backup/rclone-store.js';
+import { loadIntoScratchServer } from '../../src/programs/backup/restore/scratch-server.js';
+import { takeBackup } from '../../src/programs/backup/take.js';
 import { parseInfo } from '../../src/redis/info.js';
 import { RealStore } from '../../test/integration/backup/real-store.js';
+import { sourceOf } from '../../test/integration/backup/source.js';
 import { PlainServer, PROGRAMS } from '../../test/integration/mover/support/plain-server.js';
 
 const PASSWORD = 'secret';
@@ -74,20 +77,9 @@ export async function main(args: readonly string[]): Promise<number> {
       return median;
     };
     const alone = await application(seconds);
-    const script = join(folder, 'backup.cjs');
-    writeFileSync(script, backupProgram);
-    const place = values.s3 ? 's3:bucket/cache' : join(folder, 'store');
-    const asInPod = (order: string, server: PlainServer) =>
-      execute(process.execPath, ['--max-old-space-size=256', script, order], {
-        env: {
-          RCLONE_PORT: `${store.port}`,
-          FOLDER: place,
-          TOPOLOGY: 'cache',
-          TOPOLOGY_SERVER: `127.0.0.1:${server.port}`,
-          TOPOLOGY_PASSWORD_FILE: passwordFile,
-        },
-      });
-    const backup = timed(() => asInPod('take', replica));
+    const root = new RcloneStore(store.socket, values.s3 ? 's3:bucket/cache' : join(folder, 'store'));
+    const owner = { topology: 'cache', namespace: 'bench' };
+    const backup = timed(() => takeBackup(replicaDumps(sourceOf(replica)), root, owner));
     const meanwhile = await application(seconds);
     const taken = await backup;
     console.log(`an answer takes ${alone} ms in the median, ${meanwhile} ms while a backup is taken`);
@@ -106,11 +98,12 @@ export async function main(args: readonly string[]): Promise<number> {
     const plain = await timed(() => started(['--dir', folder]));
     await plain.result.remove();
     const empty = await started();
-    const restored = await timed(() => asInPod('restore', empty));
+    const latest = await findBackup(root, {}, owner);
+    const restored = await timed(() => loadIntoScratchServer(latest, empty.endpoint));
     console.log(`a restore takes ${restored.seconds} s, the start of a server with the file ${plain.seconds} s`);
     await empty.remove();
     rmSync(file);
-    const fetched = await timed(() => download(new Store(store.port, place), file));
+    const fetched = await timed(() => download(latest, file));
     console.log(`to fetch the file from the store and compute its checksum takes ${fetched.seconds} s`);
     return 0;
   } finally {
@@ -121,8 +114,8 @@ export async function main(args: readonly string[]): Promise<number> {
 }
 
 /** What any restore must do before a server can start with the file. */
-async function download(store: Store, file: string): Promise<void> {
-  const content = await store.read(dumpOf((await findBackup(store, 'latest')).name));
+async function download(backup: Restorable, file: string): Promise<void> {
+  const content = Readable.from(await backup.store.read(backup.file));
   const sum = createHash('sha256');
   content.on('data', (chunk: Buffer) => sum.update(chunk));
   await pipeline(content, createWriteStream(file, { highWaterMark: 4 * 1024 * 1024 }));

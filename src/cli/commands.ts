@@ -1,3 +1,4 @@
+import { backup } from './backup/command.js';
 import { backups } from './backups/command.js';
 import { client } from './client/command.js';
 import { completionCommand } from './completion/command.js';
@@ -33,6 +34,7 @@ export const COMMANDS: readonly Command[] = [
   verify,
   status,
   cutover,
+  backup,
   backups,
   restore,
   resize,

@@ -50,11 +50,6 @@ export class Names {
     return `${this.topology}-tls`;
   }
 
-  /** The Job that creates the Secret, named after its content. */
-  secretJob(hash: string): string {
-    return `${this.secret}-${hash}`;
-  }
-
   /** StatefulSet and PodDisruptionBudget of the servers. */
   get servers(): string {
     return this.topology;

@@ -4,27 +4,32 @@ import { IN_CLUSTER } from '../shared/in-cluster.js';
 
 export const backups: Command = {
   name: 'backups',
-  summary: "Lists a topology's backups, the newest first",
+  summary: 'Lists the backups, recovery windows and flushes of every incarnation of a topology',
   usage: 'FILE|NAME [-n NAMESPACE] [--context CONTEXT]',
   notes: [
-    "For a topology with 'backup'. A Job in the cluster looks, since the store's credentials are there; it is deleted afterwards. Only backups are listed that have all of their parts.",
-    'Through your own kubectl (KUBECTL names another), with the right to get cronjobs, and to create, watch and delete jobs.',
+    "The topology must have 'backup'. A temporary Job reads the bucket, because the credentials are in the cluster. The list includes earlier incarnations, and topologies of the same name that share the bucket.",
+    'Uses your kubectl (or KUBECTL) and needs permission to get cronjobs, statefulsets, pods and pods/log, to create pods/exec, and to create, list and delete jobs.',
   ],
   operands: { kind: 'topology', min: 1, max: 1 },
   options: [...IN_CLUSTER],
-  examples: [
-    {
-      command: 'backups production -n caches',
-      meaning: 'with their age, size, number of keys, and whether a restore was tested',
-    },
-  ],
+  examples: [{ command: 'backups production -n caches', meaning: 'find the backup or the second to restore' }],
   async run({ operands: [given = ''], json, value }) {
     const { targetOf } = await import('../shared/target.js');
-    const { backupsOf, backupsText } = await import('./run.js');
+    const { Kubectl } = await import('../shared/kubectl.js');
+    const { BackupJobs } = await import('../shared/backup-job.js');
+    const { interruptible } = await import('../shared/interrupt.js');
+    const { observeMembers } = await import('../status/observe.js');
+    const { runningId } = await import('./incarnation.js');
+    const { catalogText } = await import('./text.js');
     const { print, printJson } = await import('../shared/print.js');
-    const found = await backupsOf(targetOf(given, value('--namespace'), value('--context')));
-    if (json) printJson(found);
-    else print(backupsText(found, new Date()));
+    const target = targetOf(given, value('--namespace'), value('--context'));
+    const kubectl = new Kubectl(target.kubectl);
+    const [catalog, running] = await interruptible(async (signal) => {
+      const listed = await new BackupJobs(target.name, kubectl, signal, json ? () => {} : print).catalog();
+      return [listed, runningId((await observeMembers(target.name, kubectl, signal)).pods)] as const;
+    });
+    if (json) printJson({ ...catalog, running });
+    else print(catalogText(catalog, running, Date.now()));
     return EXIT.ok;
   },
 };

@@ -157,7 +157,7 @@ export class Assembly {
 }
 
 function hasUsers(manifest: RehearsedManifest): boolean {
-  return manifest.declared('USERS_DIR', '') !== '';
+  return manifest.declared('DEFAULT_USER', '') !== '';
 }
 
 function hostsOf({ servers, separateSentinels }: RehearsedManifest): Map<string, number> {

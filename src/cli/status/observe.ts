@@ -58,14 +58,10 @@ const ASK = ['node', '--max-semi-space-size=1', '--v8-pool-size=1', `${CONFIG_DI
  * @throws Error where the cluster does not answer, or has no such topology
  */
 export async function observe({ name }: Target, kubectl: Kubectl, signal?: AbortSignal): Promise<Observation> {
-  const items = await kubectl.list('pods,statefulsets', selector(name), { timeout: LIST_TIMEOUT_MS, signal });
-  const allPods = items.filter(({ kind }) => kind === 'Pod') as Pod[];
-  const sets = (items.filter(({ kind }) => kind === 'StatefulSet') as Workload[]).flatMap(setOf);
-  const pods = allPods.flatMap(podOf);
-  if (sets.length === 0 && pods.length === 0) {
+  const { sets, pods: asked, allPods } = await observeMembers(name, kubectl, signal);
+  if (sets.length === 0 && asked.length === 0) {
     throw new Error(`there is no topology '${name}' in this namespace of the cluster; name another with --namespace`);
   }
-  const asked = await inParallel(pods, async (pod) => ({ ...pod, ...(await askAgent(pod, kubectl, signal)) }));
   // Only there does it matter.
   const kubernetes = asked.some(({ agent }) => agent?.certificate) ? await versionOf(kubectl, signal) : undefined;
   const [moving, backups] = await Promise.all([
@@ -78,10 +74,19 @@ export async function observe({ name }: Target, kubectl: Kubectl, signal?: Abort
     moving,
     backups,
     sets,
-    pods: asked.sort(byName),
+    pods: asked,
     images: allPods.flatMap(({ spec }) => containersOf(spec)).flatMap(({ image }) => image ?? []),
     day: today(),
   };
+}
+
+/** Lists a topology's StatefulSets and pods, and asks the agents of the servers and Sentinels for their status. */
+export async function observeMembers(name: string, kubectl: Kubectl, signal?: AbortSignal) {
+  const items = await kubectl.list('pods,statefulsets', selector(name), { timeout: LIST_TIMEOUT_MS, signal });
+  const allPods = items.filter(({ kind }) => kind === 'Pod') as Pod[];
+  const sets = (items.filter(({ kind }) => kind === 'StatefulSet') as Workload[]).flatMap(setOf);
+  const ask = async (pod: PodSeen): Promise<PodSeen> => ({ ...pod, ...(await askAgent(pod, kubectl, signal)) });
+  return { sets, allPods, pods: (await inParallel(allPods.flatMap(podOf), ask)).sort(byName) };
 }
 
 async function versionOf(kubectl: Kubectl, signal?: AbortSignal): Promise<string | undefined> {

@@ -68,7 +68,8 @@ function passwordCells({ of, states }: PasswordRow): string[][] {
   return states.map(({ text, pods }) => [of, text, pods.join(', ')]);
 }
 
-function table(rows: readonly (readonly string[])[]): string[] {
+/** Aligns cells in columns. The first row is the header. */
+export function table(rows: readonly (readonly string[])[]): string[] {
   const [heads = []] = rows;
   const widths = heads.map((_, column) => Math.max(...rows.map((row) => (row[column] ?? '').length)));
   return rows.map((row) =>

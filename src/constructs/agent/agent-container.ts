@@ -82,7 +82,12 @@ const STARTED: Probe = {
   failureThreshold: 600,
 };
 
-function authVolumes({ servers, sentinels, users, hasBackupUser }: AuthFacts): ('auth' | 'sentinelAuth' | 'users' | 'kept')[] {
+function authVolumes({
+  servers,
+  sentinels,
+  users,
+  hasBackupUser,
+}: AuthFacts): ('auth' | 'sentinelAuth' | 'users' | 'kept')[] {
   return [
     ...(servers ? (['auth'] as const) : []),
     ...(sentinels === 'own' ? (['sentinelAuth'] as const) : []),

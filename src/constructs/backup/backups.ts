@@ -1,6 +1,7 @@
 import { basename } from 'node:path';
 import program from 'program:programs/backup/main.ts';
 import { Construct } from 'constructs';
+import { labels } from '../../contract/labels.js';
 import { Names } from '../../contract/names.js';
 import { BACKUP_PROGRAM } from '../../contract/paths.js';
 import { variables } from '../kube/container.js';
@@ -91,7 +92,10 @@ export class Backups extends Construct {
         startingDeadlineSeconds: CATCH_UP_SECONDS,
         successfulJobsHistoryLimit: 1,
         failedJobsHistoryLimit: 3,
-        jobTemplate: { spec: { backoffLimit: RETRIES, ...job } },
+        jobTemplate: {
+          metadata: { labels: labels(props.topology, 'backup') },
+          spec: { backoffLimit: RETRIES, ...job },
+        },
       },
     });
   }

@@ -48,7 +48,9 @@ export function rcloneVolumes(place: BackupPlace, props: PartProps): Volume[] {
   const secretName = secretOf(place, props);
   return [
     { name: RCLONE_SOCKET_MOUNT.name, emptyDir: { medium: 'Memory', sizeLimit: '1Mi' } },
-    ...(secretName === undefined ? [] : [{ name: 'rclone', secret: { secretName, defaultMode: secretMode(props.pod) } }]),
+    ...(secretName === undefined
+      ? []
+      : [{ name: 'rclone', secret: { secretName, defaultMode: secretMode(props.pod) } }]),
     ...(place.claim === undefined ? [] : [{ name: 'backups', persistentVolumeClaim: { claimName: place.claim } }]),
   ];
 }

@@ -82,7 +82,7 @@ interface Bodies {
       startingDeadlineSeconds: number;
       successfulJobsHistoryLimit: number;
       failedJobsHistoryLimit: number;
-      jobTemplate: { spec: Bodies['Job']['spec'] };
+      jobTemplate: { metadata: { labels: Labels }; spec: Bodies['Job']['spec'] };
     };
   };
   PodMonitor: { spec: { selector: { matchLabels: Labels }; podMetricsEndpoints: readonly MonitorEndpoint[] } };

@@ -4,6 +4,7 @@ import { type Component, clientLabels } from '../../contract/labels.js';
 import { Names } from '../../contract/names.js';
 import { FEED_PORT } from '../../contract/ports.js';
 import { HEAD_ORDINAL } from '../../contract/receiving.js';
+import { BACKUP_USER } from '../../redis/own-users.js';
 import type { BindableContainer, BindableWorkload } from '../access/bindable.js';
 import { type BindOptions, ClientAccess } from '../access/client-access.js';
 import { ClientConfig } from '../access/client-config.js';
@@ -16,9 +17,8 @@ import { SidecarConfigMap } from '../access/sidecar-config-map.js';
 import { AGENT_LISTENERS } from '../agent/agent-container.js';
 import { listedUsers, Password } from '../auth/password.js';
 import { addBackupPassword } from '../backup/backup-password.js';
-import { bucketEgress } from '../backup/rclone.js';
-import { BACKUP_USER } from '../../redis/own-users.js';
 import { Backups } from '../backup/backups.js';
+import { bucketEgress } from '../backup/rclone.js';
 import { addObject, metadata, type PartProps } from '../kube/objects.js';
 import type { SecretKey, Secrets } from '../kube/pod-set.js';
 import { AlertRules } from '../metrics/alert-rules.js';
@@ -374,7 +374,7 @@ export class RedisSentinel extends Construct {
       roles,
       replicas: access.proxies,
       downAfterMs: downAfter.toMilliseconds(),
-      mayReceive: mayReceive(this.settings),
+      mayReceive: mayReceive(this.settings) || this.settings.backup !== undefined,
       grace,
       image: images.haproxy,
       resources: resources.proxy,

@@ -1,4 +1,10 @@
-import { type Backup, CATALOG_VERSION, type Catalog, type IncarnationBackups, type Manifest } from '../../contract/backups/catalog.js';
+import {
+  type Backup,
+  CATALOG_VERSION,
+  type Catalog,
+  type IncarnationBackups,
+  type Manifest,
+} from '../../contract/backups/catalog.js';
 import { chooseBackup, chooseIncarnation, type RestoreSelector } from '../../contract/backups/selection.js';
 import { archiveIn, partsIn } from './archive/contents.js';
 import { flushesOf, missingIn, planAfter, planBeforeFlush, planFor, timeText, windowsOf } from './archive/coverage.js';
@@ -87,7 +93,8 @@ function planOf(incarnation: IncarnationBackups, parts: readonly Part[], selecto
     if (!plan) throw notCovered(time, parts, backups);
     const [before, last] = plan.parts.slice(-2) as [Part, Part];
     // Writes during an outage of the archiver carry the later time at which they were received.
-    const point = last.begin > second ? `until ${timeText(before.end)}, when an archiver outage began` : `until ${time}`;
+    const point =
+      last.begin > second ? `until ${timeText(before.end)}, when an archiver outage began` : `until ${time}`;
     return { ...plan, until: second, point };
   }
   const plan = planAfter(chooseBackup(incarnation, selector.backup), parts);

@@ -38,7 +38,13 @@ export interface TakeOptions {
  * @param root the folder of the topology name
  */
 export async function takeBackup(source: DumpSource, root: Store, options: TakeOptions): Promise<Manifest> {
-  const { topology, namespace, forArchive = false, now = new Date(), suffix = randomBytes(2).toString('hex') } = options;
+  const {
+    topology,
+    namespace,
+    forArchive = false,
+    now = new Date(),
+    suffix = randomBytes(2).toString('hex'),
+  } = options;
   const name = `${nameAt(now)}-${suffix}`;
   const incarnation = await source.incarnation();
   // Reading the folder first also spares the replica a fork when the bucket is unavailable.
@@ -71,6 +77,7 @@ async function upload(store: Store, file: string, content: AsyncIterable<Buffer>
   }
   await store.write(file, measured());
   const stored = (await store.list()).find(({ name }) => name === file)?.bytes;
-  if (stored !== bytes && stored !== -1) throw new Error(`Uploaded ${bytes} bytes as ${file}, but found ${stored ?? 0}.`);
+  if (stored !== bytes && stored !== -1)
+    throw new Error(`Uploaded ${bytes} bytes as ${file}, but found ${stored ?? 0}.`);
   return { bytes, sha256: hash.digest('hex') };
 }

@@ -45,13 +45,19 @@ describe.skipIf(!hasRclone)('backups in an S3 bucket (rclone)', () => {
 
   test.each(PROGRAMS)('of $name are the bytes that the server sent', async (program) => {
     const [{ real, store }, source] = await Promise.all([realStore(), server(program)]);
-    const types = [['SET', 'string', '1'], ['ARSET', 'array', '0', 'x'], ['VADD', 'vectors', 'VALUES', '1', '1', 'a']];
+    const types = [
+      ['SET', 'string', '1'],
+      ['ARSET', 'array', '0', 'x'],
+      ['VADD', 'vectors', 'VALUES', '1', '1', 'a'],
+    ];
     for (const command of types) {
       const [known] = (await source.ask('COMMAND', 'INFO', command[0] as string)) as unknown[];
       if (known) await source.ask(...command);
     }
     const { name, keys } = await backUp(source, store);
-    const target = await server(program, { config: ['--dir', join(real.folder, FOLDER), '--dbfilename', `${name}.rdb`] });
+    const target = await server(program, {
+      config: ['--dir', join(real.folder, FOLDER), '--dbfilename', `${name}.rdb`],
+    });
     expect([keys, await target.ask('DBSIZE')]).toEqual(Array(2).fill(await source.ask('DBSIZE')));
   });
 
@@ -126,7 +132,7 @@ describe.skipIf(!hasRclone)('backups in an S3 bucket (rclone)', () => {
       writeFileSync(join(folder, file), 'x');
     }
     for (const number of [2, 3]) await job(source, store, day(number));
-    const files = readdirSync(folder, { recursive: true });
+    const files = readdirSync(folder, { recursive: true, encoding: 'utf8' });
     expect([...kept, ...deleted].filter((file) => files.includes(file))).toEqual(kept);
   });
 });

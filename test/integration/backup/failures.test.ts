@@ -4,28 +4,29 @@ import { readFileSync } from 'node:fs';
 import { dirname } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { describe, expect, test, vi } from 'vitest';
-import { backupsIn } from '../../../src/programs/backup/manifest.js';
+import { runBackup } from '../../../src/programs/backup/backup-job.js';
+import { readIncarnations } from '../../../src/programs/backup/catalog.js';
+import { replicaDumps } from '../../../src/programs/backup/dump.js';
+import { RcloneStore } from '../../../src/programs/backup/rclone-store.js';
 import { withRemedy } from '../../../src/programs/backup/remedies.js';
-import { findBackup } from '../../../src/programs/backup/restore.js';
-import { retain } from '../../../src/programs/backup/retention.js';
-import { Store } from '../../../src/programs/backup/store.js';
-import { takeBackup } from '../../../src/programs/backup/take.js';
+import type { Store } from '../../../src/programs/backup/store.js';
 import { freePort } from '../../support/free-port.js';
 import { own } from '../../support/own-processes.js';
 import type { PlainServer } from '../mover/support/plain-server.js';
 import { hasRclone, RCLONE, type RealStore } from './real-store.js';
-import { server, sideOf } from './servers.js';
+import { backUp, server } from './servers.js';
+import { OWNER, sourceOf } from './source.js';
 import { realStore } from './store.js';
 
-const [FIRST, SECOND, THIRD] = [1, 2, 3].map((day) => new Date(`2026-12-0${day}T03:00:00Z`)) as [Date, Date, Date];
-const NEWEST = '2026-12-02T03-00-00Z';
+const [FIRST, SECOND] = [1, 2].map((day) => new Date(`2026-12-0${day}T03:00:00Z`)) as [Date, Date];
+const NEWEST = SECOND.toISOString();
 
 /** Another server of the same files, with what is wrong with it. @returns the folder of the backups there */
 async function served(real: RealStore, { limit = 'unlimited', more = '' }): Promise<Store> {
   const port = await freePort();
   const serve = `ulimit -f ${limit}; exec "$1" serve s3 --auth-key key,secret --addr 127.0.0.1:${port} ${more} "$2"`;
   own(spawn('/bin/sh', ['-c', serve, 'sh', RCLONE, dirname(real.folder)], { stdio: 'ignore' }));
-  const store = new Store(real.port, `s3,endpoint="http://127.0.0.1:${port}":bucket/cache`);
+  const store = new RcloneStore(real.socket, `s3,endpoint="http://127.0.0.1:${port}":bucket/cache`);
   await vi.waitFor(() => store.list(), { timeout: 20_000 });
   return store;
 }
@@ -41,38 +42,41 @@ const dumping = (source: PlainServer) =>
   vi.waitFor(async () => expect(await source.ask('INFO', 'persistence')).toContain('rdb_bgsave_in_progress:1'), 20_000);
 
 const completeIn = async (store: Store) =>
-  backupsIn(await store.list()).flatMap(({ name, isComplete }) => (isComplete ? [name] : []));
+  (await readIncarnations(store)).flatMap(({ backups }) => backups.map(({ time }) => time));
 
 describe.skipIf(!hasRclone)('there is no false backup, and the next run makes up for it, where (rclone)', () => {
   test('the store goes away in the middle', async () => {
     const [{ real, store }, source] = await Promise.all([realStore(), slowServer()]);
-    const taking = takeBackup('cache', sideOf(source), store, FIRST);
-    const refused = expect(taking).rejects.toThrow(/does not answer: the next run makes up for it/);
+    const taking = backUp(source, store, { now: FIRST });
+    const refused = expect(taking).rejects.toThrow('The remote is unreachable');
     await sleep(500);
     real.goAway();
     await refused;
     real.comeBack();
-    await vi.waitFor(() => takeBackup('cache', sideOf(source), store, SECOND), { timeout: 30_000, interval: 500 });
+    await vi.waitFor(() => backUp(source, store, { now: SECOND }), { timeout: 30_000, interval: 500 });
     expect(await completeIn(store)).toEqual([NEWEST]);
   });
 
   test('the replica dies in the middle', async () => {
     const [{ store }, source] = await Promise.all([realStore(), slowServer()]);
-    const taking = takeBackup('cache', sideOf(source), store, FIRST);
-    const refused = expect(taking).rejects.toThrow('closed the connection');
+    const taking = backUp(source, store, { now: FIRST });
+    const refused = expect(taking).rejects.toThrow('closed the replication link');
     await sleep(500);
     await source.end();
     await refused;
     expect(await completeIn(store)).toEqual([]);
     await source.start();
-    await takeBackup('cache', sideOf(source), store, SECOND);
+    await backUp(source, store, { now: SECOND });
     expect(await completeIn(store)).toEqual([NEWEST]);
   });
 
-  test('the replica falls silent in the middle, as when its node dies', async () => {
+  test('the replica falls silent in the middle, as when its node dies', {
+    tags: 'long',
+    timeout: 120_000,
+  }, async () => {
     const [{ store }, source] = await Promise.all([realStore(), slowServer()]);
     const pid = Number(/process_id:(\d+)/.exec(String(await source.ask('INFO', 'server')))?.[1]);
-    const refused = expect(takeBackup('cache', sideOf(source), store, FIRST)).rejects.toThrow('is silent');
+    const refused = expect(backUp(source, store, { now: FIRST })).rejects.toThrow('no data for 60 s');
     await dumping(source);
     const children = readFileSync(`/proc/${pid}/task/${pid}/children`, 'utf8').trim().split(' ').filter(Boolean);
     const processes = [pid, ...children.map(Number)];
@@ -82,7 +86,7 @@ describe.skipIf(!hasRclone)('there is no false backup, and the next run makes up
     } finally {
       for (const one of processes.reverse()) process.kill(one, 'SIGCONT');
     }
-    await takeBackup('cache', sideOf(source), store, SECOND);
+    await backUp(source, store, { now: SECOND });
     expect(await completeIn(store)).toEqual([NEWEST]);
   });
 
@@ -90,29 +94,33 @@ describe.skipIf(!hasRclone)('there is no false backup, and the next run makes up
     const [{ real, store }, source] = await Promise.all([realStore(), server()]);
     await source.ask('SET', 'key', randomBytes(200_000).toString('base64'));
     const full = await served(real, { limit: '100' });
-    await expect(takeBackup('cache', sideOf(source), full, FIRST)).rejects.toThrow('the store refuses');
+    await expect(backUp(source, full, { now: FIRST })).rejects.toThrow('Cannot upload');
     expect(await completeIn(full)).toEqual([]);
-    await takeBackup('cache', sideOf(source), store, SECOND);
+    await backUp(source, store, { now: SECOND });
     expect(await completeIn(store)).toEqual([NEWEST]);
   });
 
   test('the credentials are wrong: no server forks for it', async () => {
     const [{ real }, source] = await Promise.all([realStore(), server()]);
-    const locked = new Store(real.port, 's3,secret_access_key=wrong:bucket/cache');
-    await expect(takeBackup('cache', sideOf(source), locked)).rejects.toThrow('refuses the credentials in rclone.conf');
+    const locked = new RcloneStore(real.socket, 's3,secret_access_key=wrong:bucket/cache');
+    await expect(backUp(source, locked)).rejects.toThrow('Access was denied');
     expect(await source.ask('INFO', 'stats')).toMatch(/total_forks:0/);
   });
 });
 
-test.skipIf(!hasRclone)('a backup counts as taken where old ones may not be removed (rclone)', async () => {
+test.skipIf(!hasRclone)('a backup succeeds with a warning if old ones cannot be deleted (rclone)', async () => {
   const [{ real, store }, source] = await Promise.all([realStore(), server()]);
-  for (const day of [FIRST, SECOND]) await takeBackup('cache', sideOf(source), store, day);
-  const locked = await served(real, { more: '--read-only' });
-  expect(await retain(locked, 1, THIRD)).toMatch(/^kept more than 1, as the store does not let them be removed/);
+  await backUp(source, store, { now: FIRST });
+  const readOnly = await served(real, { more: '--read-only' });
+  const withoutDelete = (writable: Store, locked: Store): Store =>
+    Object.assign(Object.create(writable), {
+      within: (name: string) => withoutDelete(writable.within(name), locked.within(name)),
+      remove: (name: string) => locked.remove(name),
+    });
+  const options = { ...OWNER, now: SECOND, retention: { last: 1 }, log() {} };
+  const event = await runBackup(replicaDumps(sourceOf(source)), withoutDelete(store, readOnly), options);
+  expect(event).toMatchObject({ event: 'taken', warnings: [expect.stringMatching(/^Old backups were not deleted/)] });
   expect(await completeIn(store)).toHaveLength(2);
-  expect(await findBackup(store, 'latest')).toMatchObject({ name: NEWEST });
-  expect(await retain(store, 1, THIRD)).toBe('removed 2026-12-01T03-00-00Z');
-  expect(await retain(store, 1, THIRD)).toBeUndefined();
 });
 
 test.skipIf(!hasRclone)('a backup outlasts more writes than a server holds for a replica (rclone)', async () => {
@@ -121,20 +129,20 @@ test.skipIf(!hasRclone)('a backup outlasts more writes than a server holds for a
   const writing = dumping(source).then(() =>
     source.ask('EVAL', "for i = 1, 200 do redis.call('SET', i, string.rep('x', 100000)) end", '0'),
   );
-  const [manifest] = await Promise.all([takeBackup('cache', sideOf(source), store), writing]);
+  const [manifest] = await Promise.all([backUp(source, store), writing]);
   expect(manifest.keys).toBe(200);
 });
 
 // As the services themselves say it.
 test.each([
   ['didn\'t find section in config file ("s4")', 'no remote of this name'],
-  ['write /backups/redis/cache/x.rdb: no space left on device', 'it is full'],
-  ['api error XMinioStorageFull: Storage backend has reached its minimum free drive threshold', 'it is full'],
-  ['StatusCode: 403, api error QuotaExceeded: Quota exceeded', 'it is full'],
-  ['StatusCode: 403, api error AccessDenied: Access Denied', 'refuses the credentials'],
-  ['ssh: handshake failed: ssh: unable to authenticate', 'refuses the credentials'],
-  ['StatusCode: 404, api error NoSuchBucket: The specified bucket does not exist', 'create the bucket'],
-  ['dial tcp: lookup minio.storage on 10.96.0.10:53: no such host', 'does not answer'],
+  ['write /backups/redis/cache/x.rdb: no space left on device', 'The storage is full'],
+  ['api error XMinioStorageFull: Storage backend has reached its minimum free drive threshold', 'The storage is full'],
+  ['StatusCode: 403, api error QuotaExceeded: Quota exceeded', 'The storage is full'],
+  ['StatusCode: 403, api error AccessDenied: Access Denied', 'Access was denied'],
+  ['ssh: handshake failed: ssh: unable to authenticate', 'Access was denied'],
+  ['StatusCode: 404, api error NoSuchBucket: The specified bucket does not exist', 'The bucket does not exist'],
+  ['dial tcp: lookup minio.storage on 10.96.0.10:53: no such host', 'The remote is unreachable'],
 ])('%s: the remedy is named', (said, remedy) => {
   expect(withRemedy(said)).toContain(remedy);
   expect(withRemedy(said)).toContain(said);

@@ -58,7 +58,9 @@ test.skipIf(!hasRclone)(
     const middle = segments[segments.length >> 1] as string;
     const time = known.at(-1)?.time;
     renameSync(join(folder, middle), join(real.folder, middle));
-    await expect(restored(store, { time })).rejects.toThrow(/not in a recovery window.*the segment before .* is missing/);
+    await expect(restored(store, { time })).rejects.toThrow(
+      /not in a recovery window.*the segment before .* is missing/,
+    );
     await expect(restored(store)).rejects.toThrow(/The latest writes cannot be restored: the segment before/);
     renameSync(join(real.folder, middle), join(folder, middle));
     truncateSync(join(folder, middle), 50);

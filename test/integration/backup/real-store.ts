@@ -1,7 +1,7 @@
 import { type ChildProcess, spawn, spawnSync } from 'node:child_process';
 import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
-import { join } from 'node:path';
+import { delimiter, dirname, join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { freePort } from '../../support/free-port.js';
 import { own } from '../../support/own-processes.js';
@@ -13,20 +13,29 @@ export const hasRclone =
   spawnSync(RCLONE, ['help', 'flags'], { encoding: 'utf8' }).status === 0 &&
   spawnSync(RCLONE, ['serve', 's3', '--help']).status === 0;
 
+const SIDECAR_SCRIPT = 'src/constructs/backup/scripts/serve-rclone.sh';
+
+/** Starts rclone with the script of the pods. @param configDir the folder with the keys of rclone's Secret */
+export function startSidecar(socket: string, configDir: string): ChildProcess {
+  const env = { ...process.env, PATH: `${dirname(RCLONE)}${delimiter}${process.env.PATH}` };
+  return own(spawn('/bin/sh', [SIDECAR_SCRIPT, socket, configDir], { stdio: 'ignore', env }));
+}
+
 /** A store that speaks S3, and the rclone that a pod would have beside its program. */
 export class RealStore {
   static async start(): Promise<RealStore> {
     const folder = mkdtempSync(join(tmpdir(), 'store-'));
     mkdirSync(join(folder, 'bucket'));
-    const [s3, port] = [await freePort(), await freePort()];
+    const s3 = await freePort();
+    const socket = join(folder, 'socket');
     const config = join(folder, 'rclone.conf');
     const lines = ['[s3]', 'type = s3', 'provider = Rclone', `endpoint = http://127.0.0.1:${s3}`];
     writeFileSync(config, [...lines, 'access_key_id = key', 'secret_access_key = secret', ''].join('\n'));
     const run = (...args: string[]) => own(spawn(RCLONE, ['--config', config, ...args], { stdio: 'ignore' }));
     const serve = () =>
       run('serve', 's3', '--auth-key', 'key,secret', '--addr', `127.0.0.1:${s3}`, '--dir-cache-time', '1ms', folder);
-    const beside = run('rcd', '--rc-no-auth', '--rc-serve', '--rc-addr', `127.0.0.1:${port}`);
-    const store = new RealStore(port, join(folder, 'bucket'), serve, () => {
+    const beside = startSidecar(socket, folder);
+    const store = new RealStore(socket, join(folder, 'bucket'), serve, () => {
       beside.kill('SIGKILL');
       rmSync(folder, { recursive: true, force: true });
     });
@@ -39,8 +48,8 @@ export class RealStore {
   private server: ChildProcess;
 
   private constructor(
-    /** Of the rclone beside the program. */
-    readonly port: number,
+    /** The socket of the rclone sidecar. */
+    readonly socket: string,
     /** Where its files are. */
     readonly folder: string,
     private readonly serve: () => ChildProcess,

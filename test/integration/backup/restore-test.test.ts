@@ -38,7 +38,9 @@ async function scratchServer() {
   writeFileSync(join(folder, 'redis.conf'), withoutUnknown(config, kind as EngineKind, version));
   const args = command
     .slice(1)
-    .map((word: string) => (word === '6379' ? String(port) : word.replace(/^\/etc\/redis-sentinel\/\w+|^\/dump/, folder)));
+    .map((word: string) =>
+      word === '6379' ? String(port) : word.replace(/^\/etc\/redis-sentinel\/\w+|^\/dump/, folder),
+    );
   const child = own(spawn(PROGRAM?.path ?? '', args, { stdio: 'ignore' }));
   onTestFinished(() => {
     child.kill('SIGKILL');

@@ -10,7 +10,11 @@ const MIN_TIMEOUT_SECONDS = 30;
 const MAX_KEEP = 100_000;
 const CRON = 'a five-field cron expression that matches at least one date';
 
-export function* backupRules({ backup, restore, migrateFrom }: BackupSettings & ExternalSettings): Generator<Violation> {
+export function* backupRules({
+  backup,
+  restore,
+  migrateFrom,
+}: BackupSettings & ExternalSettings): Generator<Violation> {
   if (backup) {
     yield* scheduleRules(backup);
     yield* retentionRules(backup);
@@ -52,7 +56,12 @@ function* scheduleRules({ schedule, restoreTest, timeoutSeconds }: BackupChoice)
 
 function* retentionRules({ retention }: BackupChoice): Generator<Violation> {
   const { last, daily, weekly, monthly } = retention ?? {};
-  for (const [key, value] of Object.entries({ keep: last, keepDaily: daily, keepWeekly: weekly, keepMonthly: monthly })) {
+  for (const [key, value] of Object.entries({
+    keep: last,
+    keepDaily: daily,
+    keepWeekly: weekly,
+    keepMonthly: monthly,
+  })) {
     const least = key === 'keep' ? 1 : 0;
     if (value === undefined || (Number.isInteger(value) && value >= least && value <= MAX_KEEP)) continue;
     const rule = `'backup.${key}' must be a whole number from ${least} to ${MAX_KEEP}`;
@@ -72,7 +81,12 @@ function* selectorRules({ selector }: RestoreChoice): Generator<Violation> {
   }
   for (const [key, value] of Object.entries({ time, beforeFlush })) {
     if (value === undefined || isUtcSecond(value)) continue;
-    yield fault(['restore', key], `'restore.${key}' must be a second in UTC`, value, 'write it as 2026-12-22T14:03:07Z');
+    yield fault(
+      ['restore', key],
+      `'restore.${key}' must be a second in UTC`,
+      value,
+      'write it as 2026-12-22T14:03:07Z',
+    );
   }
   const [first, second] = Object.entries({ backup, time, beforeFlush }).filter(([, value]) => value !== undefined);
   if (first && second) {

@@ -66,8 +66,6 @@ export interface TlsSettings {
 
 /** Where a topology has users. */
 export interface UserSettings {
-  /** Holds a file with the password of each user that is not the topology's own. */
-  readonly dir: string;
   /**
    * What becomes of the default user: `closed` lets nobody in; `open` lets in whoever has the topology's password; `used`
    * besides leaves the topology itself logged in as it.

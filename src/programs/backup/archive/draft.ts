@@ -34,6 +34,9 @@ export class Draft {
     if (this.bytes === 0) return undefined;
     const begin = Math.floor(this.startedAt / 1000);
     const end = Math.max(begin, Math.floor(now / 1000));
-    return { part: { ...this.start, to: this.start.from + this.bytes, begin, end }, content: Buffer.concat(this.pieces) };
+    return {
+      part: { ...this.start, to: this.start.from + this.bytes, begin, end },
+      content: Buffer.concat(this.pieces),
+    };
   }
 }

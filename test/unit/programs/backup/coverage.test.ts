@@ -1,6 +1,14 @@
 import { describe, expect, test } from 'vitest';
-import { type Base, isOfUse, missingIn, planFor, spansOf } from '../../../src/programs/backup/archive/coverage.js';
-import { nameOf, type Part, partNamed } from '../../../src/programs/backup/archive/parts.js';
+import {
+  type Base,
+  flushesOf,
+  missingIn,
+  planBeforeFlush,
+  planFor,
+  windowStart,
+  windowsOf,
+} from '../../../../src/programs/backup/archive/coverage.js';
+import { nameOf, type Part, partNamed } from '../../../../src/programs/backup/archive/parts.js';
 
 const NOON = Date.parse('2026-12-22T12:00:00Z') / 1000;
 const [A, B] = ['a'.repeat(40), 'b'.repeat(40)];
@@ -14,13 +22,13 @@ function parts(...texts: string[]): Part[] {
       end: NOON + Number(end),
       from: Number(from),
       to: Number(to),
-      history: history.repeat(40),
+      replicationId: history.repeat(40),
       isFirst: first === '!',
     };
   });
 }
 
-const base = (history: string, offset: number): Base => ({ history, offset });
+const base = (replicationId: string, offset: number): Base => ({ replicationId, offset });
 
 describe('from when to when any second can be restored', () => {
   test.each<{ name: string; parts: Part[]; bases: Base[]; spans: [string, string][] }>([
@@ -65,7 +73,7 @@ describe('from when to when any second can be restored', () => {
     },
   ])('$name', ({ parts, bases, spans }) => {
     const expected = spans.map(([from, to]) => ({ from: `2026-12-22T${from}Z`, to: `2026-12-22T${to}Z` }));
-    expect(spansOf(parts, bases)).toEqual(expected);
+    expect(windowsOf(parts, bases)).toEqual(expected);
   });
 });
 
@@ -79,9 +87,9 @@ test('a moment is restored from the newest dump before it, and the parts from th
 
 test('a part that is missing is named, and what comes after it waits for the next dump', () => {
   const all = parts('0-5 100-200 a!', '10-15 300-400 a');
-  expect(missingIn(all)).toEqual([`the part before ${nameOf(all[1] as Part)} is missing`]);
-  expect(isOfUse(all[1] as Part, all, [base(A, 150)])).toBe(false);
-  expect(isOfUse(all[1] as Part, all, [base(A, 350)])).toBe(true);
+  expect(missingIn(all)).toEqual([`the segment before ${nameOf(all[1] as Part)} is missing`]);
+  expect(windowStart(all[1] as Part, all, [base(A, 150)])).toBeUndefined();
+  expect(windowStart(all[1] as Part, all, [base(A, 350)])).toBe(NOON + 15);
 });
 
 test('the name of a part says all of it, and no other name is taken for one', () => {
@@ -95,10 +103,20 @@ test('the name of a part says all of it, and no other name is taken for one', ()
 test('a fortnight of parts is no burden', () => {
   const all = Array.from({ length: 14 * 17_280 }, (_, index): Part => {
     const [begin, from] = [NOON + 5 * index, 100 * index];
-    return { begin, end: begin + 5, from, to: from + 100, history: A as string, isFirst: index === 0 };
+    return { begin, end: begin + 5, from, to: from + 100, replicationId: A as string, isFirst: index === 0 };
   });
   const bases = [base(A, 24_000_050), base(A, 50)];
   expect(missingIn(all)).toEqual([]);
-  expect(spansOf(all, bases)).toEqual([{ from: '2026-12-22T12:00:05Z', to: '2027-01-05T11:59:59Z' }]);
+  expect(windowsOf(all, bases)).toEqual([{ from: '2026-12-22T12:00:05Z', to: '2027-01-05T11:59:59Z' }]);
   expect(planFor(NOON + 5 * 14 * 17_280 - 1, all, bases)?.parts).toHaveLength(1920);
+});
+
+test('a restore before a flush ignores later dumps, and stops at the end of the previous segment', () => {
+  const [first, second, flushed, last] = parts('0-5 100-200 a!', '5-8 200-300 a', '8-13 300-400 a', '13-18 400-500 a');
+  const all = [first, second, { ...flushed, flush: 'FLUSHALL' }, last] as Part[];
+  const bases = [base(A, 350), base(A, 150)];
+  expect(flushesOf(all, bases)).toEqual([{ command: 'FLUSHALL', time: '2026-12-22T12:00:08Z' }]);
+  expect(planBeforeFlush(NOON + 8, all, bases)).toEqual({ base: bases[1], parts: [first, second] });
+  expect(planBeforeFlush(NOON + 9, all, bases)).toBeUndefined();
+  expect(flushesOf(all, [base(A, 350)])).toEqual([]);
 });

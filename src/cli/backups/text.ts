@@ -1,0 +1,42 @@
+import { type Backup, type Catalog, type CatalogEntry, protectedCollapses } from '../../contract/backups/catalog.js';
+import { ageText } from '../shared/age-text.js';
+import { table } from '../status/table.js';
+
+/** An application that flushes regularly would bury the rest of the output. */
+const MAX_FLUSHES = 10;
+
+/** Formats the backups of all incarnations, the most recently active one first. @param running the running ID */
+export function catalogText({ namespace, incarnations }: Catalog, running: string | undefined, now: number): string {
+  if (incarnations.length === 0) return 'There are no backups yet.';
+  const newest = ({ backups }: CatalogEntry) => backups[0]?.time ?? '';
+  const sorted = incarnations.toSorted((a, b) => newest(b).localeCompare(newest(a)));
+  const blocks = sorted.map((entry) => {
+    const isRunning = entry.id === running && entry.namespace === namespace;
+    const heading = `Incarnation ${entry.id} in namespace ${entry.namespace}${isRunning ? ' (running)' : ''}`;
+    return [heading, ...incarnationLines(entry, now).map((line) => `  ${line}`)].join('\n');
+  });
+  return blocks.join('\n\n');
+}
+
+function incarnationLines({ backups, windows, flushes, invalid }: CatalogEntry, now: number): string[] {
+  const rows = backups.map((backup) => row(backup, now));
+  const hidden = flushes.length - MAX_FLUSHES;
+  return [
+    ...(rows.length === 0
+      ? ['No valid backup.']
+      : table([['BACKUP', 'AGE', 'SIZE', 'KEYS', 'ENGINE', 'TEST'], ...rows])),
+    ...windows.map(({ from, to }) => `Recovery window: ${from} to ${to}`),
+    ...(hidden > 0 ? [`${hidden} earlier flushes are only listed with --json.`] : []),
+    ...flushes.slice(-MAX_FLUSHES).map(({ command, time }) => `${command} at ${time}`),
+    ...protectedCollapses(backups).map(
+      ({ before, after }) => `Size collapse: ${before.name} is kept, because ${after.name} is less than half its size.`,
+    ),
+    ...backups.flatMap(({ name, tested }) => (tested?.problem ? [`Failed test of ${name}: ${tested.problem}`] : [])),
+    ...invalid.map((reason) => `Warning: ${reason}.`),
+  ];
+}
+
+function row({ name, time, bytes, keys, engine, tested }: Backup, now: number): string[] {
+  const test = tested ? `${tested.problem === undefined ? 'passed' : 'FAILED'} ${ageText(tested.time, now)} ago` : '-';
+  return [name, ageText(time, now), `${(bytes / 2 ** 20).toFixed(1)} MiB`, `${keys}`, engine, test];
+}

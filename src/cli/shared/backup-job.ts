@@ -1,0 +1,184 @@
+import { randomBytes } from 'node:crypto';
+import { setTimeout as sleep } from 'node:timers/promises';
+import type { CronJobSpec, CronJobStatus, JobSpec, JobStatus } from 'kubernetes-types/batch/v1.js';
+import type { Container } from 'kubernetes-types/core/v1.js';
+import type { BackupEvent } from '../../contract/backup.js';
+import { CATALOG_VERSION, type Catalog } from '../../contract/backups/catalog.js';
+import { checkVersion, parseLog } from '../../contract/log.js';
+import { Names } from '../../contract/names.js';
+import { described, podProblem } from '../status/pod-problem.js';
+import { RUN_LABEL } from '../verify/job.js';
+import type { Kubectl } from './kubectl.js';
+import type { KubeObject, Pod, Resource } from './kubernetes.js';
+
+export type CronJob = Resource<CronJobSpec, CronJobStatus>;
+export type Job = Resource<JobSpec, JobStatus>;
+
+/** The container that runs the backup program. */
+export const BACKUP_CONTAINER = 'backup';
+
+const POLL_MS = 500;
+const LIST_TIMEOUT_SECONDS = 300;
+/** Kubernetes deletes a finished Job after this time if the CLI was killed before it could do so. */
+const JOB_TTL_SECONDS = 3600;
+
+interface JobRequest {
+  readonly cronJob: string;
+  /** Replaces the command of the backup program. */
+  readonly command?: string;
+  readonly env?: Readonly<Record<string, string>>;
+  readonly spec?: Partial<JobSpec>;
+  /** Makes the Job one of the CronJob's own runs, which `status` and the alerts count, and which stays in its history. */
+  readonly isOwned?: boolean;
+}
+
+/** Runs the backup program in the cluster, where the bucket's credentials are, from the templates of the CronJobs. */
+export class BackupJobs {
+  readonly names: Names;
+
+  /** @param report receives a line whenever a Job makes progress or has to wait */
+  constructor(
+    topology: string,
+    readonly kubectl: Kubectl,
+    readonly signal: AbortSignal,
+    readonly report: (line: string) => void,
+  ) {
+    this.names = new Names(topology);
+  }
+
+  /** Takes a backup, as the schedule would. */
+  backUp() {
+    return this.run('taken', { cronJob: this.names.backup, isOwned: true });
+  }
+
+  async catalog(): Promise<Catalog> {
+    const spec = { activeDeadlineSeconds: LIST_TIMEOUT_SECONDS };
+    const { catalog } = await this.run('listed', { cronJob: this.names.backup, command: 'list', spec });
+    return checkVersion(catalog, CATALOG_VERSION);
+  }
+
+  /**
+   * Creates a Job and waits for it.
+   * @returns its final event
+   * @throws Error with the cause, unless the Job completes with the expected event
+   */
+  async run<Name extends BackupEvent['event']>(expected: Name, request: JobRequest) {
+    const job = jobFrom(await this.cronJob(request.cronJob), request);
+    const { name } = job.metadata;
+    this.signal.throwIfAborted();
+    await this.kubectl.run(['create', '-f', '-'], { stdin: JSON.stringify(job), undisturbed: true });
+    try {
+      const last = await this.follow(name);
+      if (last?.event === expected) return last as BackupEvent & { readonly event: Name };
+      throw new Error(`The Job ${name} did not report '${expected}'. ${last?.message ?? 'Its log is empty.'}`);
+    } finally {
+      const remove = ['delete', 'job', name, '--ignore-not-found', '--wait=false'];
+      if (!request.isOwned) await this.kubectl.attempt(remove, { undisturbed: true });
+    }
+  }
+
+  /** @throws Error if the topology has no `backup` */
+  async cronJob(name: string): Promise<CronJob> {
+    const text = await this.kubectl.run(['get', 'cronjob', name, '--ignore-not-found', '-o', 'json'], {
+      signal: this.signal,
+    });
+    if (text.trim() !== '') return JSON.parse(text);
+    throw new Error(`This namespace has no CronJob ${name}. Add 'backup' to the topology and apply it.`);
+  }
+
+  private async follow(name: string): Promise<BackupEvent | undefined> {
+    const { kubectl, signal } = this;
+    const reported = new Set<string>();
+    let problem: string | undefined;
+    for (; ; await sleep(POLL_MS, undefined, { signal })) {
+      const items = await kubectl.list('jobs,pods', { [RUN_LABEL]: name }, { signal });
+      const job = items.find(({ kind }) => kind === 'Job') as Job | undefined;
+      if (!job) throw new Error(`The Job ${name} was deleted before it finished.`);
+      const [pod] = newestFirst(items.filter(({ kind }) => kind === 'Pod') as Pod[]);
+      const events = await this.eventsOf(pod);
+      const stuck = pod && stuckReason(pod);
+      problem = stuck ?? events.at(-1)?.message ?? problem;
+      const progress = events.filter(({ event }) => event === 'progress' || event === 'waiting');
+      for (const line of [...progress.map(({ message }) => message), ...(stuck ? [stuck] : [])]) {
+        if (!reported.has(line)) this.report(line);
+        reported.add(line);
+      }
+      const outcome = outcomeOf(job);
+      if (outcome?.type === 'Complete') return events.at(-1);
+      if (outcome) throw new Error(failureText(outcome, problem));
+    }
+  }
+
+  private async eventsOf(pod: Pod | undefined): Promise<BackupEvent[]> {
+    if (!pod || pod.status?.phase === 'Pending') return [];
+    const logs = await this.kubectl.attempt(['logs', pod.metadata.name, '-c', BACKUP_CONTAINER], {
+      signal: this.signal,
+    });
+    const events = parseLog<BackupEvent>(logs.stdout);
+    return events.length > 0 ? events : [finalEventOf(pod) ?? []].flat();
+  }
+}
+
+function jobFrom({ metadata, spec: { jobTemplate } }: CronJob, request: JobRequest): KubeObject {
+  // The name of a CronJob has at most 52 characters, and that of a Job at most 63.
+  const name = `${metadata.name}-${randomBytes(4).toString('hex')}`;
+  const labels = { [RUN_LABEL]: name };
+  const spec = structuredClone(jobTemplate.spec) as JobSpec;
+  const container = spec.template.spec?.containers.find((one) => one.name === BACKUP_CONTAINER) as Container;
+  if (request.command) container.command?.splice(-1, 1, request.command);
+  for (const [variable, value] of Object.entries(request.env ?? {})) {
+    container.env = [...(container.env ?? []).filter((one) => one.name !== variable), { name: variable, value }];
+  }
+  spec.template.metadata = { ...spec.template.metadata, labels: { ...spec.template.metadata?.labels, ...labels } };
+  const owner = {
+    apiVersion: 'batch/v1',
+    kind: 'CronJob',
+    name: metadata.name,
+    uid: metadata.uid ?? '',
+    controller: true,
+  };
+  const ownership = request.isOwned
+    ? { labels: { ...jobTemplate.metadata?.labels, ...labels }, ownerReferences: [owner] }
+    : { labels };
+  const lifetime = request.isOwned ? {} : { ttlSecondsAfterFinished: JOB_TTL_SECONDS };
+  return {
+    apiVersion: 'batch/v1',
+    kind: 'Job',
+    metadata: { name, ...ownership },
+    spec: { ...spec, backoffLimit: 0, ...lifetime, ...request.spec },
+  };
+}
+
+export function newestFirst<T extends KubeObject>(objects: readonly T[]): T[] {
+  const created = ({ metadata }: T) => metadata.creationTimestamp ?? '';
+  return objects.toSorted((a, b) => created(b).localeCompare(created(a)));
+}
+
+/** Returns the condition with which a Job finished, or undefined while it runs. */
+export function outcomeOf({ status }: Job) {
+  return status?.conditions?.find(
+    ({ type, status }) => (type === 'Complete' || type === 'Failed') && status === 'True',
+  );
+}
+
+/** Explains a failed Job. @param problem the last message of its pod */
+export function failureText({ reason, message }: { reason?: string; message?: string }, problem?: string): string {
+  if (reason === 'DeadlineExceeded') return `The Job exceeded its deadline. ${problem ?? ''}`.trim();
+  return problem ?? message ?? 'The Job failed.';
+}
+
+/** Returns the event in the termination message of a pod's backup program. */
+export function finalEventOf({ status }: Pod): BackupEvent | undefined {
+  const ended = status?.containerStatuses?.find(({ name }) => name === BACKUP_CONTAINER)?.state?.terminated;
+  if (!ended) return undefined;
+  const last = parseLog<BackupEvent>(ended.message ?? '').at(-1);
+  if (ended.exitCode === 0 || last?.event === 'failed') return last;
+  return { event: 'failed', message: `The backup program exited with status ${ended.exitCode} (${ended.reason}).` };
+}
+
+/** Returns why a pod cannot start, such as an image that cannot be pulled. */
+export function stuckReason(pod: Pod): string | undefined {
+  const { name } = pod.metadata;
+  const problem = podProblem(pod, true);
+  return problem && problem.kind !== 'stopping' ? `Pod ${name} ${described(name, problem).what}` : undefined;
+}
