@@ -6,7 +6,7 @@ import type { Address } from '../../redis/address.js';
 import { sendRequest } from '../runtime/http.js';
 import { Unhealthy, Unknown } from './finding.js';
 import type { ProgramSettings } from './job-settings.js';
-import { before } from './readiness.js';
+import { pause } from './readiness.js';
 import { mastersOf, takeSurvey } from './survey.js';
 
 /**
@@ -43,7 +43,7 @@ export async function waitWhileReceiving(
     if (Date.now() >= deadline) throw new Unknown(`not ready (READY_TIMEOUT): ${text}`);
     if (text !== reported) report(text);
     reported = text;
-    await before(Math.min(deadline, Date.now() + POLL_INTERVAL_MS), stop);
+    await pause(POLL_INTERVAL_MS, deadline, stop);
   }
 }
 

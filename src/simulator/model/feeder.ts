@@ -11,8 +11,6 @@ const STEP_MS = 300;
 const ORDER_TIMEOUT_MS = 5000;
 const WRITE_EVERY_MS = 100;
 const WRITE_BYTES = 60;
-/** Loaded entries are not in the ledger of the clients' writes. */
-const LOADED = -1;
 const SOURCE = 'the-source';
 
 /** The master that the head replicates from. It takes no part in elections, and accepts any password. */
@@ -71,7 +69,7 @@ export class Feeder {
     this.world.events.after(WRITE_EVERY_MS, () => this.write());
     if (this.isSourcePaused) return;
     server.offset += WRITE_BYTES;
-    server.count = server.branch.append(LOADED, server.offset, WRITE_BYTES) + 1;
+    server.count = server.branch.append(server.offset, WRITE_BYTES) + 1;
     server.changed(1);
   }
 
