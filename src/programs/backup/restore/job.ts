@@ -5,7 +5,7 @@ import { query } from '../../replication/query.js';
 import { ReceivingTopology, type ReceivingTopologyOptions } from '../../replication/receiving-topology.js';
 import { retry } from '../../runtime/retry.js';
 import { BadBackup } from './bad-backup.js';
-import { loadBackup, type Restorable } from './load.js';
+import { type Loadable, loadBackup } from './load.js';
 
 /** How the restore Job reaches the topology, and how the topology reaches the Job. */
 export interface RestoreSettings {
@@ -20,7 +20,7 @@ export interface RestoreJobOptions extends RestoreSettings {
   /** The user's request as one line. It must be the same whenever the same Job runs again. */
   readonly request: string;
   /** Resolves the request. It is not called if the topology is already active. */
-  find(): Promise<Restorable>;
+  find(): Promise<Loadable>;
   onWait(reason: string): void;
   /** @default 2000 */
   readonly retryDelayMs?: number;
@@ -38,7 +38,7 @@ const POLL_MS = 250;
 const SOURCE_PREFIX = 'restore: ';
 
 /** The state of the topology rules out this restore. */
-class NotRestorable extends Error {}
+class RestoreRefused extends Error {}
 
 /**
  * Restores a backup into a receiving topology, and promotes the topology. It waits as long as the topology takes to start.
@@ -50,7 +50,7 @@ export async function runRestoreJob(options: RestoreJobOptions): Promise<Restore
   return retry(() => job.attempt(), {
     delayMs: options.retryDelayMs ?? 2000,
     onError(error, failures) {
-      if (error instanceof BadBackup || error instanceof NotRestorable || failures >= MAX_ATTEMPTS) throw error;
+      if (error instanceof BadBackup || error instanceof RestoreRefused || failures >= MAX_ATTEMPTS) throw error;
       options.onWait(`attempt ${failures} failed: ${error.message}`);
     },
   });
@@ -58,7 +58,7 @@ export async function runRestoreJob(options: RestoreJobOptions): Promise<Restore
 
 class RestoreJob {
   private readonly source: string;
-  private backup?: Restorable;
+  private backup?: Loadable;
   private hasAttached = false;
   /** Set once the copy is verified, because the reply to the promotion can get lost. */
   private result?: RestoreResult;
@@ -74,9 +74,9 @@ class RestoreJob {
     if (status.phase === 'active') return this.resultWhenActive(status);
     const { load } = status;
     const isOtherLoad = load !== undefined && load.source !== this.source;
-    if (isOtherLoad && this.hasAttached) throw new NotRestorable(`Another load has taken over: ${load.source}.`);
+    if (isOtherLoad && this.hasAttached) throw new RestoreRefused(`Another load has taken over: ${load.source}.`);
     if (isOtherLoad && load.state === 'complete' && !load.source.startsWith(SOURCE_PREFIX)) {
-      throw new NotRestorable('The topology holds a complete copy from a migration. Restore into a new topology.');
+      throw new RestoreRefused('The topology holds a complete copy from a migration. Restore into a new topology.');
     }
     const feed = await FeedServer.listen(this.options.feed);
     try {
@@ -129,7 +129,7 @@ class RestoreJob {
 
   private resultWhenActive({ load }: IncarnationStatus): RestoreResult {
     if (load?.source === this.source && load.state === 'complete') return this.result ?? { outcome: 'skipped' };
-    throw new NotRestorable(
+    throw new RestoreRefused(
       "Nothing was restored or changed, because the topology already accepts writes. Restore into a new topology, or remove 'restore' from this one.",
     );
   }

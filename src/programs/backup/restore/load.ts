@@ -24,7 +24,7 @@ export interface Log {
   readonly until: number;
 }
 
-export interface Restorable {
+export interface Loadable {
   readonly name: string;
   readonly store: Folder;
   readonly file: string;
@@ -54,7 +54,7 @@ export interface Loaded {
  * the restore test both use this function. The link stays open, and the caller closes it.
  * @throws BadBackup - if the backup is damaged or does not fit the target
  */
-export async function loadBackup(backup: Restorable, options: LoadOptions): Promise<Loaded> {
+export async function loadBackup(backup: Loadable, options: LoadOptions): Promise<Loaded> {
   const download = (await backup.store.read(backup.file))[Symbol.asyncIterator]();
   try {
     return await load(backup, { [Symbol.asyncIterator]: () => download }, options);
@@ -65,7 +65,7 @@ export async function loadBackup(backup: Restorable, options: LoadOptions): Prom
   }
 }
 
-async function load(backup: Restorable, content: AsyncIterable<Buffer>, options: LoadOptions): Promise<Loaded> {
+async function load(backup: Loadable, content: AsyncIterable<Buffer>, options: LoadOptions): Promise<Loaded> {
   const { manifest, log } = backup;
   const head = options.servers[0] as Endpoint;
   const before = await queryInfo(head);
@@ -98,7 +98,7 @@ async function load(backup: Restorable, content: AsyncIterable<Buffer>, options:
  * A dump that matches its manifest was written by an engine, so it passes through unparsed and the target checks its CRC.
  * Other dumps are parsed, because the target would exit on a damaged dump or on data of a module that it lacks.
  */
-function openDump({ manifest }: Restorable, content: AsyncIterable<Buffer>, engine: Engine, databases: number) {
+function openDump({ manifest }: Loadable, content: AsyncIterable<Buffer>, engine: Engine, databases: number) {
   const lacksModule = manifest?.modules?.some((name) => name !== 'lua' && !engine.modules.includes(name));
   const check = manifest === undefined || lacksModule;
   return convertDump(manifest ? withDigest(content, manifest.sha256) : content, engine, { check, databases });
@@ -114,7 +114,7 @@ async function* withDigest(content: AsyncIterable<Buffer>, sha256: string): Asyn
 }
 
 /** A replica also loads expired keys, so the counts are exact. Engines skip the empty keys of some old foreign dumps. */
-function checkKeyCount({ manifest }: Restorable, dump: ConvertedDump, loaded: number): void {
+function checkKeyCount({ manifest }: Loadable, dump: ConvertedDump, loaded: number): void {
   const counted = manifest || dump.isTranslated ? dump.keys() : undefined;
   const expected = manifest?.exactKeys ? manifest.keys : counted;
   if (expected !== undefined && loaded !== expected) {

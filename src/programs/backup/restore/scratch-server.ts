@@ -4,7 +4,7 @@ import { query } from '../../replication/query.js';
 import { LinkClosed } from '../../replication/replica-link.js';
 import { retry } from '../../runtime/retry.js';
 import { BadBackup } from './bad-backup.js';
-import { type Loaded, loadBackup, type Restorable } from './load.js';
+import { type Loadable, type Loaded, loadBackup } from './load.js';
 
 const LOOPBACK = '127.0.0.1';
 const START_TIMEOUT_MS = 60_000;
@@ -17,7 +17,7 @@ const REPLICATION_TIMEOUT_SECONDS = 24 * 3600;
  * @throws BadBackup - if the backup cannot be restored
  * @throws Error - if the test itself failed, which says nothing about the backup
  */
-export async function loadIntoScratchServer(backup: Restorable, server: Endpoint): Promise<Loaded> {
+export async function loadIntoScratchServer(backup: Loadable, server: Endpoint): Promise<Loaded> {
   const configure = () => query(server, 'CONFIG', 'SET', 'repl-timeout', String(REPLICATION_TIMEOUT_SECONDS));
   await retry(configure, { delayMs: 200, timeoutMs: START_TIMEOUT_MS });
   const feed = await FeedServer.listen({ host: LOOPBACK, port: 0, password: server.password });
