@@ -13,7 +13,8 @@ export async function commandTable(server: Endpoint): Promise<CommandTable> {
   const commands = (await query(server, 'COMMAND')) as [name: string, arity: number, flags: string[]][];
   const known = new Set<string>();
   // PFCOUNT is flagged as read-only, but it caches its result in the value and is replicated.
-  const writes = new Set(['PFCOUNT']);
+  // XGROUP has no flags of its own, only its subcommands do.
+  const writes = new Set(['PFCOUNT', 'XGROUP']);
   for (const [name, , flags] of commands) {
     known.add(name.toUpperCase());
     if (flags.includes('write') && !flags.includes('admin') && !flags.includes('blocking'))
