@@ -47,6 +47,8 @@ export const REWRITES: Readonly<Record<string, Rewrite>> = {
     return [set, ['HPEXPIREAT', ...key, ...expiry.slice(1), 'FIELDS', String(fields.length), ...fields]];
   },
 
+  HGETDEL: (args) => [['HDEL', ...args.slice(1, 2), ...args.slice(4)]],
+
   // A Redis replica ignores HPERSIST if the field's deadline has passed on its own clock, but it accepts a new deadline.
   HPERSIST(args, { target, isWhole }) {
     if (target.family !== 'redis' || !target.hasFieldTtls || !isWhole) return 'unchanged';
