@@ -9,6 +9,7 @@ import type { Durable } from './decide/memory.js';
 import { NO_DATA } from './decide/position.js';
 import { event } from './events.js';
 import { remove } from './files.js';
+import { readIncarnation } from './incarnation.js';
 import { Container, type Life } from './observe/container.js';
 import { readSentinelState, removeDrafts } from './observe/sentinel-state.js';
 import { assertRoom, Volume } from './observe/volume.js';
@@ -133,7 +134,8 @@ export class Lifecycle {
       if (suspect !== undefined && this.remembered.server?.aside) await this.putBack();
       const blamed = this.remembered.blameless ? undefined : suspect;
       const failure = blamed === undefined ? this.remembered.failure : { status: blamed };
-      const { data, fingerprint, removed } = await this.volume.look(life.version, failure);
+      const id = readIncarnation(settings.dataDir)?.id;
+      const { data, fingerprint, removed } = await this.volume.look(life.version, failure, id);
       if (blamed !== undefined) this.write({ ...this.remembered, failure: { status: blamed, fingerprint } });
       if (removed.length > 0) say(event('leftovers-removed', { files: removed.join(',') }));
       if (data.fault !== undefined) say(event('data-unreadable', {}, data.fault));

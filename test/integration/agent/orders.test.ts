@@ -7,7 +7,8 @@ import { SentinelOrders } from '../../../src/programs/agent/act/sentinel-orders.
 import { VolumeFacts } from '../../../src/programs/agent/act/volume-facts.js';
 import { MARK_CHANGES } from '../../../src/programs/agent/decide/care.js';
 import type { Order } from '../../../src/programs/agent/decide/orders.js';
-import { readManifest, readPosition } from '../../../src/programs/agent/observe/append-only.js';
+import { readManifest } from '../../../src/programs/agent/observe/append-only.js';
+import { readPosition } from '../../../src/programs/agent/observe/marks.js';
 import { Connection } from '../../../src/redis/connection.js';
 import { asking } from '../../support/agent/asking.js';
 import { type EngineServer, hasEngine, PASSWORD, startServer } from '../../support/agent/engine.js';
@@ -169,7 +170,7 @@ describe.each(['redis', 'valkey'])('the mark in a server of %s', (engine) => {
     const server = await startServer({ engine }, ...AOF);
     const { actor } = acting([server.host]);
     const folder = join(server.dir, 'appendonlydir');
-    const order = (epoch: number, offset: number) => actor.carryOut({ do: 'mark', epoch, offset });
+    const order = (epoch: number, offset: number) => actor.carryOut({ do: 'mark', epoch, offset, id: 'own' });
     const mark = async (epoch: number, offset: number) => {
       order(epoch, offset);
       await until(async () => {
@@ -183,7 +184,7 @@ describe.each(['redis', 'valkey'])('the mark in a server of %s', (engine) => {
 
   async function positionIn(folder: string) {
     const files = await readManifest(folder, readdirSync(folder));
-    return files && readPosition(folder, files);
+    return files && readPosition(folder, files, 'own');
   }
 
   it.skipIf(!hasEngine(engine))('is written into its file, and never into its data', async () => {

@@ -6,8 +6,8 @@ import type { HostOrder } from '../drive/driver.js';
 import type { Results } from '../drive/results.js';
 import { event } from '../events.js';
 import { remove, writePrivate } from '../files.js';
-import { markCommands } from '../observe/append-only.js';
 import { Link } from '../observe/link.js';
+import { type Mark, markCommands } from '../observe/marks.js';
 import { POSITION_SETTING, type Servers, serverLink } from '../observe/servers.js';
 import { CLOSED_PORT, positionText } from '../render/redis-conf.js';
 import type { Engines } from './engines.js';
@@ -67,7 +67,7 @@ export class Actor {
     probe: ({ machine, number }) => this.probe(machine, number),
     'free-sentinels': () => this.freeSentinels(),
     unpause: () => this.tellOwn(['CLIENT', 'UNPAUSE']),
-    mark: ({ epoch, offset }) => this.mark(`${epoch}/${offset}`),
+    mark: (order) => this.mark(order),
     'show-position': ({ position }) =>
       this.tellOwn(['CONFIG', 'SET', POSITION_SETTING, position ? positionText(position) : '']),
     'ask-votes': ({ old, epoch, number }) => this.sentinels.askVotes(old, epoch, number),
@@ -149,13 +149,13 @@ export class Actor {
     );
   }
 
-  private mark(text: string, again = true): void {
-    for (const command of markCommands(text)) {
+  private mark(mark: Mark, again = true): void {
+    for (const command of markCommands(mark)) {
       this.marks.ask(
         command,
         ({ kind }) => {
           // The connection had just been closed, as when all clients are dropped.
-          if (kind === 'refused' && again && command[0] === 'EXEC') this.mark(text, false);
+          if (kind === 'refused' && again && command[0] === 'EXEC') this.mark(mark, false);
         },
         ORDER_MS,
       );

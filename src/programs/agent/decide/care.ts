@@ -14,7 +14,7 @@ const CATCHING_UP_LOOK_MS = 200;
 const SPREADING_LOOK_MS = 50;
 /** Without any write a mark is written all the same after that, ms. */
 const IDLE_MARK_MS = 10_000;
-/** A mark sets a key and deletes it (observe/append-only.ts): two changes. */
+/** A mark sets a key and deletes it (observe/marks.ts): two changes. */
 export const MARK_CHANGES = 2;
 /** A look comes before its time where it can be done with something else (observe/rhythm.ts); less than that is another's look. */
 const LOOKED_EARLY = 0.7;
@@ -83,7 +83,7 @@ function asMaster(known: Known, { care, durable }: Cared, info: ServerInfo, undi
     const idle = mark && known.now - mark.at >= IDLE_MARK_MS;
     const due = !mark || mark.epoch !== epoch || (newer && (info.changes !== mark.changes || others)) || idle;
     if (mine && due) {
-      orders.push({ do: 'mark', epoch, offset: info.offset });
+      orders.push({ do: 'mark', epoch, offset: info.offset, id: known.incarnation?.record?.id });
       mark = { epoch, changes: info.changes + MARK_CHANGES, replicas, at: known.now };
       why = 'master, marked';
     }

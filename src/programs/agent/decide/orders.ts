@@ -48,7 +48,7 @@ export type Order =
   /** Closes the connections of Sentinels that a pause of writes holds: they are recreated. */
   | { readonly do: 'free-sentinels' }
   /** Writes the mark: reign and offset, into the append-only files, and not into the data. */
-  | { readonly do: 'mark'; readonly epoch: number; readonly offset: number }
+  | { readonly do: 'mark'; readonly epoch: number; readonly offset: number; readonly id?: string }
   /** Lets the other servers read the position of this one; without it, takes it back. */
   | { readonly do: 'show-position'; readonly position?: Position }
   /**

@@ -3,7 +3,8 @@ import { join } from 'node:path';
 import { factPath } from '../config/paths.js';
 import type { Data } from '../decide/known.js';
 import { NO_DATA, UNTOLD } from '../decide/position.js';
-import { APPEND_ONLY, type AppendOnlyFiles, readAt, readManifest, readPosition } from './append-only.js';
+import { APPEND_ONLY, type AppendOnlyFiles, readAt, readManifest } from './append-only.js';
+import { readPosition } from './marks.js';
 import { HEADER_BYTES, parseEngineVersion, readRdbHeader, whyUnreadable } from './rdb-header.js';
 
 /** What is on the server's volume, and what only the driver looks at. */
@@ -49,8 +50,11 @@ export class Volume {
     await assertRoom(this.dir);
   }
 
-  /** @param version the engine's `--version` line */
-  async look(version: string, failure: LoadFailure | undefined): Promise<VolumeLook> {
+  /**
+   * @param version the engine's `--version` line
+   * @param incarnationId only marks with this ID determine the position
+   */
+  async look(version: string, failure: LoadFailure | undefined, incarnationId?: string): Promise<VolumeLook> {
     const removed = await this.removeLeftovers();
     if (this.snapshots) return { ...(await this.lookAtSnapshot(version, failure)), removed };
     const folder = join(this.dir, APPEND_ONLY);
@@ -69,7 +73,7 @@ export class Volume {
     const fault = files
       ? await faultOf(folder, files, version, isOf(failure, fingerprint) ? failure : undefined)
       : { fault: 'its append-only files have no manifest that can be read' };
-    const position = there && files && !fault ? await readPosition(folder, files) : NO_DATA;
+    const position = there && files && !fault ? await readPosition(folder, files, incarnationId) : NO_DATA;
     return { data: { there, firstStart, position, ...(outdated && { outdated }), ...fault }, fingerprint, removed };
   }
 

@@ -4,32 +4,32 @@ import { join } from 'node:path';
 import { expect, it } from 'vitest';
 import { MARK_KEY } from '../../../../src/contract/agent-keys.js';
 import { UNTOLD } from '../../../../src/programs/agent/decide/position.js';
-import { markCommands, readManifest, readPosition } from '../../../../src/programs/agent/observe/append-only.js';
+import { readManifest } from '../../../../src/programs/agent/observe/append-only.js';
+import { markCommands, readPosition } from '../../../../src/programs/agent/observe/marks.js';
 import { temporary } from '../../../support/agent/engine.js';
 
 const command = (...words: string[]) =>
   [`*${words.length}`, ...words.flatMap((word) => [`$${word.length}`, word])].map((line) => `${line}\r\n`).join('');
 const SELECT = command('SELECT', '0');
 const INCR = command('INCR', 'counter');
-const mark = (at: string) =>
-  SELECT +
-  markCommands(at)
-    .map((words) => command(...words))
-    .join('');
+const mark = (at: string, id = 'own') => {
+  const [epoch = 0, offset = 0] = at.split('/').map(Number);
+  return markCommands({ epoch, offset, id }).reduce((text, words) => text + command(...words), SELECT);
+};
 /** What comes after the mark itself. */
-const REST = mark('4/200').length - mark('4/200').lastIndexOf('4/200\r\n') - '4/200\r\n'.length;
+const REST = (command('DEL', MARK_KEY) + command('EXEC')).length;
 
 /** @param files append-only files, from the oldest to the newest */
 async function positionOf(...files: (string | Buffer)[]) {
   const folder = temporary();
   const names = files.map((_, index) => `appendonly.aof.${index + 1}.incr.aof`);
-  for (const [index, name] of names.entries()) writeFileSync(join(folder, name), files[index] ?? '');
+  for (const [index, name] of names.entries()) writeFileSync(join(folder, name), files[index] ?? '', 'latin1');
   // Redis 8 tells offsets too.
   const lines = names.map((name, index) => `file ${name} seq ${index + 1} type i startoffset 17\n`);
   const manifest = ['file appendonly.aof.1.base.rdb seq 1 type b\n', ...lines];
   writeFileSync(join(folder, 'appendonly.aof.manifest'), manifest.join(''));
   const found = await readManifest(folder, ['appendonly.aof.manifest', ...names]);
-  return found && readPosition(folder, found);
+  return found && readPosition(folder, found, 'own');
 }
 
 it('is the newest mark, and the bytes that came after it', async () => {
@@ -66,23 +66,45 @@ it('counts no time of day, which each server notes at its own pace (aof-timestam
   expect(await positionOf(`${mark('4/200')}${INCR}`, `${one}${SELECT}${INCR}`)).toEqual(plain);
 });
 
-it('counts bytes of any value, and what is there of a command that was torn', async () => {
-  const value = Buffer.concat([Buffer.from([0, 10, 13, 255]), randomBytes(3_000_000)]);
-  expect(await positionOf(Buffer.concat([Buffer.from(mark('4/200')), value]))).toMatchObject({
-    bytes: REST + value.length,
-  });
-  expect(await positionOf(`${mark('4/200')}${INCR.slice(0, 7)}`)).toMatchObject({ bytes: REST + 7 });
+it('counts a binary value of any size, but not a torn command, which the server drops too', async () => {
+  const large = command('SET', 'large', randomBytes(9_000_000).toString('latin1'));
+  expect(await positionOf(`${mark('4/200')}${large}`)).toMatchObject({ epoch: 4, bytes: REST + large.length });
+  expect(await positionOf(`${mark('4/200')}${INCR.slice(0, 7)}`)).toMatchObject({ epoch: 4, bytes: REST });
+  expect(await positionOf(`${mark('4/100')}${mark('4/200').slice(0, -REST - 1)}`)).toMatchObject({ offset: 100 });
+});
+
+it.each([
+  ['a value', command('SET', 'note', mark('99/1'))],
+  ['a key', command('SET', `\r\n${mark('99/1')}`, '99/1/own')],
+  ['a value that is larger than a chunk', command('SET', 'note', mark('99/1').repeat(50_000))],
+  ['a value that looks like SELECT', command('SET', 'note', SELECT)],
+])('cannot be forged by %s, even with the right incarnation ID', async (_, stored) => {
+  expect(await positionOf(`${mark('4/200')}${stored}`)).toEqual({ epoch: 4, offset: 200, bytes: REST + stored.length });
+});
+
+it('is found wherever it lies relative to the chunks in which the file is read', async () => {
+  for (let short = 20; short < 420; short += 23) {
+    const filler = command('SET', 'a', 'x'.repeat(2 ** 20 - short));
+    expect(await positionOf(filler + mark('4/200') + INCR)).toEqual({
+      epoch: 4,
+      offset: 200,
+      bytes: REST + INCR.length,
+    });
+  }
+});
+
+it('counts the marks of a migrated or restored topology as ordinary writes', async () => {
+  const foreign = mark('99/1', 'other');
+  const bytes = REST + foreign.length - SELECT.length;
+  expect(await positionOf(`${mark('4/200')}${foreign}`)).toEqual({ epoch: 4, offset: 200, bytes });
 });
 
 it.each([
   ['there is no mark', INCR],
   ['the file is empty', ''],
   ['the value is somebody else’s', command('SET', MARK_KEY, "somebody else's")],
-  ['the last mark was torn', `${mark('4/100')}${mark('4/200').slice(0, -REST - 1)}`],
-  [
-    'the last mark is further away than is looked',
-    Buffer.concat([Buffer.from(mark('4/200')), Buffer.alloc(17 * 2 ** 20)]),
-  ],
+  ['all marks are those of another topology', mark('99/1', 'other') + command('SET', MARK_KEY, '99/2')],
+  ['the file is damaged', `${mark('4/200')}\0\0\0`],
 ])('is not told where %s', async (_, file) => {
   expect(await positionOf(file)).toEqual(UNTOLD);
 });
