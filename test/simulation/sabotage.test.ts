@@ -2,6 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { drawSetting } from '../../src/simulator/model/setting.js';
 import { runSeed } from '../../src/simulator/random/run.js';
 import { share } from '../support/long.js';
+import { RECEIVING_SABOTAGES } from './receiving-sabotage.js';
 import { SABOTAGES, type Sabotage } from './sabotage.js';
 
 /** A rule that is missing must show within so many seeds. */
@@ -17,7 +18,7 @@ function broken(seed: number, { choice, kinds, setting, breaks, ...sabotage }: S
   return outcome.violations.map(({ invariant }) => invariant).filter((invariant) => breaks.includes(invariant));
 }
 
-describe.each(SABOTAGES.map((sabotage): [string, Sabotage] => [sabotage.name, sabotage]))(
+describe.each([...SABOTAGES, ...RECEIVING_SABOTAGES].map((sabotage): [string, Sabotage] => [sabotage.name, sabotage]))(
   'without %s',
   (_, sabotage) => {
     const { firstSeed = 1 } = sabotage;

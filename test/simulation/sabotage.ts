@@ -27,14 +27,14 @@ export interface Sabotage {
 
 type Orders = (orders: readonly Order[], known: Known) => readonly Order[];
 
-function withOrders(change: Orders): Decide {
+export function withOrders(change: Orders): Decide {
   return (known, memory) => {
     const decision = decide(known, memory);
     return { ...decision, orders: change(decision.orders, known) };
   };
 }
 
-function withKnown(change: (known: Known) => Known): Decide {
+export function withKnown(change: (known: Known) => Known): Decide {
   return (known, memory) => decide(change(known), memory);
 }
 
@@ -81,7 +81,7 @@ const worstHeir = withKnown((known) =>
   ),
 );
 
-function withServers(known: Known, change: (seen: ServerSeen) => ServerSeen): Known {
+export function withServers(known: Known, change: (seen: ServerSeen) => ServerSeen): Known {
   const servers = new Map<string, ServerSeen>();
   for (const [address, seen] of known.servers) servers.set(address, change(seen));
   return { ...known, servers };

@@ -40,6 +40,12 @@ it('nor where lost nodes are detected', { tags: 'long' }, async () => {
   expect(output).toMatch(/ pause-node \d+, .* 0 violations\n$/);
 });
 
+it('nor while a topology receives data and is promoted', async () => {
+  const schedules = Math.ceil(300 * TIMES);
+  const { output } = await simulate('--seeds', `${schedules}`, '--severity', 'many', '--receive');
+  expect(output).toMatch(new RegExp(`^${schedules} schedules, .* 0 violations\n$`));
+});
+
 // It went on 2 ms before, and its answer still waited for the disk.
 it('a server that was ended before its answer came had not answered', async () => {
   const { output } = await simulate('--seeds', '200117..200117', '--severity', 'many');

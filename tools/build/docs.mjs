@@ -8,7 +8,7 @@ import { fileURLToPath } from 'node:url';
 
 const root = join(fileURLToPath(import.meta.url), '../../..');
 const PAGE = join(root, 'docs/internals.md');
-const MARKED = /<!-- table: ([a-z-]+)(?: (\d+))? -->[\s\S]*?<!-- end -->/g;
+const MARKED = /<!-- table: ([a-z/-]+)(?: (\d+))? -->[\s\S]*?<!-- end -->/g;
 
 /** The tables in the comments of a source, each as the lines of a Markdown table. */
 export function tablesOf(source) {

@@ -89,6 +89,8 @@ export class Pod {
     this.state = 'running';
     this.later(random.between(...REACHED_MS), () => this.world.network.settle(this.host));
     this.run = { handOverAsked: false, promoteOrdered: false };
+    this.data = NOTHING;
+    this.sentinelState = stateOn(this.volume, this.world);
     this.inForce = this.world.secrets.credentials;
     this.mount();
     this.serverContainer.restarts = 0;

@@ -5,6 +5,7 @@ import {
   openSync,
   readdirSync,
   readFileSync,
+  renameSync,
   rmSync,
   statSync,
   truncateSync,
@@ -101,6 +102,14 @@ describe('a volume', () => {
     writeFileSync(join(dataDir, 'redis.incomplete'), '');
     writeFileSync(join(dataDir, 'redis.first-start'), '');
     expect((await volume.look(VERSION, undefined)).data).toMatchObject({ there: false, firstStart: true });
+  });
+
+  it('reports a snapshot that a first full sync left behind and that the server could not load', async () => {
+    const { dataDir, dir, base } = await written();
+    renameSync(base, join(dir, 'dump.rdb'));
+    writeFileSync(join(dataDir, 'redis.incomplete'), '');
+    const { data } = await new Volume(dataDir, true, true).look(VERSION, { status: 1 });
+    expect(data).toMatchObject({ there: false, fault: expect.stringContaining('could not be loaded') });
   });
 
   it('tells whether its file is the one of before a full copy, or was written since', async () => {

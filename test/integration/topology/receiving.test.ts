@@ -19,6 +19,10 @@ it('is read-only while it receives, and can never be loaded again after the prom
     expect(await asked(rehearsal, pod, '/readyz?of=master')).toBe(503);
   }
   expect((await sendOrder(rehearsal, attachOrder(feeder, 'another'))).refusal).toContain('complete copy of the-source');
+  expect(await rehearsal.verify()).toMatchObject({
+    code: 0,
+    output: expect.stringContaining('the-source is complete'),
+  });
 
   const { id } = await incarnationOf(rehearsal);
   expect(await sendOrder(rehearsal, { order: 'promote', offset })).toMatchObject({ code: 200, phase: 'active', id });

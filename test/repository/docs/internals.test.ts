@@ -7,7 +7,7 @@ import { read, root } from './support/pages.js';
 
 const DECIDE = join(root, 'src/programs/agent/decide');
 const page = read('docs/internals.md');
-const decisions = readdirSync(DECIDE)
+const decisions = readdirSync(DECIDE, { recursive: true, encoding: 'utf8' })
   .filter((file) => file.endsWith('.ts'))
   .map((file) => ({ name: file.replace('.ts', ''), tables: tablesOf(readFileSync(join(DECIDE, file), 'utf8')) }));
 

@@ -28,9 +28,9 @@ export async function said(
 }
 
 /** A person takes the loss upon himself: the documented command. */
-export function promote(rehearsal: Rehearsal, pod: string): Promise<Outcome> {
+export function promote(rehearsal: Rehearsal, pod: string, ...options: string[]): Promise<Outcome> {
   const agent = rehearsal.container(pod, 'agent');
-  return agent.execute([process.execPath, `${agent.plan.env.CONFIG_DIR}/agent.cjs`, 'promote'], 10_000);
+  return agent.execute([process.execPath, `${agent.plan.env.CONFIG_DIR}/agent.cjs`, 'promote', ...options], 10_000);
 }
 
 /** How often the server and the Sentinel of that pod were restarted. */

@@ -4,13 +4,13 @@ import type { RedisSentinelProps } from '../../../../src/constructs/topology/pro
 import { parseInfo } from '../../../../src/redis/info.js';
 import { RECEIVING, sendOrder, untilPhase } from '../../../support/feeder-client.js';
 import { PlainServer, PROGRAMS, type Program } from '../../mover/support/plain-server.js';
-import { rehearsed } from './rehearsed.js';
+import { type AgentContext, rehearsed } from './rehearsed.js';
 
 export const LOADED_KEYS = 100;
 
 /** Starts a topology, and waits until it is ready to receive. */
-export async function receivingRehearsal(props: RedisSentinelProps = {}): Promise<Rehearsal> {
-  const rehearsal = await rehearsed({ ...RECEIVING, ...props });
+export async function receivingRehearsal(props: RedisSentinelProps = {}, context?: AgentContext): Promise<Rehearsal> {
+  const rehearsal = await rehearsed({ ...RECEIVING, ...props }, context);
   rehearsal.start();
   await untilPhase(rehearsal, 'receiving');
   return rehearsal;
@@ -29,7 +29,12 @@ export function attachOrder({ endpoint: { host, port } }: PlainServer, source = 
 }
 
 /** Loads keys, half by the dump and half by the stream, and records the load as complete. Returns the final offset. */
-export async function load(rehearsal: Rehearsal, feeder: PlainServer, attach = attachOrder(feeder)): Promise<number> {
+export async function load(
+  rehearsal: Rehearsal,
+  feeder: PlainServer,
+  attach = attachOrder(feeder),
+  password?: string,
+): Promise<number> {
   const fill = (from: number, to: number) => feeder.lua(`for i = ${from}, ${to} do r('SET', 'key:' .. i, i) end`);
   const untilAllHold = async (keys: number) => {
     for (const pod of rehearsal.servers) {
@@ -42,12 +47,15 @@ export async function load(rehearsal: Rehearsal, feeder: PlainServer, attach = a
     }
   };
   await fill(1, LOADED_KEYS / 2);
-  expect(await sendOrder(rehearsal, attach)).toMatchObject({ code: 200, attached: true });
+  expect(await sendOrder(rehearsal, attach, { password })).toMatchObject({ code: 200, attached: true });
   await untilAllHold(LOADED_KEYS / 2);
   await fill(LOADED_KEYS / 2 + 1, LOADED_KEYS);
   await untilAllHold(LOADED_KEYS);
   const complete = { source: attach.source, state: 'complete' };
-  expect(await sendOrder(rehearsal, { order: 'record', load: complete })).toMatchObject({ code: 200, load: complete });
+  expect(await sendOrder(rehearsal, { order: 'record', load: complete }, { password })).toMatchObject({
+    code: 200,
+    load: complete,
+  });
   return Number(parseInfo(String(await feeder.ask('INFO', 'replication'))).get('master_repl_offset'));
 }
 

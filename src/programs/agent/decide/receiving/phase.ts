@@ -24,7 +24,7 @@ import {
  * | `new`, head    | it has no ID                                             | proposes a new ID                  |
  * | `new`, head    | all peers are `receiving` with that ID                   | `receiving`, with their load       |
  * | `new` or `receiving`, not the head | the head has another ID, and all peers are `new` or `receiving` | `receiving`, with that ID |
- * | `receiving`    | the head, or a peer with the same ID, is `promoting` or `active` | `active`; the head becomes `promoting` |
+ * | `receiving`    | a peer with the same ID, or every peer, is `promoting` or `active` | `active`; the head becomes `promoting` |
  * | `receiving`, not the head | the head has another load record              | copies it                          |
  */
 export function decidePhase(known: ReceivingKnown): Step<undefined> {
@@ -71,10 +71,13 @@ function whileNew(known: ReceivingKnown, record: IncarnationRecord): Step<undefi
 
 function whileReceiving(known: ReceivingKnown, record: IncarnationRecord): Step<undefined> {
   const { plan, incarnation } = known;
-  for (const [address, { record: theirs }] of incarnation.peers) {
-    // A volume that is left over from another incarnation must not promote this one.
-    if (!isPastReceiving(theirs) || (theirs.id !== record.id && address !== headOf(plan))) continue;
-    const { load = record.load, promotedOffset } = theirs;
+  const promoted = [...incarnation.peers.values()].map((report) => report.record).filter(isPastReceiving);
+  // A volume that is left over from another incarnation must not promote this one. But the ID may have changed
+  // since the promotion, so all other members together count too.
+  const isUnanimous = promoted.length === otherMembers(plan).length;
+  const witness = promoted.find(({ id }) => id === record.id || isUnanimous);
+  if (witness) {
+    const { load = record.load, promotedOffset } = witness;
     return save({ ...record, phase: isHead(plan) ? 'promoting' : 'active', load, promotedOffset }, 'peer-is-active');
   }
   const head = incarnation.peers.get(headOf(plan))?.record;

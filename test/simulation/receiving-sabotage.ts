@@ -1,0 +1,91 @@
+import type { Known, ObservedIncarnation } from '../../src/programs/agent/decide/known.js';
+import { type Sabotage, withKnown, withOrders, withServers } from './sabotage.js';
+
+function withIncarnation(change: (incarnation: ObservedIncarnation, known: Known) => Partial<ObservedIncarnation>) {
+  return withKnown((known) => {
+    const incarnation = known.incarnation as ObservedIncarnation;
+    return { ...known, incarnation: { ...incarnation, ...change(incarnation, known) } };
+  });
+}
+
+const headStartsAsMaster = withOrders((orders, { plan }) =>
+  orders.map((order) => (order.do === 'start-server' && plan.ordinal === 0 ? { do: order.do, as: 'master' } : order)),
+);
+
+const attachesInAnyPhase = withOrders((orders, { incarnation }) => {
+  const { pending, record } = incarnation ?? {};
+  if (pending?.order.order !== 'attach' || !pending.hasCurrentNonce || record?.phase !== 'active') return orders;
+  return [...orders, { do: 'follow-feeder', host: 'feeder', port: 1, number: 0 }];
+});
+
+/** An empty head takes every peer for one that is receiving. */
+const trustsItsEmptyVolume = withIncarnation(({ record, peers }, { plan }) => {
+  if (plan.ordinal !== 0 || record?.phase === 'promoting' || record?.phase === 'active') return {};
+  const agreeing = { phase: 'receiving', id: record?.id } as const;
+  return { peers: new Map([...peers].map(([address, report]) => [address, { ...report, record: agreeing }])) };
+});
+
+const acceptsAnyNonce = withIncarnation(({ pending }) => ({
+  pending: pending && { ...pending, hasCurrentNonce: true },
+}));
+
+/** While an order is pending, every server seems to have reached every offset. */
+const skipsTheOffsetCheck = withKnown((known) => {
+  if (known.incarnation?.pending?.order.order !== 'promote') return known;
+  const replicas = known.plan.servers.map((address) => ({ address, offset: 0, lagMs: 0, online: true }));
+  const inSync = { offset: Number.MAX_SAFE_INTEGER, linkUp: true, syncing: false, priority: 100, replicas };
+  return withServers(known, (seen) => (seen.info ? { ...seen, info: { ...seen.info, ...inSync } } : seen));
+});
+
+const neverRecordsThePromotion = withOrders((orders) =>
+  orders.filter((order) => order.do !== 'save-incarnation' || order.record.phase !== 'active'),
+);
+
+const choice = { receives: true, profile: 'strict', severity: 'many', servers: 3 } as const;
+
+/** The rules of the receiving phase, each removed in turn. */
+export const RECEIVING_SABOTAGES: readonly Sabotage[] = [
+  {
+    name: 'a head that starts as a replica',
+    differences: { decide: headStartsAsMaster },
+    choice,
+    kinds: ['kill-agent'],
+    breaks: ['a server was writable before the promotion'],
+  },
+  {
+    name: 'the refusal of orders after the promotion',
+    differences: { decide: attachesInAnyPhase },
+    choice,
+    kinds: ['kill-agent'],
+    breaks: ['a promoted topology was loaded'],
+  },
+  {
+    name: 'an empty volume that asks its peers for the phase',
+    differences: { decide: trustsItsEmptyVolume },
+    choice,
+    kinds: ['lose-volume'],
+    breaks: ['a promoted topology was loaded'],
+  },
+  {
+    name: 'the nonce of an order',
+    differences: { decide: acceptsAnyNonce },
+    choice,
+    kinds: ['kill-server', 'hang-server'],
+    firstSeed: 7,
+    breaks: ['loaded data is lost'],
+  },
+  {
+    name: 'the check that all servers hold the load',
+    differences: { decide: skipsTheOffsetCheck },
+    choice,
+    kinds: ['lose-volume'],
+    breaks: ['loaded data is lost'],
+  },
+  {
+    name: 'members that record the promotion',
+    differences: { decide: neverRecordsThePromotion },
+    choice,
+    kinds: ['kill-agent'],
+    breaks: ['no master after the faults'],
+  },
+];

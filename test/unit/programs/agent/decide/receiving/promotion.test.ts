@@ -1,0 +1,149 @@
+import { describe, expect, it } from 'vitest';
+import {
+  ACTIVE,
+  COMPLETE,
+  HEAD,
+  OFFSET,
+  ordersAfter,
+  PROMOTING,
+  RECEIVING,
+  type Scene,
+  SECOND,
+  WAITING,
+} from './scene.js';
+
+const ATTACH = { order: 'attach', host: 'feeder', port: 1, source: 'old' } as const;
+const PROMOTE = { order: 'promote', offset: OFFSET } as const;
+const RECORD_COMPLETE = { order: 'record', load: COMPLETE.load } as const;
+const MIGRATION = { order: 'migration', record: { version: 1 } } as const;
+const LOADING = { ...RECEIVING, load: { source: 'old', state: 'loading' } } as const;
+const DETACHED = { 0: { master: HEAD, linkUp: false } };
+const DETACH = `follow ${HEAD}`;
+
+describe("a feeder's order", () => {
+  it.each<[string, Scene, string]>([
+    ['to an active topology', { record: ACTIVE, order: { ...ATTACH, discard: true } }, 'The topology is active'],
+    ['during the promotion', { record: PROMOTING, order: ATTACH }, 'The topology is promoting'],
+    ['to another server than the head', { ordinal: 1, order: ATTACH }, 'Only the agent of server 0'],
+    ['while a peer is active', { peers: [{ phase: 'active' }], order: ATTACH }, `The member at ${SECOND} is active`],
+    ['for another incarnation', { order: { ...ATTACH, id: 'Z' } }, 'another incarnation'],
+    ['with a stale nonce', { order: PROMOTE, hasCurrentNonce: false }, 'The nonce is stale'],
+    [
+      'with a stale nonce and a migration record',
+      { record: ACTIVE, order: MIGRATION, hasCurrentNonce: false },
+      'stale',
+    ],
+    ['that would replace a complete copy', { order: { ...ATTACH, source: 'other' } }, 'a complete copy of old'],
+    [
+      'to attach a server that is loading',
+      { order: ATTACH, servers: { 0: { loading: true } } },
+      'is loading its files',
+    ],
+    [
+      'that calls a load complete without a link',
+      { record: LOADING, order: RECORD_COMPLETE, servers: DETACHED },
+      'no link',
+    ],
+    ['to promote an incomplete load', { record: LOADING, order: PROMOTE }, 'The load is not complete'],
+    ['to promote a head that has restarted', { order: { ...PROMOTE, offset: 0 }, servers: DETACHED }, 'no link'],
+    ['to promote a head that is behind', { order: { ...PROMOTE, offset: OFFSET + 1 } }, 'Server 0 has not reached'],
+    [
+      'to promote while a replica is behind',
+      { order: PROMOTE, servers: { 2: { offset: 1 } } },
+      'Server 2 is not in sync',
+    ],
+    [
+      'to promote while a replica has no link',
+      { order: PROMOTE, servers: { 1: { linkUp: false } } },
+      'Server 1 is not',
+    ],
+    [
+      'to promote while a replica cannot be elected',
+      { order: PROMOTE, servers: { 1: { priority: 0 } } },
+      'Server 1 is not',
+    ],
+    [
+      'to promote replicas that the head has dropped',
+      { order: PROMOTE, servers: { 0: { replicas: [] } } },
+      'Server 1 is not',
+    ],
+    [
+      'to promote again at another offset',
+      { record: ACTIVE, order: { ...PROMOTE, offset: 1 } },
+      'The topology is active',
+    ],
+  ])('is refused %s', (_, scene, refusal) => {
+    const orders = ordersAfter({ record: COMPLETE, afterMs: 2000, ...scene });
+    expect(orders.filter((order) => !order.startsWith('start Sentinel'))).toEqual([expect.stringContaining(refusal)]);
+  });
+
+  it.each<[string, Scene, string[]]>([
+    ['attach first records the load', { record: RECEIVING, order: ATTACH }, ['save receiving A old loading']],
+    ['attach then follows the feeder', { record: LOADING, order: ATTACH }, ['follow-feeder']],
+    ['attach keeps a complete copy of the same source', { order: ATTACH }, ['follow-feeder']],
+    [
+      'attach discards on request',
+      { order: { ...ATTACH, source: 'x', discard: true } },
+      ['save receiving A x loading'],
+    ],
+    ['record writes the load', { record: LOADING, order: RECORD_COMPLETE }, ['save receiving A old complete']],
+    ['record is not confirmed before it is durable', { order: RECORD_COMPLETE, isSaving: true }, []],
+    ['record is confirmed then, however late', { order: RECORD_COMPLETE, afterMs: 9000 }, ['accepted']],
+    ['promote waits for a replica to catch up', { order: PROMOTE, servers: { 2: { offset: 1 } } }, []],
+    ['promote first detaches the head', { order: PROMOTE }, [DETACH]],
+    ['promote is not confirmed before it is final', { record: PROMOTING, order: PROMOTE }, []],
+  ])('%s', (_, scene, orders) => {
+    expect(ordersAfter({ record: COMPLETE, ...scene })).toEqual(orders);
+  });
+
+  it.each<[string, Scene, string]>([
+    ['a repeated promote', { order: PROMOTE, hasCurrentNonce: false }, 'accepted'],
+    ['a migration record', { order: MIGRATION }, 'save active A old complete'],
+  ])('an active server accepts %s', (_, scene, order) => {
+    expect(ordersAfter({ record: ACTIVE, ordinal: 1, ...scene })).toContain(order);
+  });
+
+  it.each<[string, Scene['servers'], string]>([
+    ['records the promotion', DETACHED, 'save promoting A old complete'],
+    [
+      'refuses if a full sync came first',
+      { 0: { ...DETACHED[0], offset: 1 } },
+      `Server 0 has not reached offset ${OFFSET}.`,
+    ],
+  ])('promote, once the head is detached, %s', (_, servers, order) => {
+    const scene = { record: COMPLETE, order: PROMOTE };
+    expect(ordersAfter(scene, { ...scene, servers, afterMs: 5 })).toEqual([order]);
+  });
+});
+
+describe('a head that has recorded the promotion', () => {
+  const SENTINEL = 'start Sentinel in epoch 2';
+  const ACTIVATE = 'save active A old complete';
+  const synced = { record: COMPLETE };
+  it.each<[string, Scene, string[]]>([
+    ['waits for a majority of the servers', { peers: [COMPLETE, COMPLETE], sentinels: [{}, {}] }, []],
+    ['waits for a majority of the Sentinels', { sentinels: [{}] }, [SENTINEL]],
+    ['becomes master', { sentinels: [{}, {}] }, ['follow no one', SENTINEL]],
+    ['is active once it is master', { servers: { 0: { role: 'master' } } }, [ACTIVATE, SENTINEL]],
+    ['never starts its server itself', { known: WAITING }, [ACTIVATE, SENTINEL]],
+    ['gives way to a failover', { sentinels: [{}, { failoverInProgress: true }] }, ['end-server', SENTINEL]],
+    ['gives way to a new master', { sentinels: [{}, {}, { master: SECOND }] }, ['end-server', SENTINEL]],
+  ])('%s', (_, scene, orders) => {
+    expect(ordersAfter(synced, { record: PROMOTING, peers: [ACTIVE], servers: DETACHED, ...scene })).toEqual(orders);
+  });
+
+  it('gives way to a replica if it does not hold the load', () => {
+    const scene = { record: PROMOTING, peers: [ACTIVE], servers: DETACHED, sentinels: [{}, {}] };
+    expect(ordersAfter(scene)).toEqual(['end-server', SENTINEL]);
+  });
+});
+
+it.each<[string, Scene, string[]]>([
+  ['promotes a detached head', { servers: DETACHED }, ['save promoting A old complete']],
+  ['first detaches from a feeder that is gone', { servers: { 0: { linkUp: false } } }, [DETACH]],
+  ['is dropped while a feeder is connected', { servers: { 0: { syncing: true } } }, ['forget-promote']],
+  ['is dropped on another server', { ordinal: 1, servers: { 1: { linkUp: false } } }, ['forget-promote']],
+  ['does not outlive the phase', { record: PROMOTING, servers: DETACHED }, ['forget-promote']],
+])("a person's promote %s", (_, scene, orders) => {
+  expect(ordersAfter({ record: COMPLETE, known: { promoteOrdered: true }, ...scene })).toEqual(orders);
+});

@@ -1,0 +1,112 @@
+import type { IncarnationRecord, ReceiveOrder } from '../../../../../../src/contract/receiving.js';
+import { decide } from '../../../../../../src/programs/agent/decide/agent.js';
+import type { Known, MasterView, ServerInfo, ServerSeen } from '../../../../../../src/programs/agent/decide/known.js';
+import { type Memory, newMemory } from '../../../../../../src/programs/agent/decide/memory.js';
+import type { Order } from '../../../../../../src/programs/agent/decide/orders.js';
+import { ADDRESSES, knowing, NOW, REPLICA } from '../../../../../support/agent/knowledge.js';
+
+export const [HEAD = '', SECOND = '', THIRD = ''] = ADDRESSES;
+export const OFFSET = 4711;
+export const NEW: IncarnationRecord = { phase: 'new' };
+export const RECEIVING: IncarnationRecord = { phase: 'receiving', id: 'A', hasReceived: true };
+export const COMPLETE: IncarnationRecord = { ...RECEIVING, load: { source: 'old', state: 'complete' } };
+export const PROMOTING: IncarnationRecord = { ...COMPLETE, phase: 'promoting', promotedOffset: OFFSET };
+export const ACTIVE: IncarnationRecord = { ...PROMOTING, phase: 'active' };
+
+/** What one agent observes. By default it is the head of a chain that is in sync with its feeder. */
+export interface Scene {
+  readonly ordinal?: number;
+  readonly record?: IncarnationRecord;
+  /** The records of the two other members. Undefined stands for an agent that does not reply. */
+  readonly peers?: readonly (IncarnationRecord | undefined)[];
+  readonly mayReceive?: boolean;
+  readonly isSaving?: boolean;
+  readonly order?: Partial<ReceiveOrder>;
+  readonly hasCurrentNonce?: boolean;
+  /** Changes to each server's INFO, by ordinal. */
+  readonly servers?: Readonly<Record<number, Partial<ServerInfo>>>;
+  /** The views of the Sentinels that run. */
+  readonly sentinels?: readonly Partial<MasterView>[];
+  /** The time since the order arrived. */
+  readonly afterMs?: number;
+  readonly known?: Partial<Known>;
+}
+
+export const WAITING: Partial<Known> = { server: { state: 'waiting', since: 0 } };
+
+export function knownOf(scene: Scene): Known {
+  const { ordinal = 0, record, peers = [record, record], order, afterMs = 0, sentinels = [] } = scene;
+  const base = knowing().known;
+  const me = ADDRESSES[ordinal] as string;
+  const now = NOW + afterMs;
+  const [template] = [...base.servers.values()] as [ServerSeen];
+  const replicas = [SECOND, THIRD].map((address) => ({ address, offset: OFFSET, lagMs: 0, online: true }));
+  const serverOf = (at: number): ServerSeen => {
+    const place = at === 0 ? { master: 'feeder', replicas } : { master: HEAD };
+    const info = { ...template.info, ...REPLICA, ...place, ...scene.servers?.[at] } as ServerInfo;
+    return { ...template, info, infoAt: now, askedAt: now };
+  };
+  const sentinelOf = (at: number) => {
+    const view = sentinels[at] && ({ ...base.sentinels.get(HEAD)?.view, master: HEAD, ...sentinels[at] } as MasterView);
+    return { contact: view ? 'answered' : 'refused', askedAt: now, view, viewAt: now, replicasAt: now } as const;
+  };
+  const others = ADDRESSES.filter((address) => address !== me);
+  return {
+    ...base,
+    now,
+    plan: { ...base.plan, ordinal, me, nearest: me },
+    servers: new Map(ADDRESSES.map((address, at) => [address, serverOf(at)])),
+    sentinels: new Map(ADDRESSES.map((address, at) => [address, sentinelOf(at)])),
+    sentinel: { state: 'waiting', since: 0 },
+    data: { ...base.data, there: false },
+    sentinelState: { ...base.sentinelState, hadData: false },
+    incarnation: {
+      mayReceive: scene.mayReceive ?? true,
+      record,
+      isSaving: scene.isSaving ?? false,
+      unusedId: 'B',
+      peers: new Map(
+        others.flatMap((address, at) => (peers[at] ? [[address, { record: peers[at], askedAt: now }]] : [])),
+      ),
+      pending: order && {
+        order: { id: 'A', nonce: 'n', ...order } as ReceiveOrder,
+        receivedAt: NOW,
+        hasCurrentNonce: scene.hasCurrentNonce ?? true,
+      },
+    },
+    ...scene.known,
+  };
+}
+
+/** Takes all decisions once for each scene, with one memory, and returns the orders of the last one in short form. */
+export function ordersAfter(...scenes: readonly Scene[]): string[] {
+  let memory: Memory = newMemory();
+  let orders: readonly Order[] = [];
+  for (const scene of scenes) ({ memory, orders } = decide(knownOf(scene), memory));
+  return orders.flatMap(describe);
+}
+
+function describe(order: Order): string[] {
+  switch (order.do) {
+    case 'save-incarnation': {
+      const { phase, id, load } = order.record;
+      return [['save', phase, id, load?.source, load?.state].filter(Boolean).join(' ')];
+    }
+    case 'reply-to-feeder':
+      return [order.refusal ?? 'accepted'];
+    case 'follow':
+      return [`follow ${order.master ?? 'no one'}`];
+    case 'start-server':
+      return [`start ${order.as}`];
+    case 'start-sentinel':
+      return [`start Sentinel in epoch ${order.configEpoch}`];
+    case 'set-fact':
+    case 'set-priority':
+    case 'set-down-after':
+    case 'hold-lease':
+    case 'mark':
+      return [];
+    default:
+      return [order.do];
+  }
+}
