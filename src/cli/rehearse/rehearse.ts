@@ -27,6 +27,13 @@ export interface RehearsalEvent {
 /** How long the writers run before each fault, so that there is something to be lost. */
 const WRITING_MS = 1000;
 
+/** A rehearsal runs no mover and no restore Job, so a topology that waited for their data would never get a master. */
+function withoutReceiving(objects: readonly KubeObject[]): KubeObject[] {
+  return JSON.parse(JSON.stringify(objects), (_, value) =>
+    value?.name === 'RECEIVE' ? { name: 'RECEIVE', value: 'no' } : value,
+  );
+}
+
 /**
  * The command: runs the topology of a manifest on this machine, verifies it, kills its master and hands it over as a
  * rolling update does, while clients write through Sentinel; and tells what happened, with times.
@@ -37,7 +44,7 @@ const WRITING_MS = 1000;
  */
 export async function rehearse(objects: readonly KubeObject[], options: RehearseOptions = {}): Promise<number> {
   const { print = console.log, event = () => {}, keep = false } = options;
-  const rehearsal = await Rehearsal.create(objects, options);
+  const rehearsal = await Rehearsal.create(withoutReceiving(objects), options);
   let failed = false;
   try {
     await new Story(rehearsal, print, event).tell();

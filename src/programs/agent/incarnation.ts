@@ -8,7 +8,7 @@ import type { AgentContext } from './agent-context.js';
 import type { Address } from './decide/known.js';
 import type { IncarnationHost } from './drive/incarnation.js';
 import { event } from './events.js';
-import { replaceFileOnDisk } from './files.js';
+import { readText, replaceFileOnDisk } from './files.js';
 import { parseRecord, parseStatus, readJson } from './http/incarnation-messages.js';
 
 /** Longer than a peer delays a long poll. */
@@ -56,12 +56,14 @@ export class PodIncarnation implements IncarnationHost {
 
   save(record: IncarnationRecord, done: (isSaved: boolean) => void): void {
     const path = recordPath(this.context.settings.dataDir);
+    const text = `${JSON.stringify(record)}\n`;
     this.enqueue(() =>
-      replaceFileOnDisk(path, `${JSON.stringify(record)}\n`).then(
+      replaceFileOnDisk(path, text).then(
         () => done(true),
         (error: Error) => {
           this.context.say(event('error', {}, `volume: ${path} cannot be written: ${error.message}`));
-          setTimeout(() => done(false), FAILED_SAVE_DELAY_MS);
+          // If only the last fsync failed, the next agent would act on the new record, so this one must too.
+          setTimeout(() => done(readText(path) === text), FAILED_SAVE_DELAY_MS);
         },
       ),
     );

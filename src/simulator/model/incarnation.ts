@@ -5,7 +5,7 @@ import type { Agent } from './agent.js';
 import type { Pod } from './pod.js';
 import type { World } from './world.js';
 
-/** The same timeouts as in a pod. */
+/** These timeouts match those of the real agent. */
 const LONG_POLL_MS = 2000;
 const PEER_TIMEOUT_MS = 3000;
 

@@ -6,7 +6,7 @@ import type { World } from './world.js';
 
 /** The invariants of a topology that receives data. They inspect the models, and never the agents' decisions. */
 export class ReceivingChecks {
-  /** When a server first became master, ms. It is reset when so many volumes are lost that the topology starts anew. */
+  /** When a server first became master, ms. It is reset when a majority of the volumes is lost. */
   promotedAt?: number;
   /** The feeder has sent a `promote` order. */
   isOrdered = false;

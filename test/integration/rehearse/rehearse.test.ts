@@ -2,13 +2,15 @@ import { existsSync, rmSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { type RehearsalEvent, rehearse } from '../../../src/cli/rehearse/rehearse.js';
 import type { KubeObject } from '../../../src/cli/shared/kubernetes.js';
+import { RECEIVING } from '../../support/feeder-client.js';
 import { healthyRehearsal, objectsOf } from '../topology/support/rehearsed.js';
 
 test('tells the story of a crash and of a hand-over, each verified, and ends with 0', async () => {
   const lines: string[] = [];
   const events: RehearsalEvent[] = [];
   const options = { print: (line: string) => lines.push(line), event: (event: RehearsalEvent) => events.push(event) };
-  expect(await rehearse(objectsOf(), options), lines.join('\n')).toBe(0);
+  // No mover runs in a rehearsal, so a topology with `migrateFrom` must start empty instead of waiting for it.
+  expect(await rehearse(objectsOf(RECEIVING), options), lines.join('\n')).toBe(0);
   const told = lines.flatMap((line) => /^ {2}\+ *[\d.]+ s {2}(\S+(?: \S+)*)/.exec(line)?.[1] ?? []);
   expect(told).toEqual([
     ...['started', 'healthy', 'verified'],

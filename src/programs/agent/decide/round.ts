@@ -13,11 +13,11 @@ export interface Decision {
   readonly why: Readonly<Record<string, string>>;
   /** What the server (or the Sentinel of a pod without one) waits for, and since when; undefined where it does not wait. */
   readonly waiting?: { readonly reason: string; readonly since: number };
-  /** Decide again after so many ms although nothing new has come. */
+  /** The longest time until the next decision, in ms. */
   readonly again: number;
 }
 
-/** The safety net: decided again at least so often, ms. */
+/** The longest interval between two decisions. */
 const SAFETY_NET_MS = 1000;
 /** A reason that is gone sooner is not worth a line, ms. */
 const SAY_AFTER_MS = 1000;
@@ -86,7 +86,7 @@ export class Round {
   }
 }
 
-/** Seldom does anybody ask why: that is put together only then. */
+/** The reasons are rarely needed, so they are only collected on request. */
 class Decided implements Decision {
   constructor(
     readonly memory: Memory,
