@@ -2,11 +2,11 @@ import { markdownTable } from '../../test/e2e/cluster/support/figures.js';
 import type { Cost } from './usage.js';
 
 /** What an idle pod of a strict topology may cost, all containers together; thousandths of a processor. */
-export const POD_LIMIT = 25;
+const POD_LIMIT = 25;
 /** What its agent may, of that. */
-export const AGENT_LIMIT = 8;
+const AGENT_LIMIT = 8;
 /** Working set of the agent, MiB. */
-export const AGENT_MEMORY_LIMIT = 64;
+const AGENT_MEMORY_LIMIT = 64;
 
 const MIB = 2 ** 20;
 
@@ -66,7 +66,7 @@ export interface Sample {
 }
 
 /** Until everything has happened once, in minutes: buffers and code are not yet what they will be. */
-export const WARM_UP = 10;
+const WARM_UP = 10;
 /** What a garbage collector leaves lying about, MiB. */
 const MEMORY_NOISE = 4;
 /** Connections that are being replaced at the moment. */

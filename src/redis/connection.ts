@@ -4,7 +4,7 @@ import { type Failure, isList, kindOfError, type Outcome, type Reply } from './o
 import { LIMITS, type Limits, Malformed, Parser } from './parser.js';
 import { Timer } from './timer.js';
 
-export type { Endpoint, TlsOptions } from './endpoint.js';
+export type { Endpoint } from './endpoint.js';
 
 export interface ConnectionOptions {
   /** Told once that the connection came to an end that `close()` did not bring about, and how. */

@@ -14,7 +14,7 @@ export interface Position {
 }
 
 /** `charts/production.yaml:12:13: 'quorum' must be …`: the form that editors and CI logs turn into a link. */
-export function formatProblem(problem: Problem): string {
+function formatProblem(problem: Problem): string {
   return `${formatPlace(problem)}: ${problem.message}`;
 }
 

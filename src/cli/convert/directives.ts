@@ -18,7 +18,7 @@ export const redisConf: Row = (draft, value, key) => {
 };
 
 /** Also of sentinel.conf, whose directives have the master's name in the middle. */
-export function directivesIn(value: unknown): readonly Directive[] | undefined {
+function directivesIn(value: unknown): readonly Directive[] | undefined {
   if (isMapping(value)) {
     return Object.entries(value).map(([name, one]) => [name.toLowerCase(), plainText(one) ?? JSON.stringify(one)]);
   }

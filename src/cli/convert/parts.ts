@@ -56,7 +56,7 @@ function apart(how: 'required' | 'preferred'): Row {
 }
 
 /** Taints, as a topology file has them. */
-export const tolerations: Row = (draft, value, key) =>
+const tolerations: Row = (draft, value, key) =>
   Array.isArray(value) ? object('pod.tolerations')(draft, value, key) : 'it is no list of tolerations';
 
 /** @param defaultIds the user of the foreign image, which says nothing of who is wanted here */

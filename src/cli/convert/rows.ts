@@ -52,7 +52,7 @@ export function bytesIn(value: unknown): number {
 }
 
 /** As it was written where a topology file knows the unit: `500M` stays. */
-export function sizeIn(value: unknown): string | undefined {
+function sizeIn(value: unknown): string | undefined {
   const bytes = bytesIn(value);
   if (!(bytes >= 1)) return undefined;
   const text = String(plainText(value));
@@ -69,11 +69,6 @@ function cpuIn(value: unknown): string | number | undefined {
 export function timeOf(milliseconds: number): string {
   if (milliseconds % 1000 !== 0) return `${milliseconds}ms`;
   return milliseconds % 60_000 === 0 ? `${milliseconds / 60_000}m` : `${milliseconds / 1000}s`;
-}
-
-function timeIn(value: unknown): string | undefined {
-  const text = plainText(value) ?? '';
-  return /^\d{1,6}(ms|s|m|h)$/.test(text) ? text : undefined;
 }
 
 function textsIn(value: unknown): unknown {
@@ -103,17 +98,12 @@ export const cpu = to({
   what: 'an amount of CPU',
   wins: (one, other) => Number(amountOf(one)) >= Number(amountOf(other)),
 });
-export const time = to({ read: timeIn, what: 'a time with its unit' });
 export const texts = to({ read: textsIn, what: 'names with texts' });
 export const names = to({ read: namesIn, what: 'a list of names' });
 /** As Kubernetes has it, which a topology file takes as it is. */
 export const object = to({
   read: (value) => (hasTemplate(value) ? undefined : value),
   what: "an object of Kubernetes'",
-});
-export const flag = to({
-  read: (value) => (value === 'true' || value === 'yes' ? true : value === 'false' || value === 'no' ? false : value),
-  what: 'true or false',
 });
 export const milliseconds = to({
   read: (value) => {

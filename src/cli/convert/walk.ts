@@ -108,12 +108,12 @@ function answerTo(path: readonly string[], { table }: Origin): string {
 }
 
 /** Says nothing: charts list all that could be said. */
-export function isEmpty(value: unknown): boolean {
+function isEmpty(value: unknown): boolean {
   if (value === null || value === undefined || value === '') return true;
   return typeof value === 'object' && Object.values(value).every(isEmpty);
 }
 
-export function leavesOf(value: unknown, key: string): string[] {
+function leavesOf(value: unknown, key: string): string[] {
   if (!isMapping(value)) return isEmpty(value) ? [] : [key];
   return Object.entries(value).flatMap(([name, one]) => leavesOf(one, key === '' ? name : `${key}.${name}`));
 }

@@ -48,7 +48,7 @@ function heading(text: string): string {
 }
 
 /** `-o, --output FOLDER` */
-export function optionText({ name, short, value }: Option): string {
+function optionText({ name, short, value }: Option): string {
   return `${short ? `${short}, ` : ''}${name}${value ? ` ${value}` : ''}`;
 }
 

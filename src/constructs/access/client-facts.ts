@@ -137,7 +137,7 @@ function keyOf(secret: SecretKey | undefined): ClientFacts['password'] {
 }
 
 /** Where an application has the file `password` of a topology's Secret. */
-export function clientDirectory(topology: string): string {
+function clientDirectory(topology: string): string {
   return `/etc/redis-sentinel/${topology}`;
 }
 

@@ -25,7 +25,7 @@ export interface Scraped {
   readonly endpoints: readonly Endpoint[];
 }
 
-export const AGENT_ENDPOINT: Endpoint = { of: 'agent', port: 'agent', number: AGENT_PORT, path: '/metrics' };
+const AGENT_ENDPOINT: Endpoint = { of: 'agent', port: 'agent', number: AGENT_PORT, path: '/metrics' };
 
 /** HAProxy's own, of the proxies. */
 export const OF_PROXIES: Scraped = {

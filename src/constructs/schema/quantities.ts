@@ -71,7 +71,7 @@ export function size(example: string): ValueKind<Size> {
 }
 
 /** In the unit that was given, or else in the largest in which it is a whole number. */
-export function sizeOf(bytes: number, preferred = ''): Size {
+function sizeOf(bytes: number, preferred = ''): Size {
   const units = [...UNITS].sort(([a], [b]) => Number(b === preferred) - Number(a === preferred));
   const [unit, make] = units.find(([name]) => Number.isInteger(bytes / (BYTES[name] ?? 1))) ?? UNITS[3];
   return make(bytes / (BYTES[unit] ?? 1));

@@ -92,7 +92,7 @@ async function drilled(
   return figures === undefined ? report : { ...report, figures };
 }
 
-export function runCheck(check: Check, context: Context, end: AbortSignal): Promise<CheckReport> {
+function runCheck(check: Check, context: Context, end: AbortSignal): Promise<CheckReport> {
   return judged(check.name, async () => {
     const found = await within(CHECKS_TIMEOUT_MS, check.run(context), end).catch((error) => {
       if (!(error instanceof DOMException && error.name === 'TimeoutError')) throw error;

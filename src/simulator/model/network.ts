@@ -216,6 +216,6 @@ export class Network {
 }
 
 /** When what was first sent at `first` is sent again for the first time at or after `healed`. */
-export function sentAgain(first: number, healed: number, interval: number): number {
+function sentAgain(first: number, healed: number, interval: number): number {
   for (let wait = interval; ; wait = 2 * wait + interval) if (first + wait >= healed) return first + wait;
 }

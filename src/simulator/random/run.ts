@@ -9,8 +9,8 @@ import { Schedule } from './schedule.js';
 /** A schedule is at least so long, ms. */
 const MIN_DURATION_MS = 60_000;
 /** After the faults, and after the last container came back: until a master takes writes, and until all is healthy, ms. */
-export const MASTER_WITHIN_MS = 45_000;
-export const HEALTHY_WITHIN_MS = 75_000;
+const MASTER_WITHIN_MS = 45_000;
+const HEALTHY_WITHIN_MS = 75_000;
 /**
  * Then: until another password or certificate is in use everywhere, and no votes are counted that are over, ms. Sentinels are
  * restarted for that one after the other, and each waits until the others have been healthy for long.

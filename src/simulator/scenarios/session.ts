@@ -95,7 +95,7 @@ export class Session {
   }
 }
 
-export function shapeOfAddress({ profile = 'strict', yaml, nodes, zones }: Address): Shape {
+function shapeOfAddress({ profile = 'strict', yaml, nodes, zones }: Address): Shape {
   const { props } = parseTopology(FILE, yaml ?? `name: ${profile}\nprofile: ${profile}\n`);
   const { settings } = Topology.resolve(props);
   // `parseTopology` has held the rules against it.

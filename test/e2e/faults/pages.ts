@@ -4,7 +4,7 @@ import type { Outcome } from './outcome.js';
 import { daysOf, faultTable, filled, grouped, groups, seriesOf, sumOf, total } from './report.js';
 
 /** The page that tells how it was measured, and leads to the others. */
-export const INDEX = 'docs/measurements.md';
+const INDEX = 'docs/measurements.md';
 /** The page of clients. */
 const CLIENTS = 'docs/clients.md';
 /** Here is a page for each profile, and nothing else. */

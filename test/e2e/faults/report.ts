@@ -42,7 +42,7 @@ export function seriesOf({ topology: { image }, pause, secured }: Outcome): stri
 }
 
 /** The day of a run, `2026-11-25`: the name of its history ends in its time. Empty where it does not. */
-export function dayOf({ history }: Outcome): string {
+function dayOf({ history }: Outcome): string {
   const time = Number.parseInt(/-([0-9a-z]{8})\.jsonl$/.exec(history)?.[1] ?? '', 36);
   return Number.isNaN(time) ? '' : new Date(time).toISOString().slice(0, 10);
 }

@@ -16,7 +16,7 @@ export interface Outcome {
 }
 
 /** The environment that the Job gives the program. */
-export function environment(settings: ProgramSettings, passwordFile: string): Record<string, string> {
+function environment(settings: ProgramSettings, passwordFile: string): Record<string, string> {
   return {
     TOPOLOGY: settings.topology,
     MASTER_NAME: settings.masterName,

@@ -39,7 +39,7 @@ it.each(BLOCKS.filter(({ language }) => language === 'js').map((block) => [block
 );
 
 it('has no block without a language, and none in one that nothing is said about', () => {
-  const known = ['yaml', 'ts', 'js', 'sh', 'text', 'mermaid', 'go', 'python', 'java', 'ruby', 'php'];
+  const known = ['yaml', 'json', 'ts', 'js', 'sh', 'text', 'mermaid', 'go', 'python', 'java', 'ruby', 'php'];
   expect(BLOCKS.filter(({ language }) => !known.includes(language)).map(({ place }) => place)).toEqual([]);
 });
 

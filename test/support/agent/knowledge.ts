@@ -5,7 +5,7 @@ import { NO_DATA } from '../../../src/programs/agent/decide/position.js';
 import { planOf } from '../../../src/programs/agent/observe/plan.js';
 import { environment } from './environment.js';
 
-export const ADDRESSES = ['10.0.0.1', '10.0.0.2', '10.0.0.3'];
+const ADDRESSES = ['10.0.0.1', '10.0.0.2', '10.0.0.3'];
 export const [OTHER = '', ME = ''] = ADDRESSES;
 export const NOW = 100_000;
 

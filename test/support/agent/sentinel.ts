@@ -5,7 +5,7 @@ import { identity, sentinelConf } from '../../../src/programs/agent/render/senti
 import { freshAddress } from './addresses.js';
 import { type EngineServer, PASSWORD, PORT, startServer, temporary } from './engine.js';
 
-export const SENTINEL_PORT = 26379;
+const SENTINEL_PORT = 26379;
 
 export interface SentinelsOptions {
   readonly engine?: string;

@@ -32,7 +32,7 @@ export function dashboard(watched: Watched, hasAlerts: boolean): object {
 }
 
 /** Where the namespace is not known it is chosen by whoever looks. */
-export function dashboardRows(watched: Watched, hasAlerts: boolean): Row[] {
+function dashboardRows(watched: Watched, hasAlerts: boolean): Row[] {
   const chosen = watched.namespace === undefined ? { ...watched, namespace: '$namespace' } : watched;
   return [...topologyRows(chosen, hasAlerts), ...serverRows(chosen), ...backupRows(chosen), ...moverRows(chosen)];
 }

@@ -110,9 +110,9 @@ export const backupKeys: EntriesOf<BackupGroupProps> = {
   ),
 };
 
-export const DEFAULT_KEEP = 14;
+const DEFAULT_KEEP = 14;
 /** Once a week, when most are asleep: it takes the memory of a server for some minutes. */
-export const DEFAULT_RESTORE_TEST = '0 5 * * 0';
+const DEFAULT_RESTORE_TEST = '0 5 * * 0';
 
 export function resolveBackup(
   { backup, restore }: BackupGroupProps,

@@ -7,7 +7,7 @@ import { freshView, hasLeft, infoAt, majority, masterOfSentinels, runningInfo } 
 /** Redis' own default. */
 export const PRIORITY = 100;
 /** The normal look at everything, ms: events tell of what is urgent. */
-export const LOOK_MS = 1000;
+const LOOK_MS = 1000;
 /** Until a replica is in step, its master has one heir less: looked at more often, ms. */
 const CATCHING_UP_LOOK_MS = 200;
 /** While some Sentinels have yet to hear of a new master, it asks them so often, ms: `/readyz?of=master` waits for their answer. */

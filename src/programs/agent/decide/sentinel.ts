@@ -8,7 +8,7 @@ import { SENTINEL_ORDER_MS, startSentinel, type Watched } from './sentinel-start
 import { freshView } from './views.js';
 
 /** Longer than the patience lasts, ms: a down-after that no master's start reaches. */
-export const PATIENT_DOWN_AFTER_MS = 60_000;
+const PATIENT_DOWN_AFTER_MS = 60_000;
 /** How long a Sentinel is patient where there was data before, ms: a replica may be up, and the master not. */
 export const PATIENCE_ENDS_MS = 10_000;
 /** Epoch 1 is that of a first start; a later one is a failover's, so there was data, though this pod's volume forgot it. */

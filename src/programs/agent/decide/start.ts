@@ -9,7 +9,7 @@ import { FRESH_MS, type StartContext, setAside, startCandidate, startMaster, wai
 import { freshInfo, majority, masterOfSentinels } from './views.js';
 
 /** A busy server answers within them, a lost node never, ms. */
-export const SILENT_FOR_MS = 5000;
+const SILENT_FOR_MS = 5000;
 /** From `whenAbandonedAfter` on, the others are candidates, and one is promoted within this time, ms. */
 const OTHERS_ELECT_MS = 20_000;
 /** After an order to start, the container is not ordered again before it had the time to do it, ms. */

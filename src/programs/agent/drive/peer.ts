@@ -3,7 +3,7 @@ import type { End, Line, LineEvents } from './line.js';
 import { isDue } from './rhythm.js';
 
 /** A question without an answer is given up after that, and the connection is opened again, ms. */
-export const GIVE_UP_MS = 5000;
+const GIVE_UP_MS = 5000;
 /** Whoever is not connected is not asked more often, ms. */
 const RECONNECT_MS = 200;
 /** Answered questions are not repeated sooner, however fresh the answer must be, ms. */

@@ -38,7 +38,7 @@ export interface DoorLimits {
   readonly tryMs: number;
 }
 
-export const LIMITS: DoorLimits = {
+const LIMITS: DoorLimits = {
   connections: 2000,
   firstByteMs: 10_000,
   waitingBytes: 24 * 1024 * 1024,

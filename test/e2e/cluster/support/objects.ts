@@ -2,7 +2,7 @@ import type { JobSpec, JobStatus } from 'kubernetes-types/batch/v1.js';
 import type { PodSpec, PodStatus, ServicePort, ServiceSpec } from 'kubernetes-types/core/v1.js';
 import type { KubeObject, Resource, Workload } from '../../../../src/cli/shared/kubernetes.js';
 
-export type { Container, ContainerStatus, PodSpec, Volume } from 'kubernetes-types/core/v1.js';
+export type { Container, PodSpec } from 'kubernetes-types/core/v1.js';
 export { containersOf, type KubeObject } from '../../../../src/cli/shared/kubernetes.js';
 
 // The published types, with the fields that the API server always sets made mandatory.

@@ -3,7 +3,7 @@ import type { CatalogueFault } from '../fault.js';
 import { fullOutage, handedOver, silent, undisturbed } from './promises.js';
 
 /** The first server is the one that a topology without a memory would choose. */
-export async function masterIsNotFirst(target: ClusterTarget): Promise<void> {
+async function masterIsNotFirst(target: ClusterTarget): Promise<void> {
   if (target.master.metadata.name === target.deployment.manifest.serverNames[0]) await target.delete(target.master);
 }
 

@@ -8,7 +8,7 @@ import type { Promises } from '../fault.js';
 const KILL = 1200;
 const HANG = 2000;
 /** No outage, but for the noise of a shared machine. */
-export const UNDISTURBED = 1000;
+const UNDISTURBED = 1000;
 /** Restarted pods: a probe's period, the start of three containers, a synchronisation. */
 const HEALTHY = 60;
 

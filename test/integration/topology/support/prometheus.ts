@@ -21,7 +21,7 @@ export const EXPORTER = programOf('redis_exporter') ?? programOf('prometheus-red
  * All times of the rules, and the interval of scrapes, are a fortieth here: 30 s between scrapes are 0.75 s, and an alert that
  * waits for 2 min waits for 3 s, which are four scrapes as before.
  */
-export const SPEED = 40;
+const SPEED = 40;
 const INTERVAL_MS = 30_000 / SPEED;
 
 export interface Sample {

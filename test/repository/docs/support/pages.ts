@@ -49,7 +49,7 @@ export function blocksOf(page: string): Block[] {
 export const BLOCKS: readonly Block[] = PAGES.flatMap(blocksOf);
 
 /** The page without its fenced blocks: what is written in it is prose. */
-export function proseOf(page: string): string {
+function proseOf(page: string): string {
   return read(page).replace(/^```[\s\S]*?^```$/gm, '');
 }
 

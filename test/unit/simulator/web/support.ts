@@ -11,7 +11,7 @@ const executablePath = PLACES.find((path) => path !== undefined && path !== '' &
 /** Without it the tests of the page are skipped, by name. */
 export const hasChromium = executablePath !== undefined;
 
-export const INDEX = join(import.meta.dirname, '../../../../docs/simulator/index.html');
+const INDEX = join(import.meta.dirname, '../../../../docs/simulator/index.html');
 
 interface Opened {
   readonly page: Page;

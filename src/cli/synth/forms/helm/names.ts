@@ -55,6 +55,6 @@ export function templateObjects({ name, namespace = '', objects, renamed }: Mani
 }
 
 /** So that Helm gives back the text as it is. */
-export function escaped(text: string): string {
+function escaped(text: string): string {
   return text.replaceAll('{{', '{{ `{{` }}');
 }
