@@ -4,6 +4,7 @@ import { placeOf } from '../constructs/schema/places.js';
 import { Reading } from '../constructs/schema/reading.js';
 import { topologyKeys } from '../constructs/topology/keys.js';
 import type { NamedProps } from '../constructs/topology/props.js';
+import type { TopologySettings } from '../constructs/topology/settings.js';
 import { Topology } from '../constructs/topology/topology.js';
 import { TopologyDocument } from './document.js';
 import { FOREIGN_KEYS } from './foreign-keys.js';
@@ -20,6 +21,8 @@ export interface LoadedTopology {
   /** Where the file names it; the beginning of a file that leaves the name to its own. */
   readonly namePosition: Position;
   readonly props: NamedProps;
+  /** The props with all defaults filled in. */
+  readonly settings: TopologySettings;
 }
 
 /**
@@ -41,6 +44,11 @@ export function loadTopologies(files: readonly string[]): LoadedTopology[] {
   problems.push(...findNamesakes(topologies));
   if (problems.length > 0) throw new TopologyFileError(problems);
   return topologies;
+}
+
+/** Reads and validates one topology file. @throws TopologyFileError */
+export function loadTopology(file: string): LoadedTopology {
+  return loadTopologies([file])[0] as LoadedTopology;
 }
 
 function readStandardInput(): LoadedTopology {
@@ -78,11 +86,12 @@ export function parseTopology(file: string, text: string, { named = true } = {})
     problems.push({ file, position: { line: 1, column: 1 }, message });
   }
   const props = { ...given, name: given.name ?? (named ? basename(file, extname(file)) : 'unnamed') };
-  for (const { path, message } of Topology.resolve(props).violations ?? []) {
+  const { settings, violations = [] } = Topology.resolve(props);
+  for (const { path, message } of violations) {
     problems.push({ file, position: document.positionOfValue(path), message });
   }
-  if (problems.length > 0) throw new TopologyFileError(sortProblems(problems));
-  return { file, name: props.name, namePosition: document.positionOfValue(['name']), props };
+  if (!settings || problems.length > 0) throw new TopologyFileError(sortProblems(problems));
+  return { file, name: props.name, namePosition: document.positionOfValue(['name']), props, settings };
 }
 
 /** Of a key that is known, but not where it stands. */

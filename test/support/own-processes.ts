@@ -1,5 +1,5 @@
 import type { ChildProcess } from 'node:child_process';
-import { atEnd } from '../../src/cli/rehearse/at-end.js';
+import { atEnd } from '../../src/cli/shared/interrupt.js';
 
 const running = new Set<ChildProcess>();
 let isWatching = false;

@@ -29,11 +29,15 @@ export const client: Command = {
     { command: 'client charts/production.yaml --format sidecar', meaning: 'likewise, with a proxy in its pod' },
   ],
   async run({ operands: [file = ''], json, value }) {
-    const { clientFactsOf, clientText, settingsOf } = await import('./run.js');
-    const facts = clientFactsOf(file);
+    const { clientFacts } = await import('../../constructs/access/client-facts.js');
+    const { loadTopology } = await import('../../topology-file/load.js');
+    const { fileOfTopology, isName } = await import('../shared/charts.js');
+    const { clientText } = await import('./run.js');
+    const { settings } = loadTopology(isName(file) ? fileOfTopology(file) : file);
+    const facts = clientFacts(settings);
     const format = json ? 'json' : (value('--format') ?? 'env');
     if (format === 'json') printJson(facts);
-    else if (format === 'sidecar') print((await import('./sidecar.js')).sidecarText(settingsOf(file)));
+    else if (format === 'sidecar') print((await import('./sidecar.js')).sidecarText(settings));
     else print(clientText(facts, format === 'values' ? 'values' : 'env', value('--prefix'), value('--user')));
     return EXIT.ok;
   },

@@ -1,27 +1,6 @@
-import { type ClientFacts, clientEnvironment, clientFacts } from '../../constructs/access/client-facts.js';
-import type { TopologySettings } from '../../constructs/topology/settings.js';
-import { Topology } from '../../constructs/topology/topology.js';
-import { loadTopologies } from '../../topology-file/load.js';
-import { fileOfTopology, isName } from '../shared/charts.js';
+import { type ClientFacts, clientEnvironment } from '../../constructs/access/client-facts.js';
 import { UsageError } from '../shared/command.js';
 import { encode } from '../shared/yaml.js';
-
-/**
- * @param given a file, or the name of a topology of charts/
- * @throws TopologyFileError
- */
-export function clientFactsOf(given: string): ClientFacts {
-  return clientFacts(settingsOf(given));
-}
-
-/** The same, and what else is known of the topology. */
-export function settingsOf(given: string): TopologySettings {
-  const file = isName(given) ? fileOfTopology(given) : given;
-  const [topology] = loadTopologies([file]);
-  const { settings } = topology ? Topology.resolve(topology.props) : {};
-  if (!settings) throw new Error(`${file} holds no topology`);
-  return settings;
-}
 
 export function clientText(facts: ClientFacts, format: 'env' | 'values', prefix = 'REDIS', user?: string): string {
   if (!/^[A-Z][A-Z0-9_]*$/.test(prefix)) {

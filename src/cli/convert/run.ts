@@ -2,7 +2,7 @@ import { basename, extname } from 'node:path';
 import { schemaLine } from '../../topology-file/json-schema.js';
 import { parseTopology } from '../../topology-file/load.js';
 import { MAX_FOREIGN_BYTES, readTopologyText, STDIN } from '../../topology-file/read.js';
-import { fileOf, schemaPath, writeNew } from '../init/run.js';
+import { newFileOf, schemaPath, writeNew } from '../init/run.js';
 import { wrapped } from '../shared/print.js';
 import { asInvoked } from '../shared/suggested.js';
 import { type Conversion, convert } from './convert.js';
@@ -31,10 +31,7 @@ const NAME = 'cache';
 
 /** @throws Error where it cannot be told what the file is, or the topology's file is there already */
 export function convertFile({ file, output: given, from, force, home }: ConvertOptions): Written {
-  const output = given === undefined ? undefined : fileOf(given);
-  if (output !== undefined && !/\.ya?ml$/.test(output)) {
-    throw new Error(`${output}: a topology file ends in .yaml, so that editors know it; name it ${output}.yaml`);
-  }
+  const output = given === undefined ? undefined : newFileOf(given);
   const name = output === undefined ? NAME : basename(output, extname(output));
   // Its name is the topology's.
   if (output !== undefined) parseTopology(output, 'profile: default\n');

@@ -1,15 +1,14 @@
-import { readdirSync, readFileSync, statSync } from 'node:fs';
+import { readFileSync, statSync } from 'node:fs';
 import { basename, extname, join } from 'node:path';
 import { selector } from '../../contract/labels.js';
 import { parseTopology } from '../../topology-file/load.js';
 import { readTopologyText, STDIN } from '../../topology-file/read.js';
-import { DIST, fileOfTopology, isName, isTypeScriptChart } from '../shared/charts.js';
+import { DIST, fileOfTopology, isFolder, isName, isTypeScriptChart, namesIn } from '../shared/charts.js';
 import { UsageError } from '../shared/command.js';
 import type { Kubectl } from '../shared/kubectl.js';
 import type { KubeObject } from '../shared/kubernetes.js';
 import { topologyManifest } from '../shared/manifests.js';
 import { objectsIn, objectsTogether, type Side, topologiesIn } from './objects.js';
-import { readdirIfThere } from './reviewed.js';
 
 /** Manifests of a topology have 300 KiB, most of it programs. */
 const MAX_BYTES = 4 * 2 ** 20;
@@ -46,8 +45,8 @@ function objectsOf(path: string, as: string | undefined): readonly KubeObject[] 
  * @param only Read only this topology's folder. @default - all folders, except those of TypeScript charts
  */
 export function written(only?: string): Side {
-  const folders = only === undefined ? readdirIfThere(DIST).filter((name) => !isTypeScriptChart(name)) : [only];
-  return topologiesIn(folders.sort().flatMap((name) => objectsBelow(join(DIST, name))));
+  const folders = only === undefined ? namesIn(DIST).filter((name) => !isTypeScriptChart(name)) : [only];
+  return topologiesIn(folders.flatMap((name) => objectsBelow(join(DIST, name))));
 }
 
 /** What of a topology is compared with what runs. Secrets are not read, and a Job that changes is another one. */
@@ -62,14 +61,13 @@ export async function running(name: string, kubectl: Kubectl, signal?: AbortSign
 
 /** Of manifests in the folder and below it. */
 function objectsBelow(folder: string): KubeObject[] {
-  if (!statSync(folder, { throwIfNoEntry: false })?.isDirectory()) return [];
-  const entries = readdirSync(folder).sort();
+  const entries = namesIn(folder);
   if (entries.includes('Chart.yaml')) {
     const filled = `helm template ${folder} > before.yaml`;
     throw new UsageError(`${folder} is a Helm chart, whose templates Helm fills in; compare what it makes: ${filled}`);
   }
   const paths = entries.map((name) => join(folder, name));
-  const folders = paths.filter((path) => statSync(path).isDirectory());
+  const folders = paths.filter(isFolder);
   const files = paths.filter((path) => /\.ya?ml$/.test(path) && !folders.includes(path));
   return [...objectsTogether(files.map((file) => readFileSync(file, 'utf8'))), ...folders.flatMap(objectsBelow)];
 }

@@ -40,10 +40,7 @@ const CHOICES: readonly { readonly key: string; readonly line: string; readonly 
 /** @throws Error where the file is there already */
 export function initialise({ file: given = 'topology', force, home }: InitOptions): { path?: string; text: string } {
   if (given === STDIN) return { text: topologyText(STDIN, home) };
-  const file = fileOf(given);
-  if (!/\.ya?ml$/.test(file)) {
-    throw new Error(`${file}: a topology file ends in .yaml, so that editors know it; name it ${file}.yaml`);
-  }
+  const file = newFileOf(given);
   const text = topologyText(file, home);
   // The file's name is the topology's, and not each will do.
   parseTopology(file, text);
@@ -66,6 +63,13 @@ export function writeNew(file: string, text: string, force: boolean): void {
 export function fileOf(given: string): string {
   if (/[./\\]/.test(given)) return given;
   return existsSync(CHARTS) ? join(CHARTS, `${given}.yaml`) : `${given}.yaml`;
+}
+
+/** The path for a new topology file. @throws Error if it has no YAML extension */
+export function newFileOf(given: string): string {
+  const file = fileOf(given);
+  if (/\.ya?ml$/.test(file)) return file;
+  throw new Error(`${file}: a topology file ends in .yaml, so that editors know it; name it ${file}.yaml`);
 }
 
 /** @param file that the schema's place is told from */

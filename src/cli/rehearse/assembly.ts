@@ -52,7 +52,6 @@ export class Assembly {
   private applied: RehearsedManifest;
   private readonly hosts: ReadonlyMap<string, number>;
   private readonly modules: Modules;
-  private readonly overrides: Record<string, string>;
 
   constructor(
     readonly folder: string,
@@ -60,11 +59,9 @@ export class Assembly {
     readonly manifest: RehearsedManifest,
     private readonly options: RehearsalOptions,
   ) {
-    const wanted = manifest.declared('ENGINE', 'redis') as EngineName;
-    const { engine = wanted, shell = 'system', searchPath = process.env.PATH ?? '' } = options;
-    this.engine = engine;
-    this.overrides = engine === wanted ? {} : { ENGINE: engine };
-    this.binaries = gatherBinaries(join(folder, 'bin'), engine, shell, searchPath);
+    this.engine = manifest.declared('ENGINE', 'redis') as EngineName;
+    const { shell = 'system', searchPath = process.env.PATH ?? '' } = options;
+    this.binaries = gatherBinaries(join(folder, 'bin'), this.engine, shell, searchPath);
     this.hosts = hostsOf(manifest);
     this.modules = new Modules(options.modulePath);
     this.applied = manifest;
@@ -72,10 +69,7 @@ export class Assembly {
     for (const name of this.hosts.keys()) this.remake(name);
     this.verification = manifest.verification && this.podOf(manifest.verification);
     this.sites = this.sitesOfPods();
-    this.notes = [
-      ...notesOn(manifest, wanted, engine, this.binaries.version),
-      ...this.modules.notesOn(manifest.serverConfiguration),
-    ];
+    this.notes = [...notesOn(manifest), ...this.modules.notesOn(manifest.serverConfiguration)];
   }
 
   /**
@@ -112,11 +106,11 @@ export class Assembly {
   }
 
   private podOf(plan: PodPlan): Pod {
-    const { addressOf, overrides, secret, modules } = this;
+    const { addressOf, secret, modules } = this;
     const { named, backoffMs = [0, 1000] } = this.options;
     const hostOf = (pod: string) => (named ? nameOf(addressOf(pod)) : addressOf(pod));
     return new Pod(
-      { plan, manifest: this.applied, address: addressOf(plan.name), addressOf, hostOf, overrides },
+      { plan, manifest: this.applied, address: addressOf(plan.name), addressOf, hostOf },
       join(this.folder, plan.name),
       { ...this.binaries, secret, modules, backoffMs },
     );
@@ -206,8 +200,8 @@ function tlsOf(pods: Iterable<Pod>): Sites['tls'] {
   return undefined;
 }
 
-function notesOn(manifest: RehearsedManifest, wanted: EngineName, engine: EngineName, version: string): string[] {
-  const missing = [
+function notesOn(manifest: RehearsedManifest): string[] {
+  return [
     ...manifest.missingSecrets.map(
       (secret) => `Secret '${secret}' is not in the manifest: a random password stands in for it`,
     ),
@@ -218,7 +212,4 @@ function notesOn(manifest: RehearsedManifest, wanted: EngineName, engine: Engine
         ]),
     ...(manifest.hasExporters ? ['the exporters are left out'] : []),
   ];
-  if (engine === wanted) return missing;
-  const instead = `THE ENGINE IS ${wanted.toUpperCase()}, BUT THIS RUNS ON ${engine.toUpperCase()} ${version}`;
-  return [`${instead}: it proves nothing about ${wanted}`, ...missing];
 }

@@ -39,11 +39,6 @@ export function gatherBinaries(folder: string, engine: EngineName, shell: ShellK
   return { version, path: folder, shell: join(folder, 'sh') };
 }
 
-/** Whether the engine is on this machine. */
-export function hasEngine(engine: EngineName, searchPath: string): boolean {
-  return find(`${engine}-server`, searchPath) !== undefined;
-}
-
 function linkBusybox(folder: string): void {
   const busybox = find('busybox', IMAGE_PATH);
   if (!busybox) throw new Error("'busybox' is not on this machine; on Debian: apt-get install busybox");
@@ -61,10 +56,6 @@ function find(program: string, searchPath: string): string | undefined {
 }
 
 function missing(engine: EngineName, searchPath: string): string {
-  const other = engine === 'valkey' ? 'redis' : 'valkey';
   const way = engine === 'redis' ? "run 'sh tools/prerequisites.sh', which installs it" : 'install Valkey';
-  return (
-    `the manifest's engine is ${engine}, but '${engine}-server' is not in ${searchPath}; ` +
-    `${way}, or rehearse on the other engine (--engine ${other})`
-  );
+  return `the manifest's engine is ${engine}, but '${engine}-server' is not in ${searchPath}; ${way}`;
 }

@@ -11,8 +11,6 @@ export interface PodContext {
   addressOf(pod: string): string;
   /** What stands in the environment for the name of a Service that leads to that pod. */
   hostOf(pod: string): string;
-  /** Variables that the rehearsal sets against the manifest, e.g. the engine when another stands in. */
-  readonly overrides: Record<string, string>;
 }
 
 /** A Service's full name in the cluster: `<service>.<namespace>.svc.<cluster domain>`, with or without the last dot. */
@@ -36,7 +34,7 @@ export function environmentOf(
     environment[variable.name] = expand(valueOfVariable(variable, container, context), environment);
   }
   const mapped = Object.entries(environment).map(([name, value]) => [name, mapPaths(toAddresses(value, context))]);
-  const own = { BIND: context.address, LOCAL: context.address, ...context.overrides };
+  const own = { BIND: context.address, LOCAL: context.address };
   const present = Object.entries(own).filter(([name]) => name in environment);
   return { ...Object.fromEntries(mapped), ...Object.fromEntries(present) };
 }

@@ -1,11 +1,6 @@
-import type { EngineName, ShellKind } from './binaries.js';
+import type { ShellKind } from './binaries.js';
 
 export interface RehearsalOptions {
-  /**
-   * Run on this engine, whatever the manifest says.
-   * @default - the manifest's
-   */
-  readonly engine?: EngineName;
   /**
    * A PATH in which to look for `redis-server` and the like.
    * @default - the PATH of this process

@@ -1,9 +1,9 @@
 import { rmSync } from 'node:fs';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { within } from '../../redis/timer.js';
+import { atEnd } from '../shared/interrupt.js';
 import type { KubeObject } from '../shared/kubernetes.js';
 import { type Assembly, assemble } from './assembly.js';
-import { atEnd } from './at-end.js';
 import type { EngineName } from './binaries.js';
 import type { Authority } from './certificates.js';
 import type { Container } from './container.js';
@@ -243,11 +243,19 @@ export class Rehearsal {
     message: string | (() => string),
     { timeoutMs = PATIENCE_MS, everyMs = 20 } = {},
   ): Promise<void> {
-    try {
-      await waitFor(condition, timeoutMs, everyMs);
-    } catch (error) {
-      const what = typeof message === 'string' ? message : message();
-      throw new Error(`after ${timeoutMs / 1000} s: ${what}${(error as Error).message}\n${this.tails()}`);
+    const deadline = performance.now() + timeoutMs;
+    for (;;) {
+      let lastError = '';
+      try {
+        if (await condition()) return;
+      } catch (error) {
+        lastError = ` (${(error as Error).message})`;
+      }
+      if (performance.now() > deadline) {
+        const what = typeof message === 'string' ? message : message();
+        throw new Error(`after ${timeoutMs / 1000} s: ${what}${lastError}\n${this.tails()}`);
+      }
+      await sleep(everyMs);
     }
   }
 
@@ -294,21 +302,6 @@ export class Rehearsal {
     const found = this.assembly.pods.get(name);
     if (found) return found;
     throw new Error(`there is no pod '${name}'; there are ${this.pods.join(', ')}`);
-  }
-}
-
-/** Rejects after the time with the last error of the condition, in brackets; with nothing where it had none. */
-async function waitFor(condition: () => Promise<boolean> | boolean, timeoutMs: number, everyMs: number) {
-  const end = performance.now() + timeoutMs;
-  for (;;) {
-    let problem = '';
-    try {
-      if (await condition()) return;
-    } catch (error) {
-      problem = ` (${(error as Error).message})`;
-    }
-    if (performance.now() > end) throw new Error(problem);
-    await sleep(everyMs);
   }
 }
 

@@ -1,16 +1,12 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import { parseLog } from '../../contract/log.js';
 import type { VerificationEvent } from '../../contract/verification.js';
+import { inSeconds } from '../diff/phrases.js';
 import type { KubeObject } from '../shared/kubernetes.js';
 import { Rehearsal, type RehearsalOptions } from './rehearsal.js';
 import type { Writer } from './writer.js';
 
 export interface RehearseOptions extends RehearsalOptions {
-  /**
-   * Leave the folder with the logs also when all went well.
-   * @default false
-   */
-  readonly keep?: boolean;
   /** @default console.log */
   readonly print?: (line: string) => void;
   /** Told of each event too, as data. @default - nobody is */
@@ -36,7 +32,7 @@ const WRITING_MS = 1000;
  * replication is asynchronous.
  */
 export async function rehearse(objects: readonly KubeObject[], options: RehearseOptions = {}): Promise<number> {
-  const { print = console.log, event = () => {}, keep = false } = options;
+  const { print = console.log, event = () => {} } = options;
   const rehearsal = await Rehearsal.create(objects, options);
   let failed = false;
   try {
@@ -45,9 +41,9 @@ export async function rehearse(objects: readonly KubeObject[], options: Rehearse
     failed = true;
     print(`FAILED: ${(error as Error).message}`);
   } finally {
-    await rehearsal.close({ keep: keep || failed });
+    await rehearsal.close({ keep: failed });
   }
-  if (keep || failed) print(`The logs and files of all pods are in ${rehearsal.folder}`);
+  if (failed) print(`The logs and files of all pods are in ${rehearsal.folder}`);
   return failed ? 1 : 0;
 }
 
@@ -86,7 +82,7 @@ class Story {
     const moment = rehearsal.killServer(master);
     this.say('killed', `the server of ${master}, by SIGKILL`);
     const heir = await rehearsal.masterOtherThan(master);
-    this.say('promoted', `${heir}, ${seconds(performance.now() - moment)} after the kill`);
+    this.say('promoted', `${heir}, ${inSeconds(performance.now() - moment)} after the kill`);
     await this.resumed(writer, moment, heir);
     await this.healthy();
     await this.account(writer);
@@ -100,7 +96,7 @@ class Story {
     this.say('deleting', `pod ${master}, as a rolling update does`);
     const replaced = rehearsal.replacePod(master);
     const heir = await rehearsal.masterOtherThan(master);
-    this.say('promoted', `${heir}, ${seconds(performance.now() - moment)} after the delete began`);
+    this.say('promoted', `${heir}, ${inSeconds(performance.now() - moment)} after the delete began`);
     await this.resumed(writer, moment, heir);
     await replaced;
     this.say('replaced', `pod ${master} ended, and its successor started`);
@@ -128,7 +124,7 @@ class Story {
       { timeoutMs: 30_000 },
     );
     const gap = writer.gapMs(moment - WRITING_MS / 2, first()?.at);
-    this.say('writing again', `no client could write for ${seconds(gap)}`);
+    this.say('writing again', `no client could write for ${inSeconds(gap)}`);
   }
 
   private async account(writer: Writer): Promise<number> {
@@ -168,8 +164,4 @@ class Story {
     this.event({ at: Math.round(at * 1000) / 1000, what, detail });
     this.print(`  +${at.toFixed(2).padStart(5)} s  ${what.padEnd(13)}  ${detail}`);
   }
-}
-
-function seconds(milliseconds: number): string {
-  return `${(milliseconds / 1000).toFixed(2)} s`;
 }

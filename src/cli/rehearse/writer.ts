@@ -97,11 +97,6 @@ export class Writer {
     this.running = this.clients.map((client, index) => this.write(client, index, ended));
   }
 
-  /** The first acknowledgement after a moment; `undefined` while there is none. */
-  firstAfter(moment: number): Ack | undefined {
-    return this.acks.find(({ at }) => at > moment);
-  }
-
   /** The longest time without an acknowledgement between two moments, in ms; see `longestGap`. */
   gapMs(from = this.startedAt, to = this.stoppedAt ?? performance.now()): number {
     return longestGap(

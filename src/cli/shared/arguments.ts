@@ -120,7 +120,8 @@ function unknownOption(
   return `there is no option '${typed}'${meant}${elsewhere}; ${command} knows ${names.join(', ')}`;
 }
 
-function suggest(typed: string, known: readonly string[]): string {
+/** Returns `, did you mean '…'?` if a known word is close to the typed one, and otherwise an empty string. */
+export function suggest(typed: string, known: readonly string[]): string {
   const meant = nearest(typed, known);
   return meant ? `, did you mean '${meant}'?` : '';
 }

@@ -17,20 +17,17 @@ export function isTypeScriptChart(name: string): boolean {
 
 /** The topology files in a folder, in byte order. @param folder the working folder's charts/, unless it is given */
 export function findSources(folder = CHARTS): string[] {
-  let names: string[];
-  try {
-    names = readdirSync(folder);
-  } catch {
+  if (!isFolder(folder)) {
     const [file = 'topology.yaml'] = readdirSync('.').filter((name) => /\.ya?ml$/.test(name));
     throw new Error(`there is no folder ${folder}/ here; name the topology files, as in: synth ${file}`);
   }
-  const files = names.filter((name) => TOPOLOGY_FILE.test(name));
+  const files = namesIn(folder).filter((name) => TOPOLOGY_FILE.test(name));
   if (files.length === 0) {
     throw new Error(
       `${folder}/ holds no topology; put one there: cdk8s-redis-sentinel init ${join(folder, 'cache.yaml')}`,
     );
   }
-  return files.sort(compare).map((name) => join(folder, name));
+  return files.map((name) => join(folder, name));
 }
 
 /** Whether a topology is named, and not a file. */
@@ -54,8 +51,8 @@ export function fileOfTopology(name: string): string {
 
 /** An invalid file goes by its own name, so that the command that loads it reports its mistakes. */
 function topologiesInCharts(): { file: string; name: string; namespace?: string }[] {
-  const names = isFolder(CHARTS) ? readdirSync(CHARTS).filter((name) => TOPOLOGY_FILE.test(name)) : [];
-  return names.sort(compare).flatMap((base) => {
+  const names = namesIn(CHARTS).filter((name) => TOPOLOGY_FILE.test(name));
+  return names.flatMap((base) => {
     const file = join(CHARTS, base);
     try {
       return loadTopologies([file]).map(({ name, props }) => ({ file, name, namespace: props.namespace }));
@@ -75,6 +72,11 @@ export function filesOf(given: readonly string[]): string[] {
   return given.flatMap((path) => (isFolder(path) ? findSources(path) : [pathOf(path)]));
 }
 
-function isFolder(path: string): boolean {
+/** The names in a folder, in byte order. Empty if the folder does not exist. */
+export function namesIn(folder: string): string[] {
+  return isFolder(folder) ? readdirSync(folder).sort(compare) : [];
+}
+
+export function isFolder(path: string): boolean {
   return statSync(path, { throwIfNoEntry: false })?.isDirectory() ?? false;
 }

@@ -1,16 +1,17 @@
-/** What ends a person's work; their numbers are the same on every system (POSIX). */
-const SIGNALS = { SIGHUP: 1, SIGINT: 2, SIGTERM: 15 } as const;
-type Ending = keyof typeof SIGNALS;
+import { constants } from 'node:os';
+
+/** The signals with which a user or a closed terminal stops the CLI. */
+const SIGNALS = ['SIGINT', 'SIGTERM', 'SIGHUP'] as const;
 
 /** Ended by a signal; what was to be cleared away is gone. */
 export class Interrupted extends Error {
-  constructor(readonly signal: Ending) {
+  constructor(readonly signal: NodeJS.Signals) {
     super(`ended by ${signal}`);
   }
 
   /** As a shell has it. */
   get exitStatus(): number {
-    return 128 + SIGNALS[this.signal];
+    return 128 + constants.signals[this.signal];
   }
 }
 
@@ -20,10 +21,9 @@ export class Interrupted extends Error {
  */
 export async function interruptible<T>(work: (signal: AbortSignal) => Promise<T>): Promise<T> {
   const controller = new AbortController();
-  const names = Object.keys(SIGNALS) as Ending[];
   // The second one too is waited out: what is being cleared away is to be gone.
-  const onSignal = (name: NodeJS.Signals) => controller.abort(new Interrupted(name as Ending));
-  for (const name of names) process.on(name, onSignal);
+  const onSignal = (name: NodeJS.Signals) => controller.abort(new Interrupted(name));
+  for (const name of SIGNALS) process.on(name, onSignal);
   try {
     const result = await work(controller.signal);
     controller.signal.throwIfAborted();
@@ -31,6 +31,27 @@ export async function interruptible<T>(work: (signal: AbortSignal) => Promise<T>
   } catch (error) {
     throw controller.signal.aborted ? controller.signal.reason : error;
   } finally {
-    for (const name of names) process.off(name, onSignal);
+    for (const name of SIGNALS) process.off(name, onSignal);
   }
+}
+
+/**
+ * Runs `end`, which must not wait for anything, when this process ends, by whatever but SIGKILL. A signal that nobody
+ * else handles then ends the process as it would have done.
+ *
+ * @returns takes it back
+ */
+export function atEnd(end: () => void): () => void {
+  const onSignal = (signal: NodeJS.Signals) => {
+    takeBack();
+    end();
+    if (process.listenerCount(signal) === 0) process.kill(process.pid, signal);
+  };
+  const takeBack = () => {
+    process.off('exit', end);
+    for (const signal of SIGNALS) process.off(signal, onSignal);
+  };
+  process.on('exit', end);
+  for (const signal of SIGNALS) process.on(signal, onSignal);
+  return takeBack;
 }

@@ -3,7 +3,6 @@ import type { NamedProps } from '../../constructs/topology/props.js';
 import { RedisSentinel } from '../../constructs/topology/redis-sentinel.js';
 import type { LoadedTopology } from '../../topology-file/load.js';
 import type { KubeObject } from './kubernetes.js';
-import { encode } from './yaml.js';
 
 /** What a chart gives: the name of its folder, and the objects in it. */
 export interface ManifestFile {
@@ -38,14 +37,4 @@ function topologyObjects(props: NamedProps): readonly KubeObject[] {
   const chart = new Chart(new App(), props.name, { namespace: props.namespace });
   new RedisSentinel(chart, 'topology', props);
   return chart.toJson();
-}
-
-/** All of them in one stream of YAML documents. */
-export function stream(manifests: readonly ManifestFile[]): Buffer {
-  return encode(manifests.flatMap(({ objects }) => objects));
-}
-
-/** All of them as one object, which `kubectl apply` takes as well. */
-export function objectsAsList(manifests: readonly ManifestFile[]) {
-  return { apiVersion: 'v1', kind: 'List', items: manifests.flatMap(({ objects }) => objects) };
 }

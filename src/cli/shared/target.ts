@@ -1,5 +1,5 @@
 import type { NamedProps } from '../../constructs/topology/props.js';
-import { loadTopologies } from '../../topology-file/load.js';
+import { loadTopology } from '../../topology-file/load.js';
 import { findTopology, isName } from './charts.js';
 import { UsageError } from './command.js';
 import type { KubectlProps } from './kubectl.js';
@@ -20,9 +20,7 @@ export function targetOf(given: string, namespace: string | undefined, context: 
   if (isName(given)) {
     return { name: given, kubectl: { namespace: namespace ?? findTopology(given)?.namespace, context } };
   }
-  const [topology] = loadTopologies([given]);
-  if (!topology) throw new UsageError(`${given} holds no topology`);
-  const { props } = topology;
+  const { props } = loadTopology(given);
   if (namespace !== undefined && props.namespace !== undefined && namespace !== props.namespace) {
     throw new UsageError(`--namespace is '${namespace}', but ${given} says '${props.namespace}'; leave it out`);
   }

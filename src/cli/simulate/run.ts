@@ -1,19 +1,18 @@
 import { spawn } from 'node:child_process';
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
-import { nearest } from '../../constructs/schema/nearest.js';
-import type { NamedProps } from '../../constructs/topology/props.js';
-import { Topology } from '../../constructs/topology/topology.js';
+import type { TopologySettings } from '../../constructs/topology/settings.js';
 import type { Address } from '../../simulator/scenarios/address.js';
 import { CATALOGUE, FAULT_NAMES, findFault, type NamedFault } from '../../simulator/scenarios/catalogue.js';
 import type { Job, Progress } from '../../simulator/scenarios/job.js';
 import type { Room, Shape } from '../../simulator/scenarios/shape.js';
 import { parseSeeds } from '../../simulator/seeds.js';
-import { loadTopologies, parseTopology } from '../../topology-file/load.js';
+import { loadTopology, parseTopology } from '../../topology-file/load.js';
 import { readTopologyText } from '../../topology-file/read.js';
+import { suggest } from '../shared/arguments.js';
 import { pathOf } from '../shared/charts.js';
 import { type Call, UsageError } from '../shared/command.js';
-import { print, printJson } from '../shared/print.js';
+import { alignColumns, print, printJson } from '../shared/print.js';
 import { onTerminal, progressLine } from '../shared/terminal.js';
 
 /** Those that are asked about most. */
@@ -97,7 +96,7 @@ async function showPage(hash: string, json: boolean): Promise<void> {
   child.unref();
 }
 
-function readJob(call: Call, shapeOf: (settings: SettingsOf, room: Room) => Shape): Job {
+function readJob(call: Call, shapeOf: (settings: TopologySettings, room: Room) => Shape): Job {
   const names = [...call.operands, ...list(call.value('--compare'))];
   if (call.operands.length === 0)
     throw new UsageError('simulate needs a topology: a file, or strict, default or cache');
@@ -120,25 +119,13 @@ function readJob(call: Call, shapeOf: (settings: SettingsOf, room: Room) => Shap
   };
 }
 
-type SettingsOf = NonNullable<ReturnType<typeof Topology.resolve>['settings']>;
-
-function settingsOf(name: string): SettingsOf {
-  const { settings, violations = [] } = Topology.resolve(propsOf(name));
-  // A file that was loaded has been checked.
-  if (!settings) throw new Error(violations.map(({ message }) => message).join('\n'));
-  return settings;
-}
-
-function propsOf(name: string): NamedProps {
-  if (PROFILES.includes(name)) return parseTopology(`${name}.yaml`, `profile: ${name}\n`).props;
+function settingsOf(name: string): TopologySettings {
+  if (PROFILES.includes(name)) return parseTopology(`${name}.yaml`, `profile: ${name}\n`).settings;
   const file = pathOf(name);
-  if (!/[./]/.test(file)) {
-    const meant = nearest(name, PROFILES);
-    throw new UsageError(
-      `there is no profile '${name}'${meant ? `, did you mean '${meant}'?` : ''}; give a file, or ${PROFILES.join(', ')}`,
-    );
-  }
-  return (loadTopologies([file])[0] as { props: NamedProps }).props;
+  if (/[./]/.test(file)) return loadTopology(file).settings;
+  throw new UsageError(
+    `there is no profile '${name}'${suggest(name, PROFILES)}; give a file, or ${PROFILES.join(', ')}`,
+  );
 }
 
 function faultsNamed(name: string): readonly NamedFault[] {
@@ -148,10 +135,8 @@ function faultsNamed(name: string): readonly NamedFault[] {
 function faultNamed(name: string): NamedFault {
   const fault = findFault(name);
   if (fault) return fault;
-  const meant = nearest(name, FAULT_NAMES);
-  throw new UsageError(
-    `there is no fault '${name}'${meant ? `, did you mean '${meant}'?` : ''}; there are ${CATALOGUE.map((one) => one.name).join(', ')}`,
-  );
+  const names = CATALOGUE.map((one) => one.name).join(', ');
+  throw new UsageError(`there is no fault '${name}'${suggest(name, FAULT_NAMES)}; there are ${names}`);
 }
 
 function listFaults(json: boolean): void {
@@ -160,16 +145,11 @@ function listFaults(json: boolean): void {
     printJson({ faults });
     return;
   }
-  const width = Math.max(...faults.map(({ name }) => name.length));
-  const indent = ' '.repeat(width + 2);
-  print(
-    faults
-      .flatMap(({ name, also, does }) => [
-        `${name.padEnd(width)}  ${does}`,
-        ...(also.length > 0 ? [`${indent}also called ${also.join(', ')}`] : []),
-      ])
-      .join('\n'),
-  );
+  const rows = faults.flatMap(({ name, also, does }) => [
+    [name, does],
+    ...(also.length > 0 ? [['', `also called ${also.join(', ')}`]] : []),
+  ]);
+  print(alignColumns(rows).join('\n'));
 }
 
 function list(value: string | undefined): string[] {

@@ -1,4 +1,5 @@
 import type { Verdict } from '../../contract/verification.js';
+import { alignColumns } from '../shared/print.js';
 import { coloured } from '../shared/terminal.js';
 import type { Finding, Judgement, PasswordRow, SentinelRow, ServerRow } from './judgement.js';
 import { changing } from './passwords.js';
@@ -22,9 +23,9 @@ export function judgementText(judgement: Judgement): string {
     ...(certificateExpires === undefined ? [] : [`the certificate ends on ${certificateExpires.slice(0, 10)}`]),
     ...(moving === undefined ? [] : [moving]),
     ...(backups === undefined ? [] : [backups]),
-    ...(servers.length > 0 ? ['', ...table([SERVER_HEADS, ...servers.map(serverCells)])] : []),
-    ...(sentinels.length > 0 ? ['', ...table([SENTINEL_HEADS, ...sentinels.map(sentinelCells)])] : []),
-    ...(passwords.length > 0 ? ['', ...table([PASSWORD_HEADS, ...passwords.flatMap(passwordCells)])] : []),
+    ...(servers.length > 0 ? ['', ...alignColumns([SERVER_HEADS, ...servers.map(serverCells)])] : []),
+    ...(sentinels.length > 0 ? ['', ...alignColumns([SENTINEL_HEADS, ...sentinels.map(sentinelCells)])] : []),
+    ...(passwords.length > 0 ? ['', ...alignColumns([PASSWORD_HEADS, ...passwords.flatMap(passwordCells)])] : []),
     ...findings.flatMap(({ kind, what, fix }) => [
       '',
       `${coloured(kind === 'wrong' ? 'red' : 'yellow', MARKS[kind])}  ${what}`,
@@ -59,15 +60,4 @@ const PASSWORD_HEADS = ['PASSWORD OF', 'STANDS', 'ON'];
 
 function passwordCells({ of, states }: PasswordRow): string[][] {
   return states.map(({ text, pods }) => [of, text, pods.join(', ')]);
-}
-
-function table(rows: readonly (readonly string[])[]): string[] {
-  const [heads = []] = rows;
-  const widths = heads.map((_, column) => Math.max(...rows.map((row) => (row[column] ?? '').length)));
-  return rows.map((row) =>
-    row
-      .map((cell, column) => cell.padEnd(widths[column] ?? 0))
-      .join('  ')
-      .trimEnd(),
-  );
 }

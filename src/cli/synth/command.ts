@@ -70,9 +70,10 @@ export const synth: Command = {
     const { imageWarnings, today } = await import('../shared/aged.js');
     const built = manifests(files);
     if (toStdout) {
-      const { objectsAsList, stream } = await import('../shared/manifests.js');
-      if (json) printJson(objectsAsList(built));
-      else printBytes(stream(built));
+      const { encode } = await import('../shared/yaml.js');
+      const items = built.flatMap(({ objects }) => objects);
+      if (json) printJson({ apiVersion: 'v1', kind: 'List', items });
+      else printBytes(encode(items));
     } else {
       const { formOf } = await import('./forms/index.js');
       await write(built, { files, output, form: formOf(format, split, VERSION), json });

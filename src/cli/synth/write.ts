@@ -1,5 +1,6 @@
 import { join, resolve } from 'node:path';
 import { DIST, isTypeScriptChart } from '../shared/charts.js';
+import { atEnd } from '../shared/interrupt.js';
 import type { FormFile } from './forms/form.js';
 import { type Change, Output } from './output.js';
 
@@ -41,7 +42,8 @@ export interface Written {
 export function writeFolders(folders: readonly TopologyFolder[], { output, prune }: WriteOptions): Written[] {
   const [shown = DIST, ...further] = targets(output);
   const outputs: Output[] = [];
-  const release = holdSignals();
+  // A signal handler cannot run during this synchronous work, so having one keeps Ctrl-C from leaving partial output.
+  const release = atEnd(() => {});
   try {
     for (const folder of [shown, ...further]) outputs.push(openOutput(folder));
     const written = folders.map(({ name, files }): Written => {
@@ -84,19 +86,6 @@ function renamed({ name, path }: Pick<Written, 'name' | 'path'>, begun: readonly
 function changeOfAll(changes: readonly Change[]): Change {
   const [first = 'new', ...others] = changes;
   return others.every((change) => change === first) ? first : 'changed';
-}
-
-/**
- * A signal that comes meanwhile ends the process only afterwards: half a second later, and without leaving a file behind.
- * @returns takes it back
- */
-function holdSignals(): () => void {
-  const signals = ['SIGINT', 'SIGTERM', 'SIGHUP'] as const;
-  const hold = () => {};
-  for (const signal of signals) process.on(signal, hold);
-  return () => {
-    for (const signal of signals) process.off(signal, hold);
-  };
 }
 
 /**

@@ -2,8 +2,9 @@ import { existsSync, readdirSync, readFileSync, readlinkSync } from 'node:fs';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { describe, expect, it, test } from 'vitest';
-import { hasEngine, type ShellKind } from '../../../src/cli/rehearse/binaries.js';
+import type { ShellKind } from '../../../src/cli/rehearse/binaries.js';
 import { sessionMembers } from '../../../src/cli/rehearse/processes.js';
+import { hasEngine } from '../../support/agent/engine.js';
 import { canReplaceUuid, PodFolders, type PodFoldersOptions, until } from '../../support/agent/launched.js';
 
 const SHELLS: ShellKind[] = ['system', 'busybox'];
@@ -206,7 +207,7 @@ describe.each(SHELLS)('the launcher, in the shell of kind %s', (shell) => {
   });
 });
 
-it.skipIf(!hasEngine('valkey', process.env.PATH ?? ''))('starts Valkey as it does Redis', async () => {
+it.skipIf(!hasEngine('valkey'))('starts Valkey as it does Redis', async () => {
   const { pod, launcher } = await started({ engine: 'valkey' });
   launcher.terminate();
   expect(await launcher.exit).toBe(0);

@@ -1,20 +1,21 @@
 // What only a real server can show: that it speaks as the parser and the connection expect it to.
+
 import { type ChildProcess, spawn } from 'node:child_process';
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
-import { hasEngine } from '../../../src/cli/rehearse/binaries.js';
 import { ask, Connection, type ConnectionOptions } from '../../../src/redis/connection.js';
 import { serverInfo } from '../../../src/redis/info.js';
 import type { Reply } from '../../../src/redis/outcome.js';
+import { hasEngine } from '../../support/agent/engine.js';
 import { own } from '../../support/own-processes.js';
 
 const ENGINES = (['redis', 'valkey'] as const).map((engine, index) => ({ engine, host: `127.18.0.${index + 1}` }));
 
 describe.each(ENGINES)('$engine', ({ engine, host }) => {
-  const there = hasEngine(engine, process.env.PATH ?? '');
+  const there = hasEngine(engine);
   const endpoint = { host, port: 6379, password: 'correct horse', connectTimeoutMs: 10_000 };
   const folder = mkdtempSync(join(tmpdir(), 'client-'));
   let server: ChildProcess;

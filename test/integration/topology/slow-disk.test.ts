@@ -35,7 +35,7 @@ it.skipIf(!mayTrace)('ends no strict master whose disk is slow: it answers, late
   await sleep(15_000);
   // Slow, but it goes on: some answers in each third of the time.
   for (const third of [0, 1, 2])
-    expect(writer.firstAfter(before + third * 5000)?.at).toBeLessThan(before + (third + 1) * 5000);
+    expect(writer.acks.find(({ at }) => at > before + third * 5000)?.at).toBeLessThan(before + (third + 1) * 5000);
   await writer.stop();
   expect(reigns(writer.acks), rehearsal.tails(40)).toEqual([master]);
   expect(await epochOf(rehearsal, master)).toBe(epoch);

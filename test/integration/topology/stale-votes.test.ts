@@ -1,11 +1,11 @@
 import { execFileSync } from 'node:child_process';
 import { expect, it } from 'vitest';
-import { hasEngine } from '../../../src/cli/rehearse/binaries.js';
 import type { Rehearsal } from '../../../src/cli/rehearse/rehearsal.js';
 import { Profile } from '../../../src/constructs/topology/profile.js';
 import { Engine } from '../../../src/contract/engine/engine.js';
 import { isAtLeast, versionIn } from '../../../src/contract/versions/version.js';
 import { sentinelPeers } from '../../../src/redis/sentinel.js';
+import { hasEngine } from '../../support/agent/engine.js';
 import { timesSaid } from './support/agent.js';
 import { healthyRehearsal } from './support/rehearsed.js';
 
@@ -25,7 +25,7 @@ async function votesCounted({ sentinels, view }: Rehearsal): Promise<string[]> {
     .flatMap(({ id, flags }) => (flags.includes('master_down') ? id : []));
 }
 
-it.skipIf(!hasEngine('valkey', process.env.PATH ?? ''))(
+it.skipIf(!hasEngine('valkey'))(
   'no Sentinel goes on counting votes of a failover that is over, nor is one ended for those that it forgets',
   async () => {
     const { rehearsal, master } = await healthyRehearsal({ engine: Engine.valkey(), profile: Profile.CACHE });

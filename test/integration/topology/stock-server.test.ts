@@ -1,11 +1,10 @@
 import { cpSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
-import { hasEngine } from '../../../src/cli/rehearse/binaries.js';
 import type { Rehearsal } from '../../../src/cli/rehearse/rehearsal.js';
 import { Profile } from '../../../src/constructs/topology/profile.js';
 import { Engine } from '../../../src/contract/engine/engine.js';
-import { type EngineServer, startServer, temporary } from '../../support/agent/engine.js';
+import { type EngineServer, hasEngine, startServer, temporary } from '../../support/agent/engine.js';
 import { ALL, fill, KEYS, rewrite } from './support/data.js';
 import { healthyRehearsal } from './support/rehearsed.js';
 import { appendOnlyFile, onVolume } from './support/volume.js';
@@ -16,7 +15,7 @@ const ENGINES = { redis: Engine.redis(), valkey: Engine.valkey() } as const;
 const TIMEOUT = 120_000;
 
 describe.each(['redis', 'valkey'] as const)('a %s server as it comes', (engine) => {
-  const skipped = !hasEngine(engine, process.env.PATH ?? '');
+  const skipped = !hasEngine(engine);
 
   it.skipIf(skipped)(
     'takes a topology’s dump, its append-only files, and its replication',

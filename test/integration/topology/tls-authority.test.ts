@@ -1,7 +1,7 @@
 // @module-tag long
 import { expect, it } from 'vitest';
 import { Authority } from '../../../src/cli/rehearse/certificates.js';
-import { Tls } from '../../../src/index.js';
+import { Engine, Tls } from '../../../src/index.js';
 import { hasEngine } from '../../support/agent/engine.js';
 import { hasOpenssl } from '../../support/openssl.js';
 import { hurriedAgent } from './support/hurried-agent.js';
@@ -13,8 +13,11 @@ it.skipIf(!hasOpenssl())(
   'another authority comes in three steps under load: no write is lost, no server is restarted, and at the end the old one is not trusted',
   async () => {
     const { rehearsal, master } = await healthyRehearsal(
-      { tls: Tls.fromSecret(undefined, { clients: 'required' }) },
-      { engine: hasEngine('valkey') ? 'valkey' : 'redis', agent: await hurriedAgent() },
+      {
+        tls: Tls.fromSecret(undefined, { clients: 'required' }),
+        engine: hasEngine('valkey') ? Engine.valkey() : Engine.redis(),
+      },
+      { agent: await hurriedAgent() },
     );
     await refusesOthers(rehearsal, master);
     const old = rehearsal.authority;

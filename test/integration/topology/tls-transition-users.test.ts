@@ -1,9 +1,10 @@
 // @module-tag long
+
 import { expect, it } from 'vitest';
-import { hasEngine } from '../../../src/cli/rehearse/binaries.js';
 import { Auth } from '../../../src/constructs/auth/auth.js';
 import { Sentinels } from '../../../src/constructs/topology/sentinels.js';
 import { Engine } from '../../../src/contract/engine/engine.js';
+import { hasEngine } from '../../support/agent/engine.js';
 import { hasOpenssl } from '../../support/openssl.js';
 import { healthyRehearsal } from './support/rehearsed.js';
 import { acknowledged } from './support/reigns.js';
@@ -11,7 +12,7 @@ import { enter, hangs } from './support/tls-transition.js';
 import { SECRET, SHOP, USERS } from './support/users.js';
 import { refusedIn } from './support/users-promises.js';
 
-it.skipIf(!hasOpenssl() || !hasEngine('valkey', process.env.PATH ?? ''))(
+it.skipIf(!hasOpenssl() || !hasEngine('valkey'))(
   'TLS is turned on with users, with Sentinels in pods of their own, on Valkey',
   async () => {
     const props = {

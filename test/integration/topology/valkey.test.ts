@@ -1,13 +1,14 @@
 // @module-tag long
+
 import { expect, it } from 'vitest';
-import { hasEngine } from '../../../src/cli/rehearse/binaries.js';
 import { Profile } from '../../../src/constructs/topology/profile.js';
 import { Engine } from '../../../src/contract/engine/engine.js';
+import { hasEngine } from '../../support/agent/engine.js';
 import { said, timesSaid } from './support/agent.js';
 import { healthyRehearsal } from './support/rehearsed.js';
 import { acknowledged } from './support/reigns.js';
 
-const found = hasEngine('valkey', process.env.PATH ?? '');
+const found = hasEngine('valkey');
 
 it.skipIf(!found)(
   'starts, survives a kill and a planned stop, and verifies, on a real valkey-server',

@@ -383,6 +383,12 @@ describe('a Helm chart', () => {
   });
 });
 
+it('a chart names the engine and its version', () => {
+  const files = filesOf(formOf('helm', false, '1.2.3'), topology('cache.yaml', 'engine: { valkey: 8.1.4-alpine }\n'));
+  const { description, appVersion } = parse(files['cache/Chart.yaml'] ?? '');
+  expect([description, appVersion]).toEqual(['A topology of Valkey with Sentinel', '8.1.4']);
+});
+
 it('a chart whose content changes has another version', () => {
   const version = (manifest: ManifestFile) =>
     parse(filesOf(formOf('helm', false, '1.2.3'), manifest)[`${manifest.name}/Chart.yaml`] ?? '').version;

@@ -11,10 +11,6 @@ export interface FormFile {
   readonly bytes: Buffer;
 }
 
-/** What `kubectl apply -f` takes. */
-export const PLAIN: Form = (manifest) => objectFiles(manifest, manifest.name, false);
-export const PLAIN_SPLIT: Form = (manifest) => objectFiles(manifest, manifest.name, true);
-
 /**
  * The files with the objects in them, in a folder: one that people review and one with the programs, whose differences
  * nobody can read; or one for each object.

@@ -1,11 +1,11 @@
-import { type Form, PLAIN, PLAIN_SPLIT } from './form.js';
+import { type Form, objectFiles } from './form.js';
 import type { Format } from './formats.js';
-import { helmForm } from './helm/chart.js';
-import { kustomizeForm } from './kustomize.js';
+import { helmFiles } from './helm/chart.js';
+import { kustomizeFiles } from './kustomize.js';
 
 /** @param version of this package */
 export function formOf(format: Format, split: boolean, version: string): Form {
-  if (format === 'kustomize') return kustomizeForm(split);
-  if (format === 'helm') return helmForm(split, version);
-  return split ? PLAIN_SPLIT : PLAIN;
+  if (format === 'kustomize') return (manifest) => kustomizeFiles(manifest, split);
+  if (format === 'helm') return (manifest) => helmFiles(manifest, split, version);
+  return (manifest) => objectFiles(manifest, manifest.name, split);
 }

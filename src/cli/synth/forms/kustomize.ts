@@ -1,6 +1,6 @@
 import type { ManifestFile } from '../../shared/manifests.js';
 import { MADE_BY } from '../output.js';
-import { type Form, objectFiles } from './form.js';
+import { type FormFile, objectFiles } from './form.js';
 
 const FIXED = 'fixed.yaml';
 
@@ -12,19 +12,17 @@ const FIXED = 'fixed.yaml';
  * base's further places of a prefix, a suffix or a number of replicas, so these get one at which the API server refuses the
  * result. It is one that hardly another StatefulSet of an overlay has: the places of a base count for all of it.
  */
-export function kustomizeForm(split: boolean): Form {
-  return (manifest) => {
-    const { name } = manifest;
-    const { namespace, objects: open } = withoutNamespace(manifest);
-    const objects = objectFiles({ name, objects: open }, name, split);
-    const resources = objects.map(({ path }) => path.slice(name.length + 1));
-    const fixed = isFixed(manifest) ? `${FIXED_TEXT}${FIXED_NAMESPACE}` : FIXED_TEXT;
-    return [
-      { path: `${name}/kustomization.yaml`, bytes: Buffer.from(kustomization(resources, namespace)) },
-      { path: `${name}/${FIXED}`, bytes: Buffer.from(fixed) },
-      ...objects,
-    ];
-  };
+export function kustomizeFiles(manifest: ManifestFile, split: boolean): FormFile[] {
+  const { name } = manifest;
+  const { namespace, objects: open } = withoutNamespace(manifest);
+  const objects = objectFiles({ name, objects: open }, name, split);
+  const resources = objects.map(({ path }) => path.slice(name.length + 1));
+  const fixed = isFixed(manifest) ? `${FIXED_TEXT}${FIXED_NAMESPACE}` : FIXED_TEXT;
+  return [
+    { path: `${name}/kustomization.yaml`, bytes: Buffer.from(kustomization(resources, namespace)) },
+    { path: `${name}/${FIXED}`, bytes: Buffer.from(fixed) },
+    ...objects,
+  ];
 }
 
 /**

@@ -1,7 +1,7 @@
 import { join } from 'node:path';
 import { parseAllDocuments } from 'yaml';
-import { settingsOf } from '../../../../src/cli/client/run.js';
 import { sidecarText } from '../../../../src/cli/client/sidecar.js';
+import { loadTopology } from '../../../../src/topology-file/load.js';
 import { root } from './environment.js';
 
 /** What `client --format sidecar` prints for the values of a chart. */
@@ -13,6 +13,6 @@ export interface PrintedSidecar {
 
 /** @param topology the name of a file of charts/ */
 export function printedSidecar(topology: string): PrintedSidecar {
-  const [values] = parseAllDocuments(sidecarText(settingsOf(join(root, 'charts', `${topology}.yaml`))));
+  const [values] = parseAllDocuments(sidecarText(loadTopology(join(root, 'charts', `${topology}.yaml`)).settings));
   return values?.toJS() as PrintedSidecar;
 }

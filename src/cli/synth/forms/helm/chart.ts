@@ -1,10 +1,12 @@
 import { contentHash } from '../../../../constructs/kube/hash.js';
 import { COMPONENT } from '../../../../contract/labels.js';
+import { tagOf } from '../../../../contract/versions/images.js';
+import { TopologyManifest } from '../../../diff/topology-manifest.js';
 import type { KubeObject } from '../../../shared/kubernetes.js';
 import type { ManifestFile } from '../../../shared/manifests.js';
 import { encode } from '../../../shared/yaml.js';
 import { MADE_BY } from '../../output.js';
-import { type Form, type FormFile, objectFiles } from '../form.js';
+import { type FormFile, objectFiles } from '../form.js';
 import { templateObjects } from './names.js';
 import { notesText } from './notes.js';
 import { useValues, withOptionalLines } from './values.js';
@@ -15,11 +17,7 @@ import { valuesSchema, valuesText } from './values-files.js';
  * annotations that Helm needs.
  * @param version of this package, with which the chart's version begins
  */
-export function helmForm(split: boolean, version: string): Form {
-  return (manifest) => chartFiles(manifest, split, version);
-}
-
-function chartFiles(manifest: ManifestFile, split: boolean, version: string): FormFile[] {
+export function helmFiles(manifest: ManifestFile, split: boolean, version: string): FormFile[] {
   const { name } = manifest;
   const objects = templateObjects(manifest);
   const values = useValues(objects, name);
@@ -42,29 +40,17 @@ function chartFiles(manifest: ManifestFile, split: boolean, version: string): Fo
 }
 
 function chartText({ name, objects }: ManifestFile, version: string): string {
-  const engine = engineOf(objects);
+  const topology = new TopologyManifest(name, objects);
+  const [, engineVersion = version] = /^v?(\d[\w.]*)/.exec(tagOf(topology.container('redis')?.image ?? '')) ?? [];
   return `# ${MADE_BY}. The version ends in a hash of the chart's content; another one is given by helm package --version.
 apiVersion: v2
 name: ${name}
-description: A topology of ${engine.name} with Sentinel
+description: A topology of ${topology.setting('ENGINE') === 'valkey' ? 'Valkey' : 'Redis'} with Sentinel
 type: application
 version: ${version}
-appVersion: "${engine.version ?? version}"
+appVersion: "${engineVersion}"
 kubeVersion: ">=1.29.0-0"
 `;
-}
-
-/** By the image of the first server. */
-function engineOf(objects: readonly KubeObject[]): { name: string; version?: string } {
-  const [, name, version] = /"[^"]*\b(redis|valkey)[^":]*:v?(\d[\w.]*)/.exec(imagesOf(objects)) ?? [];
-  return { name: name === 'valkey' ? 'Valkey' : 'Redis', version };
-}
-
-function imagesOf(objects: readonly KubeObject[]): string {
-  const servers = objects.filter(
-    ({ kind, metadata }) => kind === 'StatefulSet' && metadata.labels?.[COMPONENT] === 'server',
-  );
-  return (JSON.stringify(servers).match(/"image":"[^"]*"/g) ?? []).join('\n');
 }
 
 function helpersText(chart: string): string {

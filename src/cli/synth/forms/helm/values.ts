@@ -61,7 +61,7 @@ function useStorage({ spec }: Claim, component: string): { size: string; classNa
   const { requests = {} } = spec.resources ?? {};
   const given = { size: requests.storage ?? '', className: spec.storageClassName ?? '' };
   requests.storage = `{{ ${place('storage', component, 'size')} }}`;
-  spec.storageClassName = whereGiven(place('storage', component, 'className'));
+  spec.storageClassName = `{{ with ${place('storage', component, 'className')} }}`;
   return given;
 }
 
@@ -69,10 +69,6 @@ function useStorage({ spec }: Claim, component: string): { size: string; classNa
 function place(...keys: readonly string[]): string {
   if (keys.every((key) => /^\w+$/.test(key))) return `.Values.${keys.join('.')}`;
   return `index .Values ${keys.map((key) => `\`${key}\``).join(' ')}`;
-}
-
-function whereGiven(value: string): string {
-  return `{{ with ${value} }}`;
 }
 
 /** A line whose value may not be given becomes one that is only there if it is. */
