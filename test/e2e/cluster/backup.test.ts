@@ -8,7 +8,7 @@ import { execute, hasTime, resultsFolder, root } from './support/environment.js'
 import { NodeAgents } from './support/node-agents.js';
 import { hasCondition, type Job, type KubeObject, type Pod } from './support/objects.js';
 import { RenderedTopology } from './support/rendered-topology.js';
-import { hasStore, startStore } from './support/store.js';
+import { startStore } from './support/store.js';
 import { Hopeless, Pending, sleep, until } from './support/wait.js';
 
 const CONFIG = 'cache-backup';
@@ -23,7 +23,6 @@ const rendered = (text: string) => RenderedTopology.from(objectsOf(text) as unkn
 let deployment: Deployment;
 
 beforeAll(async () => {
-  if (!hasStore) return;
   deployment = await Deployment.create(rendered(BACKED_UP), 'backup');
   await startStore(deployment.kubectl, CONFIG);
 });
@@ -62,39 +61,36 @@ async function loseAll(): Promise<void> {
   await kubectl.run(['delete', 'pvc', '--all'], { timeout: 120_000 });
 }
 
-it.skipIf(!hasStore)(
-  'a wrong FLUSHALL is undone to the second before it, with users and all (an image of rclone)',
-  () =>
-    investigated([deployment], async () => {
-      const { kubectl, client } = deployment;
-      await deployment.apply();
-      await deployment.ready(60);
-      await client.start();
-      const { master } = await deployment.healthy(60);
-      const write = (from: number) => {
-        const script = "for i = 1, 1000 do redis.call('SET', 'order:' .. (ARGV[1] + i), i) end";
-        return deployment.script(master, 'redis', `cli EVAL "${script}" 0 ${from}`, []);
-      };
-      await write(0);
-      await kubectl.run(['create', 'job', '--from=cronjob/cache-backup', 'now']);
-      await ended('now', 60);
-      await kubectl.run(['rollout', 'status', 'deployment/cache-archive', '--timeout=60s'], { timeout: 70_000 });
-      await write(1000);
+it('a wrong FLUSHALL is undone to the second before it, with users and all', () =>
+  investigated([deployment], async () => {
+    const { kubectl, client } = deployment;
+    await deployment.apply();
+    await deployment.ready(60);
+    await client.start();
+    const { master } = await deployment.healthy(60);
+    const write = (from: number) => {
+      const script = "for i = 1, 1000 do redis.call('SET', 'order:' .. (ARGV[1] + i), i) end";
+      return deployment.script(master, 'redis', `cli EVAL "${script}" 0 ${from}`, []);
+    };
+    await write(0);
+    await kubectl.run(['create', 'job', '--from=cronjob/cache-backup', 'now']);
+    await ended('now', 60);
+    await kubectl.run(['rollout', 'status', 'deployment/cache-archive', '--timeout=60s'], { timeout: 70_000 });
+    await write(1000);
 
-      // The last second of all that is wanted, by the clock that all pods of this cluster share.
-      const now = Math.floor((Date.now() + 1000) / 1000) * 1000;
-      const time = new Date(now).toISOString().replace('.000', '');
-      await sleep(now + 2000 - Date.now());
-      await deployment.script(master, 'redis', 'cli SET newer value; cli FLUSHALL', []);
-      await sleep(CARRIED_MS);
+    // The last second of all that is wanted, by the clock that all pods of this cluster share.
+    const now = Math.floor((Date.now() + 1000) / 1000) * 1000;
+    const time = new Date(now).toISOString().replace('.000', '');
+    await sleep(now + 2000 - Date.now());
+    await deployment.script(master, 'redis', 'cli SET newer value; cli FLUSHALL', []);
+    await sleep(CARRIED_MS);
 
-      await restore('cache-2', '--time', time);
-      const there = await deployment.script('cache-2-0', 'redis', 'cli DBSIZE; cli EXISTS newer', []);
-      expect(there.trim().split(/\s+/).map(Number)).toEqual([2000, 0]);
-    }),
-);
+    await restore('cache-2', '--time', time);
+    const there = await deployment.script('cache-2-0', 'redis', 'cli DBSIZE; cli EXISTS newer', []);
+    expect(there.trim().split(/\s+/).map(Number)).toEqual([2000, 0]);
+  }));
 
-it.runIf(hasStore && hasTime)('a backup and the archive outlast ten minutes without the store (CLUSTER_LONG)', () =>
+it.runIf(hasTime)('a backup and the archive outlast ten minutes without the store (CLUSTER_LONG)', () =>
   investigated([deployment], async () => {
     const { kubectl } = deployment;
     const lead = (store: string) => kubectl.run(['label', 'pod', 'store', '--overwrite', `store=${store}`]);
@@ -114,7 +110,7 @@ it.runIf(hasStore && hasTime)('a backup and the archive outlast ten minutes with
   }),
 );
 
-it.skipIf(!hasStore)('a topology that is lost with its volumes comes back from the store (an image of rclone)', () =>
+it('a topology that is lost with its volumes comes back from the store', () =>
   investigated([deployment], async () => {
     const { kubectl } = deployment;
     const { master } = await deployment.healthy(60);
@@ -130,5 +126,4 @@ it.skipIf(!hasStore)('a topology that is lost with its volumes comes back from t
     const missing = written - Number(await deployment.script('cache-0', 'redis', 'cli GET clock', []));
     console.log(`restored and verified in ${Math.round((Date.now() - began) / 1000)} s; ${missing} s are missing`);
     expect(missing).toBeLessThanOrEqual(10);
-  }),
-);
+  }));

@@ -10,14 +10,14 @@ it('the reference of the library says what its docstrings say', () => {
   expect(withApi(page, symbols) === page, 'docs/api.md is not current; run: npm run docs').toBe(true);
 });
 
-it('at least 95 % of what is exported, and of its members, has a docstring', () => {
+it('every export, and each of its members, has a docstring', () => {
   const all = symbols.flatMap(({ name, text, members }) => [
     { name, text },
     ...members.map((member) => ({ name: `${name}.${member.name}`, text: member.text })),
   ]);
   const silent = all.filter(({ text }) => text === '').map(({ name }) => name);
   expect(all.length).toBeGreaterThan(300);
-  expect(silent.length / all.length, `without one: ${silent.join(' ')}`).toBeLessThanOrEqual(0.05);
+  expect(silent).toEqual([]);
 });
 
 it('every prop that may be left out says its default', () => {

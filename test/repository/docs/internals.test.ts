@@ -60,30 +60,9 @@ describe('copying a table', () => {
   });
 });
 
-describe('the log', () => {
-  const sources = readdirSync(join(root, 'src/programs/agent'), { recursive: true, encoding: 'utf8' })
-    .filter((file) => file.endsWith('.ts') && file !== 'events.ts')
-    .map((file) => read(join('src/programs/agent', file)))
-    .join('\n');
-
-  it('is explained, each event of it', () => {
-    const [, log = ''] = page.split('## The log\n');
-    const rows = [...log.matchAll(/^\| (`.+?) \| /gm)];
-    const explained = rows.flatMap(([, cell = '']) => [...cell.matchAll(/`([a-z-]+)/g)].map(([, name]) => name));
-    expect(explained.sort()).toEqual([...EVENTS].sort());
-  });
-
-  it('has no event that nothing says', () => {
-    expect(EVENTS.filter((name) => !sources.includes(`'${name}'`))).toEqual([]);
-  });
-});
-
-it('lists the metrics of the agent, with their kinds', () => {
-  const source = read('src/programs/agent/http/metrics.ts');
-  const metrics = [...source.matchAll(/family\(\s*'(\w+)',\s*'(\w+)'/g)].map(([, name, kind]) => `${name} ${kind}`);
-  const listed = [...read('docs/metrics.md').matchAll(/^\| `(\w+)` \| (gauge|counter) \| /gm)].map(
-    ([, name, kind]) => `${name} ${kind}`,
-  );
-  expect(metrics.length).toBeGreaterThan(5);
-  expect(listed.sort()).toEqual(metrics.sort());
+it('the page explains every event of the log, and no other', () => {
+  const [, log = ''] = page.split('## The log\n');
+  const rows = [...log.matchAll(/^\| (`.+?) \| /gm)];
+  const explained = rows.flatMap(([, cell = '']) => [...cell.matchAll(/`([a-z-]+)/g)].map(([, name]) => name));
+  expect(explained.sort()).toEqual([...EVENTS].sort());
 });

@@ -1,5 +1,4 @@
 import { spawnSync } from 'node:child_process';
-import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { COMMANDS } from '../../../src/cli/commands.js';
 import { PROGRAM, SHORT } from '../../../src/cli/shared/command.js';
@@ -114,39 +113,40 @@ test.each(['zsh', 'fish'])('the completion of %s has every command with its opti
   }
 });
 
-test.each([
-  [['init', '-']],
-  [['init', 'x.yaml']],
-  [['validate', 'one.yaml']],
-  [['synth', 'one.yaml', '-o', 'out']],
-  [['synth', 'one.yaml', '--stdout']],
-  [['diff', 'one.yaml']],
-  [['explain']],
-  [['explain', 'memory']],
-  [['client', 'one.yaml']],
-  [['convert', 'values.yaml']],
-  [['completion', 'fish']],
-  [['help']],
-  [['version']],
-  [['verify', 'no-such.yaml']],
-  [['status', 'no-such.yaml']],
-  [['cutover', 'no-such.yaml']],
-  [['backups', 'no-such.yaml']],
-  [['restore', 'no-such.yaml']],
-  [['resize', 'no-such.yaml']],
-  [['rehearse', 'no-such.yaml']],
-  [['simulate', 'one.yaml', '--fault', 'master-killed', '--seeds', '1..2']],
-  [['simulate', 'one.yaml', '--fault', 'master-killed', '--explain', '1']],
-  [['simulate', 'one.yaml', '--open']],
-  [['simulate', '--list']],
-])('%j --json prints one JSON document, and nothing beside it', (words) => {
+const JSON_CALLS = [
+  ['init', '-'],
+  ['init', 'x.yaml'],
+  ['validate', 'one.yaml'],
+  ['synth', 'one.yaml', '-o', 'out'],
+  ['synth', 'one.yaml', '--stdout'],
+  ['diff', 'one.yaml'],
+  ['explain'],
+  ['explain', 'memory'],
+  ['client', 'one.yaml'],
+  ['convert', 'values.yaml'],
+  ['completion', 'fish'],
+  ['help'],
+  ['version'],
+  ['verify', 'no-such.yaml'],
+  ['status', 'no-such.yaml'],
+  ['cutover', 'no-such.yaml'],
+  ['backups', 'no-such.yaml'],
+  ['restore', 'no-such.yaml'],
+  ['resize', 'no-such.yaml'],
+  ['rehearse', 'no-such.yaml'],
+  ['simulate', 'one.yaml', '--fault', 'master-killed', '--seeds', '1..2'],
+  ['simulate', 'one.yaml', '--fault', 'master-killed', '--explain', '1'],
+  ['simulate', 'one.yaml', '--open'],
+  ['simulate', '--list'],
+];
+
+test.each(JSON_CALLS.map((words) => [words]))('%j --json prints one JSON document, and nothing beside it', (words) => {
   const cwd = folderWith({ 'one.yaml': 'memory: 1Gi\n', 'values.yaml': 'architecture: replication\n' });
   const { stdout, stderr } = run([...words, '--json'], { cwd });
   expect(stderr).toBe('');
   expect(JSON.parse(stdout)).toBeTypeOf('object');
 });
 
-test('of every command its JSON is tried', () => {
-  const page = readFileSync(import.meta.filename, 'utf8');
-  expect(NAMES.filter((name) => !page.includes(`[['${name}'`))).toEqual([]);
+test('the JSON output of every command is tested', () => {
+  expect(new Set(JSON_CALLS.map(([name]) => name))).toEqual(new Set(NAMES));
 });

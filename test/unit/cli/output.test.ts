@@ -26,7 +26,7 @@ test('when one file cannot be put in its place, all others are taken back', () =
   output.removeOthers(() => true);
   // Somebody makes a folder of that name in the meantime.
   mkdirSync(join(folder, 'c.k8s.yaml'));
-  expect(() => output.commit()).toThrow();
+  expect(() => output.commit()).toThrow('EISDIR');
   expect(contents(folder)).toEqual(before);
   expect(readdirSync(folder).sort()).toEqual(['a.k8s.yaml', 'c.k8s.yaml', 'gone']);
 });
@@ -98,7 +98,7 @@ test('folders that it made are gone again when another file cannot be put in its
   output.add('z.k8s.yaml', Buffer.from('new'));
   output.removeOthers(() => true);
   mkdirSync(join(folder, 'z.k8s.yaml'));
-  expect(() => output.commit()).toThrow();
+  expect(() => output.commit()).toThrow('EISDIR');
   expect(contents(folder)).toEqual(before);
   expect(readdirSync(folder).sort()).toEqual(['one', 'z.k8s.yaml']);
 });

@@ -430,7 +430,9 @@ describe('what no prop says', () => {
 
   test('a verification is there once, by the prop or by the method', () => {
     expect(synth({ verification: { ttl: Duration.hours(1) } }).one('Job').spec.ttlSecondsAfterFinished).toBe(3600);
-    expect(() => synth({ verification: true }, (cache) => cache.addVerification())).toThrow();
+    expect(() => synth({ verification: true }, (cache) => cache.addVerification())).toThrow(
+      /already a Construct with name/,
+    );
   });
 });
 

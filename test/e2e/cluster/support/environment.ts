@@ -4,8 +4,7 @@
 //   FAULTS      a command with the sub-commands `crash N`, `start N`, `isolate N`, `heal N`, N being the number at the end
 //               of a node's name. Without it the tests that need power over nodes are skipped.
 //   IMAGES      a command `IMAGES KIND NAME` that lets the nodes run the image NAME as a stand-in of that kind (redis,
-//               redis-alpine, valkey, valkey-alpine, node, haproxy, exporter). Not needed where nodes can pull images.
-//   CLUSTER_RCLONE  `yes`: IMAGES has a stand-in of the kind `rclone` too; without it the test of backups is skipped
+//               redis-alpine, valkey, valkey-alpine, node, haproxy, exporter, rclone). Not needed where nodes can pull images.
 //   MANIFESTS   folder of the rendered topologies (default: dist/)
 //   HELM        the command to use (default: helm from PATH)
 //   CLUSTER_SLACK  how many times as long a start or an outage may take as promised (default: 1), for a machine that is slow, or

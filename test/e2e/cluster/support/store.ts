@@ -1,12 +1,8 @@
 import { RCLONE_IMAGE } from '../../../../src/constructs/kube/images.js';
-import { commandOf } from './environment.js';
 import { provideImages } from './images.js';
 import type { Kubectl } from './kubectl.js';
 import { isReady, type KubeObject, type Pod } from './objects.js';
 import { Pending, until } from './wait.js';
-
-/** Whether the nodes can run rclone. Not found out by trying: a cluster may keep the name of an image that it does not have. */
-export const hasStore = commandOf('IMAGES') === undefined || process.env.CLUSTER_RCLONE === 'yes';
 
 const PORT = 9000;
 const KEY = 'key';

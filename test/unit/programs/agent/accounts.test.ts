@@ -176,7 +176,7 @@ describe('passwords of users that are not the topology’s own', () => {
     listed.look();
     rmSync(dirs.KEPT_DIR, { recursive: true });
     give('shop', 'second');
-    expect(() => listed.look()).toThrow();
+    expect(() => listed.look()).toThrow('ENOENT');
     expect(listed.hashesOf('shop')).toEqual([hash('first')]);
   });
 });

@@ -1,3 +1,4 @@
+import { readFileSync } from 'node:fs';
 import { connect } from 'node:net';
 import { describe, expect, it, onTestFinished, vi } from 'vitest';
 import { Clock } from '../../../../src/programs/agent/clock.js';
@@ -7,6 +8,7 @@ import { type Belief, beliefOf, Held, HOLD_MS, statusFor } from '../../../../src
 import { metrics, metricsBefore } from '../../../../src/programs/agent/http/metrics.js';
 import { type NotReady, type ReadinessOf, whyNotReady } from '../../../../src/programs/agent/http/readiness.js';
 import { type Pages, servePages } from '../../../../src/programs/agent/http/server.js';
+import { clientsDisconnected } from '../../../../src/programs/agent/observe/clients-disconnected.js';
 import { RoomGauge } from '../../../../src/programs/agent/observe/room.js';
 import { Counters } from '../../../../src/programs/agent/report/counters.js';
 import { freshAddress } from '../../../support/agent/addresses.js';
@@ -252,6 +254,35 @@ describe('the metrics', () => {
     ['a failover that there was not', {}, 'last_failover'],
   ] as [string, Knowledge, string][])('do not tell %s', (_, input, word) => {
     expect(text(input)).not.toContain(`\nredis_sentinel_agent_${word}`);
+  });
+
+  it('are exactly those in docs/metrics.md, with the same types', () => {
+    const { known, memory } = knowing({
+      info: WITH_REPLICAS,
+      memory: { handOver: { lastMs: 120 }, crash: { slow: [], lastMs: 80 } },
+    });
+    const counters = new Counters();
+    counters.role('master');
+    counters.count(event('switched', { epoch: 4 }));
+    const everything = text(
+      {},
+      {
+        known: { ...known, clientsDisconnected: clientsDisconnected('evicted_clients:1', NOW, undefined) },
+        memory,
+        counters,
+        certificate: { why: 'valid', expires: '2030-01-01T00:00:00Z', days: 100 },
+        clockAheadMs: 0,
+        memoryLimit: 2 ** 30,
+        waiting: new Map([['server', { reason: 'no master', since: NOW }]]),
+        room: { size: 100, available: 40 },
+      },
+    );
+    const page = readFileSync(new URL('../../../../docs/metrics.md', import.meta.url), 'utf8');
+    const families = (source: string, pattern: RegExp) =>
+      [...source.matchAll(pattern)].map(([, name, type]) => `${name} ${type}`).sort();
+    const served = families(everything, /^# TYPE redis_sentinel_agent_(\w+) (\w+)$/gm);
+    expect(served).toContain('server_up gauge');
+    expect(served).toEqual(families(page, /^\| `(\w+)` \| (gauge|counter) \| /gm));
   });
 
   it('tell the room on the volume', () => {

@@ -53,7 +53,7 @@ describe('the passwords in force', () => {
     mkdirSync(runDir);
     const passwords = Passwords.load(runDir, { value: 'old' }) as Passwords;
     rmSync(runDir, { recursive: true });
-    expect(() => passwords.putInForce('new', 'old')).toThrow();
+    expect(() => passwords.putInForce('new', 'old')).toThrow('ENOENT');
     expect(passwords.used).toBe('old');
   });
 
