@@ -28,7 +28,7 @@ export interface ClientSettings {
   readonly minReplicasToWrite: number;
   /** Where the password comes from. */
   readonly auth: Auth;
-  /** @default - there is none */
+  /** The topology's TLS configuration. @default - no TLS */
   readonly tls?: Tls;
   /**
    * Which Services there are for clients that know no Sentinel.
@@ -90,7 +90,9 @@ export interface ClientTls {
 
 /** One of the users that a topology has for applications. */
 export interface ClientUser {
+  /** The ACL user name. */
   readonly name: string;
+  /** The Secret and key that hold the user's password. */
   readonly password: NamedSecret;
 }
 

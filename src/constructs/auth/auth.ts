@@ -164,6 +164,7 @@ export class Auth {
   readonly defaultUser?: DefaultUser;
 
   private constructor(
+    /** The source of the password. */
     readonly source: AuthSource,
     { sentinels, users, defaultUser }: AuthProps,
   ) {

@@ -58,6 +58,8 @@ export const RESERVED_USERS: readonly string[] = ['default', ...OWN_USERS, VERIF
 
 /** A user whose password is under a key of a Secret. */
 export interface ListedUser {
+  /** The ACL user name. */
   readonly name: string;
+  /** The Secret and key that hold the user's password. */
   readonly secret: SecretKey;
 }

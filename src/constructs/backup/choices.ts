@@ -8,6 +8,7 @@ export interface BackupPlace {
   readonly claim?: string;
 }
 
+/** The backup settings, with defaults filled in. */
 export interface BackupChoice extends BackupPlace {
   /** As `cron` has it, in UTC. */
   readonly schedule: string;
@@ -19,6 +20,7 @@ export interface BackupChoice extends BackupPlace {
   readonly continuous: boolean;
 }
 
+/** The restore settings, with defaults filled in. */
 export interface RestoreChoice extends BackupPlace {
   /** Its name, or `latest`. */
   readonly backup: string;

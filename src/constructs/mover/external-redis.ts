@@ -10,7 +10,7 @@ export interface ExternalRedisProps {
   readonly password?: { readonly secret: SecretName } & SecretKeyProps;
   /** The ACL user to log in as. It needs all permissions. @default - the `default` user */
   readonly user?: string;
-  /** @default - without TLS */
+  /** Connects with TLS. @default - no TLS */
   readonly tls?: ExternalTlsProps;
 }
 
@@ -40,7 +40,7 @@ export class ExternalRedis {
     return new ExternalRedis([], address, props);
   }
 
-  /** @param addresses as `host` or `host:port`, one or more of them */
+  /** A master that is found through Sentinels. @param addresses One or more Sentinels, as `host` or `host:port`. */
   static sentinels(addresses: readonly string[], props: ExternalSentinelProps = {}): ExternalRedis {
     return new ExternalRedis(addresses, undefined, props);
   }

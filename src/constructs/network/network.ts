@@ -68,6 +68,7 @@ export class Network {
   readonly dns: Dns;
 
   private constructor(
+    /** Who may connect: selected clients or every pod. `none` creates no NetworkPolicy. */
     readonly mode: 'clients' | 'open' | 'none',
     { namespaces = [], from = [], metrics, dns = 'any' }: ClientNetworkProps,
   ) {

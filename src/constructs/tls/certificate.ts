@@ -14,6 +14,7 @@ export interface CertificateProps extends PartProps {
 
 /** The Secret with the certificate, and the object that it comes from, if it does not exist already. */
 export class Certificate extends Construct {
+  /** The Secret that holds the certificate. */
   readonly secret: TlsSecret;
 
   constructor(scope: Construct, id: string, props: CertificateProps) {

@@ -24,6 +24,7 @@ export interface TlsKeys {
   readonly ca?: string;
 }
 
+/** Options for every certificate source. */
 export interface TlsProps {
   /**
    * Whether clients must present a certificate from a trusted CA (mutual TLS).
@@ -39,6 +40,7 @@ export interface TlsProps {
   readonly transition?: TlsTransition;
 }
 
+/** Options for a certificate in an existing Secret. */
 export interface TlsSecretProps extends TlsProps {
   /**
    * The keys in the Secret that hold the TLS files.
@@ -55,6 +57,7 @@ export interface IssuerReference {
   readonly kind?: 'Issuer' | 'ClusterIssuer';
 }
 
+/** Options for a certificate that cert-manager issues. */
 export interface CertManagerProps extends TlsProps {
   /** The cert-manager issuer that signs the certificate. It must provide `ca.crt`, which ACME issuers do not. */
   readonly issuer: IssuerReference;
@@ -93,12 +96,15 @@ export class Tls {
     return new Tls({ kind: 'cert-manager', ...props }, { clients, transition });
   }
 
+  /** The keys of the certificate, the private key and the CA in the Secret. */
   readonly keys: TlsSecretKeys;
+  /** Whether clients must present a certificate. */
   readonly clients: TlsClients;
   /** Undefined: nobody listens without TLS. */
   readonly transition?: TlsTransition;
 
   private constructor(
+    /** The source of the certificate. */
     readonly source: TlsSource,
     { clients = 'none', transition }: TlsProps,
     keys: TlsKeys = {},

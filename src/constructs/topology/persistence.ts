@@ -89,6 +89,7 @@ export class Persistence {
   }
 
   private constructor(
+    /** The options that were passed to the factory method. */
     readonly props: PersistenceProps,
     /** Whether anything is kept. */
     readonly isKept: boolean,

@@ -92,5 +92,6 @@ export class Profile {
     },
   });
 
+  /** @param values The defaults that this profile sets. */
   private constructor(readonly values: ProfileValues) {}
 }

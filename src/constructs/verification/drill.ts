@@ -40,6 +40,7 @@ export class Drill {
   readonly writers: number;
 
   private constructor(
+    /** Whether the drill starts a switchover or observes a failover that you cause. */
     readonly mode: 'switchover' | 'observe',
     props: DrillProps,
   ) {

@@ -15,6 +15,7 @@ import { seconds } from '../units.js';
 import { fault, isDnsSubdomain, type Violation } from '../violation.js';
 import type { NamingSettings } from './naming.js';
 
+/** The TLS props of a topology. */
 export interface TlsGroupProps {
   /** Encrypts all connections to and between the servers and Sentinels with TLS. @default - no encryption */
   readonly tls?: Tls;
