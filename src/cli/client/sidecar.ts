@@ -29,16 +29,8 @@ export function sidecarText(settings: TopologySettings): string {
     ...('certificate' in options
       ? [`# The Secret ${OWN_CERTIFICATE} must hold a certificate of the application's own: tls.crt, tls.key.`]
       : []),
-    plain(values),
-    '---',
+    `${encode([values])}---`,
     "# Only for another namespace than the topology's, which has it. NAMESPACE above is the topology's in any case.",
-    plain({ apiVersion: 'v1', kind: 'ConfigMap', metadata: place, data }),
+    String(encode([{ apiVersion: 'v1', kind: 'ConfigMap', metadata: place, data }])).trimEnd(),
   ].join('\n');
-}
-
-/** Without what is undefined. */
-function plain(value: object): string {
-  return encode([JSON.parse(JSON.stringify(value))])
-    .toString()
-    .trimEnd();
 }

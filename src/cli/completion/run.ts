@@ -1,4 +1,5 @@
 import { COMMON_OPTIONS, type Command, PROGRAM, SHORT } from '../shared/command.js';
+import { shellQuote } from '../shared/suggested.js';
 
 export type Shell = 'bash' | 'zsh' | 'fish';
 
@@ -48,18 +49,20 @@ complete -o filenames -F _cdk8s_redis_sentinel ${PROGRAM} ${SHORT}
 }
 
 function zsh(commands: readonly Command[]): string {
-  const described = commands.map(({ name, summary }) => `    ${single(`${name}:${summary.replaceAll(':', '\\:')}`)}`);
+  const described = commands.map(
+    ({ name, summary }) => `    ${shellQuote(`${name}:${summary.replaceAll(':', '\\:')}`)}`,
+  );
   const cases = commands.map((command) => {
     const specs = [...command.options, ...COMMON_OPTIONS].map(({ name, short, value, choices, meaning }) => {
       const names = short ? `{${short},${name}}` : name;
       const behind = value ? `:${value}:${choices ? `(${choices.join(' ')})` : '_files'}` : '';
-      return `${names}${single(`[${meaning.replaceAll(/[[\]]/g, '')}]${behind}`)}`;
+      return `${names}${shellQuote(`[${meaning.replaceAll(/[[\]]/g, '')}]${behind}`)}`;
     });
     const { choices } = command.operands;
     const rest = choices
-      ? [single(`*:word:(${choices.join(' ')})`)]
+      ? [shellQuote(`*:word:(${choices.join(' ')})`)]
       : takesFiles(command)
-        ? [single('*:file:_files')]
+        ? [shellQuote('*:file:_files')]
         : [];
     return `    ${command.name}) _arguments ${[...specs, ...rest].join(' ')} ;;`;
   });
@@ -88,20 +91,16 @@ compdef _cdk8s_redis_sentinel ${PROGRAM} ${SHORT}
 function fish(commands: readonly Command[]): string {
   const lines = commands.flatMap((command) => {
     const { name, summary, options, operands } = command;
-    const when = `-n ${single(`__fish_seen_subcommand_from ${name}`)}`;
+    const when = `-n ${shellQuote(`__fish_seen_subcommand_from ${name}`)}`;
     return [
-      `complete -c ${PROGRAM} -n __fish_use_subcommand -a ${name} -d ${single(summary)}`,
+      `complete -c ${PROGRAM} -n __fish_use_subcommand -a ${name} -d ${shellQuote(summary)}`,
       ...[...options, ...COMMON_OPTIONS].map((option) => {
         const short = option.short ? ` -s ${option.short.slice(1)}` : '';
-        const value = option.choices ? ` -x -a ${single(option.choices.join(' '))}` : option.value ? ' -r' : '';
-        return `complete -c ${PROGRAM} ${when} -l ${option.name.slice(2)}${short}${value} -d ${single(option.meaning)}`;
+        const value = option.choices ? ` -x -a ${shellQuote(option.choices.join(' '))}` : option.value ? ' -r' : '';
+        return `complete -c ${PROGRAM} ${when} -l ${option.name.slice(2)}${short}${value} -d ${shellQuote(option.meaning)}`;
       }),
-      ...(operands.choices ? [`complete -c ${PROGRAM} ${when} -f -a ${single(operands.choices.join(' '))}`] : []),
+      ...(operands.choices ? [`complete -c ${PROGRAM} ${when} -f -a ${shellQuote(operands.choices.join(' '))}`] : []),
     ];
   });
   return `# fish completion of ${PROGRAM}\n${lines.join('\n')}\ncomplete -c ${SHORT} -w ${PROGRAM}\n`;
-}
-
-function single(text: string): string {
-  return `'${text.replaceAll("'", `'\\''`)}'`;
 }

@@ -3,7 +3,7 @@ import { schemaLine } from '../../topology-file/json-schema.js';
 import { parseTopology } from '../../topology-file/load.js';
 import { MAX_FOREIGN_BYTES, readTopologyText, STDIN } from '../../topology-file/read.js';
 import { newFileOf, schemaPath, writeNew } from '../init/run.js';
-import { wrapped } from '../shared/print.js';
+import { alignColumns, wrapped } from '../shared/print.js';
 import { asInvoked } from '../shared/suggested.js';
 import { type Conversion, convert } from './convert.js';
 
@@ -55,7 +55,6 @@ const WIDTH = 110;
 
 /** For whoever reads it on a terminal. */
 export function report({ from, notTaken, secret, addresses, clientLabel, origin, file: output }: Written): string {
-  const width = Math.max(...addresses.map(({ old }) => old.length));
   return [
     `${output ?? 'The topology above'} is made from ${from}.`,
     ...(notTaken.length > 0 ? ['', 'Not taken, why, and what to do:'] : []),
@@ -67,7 +66,7 @@ export function report({ from, notTaken, secret, addresses, clientLabel, origin,
     ...secret.map((line) => `  ${line}`),
     '',
     `What applications must change${output === undefined ? `, where the topology is called '${NAME}'` : ''}:`,
-    ...addresses.map(({ old, now, hint }) => `  ${old.padEnd(width)}  ${now ?? hint}`),
+    ...alignColumns(addresses.map(({ old, now, hint }) => ['', old, `${now ?? hint}`])),
     `  their pods need the label ${clientLabel}`,
     '',
     'To take the data along while applications go on (docs/migration.md), add:',

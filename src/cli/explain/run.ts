@@ -6,6 +6,7 @@ import { GROUPS, topologyKeys } from '../../constructs/topology/keys.js';
 import { FOREIGN_KEYS } from '../../topology-file/foreign-keys.js';
 import { keyDocs } from '../../topology-file/key-docs.js';
 import { UsageError } from '../shared/command.js';
+import { alignColumns } from '../shared/print.js';
 
 /** All that is known of a key of a topology file, from the one place where the key stands. */
 export interface Explanation {
@@ -68,7 +69,6 @@ export function allKeys(): string[] {
 }
 
 export function explanationText({ key, meaning, type, default: byDefault, example, keys }: Explanation): string {
-  const width = Math.max(0, ...keys.map(({ key: each }) => each.length));
   return [
     `${key}: ${meaning}`,
     '',
@@ -76,7 +76,7 @@ export function explanationText({ key, meaning, type, default: byDefault, exampl
     `  default  ${byDefault}`,
     `  example  ${example}`,
     ...(keys.length > 0 ? ['', 'Below it:'] : []),
-    ...keys.map((below) => `  ${below.key.padEnd(width)}  ${below.meaning}`),
+    ...alignColumns(keys.map((below) => ['', below.key, below.meaning])),
   ].join('\n');
 }
 

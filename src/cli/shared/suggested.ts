@@ -6,7 +6,7 @@ import type { KubectlProps } from './kubectl.js';
  * the same name in the current context.
  */
 export function aimedAt({ context, namespace }: KubectlProps, line: string): string {
-  const options = `${context ? ` --context ${quoted(context)}` : ''}${namespace ? ` -n ${namespace}` : ''}`;
+  const options = `${context ? ` --context ${shellQuote(context)}` : ''}${namespace ? ` -n ${namespace}` : ''}`;
   return line
     .split(' && ')
     .map((command) => `${command}${options}`)
@@ -20,6 +20,7 @@ export function asInvoked(command: string): string {
   return isNpx && command.startsWith('cdk8s-redis-sentinel ') ? `npx ${command}` : command;
 }
 
-function quoted(text: string): string {
+/** Quotes a word for a shell, unless it needs no quotes. */
+export function shellQuote(text: string): string {
   return /^[\w@:/.-]+$/.test(text) ? text : `'${text.replaceAll("'", "'\\''")}'`;
 }

@@ -1,6 +1,5 @@
 import {
   copyFileSync,
-  type Dirent,
   linkSync,
   mkdirSync,
   mkdtempSync,
@@ -72,7 +71,7 @@ export class Output {
    * @returns The names of the folders that will be removed completely.
    */
   removeOthers(isManaged: (folder: string) => boolean): string[] {
-    const folders = entriesOf(this.folder)
+    const folders = readdirSync(this.folder, { withFileTypes: true })
       .filter((entry) => entry.isDirectory() && !entry.name.startsWith('.') && isManaged(entry.name))
       .map(({ name }) => name);
     return folders.sort().filter((folder) => {
@@ -149,15 +148,11 @@ const DEPTH = 2;
 /** @returns paths from `root` */
 function filesBelow(root: string, folder: string, depth: number): string[] {
   if (depth === 0) return [];
-  return entriesOf(join(root, folder)).flatMap((entry) => {
+  return readdirSync(join(root, folder), { withFileTypes: true }).flatMap((entry) => {
     const path = join(folder, entry.name);
     if (entry.isDirectory()) return filesBelow(root, path, depth - 1);
     return entry.isFile() ? [path] : [];
   });
-}
-
-function entriesOf(folder: string): Dirent[] {
-  return readdirSync(folder, { withFileTypes: true });
 }
 
 function removeEmptyFolders(root: string, folder: string): void {

@@ -51,7 +51,7 @@ export interface SidecarSpec extends ContainerSpec {
 
 export interface Volume {
   readonly name: string;
-  readonly configMap?: ConfigMapSource;
+  readonly configMap?: { readonly name: string };
   readonly secret?: {
     readonly secretName: string;
     readonly optional?: boolean;
@@ -62,7 +62,7 @@ export interface Volume {
     /** @default 0644 */
     readonly defaultMode?: number;
     readonly sources: readonly {
-      readonly configMap?: ConfigMapSource;
+      readonly configMap?: { readonly name: string };
       readonly secret?: {
         readonly name: string;
         readonly optional: boolean;
@@ -72,11 +72,6 @@ export interface Volume {
   };
   readonly emptyDir?: { readonly medium?: 'Memory'; readonly sizeLimit: string };
   readonly persistentVolumeClaim?: { readonly claimName: string };
-}
-
-/** A ConfigMap, all of whose keys are files. */
-export interface ConfigMapSource {
-  readonly name: string;
 }
 
 /** Pods that a pod keeps apart from, and in what. */
