@@ -1,11 +1,16 @@
 import type { KubectlProps } from '../shared/kubectl.js';
 import type { KubeObject } from '../shared/kubernetes.js';
 import { aimedAt } from '../shared/suggested.js';
+import { CLIENTS } from './clients.js';
+import { COST } from './cost.js';
 import { AREAS, type Finding, type Rule } from './finding.js';
+import { GUARANTEES } from './guarantees.js';
 import { textOf } from './normal.js';
+import { PODS } from './pods.js';
 import { refusals } from './refused.js';
-import { RULES } from './rules.js';
+import { TOPOLOGY } from './topology.js';
 import { TopologyManifest } from './topology-manifest.js';
+import { VOLUMES } from './volumes.js';
 
 /** What a change does to one topology. */
 export interface Comparison {
@@ -36,6 +41,8 @@ export interface Pair {
   readonly place?: KubectlProps;
 }
 
+/** The rules that describe a change to a topology. Changes that Kubernetes refuses for any object are in refused.ts. */
+export const RULES: readonly Rule[] = [...TOPOLOGY, ...PODS, ...VOLUMES, ...GUARANTEES, ...CLIENTS, ...COST];
 const ORDER = ['refused', 'danger', 'change'] as const;
 
 /** No I/O, no clock: the same manifests always give the same. */

@@ -2,8 +2,7 @@ import type { Container } from 'kubernetes-types/core/v1.js';
 import { amountOf } from '../../constructs/schema/quantities.js';
 import { COMPONENT, type Component, INSTANCE } from '../../contract/labels.js';
 import { Names } from '../../contract/names.js';
-import type { KubeObject } from '../shared/kubernetes.js';
-import { type Claim, containersOf, type Workload } from '../shared/kubernetes.js';
+import { type Claim, containersOf, type KubeObject, type Workload } from '../shared/kubernetes.js';
 
 /** A topology as its manifests say it, whoever made them: a file, a chart in TypeScript, or a cluster that gives them back. */
 export class TopologyManifest {

@@ -14,8 +14,6 @@ import { disown } from './sweep.js';
 import { View } from './view.js';
 import { Writer, type WriterOptions } from './writer.js';
 
-export type { RehearsalOptions } from './options.js';
-
 /** How long waits last where nothing else is said: ample for an election that fails once, less than a test may take. */
 const PATIENCE_MS = 45_000;
 const VERIFIED_WITHIN_MS = 120_000;

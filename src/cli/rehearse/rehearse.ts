@@ -3,7 +3,8 @@ import { parseLog } from '../../contract/log.js';
 import type { VerificationEvent } from '../../contract/verification.js';
 import { inSeconds } from '../diff/phrases.js';
 import type { KubeObject } from '../shared/kubernetes.js';
-import { Rehearsal, type RehearsalOptions } from './rehearsal.js';
+import type { RehearsalOptions } from './options.js';
+import { Rehearsal } from './rehearsal.js';
 import type { Writer } from './writer.js';
 
 export interface RehearseOptions extends RehearsalOptions {

@@ -1,7 +1,6 @@
 import { agedImages } from '../../contract/versions/age.js';
 import { COMPARED } from '../../contract/versions/known.js';
-import type { KubeObject } from './kubernetes.js';
-import { containersOf, type Workload } from './kubernetes.js';
+import { containersOf, type KubeObject, type Workload } from './kubernetes.js';
 import type { ManifestFile } from './manifests.js';
 
 /**

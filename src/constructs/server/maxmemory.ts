@@ -14,9 +14,9 @@ export class Maxmemory {
   }
 
   private constructor(
-    /** The fraction of the container's memory. Undefined if a size is set. */
+    /** The percentage of the container's memory. Undefined if a size is set. */
     readonly share: number | undefined,
-    /** The fixed limit. Undefined if a fraction is set. */
+    /** The fixed limit. Undefined if a percentage is set. */
     readonly size: Size | undefined,
   ) {}
 

@@ -1,5 +1,6 @@
 import { App, Chart } from 'cdk8s';
-import { Rehearsal, type RehearsalOptions } from '../../../../src/cli/rehearse/rehearsal.js';
+import type { RehearsalOptions } from '../../../../src/cli/rehearse/options.js';
+import { Rehearsal } from '../../../../src/cli/rehearse/rehearsal.js';
 import type { KubeObject } from '../../../../src/cli/shared/kubernetes.js';
 import type { RedisSentinelProps } from '../../../../src/constructs/topology/props.js';
 import { RedisSentinel } from '../../../../src/constructs/topology/redis-sentinel.js';

@@ -1,10 +1,9 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it, test } from 'vitest';
-import { compare } from '../../../../src/cli/diff/compare.js';
+import { compare, RULES } from '../../../../src/cli/diff/compare.js';
 import { templateText } from '../../../../src/cli/diff/normal.js';
 import { FIXED } from '../../../../src/cli/diff/refused.js';
-import { RULES } from '../../../../src/cli/diff/rules.js';
 import type { KubeObject } from '../../../../src/cli/shared/kubernetes.js';
 import { CASES } from './cases.js';
 import { changed, objectsOf } from './topologies.js';

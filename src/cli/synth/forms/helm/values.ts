@@ -1,7 +1,6 @@
 import type { Container, PodSpec } from 'kubernetes-types/core/v1.js';
 import { COMPONENT } from '../../../../contract/labels.js';
-import type { KubeObject } from '../../../shared/kubernetes.js';
-import { type Claim, containersOf, type Workload } from '../../../shared/kubernetes.js';
+import { type Claim, containersOf, type KubeObject, type Workload } from '../../../shared/kubernetes.js';
 
 /** Of a chart: what can be chosen at its installation, by component where it is one's own. */
 export interface Values {
