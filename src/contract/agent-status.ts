@@ -68,76 +68,73 @@ export interface CertificateStatus {
 }
 
 /**
- * How the last question to someone ended. No decision takes one for another; "no answer" is never "no".
+ * The result of the last request to a server or Sentinel. A missing reply never counts as a negative reply.
  *
- *  - `unknown`    not asked yet, or not to the end
- *  - `answered`   it said what it was asked for
- *  - `refused`    nobody listens there: a new connection is refused. One that was closed only tells to try: clients are ended
- *                 for many reasons
- *  - `denied`     it lives, and refuses the password
- *  - `untrusted`  it lives, and the certificate is not accepted
- *  - `busy`       it lives, and does not say: LOADING, BUSY, or an error
- *  - `silent`     no answer in the time that a question may take
+ *  - `unknown`    no request has completed yet
+ *  - `answered`   the request succeeded
+ *  - `refused`    a new connection was refused; a closed connection is not enough, because clients are killed for many reasons
+ *  - `denied`     the process is running, and rejects the password
+ *  - `untrusted`  the process is running, and a certificate is rejected
+ *  - `busy`       the process is running, and replies with LOADING, BUSY or another error
+ *  - `silent`     the request timed out
  */
 export type Contact = 'unknown' | 'answered' | 'refused' | 'denied' | 'untrusted' | 'busy' | 'silent';
 
-/** What a Sentinel says: `SENTINEL MASTER`, the address as clients are given it (`GET-MASTER-ADDR-BY-NAME`). */
+/** A Sentinel's view of the master, from `SENTINEL MASTER`. The address is from `GET-MASTER-ADDR-BY-NAME`. */
 export interface MasterView {
   readonly master: string;
-  /** `config-epoch` */
+  /** The `config-epoch` field. */
   readonly epoch: number;
   readonly subjectivelyDown: boolean;
   readonly objectivelyDown: boolean;
   readonly failoverInProgress: boolean;
-  /** It was elected for that failover, and has a replica promoted, or is about to. */
+  /** Whether this Sentinel leads the failover in progress. */
   readonly elected: boolean;
-  /** It has had an INFO of the master (it knows the master's run id). */
+  /** Whether this Sentinel has received INFO from the master, and so has its run ID. */
   readonly met: boolean;
-  /** ms since the master last answered its PING (`last-ok-ping-reply`). */
+  /** Milliseconds since the master last replied to this Sentinel's PING. */
   readonly heardMs: number;
-  /** After how long it considers the master down, ms; undefined where it does not tell. */
+  /** This Sentinel's `down-after-milliseconds`, if reported. */
   readonly downAfter?: number;
-  /** A replica whose link to that master is up (`SENTINEL REPLICAS`); asked of the own Sentinel only. */
+  /** Whether any replica is linked to that master. Only set for the agent's own Sentinel. */
   readonly hasLinkedReplica?: boolean;
 }
 
-/** Why a server disconnects clients, or does not let them in: the directive of its limit. */
+/** A directive that makes a server disconnect or reject clients. */
 export type ClientLimit = 'maxmemory-clients' | 'client-output-buffer-limit' | 'maxclients';
 
-/** How many clients a server has disconnected, or not let in, since its start; and when that was last seen to grow. */
+/** The number of clients disconnected or rejected since the server started, and when that number last grew. */
 export type ClientsDisconnected = Readonly<Record<ClientLimit, { readonly count: number; readonly at?: number }>>;
 
-/** What a server says of itself: INFO replication and persistence. */
+/** The replication and persistence sections of a server's INFO. Times have a resolution of one second. */
 export interface ServerInfo {
   readonly role: 'master' | 'replica';
-  /** It reads its file, or a copy from its master, and serves nobody. */
+  /** Whether the server is loading data from disk or from its master. */
   readonly loading: boolean;
-  /** `master_repl_offset` of a master, `slave_repl_offset` of a replica. */
+  /** `master_repl_offset` for a master, `slave_repl_offset` for a replica. */
   readonly offset: number;
-  /** `slave_priority`; 0: it must not be promoted. -1 of a master, which does not say. */
+  /** `slave_priority`, or -1 for a master. A replica with priority 0 is never promoted. */
   readonly priority: number;
-  /** Of a replica: whom it follows; of a master empty. */
+  /** The host of a replica's master. Empty for a master. */
   readonly master: string;
-  /** Of a replica: `master_link_status:up`. */
   readonly linkUp: boolean;
-  /** Of a replica: a full copy is on its way. */
+  /** Whether a replica is receiving a full sync. */
   readonly syncing: boolean;
-  /** Of a replica: ms since it last heard of its master; Infinity without a link. To the second. */
+  /** Milliseconds since a replica last received data from its master. Infinity without a link. */
   readonly heardMs: number;
-  /** Of a replica: ms for which its link has been down; 0 where it is up, Infinity where it never was. To the second. */
+  /** How long a replica's link has been down: 0 if it is up, Infinity if it never was up. */
   readonly linkDownMs: number;
-  /** Of a master: those that follow it. */
   readonly replicas: readonly ReplicaOfMaster[];
-  /** Counts every change of the data (`rdb_changes_since_last_save`). */
+  /** The `rdb_changes_since_last_save` field. */
   readonly changes: number;
-  /** Its append-only file is being rewritten, or is about to be; until then a server that has copied everything has none of it. */
+  /** Whether an AOF rewrite is running or scheduled. After a full sync, the data is not on disk until it finishes. */
   readonly rewriting: boolean;
 }
 
 export interface ReplicaOfMaster {
   readonly address: string;
   readonly offset: number;
-  /** Since it last confirmed, ms, to the second. */
+  /** Milliseconds since the replica's last acknowledgement. */
   readonly lagMs: number;
   readonly online: boolean;
 }

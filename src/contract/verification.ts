@@ -1,6 +1,6 @@
 import type { LogEvent } from './log.js';
 
-/** `healthy`: as it should be; `unhealthy`: seen to be wrong; `unknown`: it could not be told. */
+/** `unhealthy` means that a problem was observed. `unknown` means that a check could not complete. */
 export type Verdict = 'healthy' | 'unhealthy' | 'unknown';
 
 export interface CheckReport {
@@ -8,7 +8,7 @@ export interface CheckReport {
   readonly name: string;
   readonly verdict: Verdict;
   readonly milliseconds: number;
-  /** What was seen; for `unknown`, why it could not be told. */
+  /** The observation, or why the check could not complete. */
   readonly found: string;
   /** Only when unhealthy. */
   readonly expected?: string;

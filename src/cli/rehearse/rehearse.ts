@@ -14,7 +14,19 @@ export interface RehearseOptions extends RehearsalOptions {
   readonly event?: (event: RehearsalEvent) => void;
 }
 
-export interface RehearsalEvent {
+/** The measurements that belong to an event. */
+interface RehearsalFigures {
+  /** The promoted pod. */
+  readonly master?: string;
+  /** The time from the fault to the promotion. */
+  readonly afterMs?: number;
+  /** The longest time without an acknowledged write. */
+  readonly outageMs?: number;
+  readonly acknowledged?: number;
+  readonly lost?: number;
+}
+
+export interface RehearsalEvent extends RehearsalFigures {
   /** Seconds since the rehearsal began. */
   readonly at: number;
   readonly what: string;
@@ -83,7 +95,8 @@ class Story {
     const moment = rehearsal.killServer(master);
     this.say('killed', `the server of ${master}, by SIGKILL`);
     const heir = await rehearsal.masterOtherThan(master);
-    this.say('promoted', `${heir}, ${inSeconds(performance.now() - moment)} after the kill`);
+    const afterMs = Math.round(performance.now() - moment);
+    this.say('promoted', `${heir}, ${inSeconds(afterMs)} after the kill`, { master: heir, afterMs });
     await this.resumed(writer, moment, heir);
     await this.healthy();
     await this.account(writer);
@@ -97,7 +110,8 @@ class Story {
     this.say('deleting', `pod ${master}, as a rolling update does`);
     const replaced = rehearsal.replacePod(master);
     const heir = await rehearsal.masterOtherThan(master);
-    this.say('promoted', `${heir}, ${inSeconds(performance.now() - moment)} after the delete began`);
+    const afterMs = Math.round(performance.now() - moment);
+    this.say('promoted', `${heir}, ${inSeconds(afterMs)} after the delete began`, { master: heir, afterMs });
     await this.resumed(writer, moment, heir);
     await replaced;
     this.say('replaced', `pod ${master} ended, and its successor started`);
@@ -125,12 +139,12 @@ class Story {
       { timeoutMs: 30_000 },
     );
     const gap = writer.gapMs(moment - WRITING_MS / 2, first()?.at);
-    this.say('writing again', `no client could write for ${inSeconds(gap)}`);
+    this.say('writing again', `no client could write for ${inSeconds(gap)}`, { outageMs: Math.round(gap) });
   }
 
   private async account(writer: Writer): Promise<number> {
     const { acknowledged, lost } = await writer.report();
-    this.say('writes', `${acknowledged} acknowledged, ${lost} lost`);
+    this.say('writes', `${acknowledged} acknowledged, ${lost} lost`, { acknowledged, lost });
     return lost;
   }
 
@@ -160,9 +174,9 @@ class Story {
     this.say('verified', `${events.filter(({ event }) => event === 'check').length} checks, all passed`);
   }
 
-  private say(what: string, detail: string): void {
+  private say(what: string, detail: string, figures?: RehearsalFigures): void {
     const at = (performance.now() - this.begin) / 1000;
-    this.event({ at: Math.round(at * 1000) / 1000, what, detail });
+    this.event({ at: Math.round(at * 1000) / 1000, what, detail, ...figures });
     this.print(`  +${at.toFixed(2).padStart(5)} s  ${what.padEnd(13)}  ${detail}`);
   }
 }

@@ -16,6 +16,8 @@ test('tells the story of a crash and of a hand-over, each verified, and ends wit
     ...['deleting', 'promoted', 'writing again', 'replaced', 'healthy', 'writes', 'verified'],
   ]);
   expect(events.map(({ what }) => what)).toEqual(told);
+  expect(events.findLast(({ what }) => what === 'writes')).toMatchObject({ acknowledged: expect.any(Number), lost: 0 });
+  expect(events.find(({ what }) => what === 'writing again')?.outageMs).toBeGreaterThan(0);
   expect(events.map(({ at }) => at)).toEqual(events.map(({ at }) => at).sort((a, b) => a - b));
 });
 
