@@ -6,13 +6,13 @@ export type {
   BindableEnvironment,
   BindableMetadata,
   BindableWorkload,
+  BindOptions,
   ConstructPlace,
   MountChoices,
   MountedVolume,
   ObjectPlace,
   VariableValue,
 } from './constructs/access/bindable.js';
-export type { BindOptions } from './constructs/access/client-access.js';
 export type { ClientConfig } from './constructs/access/client-config.js';
 export {
   type AccessPresence,
@@ -62,9 +62,9 @@ export type { Affinity, PodChoices, PodTemplateHook, PodUser, Toleration } from 
 export type { SecretKey, Secrets } from './constructs/kube/pod-set.js';
 export { Spread, type SpreadChoices } from './constructs/kube/spread.js';
 export type { TlsSecret, TlsSecretKeys } from './constructs/kube/tls-volume.js';
-export type { AlertRules } from './constructs/metrics/alert-rules.js';
-export type { DashboardConfig } from './constructs/metrics/dashboard-config.js';
-export type { MonitorKind, Monitors } from './constructs/metrics/monitors.js';
+export type { AlertRules, RulesProps } from './constructs/metrics/alert-rules.js';
+export type { DashboardConfig, DashboardProps } from './constructs/metrics/dashboard-config.js';
+export type { MonitorKind, MonitorProps, Monitors } from './constructs/metrics/monitors.js';
 export type { Endpoint, Scraped } from './constructs/metrics/scraped.js';
 export {
   ExternalRedis,
@@ -126,14 +126,11 @@ export type { ExternalProps } from './constructs/topology/props/external.js';
 export type { Failover, FailoverProps, PollPeriodSettings, PollPeriods } from './constructs/topology/props/failover.js';
 export type { MemberProps } from './constructs/topology/props/members.js';
 export type {
-  DashboardProps,
   ExporterChoice,
   ExporterSettings,
   MetricsChoices,
   MetricsGroupProps,
   MetricsProps,
-  MonitorProps,
-  RulesProps,
 } from './constructs/topology/props/metrics.js';
 export type { NamingProps } from './constructs/topology/props/naming.js';
 export type { NetworkProps } from './constructs/topology/props/network.js';
@@ -151,7 +148,7 @@ export type {
 } from './constructs/topology/props/resources.js';
 export type { SafetyProps, WriteSafety } from './constructs/topology/props/safety.js';
 export type { TlsGroupProps } from './constructs/topology/props/tls.js';
-export type { VerificationOptions, VerificationProps } from './constructs/topology/props/verification.js';
+export type { VerificationProps } from './constructs/topology/props/verification.js';
 export type { NamedProps, RedisSentinelProps } from './constructs/topology/props.js';
 export { RedisSentinel } from './constructs/topology/redis-sentinel.js';
 export { Sentinels, type SeparateSentinelsProps } from './constructs/topology/sentinels.js';
@@ -162,4 +159,5 @@ export type { Violation } from './constructs/topology/violation.js';
 export { Drill, type DrillProps } from './constructs/verification/drill.js';
 export { VerificationHook } from './constructs/verification/verification-hook.js';
 export type { VerificationJob } from './constructs/verification/verification-job.js';
+export type { VerificationOptions } from './constructs/verification/verification-options.js';
 export { Engine, type EngineKind, type EngineProps } from './contract/engine/engine.js';

@@ -50,14 +50,14 @@ export class TopologyDocument {
     }
   }
 
-  /** Of the value; of the nearest one that exists when there is none. */
-  positionOfValue(path: Path): Position {
+  /** The position of the key or the value at a path. If the path does not exist, the position of its deepest ancestor. */
+  positionOf(part: 'key' | 'value', path: Path): Position {
     let offset = 0;
     let node: unknown = this.document.contents;
     for (const key of path) {
       const pair = findChild(node, key);
       if (!pair) break;
-      offset = startOf(pair.value) ?? startOf(pair.key) ?? offset;
+      offset = startOf(pair[part]) ?? startOf(pair.key) ?? startOf(pair.value) ?? offset;
       node = pair.value;
     }
     return this.position(offset);
@@ -68,19 +68,6 @@ export class TopologyDocument {
     let node: unknown = this.document.contents;
     for (const key of path) node = findChild(node, key)?.value;
     return isScalar(node) ? node.source : undefined;
-  }
-
-  /** Of the last key, where the value does not matter: an unknown key. */
-  positionOfKey(path: Path): Position {
-    let node: unknown = this.document.contents;
-    let offset = 0;
-    for (const key of path) {
-      const pair = findChild(node, key);
-      if (!pair) break;
-      offset = startOf(pair.key) ?? startOf(pair.value) ?? offset;
-      node = pair.value;
-    }
-    return this.position(offset);
   }
 
   /** @param layout finds what a person would say is wrong with a text that is not YAML */
@@ -185,7 +172,6 @@ function findChild(node: unknown, key: PropertyKey): Pair | { key: undefined; va
     return node.items.find((pair) => String(isScalar(pair.key) ? pair.key.value : pair.key) === String(key));
   if (isSeq(node)) return key in node.items ? { key: undefined, value: node.items[Number(key)] } : undefined;
   // What stands behind an alias was typed elsewhere, and is used here: this is the place to name.
-  if (isAlias(node)) return undefined;
   return undefined;
 }
 

@@ -77,7 +77,7 @@ export function parseTopology(file: string, text: string, { named = true } = {})
   // What has a fault in it is left out: the rest is held against the rules, so that a person sees all in the same run.
   const given = topologyKeys.read(document.value, reading) ?? {};
   const problems = reading.faults.map(({ path, ofKey, message }): Problem => {
-    const position = ofKey ? document.positionOfKey(path) : document.positionOfValue(path);
+    const position = document.positionOf(ofKey ? 'key' : 'value', path);
     return { file, position, message: `'${path.join('.')}' ${message}` };
   });
   if (!named && document.value.name === undefined) {
@@ -88,10 +88,10 @@ export function parseTopology(file: string, text: string, { named = true } = {})
   const props = { ...given, name: given.name ?? (named ? basename(file, extname(file)) : 'unnamed') };
   const { settings, violations = [] } = Topology.resolve(props);
   for (const { path, message } of violations) {
-    problems.push({ file, position: document.positionOfValue(path), message });
+    problems.push({ file, position: document.positionOf('value', path), message });
   }
   if (!settings || problems.length > 0) throw new TopologyFileError(sortProblems(problems));
-  return { file, name: props.name, namePosition: document.positionOfValue(['name']), props, settings };
+  return { file, name: props.name, namePosition: document.positionOf('value', ['name']), props, settings };
 }
 
 /** Of a key that is known, but not where it stands. */

@@ -1,14 +1,17 @@
 import { disabledCommands, redisConf, sentinelConf } from './directives.js';
 import {
   AFFINITY,
+  IMAGE,
   monitor,
-  NO_TOKEN,
-  ONE_WRITER,
   OWN_NAME,
   POD,
+  password,
   resources,
   securityContext,
   service,
+  serviceAccount,
+  spread,
+  VOLUME,
   WITHOUT_POLICY,
 } from './parts.js';
 import {
@@ -22,7 +25,6 @@ import {
   not,
   plainText,
   type Row,
-  size,
   type Table,
   text,
   texts,
@@ -48,22 +50,13 @@ const preset: Row = (draft, value, key) => {
   return undefined;
 };
 
-const spreadOfPreset: Row = (draft, value, key) => {
-  draft.put('spread', value === 'hard' ? 'required' : 'preferred', key, (one) => one === 'required');
-  return undefined;
-};
-
 const PERSISTENCE: Table = {
-  enabled: ifFalse('$noVolume', true),
-  size: size('persistence.size'),
+  ...VOLUME,
   storageClass: (draft, value, key) => {
     if (value === '-') return 'a volume without a class is not offered; name the class of your volumes';
     return text('persistence.storageClass')(draft, value, key);
   },
-  accessModes: ONE_WRITER,
   path: is('/data', 'the agent knows where the volume is: drop it'),
-  labels: texts('persistence.claim.labels'),
-  annotations: texts('persistence.claim.annotations'),
   existingClaim: not('each server has a claim of its own, and takes over none: move the data by replication'),
 };
 
@@ -75,11 +68,7 @@ const RETENTION: Table = {
 
 const OWN_RESOURCES = not("what each kind of container needs is known here; another amount is below 'resources'");
 
-const SERVICE_ACCOUNT: Table = {
-  create: ifFalse('$ownAccount', true),
-  automountServiceAccountToken: is(false, NO_TOKEN),
-  name: text('$account'),
-};
+const SERVICE_ACCOUNT = serviceAccount('automountServiceAccountToken');
 
 /** Master, primary, replica and slave: whoever is one may become the other. */
 const SERVER: Table = {
@@ -92,7 +81,7 @@ const SERVER: Table = {
   ...below('serviceAccount', SERVICE_ACCOUNT),
   ...below('affinity', AFFINITY),
   ...POD,
-  podAntiAffinityPreset: spreadOfPreset,
+  podAntiAffinityPreset: spread((value) => value === 'hard'),
   configuration: redisConf,
   configmap: redisConf,
   extraFlags: redisConf,
@@ -101,11 +90,6 @@ const SERVER: Table = {
 };
 
 const count1: Row = (_, value) => (Number(value) === 1 ? undefined : 'there is one master at any time: drop it');
-
-const password: Row = (draft, _, key) => {
-  draft.put('$plainPassword', key, key);
-  return undefined;
-};
 
 const AUTH: Table = {
   enabled: ifFalse('$auth', 'none'),
@@ -157,13 +141,10 @@ const METRICS: Table = {
   service: not('Prometheus finds the pods by the monitor: drop it'),
 };
 
-const IMAGE: Table = {
-  registry: text('$image.registry'),
-  repository: text('$image.repository'),
-  tag: text('$image.tag'),
+const BITNAMI_IMAGE: Table = {
+  ...IMAGE,
   digest: text('$image.digest'),
   pullSecrets: names('pod.imagePullSecrets'),
-  pullPolicy: not("it is Kubernetes' own: a tag other than latest is pulled once; drop it"),
   debug: not('the log of the agent says what it decides: drop it'),
 };
 
@@ -241,7 +222,7 @@ const OLD: Table = {
 export const BITNAMI_KEYS: Table = {
   ...TOP,
   ...below('auth', AUTH),
-  ...below('image', IMAGE),
+  ...below('image', BITNAMI_IMAGE),
   ...below('master', SERVER),
   ...below('primary', SERVER),
   ...below('replica', SERVER),

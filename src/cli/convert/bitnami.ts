@@ -1,8 +1,7 @@
 import type { TopologySettings } from '../../constructs/topology/settings.js';
 import { BITNAMI_KEYS } from './bitnami-keys.js';
 import type { Draft } from './draft.js';
-import type { Origin } from './origin.js';
-import { timeOf } from './rows.js';
+import { downAfterDifference, memoryDifference, type Origin } from './origin.js';
 
 const NO_MASTER_SERVICE = "the chart makes no such Service beside Sentinels; here 'access: { master: true }' does";
 
@@ -20,16 +19,9 @@ function prepare(draft: Draft): void {
 }
 
 function differences(draft: Draft, ours: TopologySettings): string[] {
-  const [memory, silence] = [ours.memory.asString(), timeOf(ours.downAfter.toMilliseconds())];
   return [
-    ...draft.unsaid(
-      'memory',
-      `a server may take ${memory} (\`memory\`); the chart gave 192Mi, older ones set no limit`,
-    ),
-    ...draft.unsaid(
-      'failover.downAfter',
-      `a master is replaced when it is silent for ${silence}; the chart waited 60s`,
-    ),
+    ...memoryDifference(draft, ours, 'the chart gave 192Mi, older ones set no limit'),
+    ...downAfterDifference(draft, ours, 'the chart waited 60s'),
     ...draft.unsaid('spread', 'no two servers share a node; the chart only preferred it: `spread: preferred`'),
     ...draft.unsaid('redisConfig.rename-command', 'FLUSHALL and FLUSHDB work; the chart disabled them'),
   ];
@@ -68,48 +60,37 @@ const common = {
 /** As the chart's helper has it. */
 const objects = (chart: string) => (release: string) => (release.includes(chart) ? release : `${release}-${chart}`);
 
+/** @param master the chart's word for the master */
+function services(master: string): Origin['services'] {
+  return (name) => [
+    { old: name, leads: 'sentinel' },
+    { old: `${name}-${master}`, leads: 'master' },
+    { old: `${name}-replicas`, leads: 'read' },
+    { old: `${name}-headless`, leads: 'server' },
+  ];
+}
+
+/** The keys by which both charts are recognized. */
+const MARKS = [
+  ...['architecture', 'replica', 'replica.replicaCount', 'sentinel.enabled', 'commonConfiguration', 'metrics.enabled'],
+  ...['auth.enabled', 'auth.sentinel', 'auth.password', 'auth.existingSecret'],
+];
+
 export const BITNAMI_REDIS: Origin = {
   ...common,
   id: 'bitnami-redis',
   title: "the values of Bitnami's chart of Redis",
-  marks: [
-    ...['architecture', 'master', 'replica', 'slave', 'replica.replicaCount', 'sentinel.masterSet', 'sentinel.enabled'],
-    ...[
-      'auth.enabled',
-      'auth.sentinel',
-      'auth.password',
-      'auth.existingSecret',
-      'commonConfiguration',
-      'cluster.slaveCount',
-    ],
-    ...['usePassword', 'global.redis', 'metrics.enabled'],
-  ],
+  marks: [...MARKS, 'master', 'slave', 'sentinel.masterSet', 'cluster.slaveCount', 'usePassword', 'global.redis'],
   secretKey: 'redis-password',
   objects: objects('redis'),
-  services: (name) => [
-    { old: name, leads: 'sentinel' },
-    { old: `${name}-master`, leads: 'master' },
-    { old: `${name}-replicas`, leads: 'read' },
-    { old: `${name}-headless`, leads: 'server' },
-  ],
+  services: services('master'),
 };
 
 export const BITNAMI_VALKEY: Origin = {
   ...common,
   id: 'bitnami-valkey',
   title: "the values of Bitnami's chart of Valkey",
-  marks: [
-    ...['architecture', 'primary', 'replica', 'replica.replicaCount', 'sentinel.primarySet', 'sentinel.enabled'],
-    ...[
-      'auth.enabled',
-      'auth.sentinel',
-      'auth.password',
-      'auth.existingSecret',
-      'commonConfiguration',
-      'global.valkey',
-    ],
-    'metrics.enabled',
-  ],
+  marks: [...MARKS, 'primary', 'sentinel.primarySet', 'global.valkey'],
   secretKey: 'valkey-password',
   prepare(draft) {
     draft.assume('$engine', 'valkey');
@@ -117,10 +98,5 @@ export const BITNAMI_VALKEY: Origin = {
     if (draft.get('$sentinel')) draft.assume('masterName', 'myprimary');
   },
   objects: objects('valkey'),
-  services: (name) => [
-    { old: name, leads: 'sentinel' },
-    { old: `${name}-primary`, leads: 'master' },
-    { old: `${name}-replicas`, leads: 'read' },
-    { old: `${name}-headless`, leads: 'server' },
-  ],
+  services: services('primary'),
 };

@@ -1,7 +1,7 @@
 import { isMapping } from '../../constructs/schema/value-kind.js';
 import { neededCommand, whyOwned } from '../../constructs/server/owned-directives.js';
 import type { Draft } from './draft.js';
-import { count, milliseconds, plainText, type Row, wholeNumber } from './rows.js';
+import { count, milliseconds, plainText, type Row, sets, wholeNumber } from './rows.js';
 
 type Directive = readonly [name: string, value: string];
 
@@ -47,14 +47,8 @@ function bytesInConf(text: string): number {
 
 const isYes = (value: unknown) => value === 'yes' || value === 'true';
 
-const minReplicas: Row = (draft, value, key) => {
-  draft.put('writeSafety.minReplicasToWrite', wholeNumber(value) ?? 0, key);
-  return undefined;
-};
-const maxLag: Row = (draft, value, key) => {
-  draft.put('writeSafety.maxLag', `${wholeNumber(value) ?? 0}s`, key);
-  return undefined;
-};
+const minReplicas = sets('writeSafety.minReplicasToWrite', (value) => wholeNumber(value) ?? 0);
+const maxLag = sets('writeSafety.maxLag', (value) => `${wholeNumber(value) ?? 0}s`);
 
 /** Those that a topology file has a key of its own for. */
 const OURS: Readonly<Record<string, Row>> = {
@@ -65,14 +59,8 @@ const OURS: Readonly<Record<string, Row>> = {
     draft.put('$maxmemory', bytes, key);
     return undefined;
   },
-  'maxmemory-policy'(draft, value, key) {
-    draft.put('maxmemoryPolicy', value, key);
-    return undefined;
-  },
-  appendonly(draft, value, key) {
-    draft.put('$appendOnly', isYes(value), key);
-    return undefined;
-  },
+  'maxmemory-policy': sets('maxmemoryPolicy', (value) => value),
+  appendonly: sets('$appendOnly', isYes),
   appendfsync(draft, value, key) {
     if (value === 'no') return "the append-only file is forced to disk each second here; 'always' is the other choice";
     draft.put('$fsync', value, key);

@@ -2,8 +2,8 @@ import { isMapping } from '../../constructs/schema/value-kind.js';
 import type { TopologySettings } from '../../constructs/topology/settings.js';
 import { redisConf, rename, sentinelConf } from './directives.js';
 import type { Draft } from './draft.js';
-import type { Origin } from './origin.js';
-import { AFFINITY, CLAIM, METADATA, POD, resources, securityContext } from './parts.js';
+import { downAfterDifference, memoryDifference, type Origin } from './origin.js';
+import { AFFINITY, CLAIM, METADATA, POD, PULL_POLICY, resources, securityContext } from './parts.js';
 import {
   below,
   count,
@@ -15,9 +15,9 @@ import {
   not,
   type Row,
   seconds,
+  sets,
   type Table,
   text,
-  timeOf,
 } from './rows.js';
 
 /** In the examples of both operators. */
@@ -80,13 +80,9 @@ const SPOTAHOME: Table = {
 
 /** Both wait for as long. */
 function differences(draft: Draft, ours: TopologySettings): string[] {
-  const [memory, silence] = [ours.memory.asString(), timeOf(ours.downAfter.toMilliseconds())];
   return [
-    ...draft.unsaid('memory', `a server may take ${memory} (\`memory\`); the operator set no limit`),
-    ...draft.unsaid(
-      'failover.downAfter',
-      `a master is replaced when it is silent for ${silence}; the operator waited 5s`,
-    ),
+    ...memoryDifference(draft, ours, 'the operator set no limit'),
+    ...downAfterDifference(draft, ours, 'the operator waited 5s'),
   ];
 }
 
@@ -134,7 +130,7 @@ const OT_POD: Table = {
   ...below('redisExporter', EXPORTER),
   'kubernetesConfig.imagePullSecrets': names('pod.imagePullSecrets'),
   'kubernetesConfig.service': not("the Services are here as 'access' says"),
-  'kubernetesConfig.imagePullPolicy': not("it is Kubernetes' own: a tag other than latest is pulled once; drop it"),
+  'kubernetesConfig.imagePullPolicy': PULL_POLICY,
   'TLS.secret.secretName': text('tls.secret.name'),
   'TLS.ca': text('tls.secret.keys.ca'),
   'TLS.cert': text('tls.secret.keys.certificate'),
@@ -154,10 +150,7 @@ const OT_SERVERS: Table = {
       ? redisConf(draft, value, key)
       : "it names a ConfigMap, which is not in this file: put its directives below 'redisConfig'",
   'spec.redisConfig.dynamicConfig': redisConf,
-  'spec.redisConfig.maxMemoryPercentOfLimit': (draft, value, key) => {
-    draft.put('maxmemory', `${value}%`, key);
-    return undefined;
-  },
+  'spec.redisConfig.maxMemoryPercentOfLimit': sets('maxmemory', (value) => `${value}%`),
   ...below('spec.storage.volumeClaimTemplate', CLAIM),
   'spec.storage.keepAfterDelete': ifFalse('persistence.retention.whenDeleted', 'Delete'),
   'spec.sentinel.size': count('$separateSentinels'),

@@ -1,7 +1,7 @@
 import type { TopologySettings } from '../../constructs/topology/settings.js';
 import type { Draft } from './draft.js';
 import type { OriginId } from './ids.js';
-import type { Table } from './rows.js';
+import { type Table, timeOf } from './rows.js';
 
 /** Where a Service of the old side leads to, as `access` says it. */
 export type Leads = 'master' | 'read' | 'sentinel' | 'server';
@@ -42,4 +42,15 @@ export interface Origin {
    * topology. @default - the one that applications know
    */
   headless?(objects: string): string;
+}
+
+/** Reports the default `memory` if the foreign file set none. @param before the behavior of the chart or operator */
+export function memoryDifference(draft: Draft, { memory }: TopologySettings, before: string): string[] {
+  return draft.unsaid('memory', `a server may take ${memory.asString()} (\`memory\`); ${before}`);
+}
+
+/** Reports the default `downAfter` if the foreign file set none. @param before the behavior of the chart or operator */
+export function downAfterDifference(draft: Draft, { downAfter }: TopologySettings, before: string): string[] {
+  const silence = timeOf(downAfter.toMilliseconds());
+  return draft.unsaid('failover.downAfter', `a master is replaced when it is silent for ${silence}; ${before}`);
 }

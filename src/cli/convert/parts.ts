@@ -10,6 +10,7 @@ import {
   object,
   type Row,
   seconds,
+  sets,
   size,
   type Table,
   text,
@@ -18,10 +19,10 @@ import {
 } from './rows.js';
 
 const RESTRICTED = "the containers have the strictest of Kubernetes' profiles (restricted) in any case: drop it";
-export const NO_TOKEN = 'nothing in the pods speaks to the Kubernetes API, so no token is mounted: drop it';
+export const PULL_POLICY = not("it is Kubernetes' own: a tag other than latest is pulled once; drop it");
 export const WITHOUT_POLICY =
   "there is a NetworkPolicy here: 'network: open' lets in everybody, and 'network: none' leaves it out";
-export const ONE_WRITER = is('ReadWriteOnce', 'each server has a volume of its own, ReadWriteOnce: drop it');
+const ONE_WRITER = is('ReadWriteOnce', 'each server has a volume of its own, ReadWriteOnce: drop it');
 
 export const OWN_NAME = not(
   "the name is the file's; while both are in one namespace it must be another than the old one's, as Services would clash",
@@ -43,17 +44,45 @@ export function resources(place: Place): Table {
 /** Kubernetes' affinity: on which nodes, and how the pods keep apart. */
 export const AFFINITY: Table = {
   nodeAffinity: (draft, value, key) => object('pod.affinity.nodeAffinity')(draft, value, key),
-  'podAntiAffinity.requiredDuringSchedulingIgnoredDuringExecution': apart('required'),
-  'podAntiAffinity.preferredDuringSchedulingIgnoredDuringExecution': apart('preferred'),
+  'podAntiAffinity.requiredDuringSchedulingIgnoredDuringExecution': spread(() => true),
+  'podAntiAffinity.preferredDuringSchedulingIgnoredDuringExecution': spread(() => false),
 };
 
-/** Whatever else the rule says, it keeps the servers apart. */
-function apart(how: 'required' | 'preferred'): Row {
-  return (draft, _, key) => {
-    draft.put('spread', how, key, (one) => one === 'required');
-    return undefined;
-  };
+/** Sets `spread`. If several keys disagree, `required` wins. */
+export function spread(isRequired: (value: unknown) => boolean): Row {
+  return sets(
+    'spread',
+    (value) => (isRequired(value) ? 'required' : 'preferred'),
+    (one) => one === 'required',
+  );
 }
+
+/** Records the key of a plain-text password. The password itself is never copied. */
+export const password = sets('$plainPassword', (_, key) => key);
+
+/** @param tokenKey the chart's key for mounting the token */
+export function serviceAccount(tokenKey: string): Table {
+  const noToken = 'nothing in the pods speaks to the Kubernetes API, so no token is mounted: drop it';
+  return { create: ifFalse('$ownAccount', true), [tokenKey]: is(false, noToken), name: text('$account') };
+}
+
+/** A chart's settings for the PVCs of the servers. */
+export const VOLUME: Table = {
+  enabled: ifFalse('$noVolume', true),
+  size: size('persistence.size'),
+  storageClass: text('persistence.storageClass'),
+  accessModes: ONE_WRITER,
+  labels: texts('persistence.claim.labels'),
+  annotations: texts('persistence.claim.annotations'),
+};
+
+/** The image of the servers. */
+export const IMAGE: Table = {
+  registry: text('$image.registry'),
+  repository: text('$image.repository'),
+  tag: text('$image.tag'),
+  pullPolicy: PULL_POLICY,
+};
 
 /** Taints, as a topology file has them. */
 const tolerations: Row = (draft, value, key) =>
@@ -115,11 +144,8 @@ export function monitor(kind: 'ServiceMonitor' | 'PodMonitor'): Table {
   return {
     enabled: ifTrue('metrics.monitor.kind', kind),
     interval: text('metrics.monitor.interval'),
-    namespace: (draft, value, key) => {
-      // The monitor stays beside the topology; where others put it, Prometheus is, and it must be let in.
-      draft.put('network.metrics.namespaces', [value], key);
-      return undefined;
-    },
+    // The monitor stays in the topology's namespace. The chart's value shows where Prometheus runs, so allow that namespace.
+    namespace: sets('network.metrics.namespaces', (value) => [value]),
     additionalLabels: texts('metrics.monitor.labels'),
     labels: texts('metrics.monitor.labels'),
     selector: texts('metrics.monitor.labels'),

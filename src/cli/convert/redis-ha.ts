@@ -1,49 +1,25 @@
 import type { TopologySettings } from '../../constructs/topology/settings.js';
 import { disabledCommands, redisConf, sentinelConf } from './directives.js';
 import type { Draft } from './draft.js';
-import type { Origin } from './origin.js';
+import { downAfterDifference, memoryDifference, type Origin } from './origin.js';
 import {
   AFFINITY,
+  IMAGE,
   monitor,
-  NO_TOKEN,
-  ONE_WRITER,
   OWN_NAME,
   POD,
+  password,
   resources,
   securityContext,
   service,
+  serviceAccount,
+  VOLUME,
   WITHOUT_POLICY,
 } from './parts.js';
-import {
-  below,
-  count,
-  ifFalse,
-  ifTrue,
-  is,
-  names,
-  not,
-  type Row,
-  size,
-  type Table,
-  text,
-  texts,
-  timeOf,
-} from './rows.js';
+import { below, count, ifTrue, is, not, type Row, sets, type Table, text, texts } from './rows.js';
 
 /** The user that the chart gives to the official image. */
 const USER = [1000];
-
-const password: Row = (draft, _, key) => {
-  draft.put('$plainPassword', key, key);
-  return undefined;
-};
-
-const image = (place: string): Table => ({
-  registry: text(`${place}.registry`),
-  repository: text(`${place}.repository`),
-  tag: text(`${place}.tag`),
-  pullPolicy: not("it is Kubernetes' own: a tag other than latest is pulled once; drop it"),
-});
 
 const REDIS: Table = {
   masterGroupName: text('masterName'),
@@ -55,10 +31,7 @@ const REDIS: Table = {
   podAnnotations: texts('pod.annotations'),
   annotations: texts('annotations'),
   tlsPort: ifTrue('$tls'),
-  authClients: (draft, value, key) => {
-    draft.put('$tlsClients', value === 'no' ? 'none' : 'required', key);
-    return undefined;
-  },
+  authClients: sets('$tlsClients', (value) => (value === 'no' ? 'none' : 'required')),
 };
 
 const SENTINEL: Table = {
@@ -99,7 +72,7 @@ const TABLE: Table = {
   enabled: is(true, 'Argo CD runs a single Redis of its own; this is what redis-ha would be'),
   fullnameOverride: OWN_NAME,
   nameOverride: OWN_NAME,
-  ...below('image', image('$image')),
+  ...below('image', IMAGE),
   'global.priorityClassName': text('pod.priorityClassName'),
   'global.compatibility': not("for OpenShift it is 'pod: { securityContext: none }'"),
   replicas: count('servers'),
@@ -108,15 +81,8 @@ const TABLE: Table = {
   ...POD,
   ...below('securityContext', securityContext(USER)),
   ...below('containerSecurityContext', securityContext(USER)),
-  ...below('serviceAccount', {
-    create: ifFalse('$ownAccount', true),
-    automountToken: is(false, NO_TOKEN),
-    name: text('$account'),
-  }),
-  hardAntiAffinity: (draft, value, key) => {
-    draft.put('spread', value === false ? 'preferred' : 'required', key);
-    return undefined;
-  },
+  ...below('serviceAccount', serviceAccount('automountToken')),
+  hardAntiAffinity: sets('spread', (value) => (value === false ? 'preferred' : 'required')),
   ...below('additionalAffinities', AFFINITY),
   ...below('affinity', AFFINITY),
   ...below('redis', REDIS),
@@ -126,12 +92,7 @@ const TABLE: Table = {
   redisPassword: password,
   existingSecret: text('auth.secret.name'),
   authKey: text('auth.secret.key'),
-  'persistentVolume.enabled': ifFalse('$noVolume', true),
-  'persistentVolume.size': size('persistence.size'),
-  'persistentVolume.storageClass': text('persistence.storageClass'),
-  'persistentVolume.labels': texts('persistence.claim.labels'),
-  'persistentVolume.annotations': texts('persistence.claim.annotations'),
-  'persistentVolume.accessModes': ONE_WRITER,
+  ...below('persistentVolume', VOLUME),
   'exporter.enabled': ifTrue('metrics.exporter'),
   ...below('exporter.resources', resources('resources.exporter')),
   ...below('exporter.serviceMonitor', monitor('ServiceMonitor')),
@@ -152,7 +113,6 @@ const TABLE: Table = {
   init: not('there is no container that prepares the pod: drop it'),
   restore: not('a topology begins empty; move the data by replication'),
   hostPath: not("each server has a volume of its own: 'persistence'"),
-  imagePullSecrets: names('pod.imagePullSecrets'),
 };
 
 /** Without a password unless told otherwise; the Sentinels have one of their own, or none. */
@@ -167,15 +127,11 @@ function prepare(draft: Draft): void {
 }
 
 function differences(draft: Draft, ours: TopologySettings): string[] {
-  const [memory, silence] = [ours.memory.asString(), timeOf(ours.downAfter.toMilliseconds())];
   const keeps = ours.fsync !== 'none' && !draft.says('persistence.snapshots.save');
   return [
-    ...draft.unsaid('memory', `a server may take ${memory} (\`memory\`); the chart set no limit`),
+    ...memoryDifference(draft, ours, 'the chart set no limit'),
     ...(keeps ? ['every write is kept in an append-only file; the chart kept a snapshot every 15 minutes'] : []),
-    ...draft.unsaid(
-      'failover.downAfter',
-      `a master is replaced when it is silent for ${silence}; the chart waited 10s`,
-    ),
+    ...downAfterDifference(draft, ours, 'the chart waited 10s'),
     ...draft.unsaid('redisConfig.rename-command', 'FLUSHALL and FLUSHDB work; the chart disabled them'),
   ];
 }

@@ -105,23 +105,27 @@ export const object = to({
   read: (value) => (hasTemplate(value) ? undefined : value),
   what: "an object of Kubernetes'",
 });
-export const milliseconds = to({
-  read: (value) => {
-    const number = wholeNumber(value);
-    return number === undefined || number === 0 ? undefined : timeOf(number);
-  },
-  what: 'a number of milliseconds',
-});
-export const seconds = to({
-  read: (value) => {
-    const number = wholeNumber(value);
-    return number === undefined || number === 0 ? undefined : timeOf(number * 1000);
-  },
-  what: 'a number of seconds',
-});
+const timeInUnits = (unitMs: number, what: string) =>
+  to({
+    read: (value) => {
+      const number = wholeNumber(value);
+      return number === undefined || number === 0 ? undefined : timeOf(number * unitMs);
+    },
+    what,
+  });
+export const milliseconds = timeInUnits(1, 'a number of milliseconds');
+export const seconds = timeInUnits(1000, 'a number of seconds');
 
 function hasTemplate(value: unknown): boolean {
   return /\{\{|\$\{/.test(JSON.stringify(value));
+}
+
+/** A row that accepts any value. @param convert turns the foreign value into the value of `place` */
+export function sets(place: Place, convert: (value: unknown, key: string) => unknown, wins?: Wins): Row {
+  return (draft, value, key) => {
+    draft.put(place, convert(value, key), key, wins);
+    return undefined;
+  };
 }
 
 /** One of `true` and `false` gives the place this value; the other is what there is without it. */

@@ -7,6 +7,11 @@ function rule(field: string, read: Rule['read'], say: (to: string, from: string)
   return { area: 'guarantees', field, read, tell: (to, from) => (to && from ? say(to, from) : undefined) };
 }
 
+/** A rule about one environment variable of the agent. */
+function settingRule(name: string, describe: (to: string, from: string) => string): Rule {
+  return rule(`agent ${name}`, (topology) => topology.setting(name), describe);
+}
+
 /** What docs/guarantees.md promises, for each setting that a promise depends on. */
 export const GUARANTEES: readonly Rule[] = [
   rule(
@@ -14,18 +19,11 @@ export const GUARANTEES: readonly Rule[] = [
     cutOff,
     (to, from) => `A master that is cut off may lose ${to}, instead of ${from}`,
   ),
-  rule(
-    'agent MIN_REPLICAS',
-    (topology) => refuses(topology),
-    (to, from) => `The master ${to} (before: ${from})`,
-  ),
-  rule(
-    'agent FENCE',
-    (topology) => topology.setting('FENCE'),
-    (to) =>
-      to === 'yes'
-        ? 'No write that `WAIT` confirmed is lost by any single failure, and two masters never accept writes at the same time'
-        : 'A write that `WAIT` confirmed may be lost with one server, and in a partition two masters may accept writes for a second or two',
+  rule('agent MIN_REPLICAS', refuses, (to, from) => `The master ${to} (before: ${from})`),
+  settingRule('FENCE', (to) =>
+    to === 'yes'
+      ? 'No write that `WAIT` confirmed is lost by any single failure, and two masters never accept writes at the same time'
+      : 'A write that `WAIT` confirmed may be lost with one server, and in a partition two masters may accept writes for a second or two',
   ),
   rule(
     'agent DOWN_AFTER_MS',
@@ -58,13 +56,10 @@ export const GUARANTEES: readonly Rule[] = [
       };
     },
   },
-  rule(
-    'agent WHEN_ABANDONED',
-    (topology) => topology.setting('WHEN_ABANDONED'),
-    (to) =>
-      to === 'promote'
-        ? 'If the last master does not return after a full outage, the most up-to-date server takes over'
-        : 'If the last master does not return after a full outage, a person decides unless it is certain who has every confirmed write',
+  settingRule('WHEN_ABANDONED', (to) =>
+    to === 'promote'
+      ? 'If the last master does not return after a full outage, the most up-to-date server takes over'
+      : 'If the last master does not return after a full outage, a person decides unless it is certain who has every confirmed write',
   ),
   rule(
     'StatefulSet spec.template.spec.affinity',
@@ -77,11 +72,7 @@ export const GUARANTEES: readonly Rule[] = [
         ? 'No two servers share a node: where there are too few nodes, pods wait'
         : 'Two servers may share a node, and be lost with it',
   ),
-  rule(
-    'agent QUORUM',
-    (topology) => topology.setting('QUORUM'),
-    (to, from) => `${to} Sentinels must find the master down, instead of ${from}`,
-  ),
+  settingRule('QUORUM', (to, from) => `${to} Sentinels must find the master down, instead of ${from}`),
 ];
 
 /** The seconds that servers add to `maxLag` since they count whole ones, once a second (docs/guarantees.md). */

@@ -6,6 +6,8 @@ import { type CertificateFiles, contentOf } from './certificates.js';
 import { configMapsIn, type PodPlan, type RehearsedManifest, SERVER_CONFIGURATION, secretsIn } from './manifest.js';
 import type { Modules } from './modules.js';
 
+type MountedFile = [name: string, content: string | Buffer];
+
 /** The topology's Secret, as it is now: what pods mount that are made from now on. */
 export interface SecretValue {
   /** In place of a Secret that is not in the manifest. */
@@ -87,7 +89,7 @@ export class PodFiles {
     return join(this.folder, volume);
   }
 
-  private filesOf(volume: Volume): [string, string | Buffer][] {
+  private filesOf(volume: Volume): MountedFile[] {
     if (volume.emptyDir) return [];
     const configMaps = configMapsIn(volume);
     if (configMaps.length > 0) return configMaps.flatMap((source) => this.configFiles(volume.name, source));
@@ -108,7 +110,7 @@ export class PodFiles {
     );
   }
 
-  private configFiles(volume: string, { name = '', items }: ConfigMapProjection): [string, string | Buffer][] {
+  private configFiles(volume: string, { name = '', items }: ConfigMapProjection): MountedFile[] {
     const content = this.manifest.content('ConfigMap', name);
     if (!content) throw new Error(`volume '${volume}' is ConfigMap '${name}', which the manifest does not hold`);
     return select(content, items, `ConfigMap '${name}'`)
@@ -116,15 +118,11 @@ export class PodFiles {
       .map((file) => this.withModules(file));
   }
 
-  private withModules([file, content]: [string, string | Buffer]): [string, string | Buffer] {
+  private withModules([file, content]: MountedFile): MountedFile {
     return [file, file === SERVER_CONFIGURATION ? this.modules.here(String(content)) : content];
   }
 
-  private certificateFiles({
-    secretName = '',
-    items = [],
-    optional,
-  }: NonNullable<Volume['secret']>): [string, string | Buffer][] {
+  private certificateFiles({ secretName = '', items = [], optional }: NonNullable<Volume['secret']>): MountedFile[] {
     const { certificate } = this.secret;
     const given = this.manifest.content('Secret', secretName);
     if (given || !certificate) return given ? select(given, items, `Secret '${secretName}'`, optional) : [];
@@ -132,7 +130,7 @@ export class PodFiles {
     return items.map(({ path }) => [path, made[path] ?? '']);
   }
 
-  private secretFiles(name: string, items: KeyToPath[] | undefined, optional?: boolean): [string, string | Buffer][] {
+  private secretFiles(name: string, items: KeyToPath[] | undefined, optional?: boolean): MountedFile[] {
     const keys = items?.map(({ key }) => key) ?? ['password'];
     const { standIn, changed } = this.secret;
     const standIns = Object.fromEntries(keys.map((key) => [key, `${standIn}.${name}.${key}`]));
@@ -144,7 +142,7 @@ export class PodFiles {
   }
 }
 
-function withRehearsalUser([file, content]: [string, string | Buffer]): [string, string | Buffer] {
+function withRehearsalUser([file, content]: MountedFile): MountedFile {
   if (!USER_FILES.includes(file)) return [file, content];
   return [file, `${content}user ${REHEARSAL_USER} ~* &* +@all\n`];
 }
@@ -156,7 +154,7 @@ function select(
   optional = false,
 ) {
   if (!items) return Object.entries(content);
-  return items.flatMap(({ key, path }): [string, string | Buffer][] => {
+  return items.flatMap(({ key, path }): MountedFile[] => {
     const value = content[key];
     if (value === undefined && !optional) throw new Error(`${from} has no key '${key}'`);
     return value === undefined ? [] : [[path, value]];

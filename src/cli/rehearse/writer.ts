@@ -5,9 +5,9 @@ import { LastingConnection } from '../../redis/lasting-connection.js';
 import { longestGap } from '../../redis/outages.js';
 import { describe, type Failure, isList } from '../../redis/outcome.js';
 import { MasterWatch } from '../../redis/watch-master.js';
-import { type Sites, type View, whereaboutsOf } from './view.js';
+import { type ClientLogin, type Sites, type View, whereaboutsOf } from './view.js';
 
-export interface WriterOptions {
+export interface WriterOptions extends ClientLogin {
   /** @default 4 */
   readonly writers?: number;
   /**
@@ -25,15 +25,6 @@ export interface WriterOptions {
    * @default 1000
    */
   readonly timeoutMs?: number;
-  /**
-   * What these clients log in with.
-   * @default - what the topology's Secret says
-   */
-  readonly password?: string;
-  /** As whom. @default - as what the rehearsal itself does */
-  readonly user?: string;
-  /** @default - with TLS, where there is any */
-  readonly tls?: boolean;
   /** What the keys begin with. @default rehearsal: */
   readonly keys?: string;
 }

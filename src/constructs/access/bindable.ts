@@ -1,3 +1,48 @@
+import type { SecretReference } from '../kube/objects.js';
+import type { SidecarOptions } from './sidecar.js';
+
+/** How an application's container is told of the topology. */
+export interface BindOptions {
+  /**
+   * Name of the container, where a workload has several.
+   * @default - the first one
+   */
+  readonly container?: string;
+  /**
+   * What the names of the environment variables begin with, for an application that uses several topologies.
+   * @default REDIS
+   */
+  readonly prefix?: string;
+  /**
+   * Which of the topology's users it logs in as, where there are several (`auth.users`).
+   * @default - the only one
+   */
+  readonly user?: string;
+  /**
+   * Whether the password is also given in the environment, as `<prefix>_PASSWORD`, to programs that read no file. The
+   * environment is seen by whoever may look into the container, and does not follow a change of the Secret.
+   * @default false
+   */
+  readonly passwordInEnvironment?: boolean;
+  /**
+   * A Secret with the same key and password in the application's namespace, by its name; cdk8s-plus' `ISecret` is one.
+   * @default - the topology's Secret, which only pods of its own namespace can mount
+   */
+  readonly secret?: SecretReference;
+  /**
+   * Likewise a Secret with the authorities of the topology's certificate under the same key, where there is TLS.
+   * @default - the topology's Secret
+   */
+  readonly caSecret?: SecretReference;
+  /**
+   * A proxy in the application's own pod, for clients that know neither Sentinel nor TLS, or know them badly: it leads
+   * `127.0.0.1:6379` to the master, and closes connections in the moment that another has that role. The application is given
+   * its address in place of the Sentinels'. `true` for one without further choices.
+   * @default false
+   */
+  readonly sidecar?: boolean | SidecarOptions;
+}
+
 /**
  * As much of a container and of a workload of cdk8s-plus as `bind()` needs, by their form: those of cdk8s-plus-27 and of
  * every later one fit, and none of them has to be installed.

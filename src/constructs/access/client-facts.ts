@@ -1,35 +1,25 @@
 import { clientLabels } from '../../contract/labels.js';
 import { Names } from '../../contract/names.js';
 import { REDIS_PORT, SENTINEL_PORT } from '../../contract/ports.js';
-import type { Auth, NamedSecret } from '../auth/auth.js';
+import type { NamedSecret } from '../auth/auth.js';
 import { listedUsers, secretsOf } from '../auth/password.js';
 import { isOther, type SecretKey } from '../kube/pod-set.js';
 import { TLS_FILES } from '../kube/tls-volume.js';
 import { tlsSecretOf } from '../tls/certificate.js';
 import type { Tls, TlsClients } from '../tls/tls.js';
+import type { AuthSettings } from '../topology/props/auth.js';
+import type { MemberSettings } from '../topology/props/members.js';
+import type { NamingSettings } from '../topology/props/naming.js';
+import type { SafetySettings } from '../topology/props/safety.js';
+import type { TlsSettings } from '../topology/props/tls.js';
 
 /** As much of a topology's settings as its clients are concerned with. */
-export interface ClientSettings {
-  /** Name of the topology. */
-  readonly name: string;
-  /** Where it is. */
-  readonly namespace?: string;
-  /** The cluster's DNS domain, with which full names end. */
-  readonly clusterDomain: string;
-  /** What a client asks a Sentinel for. */
-  readonly masterName: string;
-  /** How many servers there are. */
-  readonly servers: number;
-  /** How many Sentinels there are, wherever they run. */
-  readonly sentinels: number;
-  /** Whether the Sentinels run in pods of their own. */
-  readonly hasSeparateSentinels: boolean;
-  /** Replicas that must confirm a write which must not be lost: the number for `WAIT`. */
-  readonly minReplicasToWrite: number;
-  /** Where the password comes from. */
-  readonly auth: Auth;
-  /** The topology's TLS configuration. @default - no TLS */
-  readonly tls?: Tls;
+export interface ClientSettings
+  extends Pick<NamingSettings, 'name' | 'namespace' | 'clusterDomain' | 'masterName'>,
+    Omit<MemberSettings, 'quorum'>,
+    Pick<SafetySettings, 'minReplicasToWrite'>,
+    AuthSettings,
+    TlsSettings {
   /**
    * Which Services there are for clients that know no Sentinel.
    * @default - no Service leads to the master, and none to replicas

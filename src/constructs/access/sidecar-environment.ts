@@ -1,21 +1,12 @@
+import type { BindOptions } from './bindable.js';
 import { type ClientFacts, clientEnvironment, userOf } from './client-facts.js';
 import { portsOf, type SidecarOptions } from './sidecar.js';
-
-export interface SidecarEnvironmentOptions {
-  /** @default REDIS */
-  readonly prefix?: string;
-  /** @default - the only one */
-  readonly user?: string;
-  /** Whether `<prefix>_PASSWORD` is there, for the URL. @default false */
-  readonly passwordInEnvironment?: boolean;
-  readonly sidecar?: boolean | SidecarOptions;
-}
 
 /**
  * What an application is told that has a proxy in its pod: one address, without TLS. Of the Secrets it needs the servers' password
  * alone.
  */
-export function sidecarEnvironment(facts: ClientFacts, options: SidecarEnvironmentOptions = {}) {
+export function sidecarEnvironment(facts: ClientFacts, options: BindOptions = {}) {
   const { prefix = 'REDIS', user } = options;
   const { port, readPort } = portsOf(choicesOf(options));
   const { secrets, variables } = clientEnvironment(
@@ -36,7 +27,7 @@ export function sidecarEnvironment(facts: ClientFacts, options: SidecarEnvironme
 }
 
 /** The same as a URL, with the password where the environment has it: a variable that refers to another. */
-export function sidecarUrl(facts: ClientFacts, options: SidecarEnvironmentOptions): [string, { value: string }] {
+export function sidecarUrl(facts: ClientFacts, options: BindOptions): [string, { value: string }] {
   const { prefix = 'REDIS', passwordInEnvironment } = options;
   const user = userOf(facts, options.user);
   const isKnown = passwordInEnvironment && (user?.password ?? facts.password) !== undefined;
@@ -44,6 +35,6 @@ export function sidecarUrl(facts: ClientFacts, options: SidecarEnvironmentOption
   return [`${prefix}_URL`, { value: `redis://${login}127.0.0.1:${portsOf(choicesOf(options)).port}` }];
 }
 
-function choicesOf({ sidecar }: SidecarEnvironmentOptions): SidecarOptions {
+function choicesOf({ sidecar }: BindOptions): SidecarOptions {
   return typeof sidecar === 'object' ? sidecar : {};
 }

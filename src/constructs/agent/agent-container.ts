@@ -2,17 +2,13 @@ import { CONFIG_DIR } from '../../contract/paths.js';
 import { AGENT_PORT, ROLE_PORT } from '../../contract/ports.js';
 import { container } from '../kube/container.js';
 import type { ContainerSpec, Probe } from '../kube/pod.js';
-import type { ContainerResources } from '../kube/resources.js';
 import type { Listener } from '../network/exposure.js';
-import { type AgentFacts, type AuthFacts, agentEnvironment, exporterEnvironment, type Parts } from './environment.js';
+import type { MemberSetProps } from './engine-container.js';
+import { type AuthFacts, agentEnvironment, exporterEnvironment, type Parts } from './environment.js';
 
-export interface AgentContainerProps {
-  readonly facts: AgentFacts;
+interface AgentRole {
   readonly parts: Parts;
-  /** Node's. */
-  readonly image: string;
-  readonly resources: ContainerResources;
-  /** Whether an exporter beside it has its passwords from it. */
+  /** Whether the agent writes the password file for an exporter in its pod. */
   readonly tellsExporter: boolean;
 }
 
@@ -39,15 +35,17 @@ const V8 = ['--max-old-space-size=48', '--max-semi-space-size=1', '--v8-pool-siz
  * It is the first of the sidecars, so it is there before the servers ask for their orders, and ends last. While it is away,
  * as when it is restarted, nothing new is started and nothing that runs is disturbed.
  */
-export function agentContainer(props: AgentContainerProps): ContainerSpec {
-  const { facts, parts, image, resources, tellsExporter } = props;
+export function agentContainer(
+  { facts, images, resources }: MemberSetProps,
+  { parts, tellsExporter }: AgentRole,
+): ContainerSpec {
   return {
     ...container({
       name: 'agent',
-      image,
+      image: images.node,
       command: ['node', ...V8, `${CONFIG_DIR}/agent.cjs`],
       env: [...agentEnvironment(facts, parts), ...(tellsExporter ? exporterEnvironment() : [])],
-      resources,
+      resources: resources.agent,
       volumes: [
         'config',
         ...authVolumes(facts.auth),

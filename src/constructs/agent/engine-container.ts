@@ -1,19 +1,22 @@
 import { CONFIG_DIR, DATA_DIR, RUN_DIR } from '../../contract/paths.js';
-import { AGENT_PORT } from '../../contract/ports.js';
+import { AGENT_PORT, REDIS_PORT, SENTINEL_PORT } from '../../contract/ports.js';
 import { container, variables } from '../kube/container.js';
+import type { PartProps } from '../kube/objects.js';
 import type { ContainerSpec } from '../kube/pod.js';
+import type { PodSetProps } from '../kube/pod-set.js';
 import type { ContainerResources } from '../kube/resources.js';
+import type { ExporterChoices } from '../metrics/exporter-container.js';
 import type { AgentFacts } from './environment.js';
 
-export interface EngineContainerProps {
-  /** Of the engine. */
-  readonly image: string;
-  readonly engine: AgentFacts['engine'];
-  /** Seconds that the pod is given to stop. */
-  readonly grace: number;
-  readonly resources: ContainerResources;
-  /** @default - there is no TLS */
-  readonly tls?: unknown;
+/** The props that the StatefulSets of servers and of separate Sentinels share. */
+export interface MemberSetProps
+  extends PartProps,
+    Pick<PodSetProps, 'config' | 'secrets' | 'serviceAccount' | 'spread' | 'storage' | 'replicas'> {
+  readonly images: Readonly<Record<'engine' | 'node', string>>;
+  readonly resources: Readonly<Record<'redis' | 'sentinel' | 'agent', ContainerResources>>;
+  readonly facts: AgentFacts;
+  /** @default - no exporter */
+  readonly exporter?: ExporterChoices;
 }
 
 /**
@@ -24,28 +27,34 @@ export interface EngineContainerProps {
  * healthy server while the agent is away, and one that asks the server would need the password, and end a server that reads a
  * large file. The agent itself ends a server that has answered nothing for a minute.
  */
-export function engineContainer(part: 'redis' | 'sentinel', port: number, props: EngineContainerProps): ContainerSpec {
-  const { engine, grace, tls, ...common } = props;
+export function engineContainer(
+  part: 'redis' | 'sentinel',
+  { images, resources, facts }: MemberSetProps,
+): ContainerSpec {
+  const { engine, grace, tls } = facts;
   return {
     ...container({
-      ...common,
       name: part,
+      image: images.engine,
+      resources: resources[part],
       command: script('launch.sh', part),
-      env: variables({ ENGINE: engine, RUN_DIR, DATA_DIR, GRACE: grace }),
+      env: variables({ ENGINE: engine, RUN_DIR, DATA_DIR, GRACE: grace / 1000 }),
       // With TLS the engine connects to names, and stands still while it asks for them: it must not depend on DNS.
       volumes: ['config', 'data', 'run', ...(tls ? (['hosts'] as const) : [])],
     }),
-    ports: [{ name: part, containerPort: port }],
+    ports: [{ name: part, containerPort: part === 'redis' ? REDIS_PORT : SENTINEL_PORT }],
     readinessProbe: {
       httpGet: { path: `/readyz?of=${part}`, port: AGENT_PORT },
       periodSeconds: 5,
       timeoutSeconds: 5,
       failureThreshold: 3,
     },
+    // A master switches over to a replica before it stops.
+    ...(part === 'redis' && { lifecycle: { preStop: { exec: { command: script('hand-over.sh') } } } }),
   };
 }
 
 /** Runs a script of the ConfigMap, whose files are not executable. */
-export function script(name: 'launch.sh' | 'hand-over.sh', ...args: string[]): string[] {
+function script(name: 'launch.sh' | 'hand-over.sh', ...args: string[]): string[] {
   return ['/bin/sh', `${CONFIG_DIR}/${name}`, ...args];
 }

@@ -5,15 +5,19 @@ import { addObject, metadata, type PartProps } from '../kube/objects.js';
 import { alertGroups } from './rules/alerts.js';
 import type { Watched } from './watched.js';
 
-export interface RuleChoices {
-  /** Of the PrometheusRule alone. @default - none */
+/** A PrometheusRule with alerts for all that should not be. Prometheus Operator takes it, and others that know its kinds. */
+export interface RulesProps {
+  /** Labels for the PrometheusRule, to match the selector of your Prometheus. @default - none */
   readonly labels?: Labels;
-  /** URL of the page of runbooks. @default - alerts have the text of their section alone */
+  /**
+   * The URL of your copy of `docs/runbooks.md`. Each alert then links to its section in the `runbook_url` annotation.
+   * @default - no URL; the `runbook` annotation contains the text of the section
+   */
   readonly runbooks?: string;
 }
 
 export interface AlertRulesProps extends PartProps {
-  readonly rules: RuleChoices;
+  readonly rules: RulesProps;
   readonly watched: Watched;
 }
 

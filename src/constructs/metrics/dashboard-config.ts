@@ -5,15 +5,16 @@ import { addObject, metadata, type PartProps } from '../kube/objects.js';
 import { dashboard } from './dashboard/dashboard.js';
 import type { Watched } from './watched.js';
 
-export interface DashboardChoices {
-  /** Further labels of the ConfigMap, or another value of `grafana_dashboard`. @default - none */
+/** A ConfigMap with a dashboard for Grafana. */
+export interface DashboardProps {
+  /** Labels for the dashboard's ConfigMap. They are merged over the default. @default { grafana_dashboard: '1' } */
   readonly labels?: Labels;
-  /** Of the ConfigMap, such as `grafana_folder: Redis`. @default - none */
+  /** Annotations for the dashboard's ConfigMap, such as `grafana_folder: Redis`. @default - none */
   readonly annotations?: Labels;
 }
 
 export interface DashboardConfigProps extends PartProps {
-  readonly dashboard: DashboardChoices;
+  readonly dashboard: DashboardProps;
   readonly watched: Watched;
   /** Whether the topology's own alerts are there to be shown. */
   readonly hasAlerts: boolean;

@@ -8,13 +8,22 @@ import type { Endpoint, Scraped } from './scraped.js';
 /** By what Prometheus is told. The kinds are Prometheus Operator's; others (VictoriaMetrics, Alloy) know them too. */
 export type MonitorKind = 'PodMonitor' | 'ServiceMonitor';
 
-export interface MonitorChoices {
-  readonly kind: MonitorKind;
-  /** Whole seconds. @default - Prometheus' own */
+/** An object of Prometheus Operator's, by which Prometheus finds the metrics. */
+export interface MonitorProps {
+  /**
+   * The kind of Prometheus Operator monitor. For a ServiceMonitor, a Service is created too.
+   * @default PodMonitor
+   * @see https://prometheus-operator.dev/docs/developer/getting-started/
+   */
+  readonly kind?: MonitorKind;
+  /** The scrape interval, in whole seconds. @default - the global interval of Prometheus */
   readonly interval?: Duration;
-  /** Of the monitors alone. @default - none */
+  /** Labels for the monitor, to match the selector of your Prometheus. @default - none */
   readonly labels?: Labels;
 }
+
+/** `MonitorProps` with the default kind filled in. */
+export type MonitorChoices = MonitorProps & { readonly kind: MonitorKind };
 
 export interface MonitorsProps extends PartProps {
   readonly monitor: MonitorChoices;

@@ -87,20 +87,11 @@ function peers(props: TopologyNetworkPolicyProps, audience: readonly Audience[])
 function egress(props: TopologyNetworkPolicyProps, reach: Reach): NetworkPolicySpec['egress'][number] {
   switch (reach) {
     case 'members':
-      return toMembers(
-        props,
-        props.members.filter(({ audience }) => audience.includes('members')),
-      );
+      return toMembers(props, 'members');
     case 'as-client':
-      return toMembers(
-        props,
-        props.members.filter(({ audience }) => audience.includes('clients')),
-      );
+      return toMembers(props, 'clients');
     case 'as-proxy':
-      return toMembers(
-        props,
-        props.members.filter(({ audience }) => audience.includes('proxies')),
-      );
+      return toMembers(props, 'proxies');
     case 'dns':
       return { to: dnsServers(props.network.dns), ports: DNS };
     case 'api':
@@ -111,9 +102,11 @@ function egress(props: TopologyNetworkPolicyProps, reach: Reach): NetworkPolicyS
   }
 }
 
-function toMembers({ topology }: TopologyNetworkPolicyProps, listeners: readonly Listener[]) {
+/** Allows the ports of servers and Sentinels that are open to this audience. */
+function toMembers(props: TopologyNetworkPolicyProps, as: Audience) {
+  const listeners = props.members.filter(({ audience }) => audience.includes(as));
   const ports = listeners.map(({ port }): NetworkPort => ({ protocol: 'TCP', port }));
-  return { to: [{ podSelector: members(topology) }], ports };
+  return { to: [{ podSelector: members(props.topology) }], ports };
 }
 
 function dnsServers(dns: Dns): readonly NetworkPeer[] | undefined {

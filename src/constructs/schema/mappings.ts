@@ -154,6 +154,11 @@ export function flagOr<P extends object>(entries: EntriesOf<P>, example: string)
   return either<boolean | P>({ true: true, false: false }, mapping(entries, example));
 }
 
+/** Resolves a prop that is read by `flagOr`: `true` becomes empty options, and `false` becomes undefined. */
+export function optionsOf<P extends object>(prop: boolean | P = false): Partial<P> | undefined {
+  return prop === true ? {} : prop || undefined;
+}
+
 /** One of several ways, each with a key of its own. */
 export interface Ways<T> extends ValueKind<T> {
   readonly ways: readonly string[];

@@ -1,13 +1,7 @@
-import type { Duration } from 'cdk8s';
+import type { FailoverSettings } from '../topology/props/failover.js';
 
-export interface SentinelConfigProps {
+export interface SentinelConfigProps extends Pick<FailoverSettings, 'downAfter' | 'failoverTimeout' | 'parallelSyncs'> {
   readonly masterName: string;
-  /** How long a server may not answer before this Sentinel considers it down. */
-  readonly downAfter: Duration;
-  /** After twice this time a failed election is tried again. */
-  readonly failoverTimeout: Duration;
-  /** How many replicas copy from the new master at the same time. */
-  readonly parallelSyncs: number;
   /** Whether servers and Sentinels are named as their certificate names them. @default - addresses are announced */
   readonly tls?: { readonly isSpoken: boolean };
 }

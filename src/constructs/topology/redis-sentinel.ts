@@ -2,8 +2,8 @@ import { Chart } from 'cdk8s';
 import { Construct } from 'constructs';
 import { type Component, clientLabels } from '../../contract/labels.js';
 import { Names } from '../../contract/names.js';
-import type { BindableContainer, BindableWorkload } from '../access/bindable.js';
-import { type BindOptions, ClientAccess } from '../access/client-access.js';
+import type { BindableContainer, BindableWorkload, BindOptions } from '../access/bindable.js';
+import { ClientAccess } from '../access/client-access.js';
 import { ClientConfig } from '../access/client-config.js';
 import { type ClientFacts, clientFacts } from '../access/client-facts.js';
 import { Proxies, proxyListeners } from '../access/proxies.js';
@@ -29,9 +29,10 @@ import { dataMemory } from '../server/memory-budget.js';
 import { SERVER_LISTENERS, ServerSet } from '../server/server-set.js';
 import { Certificate } from '../tls/certificate.js';
 import { VerificationJob } from '../verification/verification-job.js';
+import type { VerificationOptions } from '../verification/verification-options.js';
 import { agentFacts, rightsOf, sentinelPods, serverPods } from './members.js';
 import { refuseNamesakes } from './namesakes.js';
-import { type VerificationOptions, verificationRules } from './props/verification.js';
+import { verificationRules } from './props/verification.js';
 import type { RedisSentinelProps } from './props.js';
 import type { TopologySettings } from './settings.js';
 import { tlsNames } from './tls-names.js';
@@ -337,13 +338,18 @@ export class RedisSentinel extends Construct {
 
   private addServers(): ServerSet {
     const { servers, storage, hasSeparateSentinels } = this.settings;
-    return new ServerSet(this, 'Servers', { ...this.ofPods(), servers, storage, withSentinels: !hasSeparateSentinels });
+    return new ServerSet(this, 'Servers', {
+      ...this.ofPods(),
+      replicas: servers,
+      storage,
+      withSentinels: !hasSeparateSentinels,
+    });
   }
 
   private addSentinels(): SentinelSet | undefined {
     const { sentinels, sentinelStorage, hasSeparateSentinels } = this.settings;
     if (!hasSeparateSentinels) return undefined;
-    return new SentinelSet(this, 'Sentinels', { ...this.ofPods(), storage: sentinelStorage, count: sentinels });
+    return new SentinelSet(this, 'Sentinels', { ...this.ofPods(), storage: sentinelStorage, replicas: sentinels });
   }
 
   private addProxyService(role: ProxyRole): ProxyService | undefined {

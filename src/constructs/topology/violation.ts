@@ -28,3 +28,22 @@ export function isDnsLabel(name: string): boolean {
 export function isDnsSubdomain(name: string): boolean {
   return DNS_SUBDOMAIN.test(name) && name.length <= 253;
 }
+
+/** The dotted name of a prop, without list indices. */
+export function propName(path: Violation['path']): string {
+  return path.filter((step) => typeof step === 'string').join('.');
+}
+
+/**
+ * Checks the name of a Kubernetes object that a prop refers to.
+ * @param kind the kind of the object, with its article: `a Secret`
+ */
+export function* objectNameRules(
+  path: Violation['path'],
+  name: string | undefined,
+  kind: string,
+  prop = propName(path),
+): Generator<Violation> {
+  if (name === undefined || isDnsSubdomain(name)) return;
+  yield fault(path, `'${prop}' must be the name of ${kind}`, name, 'write the name as kubectl shows it');
+}

@@ -16,6 +16,7 @@ import {
   DRILL_ALLOWANCE_MS,
 } from '../../contract/verification-limits.js';
 import { VERIFICATION_USER } from '../auth/users.js';
+import { variables } from '../kube/container.js';
 import { contentHash } from '../kube/hash.js';
 import { NODE_IMAGE } from '../kube/images.js';
 import { addObject, metadata, type PartProps, type PodTemplate } from '../kube/objects.js';
@@ -25,9 +26,9 @@ import { NODE_USER, podTemplate } from '../kube/pod-template.js';
 import { addProgram, configMapsVolume } from '../kube/program.js';
 import { type ContainerResources, resourcesSpec } from '../kube/resources.js';
 import { TLS_FILES, type TlsSecret, tlsVolume } from '../kube/tls-volume.js';
+import type { TopologySettings } from '../topology/settings.js';
 import type { Drill } from './drill.js';
-import { verificationFaults } from './verification-faults.js';
-import type { VerificationHook } from './verification-hook.js';
+import { type VerificationOptions, verificationFaults } from './verification-options.js';
 
 const PROGRAM_FILE = 'verify.cjs';
 
@@ -40,19 +41,15 @@ const RESOURCES: ContainerResources = {
 /** A Job's deadline counts from its creation: scheduling, pulling the image and starting Node come before the program. */
 const START_ALLOWANCE = Duration.minutes(2);
 
-export interface VerificationJobProps extends PartProps {
+/** The settings that the Job expects to find in the running topology. */
+type ExpectedSettings = Pick<
+  TopologySettings,
+  'masterName' | 'servers' | 'sentinels' | 'quorum' | 'minReplicasToWrite'
+>;
+
+export interface VerificationJobProps extends PartProps, VerificationOptions, ExpectedSettings {
   /** `host:port` of each Sentinel, for each is asked itself; with TLS full names, which may hold `$(NAMESPACE)`. */
   readonly sentinelAddresses: readonly string[];
-  /** Name under which the Sentinels know the master. */
-  readonly masterName: string;
-  /** Number of Redis servers, the master included. */
-  readonly servers: number;
-  /** Number of Sentinels. */
-  readonly sentinels: number;
-  /** @see https://redis.io/docs/latest/operate/oss_and_stack/management/sentinel/ */
-  readonly quorum: number;
-  /** Expected `min-replicas-to-write` on each server. */
-  readonly minReplicasToWrite: number;
   /** Expected `min-replicas-max-lag`, in seconds; not looked at where `minReplicasToWrite` is 0. */
   readonly maxLagSeconds: number;
   /** Where the passwords of servers and Sentinels are, if they have any. */
@@ -61,26 +58,10 @@ export interface VerificationJobProps extends PartProps {
   readonly tls?: { readonly secret: TlsSecret; readonly clients: 'none' | 'optional' | 'required' };
   /** Labels that let the pod through the topology's NetworkPolicy. */
   readonly clientLabels: Labels;
-  /** @default NODE_IMAGE: the stock image of Node; any with Node ≥ 20 does */
-  readonly image?: string;
   /** @default - cpu 50m, memory 128 MiB */
   readonly resources?: ContainerResources;
   /** Also of the topology's own. @default - the namespace's */
   readonly serviceAccount?: string;
-  /** @default - none: it runs once, when it is first applied, and again when its spec has changed */
-  readonly hook?: VerificationHook;
-  /**
-   * How long after its end Kubernetes deletes the Job. To a GitOps tool the Job is then missing: it creates it again.
-   * @default - it stays, with its result
-   */
-  readonly ttl?: Duration;
-  /** @default Duration.minutes(5) */
-  readonly readyTimeout?: Duration;
-  /**
-   * A failover under load, after the checks.
-   * @default - none: the Job changes nothing but keys of its own
-   */
-  readonly drill?: Drill;
 }
 
 /**
@@ -171,7 +152,7 @@ export class VerificationJob extends Construct {
       command: ['node', `${PROGRAM_DIR}/${PROGRAM_FILE}`],
       env: [
         ...(props.tls ? [{ name: 'NAMESPACE', valueFrom: { fieldRef: { fieldPath: 'metadata.namespace' } } }] : []),
-        ...Object.entries(environment).map(([name, value]) => ({ name, value: String(value) })),
+        ...variables(environment),
       ],
       resources: resourcesSpec(props.resources ?? RESOURCES),
       securityContext: RESTRICTED_CONTAINER,

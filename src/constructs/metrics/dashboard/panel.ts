@@ -50,37 +50,23 @@ const GRAPH_HEIGHT = 8;
 
 /** One value, or one for each series. */
 export function stat({ showsName = false, steps, none = '-', unit = 'short', ...props }: StatProps): Panel {
-  return {
-    width: props.width,
-    height: STAT_HEIGHT,
-    queries: props.queries,
-    body: {
-      type: 'stat',
-      ...titles(props),
-      options: {
-        reduceOptions: { calcs: ['lastNotNull'] },
-        textMode: showsName ? 'name' : 'value',
-        colorMode: steps ? 'background' : 'value',
-        graphMode: 'none',
-      },
-      fieldConfig: { defaults: { unit, noValue: none, ...thresholds(steps) }, overrides: [] },
+  return panel('stat', STAT_HEIGHT, props, {
+    options: {
+      reduceOptions: { calcs: ['lastNotNull'] },
+      textMode: showsName ? 'name' : 'value',
+      colorMode: steps ? 'background' : 'value',
+      graphMode: 'none',
     },
-  };
+    fieldConfig: { defaults: { unit, noValue: none, ...thresholds(steps) }, overrides: [] },
+  });
 }
 
 /** Lines over time. */
 export function graph({ unit = 'short', ...props }: PanelProps): Panel {
-  return {
-    width: props.width,
-    height: GRAPH_HEIGHT,
-    queries: props.queries,
-    body: {
-      type: 'timeseries',
-      ...titles(props),
-      options: { legend: { displayMode: 'list', placement: 'bottom' }, tooltip: { mode: 'multi', sort: 'desc' } },
-      fieldConfig: { defaults: { unit, min: 0, custom: { fillOpacity: 10, showPoints: 'never' } }, overrides: [] },
-    },
-  };
+  return panel('timeseries', GRAPH_HEIGHT, props, {
+    options: { legend: { displayMode: 'list', placement: 'bottom' }, tooltip: { mode: 'multi', sort: 'desc' } },
+    fieldConfig: { defaults: { unit, min: 0, custom: { fillOpacity: 10, showPoints: 'never' } }, overrides: [] },
+  });
 }
 
 /** What each series was, over time, in colours and words. */
@@ -88,17 +74,10 @@ export function states(props: PanelProps & { readonly texts: Readonly<Record<num
   const options = Object.fromEntries(
     Object.entries(props.texts).map(([value, text], index) => [value, { text, index }]),
   );
-  return {
-    width: props.width,
-    height: GRAPH_HEIGHT,
-    queries: props.queries,
-    body: {
-      type: 'state-timeline',
-      ...titles(props),
-      options: { mergeValues: true, showValue: 'auto', legend: { displayMode: 'list', placement: 'bottom' } },
-      fieldConfig: { defaults: { mappings: [{ type: 'value', options }] }, overrides: [] },
-    },
-  };
+  return panel('state-timeline', GRAPH_HEIGHT, props, {
+    options: { mergeValues: true, showValue: 'auto', legend: { displayMode: 'list', placement: 'bottom' } },
+    fieldConfig: { defaults: { mappings: [{ type: 'value', options }] }, overrides: [] },
+  });
 }
 
 /** Series as they are now, one a line, with these labels as columns. */
@@ -107,29 +86,33 @@ export function table(
 ): Panel {
   const { columns, value, unit = 'short' } = props;
   const hidden = Object.fromEntries(HIDDEN.map((label) => [label, true]));
-  return {
-    width: props.width,
-    height: GRAPH_HEIGHT,
-    queries: props.queries,
-    body: {
-      type: 'table',
-      ...titles(props),
-      transformations: [
-        { id: 'organize', options: { excludeByName: hidden, renameByName: { ...columns, Value: value } } },
-      ],
-      fieldConfig: {
-        defaults: { noValue: 'nothing' },
-        overrides: [{ matcher: { id: 'byName', options: value }, properties: [{ id: 'unit', value: unit }] }],
-      },
+  return panel('table', GRAPH_HEIGHT, props, {
+    transformations: [
+      { id: 'organize', options: { excludeByName: hidden, renameByName: { ...columns, Value: value } } },
+    ],
+    fieldConfig: {
+      defaults: { noValue: 'nothing' },
+      overrides: [{ matcher: { id: 'byName', options: value }, properties: [{ id: 'unit', value: unit }] }],
     },
-  };
+  });
 }
 
 /** Labels that a table does not show: those that are the same in each line. */
 const HIDDEN = ['Time', '__name__', 'namespace', 'topology', 'endpoint', 'container', 'job', 'instance', 'alertstate'];
 
-function titles({ title, description }: PanelProps) {
-  return { title, ...(description !== undefined && { description }) };
+function panel(type: string, height: number, props: PanelProps, settings: object): Panel {
+  const { title, description, width, queries } = props;
+  return {
+    width,
+    height,
+    queries,
+    body: { type, title, ...(description !== undefined && { description }), ...settings },
+  };
+}
+
+/** The queries of a panel with a single expression, whose series are named after one label. */
+export function by(label: string, expr: string): Query[] {
+  return [{ expr, legend: `{{${label}}}` }];
 }
 
 function thresholds(steps: Steps | undefined) {

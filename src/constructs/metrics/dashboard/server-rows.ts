@@ -1,5 +1,5 @@
 import { Series, type Watched } from '../watched.js';
-import { graph, type Row } from './panel.js';
+import { by, graph, type Row } from './panel.js';
 
 /** Lines of a graph that are told apart. */
 const MAX_COMMANDS = 8;
@@ -11,6 +11,10 @@ export function serverRows(watched: Watched): Row[] {
   const ofPod = (name: string) => `max by (pod) (${series.other(name)})`;
   const rate = (name: string) => `rate(${series.other(name)}[$__rate_interval])`;
   const rateOfPod = (name: string) => `max by (pod) (${rate(name)})`;
+  const perCommand = (name: string) => `sum by (cmd) (${rate(name)})`;
+  const calls = perCommand('redis_commands_total');
+  const [hits, misses] = [rateOfPod('redis_keyspace_hits_total'), rateOfPod('redis_keyspace_misses_total')];
+  const latency = series.other('redis_latency_percentiles_usec', { quantile: '99.9' });
   const commands = {
     title: 'Commands',
     panels: [
@@ -18,49 +22,37 @@ export function serverRows(watched: Watched): Row[] {
         title: 'Commands',
         width: 8,
         unit: 'ops',
-        queries: [{ expr: rateOfPod('redis_commands_processed_total'), legend: '{{pod}}' }],
+        queries: by('pod', rateOfPod('redis_commands_processed_total')),
       }),
       graph({
         title: 'Commands by name',
         width: 8,
         unit: 'ops',
-        queries: [{ expr: `topk(${MAX_COMMANDS}, sum by (cmd) (${rate('redis_commands_total')}))`, legend: '{{cmd}}' }],
+        queries: by('cmd', `topk(${MAX_COMMANDS}, ${calls})`),
       }),
       graph({
         title: 'Time in the server, by command',
         description: 'The mean, without the network and the wait for replicas.',
         width: 8,
         unit: 's',
-        queries: [
-          {
-            expr: `topk(${MAX_COMMANDS}, sum by (cmd) (${rate('redis_commands_duration_seconds_total')}) / (sum by (cmd) (${rate('redis_commands_total')}) > 0))`,
-            legend: '{{cmd}}',
-          },
-        ],
+        queries: by(
+          'cmd',
+          `topk(${MAX_COMMANDS}, ${perCommand('redis_commands_duration_seconds_total')} / (${calls} > 0))`,
+        ),
       }),
       graph({
         title: 'Hits',
         description: 'Of the keys that were read, how many were there.',
         width: 8,
         unit: 'percentunit',
-        queries: [
-          {
-            expr: `${rateOfPod('redis_keyspace_hits_total')} / (${rateOfPod('redis_keyspace_hits_total')} + ${rateOfPod('redis_keyspace_misses_total')} > 0)`,
-            legend: '{{pod}}',
-          },
-        ],
+        queries: by('pod', `${hits} / (${hits} + ${misses} > 0)`),
       }),
       graph({
         title: 'Worst percentile of latency, 99.9 %',
         description: 'Of the slowest command, since the server started.',
         width: 8,
         unit: 's',
-        queries: [
-          {
-            expr: `max by (pod) (${series.other('redis_latency_percentiles_usec', { quantile: '99.9' })}) / 1e6`,
-            legend: '{{pod}}',
-          },
-        ],
+        queries: by('pod', `max by (pod) (${latency}) / 1e6`),
       }),
       graph({
         title: 'Network',
@@ -89,15 +81,13 @@ export function serverRows(watched: Watched): Row[] {
         title: 'Memory, of maxmemory',
         width: 6,
         unit: 'percentunit',
-        queries: [
-          { expr: `${ofPod('redis_memory_used_bytes')} / (${ofPod('redis_memory_max_bytes')} > 0)`, legend: '{{pod}}' },
-        ],
+        queries: by('pod', `${ofPod('redis_memory_used_bytes')} / (${ofPod('redis_memory_max_bytes')} > 0)`),
       }),
       graph({
         title: 'Memory of the process',
         width: 6,
         unit: 'bytes',
-        queries: [{ expr: ofPod('redis_memory_used_rss_bytes'), legend: '{{pod}}' }],
+        queries: by('pod', ofPod('redis_memory_used_rss_bytes')),
       }),
       graph({
         title: 'Keys that expired, or made room',

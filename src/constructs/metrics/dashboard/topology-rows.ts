@@ -1,5 +1,5 @@
 import { Series, type Watched } from '../watched.js';
-import { graph, type Row, type Steps, stat, states, table } from './panel.js';
+import { by, graph, type Row, type Steps, stat, states, table } from './panel.js';
 
 /** What the agents' own metrics show. */
 export function topologyRows(watched: Watched, hasAlerts: boolean): Row[] {
@@ -37,7 +37,7 @@ function now(watched: Watched, hasAlerts: boolean): Row {
         title: 'Master',
         width: 4,
         showsName: true,
-        queries: [{ expr: isMaster, legend: '{{pod}}' }],
+        queries: by('pod', isMaster),
         none: 'none',
       }),
       stat({
@@ -81,7 +81,7 @@ function now(watched: Watched, hasAlerts: boolean): Row {
         description: 'Which server was master, and when.',
         width: hasAlerts ? 12 : 24,
         texts: { 0: 'replica, or away', 1: 'master' },
-        queries: [{ expr: `max by (pod) (${series.agent('server_role', { role: 'master' })})`, legend: '{{pod}}' }],
+        queries: by('pod', `max by (pod) (${series.agent('server_role', { role: 'master' })})`),
       }),
       ...(hasAlerts ? [alerts] : []),
       table({
@@ -100,6 +100,8 @@ function replication(watched: Watched): Row {
   const series = new Series(watched);
   const rate = `max by (pod) (rate(${series.agent('server_offset_bytes')}[$__rate_interval]))`;
   const isMaster = `max by (pod) (${series.agent('server_role', { role: 'master' })}) == 1`;
+  const legend = `${watched.topology}-{{ordinal}}`;
+  const perReplica = (name: string) => [{ expr: `max by (ordinal) (${series.agent(name)})`, legend }];
   return {
     title: 'Replication',
     panels: [
@@ -108,30 +110,20 @@ function replication(watched: Watched): Row {
         description: 'Of the replication stream, not acknowledged yet. By the ordinals of the replicas.',
         width: 8,
         unit: 'bytes',
-        queries: [
-          {
-            expr: `max by (ordinal) (${series.agent('replica_behind_bytes')})`,
-            legend: `${watched.topology}-{{ordinal}}`,
-          },
-        ],
+        queries: perReplica('replica_behind_bytes'),
       }),
       graph({
         title: 'Since the last acknowledgement',
         description: 'To the second: a replica acknowledges once a second.',
         width: 8,
         unit: 's',
-        queries: [
-          {
-            expr: `max by (ordinal) (${series.agent('replica_lag_seconds')})`,
-            legend: `${watched.topology}-{{ordinal}}`,
-          },
-        ],
+        queries: perReplica('replica_lag_seconds'),
       }),
       graph({
         title: 'Written by the master',
         width: 8,
         unit: 'Bps',
-        queries: [{ expr: `${rate} and ${isMaster}`, legend: '{{pod}}' }],
+        queries: by('pod', `${rate} and ${isMaster}`),
       }),
     ],
   };
@@ -171,7 +163,7 @@ function failovers(watched: Watched): Row {
         description: 'For half a second or longer, in an hour.',
         width: 6,
         unit: 'none',
-        queries: [{ expr: `max by (pod) (increase(${series.agent('server_silences_total')}[1h]))`, legend: '{{pod}}' }],
+        queries: by('pod', `max by (pod) (increase(${series.agent('server_silences_total')}[1h]))`),
       }),
     ],
   };
@@ -187,18 +179,13 @@ function agents(watched: Watched): Row {
         title: 'Time in which agents did not run',
         width: 8,
         unit: 'percentunit',
-        queries: [
-          {
-            expr: `max by (pod) (rate(${series.agent('stalled_seconds_total')}[$__rate_interval]))`,
-            legend: '{{pod}}',
-          },
-        ],
+        queries: by('pod', `max by (pod) (rate(${series.agent('stalled_seconds_total')}[$__rate_interval]))`),
       }),
       graph({
         title: 'Memory of the agents',
         width: 8,
         unit: 'bytes',
-        queries: [{ expr: `max by (pod) (${series.agent('resident_memory_bytes')})`, legend: '{{pod}}' }],
+        queries: by('pod', `max by (pod) (${series.agent('resident_memory_bytes')})`),
       }),
       ...(watched.hasVolumes
         ? [
@@ -206,7 +193,7 @@ function agents(watched: Watched): Row {
               title: 'Left on the volumes',
               width: 8,
               unit: 'percentunit',
-              queries: [{ expr: left, legend: '{{pod}}' }],
+              queries: by('pod', left),
             }),
           ]
         : []),

@@ -1,5 +1,5 @@
 import { Series, type Watched } from '../watched.js';
-import { type AlertProps, promDuration } from './alert.js';
+import { type AlertProps, BY_POD, BY_TOPOLOGY, promDuration } from './alert.js';
 import { Patience } from './patience.js';
 
 /**
@@ -7,21 +7,13 @@ import { Patience } from './patience.js';
  * pod: two topologies of one Prometheus are two things, and a pod that was replaced, or read twice, is one.
  */
 export function agentAlerts(watched: Watched): AlertProps[] {
-  return [
-    ...ofMaster(watched),
-    ...ofServers(watched),
-    ...ofSentinels(watched),
-    ...ofCertificate(watched),
-    ...ofAgents(watched),
-  ];
-}
-
-const BY_TOPOLOGY = 'by (namespace, topology)';
-const BY_POD = 'by (namespace, topology, pod)';
-
-function ofMaster(watched: Watched): AlertProps[] {
   const series = new Series(watched);
   const patience = new Patience(watched);
+  const groups = [ofMaster, ofServers, ofSentinels, ofCertificate, ofAgents];
+  return groups.flatMap((group) => group(watched, series, patience));
+}
+
+function ofMaster(watched: Watched, series: Series, patience: Patience): AlertProps[] {
   const masters = `sum ${BY_TOPOLOGY} (max ${BY_POD} (${series.agent('server_role', { role: 'master' })}))`;
   const { minReplicasToWrite, fence } = watched;
   const refused: AlertProps = {
@@ -79,9 +71,7 @@ function ofMaster(watched: Watched): AlertProps[] {
 /** For how long a failover is told of: until somebody looks, and longer than metrics may be read apart. */
 const TOLD_FOR_SECONDS = 900;
 
-function ofServers(watched: Watched): AlertProps[] {
-  const series = new Series(watched);
-  const patience = new Patience(watched);
+function ofServers(watched: Watched, series: Series, patience: Patience): AlertProps[] {
   const { hasVolumes, backlog, memory } = watched;
   const isMaster = `max ${BY_POD} (${series.agent('server_role', { role: 'master' })}) == 1`;
   const window = promDuration(patience.window);
@@ -171,9 +161,7 @@ const MIN_FREE_SHARE = 0.15;
 /** For how long a replica may be away without a full copy, seconds: what replacing a pod takes. */
 const ABSENCE_SECONDS = 60;
 
-function ofSentinels(watched: Watched): AlertProps[] {
-  const series = new Series(watched);
-  const patience = new Patience(watched);
+function ofSentinels(watched: Watched, series: Series, patience: Patience): AlertProps[] {
   const { sentinels } = watched;
   // Of the agent that sees most: one that is cut off by itself is another matter.
   const answering = `max ${BY_TOPOLOGY} (${series.agent('sentinels_answering')})`;
@@ -208,10 +196,8 @@ function ofSentinels(watched: Watched): AlertProps[] {
   ];
 }
 
-function ofCertificate(watched: Watched): AlertProps[] {
+function ofCertificate(watched: Watched, series: Series, patience: Patience): AlertProps[] {
   if (!watched.tls) return [];
-  const series = new Series(watched);
-  const patience = new Patience(watched);
   const left = `min ${BY_POD} (${series.agent('certificate_expires_timestamp_seconds')}) - time()`;
   return [
     {
@@ -240,9 +226,7 @@ function ofCertificate(watched: Watched): AlertProps[] {
 /** Whoever renews certificates does so weeks before their end, cert-manager when a third of the time is left. */
 const MIN_VALIDITY_DAYS = 14;
 
-function ofAgents(watched: Watched): AlertProps[] {
-  const series = new Series(watched);
-  const patience = new Patience(watched);
+function ofAgents(watched: Watched, series: Series, patience: Patience): AlertProps[] {
   const { pods } = watched;
   const agents = series.agent('build_info');
   const waiting = 'printf "redis_sentinel_agent_waiting{namespace=%q, pod=%q, who=%q}"';

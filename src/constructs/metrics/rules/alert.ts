@@ -1,3 +1,4 @@
+import type { RuleGroup } from '../../kube/objects.js';
 import { runbookOf } from './runbook.js';
 
 /**
@@ -21,19 +22,11 @@ export interface AlertProps {
   readonly description: string;
 }
 
-/** As Prometheus takes it. */
-export interface Alert {
-  readonly alert: string;
-  readonly expr: string;
-  readonly for?: string;
-  readonly labels: Readonly<Record<string, string>>;
-  readonly annotations: Readonly<Record<string, string>>;
-}
+/** An alerting rule in Prometheus' format. */
+export type Alert = RuleGroup['rules'][number];
 
-export interface AlertGroup {
-  readonly name: string;
-  readonly rules: readonly Alert[];
-}
+export const BY_TOPOLOGY = 'by (namespace, topology)';
+export const BY_POD = 'by (namespace, topology, pod)';
 
 export const ALERT_PREFIX = 'RedisSentinel';
 

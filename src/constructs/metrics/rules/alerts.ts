@@ -1,6 +1,7 @@
+import type { RuleGroup } from '../../kube/objects.js';
 import type { Watched } from '../watched.js';
 import { agentAlerts } from './agent-alerts.js';
-import { type AlertGroup, type AlertProps, alert } from './alert.js';
+import { type AlertProps, alert } from './alert.js';
 import { backupAlerts } from './backup-alerts.js';
 import { proxyAlerts, serverAlerts } from './server-alerts.js';
 
@@ -8,7 +9,7 @@ import { proxyAlerts, serverAlerts } from './server-alerts.js';
  * The alerts of a topology, by whose metrics they come from: those are left out whose metrics nobody tells.
  * @param runbooks URL of the page of runbooks. @default - alerts have the text of their section alone
  */
-export function alertGroups(watched: Watched, runbooks?: string): AlertGroup[] {
+export function alertGroups(watched: Watched, runbooks?: string): RuleGroup[] {
   const groups: readonly (readonly [string, AlertProps[]])[] = [
     ['agents', agentAlerts(watched)],
     ['servers', serverAlerts(watched)],

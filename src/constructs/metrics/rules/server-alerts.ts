@@ -1,9 +1,6 @@
 import { Series, type Watched } from '../watched.js';
-import type { AlertProps } from './alert.js';
+import { type AlertProps, BY_POD, BY_TOPOLOGY } from './alert.js';
 import { Patience } from './patience.js';
-
-const BY_TOPOLOGY = 'by (namespace, topology)';
-const BY_POD = 'by (namespace, topology, pod)';
 
 /** What redis_exporter must tell; nothing where it does not. */
 export function serverAlerts(watched: Watched): AlertProps[] {

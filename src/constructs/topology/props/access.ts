@@ -1,6 +1,6 @@
 import { isIP } from 'node:net';
 import type { ServiceChoices } from '../../access/services.js';
-import { type EntriesOf, flagOr, mapping } from '../../schema/mappings.js';
+import { type EntriesOf, flagOr, mapping, optionsOf } from '../../schema/mappings.js';
 import { choice, count, listOf, text, textsByName } from '../../schema/values.js';
 import { fault, QUALIFIED_NAME, type Violation } from '../violation.js';
 import { annotationRules } from './naming.js';
@@ -82,7 +82,7 @@ export const accessKeys: EntriesOf<AccessProps> = {
 const DEFAULT_PROXIES = 2;
 
 export function resolveAccess({ access = {} }: AccessProps): AccessSettings {
-  const { master, read } = { master: proxied(access.master), read: proxied(access.read) };
+  const { master, read } = { master: optionsOf(access.master), read: optionsOf(access.read) };
   return {
     access: {
       ...(master && { master: withoutReplicas(master) }),
@@ -91,10 +91,6 @@ export function resolveAccess({ access = {} }: AccessProps): AccessSettings {
       proxies: master?.replicas ?? read?.replicas ?? DEFAULT_PROXIES,
     },
   };
-}
-
-function proxied(given: boolean | ProxyServiceProps = false): ProxyServiceProps | undefined {
-  return given === true ? {} : given || undefined;
 }
 
 function withoutReplicas({ replicas: _, ...service }: ProxyServiceProps): ServiceChoices {
@@ -110,7 +106,7 @@ export function* accessRules(settings: AccessSettings, { access = {} }: AccessPr
     if (service) yield* serviceRules(['access', name], service);
   }
   for (const name of ['master', 'read'] as const) {
-    const { replicas } = proxied(access[name]) ?? {};
+    const { replicas } = optionsOf(access[name]) ?? {};
     if (replicas === undefined || (Number.isInteger(replicas) && replicas >= 1 && replicas <= MAX_PROXIES)) continue;
     yield fault(
       ['access', name, 'replicas'],
@@ -119,7 +115,7 @@ export function* accessRules(settings: AccessSettings, { access = {} }: AccessPr
       `leave it out for ${DEFAULT_PROXIES}: one serves while the other is moved`,
     );
   }
-  const [ofMaster, ofRead] = [proxied(access.master)?.replicas, proxied(access.read)?.replicas];
+  const [ofMaster, ofRead] = [optionsOf(access.master)?.replicas, optionsOf(access.read)?.replicas];
   if (ofMaster !== undefined && ofRead !== undefined && ofMaster !== ofRead) {
     yield fault(
       ['access', 'read', 'replicas'],

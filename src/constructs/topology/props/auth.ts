@@ -13,8 +13,8 @@ import { required } from '../../schema/value-kind.js';
 import { choice, count, text } from '../../schema/values.js';
 import { Environment } from '../environment.js';
 import { seconds } from '../units.js';
-import { fault, isDnsSubdomain, type Violation } from '../violation.js';
-import { isImage } from './engine.js';
+import { fault, objectNameRules, type Violation } from '../violation.js';
+import { imageRules } from './engine.js';
 import type { NamingSettings } from './naming.js';
 import type { NetworkSettings } from './network.js';
 import type { ProfileSettings } from './profile.js';
@@ -167,14 +167,7 @@ function* openDoorRules({
 
 function* externalRules({ store, remoteKey, refreshInterval }: ExternalSecretFields): Generator<Violation> {
   const path = ['auth', 'externalSecret'];
-  if (!isDnsSubdomain(store.name)) {
-    yield fault(
-      [...path, 'store', 'name'],
-      "'store.name' must be the name of a SecretStore or ClusterSecretStore",
-      store.name,
-      'write the name as kubectl shows it',
-    );
-  }
+  yield* objectNameRules([...path, 'store', 'name'], store.name, 'a SecretStore or ClusterSecretStore', 'store.name');
   if (remoteKey === '') {
     yield fault([...path, 'remoteKey'], "'remoteKey' must name the entry in the store", '', 'name it');
   }
@@ -195,12 +188,5 @@ function* generatedRules({ length = 43, image }: GeneratedFields): Generator<Vio
       'leave it out for 43',
     );
   }
-  if (image !== undefined && !isImage(image)) {
-    yield fault(
-      ['auth', 'generated', 'image'],
-      "'auth.generated.image' must be an image as it is pulled",
-      image,
-      'write it as registry.example.com/node:24',
-    );
-  }
+  yield* imageRules(['auth', 'generated', 'image'], image, 'node:24');
 }

@@ -55,17 +55,9 @@ export interface EngineGroupProps {
 }
 
 /** The image of every container. */
-export interface ImageSettings {
-  /** Of servers and Sentinels. */
+export interface ImageSettings extends Required<Omit<ImagesProps, 'redis'>> {
+  /** The image of the servers and Sentinels. */
   readonly engine: string;
-  /** Of the agents and the Jobs. */
-  readonly node: string;
-  /** Of the exporters. */
-  readonly exporter: string;
-  /** Of the proxies. */
-  readonly haproxy: string;
-  /** Of backups. */
-  readonly rclone: string;
 }
 
 export interface EngineSettings {
@@ -150,17 +142,20 @@ export function* engineRules({ engine }: EngineSettings, props: EngineGroupProps
       message: `'engine.digest' must be 'sha256:' and 64 lower-case hexadecimal digits, got '${engine.digest}': copy the digest that the registry shows, or leave it out`,
     };
   }
-  yield* imageRules(props);
+  yield* overrideRules(props);
 }
 
 /** A reference as a container runtime takes it. */
 const REFERENCE = /^[a-z0-9]([a-z0-9._/:-]*[a-z0-9])?(:[\w][\w.-]{0,127})?(@sha256:[0-9a-f]{64})?$/;
 
-export function isImage(reference: string): boolean {
-  return REFERENCE.test(reference) && reference.length < 512;
+/** @param example an image with its tag, for the suggested fix */
+export function* imageRules(path: string[], image: string | undefined, example: string): Generator<Violation> {
+  if (image === undefined || (REFERENCE.test(image) && image.length < 512)) return;
+  const rule = `'${path.join('.')}' must be an image as it is pulled`;
+  yield fault(path, rule, image, `write it as registry.example.com/${example}`);
 }
 
-function* imageRules({ engine, registry, images = {} }: EngineGroupProps): Generator<Violation> {
+function* overrideRules({ engine, registry, images = {} }: EngineGroupProps): Generator<Violation> {
   if (
     registry !== undefined &&
     !/^[a-z0-9]([a-z0-9.-]*[a-z0-9])?(:\d{1,5})?(\/[a-z0-9]([a-z0-9._-]*[a-z0-9])?)*$/.test(registry)
@@ -172,15 +167,7 @@ function* imageRules({ engine, registry, images = {} }: EngineGroupProps): Gener
       "write it without 'https://' and without a slash at its end, as in mirror.example.com:5000/docker-hub",
     );
   }
-  for (const [image, reference] of Object.entries(images)) {
-    if (reference === undefined || isImage(reference)) continue;
-    yield fault(
-      ['images', image],
-      `'images.${image}' must be an image as it is pulled`,
-      reference,
-      'write it as registry.example.com/name:tag',
-    );
-  }
+  for (const [key, image] of Object.entries(images)) yield* imageRules(['images', key], image, 'name:tag');
   if (images.redis !== undefined && engine !== undefined && !engine.isOfficial) {
     yield fault(
       ['images', 'redis'],

@@ -26,15 +26,11 @@ export interface MemberProps {
   readonly quorum?: number;
 }
 
-export interface MemberSettings {
-  /** How many servers there are. */
-  readonly servers: number;
+export interface MemberSettings extends Required<Omit<MemberProps, 'sentinels'>> {
   /** Number of Sentinels, wherever they run. */
   readonly sentinels: number;
   /** Whether the Sentinels run in pods of their own. */
   readonly hasSeparateSentinels: boolean;
-  /** How many Sentinels must agree that the master is down. */
-  readonly quorum: number;
 }
 
 /** `Sentinels` in a topology file. */

@@ -1,9 +1,7 @@
-import type { Duration } from 'cdk8s';
-import type { Labels } from '../../../contract/labels.js';
-import type { RuleChoices } from '../../metrics/alert-rules.js';
-import type { DashboardChoices } from '../../metrics/dashboard-config.js';
-import type { MonitorChoices, MonitorKind } from '../../metrics/monitors.js';
-import { type EntriesOf, flagOr, mapping } from '../../schema/mappings.js';
+import type { RulesProps } from '../../metrics/alert-rules.js';
+import type { DashboardProps } from '../../metrics/dashboard-config.js';
+import type { MonitorChoices, MonitorProps } from '../../metrics/monitors.js';
+import { type EntriesOf, flagOr, mapping, optionsOf } from '../../schema/mappings.js';
 import { duration } from '../../schema/quantities.js';
 import { choice, flag, text, textsByName } from '../../schema/values.js';
 import { seconds } from '../units.js';
@@ -17,39 +15,6 @@ export interface ExporterChoice {
    * @default true
    */
   readonly sentinels?: boolean;
-}
-
-/** An object of Prometheus Operator's, by which Prometheus finds the metrics. */
-export interface MonitorProps {
-  /**
-   * The kind of Prometheus Operator monitor. For a ServiceMonitor, a Service is created too.
-   * @default PodMonitor
-   * @see https://prometheus-operator.dev/docs/developer/getting-started/
-   */
-  readonly kind?: MonitorKind;
-  /** The scrape interval, in whole seconds. @default - the global interval of Prometheus */
-  readonly interval?: Duration;
-  /** Labels for the monitor, to match the selector of your Prometheus. @default - none */
-  readonly labels?: Labels;
-}
-
-/** A PrometheusRule with alerts for all that should not be. Prometheus Operator takes it, and others that know its kinds. */
-export interface RulesProps {
-  /** Labels for the PrometheusRule, to match the selector of your Prometheus. @default - none */
-  readonly labels?: Labels;
-  /**
-   * The URL of your copy of `docs/runbooks.md`. Each alert then links to its section in the `runbook_url` annotation.
-   * @default - no URL; the `runbook` annotation contains the text of the section
-   */
-  readonly runbooks?: string;
-}
-
-/** A ConfigMap with a dashboard for Grafana. */
-export interface DashboardProps {
-  /** Labels for the dashboard's ConfigMap. They are merged over the default. @default { grafana_dashboard: '1' } */
-  readonly labels?: Labels;
-  /** Annotations for the dashboard's ConfigMap, such as `grafana_folder: Redis`. @default - none */
-  readonly annotations?: Labels;
 }
 
 /** The agents have metrics in any case; these are further ones, and how Prometheus finds all of them. */
@@ -91,9 +56,9 @@ export interface MetricsChoices {
   /** Absent: there is none. */
   readonly monitor?: MonitorChoices;
   /** Absent: there are none. */
-  readonly rules?: RuleChoices;
+  readonly rules?: RulesProps;
   /** Absent: there is none. */
-  readonly dashboard?: DashboardChoices;
+  readonly dashboard?: DashboardProps;
 }
 
 /** `ExporterChoice` with all defaults filled in. */
@@ -128,20 +93,16 @@ export const metricsKeys: EntriesOf<MetricsGroupProps> = {
 };
 
 export function resolveMetrics({ metrics = {} }: MetricsGroupProps): MetricsSettings {
-  const { exporter = false, monitor = false, rules = false, dashboard = false } = metrics;
-  const monitored = chosen<MonitorProps>(monitor);
+  const exporter = optionsOf(metrics.exporter);
+  const monitor = optionsOf(metrics.monitor);
   return {
     metrics: {
-      exporter: exporter === false ? undefined : { sentinels: exporter === true || (exporter.sentinels ?? true) },
-      monitor: monitored && { ...monitored, kind: monitored.kind ?? 'PodMonitor' },
-      rules: chosen(rules),
-      dashboard: chosen(dashboard),
+      exporter: exporter && { sentinels: exporter.sentinels ?? true },
+      monitor: monitor && { ...monitor, kind: monitor.kind ?? 'PodMonitor' },
+      rules: optionsOf(metrics.rules),
+      dashboard: optionsOf(metrics.dashboard),
     },
   };
-}
-
-function chosen<T extends object>(choice: boolean | T): T | undefined {
-  return choice === false ? undefined : choice === true ? ({} as T) : choice;
 }
 
 const MAX_INTERVAL = 120;

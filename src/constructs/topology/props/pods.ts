@@ -28,13 +28,11 @@ export interface PodProps {
   readonly podTemplate?: PodTemplateHook;
 }
 
-export interface PodSettings {
+export interface PodSettings extends Pick<PodProps, 'podTemplate'> {
   /** What all pods have in common. */
   readonly pod: PodChoices;
   /** How servers are spread over nodes and zones. */
   readonly spread: SpreadChoices;
-  /** Changes the pods as the very last. */
-  readonly podTemplate?: PodTemplateHook;
   /** Seconds that servers and Sentinels are given to stop. */
   readonly grace: number;
 }

@@ -219,31 +219,29 @@ export function* resourceRules(settings: ResourceSettings, props: ResourceProps)
     };
   }
   const clients = grouped(clientsOfSentinel(bytes(resources.sentinel.limits.memory)));
-  yield* atLeast(
-    memoryPath(props, 'sentinel'),
-    resources.sentinel.limits.memory,
-    MIN_SENTINEL_MEMORY,
-    `every client that watches for a new master takes 25 KiB of one Sentinel, so that ${clients} of them would end it`,
-  );
-  yield* atLeast(
-    memoryPath(props, 'agent'),
-    resources.agent.limits.memory,
-    MIN_NODE_MEMORY,
-    'the agent takes up to 64 MiB, and is ended at the limit',
-  );
-  yield* atLeast(
-    memoryPath(props, 'proxy'),
-    resources.proxy.limits.memory,
-    MIN_PROXY_MEMORY,
-    `HAProxy itself takes up to 32 MiB and each client up to 40 KiB, which leaves ${clientsOfProxy(resources.proxy)} clients`,
-  );
-  yield* atLeast(memoryPath(props, 'jobs'), resources.jobs.limits.memory, MIN_NODE_MEMORY, 'Node takes up to 64 MiB');
-  yield* atLeast(
-    memoryPath(props, 'exporter'),
-    resources.exporter.limits.memory,
-    MIN_EXPORTER_MEMORY,
-    'the exporter takes up to 25 MiB, and a pod whose exporter is ended at the limit is not ready',
-  );
+  const minimums = [
+    [
+      'sentinel',
+      MIN_SENTINEL_MEMORY,
+      `every client that watches for a new master takes 25 KiB of one Sentinel, so that ${clients} of them would end it`,
+    ],
+    ['agent', MIN_NODE_MEMORY, 'the agent takes up to 64 MiB, and is ended at the limit'],
+    [
+      'proxy',
+      MIN_PROXY_MEMORY,
+      `HAProxy itself takes up to 32 MiB and each client up to 40 KiB, which leaves ${clientsOfProxy(resources.proxy)} clients`,
+    ],
+    ['jobs', MIN_NODE_MEMORY, 'Node takes up to 64 MiB'],
+    [
+      'exporter',
+      MIN_EXPORTER_MEMORY,
+      'the exporter takes up to 25 MiB, and a pod whose exporter is ended at the limit is not ready',
+    ],
+  ] as const;
+  for (const [container, min, why] of minimums) {
+    const form = props.resources?.[container]?.limits?.memory ? ['limits', 'memory'] : ['memory'];
+    yield* atLeast(['resources', container, ...form], resources[container].limits.memory, min, why);
+  }
   for (const container of Object.keys(resources) as (keyof Resources)[]) {
     yield* containerRules(container, resources[container], props.resources?.[container]);
   }
@@ -252,13 +250,6 @@ export function* resourceRules(settings: ResourceSettings, props: ResourceProps)
 /** `2,600`; `toLocaleString` would load all that Node knows of languages, a tenth of the whole command's time. */
 function grouped(count: number): string {
   return String(count).replaceAll(/\B(?=(?:\d{3})+$)/g, ',');
-}
-
-function memoryPath(
-  { resources }: ResourceProps,
-  container: 'sentinel' | 'agent' | 'exporter' | 'proxy' | 'jobs',
-): string[] {
-  return ['resources', container, ...(resources?.[container]?.limits?.memory ? ['limits'] : []), 'memory'];
 }
 
 function* containerRules(

@@ -1,25 +1,20 @@
-import { fault, isDnsSubdomain, type Violation } from '../violation.js';
+import { fault, objectNameRules, propName, type Violation } from '../violation.js';
 
-/** A Secret and its key, by the path of the prop. */
+/** Checks the name and the key of a Secret. */
 export function* secretRules(
-  { name, key }: { readonly name?: string; readonly key: string },
+  { name, key }: { name?: string; key: string },
   path: Violation['path'],
 ): Generator<Violation> {
-  const prop = path.filter((step) => typeof step === 'string').join('.');
-  if (name !== undefined && !isDnsSubdomain(name)) {
-    yield fault(
-      [...path, 'name'],
-      `'${prop}.name' must be the name of a Secret: lower-case letters, digits, hyphens and dots`,
-      name,
-      'write the name as kubectl shows it',
-    );
-  }
-  if (!/^[-\w.]{1,253}$/.test(key)) {
-    yield fault(
-      [...path, 'key'],
-      `'${prop}.key' must be a key of the Secret: letters, digits, hyphens, dots and underscores`,
-      key,
-      'leave it out for password',
-    );
-  }
+  yield* secretNameRules([...path, 'name'], name);
+  yield* secretKeyRules([...path, 'key'], key, 'password');
+}
+
+export function secretNameRules(path: Violation['path'], name: string | undefined): Generator<Violation> {
+  return objectNameRules(path, name, 'a Secret: lower-case letters, digits, hyphens and dots');
+}
+
+export function* secretKeyRules(path: Violation['path'], key: string, byDefault: string): Generator<Violation> {
+  if (/^[-\w.]{1,253}$/.test(key)) return;
+  const rule = `'${propName(path)}' must be a key of the Secret: letters, digits, hyphens, dots and underscores`;
+  yield fault(path, rule, key, `leave it out for ${byDefault}`);
 }

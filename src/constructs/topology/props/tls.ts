@@ -12,8 +12,9 @@ import {
   type TlsSecretProps,
 } from '../../tls/tls.js';
 import { seconds } from '../units.js';
-import { fault, isDnsSubdomain, type Violation } from '../violation.js';
+import { fault, objectNameRules, type Violation } from '../violation.js';
 import type { NamingSettings } from './naming.js';
+import { secretKeyRules, secretNameRules } from './secret.js';
 
 /** The TLS props of a topology. */
 export interface TlsGroupProps {
@@ -82,26 +83,14 @@ export function* tlsRules({ tls, namespace }: TlsSettings & NamingSettings): Gen
   if (!tls) return;
   const { source } = tls;
   if (source.kind === 'secret') {
-    if (source.name !== undefined && !isDnsSubdomain(source.name)) {
-      yield fault(
-        ['tls', 'secret', 'name'],
-        "'tls.secret.name' must be the name of a Secret: lower-case letters, digits, hyphens and dots",
-        source.name,
-        'write the name as kubectl shows it',
-      );
+    yield* secretNameRules(['tls', 'secret', 'name'], source.name);
+    for (const [field, key] of Object.entries(tls.keys)) {
+      yield* secretKeyRules(['tls', 'secret', 'keys', field], key, 'tls.crt, tls.key and ca.crt');
     }
-    yield* keyRules(tls);
     return;
   }
   const path = ['tls', 'certManager'];
-  if (!isDnsSubdomain(source.issuer.name)) {
-    yield fault(
-      [...path, 'issuer', 'name'],
-      "'issuer.name' must be the name of an Issuer or ClusterIssuer",
-      source.issuer.name,
-      'write the name as kubectl shows it',
-    );
-  }
+  yield* objectNameRules([...path, 'issuer', 'name'], source.issuer.name, 'an Issuer or ClusterIssuer', 'issuer.name');
   if (namespace === undefined) {
     yield {
       path,
@@ -110,18 +99,6 @@ export function* tlsRules({ tls, namespace }: TlsSettings & NamingSettings): Gen
     };
   }
   yield* timeRules(source, path);
-}
-
-function* keyRules({ keys }: Tls): Generator<Violation> {
-  for (const [field, key] of Object.entries(keys)) {
-    if (/^[-\w.]{1,253}$/.test(key)) continue;
-    yield fault(
-      ['tls', 'secret', 'keys', field],
-      `'tls.secret.keys.${field}' must be a key of the Secret: letters, digits, hyphens, dots and underscores`,
-      key,
-      'leave it out for tls.crt, tls.key and ca.crt',
-    );
-  }
 }
 
 function* timeRules({ duration, renewBefore }: IssuedProps, path: string[]): Generator<Violation> {

@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import { onTestFinished } from 'vitest';
 import { stringify } from 'yaml';
 import type { Rehearsal } from '../../../../src/cli/rehearse/rehearsal.js';
-import type { AlertGroup } from '../../../../src/constructs/metrics/rules/alert.js';
+import type { RuleGroup } from '../../../../src/constructs/kube/objects.js';
 import { EXPORTER_PORT, PROXY_STATUS_PORT } from '../../../../src/contract/ports.js';
 import { freshAddress } from '../../../support/agent/addresses.js';
 import { own } from '../../../support/own-processes.js';
@@ -43,7 +43,7 @@ export class RehearsedPrometheus {
     private readonly objects: readonly PlainObject[],
     private readonly proxy?: RehearsedProxy,
   ) {
-    const rules = this.one('PrometheusRule').spec.groups as AlertGroup[];
+    const rules = this.one('PrometheusRule').spec.groups as RuleGroup[];
     this.write('rules.yaml', { groups: rules.map(hastened) });
     this.write('prometheus.yaml', {
       global: {
@@ -155,7 +155,7 @@ export class RehearsedPrometheus {
   }
 }
 
-function hastened({ name, rules }: AlertGroup): AlertGroup {
+function hastened({ name, rules }: RuleGroup): RuleGroup {
   return {
     name,
     rules: rules.map(({ for: lasting, expr, ...rule }) => ({

@@ -1,5 +1,6 @@
 import { Duration } from 'cdk8s';
-import type { Alert, AlertGroup } from '../../../../../src/constructs/metrics/rules/alert.js';
+import type { RuleGroup } from '../../../../../src/constructs/kube/objects.js';
+import type { Alert } from '../../../../../src/constructs/metrics/rules/alert.js';
 import { Persistence, Profile, type RedisSentinelProps, Tls } from '../../../../../src/index.js';
 import { type PlainObject, synth } from '../../synth.js';
 
@@ -19,7 +20,7 @@ export const WATCHED: RedisSentinelProps = {
   },
 };
 
-export function groupsOf(props: RedisSentinelProps = WATCHED): AlertGroup[] {
+export function groupsOf(props: RedisSentinelProps = WATCHED): RuleGroup[] {
   return synth(props).one('PrometheusRule', 'cache-alerts').spec.groups;
 }
 

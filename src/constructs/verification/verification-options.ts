@@ -1,24 +1,36 @@
 import type { Duration } from 'cdk8s';
 import { DRILL_LIMIT_BOUNDS, DRILL_LIMIT_SECONDS, DRILL_WRITERS } from '../../contract/verification-limits.js';
+import { seconds } from '../topology/units.js';
+import type { Violation } from '../topology/violation.js';
 import type { Drill } from './drill.js';
 import { ARGO_HOOK, type VerificationHook } from './verification-hook.js';
 
-/** What may be wrong with a verification. */
-export interface Verifiable {
+/** How the verification's Job runs. */
+export interface VerificationOptions {
+  /**
+   * Tests a failover under load after the checks have passed.
+   * @default - no drill; the Job only writes its own keys
+   */
   readonly drill?: Drill;
+  /**
+   * Makes Argo CD or Flux run the verification Job again on deployment.
+   * @default - the Job runs when it is first applied, and again when its spec changes
+   */
   readonly hook?: VerificationHook;
+  /** The image of the verification Job. It must contain Node.js 20 or newer. @default - the agents' image */
+  readonly image?: string;
+  /** The time that the Job waits for the topology to become ready, in whole seconds. @default Duration.minutes(5) */
   readonly readyTimeout?: Duration;
+  /**
+   * The time after which Kubernetes deletes the finished Job, in whole seconds. A GitOps tool then creates the Job
+   * again.
+   * @default - the Job and its result are kept
+   */
   readonly ttl?: Duration;
 }
 
-export interface VerificationFault {
-  /** Below the verification's options. */
-  readonly path: readonly string[];
-  /** The rule in the usual form. */
-  readonly message: string;
-}
-
-export function* verificationFaults(options: Verifiable): Generator<VerificationFault> {
+/** Validates the options. The paths of the violations are relative to `verification`. */
+export function* verificationFaults(options: VerificationOptions): Generator<Violation> {
   yield* wholeSeconds('readyTimeout', options.readyTimeout, 1, 'the Job waits so long for the topology', '5m');
   yield* wholeSeconds('ttl', options.ttl, 0, 'Kubernetes counts in them', '1h');
   if (options.ttl !== undefined && options.hook && ARGO_HOOK in options.hook.annotations) {
@@ -38,20 +50,20 @@ function* wholeSeconds(
   min: number,
   why: string,
   example: string,
-): Generator<VerificationFault> {
+): Generator<Violation> {
   if (duration === undefined) return;
-  const seconds = duration.toMilliseconds({ integral: false }) / 1000;
-  if (Number.isInteger(seconds) && seconds >= min) return;
+  const given = seconds(duration);
+  if (Number.isInteger(given) && given >= min) return;
   yield {
     path: [prop],
-    message: `'${prop}' must be whole seconds, at least ${min}, since ${why}, got ${seconds} s: give ${example}, or leave it out`,
+    message: `'${prop}' must be whole seconds, at least ${min}, since ${why}, got ${given} s: give ${example}, or leave it out`,
   };
 }
 
-function* drillFaults(drill: Drill, hook: VerificationHook | undefined): Generator<VerificationFault> {
+function* drillFaults(drill: Drill, hook: VerificationHook | undefined): Generator<Violation> {
   const path = ['drill', drill.mode];
   const { min, max } = DRILL_LIMIT_BOUNDS;
-  const limit = drill.limit.toMilliseconds({ integral: false }) / 1000;
+  const limit = seconds(drill.limit);
   if (!Number.isInteger(limit) || limit < min || limit > max) {
     yield {
       path: [...path, 'limit'],
