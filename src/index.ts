@@ -61,7 +61,7 @@ export type {
 export type { Affinity, PodChoices, PodTemplateHook, PodUser, Toleration } from './constructs/kube/pod-choices.js';
 export type { SecretKey, Secrets } from './constructs/kube/pod-set.js';
 export { Spread, type SpreadChoices } from './constructs/kube/spread.js';
-export type { TlsSecret, TlsSecretKeys } from './constructs/kube/tls-volume.js';
+export type { TlsKeys, TlsSecret, TlsSecretKeys } from './constructs/kube/tls-volume.js';
 export type { AlertRules, RulesProps } from './constructs/metrics/alert-rules.js';
 export type { DashboardConfig, DashboardProps } from './constructs/metrics/dashboard-config.js';
 export type { MonitorKind, MonitorProps, Monitors } from './constructs/metrics/monitors.js';
@@ -97,7 +97,6 @@ export {
   type IssuerReference,
   Tls,
   type TlsClients,
-  type TlsKeys,
   type TlsProps,
   type TlsSecretProps,
   type TlsSource,

@@ -11,16 +11,11 @@ import {
   visit,
 } from 'yaml';
 import { findLayoutFault } from './layout.js';
+import type { LayoutFault } from './lines.js';
 import type { Position } from './problem.js';
 
 /** A value's place in the document: `['failover', 'downAfter']`. */
 export type Path = readonly PropertyKey[];
-
-/** What is wrong with the YAML itself, before anyone asks what it means. */
-export interface SyntaxProblem {
-  readonly position: Position;
-  readonly message: string;
-}
 
 /**
  * A topology file as data, with the way back: from a value to the line and column where a person typed it.
@@ -28,7 +23,7 @@ export interface SyntaxProblem {
 export class TopologyDocument {
   /** As plain objects. Undefined if there are faults. */
   readonly value: Record<string, unknown> | undefined;
-  readonly faults: readonly SyntaxProblem[];
+  readonly faults: readonly LayoutFault[];
   private readonly lines = new LineCounter();
   private readonly document: Document;
 
@@ -71,7 +66,7 @@ export class TopologyDocument {
   }
 
   /** @param layout finds what a person would say is wrong with a text that is not YAML */
-  private findFaults(layout: () => SyntaxProblem | undefined): SyntaxProblem[] {
+  private findFaults(layout: () => LayoutFault | undefined): LayoutFault[] {
     // A closing bracket in the column of its key is what people write, and every parser takes.
     const warnings = this.document.warnings.filter(({ code }) => code !== 'BAD_INDENT');
     const errors = [...this.document.errors, ...warnings];
@@ -100,8 +95,8 @@ export class TopologyDocument {
    * Keys that JavaScript's objects cannot hold, or hold already, and which a schema would therefore pass over; and
    * aliases of nothing (the library's `resolve` looks through the whole document for each).
    */
-  private findOddities(): SyntaxProblem[] {
-    const faults: SyntaxProblem[] = [];
+  private findOddities(): LayoutFault[] {
+    const faults: LayoutFault[] = [];
     const anchors = new Set<string>();
     const add = (node: unknown, message: string) => {
       faults.push({ position: this.position(startOf(node) ?? 0), message });

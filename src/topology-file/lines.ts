@@ -1,7 +1,7 @@
 import { unclosed } from './brackets.js';
 import type { Position } from './problem.js';
 
-/** What is wrong with how the lines of a file are laid out, and what to do about it. */
+/** A syntax error in the YAML of a topology file, and how to fix it. */
 export interface LayoutFault {
   readonly position: Position;
   readonly message: string;

@@ -2,7 +2,7 @@ import type { ServiceSpec } from 'kubernetes-types/core/v1.js';
 import type { NetworkPolicySpec } from 'kubernetes-types/networking/v1.js';
 import { INSTANCE } from '../../contract/labels.js';
 import { Names } from '../../contract/names.js';
-import type { Rule } from './finding.js';
+import { ifBoth, type Rule } from './finding.js';
 import { textOf } from './normal.js';
 import type { TopologyManifest } from './topology-manifest.js';
 
@@ -53,10 +53,10 @@ export const CLIENTS: readonly Rule[] = [
     area: 'clients',
     field: 'agent MIN_REPLICAS',
     read: (topology) => (topology.profile === 'strict' ? topology.setting('MIN_REPLICAS') : undefined),
-    tell: (to, from) =>
-      to && from
-        ? `A write that must not be lost needs \`WAIT ${to}\` instead of \`WAIT ${from}\`: change the clients first`
-        : undefined,
+    tell: ifBoth(
+      (to, from) =>
+        `A write that must not be lost needs \`WAIT ${to}\` instead of \`WAIT ${from}\`: change the clients first`,
+    ),
   },
   ...(['sentinels', 'master', 'read'] as const).map(
     (service): Rule => ({
@@ -66,8 +66,9 @@ export const CLIENTS: readonly Rule[] = [
         const found = topology.find('Service', new Names(topology.name)[service]);
         return found && String((found.spec as ServiceSpec).type ?? 'ClusterIP');
       },
-      tell: (to, from, { after }) =>
-        to && from ? `The Service ${new Names(after.name)[service]} is a ${to} instead of a ${from}` : undefined,
+      tell: ifBoth(
+        (to, from, { after }) => `The Service ${new Names(after.name)[service]} is a ${to} instead of a ${from}`,
+      ),
     }),
   ),
   {
@@ -85,7 +86,7 @@ export const CLIENTS: readonly Rule[] = [
     area: 'clients',
     field: 'redis.conf maxclients',
     read: (topology) => topology.directive('maxclients'),
-    tell: (to, from) => (to && from ? `A server takes ${to} connections instead of ${from}` : undefined),
+    tell: ifBoth((to, from) => `A server takes ${to} connections instead of ${from}`),
   },
 ];
 

@@ -43,3 +43,8 @@ export interface Rule {
   /** Asked only where the two differ. @returns undefined where it means nothing */
   tell(to: string | undefined, from: string | undefined, sides: Sides): string | Told | undefined;
 }
+
+/** Wraps the `tell` of a rule that applies only if the value exists both before and after the change. */
+export function ifBoth(tell: (to: string, from: string, sides: Sides) => string | Told): Rule['tell'] {
+  return (to, from, sides) => (to && from ? tell(to, from, sides) : undefined);
+}

@@ -1,10 +1,10 @@
-import type { Rule } from './finding.js';
+import { ifBoth, type Rule } from './finding.js';
 import { roughly } from './phrases.js';
 import type { TopologyManifest } from './topology-manifest.js';
 
 /** A rule whose consequence is one sentence with the old and the new in it. */
 function rule(field: string, read: Rule['read'], say: (to: string, from: string) => string): Rule {
-  return { area: 'guarantees', field, read, tell: (to, from) => (to && from ? say(to, from) : undefined) };
+  return { area: 'guarantees', field, read, tell: ifBoth(say) };
 }
 
 /** A rule about one environment variable of the agent. */
@@ -44,8 +44,7 @@ export const GUARANTEES: readonly Rule[] = [
     area: 'guarantees',
     field: 'redis.conf maxmemory',
     read: (topology) => topology.directive('maxmemory'),
-    tell: (to, from, { after }) => {
-      if (!to || !from) return undefined;
+    tell: ifBoth((to, from, { after }) => {
       const what = `A server holds ${roughly(Number(to))} at most, instead of ${roughly(Number(from))} (\`maxmemory\`)`;
       if (Number(to) > Number(from)) return what;
       const then = after.directive('maxmemory-policy') === 'noeviction' ? 'it refuses writes' : 'it drops keys';
@@ -54,7 +53,7 @@ export const GUARANTEES: readonly Rule[] = [
         what: `${what}. With more data than that ${then}`,
         instead: 'First see how much there is: `INFO memory`',
       };
-    },
+    }),
   },
   settingRule('WHEN_ABANDONED', (to) =>
     to === 'promote'

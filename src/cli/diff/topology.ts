@@ -1,6 +1,6 @@
 import { tagOf } from '../../contract/versions/images.js';
 import { isAtLeast } from '../../contract/versions/version.js';
-import type { Rule, Told } from './finding.js';
+import { ifBoth, type Rule, type Told } from './finding.js';
 import type { TopologyManifest } from './topology-manifest.js';
 
 /** From here on Redis writes its files in a form that Valkey does not read. */
@@ -22,7 +22,7 @@ export const TOPOLOGY: readonly Rule[] = [
     area: 'topology',
     field: 'image of redis',
     read: engineOf,
-    tell: (to, from) => (to && from ? otherEngine(to, from) : undefined),
+    tell: ifBoth(otherEngine),
   },
   stages(
     'agent TLS_DIR, TLS_TRANSITION',
@@ -30,14 +30,12 @@ export const TOPOLOGY: readonly Rule[] = [
     (setting) =>
       setting('TLS_DIR') === undefined ? 0 : ({ accept: 1, prefer: 2 }[setting('TLS_TRANSITION') ?? ''] ?? 3),
     'Turn TLS on or off',
-    'docs/day-2.md',
   ),
   stages(
     'agent DEFAULT_USER',
     ['without users', '`defaultUser: used`', '`defaultUser: open`', 'with users alone'],
     (setting) => ({ used: 1, open: 2, closed: 3 })[setting('DEFAULT_USER') ?? ''] ?? 0,
     'Turn on ACL users',
-    'docs/day-2.md',
   ),
   {
     area: 'topology',
@@ -46,69 +44,53 @@ export const TOPOLOGY: readonly Rule[] = [
       const file = topology.setting('PASSWORD_FILE');
       return file && String(file !== 'none');
     },
-    tell: (to, from) =>
-      to && from
-        ? {
-            kind: 'danger',
-            what: `Servers ask for ${to === 'true' ? 'a' : 'no'} password. While the pods are replaced, those with and without one refuse each other`,
-            instead: 'Stop all servers first, as "Apply a change with downtime" in docs/day-2.md says',
-          }
-        : undefined,
+    tell: ifBoth((to) => ({
+      kind: 'danger',
+      what: `Servers ask for ${to === 'true' ? 'a' : 'no'} password. While the pods are replaced, those with and without one refuse each other`,
+      instead: 'Stop all servers first, as "Apply a change with downtime" in docs/day-2.md says',
+    })),
   },
   {
     area: 'topology',
     field: 'agent MASTER_NAME',
     read: (topology) => topology.setting('MASTER_NAME'),
-    tell: (to, from) =>
-      to && from
-        ? {
-            kind: 'danger',
-            what: `The master is called \`${to}\` instead of \`${from}\`. While the pods are replaced, their Sentinels know two names, and a majority for neither`,
-            instead: 'Stop all servers first, as "Apply a change with downtime" in docs/day-2.md says',
-          }
-        : undefined,
+    tell: ifBoth((to, from) => ({
+      kind: 'danger',
+      what: `The master is called \`${to}\` instead of \`${from}\`. While the pods are replaced, their Sentinels know two names, and a majority for neither`,
+      instead: 'Stop all servers first, as "Apply a change with downtime" in docs/day-2.md says',
+    })),
   },
   {
     area: 'topology',
     field: 'agent SENTINELS',
     read: (topology) => topology.workload('server') && String(topology.workload('sentinel')?.spec.replicas ?? 0),
-    tell: (to, from) =>
-      to && from
-        ? {
-            kind: 'danger',
-            what: `There are ${to} Sentinels with pods of their own instead of ${from}. That has not been tried while clients write`,
-            instead: 'Create a second topology, and move the data, as "Data that must move" in docs/migration.md says',
-          }
-        : undefined,
+    tell: ifBoth((to, from) => ({
+      kind: 'danger',
+      what: `There are ${to} Sentinels with pods of their own instead of ${from}. That has not been tried while clients write`,
+      instead: 'Create a second topology, and move the data, as "Data that must move" in docs/migration.md says',
+    })),
   },
 ];
 
 type Setting = (name: string) => string | undefined;
 
 /** States of which pods understand only those of the next one. */
-function stages(
-  field: string,
-  names: readonly string[],
-  stageOf: (of: Setting) => number,
-  section: string,
-  page: string,
-): Rule {
+function stages(field: string, names: readonly string[], stageOf: (of: Setting) => number, section: string): Rule {
   const read = (topology: TopologyManifest) =>
     topology.setting('TOPOLOGY') && String(stageOf((name) => topology.setting(name)));
   return {
     area: 'topology',
     field,
     read,
-    tell: (to, from) => {
-      if (!to || !from) return undefined;
+    tell: ifBoth((to, from) => {
       const what = `It goes from ${names[Number(from)]} to ${names[Number(to)]}`;
       if (Math.abs(Number(to) - Number(from)) === 1) return `${what}, a step that pods of both understand`;
       return {
         kind: 'danger',
         what: `${what} in one step. While the pods are replaced, old and new ones refuse each other`,
-        instead: `Go step by step, as "${section}" in ${page} says`,
+        instead: `Go step by step, as "${section}" in docs/day-2.md says`,
       };
-    },
+    }),
   };
 }
 

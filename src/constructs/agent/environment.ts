@@ -14,9 +14,11 @@ import { type Policy, policyVariables } from '../../contract/policy.js';
 import { AGENT_PORT, EXPORTER_PORT, INNER_PORTS, REDIS_PORT, ROLE_PORT, SENTINEL_PORT } from '../../contract/ports.js';
 import { variables } from '../kube/container.js';
 import type { EnvVar } from '../kube/pod.js';
+import type { Tls } from '../tls/tls.js';
+import type { FailoverSettings } from '../topology/props/failover.js';
 
 /** What the agents of a topology are told. All of them are told the same. */
-export interface AgentFacts extends Policy {
+export interface AgentFacts extends Policy, Pick<FailoverSettings, 'tiltPeriod' | 'pollPeriods'> {
   readonly topology: string;
   readonly clusterDomain: string;
   readonly masterName: string;
@@ -26,8 +28,6 @@ export interface AgentFacts extends Policy {
   /** Services in front of each Sentinel, by ordinal. */
   readonly sentinels: readonly string[];
   readonly quorum: number;
-  readonly tiltPeriod: Duration;
-  readonly pollPeriods: { readonly info: Duration; readonly ask: Duration; readonly ping: Duration };
   readonly persistent: 'yes' | 'snapshots' | 'no';
   /** Of a server's container. */
   readonly memory: Size;
@@ -36,12 +36,7 @@ export interface AgentFacts extends Policy {
   readonly tls?: TlsFacts;
 }
 
-export interface TlsFacts {
-  /** Whether who connects is asked for a certificate. */
-  readonly clients: 'none' | 'optional' | 'required';
-  /** @default - nobody listens without it */
-  readonly transition?: 'accept' | 'prefer';
-}
+type TlsFacts = Pick<Tls, 'clients' | 'transition'>;
 
 /** Who wants a password. */
 export interface AuthFacts {

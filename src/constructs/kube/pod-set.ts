@@ -1,20 +1,18 @@
 import type { Size } from 'cdk8s';
 import { Construct } from 'constructs';
 import { type Component, type Labels, selector } from '../../contract/labels.js';
+import type { NamedSecret } from '../auth/auth.js';
 import { configMapsVolume } from '../kube/program.js';
+import type { ClaimProps, PersistenceProps } from '../topology/persistence.js';
 import { VOLUMES } from './container.js';
-import { addObject, type ClaimRetention, metadata, type PartProps, type VolumeClaim } from './objects.js';
+import { addObject, metadata, type PartProps, type VolumeClaim } from './objects.js';
 import type { ContainerSpec, Volume } from './pod.js';
 import { podTemplate, REDIS_USER, secretMode } from './pod-template.js';
 import type { SpreadChoices } from './spread.js';
 import { type TlsSecret, tlsVolume } from './tls-volume.js';
 
 /** Key of a Secret. */
-export interface SecretKey {
-  /** Of the Secret. */
-  readonly name: string;
-  /** In it. */
-  readonly key: string;
+export interface SecretKey extends NamedSecret {
   /**
    * Whether the pods start without it, to say in their logs what is missing.
    * @default false
@@ -38,17 +36,9 @@ export interface Secrets {
   readonly users?: Readonly<Record<string, SecretKey>>;
 }
 
-/** A volume of each pod that outlives it. */
-export interface Storage {
+/** The persistent volume of each pod. */
+export interface Storage extends ClaimProps, Pick<PersistenceProps, 'storageClass' | 'retention'> {
   readonly size: Size;
-  /** @default - the cluster's default class */
-  readonly storageClass?: string;
-  /** Of the claim, which cannot be changed later. @default - those of the selector */
-  readonly labels?: Labels;
-  /** Likewise. @default - none */
-  readonly annotations?: Labels;
-  /** @default - all are kept */
-  readonly retention?: ClaimRetention;
 }
 
 /** Seconds that Kubernetes gives a pod to stop, unless the topology says another number. */

@@ -1,6 +1,5 @@
-import type { Labels } from '../../contract/labels.js';
 import type { LabelSelector, SecretReference } from './objects.js';
-import type { Affinity, Toleration } from './pod-choices.js';
+import type { Affinity, PodChoices } from './pod-choices.js';
 import type { ResourcesSpec } from './resources.js';
 
 export interface EnvVar {
@@ -121,7 +120,11 @@ export interface SpreadConstraint {
 }
 
 /** Those fields of a pod that this project sets; a `podTemplate` gets them, and may set all others. */
-export interface PodSpec {
+export interface PodSpec
+  extends Pick<
+    PodChoices,
+    'priorityClassName' | 'runtimeClassName' | 'schedulerName' | 'nodeSelector' | 'tolerations'
+  > {
   /** ServiceAccount of the pod, which has no rights unless a password is generated. */
   readonly serviceAccountName?: string;
   /** Whether the pod gets a token for the Kubernetes API. */
@@ -134,18 +137,8 @@ export interface PodSpec {
   readonly securityContext: object;
   /** Time for the hand-over, in seconds. */
   readonly terminationGracePeriodSeconds?: number;
-  /** Who goes first where there is no room for all. */
-  readonly priorityClassName?: string;
-  /** What runs the containers. */
-  readonly runtimeClassName?: string;
-  /** Who finds a node for the pod. */
-  readonly schedulerName?: string;
   /** Secrets with which images are pulled. */
   readonly imagePullSecrets?: readonly SecretReference[];
-  /** Labels that a node must have. */
-  readonly nodeSelector?: Labels;
-  /** Taints of nodes that the pod puts up with. */
-  readonly tolerations?: readonly Toleration[];
   /** Nodes that the pod wants, and pods that it does not want beside it. */
   readonly affinity?: PodAffinity;
   /** How the pods are spread over zones. */

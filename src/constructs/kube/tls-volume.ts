@@ -10,15 +10,18 @@ export interface TlsSecret {
   readonly keys: TlsSecretKeys;
 }
 
-/** Keys of such a Secret. */
-export interface TlsSecretKeys {
-  /** Of the certificate. */
-  readonly certificate: string;
-  /** Of its private key. */
-  readonly key: string;
-  /** Of the authorities that are trusted. */
-  readonly ca: string;
+/** Keys of the Secret. The defaults are those of `kubectl create secret tls` and of cert-manager. */
+export interface TlsKeys {
+  /** The key in the Secret that holds the certificate and any intermediate CAs. @default tls.crt */
+  readonly certificate?: string;
+  /** The key in the Secret that holds the private key, without a passphrase. @default tls.key */
+  readonly key?: string;
+  /** The key in the Secret that holds the trusted CA certificates. @default ca.crt */
+  readonly ca?: string;
 }
+
+/** `TlsKeys` with all defaults filled in. */
+export type TlsSecretKeys = Required<TlsKeys>;
 
 /** The files of a mounted certificate, whatever the Secret's keys are. */
 export const TLS_FILES = { certificate: 'tls.crt', key: 'tls.key', ca: 'ca.crt' } as const;

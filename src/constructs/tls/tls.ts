@@ -1,5 +1,5 @@
 import type { Duration } from 'cdk8s';
-import type { TlsSecretKeys } from '../kube/tls-volume.js';
+import type { TlsKeys, TlsSecretKeys } from '../kube/tls-volume.js';
 
 /** Whether servers and Sentinels ask whoever connects for a certificate of its own (`tls-auth-clients`). */
 export type TlsClients = (typeof TLS_CLIENTS)[number];
@@ -13,16 +13,6 @@ export const TLS_CLIENTS = ['none', 'optional', 'required'] as const;
 export type TlsTransition = (typeof TLS_TRANSITIONS)[number];
 
 export const TLS_TRANSITIONS = ['accept', 'prefer'] as const;
-
-/** Keys of the Secret. The defaults are those of `kubectl create secret tls` and of cert-manager. */
-export interface TlsKeys {
-  /** The key in the Secret that holds the certificate and any intermediate CAs. @default tls.crt */
-  readonly certificate?: string;
-  /** The key in the Secret that holds the private key, without a passphrase. @default tls.key */
-  readonly key?: string;
-  /** The key in the Secret that holds the trusted CA certificates. @default ca.crt */
-  readonly ca?: string;
-}
 
 /** Options for every certificate source. */
 export interface TlsProps {

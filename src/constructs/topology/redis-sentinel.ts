@@ -186,9 +186,12 @@ export class RedisSentinel extends Construct {
     if (this.proxies) this.addPolicy('ProxyPolicy', this.names.proxies, ['proxy'], ['as-proxy', 'dns']);
     if (settings.auth.source.kind === 'generated')
       this.addPolicy('SecretPolicy', this.names.secret, ['secret'], ['api']);
-    this.monitors = this.addMonitors();
-    this.alertRules = this.addAlertRules();
-    this.dashboard = this.addDashboard();
+    const { monitor, rules, dashboard } = settings.metrics;
+    const watching = { ...this.part, watched: watchedBy(settings) };
+    this.monitors = monitor && new Monitors(this, 'Monitors', { ...this.part, monitor, scraped: this.scraped });
+    this.alertRules = rules && new AlertRules(this, 'AlertRules', { ...watching, rules });
+    this.dashboard =
+      dashboard && new DashboardConfig(this, 'Dashboard', { ...watching, dashboard, hasAlerts: !!rules });
     this.clients = new ClientAccess(this.clientFacts, sidecar, this.part);
     this.mover = this.addMover();
     this.backups = this.addBackups();
@@ -424,26 +427,6 @@ export class RedisSentinel extends Construct {
     const members = scrapedMembers({ hasSeparateSentinels, exporter: metrics.exporter, tls: tls?.isSpoken === true });
     const { origin, successor } = this.settings;
     return [...members, ...(this.roles.length > 0 ? [OF_PROXIES] : []), ...(origin || successor ? [OF_MOVER] : [])];
-  }
-
-  private addMonitors(): Monitors | undefined {
-    const { monitor } = this.settings.metrics;
-    if (!monitor) return undefined;
-    return new Monitors(this, 'Monitors', { ...this.part, monitor, scraped: this.scraped });
-  }
-
-  private addAlertRules(): AlertRules | undefined {
-    const { rules } = this.settings.metrics;
-    if (!rules) return undefined;
-    return new AlertRules(this, 'AlertRules', { ...this.part, rules, watched: watchedBy(this.settings) });
-  }
-
-  private addDashboard(): DashboardConfig | undefined {
-    const { dashboard, rules } = this.settings.metrics;
-    if (!dashboard) return undefined;
-    const hasAlerts = rules !== undefined;
-    const watched = watchedBy(this.settings);
-    return new DashboardConfig(this, 'Dashboard', { ...this.part, dashboard, watched, hasAlerts });
   }
 
   private addPolicy(id: string, name: string, components: readonly Component[], reaches: readonly Reach[]) {

@@ -60,10 +60,8 @@ export interface ImageSettings extends Required<Omit<ImagesProps, 'redis'>> {
   readonly engine: string;
 }
 
-export interface EngineSettings {
-  /** Redis or Valkey, with its version. */
-  readonly engine: Engine;
-  /** Image of every container. */
+export interface EngineSettings extends Required<Pick<EngineGroupProps, 'engine'>> {
+  /** The image of every container. */
   readonly images: ImageSettings;
 }
 

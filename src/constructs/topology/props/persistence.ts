@@ -47,46 +47,30 @@ const SNAPSHOTS = ['3600 1', '300 100', '60 10000'];
 /** `Persistence` in a topology file. */
 type PersistenceFields = PersistenceProps;
 
-export const persistenceKeys: EntriesOf<PersistenceGroupProps> = {
-  persistence: either(
-    { none: Persistence.none() },
-    mapped(mapping<PersistenceFields>(persistenceEntries(), 'persistence: { size: 8Gi }'), Persistence.of),
-  ),
-};
+const claimMetadata = textsByName('{ backup: daily }');
+const retentionPolicy = choice('Retain', 'Delete');
 
-function persistenceEntries(): EntriesOf<PersistenceProps> {
-  const kept = () => choice('Retain', 'Delete');
-  return {
-    appendOnly: mapping<AppendOnlyProps>(
-      {
-        fsync: choice('everysec', 'always'),
-      },
-      'appendOnly: { fsync: always }',
-    ),
+const persistenceFields = mapping<PersistenceFields>(
+  {
+    appendOnly: mapping<AppendOnlyProps>({ fsync: choice('everysec', 'always') }, 'appendOnly: { fsync: always }'),
     size: size('8Gi'),
     storageClass: text('fast'),
-    snapshots: mapping<SnapshotProps>(
-      {
-        save: listOf(text('"900 1"')),
-      },
-      'snapshots: { save: ["900 1"] }',
-    ),
+    snapshots: mapping<SnapshotProps>({ save: listOf(text('"900 1"')) }, 'snapshots: { save: ["900 1"] }'),
     claim: mapping<ClaimProps>(
-      {
-        labels: textsByName('{ backup: daily }'),
-        annotations: textsByName('{ backup: daily }'),
-      },
+      { labels: claimMetadata, annotations: claimMetadata },
       'claim: { labels: { backup: daily } }',
     ),
     retention: mapping<ClaimRetention>(
-      {
-        whenDeleted: kept(),
-        whenScaled: kept(),
-      },
+      { whenDeleted: retentionPolicy, whenScaled: retentionPolicy },
       'retention: { whenDeleted: Retain }',
     ),
-  };
-}
+  },
+  'persistence: { size: 8Gi }',
+);
+
+export const persistenceKeys: EntriesOf<PersistenceGroupProps> = {
+  persistence: either({ none: Persistence.none() }, mapped(persistenceFields, Persistence.of)),
+};
 
 export function resolvePersistence(
   props: PersistenceGroupProps & MemberProps,
@@ -102,20 +86,13 @@ export function resolvePersistence(
   }
   const { size, storageClass, appendOnly, snapshots, claim = {}, retention } = persistence.props;
   const separate = props.sentinels?.separate;
+  const common = { labels: claim.labels, annotations: claim.annotations, retention };
   return {
-    storage: {
-      size: size ?? defaultVolume(memory),
-      storageClass,
-      labels: claim.labels,
-      annotations: claim.annotations,
-      retention,
-    },
+    storage: { size: size ?? defaultVolume(memory), storageClass, ...common },
     sentinelStorage: separate && {
       size: separate.size ?? Size.mebibytes(100),
       storageClass: separate.storageClass,
-      labels: claim.labels,
-      annotations: claim.annotations,
-      retention,
+      ...common,
     },
     fsync: appendOnly ? (appendOnly.fsync ?? (byProfile === 'none' ? 'everysec' : byProfile)) : 'none',
     save: snapshots ? (snapshots.save ?? SNAPSHOTS) : [],

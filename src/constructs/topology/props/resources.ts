@@ -94,10 +94,7 @@ export interface ResourceProps {
 /** `Resources` with all defaults filled in. */
 export type ResourcesOfAll = Readonly<Record<keyof Resources, ContainerResources>>;
 
-export interface ResourceSettings {
-  /** Of each server: the limit of its container. */
-  readonly memory: Size;
-  /** CPU and memory of each kind of container. */
+export interface ResourceSettings extends Required<ResourceProps> {
   readonly resources: ResourcesOfAll;
 }
 

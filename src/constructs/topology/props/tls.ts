@@ -1,3 +1,4 @@
+import type { TlsKeys } from '../../kube/tls-volume.js';
 import { type EntriesOf, mapping, ways } from '../../schema/mappings.js';
 import { duration } from '../../schema/quantities.js';
 import { required } from '../../schema/value-kind.js';
@@ -7,7 +8,6 @@ import {
   TLS_CLIENTS,
   TLS_TRANSITIONS,
   Tls,
-  type TlsKeys,
   type TlsProps,
   type TlsSecretProps,
 } from '../../tls/tls.js';
