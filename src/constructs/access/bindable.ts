@@ -1,43 +1,43 @@
 import type { SecretReference } from '../kube/objects.js';
 import type { SidecarOptions } from './sidecar.js';
 
-/** How an application's container is told of the topology. */
+/** Options for connecting an application's container to the topology. */
 export interface BindOptions {
   /**
-   * Name of the container, where a workload has several.
-   * @default - the first one
+   * The name of the container to bind, if the workload has several.
+   * @default - the first container
    */
   readonly container?: string;
   /**
-   * What the names of the environment variables begin with, for an application that uses several topologies.
+   * The prefix of the environment variables. Change it if an application uses several topologies.
    * @default REDIS
    */
   readonly prefix?: string;
   /**
-   * Which of the topology's users it logs in as, where there are several (`auth.users`).
-   * @default - the only one
+   * The user from `auth.users` that the application logs in as. Required if there are several users.
+   * @default - the only user
    */
   readonly user?: string;
   /**
-   * Whether the password is also given in the environment, as `<prefix>_PASSWORD`, to programs that read no file. The
-   * environment is seen by whoever may look into the container, and does not follow a change of the Secret.
+   * Also sets `<prefix>_PASSWORD`, for programs that cannot read the password from a file. The variable is visible to
+   * anyone who can inspect the container, and is not updated when the Secret changes.
    * @default false
    */
   readonly passwordInEnvironment?: boolean;
   /**
-   * A Secret with the same key and password in the application's namespace, by its name; cdk8s-plus' `ISecret` is one.
-   * @default - the topology's Secret, which only pods of its own namespace can mount
+   * A copy of the password Secret in the application's namespace. A cdk8s-plus `ISecret` also works.
+   * @default - the topology's Secret, which only pods in the topology's namespace can mount
    */
   readonly secret?: SecretReference;
   /**
-   * Likewise a Secret with the authorities of the topology's certificate under the same key, where there is TLS.
+   * A copy of the Secret with the CA certificates in the application's namespace. Only used with TLS.
    * @default - the topology's Secret
    */
   readonly caSecret?: SecretReference;
   /**
-   * A proxy in the application's own pod, for clients that know neither Sentinel nor TLS, or know them badly: it leads
-   * `127.0.0.1:6379` to the master, and closes connections in the moment that another has that role. The application is given
-   * its address in place of the Sentinels'. `true` for one without further choices.
+   * Adds a proxy to the application's pod, for clients without good Sentinel or TLS support. The proxy routes
+   * `127.0.0.1:6379` to the master and closes connections when the master changes. The application gets this address
+   * instead of the Sentinels' addresses.
    * @default false
    */
   readonly sidecar?: boolean | SidecarOptions;
