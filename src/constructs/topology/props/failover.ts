@@ -37,7 +37,7 @@ export interface Failover {
    */
   readonly downAfter?: Duration;
   /**
-   * Sentinel's `failover-timeout`. A failed election is retried after twice this time.
+   * The timeout of one failover attempt. A failed election is retried after twice this time.
    * @default Duration.seconds(10)
    */
   readonly failoverTimeout?: Duration;
