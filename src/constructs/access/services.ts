@@ -72,31 +72,22 @@ export interface ServiceChoices {
   readonly nodePort?: number;
 }
 
-export interface SentinelServiceProps extends PartProps {
+interface ClientServiceProps extends PartProps {
   readonly name: string;
-  /** Component of the pods in which the Sentinels run. */
-  readonly component: Component;
-  /** @default - a ClusterIP */
-  readonly service?: ServiceChoices;
+  readonly service: ServiceChoices;
 }
 
 /** One address for all Sentinels that are ready, for clients that take only one. */
 export class SentinelService extends Construct {
-  constructor(scope: Construct, id: string, props: SentinelServiceProps) {
+  constructor(scope: Construct, id: string, props: ClientServiceProps & { readonly component: Component }) {
     super(scope, id);
     addService(this, props, PORTS.sentinel, 'sentinel', props.component);
   }
 }
 
-export interface ProxyServiceProps extends PartProps {
-  readonly name: string;
-  readonly role: ProxyRole;
-  readonly service: ServiceChoices;
-}
-
 /** The address of the master (or of replicas) for clients that know no Sentinel: it leads to the proxies. */
 export class ProxyService extends Construct {
-  constructor(scope: Construct, id: string, props: ProxyServiceProps) {
+  constructor(scope: Construct, id: string, props: ClientServiceProps & { readonly role: ProxyRole }) {
     super(scope, id);
     addService(this, props, { ...PORTS.redis, targetPort: props.role }, 'proxy', 'proxy');
   }
@@ -104,12 +95,12 @@ export class ProxyService extends Construct {
 
 function addService(
   scope: Construct,
-  props: PartProps & { readonly name: string; readonly service?: ServiceChoices },
+  props: ClientServiceProps,
   port: ServicePort,
   component: Component,
   pods: Component,
 ): void {
-  const { annotations, nodePort, ...choices } = props.service ?? {};
+  const { annotations, nodePort, ...choices } = props.service;
   const own = metadata(props, props.name, component);
   addObject(
     scope,

@@ -6,7 +6,7 @@ import { bytes } from '../kube/bytes.js';
 import { variables } from '../kube/container.js';
 import { contentHash } from '../kube/hash.js';
 import type { SecretReference } from '../kube/objects.js';
-import { type EnvVar, RESTRICTED_CONTAINER, type VolumeMount } from '../kube/pod.js';
+import { type EnvVar, RESTRICTED_CONTAINER, type Volume, type VolumeMount } from '../kube/pod.js';
 import type { PodChoices } from '../kube/pod-choices.js';
 import { HAPROXY_USER } from '../kube/pod-template.js';
 import { resourcesSpec } from '../kube/resources.js';
@@ -43,13 +43,8 @@ export interface SidecarOptions {
 }
 
 /** A volume of the application's pod. */
-export interface SidecarVolume {
-  readonly name: string;
-  readonly configMap?: { readonly name: string };
-  readonly secret?: {
-    readonly secretName: string;
-    readonly items: readonly { readonly key: string; readonly path: string }[];
-  };
+export interface SidecarVolume extends Pick<Volume, 'name' | 'configMap'> {
+  readonly secret?: Omit<NonNullable<Volume['secret']>, 'defaultMode'>;
 }
 
 /** So many servers can be added before applications' pods must be replaced to know them: 3 become 5. */

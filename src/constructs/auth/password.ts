@@ -27,16 +27,9 @@ export class Password extends Construct {
     this.secrets = secretsOf(props.topology, props.auth);
     const { servers } = this.secrets;
     if (!servers) return;
-    const further = props.listed.flatMap(({ secret }) => (secret.name === servers.name ? secret.key : []));
-    this.addObjects(props, props.auth.source, servers, further);
-  }
-
-  private addObjects(
-    props: PasswordProps,
-    source: AuthSource,
-    { name, key }: SecretKey,
-    further: readonly string[],
-  ): void {
+    const { source } = props.auth;
+    const { name, key } = servers;
+    const further = props.listed.flatMap(({ secret }) => (secret.name === name ? secret.key : []));
     switch (source.kind) {
       case 'none':
       case 'secret':

@@ -14,7 +14,7 @@ import { resolveProfile } from './props/profile.js';
 import { redisRules, resolveRedis } from './props/redis.js';
 import { resolveResources, resourceRules } from './props/resources.js';
 import { resolveSafety, strictRules, writeSafetyRules } from './props/safety.js';
-import { resolveTls, tlsRules } from './props/tls.js';
+import { tlsRules } from './props/tls.js';
 import { resolveVerification, verificationRules } from './props/verification.js';
 import type { NamedProps } from './props.js';
 import type { TopologySettings } from './settings.js';
@@ -71,7 +71,7 @@ function settle(props: NamedProps): TopologySettings {
     ...resolveSafety(props, profile, members),
     ...resolveFailover(props, profile),
     ...resolveAuth(props),
-    ...resolveTls(props),
+    tls: props.tls,
     ...resolveNetwork(props),
     ...resolveMetrics(props),
     ...resolveAccess(props),

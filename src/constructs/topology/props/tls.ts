@@ -71,10 +71,6 @@ export const tlsKeys: EntriesOf<TlsGroupProps> = {
   ),
 };
 
-export function resolveTls({ tls }: TlsGroupProps): TlsSettings {
-  return { tls };
-}
-
 /** As cert-manager demands. */
 const MIN_DURATION_S = 3600;
 const MIN_RENEWAL_S = 300;
