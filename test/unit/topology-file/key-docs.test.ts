@@ -82,3 +82,10 @@ test.each([
 ])('explain shows the default of %s in the notation of a topology file', (key, expected) => {
   expect(explain(key).default).toEqual(expected);
 });
+
+test('explain shows the description and the default from the docstring of every key', () => {
+  for (const docs of KEYS) {
+    const expected = { meaning: docs.description, ...(docs.default && { default: docs.default }) };
+    expect(explain(docs.key), docs.key).toMatchObject(expected);
+  }
+});
