@@ -10,12 +10,10 @@ import {
   parseDocument,
   visit,
 } from 'yaml';
+import type { Path } from '../constructs/schema/reading.js';
 import { findLayoutFault } from './layout.js';
 import type { LayoutFault } from './lines.js';
 import type { Position } from './problem.js';
-
-/** A value's place in the document: `['failover', 'downAfter']`. */
-export type Path = readonly PropertyKey[];
 
 /**
  * A topology file as data, with the way back: from a value to the line and column where a person typed it.

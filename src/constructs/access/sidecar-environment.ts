@@ -1,6 +1,7 @@
+import { optionsOf } from '../schema/mappings.js';
 import type { BindOptions } from './bindable.js';
 import { type ClientFacts, clientEnvironment, userOf } from './client-facts.js';
-import { portsOf, type SidecarOptions } from './sidecar.js';
+import { portsOf } from './sidecar.js';
 
 /**
  * What an application is told that has a proxy in its pod: one address, without TLS. Of the Secrets it needs the servers' password
@@ -8,7 +9,7 @@ import { portsOf, type SidecarOptions } from './sidecar.js';
  */
 export function sidecarEnvironment(facts: ClientFacts, options: BindOptions = {}) {
   const { prefix = 'REDIS', user } = options;
-  const { port, readPort } = portsOf(choicesOf(options));
+  const { port, readPort } = portsOf(optionsOf(options.sidecar) ?? {});
   const { secrets, variables } = clientEnvironment(
     { ...facts, tls: undefined, sentinelPassword: undefined },
     prefix,
@@ -32,9 +33,5 @@ export function sidecarUrl(facts: ClientFacts, options: BindOptions): [string, {
   const user = userOf(facts, options.user);
   const isKnown = passwordInEnvironment && (user?.password ?? facts.password) !== undefined;
   const login = isKnown ? `${user?.name ?? ''}:$(${prefix}_PASSWORD)@` : '';
-  return [`${prefix}_URL`, { value: `redis://${login}127.0.0.1:${portsOf(choicesOf(options)).port}` }];
-}
-
-function choicesOf({ sidecar }: BindOptions): SidecarOptions {
-  return typeof sidecar === 'object' ? sidecar : {};
+  return [`${prefix}_URL`, { value: `redis://${login}127.0.0.1:${portsOf(optionsOf(options.sidecar) ?? {}).port}` }];
 }
