@@ -2,6 +2,7 @@ import { EXPORTER_DIR, EXPORTER_PASSWORDS, TLS_DIR } from '../../contract/paths.
 import { EXPORTER_PORT, REDIS_PORT, SENTINEL_PORT } from '../../contract/ports.js';
 import { container, EXPORTER, VOLUMES } from '../kube/container.js';
 import type { ContainerSpec, Volume } from '../kube/pod.js';
+import type { PodSetProps } from '../kube/pod-set.js';
 import type { ContainerResources } from '../kube/resources.js';
 import { TLS_FILES } from '../kube/tls-volume.js';
 import type { Listener } from '../network/exposure.js';
@@ -35,14 +36,8 @@ export interface ExporterProps extends Omit<ExporterChoices, 'sentinels'> {
   readonly withUser: boolean;
 }
 
-/** What a pod has for its exporter. */
-export interface ExporterParts {
-  readonly beside: readonly ContainerSpec[];
-  readonly besideVolumes: readonly Volume[];
-}
-
 /** The exporter, and the memory that it shares with the agent for its password. */
-export function exporterParts(props: ExporterProps): ExporterParts {
+export function exporterParts(props: ExporterProps): Pick<PodSetProps, 'beside' | 'besideVolumes'> {
   const passwords: Volume = { name: VOLUMES.exporter, emptyDir: { medium: 'Memory', sizeLimit: '1Mi' } };
   return { beside: [exporterContainer(props)], besideVolumes: props.withPassword ? [passwords] : [] };
 }
