@@ -2,14 +2,14 @@ import { execFileSync } from 'node:child_process';
 import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { runJob } from '../../src/simulator/scenarios/job.js';
-import { extract } from '../../src/simulator/scenarios/measured.js';
-import { drawn, PICTURES } from '../../src/simulator/scenarios/pictures.js';
 import { SCHEMA_FILE, topologyJsonSchema } from '../../src/topology-file/json-schema.js';
 import { withAlertTable } from './alerts.js';
 import { librarySymbols } from './api.js';
 import { withApi } from './api-page.js';
 import { withCommands } from './commands.js';
 import { withKeyTables } from './configuration.js';
+import { extract } from './medians.js';
+import { drawn, PICTURES } from './pictures.js';
 import { jobOfPage, withSimulated } from './simulated.js';
 
 // What is written of the keys of a topology, their tables in the documentation and their JSON Schema; what the commands and

@@ -1,8 +1,8 @@
 import { existsSync, readFileSync } from 'node:fs';
 import { gzipSync } from 'node:zlib';
 import { expect, it } from 'vitest';
-import { drawn, PICTURES } from '../../../src/simulator/scenarios/pictures.js';
 import { buildPage } from '../../../tools/build/page.mjs';
+import { drawn, PICTURES } from '../../../tools/docs/pictures.js';
 import { read } from './support/pages.js';
 
 /** What a person waits for at most, compressed. */

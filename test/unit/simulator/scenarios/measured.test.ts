@@ -1,7 +1,8 @@
 import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
-import { agrees, extract, measuredOf } from '../../../../src/simulator/scenarios/measured.js';
+import { agrees, measuredOf } from '../../../../src/simulator/scenarios/measured.js';
 import committed from '../../../../src/simulator/scenarios/measured.json' with { type: 'json' };
+import { extract } from '../../../../tools/docs/medians.js';
 import { shape } from './support.js';
 
 const run = (fault: string, writeOutage: number) => ({

@@ -1,6 +1,6 @@
-import { type Address, DEFAULT_ADDRESS } from './address.js';
-import { chartSvg, seriesOf, type TimedText } from './chart.js';
-import { Session } from './session.js';
+import { type Address, DEFAULT_ADDRESS } from '../../src/simulator/scenarios/address.js';
+import { chartSvg, seriesOf, type TimedText } from '../../src/simulator/scenarios/chart.js';
+import { Session } from '../../src/simulator/scenarios/session.js';
 
 export interface Picture {
   /** Of its file in docs/pictures. */
