@@ -10,7 +10,7 @@ import { BLOCKS, PAGES, read } from './support/pages.js';
 const { scripts } = JSON.parse(read('package.json')) as { scripts: Record<string, string> };
 
 /** Commands of npm itself that the pages name. */
-const OF_NPM = ['init', 'ci', 'install', 'pack', 'publish', 'version', 'i'];
+const OF_NPM = ['audit', 'init', 'ci', 'install', 'pack', 'publish', 'version', 'i'];
 /** Commands of npm that run a script of that name. */
 const SHORT = ['start', 'test'];
 
