@@ -10,17 +10,10 @@ import {
   parseDocument,
   visit,
 } from 'yaml';
+import type { Path } from '../constructs/schema/reading.js';
 import { findLayoutFault } from './layout.js';
+import type { LayoutFault } from './lines.js';
 import type { Position } from './problem.js';
-
-/** A value's place in the document: `['failover', 'downAfter']`. */
-export type Path = readonly PropertyKey[];
-
-/** What is wrong with the YAML itself, before anyone asks what it means. */
-export interface SyntaxProblem {
-  readonly position: Position;
-  readonly message: string;
-}
 
 /**
  * A topology file as data, with the way back: from a value to the line and column where a person typed it.
@@ -28,7 +21,7 @@ export interface SyntaxProblem {
 export class TopologyDocument {
   /** As plain objects. Undefined if there are faults. */
   readonly value: Record<string, unknown> | undefined;
-  readonly faults: readonly SyntaxProblem[];
+  readonly faults: readonly LayoutFault[];
   private readonly lines = new LineCounter();
   private readonly document: Document;
 
@@ -50,14 +43,14 @@ export class TopologyDocument {
     }
   }
 
-  /** Of the value; of the nearest one that exists when there is none. */
-  positionOfValue(path: Path): Position {
+  /** The position of the key or the value at a path. If the path does not exist, the position of its deepest ancestor. */
+  positionOf(part: 'key' | 'value', path: Path): Position {
     let offset = 0;
     let node: unknown = this.document.contents;
     for (const key of path) {
       const pair = findChild(node, key);
       if (!pair) break;
-      offset = startOf(pair.value) ?? startOf(pair.key) ?? offset;
+      offset = startOf(pair[part]) ?? startOf(pair.key) ?? startOf(pair.value) ?? offset;
       node = pair.value;
     }
     return this.position(offset);
@@ -70,21 +63,8 @@ export class TopologyDocument {
     return isScalar(node) ? node.source : undefined;
   }
 
-  /** Of the last key, where the value does not matter: an unknown key. */
-  positionOfKey(path: Path): Position {
-    let node: unknown = this.document.contents;
-    let offset = 0;
-    for (const key of path) {
-      const pair = findChild(node, key);
-      if (!pair) break;
-      offset = startOf(pair.key) ?? startOf(pair.value) ?? offset;
-      node = pair.value;
-    }
-    return this.position(offset);
-  }
-
   /** @param layout finds what a person would say is wrong with a text that is not YAML */
-  private findFaults(layout: () => SyntaxProblem | undefined): SyntaxProblem[] {
+  private findFaults(layout: () => LayoutFault | undefined): LayoutFault[] {
     // A closing bracket in the column of its key is what people write, and every parser takes.
     const warnings = this.document.warnings.filter(({ code }) => code !== 'BAD_INDENT');
     const errors = [...this.document.errors, ...warnings];
@@ -113,8 +93,8 @@ export class TopologyDocument {
    * Keys that JavaScript's objects cannot hold, or hold already, and which a schema would therefore pass over; and
    * aliases of nothing (the library's `resolve` looks through the whole document for each).
    */
-  private findOddities(): SyntaxProblem[] {
-    const faults: SyntaxProblem[] = [];
+  private findOddities(): LayoutFault[] {
+    const faults: LayoutFault[] = [];
     const anchors = new Set<string>();
     const add = (node: unknown, message: string) => {
       faults.push({ position: this.position(startOf(node) ?? 0), message });
@@ -185,7 +165,6 @@ function findChild(node: unknown, key: PropertyKey): Pair | { key: undefined; va
     return node.items.find((pair) => String(isScalar(pair.key) ? pair.key.value : pair.key) === String(key));
   if (isSeq(node)) return key in node.items ? { key: undefined, value: node.items[Number(key)] } : undefined;
   // What stands behind an alias was typed elsewhere, and is used here: this is the place to name.
-  if (isAlias(node)) return undefined;
   return undefined;
 }
 

@@ -1,6 +1,6 @@
 import { type Backup, type Catalog, type CatalogEntry, protectedCollapses } from '../../contract/backups/catalog.js';
 import { ageText } from '../shared/age-text.js';
-import { table } from '../status/table.js';
+import { alignColumns } from '../shared/print.js';
 
 /** An application that flushes regularly would bury the rest of the output. */
 const MAX_FLUSHES = 10;
@@ -24,7 +24,7 @@ function incarnationLines({ backups, windows, flushes, invalid }: CatalogEntry, 
   return [
     ...(rows.length === 0
       ? ['No valid backup.']
-      : table([['BACKUP', 'AGE', 'SIZE', 'KEYS', 'ENGINE', 'TEST'], ...rows])),
+      : alignColumns([['BACKUP', 'AGE', 'SIZE', 'KEYS', 'ENGINE', 'TEST'], ...rows])),
     ...windows.map(({ from, to }) => `Recovery window: ${from} to ${to}`),
     ...(hidden > 0 ? [`${hidden} earlier flushes are only listed with --json.`] : []),
     ...flushes.slice(-MAX_FLUSHES).map(({ command, time }) => `${command} at ${time}`),

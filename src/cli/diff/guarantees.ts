@@ -1,10 +1,15 @@
-import type { Rule } from './finding.js';
+import { ifBoth, type Rule } from './finding.js';
 import { roughly } from './phrases.js';
 import type { TopologyManifest } from './topology-manifest.js';
 
 /** A rule whose consequence is one sentence with the old and the new in it. */
 function rule(field: string, read: Rule['read'], say: (to: string, from: string) => string): Rule {
-  return { area: 'guarantees', field, read, tell: (to, from) => (to && from ? say(to, from) : undefined) };
+  return { area: 'guarantees', field, read, tell: ifBoth(say) };
+}
+
+/** A rule about one environment variable of the agent. */
+function settingRule(name: string, describe: (to: string, from: string) => string): Rule {
+  return rule(`agent ${name}`, (topology) => topology.setting(name), describe);
 }
 
 /** What docs/guarantees.md promises, for each setting that a promise depends on. */
@@ -14,18 +19,11 @@ export const GUARANTEES: readonly Rule[] = [
     cutOff,
     (to, from) => `A master that is cut off may lose ${to}, instead of ${from}`,
   ),
-  rule(
-    'agent MIN_REPLICAS',
-    (topology) => refuses(topology),
-    (to, from) => `The master ${to} (before: ${from})`,
-  ),
-  rule(
-    'agent FENCE',
-    (topology) => topology.setting('FENCE'),
-    (to) =>
-      to === 'yes'
-        ? 'No write that `WAIT` confirmed is lost by any single failure, and two masters never accept writes at the same time'
-        : 'A write that `WAIT` confirmed may be lost with one server, and in a partition two masters may accept writes for a second or two',
+  rule('agent MIN_REPLICAS', refuses, (to, from) => `The master ${to} (before: ${from})`),
+  settingRule('FENCE', (to) =>
+    to === 'yes'
+      ? 'No write that `WAIT` confirmed is lost by any single failure, and two masters never accept writes at the same time'
+      : 'A write that `WAIT` confirmed may be lost with one server, and in a partition two masters may accept writes for a second or two',
   ),
   rule(
     'agent DOWN_AFTER_MS',
@@ -46,8 +44,7 @@ export const GUARANTEES: readonly Rule[] = [
     area: 'guarantees',
     field: 'redis.conf maxmemory',
     read: (topology) => topology.directive('maxmemory'),
-    tell: (to, from, { after }) => {
-      if (!to || !from) return undefined;
+    tell: ifBoth((to, from, { after }) => {
       const what = `A server holds ${roughly(Number(to))} at most, instead of ${roughly(Number(from))} (\`maxmemory\`)`;
       if (Number(to) > Number(from)) return what;
       const then = after.directive('maxmemory-policy') === 'noeviction' ? 'it refuses writes' : 'it drops keys';
@@ -56,15 +53,12 @@ export const GUARANTEES: readonly Rule[] = [
         what: `${what}. With more data than that ${then}`,
         instead: 'First see how much there is: `INFO memory`',
       };
-    },
+    }),
   },
-  rule(
-    'agent WHEN_ABANDONED',
-    (topology) => topology.setting('WHEN_ABANDONED'),
-    (to) =>
-      to === 'promote'
-        ? 'If the last master does not return after a full outage, the most up-to-date server takes over'
-        : 'If the last master does not return after a full outage, a person decides unless it is certain who has every confirmed write',
+  settingRule('WHEN_ABANDONED', (to) =>
+    to === 'promote'
+      ? 'If the last master does not return after a full outage, the most up-to-date server takes over'
+      : 'If the last master does not return after a full outage, a person decides unless it is certain who has every confirmed write',
   ),
   rule(
     'StatefulSet spec.template.spec.affinity',
@@ -77,11 +71,7 @@ export const GUARANTEES: readonly Rule[] = [
         ? 'No two servers share a node: where there are too few nodes, pods wait'
         : 'Two servers may share a node, and be lost with it',
   ),
-  rule(
-    'agent QUORUM',
-    (topology) => topology.setting('QUORUM'),
-    (to, from) => `${to} Sentinels must find the master down, instead of ${from}`,
-  ),
+  settingRule('QUORUM', (to, from) => `${to} Sentinels must find the master down, instead of ${from}`),
 ];
 
 /** The seconds that servers add to `maxLag` since they count whole ones, once a second (docs/guarantees.md). */

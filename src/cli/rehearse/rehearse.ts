@@ -1,23 +1,32 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import { parseLog } from '../../contract/log.js';
 import type { VerificationEvent } from '../../contract/verification.js';
+import { inSeconds } from '../diff/phrases.js';
 import type { KubeObject } from '../shared/kubernetes.js';
-import { Rehearsal, type RehearsalOptions } from './rehearsal.js';
+import type { RehearsalOptions } from './options.js';
+import { Rehearsal } from './rehearsal.js';
 import type { Writer } from './writer.js';
 
 export interface RehearseOptions extends RehearsalOptions {
-  /**
-   * Leave the folder with the logs also when all went well.
-   * @default false
-   */
-  readonly keep?: boolean;
   /** @default console.log */
   readonly print?: (line: string) => void;
   /** Told of each event too, as data. @default - nobody is */
   readonly event?: (event: RehearsalEvent) => void;
 }
 
-export interface RehearsalEvent {
+/** The measurements that belong to an event. */
+interface RehearsalFigures {
+  /** The promoted pod. */
+  readonly master?: string;
+  /** The time from the fault to the promotion. */
+  readonly afterMs?: number;
+  /** The longest time without an acknowledged write. */
+  readonly outageMs?: number;
+  readonly acknowledged?: number;
+  readonly lost?: number;
+}
+
+export interface RehearsalEvent extends RehearsalFigures {
   /** Seconds since the rehearsal began. */
   readonly at: number;
   readonly what: string;
@@ -43,7 +52,7 @@ function withoutReceiving(objects: readonly KubeObject[]): KubeObject[] {
  * replication is asynchronous.
  */
 export async function rehearse(objects: readonly KubeObject[], options: RehearseOptions = {}): Promise<number> {
-  const { print = console.log, event = () => {}, keep = false } = options;
+  const { print = console.log, event = () => {} } = options;
   const rehearsal = await Rehearsal.create(withoutReceiving(objects), options);
   let failed = false;
   try {
@@ -52,9 +61,9 @@ export async function rehearse(objects: readonly KubeObject[], options: Rehearse
     failed = true;
     print(`FAILED: ${(error as Error).message}`);
   } finally {
-    await rehearsal.close({ keep: keep || failed });
+    await rehearsal.close({ keep: failed });
   }
-  if (keep || failed) print(`The logs and files of all pods are in ${rehearsal.folder}`);
+  if (failed) print(`The logs and files of all pods are in ${rehearsal.folder}`);
   return failed ? 1 : 0;
 }
 
@@ -93,7 +102,8 @@ class Story {
     const moment = rehearsal.killServer(master);
     this.say('killed', `the server of ${master}, by SIGKILL`);
     const heir = await rehearsal.masterOtherThan(master);
-    this.say('promoted', `${heir}, ${seconds(performance.now() - moment)} after the kill`);
+    const afterMs = Math.round(performance.now() - moment);
+    this.say('promoted', `${heir}, ${inSeconds(afterMs)} after the kill`, { master: heir, afterMs });
     await this.resumed(writer, moment, heir);
     await this.healthy();
     await this.account(writer);
@@ -107,7 +117,8 @@ class Story {
     this.say('deleting', `pod ${master}, as a rolling update does`);
     const replaced = rehearsal.replacePod(master);
     const heir = await rehearsal.masterOtherThan(master);
-    this.say('promoted', `${heir}, ${seconds(performance.now() - moment)} after the delete began`);
+    const afterMs = Math.round(performance.now() - moment);
+    this.say('promoted', `${heir}, ${inSeconds(afterMs)} after the delete began`, { master: heir, afterMs });
     await this.resumed(writer, moment, heir);
     await replaced;
     this.say('replaced', `pod ${master} ended, and its successor started`);
@@ -135,12 +146,12 @@ class Story {
       { timeoutMs: 30_000 },
     );
     const gap = writer.gapMs(moment - WRITING_MS / 2, first()?.at);
-    this.say('writing again', `no client could write for ${seconds(gap)}`);
+    this.say('writing again', `no client could write for ${inSeconds(gap)}`, { outageMs: Math.round(gap) });
   }
 
   private async account(writer: Writer): Promise<number> {
     const { acknowledged, lost } = await writer.report();
-    this.say('writes', `${acknowledged} acknowledged, ${lost} lost`);
+    this.say('writes', `${acknowledged} acknowledged, ${lost} lost`, { acknowledged, lost });
     return lost;
   }
 
@@ -170,13 +181,9 @@ class Story {
     this.say('verified', `${events.filter(({ event }) => event === 'check').length} checks, all passed`);
   }
 
-  private say(what: string, detail: string): void {
+  private say(what: string, detail: string, figures?: RehearsalFigures): void {
     const at = (performance.now() - this.begin) / 1000;
-    this.event({ at: Math.round(at * 1000) / 1000, what, detail });
+    this.event({ at: Math.round(at * 1000) / 1000, what, detail, ...figures });
     this.print(`  +${at.toFixed(2).padStart(5)} s  ${what.padEnd(13)}  ${detail}`);
   }
-}
-
-function seconds(milliseconds: number): string {
-  return `${(milliseconds / 1000).toFixed(2)} s`;
 }

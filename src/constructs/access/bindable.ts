@@ -1,3 +1,48 @@
+import type { SecretReference } from '../kube/objects.js';
+import type { SidecarOptions } from './sidecar.js';
+
+/** Options for connecting an application's container to the topology. */
+export interface BindOptions {
+  /**
+   * The name of the container to bind, if the workload has several.
+   * @default - the first container
+   */
+  readonly container?: string;
+  /**
+   * The prefix of the environment variables. Change it if an application uses several topologies.
+   * @default REDIS
+   */
+  readonly prefix?: string;
+  /**
+   * The user from `auth.users` that the application logs in as. Required if there are several users.
+   * @default - the only user
+   */
+  readonly user?: string;
+  /**
+   * Also sets `<prefix>_PASSWORD`, for programs that cannot read the password from a file. The variable is visible to
+   * anyone who can inspect the container, and is not updated when the Secret changes.
+   * @default false
+   */
+  readonly passwordInEnvironment?: boolean;
+  /**
+   * A copy of the password Secret in the application's namespace. A cdk8s-plus `ISecret` also works.
+   * @default - the topology's Secret, which only pods in the topology's namespace can mount
+   */
+  readonly secret?: SecretReference;
+  /**
+   * A copy of the Secret with the CA certificates in the application's namespace. Only used with TLS.
+   * @default - the topology's Secret
+   */
+  readonly caSecret?: SecretReference;
+  /**
+   * Adds a proxy to the application's pod, for clients without good Sentinel or TLS support. The proxy routes
+   * `127.0.0.1:6379` to the master and closes connections when the master changes. The application gets this address
+   * instead of the Sentinels' addresses.
+   * @default false
+   */
+  readonly sidecar?: boolean | SidecarOptions;
+}
+
 /**
  * As much of a container and of a workload of cdk8s-plus as `bind()` needs, by their form: those of cdk8s-plus-27 and of
  * every later one fit, and none of them has to be installed.

@@ -25,6 +25,7 @@ export interface BackupPlace {
   readonly egress?: readonly NetworkEgressRule[];
 }
 
+/** The backup settings, with defaults filled in. */
 export interface BackupChoice extends BackupPlace {
   /** A cron expression in UTC. */
   readonly schedule: string;
@@ -40,6 +41,7 @@ export interface BackupChoice extends BackupPlace {
   readonly passwordSecret?: string;
 }
 
+/** The restore settings, with defaults filled in. */
 export interface RestoreChoice extends BackupPlace {
   readonly selector: RestoreSelector;
   readonly allowFunctions: boolean;

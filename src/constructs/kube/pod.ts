@@ -1,6 +1,5 @@
-import type { Labels } from '../../contract/labels.js';
 import type { LabelSelector, SecretReference } from './objects.js';
-import type { Affinity, Toleration } from './pod-choices.js';
+import type { Affinity, PodChoices } from './pod-choices.js';
 import type { ResourcesSpec } from './resources.js';
 
 export interface EnvVar {
@@ -54,7 +53,7 @@ export interface SidecarSpec extends ContainerSpec {
 
 export interface Volume {
   readonly name: string;
-  readonly configMap?: ConfigMapSource;
+  readonly configMap?: { readonly name: string };
   readonly secret?: {
     readonly secretName: string;
     readonly optional?: boolean;
@@ -65,7 +64,7 @@ export interface Volume {
     /** @default 0644 */
     readonly defaultMode?: number;
     readonly sources: readonly {
-      readonly configMap?: ConfigMapSource;
+      readonly configMap?: { readonly name: string };
       readonly secret?: {
         readonly name: string;
         readonly optional: boolean;
@@ -75,11 +74,6 @@ export interface Volume {
   };
   readonly emptyDir?: { readonly medium?: 'Memory'; readonly sizeLimit: string };
   readonly persistentVolumeClaim?: { readonly claimName: string };
-}
-
-/** A ConfigMap, all of whose keys are files. */
-export interface ConfigMapSource {
-  readonly name: string;
 }
 
 /** Pods that a pod keeps apart from, and in what. */
@@ -129,7 +123,11 @@ export interface SpreadConstraint {
 }
 
 /** Those fields of a pod that this project sets; a `podTemplate` gets them, and may set all others. */
-export interface PodSpec {
+export interface PodSpec
+  extends Pick<
+    PodChoices,
+    'priorityClassName' | 'runtimeClassName' | 'schedulerName' | 'nodeSelector' | 'tolerations'
+  > {
   /** ServiceAccount of the pod, which has no rights unless a password is generated. */
   readonly serviceAccountName?: string;
   /** Whether the pod gets a token for the Kubernetes API. */
@@ -142,18 +140,8 @@ export interface PodSpec {
   readonly securityContext: object;
   /** Time for the hand-over, in seconds. */
   readonly terminationGracePeriodSeconds?: number;
-  /** Who goes first where there is no room for all. */
-  readonly priorityClassName?: string;
-  /** What runs the containers. */
-  readonly runtimeClassName?: string;
-  /** Who finds a node for the pod. */
-  readonly schedulerName?: string;
   /** Secrets with which images are pulled. */
   readonly imagePullSecrets?: readonly SecretReference[];
-  /** Labels that a node must have. */
-  readonly nodeSelector?: Labels;
-  /** Taints of nodes that the pod puts up with. */
-  readonly tolerations?: readonly Toleration[];
   /** Nodes that the pod wants, and pods that it does not want beside it. */
   readonly affinity?: PodAffinity;
   /** How the pods are spread over zones. */

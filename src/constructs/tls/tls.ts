@@ -1,5 +1,5 @@
 import type { Duration } from 'cdk8s';
-import type { TlsSecretKeys } from '../kube/tls-volume.js';
+import type { TlsKeys, TlsSecretKeys } from '../kube/tls-volume.js';
 
 /** Whether servers and Sentinels ask whoever connects for a certificate of its own (`tls-auth-clients`). */
 export type TlsClients = (typeof TLS_CLIENTS)[number];
@@ -14,16 +14,7 @@ export type TlsTransition = (typeof TLS_TRANSITIONS)[number];
 
 export const TLS_TRANSITIONS = ['accept', 'prefer'] as const;
 
-/** Keys of the Secret. The defaults are those of `kubectl create secret tls` and of cert-manager. */
-export interface TlsKeys {
-  /** The key in the Secret that holds the certificate and any intermediate CAs. @default tls.crt */
-  readonly certificate?: string;
-  /** The key in the Secret that holds the private key, without a passphrase. @default tls.key */
-  readonly key?: string;
-  /** The key in the Secret that holds the trusted CA certificates. @default ca.crt */
-  readonly ca?: string;
-}
-
+/** Options for every certificate source. */
 export interface TlsProps {
   /**
    * Whether clients must present a certificate from a trusted CA (mutual TLS).
@@ -39,6 +30,7 @@ export interface TlsProps {
   readonly transition?: TlsTransition;
 }
 
+/** Options for a certificate in an existing Secret. */
 export interface TlsSecretProps extends TlsProps {
   /**
    * The keys in the Secret that hold the TLS files.
@@ -55,6 +47,7 @@ export interface IssuerReference {
   readonly kind?: 'Issuer' | 'ClusterIssuer';
 }
 
+/** Options for a certificate that cert-manager issues. */
 export interface CertManagerProps extends TlsProps {
   /** The cert-manager issuer that signs the certificate. It must provide `ca.crt`, which ACME issuers do not. */
   readonly issuer: IssuerReference;
@@ -93,12 +86,15 @@ export class Tls {
     return new Tls({ kind: 'cert-manager', ...props }, { clients, transition });
   }
 
+  /** The keys of the certificate, the private key and the CA in the Secret. */
   readonly keys: TlsSecretKeys;
+  /** Whether clients must present a certificate. */
   readonly clients: TlsClients;
   /** Undefined: nobody listens without TLS. */
   readonly transition?: TlsTransition;
 
   private constructor(
+    /** The source of the certificate. */
     readonly source: TlsSource,
     { clients = 'none', transition }: TlsProps,
     keys: TlsKeys = {},

@@ -5,8 +5,8 @@ import { Names } from '../../contract/names.js';
 import { FEED_PORT } from '../../contract/ports.js';
 import { HEAD_ORDINAL } from '../../contract/receiving.js';
 import { BACKUP_USER } from '../../redis/own-users.js';
-import type { BindableContainer, BindableWorkload } from '../access/bindable.js';
-import { type BindOptions, ClientAccess } from '../access/client-access.js';
+import type { BindableContainer, BindableWorkload, BindOptions } from '../access/bindable.js';
+import { ClientAccess } from '../access/client-access.js';
 import { ClientConfig } from '../access/client-config.js';
 import { type ClientFacts, clientFacts } from '../access/client-facts.js';
 import { Proxies, proxyListeners } from '../access/proxies.js';
@@ -34,9 +34,10 @@ import { dataMemory } from '../server/memory-budget.js';
 import { SERVER_LISTENERS, ServerSet } from '../server/server-set.js';
 import { Certificate } from '../tls/certificate.js';
 import { VerificationJob } from '../verification/verification-job.js';
+import type { VerificationOptions } from '../verification/verification-options.js';
 import { agentFacts, hasBackupUser, mayReceive, rightsOf, sentinelPods, serverPods } from './members.js';
 import { refuseNamesakes } from './namesakes.js';
-import { type VerificationOptions, verificationRules } from './props/verification.js';
+import { verificationRules } from './props/verification.js';
 import type { RedisSentinelProps } from './props.js';
 import type { TopologySettings } from './settings.js';
 import { tlsNames } from './tls-names.js';
@@ -194,9 +195,12 @@ export class RedisSentinel extends Construct {
     if (this.proxies) this.addPolicy('ProxyPolicy', this.names.proxies, ['proxy'], ['as-proxy', 'dns']);
     if (settings.auth.source.kind === 'generated' || (hasBackupUser(settings) && !settings.backup?.passwordSecret))
       this.addPolicy('SecretPolicy', this.names.secret, ['secret'], ['api']);
-    this.monitors = this.addMonitors();
-    this.alertRules = this.addAlertRules();
-    this.dashboard = this.addDashboard();
+    const { monitor, rules, dashboard } = settings.metrics;
+    const watching = { ...this.part, watched: watchedBy(settings) };
+    this.monitors = monitor && new Monitors(this, 'Monitors', { ...this.part, monitor, scraped: this.scraped });
+    this.alertRules = rules && new AlertRules(this, 'AlertRules', { ...watching, rules });
+    this.dashboard =
+      dashboard && new DashboardConfig(this, 'Dashboard', { ...watching, dashboard, hasAlerts: !!rules });
     this.clients = new ClientAccess(this.clientFacts, sidecar, this.part);
     this.mover = this.addMover();
     this.backups = this.addBackups();
@@ -347,13 +351,18 @@ export class RedisSentinel extends Construct {
 
   private addServers(): ServerSet {
     const { servers, storage, hasSeparateSentinels } = this.settings;
-    return new ServerSet(this, 'Servers', { ...this.ofPods(), servers, storage, withSentinels: !hasSeparateSentinels });
+    return new ServerSet(this, 'Servers', {
+      ...this.ofPods(),
+      replicas: servers,
+      storage,
+      withSentinels: !hasSeparateSentinels,
+    });
   }
 
   private addSentinels(): SentinelSet | undefined {
     const { sentinels, sentinelStorage, hasSeparateSentinels } = this.settings;
     if (!hasSeparateSentinels) return undefined;
-    return new SentinelSet(this, 'Sentinels', { ...this.ofPods(), storage: sentinelStorage, count: sentinels });
+    return new SentinelSet(this, 'Sentinels', { ...this.ofPods(), storage: sentinelStorage, replicas: sentinels });
   }
 
   private addProxyService(role: ProxyRole): ProxyService | undefined {
@@ -445,26 +454,6 @@ export class RedisSentinel extends Construct {
       ...(this.roles.length > 0 ? [OF_PROXIES] : []),
       ...(migrateFrom || migrateTo ? [OF_MOVER] : []),
     ];
-  }
-
-  private addMonitors(): Monitors | undefined {
-    const { monitor } = this.settings.metrics;
-    if (!monitor) return undefined;
-    return new Monitors(this, 'Monitors', { ...this.part, monitor, scraped: this.scraped });
-  }
-
-  private addAlertRules(): AlertRules | undefined {
-    const { rules } = this.settings.metrics;
-    if (!rules) return undefined;
-    return new AlertRules(this, 'AlertRules', { ...this.part, rules, watched: watchedBy(this.settings) });
-  }
-
-  private addDashboard(): DashboardConfig | undefined {
-    const { dashboard, rules } = this.settings.metrics;
-    if (!dashboard) return undefined;
-    const hasAlerts = rules !== undefined;
-    const watched = watchedBy(this.settings);
-    return new DashboardConfig(this, 'Dashboard', { ...this.part, dashboard, watched, hasAlerts });
   }
 
   private addPolicy(id: string, name: string, components: readonly Component[], reaches: readonly Reach[]) {

@@ -10,7 +10,7 @@ import { BLOCKS, PAGES, read } from './support/pages.js';
 const { scripts } = JSON.parse(read('package.json')) as { scripts: Record<string, string> };
 
 /** Commands of npm itself that the pages name. */
-const OF_NPM = ['init', 'ci', 'install', 'pack', 'publish', 'version', 'i'];
+const OF_NPM = ['audit', 'init', 'ci', 'install', 'pack', 'publish', 'version', 'i'];
 /** Commands of npm that run a script of that name. */
 const SHORT = ['start', 'test'];
 
@@ -39,7 +39,7 @@ it.each(BLOCKS.filter(({ language }) => language === 'js').map((block) => [block
 );
 
 it('has no block without a language, and none in one that nothing is said about', () => {
-  const known = ['yaml', 'ts', 'js', 'sh', 'text', 'mermaid', 'go', 'python', 'java', 'ruby', 'php'];
+  const known = ['yaml', 'json', 'ts', 'js', 'sh', 'text', 'mermaid', 'go', 'python', 'java', 'ruby', 'php'];
   expect(BLOCKS.filter(({ language }) => !known.includes(language)).map(({ place }) => place)).toEqual([]);
 });
 

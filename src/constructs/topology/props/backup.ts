@@ -182,9 +182,9 @@ export const backupKeys: EntriesOf<BackupGroupProps> = {
   ),
 };
 
-export const DEFAULT_KEEP = 14;
+const DEFAULT_KEEP = 14;
 /** A test needs the memory of a server for a few minutes, so it runs at a quiet time. */
-export const DEFAULT_RESTORE_TEST = '0 5 * * 0';
+const DEFAULT_RESTORE_TEST = '0 5 * * 0';
 /** The base outlasts a bucket outage of ten minutes. The rest allows for an upload speed of only 3.5 MiB/s. */
 const DEFAULT_TIMEOUT_SECONDS = { base: 15 * 60, perGibibyte: 5 * 60 };
 

@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import { onTestFinished } from 'vitest';
 import { stringify } from 'yaml';
 import type { Rehearsal } from '../../../../src/cli/rehearse/rehearsal.js';
-import type { AlertGroup } from '../../../../src/constructs/metrics/rules/alert.js';
+import type { RuleGroup } from '../../../../src/constructs/kube/objects.js';
 import { EXPORTER_PORT, PROXY_STATUS_PORT } from '../../../../src/contract/ports.js';
 import { freshAddress } from '../../../support/agent/addresses.js';
 import { own } from '../../../support/own-processes.js';
@@ -21,7 +21,7 @@ export const EXPORTER = programOf('redis_exporter') ?? programOf('prometheus-red
  * All times of the rules, and the interval of scrapes, are a fortieth here: 30 s between scrapes are 0.75 s, and an alert that
  * waits for 2 min waits for 3 s, which are four scrapes as before.
  */
-export const SPEED = 40;
+const SPEED = 40;
 const INTERVAL_MS = 30_000 / SPEED;
 
 export interface Sample {
@@ -43,7 +43,7 @@ export class RehearsedPrometheus {
     private readonly objects: readonly PlainObject[],
     private readonly proxy?: RehearsedProxy,
   ) {
-    const rules = this.one('PrometheusRule').spec.groups as AlertGroup[];
+    const rules = this.one('PrometheusRule').spec.groups as RuleGroup[];
     this.write('rules.yaml', { groups: rules.map(hastened) });
     this.write('prometheus.yaml', {
       global: {
@@ -155,7 +155,7 @@ export class RehearsedPrometheus {
   }
 }
 
-function hastened({ name, rules }: AlertGroup): AlertGroup {
+function hastened({ name, rules }: RuleGroup): RuleGroup {
   return {
     name,
     rules: rules.map(({ for: lasting, expr, ...rule }) => ({

@@ -1,7 +1,6 @@
 import type { Container, PodSpec } from 'kubernetes-types/core/v1.js';
 import { COMPONENT } from '../../../../contract/labels.js';
-import type { KubeObject } from '../../../shared/kubernetes.js';
-import { type Claim, containersOf, type Workload } from '../../../shared/kubernetes.js';
+import { type Claim, containersOf, type KubeObject, type Workload } from '../../../shared/kubernetes.js';
 
 /** Of a chart: what can be chosen at its installation, by component where it is one's own. */
 export interface Values {
@@ -61,7 +60,7 @@ function useStorage({ spec }: Claim, component: string): { size: string; classNa
   const { requests = {} } = spec.resources ?? {};
   const given = { size: requests.storage ?? '', className: spec.storageClassName ?? '' };
   requests.storage = `{{ ${place('storage', component, 'size')} }}`;
-  spec.storageClassName = whereGiven(place('storage', component, 'className'));
+  spec.storageClassName = `{{ with ${place('storage', component, 'className')} }}`;
   return given;
 }
 
@@ -69,10 +68,6 @@ function useStorage({ spec }: Claim, component: string): { size: string; classNa
 function place(...keys: readonly string[]): string {
   if (keys.every((key) => /^\w+$/.test(key))) return `.Values.${keys.join('.')}`;
   return `index .Values ${keys.map((key) => `\`${key}\``).join(' ')}`;
-}
-
-function whereGiven(value: string): string {
-  return `{{ with ${value} }}`;
 }
 
 /** A line whose value may not be given becomes one that is only there if it is. */
