@@ -1,47 +1,57 @@
-import { type Command, PROGRAM } from '../shared/command.js';
-import { EXIT } from '../shared/exit-codes.js';
-import { print, printJson } from '../shared/print.js';
-import { asInvoked } from '../shared/suggested.js';
+import type { Command } from '../shared/command.js';
+import { IN_CLUSTER } from '../shared/in-cluster.js';
 
 export const restore: Command = {
   name: 'restore',
-  summary: 'Writes the file of a topology that begins with a backup of another',
-  usage: 'FILE|NAME [-o FILE|NAME] [--backup NAME | --time TIME]',
+  summary: 'Restores a backup under the same address, or into a second topology',
+  usage: 'FILE|NAME [--incarnation ID] [--backup NAME | --time TIME | --before-flush TIME] [--replace ID | -o NAME]',
   notes: [
-    "The new topology is like the old one, with 'restore' added. It takes the newest backup, and where backups are continuous all that was saved after it. No cluster is asked, and nothing happens before you apply it.",
-    'Where the old topology is gone, write over its own file to keep its name. Its new backups then go to another folder.',
+    'Without --replace, the command only shows what it would restore, prints the command that does it, and exits with 1. With --replace, it tests the restore on a disposable server, backs up the current data, deletes the pods and volumes, and loads the backup. Services, Secrets and the manifests do not change. If it is interrupted, run it again.',
+    'With --output, it writes the file of a second topology that starts from the backup and has the same password. Nothing happens in the cluster until you apply that file.',
+    "Uses your kubectl (or KUBECTL). It needs the permissions of 'backups', and with --replace also to list and delete persistentvolumeclaims and pods, and to get, create and delete configmaps.",
   ],
   operands: { kind: 'topology', min: 1, max: 1 },
   options: [
+    ...IN_CLUSTER,
+    {
+      name: '--incarnation',
+      value: 'ID',
+      example: '3f9a1c2e',
+      meaning: 'the incarnation to restore from; only needed if the choice is ambiguous',
+    },
+    {
+      name: '--backup',
+      value: 'NAME',
+      example: '2026-12-22T03-00-00Z',
+      meaning: 'restore this backup; default: the newest one and all writes archived after it',
+    },
+    { name: '--time', value: 'TIME', example: '2026-12-22T14:03:07Z', meaning: 'restore to the end of this second (UTC)' },
+    {
+      name: '--before-flush',
+      value: 'TIME',
+      example: '2026-12-22T14:03:07Z',
+      meaning: 'stop just before the FLUSHALL or FLUSHDB of this second (UTC)',
+    },
+    { name: '--replace', value: 'ID', example: '7be04d11c95a20f6', meaning: 'discard the running incarnation, which has this ID' },
+    { name: '--skip-test', meaning: 'do not test the restore first, for example if no node has enough free memory' },
+    { name: '--skip-backup', meaning: 'do not back up the current data first, for example if there is no master' },
+    { name: '--allow-functions', meaning: 'accept FUNCTION LOAD and FUNCTION RESTORE in the archive' },
     {
       name: '--output',
       short: '-o',
       value: 'FILE',
-      example: 'charts/shop.yaml',
-      meaning: 'the new topology file, or its name alone; NAME-restored unless given',
+      example: 'shop-restored',
+      meaning: 'write a second topology with this name or file instead',
     },
-    { name: '--backup', value: 'NAME', example: '2026-12-22T03-00-00Z', meaning: 'which one, as `backups` lists it' },
-    {
-      name: '--time',
-      value: 'TIME',
-      example: '2026-12-22T14:03:07Z',
-      meaning: 'up to the end of this second, in UTC; for continuous backups',
-    },
-    { name: '--force', meaning: 'write over a file that is there' },
+    { name: '--force', meaning: 'overwrite that file if it exists' },
   ],
   examples: [
-    { command: 'restore shop --time 2026-12-22T14:03:07Z', meaning: "'shop-restored', as 'shop' was in that second" },
-    { command: 'restore shop -o shop --force', meaning: "'shop' itself, for a new cluster" },
+    { command: 'restore shop --before-flush 2026-12-22T14:03:07Z', meaning: 'show how to undo a FLUSHALL' },
+    { command: 'restore shop -o shop-restored --time 2026-12-22T14:03:07Z', meaning: 'inspect old data next to shop' },
   ],
-  async run({ operands: [file = ''], json, value, has }) {
-    const { writeRestoring } = await import('./run.js');
-    const choice = { backup: value('--backup'), time: value('--time') };
-    const written = writeRestoring({ file, output: value('--output'), force: has('--force'), ...choice });
-    if (json) printJson(written);
-    else
-      print(
-        `${written.file} written\nNext: ${asInvoked(`${PROGRAM} synth ${written.file}`)} --stdout | kubectl apply -f -`,
-      );
-    return EXIT.ok;
+  async run(call) {
+    const { runRestore } = await import('./run.js');
+    const { interruptible } = await import('../shared/interrupt.js');
+    return interruptible((signal) => runRestore(call, signal));
   },
 };

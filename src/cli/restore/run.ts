@@ -1,71 +1,86 @@
-import { basename, extname, resolve } from 'node:path';
-import { type Document, parseDocument } from 'yaml';
-import type { BackupProps } from '../../constructs/topology/props/backup.js';
-import { Names } from '../../contract/names.js';
-import { parseTopology } from '../../topology-file/load.js';
-import { readTopologyText } from '../../topology-file/read.js';
-import { fileOf, writeNew } from '../init/run.js';
+import { isUtcSecond, type RestoreSelector } from '../../contract/backups/selection.js';
+import { runningId } from '../backups/incarnation.js';
+import { BackupJobs } from '../shared/backup-jobs.js';
+import { type Call, PROGRAM, UsageError } from '../shared/command.js';
+import { EXIT } from '../shared/exit-codes.js';
+import { Kubectl } from '../shared/kubectl.js';
+import { print, printJson } from '../shared/print.js';
+import { aimedAt, asInvoked } from '../shared/suggested.js';
+import { type Target, targetOf } from '../shared/target.js';
+import { observeMembers } from '../status/observe.js';
+import { pinSelector } from './choice.js';
+import { writeCopy } from './copy.js';
+import { type InPlaceResult, restoreInPlace } from './in-place.js';
 
-export interface RestoreOptions {
-  /** The topology whose backups they are: its file, or its name. */
-  readonly file: string;
-  /** Likewise, the one that is written. @default - the name with `-restored` */
-  readonly output?: string;
-  /** @default - the newest; where backups are continuous, up to their last second */
-  readonly backup?: string;
-  readonly time?: string;
-  /** Write over a file that is there. */
-  readonly force: boolean;
-}
+const SELECTOR_OPTIONS = {
+  incarnation: '--incarnation',
+  backup: '--backup',
+  time: '--time',
+  beforeFlush: '--before-flush',
+} as const;
+const IN_PLACE_SWITCHES = ['--skip-test', '--skip-backup'] as const;
 
-export interface Restoring {
-  readonly file: string;
-  readonly name: string;
-  readonly text: string;
-}
-
-/**
- * Writes a topology like the one given, which begins with one of its backups. Needs no cluster: that may be what was lost.
- * @throws Error - where it takes no backups, or the new file is there already; TopologyFileError
- */
-export function writeRestoring(options: RestoreOptions): Restoring {
-  const source = fileOf(options.file);
-  const original = readTopologyText(source);
-  const { name: oldName, props } = parseTopology(source, original);
-  const { backup } = props;
-  if (!backup) throw new Error(`${source} has no 'backup': give the file of the topology that took the backups`);
-  if (options.time !== undefined && !backup.continuous) {
-    throw new Error(`--time needs 'backup.continuous', which ${source} does not have: choose a backup with --backup`);
+/** @returns the exit status */
+export async function runRestore(call: Call, signal: AbortSignal): Promise<number> {
+  const { json, value, has } = call;
+  const [given = ''] = call.operands;
+  const selector = selectorOf(call);
+  const target = targetOf(given, value('--namespace'), value('--context'));
+  const jobs = new BackupJobs(target.name, new Kubectl(target.kubectl), signal, json ? () => {} : print);
+  const allowFunctions = has('--allow-functions');
+  const output = value('--output');
+  if (output !== undefined) {
+    const options = { source: given, output, allowFunctions, force: has('--force') };
+    const written = await writeCopy(options, () => pinForCopy(jobs, selector));
+    const apply = aimedAt(target.kubectl, 'kubectl apply -f -');
+    if (json) printJson(written);
+    else print(`Wrote ${written.file}.\nNext: ${asInvoked(`${PROGRAM} synth ${written.file}`)} --stdout | ${apply}`);
+    return EXIT.ok;
   }
-  const file =
-    options.output === undefined ? source.replace(/[^/\\]*$/, `${oldName}-restored.yaml`) : fileOf(options.output);
-  const name = resolve(file) === resolve(source) ? oldName : basename(file, extname(file));
-  const document = parseDocument(original);
-  for (const key of ['migrateFrom', 'migrateTo']) document.delete(key);
-  const to = backup.to.replace(/\/+$/, '');
-  // Its first backups, of next to nothing, must not be taken for the newest ones.
-  if (name === oldName) document.setIn(['backup', 'to'], `${to}/restored`);
-  else rename(document, name, new Names(oldName), backup);
-  const restore = {
-    from: `${to}/${oldName}`,
-    config: document.getIn(['backup', 'config']),
-    claim: backup.claim,
-    backup: options.backup,
-    time: options.time ?? (backup.continuous && options.backup === undefined ? 'latest' : undefined),
-  };
-  document.set('restore', document.createNode(restore, { flow: true }));
-  const text = document.toString({ lineWidth: 0 });
-  parseTopology(file, text);
-  writeNew(file, text, options.force);
-  return { file, name, text };
+  const skips = { skipTest: has('--skip-test'), skipBackup: has('--skip-backup') };
+  const result = await restoreInPlace(jobs, { selector, replace: value('--replace'), allowFunctions, ...skips });
+  if (json) printJson(result);
+  else print(resultText(result, target, call));
+  return result.outcome === 'restored' ? EXIT.ok : EXIT.failed;
 }
 
-/** Secrets that were found by the topology's name are named, so that applications keep their password. */
-function rename(document: Document, name: string, old: Names, backup: BackupProps): void {
-  if (document.has('name')) document.set('name', name);
-  if (backup.config === undefined && backup.claim === undefined) document.setIn(['backup', 'config'], old.backup);
-  const makesSecret = ['generated', 'externalSecret', 'literal'].some((key) => document.hasIn(['auth', key]));
-  if (document.get('auth') !== 'none' && !makesSecret && !document.hasIn(['auth', 'secret', 'name'])) {
-    document.setIn(['auth', 'secret', 'name'], old.secret);
+function selectorOf({ value, has }: Call): RestoreSelector {
+  const given = Object.entries(SELECTOR_OPTIONS).filter(([, option]) => value(option) !== undefined);
+  const [first, second] = given.map(([, option]) => option).filter((option) => option !== '--incarnation');
+  if (second) throw new UsageError(`${first} and ${second} both choose the point to restore. Give only one of them.`);
+  if (first && first !== '--backup' && !isUtcSecond(value(first) ?? '')) {
+    throw new UsageError(`${first} must be a second in UTC, such as 2026-12-22T14:03:07Z.`);
   }
+  if (value('--incarnation') === '') throw new UsageError("--incarnation must be an ID, as listed by 'backups'.");
+  const inPlace = value('--replace') === undefined ? IN_PLACE_SWITCHES.find(has) : '--replace';
+  if (inPlace && value('--output') !== undefined) throw new UsageError(`${inPlace} cannot be used with --output.`);
+  return Object.fromEntries(given.map(([field, option]) => [field, value(option)]));
+}
+
+/** If the incarnation is named, the cluster is not needed. It may be the thing that was lost. */
+async function pinForCopy(jobs: BackupJobs, selector: RestoreSelector): Promise<RestoreSelector> {
+  if (selector.incarnation !== undefined) return selector;
+  const { pods } = await observeMembers(jobs.names.topology, jobs.kubectl, jobs.signal);
+  const choice = pinSelector(await jobs.catalog(), selector, runningId(pods));
+  jobs.report(`The new topology will restore ${choice.description}.`);
+  return choice.selector;
+}
+
+function resultText(result: InPlaceResult, { name, kubectl }: Target, { has }: Call): string {
+  if (result.outcome === 'restored') {
+    const { message, previousData } = result;
+    return previousData === undefined ? message : `${message}\nThe replaced data is in the backup ${previousData}.`;
+  }
+  const pinned = Object.entries(SELECTOR_OPTIONS).flatMap(([field, option]) => {
+    const pin = result.selector[field as keyof typeof SELECTOR_OPTIONS];
+    return pin === undefined ? [] : [option, pin];
+  });
+  const switches = [...IN_PLACE_SWITCHES, '--allow-functions' as const].filter(has);
+  const command = [PROGRAM, 'restore', name, ...pinned, ...switches, '--replace', result.running].join(' ');
+  return [
+    `This would restore ${result.description}.`,
+    `It would delete the pods and volumes of the running incarnation ${result.running}. Nothing has been changed yet.`,
+    'To go ahead, run:',
+    `  ${asInvoked(aimedAt(kubectl, command))}`,
+  ].join('\n');
 }

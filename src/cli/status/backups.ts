@@ -1,84 +1,123 @@
-import type { CronJobSpec, CronJobStatus } from 'kubernetes-types/batch/v1.js';
 import { Schedule } from '../../constructs/kube/schedule.js';
+import type { ArchiveStatus, BackupEvent } from '../../contract/backup.js';
 import { COMPONENT, selector } from '../../contract/labels.js';
+import { parseLog } from '../../contract/log.js';
 import { Names } from '../../contract/names.js';
+import { BACKUP_PROGRAM } from '../../contract/paths.js';
+import { ageText } from '../shared/age-text.js';
+import {
+  BACKUP_CONTAINER,
+  type CronJob,
+  failureText,
+  finalEventOf,
+  type Job,
+  newestFirst,
+  outcomeOf,
+  stuckReason,
+} from '../shared/backup-jobs.js';
 import type { Kubectl } from '../shared/kubectl.js';
-import type { Pod, Resource } from '../shared/kubernetes.js';
-import type { Finding } from './judgement.js';
+import type { KubeObject, Pod } from '../shared/kubernetes.js';
 
-/** How long ago something succeeded that is done on a schedule, as its CronJob says. */
-export interface ScheduledSeen {
-  /** Of the CronJob. */
-  readonly name: string;
-  /** Seconds; before the first time since it was made. */
-  readonly age: number;
-  readonly hasSucceeded: boolean;
-  readonly isLate: boolean;
+/** The state of a CronJob and its recent Jobs. */
+export interface ScheduleSeen {
+  readonly isSuspended: boolean;
+  /** The time since the last success, as text. Undefined if no run has succeeded. */
+  readonly successAge?: string;
+  /** The final event of that run, if its pod still exists. */
+  readonly success?: BackupEvent;
+  readonly isOverdue: boolean;
+  /** Why the latest run failed or is stuck. */
+  readonly problem?: string;
 }
 
 export interface BackupsSeen {
-  readonly backup: ScheduledSeen;
-  /** Absent: restores are not tested. */
-  readonly restoreTest?: ScheduledSeen;
+  readonly backup: ScheduleSeen;
+  readonly restoreTest?: ScheduleSeen;
+  /** Undefined without `continuous`. */
+  readonly archive?: ArchiveStatus;
 }
 
-type CronJob = Resource<CronJobSpec, CronJobStatus>;
+/** The topology has backup pods, but their CronJobs could not be read. */
+export interface BackupsUnreadable {
+  readonly error: string;
+}
 
 const TIMEOUT_MS = 4000;
+/** A pod may have to wait this long for a node or a volume. */
+const START_GRACE_MS = 5 * 60_000;
 
-/**
- * Asks only where a backup has left its pod: else there are none, or none yet.
- * @returns undefined where there is nothing to tell, or somebody may not get CronJobs
- */
+/** @returns undefined if the topology has no backups */
 export async function observeBackups(
   topology: string,
-  items: readonly Pod[],
+  pods: readonly Pod[],
   kubectl: Kubectl,
   signal?: AbortSignal,
-): Promise<BackupsSeen | undefined> {
-  if (!items.some(({ metadata }) => metadata.labels?.[COMPONENT] === 'backup')) return undefined;
-  const options = { timeout: TIMEOUT_MS, signal };
-  const cronJobs = await kubectl.list<CronJob>('cronjobs', selector(topology, 'backup'), options).catch(() => []);
-  const found = cronJobs.map((cronJob) => seen(cronJob, Date.now()));
+): Promise<BackupsSeen | BackupsUnreadable | undefined> {
   const names = new Names(topology);
-  const backup = found.find(({ name }) => name === names.backup);
-  return backup && { backup, restoreTest: found.find(({ name }) => name === names.restoreTest) };
-}
-
-function seen({ metadata, spec, status }: CronJob, now: number): ScheduledSeen {
-  const last = status?.lastSuccessfulTime;
-  const age = Math.max(0, Math.round((now - Date.parse(last ?? metadata.creationTimestamp ?? '')) / 1000));
-  const lateAfter = Schedule.parse(spec.schedule)?.lateAfter ?? Number.POSITIVE_INFINITY;
-  return { name: metadata.name, age, hasSucceeded: last !== undefined, isLate: age > lateAfter };
-}
-
-/** `the newest backup is 5 h old; a restore was tested 2 d ago` */
-export function describeBackups({ backup, restoreTest }: BackupsSeen): string {
-  const newest = backup.hasSucceeded ? `the newest backup is ${ageText(backup.age)} old` : 'there is no backup yet';
-  if (!restoreTest) return newest;
-  return `${newest}; ${restoreTest.hasSucceeded ? `a restore was tested ${ageText(restoreTest.age)} ago` : 'no restore was tested yet'}`;
-}
-
-/** The topology itself is as healthy as without them. */
-export function* backupFindings(seen: BackupsSeen | undefined): Generator<Finding> {
-  if (seen?.backup.isLate) {
-    yield {
-      kind: 'warning',
-      what: `no backup has succeeded for ${ageText(seen.backup.age)}`,
-      fix: `see "RedisSentinelBackupTooOld" in the runbooks; kubectl create job --from=cronjob/${seen.backup.name} now`,
-    };
+  let objects: KubeObject[];
+  try {
+    objects = await kubectl.list('cronjobs,jobs,deployments', selector(topology), { timeout: TIMEOUT_MS, signal });
+  } catch (error) {
+    const hasBackups = pods.some(({ metadata }) => /^(backup|archive)$/.test(metadata.labels?.[COMPONENT] ?? ''));
+    return hasBackups ? { error: (error as Error).message } : undefined;
   }
-  if (seen?.restoreTest?.isLate) {
-    yield {
-      kind: 'warning',
-      what: `no backup was seen to be restored for ${ageText(seen.restoreTest.age)}`,
-      fix: 'see "RedisSentinelRestoreTestTooOld" in the runbooks',
-    };
-  }
+  const find = (kind: string, name: string) => objects.find((one) => one.kind === kind && one.metadata.name === name);
+  const seen = (name: string) => {
+    const cronJob = find('CronJob', name) as CronJob | undefined;
+    return cronJob && scheduleSeen(cronJob, ownedBy(cronJob, objects) as Job[], pods, Date.now());
+  };
+  const backup = seen(names.backup);
+  if (!backup) return undefined;
+  const archive = find('Deployment', names.archive) && (await askArchiver(pods, kubectl, signal));
+  return { backup, restoreTest: seen(names.restoreTest), archive };
 }
 
-function ageText(seconds: number): string {
-  const hours = Math.floor(seconds / 3600);
-  if (hours === 0) return `${Math.floor(seconds / 60)} min`;
-  return hours < 48 ? `${hours} h` : `${Math.floor(hours / 24)} d`;
+function scheduleSeen({ metadata, spec, status }: CronJob, jobs: Job[], pods: readonly Pod[], now: number): ScheduleSeen {
+  const succeeded = jobs.find((job) => outcomeOf(job)?.type === 'Complete');
+  const times = [status?.lastSuccessfulTime, succeeded?.status?.completionTime];
+  const lastSuccess = times.filter((time) => time !== undefined).sort().at(-1);
+  const seconds = (now - Date.parse(lastSuccess ?? metadata.creationTimestamp ?? '')) / 1000;
+  const [successfulPod] = succeeded ? ownedBy(succeeded, pods) : [];
+  const isSuspended = spec.suspend === true;
+  return {
+    isSuspended,
+    successAge: lastSuccess && ageText(lastSuccess, now),
+    success: successfulPod && finalEventOf(successfulPod),
+    isOverdue: !isSuspended && seconds > (Schedule.parse(spec.schedule)?.lateAfter ?? Number.POSITIVE_INFINITY),
+    problem: problemOf(jobs, pods, now),
+  };
+}
+
+/** A running Job that is in trouble comes first, because it blocks the schedule. Otherwise the last result counts. */
+function problemOf(jobs: readonly Job[], pods: readonly Pod[], now: number): string | undefined {
+  const troubleOf = (job: Job) => ownedBy(job, pods).flatMap((pod) => podTrouble(pod, now) ?? [])[0];
+  const [blocked] = jobs.filter((job) => !outcomeOf(job)).flatMap((job) => troubleOf(job) ?? []);
+  if (blocked !== undefined) return blocked;
+  const last = jobs.find(outcomeOf);
+  const outcome = last && outcomeOf(last);
+  return last && outcome?.type === 'Failed' ? failureText(outcome, troubleOf(last)) : undefined;
+}
+
+function podTrouble(pod: Pod, now: number): string | undefined {
+  const { metadata, spec, status } = pod;
+  const final = finalEventOf(pod);
+  if (final) return final.event === 'failed' ? final.message : undefined;
+  const isLate = status?.phase === 'Pending' && now - Date.parse(metadata.creationTimestamp ?? '') > START_GRACE_MS;
+  if (isLate) return stuckReason(pod) ?? `Pod ${metadata.name} does not start. A Secret or volume may be missing.`;
+  return spec.nodeName === undefined ? undefined : stuckReason(pod);
+}
+
+async function askArchiver(pods: readonly Pod[], kubectl: Kubectl, signal?: AbortSignal): Promise<ArchiveStatus> {
+  const [pod] = newestFirst(pods.filter(({ metadata }) => metadata.labels?.[COMPONENT] === 'archive'));
+  if (!pod) return { problem: 'The archiver has no pod.' };
+  const { name } = pod.metadata;
+  const command = ['exec', name, '-c', BACKUP_CONTAINER, '--', 'node', BACKUP_PROGRAM, 'archive-status'];
+  const last = parseLog<BackupEvent>((await kubectl.attempt(command, { timeout: TIMEOUT_MS, signal })).stdout).at(-1);
+  if (last?.event === 'archive-status') return last.status;
+  return { problem: stuckReason(pod) ?? `Pod ${name} does not reply. A Secret or volume may be missing.` };
+}
+
+function ownedBy<T extends KubeObject>(owner: KubeObject, objects: readonly T[]): T[] {
+  const isOwner = ({ kind, name }: { kind: string; name: string }) => kind === owner.kind && name === owner.metadata.name;
+  return newestFirst(objects.filter(({ metadata }) => metadata.ownerReferences?.some(isOwner)));
 }

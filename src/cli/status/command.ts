@@ -7,8 +7,8 @@ export const status: Command = {
   summary: 'Shows the state of a running topology, its problems, and how to fix them',
   usage: 'FILE|NAME [-n NAMESPACE] [--context CONTEXT] [--watch]',
   notes: [
-    'Asks the agents of all pods at the same time, through your own kubectl (KUBECTL names another) with your own rights: get pods and statefulsets, and create pods/exec; for the age of backups also cronjobs. It changes nothing.',
-    'Exit status: 0 healthy, 1 unhealthy, 2 unknown. A topology that is receiving data is read-only, and healthy unless its load has failed.',
+    'Asks the agents of all pods at the same time, through your own kubectl (KUBECTL names another) with your own rights: get pods and statefulsets, and create pods/exec; for backups also list cronjobs, jobs and deployments. It changes nothing.',
+    'Exit status: 0 healthy, 1 unhealthy or degraded (backups are failing), 2 unknown. A topology that is receiving data is read-only, and healthy unless its load has failed.',
   ],
   operands: { kind: 'topology', min: 1, max: 1 },
   options: [

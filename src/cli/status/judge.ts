@@ -1,5 +1,5 @@
 import type { MasterView, ServerInfo, TopologyStatus } from '../../contract/agent-status.js';
-import { backupFindings, describeBackups } from './backups.js';
+import { backupFindings, describeBackups } from './backup-findings.js';
 import {
   certificateFindings,
   clientFindings,
@@ -15,7 +15,7 @@ import {
   trustFindings,
   versionFindings,
 } from './findings.js';
-import type { Finding, Judgement, SentinelRow, ServerRow, Wait } from './judgement.js';
+import type { Finding, Judgement, SentinelRow, ServerRow, StatusVerdict, Wait } from './judgement.js';
 import { movingFindings } from './moving.js';
 import type { Observation, PodSeen } from './observe.js';
 import { passwordFindings, passwordRows } from './passwords.js';
@@ -55,7 +55,7 @@ export function judge(observation: Observation): Judgement {
     ...handOverFindings(pods),
     ...clientFindings(agents),
     ...movingFindings(observation.moving),
-    ...backupFindings(observation.backups),
+    ...(isReceiving(incarnation) ? [] : backupFindings(topology, observation.backups, incarnation?.id)),
     ...clockFindings(pods),
     ...memoryFindings(pods),
     ...versionFindings(observation),
@@ -72,8 +72,7 @@ export function judge(observation: Observation): Judgement {
       }),
     ),
   ];
-  const has = (kind: Finding['kind']) => findings.some((finding) => finding.kind === kind);
-  const verdict = has('wrong') ? 'unhealthy' : has('unclear') || agents.length === 0 ? 'unknown' : 'healthy';
+  const verdict = verdictOf(findings, agents.length > 0);
   const named = servers.filter(({ role }) => role === 'master');
   return {
     topology,
@@ -90,6 +89,13 @@ export function judge(observation: Observation): Judgement {
     passwords,
     findings,
   };
+}
+
+function verdictOf(findings: readonly Finding[], hasAgents: boolean): StatusVerdict {
+  const has = (kind: Finding['kind']) => findings.some((finding) => finding.kind === kind);
+  if (has('wrong')) return 'unhealthy';
+  if (has('unclear') || !hasAgents) return 'unknown';
+  return has('degraded') ? 'degraded' : 'healthy';
 }
 
 /** While TLS is turned on or off, some agents call the members by address and some by name: all are given the first one's way. */

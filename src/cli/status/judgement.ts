@@ -3,6 +3,9 @@ import type { MoverStatus } from '../../contract/mover.js';
 import type { IncarnationStatus } from '../../contract/receiving.js';
 import type { Verdict } from '../../contract/verification.js';
 
+/** `degraded` means that the topology serves clients normally, but its backups are failing. */
+export type StatusVerdict = Verdict | 'degraded';
+
 export interface ServerRow {
   readonly pod: string;
   readonly node?: string;
@@ -49,14 +52,14 @@ export interface PasswordRow {
 
 export interface Finding {
   /** `wrong` is seen; `unclear` could not be told; a `warning` leaves the verdict as it is. */
-  readonly kind: 'wrong' | 'unclear' | 'warning';
+  readonly kind: 'wrong' | 'degraded' | 'unclear' | 'warning';
   readonly what: string;
   readonly fix: string;
 }
 
 export interface Judgement {
   readonly topology: string;
-  readonly verdict: Verdict;
+  readonly verdict: StatusVerdict;
   /** The phase, the incarnation ID and the state of the load. @default - no agent reports them */
   readonly incarnation?: Pick<IncarnationStatus, 'phase' | 'id' | 'load' | 'attached'>;
   /** Pod of the one master. @default - there is none, or more than one */
@@ -67,7 +70,7 @@ export interface Judgement {
   readonly moving?: string;
   /** The same in a word. @default - nothing is moved */
   readonly movingPhase?: MoverStatus['phase'];
-  /** How old the newest backup is, in a sentence. @default - none were taken, or it cannot be told */
+  /** The last good backup, the recovery window and the last restore test. @default - there are no backups */
   readonly backups?: string;
   readonly servers: readonly ServerRow[];
   readonly sentinels: readonly SentinelRow[];

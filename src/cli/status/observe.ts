@@ -5,7 +5,7 @@ import { today } from '../shared/aged.js';
 import type { Kubectl } from '../shared/kubectl.js';
 import { containersOf, type KubeObject, type Pod, type Workload } from '../shared/kubernetes.js';
 import type { Target } from '../shared/target.js';
-import { type BackupsSeen, observeBackups } from './backups.js';
+import { type BackupsSeen, type BackupsUnreadable, observeBackups } from './backups.js';
 import { type MovingSeen, observeMoving } from './moving.js';
 import { type PodProblem, podProblem } from './pod-problem.js';
 
@@ -36,8 +36,8 @@ export interface Observation {
   readonly pods: readonly PodSeen[];
   /** What moves its data in or out. Absent: nothing does. */
   readonly moving?: MovingSeen;
-  /** Absent: none were taken, or it cannot be told. */
-  readonly backups?: BackupsSeen;
+  /** Undefined if the topology has no backups. */
+  readonly backups?: BackupsSeen | BackupsUnreadable;
   /** Of the containers of all its pods, those of proxies and Jobs too. */
   readonly images: readonly string[];
   /** In UTC, as `2026-12-18`. */

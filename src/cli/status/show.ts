@@ -1,12 +1,11 @@
 import { setTimeout as sleep } from 'node:timers/promises';
-import type { Verdict } from '../../contract/verification.js';
 import { EXIT } from '../shared/exit-codes.js';
 import { Kubectl } from '../shared/kubectl.js';
 import { print, printJson } from '../shared/print.js';
 import type { Target } from '../shared/target.js';
 import { CLEAR, onTerminal } from '../shared/terminal.js';
 import { judge } from './judge.js';
-import type { Judgement } from './judgement.js';
+import type { Judgement, StatusVerdict } from './judgement.js';
 import { observe } from './observe.js';
 import { judgementText } from './table.js';
 
@@ -15,7 +14,7 @@ interface ShowOptions {
   readonly signal: AbortSignal;
 }
 
-const STATUS: Readonly<Record<Verdict, number>> = { healthy: EXIT.ok, unhealthy: EXIT.failed, unknown: EXIT.unknown };
+const STATUS: Readonly<Record<StatusVerdict, number>> = { healthy: EXIT.ok, degraded: EXIT.failed, unhealthy: EXIT.failed, unknown: EXIT.unknown };
 const EVERY_MS = 2000;
 
 /** @returns the exit status */

@@ -1,18 +1,18 @@
-import type { Verdict } from '../../contract/verification.js';
 import { alignColumns } from '../shared/print.js';
 import { coloured } from '../shared/terminal.js';
-import type { Finding, Judgement, PasswordRow, SentinelRow, ServerRow } from './judgement.js';
+import type { Finding, Judgement, PasswordRow, SentinelRow, ServerRow, StatusVerdict } from './judgement.js';
 import { changing } from './passwords.js';
 import { isReceiving } from './receiving.js';
 
-const COLOUR = { healthy: 'green', unhealthy: 'red', unknown: 'yellow' } as const satisfies Record<Verdict, string>;
-const LABELS: Readonly<Record<Verdict, string>> = {
+const COLOUR = { healthy: 'green', degraded: 'yellow', unhealthy: 'red', unknown: 'yellow' } as const satisfies Record<StatusVerdict, string>;
+const LABELS: Readonly<Record<StatusVerdict, string>> = {
   healthy: 'healthy',
+  degraded: 'degraded',
   unhealthy: 'unhealthy',
   unknown: 'it cannot be told whether it is healthy',
 };
 
-const MARKS: Readonly<Record<Finding['kind'], string>> = { wrong: 'wrong', unclear: '?', warning: 'warning' };
+const MARKS: Readonly<Record<Finding['kind'], string>> = { wrong: 'wrong', degraded: 'degraded', unclear: '?', warning: 'warning' };
 
 /** A judgement for people. */
 export function judgementText(judgement: Judgement): string {

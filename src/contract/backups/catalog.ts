@@ -112,10 +112,15 @@ export function protectedCollapses(backups: readonly Backup[]): Collapse[] {
   for (const [index, after] of sorted.entries()) {
     const before = sorted[index + 1];
     if (!before || (after.keys >= before.keys / 2 && after.bytes >= before.bytes / 2)) continue;
-    const isReleased = collapses.some(
-      (later) => later.before.keys >= before.keys && later.before.bytes >= before.bytes,
-    );
-    if (!isReleased) collapses.push({ before, after });
+    const collapse = { before, after };
+    if (!collapses.some((later) => releases(later, collapse))) collapses.push(collapse);
   }
   return collapses;
+}
+
+/** A slow decline looks like a collapse once the backups in between are deleted. It must not release a sudden one. */
+function releases(later: Collapse, earlier: Collapse): boolean {
+  const isSudden = ({ before, after }: Collapse) => after.sequence - before.sequence <= 1;
+  const isAsLarge = later.before.keys >= earlier.before.keys && later.before.bytes >= earlier.before.bytes;
+  return isAsLarge && (isSudden(later) || !isSudden(earlier));
 }

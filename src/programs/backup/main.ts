@@ -53,12 +53,13 @@ const COMMANDS: Readonly<Record<string, () => Promise<BackupEvent>>> = {
 
   async test() {
     const { root, namespace } = await openBucket();
-    const { server, agents, selector } = settings((read) => ({
+    const { server, agents, selector, allowFunctions } = settings((read) => ({
       server: { host: '127.0.0.1', port: read.port('SERVER_PORT') },
       agents: read.addresses('AGENTS'),
+      allowFunctions: read.optional('ALLOW_FUNCTIONS') !== 'no',
       selector: read.has(SELECTOR_VARIABLE) ? readSelector(read) : undefined,
     }));
-    const load = (backup: Restorable) => loadIntoScratchServer(backup, server);
+    const load = (backup: Restorable) => loadIntoScratchServer(backup, server, allowFunctions);
     if (selector) return testRestore(await findBackup(root, selector, { namespace }), load);
     return testLatest(root, { namespace, id: await waitForSource(() => activeIncarnation(agents)) }, load);
   },

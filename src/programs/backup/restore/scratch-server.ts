@@ -13,11 +13,11 @@ const REPLICATION_TIMEOUT_SECONDS = 24 * 3600;
 
 /**
  * Restores a backup into a disposable server on this host, in the same way as into a topology. The server's data is lost.
- * Functions are accepted, because the server has no credentials and no clients.
+ * Functions are accepted by default, because the server has no credentials and no clients.
  * @throws BadBackup - if the backup cannot be restored
  * @throws Error - if the test itself failed, which says nothing about the backup
  */
-export async function loadIntoScratchServer(backup: Loadable, server: Endpoint): Promise<Loaded> {
+export async function loadIntoScratchServer(backup: Loadable, server: Endpoint, allowFunctions = true): Promise<Loaded> {
   const configure = () => query(server, 'CONFIG', 'SET', 'repl-timeout', String(REPLICATION_TIMEOUT_SECONDS));
   await retry(configure, { delayMs: 200, timeoutMs: START_TIMEOUT_MS });
   const feed = await FeedServer.listen({ host: LOOPBACK, port: 0, password: server.password });
@@ -26,7 +26,7 @@ export async function loadIntoScratchServer(backup: Loadable, server: Endpoint):
     return feed.accept(AbortSignal.timeout(START_TIMEOUT_MS));
   };
   try {
-    const loaded = await loadBackup(backup, { servers: [server], connect, allowFunctions: true });
+    const loaded = await loadBackup(backup, { servers: [server], connect, allowFunctions });
     await query(server, 'REPLICAOF', 'NO', 'ONE');
     return loaded;
   } catch (error) {

@@ -26,7 +26,8 @@ interface JobRequest {
   readonly cronJob: string;
   /** Replaces the command of the backup program. */
   readonly command?: string;
-  readonly env?: Readonly<Record<string, string>>;
+  /** Sets variables, or removes those whose value is undefined. */
+  readonly env?: Readonly<Record<string, string | undefined>>;
   readonly spec?: Partial<JobSpec>;
   /** Makes the Job one of the CronJob's own runs, which `status` and the alerts count, and which stays in its history. */
   readonly isOwned?: boolean;
@@ -127,7 +128,8 @@ function jobFrom({ metadata, spec: { jobTemplate } }: CronJob, request: JobReque
   const container = spec.template.spec?.containers.find((one) => one.name === BACKUP_CONTAINER) as Container;
   if (request.command) container.command?.splice(-1, 1, request.command);
   for (const [variable, value] of Object.entries(request.env ?? {})) {
-    container.env = [...(container.env ?? []).filter((one) => one.name !== variable), { name: variable, value }];
+    container.env = (container.env ?? []).filter((one) => one.name !== variable);
+    if (value !== undefined) container.env.push({ name: variable, value });
   }
   spec.template.metadata = { ...spec.template.metadata, labels: { ...spec.template.metadata?.labels, ...labels } };
   const owner = {

@@ -1,0 +1,52 @@
+import type { Catalog, CatalogEntry } from '../../contract/backups/catalog.js';
+import { chooseBackup, chooseIncarnation, type RestoreSelector } from '../../contract/backups/selection.js';
+
+/** A selector that names its incarnation, so that it means the same in every Job and on every later run. */
+export interface RestoreChoice {
+  readonly selector: RestoreSelector;
+  readonly description: string;
+}
+
+/**
+ * Checks a selector against the catalog, and pins it.
+ * @param running the ID of the incarnation that is running, or that was running when the restore started
+ * @throws Error that lists the alternatives
+ */
+export function pinSelector(catalog: Catalog, wanted: RestoreSelector, running?: string): RestoreChoice {
+  if (wanted.backup?.endsWith('.rdb')) {
+    return { selector: { backup: wanted.backup }, description: `the dump ${wanted.backup}` };
+  }
+  const entry = chooseIncarnation(catalog.incarnations, wanted, { namespace: catalog.namespace, running });
+  const { selector, description } = pinPoint(entry, wanted, entry.id === running);
+  return {
+    selector: { incarnation: entry.folder, ...selector },
+    description: `incarnation ${entry.id} of the namespace ${entry.namespace}, ${description}`,
+  };
+}
+
+function pinPoint(entry: CatalogEntry, { backup, time, beforeFlush }: RestoreSelector, isRunning: boolean): RestoreChoice {
+  const { windows, flushes } = entry;
+  if (beforeFlush !== undefined) {
+    const flush = flushes.find((one) => one.time === beforeFlush);
+    if (flush) return { selector: { beforeFlush }, description: `just before the ${flush.command} at ${beforeFlush}` };
+    const times = flushes.slice(-10).map((one) => one.time);
+    const hint = times.length > 0 ? `Its flushes: ${times.join(', ')}.` : 'Choose a backup with --backup.';
+    throw new Error(`The archive of ${entry.folder} has no flush at ${beforeFlush}. ${hint}`);
+  }
+  if (time !== undefined) {
+    if (windows.some(({ from, to }) => from <= time && time <= to)) {
+      return { selector: { time }, description: `as it was at the end of ${time}` };
+    }
+    const known = windows.map(({ from, to }) => `${from} to ${to}`).join(', ') || "none, which needs 'continuous'";
+    throw new Error(`${time} is not in a recovery window of ${entry.folder}. Its windows: ${known}.`);
+  }
+  const chosen = chooseBackup(entry, backup);
+  const end = backup === undefined ? windows.at(-1)?.to : undefined;
+  const dump = `the backup ${chosen.name} with ${chosen.keys} keys`;
+  if (end === undefined || Date.parse(end) < Date.parse(chosen.time)) {
+    // An incarnation that has stopped may have a last segment that is too short to form a window.
+    return { selector: isRunning || backup !== undefined ? { backup: chosen.name } : {}, description: dump };
+  }
+  // The latest state of a running incarnation keeps changing, so the test and the restore would load different data.
+  return { selector: isRunning ? { time: end } : {}, description: `${dump} and the archive until ${end}` };
+}

@@ -1,0 +1,70 @@
+import { basename, extname } from 'node:path';
+import { type Document, parseDocument } from 'yaml';
+import type { BackupProps } from '../../constructs/topology/props/backup.js';
+import type { RestoreSelector } from '../../contract/backups/selection.js';
+import { Names, topologyOfService } from '../../contract/names.js';
+import { parseTopology } from '../../topology-file/load.js';
+import { readTopologyText } from '../../topology-file/read.js';
+import { fileOf, writeNew } from '../init/run.js';
+import { isName, pathOf } from '../shared/charts.js';
+
+export interface CopyOptions {
+  /** The file or the name of the topology that took the backups. */
+  readonly source: string;
+  /** The file or the name of the new topology. */
+  readonly output: string;
+  readonly allowFunctions: boolean;
+  /** Overwrites an existing file. */
+  readonly force: boolean;
+}
+
+/**
+ * Writes the file of a second topology that starts from a backup of the first one, and shares its Secrets.
+ * @param select is called once the arguments have been checked
+ * @throws Error if the source has no `backup`, the name is not usable, or the file exists
+ */
+export async function writeCopy(options: CopyOptions, select: () => Promise<RestoreSelector>) {
+  const found = pathOf(options.source);
+  const source = isName(found) ? fileOf(found) : found;
+  const original = readTopologyText(source);
+  const { name: oldName, props } = parseTopology(source, original);
+  const { backup } = props;
+  if (!backup) throw new Error(`${source} has no 'backup'. Name the topology that took the backups.`);
+  const file = fileOf(options.output);
+  const name = basename(file, extname(file));
+  if (name === oldName) throw new Error(`To restore ${oldName} under its own name, leave out --output.`);
+  if (topologyOfService(name) === oldName) {
+    throw new Error(`${name} is the name of a pod or Service of ${oldName}. Use a name such as ${oldName}-restored.`);
+  }
+  const document = parseDocument(original);
+  for (const key of ['migrateFrom', 'migrateTo']) document.delete(key);
+  if (document.has('name')) document.set('name', name);
+  shareSecrets(document, new Names(oldName), backup);
+  const restore = {
+    from: `${backup.to.replace(/\/+$/, '')}/${oldName}`,
+    config: document.getIn(['backup', 'config']),
+    claim: backup.claim,
+    ...(await select()),
+    allowFunctions: options.allowFunctions || undefined,
+  };
+  document.set('restore', document.createNode(restore));
+  const text = document.toString({ lineWidth: 0 });
+  parseTopology(file, text);
+  writeNew(file, text, options.force);
+  return { file, name, text };
+}
+
+/** Objects that were found by the old topology's name are named explicitly, so applications keep their password. */
+function shareSecrets(document: Document, old: Names, backup: BackupProps): void {
+  if (backup.config === undefined && backup.claim === undefined) document.setIn(['backup', 'config'], old.backup);
+  if (backup.serviceAccount?.name === undefined) {
+    // A cloud role trusts a ServiceAccount by its name.
+    if (backup.serviceAccount?.annotations) document.deleteIn(['backup', 'serviceAccount', 'annotations']);
+    document.setIn(['backup', 'serviceAccount', 'name'], old.backup);
+  }
+  // An ExternalSecret or a literal password produces the same password under the new name.
+  const keepsPassword = ['externalSecret', 'literal'].some((key) => document.hasIn(['auth', key]));
+  if (document.get('auth') === 'none' || keepsPassword || document.hasIn(['auth', 'secret', 'name'])) return;
+  if (document.hasIn(['auth', 'generated'])) document.deleteIn(['auth', 'generated']);
+  document.setIn(['auth', 'secret', 'name'], old.secret);
+}

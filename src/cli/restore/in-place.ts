@@ -1,0 +1,118 @@
+import { SELECTOR_VARIABLE } from '../../contract/backup.js';
+import type { RestoreSelector } from '../../contract/backups/selection.js';
+import { COMPONENT } from '../../contract/labels.js';
+import { incarnationsOf, runningId } from '../backups/incarnation.js';
+import type { BackupJobs } from '../shared/backup-jobs.js';
+import { observeMembers } from '../status/observe.js';
+import { pinSelector, type RestoreChoice } from './choice.js';
+import { removeRecoveryConfigMap, wipe } from './wipe.js';
+
+export interface InPlaceOptions {
+  readonly selector: RestoreSelector;
+  /** The ID of the running incarnation, which is the order to discard its data. */
+  readonly replace?: string;
+  readonly allowFunctions: boolean;
+  readonly skipTest: boolean;
+  readonly skipBackup: boolean;
+}
+
+export type InPlaceResult = RestoreChoice &
+  (
+    | { readonly outcome: 'needs-confirmation'; readonly running: string }
+    | { readonly outcome: 'restored'; readonly message: string; readonly previousData?: string }
+  );
+
+/** These are checked first, so that a missing permission cannot stop the restore halfway. */
+const NEEDED_PERMISSIONS = [
+  ['create', 'configmaps'],
+  ['delete', 'configmaps'],
+  ['delete', 'persistentvolumeclaims'],
+  ['delete', 'pods'],
+] as const;
+
+/**
+ * Replaces a topology's data with a backup, under the same name, addresses and password.
+ *
+ * An active topology is never loaded again, so this discards it and loads a new incarnation. Nothing is deleted until
+ * the user has named the running incarnation, the backup has passed a test restore, and the current data is backed up.
+ * If the topology is already receiving, as after an interrupted run, only the restore itself is left to do.
+ */
+export async function restoreInPlace(jobs: BackupJobs, options: InPlaceOptions): Promise<InPlaceResult> {
+  const { replace } = options;
+  await jobs.cronJob(jobs.names.recovery);
+  const running = await activeIncarnation(jobs);
+  if (running !== undefined && replace !== undefined && running !== replace) {
+    throw new Error(
+      `The running incarnation is ${running}, not ${replace}. Nothing was changed. An earlier run of this command may have replaced it already.`,
+    );
+  }
+  const choice = pinSelector(await jobs.catalog(), options.selector, running ?? replace);
+  if (running !== undefined && replace === undefined) return { ...choice, outcome: 'needs-confirmation', running };
+  const env = {
+    [SELECTOR_VARIABLE]: JSON.stringify(choice.selector),
+    ALLOW_FUNCTIONS: options.allowFunctions ? 'yes' : 'no',
+  };
+  const previousData = running === undefined ? undefined : await prepare(jobs, running, env, options);
+  try {
+    if (running !== undefined) {
+      jobs.report(`Deleting the pods and volumes of incarnation ${running}.`);
+      await wipe(jobs);
+    }
+    const { message } = await jobs.run('restored', { cronJob: jobs.names.recovery, env, spec: { backoffLimit: 2 } });
+    await removeRecoveryConfigMap(jobs);
+    await takeFirstBackup(jobs);
+    return { ...choice, outcome: 'restored', message, previousData };
+  } catch (error) {
+    jobs.signal.throwIfAborted();
+    throw new Error(`${(error as Error).message}\nThe restore is unfinished. Fix the cause, and run the command again.`);
+  }
+}
+
+/** Runs every step that can refuse the restore without damage. @returns the backup of the current data */
+async function prepare(jobs: BackupJobs, running: string, env: Record<string, string>, options: InPlaceOptions) {
+  const unchanged = (what: string) => (error: Error) => {
+    jobs.signal.throwIfAborted();
+    throw new Error(`${what} Nothing was changed. ${error.message}`);
+  };
+  for (const [verb, resource] of NEEDED_PERMISSIONS) {
+    const { code } = await jobs.kubectl.attempt(['auth', 'can-i', verb, resource], { signal: jobs.signal });
+    if (code !== 0) throw new Error(`You need permission to ${verb} ${resource}. Nothing was changed.`);
+  }
+  if (!options.skipTest) {
+    jobs.report('Testing the restore on a disposable server.');
+    const test = jobs.run('tested', { cronJob: jobs.names.restoreTest, env });
+    jobs.report((await test.catch(unchanged('The test restore failed.'))).message);
+  }
+  let backup: string | undefined;
+  if (!options.skipBackup) {
+    jobs.report('Backing up the current data.');
+    // Retention is off for this run, because it could delete the backup that is being restored.
+    const taking = jobs.run('taken', { cronJob: jobs.names.backup, env: { KEEP: undefined } });
+    ({ backup } = await taking.catch(unchanged('The current data could not be backed up (see --skip-backup).')));
+  }
+  if ((await activeIncarnation(jobs)) !== running) throw new Error('The incarnation has changed. Nothing was deleted.');
+  return backup;
+}
+
+/** @returns the ID of the incarnation, or undefined if the topology is receiving and so has accepted no writes */
+async function activeIncarnation({ names, kubectl, signal }: BackupJobs): Promise<string | undefined> {
+  const { sets, pods, allPods } = await observeMembers(names.topology, kubectl, signal);
+  if (allPods.some(({ metadata }) => metadata.labels?.[COMPONENT] === 'mover')) {
+    throw new Error("A mover could overwrite or spread the restored data. Remove 'migrateFrom' or 'migrateTo' first.");
+  }
+  const members = sets.reduce((sum, { replicas }) => sum + replicas, 0);
+  const answering = pods.filter(({ agent, component }) => (component === 'server' ? agent?.incarnation : agent)).length;
+  if (members === 0 || answering < members) {
+    throw new Error(`Only ${answering} of ${members} agents reply, and a restore needs all of them. Check with 'status'.`);
+  }
+  if (incarnationsOf(pods).every(({ phase }) => phase === 'receiving')) return undefined;
+  const id = runningId(pods);
+  if (id !== undefined && incarnationsOf(pods).some(({ phase }) => phase === 'active')) return id;
+  throw new Error('The servers have not agreed on an incarnation yet. Try again in a few seconds.');
+}
+
+/** The data is restored at this point, so a failure is only a warning. */
+async function takeFirstBackup(jobs: BackupJobs): Promise<void> {
+  jobs.report('The topology accepts writes. Taking the first backup of the new incarnation.');
+  await jobs.backUp().catch((error: Error) => jobs.report(`Warning: the first backup failed. ${error.message}`));
+}

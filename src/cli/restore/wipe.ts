@@ -1,0 +1,66 @@
+import { setTimeout as sleep } from 'node:timers/promises';
+import { COMPONENT, selector } from '../../contract/labels.js';
+import { incarnationsOf } from '../backups/incarnation.js';
+import type { BackupJobs } from '../shared/backup-jobs.js';
+import type { KubeObject, Pod } from '../shared/kubernetes.js';
+import { observeMembers } from '../status/observe.js';
+
+const POLL_MS = 1000;
+const START_TIMEOUT_MS = 15 * 60_000;
+
+/**
+ * Deletes the volumes and pods of all servers and Sentinels. The StatefulSets recreate them empty and in the receiving
+ * phase, because the agents read the recovery ConfigMap. No object of the manifests changes, so GitOps has nothing to
+ * revert, and the Services keep their addresses.
+ */
+export async function wipe(jobs: BackupJobs): Promise<void> {
+  const { kubectl, names } = jobs;
+  const old = await listMembers(jobs);
+  const configMap = { apiVersion: 'v1', kind: 'ConfigMap', metadata: { name: names.recovery }, data: { receive: 'yes' } };
+  // Ctrl-C does not interrupt these three steps. A volume is only deleted once its pod is gone.
+  await kubectl.run(['apply', '-f', '-'], { stdin: JSON.stringify(configMap), undisturbed: true });
+  await remove(jobs, 'PersistentVolumeClaim', old);
+  // All pods must stop at once. A new pod that still found an old master would copy its data instead of waiting.
+  await remove(jobs, 'Pod', old, '--grace-period=1');
+  await waitUntilReceiving(jobs, new Set(old.map(({ metadata }) => metadata.uid)));
+}
+
+/** Ends a recovery. Pods that lose their volumes later start as usual again. */
+export async function removeRecoveryConfigMap({ kubectl, names }: BackupJobs): Promise<void> {
+  await kubectl.run(['delete', 'configmap', names.recovery, '--ignore-not-found'], { undisturbed: true });
+}
+
+async function waitUntilReceiving(jobs: BackupJobs, oldUids: ReadonlySet<string | undefined>): Promise<void> {
+  const { kubectl, names, signal } = jobs;
+  const deadline = Date.now() + START_TIMEOUT_MS;
+  for (; Date.now() < deadline; await sleep(POLL_MS, undefined, { signal })) {
+    const objects = await listMembers(jobs);
+    if (objects.some(({ metadata }) => oldUids.has(metadata.uid))) continue;
+    await remove(jobs, 'Pod', podsWithoutClaim(objects));
+    const phases = incarnationsOf((await observeMembers(names.topology, kubectl, signal)).pods).map(({ phase }) => phase);
+    if (phases.includes('active')) throw new Error('A new pod joined an old one before that had stopped.');
+    if (phases.includes('receiving')) return;
+  }
+  throw new Error(`The new pods did not start within ${START_TIMEOUT_MS / 60_000} minutes.`);
+}
+
+/** A pod that was recreated while its old claim was being deleted may never get a new claim. */
+function podsWithoutClaim(objects: readonly KubeObject[]): KubeObject[] {
+  const claims = objects.filter(({ kind }) => kind === 'PersistentVolumeClaim').map(({ metadata }) => metadata.name);
+  return (objects.filter(({ kind }) => kind === 'Pod') as Pod[]).filter(({ metadata, spec }) => {
+    const own = spec.volumes?.find((volume) => volume.persistentVolumeClaim?.claimName.endsWith(`-${metadata.name}`));
+    return !spec.nodeName && own !== undefined && !claims.includes(own.persistentVolumeClaim?.claimName ?? '');
+  });
+}
+
+async function listMembers({ kubectl, names, signal }: BackupJobs): Promise<KubeObject[]> {
+  const objects = await kubectl.list('pods,persistentvolumeclaims', selector(names.topology), { signal });
+  return objects.filter(({ metadata }) => ['server', 'sentinel'].includes(metadata.labels?.[COMPONENT] ?? ''));
+}
+
+async function remove({ kubectl }: BackupJobs, kind: string, objects: readonly KubeObject[], ...flags: string[]) {
+  const names = objects.filter((object) => object.kind === kind).map(({ metadata }) => metadata.name);
+  if (names.length === 0) return;
+  const command = ['delete', kind.toLowerCase(), ...names, '--ignore-not-found', '--wait=false', ...flags];
+  await kubectl.run(command, { undisturbed: true });
+}

@@ -1,0 +1,62 @@
+import type { BackupsSeen, BackupsUnreadable, ScheduleSeen } from './backups.js';
+import type { Finding } from './judgement.js';
+
+/** Describes the last good backup, the recovery window and the last restore test, one line each. */
+export function describeBackups(seen: BackupsSeen | BackupsUnreadable): string | undefined {
+  if ('error' in seen) return undefined;
+  const { backup, archive, restoreTest } = seen;
+  const { success, successAge } = backup;
+  const details = success?.event === 'taken' ? ` (${success.backup}, ${success.keys} keys)` : '';
+  const window = archive?.window ? `${archive.window.from} to ${archive.window.to}` : 'none';
+  return [
+    `last good backup: ${successAge === undefined ? 'none yet' : `${successAge} ago${details}`}`,
+    ...(archive ? [`recovery window: ${window}`] : []),
+    `last restore test: ${testText(restoreTest)}`,
+  ].join('\n');
+}
+
+function testText(test: ScheduleSeen | undefined): string {
+  const passed = test?.successAge === undefined ? undefined : `passed ${test.successAge} ago`;
+  if (test?.problem !== undefined) return passed ? `failing (last ${passed})` : 'failing';
+  return passed ?? (test?.isSuspended === false ? 'none yet' : 'not scheduled');
+}
+
+/** @param running the ID of the running incarnation */
+export function* backupFindings(
+  topology: string,
+  seen: BackupsSeen | BackupsUnreadable | undefined,
+  running: string | undefined,
+): Generator<Finding> {
+  if (!seen) return;
+  if ('error' in seen) {
+    const fix = 'get permission to list cronjobs, jobs and deployments';
+    yield { kind: 'unclear', what: `the state of the backups is unknown: ${seen.error}`, fix };
+    return;
+  }
+  const { backup, restoreTest, archive } = seen;
+  const backUp = `cdk8s-redis-sentinel backup ${topology}`;
+  const backupProblem = backup.isSuspended ? 'The CronJob is suspended.' : problemText(backup);
+  if (backupProblem !== undefined) {
+    yield { kind: 'degraded', what: `backups are failing: ${backupProblem}`, fix: `remove the cause, then run ${backUp}` };
+  }
+  if (archive?.problem !== undefined) {
+    const fix = `the archiver retries by itself; see kubectl logs deployment/${topology}-archive -c backup`;
+    yield { kind: 'degraded', what: `recent writes are not archived: ${archive.problem}`, fix };
+  }
+  const testProblem = restoreTest && problemText(restoreTest);
+  if (testProblem !== undefined) {
+    const fix = `remove the cause, then run kubectl create job --from=cronjob/${topology}-restore-test retest`;
+    yield { kind: 'degraded', what: `the restore test is failing: ${testProblem}`, fix };
+  }
+  if (backup.success?.event !== 'taken') return;
+  const { incarnation, warnings } = backup.success;
+  for (const what of warnings) yield { kind: 'warning', what, fix: `see cdk8s-redis-sentinel backups ${topology}` };
+  if (running !== undefined && incarnation !== running) {
+    yield { kind: 'warning', what: `the last good backup belongs to the earlier incarnation ${incarnation}`, fix: backUp };
+  }
+}
+
+function problemText({ problem, isOverdue, successAge }: ScheduleSeen): string | undefined {
+  if (problem !== undefined || !isOverdue) return problem;
+  return successAge === undefined ? 'No run has succeeded yet.' : `No run has succeeded for ${successAge}.`;
+}
