@@ -40,13 +40,15 @@ export {
 export type { Password } from './constructs/auth/password.js';
 export type { ApplicationUser, DefaultUser, ListedUser, UserSecret } from './constructs/auth/users.js';
 export type { Backups } from './constructs/backup/backups.js';
-export type { BackupChoice, BackupPlace, RestoreChoice } from './constructs/backup/choices.js';
+export type { BackupChoice, BackupPlace, BackupServiceAccountProps, RestoreChoice } from './constructs/backup/choices.js';
 export type {
   AddressBlock,
   ClaimRetention,
   LabelExpression,
   LabelSelector,
+  NetworkEgressRule,
   NetworkPeer,
+  NetworkPort,
   SecretReference,
   ServiceType,
 } from './constructs/kube/objects.js';
@@ -160,3 +162,5 @@ export { VerificationHook } from './constructs/verification/verification-hook.js
 export type { VerificationJob } from './constructs/verification/verification-job.js';
 export type { VerificationOptions } from './constructs/verification/verification-options.js';
 export { Engine, type EngineKind, type EngineProps } from './contract/engine/engine.js';
+export type { RetentionPolicy } from './contract/backups/retention-policy.js';
+export type { RestoreSelector } from './contract/backups/selection.js';

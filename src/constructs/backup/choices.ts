@@ -21,7 +21,9 @@ export interface BackupPlace {
   readonly config?: string;
   /** The PVC that replaces a bucket. */
   readonly claim?: string;
+  /** The ServiceAccount of the pods. Undefined for the default one. */
   readonly serviceAccount?: BackupServiceAccountProps;
+  /** The egress rules that lead to the bucket. Undefined for the default. */
   readonly egress?: readonly NetworkEgressRule[];
 }
 
@@ -43,6 +45,8 @@ export interface BackupChoice extends BackupPlace {
 
 /** The restore settings, with defaults filled in. */
 export interface RestoreChoice extends BackupPlace {
+  /** The incarnation and the point in time to restore. */
   readonly selector: RestoreSelector;
+  /** Whether the archive may load functions. */
   readonly allowFunctions: boolean;
 }

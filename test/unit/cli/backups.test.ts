@@ -1,70 +1,58 @@
 import { expect, test } from 'vitest';
+import { backupOn, catalogOf, EVENTS, FLUSHED, incarnation, jobAnswers, memberAnswers } from './support/backup-cluster.js';
 import { StandIn } from './support/stand-in.js';
 
-const LISTED = [
-  {
-    name: '2026-12-22T03-00-00Z',
-    time: '2026-12-22T03:00:00.000Z',
-    bytes: 3 * 2 ** 20,
-    keys: 1234,
-    engine: 'Redis 8.2.10',
-  },
-  {
-    name: '2026-12-21T03-00-00Z',
-    time: '2026-12-21T03:00:00.000Z',
-    bytes: 3 * 2 ** 20,
-    keys: 1200,
-    engine: 'Redis 8.2.10',
-    tested: { version: 1, time: '2026-12-21T05:00:00.000Z', seconds: 3, engine: 'Redis 8.2.10' },
-  },
-  {
-    name: '2026-12-20T03-00-00Z',
-    time: '2026-12-20T03:00:00.000Z',
-    bytes: 3 * 2 ** 20,
-    keys: 1100,
-    engine: 'Redis 8.2.10',
-    tested: { version: 1, time: '2026-12-20T05:00:00.000Z', seconds: 3, problem: 'its checksum is another' },
-  },
-];
-const SPANS = [{ from: '2026-12-22T03:00:04Z', to: '2026-12-22T14:03:07Z' }];
-const CRON_JOB = {
-  spec: {
-    jobTemplate: {
-      spec: { template: { spec: { containers: [{ name: 'backup', command: ['node', 'backup.cjs', 'take'] }] } } },
-    },
-  },
-};
+const createdJob = ({ calls }: StandIn) => JSON.parse(calls.find(({ words }) => words[0] === 'create')?.stdin ?? '');
+const deletesJob = ({ calls }: StandIn) => calls.some(({ words }) => words[0] === 'delete');
 
-test('a Job of the same kind as those that take them lists the backups, and is deleted', async () => {
-  const standIn = new StandIn({
-    'get cronjob cache-backup': { out: JSON.stringify(CRON_JOB) },
-    create: {},
-    wait: {},
-    logs: {
-      out: `[a warning]\n${JSON.stringify({ event: 'listed', message: '', list: { version: 1, backups: LISTED, spans: SPANS } })}\n`,
-    },
-    'delete job': {},
+test('backups lists each incarnation with its flushes and collapses, and deletes its Job', async () => {
+  const failed = { time: '2026-12-20T05:00:00.000Z', seconds: 3, problem: 'The checksum is wrong.' };
+  const earlier = incarnation('cccc3333', {
+    namespace: 'staging',
+    backups: [backupOn(21, { keys: 0 }), backupOn(20, { tested: failed })],
+    invalid: ['x.json is ignored because it is not JSON'],
   });
+  const standIn = new StandIn({ ...jobAnswers(EVENTS.listed(catalogOf(earlier, FLUSHED))), ...memberAnswers('active') });
   const { status, stdout, stderr } = await standIn.run('backups', 'cache');
   expect({ status, stderr }).toEqual({ status: 0, stderr: '' });
-  expect(stdout.split('\n')).toEqual([
-    expect.stringMatching(/^BACKUP +AGE +SIZE +KEYS +ENGINE +TEST$/),
-    expect.stringMatching(/^2026-12-22T03-00-00Z +\d+ [hd] +3\.0 MiB +1234 +Redis 8\.2\.10 +-$/),
-    expect.stringMatching(/^2026-12-21T03-00-00Z .* restored \d+ [hd] ago$/),
-    expect.stringMatching(/^2026-12-20T03-00-00Z .* FAILED \d+ [hd] ago$/),
+  expect(stdout.replace(/ +\d+ (min|h|d)\b/g, ' AGE').replace(/(\S) +/g, '$1 ').split('\n')).toEqual([
+    'Incarnation aaaa1111aaaa1111 in namespace shop (running)',
+    '  BACKUP AGE SIZE KEYS ENGINE TEST',
+    '  2026-12-22T03-00-00Z-abcd AGE 3.0 MiB 1000 Redis 8.2.10 -',
+    '  Recovery window: 2026-12-22T03:00:04Z to 2026-12-22T14:05:00Z',
+    '  FLUSHALL at 2026-12-22T14:03:07Z',
     '',
-    '2026-12-20T03-00-00Z: its checksum is another',
-    '',
-    'any second can be restored from 2026-12-22T03:00:04Z to 2026-12-22T14:03:07Z',
+    'Incarnation cccc3333 in namespace staging',
+    '  BACKUP AGE SIZE KEYS ENGINE TEST',
+    '  2026-12-21T03-00-00Z-abcd AGE 3.0 MiB 0 Redis 8.2.10 -',
+    '  2026-12-20T03-00-00Z-abcd AGE 3.0 MiB 1000 Redis 8.2.10 FAILED AGE ago',
+    '  Size collapse: 2026-12-20T03-00-00Z-abcd is kept, because 2026-12-21T03-00-00Z-abcd is less than half its size.',
+    '  Failed test of 2026-12-20T03-00-00Z-abcd: The checksum is wrong.',
+    '  Warning: x.json is ignored because it is not JSON.',
     '',
   ]);
-  const created = standIn.calls.find(({ words }) => words.includes('create'));
-  expect(created?.stdin).toContain('["node","backup.cjs","list"]');
+  const job = createdJob(standIn);
+  expect(job.spec.template.spec.containers[0].command.at(-1)).toBe('list');
+  // A Job that the CronJob owns would count as a successful backup.
+  expect([job.metadata.ownerReferences, deletesJob(standIn)]).toEqual([undefined, true]);
 });
 
-test('says what to do where none are taken', async () => {
-  const standIn = new StandIn({ 'get cronjob': { err: 'Error from server (NotFound): not found\n', code: 1 } });
-  const { status, stderr } = await standIn.run('backups', 'cache');
-  expect(status).toBe(1);
-  expect(stderr).toContain("give it 'backup', and apply it");
+test('backup waits for a Job that counts as a run of the CronJob', async () => {
+  const standIn = new StandIn(jobAnswers(EVENTS.taken));
+  expect(await standIn.run('backup', 'cache')).toEqual({ status: 0, stdout: 'Took the backup.\n', stderr: '' });
+  expect(createdJob(standIn).metadata.ownerReferences).toMatchObject([{ kind: 'CronJob', name: 'cache-backup' }]);
+  expect(deletesJob(standIn)).toBe(false);
+});
+
+test('backup fails with the cause', async () => {
+  const standIn = new StandIn(jobAnswers({ event: 'failed', message: 'Access was denied.' }));
+  expect(await standIn.run('backup', 'cache')).toMatchObject({
+    status: 1,
+    stderr: expect.stringContaining('Access was denied.'),
+  });
+});
+
+test('a topology without backups is an error with the fix', async () => {
+  const { status, stderr } = await new StandIn({ 'get cronjob': {} }).run('backups', 'cache');
+  expect([status, stderr]).toEqual([1, expect.stringContaining("Add 'backup' to the topology")]);
 });

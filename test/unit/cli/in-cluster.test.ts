@@ -101,37 +101,6 @@ describe('status', () => {
     expect(stdout.includes('its data are not moved now')).toBe(phase === 'Failed');
   });
 
-  test('says how old the newest backup is, and warns where one is overdue', async () => {
-    const answers = cluster();
-    const { items } = JSON.parse((answers[GET_PODS] as { out: string }).out);
-    const pod = {
-      kind: 'Pod',
-      metadata: { name: 'cache-backup-1-x', labels: { 'app.kubernetes.io/component': 'backup' } },
-      spec: {},
-    };
-    const cronJob = (name: string, hoursAgo: number) => ({
-      metadata: { name, creationTimestamp: '2026-01-01T00:00:00Z' },
-      spec: { schedule: '0 3 * * *' },
-      status: { lastSuccessfulTime: new Date(Date.now() - hoursAgo * 3_600_000 - 60_000).toISOString() },
-    });
-    const standIn = new StandIn({
-      ...answers,
-      [GET_PODS]: { out: json({ items: [...items, pod] }) },
-      'get cronjobs': { out: json({ items: [cronJob('cache-backup', 5), cronJob('cache-restore-test', 27)] }) },
-    });
-    const { status, stdout } = await standIn.run('status', 'cache');
-    expect(stdout).toContain('\nthe newest backup is 5 h old; a restore was tested 27 h ago\n');
-    expect(stdout).toContain('warning  no backup was seen to be restored for 27 h');
-    expect(stdout).not.toContain('no backup has succeeded');
-    expect(status).toBe(0);
-    // Whoever may not see CronJobs is told of the rest.
-    standIn.answers = { ...answers, [GET_PODS]: { out: json({ items: [...items, pod] }) } };
-    expect(await standIn.run('status', 'cache')).toMatchObject({
-      status: 0,
-      stdout: expect.not.stringContaining('backup'),
-    });
-  });
-
   test('takes name and namespace from a file, and the current namespace where there is none', async () => {
     const standIn = new StandIn(cluster(), { ...FILES, 'other.yaml': 'name: cache\n' });
     expect((await standIn.run('status', 'cache.yaml')).status).toBe(0);

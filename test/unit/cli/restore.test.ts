@@ -1,38 +1,139 @@
+import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { expect, test } from 'vitest';
+import { describe, expect, test } from 'vitest';
 import { parse } from 'yaml';
-import { type RestoreOptions, writeRestoring } from '../../../src/cli/restore/run.js';
-import { contents, folderWith, run } from './command.js';
+import { pinSelector } from '../../../src/cli/restore/choice.js';
+import { writeCopy } from '../../../src/cli/restore/copy.js';
+import type { BackupEvent } from '../../../src/contract/backup.js';
+import type { Phase } from '../../../src/contract/receiving.js';
+import { loadTopologies } from '../../../src/topology-file/load.js';
+import { synth } from '../constructs/synth.js';
+import { contents, folderWith } from './command.js';
+import { backupOn, catalogOf, EVENTS, FLUSH_TIME, FLUSHED, incarnation, jobAnswers, memberAnswers, RUNNING } from './support/backup-cluster.js';
+import { type Answers, StandIn } from './support/stand-in.js';
 
-const SHOP = '# Carts.\nmemory: 2Gi\nbackup: { schedule: "0 3 * * *", to: s3:bucket/redis/, continuous: true }\n';
+const LISTED = EVENTS.listed(catalogOf(FLUSHED));
+const FAILED = { event: 'failed', message: 'The dump is invalid.' } as const;
+const UNDO = ['restore', 'cache', '--before-flush', FLUSH_TIME];
 
-test('writes a topology beside the old one, with its Secrets, up to the last second that was saved', () => {
-  const cwd = folderWith({ 'charts/shop.yaml': SHOP });
-  expect(run(['restore', 'shop'], { cwd })).toMatchObject({ status: 0, stderr: '' });
-  const text = contents(cwd)['charts/shop-restored.yaml'] ?? '';
-  expect(text).toContain('# Carts.');
-  expect(parse(text)).toMatchObject({
-    memory: '2Gi',
-    auth: { secret: { name: 'shop-auth' } },
-    backup: { config: 'shop-backup' },
-    restore: { from: 's3:bucket/redis/shop', config: 'shop-backup', time: 'latest' },
+function cluster(phases: Phase[], events: BackupEvent[], more: Answers = {}) {
+  return new StandIn({ ...jobAnswers(...events), ...memberAnswers(...phases), auth: {}, apply: {}, delete: {}, ...more });
+}
+
+/** The Jobs that were created and the changes to the topology, in order. */
+function steps({ calls }: StandIn): string[] {
+  return calls.flatMap(({ words, stdin = '' }) => {
+    if (words[0] === 'create') return JSON.parse(stdin).spec.template.spec.containers[0].command.at(-1);
+    if (words[0] === 'apply') return `apply ${JSON.parse(stdin).metadata.name}`;
+    return words[0] === 'delete' && words[1] !== 'job' ? words.filter((word) => !word.startsWith('-')).join(' ') : [];
+  });
+}
+
+describe('restore in place', () => {
+  test('changes nothing without --replace, and prints the command that does', async () => {
+    const standIn = cluster(['active'], [LISTED]);
+    const { status, stdout } = await standIn.run(...UNDO, '-n', 'shop');
+    expect(status).toBe(1);
+    expect(stdout).toContain(`restore cache --incarnation shop_${RUNNING} --before-flush ${FLUSH_TIME} --replace ${RUNNING} -n shop\n`);
+    expect(standIn.calls.filter(({ words }) => words.includes('delete') && !words.includes('job'))).toEqual([]);
+  });
+
+  test('row 40: tests the restore and backs up the current data before it deletes anything', async () => {
+    const standIn = cluster(['active', 'active', 'receiving'], [LISTED, EVENTS.tested, EVENTS.taken, EVENTS.restored, EVENTS.taken]);
+    const { status, stdout, stderr } = await standIn.run(...UNDO, '--replace', RUNNING);
+    expect({ status, stderr }).toEqual({ status: 0, stderr: '' });
+    expect(stdout).toContain('The replaced data is in the backup last-state.');
+    expect(steps(standIn)).toEqual([
+      'list',
+      'test',
+      'take',
+      'apply cache-recovery',
+      'delete persistentvolumeclaim data-cache-0 data-cache-1 data-cache-2',
+      'delete pod cache-0 cache-1 cache-2',
+      'restore',
+      'delete configmap cache-recovery',
+      'take',
+    ]);
+    const jobs = standIn.calls.filter(({ words }) => words[0] === 'create').map(({ stdin = '' }) => JSON.parse(stdin));
+    const variable = (index: number, wanted: string) =>
+      jobs[index].spec.template.spec.containers[0].env.find(({ name }: { name: string }) => name === wanted)?.value;
+    const selector = JSON.stringify({ incarnation: `shop_${RUNNING}`, beforeFlush: FLUSH_TIME });
+    expect([variable(1, 'RESTORE_SELECTOR'), variable(3, 'RESTORE_SELECTOR')]).toEqual([selector, selector]);
+    // Retention during the safety backup could delete the backup that is about to be restored.
+    expect([variable(2, 'KEEP'), variable(4, 'KEEP')]).toEqual([undefined, '14']);
+  });
+
+  test.each<[string, string, BackupEvent[], Answers]>([
+    ['another incarnation is running, as after a repeated command', 'cccc3333cccc3333', [], {}],
+    ['the test restore fails', RUNNING, [LISTED, FAILED], {}],
+    ['the current data cannot be backed up', RUNNING, [LISTED, EVENTS.tested, FAILED], {}],
+    ['a permission is missing', RUNNING, [LISTED], { auth: { code: 1 } }],
+    ['an agent does not reply', RUNNING, [], { 'exec cache-2 ': { code: 1 } }],
+  ])('deletes nothing if %s', async (_, replace, events, more) => {
+    const standIn = cluster(['active'], events, more);
+    const { status, stderr } = await standIn.run(...UNDO, '--replace', replace);
+    expect([status, stderr]).toEqual([1, expect.stringMatching(/Nothing was changed|Only 2 of 3 agents/)]);
+    expect(steps(standIn).filter((step) => /^(apply|delete|restore)/.test(step))).toEqual([]);
+  });
+
+  test('continues an interrupted restore without deleting again', async () => {
+    const standIn = cluster(['receiving'], [LISTED, EVENTS.restored, EVENTS.taken]);
+    expect((await standIn.run(...UNDO, '--replace', RUNNING)).status).toBe(0);
+    expect(steps(standIn)).toEqual(['list', 'restore', 'delete configmap cache-recovery', 'take']);
   });
 });
 
-test('under the old name its backups go to another folder', () => {
-  const file = join(folderWith({ 'store.yaml': `name: shop\n${SHOP}` }), 'store.yaml');
-  const { name, text } = writeRestoring({ file, output: file, backup: '2026-12-22T03-00-00Z', force: true });
-  expect(name).toBe('shop');
-  expect(parse(text).backup.to).toBe('s3:bucket/redis/restored');
-  expect(parse(text).restore).toEqual({ from: 's3:bucket/redis/shop', backup: '2026-12-22T03-00-00Z' });
+describe('the choice of the incarnation', () => {
+  const lost = incarnation('cccc3333');
+  const recreated = (keys: number) => incarnation(RUNNING, { backups: [backupOn(23, { keys })] });
+
+  test('row 31: skips a running incarnation that was recreated empty', () => {
+    expect(pinSelector(catalogOf(lost, recreated(0)), {}, RUNNING).selector).toEqual({ incarnation: 'shop_cccc3333' });
+  });
+
+  test('asks once applications have written to it, and after a second disaster', () => {
+    expect(() => pinSelector(catalogOf(lost, recreated(7)), {}, RUNNING)).toThrow(/Several.*cccc3333.*1000 keys.*7 keys/s);
+    expect(() => pinSelector(catalogOf(lost, recreated(1000)), {}, 'dddd4444')).toThrow('Several incarnations');
+  });
+
+  test('finds a flush in the running incarnation, although earlier ones exist', () => {
+    const { selector } = pinSelector(catalogOf(lost, FLUSHED), { beforeFlush: FLUSH_TIME }, RUNNING);
+    expect(selector.incarnation).toBe(`shop_${RUNNING}`);
+  });
+
+  test('refuses a time outside the recovery windows', () => {
+    expect(() => pinSelector(catalogOf(FLUSHED), { time: '2026-12-22T14:05:01Z' }, RUNNING)).toThrow('2026-12-22T14:05:00Z');
+  });
 });
 
-test.each<[string, string, Partial<RestoreOptions>]>([
-  ["has no 'backup'", 'memory: 1Gi\n', {}],
-  ["--time needs 'backup.continuous'", SHOP.replace('true', 'false'), { time: '2026-12-22T14:03:07Z' }],
-  ['must be a second in UTC', SHOP, { time: 'yesterday' }],
-])('writes nothing, and says: %s', (message, text, options) => {
-  const folder = folderWith({ 'shop.yaml': text });
-  expect(() => writeRestoring({ file: join(folder, 'shop.yaml'), force: false, ...options })).toThrow(message);
-  expect(contents(folder)).toEqual({ 'shop.yaml': text });
+describe('restore --output', () => {
+  const BACKUP = 'backup: { schedule: "0 3 * * *", to: s3:bucket/redis/ }\n';
+
+  function copy(text: string, name = 'shop-restored') {
+    const folder = folderWith({ 'shop.yaml': text });
+    const options = { source: join(folder, 'shop.yaml'), output: join(folder, `${name}.yaml`), force: false };
+    return { folder, written: writeCopy({ ...options, allowFunctions: false }, async () => ({ incarnation: 'shop_1234' })) };
+  }
+
+  test.each(['', 'auth: { generated: {} }\n', 'auth: { generated: {}, users: [{ name: web }] }\n'])(
+    'row 37: keeps the password with %j',
+    async (auth) => {
+      const { file } = await copy(`# Carts.\n${auth}${BACKUP}`).written;
+      const { cache } = synth(loadTopologies([file])[0]?.props);
+      expect(cache.password).toMatchObject({ name: 'shop-auth', key: 'password' });
+      const text = readFileSync(file, 'utf8');
+      expect(text).toContain('# Carts.');
+      expect(parse(text).restore).toEqual({ from: 's3:bucket/redis/shop', config: 'shop-backup', incarnation: 'shop_1234' });
+    },
+  );
+
+  test.each([
+    ["has no 'backup'", 'memory: 1Gi\n', 'other'],
+    ['shop-2 is the name of a pod or Service of shop', BACKUP, 'shop-2'],
+    ['leave out --output', BACKUP, 'shop'],
+  ])('writes nothing: %s', async (message, text, name) => {
+    const { folder, written } = copy(text, name);
+    await expect(written).rejects.toThrow(message);
+    expect(contents(folder)).toEqual({ 'shop.yaml': text });
+  });
 });

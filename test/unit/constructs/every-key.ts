@@ -1,3 +1,4 @@
+const RESTORE = (more: string) => `restore: { from: s3:a${more} }`;
 const BACKUP = (more: string) => `backup: { schedule: "0 3 * * *", to: s3:a${more} }`;
 
 /** Each key that holds no further ones, with a value other than its default; `…` stands for what the topology has besides. */
@@ -46,6 +47,23 @@ export const CHANGES: Readonly<Record<string, string | readonly [without: string
   'backup.continuous': [BACKUP(''), BACKUP(', continuous: true')],
   'backup.config': [BACKUP(''), BACKUP(', config: other')],
   'backup.claim': [BACKUP(''), BACKUP(', claim: volume')],
+  'backup.keepDaily': [BACKUP(''), BACKUP(', keepDaily: 7')],
+  'backup.keepWeekly': [BACKUP(''), BACKUP(', keepWeekly: 4')],
+  'backup.keepMonthly': [BACKUP(''), BACKUP(', keepMonthly: 12')],
+  'backup.timeout': [BACKUP(''), BACKUP(', timeout: 2h')],
+  'backup.passwordSecret': [BACKUP(''), BACKUP(', passwordSecret: mine')],
+  'backup.serviceAccount.name': [BACKUP(''), BACKUP(', serviceAccount: { name: mine }')],
+  'restore.serviceAccount.name': [RESTORE(''), RESTORE(', serviceAccount: { name: mine }')],
+  'backup.serviceAccount.annotations': [BACKUP(''), BACKUP(', serviceAccount: { annotations: { role: a } }')],
+  'restore.serviceAccount.annotations': [RESTORE(''), RESTORE(', serviceAccount: { annotations: { role: a } }')],
+  'backup.serviceAccount.podLabels': [BACKUP(''), BACKUP(', serviceAccount: { podLabels: { identity: a } }')],
+  'restore.serviceAccount.podLabels': [RESTORE(''), RESTORE(', serviceAccount: { podLabels: { identity: a } }')],
+  'backup.egress': [BACKUP(''), BACKUP(', egress: [{ ports: [{ protocol: TCP, port: 443 }] }]')],
+  'restore.egress': [RESTORE(''), RESTORE(', egress: [{ ports: [{ protocol: TCP, port: 443 }] }]')],
+  'restore.incarnation': [RESTORE(''), RESTORE(', incarnation: 3f9a1c2e')],
+  'restore.beforeFlush': [RESTORE(''), RESTORE(', beforeFlush: "2026-12-22T14:03:07Z"')],
+  'restore.ignoreNewerBackups': [RESTORE(''), RESTORE(', ignoreNewerBackups: true')],
+  'restore.allowFunctions': [RESTORE(''), RESTORE(', allowFunctions: true')],
   'restore.from': 'restore: { from: s3:a }',
   'restore.backup': ['restore: { from: s3:a }', 'restore: { from: s3:a, backup: 2026-12-22T03-00-00Z }'],
   'restore.time': ['restore: { from: s3:a }', 'restore: { from: s3:a, time: "2026-12-22T14:03:07Z" }'],

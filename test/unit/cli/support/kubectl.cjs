@@ -1,7 +1,8 @@
 #!/usr/bin/env node
 // Stands in for kubectl: notes how it is called, and answers as the file ANSWERS says, by the first words of the call. An
 // answer is { out, err, code, hang }; of several, the next one each time, and then the last one for ever.
-const { appendFileSync, readFileSync, writeFileSync } = require('node:fs');
+const { createHash } = require('node:crypto');
+const { appendFileSync, readFileSync, statSync } = require('node:fs');
 
 const { ANSWERS, CALLS } = process.env;
 const words = process.argv.slice(2);
@@ -18,8 +19,10 @@ if (key === undefined) {
   process.exit(99);
 }
 const queue = [answers[key]].flat();
-const [answer] = queue;
-if (queue.length > 1) writeFileSync(ANSWERS, JSON.stringify({ ...answers, [key]: queue.slice(1) }));
+// Calls run in parallel, so each queue counts its own calls instead of rewriting the file of answers.
+const counter = `${ANSWERS}.${createHash('sha1').update(JSON.stringify([key, queue])).digest('hex')}`;
+appendFileSync(counter, '.');
+const answer = queue[Math.min(statSync(counter).size, queue.length) - 1];
 process.stdout.write(answer.out ?? '');
 process.stderr.write(answer.err ?? '');
 if (answer.hang) setInterval(() => {}, 1000);

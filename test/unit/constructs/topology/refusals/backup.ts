@@ -1,5 +1,6 @@
 import type { Refusal } from './refusal.js';
 
+const backup = (props: object) => ({ backup: { schedule: '0 3 * * *', to: 's3:bucket', ...props } });
 const restore = (props: object) => ({ restore: { from: 's3:bucket/cache', ...props } });
 
 export const BACKUP: readonly Refusal[] = [
@@ -16,15 +17,27 @@ export const BACKUP: readonly Refusal[] = [
     says: /must be a second in UTC/,
   },
   {
-    fault: 'backups into the folder that is restored',
-    props: { ...restore({}), backup: { schedule: '0 3 * * *', to: 's3:bucket' } },
-    path: ['backup', 'to'],
-    says: /must lead to another folder than 'restore.from'/,
-  },
-  {
-    fault: 'a moment and a backup',
+    fault: 'a time and a backup',
     props: restore({ time: '2026-12-22T14:03:07Z', backup: '2026-12-22T03-00-00Z' }),
     path: ['restore', 'backup'],
-    says: /must not be given together with 'restore.time'.*: drop one of them/,
+    says: /'restore.backup' and 'restore.time' both choose the point to restore/,
+  },
+  {
+    fault: 'a negative number of daily backups',
+    props: backup({ keepDaily: -1 }),
+    path: ['backup', 'keepDaily'],
+    says: /must be a whole number from 0/,
+  },
+  {
+    fault: 'an egress rule that allows everything by mistake',
+    props: backup({ egress: [{ ipBlock: { cidr: '10.0.0.0/8' } }] }),
+    path: ['backup', 'egress', 0],
+    says: /must hold rules with 'to', 'ports' or both/,
+  },
+  {
+    fault: 'annotations for an existing ServiceAccount',
+    props: backup({ serviceAccount: { name: 'mine', annotations: { role: 'a' } } }),
+    path: ['backup', 'serviceAccount', 'annotations'],
+    says: /cannot change an existing ServiceAccount/,
   },
 ];
