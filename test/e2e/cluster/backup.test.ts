@@ -1,129 +1,200 @@
-import { mkdtempSync, writeFileSync } from 'node:fs';
-import { join } from 'node:path';
 import { afterAll, beforeAll, expect, it } from 'vitest';
+import type { Catalog } from '../../../src/contract/backups/catalog.js';
 import { objectsOf } from '../../unit/cli/diff/topologies.js';
 import { Deployment } from './support/deployment.js';
 import { investigated } from './support/diagnostics.js';
-import { execute, hasTime, resultsFolder, root } from './support/environment.js';
+import { commandsIn, Shell } from './support/documented.js';
 import { NodeAgents } from './support/node-agents.js';
-import { hasCondition, type Job, type KubeObject, type Pod } from './support/objects.js';
+import type { KubeObject, Pod, Service } from './support/objects.js';
 import { RenderedTopology } from './support/rendered-topology.js';
-import { startStore } from './support/store.js';
-import { Hopeless, Pending, sleep, until } from './support/wait.js';
+import { rcloneConfig, startStore } from './support/store.js';
+import { Pending, sleep, until } from './support/wait.js';
 
-const CONFIG = 'cache-backup';
-const AUTH = 'auth: { secret: { name: cache-auth }, users: [{ name: shop }], defaultUser: open }';
-const BACKED_UP = `profile: strict\nverification: true\n${AUTH}\nbackup: { schedule: "0 3 * * *", to: "s3:bucket", continuous: true }\n`;
-/** A part leaves 5 s after its first write, and moments are told to the second. */
-const CARRIED_MS = 8000;
-const STORE_AWAY_MS = 10 * 60_000;
+// The tests run the commands of docs/backups.md in order, on one topology.
+const documented = (heading: string) => commandsIn('backups.md', heading);
+const EXAMPLE = { flush: '2026-12-22T14:03:07Z', time: '2026-12-22T14:03:06Z', running: '7be04d11c95a20f6', lost: '3f9a1c2e5d8b7046' };
+
+const AUTH = 'auth: { secret: { name: cache-auth } }\naccess: { master: true }';
+const EGRESS = 'egress: [{ to: [{ namespaceSelector: {} }], ports: [{ protocol: TCP, port: 9000 }] }]';
+const fileWith = (options: string) => `${AUTH}\nbackup: { schedule: "0 3 * * *", to: "s3:bucket/redis", ${options} }\n`;
+const PRODUCTION = fileWith(`continuous: true, ${EGRESS}`);
+const STORE_OUTAGE_MS = 10 * 60_000;
+const long = { tags: 'long' };
 
 const rendered = (text: string) => RenderedTopology.from(objectsOf(text) as unknown as KubeObject[], 'cache');
 
 let deployment: Deployment;
+let shell: Shell;
+let store: string;
 
 beforeAll(async () => {
-  deployment = await Deployment.create(rendered(BACKED_UP), 'backup');
-  await startStore(deployment.kubectl, CONFIG);
+  deployment = await Deployment.create(rendered(PRODUCTION), 'backup');
+  await startStore(deployment.kubectl);
+  store = rcloneConfig(deployment.kubectl);
+  shell = new Shell(deployment.kubectl.namespace, { 'cache.yaml': PRODUCTION, 'rclone.conf': store });
 });
 
 afterAll(() => deployment?.delete());
 
-/** Until it is complete, or has failed. */
-async function ended(job: string, seconds: number): Promise<void> {
-  const { kubectl } = deployment;
-  await until(`job ${job}`, seconds, async () => {
-    const { status } = await kubectl.get<Job>('job', job);
-    if (hasCondition(status?.conditions, 'Failed')) throw new Hopeless(await kubectl.run(['logs', `job/${job}`]));
-    return hasCondition(status?.conditions, 'Complete') ? true : new Pending('it is not complete');
+/** Runs a command as an application would, through the Service of the master. */
+async function application(command: string, on = deployment): Promise<string> {
+  const { master } = await on.healthy(90);
+  return (await on.script(master, 'redis', `cli ${command}`, [])).trim();
+}
+
+const write = (prefix: string, on = deployment) =>
+  application(`EVAL "for i = 1, 1000 do redis.call('SET', '${prefix}:' .. i, i) end" 0`, on);
+
+async function catalog(where = shell): Promise<Catalog & { running: string }> {
+  return JSON.parse(await where.must('cdkrs backups cache --json'));
+}
+
+/** Waits until `status` prints the text, and checks its exit status. */
+async function statusShows(expected: RegExp, exitCode: number, where = shell): Promise<void> {
+  const code = await until(`status shows ${expected}`, 150, async () => {
+    const { code, text } = await where.run(documented('Check your backups')[0]);
+    return expected.test(text) ? { code } : new Pending(text);
   });
+  expect(code).toEqual({ code: exitCode });
 }
 
-/** The three commands of docs/backups.md. */
-async function restore(name: string, ...options: string[]): Promise<void> {
-  const { kubectl } = deployment;
-  const cwd = mkdtempSync(join(resultsFolder(), 'restore-'));
-  writeFileSync(join(cwd, 'cache.yaml'), BACKED_UP);
-  const command = (...words: string[]) =>
-    execute(process.execPath, [join(root, 'build/main.js'), ...words], { cwd, maxBuffer: 2 ** 24 });
-  await command('restore', 'cache', '-o', name, ...options);
-  await kubectl.run(['apply', '-f', '-'], { stdin: (await command('synth', `${name}.yaml`, '--stdout')).stdout });
-  const wait = ['wait', 'job', '-l', `app.kubernetes.io/instance=${name}`, '--for=condition=complete', '--timeout=3m'];
-  await kubectl.run(wait, { timeout: 190_000 });
-}
+const runningIn = (listing: string) => /Incarnation (\w+) .*\(running\)/.exec(listing)?.[1] ?? '';
+const addresses = async () => (await deployment.kubectl.list<Service>('services')).map(({ spec }) => spec.clusterIP);
 
-/** The Secrets and the store stay. */
-async function loseAll(): Promise<void> {
-  const { kubectl } = deployment;
-  const ofTopologies = ['-l', 'app.kubernetes.io/instance'];
-  await kubectl.run(['delete', 'statefulset,deployment,cronjob,job,service', ...ofTopologies, '--wait=false']);
-  await kubectl.run(['delete', 'pod', ...ofTopologies, '--force', '--grace-period=0']);
-  await kubectl.run(['delete', 'pvc', '--all'], { timeout: 120_000 });
-}
-
-it('a wrong FLUSHALL is undone to the second before it, with users and all', () =>
+it('backups are set up as documented', () =>
   investigated([deployment], async () => {
-    const { kubectl, client } = deployment;
-    await deployment.apply();
-    await deployment.ready(60);
-    await client.start();
-    const { master } = await deployment.healthy(60);
-    const write = (from: number) => {
-      const script = "for i = 1, 1000 do redis.call('SET', 'order:' .. (ARGV[1] + i), i) end";
-      return deployment.script(master, 'redis', `cli EVAL "${script}" 0 ${from}`, []);
-    };
-    await write(0);
-    await kubectl.run(['create', 'job', '--from=cronjob/cache-backup', 'now']);
-    await ended('now', 60);
-    await kubectl.run(['rollout', 'status', 'deployment/cache-archive', '--timeout=60s'], { timeout: 70_000 });
-    await write(1000);
-
-    // The last second of all that is wanted, by the clock that all pods of this cluster share.
-    const now = Math.floor((Date.now() + 1000) / 1000) * 1000;
-    const time = new Date(now).toISOString().replace('.000', '');
-    await sleep(now + 2000 - Date.now());
-    await deployment.script(master, 'redis', 'cli SET newer value; cli FLUSHALL', []);
-    await sleep(CARRIED_MS);
-
-    await restore('cache-2', '--time', time);
-    const there = await deployment.script('cache-2-0', 'redis', 'cli DBSIZE; cli EXISTS newer', []);
-    expect(there.trim().split(/\s+/).map(Number)).toEqual([2000, 0]);
+    const [createSecret, apply, backUp] = documented('Set up backups');
+    await shell.must(createSecret);
+    await shell.must(apply);
+    await Promise.all([deployment.ready(120), deployment.client.start()]);
+    await deployment.hurryKubelets();
+    await write('backed-up');
+    expect(await shell.must(backUp)).toContain('with 1000 keys');
+    await statusShows(/healthy.*\nlast good backup: \d+ min ago .*\nrecovery window: 2/, 0);
   }));
 
-it.runIf(hasTime)('a backup and the archive outlast ten minutes without the store (CLUSTER_LONG)', () =>
+it('row 40: a FLUSHALL is undone under the old address in three commands', () =>
+  investigated([deployment], async () => {
+    const [list, preview, restore, ...more] = documented('Undo a FLUSHALL');
+    expect(more).toEqual([]);
+    const before = await addresses();
+    await write('archived');
+    await application('FLUSHALL; cli SET newer value');
+    const listing = await until('the flush is listed', 60, async () => {
+      const text = await shell.must(list);
+      return text.includes('FLUSHALL at') ? text : new Pending(text);
+    });
+    const values = { [EXAMPLE.flush]: /FLUSHALL at (\S+)/.exec(listing)?.[1] ?? '', [EXAMPLE.running]: runningIn(listing) };
+    expect(await shell.run(preview, values)).toEqual({ code: 1, text: expect.stringContaining('Nothing has been changed') });
+    const started = Date.now();
+    console.log(await shell.must(restore, values), `The restore took ${Math.round((Date.now() - started) / 1000)} s.`);
+    await until('the Service of the master', 60, () =>
+      deployment.client.observe().then(() => true as const),
+    );
+    expect(await application('DBSIZE; cli EXISTS newer')).toBe('2000\n0');
+    expect(await addresses()).toEqual(before);
+    expect(await shell.run(restore, values)).toEqual({ code: 1, text: expect.stringContaining('Nothing was changed') });
+    await statusShows(/healthy.*\nlast good backup: .* 2000 keys/, 0);
+  }));
+
+it("row 30: a namesake in another namespace neither prunes nor restores production's backups", async () => {
+  const file = fileWith('keep: 1, timeout: 40s');
+  const staging = await Deployment.create(rendered(file), 'backup-staging');
+  const other = new Shell(staging.kubectl.namespace, { 'rclone.conf': store });
+  await investigated([staging], async () => {
+    const production = async () => (await catalog()).incarnations.filter(({ namespace }) => namespace !== staging.kubectl.namespace);
+    const before = (await production()).map(({ backups }) => backups);
+    await other.must(documented('Set up backups')[0]);
+    await staging.apply();
+    await staging.ready(120);
+    await staging.hurryKubelets();
+    for (const _ of [1, 2]) await other.must('cdkrs backup cache');
+    expect((await production()).map(({ backups }) => backups)).toEqual(before);
+    const { running, incarnations } = await catalog(other);
+    expect(incarnations.find(({ id }) => id === running)?.backups).toHaveLength(1);
+    expect((await shell.run('cdkrs restore cache')).text).toContain('Several incarnations');
+    expect((await other.run('cdkrs restore cache')).text).toContain(`restore incarnation ${running}`);
+
+    // Row 35: a Job that is stuck on an image shows in `status`, and its deadline frees the schedule.
+    const patch = (op: string, path: string, value: string) =>
+      other.must(`kubectl patch cronjob cache-backup --type=json -p '${JSON.stringify([{ op, path, value }])}'`);
+    const image = '/spec/jobTemplate/spec/template/spec/containers/0/image';
+    const good = await other.must("kubectl get cronjob cache-backup -o jsonpath='{..containers[0].image}'");
+    await patch('replace', image, 'registry.invalid/missing:1');
+    await patch('replace', '/spec/schedule', '* * * * *');
+    await statusShows(/degraded.*backups are failing: .*(ErrImage|ImagePull)/s, 1, other);
+    await patch('replace', image, good);
+    await statusShows(/healthy.*\nlast good backup: 0 min ago/, 0, other);
+  }).finally(() => staging.delete());
+});
+
+it('rows 31 and 36: a lost cluster that was recreated empty is restored in four commands', () =>
   investigated([deployment], async () => {
     const { kubectl } = deployment;
-    const lead = (store: string) => kubectl.run(['label', 'pod', 'store', '--overwrite', `store=${store}`]);
-    const store = await kubectl.get<Pod>('pod', 'store');
-    await kubectl.run(['delete', 'statefulset,deployment', '-l', 'app.kubernetes.io/instance=cache-2']);
-    await lead('away');
-    // Connections that stand would go on.
-    await new NodeAgents().signal(store, 'store', 'rclone', 'KILL');
-    await sleep(2000);
-    await kubectl.run(['create', 'job', '--from=cronjob/cache-backup', 'patient']);
-    await sleep(STORE_AWAY_MS);
-    const said = await kubectl.run(['logs', '-l', 'job-name=patient', '-c', 'backup']);
-    await lead('yes');
-    expect(said).toContain('does not answer');
-    await ended('patient', 300);
-    await kubectl.run(['rollout', 'status', 'deployment/cache-archive', '--timeout=120s'], { timeout: 130_000 });
+    const [createSecret, list, preview, restore, ...more] = documented('Recover from a lost cluster');
+    expect(more).toEqual([]);
+    const lost = (await catalog()).running;
+    await write('after the first restore');
+    const written = new Date().toISOString();
+    await until('the writes are archived', 90, async () => {
+      const { text } = await shell.run('cdkrs status cache');
+      return (/recovery window: \S+ to (\S+)/.exec(text)?.[1] ?? '') > written.slice(0, 19) ? true : new Pending(text);
+    });
+    const topology = ['-l', 'app.kubernetes.io/instance=cache'];
+    await kubectl.run(['delete', 'statefulset,deployment,cronjob,job,service', ...topology, '--wait=false']);
+    await kubectl.run(['delete', 'pod', ...topology, '--force', '--grace-period=0']);
+    await kubectl.run(['delete', 'pvc', '--all'], { timeout: 120_000 });
+
+    // GitOps recreates the topology, at first with wrong credentials for the bucket.
+    await shell.must('kubectl delete secret cache-backup && sed "s/= secret/= wrong/" rclone.conf > wrong.conf');
+    await shell.must('kubectl create secret generic cache-backup --from-file=rclone.conf=wrong.conf');
+    await deployment.apply();
+    await deployment.ready(120);
+    await statusShows(/degraded.*recent writes are not archived: .*Access was denied/s, 1);
+    await shell.must('kubectl delete secret cache-backup');
+
+    await shell.must(createSecret);
+    const listing = await shell.must(list);
+    expect(listing).toContain(`Incarnation ${lost} `);
+    const values = { [EXAMPLE.lost]: lost, [EXAMPLE.running]: runningIn(listing) };
+    expect((await shell.run(preview, values)).text).toContain(`restore incarnation ${lost}`);
+    await shell.must(restore, values);
+    expect(await application('DBSIZE')).toBe('3000');
+    await kubectl.run(['delete', 'pod', '-l', 'app.kubernetes.io/component=archive']);
+  }));
+
+it('the documented restore test passes, and status shows it', long, () =>
+  investigated([deployment], async () => {
+    for (const command of documented('Restore tests')) await shell.must(command);
+    await statusShows(/healthy.*last restore test: passed/s, 0);
   }),
 );
 
-it('a topology that is lost with its volumes comes back from the store', () =>
+it('row 37: a second topology restores a point in time with the same password', long, () =>
+  investigated([deployment], async () => {
+    await sleep(2000);
+    const time = `${new Date().toISOString().slice(0, 19)}Z`;
+    await sleep(2000);
+    await application('SET later value');
+    await sleep(8000);
+    for (const command of documented('Restore into a second topology')) await shell.must(command, { [EXAMPLE.time]: time });
+    const there = await deployment.script('cache-restored-0', 'redis', 'cli DBSIZE; cli EXISTS later', []);
+    expect(there.trim()).toBe('3000\n0');
+    await shell.must('kubectl delete statefulset,deployment -l app.kubernetes.io/instance=cache-restored');
+  }),
+);
+
+it('a backup and the archive outlast a bucket outage of ten minutes', long, () =>
   investigated([deployment], async () => {
     const { kubectl } = deployment;
-    const { master } = await deployment.healthy(60);
-    const archive = (await kubectl.list<Pod>('pods')).find(({ metadata }) => metadata.name.startsWith('cache-archive'));
-    const clock = `cli -r 150 -i 0.1 EVAL "redis.call('SET', 'clock', redis.call('TIME')[1])" 0`;
-    await deployment.script(master, 'redis', clock, []);
-    // It gets to save nothing more.
-    await new NodeAgents().signal(archive as Pod, 'backup', 'node', 'STOP');
-    const written = Number(await deployment.script(master, 'redis', 'cli GET clock', []));
-    await loseAll();
-    const began = Date.now();
-    await restore('cache', '--force');
-    const missing = written - Number(await deployment.script('cache-0', 'redis', 'cli GET clock', []));
-    console.log(`restored and verified in ${Math.round((Date.now() - began) / 1000)} s; ${missing} s are missing`);
-    expect(missing).toBeLessThanOrEqual(10);
-  }));
+    await shell.must('kubectl label pod store --overwrite store=away');
+    // Established connections would survive the change of the label.
+    await new NodeAgents().signal(await kubectl.get<Pod>('pod', 'store'), 'store', 'rclone', 'KILL');
+    await shell.must('kubectl create job --from=cronjob/cache-backup patient');
+    await sleep(STORE_OUTAGE_MS);
+    await statusShows(/degraded.*The remote is unreachable/s, 1);
+    await shell.must('kubectl label pod store --overwrite store=yes');
+    await shell.must('kubectl wait job/patient --for=condition=complete --timeout=4m');
+    await statusShows(/^cache: healthy/, 0);
+  }),
+);
