@@ -40,7 +40,12 @@ export {
 export type { Password } from './constructs/auth/password.js';
 export type { ApplicationUser, DefaultUser, ListedUser, UserSecret } from './constructs/auth/users.js';
 export type { Backups } from './constructs/backup/backups.js';
-export type { BackupChoice, BackupPlace, BackupServiceAccountProps, RestoreChoice } from './constructs/backup/choices.js';
+export type {
+  BackupChoice,
+  BackupPlace,
+  BackupServiceAccountProps,
+  RestoreChoice,
+} from './constructs/backup/choices.js';
 export type {
   AddressBlock,
   ClaimRetention,
@@ -161,6 +166,6 @@ export { Drill, type DrillProps } from './constructs/verification/drill.js';
 export { VerificationHook } from './constructs/verification/verification-hook.js';
 export type { VerificationJob } from './constructs/verification/verification-job.js';
 export type { VerificationOptions } from './constructs/verification/verification-options.js';
-export { Engine, type EngineKind, type EngineProps } from './contract/engine/engine.js';
 export type { RetentionPolicy } from './contract/backups/retention-policy.js';
 export type { RestoreSelector } from './contract/backups/selection.js';
+export { Engine, type EngineKind, type EngineProps } from './contract/engine/engine.js';

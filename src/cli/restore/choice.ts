@@ -24,7 +24,11 @@ export function pinSelector(catalog: Catalog, wanted: RestoreSelector, running?:
   };
 }
 
-function pinPoint(entry: CatalogEntry, { backup, time, beforeFlush }: RestoreSelector, isRunning: boolean): RestoreChoice {
+function pinPoint(
+  entry: CatalogEntry,
+  { backup, time, beforeFlush }: RestoreSelector,
+  isRunning: boolean,
+): RestoreChoice {
   const { windows, flushes } = entry;
   if (beforeFlush !== undefined) {
     const flush = flushes.find((one) => one.time === beforeFlush);

@@ -64,7 +64,9 @@ export async function restoreInPlace(jobs: BackupJobs, options: InPlaceOptions):
     return { ...choice, outcome: 'restored', message, previousData };
   } catch (error) {
     jobs.signal.throwIfAborted();
-    throw new Error(`${(error as Error).message}\nThe restore is unfinished. Fix the cause, and run the command again.`);
+    throw new Error(
+      `${(error as Error).message}\nThe restore is unfinished. Fix the cause, and run the command again.`,
+    );
   }
 }
 
@@ -103,7 +105,9 @@ async function activeIncarnation({ names, kubectl, signal }: BackupJobs): Promis
   const members = sets.reduce((sum, { replicas }) => sum + replicas, 0);
   const answering = pods.filter(({ agent, component }) => (component === 'server' ? agent?.incarnation : agent)).length;
   if (members === 0 || answering < members) {
-    throw new Error(`Only ${answering} of ${members} agents reply, and a restore needs all of them. Check with 'status'.`);
+    throw new Error(
+      `Only ${answering} of ${members} agents reply, and a restore needs all of them. Check with 'status'.`,
+    );
   }
   if (incarnationsOf(pods).every(({ phase }) => phase === 'receiving')) return undefined;
   const id = runningId(pods);

@@ -16,7 +16,12 @@ const START_TIMEOUT_MS = 15 * 60_000;
 export async function wipe(jobs: BackupJobs): Promise<void> {
   const { kubectl, names } = jobs;
   const old = await listMembers(jobs);
-  const configMap = { apiVersion: 'v1', kind: 'ConfigMap', metadata: { name: names.recovery }, data: { receive: 'yes' } };
+  const configMap = {
+    apiVersion: 'v1',
+    kind: 'ConfigMap',
+    metadata: { name: names.recovery },
+    data: { receive: 'yes' },
+  };
   // Ctrl-C does not interrupt these three steps. A volume is only deleted once its pod is gone.
   await kubectl.run(['apply', '-f', '-'], { stdin: JSON.stringify(configMap), undisturbed: true });
   await remove(jobs, 'PersistentVolumeClaim', old);
@@ -37,7 +42,9 @@ async function waitUntilReceiving(jobs: BackupJobs, oldUids: ReadonlySet<string 
     const objects = await listMembers(jobs);
     if (objects.some(({ metadata }) => oldUids.has(metadata.uid))) continue;
     await remove(jobs, 'Pod', podsWithoutClaim(objects));
-    const phases = incarnationsOf((await observeMembers(names.topology, kubectl, signal)).pods).map(({ phase }) => phase);
+    const phases = incarnationsOf((await observeMembers(names.topology, kubectl, signal)).pods).map(
+      ({ phase }) => phase,
+    );
     if (phases.includes('active')) throw new Error('A new pod joined an old one before that had stopped.');
     if (phases.includes('receiving')) return;
   }

@@ -37,7 +37,11 @@ export function* backupFindings(
   const backUp = `cdk8s-redis-sentinel backup ${topology}`;
   const backupProblem = backup.isSuspended ? 'The CronJob is suspended.' : problemText(backup);
   if (backupProblem !== undefined) {
-    yield { kind: 'degraded', what: `backups are failing: ${backupProblem}`, fix: `remove the cause, then run ${backUp}` };
+    yield {
+      kind: 'degraded',
+      what: `backups are failing: ${backupProblem}`,
+      fix: `remove the cause, then run ${backUp}`,
+    };
   }
   if (archive?.problem !== undefined) {
     const fix = `the archiver retries by itself; see kubectl logs deployment/${topology}-archive -c backup`;
@@ -52,7 +56,11 @@ export function* backupFindings(
   const { incarnation, warnings } = backup.success;
   for (const what of warnings) yield { kind: 'warning', what, fix: `see cdk8s-redis-sentinel backups ${topology}` };
   if (running !== undefined && incarnation !== running) {
-    yield { kind: 'warning', what: `the last good backup belongs to the earlier incarnation ${incarnation}`, fix: backUp };
+    yield {
+      kind: 'warning',
+      what: `the last good backup belongs to the earlier incarnation ${incarnation}`,
+      fix: backUp,
+    };
   }
 }
 

@@ -72,10 +72,18 @@ export async function observeBackups(
   return { backup, restoreTest: seen(names.restoreTest), archive };
 }
 
-function scheduleSeen({ metadata, spec, status }: CronJob, jobs: Job[], pods: readonly Pod[], now: number): ScheduleSeen {
+function scheduleSeen(
+  { metadata, spec, status }: CronJob,
+  jobs: Job[],
+  pods: readonly Pod[],
+  now: number,
+): ScheduleSeen {
   const succeeded = jobs.find((job) => outcomeOf(job)?.type === 'Complete');
   const times = [status?.lastSuccessfulTime, succeeded?.status?.completionTime];
-  const lastSuccess = times.filter((time) => time !== undefined).sort().at(-1);
+  const lastSuccess = times
+    .filter((time) => time !== undefined)
+    .sort()
+    .at(-1);
   const seconds = (now - Date.parse(lastSuccess ?? metadata.creationTimestamp ?? '')) / 1000;
   const [successfulPod] = succeeded ? ownedBy(succeeded, pods) : [];
   const isSuspended = spec.suspend === true;
@@ -118,6 +126,7 @@ async function askArchiver(pods: readonly Pod[], kubectl: Kubectl, signal?: Abor
 }
 
 function ownedBy<T extends KubeObject>(owner: KubeObject, objects: readonly T[]): T[] {
-  const isOwner = ({ kind, name }: { kind: string; name: string }) => kind === owner.kind && name === owner.metadata.name;
+  const isOwner = ({ kind, name }: { kind: string; name: string }) =>
+    kind === owner.kind && name === owner.metadata.name;
   return newestFirst(objects.filter(({ metadata }) => metadata.ownerReferences?.some(isOwner)));
 }

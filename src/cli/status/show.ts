@@ -14,7 +14,12 @@ interface ShowOptions {
   readonly signal: AbortSignal;
 }
 
-const STATUS: Readonly<Record<StatusVerdict, number>> = { healthy: EXIT.ok, degraded: EXIT.failed, unhealthy: EXIT.failed, unknown: EXIT.unknown };
+const STATUS: Readonly<Record<StatusVerdict, number>> = {
+  healthy: EXIT.ok,
+  degraded: EXIT.failed,
+  unhealthy: EXIT.failed,
+  unknown: EXIT.unknown,
+};
 const EVERY_MS = 2000;
 
 /** @returns the exit status */

@@ -4,7 +4,10 @@ import type { Finding, Judgement, PasswordRow, SentinelRow, ServerRow, StatusVer
 import { changing } from './passwords.js';
 import { isReceiving } from './receiving.js';
 
-const COLOUR = { healthy: 'green', degraded: 'yellow', unhealthy: 'red', unknown: 'yellow' } as const satisfies Record<StatusVerdict, string>;
+const COLOUR = { healthy: 'green', degraded: 'yellow', unhealthy: 'red', unknown: 'yellow' } as const satisfies Record<
+  StatusVerdict,
+  string
+>;
 const LABELS: Readonly<Record<StatusVerdict, string>> = {
   healthy: 'healthy',
   degraded: 'degraded',
@@ -12,7 +15,12 @@ const LABELS: Readonly<Record<StatusVerdict, string>> = {
   unknown: 'it cannot be told whether it is healthy',
 };
 
-const MARKS: Readonly<Record<Finding['kind'], string>> = { wrong: 'wrong', degraded: 'degraded', unclear: '?', warning: 'warning' };
+const MARKS: Readonly<Record<Finding['kind'], string>> = {
+  wrong: 'wrong',
+  degraded: 'degraded',
+  unclear: '?',
+  warning: 'warning',
+};
 
 /** A judgement for people. */
 export function judgementText(judgement: Judgement): string {

@@ -1,7 +1,7 @@
 import { afterAll, beforeAll, expect, it } from 'vitest';
 import type { Catalog } from '../../../src/contract/backups/catalog.js';
 import { objectsOf } from '../../unit/cli/diff/topologies.js';
-import { Deployment } from './support/deployment.js';
+import { Deployment, PASSWORD } from './support/deployment.js';
 import { investigated } from './support/diagnostics.js';
 import { commandsIn, Shell } from './support/documented.js';
 import { NodeAgents } from './support/node-agents.js';
@@ -12,7 +12,12 @@ import { Pending, sleep, until } from './support/wait.js';
 
 // The tests run the commands of docs/backups.md in order, on one topology.
 const documented = (heading: string) => commandsIn('backups.md', heading);
-const EXAMPLE = { flush: '2026-12-22T14:03:07Z', time: '2026-12-22T14:03:06Z', running: '7be04d11c95a20f6', lost: '3f9a1c2e5d8b7046' };
+const EXAMPLE = {
+  flush: '2026-12-22T14:03:07Z',
+  time: '2026-12-22T14:03:06Z',
+  running: '7be04d11c95a20f6',
+  lost: '3f9a1c2e5d8b7046',
+};
 
 const AUTH = 'auth: { secret: { name: cache-auth } }\naccess: { master: true }';
 const EGRESS = 'egress: [{ to: [{ namespaceSelector: {} }], ports: [{ protocol: TCP, port: 9000 }] }]';
@@ -36,14 +41,14 @@ beforeAll(async () => {
 
 afterAll(() => deployment?.delete());
 
-/** Runs a command as an application would, through the Service of the master. */
-async function application(command: string, on = deployment): Promise<string> {
-  const { master } = await on.healthy(90);
-  return (await on.script(master, 'redis', `cli ${command}`, [])).trim();
+/** Runs a command on the master that the Sentinels name. */
+async function application(command: string): Promise<string> {
+  const { master } = await deployment.healthy(90);
+  return (await deployment.script(master, 'redis', `cli ${command}`, [])).trim();
 }
 
-const write = (prefix: string, on = deployment) =>
-  application(`EVAL "for i = 1, 1000 do redis.call('SET', '${prefix}:' .. i, i) end" 0`, on);
+const write = (prefix: string) =>
+  application(`EVAL "for i = 1, 1000 do redis.call('SET', '${prefix}:' .. i, i) end" 0`);
 
 async function catalog(where = shell): Promise<Catalog & { running: string }> {
   return JSON.parse(await where.must('cdkrs backups cache --json'));
@@ -56,6 +61,14 @@ async function statusShows(expected: RegExp, exitCode: number, where = shell): P
     return expected.test(text) ? { code } : new Pending(text);
   });
   expect(code).toEqual({ code: exitCode });
+}
+
+/** Connects from the client pod to the Service `cache-master`, which applications without Sentinel support use. */
+async function keysAtMasterService(): Promise<true | Pending> {
+  const script = `require('net').connect(6379, 'cache-master').setTimeout(3000, () => process.exit())
+    .on('error', () => {}).on('data', (data) => process.stdout.write(data)).write('AUTH ${PASSWORD}\\r\\nDBSIZE\\r\\nQUIT\\r\\n')`;
+  const reply = await deployment.kubectl.run(['exec', deployment.client.name, '--', 'node', '-e', script]);
+  return reply.includes(':2000') ? true : new Pending(reply);
 }
 
 const runningIn = (listing: string) => /Incarnation (\w+) .*\(running\)/.exec(listing)?.[1] ?? '';
@@ -84,13 +97,17 @@ it('row 40: a FLUSHALL is undone under the old address in three commands', () =>
       const text = await shell.must(list);
       return text.includes('FLUSHALL at') ? text : new Pending(text);
     });
-    const values = { [EXAMPLE.flush]: /FLUSHALL at (\S+)/.exec(listing)?.[1] ?? '', [EXAMPLE.running]: runningIn(listing) };
-    expect(await shell.run(preview, values)).toEqual({ code: 1, text: expect.stringContaining('Nothing has been changed') });
+    const values = {
+      [EXAMPLE.flush]: /FLUSHALL at (\S+)/.exec(listing)?.[1] ?? '',
+      [EXAMPLE.running]: runningIn(listing),
+    };
+    expect(await shell.run(preview, values)).toEqual({
+      code: 1,
+      text: expect.stringContaining('Nothing has been changed'),
+    });
     const started = Date.now();
     console.log(await shell.must(restore, values), `The restore took ${Math.round((Date.now() - started) / 1000)} s.`);
-    await until('the Service of the master', 60, () =>
-      deployment.client.observe().then(() => true as const),
-    );
+    await until('the old address', 60, keysAtMasterService);
     expect(await application('DBSIZE; cli EXISTS newer')).toBe('2000\n0');
     expect(await addresses()).toEqual(before);
     expect(await shell.run(restore, values)).toEqual({ code: 1, text: expect.stringContaining('Nothing was changed') });
@@ -102,7 +119,8 @@ it("row 30: a namesake in another namespace neither prunes nor restores producti
   const staging = await Deployment.create(rendered(file), 'backup-staging');
   const other = new Shell(staging.kubectl.namespace, { 'rclone.conf': store });
   await investigated([staging], async () => {
-    const production = async () => (await catalog()).incarnations.filter(({ namespace }) => namespace !== staging.kubectl.namespace);
+    const production = async () =>
+      (await catalog()).incarnations.filter(({ namespace }) => namespace !== staging.kubectl.namespace);
     const before = (await production()).map(({ backups }) => backups);
     await other.must(documented('Set up backups')[0]);
     await staging.apply();
@@ -177,7 +195,8 @@ it('row 37: a second topology restores a point in time with the same password', 
     await sleep(2000);
     await application('SET later value');
     await sleep(8000);
-    for (const command of documented('Restore into a second topology')) await shell.must(command, { [EXAMPLE.time]: time });
+    for (const command of documented('Restore into a second topology'))
+      await shell.must(command, { [EXAMPLE.time]: time });
     const there = await deployment.script('cache-restored-0', 'redis', 'cli DBSIZE; cli EXISTS later', []);
     expect(there.trim()).toBe('3000\n0');
     await shell.must('kubectl delete statefulset,deployment -l app.kubernetes.io/instance=cache-restored');

@@ -45,7 +45,7 @@ it('has no block without a language, and none in one that nothing is said about'
 
 /** What the pages have this project's command do, without what only a shell understands. */
 const CALLS = BLOCKS.filter(({ language }) => language === 'sh').flatMap(({ place, text }) =>
-  [...text.matchAll(/(?<![/_])(?:cdk8s-redis-sentinel|node build\/main\.js) +([^\n<>|&;#]*)/g)].map(
+  [...text.matchAll(/(?<![/_])(?:cdk8s-redis-sentinel|cdkrs|node build\/main\.js) +([^\n<>|&;#]*)/g)].map(
     ([, words = '']) => ({
       place,
       words: words.trim(),

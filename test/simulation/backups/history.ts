@@ -38,10 +38,20 @@ export class History {
 
   constructor(seed: number) {
     this.random = new Random(seed);
-    const namespaces = this.random.pick([['shop'], ['shop'], ['shop', 'staging'], ['shop', 'shop'], ['shop', 'shop', 'staging']]);
+    const namespaces = this.random.pick([
+      ['shop'],
+      ['shop'],
+      ['shop', 'staging'],
+      ['shop', 'shop'],
+      ['shop', 'shop', 'staging'],
+    ]);
     this.sites = namespaces.map((namespace, site) => ({
       namespace,
-      retention: { last: this.random.pick([1, 1, 2, 3]), daily: this.random.pick([0, 0, 2]), monthly: this.random.pick([0, 0, 2]) },
+      retention: {
+        last: this.random.pick([1, 1, 2, 3]),
+        daily: this.random.pick([0, 0, 2]),
+        monthly: this.random.pick([0, 0, 2]),
+      },
       data: this.newIncarnation(site, 100),
     }));
   }
@@ -61,7 +71,9 @@ export class History {
     const { data } = site;
     const flushed = this.random.pick([0, 3]);
     const keys = this.random.pick([data.keys + 1, data.keys + 60, Math.ceil(data.keys * 0.6), data.keys + 1, flushed]);
-    site.data = this.random.chance(0.06) ? this.newIncarnation(data.site, 0) : { ...data, keys, version: data.version + 1 };
+    site.data = this.random.chance(0.06)
+      ? this.newIncarnation(data.site, 0)
+      : { ...data, keys, version: data.version + 1 };
   }
 
   /** Runs Jobs at the same time. Each waits a random number of turns before each operation, and may die there. */
@@ -81,6 +93,7 @@ export class History {
       if (operationsLeft < 0) this.counts.crashes++;
     });
     await Promise.all(jobs);
+    this.ledger.settle();
   }
 
   private async backUp(site: Site, store: Store): Promise<void> {
@@ -112,7 +125,8 @@ export class History {
     for (let count = this.random.pick([1, 4]); count > 0; count--) {
       const name = `${nameAt(new Date(this.now + this.random.pick(CLOCK_ERRORS_MS)))}-${(0xf000 + this.serial++).toString(16)}`;
       this.files.set(`${folder}/${name}.json`, this.random.pick([Buffer.alloc(0), Buffer.from('null'), copy('json')]));
-      if (this.random.chance(0.8)) this.files.set(`${folder}/${name}.rdb`, this.random.pick([Buffer.alloc(0), copy('rdb')]));
+      if (this.random.chance(0.8))
+        this.files.set(`${folder}/${name}.rdb`, this.random.pick([Buffer.alloc(0), copy('rdb')]));
     }
     this.files.set(`${folder}/notes.txt`, Buffer.from('not a backup'));
   }
@@ -127,7 +141,9 @@ export class History {
     const root = new MemoryStore(this.files);
     let restored: Data;
     try {
-      const selector = this.random.chance(0.5) ? pinSelector(await readCatalog(root, namespace), {}, data.incarnation).selector : {};
+      const selector = this.random.chance(0.5)
+        ? pinSelector(await readCatalog(root, namespace), {}, data.incarnation).selector
+        : {};
       const { store, file } = await findBackup(root, selector, { namespace });
       restored = JSON.parse(await textOf(await store.read(file)));
     } catch (error) {

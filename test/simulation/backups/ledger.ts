@@ -11,6 +11,8 @@ interface Entry extends Data {
   /** The path of the backup's files, without the extension. */
   readonly path: string;
   passedTest?: boolean;
+  /** The test passed before the running Jobs started, so all of them can see its result. */
+  isTestSettled?: boolean;
 }
 
 /** Records what really happened, without clocks or manifests, and checks the bucket against it. */
@@ -39,6 +41,14 @@ export class Ledger {
     if (operation === 'remove') this.checkSurvivors(job);
   }
 
+  /**
+   * Called when no Job is running. A bucket has no transactions, so a test cannot protect its backup from a Job that has
+   * already decided to delete it. The backup that passed the previous test must then survive instead.
+   */
+  settle(): void {
+    for (const backup of this.backups) backup.isTestSettled ||= backup.passedTest && this.exists(backup);
+  }
+
   private written(job: string, path: string, extension: string | undefined, content: string): void {
     if (extension === 'rdb') this.dumps.set(path, JSON.parse(content));
     const data = this.dumps.get(path) as Data;
@@ -47,8 +57,7 @@ export class Ledger {
       this.backups.push({ ...data, path });
     }
     const tested = this.backups.find((backup) => backup.path === path);
-    // A test that finishes after its backup was deleted cannot protect it.
-    if (extension === 'test.json' && tested && this.exists(tested)) tested.passedTest = !content.includes('problem');
+    if (extension === 'test.json' && tested) tested.passedTest = !content.includes('problem');
   }
 
   private checkSurvivors(incarnation: string): void {
@@ -65,8 +74,8 @@ export class Ledger {
       if (!backup || all.some((one) => one.version === backup.version && this.exists(one))) continue;
       this.violations.push(`${what} was deleted: ${backup.path}`);
     }
-    const tested = all.findLast(({ passedTest }) => passedTest);
-    if (tested && !all.some((one) => one.passedTest && one.version === tested.version && this.exists(one))) {
+    const tested = all.findLast(({ isTestSettled }) => isTestSettled);
+    if (tested && !all.some((one) => one.passedTest && one.version >= tested.version && this.exists(one))) {
       this.violations.push(`the last tested backup was deleted: ${tested.path}`);
     }
   }

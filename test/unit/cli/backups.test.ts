@@ -1,5 +1,13 @@
 import { expect, test } from 'vitest';
-import { backupOn, catalogOf, EVENTS, FLUSHED, incarnation, jobAnswers, memberAnswers } from './support/backup-cluster.js';
+import {
+  backupOn,
+  catalogOf,
+  EVENTS,
+  FLUSHED,
+  incarnation,
+  jobAnswers,
+  memberAnswers,
+} from './support/backup-cluster.js';
 import { StandIn } from './support/stand-in.js';
 
 const createdJob = ({ calls }: StandIn) => JSON.parse(calls.find(({ words }) => words[0] === 'create')?.stdin ?? '');
@@ -12,10 +20,18 @@ test('backups lists each incarnation with its flushes and collapses, and deletes
     backups: [backupOn(21, { keys: 0 }), backupOn(20, { tested: failed })],
     invalid: ['x.json is ignored because it is not JSON'],
   });
-  const standIn = new StandIn({ ...jobAnswers(EVENTS.listed(catalogOf(earlier, FLUSHED))), ...memberAnswers('active') });
+  const standIn = new StandIn({
+    ...jobAnswers(EVENTS.listed(catalogOf(earlier, FLUSHED))),
+    ...memberAnswers('active'),
+  });
   const { status, stdout, stderr } = await standIn.run('backups', 'cache');
   expect({ status, stderr }).toEqual({ status: 0, stderr: '' });
-  expect(stdout.replace(/ +\d+ (min|h|d)\b/g, ' AGE').replace(/(\S) +/g, '$1 ').split('\n')).toEqual([
+  expect(
+    stdout
+      .replace(/ +\d+ (min|h|d)\b/g, ' AGE')
+      .replace(/(\S) +/g, '$1 ')
+      .split('\n'),
+  ).toEqual([
     'Incarnation aaaa1111aaaa1111 in namespace shop (running)',
     '  BACKUP AGE SIZE KEYS ENGINE TEST',
     '  2026-12-22T03-00-00Z-abcd AGE 3.0 MiB 1000 Redis 8.2.10 -',

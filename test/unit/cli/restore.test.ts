@@ -9,7 +9,17 @@ import type { Phase } from '../../../src/contract/receiving.js';
 import { loadTopologies } from '../../../src/topology-file/load.js';
 import { synth } from '../constructs/synth.js';
 import { contents, folderWith } from './command.js';
-import { backupOn, catalogOf, EVENTS, FLUSH_TIME, FLUSHED, incarnation, jobAnswers, memberAnswers, RUNNING } from './support/backup-cluster.js';
+import {
+  backupOn,
+  catalogOf,
+  EVENTS,
+  FLUSH_TIME,
+  FLUSHED,
+  incarnation,
+  jobAnswers,
+  memberAnswers,
+  RUNNING,
+} from './support/backup-cluster.js';
 import { type Answers, StandIn } from './support/stand-in.js';
 
 const LISTED = EVENTS.listed(catalogOf(FLUSHED));
@@ -17,7 +27,14 @@ const FAILED = { event: 'failed', message: 'The dump is invalid.' } as const;
 const UNDO = ['restore', 'cache', '--before-flush', FLUSH_TIME];
 
 function cluster(phases: Phase[], events: BackupEvent[], more: Answers = {}) {
-  return new StandIn({ ...jobAnswers(...events), ...memberAnswers(...phases), auth: {}, apply: {}, delete: {}, ...more });
+  return new StandIn({
+    ...jobAnswers(...events),
+    ...memberAnswers(...phases),
+    auth: {},
+    apply: {},
+    delete: {},
+    ...more,
+  });
 }
 
 /** The Jobs that were created and the changes to the topology, in order. */
@@ -34,12 +51,17 @@ describe('restore in place', () => {
     const standIn = cluster(['active'], [LISTED]);
     const { status, stdout } = await standIn.run(...UNDO, '-n', 'shop');
     expect(status).toBe(1);
-    expect(stdout).toContain(`restore cache --incarnation shop_${RUNNING} --before-flush ${FLUSH_TIME} --replace ${RUNNING} -n shop\n`);
+    expect(stdout).toContain(
+      `restore cache --incarnation shop_${RUNNING} --before-flush ${FLUSH_TIME} --replace ${RUNNING} -n shop\n`,
+    );
     expect(standIn.calls.filter(({ words }) => words.includes('delete') && !words.includes('job'))).toEqual([]);
   });
 
   test('row 40: tests the restore and backs up the current data before it deletes anything', async () => {
-    const standIn = cluster(['active', 'active', 'receiving'], [LISTED, EVENTS.tested, EVENTS.taken, EVENTS.restored, EVENTS.taken]);
+    const standIn = cluster(
+      ['active', 'active', 'receiving'],
+      [LISTED, EVENTS.tested, EVENTS.taken, EVENTS.restored, EVENTS.taken],
+    );
     const { status, stdout, stderr } = await standIn.run(...UNDO, '--replace', RUNNING);
     expect({ status, stderr }).toEqual({ status: 0, stderr: '' });
     expect(stdout).toContain('The replaced data is in the backup last-state.');
@@ -92,7 +114,9 @@ describe('the choice of the incarnation', () => {
   });
 
   test('asks once applications have written to it, and after a second disaster', () => {
-    expect(() => pinSelector(catalogOf(lost, recreated(7)), {}, RUNNING)).toThrow(/Several.*cccc3333.*1000 keys.*7 keys/s);
+    expect(() => pinSelector(catalogOf(lost, recreated(7)), {}, RUNNING)).toThrow(
+      /Several.*cccc3333.*1000 keys.*7 keys/s,
+    );
     expect(() => pinSelector(catalogOf(lost, recreated(1000)), {}, 'dddd4444')).toThrow('Several incarnations');
   });
 
@@ -102,7 +126,9 @@ describe('the choice of the incarnation', () => {
   });
 
   test('refuses a time outside the recovery windows', () => {
-    expect(() => pinSelector(catalogOf(FLUSHED), { time: '2026-12-22T14:05:01Z' }, RUNNING)).toThrow('2026-12-22T14:05:00Z');
+    expect(() => pinSelector(catalogOf(FLUSHED), { time: '2026-12-22T14:05:01Z' }, RUNNING)).toThrow(
+      '2026-12-22T14:05:00Z',
+    );
   });
 });
 
@@ -112,7 +138,10 @@ describe('restore --output', () => {
   function copy(text: string, name = 'shop-restored') {
     const folder = folderWith({ 'shop.yaml': text });
     const options = { source: join(folder, 'shop.yaml'), output: join(folder, `${name}.yaml`), force: false };
-    return { folder, written: writeCopy({ ...options, allowFunctions: false }, async () => ({ incarnation: 'shop_1234' })) };
+    return {
+      folder,
+      written: writeCopy({ ...options, allowFunctions: false }, async () => ({ incarnation: 'shop_1234' })),
+    };
   }
 
   test.each(['', 'auth: { generated: {} }\n', 'auth: { generated: {}, users: [{ name: web }] }\n'])(
@@ -123,7 +152,11 @@ describe('restore --output', () => {
       expect(cache.password).toMatchObject({ name: 'shop-auth', key: 'password' });
       const text = readFileSync(file, 'utf8');
       expect(text).toContain('# Carts.');
-      expect(parse(text).restore).toEqual({ from: 's3:bucket/redis/shop', config: 'shop-backup', incarnation: 'shop_1234' });
+      expect(parse(text).restore).toEqual({
+        from: 's3:bucket/redis/shop',
+        config: 'shop-backup',
+        incarnation: 'shop_1234',
+      });
     },
   );
 

@@ -32,7 +32,9 @@ function status(runs: readonly Run[], archive: ArchiveStatus = { window: WINDOW 
     spec: { nodeName: 'node' },
     status: { containerStatuses: [{ name: 'backup', state }] },
   });
-  const pods = runs.flatMap(({ state }, index) => (state ? pod(`pod-${index}`, 'backup', ownedBy('Job', `job-${index}`), state) : []));
+  const pods = runs.flatMap(({ state }, index) =>
+    state ? pod(`pod-${index}`, 'backup', ownedBy('Job', `job-${index}`), state) : [],
+  );
   const jobs = runs.map(({ of = 'backup', hoursAgo, condition }, index) => ({
     kind: 'Job',
     metadata: { name: `job-${index}`, creationTimestamp: ago(hoursAgo), ...ownedBy('CronJob', `cache-${of}`) },
@@ -74,8 +76,18 @@ test.each<[string, Run[], ArchiveStatus | undefined, string]>([
     undefined,
     'backups are failing: The Job exceeded its deadline.',
   ],
-  ['row 36: the archiver is denied access', [GOOD, TESTED], { problem: 'Access was denied.' }, 'not archived: Access was denied.'],
-  ['the last backup failed', [GOOD, TESTED, { hoursAgo: 1, condition: failed, state: DENIED }], undefined, 'failing: Access was denied.'],
+  [
+    'row 36: the archiver is denied access',
+    [GOOD, TESTED],
+    { problem: 'Access was denied.' },
+    'not archived: Access was denied.',
+  ],
+  [
+    'the last backup failed',
+    [GOOD, TESTED, { hoursAgo: 1, condition: failed, state: DENIED }],
+    undefined,
+    'failing: Access was denied.',
+  ],
   ['no backup has ever run', [TESTED], undefined, 'backups are failing: No run has succeeded yet.'],
   ['the last backup is overdue', [{ ...GOOD, hoursAgo: 27 }, TESTED], undefined, 'No run has succeeded for 27 h.'],
   [

@@ -17,12 +17,15 @@ function backedUp(backup: Partial<BackupProps> = {}, props: RedisSentinelProps =
   return { ...manifest, job, templates };
 }
 
-const secretsOf = ({ spec }: PlainObject) => spec.volumes.flatMap(({ secret }: PlainObject) => secret?.secretName ?? []);
+const secretsOf = ({ spec }: PlainObject) =>
+  spec.volumes.flatMap(({ secret }: PlainObject) => secret?.secretName ?? []);
 
 test('row 35: every scheduled Job has a deadline, which grows with the data', () => {
   const deadline = (gibibytes: number, name: string) =>
     backedUp({}, { memory: Size.gibibytes(gibibytes) }).job(name).activeDeadlineSeconds / 60;
-  expect([deadline(1, 'cache-backup'), deadline(16, 'cache-backup'), deadline(1, 'cache-restore-test')]).toEqual([20, 95, 360]);
+  expect([deadline(1, 'cache-backup'), deadline(16, 'cache-backup'), deadline(1, 'cache-restore-test')]).toEqual([
+    20, 95, 360,
+  ]);
 });
 
 test('row 38: backup pods have a ServiceAccount of their own for a cloud identity', () => {
@@ -72,7 +75,8 @@ test('the CronJobs that the restore command needs always exist, and do not run b
 });
 
 test('the longest topology name gives names that Kubernetes accepts', () => {
-  const { all } = backedUp({}, { name: 'x'.repeat(LONGEST_TOPOLOGY_NAME) });
+  expect(() => backedUp({}, { name: 'x'.repeat(LONGEST_TOPOLOGY_NAME) })).toThrow('at most 39 characters');
+  const { all } = backedUp({}, { name: 'x'.repeat(39) });
   const longest = (kind: string) => Math.max(...all(kind).map(({ metadata }) => metadata.name.length));
   expect(longest('CronJob')).toBeLessThanOrEqual(52);
   expect(longest('Job')).toBeLessThanOrEqual(63);

@@ -84,7 +84,12 @@ describe.each(Object.entries(TOPOLOGIES))('%s', (_title, props) => {
         if (configMap) expect(has('ConfigMap', configMap.name), configMap.name).toBe(true);
         if (secret) {
           const tls = manifest.cache.certificate?.secret.name;
-          const ofOthers = [props.migrateFrom?.password?.name, props.migrateFrom?.tls?.name, props.backup?.config];
+          const ofOthers = [
+            props.migrateFrom?.password?.name,
+            props.migrateFrom?.tls?.name,
+            props.backup?.config,
+            props.backup?.passwordSecret,
+          ];
           expect([...secretNames(manifest.cache.secrets), tls, ...ofOthers]).toContain(
             secret.secretName ?? secret.name,
           );
@@ -211,7 +216,7 @@ describe.each(Object.entries(TOPOLOGIES))('%s', (_title, props) => {
     );
     expect(Object.keys(agent.data)).toEqual(['agent.cjs', 'agent.cjs.part1']);
     for (const { name, text } of SCRIPTS) expect(data[name], name).toBe(text);
-    const ofUsers = props.auth?.users ? ['sentinel-users.acl', 'users.acl'] : [];
+    const ofUsers = props.auth?.users || props.backup ? ['sentinel-users.acl', 'users.acl'] : [];
     const always = ['hand-over.sh', 'launch.sh', 'redis.conf', 'sentinel.conf'];
     expect(Object.keys(data).sort()).toEqual([...always, ...ofUsers].sort());
     for (const configMap of all('ConfigMap')) {

@@ -86,6 +86,7 @@ export const EVERY_PROP: Required<Omit<RedisSentinelProps, 'migrateTo' | 'restor
     restoreTest: '@weekly',
     config: 'store',
     claim: 'backups',
+    passwordSecret: 'backup-password',
   },
   pod: {
     tolerations: [{ key: 'dedicated', operator: 'Exists' }],

@@ -1,4 +1,5 @@
 import { isUtcSecond } from '../../../contract/backups/selection.js';
+import { Names } from '../../../contract/names.js';
 import type { BackupChoice, BackupPlace, RestoreChoice } from '../../backup/choices.js';
 import { Schedule } from '../../kube/schedule.js';
 import { fault, isDnsSubdomain, type Violation } from '../violation.js';
@@ -7,6 +8,7 @@ import type { ExternalSettings } from './external.js';
 
 /** A pod needs about this long to be scheduled and to start. */
 const MIN_TIMEOUT_SECONDS = 30;
+const MAX_CRON_JOB_NAME = 52;
 const MAX_KEEP = 100_000;
 const CRON = 'a five-field cron expression that matches at least one date';
 
@@ -14,8 +16,10 @@ export function* backupRules({
   backup,
   restore,
   migrateFrom,
-}: BackupSettings & ExternalSettings): Generator<Violation> {
+  name,
+}: BackupSettings & ExternalSettings & { readonly name: string }): Generator<Violation> {
   if (backup) {
+    yield* nameLengthRule(name);
     yield* scheduleRules(backup);
     yield* retentionRules(backup);
     yield* placeRules(backup, 'backup', 'to');
@@ -25,7 +29,8 @@ export function* backupRules({
   yield* selectorRules(restore);
   yield* placeRules(restore, 'restore', 'from');
   if (migrateFrom) {
-    const message = "'restore' and 'migrateFrom' both provide the topology's first data. Remove one of them";
+    const message =
+      "'restore' must not be combined with 'migrateFrom', because both provide the first data: remove one of them";
     yield { path: ['restore'], message };
   }
   const annotationsOf = ({ serviceAccount }: BackupPlace) => JSON.stringify(serviceAccount?.annotations);
@@ -34,9 +39,16 @@ export function* backupRules({
     yield {
       path: ['restore', 'serviceAccount'],
       message:
-        "'restore.serviceAccount' and 'backup.serviceAccount' give one ServiceAccount different annotations. Remove the first, or name an existing ServiceAccount in it",
+        "'restore.serviceAccount' must have the annotations of 'backup.serviceAccount', because they share a ServiceAccount: remove it, or name an existing one",
     };
   }
+}
+
+function* nameLengthRule(name: string): Generator<Violation> {
+  const longest = MAX_CRON_JOB_NAME - new Names('').restoreTest.length;
+  if (name.length <= longest) return;
+  const rule = `'name' must have at most ${longest} characters with 'backup', because Kubernetes limits the names of CronJobs`;
+  yield fault(['name'], rule, name, 'shorten it');
 }
 
 function* scheduleRules({ schedule, restoreTest, timeoutSeconds }: BackupChoice): Generator<Violation> {
@@ -90,7 +102,7 @@ function* selectorRules({ selector }: RestoreChoice): Generator<Violation> {
   }
   const [first, second] = Object.entries({ backup, time, beforeFlush }).filter(([, value]) => value !== undefined);
   if (first && second) {
-    const message = `'restore.${first[0]}' and 'restore.${second[0]}' both choose the point to restore. Remove one of them`;
+    const message = `'restore.${first[0]}' must not be combined with 'restore.${second[0]}', because both choose the point to restore: remove one of them`;
     yield { path: ['restore', first[0]], message };
   }
 }
@@ -105,13 +117,13 @@ function* placeRules(place: BackupPlace, prop: string, key: string): Generator<V
   yield* nameRule([prop, 'claim'], claim, 'PersistentVolumeClaim');
   yield* nameRule([prop, 'serviceAccount', 'name'], serviceAccount?.name, 'ServiceAccount');
   if (serviceAccount?.name !== undefined && serviceAccount.annotations) {
-    const message = `'${prop}.serviceAccount.annotations' cannot change an existing ServiceAccount. Remove them or 'name'`;
+    const message = `'${prop}.serviceAccount.annotations' must not be combined with 'name', because an existing ServiceAccount is not changed: annotate it yourself`;
     yield { path: [prop, 'serviceAccount', 'annotations'], message };
   }
   for (const [index, rule] of egress.entries()) {
     const keys = Object.keys(rule);
     if (keys.length > 0 && keys.every((one) => one === 'to' || one === 'ports')) continue;
-    const message = `'${prop}.egress' must hold rules with 'to', 'ports' or both. Write { ports: [{ protocol: TCP, port: 443 }] }`;
+    const message = `'${prop}.egress' must hold rules with 'to', 'ports' or both: write { ports: [{ protocol: TCP, port: 443 }] }`;
     yield { path: [prop, 'egress', index], message };
   }
 }

@@ -17,7 +17,11 @@ const REPLICATION_TIMEOUT_SECONDS = 24 * 3600;
  * @throws BadBackup - if the backup cannot be restored
  * @throws Error - if the test itself failed, which says nothing about the backup
  */
-export async function loadIntoScratchServer(backup: Loadable, server: Endpoint, allowFunctions = true): Promise<Loaded> {
+export async function loadIntoScratchServer(
+  backup: Loadable,
+  server: Endpoint,
+  allowFunctions = true,
+): Promise<Loaded> {
   const configure = () => query(server, 'CONFIG', 'SET', 'repl-timeout', String(REPLICATION_TIMEOUT_SECONDS));
   await retry(configure, { delayMs: 200, timeoutMs: START_TIMEOUT_MS });
   const feed = await FeedServer.listen({ host: LOOPBACK, port: 0, password: server.password });

@@ -31,7 +31,10 @@ export class Shell {
     const env = { ...process.env, KUBECTL: 'kubectl', PATH: `${this.folder}${delimiter}${process.env.PATH}` };
     const options = { cwd: this.folder, env, timeout: COMMAND_TIMEOUT_MS };
     const ended = await execute('bash', ['-o', 'pipefail', '-c', line], options).catch((error) => error);
-    return { code: ended instanceof Error ? ((ended as { code?: number }).code ?? -1) : 0, text: ended.stdout + ended.stderr };
+    return {
+      code: ended instanceof Error ? ((ended as { code?: number }).code ?? -1) : 0,
+      text: ended.stdout + ended.stderr,
+    };
   }
 
   /** Like `run`, but throws unless the command succeeds. */

@@ -8,17 +8,17 @@ const PORT = 9000;
 const KEY = 'key';
 const SECRET = 'secret';
 
-/** What `config` names: the store of this namespace, called `s3`. */
-const CONFIG = `[s3]
+/** Returns an `rclone.conf` whose remote `s3` is the S3 server of this namespace. It works from any namespace. */
+export const rcloneConfig = ({ namespace }: Kubectl) => `[s3]
 type = s3
 provider = Rclone
-endpoint = http://store:${PORT}
+endpoint = http://store.${namespace}.svc.cluster.local:${PORT}
 access_key_id = ${KEY}
 secret_access_key = ${SECRET}
 `;
 
-/** A store that speaks S3 in that namespace, with a bucket called `bucket`. @param config name of the Secret that leads to it */
-export async function startStore(kubectl: Kubectl, config: string): Promise<void> {
+/** Starts an S3 server with a bucket named `bucket`. */
+export async function startStore(kubectl: Kubectl): Promise<void> {
   await provideImages([RCLONE_IMAGE]);
   const labels = { store: 'yes' };
   const serve = `mkdir -p /data/bucket && exec rclone serve s3 --auth-key ${KEY},${SECRET} --addr :${PORT} --dir-cache-time 1ms /data`;
@@ -43,11 +43,7 @@ export async function startStore(kubectl: Kubectl, config: string): Promise<void
     },
   };
   const service = { metadata: { name: 'store' }, spec: { selector: labels, ports: [{ port: PORT }] } };
-  await kubectl.create([
-    { apiVersion: 'v1', kind: 'Secret', metadata: { name: config }, stringData: { 'rclone.conf': CONFIG } },
-    { apiVersion: 'v1', kind: 'Service', ...service },
-    pod,
-  ] as KubeObject[]);
+  await kubectl.create([{ apiVersion: 'v1', kind: 'Service', ...service }, pod] as KubeObject[]);
   await until('the store', 60, async () =>
     isReady(await kubectl.get<Pod>('pod', 'store')) ? true : new Pending('it is not ready'),
   );

@@ -29,12 +29,25 @@ export const FLUSHED = incarnation(RUNNING, {
   flushes: [{ command: 'FLUSHALL', time: FLUSH_TIME }],
 });
 
-export const catalogOf = (...incarnations: CatalogEntry[]): Catalog => ({ version: 2, namespace: 'shop', incarnations });
+export const catalogOf = (...incarnations: CatalogEntry[]): Catalog => ({
+  version: 2,
+  namespace: 'shop',
+  incarnations,
+});
 
 export const EVENTS = {
   listed: (catalog: Catalog) => ({ event: 'listed', catalog, message: '' }) as const,
   tested: { event: 'tested', backup: 'b', keys: 1000, seconds: 1, message: 'The test restored 1000 keys.' },
-  taken: { event: 'taken', backup: 'last-state', incarnation: RUNNING, keys: 3, bytes: 9, seconds: 1, warnings: [], message: 'Took the backup.' },
+  taken: {
+    event: 'taken',
+    backup: 'last-state',
+    incarnation: RUNNING,
+    keys: 3,
+    bytes: 9,
+    seconds: 1,
+    warnings: [],
+    message: 'Took the backup.',
+  },
   restored: { event: 'restored', backup: 'b', keys: 1000, message: 'Restored 1000 keys.' },
 } as const;
 
@@ -72,6 +85,8 @@ export function memberAnswers(...phases: Phase[]): Answers {
   return {
     'get pods,statefulsets': out({ items: [set, ...members('Pod', '', 'old')] }),
     'get pods,persistentvolumeclaims': ['old', 'new'].map((uid) => out({ items: [...generation(uid), backupClaim] })),
-    ...Object.fromEntries(SERVERS.map((ordinal) => [`exec cache-${ordinal} `, phases.map((phase) => status(ordinal, phase))])),
+    ...Object.fromEntries(
+      SERVERS.map((ordinal) => [`exec cache-${ordinal} `, phases.map((phase) => status(ordinal, phase))]),
+    ),
   };
 }

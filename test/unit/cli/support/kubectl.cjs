@@ -20,7 +20,9 @@ if (key === undefined) {
 }
 const queue = [answers[key]].flat();
 // Calls run in parallel, so each queue counts its own calls instead of rewriting the file of answers.
-const counter = `${ANSWERS}.${createHash('sha1').update(JSON.stringify([key, queue])).digest('hex')}`;
+const counter = `${ANSWERS}.${createHash('sha1')
+  .update(JSON.stringify([key, queue]))
+  .digest('hex')}`;
 appendFileSync(counter, '.');
 const answer = queue[Math.min(statSync(counter).size, queue.length) - 1];
 process.stdout.write(answer.out ?? '');

@@ -6,7 +6,15 @@ const NAME = '2026-12-22T03-00-00Z-abcd';
 const MANIFEST = {
   ...{ version: 2, name: NAME, topology: 'cache', namespace: 'shop', incarnation: 'aaaa', sequence: 1 },
   ...{ time: '2026-12-22T03:00:00.123Z', forArchive: false, engine: 'Redis 8.2.0', keys: 1, exactKeys: true },
-  ...{ databases: 1, modules: [], usedMemory: 1, bytes: 4, sha256: 'a'.repeat(64), replicationId: 'b'.repeat(40), offset: 0 },
+  ...{
+    databases: 1,
+    modules: [],
+    usedMemory: 1,
+    bytes: 4,
+    sha256: 'a'.repeat(64),
+    replicationId: 'b'.repeat(40),
+    offset: 0,
+  },
 };
 
 function read(manifest: string) {
@@ -18,7 +26,9 @@ function read(manifest: string) {
 }
 
 test('a valid manifest is a backup, without its unknown fields', async () => {
-  expect((await read(JSON.stringify({ ...MANIFEST, tested: { time: 'forged' }, file: '../x' }))).backups).toEqual([MANIFEST]);
+  expect((await read(JSON.stringify({ ...MANIFEST, tested: { time: 'forged' }, file: '../x' }))).backups).toEqual([
+    MANIFEST,
+  ]);
 });
 
 test.each<[object | string, string]>([
@@ -34,6 +44,8 @@ test.each<[object | string, string]>([
   [{ engine: '\u001b[2J' }, 'its field engine'],
   [{ sequence: Number.MAX_SAFE_INTEGER }, 'its field sequence'],
 ])('the forged manifest %# is ignored with a reason', async (change, reason) => {
-  const { backups, invalid } = await read(typeof change === 'string' ? change : JSON.stringify({ ...MANIFEST, ...change }));
+  const { backups, invalid } = await read(
+    typeof change === 'string' ? change : JSON.stringify({ ...MANIFEST, ...change }),
+  );
   expect({ backups, invalid }).toEqual({ backups: [], invalid: [expect.stringContaining(reason)] });
 });

@@ -51,5 +51,9 @@ test.each<[string, Partial<Backup>[], number[]]>([
 });
 
 test('a backup from the future neither counts nor is deleted', () => {
-  expect(kept({ last: 2 }, daily({}, { time: '2099-01-01' }, {}, {}))).toEqual(['2099-01-01', '2026-12-03', '2026-12-04']);
+  expect(kept({ last: 2 }, daily({}, { time: '2099-01-01' }, {}, {}))).toEqual([
+    '2099-01-01',
+    '2026-12-03',
+    '2026-12-04',
+  ]);
 });

@@ -20,7 +20,7 @@ export const BACKUP: readonly Refusal[] = [
     fault: 'a time and a backup',
     props: restore({ time: '2026-12-22T14:03:07Z', backup: '2026-12-22T03-00-00Z' }),
     path: ['restore', 'backup'],
-    says: /'restore.backup' and 'restore.time' both choose the point to restore/,
+    says: /must not be combined with 'restore.time'/,
   },
   {
     fault: 'a negative number of daily backups',
@@ -38,6 +38,6 @@ export const BACKUP: readonly Refusal[] = [
     fault: 'annotations for an existing ServiceAccount',
     props: backup({ serviceAccount: { name: 'mine', annotations: { role: 'a' } } }),
     path: ['backup', 'serviceAccount', 'annotations'],
-    says: /cannot change an existing ServiceAccount/,
+    says: /must not be combined with 'name'/,
   },
 ];
