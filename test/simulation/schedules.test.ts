@@ -46,6 +46,11 @@ it('nor while a topology receives data and is promoted', async () => {
   expect(output).toMatch(new RegExp(`^${schedules} schedules, .* 0 violations\n$`));
 });
 
+it('a head that hangs during its promotion does not become master after the failover', async () => {
+  const { output } = await simulate('--seeds', '780..780', '--receive');
+  expect(output).toMatch(/ 0 violations\n$/);
+});
+
 // It went on 2 ms before, and its answer still waited for the disk.
 it('a server that was ended before its answer came had not answered', async () => {
   const { output } = await simulate('--seeds', '200117..200117', '--severity', 'many');

@@ -3,21 +3,21 @@ import { event } from '../../events.js';
 import type { Known } from '../known.js';
 import { idle, type Needs, type Order, type Step } from '../orders.js';
 import { hasData } from '../position.js';
-import { freshInfo, freshView, majority, others, own, runningInfo } from '../views.js';
+import { freshInfo, freshView, infoAt, majority, others, own, runningInfo } from '../views.js';
 import { isAttached } from './chain.js';
 import { save } from './phase.js';
 import { headOf, isHead, type ReceivingKnown, WATCH_PEERS } from './state.js';
 
 /** Epochs 0 and 1 would allow server 0 to start empty, so a promotion counts as the first failover. */
 const PROMOTION_EPOCH = 2;
-/** An older reply of a Sentinel does not rule out a failover. */
-const VIEW_MAX_AGE_MS = 250;
+/** An older reply rules out neither a failover nor a server that hangs. */
+const VIEW_MAX_AGE_MS = 500;
 const REPEAT_ORDER_MS = 1000;
 /** Clients are paused during a cutover, so the Sentinels are polled quickly while they start. */
 const POLL: Needs = { ...WATCH_PEERS, own: 0, sentinels: 10, reconnect: 10 };
 
 export interface PromotionMemory {
-  readonly orderedAt?: number;
+  readonly last?: { readonly order: Order['do']; readonly at: number };
 }
 
 /**
@@ -26,10 +26,11 @@ export interface PromotionMemory {
  *
  * | servers that recorded it | the head's server              | the Sentinels                          | result            |
  * |--------------------------|--------------------------------|----------------------------------------|-------------------|
+ * |                          | is master                      |                                        | `active`          |
  * | no majority              |                                |                                        | waits             |
- * | a majority               | is master, or does not run     |                                        | `active`          |
+ * | a majority               | does not run                   |                                        | `active`          |
+ * | a majority               | is a replica                   | one considers it down, or names another | kills the server |
  * | a majority               | does not hold the loaded data  |                                        | kills the server, so that a replica is elected |
- * | a majority               | is a replica                   | one has begun or finished a failover   | kills the server  |
  * | a majority               | is a replica                   | no majority names it yet               | waits             |
  * | a majority               | is a replica                   | a majority names it                    | `REPLICAOF NO ONE` |
  *
@@ -44,28 +45,30 @@ export function decidePromotion(
   const { plan, now, data } = known;
   const wait = (why: string): Step<PromotionMemory> => ({ ...idle(memory, why, POLL), again: 20 });
   const give = (order: Order, why: string): Step<PromotionMemory> => {
-    if (now - (memory.orderedAt ?? Number.NEGATIVE_INFINITY) < REPEAT_ORDER_MS) return wait(why);
+    const { last } = memory;
+    if (last?.order === order.do && now - last.at < REPEAT_ORDER_MS) return wait(why);
     const say = order.do === 'end-server' ? [event('ended-server', { reason: why })] : [];
-    return { ...wait(why), memory: { orderedAt: now }, orders: [order], say };
+    return { ...wait(why), memory: { last: { order: order.do, at: now } }, orders: [order], say };
   };
+  const activate = (reason: string) => ({ ...save({ ...record, phase: 'active' }, reason), memory });
   // Once the topology is active, the same file would mean that data may be lost.
   if (known.promoteOrdered) return { ...wait('promoting'), orders: [{ do: 'forget-promote' }] };
   if (known.incarnation.isSaving) return wait('writing the phase to the volume');
-  if (!isRecordedByMajority(known))
-    return idle(memory, 'a majority of the servers must record the promotion', WATCH_PEERS);
   const info = runningInfo(known);
-  if (known.server.state !== 'running' || info?.role === 'master') {
-    return { ...save({ ...record, phase: 'active' }, info ? 'promoted' : 'promoted-without-the-head'), memory };
+  // A master needs the usual decisions at once, above all if it has just been cut off from its peers.
+  if (info?.role === 'master') return activate('promoted');
+  if (!isRecordedByMajority(known)) {
+    return idle(memory, 'a majority of the servers must record the promotion', WATCH_PEERS);
   }
-  if (!info || info.loading) return wait('the server is not available');
-  const holdsLoad = record.load === undefined || hasSynced || (hasData(known) && !data.outdated);
-  if (!holdsLoad || isAttached(known, info)) return give({ do: 'end-server' }, 'does-not-hold-the-load');
-  const views = plan.sentinels.flatMap(
-    (address) => freshView(known.sentinels.get(address), now - VIEW_MAX_AGE_MS) ?? [],
-  );
+  if (known.server.state !== 'running') return activate('promoted-without-the-head');
+  const since = now - VIEW_MAX_AGE_MS;
+  const views = plan.sentinels.flatMap((address) => freshView(known.sentinels.get(address), since) ?? []);
   if (views.some((view) => view.master !== plan.me || view.subjectivelyDown || view.failoverInProgress)) {
     return give({ do: 'end-server' }, 'failover-during-promotion');
   }
+  if (!info || info.loading || infoAt(known) < since) return wait('the server is not available');
+  const holdsLoad = record.load === undefined || hasSynced || (hasData(known) && !data.outdated);
+  if (!holdsLoad || isAttached(known, info)) return give({ do: 'end-server' }, 'does-not-hold-the-load');
   if (views.length < majority(plan.sentinels.length)) return wait('a majority of the Sentinels must start');
   return give({ do: 'follow', server: plan.me }, 'promoting');
 }

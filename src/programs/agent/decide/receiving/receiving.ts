@@ -68,7 +68,9 @@ function whileReceiving(known: ReceivingKnown, memory: Memory, round: Round): Me
 /** These decisions need no Sentinel. They leave each replica's priority and volume ready for a failover. */
 function superviseServer(known: Known, memory: Memory, round: Round): Memory {
   const cared = round.take('care', decideCare(known, { care: memory.care, durable: memory.durable }, false));
-  const hang = round.take('hang', decideHang(known, memory.hang, false));
+  // A head that hangs may still execute REPLICAOF NO ONE, so it gets the timeout of a master.
+  const mayBecomeMaster = known.incarnation?.record?.phase === 'promoting';
+  const hang = round.take('hang', decideHang(known, memory.hang, mayBecomeMaster));
   const handOver = round.take('hand-over', decideHandOver(known, memory.handOver, round.nextNumber));
   return { ...memory, ...cared, hang, handOver };
 }

@@ -125,11 +125,19 @@ describe('a head that has recorded the promotion', () => {
     ['waits for a majority of the Sentinels', { sentinels: [{}] }, [SENTINEL]],
     ['becomes master', { sentinels: [{}, {}] }, ['follow no one', SENTINEL]],
     ['is active once it is master', { servers: { 0: { role: 'master' } } }, [ACTIVATE, SENTINEL]],
+    ['is active as a master that is cut off', { peers: [], servers: { 0: { role: 'master' } } }, [ACTIVATE]],
     ['never starts its server itself', { known: WAITING }, [ACTIVATE, SENTINEL]],
     ['gives way to a failover', { sentinels: [{}, { failoverInProgress: true }] }, ['end-server', SENTINEL]],
     ['gives way to a new master', { sentinels: [{}, {}, { master: SECOND }] }, ['end-server', SENTINEL]],
   ])('%s', (_, scene, orders) => {
     expect(ordersAfter(synced, { record: PROMOTING, peers: [ACTIVE], servers: DETACHED, ...scene })).toEqual(orders);
+  });
+
+  // A server that hangs would execute the pending REPLICAOF NO ONE after another server has been elected.
+  it('kills its server at once if a failover begins just after it sent REPLICAOF NO ONE', () => {
+    const scene = { record: PROMOTING, peers: [ACTIVE], servers: DETACHED, sentinels: [{}, {}] };
+    const down = { ...scene, sentinels: [{}, { subjectivelyDown: true }], afterMs: 10 };
+    expect(ordersAfter(synced, scene, down)).toEqual(['end-server']);
   });
 
   it('gives way to a replica if it does not hold the load', () => {
