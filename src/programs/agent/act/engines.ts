@@ -96,8 +96,10 @@ export class Engines {
       leaderEpoch: epochs.leaderEpoch,
       currentEpoch: epochs.currentEpoch,
     });
-    await replaceFileOnDisk(join(dir, 'sentinel.conf'), config);
-    await replaceFileOnDisk(placesPath(settings.dataDir), placesText(plan.servers));
+    await Promise.all([
+      replaceFileOnDisk(join(dir, 'sentinel.conf'), config),
+      replaceFileOnDisk(placesPath(settings.dataDir), placesText(plan.servers)),
+    ]);
     this.sentinel.order('start', life.token);
   }
 }

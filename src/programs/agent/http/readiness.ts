@@ -17,7 +17,9 @@ export interface NotReady {
 /** Why something of this pod is not ready; undefined where it is. */
 export function whyNotReady(of: ReadinessOf, known: Known, memory: Memory, now: number): NotReady | undefined {
   const phase = known.incarnation?.record?.phase;
-  if (phase === 'receiving' || phase === 'promoting') return whileReceiving(of, known);
+  // Proxies need not wait until the new master has written the phase to its volume.
+  const isPromoted = phase === 'promoting' && known.servers.get(known.plan.me)?.info?.role === 'master';
+  if ((phase === 'receiving' || phase === 'promoting') && !isPromoted) return whileReceiving(of, known);
   if (of === 'sentinel') return doubt(sentinel(known, now));
   const server = doubt(redis(known, now));
   // Nobody listens: a connection that is led to it fails, and what is started in its place may be a replica.
