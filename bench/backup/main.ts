@@ -1,27 +1,26 @@
-// bench:backup [--gigabytes 4] [--bytes 1000] [--rate 2000] [--seconds 20] [--s3] [--apart]
-//   On this machine, with RCLONE and its newest server (ENGINES names more): fills a master and its replica, and measures what an
-//   application notices while a backup is taken, how long that and a restore take, and beside them `redis-cli --rdb` and a server that
-//   starts with the same file. Needs memory for three times the data, and no cluster. The store is a folder, as for
-//   redis-cli; with --s3 it is `rclone serve s3`, which takes processors of this machine too. With --apart the master and the
-//   application have one processor and all else another, as on two nodes; then only what the application notices is measured.
+// npm run bench:backup -- [--gigabytes 4] [--bytes 1000] [--rate 2000] [--seconds 20] [--s3] [--apart]
+//   Measures an application's latency during a backup, and compares the backup's duration with `redis-cli --rdb`. Then it
+//   compares a restore into a topology with the same engine loading the file and syncing two replicas.
+//   It needs RCLONE, memory for three times the data, and no cluster. It uses the last engine in ENGINES.
+//   --s3      Uses `rclone serve s3` as the bucket instead of a folder.
+//   --apart   Pins the master and the application to one CPU and everything else to another. Measures only the latency.
+// npm run bench:backup -- --large-values [--gigabytes 1] [--fields 10000000]
+//   Measures the backup program's peak memory with one large stream and one large hash. See large-values.ts.
 import { execFile, execFileSync } from 'node:child_process';
-import { createHash, randomBytes } from 'node:crypto';
-import { createWriteStream, mkdtempSync, rmSync, statSync, writeFileSync } from 'node:fs';
+import { randomBytes } from 'node:crypto';
+import { mkdtempSync, rmSync, statSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
-import { Readable } from 'node:stream';
-import { pipeline } from 'node:stream/promises';
-import { setTimeout as sleep } from 'node:timers/promises';
 import { parseArgs, promisify } from 'node:util';
 import { replicaDumps } from '../../src/programs/backup/dump.js';
-import { findBackup, type Restorable } from '../../src/programs/backup/find.js';
 import { RcloneStore } from '../../src/programs/backup/rclone-store.js';
-import { loadIntoScratchServer } from '../../src/programs/backup/restore/scratch-server.js';
 import { takeBackup } from '../../src/programs/backup/take.js';
-import { parseInfo } from '../../src/redis/info.js';
 import { RealStore } from '../../test/integration/backup/real-store.js';
 import { sourceOf } from '../../test/integration/backup/source.js';
 import { PlainServer, PROGRAMS } from '../../test/integration/mover/support/plain-server.js';
+import { runBackupProgram } from '../../test/integration/restore/program.js';
+import { measureLargeValues } from './large-values.js';
+import { restoreByHand, timed, untilSettled, withReceivingTopology } from './restore.js';
 
 const PASSWORD = 'secret';
 const CONNECTIONS = 4;
@@ -37,7 +36,9 @@ export async function main(args: readonly string[]): Promise<number> {
   const { values } = parseArgs({
     args: [...args],
     options: {
-      gigabytes: { type: 'string', default: '4' },
+      gigabytes: { type: 'string' },
+      'large-values': { type: 'boolean', default: false },
+      fields: { type: 'string', default: '10000000' },
       bytes: { type: 'string', default: '1000' },
       s3: { type: 'boolean', default: false },
       apart: { type: 'boolean', default: false },
@@ -45,7 +46,10 @@ export async function main(args: readonly string[]): Promise<number> {
       seconds: { type: 'string', default: '20' },
     },
   });
-  const [gigabytes, bytes, rate, seconds] = [values.gigabytes, values.bytes, values.rate, values.seconds].map(Number);
+  if (values['large-values']) return measureLargeValues(Number(values.gigabytes ?? 1), Number(values.fields));
+  const [gigabytes, bytes, rate, seconds] = [values.gigabytes ?? 4, values.bytes, values.rate, values.seconds].map(
+    Number,
+  );
   const program = PROGRAMS.at(-1);
   if (!program || !gigabytes || !bytes || !rate || !seconds) throw new Error('there is no server, or a number is none');
   const folder = mkdtempSync(join(tmpdir(), 'backup-speed-'));
@@ -65,7 +69,7 @@ export async function main(args: readonly string[]): Promise<number> {
     pin(1);
     await fill(master, gigabytes * 1e9, bytes);
     const replica = await started(['--replicaof', `127.0.0.1 ${master.port}`]);
-    await linked(replica);
+    await untilSettled(replica);
     console.log(`${program.name}, ${gigabytes} GB in values of ${bytes} bytes`);
 
     const passwordFile = join(folder, 'password');
@@ -77,8 +81,9 @@ export async function main(args: readonly string[]): Promise<number> {
       return median;
     };
     const alone = await application(seconds);
-    const root = new RcloneStore(store.socket, values.s3 ? 's3:bucket/cache' : join(folder, 'store'));
-    const owner = { topology: 'cache', namespace: 'bench' };
+    const bucket = { RCLONE_SOCKET: store.socket, FOLDER: values.s3 ? 's3:bucket/cache' : join(folder, 'store') };
+    const root = new RcloneStore(store.socket, bucket.FOLDER);
+    const owner = { topology: 'cache', namespace: 'shop' };
     const backup = timed(() => takeBackup(replicaDumps(sourceOf(replica)), root, owner));
     const meanwhile = await application(seconds);
     const taken = await backup;
@@ -95,30 +100,22 @@ export async function main(args: readonly string[]): Promise<number> {
     );
 
     await Promise.all([master.remove(), replica.remove()]);
-    const plain = await timed(() => started(['--dir', folder]));
-    await plain.result.remove();
-    const empty = await started();
-    const latest = await findBackup(root, {}, owner);
-    const restored = await timed(() => loadIntoScratchServer(latest, empty.endpoint));
-    console.log(`a restore takes ${restored.seconds} s, the start of a server with the file ${plain.seconds} s`);
-    await empty.remove();
-    rmSync(file);
-    const fetched = await timed(() => download(latest, file));
-    console.log(`to fetch the file from the store and compute its checksum takes ${fetched.seconds} s`);
+    const inMemory = await restoreByHand(program, folder, false);
+    const durable = await restoreByHand(program, folder, true);
+    rmSync(join(folder, 'appendonlydir'), { recursive: true });
+    const restore = await withReceivingTopology(program, gigabytes, (rehearsal) =>
+      timed(() => runBackupProgram(rehearsal, 'restore', bucket)),
+    );
+    const compared = (baseline: number) => `${baseline} s (ratio ${(restore.seconds / baseline).toFixed(2)})`;
+    console.log(`a restore takes ${restore.seconds} s and ${restore.result.peakMebibytes} MiB`);
+    console.log(`loading the file and syncing two replicas takes ${compared(inMemory)}`);
+    console.log(`with append-only files, which the restore also writes, it takes ${compared(durable)}`);
     return 0;
   } finally {
     await Promise.all(servers.map((server) => server.remove()));
     store.stop();
     rmSync(folder, { recursive: true, force: true });
   }
-}
-
-/** What any restore must do before a server can start with the file. */
-async function download(backup: Restorable, file: string): Promise<void> {
-  const content = Readable.from(await backup.store.read(backup.file));
-  const sum = createHash('sha256');
-  content.on('data', (chunk: Buffer) => sum.update(chunk));
-  await pipeline(content, createWriteStream(file, { highWaterMark: 4 * 1024 * 1024 }));
 }
 
 async function fill(server: PlainServer, total: number, bytes: number): Promise<void> {
@@ -128,17 +125,6 @@ async function fill(server: PlainServer, total: number, bytes: number): Promise<
   for (let from = 0; from < total / bytes; from += step) {
     await server.ask('EVAL', FILL, '0', `${from}`, `${step}`, `${bytes}`, text);
   }
-}
-
-async function linked(replica: PlainServer): Promise<void> {
-  while (parseInfo(String(await replica.ask('INFO', 'replication'))).get('master_link_status') !== 'up')
-    await sleep(200);
-}
-
-async function timed<Result>(act: () => Promise<Result>): Promise<{ result: Result; seconds: number }> {
-  const began = performance.now();
-  const result = await act();
-  return { result, seconds: Math.round((performance.now() - began) / 100) / 10 };
 }
 
 /** Of an application in a process of its own, ms. */

@@ -34,6 +34,8 @@ export const PROGRAMS: readonly Program[] = [
 export interface ServerChoices {
   readonly password?: string;
   readonly config?: readonly string[];
+  /** How long the server may take to load its data. @default 20000 */
+  readonly startTimeoutMs?: number;
 }
 
 /** A server as anybody runs it, with nothing of ours. It ends with the process that started it. */
@@ -58,13 +60,13 @@ export class PlainServer {
   }
 
   async start(): Promise<void> {
-    const { password, config = [] } = this.choices;
+    const { password, config = [], startTimeoutMs = 20_000 } = this.choices;
     const secret = password === undefined ? [] : ['--requirepass', password, '--masterauth', password];
     const common = ['--port', `${this.port}`, '--dir', this.folder, '--save', '', '--bind', '127.0.0.1'];
     // By default a master waits 5 s for further replicas before it copies.
     common.push('--repl-diskless-sync-delay', '0');
     this.process = own(spawn(this.program.path, [...common, ...secret, ...config], { stdio: 'ignore' }));
-    const until = performance.now() + 20_000;
+    const until = performance.now() + startTimeoutMs;
     while ((await ask(this.endpoint, ['PING'])).kind !== 'reply') {
       if (performance.now() > until) throw new Error(`${this.program.name} does not answer`);
       await sleep(20);

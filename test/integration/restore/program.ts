@@ -1,0 +1,62 @@
+import { execFile } from 'node:child_process';
+import { mkdtempSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { promisify } from 'node:util';
+import backupProgram from 'program:programs/backup/main.ts';
+import type { Rehearsal } from '../../../src/cli/rehearse/rehearsal.js';
+import { freePort } from '../../support/free-port.js';
+import { removeFolder } from '../../support/remove-folder.js';
+
+/** Linux only. The peak that `process.resourceUsage()` reports can be inherited from the parent process. */
+const REPORT_MEMORY = "process.on('exit', () => fs.writeSync(2, fs.readFileSync('/proc/self/status')));";
+
+/**
+ * Runs the bundled backup program against a rehearsal, with the environment of its pod.
+ * @param variables at least RCLONE_SOCKET and FOLDER
+ * @throws Error - if the program exits with an error
+ */
+export async function runBackupProgram(
+  { sites }: Rehearsal,
+  command: 'take' | 'restore',
+  variables: Readonly<Record<string, string>>,
+) {
+  const folder = mkdtempSync(join(tmpdir(), 'backup-program-'));
+  const file = (name: string, content: unknown) => {
+    writeFileSync(join(folder, name), String(content));
+    return join(folder, name);
+  };
+  const addresses = (pods: readonly string[], port: number) =>
+    pods.map((pod) => `${sites.addressOf(pod)}:${port}`).join(',');
+  const { tls, password } = sites;
+  for (const [name, pem] of Object.entries({ 'ca.crt': tls?.ca, 'tls.crt': tls?.cert, 'tls.key': tls?.key }))
+    file(name, pem);
+  const env = {
+    NAMESPACE: 'shop',
+    TOPOLOGY: 'cache',
+    MASTER_NAME: sites.masterName,
+    SENTINELS: addresses(sites.sentinels, sites.sentinelPort),
+    BACKUP_PASSWORD_FILE: 'none',
+    POD_IP: '127.0.0.1',
+    AGENT_PORT: `${sites.agentPort}`,
+    FEED_PORT: `${await freePort()}`,
+    TOPOLOGY_SERVERS: addresses(sites.servers, sites.redisPort),
+    ...(password !== undefined && { TOPOLOGY_PASSWORD_FILE: file('password', password) }),
+    ...(tls && { TOPOLOGY_TLS_DIR: folder }),
+    ...variables,
+  };
+  try {
+    const script = [
+      '--max-old-space-size=256',
+      '--require',
+      file('memory.cjs', `const fs = require('fs'); ${REPORT_MEMORY}`),
+      file('backup.cjs', backupProgram),
+    ];
+    const { stdout, stderr } = await promisify(execFile)(process.execPath, [...script, command], { env }).catch(
+      (error: Error & { stdout: string }) => Promise.reject(new Error(`${error.message}${error.stdout}`)),
+    );
+    return { log: stdout, peakMebibytes: Math.ceil(Number(/VmHWM:\s*(\d+)/.exec(stderr)?.[1]) / 1024) };
+  } finally {
+    await removeFolder(folder);
+  }
+}
