@@ -100,7 +100,12 @@ describe('the restore Job', () => {
     'restores a foreign dump into a topology with TLS and ACL users',
     { tags: 'long' },
     async () => {
-      const props = { ...RECEIVING, tls: Tls.fromSecret(), auth: Auth.fromSecret(undefined, { users: USERS }) };
+      const props = {
+        ...RECEIVING,
+        verification: {},
+        tls: Tls.fromSecret(),
+        auth: Auth.fromSecret(undefined, { users: USERS }),
+      };
       const [rehearsal, { real }, source] = await Promise.all([
         rehearsed(props, { secret: SECRET }),
         realStore(),
