@@ -9,7 +9,7 @@ import { type RestoreJobOptions, runRestoreJob } from '../../../src/programs/bac
 import type { Loadable } from '../../../src/programs/backup/restore/load.js';
 import { encodeCommands } from '../../../src/programs/replication/resp.js';
 import { ask, type Endpoint } from '../../../src/redis/connection.js';
-import { incarnationOf, RECEIVING } from '../../support/feeder-client.js';
+import { incarnationOf, RECEIVING, untilPhase } from '../../support/feeder-client.js';
 import { hasOpenssl } from '../../support/openssl.js';
 import { hasRclone } from '../backup/real-store.js';
 import { realStore } from '../backup/store.js';
@@ -113,13 +113,23 @@ describe('the restore Job', () => {
       ]);
       await source.ask('SET', 'key', 'value');
       writeFileSync(join(real.folder, 'export.rdb'), await dumpOf(source));
+      // With users, the rehearsal's own password is not the topology's.
+      const passwordFile = join(real.folder, 'password');
+      writeFileSync(passwordFile, SECRET.password);
       rehearsal.start();
-      const { log } = await runBackupProgram(rehearsal, 'restore', {
-        RCLONE_SOCKET: real.socket,
-        FOLDER: 's3:bucket',
-        [SELECTOR_VARIABLE]: JSON.stringify({ backup: 'export.rdb' }),
-        TOPOLOGY_OWN_USER: 'mover',
-      });
+      await untilPhase(rehearsal, 'receiving');
+      const { log } = await runBackupProgram(
+        rehearsal,
+        'restore',
+        {
+          RCLONE_SOCKET: real.socket,
+          FOLDER: 's3:bucket',
+          [SELECTOR_VARIABLE]: JSON.stringify({ backup: 'export.rdb' }),
+          TOPOLOGY_PASSWORD_FILE: passwordFile,
+          TOPOLOGY_OWN_USER: 'mover',
+        },
+        30_000,
+      );
       expect(log).toContain('"event":"restored"');
       expect(await rehearsal.view.redis(await rehearsal.healthy(), 'GET', 'key')).toBe('value');
     },

@@ -6,6 +6,7 @@ import { promisify } from 'node:util';
 import backupProgram from 'program:programs/backup/main.ts';
 import type { Rehearsal } from '../../../src/cli/rehearse/rehearsal.js';
 import { freePort } from '../../support/free-port.js';
+import { own } from '../../support/own-processes.js';
 import { removeFolder } from '../../support/remove-folder.js';
 
 /** Linux only. The peak that `process.resourceUsage()` reports can be inherited from the parent process. */
@@ -20,6 +21,7 @@ export async function runBackupProgram(
   { sites }: Rehearsal,
   command: 'take' | 'restore',
   variables: Readonly<Record<string, string>>,
+  timeoutMs?: number,
 ) {
   const folder = mkdtempSync(join(tmpdir(), 'backup-program-'));
   const file = (name: string, content: unknown) => {
@@ -52,9 +54,11 @@ export async function runBackupProgram(
       file('memory.cjs', `const fs = require('fs'); ${REPORT_MEMORY}`),
       file('backup.cjs', backupProgram),
     ];
-    const { stdout, stderr } = await promisify(execFile)(process.execPath, [...script, command], { env }).catch(
-      (error: Error & { stdout: string }) => Promise.reject(new Error(`${error.message}${error.stdout}`)),
-    );
+    const running = promisify(execFile)(process.execPath, [...script, command], { env, timeout: timeoutMs });
+    own(running.child);
+    const { stdout, stderr } = await running.catch((error: { stdout: string }) => {
+      throw new Error(`The backup program failed:\n${error.stdout}`);
+    });
     return { log: stdout, peakMebibytes: Math.ceil(Number(/VmHWM:\s*(\d+)/.exec(stderr)?.[1]) / 1024) };
   } finally {
     await removeFolder(folder);
