@@ -147,7 +147,8 @@ export class Connection {
     } else {
       this.enqueue(auth, (outcome) => {
         if (this.ended) return;
-        if (outcome.kind === 'reply' || isWithoutPassword(outcome)) this.becomeReady(outcome);
+        const isOpen = outcome.kind === 'error' && needsNoPassword(outcome.message);
+        if (outcome.kind === 'reply' || isOpen) this.becomeReady(outcome);
         else this.end(outcome);
       });
       this.flush();
@@ -268,11 +269,6 @@ function conclude(entry: Pending, outcome: Outcome): void {
 function outcomeOf(reply: Reply): Outcome {
   if (typeof reply !== 'object' || reply === null || isList(reply)) return { kind: 'reply', reply };
   return { kind: kindOfError(reply.error), message: reply.error };
-}
-
-/** What a server says to AUTH that lets in whoever comes. */
-function isWithoutPassword(outcome: Outcome): boolean {
-  return outcome.kind === 'error' && needsNoPassword(outcome.message);
 }
 
 /** A command as it is sent. */

@@ -15,7 +15,6 @@ export function isList(reply: Reply): reply is readonly Reply[] {
  * "the password is refused".
  */
 export type Outcome =
-  /** It was answered. */
   | { readonly kind: 'reply'; readonly reply: Reply }
   /** It was answered with an error that says nothing about the server's state, e.g. `READONLY …` or `ERR unknown command`. */
   | { readonly kind: 'error'; readonly message: string }
@@ -51,7 +50,6 @@ export function kindOfError(message: string): 'error' | 'busy' | 'denied' {
   return 'error';
 }
 
-/** In words for people. */
 export function describe(failure: Failure): string {
   if (failure.kind !== 'silent') return failure.message;
   return failure.message ?? `no answer within ${Math.round(failure.afterMs)} ms`;

@@ -218,7 +218,6 @@ const OLD: Table = {
   ...below('securityContext', securityContext(USER)),
 };
 
-/** What becomes of the keys of Bitnami's charts of Redis and Valkey. */
 export const BITNAMI_KEYS: Table = {
   ...TOP,
   ...below('auth', AUTH),

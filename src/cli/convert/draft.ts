@@ -10,19 +10,14 @@ interface Entry {
 /** Whether the first of two values of one place is to stay. */
 export type Wins = (one: unknown, other: unknown) => boolean;
 
-const FIRST: Wins = () => true;
-
 /** A topology while it is made from a foreign file; it remembers which key each value came from, and why others were not taken. */
 export class Draft {
   private readonly entries = new Map<Place, Entry>();
-  private readonly reasons = new Map<string, string>();
-  private readonly remarks = new Map<string, string>();
-  private readonly agreed = new Map<string, Place>();
-
   /** What was not taken: each key with the reason, and what to do. */
-  get notTaken(): ReadonlyMap<string, string> {
-    return this.reasons;
-  }
+  readonly notTaken = new Map<string, string>();
+  /** Comments for the topology file, by top-level key. */
+  readonly comments = new Map<string, string>();
+  private readonly agreed = new Map<string, Place>();
 
   /**
    * What was taken: each key with its place. What stands nowhere in the topology is there by default, or decided something
@@ -31,12 +26,7 @@ export class Draft {
   get taken(): ReadonlyMap<string, Place> {
     const standing = [...this.entries].flatMap(([place, { keys }]) => keys.map((key) => [key, place] as const));
     const all = [...this.agreed, ...standing].map(([key, place]) => [key, place.startsWith('$') ? '' : place] as const);
-    return new Map(all.filter(([key]) => !this.reasons.has(key)));
-  }
-
-  /** What is to be said of a key of the topology, by that key. */
-  get comments(): ReadonlyMap<string, string> {
-    return this.remarks;
+    return new Map(all.filter(([key]) => !this.notTaken.has(key)));
   }
 
   /** In the order in which they came. */
@@ -66,9 +56,9 @@ export class Draft {
    * Gives a place its value. Where another key gave it another one, master and replicas for instance, one of them stays.
    * @param wins @default - the first
    */
-  put(place: Place, value: unknown, key: string, wins: Wins = FIRST): void {
+  put(place: Place, value: unknown, key: string, wins: Wins = () => true): void {
     const there = this.entries.get(place);
-    if (there === undefined || isSame(there.value, value)) {
+    if (there === undefined || JSON.stringify(there.value) === JSON.stringify(value)) {
       this.entries.set(place, { value, keys: [...(there?.keys ?? []), key] });
       return;
     }
@@ -136,11 +126,11 @@ export class Draft {
 
   /** @param key of the topology, at the top */
   remark(key: string, text: string): void {
-    this.remarks.set(key, text);
+    this.comments.set(key, text);
   }
 
   refuse(key: string, reason: string): void {
-    this.reasons.set(key, reason);
+    this.notTaken.set(key, reason);
   }
 
   /** As it stands in a topology file. */
@@ -159,8 +149,4 @@ export class Draft {
     }
     return result;
   }
-}
-
-function isSame(one: unknown, other: unknown): boolean {
-  return JSON.stringify(one) === JSON.stringify(other);
 }

@@ -76,7 +76,6 @@ export const VOLUME: Table = {
   annotations: texts('persistence.claim.annotations'),
 };
 
-/** The image of the servers. */
 export const IMAGE: Table = {
   registry: text('$image.registry'),
   repository: text('$image.repository'),
@@ -129,7 +128,6 @@ export const POD: Table = {
   serviceAccountName: text('pod.serviceAccountName'),
 };
 
-/** A Service, as `access` has it. */
 export function service(place: Place): Table {
   return {
     type: (draft, value, key) => (value === 'ClusterIP' ? undefined : text(`${place}.type`)(draft, value, key)),

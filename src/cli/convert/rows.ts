@@ -11,11 +11,9 @@ export type Row = (draft: Draft, value: unknown, key: string) => string | undefi
 /** By path: `sentinel.masterSet`. What has no row is answered by its name, from answers.ts. */
 export type Table = Readonly<Record<string, Row>>;
 
-/** Reads a foreign value as a topology file has it; undefined where it is none. */
-type Read = (value: unknown) => unknown;
-
 interface Kind {
-  readonly read: Read;
+  /** Converts a foreign value for a topology file. Returns undefined if it is invalid. */
+  readonly read: (value: unknown) => unknown;
   readonly wins?: Wins;
   /** What is expected, for a message. */
   readonly what: string;
@@ -84,15 +82,17 @@ function namesIn(value: unknown): unknown {
   return names.includes(undefined) ? undefined : names;
 }
 
-const largerSize: Wins = (one, other) => bytesIn(one) >= bytesIn(other);
-
 export const text = to({ read: plainText, what: 'text' });
 export const count = to({
   read: wholeNumber,
   what: 'a whole number',
   wins: (one, other) => Number(one) >= Number(other),
 });
-export const size = to({ read: sizeIn, what: 'an amount of bytes', wins: largerSize });
+export const size = to({
+  read: sizeIn,
+  what: 'an amount of bytes',
+  wins: (one, other) => bytesIn(one) >= bytesIn(other),
+});
 export const cpu = to({
   read: cpuIn,
   what: 'an amount of CPU',

@@ -23,8 +23,11 @@ export function walk(values: Readonly<Record<string, unknown>>, origin: Origin, 
     leaves.push(...leavesOf(value, key));
     let chosen = value;
     if (isMapping(value)) {
-      const [defaults, others] = split(Object.entries(value), ([name, one]) => isDefault(one, `${key}.${name}`));
-      for (const [name] of defaults) draft.refuse(`${key}.${name}`, NO_CHOICE);
+      const others: [string, unknown][] = [];
+      for (const [name, one] of Object.entries(value)) {
+        if (isDefault(one, `${key}.${name}`)) draft.refuse(`${key}.${name}`, NO_CHOICE);
+        else others.push([name, one]);
+      }
       if (others.length === 0) return;
       chosen = Object.fromEntries(others);
     }
@@ -58,10 +61,6 @@ export function walk(values: Readonly<Record<string, unknown>>, origin: Origin, 
   };
   visit(values, []);
   return leaves;
-}
-
-function split<T>(items: readonly T[], isFirst: (item: T) => boolean): [T[], T[]] {
-  return [items.filter(isFirst), items.filter((item) => !isFirst(item))];
 }
 
 /** What `order` names comes first, in that order; `global` counts least in every chart. */

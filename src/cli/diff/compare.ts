@@ -53,10 +53,9 @@ export function compare({ topology, before = [], after = [], given, isLive = fal
     const findings = after.length === 0 ? [gone(sides.before)] : [];
     return { topology, change: after.length === 0 ? 'gone' : 'new', findings, objects };
   }
+  const old = byName(before);
   const findings = [
-    ...pairs(before, after).flatMap(([one, other]) =>
-      refusals(one, other).map((told): Finding => ({ area: 'topology', kind: 'refused', ...told })),
-    ),
+    ...[...byName(after)].flatMap(([name, object]) => refusals(old.get(name), object)),
     ...RULES.flatMap((rule) => judged(rule, sides)),
   ].sort(
     (one, other) =>
@@ -75,9 +74,7 @@ function judged({ area, field, read, tell }: Rule, sides: Parameters<Rule['tell'
   if (from === to) return [];
   const told = tell(to, from, sides);
   if (told === undefined) return [];
-  return [
-    typeof told === 'string' ? { area, kind: 'change', field, what: told } : { area, kind: 'change', field, ...told },
-  ];
+  return [{ area, kind: 'change', field, ...(typeof told === 'string' ? { what: told } : told) }];
 }
 
 function gone(topology: TopologyManifest): Finding {
@@ -102,15 +99,6 @@ function differences(before: readonly KubeObject[], after: readonly KubeObject[]
       .map(([name]) => name),
     gone: [...old.keys()].filter((name) => !now.has(name)),
   };
-}
-
-/** The same object on both sides. */
-function pairs(before: readonly KubeObject[], after: readonly KubeObject[]): [KubeObject, KubeObject][] {
-  const old = byName(before);
-  return [...byName(after)].flatMap(([name, object]) => {
-    const other = old.get(name);
-    return other ? [[other, object] as [KubeObject, KubeObject]] : [];
-  });
 }
 
 function byName(objects: readonly KubeObject[]): Map<string, KubeObject> {

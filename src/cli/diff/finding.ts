@@ -25,7 +25,6 @@ export interface Finding {
 /** What a rule says of a change: its consequence, and the remedy. */
 export type Told = Omit<Finding, 'area' | 'field' | 'kind'> & { readonly kind?: Finding['kind'] };
 
-/** Both sides of a change. */
 export interface Sides {
   readonly before: TopologyManifest;
   readonly after: TopologyManifest;

@@ -1,5 +1,5 @@
 import type { KubeObject } from '../shared/kubernetes.js';
-import type { Told } from './finding.js';
+import type { Finding, Told } from './finding.js';
 import { textOf } from './normal.js';
 
 /** A field that Kubernetes lets nobody change in an object that is there. */
@@ -60,14 +60,15 @@ export const FIXED: readonly Fixed[] = [
   { kind: 'RoleBinding', field: 'roleRef', remedy: again('rolebinding', 'nobody has its rights until then') },
 ];
 
-/** What of these two states of one object is refused. */
-export function refusals(before: KubeObject, after: KubeObject): (Told & { readonly field: string })[] {
+/** Reports the changes to an object that Kubernetes refuses. A new object has none. */
+export function refusals(before: KubeObject | undefined, after: KubeObject): Finding[] {
+  if (!before) return [];
   return FIXED.filter(({ kind }) => kind === after.kind).flatMap(({ kind, field, when, remedy }) => {
     if (textOf(fieldOf(before, field)) === textOf(fieldOf(after, field))) return [];
     if (when && !when(before, after)) return [];
     const { name } = after.metadata;
     const what = `Kubernetes refuses to change \`${field}\` in the ${kind} ${name}`;
-    return [{ kind: 'refused' as const, field: `${kind} ${field}`, what, ...remedy(name) }];
+    return [{ area: 'topology', kind: 'refused', field: `${kind} ${field}`, what, ...remedy(name) }];
   });
 }
 

@@ -24,15 +24,9 @@ export async function comparisons(call: Call, signal: AbortSignal): Promise<Comp
     return compared(sideOf(first, name), after, () => second);
   }
   if (first === undefined) {
-    const sources = new Map<string, string>();
-    const after = new Map<string, readonly KubeObject[]>();
-    for (const { source, objects } of manifests([])) {
-      for (const [name, own] of topologiesIn(objects)) {
-        sources.set(name, source);
-        after.set(name, own);
-      }
-    }
-    const given = (name: string) => sources.get(name) ?? name;
+    const built = manifests([]);
+    const after = new Map(built.flatMap(({ objects }) => [...topologiesIn(objects)]));
+    const given = (name: string) => built.findLast(({ objects }) => topologiesIn(objects).has(name))?.source ?? name;
     return isLive ? live(after, given, call, signal) : compared(written(), after, given);
   }
   const after = sideOf(first);

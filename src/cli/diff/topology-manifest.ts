@@ -74,7 +74,6 @@ export class TopologyManifest {
   }
 }
 
-/** The claims of a StatefulSet by their names. */
 export function claimsOf(set: Workload | undefined): ReadonlyMap<string, Claim> {
   return new Map((set?.spec.volumeClaimTemplates ?? []).map((claim) => [claim.metadata.name, claim]));
 }

@@ -43,19 +43,15 @@ function rulesOf(component: Kept): Rule[] {
       'spec.resources.requests.storage',
       (claim) => String(storageOf(claim)),
       (to, from, sides) => {
-        const [larger, smaller] = [roughly(Number(to)), roughly(Number(from))];
-        if (Number(to) > Number(from)) {
-          return {
-            kind: 'refused',
-            what: `The volume ${whose} becomes ${larger} instead of ${smaller}. Kubernetes refuses that in an existing StatefulSet`,
-            instead: 'Expand the volumes first, without downtime; then apply',
-            commands: [resize(sides)],
-          };
-        }
+        const [size, oldSize] = [roughly(Number(to)), roughly(Number(from))];
+        const grows = Number(to) > Number(from);
+        const why = grows ? 'Kubernetes refuses that in an existing StatefulSet' : 'No volume can be made smaller';
         return {
           kind: 'refused',
-          what: `The volume ${whose} becomes ${larger} instead of ${smaller}. No volume can be made smaller`,
-          instead: `Leave it at ${smaller}, by \`persistence.size\`; or give one server after the other a new volume, as \`resize\` says`,
+          what: `The volume ${whose} becomes ${size} instead of ${oldSize}. ${why}`,
+          instead: grows
+            ? 'Expand the volumes first, without downtime; then apply'
+            : `Leave it at ${oldSize}, by \`persistence.size\`; or give one server after the other a new volume, as \`resize\` says`,
           commands: [resize(sides)],
         };
       },
@@ -123,7 +119,6 @@ function resize({ given }: Sides): string {
   return `cdk8s-redis-sentinel resize ${given}`;
 }
 
-/** What becomes of the volumes. */
 export const VOLUMES: readonly Rule[] = [
   ...rulesOf('server'),
   ...rulesOf('sentinel'),

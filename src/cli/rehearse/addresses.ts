@@ -1,3 +1,5 @@
+import { randomInt } from 'node:crypto';
+import { once } from 'node:events';
 import { createServer, type Server } from 'node:net';
 
 /**
@@ -27,7 +29,7 @@ const TRIES = 30;
 export async function claimAddresses(hosts: readonly number[], ports: readonly number[]): Promise<AddressBlock> {
   let refusal = '';
   for (let attempt = 0; attempt < TRIES; attempt++) {
-    const prefix = `127.${64 + random(64)}.${random(256)}`;
+    const prefix = `127.${randomInt(64, 128)}.${randomInt(256)}`;
     const claim = await listen(`${prefix}.254`, CLAIM_PORT).catch((error: Error) => {
       refusal = error.message;
     });
@@ -53,14 +55,8 @@ async function isFree(host: string, port: number): Promise<void> {
   await new Promise((resolve) => probe.close(resolve));
 }
 
-function listen(host: string, port: number): Promise<Server> {
-  return new Promise((resolve, reject) => {
-    const server = createServer((socket) => socket.destroy());
-    server.once('error', reject);
-    server.listen({ host, port, exclusive: true }, () => resolve(server));
-  });
-}
-
-function random(below: number): number {
-  return Math.floor(Math.random() * below);
+async function listen(host: string, port: number): Promise<Server> {
+  const server = createServer((socket) => socket.destroy());
+  await once(server.listen({ host, port, exclusive: true }), 'listening');
+  return server;
 }

@@ -27,10 +27,10 @@ const IMAGE_PATH = '/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin
  */
 export function gatherBinaries(folder: string, engine: EngineName, shell: ShellKind, searchPath: string): Binaries {
   mkdirSync(folder, { recursive: true });
-  const server = find(`${engine}-server`, searchPath);
+  const server = findInPath(`${engine}-server`, searchPath);
   if (!server) throw new Error(missing(engine, searchPath));
   // Nothing of the topology needs the client; people and tests do.
-  const client = find(`${engine}-cli`, searchPath);
+  const client = findInPath(`${engine}-cli`, searchPath);
   // Without its real path: the program decides by its own name what it is.
   for (const program of [server, client]) if (program) symlinkSync(program, join(folder, basename(program)));
   const version = versionIn(execFileSync(server, ['--version'], { encoding: 'utf8' })) ?? 'of unknown version';
@@ -40,14 +40,14 @@ export function gatherBinaries(folder: string, engine: EngineName, shell: ShellK
 }
 
 function linkBusybox(folder: string): void {
-  const busybox = find('busybox', IMAGE_PATH);
+  const busybox = findInPath('busybox', IMAGE_PATH);
   if (!busybox) throw new Error("'busybox' is not on this machine; on Debian: apt-get install busybox");
   for (const applet of execFileSync(busybox, ['--list'], { encoding: 'utf8' }).split('\n')) {
     if (applet && applet !== 'busybox') symlinkSync(realpathSync(busybox), join(folder, applet));
   }
 }
 
-function find(program: string, searchPath: string): string | undefined {
+export function findInPath(program: string, searchPath: string): string | undefined {
   return searchPath
     .split(delimiter)
     .filter((folder) => folder.startsWith('/'))

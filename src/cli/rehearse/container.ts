@@ -1,7 +1,7 @@
-import { appendFileSync, closeSync, readFileSync } from 'node:fs';
+import { appendFileSync, readFileSync } from 'node:fs';
 import { within } from '../../redis/timer.js';
 import type { ProbeKind, ProbePlan } from './probe.js';
-import { exitOf, handlesTerm, killSession, sessionMembers, signalAll, spawnSession } from './processes.js';
+import { handlesTerm, killSession, sessionMembers, signalAll, spawnSession } from './processes.js';
 
 /** A container, ready to run on this machine. */
 export interface ContainerPlan {
@@ -38,7 +38,7 @@ export class Container {
   private failures = 0;
   private timer?: NodeJS.Timeout;
   private readonly executing = new Set<number>();
-  private onExit: (() => void)[] = [];
+  private exited = Promise.resolve();
 
   /** @param backoffMs pauses before the first, second, … restart in a row; the last one repeats */
   constructor(
@@ -82,8 +82,8 @@ export class Container {
     const stopped = sessionMembers(leader).filter(({ pid }) => pid === leader);
     if (handlesTerm(leader)) signalAll(stopped, 'SIGTERM');
     else this.note('SIGTERM dropped: the first process has no handler for it, so the kernel keeps it from PID 1');
-    const ended = await within(graceMs, this.exit());
-    if (!ended) this.note(`SIGKILL: still there ${graceMs} ms after SIGTERM`);
+    await within(graceMs, this.exited);
+    if (this.running) this.note(`SIGKILL: still there ${graceMs} ms after SIGTERM`);
     await this.kill();
   }
 
@@ -91,9 +91,8 @@ export class Container {
   async kill(): Promise<void> {
     this.giveUp();
     if (this.leader === undefined) return;
-    const gone = this.exit();
     this.killNow();
-    await gone;
+    await this.exited;
   }
 
   /** The same, without waiting; for the moment in which the rehearsal itself ends. */
@@ -105,9 +104,7 @@ export class Container {
   /** Runs a command in the container's environment, bounded; its output goes to the container's log. */
   async execute(command: readonly string[], timeoutMs: number): Promise<Outcome> {
     const { env, folder, log } = this.plan;
-    const { child, output } = spawnSession(command, env, folder, log);
-    const exit = exitOf(child).finally(() => closeSync(output));
-    const session = child.pid;
+    const { session, exit } = spawnSession(command, env, folder, log);
     if (session === undefined) return { code: await exit };
     this.executing.add(session);
     const code = await within(timeoutMs, exit);
@@ -125,20 +122,16 @@ export class Container {
     if (this.held) return;
     const { command, env, folder, log } = this.plan;
     this.note('started');
-    const { child, output } = spawnSession(command, env, folder, log);
-    this.leader = child.pid;
+    const { session, exit } = spawnSession(command, env, folder, log);
+    this.leader = session;
     this.startedAt = Date.now();
-    void exitOf(child).then((code) => {
-      closeSync(output);
-      this.ended(code);
-    });
+    this.exited = exit.then((code) => this.ended(code));
   }
 
   private ended(code: number): void {
     for (const session of [this.leader, ...this.executing]) if (session !== undefined) killSession(session);
     this.leader = undefined;
     this.note(`ended with code ${code}`);
-    for (const tell of this.onExit.splice(0)) tell();
     if (!this.wanted || this.held) return;
     if (Date.now() - this.startedAt > FORGIVEN_AFTER_MS) this.failures = 0;
     const pause = this.backoffMs[Math.min(this.failures, this.backoffMs.length - 1)] ?? 0;
@@ -150,11 +143,6 @@ export class Container {
   private giveUp(): void {
     this.wanted = false;
     clearTimeout(this.timer);
-  }
-
-  private exit(): Promise<true> {
-    if (!this.running) return Promise.resolve(true);
-    return new Promise((resolve) => this.onExit.push(() => resolve(true)));
   }
 
   private note(text: string): void {

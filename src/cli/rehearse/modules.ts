@@ -1,5 +1,5 @@
-import { existsSync } from 'node:fs';
-import { basename, delimiter, join } from 'node:path';
+import { basename, delimiter } from 'node:path';
+import { findInPath } from './binaries.js';
 
 /** Where the official image has them, and Debian's packages. */
 const MODULE_PATH = ['/usr/local/lib/redis/modules', '/usr/lib/redis/modules'].join(delimiter);
@@ -13,11 +13,7 @@ export class Modules {
 
   /** Where this machine has the module that the image has there; undefined where it has none of that name. */
   find(module: string): string | undefined {
-    const name = basename(module);
-    return this.path
-      .split(delimiter)
-      .map((folder) => join(folder, name))
-      .find((file) => existsSync(file));
+    return findInPath(basename(module), this.path);
   }
 
   /** A `redis.conf` that loads what is here, and leaves out what is not. */

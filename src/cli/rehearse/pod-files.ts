@@ -113,13 +113,10 @@ export class PodFiles {
   private configFiles(volume: string, { name = '', items }: ConfigMapProjection): MountedFile[] {
     const content = this.manifest.content('ConfigMap', name);
     if (!content) throw new Error(`volume '${volume}' is ConfigMap '${name}', which the manifest does not hold`);
-    return select(content, items, `ConfigMap '${name}'`)
-      .map(withRehearsalUser)
-      .map((file) => this.withModules(file));
-  }
-
-  private withModules([file, content]: MountedFile): MountedFile {
-    return [file, file === SERVER_CONFIGURATION ? this.modules.here(String(content)) : content];
+    return select(content, items, `ConfigMap '${name}'`).map(([file, text]) => {
+      if (USER_FILES.includes(file)) return [file, `${text}user ${REHEARSAL_USER} ~* &* +@all\n`];
+      return [file, file === SERVER_CONFIGURATION ? this.modules.here(String(text)) : text];
+    });
   }
 
   private certificateFiles({ secretName = '', items = [], optional }: NonNullable<Volume['secret']>): MountedFile[] {
@@ -140,11 +137,6 @@ export class PodFiles {
     );
     return select(now, items, `Secret '${name}'`, optional);
   }
-}
-
-function withRehearsalUser([file, content]: MountedFile): MountedFile {
-  if (!USER_FILES.includes(file)) return [file, content];
-  return [file, `${content}user ${REHEARSAL_USER} ~* &* +@all\n`];
 }
 
 function select(

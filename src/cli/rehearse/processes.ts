@@ -1,5 +1,5 @@
 import { type ChildProcess, spawn } from 'node:child_process';
-import { openSync, readdirSync, readFileSync, readlinkSync } from 'node:fs';
+import { closeSync, openSync, readdirSync, readFileSync, readlinkSync } from 'node:fs';
 import { constants } from 'node:os';
 
 /** One process of this machine, as /proc shows it. */
@@ -94,7 +94,8 @@ export function handlesTerm(pid: number): boolean {
 export function spawnSession(command: readonly string[], env: Record<string, string>, cwd: string, log: string) {
   const [program = '', ...args] = command;
   const output = openSync(log, 'a');
-  return { child: spawn(program, args, { env, cwd, detached: true, stdio: ['ignore', output, output] }), output };
+  const child = spawn(program, args, { env, cwd, detached: true, stdio: ['ignore', output, output] });
+  return { session: child.pid, exit: exitOf(child).finally(() => closeSync(output)) };
 }
 
 /** Resolves with the exit code (128 + signal as a shell tells it; 127 when the program could not be started). */

@@ -72,7 +72,6 @@ export class Rehearsal {
     return this.assembly.sites;
   }
 
-  /** Names of all pods. */
   get pods(): readonly string[] {
     return [...this.assembly.pods.keys()];
   }

@@ -72,12 +72,10 @@ export function whereaboutsOf(sites: Sites, connectTimeoutMs: number, login: Cli
 export class View {
   constructor(private readonly sites: Sites) {}
 
-  /** One command to a pod's Redis server. */
   redis(pod: string, ...command: string[]): Promise<Reply> {
     return this.ask(pod, this.sites.redisPort, command);
   }
 
-  /** One command to a pod's Sentinel. */
   sentinel(pod: string, ...command: string[]): Promise<Reply> {
     return this.ask(pod, this.sites.sentinelPort, command);
   }

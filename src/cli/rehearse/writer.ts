@@ -1,6 +1,5 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { Connection } from '../../redis/connection.js';
-import type { Whereabouts } from '../../redis/find-master.js';
 import { LastingConnection } from '../../redis/lasting-connection.js';
 import { longestGap } from '../../redis/outages.js';
 import { describe, type Failure, isList } from '../../redis/outcome.js';
@@ -40,7 +39,6 @@ export interface Ack {
   readonly confirmed: boolean;
 }
 
-/** What became of all writes. */
 export interface WriterReport {
   readonly acknowledged: number;
   /** Acknowledged, and not there when read back. */
@@ -77,7 +75,7 @@ export class Writer {
   ) {
     const { writers = 4, timeoutMs = 1000, user, password, tls, keys = 'rehearsal:' } = options;
     this.prefix = `${keys}${process.pid}:${rounds++}`;
-    const whereabouts: Whereabouts = whereaboutsOf(sites, timeoutMs, { user, password, tls });
+    const whereabouts = whereaboutsOf(sites, timeoutMs, { user, password, tls });
     this.watch = new MasterWatch(whereabouts);
     this.clients = Array.from({ length: writers }, (_, first) =>
       LastingConnection.toMaster(whereabouts, this.watch, { first }),
@@ -145,12 +143,9 @@ export class Writer {
     if (outcome.kind !== 'reply') return outcome;
     const replicas = await wait;
     const confirmed = replicas?.kind === 'reply' && Number(replicas.reply) > 0;
-    this.acks.push({ key, at: performance.now(), server: this.podAt(connection.endpoint.host), confirmed });
+    const { host } = connection.endpoint;
+    this.acks.push({ key, at: performance.now(), server: this.sites.podAt(host) ?? host, confirmed });
     return undefined;
-  }
-
-  private podAt(host: string): string {
-    return this.sites.podAt(host) ?? host;
   }
 
   private async readBack(): Promise<Ack[]> {

@@ -1,7 +1,6 @@
 import { nearest } from '../../constructs/schema/nearest.js';
 import { type Call, COMMON_OPTIONS, type Command, type Option, UsageError } from './command.js';
 
-/** What the command line asks for. */
 export interface Parsed {
   readonly command: Command;
   readonly call: Call;

@@ -58,7 +58,6 @@ export interface Call {
   has(name: `--${string}`): boolean;
 }
 
-/** What every command takes. */
 export const COMMON_OPTIONS: readonly Option[] = [
   { name: '--json', meaning: 'the result as JSON, errors too' },
   { name: '--help', short: '-h', meaning: 'this help' },

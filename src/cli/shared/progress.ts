@@ -5,7 +5,6 @@ import { onTerminal } from './terminal.js';
 const CLEAR_LINE = '\r\x1b[K';
 const SECOND_MS = 1000;
 
-/** What is written, and to whom. */
 export interface ProgressOptions {
   /** Somebody reads along on a terminal. @default onTerminal() */
   readonly live?: boolean;

@@ -5,7 +5,8 @@ import type { TopologySettings } from '../../constructs/topology/settings.js';
 import type { Address } from '../../simulator/scenarios/address.js';
 import { CATALOGUE, FAULT_NAMES, findFault, type NamedFault } from '../../simulator/scenarios/catalogue.js';
 import type { Job, Progress } from '../../simulator/scenarios/job.js';
-import type { Room, Shape } from '../../simulator/scenarios/shape.js';
+import type { Room } from '../../simulator/scenarios/places.js';
+import type { Shape } from '../../simulator/scenarios/shape.js';
 import { parseSeeds } from '../../simulator/seeds.js';
 import { loadTopology, parseTopology } from '../../topology-file/load.js';
 import { readTopologyText } from '../../topology-file/read.js';
@@ -30,7 +31,6 @@ const DEFAULT_RATE = 200;
 const MAX_RATE = 2000;
 const PROFILES = ['strict', 'default', 'cache'];
 
-/** What the command line asks of `simulate`. */
 export async function runSimulation(call: Call): Promise<void> {
   if (call.has('--list')) {
     listFaults(call.json);
@@ -42,13 +42,12 @@ export async function runSimulation(call: Call): Promise<void> {
   const job = readJob(call, shapeOf);
   if (call.has('--open')) {
     const [fault] = job.faults;
-    const seed = call.has('--explain') ? wholeNumber('--explain', call.value('--explain') ?? '') : job.seeds.first;
+    const seed = atLeastOne(call, '--explain') ?? job.seeds.first;
     await showPage(simulator.addressOfRun(pageOf(call, job), fault as string, seed), call.json);
     return;
   }
-  const explained = call.value('--explain');
-  if (explained !== undefined) {
-    const seed = wholeNumber('--explain', explained);
+  const seed = atLeastOne(call, '--explain');
+  if (seed !== undefined) {
     const [shape, ...others] = job.shapes;
     const [fault, ...more] = job.faults;
     if (!shape || !fault || others.length + more.length > 0) {
@@ -103,7 +102,7 @@ function readJob(call: Call, shapeOf: (settings: TopologySettings, room: Room) =
   const room = { nodes: atLeastOne(call, '--nodes'), zones: atLeastOne(call, '--zones') };
   const shapes = names.map((name) => shapeOf(settingsOf(name), room));
   const given = call.values('--fault').flatMap((value) => list(value));
-  const faults = given.length > 0 ? given.flatMap(faultsNamed) : DEFAULT_FAULTS.map((name) => faultNamed(name));
+  const faults = (given.length > 0 ? given : DEFAULT_FAULTS).flatMap(faultsNamed);
   const without = shapes.find(({ fsync }) => fsync === 'none');
   const pointless = without ? faults.filter(({ persistent }) => persistent) : [];
   if (pointless[0] && !given.includes('all')) {
@@ -129,12 +128,9 @@ function settingsOf(name: string): TopologySettings {
 }
 
 function faultsNamed(name: string): readonly NamedFault[] {
-  return name === 'all' ? CATALOGUE : [faultNamed(name)];
-}
-
-function faultNamed(name: string): NamedFault {
+  if (name === 'all') return CATALOGUE;
   const fault = findFault(name);
-  if (fault) return fault;
+  if (fault) return [fault];
   const names = CATALOGUE.map((one) => one.name).join(', ');
   throw new UsageError(`there is no fault '${name}'${suggest(name, FAULT_NAMES)}; there are ${names}`);
 }
@@ -175,12 +171,9 @@ function readRate(value: string | undefined): number {
   throw new UsageError(`--load must be writes a second, from 1/s to ${MAX_RATE}/s, got '${value}'`);
 }
 
-function atLeastOne(call: Call, name: '--nodes' | '--zones'): number | undefined {
+function atLeastOne(call: Call, name: '--nodes' | '--zones' | '--explain'): number | undefined {
   const value = call.value(name);
-  return value === undefined ? undefined : wholeNumber(name, value);
-}
-
-function wholeNumber(name: string, value: string): number {
+  if (value === undefined) return undefined;
   if (/^\d{1,9}$/.test(value) && Number(value) >= 1) return Number(value);
   throw new UsageError(`${name} must be a whole number of at least 1, got '${value}'`);
 }

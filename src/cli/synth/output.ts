@@ -37,7 +37,7 @@ export class Output {
   private readonly created: string | undefined;
   private readonly staged: string[] = [];
   private readonly kept = new Set<string>();
-  private removals: readonly string[] = [];
+  private readonly removals: string[] = [];
 
   constructor(private readonly folder: string) {
     this.created = mkdirSync(folder, { recursive: true });
@@ -77,7 +77,7 @@ export class Output {
     return folders.sort().filter((folder) => {
       const files = filesBelow(this.folder, folder, DEPTH);
       const others = files.filter((file) => this.isLeftOver(file));
-      this.removals = [...this.removals, ...others];
+      this.removals.push(...others);
       const stays = [...this.kept].some((file) => file.startsWith(join(folder, '/')));
       return !stays && others.length > 0 && others.length === files.length;
     });

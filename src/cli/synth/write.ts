@@ -10,7 +10,6 @@ import { type Change, Output } from './output.js';
  */
 const CDK8S_STAGING = 'build/synth';
 
-/** The generated files of one topology. */
 export interface TopologyFolder {
   readonly name: string;
   /** The file that the topology comes from, for messages. */
@@ -25,7 +24,6 @@ export interface WriteOptions {
   readonly prune?: boolean;
 }
 
-/** The result for one topology. */
 export interface Written {
   readonly name: string;
   /** The topology's folder. */

@@ -82,7 +82,6 @@ async function remove(objects: readonly KubeObject[], kubectl: Kubectl): Promise
   await kubectl.run(['delete', ...objects.map(reference), '--ignore-not-found', '--wait=false'], { undisturbed: true });
 }
 
-/** Follows a Job to its end. */
 class Follower {
   private report?: Report;
   private told = 0;

@@ -5,7 +5,6 @@ import { Unhealthy } from './finding.js';
 const PURPOSE = 'contract';
 const VALUE = 'written by the verification';
 
-/** PING is answered. */
 export async function ping({ client }: Context): Promise<string> {
   // The first command also finds the master and connects.
   const connecting = Date.now();
@@ -31,7 +30,6 @@ export async function setThenGet({ client, keys }: Context): Promise<string> {
   return 'the value comes back, without expiry';
 }
 
-/** What is deleted is gone. */
 export async function delThenGet({ client, keys }: Context): Promise<string> {
   const key = keys.toWrite(PURPOSE);
   expect('DEL of the key set before', await client.call('DEL', key), 1);

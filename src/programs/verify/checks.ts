@@ -10,7 +10,6 @@ import type { ProgramSettings } from './job-settings.js';
 import type { Keys } from './keys.js';
 import type { Survey } from './survey.js';
 
-/** What a check may use. */
 export interface Context {
   readonly settings: ProgramSettings;
   /** A connection as an application has it: to the master, found through Sentinel. */

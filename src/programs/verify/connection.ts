@@ -21,13 +21,7 @@ export interface Asked {
   close(): void;
 }
 
-/** Whom to log in as, and with what. */
-export interface Login {
-  readonly user?: string;
-  readonly password?: string;
-  /** Undefined: there is no TLS. */
-  readonly tls?: Endpoint['tls'];
-}
+export type Login = Pick<Endpoint, 'user' | 'password' | 'tls'>;
 
 /** One connection to one server or Sentinel, without a second attempt behind the checks' back. */
 export class Connection implements Asked {

@@ -53,7 +53,6 @@ export function measure(
   };
 }
 
-/** One thing that is wrong, and what to do about it. */
 export interface DrillFault {
   readonly found: string;
   readonly fix: string;

@@ -103,18 +103,14 @@ function serverAddresses(survey: Pick<Survey, 'sentinels'>): Address[] {
 }
 
 async function see<T>(address: Address, login: Login, view: (connection: Connection) => Promise<T>): Promise<Seen<T>> {
+  const text = formatAddress(address);
   try {
-    return {
-      address: formatAddress(address),
-      view: await withConnection(Connection.to(address, login), view),
-    };
+    return { address: text, view: await withConnection(Connection.to(address, login), view) };
   } catch (error) {
-    const text = formatAddress(address);
     return { address: text, failure: messageOf(error).replace(`${text}: `, '') };
   }
 }
 
-/** One Sentinel's own view. */
 export async function viewSentinel(
   sentinel: Pick<Connection, 'send' | 'address'>,
   masterName: string,

@@ -2,7 +2,7 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { DRILL_STEPS_MS } from '../../contract/verification-limits.js';
 import { type Address, formatAddress, parseAddress } from '../../redis/address.js';
 import { type Info, parseInfo } from '../../redis/info.js';
-import { isList, type Reply } from '../../redis/outcome.js';
+import type { Reply } from '../../redis/outcome.js';
 import { type SentinelView, viewOf } from '../../redis/sentinel.js';
 import { Connection, isReplyError, withConnection } from './connection.js';
 import { messageOf, Unknown } from './finding.js';
@@ -94,7 +94,7 @@ export class Participants {
         this.asSeenBy(sentinel).catch(() => undefined),
         ...this.replicas.map((one) => this.ask(one, 'ROLE').catch(() => [])),
       ]);
-      const heir = this.replicas.find((_, i) => roleIn(roles[i] as Reply) === 'master');
+      const heir = this.replicas.find((_, i) => Array.isArray(roles[i]) && roles[i][0] === 'master');
       if (heir) return heir;
       // One that does not answer may be at it.
       const busy = seen === undefined || seen.master.flags.includes('failover_in_progress');
@@ -131,11 +131,6 @@ export class Participants {
     const password = settings.sentinels.includes(address) ? settings.sentinelPassword : settings.password;
     return withConnection(Connection.to(address, { ...settings, password }), (one) => one.call(command, ...args));
   }
-}
-
-/** Of the answer to ROLE. */
-function roleIn(reply: Reply): Reply | undefined {
-  return isList(reply) ? reply[0] : undefined;
 }
 
 function addressOf(text: string): Address {

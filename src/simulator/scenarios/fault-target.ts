@@ -39,6 +39,10 @@ export class FaultTarget extends FaultInjector {
     return named.length > sentinels.length / 2 && servers.some((s) => s.alive && s.host !== old && s.role === 'master');
   }
 
+  whenReplaced(old: number, action: () => void): void {
+    this.when(() => this.replaced(old), action);
+  }
+
   /** Stops a process for `ms`, or until `resume()` is called. */
   hang(part: Part, host: number, ms?: number): void {
     const resume = this.isHanging(part, host) ? undefined : this.stop(part, host);
@@ -108,7 +112,6 @@ export class FaultTarget extends FaultInjector {
     return this.places.zoneOf[this.nodeOf(host)] as number;
   }
 
-  /** Cuts the link between two pods. */
   cutLink(one: number, other: number): void {
     if (one === other || this.isCut(one, other)) return;
     this.log(`cuts the link between pods ${this.pod(one).name} and ${this.pod(other).name}`);

@@ -44,7 +44,6 @@ export interface Measurement {
   readonly load: Load;
 }
 
-/** Runs the fault once. */
 export function measure(
   { shape, fault: name, load }: Measurement,
   seed: number,

@@ -6,12 +6,16 @@ export interface Places {
   readonly zoneOf: readonly number[];
 }
 
+/** Where the pods are put. */
+export interface Room {
+  /** @default - a node for each server, or for each Sentinel if those are more */
+  readonly nodes?: number;
+  /** @default 3, or as many as there are nodes if that is less */
+  readonly zones?: number;
+}
+
 /** One after the other, as a scheduler that spreads puts them. */
-export function placesOf(
-  servers: number,
-  separateSentinels: number,
-  room: { readonly nodes?: number; readonly zones?: number } = {},
-): Places {
+export function placesOf(servers: number, separateSentinels: number, room: Room = {}): Places {
   const nodes = room.nodes ?? Math.max(servers, separateSentinels);
   const zones = Math.min(room.zones ?? 3, nodes);
   const spread = (count: number) => Array.from({ length: count }, (_, place) => place % nodes);

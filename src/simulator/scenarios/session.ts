@@ -1,13 +1,11 @@
-import { Topology } from '../../constructs/topology/topology.js';
 import { parseTopology } from '../../topology-file/load.js';
-import type { Note } from '../model/world.js';
 import { line } from '../random/timeline.js';
-import type { Act } from './acts.js';
 import type { Address } from './address.js';
 import { findFault } from './catalogue.js';
 import { type Measured, measuredOf } from './measured.js';
 import { Play } from './play.js';
 import { describeShape, type Shape, shapeOf } from './shape.js';
+import type { TimedNote } from './why.js';
 
 /** The name that a pasted topology gets where it gives itself none. */
 const FILE = 'topology.yaml';
@@ -19,10 +17,10 @@ const AWAKE_MS = 7000;
  * same events, in a few milliseconds.
  */
 export class Session {
-  readonly notes: { readonly at: number; readonly note: Note }[] = [];
+  readonly notes: TimedNote[] = [];
   readonly description: string;
   private readonly shape?: Shape;
-  private current: Play;
+  play: Play;
 
   /** @throws TopologyFileError with what is wrong with the topology; Error where it does not fit on its nodes */
   constructor(public address: Address) {
@@ -30,8 +28,8 @@ export class Session {
     this.description = this.shape
       ? describeShape(this.shape)
       : `seed ${address.seed} of npm run simulate, ${address.test === 'drawn' ? 'as drawn' : address.test} faults`;
-    this.current = this.begin();
-    this.current.runTo(address.time);
+    this.play = this.begin();
+    this.play.runTo(address.time);
   }
 
   /** What a cluster showed for the first fault, where that is one of the catalogue and the topology is as it was tried. */
@@ -42,12 +40,8 @@ export class Session {
     return fault && measured ? { fault: fault.name, measured } : undefined;
   }
 
-  get play(): Play {
-    return this.current;
-  }
-
   get now(): number {
-    return this.current.now;
+    return this.play.now;
   }
 
   /** What the same run looks like to whoever prints it. */
@@ -58,7 +52,7 @@ export class Session {
   private begin(): Play {
     this.notes.length = 0;
     const { seed, acts, rate, confirmed, test, profile, awake = AWAKE_MS } = this.address;
-    const listener = (at: number, note: Note) => this.notes.push({ at, note });
+    const listener = (at: number, note: TimedNote['note']) => this.notes.push({ at, note });
     if (this.shape)
       return Play.of({ shape: this.shape, seed, load: { rate, confirmed }, acts, awakeAt: awake, listener });
     const severity = test === 'drawn' ? undefined : test;
@@ -66,25 +60,25 @@ export class Session {
   }
 
   seek(time: number): void {
-    if (time < this.now) this.current = this.begin();
-    this.current.runTo(time);
+    if (time < this.now) this.play = this.begin();
+    this.play.runTo(time);
   }
 
   /** Does that now. What was to be done later comes to nothing: this is another story. */
   act(act: string): void {
     const at = Math.round(this.now);
-    const acts: Act[] = [...this.address.acts.filter((other) => other.at <= at), { at, act }];
+    const acts = [...this.address.acts.filter((other) => other.at <= at), { at, act }];
     this.address = { ...this.address, acts };
     const { now } = this;
-    this.current = this.begin();
-    this.current.runTo(Math.max(at, now));
+    this.play = this.begin();
+    this.play.runTo(Math.max(at, now));
   }
 
   /** The next moment at which something is told; at most `limit` ms later. */
   stepForward(limit: number): void {
     const { length } = this.notes;
     const end = this.now + limit;
-    while (this.notes.length === length && this.now < end) this.current.runTo(Math.floor(this.now) + 1);
+    while (this.notes.length === length && this.now < end) this.play.runTo(Math.floor(this.now) + 1);
   }
 
   /** The last moment before this at which something was told. */
@@ -96,9 +90,6 @@ export class Session {
 }
 
 function shapeOfAddress({ profile = 'strict', yaml, nodes, zones }: Address): Shape {
-  const { props } = parseTopology(FILE, yaml ?? `name: ${profile}\nprofile: ${profile}\n`);
-  const { settings } = Topology.resolve(props);
-  // `parseTopology` has held the rules against it.
-  if (!settings) throw new Error('the topology is invalid');
+  const { settings } = parseTopology(FILE, yaml ?? `name: ${profile}\nprofile: ${profile}\n`);
   return shapeOf(settings, { nodes, zones });
 }

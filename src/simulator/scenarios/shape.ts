@@ -3,7 +3,7 @@ import type { TopologySettings } from '../../constructs/topology/settings.js';
 import { milliseconds } from '../../constructs/topology/units.js';
 import type { Policy } from '../../contract/policy.js';
 import type { ProfileName } from '../model/setting.js';
-import { type Places, placesOf } from './places.js';
+import { type Places, placesOf, type Room } from './places.js';
 
 /** What a simulated run knows of a topology: plain data, for threads and for a page's address. All times in ms. */
 export interface Shape extends Policy {
@@ -19,14 +19,6 @@ export interface Shape extends Policy {
   readonly askPeriod: number;
   readonly pingPeriod: number;
   readonly places: Places;
-}
-
-/** Where the pods are put. */
-export interface Room {
-  /** @default - a node for each server, or for each Sentinel if those are more */
-  readonly nodes?: number;
-  /** @default 3, or as many as there are nodes if that is less */
-  readonly zones?: number;
 }
 
 /** @throws where the topology does not fit on so many nodes */
@@ -55,7 +47,6 @@ export function shapeOf(settings: TopologySettings, room: Room = {}): Shape {
   };
 }
 
-/** In a line. */
 export function describeShape(shape: Shape): string {
   const { profile, servers, separateSentinels, downAfter, minReplicas, maxLag, fsync, places } = shape;
   return [

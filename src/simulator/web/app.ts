@@ -10,7 +10,7 @@ import { Session } from '../scenarios/session.js';
 import { findStory, STORIES, type Story, toldAt } from '../scenarios/stories.js';
 import { viewOf } from '../scenarios/view.js';
 import { Board } from './board.js';
-import { h, section, setText } from './dom.js';
+import { h, row, section, setText } from './dom.js';
 import { FaultButtons } from './fault-buttons.js';
 import { SettingsForm } from './settings-form.js';
 import { Told } from './told.js';
@@ -37,7 +37,6 @@ export class App {
   private board!: Board;
   private slowAt = Number.NEGATIVE_INFINITY;
   private addressAt = Number.NEGATIVE_INFINITY;
-  private announced = '';
   private readonly isCalm = matchMedia('(prefers-reduced-motion: reduce)');
 
   private readonly problems = h('p', { class: 'problems', role: 'alert' });
@@ -186,18 +185,11 @@ export class App {
     this.range.addEventListener('input', () => this.seek(Number(this.range.value)));
     this.root.replaceChildren(
       this.problems,
-      section(
-        'stories',
-        'Stories',
-        h('div', { class: 'row' }, ...STORIES.map((story) => this.storyButton(story))),
-        this.told,
-      ),
+      section('stories', 'Stories', row(...STORIES.map((story) => this.storyButton(story))), this.told),
       h(
         'section',
         { class: 'time', 'aria-label': 'Time' },
-        h(
-          'div',
-          { class: 'row' },
+        row(
           this.runButton,
           h('button', { type: 'button', 'aria-keyshortcuts': ',', onclick: () => this.step(false) }, 'Step back (,)'),
           h('button', { type: 'button', 'aria-keyshortcuts': '.', onclick: () => this.step(true) }, 'Step (.)'),
@@ -254,10 +246,7 @@ export class App {
     const story = findStory(session.address.story);
     setText(this.told, story ? toldAt(story, session.now) : 'Choose a story, or break something yourself.');
     const status = `${view.master ?? 'nobody'} is master; ${view.broken === '' ? 'all is healthy' : `not healthy: ${view.broken}`}`;
-    if (status !== this.announced) {
-      this.announced = status;
-      setText(this.status, status);
-    }
+    setText(this.status, status);
     if (now - this.addressAt > ADDRESS_MS) {
       this.addressAt = now;
       session.address = { ...session.address, time: Math.round(session.now) };
@@ -276,8 +265,7 @@ export class App {
     const { agent } = this.session.play.world.pods[this.selected] ?? {};
     const reasons = agent ? Object.entries(agent.why) : [['agent', 'is down']];
     const texts = reasons.map(([decision, why]) => `${decision}: ${why}`);
-    if (this.reasons.childElementCount !== texts.length)
-      this.reasons.replaceChildren(...texts.map((text) => h('li', {}, text)));
+    if (this.reasons.childElementCount !== texts.length) this.reasons.replaceChildren(...texts.map(() => h('li')));
     for (const [index, text] of texts.entries()) setText(this.reasons.children[index] as Element, text);
   }
 }

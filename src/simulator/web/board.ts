@@ -1,6 +1,6 @@
 import { zoneName } from '../scenarios/places.js';
 import type { NodeView, PartView, PodView, ServerView, View } from '../scenarios/view.js';
-import { h, setAttribute, setClass, setText } from './dom.js';
+import { h, setAttribute, setText } from './dom.js';
 
 interface PartElements {
   readonly row: HTMLElement;
@@ -35,25 +35,14 @@ export class Board {
     this.links.setAttribute('class', 'links');
     this.links.setAttribute('aria-hidden', 'true');
     const zones = [...new Set(view.nodes.map(({ zone }) => zone))].sort((one, other) => one - other);
+    const box = (id: string, title: string, ...children: HTMLElement[]) =>
+      h('section', { class: 'zone', 'aria-labelledby': id }, h('h3', { id }, title), ...children);
+    this.root.append(this.links);
     for (const zone of zones) {
-      this.root.append(
-        h(
-          'section',
-          { class: 'zone', 'aria-labelledby': `zone-${zone}` },
-          h('h3', { id: `zone-${zone}` }, `Zone ${zoneName(zone)}`),
-          ...view.nodes.filter((node) => node.zone === zone).map((node) => this.node(node)),
-        ),
-      );
+      const nodes = view.nodes.filter((node) => node.zone === zone).map((node) => this.node(node));
+      this.root.append(box(`zone-${zone}`, `Zone ${zoneName(zone)}`, ...nodes));
     }
-    this.root.append(
-      h(
-        'section',
-        { class: 'zone', 'aria-labelledby': 'clients' },
-        h('h3', { id: 'clients' }, 'Clients'),
-        this.clients,
-      ),
-    );
-    this.root.prepend(this.links);
+    this.root.append(box('clients', 'Clients', this.clients));
     new ResizeObserver(() => {
       this.drawn = '';
     }).observe(this.root);
@@ -90,7 +79,7 @@ export class Board {
     for (const { node, text, health, pods } of view.nodes) {
       const state = this.nodes.get(node) as HTMLElement;
       setText(state, text);
-      setClass(state, health);
+      setAttribute(state, 'class', health);
       for (const pod of pods) this.showPod(pod, pod.host === selected, said);
     }
     if (this.clients.childElementCount !== view.clients.length) {
@@ -99,21 +88,21 @@ export class Board {
     for (const [index, { name, text, health }] of view.clients.entries()) {
       const item = this.clients.children[index] as HTMLElement;
       setText(item, `${name} ${text}`);
-      setClass(item, health);
+      setAttribute(item, 'class', health);
     }
     this.link(view);
   }
 
   private showPod(pod: PodView, isSelected: boolean, said: ReadonlyMap<string, string>): void {
     const { root, button, server, sentinel, agent, last } = this.pods.get(pod.host) as PodElements;
-    setClass(root, isSelected ? 'pod selected' : 'pod');
+    setAttribute(root, 'class', isSelected ? 'pod selected' : 'pod');
     setAttribute(button, 'aria-pressed', String(isSelected));
     setText(button, `${pod.name} ${pod.text}`);
     const show = (elements: PartElements | undefined, part: PartView | undefined, role = '') => {
       if (!elements || !part) return;
       setText(elements.text, part.text);
-      setClass(elements.text, part.health);
-      setClass(elements.row, `part ${role}`);
+      setAttribute(elements.text, 'class', part.health);
+      setAttribute(elements.row, 'class', `part ${role}`);
     };
     show(server, pod.server, pod.server?.role);
     show(sentinel, pod.sentinel);

@@ -22,10 +22,6 @@ export function setText(element: Element, text: string): void {
   if (element.textContent !== text) element.textContent = text;
 }
 
-export function setClass(element: Element, name: string): void {
-  if (element.getAttribute('class') !== name) element.setAttribute('class', name);
-}
-
 export function setAttribute(element: Element, name: string, value: string): void {
   if (element.getAttribute(name) !== value) element.setAttribute(name, value);
 }
@@ -33,4 +29,8 @@ export function setAttribute(element: Element, name: string, value: string): voi
 /** A section that is labelled by its heading. */
 export function section(id: string, title: string, ...children: readonly Node[]): HTMLElement {
   return h('section', { 'aria-labelledby': id }, h('h2', { id }, title), ...children);
+}
+
+export function row(...children: readonly Child[]): HTMLElement {
+  return h('div', { class: 'row' }, ...children);
 }

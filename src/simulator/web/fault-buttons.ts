@@ -2,7 +2,7 @@ import { actOf } from '../scenarios/acts.js';
 import { CATALOGUE } from '../scenarios/catalogue.js';
 import { zoneName } from '../scenarios/places.js';
 import type { Session } from '../scenarios/session.js';
-import { h, setText } from './dom.js';
+import { h, row, setText } from './dom.js';
 
 /** One thing that can be done: what the button says just now, and which act it is. */
 interface Action {
@@ -35,9 +35,7 @@ export class FaultButtons {
       this.group('Its processes', this.ofProcesses()),
       this.group('The pod and its disk', this.ofPod()),
       this.group('Its node and zone', this.ofPlace()),
-      h(
-        'div',
-        { class: 'row' },
+      row(
         h('label', { for: 'other' }, 'Link to'),
         this.other,
         this.button({
@@ -50,16 +48,12 @@ export class FaultButtons {
         }),
       ),
       h('h3', {}, 'Everything'),
-      h(
-        'div',
-        { class: 'row' },
+      row(
         this.button({ key: 'x', text: () => 'Stop everything', act: () => 'all-pods-deleted-at-once' }),
         this.button({ key: 'r', text: () => 'Rolling restart', act: () => 'rolling-restart' }),
       ),
       h('h3', {}, 'A fault of the catalogue'),
-      h(
-        'div',
-        { class: 'row' },
+      row(
         h('label', { for: 'fault' }, 'Fault'),
         this.fault,
         this.button({ key: 'Enter', text: () => 'Strike', act: () => this.fault.value }),
@@ -69,12 +63,7 @@ export class FaultButtons {
   }
 
   private group(title: string, actions: readonly Action[]): HTMLElement {
-    return h(
-      'div',
-      {},
-      h('h3', {}, title),
-      h('div', { class: 'row' }, ...actions.map((action) => this.button(action))),
-    );
+    return h('div', {}, h('h3', {}, title), row(...actions.map((action) => this.button(action))));
   }
 
   private button(action: Action): HTMLButtonElement {
@@ -109,28 +98,22 @@ export class FaultButtons {
   }
 
   private ofProcesses(): Action[] {
-    const part = (name: 'server' | 'sentinel' | 'agent', title: string, kill: string, hang: string): Action[] => [
-      {
-        key: kill,
-        text: () => `Kill the ${title}`,
-        act: () => {
-          const process = this.pod?.[name];
-          const isThere = process !== undefined && (!('alive' in process) || process.alive);
-          return isThere ? `kill-${name}:${this.selected()}` : undefined;
+    const part = (name: 'server' | 'sentinel' | 'agent', title: string, kill: string, hang: string): Action[] => {
+      const isHanging = () => this.session().play.target.isHanging(name, this.selected());
+      const ifRunning = (verb: string) => {
+        const process = this.pod?.[name];
+        const isThere = process !== undefined && (!('alive' in process) || process.alive);
+        return isThere ? `${verb}-${name}:${this.selected()}` : undefined;
+      };
+      return [
+        { key: kill, text: () => `Kill the ${title}`, act: () => ifRunning('kill') },
+        {
+          key: hang,
+          text: () => (isHanging() ? `Let the ${title} go on` : `Hang the ${title}`),
+          act: () => (isHanging() ? `go-on-${name}:${this.selected()}` : ifRunning('hang')),
         },
-      },
-      {
-        key: hang,
-        text: () =>
-          this.session().play.target.isHanging(name, this.selected()) ? `Let the ${title} go on` : `Hang the ${title}`,
-        act: () => {
-          if (this.session().play.target.isHanging(name, this.selected())) return `go-on-${name}:${this.selected()}`;
-          const process = this.pod?.[name];
-          const isThere = process !== undefined && (!('alive' in process) || process.alive);
-          return isThere ? `hang-${name}:${this.selected()}` : undefined;
-        },
-      },
-    ];
+      ];
+    };
     return [
       ...part('server', 'server', 'k', 'h'),
       ...part('sentinel', 'Sentinel', 'q', 'w'),

@@ -1,6 +1,6 @@
 import type { ProfileName } from '../model/setting.js';
 import { type Address, DEFAULT_ADDRESS } from '../scenarios/address.js';
-import { h } from './dom.js';
+import { h, row, section } from './dom.js';
 
 /** What the run is of: profile or one's own topology, where its pods are, seed and load. */
 export class SettingsForm {
@@ -24,13 +24,10 @@ export class SettingsForm {
 
   constructor(private readonly begin: (address: Address) => void) {
     const labelled = (text: string, field: HTMLElement) => [h('label', { for: field.id }, text), field];
-    this.root = h(
-      'section',
-      { 'aria-labelledby': 'settings' },
-      h('h2', { id: 'settings' }, 'Another topology, another seed'),
-      h(
-        'div',
-        { class: 'row' },
+    this.root = section(
+      'settings',
+      'Another topology, another seed',
+      row(
         ...labelled('Profile', this.profile),
         ...labelled('Seed', this.seed),
         ...labelled('Zones', this.zones),

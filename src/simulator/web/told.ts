@@ -8,17 +8,13 @@ const SHOWN = 200;
 export class Told {
   /** By the agent's name. */
   readonly said = new Map<string, string>();
-  readonly root: HTMLElement;
   private readonly list = h('ol', {
     class: 'events',
     tabindex: 0,
     'aria-label': 'What happened, the latest first',
   });
+  readonly root = section('events', 'What happened', this.list);
   private shown = 0;
-
-  constructor() {
-    this.root = section('events', 'What happened', this.list);
-  }
 
   /** All is told again. */
   forget(): void {

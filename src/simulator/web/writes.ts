@@ -14,13 +14,13 @@ const FACTS = ['acknowledged', 'confirmed', 'lost', 'lost, though confirmed', 'r
 /** What clients were told of their writes, as figures and as a chart; and what a cluster showed for the same fault. */
 export class Writes {
   readonly ledger: HTMLElement;
-  readonly chart = section('writes', 'Acknowledged writes');
   private readonly picture = h('div', {
     class: 'chart',
     tabindex: 0,
     role: 'group',
     'aria-label': 'Acknowledged writes',
   });
+  readonly chart = section('writes', 'Acknowledged writes', this.picture);
   private readonly measured = h('p', { class: 'quiet' });
   private readonly values = new Map<string, HTMLElement>();
 
@@ -32,7 +32,6 @@ export class Writes {
       list.append(h('div', {}, h('dt', {}, fact), value));
     }
     this.ledger = section('ledger', 'What clients were told', list, this.measured);
-    this.chart.append(this.picture);
   }
 
   show(session: Session): void {

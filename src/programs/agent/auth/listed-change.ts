@@ -19,7 +19,7 @@ export class ListedChange {
   private readonly looks = new Rhythm(LOOK_MS);
   /** Users of whose passwords a part has still to be told. */
   private readonly owed: Readonly<Record<Part, Set<string>>> = { server: new Set(), sentinel: new Set() };
-  private readonly faults = new Map<string, string>();
+  private readonly faults = new Map<string, string | undefined>();
 
   constructor(
     private readonly context: AgentContext,
@@ -75,11 +75,8 @@ export class ListedChange {
   /** Once for each fault. */
   private sayFault(user: string, fault: string | undefined): void {
     if (this.faults.get(user) === fault) return;
-    if (fault === undefined) {
-      this.faults.delete(user);
-      return;
-    }
     this.faults.set(user, fault);
+    if (fault === undefined) return;
     const rest =
       this.listed.hashesOf(user).length === 0 ? 'nobody can log in as it' : 'the one of before stays in force';
     this.context.say(event('user-password-ignored', { user, reason: fault }, `; ${rest}`));

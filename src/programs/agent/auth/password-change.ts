@@ -1,6 +1,6 @@
 import type { PasswordStatus } from '../../../contract/agent-status.js';
 import { ask } from '../../../redis/connection.js';
-import type { OutcomeKind } from '../../../redis/outcome.js';
+import type { Outcome, OutcomeKind } from '../../../redis/outcome.js';
 import { replicaPeers, sentinelPeers, viewOf } from '../../../redis/sentinel.js';
 import type { SentinelOrders } from '../act/sentinel-orders.js';
 import type { AgentContext } from '../agent-context.js';
@@ -118,15 +118,11 @@ export class PasswordChange implements PasswordHost {
       done(link !== undefined);
       return;
     }
-    let carriedOut = 0;
-    let ended = 0;
-    for (const command of commands) {
-      const whenEnded = (kind: OutcomeKind) => {
-        if (kind === 'reply') carriedOut++;
-        if (++ended === commands.length) done(carriedOut === commands.length);
-      };
-      link.ask(command, ({ kind }) => whenEnded(kind), ASK_MS);
-    }
+    const kinds: OutcomeKind[] = [];
+    const collect = ({ kind }: Outcome) => {
+      if (kinds.push(kind) === commands.length) done(kinds.every((one) => one === 'reply'));
+    };
+    for (const command of commands) link.ask(command, collect, ASK_MS);
   }
 
   /** Never `resetpass` alone nor CONFIG SET requirepass: both take the other one away. */

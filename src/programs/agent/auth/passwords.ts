@@ -21,21 +21,13 @@ export function readSecret(path: string): Secret {
   const value = bytes.toString('utf8');
   if (!Buffer.from(value, 'utf8').equals(bytes))
     return { fault: "the Secret's value is not UTF-8; clients would send another password" };
-  if (hasControlCharacter(value)) {
+  if (bytes.some((byte) => byte < 0x20 || byte === 0x7f)) {
     return {
       fault:
         "the Secret's value holds a line break or another control character (a trailing one comes from 'echo'; use 'printf %s' or --from-literal); clients would send another password",
     };
   }
   return value === '' ? { fault: "the Secret's value is empty; it needs at least one character" } : { value };
-}
-
-function hasControlCharacter(text: string): boolean {
-  for (let at = 0; at < text.length; at++) {
-    const code = text.charCodeAt(at);
-    if (code < 0x20 || code === 0x7f) return true;
-  }
-  return false;
 }
 
 /** Why a pod without its Secret waits. */

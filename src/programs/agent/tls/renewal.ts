@@ -3,7 +3,7 @@ import { isIP } from 'node:net';
 import { join } from 'node:path';
 import type { CertificateStatus } from '../../../contract/agent-status.js';
 import { ask } from '../../../redis/connection.js';
-import { isList, type Outcome, type Reply } from '../../../redis/outcome.js';
+import { isList, type Outcome } from '../../../redis/outcome.js';
 import { viewOf } from '../../../redis/sentinel.js';
 import type { AgentContext } from '../agent-context.js';
 import type { Plan } from '../decide/known.js';
@@ -125,20 +125,11 @@ export class Renewal implements RenewalHost {
   loadCertificate(): void {
     const { plan, say } = this.context;
     const files = Object.entries(certificateFiles(this.trust.config.dir)).flat();
-    this.wire.servers.link(plan.me)?.ask(
-      ['CONFIG', 'SET', ...files],
-      ({ kind, ...rest }) => {
-        if (kind === 'error')
-          say(
-            event(
-              'error',
-              {},
-              `the server does not take the new certificate: ${'message' in rest ? rest.message : ''}`,
-            ),
-          );
-      },
-      ASK_MS,
-    );
+    const logRefusal = (outcome: Outcome) => {
+      if (outcome.kind !== 'error') return;
+      say(event('error', {}, `the server does not take the new certificate: ${outcome.message}`));
+    };
+    this.wire.servers.link(plan.me)?.ask(['CONFIG', 'SET', ...files], logRefusal, ASK_MS);
   }
 
   askCertificates(done: (server: string | undefined, sentinels: readonly SentinelCertificate[]) => void): void {
@@ -158,8 +149,8 @@ export class Renewal implements RenewalHost {
   private async askServer(): Promise<string | undefined> {
     const { plan } = this.context;
     const link = plan.hasServer ? this.wire.servers.link(plan.me) : undefined;
-    const reply = link && (await answer(link, ['CONFIG', 'GET', 'tls-cert-file']));
-    return isList(reply ?? null) ? certificateIdIn(String((reply as unknown[])[1])) : undefined;
+    const result = link && (await outcome(link, ['CONFIG', 'GET', 'tls-cert-file']));
+    return result?.kind === 'reply' && isList(result.reply) ? certificateIdIn(String(result.reply[1])) : undefined;
   }
 
   /** Whether others who connect to the own Sentinel accept its certificate: this agent reaches it in any case (trust.ts). */
@@ -175,13 +166,13 @@ export class Renewal implements RenewalHost {
     if (!link) return { address, healthy: false, away: true };
     const [master, clients] = await Promise.all([
       outcome(link, ['SENTINEL', 'MASTER', this.context.settings.masterName]),
-      answer(link, ['CLIENT', 'LIST']),
+      outcome(link, ['CLIENT', 'LIST']),
     ]);
     if (master.kind === 'untrusted') return { address, healthy: false, untrusted: true };
     if (master.kind !== 'reply') return { address, healthy: false, away: true };
     const { id, flags } = viewOf(master.reply).master;
     // The name that the agent of that pod gives its connection (observe/sentinels.ts).
-    const told = /\bname=agent-tls\.([0-9a-f]{16})\b/.exec(String(clients));
+    const told = /\bname=agent-tls\.([0-9a-f]{16})\b/.exec(clients.kind === 'reply' ? String(clients.reply) : '');
     return { address, id: told?.[1], healthy: id !== '' && flags.join(',') === 'master' };
   }
 
@@ -194,11 +185,6 @@ export class Renewal implements RenewalHost {
       })
       .join(' ');
   }
-}
-
-async function answer(link: Link, command: readonly string[]): Promise<Reply | undefined> {
-  const told = await outcome(link, command);
-  return told.kind === 'reply' ? told.reply : undefined;
 }
 
 function outcome(link: Link, command: readonly string[]): Promise<Outcome> {

@@ -21,16 +21,14 @@ export interface Transition {
   readonly sentinel: InnerPorts;
 }
 
-type Facts = Pick<AgentSettings, 'tls'>;
-
 /** Where the engine listens: in a transition for this pod alone, since the agent takes the connections of others. */
-export function bindOf({ tls, bind, local }: Facts & Pick<AgentSettings, 'bind' | 'local'>): string {
+export function bindOf({ tls, bind, local }: Pick<AgentSettings, 'tls' | 'bind' | 'local'>): string {
   return tls?.transition ? local : bind;
 }
 
 /** Whereto the agent leads who connects; undefined where the engine itself is reached. */
 export function insideOf(
-  { tls, local }: Facts & Pick<AgentSettings, 'local'>,
+  { tls, local }: Pick<AgentSettings, 'tls' | 'local'>,
   part: 'redis' | 'sentinel',
 ): Inside | undefined {
   return tls?.transition && { host: local, ...tls.transition[part] };

@@ -15,10 +15,7 @@ export const DISKS: readonly NamedFault[] = [
     strike(target) {
       const { master } = target;
       target.fillDisk(master);
-      target.when(
-        () => target.replaced(master),
-        () => target.after(FULL_MS, () => target.freeDisk(master)),
-      );
+      target.whenReplaced(master, () => target.after(FULL_MS, () => target.freeDisk(master)));
     },
   },
   {

@@ -16,10 +16,7 @@ export const NODES: readonly NamedFault[] = [
       const { master } = target;
       const node = target.nodeOf(master);
       target.powerOff(node);
-      target.when(
-        () => target.replaced(master),
-        () => target.powerOn(node),
-      );
+      target.whenReplaced(master, () => target.powerOn(node));
     },
   },
   {

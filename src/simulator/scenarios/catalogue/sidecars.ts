@@ -35,10 +35,7 @@ export const SIDECARS: readonly NamedFault[] = [
       const { master } = target;
       target.hang('agent', master);
       target.kill('server', master);
-      target.when(
-        () => target.replaced(master),
-        () => target.resume('agent', master),
-      );
+      target.whenReplaced(master, () => target.resume('agent', master));
     },
   },
   {

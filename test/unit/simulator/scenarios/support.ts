@@ -1,5 +1,6 @@
 import { Topology } from '../../../../src/constructs/topology/topology.js';
-import { type Room, type Shape, shapeOf } from '../../../../src/simulator/scenarios/shape.js';
+import type { Room } from '../../../../src/simulator/scenarios/places.js';
+import { type Shape, shapeOf } from '../../../../src/simulator/scenarios/shape.js';
 import { parseTopology } from '../../../../src/topology-file/load.js';
 
 /** Of a topology file with that text. */
