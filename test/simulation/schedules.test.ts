@@ -51,6 +51,11 @@ it('a head that hangs during its promotion does not become master after the fail
   expect(output).toMatch(/ 0 violations\n$/);
 });
 
+it('one of two servers finishes a promotion during which the other is lost for good', async () => {
+  const { output } = await simulate('--seeds', '1313..1313', '--receive', '--severity', 'many', '--profile', 'strict');
+  expect(output).toMatch(/ 0 violations\n$/);
+});
+
 // It went on 2 ms before, and its answer still waited for the disk.
 it('a server that was ended before its answer came had not answered', async () => {
   const { output } = await simulate('--seeds', '200117..200117', '--severity', 'many');

@@ -1,12 +1,12 @@
 import type { IncarnationRecord } from '../../../../contract/receiving.js';
 import { event } from '../../events.js';
-import type { Known } from '../known.js';
+import type { Address, Known } from '../known.js';
 import { idle, type Needs, type Order, type Step } from '../orders.js';
 import { hasData } from '../position.js';
 import { freshInfo, freshView, infoAt, majority, others, own, runningInfo } from '../views.js';
 import { isAttached } from './chain.js';
 import { save } from './phase.js';
-import { headOf, isHead, type ReceivingKnown, WATCH_PEERS } from './state.js';
+import { headOf, isHead, otherMembers, type ReceivingKnown, WATCH_PEERS } from './state.js';
 
 /** Epochs 0 and 1 would allow server 0 to start empty, so a promotion counts as the first failover. */
 const PROMOTION_EPOCH = 2;
@@ -24,7 +24,7 @@ export interface PromotionMemory {
  * Completes a promotion that the head has recorded. The other members become `active` and start their Sentinels as soon
  * as they see that record. The head's server is never started in this phase, because a restart may have lost data.
  *
- * | servers that recorded it | the head's server              | the Sentinels                          | result            |
+ * | members that recorded it | the head's server              | the Sentinels                          | result            |
  * |--------------------------|--------------------------------|----------------------------------------|-------------------|
  * |                          | is master                      |                                        | `active`          |
  * | no majority              |                                |                                        | waits             |
@@ -58,7 +58,7 @@ export function decidePromotion(
   // A master needs the usual decisions at once, above all if it has just been cut off from its peers.
   if (info?.role === 'master') return activate('promoted');
   if (!isRecordedByMajority(known)) {
-    return idle(memory, 'a majority of the servers must record the promotion', WATCH_PEERS);
+    return idle(memory, 'a majority of the members must record the promotion', WATCH_PEERS);
   }
   if (known.server.state !== 'running') return activate('promoted-without-the-head');
   const since = now - VIEW_MAX_AGE_MS;
@@ -73,10 +73,15 @@ export function decidePromotion(
   return give({ do: 'follow', server: plan.me }, 'promoting');
 }
 
-/** Whether the promotion survives the loss of a minority of the volumes. The caller has recorded it itself. */
+/**
+ * Whether a majority of the servers, or of all members, has recorded the promotion. Separate Sentinels count, so that
+ * one of two servers can finish a promotion without the other. The caller has recorded it itself.
+ */
 export function isRecordedByMajority(known: ReceivingKnown): boolean {
-  const recorded = others(known).filter((address) => known.incarnation.peers.get(address)?.record.phase === 'active');
-  return recorded.length + 1 >= majority(known.plan.servers.length);
+  const isActive = (address: Address) => known.incarnation.peers.get(address)?.record.phase === 'active';
+  return [others(known), otherMembers(known.plan)].some(
+    (peers) => peers.filter(isActive).length + 1 >= majority(peers.length + 1),
+  );
 }
 
 /**
