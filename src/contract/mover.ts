@@ -2,35 +2,60 @@ import type { LogEvent } from './log.js';
 
 export const MOVER_PHASES = ['starting', 'copying', 'following', 'moved', 'independent', 'waiting'] as const;
 
-export const MOVER_STATUS_VERSION = 1;
+export const MOVER_STATUS_VERSION = 2;
+
+/** The two sides of a migration. They keep these names after the cutover. */
+export const MIGRATION_SIDES = ['source', 'target'] as const;
+export type MigrationSide = (typeof MIGRATION_SIDES)[number];
 
 /** The mover's status, as served at `/status`. */
 export interface MoverStatus {
   readonly version: typeof MOVER_STATUS_VERSION;
   /**
-   * `following`: the successor is in sync with the origin. `moved`: the successor accepts writes, and the origin follows it.
-   * `independent`: the successor has its own data, so the mover is idle. `waiting`: the mover is retrying after an error.
+   * - `following`: the source accepts writes, and the target is in sync.
+   * - `moved`: the target accepts writes, and the source is in sync.
+   * - `independent`: the topology has its own data, so the mover is idle.
+   * - `waiting`: the mover cannot copy data, for the reason in `text`.
    */
   readonly phase: (typeof MOVER_PHASES)[number];
   /** A summary for people. */
   readonly text: string;
-  /** The lag in bytes, if the mover uses replication. */
+  /** The side that accepts writes. Undefined while a cutover is undecided, and while the topology is independent. */
+  readonly writer?: MigrationSide;
+  /** The replication lag in bytes. */
   readonly behind: number;
-  /** The lag in keys, if the mover copies key by key. */
+  /** The number of keys that have to be copied again. */
   readonly keysBehind: number;
-  /** The number of keys in the last full sync. */
+  /** The number of keys on the side that is being copied to. */
   readonly keys: number;
 }
 
-/** The side that accepts writes. `undecided`: a cutover was interrupted, and is not yet completed or rolled back. */
-export type Writer = 'origin' | 'successor' | 'undecided';
+/** What `cutover` asks the mover to check or to do. */
+export interface CutoverRequest {
+  /** The side that is to accept writes. */
+  readonly to: MigrationSide;
+  /** The writers were stopped by hand, so the mover verifies that instead of pausing them. */
+  readonly writersStopped?: boolean;
+  /** Continue even if the current writer is unreachable or differs from the copy. */
+  readonly force?: boolean;
+}
+
+/** A command for the mover. The CLI passes it as JSON to the program in the mover's pod. */
+export type MoverCommand =
+  | { readonly command: 'status' | 'writer' | 'disconnect-clients' }
+  /** `compare` is the number of random keys to compare on both sides. */
+  | ({ readonly command: 'check'; readonly compare: number | 'all' } & CutoverRequest)
+  | ({ readonly command: 'cutover' } & CutoverRequest)
+  | { readonly command: 'discard'; readonly side: MigrationSide };
 
 /** An event in the mover's log, or in the output of a command. That output ends with `done` or `failed`. */
 export type MoverEvent = LogEvent &
   (
-    | { readonly event: 'progress' | 'waiting' | 'independent' | 'obstacle' | 'done' | 'failed' }
-    /** The other side accepts writes from now on, so Services can be pointed at it. */
-    | { readonly event: 'writes-moved'; readonly master: string; readonly pausedMs: number }
-    | { readonly event: 'writer'; readonly writer: Writer }
+    | { readonly event: 'progress' | 'waiting' | 'writes-paused' | 'warning' | 'done' | 'failed' }
+    /** The other side accepts writes from now on, so Services can be switched to it. */
+    | { readonly event: 'writes-moved'; readonly pausedMs: number }
+    /** The IP addresses of the applications that are connected to the side that accepts writes. */
+    | { readonly event: 'clients'; readonly addresses: readonly string[] }
+    | { readonly event: 'writer'; readonly writer?: MigrationSide }
     | { readonly event: 'status'; readonly status: MoverStatus }
   );

@@ -1,73 +1,104 @@
-import { type Command, UsageError } from '../shared/command.js';
+import { MIGRATION_SIDES, type MigrationSide } from '../../contract/mover.js';
+import { type Call, type Command, UsageError } from '../shared/command.js';
 import { EXIT } from '../shared/exit-codes.js';
-import { IN_CLUSTER } from '../shared/in-cluster.js';
+import { IN_CLUSTER, YES } from '../shared/in-cluster.js';
+
+const DEFAULT_COMPARED_KEYS = 200;
 
 export const cutover: Command = {
   name: 'cutover',
-  summary: "Moves writes from a topology's origin to the topology, or back, without losing any",
-  usage: 'FILE|NAME [--check] [--back] [--switch-service SERVICE…] [-n NAMESPACE] [--context CONTEXT]',
+  summary: 'Moves the writes from the source of a migration to its target, or back, without losing any',
+  usage: 'FILE|NAME [--check] [--back] [--switch-service SERVICE…] [--yes] [-n NAMESPACE] [--context CONTEXT]',
   notes: [
-    "For a topology with 'migrateFrom', once it follows. First compares both sides, and says what speaks against it; then writes wait, usually for less than 0.1 s, until the last of them has come over, the old side refuses writes, and the new side takes them. A cut that fails is undone or completed, and the command can be repeated.",
-    'From then on the old side follows the topology, so that --back moves writes there again, as long as origin stands in its file.',
-    'Through your own kubectl (KUBECTL names another), with the right to create pods/exec; with --switch-service to patch services too.',
+    "For a topology with 'migrateFrom' or 'migrateTo'. It runs the preflight checks, names the context and the namespace, and asks for confirmation. It then pauses writes until the target has all of them, makes the source read-only, and lets the target accept writes. A cutover that fails is undone or completed, and the command can be repeated.",
+    'After the cutover, the mover copies new writes to the source, so that --back can roll back.',
+    'It runs your kubectl, or the program in KUBECTL. You need permission to get Deployments, to list pods and NetworkPolicies, and to create pods/exec. With --switch-service you also need to patch Services.',
   ],
   operands: { kind: 'topology', min: 1, max: 1 },
   options: [
     ...IN_CLUSTER,
-    { name: '--check', meaning: 'only say how things stand, and what speaks against it' },
-    { name: '--back', meaning: 'from the topology to its origin' },
+    { name: '--check', meaning: 'run the preflight checks only' },
+    { name: '--back', meaning: 'roll back: move the writes from the target to the source' },
     {
       name: '--switch-service',
       value: 'SERVICE',
       repeatable: true,
       example: 'redis-master',
-      meaning:
-        'a Service of the old side that leads to the topology afterwards, so that applications change nothing; with --back to where it led before',
+      meaning: 'point this Service of the source at the topology; with --back, restore its selector',
     },
     {
       name: '--compare',
       value: 'KEYS',
       example: 'all',
-      meaning: "how many keys are compared first, by type, value and time to live: a number or 'all'; 200 by default",
+      meaning: `the number of random keys to compare by type, value and TTL, or 'all'; default: ${DEFAULT_COMPARED_KEYS}`,
     },
     {
       name: '--writers-stopped',
-      meaning:
-        'where the old side cannot be closed, as a managed service: you have stopped all that writes, which is verified',
+      meaning: 'verify that you have stopped all writers, instead of pausing them; for managed services',
     },
     {
-      name: '--without-source',
-      meaning: 'where the origin is gone for good: the topology takes writes with what it has',
+      name: '--ignore-clients',
+      meaning: "continue even if the topology's NetworkPolicy would block a connected client",
     },
+    {
+      name: '--force',
+      meaning: 'continue even if the side that accepts writes is lost or differs from its copy; this can lose writes',
+    },
+    {
+      name: '--discard',
+      value: 'SIDE',
+      choices: MIGRATION_SIDES,
+      meaning: 'instead of a cutover, delete the data of this side and copy the other side again',
+    },
+    YES,
   ],
   examples: [
-    { command: 'cutover cache --check', meaning: 'how far it is' },
-    { command: 'cutover cache --switch-service redis-master', meaning: 'with the name that applications know' },
-    { command: 'cutover cache --back --switch-service redis-master', meaning: 'and back' },
+    { command: 'cutover cache --check', meaning: 'run the preflight checks' },
+    {
+      command: 'cutover cache --switch-service redis-master',
+      meaning: 'cut over, and keep the address that applications use',
+    },
+    { command: 'cutover cache --back --switch-service redis-master', meaning: 'roll back' },
   ],
-  async run({ operands: [given = ''], json, value, values, has }) {
-    const isLost = has('--without-source');
-    for (const other of ['--check', '--back'] as const) {
-      if (isLost && has(other)) throw new UsageError(`${other} needs an origin; leave out --without-source`);
-    }
-    const compare = value('--compare');
-    if (compare !== undefined && !/^(all|\d+)$/.test(compare)) {
+  async run(call) {
+    const { operands, json, value, values, has } = call;
+    refuseCombinations(call);
+    const compare = value('--compare') ?? String(DEFAULT_COMPARED_KEYS);
+    if (!/^(all|\d+)$/.test(compare))
       throw new UsageError(`--compare must be a number of keys or 'all', got '${compare}'`);
-    }
     const { targetOf } = await import('../shared/target.js');
     const { cutOverInCluster } = await import('./run.js');
     const { print, printJson } = await import('../shared/print.js');
     const steps: string[] = [];
-    const status = await cutOverInCluster(targetOf(given, value('--namespace'), value('--context')), {
+    await cutOverInCluster(targetOf(operands[0] ?? '', value('--namespace'), value('--context')), {
+      request: {
+        to: has('--back') ? 'source' : 'target',
+        writersStopped: has('--writers-stopped'),
+        force: has('--force'),
+      },
       isCheck: has('--check'),
-      isBack: has('--back'),
-      isLost,
-      compare,
-      areWritersStopped: has('--writers-stopped'),
+      discard: value('--discard') as MigrationSide | undefined,
+      compare: compare === 'all' ? compare : Number(compare),
+      ignoreClients: has('--ignore-clients'),
       services: values('--switch-service'),
-      tell: json ? (step) => steps.push(step) : print,
+      isConfirmed: has('--yes'),
+      report: json ? (step) => steps.push(step) : print,
     });
-    if (json) printJson({ done: status === EXIT.ok, steps });
-    return status;
+    if (json) printJson({ done: true, steps });
+    return EXIT.ok;
   },
 };
+
+function refuseCombinations({ has, json }: Call): void {
+  const conflicts = [
+    ['--discard', '--check'],
+    ['--discard', '--back'],
+    ['--discard', '--force'],
+    ['--discard', '--switch-service'],
+    ['--force', '--check'],
+  ] as const;
+  const conflict = conflicts.find(([one, other]) => has(one) && has(other));
+  if (conflict) throw new UsageError(`${conflict[0]} cannot be combined with ${conflict[1]}`);
+  if (has('--check') || has('--yes') || (process.stdin.isTTY && !json)) return;
+  throw new UsageError('cutover asks for confirmation on a terminal. In a script, or with --json, add --yes.');
+}

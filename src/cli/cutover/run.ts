@@ -1,156 +1,165 @@
 import { setTimeout as sleep } from 'node:timers/promises';
-import { parseLogLine } from '../../contract/log.js';
-import type { MoverEvent, Writer } from '../../contract/mover.js';
-import { Names } from '../../contract/names.js';
-import { MOVER_PROGRAM } from '../../contract/paths.js';
-import { EXIT } from '../shared/exit-codes.js';
+import type { CutoverRequest, MigrationSide, MoverEvent } from '../../contract/mover.js';
+import { confirm, contextOf } from '../shared/confirm.js';
 import { interruptible } from '../shared/interrupt.js';
-import { Kubectl, type RunOptions } from '../shared/kubectl.js';
+import { Kubectl } from '../shared/kubectl.js';
 import type { Target } from '../shared/target.js';
-import { lead, patchOf } from './switch-service.js';
+import { checkClients } from './blocked-clients.js';
+import { MoverPod } from './mover-pod.js';
+import { applySwitch, ownerWarning, planSwitch, type ServiceSwitch } from './switch-service.js';
 
-export interface CutoverChoices {
-  /** Nothing is changed. */
+export interface CutoverOptions {
+  readonly request: CutoverRequest;
+  /** Only run the preflight checks. */
   readonly isCheck: boolean;
-  readonly isBack: boolean;
-  /** The origin is gone. */
-  readonly isLost: boolean;
-  /** A person has stopped all that writes. */
-  readonly areWritersStopped: boolean;
-  /** How many keys are compared first, or `all`. @default - the mover's sample */
-  readonly compare?: string;
-  /** Names of Services that lead to the side that takes writes. */
+  /** Replace this side's data instead of cutting over. */
+  readonly discard?: MigrationSide;
+  readonly compare: number | 'all';
+  readonly ignoreClients: boolean;
+  /** The Services to point at the side that accepts writes. */
   readonly services: readonly string[];
-  /** Told each step. */
-  readonly tell: (step: string) => void;
+  readonly isConfirmed: boolean;
+  readonly report: (line: string) => void;
 }
 
-/** As long as nodes may take to lead a Service's connections elsewhere, ms. */
-const LED_WITHIN_MS = 1000;
+/** How long the nodes may take to apply a changed Service. */
+const SERVICE_DELAY_MS = 1000;
+/** How long to wait for a mover that was lost during a cutover to report the outcome. */
+const OUTCOME_TIMEOUT_MS = 60_000;
+const OUTCOME_POLL_MS = 250;
 
-/** For a mover that was lost in a cut to be back, and to say how it has ended, ms. */
-const DECIDED_WITHIN_MS = 60_000;
-const ASK_AGAIN_MS = 250;
-
-/**
- * It can be repeated: where the writes have moved already, only the Services are led.
- * @returns the exit status: 0 where all was done
- */
-export async function cutOverInCluster(target: Target, choices: CutoverChoices): Promise<number> {
-  const { isCheck, isBack, isLost, services, tell } = choices;
+/** Runs `cutover`, and throws if it fails. If the writes have already moved, it only switches the Services. */
+export async function cutOverInCluster(target: Target, options: CutoverOptions): Promise<void> {
   const kubectl = new Kubectl(target.kubectl);
-  const mover = new MoverPod(kubectl, target.name, choices);
-  // What cannot be led is told before anything is changed.
-  const patches = await Promise.all(services.map((name) => patchOf(kubectl, target.name, name, isBack)));
-  if (isCheck) return (await mover.check()) ? EXIT.ok : EXIT.failed;
-  const wasMoved = (await mover.writer()) === mover.wanted;
-  if (wasMoved) tell(`the ${mover.wanted} takes writes already`);
-  else if (!isLost && !(await mover.check())) return EXIT.failed;
-  // Ctrl-C waits from here on: else applications would be left at a side that is closed.
-  return interruptible(async (signal) => {
-    let settle: (isMoved: boolean) => void = () => {};
-    const moved = new Promise<boolean>((resolve) => {
-      settle = resolve;
-    });
-    const leading = patches.map((patch) => lead(kubectl, patch, moved, tell));
-    const cut = wasMoved ? Promise.resolve(true) : mover.cut(() => settle(true), signal);
-    await Promise.all([cut.then(settle).finally(() => settle(false)), ...leading]);
-    if (!(await moved)) return EXIT.failed;
-    if (patches.length > 0) {
-      await sleep(LED_WITHIN_MS);
-      await mover.sendAway();
-    }
-    return EXIT.ok;
-  });
+  await new Cutover(kubectl, await MoverPod.find(kubectl, target.name), options).run();
 }
 
-/** Gives orders to the program in the mover's pod. */
-class MoverPod {
-  /** Who is to take writes. */
-  readonly wanted: Writer;
-  private readonly options: readonly string[];
-
+class Cutover {
   constructor(
     private readonly kubectl: Kubectl,
-    private readonly topology: string,
-    private readonly choices: CutoverChoices,
-  ) {
-    const { isBack, compare, areWritersStopped } = choices;
-    this.wanted = isBack ? 'origin' : 'successor';
-    this.options = [
-      ...(compare === undefined ? [] : ['--compare', compare]),
-      ...(areWritersStopped ? ['--writers-stopped'] : []),
-    ];
-  }
+    private readonly mover: MoverPod,
+    private readonly options: CutoverOptions,
+  ) {}
 
-  /** @returns whether nothing is in the way. A comparison takes as long as the data need. */
-  check(): Promise<boolean> {
-    return this.order(this.choices.isBack ? 'check-back' : 'check', { timeout: Number.POSITIVE_INFINITY });
-  }
-
-  /**
-   * @param moved told as soon as the other side takes writes: applications wait for it
-   * @returns whether it does
-   * @throws Error - where that cannot be told
-   */
-  async cut(moved: () => void, signal: AbortSignal): Promise<boolean> {
-    const { isBack, isLost, tell } = this.choices;
-    const onEvent = ({ event }: MoverEvent) => {
-      if (event === 'writes-moved') moved();
-    };
-    if (isLost) return this.order('let-go', { undisturbed: true }, onEvent);
-    const order = this.order(isBack ? 'back' : 'cutover', { undisturbed: true }, onEvent);
-    if (await order.catch((error: Error) => void tell(error.message))) return true;
-    // A cut that was broken off late is completed all the same.
-    for (const limit = Date.now() + DECIDED_WITHIN_MS; ; await sleep(ASK_AGAIN_MS)) {
-      const writer = await this.writer();
-      if (writer !== 'undecided') {
-        tell(writer === this.wanted ? `the ${writer} takes writes all the same` : `the writes stay at the ${writer}`);
-        return writer === this.wanted;
-      }
-      if (signal.aborted || Date.now() > limit) break;
+  async run(): Promise<void> {
+    const { kubectl, mover } = this;
+    const { request, isCheck, discard, services, report } = this.options;
+    if (discard) {
+      await this.announce(`This deletes all data of ${mover.describe(discard)}, and copies the other side again.`);
+      return mover.send({ command: 'discard', side: discard }, (event) => this.show(event));
     }
-    throw new Error(
-      'the cut was broken off, and the mover does not say which side takes writes: repeat this command when its pod runs and reaches both',
-    );
+    const isBack = request.to === 'source';
+    const switches = await Promise.all(services.map((name) => planSwitch(kubectl, mover, name, isBack)));
+    for (const { service } of isBack ? [] : switches) this.warn(ownerWarning(service));
+    if (isCheck) return this.check(switches);
+
+    const hasMoved = (await mover.writer()) === request.to;
+    if (hasMoved) report(`The ${request.to} already accepts writes.`);
+    else if (!request.force) await this.check(switches);
+    if (hasMoved && switches.length === 0) return;
+    await this.announce(this.describeChange(hasMoved));
+    // From here on Ctrl-C waits. Otherwise applications could be left on a side that refuses writes.
+    await interruptible((signal) => this.move(switches, hasMoved, signal));
   }
 
-  async writer(): Promise<Writer> {
-    let writer: Writer = 'undecided';
-    await this.order('writer', {}, (event) => {
-      if (event.event === 'writer') writer = event.writer;
-    }).catch(() => {});
-    return writer;
-  }
-
-  /** Clients that have come back to the old side meanwhile. The cut is done without it too. */
-  async sendAway(): Promise<void> {
-    await this.order('send-away', { undisturbed: true }).catch((error: Error) =>
-      this.choices.tell(`clients of the side that was left were not sent away; repeat this command: ${error.message}`),
-    );
-  }
-
-  private async order(word: string, options: RunOptions, onEvent?: (event: MoverEvent) => void): Promise<boolean> {
-    const { kubectl, topology } = this;
-    const deployment = `deployment/${new Names(topology).mover}`;
-    const onLine = (line: string) => {
-      const event = parseLogLine<MoverEvent>(line);
-      if (event) onEvent?.(event);
-      if (event?.event !== 'done' && event?.event !== 'writer') this.choices.tell(event?.message ?? line);
-    };
-    const { code, stderr } = await kubectl.attempt(
-      ['exec', deployment, '-c', 'mover', '--', 'node', MOVER_PROGRAM, word, ...this.options],
-      { ...options, onLine },
-    );
-    if (code === 0) return true;
-    // What was said already needs no second word.
-    const why = stderr.split('\n').filter((line) => line !== '' && !line.startsWith('command terminated'));
-    if (/deployments.* not found/.test(stderr)) {
-      throw new Error(
-        `${why.join('\n')}: nothing is moved for '${topology}'; give it 'migrateFrom' or 'migrateTo', and apply it`,
+  private async check(switches: readonly ServiceSwitch[]): Promise<void> {
+    const { kubectl, mover } = this;
+    const { request, compare, ignoreClients, report } = this.options;
+    let addresses: readonly string[] = [];
+    await mover.send({ command: 'check', ...request, compare }, (event) => {
+      if (event.event === 'clients') addresses = event.addresses;
+      else this.show(event);
+    });
+    if (!ignoreClients && (request.to === 'target') === (mover.direction === 'from')) {
+      const { problem, warnings } = await checkClients(
+        kubectl,
+        mover,
+        addresses,
+        switches.map(({ service }) => service),
       );
+      for (const warning of warnings) this.warn(warning);
+      if (problem) throw new Error(problem);
     }
-    if (why.length > 0) throw new Error(why.join('\n'));
-    return false;
+    report('The preflight checks have passed.');
+  }
+
+  private describeChange(hasMoved: boolean): string {
+    const { request, services } = this.options;
+    const [from, to] = [request.to === 'target' ? 'source' : 'target', request.to] as const;
+    const move = `This moves the writes from ${this.mover.describe(from)} to ${this.mover.describe(to)}.`;
+    return [
+      ...(hasMoved ? [] : [move]),
+      ...(request.force && !hasMoved ? ['Writes that have not been copied are lost.'] : []),
+      ...(services.length > 0 ? [`These Services are switched: ${services.join(', ')}.`] : []),
+    ].join(' ');
+  }
+
+  private async announce(change: string): Promise<void> {
+    const { report, isConfirmed } = this.options;
+    report(`Context: ${await contextOf(this.kubectl)}. Namespace: ${this.mover.namespace}.`);
+    report(change);
+    if (!isConfirmed) await confirm();
+  }
+
+  private async move(switches: readonly ServiceSwitch[], hasMoved: boolean, signal: AbortSignal): Promise<void> {
+    const { kubectl, mover } = this;
+    const { request, report } = this.options;
+    let onOutcome: (isMoved: boolean) => void = () => {};
+    const moved = new Promise<boolean>((resolve) => {
+      onOutcome = resolve;
+    });
+    const switching = switches.map(async (planned) => {
+      const { name } = planned.service.metadata;
+      if (await applySwitch(kubectl, planned, moved)) report(`The Service ${name} routes to the ${request.to}.`);
+      else if (await moved) report(`The Service ${name} is not switched, so it stays as it is.`);
+    });
+    const cutover = hasMoved ? Promise.resolve() : this.cutOver(() => onOutcome(true), signal);
+    const decided = cutover.then(() => onOutcome(true)).finally(() => onOutcome(false));
+    for (const result of await Promise.allSettled([decided, ...switching])) {
+      if (result.status === 'rejected') throw result.reason;
+    }
+    if (switches.length === 0) return;
+    await sleep(SERVICE_DELAY_MS);
+    await mover
+      .send({ command: 'disconnect-clients' }, () => {})
+      .catch((error: Error) =>
+        this.warn(`Some clients may still use the old side. Repeat this command. ${error.message}`),
+      );
+  }
+
+  /** @param onMoved called as early as possible, because applications are waiting for the Services */
+  private async cutOver(onMoved: () => void, signal: AbortSignal): Promise<void> {
+    const { request, report } = this.options;
+    const onEvent = (event: MoverEvent) => {
+      if (event.event === 'writes-moved') onMoved();
+      this.show(event);
+    };
+    try {
+      await this.mover.send({ command: 'cutover', ...request }, onEvent);
+    } catch (error) {
+      // A cutover that was interrupted after its commit is completed by the next mover.
+      const writer = await this.outcome(signal);
+      const { message } = error as Error;
+      if (writer === undefined)
+        throw new Error(`${message} It is unknown which side accepts writes. Repeat this command when the mover runs.`);
+      if (writer !== request.to) throw new Error(`${message} The writes stay on the ${writer}.`);
+      report(`${message} The ${writer} accepts writes.`);
+    }
+  }
+
+  private async outcome(signal: AbortSignal): Promise<MigrationSide | undefined> {
+    for (const deadline = Date.now() + OUTCOME_TIMEOUT_MS; ; await sleep(OUTCOME_POLL_MS)) {
+      const writer = await this.mover.writer();
+      if (writer !== undefined || signal.aborted || Date.now() > deadline) return writer;
+    }
+  }
+
+  private show({ event, message }: MoverEvent): void {
+    if (event === 'warning') this.warn(message);
+    else this.options.report(message);
+  }
+
+  private warn(warning: string | undefined): void {
+    if (warning !== undefined) this.options.report(`Warning: ${warning}`);
   }
 }

@@ -1,144 +1,128 @@
 import { Names } from '../../contract/names.js';
 import { SENTINEL_PORT } from '../../contract/ports.js';
 import type { Kubectl } from '../shared/kubectl.js';
+import { type Service, SWITCH_ANNOTATION, SWITCHED_LABEL, type Switch, switchOf } from '../shared/switched-service.js';
+import type { MoverPod } from './mover-pod.js';
 
-interface Port {
-  readonly port: number;
-  readonly targetPort?: number | string;
-}
-
-interface Service {
-  readonly metadata: {
-    readonly name: string;
-    readonly namespace: string;
-    readonly annotations?: Readonly<Record<string, string>>;
-  };
-  readonly spec: { readonly selector?: object; readonly ports: readonly Port[]; readonly clusterIP?: string };
-}
-
-interface Deployment {
-  readonly spec: {
-    readonly template: {
-      readonly spec: { readonly containers: readonly { readonly env: readonly { name: string; value?: string }[] }[] };
-    };
-  };
-}
-
-/** What turns a Service; empty where it leads there already. */
-export interface Patch {
-  readonly name: string;
+/** A Service, and the JSON patch that switches it. */
+export interface ServiceSwitch {
+  readonly service: Service;
   readonly patch: readonly object[];
 }
 
-/** Where a Service led before. */
-const BEFORE = 'redis-sentinel.cdk8s.io/led-to';
+/** Longer than a cutover, including the wait for one that was interrupted. */
+const PATCH_TIMEOUT_MS = 300_000;
 
-/** Longer than a cut, and the wait for one that was broken off, ms. */
-const PATCH_TIMEOUT_MS = 150_000;
+/** The labels and annotations by which tools mark the objects that they manage. The first match counts. */
+const OWNERS: readonly (readonly [tool: string, key: RegExp])[] = [
+  ['Argo CD', /^argocd\.argoproj\.io\/(instance|tracking-id)$/],
+  ['Flux', /^(kustomize|helm)\.toolkit\.fluxcd\.io\/name$/],
+  ['Helm', /^(meta\.helm\.sh\/release-name|helm\.sh\/chart)$/],
+  ['kubectl apply', /^kubectl\.kubernetes\.io\/last-applied-configuration$/],
+];
 
-/** The command is started before the cut, and is told its object after it: to start takes it longer than all the rest. */
-export async function lead(
+/** Computes the change to a Service. Throws if the Service cannot be switched. */
+export async function planSwitch(
   kubectl: Kubectl,
-  { name, patch }: Patch,
+  mover: MoverPod,
+  name: string,
+  isBack: boolean,
+): Promise<ServiceSwitch> {
+  const service = await getService(kubectl, name);
+  const { metadata, spec } = service;
+  const earlier = switchOf(service);
+  const before = earlier?.before ?? { selector: spec.selector, ports: spec.ports };
+  const { [SWITCHED_LABEL]: _topology, ...labels } = metadata.labels ?? {};
+  const { [SWITCH_ANNOTATION]: _switch, ...annotations } = metadata.annotations ?? {};
+  if (isBack) return { service, patch: earlier ? patchOf(before, labels, annotations) : [] };
+
+  assertSwitchable(service, mover);
+  const names = new Names(mover.topology);
+  const isForSentinels = spec.ports?.some(({ port }) => port === SENTINEL_PORT);
+  const model = await getService(kubectl, isForSentinels ? names.sentinels : names.master).catch((error: Error) => {
+    throw new Error(`${error.message}. To switch the Service ${name}, add 'access: { master: true }' to the topology.`);
+  });
+  const ports = spec.ports?.map((port) => ({
+    ...port,
+    targetPort: isForSentinels && port.port !== SENTINEL_PORT ? 'redis' : model.spec.ports?.[0]?.targetPort,
+  }));
+  const { selector } = model.spec;
+  const note = { [SWITCH_ANNOTATION]: JSON.stringify({ before, selector } satisfies Switch) };
+  return {
+    service,
+    patch: patchOf({ selector, ports }, { ...labels, [SWITCHED_LABEL]: mover.topology }, { ...annotations, ...note }),
+  };
+}
+
+/** Returns a warning if a tool manages the Service, and would therefore revert the switch. */
+export function ownerWarning({ metadata }: Service): string | undefined {
+  const keys = Object.keys({ ...metadata.labels, ...metadata.annotations });
+  const operator = metadata.ownerReferences?.find(({ controller }) => controller);
+  const [tool] = operator
+    ? [`${operator.kind} ${operator.name}`]
+    : (OWNERS.find(([, key]) => keys.some((one) => key.test(one))) ?? []);
+  if (tool === undefined) return undefined;
+  return `The Service ${metadata.name} is managed by ${tool}. If its manifest is applied again, it no longer routes to the topology. Suspend syncs and upgrades of the source first.`;
+}
+
+/**
+ * Patches a Service as soon as the writes have moved. kubectl is started beforehand and waits for its input, because
+ * its start takes longer than the whole cutover.
+ * @returns whether the Service was patched
+ */
+export async function applySwitch(
+  kubectl: Kubectl,
+  { service, patch }: ServiceSwitch,
   moved: Promise<boolean>,
-  tell: (step: string) => void,
-): Promise<void> {
+): Promise<boolean> {
+  if (patch.length === 0) return false;
+  const { name } = service.metadata;
   const object = JSON.stringify({ apiVersion: 'v1', kind: 'Service', metadata: { name } });
-  const patching =
-    patch.length === 0
-      ? moved
-      : kubectl.run(['patch', '-f', '-', '--type=json', '-p', JSON.stringify(patch)], {
-          undisturbed: true,
-          timeout: PATCH_TIMEOUT_MS,
-          stdin: moved.then((isMoved) => (isMoved ? object : '')),
-        });
-  const failed = await patching.then(
+  const stdin = moved.then((isMoved) => (isMoved ? object : ''));
+  const args = ['patch', '-f', '-', '--type=json', '-p', JSON.stringify(patch)];
+  const failure = await kubectl.run(args, { undisturbed: true, timeout: PATCH_TIMEOUT_MS, stdin }).then(
     () => undefined,
     (error: Error) => error,
   );
-  // Without an object it has nothing to do, and says so.
-  if (!(await moved)) return;
-  if (failed) throw failed;
-  tell(`the service ${name} leads there now`);
+  // Without input kubectl fails, which is expected.
+  if (!(await moved)) return false;
+  if (failure)
+    throw new Error(
+      `The writes have moved, but the Service ${name} was not switched. Repeat this command. ${failure.message}`,
+    );
+  return true;
 }
 
-/** @throws Error - where that Service cannot be led, with what to do */
-export async function patchOf(kubectl: Kubectl, topology: string, name: string, isBack: boolean): Promise<Patch> {
-  const { spec, metadata } = await serviceOf(kubectl, name);
-  const replace = (path: string, value: unknown) => ({ op: 'replace', path, value });
-  const note = `/metadata/annotations/${BEFORE.replace('/', '~1')}`;
-  if (isBack) {
-    const before = metadata.annotations?.[BEFORE];
-    if (before === undefined)
-      throw new Error(`the service '${name}' has led nowhere else: leave out --switch-service ${name}`);
-    const { selector, ports } = JSON.parse(before) as Service['spec'];
-    return {
-      name,
-      patch: [replace('/spec/selector', selector), replace('/spec/ports', ports), { op: 'remove', path: note }],
-    };
+function assertSwitchable({ metadata: { name, namespace }, spec }: Service, mover: MoverPod): void {
+  if (mover.direction === 'to') {
+    throw new Error(`--switch-service only points Services at a topology. Point ${name} at the target yourself.`);
   }
-  if (metadata.annotations?.[BEFORE] !== undefined) return { name, patch: [] };
-  const names = new Names(topology);
   if (spec.clusterIP === 'None') {
     throw new Error(
-      `the service '${name}' is headless: the old servers find each other by it, and would follow the topology. Lead another one there, or one of your own that applications know`,
+      `The Service ${name} is headless, and the source's servers use it to find each other. Switch a Service that only applications use.`,
     );
   }
-  const settings = await settingsOfMover(kubectl, names);
-  if (settings.get('DIRECTION') === 'out') {
-    throw new Error(
-      `'${topology}' has a successor, and --switch-service leads to the topology: lead the service '${name}' to the successor yourself`,
-    );
-  }
-  if (hostsOfOrigin(settings).some((host) => isServedBy(host, metadata))) {
-    throw new Error(
-      `the topology finds its origin by the service '${name}', and would find itself afterwards: give 'migrateFrom' another address, such as the headless service of the same servers, and apply it`,
-    );
-  }
-  // A Service that leads to Sentinels has to lead to ours; one that does not, to the master.
-  const isForSentinels = spec.ports.some(({ port }) => port === SENTINEL_PORT);
-  const model = await serviceOf(kubectl, isForSentinels ? names.sentinels : names.master).catch((error: Error) => {
-    throw new Error(`${error.message}: to lead '${name}' to the master, give the topology 'access: { master: true }'`);
+  const isUsedByMover = mover.externalHosts.some((host) => {
+    const [first, second = namespace, third = 'svc'] = host.split('.');
+    return first === name && second === namespace && third === 'svc';
   });
-  const [leading] = model.spec.ports;
-  const ports = spec.ports.map((port) =>
-    isForSentinels && port.port !== SENTINEL_PORT
-      ? { ...port, targetPort: 'redis' }
-      : { ...port, targetPort: leading?.targetPort },
-  );
-  const annotations = {
-    ...metadata.annotations,
-    [BEFORE]: JSON.stringify({ selector: spec.selector, ports: spec.ports }),
+  if (isUsedByMover) {
+    throw new Error(
+      `The mover reaches the source through the Service ${name}, so that Service cannot be switched. Set 'migrateFrom' to another address of the same servers, such as their headless Service.`,
+    );
+  }
+}
+
+function patchOf({ selector, ports }: Switch['before'], labels: object, annotations: object): object[] {
+  const values = {
+    '/metadata/labels': labels,
+    '/metadata/annotations': annotations,
+    '/spec/selector': selector ?? {},
+    '/spec/ports': ports,
   };
-  return {
-    name,
-    patch: [
-      { op: 'add', path: '/metadata/annotations', value: annotations },
-      replace('/spec/selector', model.spec.selector),
-      replace('/spec/ports', ports),
-    ],
-  };
+  return Object.entries(values).map(([path, value]) => ({ op: 'add', path, value }));
 }
 
-/** By which the mover finds both sides, and what it calls them. */
-async function settingsOfMover(kubectl: Kubectl, { mover }: Names): Promise<ReadonlyMap<string, string>> {
-  const { spec } = JSON.parse(await kubectl.run(['get', 'deployment', mover, '-o', 'json'])) as Deployment;
-  const variables = spec.template.spec.containers.flatMap(({ env }) => env);
-  return new Map(variables.map(({ name, value = '' }) => [name, value]));
-}
-
-function hostsOfOrigin(settings: ReadonlyMap<string, string>): string[] {
-  return ['ORIGIN_SENTINELS', 'ORIGIN_SERVER']
-    .flatMap((name) => (settings.get(name) ?? '').split(','))
-    .map((address) => address.replace(/:\d+$/, ''));
-}
-
-/** `redis`, `redis.shop`, `redis.shop.svc.cluster.local`. */
-function isServedBy(host: string, { name, namespace }: Service['metadata']): boolean {
-  const [first, second = namespace, third = 'svc'] = host.split('.');
-  return first === name && second === namespace && third === 'svc';
-}
-
-async function serviceOf(kubectl: Kubectl, name: string): Promise<Service> {
-  return JSON.parse(await kubectl.run(['get', 'service', name, '-o', 'json'])) as Service;
+async function getService(kubectl: Kubectl, name: string): Promise<Service> {
+  return JSON.parse(await kubectl.run(['get', 'service', name, '-o', 'json']));
 }

@@ -11,3 +11,9 @@ export const IN_CLUSTER: readonly Option[] = [
   },
   { name: '--context', value: 'CONTEXT', example: 'kind-kind', meaning: "kubectl's; the current one unless given" },
 ];
+
+export const YES: Option = {
+  name: '--yes',
+  short: '-y',
+  meaning: 'do not ask for confirmation; required if standard input is not a terminal',
+};

@@ -21,6 +21,7 @@ import type { Observation, PodSeen } from './observe.js';
 import { passwordFindings, passwordRows } from './passwords.js';
 import { incarnationOf, isReceiving, receivingFindings } from './receiving.js';
 import { type InfoSeen, infoOf, NOTHING, type Seen, viewOf } from './seen.js';
+import { switchedServiceFindings } from './switched-services.js';
 
 /** What is seen of a topology, and what is wrong with it: no I/O, no clock. */
 export function judge(observation: Observation): Judgement {
@@ -56,6 +57,7 @@ export function judge(observation: Observation): Judgement {
     ...clientFindings(agents),
     ...movingFindings(observation.moving),
     ...(isReceiving(incarnation) ? [] : backupFindings(topology, observation.backups, incarnation?.id)),
+    ...switchedServiceFindings(observation.topology, observation.revertedServices),
     ...clockFindings(pods),
     ...memoryFindings(pods),
     ...versionFindings(observation),

@@ -1,7 +1,7 @@
 import type { BackupEvent } from '../../contract/backup.js';
 import { COMPONENT } from '../../contract/labels.js';
 import { checkVersion, parseLogLine } from '../../contract/log.js';
-import { MOVER_STATUS_VERSION, type MoverEvent, type MoverStatus } from '../../contract/mover.js';
+import { MOVER_STATUS_VERSION, type MoverCommand, type MoverEvent, type MoverStatus } from '../../contract/mover.js';
 import { MOVER_PROGRAM } from '../../contract/paths.js';
 import type { Kubectl } from '../shared/kubectl.js';
 import type { Pod } from '../shared/kubernetes.js';
@@ -16,6 +16,7 @@ export interface MovingSeen extends Pick<MoverStatus, 'phase' | 'text'> {
 type Ask = (...command: string[]) => Promise<{ readonly isAnswer: boolean; readonly line: string }>;
 
 const TIMEOUT_MS = 4000;
+const STATUS: MoverCommand = { command: 'status' };
 
 /** @returns undefined where there is no mover, and no restore that has yet to succeed */
 export async function observeMoving(
@@ -36,18 +37,18 @@ export async function observeMoving(
   return mover && askMover(mover.metadata.name, ask);
 }
 
-/** The topology itself is as healthy as without it. */
+/** A stalled copy is a warning, because the topology's own servers are not affected. */
 export function* movingFindings(seen: MovingSeen | undefined): Generator<Finding> {
   if (seen?.phase !== 'waiting') return;
   yield {
     kind: 'warning',
-    what: `its data are not moved now: ${seen.text}`,
-    fix: `it tries again for as long as its pod runs; kubectl logs ${seen.pod} tells what was in the way before`,
+    what: `data is not being copied: ${seen.text}`,
+    fix: `The pod keeps retrying. For earlier errors, run kubectl logs ${seen.pod}`,
   };
 }
 
 async function askMover(pod: string, ask: Ask): Promise<MovingSeen> {
-  const { line } = await ask('exec', pod, '-c', 'mover', '--', 'node', MOVER_PROGRAM, 'status');
+  const { line } = await ask('exec', pod, '-c', 'mover', '--', 'node', MOVER_PROGRAM, JSON.stringify(STATUS));
   const event = parseLogLine<MoverEvent>(line);
   if (event?.event === 'status') return { ...checkVersion(event.status, MOVER_STATUS_VERSION), pod };
   return { pod, phase: 'waiting', text: line };

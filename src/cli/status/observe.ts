@@ -8,6 +8,7 @@ import type { Target } from '../shared/target.js';
 import { type BackupsSeen, type BackupsUnreadable, observeBackups } from './backups.js';
 import { type MovingSeen, observeMoving } from './moving.js';
 import { type PodProblem, podProblem } from './pod-problem.js';
+import { observeSwitchedServices } from './switched-services.js';
 
 export interface PodSeen {
   readonly name: string;
@@ -38,6 +39,8 @@ export interface Observation {
   readonly moving?: MovingSeen;
   /** Undefined if the topology has no backups. */
   readonly backups?: BackupsSeen | BackupsUnreadable;
+  /** The Services that a cutover has pointed at the topology, and whose selectors have changed since. */
+  readonly revertedServices?: readonly string[];
   /** Of the containers of all its pods, those of proxies and Jobs too. */
   readonly images: readonly string[];
   /** In UTC, as `2026-12-18`. */
@@ -64,14 +67,16 @@ export async function observe({ name }: Target, kubectl: Kubectl, signal?: Abort
   }
   // Only there does it matter.
   const kubernetes = asked.some(({ agent }) => agent?.certificate) ? await versionOf(kubectl, signal) : undefined;
-  const [moving, backups] = await Promise.all([
+  const [moving, revertedServices, backups] = await Promise.all([
     observeMoving(allPods, kubectl, signal),
+    observeSwitchedServices(name, kubectl, signal),
     observeBackups(name, allPods, kubectl, signal),
   ]);
   return {
     topology: name,
     kubernetes,
     moving,
+    revertedServices,
     backups,
     sets,
     pods: asked,

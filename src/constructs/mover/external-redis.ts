@@ -1,7 +1,7 @@
 import type { NamedSecret, SecretKeyProps, SecretName } from '../auth/auth.js';
 import type { TlsSecretKeys } from '../kube/tls-volume.js';
 
-/** How to be let in there. */
+/** The credentials and TLS settings for an external Redis. */
 export interface ExternalRedisProps {
   /**
    * The Secret with the password, and its key.

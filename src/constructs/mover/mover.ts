@@ -5,7 +5,7 @@ import { Construct } from 'constructs';
 import { clientLabels, type Labels, selector } from '../../contract/labels.js';
 import { Names, topologyOfService } from '../../contract/names.js';
 import { MOVER_PROGRAM, PROGRAM_DIR } from '../../contract/paths.js';
-import { MOVER_PORT } from '../../contract/ports.js';
+import { AGENT_PORT, FEED_PORT, MOVER_PORT } from '../../contract/ports.js';
 import { variables } from '../kube/container.js';
 import { addObject, metadata, type PartProps } from '../kube/objects.js';
 import { type ContainerSpec, RESTRICTED_CONTAINER, type Volume } from '../kube/pod.js';
@@ -25,23 +25,25 @@ import {
   type Variables,
 } from './topology-side.js';
 
-/** Of the other side, beside the topology's own. */
 const EXTERNAL_AUTH_DIR = '/etc/redis-sentinel/external-auth';
 const EXTERNAL_TLS_DIR = '/etc/redis-sentinel/external-tls';
 
-/** Some 80 MiB are under way at the most, beside Node and the largest value. */
+/** Only the mover's container mounts this directory, so other containers cannot send commands. */
+const SOCKET_DIR = '/run/mover';
+
+/** Enough for Node.js, the buffers, and one large value that has to be copied as a whole. */
 const RESOURCES: ContainerResources = {
   requests: { cpu: '100m', memory: Size.mebibytes(512) },
   limits: { memory: Size.mebibytes(512) },
 };
 
-/** Nobody connects to it but who collects metrics. */
+/** The ports of the mover's pod. */
 export const MOVER_LISTENERS: readonly Listener[] = [{ port: MOVER_PORT, audience: ['metrics'] }];
 
 export interface MoverProps extends PartProps, TopologySide {
   readonly external: ExternalRedis;
-  /** Whether data come from there, or go there. */
-  readonly direction: 'in' | 'out';
+  /** Whether the topology migrates from the external Redis or to it. */
+  readonly direction: 'from' | 'to';
   /** Labels that let the pod through the topology's NetworkPolicy. */
   readonly clientLabels: Labels;
   readonly image: string;
@@ -49,8 +51,8 @@ export interface MoverProps extends PartProps, TopologySide {
 }
 
 /**
- * One pod that reads from the side that takes writes, as a replica does, and writes what it hears on the other side. Its
- * replication offset is kept with the data, so it may be ended at any time.
+ * A pod that replicates from the side of a migration that accepts writes, and keeps the other side in sync. It has no
+ * state of its own, so it can be deleted at any time.
  */
 export class Mover extends Construct {
   /** Name of the Deployment. */
@@ -65,7 +67,7 @@ export class Mover extends Construct {
     addObject(this, 'Resource', 'Deployment', metadata(props, names.mover, 'mover'), {
       spec: {
         replicas: 1,
-        // Two of them would write everything twice.
+        // The head of a receiving topology follows only one mover.
         strategy: { type: 'Recreate' },
         selector: { matchLabels: selector(props.topology, 'mover') },
         template: podTemplate({
@@ -82,7 +84,7 @@ export class Mover extends Construct {
   }
 }
 
-/** The other side may be a topology too, whose NetworkPolicy lets in its own clients alone. */
+/** The external Redis can be another topology, whose NetworkPolicy only admits pods with its client label. */
 function labelsFor({ server, sentinels }: ExternalRedis): Labels {
   const topologies = [server ?? [], sentinels].flat().flatMap((host) => topologyOfService(host) ?? []);
   return Object.assign({}, ...topologies.map(clientLabels));
@@ -92,19 +94,21 @@ function containerOf(props: MoverProps): ContainerSpec {
   const { external, direction } = props;
   const mount = (name: string, mountPath: string, isThere: boolean) =>
     isThere ? [{ name, mountPath, readOnly: true }] : [];
-  const [ours, theirs] = direction === 'in' ? ['SUCCESSOR', 'ORIGIN'] : ['ORIGIN', 'SUCCESSOR'];
   return {
     name: 'mover',
     image: props.image,
     command: ['node', '--max-old-space-size=256', MOVER_PROGRAM],
     env: [
       { name: 'NAMESPACE', valueFrom: { fieldRef: { fieldPath: 'metadata.namespace' } } },
+      { name: 'POD_IP', valueFrom: { fieldRef: { fieldPath: 'status.podIP' } } },
       ...variables({
         PORT: MOVER_PORT,
-        // For `cutover --switch-service`; to the program both sides are alike.
+        AGENT_PORT,
+        FEED_PORT,
+        SOCKET: `${SOCKET_DIR}/commands.sock`,
         DIRECTION: direction,
-        ...prefixed(`${ours}_`, topologyVariables(props)),
-        ...prefixed(`${theirs}_`, of(external)),
+        ...prefixed('TOPOLOGY_', topologyVariables(props)),
+        ...prefixed('EXTERNAL_', externalVariables(external)),
       }),
     ],
     ports: [{ name: 'mover', containerPort: MOVER_PORT }],
@@ -119,6 +123,7 @@ function containerOf(props: MoverProps): ContainerSpec {
     terminationMessagePolicy: 'FallbackToLogsOnError',
     volumeMounts: [
       ...mount('program', PROGRAM_DIR, true),
+      { name: 'socket', mountPath: SOCKET_DIR },
       ...topologyMounts(props),
       ...mount('external-password', EXTERNAL_AUTH_DIR, external.password !== undefined),
       ...mount('external-tls', EXTERNAL_TLS_DIR, external.tls !== undefined),
@@ -126,9 +131,16 @@ function containerOf(props: MoverProps): ContainerSpec {
   };
 }
 
-function of({ server, sentinels, masterName, user, password, sentinelPassword, tls }: ExternalRedis): Variables {
+function externalVariables({
+  server,
+  sentinels,
+  masterName,
+  user,
+  password,
+  sentinelPassword,
+  tls,
+}: ExternalRedis): Variables {
   return {
-    NAME: `the Redis at ${server ?? sentinels[0]}`,
     ...(server === undefined ? { SENTINELS: sentinels.join(','), MASTER_NAME: masterName } : { SERVER: server }),
     ...(user !== undefined && { USER: user }),
     ...(password && { PASSWORD_FILE: `${EXTERNAL_AUTH_DIR}/password` }),
@@ -141,13 +153,14 @@ function volumesOf(props: MoverProps, config: readonly string[]): Volume[] {
   const { external } = props;
   return [
     configMapsVolume('program', config),
+    { name: 'socket', emptyDir: { medium: 'Memory', sizeLimit: '1Mi' } },
     ...topologyVolumes(props),
     ...secretVolume('external-password', external.password, props),
     ...externalTls(props),
   ];
 }
 
-/** Of its certificates only those that are named. */
+/** Mounts only the keys of the TLS Secret that the topology file names. */
 function externalTls({ external: { tls }, pod }: MoverProps): Volume[] {
   if (!tls) return [];
   const files = Object.keys(TLS_FILES) as TlsFile[];

@@ -313,7 +313,7 @@ export class RedisSentinel extends Construct {
     return new Mover(this, 'Mover', {
       ...this.part,
       external,
-      direction: migrateFrom ? 'in' : 'out',
+      direction: migrateFrom ? 'from' : 'to',
       masterName,
       sentinelAddresses: this.verifiedAddresses,
       secrets: this.secrets,

@@ -1,58 +1,70 @@
 import type { Endpoint } from '../../redis/endpoint.js';
 import { type Info, parseInfo } from '../../redis/info.js';
-import type { Reply } from '../../redis/outcome.js';
-import type { Argument } from '../replication/rdb/restore.js';
-import { isOwnKey } from './marker.js';
+import { isList, type Reply } from '../../redis/outcome.js';
+import type { Argument } from '../replication/resp.js';
+import { MARKER_KEY } from './marker.js';
 import { errorIn, Pipe, type PipeOptions } from './pipe.js';
 
-/** Any bytes as a string, one character for each, so that they can be compared and kept in a Set. */
+/** Binary data as a string with one character for each byte, so that it can be compared and kept in a Set. */
 export type Bytes = string;
 
 export function bufferOf(bytes: Bytes): Buffer {
   return Buffer.from(bytes, 'latin1');
 }
 
-/** Keys that one SCAN is asked for. */
-const PAGE = 500;
+/** The server replied with an error. The connection is still usable. */
+export class ErrorReply extends Error {}
 
-/** Asks a server about keys and values that need not be text. Commands that are not awaited one by one are pipelined. */
+const SCAN_COUNT = 500;
+
+/** A client for binary keys and values. Commands that are not awaited one by one are pipelined. */
 export class ByteClient {
   private readonly pipe: Pipe;
-  private readonly waiting = new Set<(why: Error) => void>();
+  private readonly waiting = new Set<(reason: Error) => void>();
   private failure?: Error;
 
   constructor(endpoint: Endpoint, onMessage?: PipeOptions['onMessage']) {
-    this.pipe = new Pipe(endpoint, (why) => this.close(why), { isBinary: true, onMessage });
+    this.pipe = new Pipe(endpoint, (reason) => this.close(reason), { onMessage });
   }
 
-  /**
-   * @returns the reply, whose strings are `Bytes`
-   * @throws Error - with what the server said, or why the connection has ended
-   */
+  /** Returns the reply, whose strings are `Bytes`. Throws an `ErrorReply`, or the reason why the connection has closed. */
   ask<T extends Reply = Reply>(...command: Argument[]): Promise<T> {
+    return this.send(command) as Promise<T>;
+  }
+
+  /** Like `ask()`, for commands that have more arguments than a function call can take. */
+  send(command: readonly Argument[]): Promise<Reply> {
     if (this.failure) return Promise.reject(this.failure);
     return new Promise((resolve, reject) => {
       this.waiting.add(reject);
       this.pipe.send(command, (reply) => {
         this.waiting.delete(reject);
-        const error = errorIn(reply);
-        if (error === undefined) resolve(reply as T);
-        else reject(new Error(`${command[0]} is refused: ${error}`));
+        const error = isList(reply) ? undefined : errorIn(reply);
+        if (error === undefined) resolve(reply);
+        else reject(new ErrorReply(`${command[0]} failed: ${error}`));
       });
     });
   }
 
-  /** @returns the reply to each command */
+  /** Returns the reply to each command, which may be an error. Returns null if a watched key has changed. */
+  async tryTransaction(commands: readonly (readonly Argument[])[]): Promise<readonly Reply[] | null> {
+    const replies = await Promise.all([['MULTI'], ...commands, ['EXEC']].map((command) => this.send(command)));
+    return replies.at(-1) as readonly Reply[] | null;
+  }
+
+  /** Returns the reply to each command. Throws if any of them fails. */
   async transaction(commands: readonly (readonly Argument[])[]): Promise<readonly Reply[]> {
-    const replies = await Promise.all([['MULTI'], ...commands, ['EXEC']].map((command) => this.ask(...command)));
-    return replies.at(-1) as readonly Reply[];
+    const replies = (await this.tryTransaction(commands)) ?? [];
+    const error = errorIn(replies);
+    if (error !== undefined) throw new ErrorReply(error);
+    return replies;
   }
 
   async info(section: string): Promise<Info> {
     return parseInfo(await this.ask<string>('INFO', section));
   }
 
-  /** Those that have keys, and how many. */
+  /** Returns the number of keys in each database that is not empty. */
   async databases(): Promise<Map<number, number>> {
     const lines = (await this.ask<string>('INFO', 'keyspace')).matchAll(/^db(\d+):keys=(\d+)/gm);
     return new Map([...lines].map(([, database, keys]) => [Number(database), Number(keys)]));
@@ -62,27 +74,28 @@ export class ByteClient {
     await this.ask('SELECT', String(database));
   }
 
-  /** The applications' keys, a page at a time; one may come twice. Another database may be selected between pages. */
+  /** Yields the keys of a database in pages, without the marker. A key can appear twice. */
   async *scan(database: number): AsyncGenerator<Bytes[]> {
     let cursor = '0';
     do {
+      // The caller may select another database between pages.
       await this.select(database);
-      const [next, keys] = await this.ask<[string, Bytes[]]>('SCAN', cursor, 'COUNT', String(PAGE));
-      yield keys.filter((key) => !isOwnKey(bufferOf(key)));
+      const [next, keys] = await this.ask<[string, Bytes[]]>('SCAN', cursor, 'COUNT', String(SCAN_COUNT));
+      yield keys.filter((key) => database !== 0 || key !== MARKER_KEY);
       cursor = next;
     } while (cursor !== '0');
   }
 
-  /** Those of the keys that the selected database does not have. */
+  /** Returns the keys that do not exist in the selected database. */
   async missing(keys: readonly Bytes[]): Promise<Bytes[]> {
     const counts = await Promise.all(keys.map((key) => this.ask('EXISTS', bufferOf(key))));
     return keys.filter((_, index) => counts[index] === 0);
   }
 
-  close(why = new Error('it was ended here')): void {
-    this.failure ??= why;
+  close(reason = new Error('The mover closed the connection.')): void {
+    this.failure ??= reason;
     this.pipe.close();
-    for (const reject of this.waiting) reject(why);
+    for (const reject of this.waiting) reject(reason);
     this.waiting.clear();
   }
 }

@@ -1,18 +1,17 @@
 import type { ByteClient } from './byte-client.js';
-import { MARKER } from './marker.js';
+import { MARKER_KEY } from './marker.js';
 import { unlessWithheld } from './refusal.js';
 
-/** When a key expires, in ms since 1970; or NEVER, or GONE. */
-export type Expiry = (key: Buffer) => Promise<number>;
+/** The command that returns a key's TTL on a server. */
+export interface ExpiryCommand {
+  readonly name: 'PEXPIRETIME' | 'PTTL';
+  /** Converts its reply to milliseconds since 1970. Negative replies, which mean no TTL or no key, are unchanged. */
+  toTime(reply: number): number;
+}
 
-export const NEVER = -1;
-export const GONE = -2;
-
-/** Exact from Redis 7 on. Older servers tell only the time that is left, which is counted from their answer. */
-export async function expiryAt(server: ByteClient): Promise<Expiry> {
-  const isExact = (await server.ask('PEXPIRETIME', MARKER).catch(unlessWithheld)) !== null;
-  return async (key) => {
-    const time = Number(await server.ask(isExact ? 'PEXPIRETIME' : 'PTTL', key));
-    return isExact || time < 0 ? time : Date.now() + time;
-  };
+/** `PEXPIRETIME` is exact, but servers before Redis 7 only return the remaining time. */
+export async function expiryCommand(server: ByteClient): Promise<ExpiryCommand> {
+  const isExact = (await server.ask('PEXPIRETIME', MARKER_KEY).catch(unlessWithheld)) !== null;
+  if (isExact) return { name: 'PEXPIRETIME', toTime: (reply) => reply };
+  return { name: 'PTTL', toTime: (reply) => (reply < 0 ? reply : Date.now() + reply) };
 }

@@ -1,236 +1,273 @@
-import { setTimeout as sleep } from 'node:timers/promises';
-import type { MoverEvent } from '../../contract/mover.js';
-import { MOVER_STATUS_VERSION, type MoverStatus, type Writer } from '../../contract/mover.js';
+import type { CutoverRequest, MigrationSide, MoverEvent, MoverStatus } from '../../contract/mover.js';
+import { ReceivingTopology } from '../replication/receiving-topology.js';
 import type { Logger } from '../runtime/log.js';
-import { type Comparison, compare, type Extent } from './compare.js';
-import { type CutChoices, caughtUp, cutOver, leave, obstacles, open, UNHURRIED_MS, writerOf } from './cutover.js';
-import { assertApart, type Direction, findWriter, settleDirection } from './direction.js';
-import { type Following, HasOwnData } from './follower.js';
-import { Followers } from './followers.js';
-import { BECOME_INDEPENDENT, MARKER, markerText, NO_POSITION } from './marker.js';
-import { unlessWithheld } from './refusal.js';
-import { sendAway } from './send-away.js';
-import { once, type Side } from './side.js';
-import { close, isClosed } from './write-access.js';
+import { Backoff } from '../runtime/retry.js';
+import { Attempt } from './attempt.js';
+import { disconnectClients, disconnectWriters } from './clients.js';
+import type { Extent } from './compare/compare.js';
+import { type CutoverContext, CutoverSteps } from './cutover-steps.js';
+import { type CutoverState, RECOVERY, startCutover } from './decide/cutover.js';
+import type { Ownership } from './decide/ownership.js';
+import { Ledger } from './ledger.js';
+import { assertReady, inspect } from './preflight.js';
+import { type MoverOptions, Roles } from './roles.js';
+import { runCutover } from './run-cutover.js';
+import { Independent, statusOf } from './status.js';
+import { HeadConnector } from './sync/head.js';
+import { Inbound } from './sync/inbound.js';
+import { hasCompleteCopy, startOutbound } from './sync/outbound.js';
+import type { Session } from './sync/session.js';
+import { Task } from './task.js';
 
-const FIRST_RETRY_MS = 250;
-/** After a copy that has failed, ms: each one costs the other side a fork. */
-const LAST_RETRY_MS = 10_000;
-/** While a side is not reached, ms: a cut that was broken off may have left it closed. */
-const UNREACHED_RETRY_MS = 500;
-/** What is noted on the successor expires after a month, ms. */
-const NOTE_AGAIN_MS = 60 * 60 * 1000;
-/** So often the side that writes is asked for its offset, and the other one whether it is closed, ms. */
-const LOOK_MS = 2000;
+const MONITOR_INTERVAL_MS = 2000;
 
-/** Keeps one side in step with the other, whichever that is, for as long as it runs. Both keep on disk what it must know. */
+/** The mover ended an attempt on purpose, and starts the next one at once. */
+class Restart extends Error {}
+
+/** Keeps one side of a migration in sync with the other, and moves the writes between them on request. */
 export class Mover {
-  private direction: Direction = 'in';
-  private readonly followers = new Followers();
-  private follower?: Following;
-  /** Whether the side that was left could not be closed. */
-  private isLeftOpen = false;
-  private trouble?: string;
-  private isIndependent = false;
-  private isCutting = false;
-  private masterOffset = 0;
-  private notedAt = performance.now();
-  private isOver = false;
-  private looking?: Promise<void>;
-  /** The side that a cut has left, and that failed before it had noted so. */
-  private unmarked?: Side;
+  private readonly ledger: Ledger;
+  private readonly head: HeadConnector;
+  private readonly inbound: Inbound;
+  private attempt = new Attempt(false);
+  private nextAttempt = new Attempt(false);
+  private failure?: Error;
+  /** The roles as the agents last reported them. */
+  private roles?: Roles;
+  /** The work of the current attempt that changes a side. A cutover waits for it. */
+  private work: Promise<unknown> = Promise.resolve();
+  /** The running cutover. The next attempt waits for it. */
+  private cutover?: Promise<unknown>;
+  private disconnecting = new AbortController();
+  private delay = new AbortController();
+  private mayProbe = false;
+  private isStopped = false;
 
   constructor(
-    private readonly origin: Side,
-    private readonly successor: Side,
+    private readonly options: MoverOptions,
     private readonly log: Logger<MoverEvent>,
-  ) {}
-
-  get state(): MoverStatus {
-    const { from, to } = this.sides;
-    const { phase = 'connecting', keys = 0, written, source, keysBehind } = this.follower?.progress ?? {};
-    const behind = written && keysBehind === undefined ? Math.max(0, this.masterOffset - written.offset) : 0;
-    const told = (state: MoverStatus['phase'], text: string): MoverStatus => ({
-      version: MOVER_STATUS_VERSION,
-      phase: state,
-      text,
-      behind,
-      keysBehind: keysBehind ?? 0,
-      keys,
-    });
-    if (this.isIndependent)
-      return told('independent', `${this.successor.name} has data of its own, and follows nobody`);
-    if (this.trouble !== undefined && phase === 'connecting') return told('waiting', this.trouble);
-    if (phase === 'connecting') return told('starting', `${to.name} looks for ${from.name}`);
-    const again = this.trouble === undefined ? '' : `; the attempt before: ${this.trouble}`;
-    if (phase === 'copying') return told('copying', `${to.name} copies ${source}: ${keys} keys so far${again}`);
-    const lag = keysBehind === undefined ? `${behind} bytes` : `${keysBehind} keys`;
-    const text = `${from.name} takes writes; ${to.name} follows ${source}, ${lag} behind`;
-    if (this.direction === 'in') return told('following', text);
-    return told('moved', this.isLeftOpen ? `${text}, and cannot be closed: nobody must write there` : text);
+  ) {
+    const topology = new ReceivingTopology(options.topology);
+    this.ledger = new Ledger(topology, options.topology.agents.length, options.migration);
+    this.head = new HeadConnector(options, topology, this.ledger);
+    this.inbound = new Inbound(this.head);
   }
 
+  get status(): MoverStatus {
+    return { ...statusOf(this.attempt, this.failure), writer: this.roles?.writerName };
+  }
+
+  /** Runs until `stop()` is called. */
   async run(): Promise<void> {
-    let pause = FIRST_RETRY_MS;
-    const looking = setInterval(() => {
-      this.looking ??= this.look()
-        .catch(() => {})
-        .finally(() => {
-          this.looking = undefined;
-        });
-    }, LOOK_MS);
-    while (!this.isOver && !this.isIndependent) {
-      const began = performance.now();
-      let longest = LAST_RETRY_MS;
-      const why = await this.follow().catch((error: Error) => {
-        longest = UNREACHED_RETRY_MS;
-        return error;
-      });
-      if (this.isOver) break;
-      if (this.isCutting) {
-        // What comes next is for the cut to say.
-        while (this.isCutting) await sleep(5);
-        continue;
-      }
-      if (why instanceof HasOwnData) {
-        this.isIndependent = true;
-        this.log({ event: 'independent', message: `independent: ${why.message}` });
-        break;
-      }
-      if (this.trouble !== why.message) this.log({ event: 'waiting', message: `waiting: ${why.message}` });
-      this.trouble = why.message;
-      pause = performance.now() - began > LAST_RETRY_MS ? FIRST_RETRY_MS : Math.min(2 * pause, longest);
-      await sleep(pause);
+    // A full sync makes the writer fork, so it is repeated more slowly than a connection.
+    const backoffs = { connecting: new Backoff(50, 1000), copying: new Backoff(1000, 60_000) };
+    while (!this.isStopped) {
+      const attempt = this.nextAttempt;
+      this.attempt = attempt;
+      this.nextAttempt = new Attempt(false);
+      this.delay = new AbortController();
+      attempt.task.spawn(this.follow(attempt));
+      const reason = await attempt.task.ended;
+      if (attempt.session) for (const backoff of Object.values(backoffs)) backoff.reset();
+      const backoff = attempt.isCopying && !attempt.session ? backoffs.copying : backoffs.connecting;
+      this.onEnded(attempt, reason);
+      await this.work.catch(() => {});
+      if (!(reason instanceof Restart)) await backoff.wait(this.delay.signal).catch(() => {});
+      await this.idle();
     }
-    clearInterval(looking);
+    this.head.close();
   }
 
   stop(): void {
-    this.isOver = true;
-    this.follower?.stop();
+    this.isStopped = true;
+    this.disconnecting.abort();
+    this.restart();
+    this.head.close();
   }
 
-  /** What speaks against a cut now. */
-  async obstacles(direction: Direction, choices: CutChoices = {}): Promise<string[]> {
-    const { follower } = this;
-    if (this.isIndependent || !follower) return [this.state.text];
-    if (direction !== this.direction) return [`${this.sides.to.name} is the one that follows`];
-    return obstacles({ ...choices, ...this.sides, follower });
+  /** Resolves when no cutover is running. */
+  async idle(): Promise<void> {
+    while (this.cutover) await this.cutover.catch(() => {});
   }
 
-  async compare(extent: Extent): Promise<Comparison> {
-    const { follower, sides } = this;
-    if (!follower) throw new Error('there is nothing to compare now');
-    const copy = await writerOf(sides.to);
-    return sides.from.onMaster((master) =>
-      compare({ leader: master.endpoint, copy, extent, caughtUp: () => caughtUp(master, follower, UNHURRIED_MS) }),
-    );
+  /** Runs the preflight checks, and throws if one fails. */
+  async check(request: CutoverRequest, extent: Extent, log: Logger<MoverEvent>): Promise<void> {
+    this.mayProbe = true;
+    this.delay.abort();
+    const { roles, session } = this.inSync(request);
+    log({ event: 'progress', message: this.status.text });
+    await assertReady(roles, session, request);
+    await inspect(roles, session, extent, log);
   }
 
-  /** @throws NotYet - and all is as it was */
-  async cutOver(log: Logger<MoverEvent>, choices: CutChoices = {}): Promise<void> {
-    const { follower } = this;
-    if (!follower || this.isCutting) throw new Error('there is nothing to cut over now');
-    this.isCutting = true;
-    // It would close what the cut opens.
-    await this.looking;
-    try {
-      const { from, to } = this.sides;
-      if (!(await cutOver({ ...choices, from, to, follower, log }))) this.unmarked = from;
-      this.direction = to === this.successor ? 'back' : 'in';
-    } finally {
-      this.trouble = undefined;
-      this.isCutting = false;
+  /** Moves the writes to the other side. Throws unless that side accepts writes afterwards. */
+  async cutOver(request: CutoverRequest, log: Logger<MoverEvent>): Promise<void> {
+    if (this.cutover) throw new Error('Another cutover is running.');
+    this.cutover = this.moveWrites(request, log).finally(() => {
+      this.cutover = undefined;
+    });
+    await this.cutover;
+  }
+
+  /** Replaces the data of the side that follows with a new copy. Resolves when the copy has started. */
+  async discard(side: MigrationSide): Promise<void> {
+    const { roles } = this;
+    if (!roles || this.cutover) throw new Error(this.status.text);
+    if (side === roles.writerName) throw new Error(`The ${side} accepts writes, so its data cannot be discarded.`);
+    if (roles.ownership.record.writer === 'external' && !roles.ownership.isReceiving) {
+      throw new Error('A topology that has accepted writes is never loaded again. Create a new topology instead.');
+    }
+    const attempt = new Attempt(true);
+    this.nextAttempt = attempt;
+    this.restart();
+    await Promise.race([attempt.copyStarted, attempt.task.ended.then((reason) => Promise.reject(reason))]);
+  }
+
+  /** Disconnects all applications from the side that does not accept writes. */
+  async disconnectClients(): Promise<void> {
+    const { roles } = this;
+    if (!roles || roles.ownership.record.epoch === 0) throw new Error('There has been no cutover.');
+    await disconnectClients(roles.follower);
+  }
+
+  private async follow(attempt: Attempt): Promise<void> {
+    const { task, isDiscarded } = attempt;
+    const measure = setInterval(() => attempt.measure().catch(() => {}), MONITOR_INTERVAL_MS);
+    task.own({ close: () => clearInterval(measure) });
+    const start = async (): Promise<Session> => {
+      const roles = await this.recover();
+      attempt.roles = roles;
+      task.signal.throwIfAborted();
+      const options = { task, isDiscarded, mayProbe: this.mayProbe, onCopying: () => attempt.onCopying() };
+      return roles.ownership.isReceiving ? this.inbound.start(roles, options) : startOutbound(roles, options);
+    };
+    const session = await this.track(start());
+    task.signal.throwIfAborted();
+    attempt.session = session;
+    this.failure = undefined;
+    this.log({ event: 'progress', message: this.status.text });
+    for (;;) {
+      await task.sleep(MONITOR_INTERVAL_MS);
+      if (!this.cutover) await this.track(this.monitor(attempt, session));
     }
   }
 
-  async writer(): Promise<Writer> {
-    if (this.unmarked) return this.unmarked === this.origin ? 'successor' : 'origin';
-    return findWriter(this.origin, this.successor).catch(() => 'undecided');
-  }
-
-  private get sides(): { readonly from: Side; readonly to: Side } {
-    const { origin, successor } = this;
-    return this.direction === 'in' ? { from: origin, to: successor } : { from: successor, to: origin };
-  }
-
-  /** @returns why it came to an end */
-  private async follow(): Promise<Error> {
-    await assertApart(this.origin, this.successor);
-    if (this.unmarked) await this.markLate(this.unmarked);
-    this.direction = await settleDirection(this.origin, this.successor);
-    const { from, to } = this.sides;
-    if (this.direction === 'back') await this.keepClosed(to);
-    const follower = await this.followers.start(from, to);
-    if (this.isOver) follower.stop();
-    this.follower = follower;
-    this.log({ event: 'progress', message: this.state.text });
-    const why = await follower.over;
-    this.follower = undefined;
-    return why;
-  }
-
-  /** What it has lost or taken meanwhile is not known, so it gets a full copy. */
-  private async markLate(side: Side): Promise<void> {
-    await this.keepClosed(side);
-    await once(await writerOf(side), 'SET', MARKER, markerText('copying'));
-    this.unmarked = undefined;
-  }
-
-  /** Whoever is still connected where nobody may write has to look for the master again. */
-  async sendAway(): Promise<void> {
-    await sendAway(this.sides.to);
-  }
-
-  /** With its origin gone for good: the topology keeps what it has. */
-  async letGo(log: Logger<MoverEvent>): Promise<void> {
-    const marker = await this.successor.marker();
-    if (marker === undefined || marker === 'independent') throw new Error(`${this.successor.name} follows nobody`);
-    if (marker === 'copying') throw new Error(`${this.successor.name} has not copied all: what is there is a part`);
-    const isThere = await this.origin.master().then(
-      (master) => {
-        master.close();
-        return true;
-      },
-      () => false,
-    );
-    if (isThere) throw new Error(`${this.origin.name} answers: cut over without that option, and nothing is lost`);
-    this.follower?.stop();
-    await leave(this.successor, await writerOf(this.successor));
-    await open(this.successor);
-    const bytes = marker.history === NO_POSITION.history ? 0 : this.masterOffset - marker.offset;
-    const missing =
-      bytes > 0 ? `at least ${bytes} bytes of its origin's last writes are` : "its origin's last writes may be";
-    log({ event: 'progress', message: `${this.successor.name} takes writes, with what it had; ${missing} missing` });
-  }
-
-  /** Who was restarted, or has just become master, may have forgotten that it is closed. */
-  private async keepClosed(side: Side): Promise<void> {
-    const closed = await side.onServers((server) => close(server, side.ownPassword)).catch(unlessWithheld);
-    this.isLeftOpen = closed === null;
-  }
-
-  private async look(): Promise<void> {
-    if (this.isCutting || this.follower?.progress.phase !== 'following') return;
-    this.trouble = undefined;
-    const { from, to } = this.sides;
-    await from.onMaster(async (master) => {
-      this.masterOffset = Number((await master.info('replication')).get('master_repl_offset'));
-      // It may have been a replica, and out of reach, when a cut was undone.
-      if (await isClosed(master)) await open(from);
+  /** Completes or undoes an interrupted cutover, and makes sure that the writer accepts writes. */
+  private async recover(): Promise<Roles> {
+    const ownership = await this.ledger.read();
+    if (!isSameEpoch(ownership, this.roles)) this.roles = undefined;
+    if (ownership.kind === 'independent') throw new Independent();
+    if (ownership.kind === 'unknown') throw new Error(ownership.reason);
+    const roles = new Roles(this.options, ownership);
+    if (ownership.record.isPending) {
+      const { outcome, failure } = await this.runSteps(RECOVERY, { roles, log: this.log });
+      throw outcome === 'undecided' ? new Error(`A cutover was interrupted. ${failure}`) : new Restart();
+    }
+    // A writer that is down does not change the roles, and a forced cutover needs them.
+    await roles.openWriter().finally(() => {
+      this.roles = roles;
     });
-    if (this.direction !== 'back') return;
-    await assertApart(this.origin, this.successor);
-    await this.keepClosed(to);
-    await this.note();
+    return roles;
   }
 
-  /** A successor that was emptied must still be known for one. */
-  private async note(): Promise<void> {
-    const { successor } = this;
-    const isNoted = (await successor.marker()) === 'independent';
-    if (isNoted && performance.now() - this.notedAt < NOTE_AGAIN_MS) return;
-    await once(await writerOf(successor), ...BECOME_INDEPENDENT);
-    this.notedAt = performance.now();
+  private async monitor({ roles }: Attempt, session: Session): Promise<void> {
+    const ownership = await this.ledger.read();
+    if (ownership.kind === 'unknown') return;
+    if (ownership.kind === 'independent' || !isSameEpoch(ownership, roles)) throw new Restart();
+    // A replica that was unreachable when its fence was lifted can become the master later.
+    await new Roles(this.options, ownership).openWriter().catch(() => {});
+    await session.follower.monitor(session.sync);
   }
+
+  private async moveWrites(request: CutoverRequest, log: Logger<MoverEvent>): Promise<void> {
+    const { attempt } = this;
+    const connections = new Task();
+    try {
+      const context =
+        request.force && !attempt.session ? await this.withoutSession(request, connections) : this.inSync(request);
+      await this.work.catch(() => {});
+      if (context.session && !request.force) await assertReady(context.roles, context.session, request);
+      const roles = await this.freshRoles(context.roles);
+      this.disconnecting.abort();
+      const start = startCutover(request.force === true);
+      const { outcome, failure, isFrozen } = await this.runSteps(start, { ...context, roles, request, log });
+      if (outcome !== 'aborted') this.roles = undefined;
+      if (outcome !== 'aborted' || isFrozen) this.restart();
+      if (outcome === 'aborted') throw new Error(`${failure} The cutover was undone.`);
+      if (outcome === 'undecided') throw new Error(`${failure} The mover will complete or undo the cutover.`);
+      if (failure !== undefined && request.force)
+        log({ event: 'warning', message: `${failure} The last writes may be missing.` });
+      this.disconnecting = new AbortController();
+      void disconnectWriters(roles.writer, this.disconnecting.signal);
+    } finally {
+      connections.stop();
+    }
+  }
+
+  /** An aborted cutover has changed the record's version since the session started. */
+  private async freshRoles(before: Roles): Promise<Roles> {
+    const ownership = await this.ledger.read();
+    if (ownership.kind !== 'known' || !isSameEpoch(ownership, before))
+      throw new Error("The topology's agents are not ready for a cutover. Try again.");
+    return new Roles(this.options, ownership);
+  }
+
+  /** Prepares a forced cutover to a copy that is complete but no longer in sync. */
+  private async withoutSession(
+    request: CutoverRequest,
+    task: Task,
+  ): Promise<Pick<CutoverContext, 'roles' | 'session' | 'offset'>> {
+    if (this.attempt.isCopying) throw new Error('The copy is not complete.');
+    this.restart();
+    await this.work.catch(() => {});
+    const roles = this.rolesFor(request);
+    if (roles.ownership.isReceiving) return { roles, offset: await this.inbound.reconnect(roles, task) };
+    if (!(await hasCompleteCopy(roles))) throw new Error(`The ${request.to} does not hold a complete copy.`);
+    return { roles };
+  }
+
+  private async runSteps(start: CutoverState, context: Omit<CutoverContext, 'ledger' | 'connections'>) {
+    const connections = new Task();
+    const steps = new CutoverSteps({ ...context, connections, ledger: this.ledger });
+    const finished = await runCutover(start, (step) => steps.perform(step)).finally(() => connections.stop());
+    return { ...finished, isFrozen: steps.isFrozen };
+  }
+
+  private inSync(request: CutoverRequest): { roles: Roles; session: Session } {
+    const roles = this.rolesFor(request);
+    const { session } = this.attempt;
+    if (!session) throw new Error(`The ${request.to} is not in sync. ${this.status.text}`);
+    return { roles, session };
+  }
+
+  private rolesFor({ to }: CutoverRequest): Roles {
+    if (!this.roles) throw new Error(this.status.text);
+    if (this.roles.writerName === to) throw new Error(`The ${to} already accepts writes.`);
+    return this.roles;
+  }
+
+  private onEnded(attempt: Attempt, reason: Error): void {
+    attempt.session = undefined;
+    attempt.isCopying = false;
+    // A cutover closes the links on purpose, and reports its own failures.
+    const failure = reason instanceof Restart || this.cutover ? undefined : reason;
+    if (failure && failure.message !== this.failure?.message) this.log({ event: 'waiting', message: failure.message });
+    this.failure = failure;
+  }
+
+  private restart(): void {
+    this.attempt.task.stop(new Restart('The mover has restarted the copy.'));
+    this.delay.abort();
+  }
+
+  private track<T>(work: Promise<T>): Promise<T> {
+    this.work = work;
+    return work;
+  }
+}
+
+/** Whether the roles still hold: the incarnation is the same, and no cutover has started or finished since. */
+function isSameEpoch(ownership: Ownership, roles: Roles | undefined): boolean {
+  if (ownership.kind !== 'known' || ownership.record.isPending || !roles) return false;
+  return ownership.id === roles.ownership.id && ownership.record.epoch === roles.ownership.record.epoch;
 }

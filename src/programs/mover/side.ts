@@ -1,80 +1,71 @@
-import { createHmac } from 'node:crypto';
-import { ask, Connection } from '../../redis/connection.js';
+import type { Address } from '../../redis/address.js';
+import { Connection } from '../../redis/connection.js';
 import type { Endpoint } from '../../redis/endpoint.js';
 import { findMaster } from '../../redis/find-master.js';
 import { type Info, parseInfo, replicasIn } from '../../redis/info.js';
 import { describe, type Reply } from '../../redis/outcome.js';
 import { sentinelPeers } from '../../redis/sentinel.js';
-import { MARKER, type Marker, parseMarker } from './marker.js';
-import { OWN_USER } from './write-access.js';
 
-/** How one is let in. */
 export type Login = Pick<Endpoint, 'user' | 'password' | 'tls'>;
 
-/** Where the servers of one side are. */
-export interface SideProps {
-  /** In messages, at the beginning of a sentence. */
+/** How to reach the servers of one side of a migration. */
+export interface SideOptions {
+  /** The name in messages, such as `source`. */
   readonly name: string;
-  /** Asked for the master. Empty: `server` is. */
+  /** The Sentinels that know the master. Empty if `server` is set. */
   readonly sentinels: readonly Endpoint[];
-  /** It begins empty, and is to take the other one's place. @default false */
-  readonly isSuccessor?: boolean;
-  /** Under which they know it. */
   readonly masterName: string;
-  /** One of the servers, where there are no Sentinels. */
-  readonly server?: { readonly host: string; readonly port: number };
-  /** Read again each time, as passwords change. */
+  /** The master or one of its replicas, if there are no Sentinels. */
+  readonly server?: Address;
+  /** Called for each connection, because passwords and certificates can change. */
   login(): Login;
 }
 
-const ANSWER_MS = 2000;
-/** One name may stand for several Sentinels, and lead to another one each time. */
-const MIN_ATTEMPTS = 3;
+const REPLY_TIMEOUT_MS = 2000;
+/** A Service in front of several Sentinels routes each connection to a different one. */
+const MIN_SENTINEL_ATTEMPTS = 3;
+const MAX_REPLICA_LAG_MS = 2000;
 
-/** A master and its replicas, on either side of the cut. */
+/** A master and its replicas. */
 export class Side {
-  private turn = 0;
+  private sentinelTurn = 0;
+  private replicaTurn = 0;
 
-  constructor(private readonly props: SideProps) {}
+  constructor(private readonly options: SideOptions) {}
 
-  get name(): string {
-    return this.props.name;
-  }
-
-  get isSuccessor(): boolean {
-    return this.props.isSuccessor === true;
-  }
-
-  /** Whether Sentinels watch over it: then there are replicas too, where all is well. */
   get hasSentinels(): boolean {
-    return this.props.sentinels.length > 0;
+    return this.options.sentinels.length > 0;
   }
 
-  /** @throws Error - where there is none, with the reason */
+  /** Connects to the master. The caller must close the connection. */
   async master(): Promise<Server> {
-    const { sentinels, masterName, server } = this.props;
+    const { name, sentinels, masterName, server } = this.options;
     if (server) return this.masterBehind(server);
+    const whereabouts = {
+      masterName,
+      sentinels: () => sentinels,
+      server: (host: string, port: number) => this.endpoint({ host, port }),
+    };
     let failure = '';
-    for (let attempt = 0; attempt < Math.max(sentinels.length, MIN_ATTEMPTS); attempt++) {
-      const whereabouts = {
-        masterName,
-        sentinels: () => sentinels,
-        server: (host: string, port: number) => this.endpoint({ host, port }),
-      };
-      const found = await findMaster(whereabouts, this.turn++);
+    for (let attempt = 0; attempt < Math.max(sentinels.length, MIN_SENTINEL_ATTEMPTS); attempt++) {
+      const found = await findMaster(whereabouts, this.sentinelTurn);
       if (found instanceof Connection) return new Server(found);
       failure = describe(found);
+      this.sentinelTurn++;
     }
-    throw new Error(`${this.name} has no master: ${failure}`);
+    throw new Error(`The ${name} has no master: ${failure}`);
   }
 
-  /** Over a connection that lasts as long as the work. */
   async onMaster<T>(work: (master: Server) => Promise<T>): Promise<T> {
     const master = await this.master();
     return work(master).finally(() => master.close());
   }
 
-  /** @throws Error - where it fails on the master; a replica that is away keeps nobody from the others */
+  masterEndpoint(): Promise<Endpoint> {
+    return this.onMaster(async ({ endpoint }) => endpoint);
+  }
+
+  /** Runs the work on the master and on every replica. Only a failure on the master is thrown. */
   async onServers(work: (server: Server) => Promise<void>): Promise<void> {
     const servers = await this.servers();
     const [ofMaster] = await Promise.allSettled(servers.map((server) => work(server).finally(() => server.close())));
@@ -82,42 +73,36 @@ export class Side {
   }
 
   /**
-   * Whom to follow: a replica that is in step, another one each time, which costs the master nothing. Sentinels take whoever
-   * follows the master for a replica that they may promote, and never forget it: so where there are some, nobody follows it.
-   * @throws Error - where there is nobody to follow now
+   * Chooses the server to replicate from: a different replica each time, or the master if there is none. Sentinels would
+   * take a replica of the master for a failover candidate, so with Sentinels the master is never chosen.
    */
-  async source(): Promise<Endpoint> {
-    const [first, ...others] = await this.sources();
-    return others[this.turn++ % (others.length + 1)] ?? first;
-  }
-
-  /** All whom one may follow. @throws Error - where there is nobody now */
-  async sources(): Promise<[Endpoint, ...Endpoint[]]> {
-    const master = await this.master();
-    try {
-      const inStep = replicasIn(await master.info('replication')).filter(
-        ({ state, port, lagMs }) => state === 'online' && port > 0 && lagMs <= 2000,
+  source(): Promise<Endpoint> {
+    return this.onMaster(async (master) => {
+      const replicas = replicasIn(await master.info('replication')).filter(
+        ({ state, port, lagMs }) => state === 'online' && port > 0 && lagMs <= MAX_REPLICA_LAG_MS,
       );
-      const [first, ...others] = inStep.map((replica) => this.endpoint(replica));
-      if (first) return [first, ...others];
-      if (this.hasSentinels) throw new Error(`${this.name} has no replica in step that could be followed`);
-      return [master.endpoint];
-    } finally {
-      master.close();
-    }
+      const replica = replicas[this.replicaTurn++ % replicas.length];
+      if (replica) return this.endpoint(replica);
+      if (this.hasSentinels) throw new Error(`The ${this.options.name} has no replica that is in sync.`);
+      return master.endpoint;
+    });
   }
 
-  /** The master first, then all replicas that it knows. */
-  async servers(): Promise<Server[]> {
+  /** Connects to the master and to all replicas that it lists. The caller must close the connections. */
+  async servers(): Promise<[Server, ...Server[]]> {
     const master = await this.master();
-    const replicas = replicasIn(await master.info('replication')).filter(({ port }) => port > 0);
-    return [master, ...replicas.map((one) => new Server(Connection.open(this.endpoint(one))))];
+    const info = await master.info('replication').catch((error: Error) => {
+      master.close();
+      throw error;
+    });
+    const replicas = replicasIn(info).filter(({ port }) => port > 0);
+    return [master, ...replicas.map((replica) => Server.at(this.endpoint(replica)))];
   }
 
-  /** All its Sentinels, also where they share one name; none where none answers. */
+  /** Connects to all Sentinels, even if they share one address. The caller must close the connections. */
   async sentinels(): Promise<Server[]> {
-    const { sentinels, masterName } = this.props;
-    for (let attempt = 0; attempt < Math.max(sentinels.length, MIN_ATTEMPTS); attempt++) {
+    const { sentinels, masterName } = this.options;
+    for (let attempt = 0; attempt < Math.max(sentinels.length, MIN_SENTINEL_ATTEMPTS); attempt++) {
       const endpoint = sentinels[attempt % sentinels.length];
       if (!endpoint) return [];
       const sentinel = Server.at(endpoint);
@@ -131,47 +116,23 @@ export class Side {
     return [];
   }
 
-  /** Replication ids, which all servers of a side share, and no other side has: the present one, and that before a failover. */
-  async history(): Promise<string[]> {
-    const info = await this.onMaster((master) => master.info('replication'));
-    return ['master_replid', 'master_replid2'].flatMap((key) => info.get(key) ?? []).filter((id) => !/^0+$/.test(id));
+  private endpoint({ host, port }: Address): Endpoint {
+    return { host, port, connectTimeoutMs: REPLY_TIMEOUT_MS, ...this.options.login() };
   }
 
-  async marker(): Promise<Marker | undefined> {
-    const text = await this.onMaster((master) => master.ask('GET', MARKER));
-    return typeof text === 'string' ? parseMarker(text) : undefined;
-  }
-
-  /** The user that may still write where nobody else may; of a password that is sent to nobody. */
-  get ownPassword(): string {
-    return createHmac('sha256', this.props.login().password ?? '')
-      .update('redis-sentinel origin')
-      .digest('base64url');
-  }
-
-  /** That endpoint as this user. */
-  asOwner(endpoint: Endpoint): Endpoint {
-    return { ...endpoint, user: OWN_USER, password: this.ownPassword };
-  }
-
-  private endpoint({ host, port }: { readonly host: string; readonly port: number }): Endpoint {
-    return { host, port, connectTimeoutMs: ANSWER_MS, ...this.props.login() };
-  }
-
-  private async masterBehind(server: { readonly host: string; readonly port: number }): Promise<Server> {
-    const first = new Server(Connection.open(this.endpoint(server)));
+  private async masterBehind(address: Address): Promise<Server> {
+    const first = Server.at(this.endpoint(address));
     const info = await first.info('replication').catch((error: Error) => {
       first.close();
-      throw new Error(`${this.name} does not answer: ${error.message}`);
+      throw new Error(`The ${this.options.name} is not available. ${error.message}`);
     });
     if (info.get('role') === 'master') return first;
     first.close();
-    const host = info.get('master_host') ?? '';
-    return new Server(Connection.open(this.endpoint({ host, port: Number(info.get('master_port')) })));
+    return Server.at(this.endpoint({ host: info.get('master_host') ?? '', port: Number(info.get('master_port')) }));
   }
 }
 
-/** One of them, asked by itself. */
+/** A connection to one server or Sentinel, for commands whose arguments and replies are text. */
 export class Server {
   static at(endpoint: Endpoint): Server {
     return new Server(Connection.open(endpoint));
@@ -187,11 +148,11 @@ export class Server {
     return `${this.endpoint.host}:${this.endpoint.port}`;
   }
 
-  /** @throws Error - with what it said */
+  /** Throws if the server replies with an error, or does not reply in time. */
   async ask(...command: string[]): Promise<Reply> {
-    const outcome = await this.connection.send(command, ANSWER_MS);
+    const outcome = await this.connection.send(command, REPLY_TIMEOUT_MS);
     if (outcome.kind === 'reply') return outcome.reply;
-    throw new Error(`${this.address} answers ${command.slice(0, 2).join(' ')} with: ${describe(outcome)}`);
+    throw new Error(`${command.slice(0, 2).join(' ')} failed on ${this.address}: ${describe(outcome)}.`);
   }
 
   async info(section: string): Promise<Info> {
@@ -201,11 +162,4 @@ export class Server {
   close(): void {
     this.connection.close();
   }
-}
-
-/** One command, over a connection of its own. */
-export async function once(endpoint: Endpoint, ...command: string[]): Promise<Reply> {
-  const outcome = await ask(endpoint, command, ANSWER_MS);
-  if (outcome.kind === 'reply') return outcome.reply;
-  throw new Error(`${endpoint.host}:${endpoint.port} answers ${command[0]} with: ${describe(outcome)}`);
 }

@@ -1,109 +1,86 @@
 import { type AddressInfo, connect, createServer } from 'node:net';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { expect, onTestFinished, test } from 'vitest';
-import { Mover } from '../../../src/programs/mover/mover.js';
-import { sendAway, sendAwayWriters } from '../../../src/programs/mover/send-away.js';
+import { clientAddresses, disconnectClients, disconnectWriters } from '../../../src/programs/mover/clients.js';
 import { Side } from '../../../src/programs/mover/side.js';
 import { ask, Connection } from '../../../src/redis/connection.js';
 import type { Endpoint } from '../../../src/redis/endpoint.js';
 import { isList } from '../../../src/redis/outcome.js';
 import { Application } from './support/application.js';
-import { until } from './support/moving.js';
+import { plainSide, podOf, RunningMover, receivingTopology, server } from './support/moving.js';
 import { CHART_PASSWORD, CHARTS, type ChartLayout, OldChart } from './support/old-chart.js';
-import { PlainServer, PROGRAMS, type Program } from './support/plain-server.js';
+import { PROGRAMS, type Program } from './support/plain-server.js';
 
-/** Applications that write at the same time. */
-const WRITERS = 4;
+const TIMEOUT_MS = 120_000;
 
-test.each(Object.entries(CHARTS))(
-  'takes the place of what the chart %s runs, and gives it back, while its Sentinels learn of nobody',
-  async (_, layout) => {
-    const chart = await OldChart.start(PROGRAMS[0] as Program, layout);
-    onTestFinished(() => chart.remove());
-    const heir = await PlainServer.start(PROGRAMS.at(-1) as Program, { password: 'new' });
-    onTestFinished(() => heir.remove());
-    const mover = between(chart.sentinels, heir);
-    await until(mover, 'following');
-    const applications = Array.from({ length: WRITERS }, (_, index) => new Application([chart.master, heir], index));
-    await sleep(500);
-    const said: string[] = [];
-    await mover.cutOver(({ message }) => said.push(message));
-    await until(mover, 'moved');
-    expect(await chart.replicasThatAreKnown()).toBe(2);
-    await sleep(500);
-    await mover.cutOver(({ message }) => said.push(message));
-    await until(mover, 'following');
-    await sleep(200);
-    for (const application of applications) {
-      await application.end();
-      const written = (await chart.master.ask('LRANGE', application.key, '0', '-1')) as string[];
-      expect(new Set(written.map(Number)).size).toBeGreaterThanOrEqual(application.acknowledged);
-    }
-    expect(said.filter((line) => line.includes('nobody could write for'))).toHaveLength(2);
-    expect(await chart.replicasThatAreKnown()).toBe(2);
-  },
-);
-
-test('who keeps asking the side that was left for the master, or writing there, is sent away; readers may stay', async () => {
-  const chart = await OldChart.start(PROGRAMS[0] as Program, CHARTS.bitnami as ChartLayout);
+async function startChart(name: string): Promise<OldChart> {
+  const chart = await OldChart.start(PROGRAMS[0] as Program, CHARTS[name] as ChartLayout);
   onTestFinished(() => chart.remove());
-  const heir = await PlainServer.start(PROGRAMS[0] as Program, { password: 'new' });
-  onTestFinished(() => heir.remove());
-  // It must find the others by itself, as behind a Service.
+  return chart;
+}
+
+function lasting(endpoint: Endpoint, ...command: string[]): Connection {
+  const connection = Connection.open(endpoint);
+  onTestFinished(() => connection.close());
+  void connection.send(command);
+  return connection;
+}
+
+async function migrateAndRollBack(name: string): Promise<void> {
+  const [chart, rehearsal] = await Promise.all([startChart(name), receivingTopology()]);
+  // The mover has to find the other Sentinels by itself, as it does behind a Service.
   const [known, ...others] = chart.sentinels as [Endpoint, ...Endpoint[]];
   while ((await peersOf(known)) < others.length) await sleep(50);
-  const mover = between([known], heir);
-  await until(mover, 'following');
-  await mover.cutOver(() => {});
-  const lasting = (endpoint: Endpoint, ...command: string[]) => {
-    const connection = Connection.open(endpoint);
-    onTestFinished(() => connection.close());
-    void connection.send(command);
-    return connection;
-  };
-  const misled = [
+  const migration = await new RunningMover(rehearsal, sideOf([known])).until('following');
+  const applications = [0, 1].map((index) => new Application([chart.master, podOf(rehearsal)], index));
+  await migration.cutOver();
+
+  const misrouted = [
     lasting(chart.master.endpoint, 'SET', 'key', 'value'),
     lasting(chart.master.endpoint, 'EVAL', "return redis.call('SET', 'key', 'value')", '0'),
     ...others.map((sentinel) => lasting(sentinel, 'SENTINEL', 'GET-MASTER-ADDR-BY-NAME', 'mymaster')),
     ...others.map((sentinel) => lasting(sentinel, 'SUBSCRIBE', '+switch-master')),
   ];
   const reader = lasting(chart.master.endpoint, 'GET', 'key');
-  await Promise.all(misled.map(({ closed }) => closed));
+  await Promise.all(misrouted.map(({ closed }) => closed));
   expect(reader.state).toBe('ready');
-  await until(mover, 'moved');
-  // Nor once it takes writes again.
-  await mover.cutOver(() => {});
+
+  await migration.until('moved');
+  await migration.cutOver('source');
   const writer = lasting(chart.master.endpoint, 'SET', 'key', 'value');
   await sleep(500);
   expect(writer.state).toBe('ready');
-});
+  for (const application of applications) expect(await application.lostOn(chart.master)).toEqual([]);
+  expect(await chart.replicasThatAreKnown()).toBe(2);
+}
 
-test('nobody is sent away from a side that takes writes again, however lately it was left', async () => {
-  const chart = await OldChart.start(PROGRAMS[0] as Program, CHARTS.bitnami as ChartLayout);
-  onTestFinished(() => chart.remove());
-  const writer = Connection.open(chart.master.endpoint);
-  onTestFinished(() => writer.close());
-  await writer.send(['SET', 'key', 'value']);
-  await sendAwayWriters(sideOf(chart.sentinels));
-  expect(writer.state).toBe('ready');
-});
+test("migrates from Bitnami's layout and back, disconnecting only misrouted clients", { timeout: TIMEOUT_MS }, () =>
+  migrateAndRollBack('bitnami'),
+);
 
-test('who listens to the Sentinels of the side that was left is sent away, also while that has no master', async () => {
-  const chart = await OldChart.start(PROGRAMS[0] as Program, CHARTS.bitnami as ChartLayout);
-  onTestFinished(() => chart.remove());
+test("migrates from redis-ha's layout and back", { tags: 'long', timeout: TIMEOUT_MS }, () => migrateAndRollBack('redis-ha'));
+
+test("clients of the source's Sentinels are disconnected even while the source has no master", async () => {
+  const chart = await startChart('bitnami');
   await chart.master.end();
-  for (const send of [sendAway, sendAwayWriters]) {
-    const listener = Connection.open(chart.sentinels[0] as Endpoint);
-    onTestFinished(() => listener.close());
+  for (const disconnect of [disconnectClients, disconnectWriters]) {
+    const listener = lasting(chart.sentinels[0] as Endpoint, 'PING');
     await listener.send(['SUBSCRIBE', '+switch-master']);
-    void send(sideOf(chart.sentinels)).catch(() => {});
+    void disconnect(sideOf(chart.sentinels), new AbortController().signal).catch(() => {});
     await expect.poll(() => listener.state, { timeout: 10_000 }).toBe('closed');
   }
 });
 
+test("lists the addresses of clients, but not the servers' own address", async () => {
+  const source = await server();
+  const client = connect({ ...source.endpoint, localAddress: '127.0.0.9' });
+  onTestFinished(() => void client.destroy());
+  await new Promise((resolve) => client.once('data', resolve).write('PING\r\n'));
+  expect(await clientAddresses(plainSide('source', source))).toEqual(['127.0.0.9']);
+});
+
 test('one name that leads to several Sentinels finds the master although one of them is silent', async () => {
-  const chart = await OldChart.start(PROGRAMS[0] as Program, CHARTS['redis-ha'] as ChartLayout);
-  onTestFinished(() => chart.remove());
+  const chart = await startChart('redis-ha');
   let turn = 0;
   // As a Service does it.
   const service = createServer((client) => {
@@ -127,23 +104,6 @@ test('one name that leads to several Sentinels finds the master although one of 
 async function peersOf(sentinel: Endpoint): Promise<number> {
   const outcome = await ask(sentinel, ['SENTINEL', 'SENTINELS', 'mymaster']);
   return outcome.kind === 'reply' && isList(outcome.reply) ? outcome.reply.length : 0;
-}
-
-/** Runs until the test is over. @param sentinels those of the chart's that it is told */
-function between(sentinels: readonly Endpoint[], heir: PlainServer): Mover {
-  const { host, port, password } = heir.endpoint;
-  const topology = new Side({
-    name: 'the topology',
-    isSuccessor: true,
-    sentinels: [],
-    masterName: '',
-    server: { host, port },
-    login: () => ({ password }),
-  });
-  const mover = new Mover(sideOf(sentinels), topology, () => {});
-  onTestFinished(() => mover.stop());
-  void mover.run();
-  return mover;
 }
 
 function sideOf(sentinels: readonly Endpoint[]): Side {

@@ -1,80 +1,119 @@
-import { describe, expect, onTestFinished, test } from 'vitest';
+import { setTimeout as sleep } from 'node:timers/promises';
+import { expect, test } from 'vitest';
+import type { MigrationSide } from '../../../src/contract/mover.js';
 import { Application } from './support/application.js';
 import { Link } from './support/link.js';
-import { begin, server, takesWrites, until } from './support/moving.js';
+import { MoverProcess } from './support/mover-process.js';
+import { podOf, receivingTopology, SOON, server, takesWrites } from './support/moving.js';
 import { PROGRAMS } from './support/plain-server.js';
 
-/** Each step of a cut by its command, the side that it is sent to, and the side that takes writes after a fault there. */
-const STEPS = [
-  { step: 'pauses', at: 'from', command: /PAUSE\r\n\$4/, writer: 'from' },
-  { step: 'closes', at: 'from', command: /-@write/, writer: 'from' },
-  { step: 'prepares the other side', at: 'to', command: /opening /, writer: 'from' },
-  { step: 'marks the side that is left', at: 'from', command: /following /, writer: 'to' },
-  { step: 'opens', at: 'to', command: /independent|\nDEL\r/, writer: 'to' },
-] as const;
+const TIMEOUT_MS = 240_000;
 
-/** What is confirmed outlives a kill; a copy from a file is followed at once. */
-const CONFIG = ['--appendonly', 'yes', '--appendfsync', 'no', '--repl-diskless-sync', 'no'];
+/** The commands that a cutover sends to the source, and the command with which a rollback opens it. */
+const PAUSE = /PAUSE\r\n\$4/;
+const FENCE = /-@write/;
+const MARK = /SET\r\n\$\d+\r\ncdk8s-redis-sentinel:checkpoint/;
+const OPEN = /default\r\n\$7\r\n\+@write/;
 
-describe.each(['in', 'back'] as const)('one side takes writes, and has them all, after a cut %s', (direction) => {
-  async function beforeCut() {
-    const [old, heir] = await Promise.all([server(PROGRAMS[0], 'old', CONFIG), server(PROGRAMS[0], 'new', CONFIG)]);
-    const origin = { server: old, link: await Link.to(old), phase: 'following' as const };
-    const successor = { server: heir, link: await Link.to(heir), phase: 'moved' as const };
-    const start = () => begin(origin.link, successor.link);
-    const mover = start();
-    await until(mover, 'following');
-    if (direction === 'back') {
-      await mover.cutOver(() => {});
-      await until(mover, 'moved');
-    }
-    const sides = direction === 'in' ? { from: origin, to: successor } : { from: successor, to: origin };
-    const application = new Application([sides.from.server, sides.from.server]);
-    onTestFinished(() => application.end());
-    await expect.poll(() => application.acknowledged, { timeout: 30_000 }).toBeGreaterThan(0);
-    const expectWriter = async (writer: 'from' | 'to', running = mover) => {
-      const { server: winner, phase } = sides[writer];
-      await until(running, phase);
-      await application.end();
-      await expect.poll(() => takesWrites(winner), { timeout: 10_000 }).toBe(true);
-      if (writer === 'to') expect(await takesWrites(sides.from.server)).toBe(false);
-      expect(await running.writer()).toBe(phase === 'moved' ? 'successor' : 'origin');
-      const written = new Set((await winner.ask('LRANGE', application.key, '0', '-1')) as string[]);
-      expect(written.size).toBeGreaterThanOrEqual(application.acknowledged);
-    };
-    return { ...sides, mover, start, application, expectWriter };
+/** A source behind a link that can break, a topology, the real mover program, and an application that knows both sides. */
+async function scene() {
+  const persistent = ['--appendonly', 'yes', '--appendfsync', 'no'];
+  const [source, rehearsal] = await Promise.all([server(PROGRAMS[0], persistent), receivingTopology()]);
+  const sides = { source, target: podOf(rehearsal) };
+  const link = await Link.to(source);
+  const mover = await MoverProcess.start(rehearsal, link);
+  await mover.inSync();
+  const application = new Application([source, sides.target]);
+  const expectWriter = async (expected?: MigrationSide) => {
+    const writer = (await mover.inSync()) as MigrationSide;
+    if (expected) expect(writer).toBe(expected);
+    const acknowledged = application.acknowledged;
+    await expect.poll(() => application.acknowledged, SOON).toBeGreaterThan(acknowledged);
+    expect([await takesWrites(source), await takesWrites(sides.target)]).toEqual([writer === 'source', writer === 'target']);
+    return writer;
+  };
+  const cutOver = (to: MigrationSide) => mover.send({ command: 'cutover', to });
+  return { ...sides, rehearsal, link, mover, application, expectWriter, cutOver };
+}
+
+test('one side has all writes after the mover is killed or cut off at each step', async () => {
+  const { source, link, mover, application, expectWriter, cutOver } = await scene();
+  const killAt = async (command: RegExp, to: MigrationSide) => {
+    const trap = link.cutAt(command, command !== OPEN);
+    const cutover = cutOver(to);
+    await trap;
+    await mover.kill();
+    expect((await cutover)?.event).not.toBe('done');
+    link.heal();
+    mover.start();
+  };
+  for (const command of [PAUSE, FENCE, MARK]) {
+    await killAt(command, 'target');
+    await expectWriter('source');
   }
 
-  test.each(STEPS)('whose mover is lost as it $step', async ({ at, command, writer }) => {
-    const scene = await beforeCut();
-    const links = [scene.from.link, scene.to.link];
-    const cut = scene.mover.cutOver(() => {}).catch(() => {});
-    await scene[at].link.cutAt(command);
-    for (const link of links) link.cut();
-    scene.mover.stop();
-    await cut;
-    for (const link of links) link.heal();
-    await scene.expectWriter(writer, scene.start());
-  });
+  const trap = link.cutAt(MARK);
+  const cutover = cutOver('target');
+  await trap;
+  link.heal();
+  expect((await cutover)?.event).toBe('failed');
+  await expectWriter('source');
 
-  test.each(STEPS.slice(2))('whose link breaks as it $step', async ({ at, command, writer }) => {
-    const scene = await beforeCut();
-    const cut = scene.mover.cutOver(() => {}).catch((error: Error) => error.message);
-    await scene[at].link.cutAt(command);
-    scene[at].link.heal();
-    expect(String(await cut).includes('takes writes as before')).toBe(writer === 'from');
-    await scene.expectWriter(writer);
-  });
+  // A process that reaches the metrics port from a loopback address, as behind a service mesh, cannot give orders.
+  expect((await fetch(`${mover.url}/cutover`, { method: 'POST' })).status).toBe(405);
+  expect(await mover.exec({ command: 'cutover', to: 'source' })).toMatchObject({ status: 1, output: expect.stringContaining('already accepts') });
 
-  test('whose old master is killed before it learns that it follows', async () => {
-    const { mover, from, to, application, expectWriter } = await beforeCut();
-    const cut = mover.cutOver(() => {});
-    await from.link.cutAt(/following /, false);
-    await Promise.all([from.server.end(), cut]);
-    expect(await takesWrites(to.server)).toBe(true);
-    await application.end();
-    await from.server.start();
-    from.link.heal();
-    await expectWriter('to');
+  // A pod that is deleted finishes its cutover first.
+  let exited: Promise<void> | undefined;
+  const last = await mover.send({ command: 'cutover', to: 'target' }, () => {
+    exited ??= mover.kill('SIGTERM');
   });
+  expect(last).toMatchObject({ event: 'done' });
+  await exited;
+  mover.start();
+  await expectWriter('target');
+
+  await killAt(OPEN, 'source');
+  await expectWriter('source');
+  expect(await application.lostOn(source)).toEqual([]);
+}, TIMEOUT_MS);
+
+test('the cutover is undone if the source or the head is killed during the pause', { tags: 'long', timeout: TIMEOUT_MS }, async () => {
+  const { source, target, rehearsal, link, mover, application, expectWriter, cutOver } = await scene();
+  link.onCommand(FENCE, () => rehearsal.killServer('cache-0'));
+  expect((await cutOver('target'))?.event).toBe('failed');
+  await expectWriter('source');
+
+  const trap = link.cutAt(MARK, false);
+  const cutover = cutOver('target');
+  await trap;
+  await source.end();
+  expect((await cutover)?.event).toBe('failed');
+  expect(await takesWrites(target)).toBe(false);
+  await source.start();
+  link.heal();
+  // A restart gives the source a new replication ID, so the mover cannot know that it has kept its data.
+  await expect.poll(() => mover.send({ command: 'discard', side: 'target' }), SOON).toMatchObject({ event: 'done' });
+  await expectWriter('source');
+  expect(await cutOver('target')).toMatchObject({ event: 'done' });
+  expect(await application.lostOn(target)).toEqual([]);
+});
+
+test('nothing is lost when the mover is killed at any moment, in either direction', { tags: 'long', timeout: TIMEOUT_MS }, async () => {
+  const { mover, application, expectWriter, source, target } = await scene();
+  let writer: MigrationSide = 'source';
+  const outcomes = new Set<boolean>();
+  for (let round = 0; round < 16; round++) {
+    const to: MigrationSide = writer === 'source' ? 'target' : 'source';
+    let killed: Promise<void> | undefined;
+    await mover.send({ command: 'cutover', to }, () => {
+      killed ??= sleep(round ** 2).then(() => mover.kill());
+    });
+    await killed;
+    mover.start();
+    writer = await expectWriter();
+    outcomes.add(writer === to);
+  }
+  expect(outcomes.size).toBe(2);
+  expect(await application.lostOn({ source, target }[writer])).toEqual([]);
 });

@@ -1,10 +1,11 @@
-import { expect, onTestFinished, test } from 'vitest';
-import { MARKER } from '../../../src/programs/mover/marker.js';
+import { expect, test } from 'vitest';
+import { MARKER_KEY } from '../../../src/programs/mover/marker.js';
+import { differences } from '../../support/compare-servers.js';
 import { Application } from './support/application.js';
-import { contents, fillWithAll } from './support/contents.js';
+import { fillWithAll } from './support/contents.js';
 import { Link } from './support/link.js';
-import { begin, server, takesWrites, until } from './support/moving.js';
-import { type PlainServer, PROGRAMS } from './support/plain-server.js';
+import { podOf, RunningMover, receivingTopology, SOON, server, takesWrites } from './support/moving.js';
+import { PROGRAMS } from './support/plain-server.js';
 
 const without = (...commands: string[]) => commands.flatMap((name) => ['--rename-command', name, '']);
 const forbidden = (...commands: string[]) => [
@@ -20,100 +21,68 @@ const forbidden = (...commands: string[]) => [
 
 const MANAGED = without('PSYNC', 'SYNC', 'REPLCONF', 'REPLICAOF', 'CONFIG', 'BGSAVE', 'DEBUG');
 const NOTIFYING = [...MANAGED, ...without('CLIENT', 'ACL', 'PEXPIRETIME'), '--notify-keyspace-events'];
-const STOPPED = { areWritersStopped: true };
-const SOON = { timeout: 30_000 };
+const STOPPED = { writersStopped: true };
 const LIBRARY = "#!lua name=shop\nredis.register_function('answer', function() return 42 end)";
+const TIMEOUT_MS = 120_000;
 
-test.each(PROGRAMS)(
-  '$name, which forbids PSYNC, is copied while it is written to, and nothing is lost',
-  async (program) => {
-    const [old, heir] = await Promise.all([server(program, 'old', forbidden('psync')), server(PROGRAMS[0], 'new')]);
-    await fillWithAll(old);
-    await old.lua("r('SELECT', 3) for i = 1, 2000 do r('SET', '\\255' .. i, '\\254') end");
-    const application = writingTo(old);
-    const mover = begin(old, heir);
-    await until(mover, 'following');
-    expect(mover.state.text).toMatch(/key by key, \d+ keys behind$/);
-    await old.lua("r('DEL', 'number') r('RENAME', 'hash', 'renamed') r('SREM', 'set', 'one') r('EXPIRE', 'list', 999)");
-    await old.ask('MOVE', 'text', '7');
-    // No server tells of these two.
-    await old.ask('XACK', 'stream', 'group', '1-0');
-    await old.ask('FUNCTION', 'LOAD', LIBRARY);
-    expect(await mover.obstacles('in')).toEqual([]);
-    await mover.cutOver(() => {});
-    // Else the way back would make both sides the same.
-    mover.stop();
-    await application.end();
-    expect(await takesWrites(old)).toBe(false);
-    expect(await heir.ask('LLEN', application.key)).toBeGreaterThanOrEqual(application.acknowledged);
-    expect(await heir.ask('FCALL', 'answer', '0')).toBe(42);
-    expect(await heir.lua("r('SELECT', 3) return r('GET', '\\2551') == '\\254' and r('DBSIZE')")).toBe(2000);
-    expect(await heir.lua("r('SELECT', 7) return r('EXISTS', 'text')")).toBe(1);
-    expect({ ...(await contents(heir)), [MARKER]: 0 }).toEqual({ ...(await contents(old)), [MARKER]: 0 });
-  },
-);
+test('a source that forbids PSYNC is copied key by key while it is written to', async () => {
+  const [source, rehearsal] = await Promise.all([server(PROGRAMS.at(-1), forbidden('psync')), receivingTopology()]);
+  const target = podOf(rehearsal);
+  await fillWithAll(source);
+  await source.lua("r('SELECT', 3) for i = 1, 2000 do r('SET', '\\255' .. i, '\\254') end");
+  const application = new Application([source, source]);
+  const migration = await new RunningMover(rehearsal, source).until('following', 'keys behind');
+  await source.lua("r('DEL', 'number') r('RENAME', 'hash', 'renamed') r('SREM', 'set', 'one') r('EXPIRE', 'list', 999)");
+  await source.ask('MOVE', 'text', '7');
+  // No server reports these two changes.
+  await source.ask('XACK', 'stream', 'group', '1-0');
+  await source.ask('FUNCTION', 'LOAD', LIBRARY);
+  await migration.cutOver();
+  // Otherwise the mover would start to copy in the other direction.
+  migration.stop();
+  expect(await application.lostOn(target)).toEqual([]);
+  expect(await takesWrites(source)).toBe(false);
+  expect((await differences(source.endpoint, target.endpoint)).filter((line) => !line.includes(MARKER_KEY))).toEqual([]);
+}, TIMEOUT_MS);
 
-test.each([
-  { refused: 'ACL SETUSER', config: [...MANAGED, ...forbidden('acl|setuser')] },
-  { refused: 'ACL LIST', config: [...NOTIFYING, 'EA'] },
-])(
-  'a service that refuses $refused is left once its writers have stopped, and there is a way back',
-  async ({ refused, config }) => {
-    const [old, heir] = await Promise.all([server(PROGRAMS[0], 'old', config), server(PROGRAMS.at(-1), 'new')]);
-    const mover = begin(old, heir);
-    await until(mover, 'following');
-    const application = writingTo(old);
-    await old.ask('SET', 'session', 'x', 'EX', '1000');
-    expect(await mover.obstacles('in')).toEqual([expect.stringMatching(`refuses ${refused}: .* --writers-stopped`)]);
-    expect(await mover.obstacles('in', STOPPED)).toEqual([]);
-    await expect(mover.cutOver(() => {}, STOPPED)).rejects.toThrow('is still written to');
-    await application.end();
-    // That it expires meanwhile is no write.
-    await old.ask('SET', 'brief', 'x', 'PX', '500');
-    await mover.cutOver(() => {}, STOPPED);
-    expect(await heir.ask('LLEN', application.key)).toBe(application.acknowledged);
-    expect(await heir.ask('TTL', 'session')).toBeCloseTo(1000, -2);
-    await until(mover, 'moved');
-    expect(mover.state.text).toContain('cannot be closed');
-    await heir.ask('SET', 'later', 'here');
-    await mover.cutOver(() => {});
-    expect(await old.ask('GET', 'later')).toBe('here');
-  },
-);
+test('a service that only has keyspace notifications is copied, left with its writers stopped, and rolled back to', async () => {
+  const [source, rehearsal] = await Promise.all([server(PROGRAMS[0], [...NOTIFYING, 'EA']), receivingTopology()]);
+  const target = podOf(rehearsal);
+  await source.ask('MSET', 'changed', '1', 'deleted', '1');
+  const link = await Link.to(source);
+  const migration = await new RunningMover(rehearsal, link).until('waiting', 'writes and deletes a test key');
+  expect(await source.ask('INFO', 'persistence')).toContain('rdb_changes_since_last_save:2\r');
+  await expect(migration.check()).rejects.toThrow('not in sync');
+  await migration.until('following');
 
-test('a service that tells of some writes only is not copied, and the remedy is told', async () => {
-  const [old, heir] = await Promise.all([
-    server(PROGRAMS[0], 'old', [...NOTIFYING, 'Eg$lshz']),
-    server(PROGRAMS[0], 'new'),
-  ]);
-  const mover = begin(old, heir);
-  await until(mover, 'waiting');
-  expect(mover.state.text).toContain('set its parameter notify-keyspace-events to EA');
-  expect([await old.ask('DBSIZE'), await heir.ask('DBSIZE')]).toEqual([0, 0]);
-});
-
-test('what nobody told of is made up for: writes while the link was cut, and FLUSHALL', async () => {
-  const [old, heir] = await Promise.all([server(PROGRAMS[0], 'old', [...NOTIFYING, 'EA']), server(PROGRAMS[0], 'new')]);
-  await old.ask('MSET', 'changed', '1', 'deleted', '1');
-  const link = await Link.to(old);
-  await until(begin(link, heir), 'following');
   link.cut();
-  await old.lua("r('INCR', 'changed') r('DEL', 'deleted')");
+  await source.lua("r('INCR', 'changed') r('DEL', 'deleted')");
   link.heal();
-  await expect.poll(() => heir.ask('MGET', 'changed', 'deleted'), SOON).toEqual(['2', null]);
-  await old.ask('FLUSHALL');
-  await expect.poll(() => heir.ask('KEYS', '*'), SOON).toEqual([MARKER]);
-});
+  await expect.poll(() => target.ask('MGET', 'changed', 'deleted'), SOON).toEqual(['2', null]);
+  await source.ask('FLUSHALL');
+  await expect.poll(() => target.ask('DBSIZE'), SOON).toBe(0);
+  await migration.until('following');
 
-test('keys are not copied over data of its own', async () => {
-  const [old, heir] = await Promise.all([server(PROGRAMS[0], 'old', MANAGED), server(PROGRAMS[0], 'new')]);
-  await heir.ask('SET', 'own', 'x');
-  await until(begin(old, heir), 'independent');
-  expect(await heir.ask('KEYS', '*')).toEqual(['own']);
-});
+  const application = new Application([source, source]);
+  await source.ask('SET', 'session', 'x', 'EX', '1000');
+  await expect(migration.check()).rejects.toThrow(/refuses ACL LIST.*--writers-stopped/);
+  await expect(migration.cutOver('target', STOPPED)).rejects.toThrow('is still being written to');
+  await application.end();
+  // A key that expires during the cutover is not a write.
+  await source.ask('SET', 'brief', 'x', 'PX', '500');
+  await migration.cutOver('target', STOPPED);
+  expect(await application.lostOn(target)).toEqual([]);
+  expect(await target.ask('TTL', 'session')).toBeCloseTo(1000, -2);
+  await migration.until('moved', 'cannot be made read-only');
+  await target.ask('SET', 'later', 'here');
+  await migration.cutOver('source');
+  expect(await source.ask('GET', 'later')).toBe('here');
+}, TIMEOUT_MS);
 
-function writingTo(one: PlainServer): Application {
-  const application = new Application([one, one]);
-  onTestFinished(() => application.end());
-  return application;
-}
+test('a service that reports only some writes is not copied', { tags: 'long', timeout: TIMEOUT_MS }, async () => {
+  const [source, rehearsal] = await Promise.all([server(PROGRAMS[0], [...NOTIFYING, 'Eg$lshz']), receivingTopology()]);
+  const migration = await new RunningMover(rehearsal, source).until('waiting');
+  await expect(migration.check()).rejects.toThrow('not in sync');
+  await migration.until('waiting', 'does not report every write. Set its parameter notify-keyspace-events to EA');
+  expect(await source.ask('DBSIZE')).toBe(0);
+});

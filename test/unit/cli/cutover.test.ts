@@ -1,137 +1,160 @@
+import { spawnSync } from 'node:child_process';
 import { expect, test } from 'vitest';
-import type { MoverEvent, Writer } from '../../../src/contract/mover.js';
+import { clientLabels, selector } from '../../../src/contract/labels.js';
+import type { MigrationSide, MoverEvent } from '../../../src/contract/mover.js';
 import { MOVER_PROGRAM } from '../../../src/contract/paths.js';
+import { START } from './command.js';
 import { type Answers, StandIn } from './support/stand-in.js';
 
-const service = (name: string, spec: object = {}) => ({
-  out: JSON.stringify({
-    metadata: { name, namespace: 'shop' },
+const json = (value: unknown) => ({ out: JSON.stringify(value) });
+const service = (name: string, spec: object = {}, metadata: object = {}) =>
+  json({
+    metadata: { name, namespace: 'shop', ...metadata },
     spec: { selector: { app: name }, ports: [{ port: 26379, targetPort: 'sentinel' }], ...spec },
-  }),
+  });
+const pod = (name: string, ip: string, labels = {}, namespace = 'shop') => ({
+  metadata: { name, namespace, labels },
+  spec: {},
+  status: { podIPs: [{ ip }] },
 });
 
-const order = (word: string) => `exec deployment/cache-mover -c mover -- node ${MOVER_PROGRAM} ${word}`;
-const lines = (...events: MoverEvent[]) => events.map((event) => `${JSON.stringify(event)}\n`).join('');
-const succeeds = (...events: MoverEvent[]) => ({ out: lines(...events, { event: 'done', message: 'done' }) });
-const fails = (message: string) => ({ out: lines({ event: 'failed', message }), code: 1 });
-const says = (message: string) => succeeds({ event: 'progress', message });
-const writerIs = (writer: Writer) => succeeds({ event: 'writer', writer, message: '' });
+const command = (name: string) => `exec deployment/cache-mover -c mover -- node ${MOVER_PROGRAM} {"command":"${name}"`;
+const output = (...events: MoverEvent[]) => ({ out: events.map((event) => `${JSON.stringify(event)}\n`).join('') });
+const fails = (message: string) => ({ ...output({ event: 'failed', message }), code: 1 });
+const writerIs = (writer?: MigrationSide) => output({ event: 'writer', writer, message: '' });
+const clientsAt = (...addresses: string[]) => output({ event: 'clients', addresses, message: '' });
 
-/** A topology whose mover finds its origin by that address. */
-const cluster = (sentinels: string, direction = 'in'): Answers => ({
-  'get service redis-headless': service('redis-headless', { clusterIP: 'None' }),
-  'get service redis': service('redis'),
-  'get service cache-sentinel': service('cache-sentinel'),
-  'get deployment cache-mover': {
-    out: JSON.stringify({
-      spec: {
-        template: {
-          spec: {
-            containers: [
-              {
-                env: [
-                  { name: 'ORIGIN_SENTINELS', value: sentinels },
-                  { name: 'DIRECTION', value: direction },
-                ],
-              },
-            ],
-          },
-        },
-      },
-    }),
-  },
-  [order('writer')]: writerIs('origin'),
-  [order('check')]: says('all 3 keys are the same on both sides'),
-  [order('cutover')]: succeeds({
-    event: 'writes-moved',
-    master: '10.0.0.1:6379',
-    pausedMs: 20,
-    message: 'nobody could write for 20 ms',
-  }),
-  [order('let-go')]: says('the topology takes writes, with what it had'),
-  [order('send-away')]: succeeds(),
-  'patch -f -': {},
-});
+/** A topology whose mover reaches the source at this address. */
+function cluster(address = 'other:26379', direction = 'from'): Answers {
+  const env = Object.entries({ EXTERNAL_SENTINELS: address, DIRECTION: direction }).map(([name, value]) => ({ name, value }));
+  const ingress = [{ ports: [{ port: 6379 }], from: [{ podSelector: { matchLabels: clientLabels('cache') } }, { ipBlock: { cidr: '10.9.0.0/16' } }] }];
+  return {
+    'config view': { out: 'production' },
+    'get service redis-headless': service('redis-headless', { clusterIP: 'None' }),
+    'get service redis': service('redis'),
+    'get service cache-sentinel': service('cache-sentinel'),
+    'get deployment cache-mover': json({ metadata: { namespace: 'shop' }, spec: { template: { spec: { containers: [{ env }] } } } }),
+    'get networkpolicies': json({ items: [{ spec: { podSelector: { matchLabels: selector('cache') }, ingress } }] }),
+    [command('writer')]: writerIs('source'),
+    [command('check')]: clientsAt(),
+    [command('cutover')]: output({ event: 'writes-moved', pausedMs: 20, message: 'Writes were paused for 20 ms.' }),
+    [command('disconnect-clients')]: {},
+    'patch -f -': {},
+  };
+}
+
+const SWITCH = ['cutover', 'cache', '--yes', '--switch-service', 'redis'];
+const hasCutOver = ({ calls }: StandIn) => calls.some(({ words }) => words.join(' ').includes('"cutover"'));
+const patchIn = ({ calls }: StandIn) => calls.find(({ words }) => words.includes('patch'));
 
 test.each([
-  { address: 'redis:26379', lead: 'redis', why: "the topology finds its origin by the service 'redis'" },
-  {
-    address: 'other:26379,redis.shop.svc.cluster.local',
-    lead: 'redis',
-    why: "finds its origin by the service 'redis'",
-  },
-  { address: 'redis-headless', lead: 'redis-headless', why: "the service 'redis-headless' is headless" },
-])('changes nothing where the service $lead must stay, with the origin at $address', async ({ address, lead, why }) => {
+  { address: 'redis:26379', name: 'redis', error: 'reaches the source through the Service redis' },
+  { address: 'other,redis.shop.svc.cluster.local', name: 'redis', error: 'through the Service redis' },
+  { address: 'redis-headless', name: 'redis-headless', error: 'redis-headless is headless' },
+  { address: 'other', direction: 'to', name: 'redis', error: 'only points Services at a topology' },
+])('refuses to switch $name with the source at $address', async ({ address, direction, name, error }) => {
+  const standIn = new StandIn(cluster(address, direction));
+  const { status, stderr } = await standIn.run('cutover', 'cache', '--yes', '--switch-service', name);
+  expect([status, stderr]).toEqual([1, expect.stringContaining(error)]);
+  expect(standIn.calls.every(({ words }) => words.includes('get'))).toBe(true);
+});
+
+test.each(['redis.other:26379', 'redis.shop.example.com'])('switches a Service that is not %s', async (address) => {
   const standIn = new StandIn(cluster(address));
-  const { status, stderr } = await standIn.run('cutover', 'cache', '--switch-service', lead);
-  expect(stderr).toContain(why);
-  expect(status).not.toBe(0);
-  expect(standIn.calls.every(({ words }) => words.includes('get'))).toBe(true);
+  const { status, stdout } = await standIn.run(...SWITCH);
+  expect(stdout).toMatch(/Context: production\. Namespace: shop\..*The Service redis routes to the target/s);
+  expect(status).toBe(0);
+  expect(JSON.parse(patchIn(standIn)?.stdin ?? '')).toMatchObject({ kind: 'Service', metadata: { name: 'redis' } });
 });
 
-test.each(['redis-headless:26379', 'redis.other:26379', 'redis.shop.example.com'])(
-  'leads a service that is another one than %s',
-  async (address) => {
-    const standIn = new StandIn(cluster(address));
-    const { status, stdout } = await standIn.run('cutover', 'cache', '--switch-service', 'redis');
-    expect(stdout).toContain('the service redis leads there now');
-    expect(status).toBe(0);
-    const patch = standIn.calls.find(({ words }) => words.includes('patch'));
-    expect(JSON.parse(patch?.stdin ?? '')).toMatchObject({ kind: 'Service', metadata: { name: 'redis' } });
-  },
-);
-
-test('leads nothing to a topology that is left for another Redis', async () => {
-  const standIn = new StandIn(cluster('cache-sentinel-0:26379', 'out'));
-  const { status, stderr } = await standIn.run('cutover', 'cache', '--switch-service', 'redis');
-  expect(stderr).toContain("'cache' has a successor");
-  expect(status).not.toBe(0);
-  expect(standIn.calls.every(({ words }) => words.includes('get'))).toBe(true);
+test('needs --yes without a terminal', async () => {
+  const standIn = new StandIn(cluster());
+  const { status, stderr } = await standIn.run('cutover', 'cache');
+  expect([status, stderr, standIn.calls]).toEqual([64, expect.stringContaining('add --yes'), []]);
 });
 
-test('leads nothing where the cut did not come about', async () => {
+test.runIf(process.platform === 'linux').each([
+  ['y', true],
+  ['', false],
+])("asks on a terminal, and with the answer '%s' cuts over: %s", (answer, expected) => {
+  const standIn = new StandIn(cluster());
+  const line = [process.execPath, ...START, 'cutover', 'cache'].map((word) => `'${word}'`).join(' ');
+  const options = { cwd: standIn.folder, env: { ...process.env, ...standIn.environment }, input: `${answer}\n` };
+  const { stdout } = spawnSync('script', ['--quiet', '--command', line, '/dev/null'], options);
+  expect(String(stdout)).toMatch(/Context: production.*Continue\?/s);
+  expect(hasCutOver(standIn)).toBe(expected);
+});
+
+test("names the client pods that the topology's NetworkPolicy would block", async () => {
+  const pods = [
+    pod('labelled', '10.0.0.1', clientLabels('cache')),
+    pod('unlabelled', '10.0.0.2'),
+    pod('elsewhere', '10.0.0.3', clientLabels('cache'), 'other'),
+    pod('proxy', '10.0.0.4', { app: 'redis' }),
+    pod('by-address', '10.9.0.1'),
+    pod('not-a-client', '10.0.0.5'),
+  ];
   const standIn = new StandIn({
-    ...cluster('other:26379'),
-    // The wording of a message must never repoint a Service.
-    [order('cutover')]: fails('not all was there within 1500 ms; the origin takes writes: as before'),
+    ...cluster(),
+    [command('check')]: clientsAt('10.0.0.1', '10.0.0.2', '10.0.0.3', '10.0.0.4', '10.9.0.1', '192.0.2.1'),
+    'get pods': json({ items: pods }),
+  });
+  const { status, stdout, stderr } = await standIn.run(...SWITCH);
+  expect(stderr).toContain('block these clients: shop/unlabelled, other/elsewhere. Add the label');
+  expect(stdout).toContain('192.0.2.1 are not pods');
+  expect([status, hasCutOver(standIn)]).toEqual([1, false]);
+  expect((await standIn.run(...SWITCH, '--ignore-clients')).status).toBe(0);
+});
+
+test('warns about a Service that Helm manages, and repairs one whose manifest was applied again', async () => {
+  const before = { selector: { app: 'redis' }, ports: [{ port: 26379, targetPort: 26379 }] };
+  const annotations = {
+    'meta.helm.sh/release-name': 'redis',
+    'redis-sentinel.cdk8s.io/switch': JSON.stringify({ before, selector: { app: 'cache-sentinel' } }),
+  };
+  const answers = { ...cluster(), 'get service redis': service('redis', { selector: { app: 'merged' } }, { annotations }) };
+  const selectorIn = (standIn: StandIn) =>
+    JSON.parse(patchIn(standIn)?.words.at(-1) ?? '').find(({ path }: { path: string }) => path === '/spec/selector').value;
+  const repeated = new StandIn({ ...answers, [command('writer')]: writerIs('target') });
+  expect((await repeated.run(...SWITCH)).stdout).toContain('Warning: The Service redis is managed by Helm');
+  expect([selectorIn(repeated), hasCutOver(repeated)]).toEqual([{ app: 'cache-sentinel' }, false]);
+  const back = new StandIn({ ...answers, [command('writer')]: writerIs('target') });
+  await back.run(...SWITCH, '--back');
+  expect(selectorIn(back)).toEqual(before.selector);
+});
+
+test('does not switch a Service if the cutover was undone', async () => {
+  const standIn = new StandIn({
+    ...cluster(),
+    [command('cutover')]: fails('The last writes did not arrive.'),
     'patch -f -': { err: 'error: no objects passed to patch\n', code: 1 },
   });
-  const { status, stdout, stderr } = await standIn.run('cutover', 'cache', '--switch-service', 'redis');
-  expect(stdout).toContain('not all was there');
-  expect(stdout + stderr).not.toMatch(/leads there|no objects/);
-  expect(status).not.toBe(0);
-  expect(standIn.calls.find(({ words }) => words.includes('patch'))?.stdin).toBe('');
+  const { status, stderr } = await standIn.run(...SWITCH);
+  expect(stderr).toContain('The last writes did not arrive. The writes stay on the source.');
+  expect([status, patchIn(standIn)?.stdin]).toEqual([1, '']);
 });
 
-test.each([
-  { when: 'the command is repeated', writers: ['successor'], more: [] },
-  { when: 'the mover is lost late in the cut', writers: ['origin', 'undecided', 'successor'], more: [] },
-  { when: 'the origin is gone', writers: ['origin'], more: ['--without-source'] },
-])('leads the service where $when', async ({ writers, more }) => {
+test('switches the Service if the mover was lost after the commit', async () => {
   const standIn = new StandIn({
-    ...cluster('other:26379'),
-    [order('writer')]: (writers as Writer[]).map(writerIs),
-    [order('cutover')]: { err: 'command terminated with exit code 137\n', code: 137 },
+    ...cluster(),
+    [command('writer')]: [writerIs('source'), writerIs(), writerIs('target')],
+    [command('cutover')]: { err: 'command terminated with exit code 137\n', code: 137 },
   });
-  const { status, stdout } = await standIn.run('cutover', 'cache', '--switch-service', 'redis', ...more);
-  expect(stdout).toContain('the service redis leads there now');
-  expect(status).toBe(0);
+  const { status, stdout } = await standIn.run(...SWITCH);
+  expect([status, stdout]).toEqual([0, expect.stringContaining('The Service redis routes to the target')]);
 });
 
-test('brings a cut to its end before Ctrl-C ends it', async () => {
-  const standIn = new StandIn(cluster('other:26379'));
-  const { child, ended, printed } = standIn.start('cutover', 'cache', '--switch-service', 'redis');
-  child.stdout.on('data', () => !child.killed && printed().includes('nobody could write') && child.kill('SIGINT'));
-  expect((await ended).stdout).toContain('the service redis leads there now');
-  expect(standIn.calls.at(-1)?.words).toContain('send-away');
+test('finishes a cutover before Ctrl-C takes effect', async () => {
+  const standIn = new StandIn(cluster());
+  const { child, ended, printed } = standIn.start(...SWITCH);
+  child.stdout.on('data', () => !child.killed && printed().includes('were paused') && child.kill('SIGINT'));
+  expect((await ended).stdout).toContain('The Service redis routes to the target');
+  expect(standIn.calls.at(-1)?.words.at(-1)).toContain('disconnect-clients');
 });
 
-test('does not cut over where the sides differ', async () => {
-  const standIn = new StandIn({
-    ...cluster('other:26379'),
-    [order('check')]: fails('keys differ'),
-  });
-  const { status } = await standIn.run('cutover', 'cache', '--compare', 'all', '--writers-stopped');
+test('does not cut over if a preflight check fails', async () => {
+  const standIn = new StandIn({ ...cluster(), [command('check')]: fails('1 of 3 keys differ') });
+  const { status } = await standIn.run('cutover', 'cache', '--yes', '--compare', 'all', '--writers-stopped');
   expect(status).toBe(1);
-  expect(standIn.calls.at(-1)?.words.join(' ')).toBe(order('check --compare all --writers-stopped'));
+  expect(JSON.parse(standIn.calls.at(-1)?.words.at(-1) ?? '')).toMatchObject({ command: 'check', compare: 'all', writersStopped: true });
 });

@@ -98,7 +98,16 @@ describe('status', () => {
     const { stdout } = await standIn.run('status', 'cache', '--json');
     const { movingPhase = 'none', moving = '' } = JSON.parse(stdout);
     expect(`${movingPhase}: ${moving}`).toMatch(told);
-    expect(stdout.includes('its data are not moved now')).toBe(phase === 'Failed');
+    expect(stdout.includes('data is not being copied')).toBe(phase === 'Failed');
+  });
+
+  test('reports a switched Service whose old manifest was applied again', async () => {
+    const annotations = { 'redis-sentinel.cdk8s.io/switch': json({ before: {}, selector: { new: 'yes' } }) };
+    const service = (name: string, selector: object) => ({ metadata: { name, annotations }, spec: { selector } });
+    const items = [service('intact', { new: 'yes' }), service('merged', { new: 'yes', old: 'yes' })];
+    const { status, stdout } = await new StandIn({ ...cluster(), 'get services': { out: json({ items }) } }).run('status', 'cache');
+    expect(stdout.match(/the Service \w+ no longer routes/g)).toEqual(['the Service merged no longer routes']);
+    expect(status).toBe(1);
   });
 
   test('takes name and namespace from a file, and the current namespace where there is none', async () => {

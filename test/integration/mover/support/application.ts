@@ -1,5 +1,6 @@
 import { setTimeout as sleep } from 'node:timers/promises';
-import type { PlainServer } from './plain-server.js';
+import { onTestFinished } from 'vitest';
+import type { Reply } from '../../../../src/redis/outcome.js';
 
 /** Counts on whichever side takes it, as an application does that knows both. */
 export class Application {
@@ -13,16 +14,24 @@ export class Application {
 
   /** @param index of several that write at the same time */
   constructor(
-    private readonly sides: readonly PlainServer[],
+    private readonly sides: readonly { ask(...command: string[]): Promise<Reply> }[],
     index = 0,
   ) {
     this.key = index === 0 ? 'written' : `written:${index}`;
     this.work = this.run();
+    onTestFinished(() => this.end());
   }
 
   async end(): Promise<void> {
     this.isOver = true;
     await this.work;
+  }
+
+  /** Stops writing, and returns the acknowledged writes that a server lacks. */
+  async lostOn(server: { ask(...command: string[]): Promise<Reply> }): Promise<number[]> {
+    await this.end();
+    const found = new Set(((await server.ask('LRANGE', this.key, '0', '-1')) as string[]).map(Number));
+    return Array.from({ length: this.acknowledged }, (_, index) => index).filter((index) => !found.has(index));
   }
 
   private async run(): Promise<void> {
@@ -34,12 +43,13 @@ export class Application {
       );
       if (!ok) {
         turn++;
-        await sleep(1);
+        await sleep(5);
         continue;
       }
       this.acknowledged++;
       this.longestGapMs = Math.max(this.longestGapMs, performance.now() - last);
       last = performance.now();
+      await sleep(2);
     }
   }
 }

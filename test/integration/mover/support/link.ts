@@ -1,4 +1,5 @@
 import { type AddressInfo, connect, createServer, type Socket } from 'node:net';
+import { setTimeout as sleep } from 'node:timers/promises';
 import { onTestFinished } from 'vitest';
 import type { Endpoint } from '../../../../src/redis/endpoint.js';
 
@@ -7,7 +8,10 @@ export class Link {
   private readonly sockets = new Set<Socket>();
   private readonly listener = createServer({ noDelay: true }, (client) => this.accept(client));
   private trap?: { readonly command: RegExp; readonly arrives: boolean; readonly sprung: () => void };
+  private hook?: { readonly command: RegExp; readonly act: () => void };
   private isCut = false;
+  private isHeld = false;
+  private readonly upstream = new Set<Socket>();
 
   static async to({ endpoint }: { readonly endpoint: Endpoint }): Promise<Link> {
     const link = new Link(endpoint);
@@ -35,6 +39,11 @@ export class Link {
     });
   }
 
+  /** Calls `act` once, before the command is passed on to the server. */
+  onCommand(command: RegExp, act: () => void): void {
+    this.hook = { command, act };
+  }
+
   cut(): void {
     this.isCut = true;
     for (const socket of this.sockets) socket.destroy();
@@ -42,6 +51,15 @@ export class Link {
 
   heal(): void {
     this.isCut = false;
+  }
+
+  /** Delays everything that the server sends by this time. */
+  async hold(ms: number): Promise<void> {
+    this.isHeld = true;
+    for (const socket of this.upstream) socket.pause();
+    await sleep(ms);
+    this.isHeld = false;
+    for (const socket of this.upstream) socket.resume();
   }
 
   private accept(client: Socket): void {
@@ -58,8 +76,14 @@ export class Link {
     if (this.isCut) client.destroy();
     let answer = (chunk: Buffer): void => void client.write(chunk);
     server.on('data', (chunk: Buffer) => answer(chunk));
+    this.upstream.add(server);
+    if (this.isHeld) server.pause();
     client.on('data', (chunk: Buffer) => {
-      const { trap } = this;
+      const { trap, hook } = this;
+      if (hook?.command.test(chunk.toString('latin1'))) {
+        this.hook = undefined;
+        hook.act();
+      }
       if (trap?.command.test(chunk.toString('latin1'))) {
         this.trap = undefined;
         answer = () => {

@@ -1,61 +1,131 @@
-import { setTimeout as sleep } from 'node:timers/promises';
-import { onTestFinished } from 'vitest';
-import type { MoverStatus } from '../../../../src/contract/mover.js';
+import { dirname } from 'node:path';
+import { expect, onTestFinished } from 'vitest';
+import type { Rehearsal } from '../../../../src/cli/rehearse/rehearsal.js';
+import { whereaboutsOf } from '../../../../src/cli/rehearse/view.js';
+import type { RedisSentinelProps } from '../../../../src/constructs/topology/props.js';
+import type { CutoverRequest, MigrationSide, MoverEvent, MoverStatus } from '../../../../src/contract/mover.js';
 import { Mover } from '../../../../src/programs/mover/mover.js';
+import type { MoverOptions } from '../../../../src/programs/mover/roles.js';
 import { Side } from '../../../../src/programs/mover/side.js';
+import { query } from '../../../../src/programs/replication/query.js';
 import type { Endpoint } from '../../../../src/redis/endpoint.js';
-import { PlainServer, type Program } from './plain-server.js';
+import type { Reply } from '../../../../src/redis/outcome.js';
+import { derivedPassword } from '../../../../src/redis/own-users.js';
+import { RECEIVING, untilPhase } from '../../../support/feeder-client.js';
+import { rehearsed } from '../../topology/support/rehearsed.js';
+import { PlainServer, PROGRAMS, type Program } from './plain-server.js';
 
-/** A server, or the way to one. */
-interface Reachable {
+export const SOON = { timeout: 40_000, interval: 20 };
+
+/** A server, or a link to one. */
+export interface Reachable {
   readonly endpoint: Endpoint;
 }
 
-/** Runs until the test is over. */
-export async function server(
-  program: Program | undefined,
-  password: string,
-  config?: readonly string[],
-): Promise<PlainServer> {
-  if (!program) throw new Error('there is no redis-server');
-  const one = await PlainServer.start(program, { password, config });
+export interface Client {
+  ask(...command: string[]): Promise<Reply>;
+}
+
+/** Starts a server that runs until the end of the test. */
+export async function server(program = PROGRAMS[0], config?: readonly string[]): Promise<PlainServer> {
+  const one = await PlainServer.start(program as Program, { password: 'old', config });
   onTestFinished(() => one.remove());
   return one;
 }
 
-export function side(name: string, { endpoint }: Reachable, isSuccessor = false): Side {
-  const { host, port, password } = endpoint;
-  return new Side({
-    name,
-    isSuccessor,
-    sentinels: [],
-    masterName: '',
-    server: { host, port },
-    login: () => ({ password }),
-  });
+/** Starts a topology that waits for data. @param program the engine; the default is `redis-server` */
+export async function receivingTopology(props: RedisSentinelProps = {}, program?: Program): Promise<Rehearsal> {
+  const engine = program?.name.startsWith('valkey') ? 'valkey' : 'redis';
+  const searchPath = program?.path.includes('/') ? dirname(program.path) : undefined;
+  const rehearsal = await rehearsed({ ...RECEIVING, ...props }, { engine, searchPath });
+  rehearsal.start();
+  await untilPhase(rehearsal, 'receiving');
+  return rehearsal;
 }
 
-/** Runs until the test is over. */
-export function begin(old: Reachable, heir: Reachable | Side): Mover {
-  const successor = heir instanceof Side ? heir : side('the topology', heir, true);
-  const mover = new Mover(side('the origin', old), successor, () => {});
-  onTestFinished(() => mover.stop());
-  void mover.run();
-  return mover;
+export function plainSide(name: string, { endpoint: { host, port, password } }: Reachable): Side {
+  return new Side({ name, sentinels: [], masterName: '', server: { host, port }, login: () => ({ password }) });
 }
 
-/** Until it is in one of these phases. */
-export async function until(mover: Mover, ...phases: MoverStatus['phase'][]): Promise<void> {
-  const limit = performance.now() + 30_000;
-  while (!phases.includes(mover.state.phase)) {
-    if (performance.now() > limit) throw new Error(`not ${phases.join(' or ')} but ${JSON.stringify(mover.state)}`);
-    await sleep(10);
-  }
+/** @param hasUsers the topology has ACL users, so the mover logs in as its own user */
+export function topologySide(name: string, { sites }: Rehearsal, hasUsers = false): Side {
+  const { masterName, sentinels, server } = whereaboutsOf(sites, 2000, hasUsers ? ownLogin(sites.password) : {});
+  const { user, password, tls } = server('', 0);
+  return new Side({ name, masterName, sentinels: sentinels(), login: () => ({ user, password, tls }) });
 }
 
-export function takesWrites(one: PlainServer): Promise<boolean> {
-  return one.ask('DEL', 'never written').then(
+function ownLogin(password = '') {
+  return { user: 'mover', password: derivedPassword(password, 'mover') };
+}
+
+/** A client of one server of a topology. */
+export function podOf({ view, sites }: Rehearsal, pod = 'cache-0'): Client & Reachable {
+  const endpoint = whereaboutsOf(sites, 2000).server(sites.addressOf(pod), sites.redisPort);
+  return { endpoint, ask: (...command) => view.redis(pod, ...command) };
+}
+
+export function takesWrites(client: Client): Promise<boolean> {
+  return client.ask('DEL', 'never written').then(
     () => true,
     () => false,
   );
+}
+
+export async function withReplica(master: PlainServer, config: readonly string[] = []): Promise<PlainServer> {
+  const replica = await server(master.program, [...config, '--replicaof', '127.0.0.1', `${master.port}`]);
+  await expect.poll(() => query(master.endpoint, 'INFO', 'replication'), SOON).toContain('state=online');
+  return replica;
+}
+
+/** A mover that runs in this process until the end of the test. */
+export class RunningMover {
+  readonly mover: Mover;
+  readonly events: MoverEvent[] = [];
+  private readonly log = (event: MoverEvent) => void this.events.push(event);
+
+  constructor(rehearsal: Rehearsal, external: Reachable | Side, direction: 'from' | 'to' = 'from', hasUsers = false) {
+    const { sites } = rehearsal;
+    const [externalName, topologyName] = direction === 'from' ? ['source', 'target'] : ['target', 'source'];
+    const { server } = whereaboutsOf(sites, 2000, hasUsers ? ownLogin(sites.password) : {});
+    const hosts = sites.servers.map((pod) => sites.addressOf(pod));
+    const options: MoverOptions = {
+      migration: { direction, external: 'external.example.com' },
+      sides: {
+        topology: topologySide(topologyName, rehearsal, hasUsers),
+        external: external instanceof Side ? external : plainSide(externalName, external),
+      },
+      topology: {
+        agents: hosts.map((host) => ({ host, port: sites.agentPort })),
+        servers: hosts.map((host) => server(host, sites.redisPort)),
+        password: sites.password,
+      },
+      host: '127.0.0.1',
+      feed: {
+        port: 0,
+        host: '127.0.0.1',
+        password: hasUsers ? derivedPassword(sites.password ?? '', 'replication') : sites.password,
+      },
+    };
+    this.mover = new Mover(options, this.log);
+    onTestFinished(() => this.mover.stop());
+    void this.mover.run();
+  }
+
+  /** Waits for a phase whose text includes `text`. */
+  async until(phase: MoverStatus['phase'], text = ''): Promise<this> {
+    await expect.poll(() => this.mover.status, SOON).toMatchObject({ phase, text: expect.stringContaining(text) });
+    return this;
+  }
+
+  check(to: MigrationSide = 'target', options: Partial<CutoverRequest> = {}): Promise<void> {
+    return this.mover.check({ to, ...options }, 'all', this.log);
+  }
+
+  cutOver(to: MigrationSide = 'target', options: Partial<CutoverRequest> = {}): Promise<void> {
+    return this.mover.cutOver({ to, ...options }, this.log);
+  }
+
+  stop(): void {
+    this.mover.stop();
+  }
 }

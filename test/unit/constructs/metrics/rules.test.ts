@@ -8,7 +8,7 @@ import { event } from '../../../../src/programs/agent/events.js';
 import { metrics } from '../../../../src/programs/agent/http/metrics.js';
 import { clientsDisconnected } from '../../../../src/programs/agent/observe/clients-disconnected.js';
 import { Counters } from '../../../../src/programs/agent/report/counters.js';
-import { metricsOf } from '../../../../src/programs/mover/state.js';
+import { metricsOf } from '../../../../src/programs/mover/status.js';
 import { withAlertTable } from '../../../../tools/docs/alerts.js';
 import { anchorsOf, read } from '../../../repository/docs/support/pages.js';
 import { knowing } from '../../../support/agent/knowledge.js';

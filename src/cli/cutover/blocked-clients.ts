@@ -1,0 +1,112 @@
+import { BlockList, isIPv6 } from 'node:net';
+import type { LabelSelector } from 'kubernetes-types/meta/v1.js';
+import type { NetworkPolicyPeer, NetworkPolicySpec } from 'kubernetes-types/networking/v1.js';
+import { COMPONENT, clientLabels, type Labels, selector } from '../../contract/labels.js';
+import { REDIS_PORT } from '../../contract/ports.js';
+import type { Kubectl } from '../shared/kubectl.js';
+import type { KubeObject, Pod, Resource } from '../shared/kubernetes.js';
+import type { Service } from '../shared/switched-service.js';
+import type { MoverPod } from './mover-pod.js';
+
+export interface ClientCheck {
+  /** Names the pods that the topology's NetworkPolicy would block, and the fix. */
+  readonly problem?: string;
+  readonly warnings: readonly string[];
+}
+
+/**
+ * Checks whether the pods that are connected to the old writer could also connect to the topology.
+ * @param switched Services whose current pods, such as proxies, are replaced by the cutover
+ */
+export async function checkClients(
+  kubectl: Kubectl,
+  mover: MoverPod,
+  addresses: readonly string[],
+  switched: readonly Service[],
+): Promise<ClientCheck> {
+  const { topology, namespace } = mover;
+  if (addresses.length === 0) return { warnings: [] };
+  const policies = await kubectl.list<Resource<NetworkPolicySpec>>('networkpolicies', selector(topology));
+  const rules = policies
+    .filter(({ spec }) => matches(spec.podSelector, selector(topology, 'server')))
+    .flatMap(({ spec }) => spec.ingress ?? [])
+    .filter(({ ports }) => ports?.some(({ port }) => port === REDIS_PORT));
+  if (rules.length === 0 || rules.some(({ from }) => from === undefined)) return { warnings: [] };
+
+  const list = async <T>(...args: string[]): Promise<T[]> =>
+    JSON.parse(await kubectl.run(['get', ...args, '-o', 'json'])).items;
+  const running = ['pods', '--field-selector=status.phase=Running'];
+  // The user may only have access to one namespace.
+  const pods = await list<Pod>(...running, '--all-namespaces').catch(() => list<Pod>(...running));
+  const namespaces = await list<KubeObject>('namespaces').catch(() => []);
+  const clients = pods.filter((pod) => !pod.spec.hostNetwork && ipsOf(pod).some((ip) => addresses.includes(ip)));
+  const isReplaced = ({ metadata }: Pod) =>
+    metadata.namespace === namespace &&
+    switched.some(({ spec }) => spec.selector && matches({ matchLabels: spec.selector }, metadata.labels));
+  const isAdmitted = (pod: Pod) =>
+    rules.some(({ from = [] }) => from.some((peer) => admits(peer, pod, namespace, namespaces)));
+  const blocked = clients.filter((pod) => !isOurs(pod) && !isReplaced(pod) && !isAdmitted(pod));
+
+  const unknown = addresses.filter((address) => !clients.some((pod) => ipsOf(pod).includes(address)));
+  const warnings = [
+    ...(unknown.length > 0
+      ? [`The clients at ${unknown.join(', ')} are not pods that you can list, so they were not checked.`]
+      : []),
+    ...(clients.some(isReplaced)
+      ? ['Clients that connect through a proxy were not checked. They need the client label too.']
+      : []),
+  ];
+  return { warnings, problem: blocked.length > 0 ? describeBlocked(blocked, mover) : undefined };
+}
+
+function describeBlocked(pods: readonly Pod[], { topology, namespace }: MoverPod): string {
+  const names = pods.map(({ metadata }) => `${metadata.namespace}/${metadata.name}`).join(', ');
+  const [label] = Object.entries(clientLabels(topology)).map(([key, value]) => `${key}: "${value}"`);
+  const others = pods.some(({ metadata }) => metadata.namespace !== namespace)
+    ? ", and list their namespaces in 'network.clients'"
+    : '';
+  return `The topology's NetworkPolicy would block these clients: ${names}. Add the label ${label} to their pod templates${others}. If they do not need the topology, add --ignore-clients.`;
+}
+
+/** Movers, backups and proxies of a topology are not applications. */
+function isOurs({ metadata }: Pod): boolean {
+  const { labels = {} } = metadata;
+  return COMPONENT in labels && labels['app.kubernetes.io/managed-by'] === 'cdk8s-redis-sentinel';
+}
+
+function admits(peer: NetworkPolicyPeer, pod: Pod, home: string, namespaces: readonly KubeObject[]): boolean {
+  const { ipBlock, namespaceSelector, podSelector } = peer;
+  const { namespace = home, labels } = pod.metadata;
+  if (ipBlock)
+    return ipsOf(pod).some((ip) => isInside(ip, ipBlock.cidr) && !ipBlock.except?.some((cidr) => isInside(ip, cidr)));
+  const namespaceLabels = namespaces.find(({ metadata }) => metadata.name === namespace)?.metadata.labels;
+  const isInNamespace = namespaceSelector
+    ? matches(namespaceSelector, { ...namespaceLabels, 'kubernetes.io/metadata.name': namespace })
+    : namespace === home;
+  return isInNamespace && matches(podSelector, labels);
+}
+
+function matches({ matchLabels = {}, matchExpressions = [] }: LabelSelector = {}, labels: Labels = {}): boolean {
+  return (
+    Object.entries(matchLabels).every(([key, value]) => labels[key] === value) &&
+    matchExpressions.every(({ key, operator, values }) => {
+      const value = labels[key];
+      const isPresent =
+        value !== undefined &&
+        (operator === 'Exists' || operator === 'DoesNotExist' || values?.includes(value) === true);
+      return isPresent === (operator === 'In' || operator === 'Exists');
+    })
+  );
+}
+
+function ipsOf({ status }: Pod): string[] {
+  return (status?.podIPs ?? []).flatMap(({ ip }) => ip ?? []);
+}
+
+function isInside(ip: string, cidr: string): boolean {
+  const [network = '', prefix] = cidr.split('/');
+  const familyOf = (address: string) => (isIPv6(address) ? 'ipv6' : 'ipv4');
+  const block = new BlockList();
+  block.addSubnet(network, Number(prefix), familyOf(network));
+  return block.check(ip, familyOf(ip));
+}

@@ -1,0 +1,25 @@
+import type { Kubectl } from '../shared/kubectl.js';
+import { isReverted, type Service, SWITCHED_LABEL } from '../shared/switched-service.js';
+import type { Finding } from './judgement.js';
+
+const TIMEOUT_MS = 4000;
+
+/** Returns the names of the switched Services that no longer route to the topology. */
+export async function observeSwitchedServices(
+  topology: string,
+  kubectl: Kubectl,
+  signal?: AbortSignal,
+): Promise<string[]> {
+  const listing = kubectl.list<Service>('services', { [SWITCHED_LABEL]: topology }, { timeout: TIMEOUT_MS, signal });
+  // The rest of the status does not need permission to list Services.
+  const services = await listing.catch(() => []);
+  return services.filter(isReverted).map(({ metadata }) => metadata.name);
+}
+
+export function switchedServiceFindings(topology: string, reverted: readonly string[] = []): Finding[] {
+  return reverted.map((name) => ({
+    kind: 'wrong',
+    what: `the Service ${name} no longer routes to the topology: its selector has changed since the cutover`,
+    fix: `Stop the tool that applies the Service's old manifest, and run cdkrs cutover ${topology} --switch-service ${name}`,
+  }));
+}

@@ -1,0 +1,99 @@
+import { setTimeout as sleep } from 'node:timers/promises';
+import { isList } from '../../redis/outcome.js';
+import { USER_PREFIX } from './fence.js';
+import { unlessWithheld } from './refusal.js';
+import type { Server, Side } from './side.js';
+
+/** How long a switched Service may still route new connections to the old writer. */
+const SERVICE_DELAY_MS = 3000;
+const DISCONNECT_INTERVAL_MS = 150;
+
+/** Commands that can write although they are not in the category `@write`. */
+const INDIRECT_WRITES = ['exec', 'eval', 'evalsha', 'fcall'];
+/** The commands with which clients find the master. Before Redis 7, `CLIENT LIST` does not show the subcommand. */
+const MASTER_QUERY = /^sentinel(\|(get-master-addr-by-name|masters|sentinels|slaves))?$/;
+
+/** The fields of a line of `CLIENT LIST`. */
+type Client = ReadonlyMap<string, string>;
+
+/** Returns the IP addresses of the applications that are connected to a side's servers or Sentinels. */
+export async function clientAddresses(side: Side): Promise<string[]> {
+  const addresses = new Set<string>();
+  const ownAddresses = new Set<string>();
+  const collect = async (server: Server): Promise<void> => {
+    for (const client of (await listClients(server).catch(unlessWithheld)) ?? []) {
+      // Sidecars such as exporters connect from the pods of the servers themselves.
+      ownAddresses.add(hostOf(client.get('laddr')));
+      (isInternal(client) ? ownAddresses : addresses).add(hostOf(client.get('addr')));
+    }
+  };
+  await Promise.all([side.onServers(collect), side.sentinels().then((sentinels) => onEach(sentinels, collect))]);
+  return [...addresses].filter((address) => !ownAddresses.has(address)).sort();
+}
+
+/** Closes the connections of all applications to a side, so that they look for the master again. */
+export async function disconnectClients(side: Side): Promise<void> {
+  await Promise.all([
+    side.onServers((server) => disconnect(server, () => true)),
+    side.sentinels().then((sentinels) => onEach(sentinels, (sentinel) => disconnect(sentinel, queriesMaster))),
+  ]);
+}
+
+/**
+ * For a few seconds after a cutover, disconnects clients that still write to the old side or query its Sentinels.
+ * Most client libraries would otherwise keep such a connection forever. Readers stay connected.
+ * @param signal aborted when another cutover starts
+ */
+export async function disconnectWriters(side: Side, signal: AbortSignal): Promise<void> {
+  const deadline = performance.now() + SERVICE_DELAY_MS;
+  const repeat = async (server: Server, isAffected: (client: Client) => boolean): Promise<void> => {
+    while (performance.now() < deadline) {
+      await disconnect(server, (client) => !signal.aborted && isAffected(client));
+      await sleep(DISCONNECT_INTERVAL_MS, undefined, { signal });
+    }
+  };
+  const atMaster = async (master: Server): Promise<void> => {
+    const commands = await master.ask('ACL', 'CAT', 'write');
+    const writes = new Set([...(isList(commands) ? commands.map(String) : []), ...INDIRECT_WRITES]);
+    await repeat(master, (client) => writes.has(client.get('cmd') ?? ''));
+  };
+  await Promise.allSettled([
+    side.onMaster(atMaster),
+    side.sentinels().then((sentinels) => onEach(sentinels, (sentinel) => repeat(sentinel, queriesMaster))),
+  ]);
+}
+
+function queriesMaster(client: Client): boolean {
+  return (client.get('flags') ?? '').includes('P') || MASTER_QUERY.test(client.get('cmd') ?? '');
+}
+
+/** An unreachable server must not delay or prevent the work on the others. */
+async function onEach(servers: readonly Server[], work: (server: Server) => Promise<void>): Promise<void> {
+  await Promise.allSettled(servers.map((server) => work(server).finally(() => server.close())));
+}
+
+async function disconnect(server: Server, isAffected: (client: Client) => boolean): Promise<void> {
+  const clients = (await listClients(server)).filter((client) => !isInternal(client) && isAffected(client));
+  // A client may have disconnected in the meantime.
+  await Promise.allSettled(clients.map((client) => server.ask('CLIENT', 'KILL', 'ID', client.get('id') ?? '')));
+}
+
+async function listClients(server: Server): Promise<Client[]> {
+  const lines = String(await server.ask('CLIENT', 'LIST')).split('\n');
+  return lines
+    .filter((line) => line !== '')
+    .map((line) => new Map(line.split(' ').map((field) => field.split(/=(.*)/s, 2) as [string, string])));
+}
+
+/** Whether a connection belongs to a server, a Sentinel, an agent, or a mover that writes. */
+function isInternal(client: Client): boolean {
+  return (
+    /[MSO]/.test(client.get('flags') ?? '') ||
+    /^(sentinel|agent)-/.test(client.get('name') ?? '') ||
+    (client.get('user') ?? '').startsWith(USER_PREFIX)
+  );
+}
+
+function hostOf(address = ''): string {
+  return address.replace(/:\d+$/, '').replace(/^\[(::ffff:(?=\d+\.))?|\]$/g, '');
+}

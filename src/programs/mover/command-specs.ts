@@ -1,0 +1,24 @@
+import type { Reply } from '../../redis/outcome.js';
+
+/** An entry in the reply to `COMMAND`. */
+export interface CommandSpec {
+  /** In lower case. A subcommand is named `xgroup|create`. */
+  readonly name: string;
+  readonly flags: readonly string[];
+  /** The indexes of the first and the last key among the arguments, and the distance between keys. */
+  readonly keyRange: readonly [first: number, last: number, step: number];
+  readonly categories: readonly string[];
+  readonly subcommands: readonly CommandSpec[];
+}
+
+type Entry = [string, number, string[], number, number, number, string[]?, Reply?, Reply?, Reply?];
+
+export function parseCommandSpecs(reply: Reply): CommandSpec[] {
+  return (reply as Entry[]).map(([name, , flags, first, last, step, categories = [], , , subcommands = []]) => ({
+    name: name.toLowerCase(),
+    flags,
+    keyRange: [first, last, step],
+    categories,
+    subcommands: parseCommandSpecs(subcommands),
+  }));
+}

@@ -1,0 +1,145 @@
+import type { Endpoint } from '../../../redis/endpoint.js';
+import { ByteClient, type Bytes, bufferOf } from '../byte-client.js';
+import { expiryCommand } from '../expiry.js';
+import { MARKER_KEY } from '../marker.js';
+import { digestOf } from './digest.js';
+
+/** The number of random keys to compare from each side, or all keys. */
+export type Extent = number | 'all';
+
+const CONCURRENT_KEYS = 50;
+/** A key that alternates between two values, such as a lock, can look unchanged in a single reading. */
+const MAX_READINGS = 8;
+const MAX_DIFFERENT = 100;
+const EXPIRY_TOLERANCE_MS = 1000;
+
+export interface CompareOptions {
+  /** The master that accepts writes. */
+  readonly writer: Endpoint;
+  readonly copy: Endpoint;
+  readonly extent: Extent;
+  /** Resolves when the copy has every write that was accepted before the call. */
+  caughtUp(): Promise<void>;
+}
+
+export interface Comparison {
+  same: number;
+  /** The number of keys that could not be compared because they were being written. */
+  changing: number;
+  /** A sentence for each key that differs; the comparison stops at about 100. */
+  readonly different: string[];
+}
+
+interface Seen {
+  readonly type: string;
+  readonly digest: bigint;
+  readonly expiresAt: number;
+}
+
+type Look = (key: Bytes) => Promise<Seen>;
+
+/** Compares both sides by key, type, value and TTL, in all databases, while applications keep writing. */
+export async function compare(props: CompareOptions): Promise<Comparison> {
+  const [writer, copy] = [new ByteClient(props.writer), new ByteClient(props.copy)];
+  const result: Comparison = { same: 0, changing: 0, different: [] };
+  try {
+    const looks = [await lookAt(writer), await lookAt(copy)] as const;
+    for (const side of [writer, copy]) {
+      for await (const { database, keys } of chosen(side, props.extent)) {
+        await Promise.all([writer.select(database), copy.select(database)]);
+        const left = side === writer ? keys : await writer.missing(keys);
+        while (left.length > 0) {
+          const some = left.splice(0, CONCURRENT_KEYS);
+          const verdicts = await Promise.all(some.map((key) => judge(key, ...looks, props.caughtUp)));
+          for (const [index, verdict] of verdicts.entries()) {
+            if (verdict === 'same' || verdict === 'changing') result[verdict]++;
+            else result.different.push(`${quoted(some[index] as Bytes)} of database ${database} ${verdict}`);
+          }
+          if (result.different.length >= MAX_DIFFERENT) return result;
+        }
+      }
+    }
+    return result;
+  } finally {
+    writer.close();
+    copy.close();
+  }
+}
+
+export function describeComparison({ same, changing, different }: Comparison, extent: Extent): string {
+  if (different.length > 0) {
+    return `${different.length} of ${same + different.length} keys differ: ${different.slice(0, 5).join('; ')}.`;
+  }
+  const which = extent === 'all' ? `All ${same} keys` : `${same} random keys`;
+  const unjudged = changing > 0 ? ` ${changing} more were being written and could not be compared.` : '';
+  return `${which} are the same on both sides.${unjudged}`;
+}
+
+async function* chosen(server: ByteClient, extent: Extent): AsyncGenerator<{ database: number; keys: Bytes[] }> {
+  const databases = await server.databases();
+  const total = [...databases.values()].reduce((sum, keys) => sum + keys, 0);
+  for (const [database, size] of databases) {
+    const isAll = extent === 'all' || extent >= total;
+    const pages = isAll ? server.scan(database) : drawn(server, database, Math.ceil((extent * size) / total));
+    for await (const keys of pages) yield { database, keys };
+  }
+}
+
+/** Yields random keys, without repeating any. */
+async function* drawn(server: ByteClient, database: number, count: number): AsyncGenerator<Bytes[]> {
+  const seen = new Set<Bytes>();
+  await server.select(database);
+  for (let left = count; left > 0; left -= CONCURRENT_KEYS) {
+    const draws = Array.from({ length: Math.min(left, CONCURRENT_KEYS) }, () => server.ask<Bytes | null>('RANDOMKEY'));
+    const keys = [...new Set(await Promise.all(draws))].filter(
+      (key): key is Bytes => key !== null && !seen.has(key) && key !== MARKER_KEY,
+    );
+    for (const key of keys) seen.add(key);
+    yield keys;
+  }
+}
+
+async function lookAt(server: ByteClient): Promise<Look> {
+  const expiry = await expiryCommand(server);
+  return async (name) => {
+    const key = bufferOf(name);
+    const [type, expiresAt] = await Promise.all([
+      server.ask<string>('TYPE', key),
+      server.ask<number>(expiry.name, key).then(expiry.toTime),
+    ]);
+    const digest = await digestOf(server, key, type).catch((error: Error) => {
+      // The key was replaced in the meantime, which the next reading shows.
+      if (/WRONGTYPE|no such key/.test(error.message)) return -1n;
+      throw error;
+    });
+    return { type, digest, expiresAt };
+  };
+}
+
+/** A key differs only if it stays unchanged on the writer, and the copy still differs after it has caught up. */
+async function judge(key: Bytes, atWriter: Look, atCopy: Look, caughtUp: () => Promise<void>) {
+  let first: Seen | undefined;
+  for (let look = 1; ; look++) {
+    const [original, copied] = await Promise.all([atWriter(key), atCopy(key)]);
+    first ??= original;
+    const difference = differenceOf(original, copied);
+    if (difference === undefined) return 'same';
+    if (differenceOf(first, original) !== undefined) return 'changing';
+    if (look === MAX_READINGS) return difference;
+    await caughtUp();
+  }
+}
+
+function differenceOf(original: Seen, copied: Seen) {
+  if (original.type !== copied.type) {
+    if (copied.type === 'none') return 'is missing in the copy';
+    return original.type === 'none' ? 'exists only in the copy' : 'has a different type';
+  }
+  if (original.digest !== copied.digest) return 'has a different value';
+  return Math.abs(original.expiresAt - copied.expiresAt) > EXPIRY_TOLERANCE_MS ? 'has a different TTL' : undefined;
+}
+
+/** Quotes a key in the way that redis-cli prints and accepts it. */
+function quoted(key: Bytes): string {
+  return `"${key.replace(/[^ -~]|["\\]/g, (byte) => `\\x${bufferOf(byte).toString('hex')}`)}"`;
+}

@@ -1,0 +1,200 @@
+import type { CutoverRequest, MoverEvent } from '../../contract/mover.js';
+import { query } from '../replication/query.js';
+import type { Logger } from '../runtime/log.js';
+import { retry } from '../runtime/retry.js';
+import type { CutoverStep, StepResult } from './decide/cutover.js';
+import { committed, type KnownOwnership } from './decide/ownership.js';
+import type { StreamPosition } from './decide/sync-plan.js';
+import { assertSameKeyCounts } from './key-counts.js';
+import type { Ledger } from './ledger.js';
+import { MARKER_KEY } from './marker.js';
+import { Roles } from './roles.js';
+import { Server } from './side.js';
+import type { Session } from './sync/session.js';
+import { type Task, withTimeout } from './task.js';
+import { pausingHold, type WriteHold, watchingHold } from './write-hold.js';
+
+export interface CutoverContext {
+  /** The roles before the cutover. */
+  readonly roles: Roles;
+  readonly ledger: Ledger;
+  readonly request?: CutoverRequest;
+  /** Undefined during a recovery, and in a forced cutover that has no working source. */
+  readonly session?: Session;
+  /** The offset that a receiving topology has reached, if there is no session. */
+  readonly offset?: number;
+  /** Closes the connections when the cutover has finished. */
+  readonly connections: Task;
+  readonly log: Logger<MoverEvent>;
+}
+
+/** Waiting for replicas and for an append-only file is done before the pause, so it may take long. */
+const PREPARE_TIMEOUT_MS = 60_000;
+const OPEN_TIMEOUT_MS = 15_000;
+
+/** Performs the steps that `decide/cutover.ts` chooses. */
+export class CutoverSteps {
+  /** Whether the session has stopped forwarding writes. */
+  isFrozen = false;
+  private ownership: KnownOwnership;
+  private prepared?: { readonly hold: WriteHold; readonly writer: Server; readonly follower: Server };
+  private servers: readonly Server[] = [];
+  private position?: StreamPosition;
+  private keys?: number;
+  private pausedAt?: number;
+
+  constructor(private readonly context: CutoverContext) {
+    this.ownership = context.roles.ownership;
+  }
+
+  async perform(step: CutoverStep): Promise<StepResult> {
+    try {
+      if (step === 'resolve') return { result: 'resolved', isCommitted: await this.resolve() };
+      await this[step]();
+      return { result: 'succeeded' };
+    } catch (error) {
+      return { result: 'failed', reason: (error as Error).message };
+    }
+  }
+
+  private async prepare(): Promise<void> {
+    const { ledger, request, log } = this.context;
+    this.ownership = await ledger.begin(this.ownership);
+    await this.connect().catch((error: Error) => {
+      if (!request?.force) throw error;
+      log({ event: 'warning', message: error.message });
+    });
+  }
+
+  private async connect(): Promise<void> {
+    const { roles, request, session, connections } = this.context;
+    const servers = await roles.writer.servers();
+    this.servers = servers.map((server) => connections.own(server));
+    const [writer] = servers;
+    const hold = request?.writersStopped ? watchingHold(writer) : pausingHold(servers, roles.fence);
+    if (session) {
+      await session.follower.prepare(session.sync);
+      const problem = `The servers of the ${roles.followerName} are not in sync.`;
+      await withTimeout(session.follower.verify(), PREPARE_TIMEOUT_MS, problem);
+    }
+    await hold.prepare();
+    if (session) await withTimeout(session.sync.catchUp(writer), PREPARE_TIMEOUT_MS, 'The copy does not catch up.');
+    const follower = connections.own(Server.at(session?.follower.endpoint ?? writer.endpoint));
+    this.prepared = { hold, writer, follower };
+  }
+
+  private async pause(): Promise<void> {
+    const { hold, writer } = this.connected;
+    this.pausedAt = performance.now();
+    await hold.pause();
+    this.context.log({ event: 'writes-paused', message: `Writes are paused on ${writer.address}.` });
+  }
+
+  private async drain(): Promise<void> {
+    const { hold, writer, follower } = this.connected;
+    const { session } = this;
+    const verify = async () => {
+      await session.sync.catchUp(writer);
+      await hold.assertHeld();
+      if (session.sync.refusals.length > 0) throw new Error(session.sync.refusals[0]);
+      await session.follower.verify();
+      this.keys = await assertSameKeyCounts(writer, follower);
+    };
+    await withTimeout(
+      verify(),
+      hold.drainTimeoutMs,
+      `The last writes did not arrive within ${hold.drainTimeoutMs} ms.`,
+    );
+  }
+
+  private fence(): Promise<void> {
+    return this.connected.hold.fence();
+  }
+
+  private async confirm(): Promise<void> {
+    await this.drain();
+    this.isFrozen = true;
+    this.session.sync.freeze();
+    this.position = await this.session.follower.position();
+  }
+
+  private async mark(): Promise<void> {
+    const { hold } = this.connected;
+    const { position } = this;
+    if (!position) throw new Error('The position of the copy is unknown.');
+    await hold.disconnect();
+    await hold.unpause();
+    await query(
+      hold.bypass,
+      'SET',
+      MARKER_KEY,
+      this.rolesAfterCommit.marker.encode({ applied: position, clean: position }),
+    );
+  }
+
+  private async commit(): Promise<void> {
+    const { ledger, session, offset = 0 } = this.context;
+    this.isFrozen = true;
+    session?.sync.freeze();
+    const position = this.position ?? (await session?.follower.position());
+    await ledger.commit(this.ownership, position?.offset ?? offset);
+  }
+
+  private async resolve(): Promise<boolean> {
+    const resolved = await this.context.ledger.resolve();
+    const isCommitted = resolved.record.writer !== this.ownership.record.writer;
+    if (!isCommitted) this.ownership = resolved;
+    return isCommitted;
+  }
+
+  private async open(): Promise<void> {
+    const { writer, writerName, fence } = this.rolesAfterCommit;
+    const { isReceiving } = this.ownership;
+    const open = async (master: Server) => {
+      if (!isReceiving) await fence.lift(master);
+      // This write also proves that the master accepts writes.
+      await master.ask('DEL', MARKER_KEY);
+      return master.address;
+    };
+    const address = await retry(() => writer.onMaster(open), { delayMs: 5, timeoutMs: OPEN_TIMEOUT_MS });
+    const pausedMs = Math.round(performance.now() - (this.pausedAt ?? performance.now()));
+    const counted = this.position ? ` Both sides had ${this.keys} keys without a TTL.` : '';
+    const paused = this.pausedAt === undefined ? '' : ` Writes were paused for ${pausedMs} ms.`;
+    this.context.log({
+      event: 'writes-moved',
+      pausedMs,
+      message: `The ${writerName} accepts writes at ${address}.${paused}${counted}`,
+    });
+    if (!this.position) await this.prepared?.hold.unpause().catch(() => {});
+  }
+
+  private async undo(): Promise<void> {
+    const { roles, ledger } = this.context;
+    const { ownership } = this;
+    // If this fails, the cutover stays pending, and the mover resolves it later.
+    const cancelled = ownership.record.isPending ? ledger.cancel(ownership).catch(() => {}) : undefined;
+    const unpause = async (master: Server) => {
+      await roles.fence.lift(master);
+      // The pause expires by itself, and a managed service refuses the command.
+      await master.ask('CLIENT', 'UNPAUSE').catch(() => {});
+    };
+    // If the master has died, one of these replicas will take over.
+    const replicas = Promise.allSettled(this.servers.slice(1).map((server) => roles.fence.lift(server)));
+    await roles.writer.onMaster(unpause).finally(() => Promise.all([cancelled, replicas]));
+    await new Roles(roles.options, ownership).openWriter();
+  }
+
+  private get rolesAfterCommit(): Roles {
+    return new Roles(this.context.roles.options, { ...this.ownership, record: committed(this.ownership.record) });
+  }
+
+  private get connected() {
+    if (!this.prepared) throw new Error(`The ${this.context.roles.writerName} is not available.`);
+    return this.prepared;
+  }
+
+  private get session(): Session {
+    if (!this.context.session) throw new Error('The two sides are not in sync.');
+    return this.context.session;
+  }
+}

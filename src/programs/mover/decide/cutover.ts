@@ -1,0 +1,84 @@
+/**
+ * The steps of a cutover from the old writer to the new one.
+ *
+ * | step      | action                                                                    | if it fails |
+ * |-----------|---------------------------------------------------------------------------|-------------|
+ * | `prepare` | connects, saves permissions, and records a pending cutover at the agents  | `undo`      |
+ * | `pause`   | pauses writes on the old writer; the pause expires by itself              | `undo`      |
+ * | `drain`   | waits for the last writes, and verifies the copy                          | `undo`      |
+ * | `fence`   | removes the write permissions on the old writer                           | `undo`      |
+ * | `confirm` | verifies again, as the pause may have expired, and stops copying          | `undo`      |
+ * | `mark`    | stores on the old writer the position from which it will follow           | `undo`      |
+ * | `commit`  | promotes the topology, or records the new writer at the agents            | `resolve`   |
+ * | `resolve` | finds out whether the commit took effect, and prevents it if it has not   | undecided   |
+ * | `open`    | restores the write permissions on the new writer                          | undecided   |
+ * | `undo`    | restores the write permissions on the old writer                          | undecided   |
+ *
+ * The mover repeats an undecided cutover from `resolve`, and so does a mover that starts after another one was killed.
+ */
+export type CutoverStep = (typeof FORWARD)[number] | 'resolve' | 'undo';
+
+const FORWARD = ['prepare', 'pause', 'drain', 'fence', 'confirm', 'mark', 'commit', 'open'] as const;
+
+/** A forced cutover continues if one of these steps fails, because they need the old writer. */
+const OPTIONAL_IF_FORCED: readonly CutoverStep[] = ['pause', 'drain', 'fence', 'confirm', 'mark'];
+
+export interface RunningCutover {
+  readonly step: CutoverStep;
+  readonly isForced: boolean;
+  /** The first failure so far. */
+  readonly failure?: string;
+}
+
+export interface FinishedCutover {
+  readonly step: 'finished';
+  readonly outcome: 'moved' | 'aborted' | 'undecided';
+  readonly failure?: string;
+}
+
+export type CutoverState = RunningCutover | FinishedCutover;
+
+export type StepResult =
+  | { readonly result: 'succeeded' }
+  | { readonly result: 'failed'; readonly reason: string }
+  /** The result of the step `resolve`. */
+  | { readonly result: 'resolved'; readonly isCommitted: boolean };
+
+export function startCutover(isForced: boolean): RunningCutover {
+  return { step: 'prepare', isForced };
+}
+
+/** The state from which an interrupted cutover is completed or undone. */
+export const RECOVERY: RunningCutover = { step: 'resolve', isForced: false };
+
+/** Returns the state that follows when the current step has ended. */
+export function next(state: RunningCutover, event: StepResult): CutoverState {
+  switch (event.result) {
+    case 'resolved':
+      return { ...state, step: event.isCommitted ? 'open' : 'undo' };
+    case 'succeeded':
+      return advance(state);
+    case 'failed':
+      return fail({ ...state, failure: state.failure ?? event.reason });
+  }
+}
+
+function advance(state: RunningCutover): CutoverState {
+  const { step, failure } = state;
+  if (step === 'open') return { step: 'finished', outcome: 'moved', failure };
+  if (step === 'undo') return { step: 'finished', outcome: 'aborted', failure };
+  if (step === 'resolve') return state;
+  // A marker promises that both sides hold the same data, which is unknown after a failure.
+  if (step === 'confirm' && failure !== undefined) return { ...state, step: 'commit' };
+  return { ...state, step: FORWARD[FORWARD.indexOf(step) + 1] as CutoverStep };
+}
+
+function fail(state: RunningCutover): CutoverState {
+  const { step, isForced, failure } = state;
+  if (isForced && OPTIONAL_IF_FORCED.includes(step)) return advance(state);
+  // The commit may have taken effect even though its reply was lost.
+  if (step === 'commit') return { ...state, step: 'resolve' };
+  if (step === 'resolve' || step === 'open' || step === 'undo')
+    return { step: 'finished', outcome: 'undecided', failure };
+  return { ...state, step: 'undo' };
+}

@@ -1,0 +1,87 @@
+import { HEAD_ORDINAL, type IncarnationRecord, type MigrationRecord } from '../../../contract/receiving.js';
+
+/** The topology that the mover belongs to, or the Redis that `migrateFrom` or `migrateTo` names. */
+export type Party = 'topology' | 'external';
+
+/** What the topology file asks for. */
+export interface Migration {
+  readonly direction: 'from' | 'to';
+  /** The address of the external Redis, as it is written in the file. */
+  readonly external: string;
+}
+
+/** Records which side accepts writes. The agents store it on their volumes, out of the reach of applications. */
+export interface WriterRecord extends MigrationRecord, Migration {
+  readonly writer: Party;
+  /** Identifies the cutover that chose the writer. It is 0 before the first cutover. */
+  readonly epoch: number;
+  /** A cutover away from `writer` has started, and may have been committed. */
+  readonly isPending: boolean;
+}
+
+export interface KnownOwnership {
+  readonly kind: 'known';
+  /** The topology's incarnation ID. */
+  readonly id: string;
+  readonly record: WriterRecord;
+  readonly isReceiving: boolean;
+  /** The ordinals of the agents that could hold a commit which the other agents have not seen. */
+  readonly witnesses: readonly number[];
+}
+
+export type Ownership =
+  | KnownOwnership
+  | { readonly kind: 'unknown'; readonly reason: string }
+  /** The topology has data that did not come from this source. The mover must not change either side. */
+  | { readonly kind: 'independent' };
+
+/**
+ * Determines which side accepts writes.
+ * @param agents the record of each server's agent, by ordinal; undefined if the agent did not reply
+ */
+export function ownershipOf(agents: readonly (IncarnationRecord | undefined)[], migration: Migration): Ownership {
+  const withId = (id?: string) => agents.flatMap((agent) => (id !== undefined && agent?.id === id ? [agent] : []));
+  const id = agents.find((agent) => withId(agent?.id).length > agents.length / 2)?.id;
+  if (id === undefined) return { kind: 'unknown', reason: "A majority of the topology's servers is not available." };
+  const members = withId(id);
+  const isActive = members.some(({ phase }) => phase === 'active');
+  if (!isActive && (migration.direction === 'to' || members.some(({ phase }) => phase !== 'receiving'))) {
+    return { kind: 'unknown', reason: 'The topology is starting, or has not been promoted yet.' };
+  }
+  const record = currentRecord(members, isActive, migration);
+  if (isActive && migration.direction === 'from' && record.epoch === 0) return { kind: 'independent' };
+  const witnesses = isActive ? agents.map((_, ordinal) => ordinal) : [HEAD_ORDINAL];
+  return { kind: 'known', id, record, isReceiving: !isActive, witnesses };
+}
+
+function currentRecord(members: readonly IncarnationRecord[], isActive: boolean, migration: Migration): WriterRecord {
+  const [newest] = members
+    .flatMap(({ migration }) => (migration ? [migration as WriterRecord] : []))
+    .sort((one, other) => other.version - one.version);
+  const writer = migration.direction === 'from' ? 'external' : 'topology';
+  const initial: WriterRecord = { ...migration, version: newest?.version ?? 0, writer, epoch: 0, isPending: false };
+  if (!newest) return initial;
+  // The promotion is the commit of the first cutover into a topology.
+  const isPromoted = isActive && newest.isPending && newest.direction === 'from' && newest.epoch === 0;
+  const record = isPromoted ? committed(newest) : newest;
+  const isSameMigration = record.direction === migration.direction && record.external === migration.external;
+  // Editing the file must not make a topology writable again after its writes have moved elsewhere.
+  return isSameMigration || record.writer === 'external' ? record : initial;
+}
+
+export function pending(record: WriterRecord, migration: Migration): WriterRecord {
+  return { ...record, ...migration, version: record.version + 1, isPending: true };
+}
+
+export function aborted(record: WriterRecord): WriterRecord {
+  return { ...record, version: record.version + 1, isPending: false };
+}
+
+export function committed(record: WriterRecord): WriterRecord {
+  const { version, writer } = record;
+  return { ...record, version: version + 2, writer: otherParty(writer), epoch: version, isPending: false };
+}
+
+export function otherParty(party: Party): Party {
+  return party === 'topology' ? 'external' : 'topology';
+}

@@ -1,0 +1,105 @@
+import { randomBytes } from 'node:crypto';
+import type { Endpoint } from '../../redis/endpoint.js';
+import { isList } from '../../redis/outcome.js';
+import { parseCommandSpecs } from './command-specs.js';
+import {
+  type AclUser,
+  grantingRules,
+  mayWrite,
+  parseUser,
+  revokingRules,
+  savingRules,
+  type WriteCommands,
+} from './decide/permissions.js';
+import { isWithheld, unlessWithheld } from './refusal.js';
+import type { Server } from './side.js';
+
+/** The names of all ACL users that a mover creates start with this prefix. */
+export const USER_PREFIX = 'cdk8s-redis-sentinel:';
+
+/** The mover sets this password whenever it fences a server, so it need not outlive the process. */
+const PASSWORD = randomBytes(32).toString('hex');
+
+/**
+ * Makes servers read-only by removing the write permissions of their ACL users. The removed permissions are saved on the
+ * same server as disabled users, so that another mover process can restore them.
+ */
+export class Fence {
+  /** The user as which the mover writes to a fenced server. */
+  private readonly owner: string;
+
+  /** @param id the topology's incarnation ID, which keeps the fences of different migrations apart */
+  constructor(id: string) {
+    this.owner = `${USER_PREFIX}${id}`;
+  }
+
+  /** The endpoint through which the mover can write to a server that was prepared or fenced. */
+  bypass(endpoint: Endpoint): Endpoint {
+    return { ...endpoint, user: this.owner, password: PASSWORD };
+  }
+
+  /** Saves the permissions, which does not affect clients. Returns a function that fences the server in one round trip. */
+  async prepare(server: Server): Promise<() => Promise<void>> {
+    const [users, writes] = await Promise.all([usersOf(server), writeCommandsOf(server)]);
+    await server.ask('ACL', 'SETUSER', this.owner, 'reset', 'on', `>${PASSWORD}`, '~*', '+@all');
+    const writers = users.filter((user) => !user.name.startsWith(USER_PREFIX) && mayWrite(user, writes));
+    for (const user of writers) {
+      const name = `${this.owner}:${user.name}`;
+      const savedEarlier = users.filter((other) => other.name === name);
+      await server.ask('ACL', 'SETUSER', name, ...savingRules([...savedEarlier, user], writes));
+    }
+    return async () => {
+      await Promise.all(writers.map((user) => server.ask('ACL', 'SETUSER', user.name, ...revokingRules(user, writes))));
+    };
+  }
+
+  async apply(server: Server): Promise<void> {
+    await (await this.prepare(server))();
+  }
+
+  /** Restores the saved write permissions. Users that were deleted stay deleted, and passwords are not touched. */
+  async lift(server: Server): Promise<void> {
+    const users = (await usersOf(server).catch(unlessWithheld)) ?? [];
+    const own = users.filter(({ name }) => name.startsWith(this.owner));
+    if (own.length === 0) return;
+    const writes = await writeCommandsOf(server);
+    for (const user of users) {
+      const saved = own.find(({ name }) => name === `${this.owner}:${user.name}`);
+      if (saved) await server.ask('ACL', 'SETUSER', user.name, ...grantingRules(user, saved, writes));
+    }
+    await server.ask('ACL', 'DELUSER', ...own.map(({ name }) => name));
+  }
+
+  async isApplied(server: Server): Promise<boolean> {
+    const names = await server.ask('ACL', 'USERS').catch(unlessWithheld);
+    return isList(names) && names.includes(this.owner);
+  }
+}
+
+async function usersOf(server: Server): Promise<AclUser[]> {
+  return ((await server.ask('ACL', 'LIST')) as string[]).map(parseUser);
+}
+
+async function writeCommandsOf(server: Server): Promise<WriteCommands> {
+  const specs = parseCommandSpecs(await server.ask('COMMAND')).flatMap((spec) => [spec, ...spec.subcommands]);
+  const writes = specs.filter(({ flags, categories }) => flags.includes('write') || categories.includes('@write'));
+  return new Map(writes.map(({ name, categories }) => [name, categories]));
+}
+
+/** These commands change nothing, but their replies show whether the server allows them. */
+const PROBES = [
+  ['ACL', 'LIST'],
+  ['ACL', 'SETUSER', USER_PREFIX, 'no-such-rule'],
+  ['CLIENT', 'PAUSE', 'no-time', 'WRITE'],
+  ['CLIENT', 'KILL', 'ID', 'no-id'],
+] as const;
+
+/** Returns the reason why the mover cannot pause and fence a master, or undefined if it can. */
+export async function whyNotFenceable(master: Server): Promise<string | undefined> {
+  const version = (await master.info('server')).get('redis_version') ?? '';
+  if (Number.parseFloat(version) < 6.2) return `it runs Redis ${version}, and pausing writes needs 6.2`;
+  for (const command of PROBES) {
+    if (await master.ask(...command).then(() => false, isWithheld)) return `it refuses ${command[0]} ${command[1]}`;
+  }
+  return undefined;
+}

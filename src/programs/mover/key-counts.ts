@@ -1,0 +1,32 @@
+import type { Info } from '../../redis/info.js';
+import { MARKER_KEY } from './marker.js';
+import type { Server } from './side.js';
+import { hashesWithFieldTtls } from './sync/start-command-sync.js';
+
+/**
+ * Throws unless both servers have the same number of keys in each database. Keys with a TTL are not counted, because each
+ * master expires them at its own time.
+ */
+export async function assertSameKeyCounts(writer: Server, follower: Server): Promise<number> {
+  const [ours, theirs] = await Promise.all([countKeys(writer), countKeys(follower)]);
+  // A hash disappears with its last field, so it can expire without having a TTL.
+  const tolerance = Math.max(hashesWithFieldTtls(ours.info), hashesWithFieldTtls(theirs.info));
+  for (const database of new Set([...ours.counts.keys(), ...theirs.counts.keys()])) {
+    const [expected, found] = [ours.counts.get(database) ?? 0, theirs.counts.get(database) ?? 0];
+    if (Math.abs(expected - found) <= tolerance) continue;
+    throw new Error(
+      `The copy has ${found} keys without a TTL in ${database} instead of ${expected}. Run 'cdkrs cutover --check --compare all' to find them.`,
+    );
+  }
+  return [...ours.counts.values()].reduce((sum, count) => sum + count, 0);
+}
+
+async function countKeys(server: Server): Promise<{ info: Info; counts: Map<string, number> }> {
+  const [info, markerTtl] = await Promise.all([server.info('keyspace'), server.ask('TTL', MARKER_KEY)]);
+  const counts = new Map<string, number>();
+  for (const [database, value] of info) {
+    const [, keys = 0, expiring = 0] = /^keys=(\d+),expires=(\d+)/.exec(value) ?? [];
+    counts.set(database, Number(keys) - Number(expiring) - (database === 'db0' && markerTtl === -1 ? 1 : 0));
+  }
+  return { info, counts };
+}

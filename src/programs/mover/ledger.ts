@@ -1,0 +1,128 @@
+import { HEAD_ORDINAL, type IncarnationStatus } from '../../contract/receiving.js';
+import { within } from '../../redis/timer.js';
+import type { ReceivingTopology, UnsignedOrder } from '../replication/receiving-topology.js';
+import { deferred } from '../runtime/deferred.js';
+import {
+  aborted,
+  committed,
+  type KnownOwnership,
+  type Migration,
+  type Ownership,
+  ownershipOf,
+  pending,
+  type WriterRecord,
+} from './decide/ownership.js';
+
+/** How long a read waits for the remaining agents after a majority has replied. */
+const STRAGGLER_TIMEOUT_MS = 300;
+
+/** The agents' part of `ReceivingTopology`. */
+export type Agents = Pick<ReceivingTopology, 'status' | 'order'>;
+
+/** Reads and writes the record of which side accepts writes. A write counts once a majority of the agents has stored it. */
+export class Ledger {
+  private readonly ordinals: readonly number[];
+
+  constructor(
+    private readonly agents: Agents,
+    count: number,
+    private readonly migration: Migration,
+  ) {
+    this.ordinals = Array.from({ length: count }, (_, ordinal) => ordinal);
+  }
+
+  /** Returns the current ownership, and copies its record to the agents that lack it. */
+  async read(): Promise<Ownership> {
+    const statuses: (IncarnationStatus | undefined)[] = this.ordinals.map(() => undefined);
+    const replies = this.ordinals.map(async (ordinal) => {
+      statuses[ordinal] = await this.agents.status(ordinal);
+    });
+    // If there is no majority, the ownership is unknown.
+    await majorityOf(replies).catch(() => {});
+    await within(STRAGGLER_TIMEOUT_MS, Promise.allSettled(replies));
+    const ownership = ownershipOf(statuses, this.migration);
+    if (ownership.kind !== 'known') return ownership;
+    const isBehind = (status?: IncarnationStatus) => status && versionAt(status) < ownership.record.version;
+    if (statuses.some(isBehind)) await this.store(ownership, ownership.record);
+    return ownership;
+  }
+
+  /** Records that a cutover has started. */
+  async begin(ownership: KnownOwnership): Promise<KnownOwnership> {
+    const record = pending(ownership.record, this.migration);
+    await this.store(ownership, record);
+    return { ...ownership, record };
+  }
+
+  /**
+   * Makes the other side the writer. If this throws, the commit may still have taken effect.
+   * @param offset the replication offset that a receiving topology must have reached
+   */
+  async commit(ownership: KnownOwnership, offset: number): Promise<void> {
+    if (!ownership.isReceiving) return this.store(ownership, committed(ownership.record), ownership.record.version);
+    const { phase } = await this.send(HEAD_ORDINAL, ownership, ownership.record.version, { order: 'promote', offset });
+    if (phase !== 'active') throw new Error('The promotion has not finished yet.');
+  }
+
+  /** Ends a pending cutover whose commit was never sent. */
+  cancel(ownership: KnownOwnership): Promise<void> {
+    return this.store(ownership, aborted(ownership.record));
+  }
+
+  /** Aborts a pending cutover unless it was committed. Returns the ownership, which is no longer pending. */
+  async resolve(): Promise<KnownOwnership> {
+    const ownership = await this.read();
+    if (ownership.kind !== 'known') throw new Error("The topology's agents do not report which side accepts writes.");
+    if (!ownership.record.isPending) return ownership;
+    const record = aborted(ownership.record);
+    // The first round changes the nonces, so a delayed commit can no longer overtake an abort that some agents have stored.
+    for (const step of [ownership.record, record]) {
+      const order = { order: 'migration', record: step } as const;
+      await Promise.all(ownership.witnesses.map((ordinal) => this.send(ordinal, ownership, step.version, order)));
+    }
+    await this.store(ownership, record);
+    return { ...ownership, record };
+  }
+
+  /** Sends an order about the load to the head. */
+  async orderHead(order: UnsignedOrder): Promise<void> {
+    await this.agents.order(HEAD_ORDINAL, await this.agents.status(HEAD_ORDINAL), order);
+  }
+
+  private async store(ownership: KnownOwnership, record: WriterRecord, newestVersion = record.version): Promise<void> {
+    const order = { order: 'migration', record } as const;
+    await majorityOf(this.ordinals.map((ordinal) => this.send(ordinal, ownership, newestVersion, order)));
+  }
+
+  /** The nonce makes the check and the order one atomic step, so a mover that was replaced cannot undo a newer decision. */
+  private async send(
+    ordinal: number,
+    { id, isReceiving }: KnownOwnership,
+    newestVersion: number,
+    order: UnsignedOrder,
+  ) {
+    const status = await this.agents.status(ordinal);
+    const isPromoted = isReceiving && status.phase !== 'receiving';
+    if (status.id !== id || isPromoted || versionAt(status) > newestVersion) {
+      throw new Error(`The state of server ${ordinal} has changed in the meantime.`);
+    }
+    return this.agents.order(ordinal, status, order);
+  }
+}
+
+function versionAt({ migration }: IncarnationStatus): number {
+  return migration?.version ?? 0;
+}
+
+/** Resolves as soon as more than half of the promises have resolved, and rejects if that can no longer happen. */
+function majorityOf(promises: readonly Promise<unknown>[]): Promise<void> {
+  const result = deferred<void>();
+  let [resolved, rejected] = [0, 0];
+  for (const promise of promises) {
+    promise.then(
+      () => ++resolved > promises.length / 2 && result.resolve(),
+      (error: Error) => ++rejected >= promises.length / 2 && result.reject(error),
+    );
+  }
+  return result.promise;
+}

@@ -1,0 +1,72 @@
+import type { CutoverRequest, MoverEvent } from '../../contract/mover.js';
+import { engineOf } from '../replication/engine.js';
+import { queryInfo } from '../replication/query.js';
+import type { Logger } from '../runtime/log.js';
+import { assertCapacity } from './capacity.js';
+import { clientAddresses } from './clients.js';
+import { compare, describeComparison, type Extent } from './compare/compare.js';
+import { whyNotFenceable } from './fence.js';
+import type { Roles } from './roles.js';
+import type { Server } from './side.js';
+import type { Session } from './sync/session.js';
+import { withTimeout } from './task.js';
+
+const CATCH_UP_TIMEOUT_MS = 15_000;
+
+/** Throws the first reason why a cutover cannot start. It changes nothing. */
+export async function assertReady(roles: Roles, session: Session, request: CutoverRequest): Promise<void> {
+  const { writerName } = roles;
+  await roles.writer.onMaster(async (master) => {
+    const reason = request.writersStopped ? undefined : await whyNotFenceable(master);
+    if (reason !== undefined) {
+      throw new Error(
+        `The mover cannot stop writes on the ${writerName}, because ${reason}. Stop all writers, and add --writers-stopped.`,
+      );
+    }
+    await assertCapacity(roles, await queryInfo(master.endpoint), session.follower.endpoint);
+    await catchUp(roles, session, master);
+  });
+  const { refusals } = session.sync;
+  if (refusals.length > 0)
+    throw new Error(`${refusals.slice(0, 5).join(' ')} Delete or convert such keys on the ${writerName}.`);
+}
+
+/** Runs the checks that take too long for a cutover, and reports what the CLI has to check in the cluster. */
+export async function inspect(roles: Roles, session: Session, extent: Extent, log: Logger<MoverEvent>): Promise<void> {
+  const { writerName, followerName } = roles;
+  const copy = session.follower.endpoint;
+  await roles.writer.onMaster(async (master) => {
+    const [ours, theirs] = await Promise.all([
+      queryInfo(master.endpoint).then(engineOf),
+      queryInfo(copy).then(engineOf),
+    ]);
+    const missing = ours.modules.filter((name) => !theirs.modules.includes(name)).join(', ');
+    if (missing !== '') {
+      log({
+        event: 'warning',
+        message: `The ${followerName} lacks the modules ${missing}. The ${writerName} has no data of them, but their commands will fail after the cutover.`,
+      });
+    }
+    if (extent === 0) return;
+    const comparison = await compare({
+      writer: master.endpoint,
+      copy,
+      extent,
+      caughtUp: () => catchUp(roles, session, master),
+    });
+    const message = describeComparison(comparison, extent);
+    if (comparison.different.length > 0) throw new Error(message);
+    log({ event: 'progress', message });
+  });
+  const addresses = await clientAddresses(roles.writer);
+  log({ event: 'clients', addresses, message: `The ${writerName} has clients at ${addresses.length} addresses.` });
+}
+
+function catchUp({ followerName }: Roles, { sync, follower }: Session, master: Server): Promise<void> {
+  const caughtUp = sync.catchUp(master).then(() => follower.applied());
+  return withTimeout(
+    caughtUp,
+    CATCH_UP_TIMEOUT_MS,
+    `The ${followerName} did not catch up within ${CATCH_UP_TIMEOUT_MS / 1000} s.`,
+  );
+}

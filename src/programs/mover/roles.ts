@@ -1,0 +1,69 @@
+import type { MigrationSide } from '../../contract/mover.js';
+import type { FeedServerOptions } from '../replication/feed-server.js';
+import type { ReceivingTopologyOptions } from '../replication/receiving-topology.js';
+import { type KnownOwnership, type Migration, otherParty, type Party } from './decide/ownership.js';
+import { Fence } from './fence.js';
+import { MARKER_KEY, Marker } from './marker.js';
+import type { Side } from './side.js';
+
+/** The two sides of a migration, and how to reach them. */
+export interface MoverOptions {
+  readonly migration: Migration;
+  readonly sides: Readonly<Record<Party, Side>>;
+  readonly topology: ReceivingTopologyOptions;
+  /** The address at which the head reaches the mover. */
+  readonly host: string;
+  readonly feed: FeedServerOptions;
+}
+
+/** The roles of the two sides during one epoch. */
+export class Roles {
+  readonly writer: Side;
+  readonly follower: Side;
+  readonly writerName: MigrationSide;
+  readonly followerName: MigrationSide;
+  readonly fence: Fence;
+
+  constructor(
+    readonly options: MoverOptions,
+    readonly ownership: KnownOwnership,
+  ) {
+    const { writer } = ownership.record;
+    const isSource = (writer === 'external') === (options.migration.direction === 'from');
+    this.writer = options.sides[writer];
+    this.follower = options.sides[otherParty(writer)];
+    this.writerName = isSource ? 'source' : 'target';
+    this.followerName = isSource ? 'target' : 'source';
+    this.fence = new Fence(ownership.id);
+  }
+
+  /** The marker of the side that follows in this epoch. */
+  get marker(): Marker {
+    const { migration, topology } = this.options;
+    const { id, record } = this.ownership;
+    const scope = { ...migration, topology: id, follower: otherParty(record.writer), epoch: record.epoch };
+    return new Marker(scope, () => topology.password ?? '');
+  }
+
+  /** Removes what a cutover has left on the writer. Before the first cutover there is nothing, so nothing is sent. */
+  async openWriter(): Promise<void> {
+    const { id, record } = this.ownership;
+    if (record.version === 0) return;
+    await this.writer.onServers((server) => this.fence.lift(server));
+    await this.writer.onMaster(async (master) => {
+      // The key can also belong to another migration, or hold any value that an application has written.
+      const value = await master.ask('GET', MARKER_KEY).catch(() => null);
+      if (String(value).includes(id)) await master.ask('DEL', MARKER_KEY);
+    });
+  }
+
+  /** Throws if both addresses reach the same servers, as they do after a Service of the source has been switched. */
+  async assertDistinct(): Promise<void> {
+    const idOf = (side: Side) => side.onMaster(async (master) => (await master.info('server')).get('run_id'));
+    const [writer, follower] = await Promise.all([idOf(this.writer), idOf(this.follower)]);
+    if (writer === undefined || writer !== follower) return;
+    const { direction, external } = this.options.migration;
+    const key = direction === 'from' ? 'migrateFrom' : 'migrateTo';
+    throw new Error(`The address ${external} reaches the topology itself. Correct or remove '${key}'.`);
+  }
+}

@@ -1,0 +1,93 @@
+import { readFileSync } from 'node:fs';
+import { REDIS_PORT, SENTINEL_PORT } from '../../contract/ports.js';
+import type { Endpoint, TlsOptions } from '../../redis/endpoint.js';
+import { derivedPassword, type OwnUser } from '../../redis/own-users.js';
+import { type Environment, type EnvironmentReader, readEnvironment, readPasswordFile } from '../runtime/settings.js';
+import type { MoverOptions } from './roles.js';
+import { type Login, Side, type SideOptions } from './side.js';
+
+export interface MoverSettings {
+  /** The HTTP port for probes and metrics. */
+  readonly port: number;
+  /** The path of the Unix socket for commands. */
+  readonly socket: string;
+  readonly mover: MoverOptions;
+}
+
+/** Passwords and certificates are read for each use, because they can be rotated. Throws a `SettingsError`. */
+export function readSettings(environment: Environment): MoverSettings {
+  return readEnvironment(environment, (read) => ({
+    port: read.port('PORT'),
+    socket: read.path('SOCKET'),
+    mover: moverOptions(read),
+  }));
+}
+
+function moverOptions(read: EnvironmentReader): MoverOptions {
+  const direction = read.oneOf('DIRECTION', ['from', 'to']);
+  const [externalName, topologyName] = direction === 'from' ? ['source', 'target'] : ['target', 'source'];
+  const topology = sideOptions(read, 'TOPOLOGY', topologyName);
+  const servers = read.addresses('TOPOLOGY_SERVERS', REDIS_PORT);
+  const [agentPort, feedPort] = [read.port('AGENT_PORT'), read.port('FEED_PORT')];
+  const mainPassword = () => passwordIn(read.optional('TOPOLOGY_PASSWORD_FILE'));
+  const replicationUser = read.has('TOPOLOGY_OWN_USER') ? 'replication' : undefined;
+  return {
+    migration: { direction, external: read.optional('EXTERNAL_SERVER') ?? read.optional('EXTERNAL_SENTINELS') ?? '' },
+    sides: { topology: new Side(topology), external: new Side(sideOptions(read, 'EXTERNAL', externalName)) },
+    host: read.text('POD_IP'),
+    topology: {
+      agents: servers.map(({ host }) => ({ host, port: agentPort })),
+      get servers(): Endpoint[] {
+        return servers.map((address) => ({ ...address, ...topology.login() }));
+      },
+      get password() {
+        return mainPassword();
+      },
+    },
+    feed: {
+      port: feedPort,
+      password: () => passwordOf(mainPassword(), replicationUser),
+      get tls() {
+        return tlsIn(read.optional('TOPOLOGY_TLS_DIR'), true);
+      },
+    },
+  };
+}
+
+/** The variables of both sides have the same names after their prefix. */
+function sideOptions(read: EnvironmentReader, prefix: string, name: string): SideOptions {
+  const value = (key: string) => read.optional(`${prefix}_${key}`);
+  const ownUser = value('OWN_USER') as OwnUser | undefined;
+  const login = (file = 'PASSWORD_FILE'): Login => ({
+    user: ownUser ?? value('USER'),
+    password: passwordOf(passwordIn(value(file)), ownUser),
+    tls: tlsIn(value('TLS_DIR'), value('TLS_CLIENT') === 'yes'),
+  });
+  const sentinelLogin = () =>
+    value('SENTINEL_PASSWORD_FILE') === undefined ? login() : { ...login('SENTINEL_PASSWORD_FILE'), user: undefined };
+  const hasServer = value('SERVER') !== undefined;
+  const sentinels = hasServer ? [] : read.addresses(`${prefix}_SENTINELS`, SENTINEL_PORT);
+  return {
+    name,
+    masterName: value('MASTER_NAME') ?? 'mymaster',
+    server: hasServer ? read.addresses(`${prefix}_SERVER`, REDIS_PORT)[0] : undefined,
+    get sentinels(): readonly Endpoint[] {
+      return sentinels.map((address) => ({ ...address, ...sentinelLogin() }));
+    },
+    login,
+  };
+}
+
+function passwordIn(file: string | undefined): string | undefined {
+  return file === undefined || file === 'none' ? undefined : readPasswordFile(file);
+}
+
+function passwordOf(password: string | undefined, user: OwnUser | undefined): string | undefined {
+  return password !== undefined && user !== undefined ? derivedPassword(password, user) : password;
+}
+
+function tlsIn(dir: string | undefined, hasCertificate: boolean): TlsOptions | undefined {
+  if (dir === undefined) return undefined;
+  const read = (name: string) => readFileSync(`${dir}/${name}`, 'utf8');
+  return { ca: read('ca.crt'), ...(hasCertificate && { cert: read('tls.crt'), key: read('tls.key') }) };
+}

@@ -1,0 +1,50 @@
+import { MOVER_PHASES, MOVER_STATUS_VERSION, type MoverStatus } from '../../contract/mover.js';
+import { flag, gauge, renderMetrics, type Sample } from '../runtime/metrics.js';
+import type { Attempt } from './attempt.js';
+
+/** The topology has data that did not come from the source. */
+export class Independent extends Error {
+  constructor() {
+    super("The topology has its own data, so the mover copies nothing. Remove 'migrateFrom'.");
+  }
+}
+
+/** @param failure why the previous attempt has ended, unless that was expected */
+export function statusOf(attempt: Attempt, failure: Error | undefined): MoverStatus {
+  const { session, measured } = attempt;
+  const keysBehind = session?.sync.keysBehind ?? 0;
+  return { version: MOVER_STATUS_VERSION, ...describe(attempt, failure), ...measured, keysBehind };
+}
+
+function describe(attempt: Attempt, failure: Error | undefined): Pick<MoverStatus, 'phase' | 'text'> {
+  const { roles, session, isCopying, measured } = attempt;
+  if (failure instanceof Independent) return { phase: 'independent', text: failure.message };
+  if (roles && session) {
+    const { sync, follower } = session;
+    const { writerName, followerName } = roles;
+    if (sync.refusals[0] !== undefined)
+      return { phase: 'waiting', text: `The copy is incomplete. ${sync.refusals[0]}` };
+    const lag = sync.offset === undefined ? `${sync.keysBehind} keys` : `${measured.behind} bytes`;
+    const isOpen = !follower.isFenced && roles.ownership.record.epoch > 0;
+    const warning = isOpen ? ` The ${followerName} cannot be made read-only, so do not write to it.` : '';
+    const text = `The ${writerName} accepts writes, and the ${followerName} is ${lag} behind.${warning}`;
+    return { phase: writerName === 'source' ? 'following' : 'moved', text };
+  }
+  if (roles && isCopying) {
+    const previous = failure ? ` The previous attempt failed: ${failure.message}` : '';
+    return { phase: 'copying', text: `Copying to the ${roles.followerName}: ${measured.keys} keys so far.${previous}` };
+  }
+  return failure
+    ? { phase: 'waiting', text: failure.message }
+    : { phase: 'starting', text: 'Connecting to both sides.' };
+}
+
+export function metricsOf({ phase, behind, keysBehind, keys }: Omit<MoverStatus, 'version'>): string {
+  const phases = MOVER_PHASES.map((name): Sample => [{ phase: name }, flag(name === phase)]);
+  return renderMetrics('redis_sentinel_mover_', [
+    gauge('phase', 'Which side accepts writes, and whether the other side is in sync.', phases),
+    gauge('behind_bytes', 'Replication lag in bytes.', behind),
+    gauge('behind_keys', 'Number of keys that have to be copied again.', keysBehind),
+    gauge('copied_keys', 'Number of keys on the side that is being copied to.', keys),
+  ]);
+}

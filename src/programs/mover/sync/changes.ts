@@ -1,0 +1,110 @@
+import type { Endpoint } from '../../../redis/endpoint.js';
+import { isList, type Reply } from '../../../redis/outcome.js';
+import { ByteClient, type Bytes } from '../byte-client.js';
+import { unlessWithheld } from '../refusal.js';
+import { NeedsOrder } from './session.js';
+
+/** Client tracking reports a key without its database. */
+export const ANY_DATABASE = -1;
+
+/** The memory limit for the keys that wait to be copied. */
+const MAX_BYTES = 64 * 1024 * 1024;
+const KEY_OVERHEAD_BYTES = 64;
+
+const PROBE_KEY = 'cdk8s-redis-sentinel:probe';
+
+/** One write for each class of keyspace events. Each event has the name of its command. */
+const PROBES = [
+  ['set', 'x'],
+  ['rpush', 'x'],
+  ['sadd', 'x'],
+  ['hset', 'x', 'x'],
+  ['zadd', '0', 'x'],
+  ['xadd', '*', 'x', 'x'],
+] as const;
+
+/**
+ * Collects the names of the keys that are written on a server, with `CLIENT TRACKING` or with keyspace notifications.
+ * Neither reports `SWAPDB` or the progress of consumer groups, and notifications do not report `FLUSHALL`.
+ */
+export class Changes {
+  private readonly client: ByteClient;
+  private readonly probed = new Set<string>();
+  private keys = new Map<number, Set<Bytes>>();
+  private bytes = 0;
+
+  constructor(endpoint: Endpoint) {
+    this.client = new ByteClient(endpoint, (channel, message) => this.onMessage(channel, message));
+  }
+
+  get size(): number {
+    return [...this.keys.values()].reduce((sum, { size }) => sum + size, 0);
+  }
+
+  /**
+   * Subscribes to the changes. Throws if the server does not report every write.
+   * @param server another connection to the same server
+   * @param mayProbe a person has run `cutover`, so a test key may be written
+   */
+  async listen(server: ByteClient, mayProbe: boolean): Promise<void> {
+    if ((await this.track().catch(unlessWithheld)) !== null) return;
+    const advice = 'Set its parameter notify-keyspace-events to EA';
+    if (!mayProbe) {
+      throw new NeedsOrder(
+        `The source refuses PSYNC and CLIENT TRACKING. ${advice}, and run 'cdkrs cutover --check'. The check writes and deletes a test key, and starts the copy.`,
+      );
+    }
+    await this.client.ask('PSUBSCRIBE', '__keyevent@*__:*');
+    // Such services also refuse CONFIG, so only a write shows which notifications are enabled.
+    const writes = PROBES.flatMap(([name, ...rest]) => [
+      [name, PROBE_KEY, ...rest],
+      ['del', PROBE_KEY],
+    ]);
+    await server.transaction(writes);
+    await this.flush();
+    if (writes.every(([name = '']) => this.probed.has(name))) return;
+    throw new Error(`The source refuses PSYNC and CLIENT TRACKING, and does not report every write. ${advice}.`);
+  }
+
+  /** Returns the keys that were written since the previous call, by database. */
+  async take(): Promise<ReadonlyMap<number, ReadonlySet<Bytes>>> {
+    await this.flush();
+    const { keys } = this;
+    this.keys = new Map();
+    this.bytes = 0;
+    return keys;
+  }
+
+  add(database: number, key: Bytes): void {
+    const keys = this.keys.get(database) ?? new Set();
+    if (keys.has(key)) return;
+    this.keys.set(database, keys.add(key));
+    this.bytes += key.length + KEY_OVERHEAD_BYTES;
+    if (this.bytes > MAX_BYTES) this.client.close(new Error('Keys are written faster than the mover can copy them.'));
+  }
+
+  close(): void {
+    this.client.close();
+  }
+
+  private async track(): Promise<void> {
+    const id = await this.client.ask('CLIENT', 'ID');
+    await this.client.ask('CLIENT', 'TRACKING', 'ON', 'REDIRECT', String(id), 'BCAST');
+    await this.client.ask('SUBSCRIBE', '__redis__:invalidate');
+  }
+
+  /** Invalidations are sent at the end of the server's event loop iteration, which can be after the first reply. */
+  private async flush(): Promise<void> {
+    await this.client.ask('PING');
+    await this.client.ask('PING');
+  }
+
+  private onMessage(channel: string, message: Reply): void {
+    if (isList(message)) for (const key of message) this.add(ANY_DATABASE, String(key));
+    const [, database, event] = /^__keyevent@(\d+)__:(.*)$/.exec(channel) ?? [];
+    // A miss is caused by a read, which may be the mover's own.
+    if (event === undefined || event === 'keymiss') return;
+    if (message === PROBE_KEY) this.probed.add(event);
+    else this.add(Number(database), String(message));
+  }
+}

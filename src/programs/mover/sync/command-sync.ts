@@ -1,0 +1,172 @@
+import { Untranslatable } from '../../replication/engine.js';
+import type { SourceLink } from '../../replication/source-link.js';
+import type { CommandTranslator } from '../../replication/translate-command.js';
+import type { Checkpoint, StreamPosition } from '../decide/sync-plan.js';
+import type { Server } from '../side.js';
+import type { Task } from '../task.js';
+import { CommandQueue } from './command-queue.js';
+import { DirtyKeys, keyId } from './dirty-keys.js';
+import type { KeyFinder } from './key-finder.js';
+import type { KeyReader } from './key-reader.js';
+import { offsetOfWriter, type Sync } from './session.js';
+import type { Sink, TranslatedWrite, Write } from './sink.js';
+
+export interface CommandSyncOptions {
+  /** A link that continues at `checkpoint.clean`. */
+  readonly link: SourceLink;
+  readonly checkpoint: Checkpoint;
+  readonly sink: Sink;
+  readonly translator: CommandTranslator;
+  readonly finder: KeyFinder;
+  readonly reader: KeyReader;
+  readonly task: Task;
+}
+
+const NOT_DATA = new Set(['', 'PING', 'REPLCONF', 'PUBLISH', 'SPUBLISH', 'MULTI', 'EXEC', 'SELECT']);
+/** A key that is written all the time is copied at most once in this interval. */
+const REPAIR_INTERVAL_MS = 100;
+const REFUSED_INTERVAL_MS = 2000;
+/** The stream also advances without writes. An old checkpoint would drop out of the writer's replication backlog. */
+const CHECKPOINT_INTERVAL_MS = 1000;
+
+/**
+ * Forwards a replication stream command by command. If a command cannot be translated, or may have had a different
+ * effect on the follower, its keys become dirty. Later commands on a dirty key are skipped, and make their other keys
+ * dirty too. Dirty keys are copied whole, at exactly the stream position at which they were read.
+ */
+export class CommandSync implements Sync {
+  private readonly queue: CommandQueue;
+  private readonly dirty = new DirtyKeys();
+  refusals: readonly string[] = [];
+  private position: StreamPosition;
+  private readonly repairs = { requested: 0, finished: 0, dueAt: 0 };
+  private savedAt = Number.NEGATIVE_INFINITY;
+  private isFrozen = false;
+
+  constructor(private readonly options: CommandSyncOptions) {
+    const { link, checkpoint, task } = options;
+    this.position = { ...checkpoint.clean, replicationId: link.position.replicationId };
+    this.queue = new CommandQueue(this.position, task);
+    task.tick(REPAIR_INTERVAL_MS);
+    for (const loop of [this.queue.read(link), this.run()]) {
+      // The promotion needs the link to the head, even if the source has failed by then.
+      task.spawn(loop.catch((error: Error) => (this.isFrozen ? undefined : Promise.reject(error))));
+    }
+  }
+
+  get offset(): number {
+    return this.position.offset;
+  }
+
+  get keysBehind(): number {
+    return this.dirty.size;
+  }
+
+  async catchUp(writer: Server): Promise<void> {
+    const { repairs, options } = this;
+    const offset = await offsetOfWriter(writer, this.position.replicationId);
+    await options.task.until(() => this.offset >= offset);
+    const request = ++repairs.requested;
+    options.task.notify();
+    await options.task.until(() => repairs.finished >= request);
+  }
+
+  freeze(): void {
+    this.isFrozen = true;
+  }
+
+  private async run(): Promise<void> {
+    const { repairs, dirty, queue } = this;
+    const isRepairDue = () =>
+      repairs.requested > repairs.finished || (dirty.size > 0 && performance.now() >= repairs.dueAt);
+    for (;;) {
+      await this.options.task.until(() => !queue.isEmpty || isRepairDue());
+      if (isRepairDue()) await this.repair();
+      if (!queue.isEmpty) await this.applyBatch(Number.POSITIVE_INFINITY);
+    }
+  }
+
+  private async applyBatch(limit: number): Promise<void> {
+    const { checkpoint, finder, sink, link, task } = this.options;
+    const { dirty, position: start } = this;
+    const batch = this.queue.take(limit);
+    const end = batch.at(-1)?.end ?? start;
+    const commands = batch.filter(({ frame }) => !NOT_DATA.has(frame.name));
+    const keys = await Promise.all(commands.map(({ frame, end }) => finder.keysOf(frame, end.database)));
+    const writes = commands.flatMap(({ frame, end }, index) => {
+      const write = { frame, database: end.database, keys: keys[index] ?? [] };
+      // An earlier mover has applied this command, but may not have repaired its keys.
+      const isReplayed = end.offset <= checkpoint.applied.offset;
+      const translated = isReplayed || dirty.includesAny(write.keys) ? undefined : this.translate(write);
+      this.track(write, translated === undefined, start);
+      return translated ?? [];
+    });
+    const isCheckpointDue = performance.now() - this.savedAt > CHECKPOINT_INTERVAL_MS;
+    if (end.offset >= checkpoint.applied.offset && (writes.length > 0 || isCheckpointDue)) {
+      this.assertRunning();
+      const suspects = await sink.apply(writes, { applied: end, clean: dirty.oldestPosition ?? start });
+      for (const write of writes) this.track(write, suspects.has(write) || dirty.includesAny(write.keys), start);
+      this.savedAt = performance.now();
+    }
+    this.position = end;
+    link.acknowledge(end.offset);
+    task.notify();
+  }
+
+  private track({ frame, keys }: Write, isWrong: boolean, position: StreamPosition): void {
+    if (isWrong) this.dirty.add(keys, position);
+    if (frame.name === 'SWAPDB') this.dirty.swap(Number(frame.args[1]), Number(frame.args[2]), position);
+  }
+
+  private translate(write: Write): TranslatedWrite | undefined {
+    // The patterns of SORT read keys that are not among its arguments.
+    if (write.frame.name === 'SORT') return undefined;
+    try {
+      return { ...write, bytes: this.options.translator.translate(write.frame) };
+    } catch (error) {
+      if (error instanceof Untranslatable && write.keys.length > 0) return undefined;
+      throw error;
+    }
+  }
+
+  /** Copies the keys that are dirty now. Keys that become dirty in the meantime are left for the next call. */
+  private async repair(): Promise<void> {
+    const { reader, sink, task } = this.options;
+    const { dirty, repairs } = this;
+    const request = repairs.requested;
+    const refused = new Map<string, string>();
+    for (let left = dirty.size; left > 0; ) {
+      const keys = dirty.oldest(Math.min(left, reader.batchSize), (id) => refused.has(id));
+      const { copies, info } = await reader.read(keys);
+      if (info.get('master_replid') !== this.position.replicationId) throw new Error('The writer has failed over.');
+      await this.applyUpTo(Number(info.get('master_repl_offset')));
+      this.assertRunning();
+      const refusals = await Promise.all(copies.map((copy) => copy.refusal ?? sink.replace(copy)));
+      for (const [index, copy] of copies.entries()) {
+        const refusal = refusals[index];
+        if (refusal === undefined) dirty.delete(copy);
+        else refused.set(keyId(copy), refusal);
+      }
+      left -= keys.length;
+    }
+    this.refusals = [...refused.values()];
+    repairs.dueAt = performance.now() + (refused.size > 0 ? REFUSED_INTERVAL_MS : REPAIR_INTERVAL_MS);
+    repairs.finished = request;
+    task.notify();
+  }
+
+  private async applyUpTo(offset: number): Promise<void> {
+    if (this.offset > offset) throw new Error('The writer is behind its own replica.');
+    while (this.offset < offset) {
+      await this.options.task.until(() => !this.queue.isEmpty);
+      const before = this.offset;
+      await this.applyBatch(offset);
+      if (this.offset === before) throw new Error(`The offset ${offset} is in the middle of a command.`);
+    }
+  }
+
+  private assertRunning(): void {
+    this.options.task.signal.throwIfAborted();
+    if (this.isFrozen) throw new Error('The copy is frozen.');
+  }
+}

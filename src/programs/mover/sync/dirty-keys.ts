@@ -1,0 +1,58 @@
+import { bufferOf } from '../byte-client.js';
+import type { StreamPosition } from '../decide/sync-plan.js';
+import type { KeyRef } from './key-finder.js';
+
+/** More keys would not fit into the mover's memory. */
+const MAX_DIRTY_KEYS = 1_000_000;
+
+/** The keys that may be wrong on the follower, each with a stream position from before it went wrong. */
+export class DirtyKeys {
+  private readonly positions = new Map<string, StreamPosition>();
+
+  get size(): number {
+    return this.positions.size;
+  }
+
+  /** Keys are added in the order of the stream, so the first one has the oldest position. */
+  get oldestPosition(): StreamPosition | undefined {
+    return this.positions.values().next().value;
+  }
+
+  /** Returns the keys that have been dirty the longest. */
+  oldest(count: number, skip: (id: string) => boolean): KeyRef[] {
+    const keys: KeyRef[] = [];
+    for (const id of this.positions.keys()) {
+      if (keys.length === count) break;
+      if (!skip(id)) keys.push(keyOf(id));
+    }
+    return keys;
+  }
+
+  includesAny(keys: readonly KeyRef[]): boolean {
+    return this.size > 0 && keys.some((key) => this.positions.has(keyId(key)));
+  }
+
+  add(keys: readonly KeyRef[], position: StreamPosition): void {
+    for (const id of keys.map(keyId)) if (!this.positions.has(id)) this.positions.set(id, position);
+    if (this.size > MAX_DIRTY_KEYS) throw new Error('Keys are written faster than the mover can copy them.');
+  }
+
+  /** Accounts for `SWAPDB`, which moves the wrong values to the other database. */
+  swap(one: number, other: number, position: StreamPosition): void {
+    const affected = [...this.positions.keys()].map(keyOf).filter(({ database }) => [one, other].includes(database));
+    const swapped = affected.map(({ database, key }) => ({ database: database === one ? other : one, key }));
+    this.add(swapped, position);
+  }
+
+  delete(key: KeyRef): void {
+    this.positions.delete(keyId(key));
+  }
+}
+
+export function keyId({ database, key }: KeyRef): string {
+  return `${database} ${key.toString('latin1')}`;
+}
+
+function keyOf(id: string): KeyRef {
+  return { database: Number.parseInt(id, 10), key: bufferOf(id.slice(id.indexOf(' ') + 1)) };
+}

@@ -1,0 +1,115 @@
+import type { LoadRecord } from '../../../contract/receiving.js';
+import type { Endpoint } from '../../../redis/endpoint.js';
+import { FeedServer } from '../../replication/feed-server.js';
+import { queryInfo } from '../../replication/query.js';
+import type { ReceivingTopology } from '../../replication/receiving-topology.js';
+import type { ReplicaLink } from '../../replication/replica-link.js';
+import { BadCopy, errorCount } from '../../replication/verify-copy.js';
+import type { StreamPosition } from '../decide/sync-plan.js';
+import type { Ledger } from '../ledger.js';
+import type { MoverOptions } from '../roles.js';
+import { type Task, withTimeout } from '../task.js';
+import { NeedsTranslation } from './mirror-sync.js';
+import type { Follower, Sync } from './session.js';
+
+const CONNECT_TIMEOUT_MS = 15_000;
+
+/** The mover's connection to server 0 of a receiving topology. */
+export class HeadConnector {
+  private feed?: FeedServer;
+
+  constructor(
+    private readonly options: MoverOptions,
+    readonly topology: ReceivingTopology,
+    private readonly ledger: Ledger,
+  ) {}
+
+  /** Makes the head connect, and returns its link. This closes the previous link, and does not change any data. */
+  async connect(task: Task): Promise<ReplicaLink> {
+    this.close();
+    // A new listener picks up a renewed certificate.
+    const feed = await FeedServer.listen(this.options.feed);
+    this.feed = feed;
+    const { host } = this.options;
+    const { load } = await this.topology.status();
+    await this.ledger.orderHead({ order: 'attach', host, port: feed.port, source: load?.source ?? 'unknown' });
+    const problem = `Server 0 does not connect to the mover at ${host}:${feed.port}. Check the NetworkPolicies.`;
+    return withTimeout(feed.accept(task.signal), CONNECT_TIMEOUT_MS, problem);
+  }
+
+  record({ problem, ...load }: LoadRecord): Promise<void> {
+    return this.ledger.orderHead({ order: 'record', load: { ...load, problem: problem?.slice(0, 1000) } });
+  }
+
+  close(): void {
+    this.feed?.close();
+  }
+}
+
+/** What a link to the head carries. */
+export interface HeadLink {
+  readonly link: ReplicaLink;
+  /** The replication ID on the link. It is the source's only if the stream passes through unchanged. */
+  readonly replicationId: string;
+  /** The source's replication ID. */
+  readonly source: string;
+}
+
+/** A topology that receives data. All of its servers are replicas. */
+export class ReceivingFollower implements Follower {
+  readonly isFenced = true;
+  private recorded?: string;
+
+  constructor(
+    private readonly head: HeadConnector,
+    private readonly headLink: HeadLink,
+    private readonly task: Task,
+  ) {}
+
+  get endpoint(): Endpoint {
+    return this.head.topology.head();
+  }
+
+  async applied(): Promise<void> {
+    const { offset } = this.headLink.link;
+    while (Number((await queryInfo(this.endpoint)).get('slave_repl_offset')) < offset) await this.task.sleep(2);
+  }
+
+  async verify(): Promise<void> {
+    await this.head.topology.verify({ position: await this.position(), errors: 0 }, { signal: this.task.signal });
+  }
+
+  prepare(sync: Sync): Promise<void> {
+    return this.monitor(sync);
+  }
+
+  /** A promoted server selects a database before its first write, so the database here does not matter. */
+  async position(): Promise<StreamPosition> {
+    return { replicationId: this.headLink.replicationId, offset: this.headLink.link.offset, database: 0 };
+  }
+
+  /** Stores at the agents whether the copy is complete. They refuse to promote any other copy. */
+  async monitor({ refusals: [refusal] }: Sync): Promise<void> {
+    const errors = errorCount(await queryInfo(this.endpoint));
+    const failure = `${errors} replicated commands failed. Search the log of server 0 for CRITICAL to see them.`;
+    const problem = errors > 0 ? failure : refusal;
+    await this.record(problem === undefined ? 'complete' : 'failed', problem);
+    if (errors > 0) throw new NeedsTranslation(failure);
+  }
+
+  /** Waits until all servers have the first copy, and records the result. */
+  async complete(sync: Sync): Promise<void> {
+    await this.verify().catch(async (error: Error) => {
+      if (!(error instanceof BadCopy)) throw error;
+      await this.record('failed', error.message);
+      throw new NeedsTranslation(error.message);
+    });
+    await this.monitor(sync);
+  }
+
+  private async record(state: LoadRecord['state'], problem?: string): Promise<void> {
+    if (this.recorded === `${state} ${problem}`) return;
+    await this.head.record({ source: this.headLink.source, state, problem });
+    this.recorded = `${state} ${problem}`;
+  }
+}

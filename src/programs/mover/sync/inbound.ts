@@ -1,0 +1,211 @@
+import type { Endpoint } from '../../../redis/endpoint.js';
+import type { Info } from '../../../redis/info.js';
+import { type Engine, engineOf, sameDialect } from '../../replication/engine.js';
+import { emptyDump, newReplicationId } from '../../replication/feed-server.js';
+import { query, queryInfo, totalKeys } from '../../replication/query.js';
+import { convertDump } from '../../replication/rdb/convert.js';
+import type { Chunks } from '../../replication/rdb/header.js';
+import { type Position, SourceLink, SyncRefused } from '../../replication/source-link.js';
+import { errorCount } from '../../replication/verify-copy.js';
+import { ByteClient } from '../byte-client.js';
+import { assertCapacity, assertNotCluster } from '../capacity.js';
+import { canResume, includesHistory } from '../decide/sync-plan.js';
+import { isWithheld } from '../refusal.js';
+import type { Roles } from '../roles.js';
+import type { Task } from '../task.js';
+import { Changes } from './changes.js';
+import { type HeadConnector, type HeadLink, ReceivingFollower } from './head.js';
+import { KeyReader } from './key-reader.js';
+import { KeySync } from './key-sync.js';
+import { LinkSink } from './link-sink.js';
+import { MirrorSync, NeedsTranslation } from './mirror-sync.js';
+import { NeedsOrder, type Session, type SessionOptions, type Sync } from './session.js';
+import { checkpointOfDump, hashesWithFieldTtls, startCommandSync } from './start-command-sync.js';
+
+/** What is known about both sides when a session starts. */
+interface Attempt extends SessionOptions {
+  readonly roles: Roles;
+  /** The server to copy from, and its INFO. */
+  readonly source: Endpoint;
+  readonly info: Info;
+  readonly engine: Engine;
+  /** Whether a full sync would replace data that nobody has ordered to discard. */
+  readonly isProtected: boolean;
+}
+
+type Started = HeadLink & { readonly sync: Sync };
+
+/** Copies into a topology that is receiving data. */
+export class Inbound {
+  private refusesReplication = false;
+  private needsTranslation = false;
+  /** A translated stream has its own offsets, so it can only be resumed while its link to the head stays open. */
+  private translated?: { readonly sink: LinkSink; readonly replicationId: string; isOpen: boolean };
+  /** The last known position of the source that the copy includes. */
+  private seen?: Position;
+
+  constructor(private readonly head: HeadConnector) {}
+
+  /** Resolves when the copy is complete. */
+  async start(roles: Roles, options: SessionOptions): Promise<Session> {
+    const { task } = options;
+    void task.ended.then((reason) => {
+      this.needsTranslation ||= reason instanceof NeedsTranslation;
+      this.refusesReplication ||= reason instanceof SyncRefused && isWithheld(reason);
+      if (reason instanceof NeedsTranslation) this.translated?.sink.link.close();
+    });
+    // Without arguments PSYNC starts nothing, but its error shows whether the command exists.
+    const isByKey =
+      this.refusesReplication ||
+      (await roles.writer.onMaster((master) => master.ask('PSYNC').then(() => false, isWithheld)));
+    // A managed service lists replicas that cannot be reached.
+    const source = await (isByKey ? roles.writer.masterEndpoint() : roles.writer.source());
+    const info = await queryInfo(source);
+    const head = this.head.topology.head();
+    assertNotCluster(roles.writerName, info);
+    await assertCapacity(roles, info, head);
+    const isProtected = !options.isDiscarded && (await this.assertLineage(roles, info));
+    const attempt = { ...options, roles, source, info, engine: engineOf(await queryInfo(head)), isProtected };
+    const { sync, ...headLink } = await (isByKey ? this.copyKeys(attempt) : this.replicate(attempt));
+    task.spawn(headLink.link.closed.then((reason) => Promise.reject(reason)));
+    void task.ended.then(() => {
+      this.seen = sync.offset === undefined ? undefined : { replicationId: headLink.source, offset: sync.offset };
+    });
+    const follower = new ReceivingFollower(this.head, headLink, task);
+    await follower.complete(sync);
+    return { sync, follower };
+  }
+
+  /** Gives the head a link without a source, because the agents only promote a head that has a link. Returns its offset. */
+  async reconnect(roles: Roles, task: Task): Promise<number> {
+    const { load } = await this.head.topology.status();
+    if (load?.state !== 'complete') throw new Error(`The copy is not complete. ${load?.problem ?? ''}`.trim());
+    const link = task.own(await this.head.connect(task));
+    const infos = await Promise.all(roles.options.topology.servers.map(queryInfo));
+    const { requested } = link;
+    if (!requested || infos.some((info) => Number(info.get('slave_repl_offset')) > requested.offset)) {
+      throw new Error("Server 0 has restarted since the copy. See 'Promote a topology by hand' in docs/migration.md.");
+    }
+    link.resume(requested);
+    return requested.offset;
+  }
+
+  /** Throws unless the source has every write that the topology has. Returns whether the topology has any data. */
+  private async assertLineage(roles: Roles, source: Info): Promise<boolean> {
+    const infos = await Promise.all(roles.options.topology.servers.map(queryInfo));
+    const keys = Math.max(...infos.map(totalKeys));
+    if (keys === 0) return false;
+    const { load } = await this.head.topology.status();
+    const recorded = { replicationId: load?.source ?? '', offset: Number.POSITIVE_INFINITY };
+    const known = [
+      recorded,
+      positionOf(infos[0] as Info),
+      ...(this.seen?.replicationId === load?.source && this.seen ? [this.seen] : []),
+    ];
+    if (known.some((position) => includesHistory(source, position))) return true;
+    throw new NeedsOrder(
+      `The source has restarted or was replaced. It has ${totalKeys(source)} keys, and the mover keeps the ${keys} keys of the target. To use the target as it is, run 'cdkrs cutover --force'. To delete its data and copy the source again, run 'cdkrs cutover --discard target'.`,
+    );
+  }
+
+  private replicate(attempt: Attempt): Promise<Started> {
+    const { info, engine } = attempt;
+    const source = engineOf(info);
+    const hasModules = source.modules.every((name) => engine.modules.includes(name));
+    const hasFieldTtls = mishandledCommands(engine).length > 0 && hashesWithFieldTtls(info) > 0;
+    const canMirror = sameDialect(source, engine) && hasModules && !hasFieldTtls && !this.needsTranslation;
+    return canMirror && !this.translated?.isOpen ? this.mirror(attempt) : this.translate(attempt, !hasModules);
+  }
+
+  private async mirror(attempt: Attempt): Promise<Started> {
+    const { task, info, engine, isDiscarded } = attempt;
+    const { load } = await this.head.topology.status();
+    const link = task.own(await this.head.connect(task));
+    const { requested } = link;
+    const mayResume = !isDiscarded && load?.state === 'complete' && requested && canResume(info, requested);
+    const source = await openSource(attempt, mayResume ? requested : undefined);
+    const { replicationId } = source.position;
+    const headLink = { link, replicationId, source: replicationId };
+    if (source.isFullSync)
+      await this.load(headLink, source.position.offset, (await convertDump(source.dump(), engine)).bytes);
+    else link.resume(source.position);
+    return { ...headLink, sync: new MirrorSync(source, link, mishandledCommands(engine), task) };
+  }
+
+  /** @param check looks for module data in the dump, even if the head can read its format */
+  private async translate(attempt: Attempt, check: boolean): Promise<Started> {
+    const { task, info, engine, roles, isDiscarded } = attempt;
+    const saved = this.translated?.isOpen && !isDiscarded ? this.translated.sink.checkpoint : undefined;
+    const source = await openSource(attempt, saved && canResume(info, saved.clean) ? saved.clean : undefined);
+    if (source.isFullSync) {
+      const headLink = await this.newLink(task, source.position.replicationId);
+      const { header, bytes } = await convertDump(source.dump(), engine, { check });
+      await this.load(headLink, 0, bytes);
+      const translated = { sink: new LinkSink(headLink.link), replicationId: headLink.replicationId, isOpen: true };
+      translated.sink.checkpoint = checkpointOfDump(source, header.aux);
+      void headLink.link.closed.then(() => Object.assign(translated, { isOpen: false }));
+      this.translated = translated;
+    }
+    const { sink, replicationId } = this.translated ?? {};
+    if (!sink?.checkpoint || !replicationId) throw new Error('The source has resumed a stream that was not requested.');
+    const sync = await startCommandSync(roles, this.head.topology.head(), {
+      link: source,
+      checkpoint: sink.checkpoint,
+      sink,
+      task,
+    });
+    return { link: sink.link, replicationId, source: source.position.replicationId, sync };
+  }
+
+  private async copyKeys({ task, source: endpoint, info, engine, mayProbe, onCopying }: Attempt): Promise<Started> {
+    const source = task.own(new ByteClient(endpoint));
+    const changes = task.own(new Changes(endpoint));
+    await changes.listen(source, mayProbe);
+    const runId = info.get('run_id');
+    if ((await source.info('server')).get('run_id') !== runId) throw new Error('The source has restarted.');
+    onCopying();
+    const headLink = await this.newLink(task, info.get('master_replid') ?? 'unknown');
+    await this.load(headLink, 0, emptyDump());
+    const sink = new LinkSink(task.own(headLink.link));
+    const sync = new KeySync({ source, runId, changes, reader: await KeyReader.between(source, engine), sink, task });
+    await sync.start();
+    return { ...headLink, sync };
+  }
+
+  private async newLink(task: Task, source: string): Promise<HeadLink> {
+    return { link: await this.head.connect(task), replicationId: newReplicationId(), source };
+  }
+
+  /** The head keeps its old data until the whole dump has arrived, so the old copy counts as complete until then. */
+  private async load({ link, replicationId, source }: HeadLink, offset: number, dump: Chunks): Promise<void> {
+    const { head } = this;
+    async function* bytes() {
+      yield* dump;
+      await head.record({ source, state: 'loading' });
+      const server = head.topology.head();
+      if (errorCount(await queryInfo(server)) > 0) await query(server, 'CONFIG', 'RESETSTAT');
+    }
+    await link.fullSync({ replicationId, offset }, bytes());
+  }
+}
+
+async function openSource(
+  { task, source, info, isProtected, onCopying }: Attempt,
+  from?: Position,
+): Promise<SourceLink> {
+  const link = task.own(await SourceLink.open(source, { from }));
+  // The lineage was checked on another connection, and the source may have restarted since.
+  if (isProtected && link.position.replicationId !== info.get('master_replid'))
+    throw new Error('The source has restarted.');
+  if (link.isFullSync) onCopying();
+  return link;
+}
+
+function positionOf(info: Info): Position {
+  return { replicationId: info.get('master_replid') ?? '', offset: Number(info.get('master_repl_offset')) };
+}
+
+/** A Redis replica ignores HPERSIST if the field's deadline has passed on its own clock, which happens under lag. */
+function mishandledCommands({ family, hasFieldTtls }: Engine): string[] {
+  return family === 'redis' && hasFieldTtls ? ['HPERSIST'] : [];
+}

@@ -1,0 +1,147 @@
+import type { Reply } from '../../../redis/outcome.js';
+import { type ByteClient, type Bytes, bufferOf } from '../byte-client.js';
+import { pairsOf } from '../compare/digest.js';
+import { unlessWithheld } from '../refusal.js';
+import type { Server } from '../side.js';
+import type { Task } from '../task.js';
+import { ANY_DATABASE, type Changes } from './changes.js';
+import { keyId } from './dirty-keys.js';
+import type { KeyRef } from './key-finder.js';
+import type { KeyReader } from './key-reader.js';
+import type { LinkSink } from './link-sink.js';
+import type { Sync } from './session.js';
+
+export interface KeySyncOptions {
+  readonly source: ByteClient;
+  /** The source's `run_id`. After a failover, the same address belongs to another server. */
+  readonly runId?: string;
+  readonly changes: Changes;
+  readonly reader: KeyReader;
+  /** Leads to a head that is empty. */
+  readonly sink: LinkSink;
+  readonly task: Task;
+}
+
+/** A key that is written all the time is copied once in this interval. */
+const ROUND_INTERVAL_MS = 100;
+/** These commands change keys without naming them. */
+const BULK_COMMANDS = ['flushall', 'flushdb', 'swapdb'];
+
+/**
+ * Follows a master that refuses replication. It copies every key, and copies a key again whenever it is written.
+ * The copy is consistent only after writes have stopped.
+ */
+export class KeySync implements Sync {
+  private readonly databases = new Set<number>();
+  private readonly streams = new Map<string, KeyRef>();
+  private readonly refused = new Map<string, string>();
+  private libraries = '[]';
+  private bulkCalls?: number;
+  private readonly rounds = { requested: 0, finished: 0 };
+  private isFrozen = false;
+
+  constructor(private readonly options: KeySyncOptions) {}
+
+  get keysBehind(): number {
+    return this.options.changes.size;
+  }
+
+  get refusals(): string[] {
+    return [...this.refused.values()];
+  }
+
+  /** Resolves when every key has been copied once. Changes are copied from then on. */
+  async start(): Promise<void> {
+    const { source, task } = this.options;
+    await this.inspect();
+    for (const database of this.databases) {
+      for await (const keys of source.scan(database)) {
+        await this.copy(keys.map((key) => ({ database, key: bufferOf(key) })));
+        await this.copyChanges();
+      }
+    }
+    await this.copyFunctions();
+    task.tick(ROUND_INTERVAL_MS);
+    task.spawn(this.run().catch((error: Error) => (this.isFrozen ? undefined : Promise.reject(error))));
+  }
+
+  async catchUp(writer: Server): Promise<void> {
+    const { runId, task } = this.options;
+    if ((await writer.info('server')).get('run_id') !== runId) task.stop(new Error('The source has failed over.'));
+    const request = ++this.rounds.requested;
+    task.notify();
+    await task.until(() => this.rounds.finished >= request);
+  }
+
+  freeze(): void {
+    this.isFrozen = true;
+  }
+
+  private async run(): Promise<void> {
+    const { rounds, options } = this;
+    while (!this.isFrozen) {
+      const request = rounds.requested;
+      if (request > rounds.finished) {
+        // Changes to consumer groups and functions are not reported.
+        await this.copy([...this.streams.values()]);
+        await this.copyFunctions();
+      }
+      await this.copyChanges();
+      rounds.finished = request;
+      options.task.notify();
+      const dueAt = performance.now() + ROUND_INTERVAL_MS;
+      await options.task.until(() => rounds.requested > request || performance.now() >= dueAt);
+    }
+  }
+
+  private async copyChanges(): Promise<void> {
+    const changed = await this.options.changes.take();
+    await this.inspect();
+    for (const [reported, keys] of changed) {
+      for (const database of reported === ANY_DATABASE ? this.databases : [reported]) {
+        await this.copy([...keys].map((key) => ({ database, key: bufferOf(key) })));
+      }
+    }
+  }
+
+  private async copy(keys: KeyRef[]): Promise<void> {
+    const { reader, sink } = this.options;
+    while (keys.length > 0) {
+      const { copies } = await reader.read(keys.splice(-reader.batchSize));
+      if (this.isFrozen) return;
+      for (const { database, key, type, refusal } of copies) {
+        const id = keyId({ database, key });
+        if (type === 'stream') this.streams.set(id, { database, key });
+        else this.streams.delete(id);
+        if (refusal === undefined) this.refused.delete(id);
+        else this.refused.set(id, refusal);
+      }
+      await Promise.all(copies.map((copy) => sink.replace(copy)));
+    }
+  }
+
+  private async copyFunctions(): Promise<void> {
+    const { source, sink } = this.options;
+    const listed = (await source.ask<Reply[][]>('FUNCTION', 'LIST', 'WITHCODE').catch(unlessWithheld)) ?? [];
+    const sources = listed.map((fields) => new Map(pairsOf(fields)).get('library_code') as Bytes).sort();
+    if (JSON.stringify(sources) === this.libraries || this.isFrozen) return;
+    this.libraries = JSON.stringify(sources);
+    await sink.send([['FUNCTION', 'FLUSH'], ...sources.map((code) => ['FUNCTION', 'LOAD', bufferOf(code)])]);
+  }
+
+  /** Finds new databases. Throws if something has happened that needs a new full copy. */
+  private async inspect(): Promise<void> {
+    const { source } = this.options;
+    const [databases, replication, statistics] = await Promise.all([
+      source.databases(),
+      source.info('replication'),
+      source.info('commandstats'),
+    ]);
+    for (const database of databases.keys()) this.databases.add(database);
+    if (replication.get('role') !== 'master') throw new Error('The source has failed over.');
+    const calls = (name: string) => Number(/^calls=(\d+)/.exec(statistics.get(`cmdstat_${name}`) ?? '')?.[1] ?? 0);
+    const bulkCalls = BULK_COMMANDS.reduce((sum, name) => sum + calls(name), 0);
+    this.bulkCalls ??= bulkCalls;
+    if (bulkCalls !== this.bulkCalls) throw new Error('A database of the source was flushed or swapped.');
+  }
+}

@@ -1,0 +1,36 @@
+import type { ReplicaLink } from '../../replication/replica-link.js';
+import { type Argument, encodeCommands } from '../../replication/resp.js';
+import type { Checkpoint } from '../decide/sync-plan.js';
+import type { KeyCopy } from './key-reader.js';
+import type { Sink, TranslatedWrite, Write } from './sink.js';
+
+/**
+ * Sends commands to the head over its replication link. A replica never expires keys by itself, so the commands have
+ * the same effect there however late they arrive.
+ */
+export class LinkSink implements Sink {
+  /** Valid for as long as the link is open. */
+  checkpoint?: Checkpoint;
+
+  constructor(readonly link: ReplicaLink) {
+    link.keepAlive();
+  }
+
+  async apply(writes: readonly TranslatedWrite[], checkpoint: Checkpoint): Promise<ReadonlySet<Write>> {
+    this.checkpoint = checkpoint;
+    const parts = writes.flatMap(({ database, bytes }, index) =>
+      database === writes[index - 1]?.database ? [bytes] : [encodeCommands([['SELECT', String(database)]]), bytes],
+    );
+    if (parts.length > 0)
+      await this.link.write(Buffer.concat([encodeCommands([['MULTI']]), ...parts, encodeCommands([['EXEC']])]));
+    return new Set();
+  }
+
+  async replace({ database, commands }: KeyCopy): Promise<undefined> {
+    await this.send([['SELECT', String(database)], ...commands]);
+  }
+
+  send(commands: readonly (readonly Argument[])[]): Promise<void> {
+    return this.link.write(encodeCommands(commands));
+  }
+}

@@ -1,0 +1,61 @@
+import type { Endpoint } from '../../../redis/endpoint.js';
+import { SourceLink } from '../../replication/source-link.js';
+import type { ByteClient } from '../byte-client.js';
+import type { StreamPosition } from '../decide/sync-plan.js';
+import { MARKER_KEY } from '../marker.js';
+import type { Roles } from '../roles.js';
+import type { Follower } from './session.js';
+
+const REPLICA_TIMEOUT_MS = 1000;
+
+/** A master that the mover writes to as a client: an external Redis, or a topology that has been promoted. */
+export class MasterFollower implements Follower {
+  /** @param client the connection that writes the data */
+  constructor(
+    private readonly roles: Roles,
+    readonly endpoint: Endpoint,
+    private readonly client: ByteClient,
+    readonly isFenced: boolean,
+  ) {}
+
+  /** A command counts as forwarded only after the master has replied. */
+  async applied(): Promise<void> {}
+
+  async verify(): Promise<void> {
+    if (!this.roles.follower.hasSentinels) return;
+    // Otherwise a failover right after the cutover could lose writes that the old writer's replicas had confirmed.
+    const replicas = await this.client.ask('WAIT', '1', String(REPLICA_TIMEOUT_MS));
+    if (replicas === 0) throw new Error(`The ${this.roles.followerName} has no replica that is in sync.`);
+  }
+
+  /** A master has no replication offset until its first replica connects, and a rollback needs one. */
+  async prepare(): Promise<void> {
+    if ((await this.client.info('replication')).get('repl_backlog_active') === '1') return;
+    // A managed service refuses this. The cutover then works, but cannot be rolled back.
+    const link = await SourceLink.open(this.endpoint, { dumpOnly: true }).catch(() => undefined);
+    link?.close();
+  }
+
+  async position(): Promise<StreamPosition> {
+    const { client } = this;
+    // The write changes nothing, but it makes the replication stream select database 0.
+    const [, , info] = await Promise.all([
+      client.select(0),
+      client.ask('APPEND', MARKER_KEY, ''),
+      client.info('replication'),
+    ]);
+    return {
+      replicationId: String(info.get('master_replid')),
+      offset: Number(info.get('master_repl_offset')),
+      database: 0,
+    };
+  }
+
+  /** A server forgets the fence when it restarts, and an administrator may have added a user. */
+  async monitor(): Promise<void> {
+    if (!this.isFenced) return;
+    const { roles } = this;
+    await roles.assertDistinct();
+    await roles.follower.onServers((server) => roles.fence.apply(server));
+  }
+}

@@ -1,0 +1,72 @@
+import type { Reply } from '../../../redis/outcome.js';
+import { CommandFramer } from '../../replication/framer.js';
+import { quoteKey } from '../../replication/rdb/refusals.js';
+import type { Argument } from '../../replication/resp.js';
+import { type ByteClient, ErrorReply } from '../byte-client.js';
+import type { Checkpoint } from '../decide/sync-plan.js';
+import { MARKER_KEY, type Marker } from '../marker.js';
+import { errorIn } from '../pipe.js';
+import type { ExpiryProbes } from './expiry-probes.js';
+import type { KeyCopy } from './key-reader.js';
+import type { Sink, TranslatedWrite, Write } from './sink.js';
+
+/** Sends commands to a master as an ordinary client, in transactions that also update the marker. */
+export class MasterSink implements Sink {
+  /** @param client has run `WATCH` on the marker before it read or wrote the marker */
+  constructor(
+    private readonly client: ByteClient,
+    private readonly marker: Marker,
+    private readonly probes: ExpiryProbes,
+  ) {}
+
+  async apply(writes: readonly TranslatedWrite[], checkpoint: Checkpoint): Promise<ReadonlySet<Write>> {
+    // The marker is deleted first, so that SWAPDB cannot move it to another database.
+    const commands: Argument[][] = [
+      ['SELECT', '0'],
+      ['DEL', MARKER_KEY],
+    ];
+    const checks = writes.map((write, index) => {
+      if (write.database !== (writes[index - 1]?.database ?? 0)) commands.push(['SELECT', String(write.database)]);
+      const start = commands.length;
+      for (const probe of this.probes.before(write)) commands.push(probe);
+      const probesEnd = commands.length;
+      commands.push(...commandsOf(write));
+      return { write, start, probesEnd, end: commands.length };
+    });
+    commands.push(['SELECT', '0'], ['SET', MARKER_KEY, this.marker.encode(checkpoint)]);
+    const replies = await this.execute(commands);
+    const suspects = checks.filter(({ write, start, probesEnd, end }) => {
+      const error = errorIn(replies.slice(start, end));
+      if (error !== undefined && write.keys.length === 0) throw new Error(`${write.frame.name} failed: ${error}`);
+      return error !== undefined || replies.slice(start, probesEnd).includes(0);
+    });
+    return new Set(suspects.map(({ write }) => write));
+  }
+
+  async replace({ database, key, commands }: KeyCopy): Promise<string | undefined> {
+    // Every transaction overwrites the marker, and a write outside of one would cancel the next transaction.
+    if (database === 0 && String(key) === MARKER_KEY) return undefined;
+    try {
+      await Promise.all([['SELECT', String(database)], ...commands].map((command) => this.client.send(command)));
+      return undefined;
+    } catch (error) {
+      if (error instanceof ErrorReply) return `The key ${quoteKey(key)} cannot be copied. ${error.message}`;
+      throw error;
+    }
+  }
+
+  private async execute(commands: readonly Argument[][]): Promise<readonly Reply[]> {
+    const { client } = this;
+    const [replies] = await Promise.all([client.tryTransaction(commands), client.ask('WATCH', MARKER_KEY)]);
+    if (replies === null) throw new Error(`Another client has changed the key ${MARKER_KEY}.`);
+    // Commands after a failed SELECT have run in the wrong database.
+    const failed = commands.findIndex(([name], index) => name === 'SELECT' && errorIn(replies[index] ?? null));
+    if (failed < 0) return replies;
+    await client.ask('DEL', MARKER_KEY);
+    throw new Error(`The database ${commands[failed]?.[1]} does not exist on the side that is being copied to.`);
+  }
+}
+
+function commandsOf({ frame, bytes }: TranslatedWrite): Buffer[][] {
+  return bytes === frame.bytes ? [frame.args] : new CommandFramer().push(bytes).map(({ args }) => args);
+}

@@ -1,0 +1,61 @@
+import { CommandFramer } from '../../replication/framer.js';
+import type { ReplicaLink } from '../../replication/replica-link.js';
+import type { SourceLink } from '../../replication/source-link.js';
+import { silencePublish } from '../../replication/translate-command.js';
+import type { Server } from '../side.js';
+import type { Task } from '../task.js';
+import { offsetOfWriter, type Sync } from './session.js';
+
+/** The stream cannot be passed on unchanged, so the next full sync has to translate it. */
+export class NeedsTranslation extends Error {}
+
+/** Passes the source's replication stream to the head byte for byte, so both have the same replication offsets. */
+export class MirrorSync implements Sync {
+  readonly keysBehind = 0;
+  readonly refusals = [];
+  private isFrozen = false;
+
+  /** @param translated commands that the head does not apply correctly without translation */
+  constructor(
+    private readonly source: SourceLink,
+    private readonly head: ReplicaLink,
+    private readonly translated: readonly string[],
+    private readonly task: Task,
+  ) {
+    task.spawn(this.forward());
+  }
+
+  get offset(): number {
+    return this.head.offset;
+  }
+
+  async catchUp(writer: Server): Promise<void> {
+    const offset = await offsetOfWriter(writer, this.source.position.replicationId);
+    await this.task.until(() => this.offset >= offset);
+  }
+
+  freeze(): void {
+    this.isFrozen = true;
+  }
+
+  private async forward(): Promise<void> {
+    const { source, head, task } = this;
+    const framer = new CommandFramer();
+    try {
+      for await (const chunk of source.stream()) {
+        if (this.isFrozen) return;
+        const frames = framer.push(chunk);
+        for (const frame of frames) {
+          if (this.translated.includes(frame.name)) throw new NeedsTranslation(`The source has sent ${frame.name}.`);
+          silencePublish(frame);
+        }
+        await head.write(Buffer.concat(frames.map(({ bytes }) => bytes)));
+        source.acknowledge(Math.max(0, head.acknowledged));
+        task.notify();
+      }
+    } catch (error) {
+      // The promotion needs the link to the head, even if the source has failed by then.
+      if (!this.isFrozen) throw error;
+    }
+  }
+}

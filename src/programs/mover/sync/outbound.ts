@@ -1,0 +1,120 @@
+import { engineOf } from '../../replication/engine.js';
+import { query, queryInfo } from '../../replication/query.js';
+import { peekHeader } from '../../replication/rdb/header.js';
+import { dumpToCommands } from '../../replication/rdb/to-commands.js';
+import { SourceLink } from '../../replication/source-link.js';
+import { ByteClient, bufferOf, ErrorReply } from '../byte-client.js';
+import { assertCapacity, assertNotCluster } from '../capacity.js';
+import { type Checkpoint, canResume, includesHistory, planSync } from '../decide/sync-plan.js';
+import { whyNotFenceable } from '../fence.js';
+import { MARKER_KEY } from '../marker.js';
+import { unlessWithheld } from '../refusal.js';
+import type { Roles } from '../roles.js';
+import type { Task } from '../task.js';
+import { ExpiryProbes } from './expiry-probes.js';
+import { MasterFollower } from './master-follower.js';
+import { MasterSink } from './master-sink.js';
+import { NeedsOrder, type Session, type SessionOptions } from './session.js';
+import { checkpointOfDump, hashesWithFieldTtls, startCommandSync } from './start-command-sync.js';
+
+/** Starts copying to a master. Resolves when the copy is complete. */
+export async function startOutbound(roles: Roles, options: SessionOptions): Promise<Session> {
+  const { task, isDiscarded, onCopying } = options;
+  await roles.assertDistinct();
+  const master = await roles.follower.masterEndpoint();
+  const observer = task.own(new ByteClient(master));
+  assertNotCluster(roles.followerName, await observer.info('cluster'));
+  const marker = await readMarker(observer);
+  const hasData = (await observer.databases()).size > 0;
+  const plan = planSync({
+    record: roles.ownership.record,
+    checkpoint: roles.marker.decode(marker),
+    hasData,
+    isDiscarded,
+  });
+  if (plan.action === 'refuse')
+    throw needsOrder(roles, `The ${roles.followerName} is not a copy of the ${roles.writerName}.`);
+
+  const isFenced = plan.shouldFence && (await roles.follower.onMaster(whyNotFenceable)) === undefined;
+  if (isFenced) await roles.follower.onServers((server) => roles.fence.apply(server));
+  const client = task.own(new ByteClient(isFenced ? roles.fence.bypass(master) : master));
+  // Every transaction is conditional on the marker, so two movers can never both apply the same commands.
+  await client.ask('WATCH', MARKER_KEY);
+  if ((await readMarker(client)) !== marker) throw new Error(`Another client has changed the key ${MARKER_KEY}.`);
+
+  const source = await roles.writer.source();
+  const info = await queryInfo(source);
+  let link: SourceLink;
+  let checkpoint: Checkpoint;
+  if (plan.action === 'resume') {
+    checkpoint = plan.checkpoint;
+    const lost = needsOrder(
+      roles,
+      `The ${roles.writerName} has restarted, or no longer has the writes that the ${roles.followerName} lacks.`,
+    );
+    if (!canResume(info, checkpoint.clean) || !includesHistory(info, checkpoint.applied)) throw lost;
+    link = task.own(await SourceLink.open(source, { from: checkpoint.clean }));
+    if (link.isFullSync) throw lost;
+  } else {
+    await assertCapacity(roles, info, master);
+    onCopying();
+    if (isDiscarded) await deleteAll(client);
+    link = task.own(await SourceLink.open(source));
+    const { header, bytes } = await peekHeader(link.dump());
+    await load(client, dumpToCommands(bytes, engineOf(await queryInfo(master))), task);
+    checkpoint = checkpointOfDump(link, header.aux);
+    await Promise.all([
+      client.ask('UNWATCH'),
+      client.ask('SELECT', '0'),
+      client.ask('SET', MARKER_KEY, roles.marker.encode(checkpoint)),
+    ]);
+    await client.ask('WATCH', MARKER_KEY);
+  }
+  const sink = new MasterSink(client, roles.marker, new ExpiryProbes(hashesWithFieldTtls(info) > 0));
+  const sync = await startCommandSync(roles, master, { link, checkpoint, sink, task });
+  return { sync, follower: new MasterFollower(roles, master, client, isFenced) };
+}
+
+/** Whether a master holds a complete copy from the current epoch, however far behind that copy is. */
+export async function hasCompleteCopy(roles: Roles): Promise<boolean> {
+  return roles.marker.decode(await query(await roles.follower.masterEndpoint(), 'GET', MARKER_KEY)) !== undefined;
+}
+
+async function readMarker(client: ByteClient): Promise<unknown> {
+  // An application can have stored a value of another type under the key.
+  return (await client.ask('TYPE', MARKER_KEY)) === 'string' ? client.ask('GET', MARKER_KEY) : null;
+}
+
+function needsOrder({ ownership, followerName }: Roles, problem: string): NeedsOrder {
+  const fix =
+    ownership.record.writer === 'topology'
+      ? `To delete the data on the ${followerName} and copy it again, run 'cdkrs cutover --discard ${followerName}'.`
+      : 'A topology that has accepted writes is never loaded again, so create a new topology to copy the data into.';
+  return new NeedsOrder(`${problem} The mover leaves its data unchanged. ${fix}`);
+}
+
+async function load(client: ByteClient, batches: ReturnType<typeof dumpToCommands>, task: Task): Promise<void> {
+  await client.select(0);
+  for await (const batch of batches) {
+    task.signal.throwIfAborted();
+    const replies = batch.map((command) =>
+      client.send(command).catch((error: Error) => {
+        throw error instanceof ErrorReply ? new Error(`'${command[1]}' cannot be copied. ${error.message}`) : error;
+      }),
+    );
+    await Promise.all(replies);
+  }
+}
+
+async function deleteAll(client: ByteClient): Promise<void> {
+  // The marker goes first, so that a partly deleted copy is never resumed.
+  await client.ask('DEL', MARKER_KEY);
+  await client.ask('FUNCTION', 'FLUSH').catch(unlessWithheld);
+  if ((await client.ask('FLUSHALL', 'ASYNC').catch(unlessWithheld)) !== null) return;
+  // Some charts disable FLUSHALL.
+  for (const database of (await client.databases()).keys()) {
+    for await (const keys of client.scan(database)) {
+      if (keys.length > 0) await client.send(['UNLINK', ...keys.map(bufferOf)]);
+    }
+  }
+}

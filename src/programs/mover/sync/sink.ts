@@ -1,0 +1,24 @@
+import type { Frame } from '../../replication/framer.js';
+import type { Checkpoint } from '../decide/sync-plan.js';
+import type { KeyRef } from './key-finder.js';
+import type { KeyCopy } from './key-reader.js';
+
+/** A command of the replication stream that changes data. */
+export interface Write {
+  readonly frame: Frame;
+  readonly database: number;
+  readonly keys: readonly KeyRef[];
+}
+
+export interface TranslatedWrite extends Write {
+  /** The equivalent commands for the follower. */
+  readonly bytes: Buffer;
+}
+
+/** Applies commands to the follower. */
+export interface Sink {
+  /** Applies writes and saves the checkpoint atomically. Returns the writes whose result may differ from the writer's. */
+  apply(writes: readonly TranslatedWrite[], checkpoint: Checkpoint): Promise<ReadonlySet<Write>>;
+  /** Replaces a key. Returns the follower's error if it refuses the value. */
+  replace(copy: KeyCopy): Promise<string | undefined>;
+}

@@ -1,0 +1,39 @@
+import type { Endpoint } from '../../../redis/endpoint.js';
+import type { Info } from '../../../redis/info.js';
+import { commandTable } from '../../replication/command-table.js';
+import { engineOf } from '../../replication/engine.js';
+import { queryInfo } from '../../replication/query.js';
+import type { SourceLink } from '../../replication/source-link.js';
+import { CommandTranslator } from '../../replication/translate-command.js';
+import { ByteClient } from '../byte-client.js';
+import type { Checkpoint } from '../decide/sync-plan.js';
+import type { Roles } from '../roles.js';
+import { CommandSync, type CommandSyncOptions } from './command-sync.js';
+import { KeyFinder } from './key-finder.js';
+import { KeyReader } from './key-reader.js';
+
+type StreamOptions = Pick<CommandSyncOptions, 'link' | 'checkpoint' | 'sink' | 'task'>;
+
+/** Connects to the writer's master, from which dirty keys are read, and starts forwarding commands. */
+export async function startCommandSync(roles: Roles, follower: Endpoint, options: StreamOptions): Promise<CommandSync> {
+  const writer = options.task.own(new ByteClient(await roles.writer.masterEndpoint()));
+  const engine = engineOf(await queryInfo(follower));
+  const [{ known }, finder, reader] = await Promise.all([
+    commandTable(follower),
+    KeyFinder.at(writer),
+    KeyReader.between(writer, engine),
+  ]);
+  return new CommandSync({ ...options, translator: new CommandTranslator(engine, known), finder, reader });
+}
+
+/** The checkpoint of a dump that has been loaded. A replica's dump names the database that its stream has selected. */
+export function checkpointOfDump(link: SourceLink, aux: ReadonlyMap<string, string>): Checkpoint {
+  const position = { ...link.position, database: Math.max(0, Number(aux.get('repl-stream-db') ?? 0)) };
+  return { applied: position, clean: position };
+}
+
+/** The number of hashes that have fields with a TTL. Redis and Valkey name that count differently. */
+export function hashesWithFieldTtls(info: Info): number {
+  const counts = [...info.values()].map((value) => /,(?:subexpiry|keys_with_volatile_items)=(\d+)/.exec(value)?.[1]);
+  return counts.reduce((sum, count) => sum + Number(count ?? 0), 0);
+}

@@ -1,0 +1,68 @@
+import { EventEmitter, once } from 'node:events';
+import { setTimeout as sleep } from 'node:timers/promises';
+import { within } from '../../redis/timer.js';
+import { deferred } from '../runtime/deferred.js';
+
+/** The lifetime of a group of loops and connections. The first failure stops all of them. */
+export class Task {
+  private readonly controller = new AbortController();
+  private readonly events = new EventEmitter().setMaxListeners(0);
+  private readonly end = deferred<Error>();
+  private readonly cleanups: (() => void)[] = [];
+
+  /** Resolves with the reason why the task has stopped. */
+  readonly ended = this.end.promise;
+  readonly signal = this.controller.signal;
+
+  stop(reason = new Error('The mover stopped copying.')): void {
+    this.controller.abort(reason);
+    this.end.resolve(reason);
+    for (const cleanup of this.cleanups.splice(0)) cleanup();
+    this.notify();
+  }
+
+  /** Closes a resource when the task stops. Throws if the task has already stopped. */
+  own<T extends { close(): void }>(resource: T): T {
+    if (this.signal.aborted) resource.close();
+    this.signal.throwIfAborted();
+    this.cleanups.push(() => resource.close());
+    return resource;
+  }
+
+  /** Stops the task if the work fails. */
+  spawn(work: Promise<unknown>): void {
+    work.catch((error: Error) => this.stop(error));
+  }
+
+  /** Makes every call of `until()` check its condition again. */
+  notify(): void {
+    this.events.emit('change');
+  }
+
+  /** Waits for a condition. Throws if the task stops first. */
+  async until(isTrue: () => boolean): Promise<void> {
+    for (;;) {
+      this.signal.throwIfAborted();
+      if (isTrue()) return;
+      await once(this.events, 'change');
+    }
+  }
+
+  /** Calls `notify()` at an interval, for conditions that depend on the time. */
+  tick(intervalMs: number): void {
+    const timer = setInterval(() => this.notify(), intervalMs);
+    this.own({ close: () => clearInterval(timer) });
+  }
+
+  /** Throws the reason if the task stops during the delay. */
+  async sleep(ms: number): Promise<void> {
+    await sleep(ms, undefined, { signal: this.signal }).catch(() => this.signal.throwIfAborted());
+  }
+}
+
+/** Rejects with `message` if the work takes too long. The work itself continues. */
+export async function withTimeout<T>(work: Promise<T>, timeoutMs: number, message: string): Promise<T> {
+  const finished = await within(timeoutMs, Promise.all([work]));
+  if (!finished) throw new Error(message);
+  return finished[0];
+}

@@ -1,0 +1,85 @@
+import { setTimeout as sleep } from 'node:timers/promises';
+import type { Endpoint } from '../../redis/endpoint.js';
+import type { Fence } from './fence.js';
+import type { Server } from './side.js';
+
+/** Keeps applications from writing to the old writer during a cutover. */
+export interface WriteHold {
+  /** The endpoint through which the mover can still write. */
+  readonly bypass: Endpoint;
+  /** How long the last writes may take to arrive. */
+  readonly drainTimeoutMs: number;
+  prepare(): Promise<void>;
+  pause(): Promise<void>;
+  fence(): Promise<void>;
+  /** Throws if the writer may have accepted a write since `pause()` that the fence would not prevent. */
+  assertHeld(): Promise<void>;
+  /** Makes waiting clients reconnect. Otherwise they would receive errors when the pause ends. */
+  disconnect(): Promise<void>;
+  unpause(): Promise<void>;
+}
+
+/** The master resumes writes by itself after this time, even if the mover has died. */
+const PAUSE_MS = 3000;
+/** How long a master must have no writes if its writers were stopped by hand. */
+const QUIET_MS = 1000;
+
+/** Pauses writes, and then removes the write permissions. @param servers the master, followed by its replicas */
+export function pausingHold(servers: readonly [Server, ...Server[]], fence: Fence): WriteHold {
+  const [master] = servers;
+  let fences: (() => Promise<void>)[] = [];
+  return {
+    bypass: fence.bypass(master.endpoint),
+    drainTimeoutMs: PAUSE_MS / 2,
+    async prepare() {
+      fences = await Promise.all(servers.map((server) => fence.prepare(server)));
+    },
+    async pause() {
+      await master.ask('CLIENT', 'PAUSE', String(PAUSE_MS), 'WRITE');
+    },
+    async fence() {
+      // An undo must not overtake a command that is still on its way to another server.
+      const results = await Promise.allSettled(fences.map((apply) => apply()));
+      for (const result of results) if (result.status === 'rejected') throw result.reason;
+    },
+    assertHeld: async () => {},
+    async disconnect() {
+      await master.ask('CLIENT', 'KILL', 'TYPE', 'normal', 'SKIPME', 'yes');
+    },
+    async unpause() {
+      await master.ask('CLIENT', 'UNPAUSE');
+    },
+  };
+}
+
+/** Changes nothing, and verifies that a person has stopped all writers. */
+export function watchingHold(master: Server): WriteHold {
+  let before: string | undefined;
+  const nothing = async () => {};
+  return {
+    bypass: master.endpoint,
+    drainTimeoutMs: 15_000,
+    prepare: nothing,
+    async pause() {
+      before = await changeCounter(master);
+      await sleep(QUIET_MS);
+    },
+    fence: nothing,
+    async assertHeld() {
+      if ((await changeCounter(master)) === before) return;
+      throw new Error(
+        `${master.address} is still being written to, or has just saved a snapshot. Stop all writers, and try again.`,
+      );
+    },
+    disconnect: nothing,
+    unpause: nothing,
+  };
+}
+
+/** Unlike the replication offset, this value does not change when a key expires or the master pings a replica. */
+async function changeCounter(master: Server): Promise<string> {
+  const info = await master.info('persistence');
+  const changes = info.get('rdb_changes_since_last_save');
+  if (changes === undefined) throw new Error(`${master.address} does not report its writes in INFO.`);
+  return `${changes} since ${info.get('rdb_last_save_time')}`;
+}

@@ -1,0 +1,71 @@
+import { setTimeout as sleep } from 'node:timers/promises';
+import { expect, test } from 'vitest';
+import { MARKER_KEY } from '../../../src/programs/mover/marker.js';
+import { engineOf } from '../../../src/programs/replication/engine.js';
+import { queryInfo } from '../../../src/programs/replication/query.js';
+import { differencesBetween, readContents } from '../../support/compare-servers.js';
+import { Workload } from '../../support/workload.js';
+import { Link } from './support/link.js';
+import { podOf, type Reachable, RunningMover, receivingTopology, server, withReplica } from './support/moving.js';
+import { PROGRAMS, type Program } from './support/plain-server.js';
+
+/** The workload's TTLs are 1 to 5 seconds, so many keys expire while the mover lags. */
+const LAG_MS = 3000;
+const TIMEOUT_MS = 240_000;
+
+const newest = (family: string) => PROGRAMS.findLast(({ name }) => name.startsWith(family)) as Program;
+const ENGINES = [...new Set([PROGRAMS[0] as Program, newest('redis'), newest('valkey')])];
+
+async function expectEqual(replica: Reachable, copy: Reachable): Promise<void> {
+  const [expected, actual] = await Promise.all([readContents(replica.endpoint), readContents(copy.endpoint)]);
+  expect(expected.size).toBeGreaterThan(50);
+  expect(differencesBetween(expected, actual).filter((line) => !line.includes(MARKER_KEY))).toEqual([]);
+}
+
+async function migrateUnderLag(from: Program, to: Program, rounds: number): Promise<void> {
+  const [source, rehearsal] = await Promise.all([server(from), receivingTopology({}, to)]);
+  const target = podOf(rehearsal);
+  const replica = await withReplica(source);
+  // The mover follows the replica at the address that the replica announces.
+  const link = await Link.to(replica);
+  await replica.ask('CONFIG', 'SET', 'replica-announce-port', `${link.endpoint.port}`);
+  await source.ask('CLIENT', 'KILL', 'TYPE', 'replica');
+  await expect
+    .poll(() => source.ask('INFO', 'replication'), { timeout: 20_000 })
+    .toContain(`port=${link.endpoint.port},state=online`);
+  const engines = await Promise.all([source, target].map(({ endpoint }) => queryInfo(endpoint).then(engineOf)));
+  const fieldTtls = engines.every(({ hasFieldTtls }) => hasFieldTtls);
+  const runWorkload = async ({ endpoint }: Reachable, seed: number, lag: () => Promise<unknown>) => {
+    const workload = new Workload(endpoint, { seed, fieldTtls, commandsPerSecond: 1000 });
+    const running = workload.run(TIMEOUT_MS);
+    for (let round = 0; round < rounds; round++) {
+      await sleep(1000);
+      await lag();
+    }
+    workload.stop();
+    await running;
+  };
+
+  await new Workload(source.endpoint, { seed: 1, fieldTtls }).run(1000);
+  const migration = await new RunningMover(rehearsal, source).until('following');
+  await runWorkload(source, 2, () => link.hold(LAG_MS));
+  await migration.cutOver();
+  await expectEqual(replica, target);
+
+  await migration.until('moved');
+  await runWorkload(target, 3, () => source.ask('CLIENT', 'PAUSE', `${LAG_MS}`, 'WRITE').then(() => sleep(LAG_MS)));
+  await migration.cutOver('source');
+  await expectEqual(podOf(rehearsal, 'cache-1'), source);
+}
+
+test(
+  'after a cutover and a rollback with a lagging mover, the copy equals a real replica',
+  { timeout: TIMEOUT_MS },
+  () => migrateUnderLag(newest('redis'), newest('valkey'), 1),
+);
+
+test.for(ENGINES.flatMap((from) => ENGINES.map((to) => ({ from, to }))))(
+  'the copy equals a real replica after several lags, from $from.name to $to.name',
+  { tags: 'long', timeout: TIMEOUT_MS },
+  ({ from, to }) => migrateUnderLag(from, to, 3),
+);

@@ -1,0 +1,230 @@
+import { setTimeout as sleep } from 'node:timers/promises';
+import { expect, onTestFinished, test } from 'vitest';
+import type { WriterRecord } from '../../../src/programs/mover/decide/ownership.js';
+import { MARKER_KEY } from '../../../src/programs/mover/marker.js';
+import { type MoverOptions, Roles } from '../../../src/programs/mover/roles.js';
+import { startOutbound } from '../../../src/programs/mover/sync/outbound.js';
+import { Task } from '../../../src/programs/mover/task.js';
+import { differences } from '../../support/compare-servers.js';
+import { freePort } from '../../support/free-port.js';
+import { Application } from './support/application.js';
+import { fillWithAll } from './support/contents.js';
+import { Link } from './support/link.js';
+import { plainSide, type Reachable, server, takesWrites } from './support/moving.js';
+import { type PlainServer, PROGRAMS } from './support/plain-server.js';
+
+const NEWEST_REDIS = PROGRAMS.find(({ name }) => /^redis ([89]|\d\d)/.test(name));
+const WITH_FIELD_TTLS = PROGRAMS.filter(({ name }) => /^(redis ([89]|\d\d)|valkey (9|\d\d))/.test(name));
+
+interface CopyOptions extends Partial<WriterRecord> {
+  readonly isDiscarded?: boolean;
+  readonly id?: string;
+  readonly password?: string;
+}
+
+/** Copies from one plain server to another, as the mover does for `migrateTo` and for a rollback. */
+async function copy(
+  from: Reachable,
+  to: Reachable,
+  { isDiscarded = false, id = 'id', password = 'secret', ...rest }: CopyOptions = {},
+) {
+  const record: WriterRecord = {
+    direction: 'to',
+    external: 'new',
+    version: 0,
+    epoch: 0,
+    writer: 'topology',
+    isPending: false,
+    ...rest,
+  };
+  const [writer, follower] = [plainSide('source', from), plainSide('target', to)];
+  const options: MoverOptions = {
+    migration: { direction: record.direction, external: record.external },
+    sides:
+      record.writer === 'topology'
+        ? { topology: writer, external: follower }
+        : { topology: follower, external: writer },
+    topology: { agents: [], servers: [], password },
+    host: '',
+    feed: { port: 0 },
+  };
+  const roles = new Roles(options, { kind: 'known', id, record, isReceiving: false, witnesses: [] });
+  const task = new Task();
+  onTestFinished(() => task.stop());
+  const { sync } = await startOutbound(roles, { task, isDiscarded, mayProbe: false, onCopying() {} }).catch(
+    (error: Error) => {
+      task.stop(error);
+      throw error;
+    },
+  );
+  return { sync, task, caughtUp: () => writer.onMaster((master) => sync.catchUp(master)) };
+}
+
+async function expectSame(source: PlainServer, target: PlainServer): Promise<void> {
+  expect((await differences(source.endpoint, target.endpoint)).filter((line) => !line.includes(MARKER_KEY))).toEqual(
+    [],
+  );
+}
+
+test.each(PROGRAMS.flatMap((from) => PROGRAMS.map((to) => ({ from, to }))))(
+  'copies every type of value and every later write from $from.name to $to.name',
+  async ({ from, to }) => {
+    const [source, target] = await Promise.all([server(from), server(to)]);
+    await fillWithAll(source);
+    const { caughtUp } = await copy(source, target);
+    await source.lua(
+      "r('INCRBY', 'number', 7) r('DEL', 'list') r('HINCRBYFLOAT', 'hash', 'one', 0.5) r('MOVE', 'set', 3)",
+    );
+    await source.ask('SWAPDB', '0', '1');
+    await source.lua("r('SET', 'large', string.rep('x', 6000000))");
+    await caughtUp();
+    await expectSame(source, target);
+    expect(await target.lua(`r('SELECT', 1) return r('EXISTS', '${MARKER_KEY}')`)).toBe(0);
+  },
+);
+
+test('writes that arrive after their key has expired on the target still give the right data', async () => {
+  const [source, target] = await Promise.all([server(), server()]);
+  const link = await Link.to(source);
+  const { caughtUp } = await copy(link, target);
+  await source.lua(`r('RPUSH', 'queue', 'job') r('HSET', 'session', 'user', 'ann') r('SET', 'limit', 1) r('SET', 'tmp', 'v')
+    for _, key in ipairs({'queue', 'session', 'limit', 'tmp'}) do r('PEXPIRE', key, 2000) end`);
+  const lag = link.hold(2500);
+  await source.lua(`r('LMOVE', 'queue', 'working', 'LEFT', 'LEFT') r('EXPIRE', 'session', 3600) r('INCR', 'limit')
+    r('RENAME', 'tmp', 'final') r('PERSIST', 'final') r('COPY', 'working', 'derived')`);
+  await lag;
+  await caughtUp();
+  expect(await target.ask('LRANGE', 'derived', '0', '-1')).toEqual(['job']);
+  await expectSame(source, target);
+});
+
+test.each(WITH_FIELD_TTLS)('a hash field whose TTL is removed late survives on $name', async (program) => {
+  const [source, target] = await Promise.all([server(program), server(program)]);
+  const link = await Link.to(source);
+  const { caughtUp } = await copy(link, target);
+  await source.lua("r('HSET', 'hash', 'a', 1, 'b', 2, 'c', 3) r('HPEXPIRE', 'hash', 2000, 'FIELDS', 2, 'a', 'b')");
+  const lag = link.hold(2500);
+  await source.lua(
+    "r('HINCRBY', 'hash', 'a', 1) r('HEXPIRE', 'hash', 3600, 'FIELDS', 1, 'a') r('HPERSIST', 'hash', 'FIELDS', 1, 'b')",
+  );
+  await lag;
+  await caughtUp();
+  await expectSame(source, target);
+});
+
+test('a command that the target does not know costs a copy of its keys', async () => {
+  const [source, target] = await Promise.all([server(), server(PROGRAMS[0], ['--rename-command', 'LMOVE', ''])]);
+  const { caughtUp } = await copy(source, target);
+  await source.lua("r('RPUSH', 'a', 1, 2) r('LMOVE', 'a', 'b', 'LEFT', 'LEFT') r('RPOPLPUSH', 'b', 'c')");
+  await caughtUp();
+  await expectSame(source, target);
+});
+
+test.runIf(NEWEST_REDIS)(
+  'a value that the target cannot hold is named until it is deleted (ENGINES with Redis 8)',
+  async () => {
+    const [source, target] = await Promise.all([server(NEWEST_REDIS), server()]);
+    const { sync, caughtUp } = await copy(source, target);
+    await source.ask('VADD', 'vectors', 'VALUES', '2', '1', '1', 'element');
+    await caughtUp();
+    expect(sync.refusals).toEqual([expect.stringContaining('vectors')]);
+    await source.ask('DEL', 'vectors');
+    await caughtUp();
+    expect(sync.refusals).toEqual([]);
+  },
+);
+
+test('the next mover repairs the keys that a killed mover has left wrong', async () => {
+  const [source, target] = await Promise.all([server(), server(PROGRAMS[0], ['--rename-command', 'INCRBY', ''])]);
+  await source.ask('MSET', 'wrong', '1', 'counter', '1');
+  const link = await Link.to(source);
+  const first = await copy(link, target);
+  const repairing = link.cutAt(/DUMP/, false);
+  await source.lua("r('INCRBY', 'wrong', 5) r('INCR', 'counter')");
+  await repairing;
+  first.task.stop();
+  expect(await target.ask('MGET', 'wrong', 'counter')).toEqual(['1', '2']);
+  await (await copy(source, target)).caughtUp();
+  expect(await target.ask('MGET', 'wrong', 'counter')).toEqual(['6', '2']);
+});
+
+test('applies each write once while the target crashes, and while two movers run', async () => {
+  const [source, target] = await Promise.all([
+    server(),
+    server(PROGRAMS[0], ['--appendonly', 'yes', '--appendfsync', 'no']),
+  ]);
+  let running = await copy(source, target);
+  const application = new Application([source, source]);
+  for (let round = 0; round < 2; round++) {
+    await sleep(200);
+    await target.end();
+    await running.task.ended;
+    await target.start();
+    running = await copy(source, target);
+  }
+  await application.end();
+  await running.caughtUp();
+  const second = await copy(source, target);
+  await source.ask('RPUSH', application.key, 'last');
+  const movers = [running, second];
+  const loser = await Promise.race(movers.map((mover) => mover.task.ended.then(() => mover)));
+  await movers.find((mover) => mover !== loser)?.caughtUp();
+  await expectSame(source, target);
+});
+
+test('a marker is worthless unless it was signed for this migration, side and epoch', async () => {
+  const [source, target] = await Promise.all([server(), server()]);
+  const epoch = 4;
+  await source.ask('SET', 'key', 'source');
+  const scratch = await server();
+  (await copy(source, scratch, { isDiscarded: true, epoch })).task.stop();
+  const genuine = String(await scratch.ask('GET', MARKER_KEY));
+  const cases: [marker: string, options: CopyOptions][] = [
+    ['copying', { epoch }],
+    [genuine.replace(/"offset":\d+/, '"offset":1'), { epoch }],
+    [genuine, { epoch: 7 }],
+    [genuine, { epoch, id: 'another topology' }],
+    [genuine, { epoch, external: 'another address' }],
+    [genuine, { epoch, password: 'another password' }],
+    [genuine, { epoch, writer: 'external' }],
+  ];
+  for (const [marker, options] of cases) {
+    await target.ask('MSET', 'key', 'target', MARKER_KEY, marker);
+    await expect(copy(source, target, options)).rejects.toThrow('leaves its data unchanged');
+    expect([await target.ask('GET', 'key'), await takesWrites(target)]).toEqual(['target', true]);
+  }
+});
+
+test.each([
+  { how: 'FLUSHALL', config: [] },
+  { how: 'SCAN', config: ['--rename-command', 'FLUSHALL', ''] },
+])('a source that restarts empty does not empty the target until that is ordered ($how)', async ({ config }) => {
+  const [source, target] = await Promise.all([server(), server(PROGRAMS[0], config)]);
+  await source.lua("r('SET', 'old', 1) r('SELECT', 2) r('SET', 'old', 1)");
+  const { task } = await copy(source, target);
+  await source.end();
+  await task.ended;
+  await source.start();
+  await source.ask('SET', 'new', '1');
+  await expect(copy(source, target)).rejects.toThrow('--discard target');
+  expect(await target.ask('MGET', 'old', 'new')).toEqual(['1', null]);
+  await (await copy(source, target, { isDiscarded: true })).caughtUp();
+  await expectSame(source, target);
+});
+
+test('a target that has data, is a Cluster, or is too small is refused', async () => {
+  const source = await server();
+  await source.lua("r('SELECT', 5) r('SETRANGE', 'large', 5000000, 'x')");
+  const refusals = {
+    'Redis Cluster': ['--cluster-enabled', 'yes', '--cluster-port', `${await freePort()}`],
+    'databases on the target to at least 6': ['--databases', '2'],
+    'Raise maxmemory': ['--maxmemory', '3mb'],
+  };
+  for (const [message, config] of Object.entries(refusals)) {
+    await expect(copy(source, await server(PROGRAMS[0], config))).rejects.toThrow(message);
+  }
+  const used = await server();
+  await used.ask('SET', 'own', 'data');
+  await expect(copy(source, used)).rejects.toThrow('is not a copy');
+  expect(await used.ask('KEYS', '*')).toEqual(['own']);
+});
