@@ -22,7 +22,7 @@ const SLOWEST = [
   'integration/topology/alerts-of-state',
   'integration/topology/other-clients',
   'integration/verify/faults',
-  'integration/mover/follower',
+  'integration/mover/invariants',
   'integration/mover/faults',
   'integration/backup/failures',
   'integration/agent/orders',

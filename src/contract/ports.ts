@@ -22,7 +22,7 @@ export const AGENT_PORT = 8379;
  */
 export const ROLE_PORT = 8380;
 
-/** Port of the pod that moves data in or out (HTTP): probes, metrics, and orders from within the pod. */
+/** The mover's HTTP port, for probes and metrics. */
 export const MOVER_PORT = 8382;
 
 /** Port of the pod that carries off what is written (HTTP): probes. */

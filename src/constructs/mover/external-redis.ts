@@ -14,26 +14,26 @@ export interface ExternalRedisProps {
   readonly tls?: ExternalTlsProps;
 }
 
-/** Sentinels that know where it is. */
+/** The settings for an external Redis that is found through its Sentinels. */
 export interface ExternalSentinelProps extends ExternalRedisProps {
   /** The master name that the external Sentinels use. @default mymaster */
   readonly masterName?: string;
-  /** Whether they want the servers' password too. @default true */
+  /** Whether the Sentinels require the servers' password too. @default true */
   readonly sentinelPassword?: boolean;
 }
 
-/** What is trusted there, and what is shown. */
+/** The certificates for connecting to an external Redis. */
 export interface ExternalTlsProps {
   /** The Secret with the certificates. */
   readonly secret: SecretName;
-  /** In the Secret. @default - `ca.crt`, and no certificate of one's own */
+  /** The keys in the Secret. @default - `ca.crt`, and no client certificate */
   readonly keys?: Partial<TlsSecretKeys>;
 }
 
-/** A Redis or Valkey that is none of this topology: where its data come from, or where they go. */
+/** A Redis or Valkey outside the topology: the source or the target of a migration. */
 export class ExternalRedis {
   /**
-   * A server, or a Service that leads to one; the master is found through it.
+   * The master, one of its replicas, or a Service in front of them.
    * @param address as `host` or `host:port`
    */
   static server(address: string, props: ExternalRedisProps = {}): ExternalRedis {
@@ -47,19 +47,19 @@ export class ExternalRedis {
 
   /** Name under which the Sentinels know the master. */
   readonly masterName: string;
-  /** Absent: there is none. */
+  /** The Secret with the password. Undefined if there is no password. */
   readonly password?: NamedSecret;
-  /** Absent: the default user. */
+  /** The ACL user. Undefined for the default user. */
   readonly user?: string;
-  /** Whether the Sentinels want the password too. */
+  /** Whether the Sentinels require the password too. */
   readonly sentinelPassword: boolean;
-  /** Absent: there is no TLS. */
+  /** The Secret with the certificates. Undefined without TLS. */
   readonly tls?: { readonly name: string; readonly keys: Partial<TlsSecretKeys> & Pick<TlsSecretKeys, 'ca'> };
 
   private constructor(
-    /** Empty where there are none. */
+    /** The addresses of the Sentinels. Empty if `server` is set. */
     readonly sentinels: readonly string[],
-    /** Absent where there are Sentinels. */
+    /** The address of a server. Undefined if there are Sentinels. */
     readonly server: string | undefined,
     { password, user, tls, masterName = 'mymaster', sentinelPassword = true }: ExternalSentinelProps,
   ) {

@@ -76,9 +76,9 @@ export class CutoverSteps {
       await session.follower.prepare(session.sync);
       const problem = `The servers of the ${roles.followerName} are not in sync.`;
       await withTimeout(session.follower.verify(), PREPARE_TIMEOUT_MS, problem);
+      await withTimeout(session.sync.catchUp(writer), PREPARE_TIMEOUT_MS, 'The copy does not catch up.');
     }
     await hold.prepare();
-    if (session) await withTimeout(session.sync.catchUp(writer), PREPARE_TIMEOUT_MS, 'The copy does not catch up.');
     const follower = connections.own(Server.at(session?.follower.endpoint ?? writer.endpoint));
     this.prepared = { hold, writer, follower };
   }

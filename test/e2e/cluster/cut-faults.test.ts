@@ -52,41 +52,45 @@ const OBSERVED_MS = 12_000;
 const SERVICE = 'application';
 
 describe.runIf(hasTime)('a fault in the midst of a cut, while applications write', () => {
-  let origin: Deployment;
-  let successor: Deployment;
+  let source: Deployment;
+  let target: Deployment;
   let client: ClientPod;
+  let hasMoved = false;
 
   beforeAll(async () => {
-    origin = await Deployment.create(await synthesised('first.yaml'), 'cut-faults');
-    successor = await origin.beside(await synthesised('second.yaml'));
-    const { kubectl } = origin;
-    await Promise.all([origin.apply(), successor.apply()]);
+    source = await Deployment.create(await synthesised('first.yaml'), 'cut-faults');
+    target = await source.beside(await synthesised('second.yaml'));
+    const { kubectl } = source;
+    await Promise.all([source.apply(), target.apply()]);
     const { selector, ports } = (await kubectl.get<Service>('service', 'cache-sentinel')).spec;
     const service = { apiVersion: 'v1', kind: 'Service', metadata: { name: SERVICE }, spec: { selector, ports } };
     await kubectl.apply([service as KubeObject]);
-    client = new ClientPod(kubectl, { ...origin.client.props, sentinels: [`${SERVICE}:26379`] });
-    await Promise.all([startClient(), origin.ready(120), successor.ready(120)]);
+    client = new ClientPod(kubectl, { ...source.client.props, sentinels: [`${SERVICE}:26379`] });
+    await Promise.all([startClient(), source.ready(120), target.ready(120)]);
   });
 
-  afterAll(() => origin?.delete());
+  afterAll(() => source?.delete());
 
   it.for(FAULTS)('$name: nothing confirmed is lost, and one side takes writes again', async (fault, { skip }) => {
     skip(fault.repair !== undefined && !powerOverNodes);
-    await investigated([origin], async () => {
-      const { kubectl } = origin;
-      const cutover = new Cutover(kubectl, successor.manifest.name);
+    await investigated([source], async () => {
+      const { kubectl } = source;
+      const cutover = new Cutover(kubectl, target.manifest.name);
       // Each cut leads away from where the one before has left the application.
       const { selector = {} } = (await kubectl.get<Service>('service', SERVICE)).spec;
-      const isBack = Object.values(selector).includes(successor.manifest.name);
-      const [from, to] = isBack ? [successor, origin] : [origin, successor];
+      const isBack = Object.values(selector).includes(target.manifest.name);
+      hasMoved ||= isBack;
+      const [from, to] = isBack ? [target, source] : [source, target];
       const direction = isBack ? ['--back'] : [];
-      const [old, heir] = await Promise.all([from.healthy(90), to.healthy(90)]);
+      const old = await from.healthy(90);
       const master = await from.pod(old.master);
       if (fault.repair) await vacate(nodeOf(master));
       await cutover.inStep(60, ...direction);
+      // Until its first cutover, the target has no master, and server 0 receives the data.
+      const heir = hasMoved ? (await to.healthy(90)).master : (to.manifest.serverNames[0] as string);
       const scene = { from, master, mover: await moverPod() };
       const load = await Load.start(client, fault.name.replaceAll(' ', '-'), { writers: 6, pause: 1 });
-      const slowing = ['node', '-e', SLOW_CUT, old.master, heir.master, `${SLOWED_MS}`, client.passwordFile];
+      const slowing = ['node', '-e', SLOW_CUT, old.master, heir, `${SLOWED_MS}`, client.passwordFile];
       await kubectl.dialogue(client.name, 'load', slowing).ask();
       const cut = await cutover.begin(...direction, '--switch-service', SERVICE);
       const began = Date.now();
@@ -109,12 +113,12 @@ describe.runIf(hasTime)('a fault in the midst of a cut, while applications write
 
   async function startClient(avoid?: string): Promise<void> {
     await client.start(avoid);
-    const labels = Object.entries(clientLabels(successor.manifest.name)).map((label) => label.join('='));
-    await origin.kubectl.run(['label', 'pod', client.name, ...labels]);
+    const labels = Object.entries(clientLabels(target.manifest.name)).map((label) => label.join('='));
+    await source.kubectl.run(['label', 'pod', client.name, ...labels]);
   }
 
   async function moverPod(): Promise<Pod> {
-    const pods = await origin.kubectl.list<Pod>('pods', 'app.kubernetes.io/component=mover');
+    const pods = await source.kubectl.list<Pod>('pods', 'app.kubernetes.io/component=mover');
     return pods.find(({ metadata }) => !metadata.deletionTimestamp) as Pod;
   }
 
@@ -123,7 +127,7 @@ describe.runIf(hasTime)('a fault in the midst of a cut, while applications write
     if (nodeOf(await client.pod()) === node) await startClient(node);
     if (nodeOf(await moverPod()) !== node) return;
     const patch = { spec: { template: { spec: { nodeName: nodeOf(await client.pod()) } } } };
-    await origin.kubectl.run(['patch', 'deployment/shop-mover', '-p', JSON.stringify(patch)]);
-    await origin.kubectl.run(['rollout', 'status', 'deployment/shop-mover']);
+    await source.kubectl.run(['patch', 'deployment/shop-mover', '-p', JSON.stringify(patch)]);
+    await source.kubectl.run(['rollout', 'status', 'deployment/shop-mover']);
   }
 });

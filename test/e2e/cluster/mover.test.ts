@@ -1,9 +1,11 @@
 // @module-tag long
+import { join } from 'node:path';
 import { expect, it, onTestFinished } from 'vitest';
+import { clientLabels } from '../../../src/contract/labels.js';
 import { Cutover } from './support/cutover.js';
 import { Deployment, PASSWORD } from './support/deployment.js';
 import { investigated } from './support/diagnostics.js';
-import { within } from './support/environment.js';
+import { execute, root, within } from './support/environment.js';
 import { record } from './support/figures.js';
 import { provideImages } from './support/images.js';
 import { hasCondition, type Job } from './support/objects.js';
@@ -14,7 +16,7 @@ import { Pending, until } from './support/wait.js';
 
 const SECRET = { name: 'redis', key: 'password' };
 /** For as long as the application writes, s. */
-const SECONDS = 45;
+const SECONDS = 75;
 
 it('takes the place of another Redis, and gives it back, while an application writes that knows only a Service', async () => {
   const manifest = await synthesised('mover.yaml');
@@ -36,6 +38,15 @@ it('takes the place of another Redis, and gives it back, while an application wr
     await kubectl.apply([applicationOf(manifest.name, SECRET, SECONDS)]);
     await topology.ready(120);
     await cutover.inStep(60);
+
+    // A pod that is connected to the source and lacks the client label would time out after the cutover.
+    const [label] = Object.keys(clientLabels(manifest.name));
+    await kubectl.run(['label', 'pod', '-l', 'job-name=application', `${label}-`]);
+    await expect(cutover.run('--switch-service', 'redis-master')).rejects.toThrow(/would block these clients: \S+\/application-/);
+    await kubectl.run(['label', 'pod', '-l', 'job-name=application', `${label}=true`]);
+    await kubectl.run(['annotate', 'service', 'redis-master', 'meta.helm.sh/release-name=redis']);
+    expect(await cutover.order('--check', '--switch-service', 'redis-master')).toContain('redis-master is managed by Helm');
+
     const there = await cutover.run('--switch-service', 'redis-master');
     expect(await ask(manifest.serverNames[0] as string, 'redis', 'GET', 'before')).toBe('here');
     await cutover.inStep(30, '--back');
@@ -49,12 +60,25 @@ it('takes the place of another Redis, and gives it back, while an application wr
     expect(counted).toBeGreaterThanOrEqual(acknowledged);
     expect(Math.max(...paused)).toBeLessThanOrEqual(within(500));
     expect(longest).toBeLessThanOrEqual(within(1500));
+
+    // Applying the old manifest again changes the selector of a switched Service.
+    await cutover.inStep(30);
+    await cutover.run('--switch-service', 'redis-master');
+    await kubectl.apply(old);
+    expect(await status()).toContain('the Service redis-master no longer routes to the topology');
+    await cutover.run('--switch-service', 'redis-master');
+    expect(await status()).not.toContain('no longer routes');
   });
+
+  async function status(): Promise<string> {
+    const words = [join('build', 'main.js'), 'status', manifest.name, '-n', kubectl.namespace];
+    return (await execute(process.execPath, words, { cwd: root }).catch((error: { stdout: string }) => error)).stdout;
+  }
 
   async function endOf(): Promise<Patient[]> {
     await until('the end of the application', SECONDS + 30, async () => {
-      const { status } = await kubectl.get<Job>('job', 'application');
-      return hasCondition(status?.conditions, 'Complete') ? true : new Pending('it is not complete');
+      const job = await kubectl.get<Job>('job', 'application');
+      return hasCondition(job.status?.conditions, 'Complete') ? true : new Pending('it is not complete');
     });
     const lines = (await kubectl.run(['logs', 'job/application'])).trimEnd().split('\n');
     return JSON.parse(lines.at(-1) ?? '') as Patient[];

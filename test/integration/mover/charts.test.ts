@@ -58,7 +58,9 @@ test("migrates from Bitnami's layout and back, disconnecting only misrouted clie
   migrateAndRollBack('bitnami'),
 );
 
-test("migrates from redis-ha's layout and back", { tags: 'long', timeout: TIMEOUT_MS }, () => migrateAndRollBack('redis-ha'));
+test("migrates from redis-ha's layout and back", { tags: 'long', timeout: TIMEOUT_MS }, () =>
+  migrateAndRollBack('redis-ha'),
+);
 
 test("clients of the source's Sentinels are disconnected even while the source has no master", async () => {
   const chart = await startChart('bitnami');

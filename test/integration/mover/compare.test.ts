@@ -25,7 +25,8 @@ test('a comparison finds each kind of difference', async () => {
     await fillWithAll(one);
     await one.lua("r('SETRANGE', '\\255', 300000, '\\254') r('PEXPIREAT', 'expires', 4000000000000)");
   }
-  const run = (extent: Extent) => compare({ writer: writer.endpoint, copy: copy.endpoint, extent, caughtUp: async () => {} });
+  const run = (extent: Extent) =>
+    compare({ writer: writer.endpoint, copy: copy.endpoint, extent, caughtUp: async () => {} });
   expect(describeComparison(await run('all'), 'all')).toBe('All 14 keys are the same on both sides.');
   expect(describeComparison(await run(5), 5)).toMatch(/^[1-5] random keys are the same on both sides/);
   for (const [lua] of DAMAGE) await copy.lua(lua);

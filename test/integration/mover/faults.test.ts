@@ -29,56 +29,69 @@ async function scene() {
     if (expected) expect(writer).toBe(expected);
     const acknowledged = application.acknowledged;
     await expect.poll(() => application.acknowledged, SOON).toBeGreaterThan(acknowledged);
-    expect([await takesWrites(source), await takesWrites(sides.target)]).toEqual([writer === 'source', writer === 'target']);
+    expect([await takesWrites(source), await takesWrites(sides.target)]).toEqual([
+      writer === 'source',
+      writer === 'target',
+    ]);
     return writer;
   };
   const cutOver = (to: MigrationSide) => mover.send({ command: 'cutover', to });
   return { ...sides, rehearsal, link, mover, application, expectWriter, cutOver };
 }
 
-test('one side has all writes after the mover is killed or cut off at each step', async () => {
-  const { source, link, mover, application, expectWriter, cutOver } = await scene();
-  const killAt = async (command: RegExp, to: MigrationSide) => {
-    const trap = link.cutAt(command, command !== OPEN);
-    const cutover = cutOver(to);
+test(
+  'one side has all writes after the mover is killed or cut off at each step',
+  async () => {
+    const { source, link, mover, application, expectWriter, cutOver } = await scene();
+    const killAt = async (command: RegExp, to: MigrationSide) => {
+      const trap = link.cutAt(command, command !== OPEN);
+      const cutover = cutOver(to);
+      await trap;
+      await mover.kill();
+      expect((await cutover)?.event).not.toBe('done');
+      link.heal();
+      mover.start();
+    };
+    for (const command of [PAUSE, FENCE, MARK]) {
+      await killAt(command, 'target');
+      await expectWriter('source');
+    }
+
+    const trap = link.cutAt(MARK);
+    const cutover = cutOver('target');
     await trap;
-    await mover.kill();
-    expect((await cutover)?.event).not.toBe('done');
     link.heal();
-    mover.start();
-  };
-  for (const command of [PAUSE, FENCE, MARK]) {
-    await killAt(command, 'target');
+    expect((await cutover)?.event).toBe('failed');
     await expectWriter('source');
-  }
 
-  const trap = link.cutAt(MARK);
-  const cutover = cutOver('target');
-  await trap;
-  link.heal();
-  expect((await cutover)?.event).toBe('failed');
-  await expectWriter('source');
+    // A process that reaches the metrics port from a loopback address, as behind a service mesh, cannot give orders.
+    expect((await fetch(`${mover.url}/cutover`, { method: 'POST' })).status).toBe(405);
+    expect(await mover.exec({ command: 'cutover', to: 'source' })).toMatchObject({
+      status: 1,
+      output: expect.stringContaining('already accepts'),
+    });
 
-  // A process that reaches the metrics port from a loopback address, as behind a service mesh, cannot give orders.
-  expect((await fetch(`${mover.url}/cutover`, { method: 'POST' })).status).toBe(405);
-  expect(await mover.exec({ command: 'cutover', to: 'source' })).toMatchObject({ status: 1, output: expect.stringContaining('already accepts') });
+    // A pod that is deleted finishes its cutover first.
+    let exited: Promise<void> | undefined;
+    const last = await mover.send({ command: 'cutover', to: 'target' }, () => {
+      exited ??= mover.kill('SIGTERM');
+    });
+    expect(last).toMatchObject({ event: 'done' });
+    await exited;
+    mover.start();
+    await expectWriter('target');
 
-  // A pod that is deleted finishes its cutover first.
-  let exited: Promise<void> | undefined;
-  const last = await mover.send({ command: 'cutover', to: 'target' }, () => {
-    exited ??= mover.kill('SIGTERM');
-  });
-  expect(last).toMatchObject({ event: 'done' });
-  await exited;
-  mover.start();
-  await expectWriter('target');
+    await killAt(OPEN, 'source');
+    await expectWriter('source');
+    expect(await application.lostOn(source)).toEqual([]);
+  },
+  TIMEOUT_MS,
+);
 
-  await killAt(OPEN, 'source');
-  await expectWriter('source');
-  expect(await application.lostOn(source)).toEqual([]);
-}, TIMEOUT_MS);
-
-test('the cutover is undone if the source or the head is killed during the pause', { tags: 'long', timeout: TIMEOUT_MS }, async () => {
+test('the cutover is undone if the source or the head is killed during the pause', {
+  tags: 'long',
+  timeout: TIMEOUT_MS,
+}, async () => {
   const { source, target, rehearsal, link, mover, application, expectWriter, cutOver } = await scene();
   link.onCommand(FENCE, () => rehearsal.killServer('cache-0'));
   expect((await cutOver('target'))?.event).toBe('failed');
@@ -99,7 +112,10 @@ test('the cutover is undone if the source or the head is killed during the pause
   expect(await application.lostOn(target)).toEqual([]);
 });
 
-test('nothing is lost when the mover is killed at any moment, in either direction', { tags: 'long', timeout: TIMEOUT_MS }, async () => {
+test('nothing is lost when the mover is killed at any moment, in either direction', {
+  tags: 'long',
+  timeout: TIMEOUT_MS,
+}, async () => {
   const { mover, application, expectWriter, source, target } = await scene();
   let writer: MigrationSide = 'source';
   const outcomes = new Set<boolean>();

@@ -26,14 +26,25 @@ const clientsAt = (...addresses: string[]) => output({ event: 'clients', address
 
 /** A topology whose mover reaches the source at this address. */
 function cluster(address = 'other:26379', direction = 'from'): Answers {
-  const env = Object.entries({ EXTERNAL_SENTINELS: address, DIRECTION: direction }).map(([name, value]) => ({ name, value }));
-  const ingress = [{ ports: [{ port: 6379 }], from: [{ podSelector: { matchLabels: clientLabels('cache') } }, { ipBlock: { cidr: '10.9.0.0/16' } }] }];
+  const env = Object.entries({ EXTERNAL_SENTINELS: address, DIRECTION: direction }).map(([name, value]) => ({
+    name,
+    value,
+  }));
+  const ingress = [
+    {
+      ports: [{ port: 6379 }],
+      from: [{ podSelector: { matchLabels: clientLabels('cache') } }, { ipBlock: { cidr: '10.9.0.0/16' } }],
+    },
+  ];
   return {
     'config view': { out: 'production' },
     'get service redis-headless': service('redis-headless', { clusterIP: 'None' }),
     'get service redis': service('redis'),
     'get service cache-sentinel': service('cache-sentinel'),
-    'get deployment cache-mover': json({ metadata: { namespace: 'shop' }, spec: { template: { spec: { containers: [{ env }] } } } }),
+    'get deployment cache-mover': json({
+      metadata: { namespace: 'shop' },
+      spec: { template: { spec: { containers: [{ env }] } } },
+    }),
     'get networkpolicies': json({ items: [{ spec: { podSelector: { matchLabels: selector('cache') }, ingress } }] }),
     [command('writer')]: writerIs('source'),
     [command('check')]: clientsAt(),
@@ -112,9 +123,13 @@ test('warns about a Service that Helm manages, and repairs one whose manifest wa
     'meta.helm.sh/release-name': 'redis',
     'redis-sentinel.cdk8s.io/switch': JSON.stringify({ before, selector: { app: 'cache-sentinel' } }),
   };
-  const answers = { ...cluster(), 'get service redis': service('redis', { selector: { app: 'merged' } }, { annotations }) };
+  const answers = {
+    ...cluster(),
+    'get service redis': service('redis', { selector: { app: 'merged' } }, { annotations }),
+  };
   const selectorIn = (standIn: StandIn) =>
-    JSON.parse(patchIn(standIn)?.words.at(-1) ?? '').find(({ path }: { path: string }) => path === '/spec/selector').value;
+    JSON.parse(patchIn(standIn)?.words.at(-1) ?? '').find(({ path }: { path: string }) => path === '/spec/selector')
+      .value;
   const repeated = new StandIn({ ...answers, [command('writer')]: writerIs('target') });
   expect((await repeated.run(...SWITCH)).stdout).toContain('Warning: The Service redis is managed by Helm');
   expect([selectorIn(repeated), hasCutOver(repeated)]).toEqual([{ app: 'cache-sentinel' }, false]);
@@ -156,5 +171,9 @@ test('does not cut over if a preflight check fails', async () => {
   const standIn = new StandIn({ ...cluster(), [command('check')]: fails('1 of 3 keys differ') });
   const { status } = await standIn.run('cutover', 'cache', '--yes', '--compare', 'all', '--writers-stopped');
   expect(status).toBe(1);
-  expect(JSON.parse(standIn.calls.at(-1)?.words.at(-1) ?? '')).toMatchObject({ command: 'check', compare: 'all', writersStopped: true });
+  expect(JSON.parse(standIn.calls.at(-1)?.words.at(-1) ?? '')).toMatchObject({
+    command: 'check',
+    compare: 'all',
+    writersStopped: true,
+  });
 });

@@ -52,8 +52,9 @@ describe('status', () => {
     // A pipe gets no colours.
     expect(stdout).not.toContain('\x1b');
     const place = ['--context', 'there', '--namespace', 'caches'];
-    expect(standIn.calls.map(({ words }) => words.slice(0, 4))).toEqual(Array(4).fill(place));
+    expect(standIn.calls.map(({ words }) => words.slice(0, 4))).toEqual(Array(5).fill(place));
     const [list, ...execs] = standIn.calls.map(({ words }) => words.slice(4).join(' '));
+    expect(execs.pop()).toBe('get services -l redis-sentinel.cdk8s.io/switched-to=cache -o json');
     expect(list).toBe(
       'get pods,statefulsets -l app.kubernetes.io/name=redis-sentinel,app.kubernetes.io/instance=cache -o json',
     );
@@ -105,7 +106,10 @@ describe('status', () => {
     const annotations = { 'redis-sentinel.cdk8s.io/switch': json({ before: {}, selector: { new: 'yes' } }) };
     const service = (name: string, selector: object) => ({ metadata: { name, annotations }, spec: { selector } });
     const items = [service('intact', { new: 'yes' }), service('merged', { new: 'yes', old: 'yes' })];
-    const { status, stdout } = await new StandIn({ ...cluster(), 'get services': { out: json({ items }) } }).run('status', 'cache');
+    const { status, stdout } = await new StandIn({ ...cluster(), 'get services': { out: json({ items }) } }).run(
+      'status',
+      'cache',
+    );
     expect(stdout.match(/the Service \w+ no longer routes/g)).toEqual(['the Service merged no longer routes']);
     expect(status).toBe(1);
   });

@@ -1,7 +1,7 @@
 import { Series, type Watched } from '../watched.js';
 import { graph, type Row, stat } from './panel.js';
 
-/** What the mover tells; nothing where there is none. */
+/** The panels for the mover, if the topology has one. */
 export function moverRows(watched: Watched): Row[] {
   if (!watched.hasMover) return [];
   const mover = (name: string) => new Series(watched).other(`redis_sentinel_mover_${name}`);
@@ -9,7 +9,7 @@ export function moverRows(watched: Watched): Row[] {
   const phase = stat({
     title: 'Phase',
     description:
-      'Until it is `moved`, applications belong at the old side. While it is `waiting`, `status` says for what.',
+      'Applications use the source until the phase is `moved`. If the phase is `waiting`, `cdkrs status` shows why.',
     width: 6,
     showsName: true,
     none: 'no mover',
@@ -19,7 +19,7 @@ export function moverRows(watched: Watched): Row[] {
     phase,
     graph({ title: 'Keys copied', ...over('copied_keys') }),
     graph({ title: 'Bytes behind', unit: 'bytes', ...over('behind_bytes') }),
-    graph({ title: 'Keys behind', description: 'Where replication is refused.', ...over('behind_keys') }),
+    graph({ title: 'Keys behind', description: 'The keys that have to be copied again.', ...over('behind_keys') }),
   ];
   return [{ title: 'Migration', panels }];
 }

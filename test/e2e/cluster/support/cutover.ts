@@ -24,14 +24,14 @@ export class Cutover {
   async inStep(seconds: number, ...options: string[]): Promise<void> {
     await until('one side in step with the other', seconds, async () => {
       const said = await this.order('--check', ...options).catch((error: Error) => error.message);
-      return said.includes('are the same on both sides') ? true : new Pending(said);
+      return said.includes('The preflight checks have passed') ? true : new Pending(said);
     });
   }
 
   /** @returns for how long nobody could write, in ms */
   async run(...options: string[]): Promise<number> {
     const said = await this.order(...options);
-    return Number(/nobody could write for (\d+) ms/.exec(said)?.[1]);
+    return Number(/Writes were paused for (\d+) ms/.exec(said)?.[1]);
   }
 
   /** @returns as soon as writes wait at the old side */
@@ -43,7 +43,7 @@ export class Cutover {
       for (const stream of [child.stdout, child.stderr]) {
         stream.on('data', (chunk) => {
           text += chunk;
-          if (text.includes('writes wait at')) resolve({ child, said });
+          if (text.includes('Writes are paused on')) resolve({ child, said });
         });
       }
       void said.then(() => reject(new Error(`the cut did not begin: ${text}`)));
@@ -51,10 +51,11 @@ export class Cutover {
   }
 
   private words(options: readonly string[]): string[] {
-    return [join('build', 'main.js'), 'cutover', this.topology, '-n', this.kubectl.namespace, ...options];
+    return [join('build', 'main.js'), 'cutover', this.topology, '-n', this.kubectl.namespace, '--yes', ...options];
   }
 
-  private async order(...options: string[]): Promise<string> {
+  /** Returns the command's output. Throws that output if the command fails. */
+  async order(...options: string[]): Promise<string> {
     const { stdout } = await execute(process.execPath, this.words(options), { cwd: root }).catch(
       ({ stdout, stderr }) => {
         throw new Error(`cutover ${options.join(' ')}: ${stdout}${stderr}`);

@@ -15,7 +15,7 @@ heir.once('data', () => {
   console.log('ready');
 });
 old.on('data', (users) => {
-  // The first thing that a cut does is to make this user.
+  // A cutover creates this user just before it pauses writes.
   if (users.includes('cdk8s-redis-sentinel')) {
     old.destroy();
     heir.end(`CLIENT PAUSE ${ms} WRITE\r\n`);

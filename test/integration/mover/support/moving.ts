@@ -3,6 +3,7 @@ import { expect, onTestFinished } from 'vitest';
 import type { Rehearsal } from '../../../../src/cli/rehearse/rehearsal.js';
 import { whereaboutsOf } from '../../../../src/cli/rehearse/view.js';
 import type { RedisSentinelProps } from '../../../../src/constructs/topology/props.js';
+import { Engine } from '../../../../src/contract/engine/engine.js';
 import type { CutoverRequest, MigrationSide, MoverEvent, MoverStatus } from '../../../../src/contract/mover.js';
 import { Mover } from '../../../../src/programs/mover/mover.js';
 import type { MoverOptions } from '../../../../src/programs/mover/roles.js';
@@ -35,9 +36,9 @@ export async function server(program = PROGRAMS[0], config?: readonly string[]):
 
 /** Starts a topology that waits for data. @param program the engine; the default is `redis-server` */
 export async function receivingTopology(props: RedisSentinelProps = {}, program?: Program): Promise<Rehearsal> {
-  const engine = program?.name.startsWith('valkey') ? 'valkey' : 'redis';
+  const engine = program?.name.startsWith('valkey') ? Engine.valkey() : Engine.redis();
   const searchPath = program?.path.includes('/') ? dirname(program.path) : undefined;
-  const rehearsal = await rehearsed({ ...RECEIVING, ...props }, { engine, searchPath });
+  const rehearsal = await rehearsed({ ...RECEIVING, engine, ...props }, { searchPath });
   rehearsal.start();
   await untilPhase(rehearsal, 'receiving');
   return rehearsal;

@@ -53,24 +53,31 @@ describe.each(['from', 'to'] as const)('a migration %s an external Redis', (dire
   // Only the head can be promoted, whereas any majority of the agents can record a new writer.
   const late: Winner = direction === 'from' ? 'source' : 'target';
   const cases = TABLE.flatMap(([step, ...winners]) =>
-    (['mover', 'source', 'target'] as Victim[]).map((victim, index) => ({ step, victim, winner: winners[index] ?? late })),
+    (['mover', 'source', 'target'] as Victim[]).map((victim, index) => ({
+      step,
+      victim,
+      winner: winners[index] ?? late,
+    })),
   );
 
-  test.each(cases)('with the $victim killed before $step, the $winner has every write', async ({ step, victim, winner }) => {
-    const world = new World(direction);
-    await cutOver(world, (current) => {
-      if (current !== step) return;
-      if (victim === 'mover') throw new Killed();
-      world[victim].isUp = false;
-    });
-    // The victim stays away for a while, and the pause expires.
-    world.source.isPaused = false;
-    if (victim !== 'mover') await recover(world, direction);
-    world.source.isUp = true;
-    world.target.isUp = true;
-    expect(await recover(world, direction)).toBe(winner);
-    expectSafe(world, winner);
-  });
+  test.each(cases)(
+    'with the $victim killed before $step, the $winner has every write',
+    async ({ step, victim, winner }) => {
+      const world = new World(direction);
+      await cutOver(world, (current) => {
+        if (current !== step) return;
+        if (victim === 'mover') throw new Killed();
+        world[victim].isUp = false;
+      });
+      // The victim stays away for a while, and the pause expires.
+      world.source.isPaused = false;
+      if (victim !== 'mover') await recover(world, direction);
+      world.source.isUp = true;
+      world.target.isUp = true;
+      expect(await recover(world, direction)).toBe(winner);
+      expectSafe(world, winner);
+    },
+  );
 
   test('a pause that expires before the fence loses nothing', async () => {
     const world = new World(direction);

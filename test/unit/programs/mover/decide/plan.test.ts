@@ -6,7 +6,14 @@ import { includesHistory, planSync } from '../../../../../src/programs/mover/dec
 const FROM: Migration = { direction: 'from', external: 'old' };
 const TO: Migration = { direction: 'to', external: 'new' };
 
-const record = (fields: Partial<WriterRecord>): WriterRecord => ({ ...FROM, version: 3, epoch: 1, writer: 'topology', isPending: false, ...fields });
+const record = (fields: Partial<WriterRecord>): WriterRecord => ({
+  ...FROM,
+  version: 3,
+  epoch: 1,
+  writer: 'topology',
+  isPending: false,
+  ...fields,
+});
 const agent = (phase: Phase, migration?: WriterRecord, id = 'id'): IncarnationRecord => ({ phase, id, migration });
 const three = (phase: Phase, migration?: WriterRecord) => [0, 1, 2].map(() => agent(phase, migration));
 
@@ -14,14 +21,29 @@ test.each([
   ['a new topology', three('receiving'), FROM, 'external'],
   ['migrateFrom on a topology that is in use', three('active'), FROM, 'independent'],
   ['a promotion by hand', three('active', record({ epoch: 0, writer: 'external' })), FROM, 'independent'],
-  ['a promotion whose mover died', three('active', record({ epoch: 0, writer: 'external', isPending: true })), FROM, 'topology'],
+  [
+    'a promotion whose mover died',
+    three('active', record({ epoch: 0, writer: 'external', isPending: true })),
+    FROM,
+    'topology',
+  ],
   ['a promotion that is not final', [agent('promoting'), agent('receiving'), agent('receiving')], FROM, 'unknown'],
   ['another source after the cutover', three('active', record({})), { ...FROM, external: 'other' }, 'independent'],
   ['migrateTo after an earlier migration', three('active', record({})), TO, 'topology'],
-  ['another target after the cutover', three('active', record({ ...TO, writer: 'external' })), { ...TO, external: 'other' }, 'external'],
+  [
+    'another target after the cutover',
+    three('active', record({ ...TO, writer: 'external' })),
+    { ...TO, external: 'other' },
+    'external',
+  ],
   ['migrateTo on a topology that is receiving', three('receiving'), TO, 'unknown'],
   ['one agent of three', [agent('active'), undefined, undefined], TO, 'unknown'],
-  ['a volume of another incarnation', [agent('active', record({ ...TO, writer: 'external' }), 'other'), agent('active'), agent('active')], TO, 'topology'],
+  [
+    'a volume of another incarnation',
+    [agent('active', record({ ...TO, writer: 'external' }), 'other'), agent('active'), agent('active')],
+    TO,
+    'topology',
+  ],
 ] as const)('the writer for %s', (_, agents, migration, expected) => {
   const ownership = ownershipOf(agents, migration);
   expect(ownership.kind === 'known' ? ownership.record.writer : ownership.kind).toBe(expected);
@@ -45,7 +67,11 @@ test.each([
 test.each([
   ['the same master', { master_replid: 'a' }, true],
   ['a promoted replica', { master_replid: 'b', master_replid2: 'a', second_repl_offset: '101' }, true],
-  ['a master that restarted from an older snapshot', { master_replid: 'b', master_replid2: 'a', second_repl_offset: '100' }, false],
+  [
+    'a master that restarted from an older snapshot',
+    { master_replid: 'b', master_replid2: 'a', second_repl_offset: '100' },
+    false,
+  ],
   ['a master that restarted empty', { master_replid: 'b' }, false],
 ])('whether %s has every write of a copy', (_, info, expected) => {
   expect(includesHistory(new Map(Object.entries(info)), { replicationId: 'a', offset: 100 })).toBe(expected);

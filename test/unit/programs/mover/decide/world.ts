@@ -41,7 +41,11 @@ class ModelAgents implements Agents {
     const execute = () => {
       const status = this.statuses[ordinal] as IncarnationStatus;
       if (status.nonce !== nonce) return false;
-      this.statuses[ordinal] = { ...status, nonce: `${nonce}+`, ...(order.order === 'migration' && { migration: order.record }) };
+      this.statuses[ordinal] = {
+        ...status,
+        nonce: `${nonce}+`,
+        ...(order.order === 'migration' && { migration: order.record }),
+      };
       if (order.order !== 'promote') return true;
       for (const [index, one] of this.statuses.entries()) this.statuses[index] = { ...one, phase: 'active' };
       this.target.isFenced = false;
