@@ -2,7 +2,7 @@ import type { LogEvent } from './log.js';
 
 export const MOVER_PHASES = ['starting', 'copying', 'following', 'moved', 'independent', 'waiting'] as const;
 
-export const MOVER_STATUS_VERSION = 2;
+export const MOVER_STATUS_VERSION = 1;
 
 /** The two sides of a migration. They keep these names after the cutover. */
 export const MIGRATION_SIDES = ['source', 'target'] as const;

@@ -42,10 +42,14 @@ it('takes the place of another Redis, and gives it back, while an application wr
     // A pod that is connected to the source and lacks the client label would time out after the cutover.
     const [label] = Object.keys(clientLabels(manifest.name));
     await kubectl.run(['label', 'pod', '-l', 'job-name=application', `${label}-`]);
-    await expect(cutover.run('--switch-service', 'redis-master')).rejects.toThrow(/would block these clients: \S+\/application-/);
+    await expect(cutover.run('--switch-service', 'redis-master')).rejects.toThrow(
+      /would block these clients: \S+\/application-/,
+    );
     await kubectl.run(['label', 'pod', '-l', 'job-name=application', `${label}=true`]);
     await kubectl.run(['annotate', 'service', 'redis-master', 'meta.helm.sh/release-name=redis']);
-    expect(await cutover.order('--check', '--switch-service', 'redis-master')).toContain('redis-master is managed by Helm');
+    expect(await cutover.order('--check', '--switch-service', 'redis-master')).toContain(
+      'redis-master is managed by Helm',
+    );
 
     const there = await cutover.run('--switch-service', 'redis-master');
     expect(await ask(manifest.serverNames[0] as string, 'redis', 'GET', 'before')).toBe('here');
