@@ -12,7 +12,7 @@ export class Task {
 
   /** Resolves with the reason why the task has stopped. */
   readonly ended = this.end.promise;
-  readonly signal = this.controller.signal;
+  readonly signal: AbortSignal = this.controller.signal;
 
   stop(reason = new Error('The mover stopped copying.')): void {
     this.controller.abort(reason);
