@@ -22,7 +22,7 @@ export interface SourceLinkOptions {
 export class SyncRefused extends Error {}
 
 const HANDSHAKE_TIMEOUT_MS = 5000;
-/** By default a master sends a PING every 10 seconds. */
+/** A master sends a PING every 10 seconds by default. */
 const STREAM_TIMEOUT_MS = 25_000;
 /** A source is silent while it serves a slower replica from the same fork. This is the default of `repl-timeout`. */
 const DUMP_TIMEOUT_MS = 60_000;

@@ -21,7 +21,7 @@ export class CommandTranslator {
   ) {}
 
   /**
-   * Returns the bytes to send in place of the frame. They may hold no command or several.
+   * Returns the bytes to send instead of the frame. They may hold no command or several.
    * @throws Untranslatable - if the target has no equivalent of the command
    */
   translate(frame: Frame): Buffer {
