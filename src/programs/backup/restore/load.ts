@@ -17,19 +17,23 @@ interface Folder {
   read(name: string): Promise<AsyncIterable<Buffer>>;
 }
 
-export interface Log {
+/** The archived writes to replay after a dump. */
+export interface LoadableLog {
   readonly archive: { within(name: string): Folder };
   readonly parts: readonly Part[];
+  /** The dump's replication offset. */
   readonly after: number;
+  /** The last second to replay, since 1970. */
   readonly until: number;
 }
 
+/** The parts of a `Restorable` that loading needs. Loading only reads from the bucket. */
 export interface Loadable {
   readonly name: string;
   readonly store: Folder;
   readonly file: string;
   readonly manifest?: Needs & { readonly sha256: string; readonly keys: number; readonly exactKeys?: boolean };
-  readonly log?: Log;
+  readonly log?: LoadableLog;
 }
 
 export interface LoadOptions extends VerifyOptions {

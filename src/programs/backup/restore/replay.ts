@@ -7,7 +7,7 @@ import type { CommandTranslator } from '../../replication/translate-command.js';
 import { STAMP } from '../archive/draft.js';
 import { dayOf, nameOf, type Part } from '../archive/parts.js';
 import { BadBackup, classify } from './bad-backup.js';
-import type { Log } from './load.js';
+import type { LoadableLog } from './load.js';
 
 export interface ReplayOptions {
   /** The target's commands. */
@@ -35,7 +35,7 @@ export class Replay {
   private isSending = false;
 
   constructor(
-    private readonly log: Log,
+    private readonly log: LoadableLog,
     private readonly options: ReplayOptions,
   ) {}
 
