@@ -15,7 +15,7 @@ metadata:
     app.kubernetes.io/instance: application
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
-  name: application-config-401fffd4
+  name: application-config-a97b1aec
 data:
   hand-over.sh: |
     #!/bin/sh
@@ -83,7 +83,6 @@ data:
     protected-mode no
     tcp-keepalive 60
     loglevel notice
-    databases 17
     shutdown-timeout 20
     latency-monitor-threshold 100
     lazyfree-lazy-expire yes
@@ -143,6 +142,9 @@ spec:
     - name: sentinel
       port: 26379
       targetPort: sentinel
+    - name: agent
+      port: 8379
+      targetPort: agent
   publishNotReadyAddresses: true
   selector:
     app.kubernetes.io/component: server
@@ -170,6 +172,9 @@ spec:
     - name: sentinel
       port: 26379
       targetPort: sentinel
+    - name: agent
+      port: 8379
+      targetPort: agent
   publishNotReadyAddresses: true
   selector:
     app.kubernetes.io/component: server
@@ -197,6 +202,9 @@ spec:
     - name: sentinel
       port: 26379
       targetPort: sentinel
+    - name: agent
+      port: 8379
+      targetPort: agent
   publishNotReadyAddresses: true
   selector:
     app.kubernetes.io/component: server
@@ -225,6 +233,9 @@ spec:
     - name: sentinel
       port: 26379
       targetPort: sentinel
+    - name: agent
+      port: 8379
+      targetPort: agent
   publishNotReadyAddresses: true
   selector:
     app.kubernetes.io/component: server
@@ -735,9 +746,11 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: application-config-401fffd4
+                  name: application-config-a97b1aec
               - configMap:
-                  name: application-agent-35b9f4f4
+                  name: application-agent-34673dfe
+              - configMap:
+                  name: application-agent-774739cf
         - name: auth
           secret:
             defaultMode: 288

@@ -15,7 +15,7 @@ metadata:
     app.kubernetes.io/instance: cache
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
-  name: cache-config-c1657a8f
+  name: cache-config-dc4e250e
 data:
   hand-over.sh: |
     #!/bin/sh
@@ -83,7 +83,6 @@ data:
     protected-mode no
     tcp-keepalive 60
     loglevel notice
-    databases 17
     shutdown-timeout 20
     latency-monitor-threshold 100
     lazyfree-lazy-expire yes
@@ -173,7 +172,7 @@ metadata:
     app.kubernetes.io/instance: cache
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
-  name: cache-auth-12e3012e
+  name: cache-auth-89cc9410
 spec:
   backoffLimit: 6
   template:
@@ -235,9 +234,11 @@ spec:
           type: RuntimeDefault
       serviceAccountName: cache-auth
       volumes:
-        - configMap:
-            name: cache-auth-f59caaec
-          name: program
+        - name: program
+          projected:
+            sources:
+              - configMap:
+                  name: cache-auth-a6a0b8d2
 ---
 apiVersion: v1
 kind: Service
@@ -259,6 +260,9 @@ spec:
     - name: sentinel
       port: 26379
       targetPort: sentinel
+    - name: agent
+      port: 8379
+      targetPort: agent
   publishNotReadyAddresses: true
   selector:
     app.kubernetes.io/component: server
@@ -286,6 +290,9 @@ spec:
     - name: sentinel
       port: 26379
       targetPort: sentinel
+    - name: agent
+      port: 8379
+      targetPort: agent
   publishNotReadyAddresses: true
   selector:
     app.kubernetes.io/component: server
@@ -313,6 +320,9 @@ spec:
     - name: sentinel
       port: 26379
       targetPort: sentinel
+    - name: agent
+      port: 8379
+      targetPort: agent
   publishNotReadyAddresses: true
   selector:
     app.kubernetes.io/component: server
@@ -341,6 +351,9 @@ spec:
     - name: sentinel
       port: 26379
       targetPort: sentinel
+    - name: agent
+      port: 8379
+      targetPort: agent
   publishNotReadyAddresses: true
   selector:
     app.kubernetes.io/component: server
@@ -851,9 +864,11 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: cache-config-c1657a8f
+                  name: cache-config-dc4e250e
               - configMap:
-                  name: cache-agent-35b9f4f4
+                  name: cache-agent-34673dfe
+              - configMap:
+                  name: cache-agent-774739cf
         - name: auth
           secret:
             defaultMode: 288
@@ -1066,7 +1081,7 @@ metadata:
     app.kubernetes.io/instance: cache
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
-  name: cache-verify-1edf88ce
+  name: cache-verify-3c99b788
 spec:
   activeDeadlineSeconds: 480
   backoffLimit: 0
@@ -1141,9 +1156,13 @@ spec:
           type: RuntimeDefault
       terminationGracePeriodSeconds: 10
       volumes:
-        - configMap:
-            name: cache-verify-71a4d80a
-          name: program
+        - name: program
+          projected:
+            sources:
+              - configMap:
+                  name: cache-verify-283b5fcb
+              - configMap:
+                  name: cache-verify-ae5bb6ce
         - name: password
           secret:
             defaultMode: 288

@@ -15,7 +15,7 @@ metadata:
     app.kubernetes.io/instance: development
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
-  name: development-config-a3124d19
+  name: development-config-b2a167c8
 data:
   hand-over.sh: |
     #!/bin/sh
@@ -83,7 +83,6 @@ data:
     protected-mode no
     tcp-keepalive 60
     loglevel notice
-    databases 17
     shutdown-timeout 20
     latency-monitor-threshold 100
     lazyfree-lazy-expire yes
@@ -156,6 +155,9 @@ spec:
     - name: sentinel
       port: 26379
       targetPort: sentinel
+    - name: agent
+      port: 8379
+      targetPort: agent
   publishNotReadyAddresses: true
   selector:
     app.kubernetes.io/component: server
@@ -183,6 +185,9 @@ spec:
     - name: sentinel
       port: 26379
       targetPort: sentinel
+    - name: agent
+      port: 8379
+      targetPort: agent
   publishNotReadyAddresses: true
   selector:
     app.kubernetes.io/component: server
@@ -210,6 +215,9 @@ spec:
     - name: sentinel
       port: 26379
       targetPort: sentinel
+    - name: agent
+      port: 8379
+      targetPort: agent
   publishNotReadyAddresses: true
   selector:
     app.kubernetes.io/component: server
@@ -238,6 +246,9 @@ spec:
     - name: sentinel
       port: 26379
       targetPort: sentinel
+    - name: agent
+      port: 8379
+      targetPort: agent
   publishNotReadyAddresses: true
   selector:
     app.kubernetes.io/component: server
@@ -750,9 +761,11 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: development-config-a3124d19
+                  name: development-config-b2a167c8
               - configMap:
-                  name: development-agent-35b9f4f4
+                  name: development-agent-34673dfe
+              - configMap:
+                  name: development-agent-774739cf
         - name: auth
           secret:
             defaultMode: 288
@@ -949,7 +962,7 @@ metadata:
     app.kubernetes.io/instance: development
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
-  name: development-verify-40bd4c02
+  name: development-verify-6758dbf2
 spec:
   activeDeadlineSeconds: 480
   backoffLimit: 0
@@ -1024,9 +1037,13 @@ spec:
           type: RuntimeDefault
       terminationGracePeriodSeconds: 10
       volumes:
-        - configMap:
-            name: development-verify-71a4d80a
-          name: program
+        - name: program
+          projected:
+            sources:
+              - configMap:
+                  name: development-verify-283b5fcb
+              - configMap:
+                  name: development-verify-ae5bb6ce
         - name: password
           secret:
             defaultMode: 288

@@ -15,7 +15,7 @@ metadata:
     app.kubernetes.io/instance: observed
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
-  name: observed-config-7a5be011
+  name: observed-config-497a79d3
 data:
   hand-over.sh: |
     #!/bin/sh
@@ -83,7 +83,6 @@ data:
     protected-mode no
     tcp-keepalive 60
     loglevel notice
-    databases 17
     shutdown-timeout 20
     latency-monitor-threshold 100
     lazyfree-lazy-expire yes
@@ -821,9 +820,11 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: observed-config-7a5be011
+                  name: observed-config-497a79d3
               - configMap:
-                  name: observed-agent-35b9f4f4
+                  name: observed-agent-34673dfe
+              - configMap:
+                  name: observed-agent-774739cf
         - name: auth
           secret:
             defaultMode: 288
@@ -1509,7 +1510,7 @@ spec:
                  back.
               2. If the log says that it waits for a person, see Manual promotion.
             summary: Redis {{ $labels.namespace }}/{{ $labels.topology }} has no master
-          expr: sum by (namespace, topology) (max by (namespace, topology, pod) (redis_sentinel_agent_server_role{topology="observed", role="master"})) == 0
+          expr: (sum by (namespace, topology) (max by (namespace, topology, pod) (redis_sentinel_agent_server_role{topology="observed", role="master"})) == 0) unless on (namespace, topology) (max by (namespace, topology) (redis_sentinel_agent_phase{topology="observed", phase="receiving"}) == 1 unless max by (namespace, topology) (redis_sentinel_agent_phase{topology="observed", phase="active"}) == 1)
           for: 2m
           labels:
             severity: critical
@@ -1572,6 +1573,37 @@ spec:
           expr: sum by (namespace, topology) (increase(redis_sentinel_agent_failovers_total{topology="observed"}[15m])) > 0
           labels:
             severity: info
+        - alert: RedisSentinelReceiving
+          annotations:
+            description: The topology has not been promoted, so it accepts no writes. That is expected until a restore has finished or a migration is cut over.
+            runbook: |-
+              The topology has been receiving data for 15 minutes. It accepts no writes, and no Sentinel runs. That is expected during a
+              large restore, and during a migration until its cutover. Run `cdkrs status observed` to see the state of the load.
+
+              With `persistence: none`, a topology that loses all of its pods at once starts receiving again if its file still has
+              `migrateFrom` or `restore`.
+
+              If the source or the backup is gone for good, promote the topology with the data that it holds:
+
+              1. Remove the mover's Deployment or the restore Job, and wait 30 seconds.
+              2. Run `kubectl exec observed-0 -c agent -- node /etc/redis-sentinel/config/agent.cjs promote`. If the load did not finish, the
+                 command refuses. Add `--incomplete` to accept partial data.
+            summary: Redis {{ $labels.namespace }}/{{ $labels.topology }} is still receiving data, and is read-only
+          expr: max by (namespace, topology) (redis_sentinel_agent_phase{topology="observed", phase="receiving"}) == 1 unless max by (namespace, topology) (redis_sentinel_agent_phase{topology="observed", phase="active"}) == 1
+          for: 15m
+          labels:
+            severity: warning
+        - alert: RedisSentinelLoadFailed
+          annotations:
+            description: A restore or a migration could not load all data. The topology stays read-only.
+            runbook: |-
+              A restore or a migration could not load all data, so the topology stays read-only. Run `cdkrs status observed`: it shows the
+              reason, and the affected key if there is one. The log of the mover or of the restore Job has the details.
+            summary: Redis {{ $labels.namespace }}/{{ $labels.topology }} failed to load its data
+          expr: max by (namespace, topology) (redis_sentinel_agent_load_failed{topology="observed"}) == 1
+          for: 1m30s
+          labels:
+            severity: critical
         - alert: RedisSentinelServerDown
           annotations:
             description: "The agent of the pod is there, its server is not: it does not start, loads for long, or hangs."
@@ -1602,7 +1634,7 @@ spec:
               3. The log says `WRONGPASS` or `NOAUTH`: Rotate passwords.
               4. It does not reach the master: a NetworkPolicy besides the topology's own, or the network of its node.
             summary: Redis {{ $labels.namespace }}/{{ $labels.pod }} is a replica without a link to its master
-          expr: max by (namespace, topology, pod) (redis_sentinel_agent_server_role{topology="observed", role="replica"}) == 1 unless max by (namespace, topology, pod) (redis_sentinel_agent_server_link_up{topology="observed"}) == 1
+          expr: (max by (namespace, topology, pod) (redis_sentinel_agent_server_role{topology="observed", role="replica"}) == 1 unless max by (namespace, topology, pod) (redis_sentinel_agent_server_link_up{topology="observed"}) == 1) unless on (namespace, topology) (max by (namespace, topology) (redis_sentinel_agent_phase{topology="observed", phase="receiving"}) == 1 unless max by (namespace, topology) (redis_sentinel_agent_phase{topology="observed", phase="active"}) == 1)
           for: 5m
           labels:
             severity: warning
@@ -1685,7 +1717,7 @@ spec:
               waits. Bring back the pods of the Sentinels: `kubectl get pods -l app.kubernetes.io/instance=observed` shows which are
               away.
             summary: Redis {{ $labels.namespace }}/{{ $labels.topology }} has {{ $value }} Sentinels that answer; 2 of 3 must
-          expr: max by (namespace, topology) (redis_sentinel_agent_sentinels_answering{topology="observed"}) < 2
+          expr: (max by (namespace, topology) (redis_sentinel_agent_sentinels_answering{topology="observed"}) < 2) unless on (namespace, topology) (max by (namespace, topology) (redis_sentinel_agent_phase{topology="observed", phase="receiving"}) == 1 unless max by (namespace, topology) (redis_sentinel_agent_phase{topology="observed", phase="active"}) == 1)
           for: 2m
           labels:
             severity: critical
@@ -1696,7 +1728,7 @@ spec:
               A Sentinel has been away for a quarter of an hour. One more fault of the kind may be one too many. Look at its pod, and at the
               log of its container `sentinel`; for a node that does not come back, A lost node.
             summary: Redis {{ $labels.namespace }}/{{ $labels.topology }} has {{ $value }} Sentinels that answer, of 3
-          expr: max by (namespace, topology) (redis_sentinel_agent_sentinels_answering{topology="observed"}) < 3
+          expr: (max by (namespace, topology) (redis_sentinel_agent_sentinels_answering{topology="observed"}) < 3) unless on (namespace, topology) (max by (namespace, topology) (redis_sentinel_agent_phase{topology="observed", phase="receiving"}) == 1 unless max by (namespace, topology) (redis_sentinel_agent_phase{topology="observed", phase="active"}) == 1)
           for: 15m
           labels:
             severity: warning
@@ -1810,7 +1842,7 @@ spec:
               agent of the master is away (`kubectl get pods` shows restarts), or the proxy does not reach the agents (port 8379): look at
               the network of its node, and whether DNS answered when it started.
             summary: Redis {{ $labels.namespace }}/{{ $labels.pod }} is a proxy that knows no master
-          expr: max by (namespace, topology, pod) (haproxy_backend_active_servers{topology="observed", endpoint="haproxy", proxy="master"}) == 0
+          expr: (max by (namespace, topology, pod) (haproxy_backend_active_servers{topology="observed", endpoint="haproxy", proxy="master"}) == 0) unless on (namespace, topology) (max by (namespace, topology) (redis_sentinel_agent_phase{topology="observed", phase="receiving"}) == 1 unless max by (namespace, topology) (redis_sentinel_agent_phase{topology="observed", phase="active"}) == 1)
           for: 2m
           labels:
             severity: critical
@@ -3559,7 +3591,7 @@ metadata:
     app.kubernetes.io/instance: observed
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
-  name: observed-verify-7a6ad702
+  name: observed-verify-2a325c4d
 spec:
   activeDeadlineSeconds: 480
   backoffLimit: 0
@@ -3634,9 +3666,13 @@ spec:
           type: RuntimeDefault
       terminationGracePeriodSeconds: 10
       volumes:
-        - configMap:
-            name: observed-verify-71a4d80a
-          name: program
+        - name: program
+          projected:
+            sources:
+              - configMap:
+                  name: observed-verify-283b5fcb
+              - configMap:
+                  name: observed-verify-ae5bb6ce
         - name: password
           secret:
             defaultMode: 288

@@ -15,7 +15,7 @@ metadata:
     app.kubernetes.io/instance: production
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
-  name: production-config-b38ba823
+  name: production-config-1b51b99f
 data:
   hand-over.sh: |
     #!/bin/sh
@@ -83,7 +83,6 @@ data:
     protected-mode no
     tcp-keepalive 60
     loglevel notice
-    databases 17
     shutdown-timeout 20
     latency-monitor-threshold 100
     lazyfree-lazy-expire yes
@@ -143,6 +142,9 @@ spec:
     - name: sentinel
       port: 26379
       targetPort: sentinel
+    - name: agent
+      port: 8379
+      targetPort: agent
   publishNotReadyAddresses: true
   selector:
     app.kubernetes.io/component: server
@@ -170,6 +172,9 @@ spec:
     - name: sentinel
       port: 26379
       targetPort: sentinel
+    - name: agent
+      port: 8379
+      targetPort: agent
   publishNotReadyAddresses: true
   selector:
     app.kubernetes.io/component: server
@@ -197,6 +202,9 @@ spec:
     - name: sentinel
       port: 26379
       targetPort: sentinel
+    - name: agent
+      port: 8379
+      targetPort: agent
   publishNotReadyAddresses: true
   selector:
     app.kubernetes.io/component: server
@@ -225,6 +233,9 @@ spec:
     - name: sentinel
       port: 26379
       targetPort: sentinel
+    - name: agent
+      port: 8379
+      targetPort: agent
   publishNotReadyAddresses: true
   selector:
     app.kubernetes.io/component: server
@@ -735,9 +746,11 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: production-config-b38ba823
+                  name: production-config-1b51b99f
               - configMap:
-                  name: production-agent-35b9f4f4
+                  name: production-agent-34673dfe
+              - configMap:
+                  name: production-agent-774739cf
         - name: auth
           secret:
             defaultMode: 288
@@ -934,7 +947,7 @@ metadata:
     app.kubernetes.io/instance: production
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
-  name: production-verify-8b4c1dff
+  name: production-verify-c84f422b
 spec:
   activeDeadlineSeconds: 480
   backoffLimit: 0
@@ -1009,9 +1022,13 @@ spec:
           type: RuntimeDefault
       terminationGracePeriodSeconds: 10
       volumes:
-        - configMap:
-            name: production-verify-71a4d80a
-          name: program
+        - name: program
+          projected:
+            sources:
+              - configMap:
+                  name: production-verify-283b5fcb
+              - configMap:
+                  name: production-verify-ae5bb6ce
         - name: password
           secret:
             defaultMode: 288

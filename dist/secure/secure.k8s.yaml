@@ -15,7 +15,7 @@ metadata:
     app.kubernetes.io/instance: secure
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
-  name: secure-config-dc7589fe
+  name: secure-config-f85ce798
 data:
   hand-over.sh: |
     #!/bin/sh
@@ -83,7 +83,6 @@ data:
     protected-mode no
     tcp-keepalive 60
     loglevel notice
-    databases 17
     shutdown-timeout 20
     latency-monitor-threshold 100
     lazyfree-lazy-expire yes
@@ -131,7 +130,7 @@ data:
     sentinel deny-scripts-reconfig yes
   users.acl: |
     user default off resetpass ~* &* +@all
-    user agent ~redis-sentinel:agent:mark ~agent:mark &agent:confirm &agent:lease -@all +ping +info +wait +publish +subscribe +select +multi +exec +set +del +dbsize +replicaof +acl|setuser +config|get +config|set +client|setname +client|no-evict +client|reply +client|list +client|kill +client|pause +client|unpause
+    user agent ~redis-sentinel:agent:mark &agent:confirm &agent:lease -@all +ping +info +wait +publish +subscribe +multi +exec +set +del +replicaof +acl|setuser +config|get +config|set +client|setname +client|no-evict +client|reply +client|list +client|kill +client|pause +client|unpause
     user replication -@all +ping +psync +sync +replconf
     user sentinel &__sentinel__:hello -@all +ping +info +role +publish +subscribe +multi +exec +slaveof +config|rewrite +script|kill +client|setname +client|kill
     user exporter -@all +ping +info +slowlog|get +slowlog|len +latency|latest +latency|histogram +client|setname
@@ -159,6 +158,9 @@ spec:
     - name: sentinel
       port: 26379
       targetPort: sentinel
+    - name: agent
+      port: 8379
+      targetPort: agent
   publishNotReadyAddresses: true
   selector:
     app.kubernetes.io/component: server
@@ -186,6 +188,9 @@ spec:
     - name: sentinel
       port: 26379
       targetPort: sentinel
+    - name: agent
+      port: 8379
+      targetPort: agent
   publishNotReadyAddresses: true
   selector:
     app.kubernetes.io/component: server
@@ -213,6 +218,9 @@ spec:
     - name: sentinel
       port: 26379
       targetPort: sentinel
+    - name: agent
+      port: 8379
+      targetPort: agent
   publishNotReadyAddresses: true
   selector:
     app.kubernetes.io/component: server
@@ -241,6 +249,9 @@ spec:
     - name: sentinel
       port: 26379
       targetPort: sentinel
+    - name: agent
+      port: 8379
+      targetPort: agent
   publishNotReadyAddresses: true
   selector:
     app.kubernetes.io/component: server
@@ -830,9 +841,11 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: secure-config-dc7589fe
+                  name: secure-config-f85ce798
               - configMap:
-                  name: secure-agent-35b9f4f4
+                  name: secure-agent-34673dfe
+              - configMap:
+                  name: secure-agent-774739cf
         - name: auth
           secret:
             defaultMode: 288
@@ -1061,7 +1074,7 @@ metadata:
     app.kubernetes.io/instance: secure
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
-  name: secure-verify-ee76f2ef
+  name: secure-verify-4c9be83a
 spec:
   activeDeadlineSeconds: 480
   backoffLimit: 0
@@ -1147,9 +1160,13 @@ spec:
           type: RuntimeDefault
       terminationGracePeriodSeconds: 10
       volumes:
-        - configMap:
-            name: secure-verify-71a4d80a
-          name: program
+        - name: program
+          projected:
+            sources:
+              - configMap:
+                  name: secure-verify-283b5fcb
+              - configMap:
+                  name: secure-verify-ae5bb6ce
         - name: password
           secret:
             defaultMode: 288
