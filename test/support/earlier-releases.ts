@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import { parseAllDocuments } from 'yaml';
 
 /** The commit whose dist/ the upgrade tests start from until there is a release tag. */
-const BASELINE = '05abb3a7659db40edfcb22537f2fda3e2e212257';
+const BASELINE = '40e98436c7478f908a88b2570ed95ffbbb2caf49';
 
 const ROOT = join(import.meta.dirname, '../..');
 
