@@ -23,6 +23,8 @@ export const EVENTS = [
   'fence-lifted',
   'fenced',
   'follow',
+  'foreign-master',
+  'foreign-master-replaced',
   'hand-over',
   'hand-over-ended',
   'hand-over-failed',

@@ -10,5 +10,5 @@ export const MARK_KEY = 'redis-sentinel:agent:mark';
 /** An agent publishes here before WAIT, to find out how many replicas acknowledge. */
 export const CONFIRM_CHANNEL = 'agent:confirm';
 
-/** A master announces each renewal of its lease to its replicas here. */
+/** A master announces each renewal of its lease to its replicas here. The message is its address. */
 export const LEASE_CHANNEL = 'agent:lease';

@@ -14,7 +14,8 @@ export interface ApplicationUser {
    */
   readonly keys?: readonly string[];
   /**
-   * The Pub/Sub channel patterns that the user may access.
+   * The Pub/Sub channel patterns that the user may access. `*` does not allow publishing on the channels of Sentinel and
+   * the agents, and any other pattern that matches one of them is refused.
    * @default ['*']
    */
   readonly channels?: readonly string[];

@@ -1,5 +1,6 @@
 import { CONFIRM_CHANNEL, LEASE_CHANNEL, MARK_KEY } from '../../contract/agent-keys.js';
 import { BACKUP_USER } from '../../redis/own-users.js';
+import { allowsPublish, HELLO_CHANNEL, publishExceptControlChannels } from '../auth/control-channels.js';
 import { type ApplicationUser, type DefaultUser, VERIFICATION_USER } from '../auth/users.js';
 import type { Drill } from '../verification/drill.js';
 
@@ -16,9 +17,6 @@ export interface RightsProps {
   /** Whether backups are taken. @default false */
   readonly isBackedUp?: boolean;
 }
-
-/** Sentinels tell each other of themselves on it, by way of the servers. */
-const HELLO = '__sentinel__:hello';
 
 /** Of an application, unless it says otherwise. */
 const DEFAULT_COMMANDS: readonly string[] = ['+@all', '-@admin', '-@dangerous', '+info', '+role'];
@@ -50,7 +48,7 @@ export function serverUsers(props: RightsProps): string {
     ],
     replication: commands('ping psync sync replconf'),
     sentinel: [
-      `&${HELLO}`,
+      `&${HELLO_CHANNEL}`,
       ...commands(
         'ping info role publish subscribe multi exec slaveof config|rewrite script|kill client|setname client|kill',
         // From Valkey 9 on a Sentinel promotes by it where it is asked for a failover.
@@ -98,7 +96,10 @@ export function sentinelUsers(props: RightsProps): string {
         'sentinel|failover sentinel|flushconfig client|setname client|list',
       ),
     ],
-    sentinel: [`&${HELLO}`, ...commands('ping info publish subscribe client|setname sentinel|is-master-down-by-addr')],
+    sentinel: [
+      `&${HELLO_CHANNEL}`,
+      ...commands('ping info publish subscribe client|setname sentinel|is-master-down-by-addr'),
+    ],
     exporter: commands(
       'ping info client|setname sentinel|masters sentinel|replicas sentinel|slaves sentinel|sentinels',
       'sentinel|ckquorum',
@@ -127,6 +128,8 @@ function applicationRights({
     ...channels.map((pattern) => `&${pattern}`),
     '-@all',
     ...chosen,
+    // Any other pattern that matches a control channel is a validation error.
+    ...(channels.includes('*') && allowsPublish(chosen) ? publishExceptControlChannels() : []),
   ];
 }
 

@@ -28,7 +28,7 @@ describe('the rights of users', () => {
       expect(ofDefault).toEqual(['off', 'resetpass', '~*', '&*', '+@all']);
       for (const granted of Object.values(others)) {
         expect(granted).toContain('-@all');
-        for (const rule of granted) expect(rule).toMatch(/^([~&]|%[RW]+~|[-+])/);
+        for (const rule of granted) expect(rule).toMatch(/^([~&]|%[RW]+~|\(?[-+])/);
       }
     }
   });
@@ -37,7 +37,7 @@ describe('the rights of users', () => {
     const { shop, report } = rights(withUsers().config, 'users.acl');
     const defaults = ['-@all', '+@all', '-@admin', '-@dangerous', '+info', '+role'];
     expect(shop).toEqual(['~shop:*', '&shop:*', ...defaults]);
-    expect(report).toEqual(['~*', '&*', ...defaults]);
+    expect(report?.join(' ').split(' &[^_a]* ')[0]).toBe(`~* &* ${defaults.join(' ')} -publish (+publish`);
     const granted = { keys: ['%R~a:*', 'b'], channels: [], commands: ['+get', '+config|get'] };
     const { odd } = rights(
       synth({ auth: Auth.fromSecret('x', { users: [{ name: 'odd', ...granted }] }) }).config,

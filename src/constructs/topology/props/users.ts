@@ -1,4 +1,5 @@
 import type { Auth, AuthProps } from '../../auth/auth.js';
+import { controlChannelMatching } from '../../auth/control-channels.js';
 import { listedUsers, secretsOf } from '../../auth/password.js';
 import { type ApplicationUser, DEFAULT_USERS, RESERVED_USERS } from '../../auth/users.js';
 import { type EntriesOf, mapping } from '../../schema/mappings.js';
@@ -123,6 +124,13 @@ function* patternRules(prop: 'keys' | 'channels', pattern: string, path: Violati
       pattern,
       'put ? in place of such a character',
     );
+  } else if (prop === 'channels' && pattern !== '*') {
+    const channel = controlChannelMatching(pattern);
+    if (channel === undefined) return;
+    yield {
+      path,
+      message: `The channel pattern '${pattern}' matches ${channel}, which controls failovers. Use a narrower pattern, or "*": it excludes that channel for PUBLISH.`,
+    };
   }
 }
 

@@ -67,7 +67,7 @@ export class Lease {
     const begun = () => {
       term.endsBy = this.now + ms;
     };
-    this.allow(link, begun, ['PUBLISH', LEASE_CHANNEL, '']);
+    this.allow(link, begun, ['PUBLISH', LEASE_CHANNEL, this.context.plan.me]);
     wait(link, ms);
     demand(link, NEVER_SO_MANY, () => {
       if (!term.isRevoked) this.results.set(number, 'done');

@@ -81,7 +81,8 @@ export class SentinelOrders {
     const all = this.all(order);
     for (const address of plan.sentinels) {
       const master = inPlaceOf(old, this.seen.get(address), plan.me);
-      const command = ['SENTINEL', 'IS-MASTER-DOWN-BY-ADDR', master, String(settings.redisPort), String(epoch), id];
+      const port = (old === undefined && this.sentinels.namedBy(address).port) || settings.redisPort;
+      const command = ['SENTINEL', 'IS-MASTER-DOWN-BY-ADDR', master, String(port), String(epoch), id];
       const vote: Done = (outcome) => {
         const [, leader, leaderEpoch] = outcome.kind === 'reply' && isList(outcome.reply) ? outcome.reply : [];
         const seen = this.seen.get(address);

@@ -6,6 +6,7 @@ import { decideCutOff } from './cut-off.js';
 import { decideDemotion } from './demotion.js';
 import { decideDisagreement } from './disagreement.js';
 import { decideFence } from './fence.js';
+import { decideForeignMaster } from './foreign-master.js';
 import { decideHandOver, isHandingOver, isPromoting } from './hand-over.js';
 import { decideHang } from './hang.js';
 import { decideHeldConnections } from './held-connections.js';
@@ -95,6 +96,10 @@ export function decide(known: Known, memory: Memory): Decision {
     'disagreement',
     decideDisagreement(known, memory.disagreement, !isHandingOver(handOver), nextNumber),
   );
+  const foreignMaster = round.take(
+    'foreign-master',
+    decideForeignMaster(known, memory.foreignMaster, !isHandingOver(handOver), nextNumber),
+  );
   const stuck = round.take('stuck', decideStuck(known, memory.stuck, durable.candidate !== undefined));
   const incarnationId = round.take('incarnation-id', decideIncarnationId(known, memory.incarnationId));
   const awaitsMaster = durable.candidate !== undefined || standing.candidacy.waitingSince !== undefined;
@@ -118,6 +123,7 @@ export function decide(known: Known, memory: Memory): Decision {
     crash,
     proclamation,
     disagreement,
+    foreignMaster,
     takeover,
     stuck,
     candidacy: standing.candidacy,

@@ -25,6 +25,7 @@ const AGAIN_MS = 1000;
  * | this one, or whom it follows        |             |                | nothing                         |
  * | the one in whose place this became master, in no newer epoch | for up to failover-timeout | | nothing: the Sentinel that promoted it has yet to tell the others |
  * | nobody                              |             |                | nothing                         |
+ * | a non-member that it did not follow before |      |                | nothing: see `decideForeignMaster` |
  * | another                             | once        |                | asks again                      |
  * | another                             | 0.2 s       | not master     | asks again                      |
  * | another, strict, this one is master | 3 s         | not master     | follows it, drops its clients: it has taken writes, and does not start while there is another master |
@@ -71,6 +72,8 @@ function follow(
     return { memory: {}, orders: [], needs, why: 'nobody else is named by a majority' };
   }
   const master = named.master as string;
+  if (!plan.servers.includes(master) && (wasMaster || master !== followed))
+    return { memory: {}, orders: [], needs: {}, why: `${master} is named, but is not a member` };
   const isOld = wasMaster && turned?.from === master && named.epoch <= turned.epoch;
   if (isOld && now - turned.at < plan.failoverTimeout)
     return { memory: {}, orders: [], needs: { sentinels: 500 }, why: 'the Sentinels have yet to name this server' };

@@ -1,3 +1,4 @@
+import type { ForeignMasterMemory } from './foreign-master.js';
 import type { HandOverMemory } from './hand-over-memory.js';
 import type { IncarnationIdMemory } from './incarnation-id.js';
 import type { Address, Position } from './known.js';
@@ -25,6 +26,7 @@ export interface Memory {
   readonly crash: CrashMemory;
   readonly proclamation: ProclamationMemory;
   readonly disagreement: DisagreementMemory;
+  readonly foreignMaster: ForeignMasterMemory;
   readonly takeover: TakeoverMemory;
   readonly stuck: StuckMemory;
   readonly candidacy: CandidacyMemory;
@@ -340,6 +342,7 @@ export function newMemory(durable: Partial<Durable> = {}): Memory {
     crash: { slow: [] },
     proclamation: {},
     disagreement: {},
+    foreignMaster: {},
     takeover: {},
     stuck: { raised: 'unknown' },
     candidacy: {},

@@ -51,11 +51,13 @@ function newIncarnation(known: Known): Order[] {
 export function startCandidate({ known, named }: StartContext, master: string, reason: EventFields): Step<StartMemory> {
   const { data } = known;
   const position = provenPosition(known);
+  // A replica sends its password to its master and accepts any data from it, so it never starts with a non-member.
+  const followed = known.plan.servers.includes(master) ? master : known.plan.me;
   return {
     memory: { startedAt: known.now },
     orders: [
       ...(hasData(known) ? [] : [{ do: 'set-fact', fact: 'incomplete', holds: true } as const]),
-      { do: 'start-server', as: 'candidate', master, position, setAside: data.fault !== undefined },
+      { do: 'start-server', as: 'candidate', master: followed, position, setAside: data.fault !== undefined },
     ],
     needs: {},
     why: 'starts as a candidate',

@@ -20,6 +20,8 @@ import { type Question, RespLine } from './resp-line.js';
 /** The forms in which a Sentinel names members: clients are answered in the form that it was told. */
 export interface Named {
   master?: string;
+  /** The master's port. It differs from the servers' port only after a forged hello message. */
+  port?: number;
   replicas?: readonly string[];
 }
 
@@ -90,6 +92,7 @@ export class Sentinels {
           inFailover = has('failover_in_progress');
           if (inFailover && !isAsked) return 'again';
           named.master = namedAddress(name ?? null)?.host ?? master.host;
+          named.port = master.port;
           const view = {
             master: canonical(named.master),
             epoch: configEpoch,

@@ -1,6 +1,9 @@
 import { LEASE_CHANNEL } from '../../../contract/agent-keys.js';
+import type { Reply } from '../../../redis/outcome.js';
 import type { AgentContext } from '../agent-context.js';
 import { agentKeys } from '../auth/accounts.js';
+import type { Address } from '../decide/known.js';
+import type { MemberNames } from '../tls/member-names.js';
 import { Link, type LinkProps } from './link.js';
 import { serverLink } from './servers.js';
 
@@ -28,10 +31,10 @@ export class Subscription {
   private attemptAt = -Infinity;
   private pinging = false;
 
-  constructor(props: LinkProps, channels: readonly string[], told: () => void) {
+  constructor(props: LinkProps, channels: readonly string[], onPush: (push: readonly Reply[]) => void) {
     const { setup = [] } = props;
     const before = typeof setup === 'function' ? setup() : setup;
-    this.link = new Link({ ...props, setup: [...before, ['SUBSCRIBE', ...channels]], onPush: told });
+    this.link = new Link({ ...props, setup: [...before, ['SUBSCRIBE', ...channels]], onPush });
   }
 
   /** @returns when to look at it again */
@@ -66,5 +69,17 @@ export function sentinelEvents(context: AgentContext, told: () => void): Subscri
 
 /** Renewals of the master's lease, as its stream brings them to the own server. */
 export function leaseEvents(context: AgentContext, told: () => void): Subscription {
-  return new Subscription(serverLink(context, context.settings.local, 'lease-events'), [LEASE_CHANNEL], told);
+  const { settings, plan, memberNames } = context;
+  return new Subscription(serverLink(context, settings.local, 'lease-events'), [LEASE_CHANNEL], (push) => {
+    if (isLeaseRenewal(push, plan.servers, memberNames)) told();
+  });
+}
+
+/**
+ * Whether a message is a member's lease renewal. The channel must be checked, because any client can send messages to this
+ * connection with `CLIENT TRACKING REDIRECT`, regardless of its channel permissions.
+ */
+export function isLeaseRenewal(push: readonly Reply[], servers: readonly Address[], names: MemberNames): boolean {
+  const [, channel, sender] = push;
+  return channel === LEASE_CHANNEL && typeof sender === 'string' && servers.includes(names.canonical(sender));
 }

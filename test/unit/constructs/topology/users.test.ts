@@ -73,6 +73,12 @@ const REFUSED: readonly Refused[] = [
     path: ['auth', 'users', 0, 'channels', 0],
     says: /without Redis' sign/,
   },
+  {
+    fault: 'a channel pattern that matches a control channel',
+    props: withUsers({ name: 'shop', channels: ['*:*'] }),
+    path: ['auth', 'users', 0, 'channels', 0],
+    says: /matches __sentinel__:hello/,
+  },
   ofCommand('a command without a sign', 'get', /\+ or - with a command/),
   ofCommand('a command in capitals', '+GET', /in small letters, got '\+GET'/),
   ofCommand('two commands in one rule', '+get +set', /\+ or - with a command/),

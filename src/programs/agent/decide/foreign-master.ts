@@ -1,0 +1,113 @@
+import { event } from '../events.js';
+import { newElection, stepElection } from './election.js';
+import type { Address, Known, ServerInfo } from './known.js';
+import type { Election } from './memory.js';
+import { idle, type Needs, type Step } from './orders.js';
+import { peers } from './peers.js';
+import { freshInfo, majority, masterOfSentinels, others, runningInfo } from './views.js';
+
+/** Older replies of Sentinels and servers are ignored. */
+const REPLY_MAX_AGE_MS = 2500;
+/** The delay after an election, before the next one can start. */
+const RETRY_MS = 1000;
+/** More than any scale-up adds. It bounds the memory that clients with PSYNC permission can take. */
+const MAX_NEW_REPLICAS = 32;
+/** The Sentinels demote the real master after 8 s, or promote a replica after down-after, so the repair must be quick. */
+const POLL: Needs = { sentinels: 200, servers: 200 };
+
+export interface ForeignMasterMemory {
+  /** A majority of the Sentinels has named this server since it became master. */
+  readonly wasNamed?: boolean;
+  /** Replicas of this master that are not in the plan. During a scale-up, they are members that this agent does not know. */
+  readonly newReplicas?: readonly Address[];
+  /** When the Sentinels were first seen to name a non-member. */
+  readonly since?: number;
+  readonly election?: Election;
+  readonly notBefore?: number;
+}
+
+/**
+ * Repairs Sentinels that name a non-member as master. Sentinels accept any hello message with a higher epoch, so a client
+ * that may publish can cause this. The agent of the real master wins an election in a later epoch and announces its server.
+ *
+ * An address that is not in the plan can also be a server that a scale-up has added, and that was properly promoted.
+ * Replacing it would lose writes, so the agent only acts if nothing suggests that a failover took place.
+ *
+ * | the newest epoch names         | the other servers                                  | result               |
+ * |--------------------------------|----------------------------------------------------|----------------------|
+ * | a member, or a former replica  |                                                    | nothing              |
+ * | a non-member; never this server |                                                   | nothing              |
+ * | a non-member                   | one is master, or replicates from another server   | waits                |
+ * | a non-member                   | too few replicate from this server for a majority  | waits                |
+ * | a non-member                   | a majority, with this server, replicates from it   | election, then announcement |
+ */
+export function decideForeignMaster(
+  known: Known,
+  before: ForeignMasterMemory,
+  undisturbed: boolean,
+  nextNumber: () => number,
+): Step<ForeignMasterMemory> {
+  const { now, plan } = known;
+  const info = runningInfo(known);
+  if (info?.role !== 'master') return idle(NOTHING, 'not master');
+  const memory = withNewReplicas(known, before, info);
+  const { master, votes } = masterOfSentinels(known, now - REPLY_MAX_AGE_MS);
+  const { newReplicas } = memory;
+  if (master === undefined || plan.servers.includes(master) || newReplicas?.includes(master) || !undisturbed) {
+    const wasNamed = memory.wasNamed || (master === plan.me && votes >= majority(plan.sentinels.length));
+    return idle({ wasNamed, newReplicas }, 'no repair is needed');
+  }
+  if (!memory.wasNamed) return idle(memory, `${master} may have been promoted before this agent started`);
+  if (memory.since === undefined) {
+    const say = [event('foreign-master', { master })];
+    return { ...idle({ ...memory, since: now }, `${master} is not a member`, { servers: 0 }), say, again: 50 };
+  }
+  const obstacle = memory.election ? undefined : obstacleToRepair(known, memory.since, memory.notBefore);
+  if (obstacle !== undefined) return { ...idle(memory, obstacle, POLL), again: 200 };
+  return repair(known, memory, master, nextNumber);
+}
+
+const NOTHING: ForeignMasterMemory = {};
+
+function withNewReplicas({ plan }: Known, memory: ForeignMasterMemory, info: ServerInfo): ForeignMasterMemory {
+  let { newReplicas } = memory;
+  for (const { address } of info.replicas) {
+    if (plan.servers.includes(address) || newReplicas?.includes(address)) continue;
+    newReplicas = [...(newReplicas ?? []), address].slice(-MAX_NEW_REPLICAS);
+  }
+  return newReplicas === memory.newReplicas ? memory : { ...memory, newReplicas };
+}
+
+function obstacleToRepair(known: Known, since: number, notBefore = since): string | undefined {
+  const { now, plan } = known;
+  if (now < notBefore) return 'waiting for the result of the last election';
+  const askedSince = Math.max(since, now - REPLY_MAX_AGE_MS);
+  if (peers(known, askedSince).unknown.length > 0) return 'asking the other servers for their master';
+  const replies = others(known).flatMap((address) => freshInfo(known.servers.get(address), askedSince) ?? []);
+  if (replies.some(({ master }) => master !== plan.me)) return 'a server does not replicate from this one';
+  const linked = replies.filter(({ linkUp }) => linkUp).length;
+  return linked + 1 < majority(plan.servers.length) ? 'too few servers replicate from this one' : undefined;
+}
+
+function repair(
+  known: Known,
+  memory: ForeignMasterMemory,
+  foreign: Address,
+  nextNumber: () => number,
+): Step<ForeignMasterMemory> {
+  const { now, plan } = known;
+  const step = stepElection(known, memory.election ?? { ...newElection(known, plan.me), isSettling: true }, nextNumber);
+  if (step.outcome === 'going') {
+    const { election, orders, needs, why } = step;
+    return { memory: { ...memory, election }, orders, needs, why, again: 50 };
+  }
+  const next = { ...memory, election: undefined, notBefore: now + RETRY_MS };
+  if (step.outcome === 'lost') return idle(next, step.why, POLL);
+  return {
+    memory: next,
+    orders: [{ do: 'announce', master: plan.me, epoch: step.epoch, number: nextNumber() }],
+    needs: POLL,
+    why: `replaced ${foreign} in the Sentinels`,
+    say: [event('foreign-master-replaced', { master: foreign, epoch: step.epoch })],
+  };
+}

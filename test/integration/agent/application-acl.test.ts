@@ -1,0 +1,26 @@
+import { describe, expect, it } from 'vitest';
+import { serverUsers } from '../../../src/constructs/topology/rights.js';
+import { INSTALLED, withServer } from '../../support/configured-server.js';
+
+const CONTROL = ['__sentinel__:hello', 'agent:confirm', 'agent:lease'];
+const SIMILAR = ['news', 'a', '_', '__sentinel__:', '__sentinel__:hello2', 'agent:', 'agent:42', 'agent:leases'];
+const DENIED = /NOPERM|can't publish|no permissions/i;
+
+describe.each(INSTALLED)('a listed user on $kind', (engine) => {
+  const users = [{ name: 'shop' }, { name: 'reader', commands: ['+@all', '-@pubsub'] }];
+  const acl = serverUsers({ users, defaultUser: 'open', engine: engine.kind });
+  const config = acl.replace(/^user (default|shop|reader) /gm, '$&on nopass ');
+  const as = (user: string) => ['--user', user, '--pass', 'any', '--no-auth-warning'];
+
+  it('can publish on every channel except the control channels, also from a script', () =>
+    withServer(engine, config, async ({ ask }) => {
+      const publish = (channel: string) => [
+        ask(...as('shop'), 'PUBLISH', channel, 'x'),
+        ask(...as('shop'), 'EVAL', 'return redis.call("PUBLISH", ARGV[1], "x")', '0', channel),
+      ];
+      for (const reply of CONTROL.flatMap(publish)) expect(reply).toMatch(DENIED);
+      for (const channel of SIMILAR) expect(publish(channel), channel).toEqual(['0', '0']);
+      expect(ask(...as('reader'), 'PUBLISH', 'news', 'x')).toMatch(DENIED);
+      expect(ask('ACL', 'DRYRUN', 'shop', 'PSUBSCRIBE', 'news:*')).toBe('OK');
+    }));
+});

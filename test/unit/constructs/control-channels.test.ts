@@ -1,0 +1,16 @@
+import { expect, it } from 'vitest';
+import { controlChannelMatching } from '../../../src/constructs/auth/control-channels.js';
+
+it.each([
+  ['shop:*', undefined],
+  ['agent:[0-9]*', undefined],
+  ['[^_a]*', undefined],
+  [`${'*'.repeat(500)}x`, undefined],
+  ['*:*', '__sentinel__:hello'],
+  ['\\__sentinel__:hell?', '__sentinel__:hello'],
+  ['[z-a]gent:l*', 'agent:lease'],
+  ['agent:leas[e', 'agent:lease'],
+  ['agent:[^l]*', 'agent:confirm'],
+])('the pattern %s matches the control channel %s', (pattern, channel) => {
+  expect(controlChannelMatching(pattern)).toBe(channel);
+});
