@@ -1,5 +1,6 @@
+import { once } from 'node:events';
 import { request } from 'node:http';
-import type { AddressInfo } from 'node:net';
+import { type AddressInfo, connect } from 'node:net';
 import { networkInterfaces } from 'node:os';
 import { expect, onTestFinished, test } from 'vitest';
 import { type LogEvent, parseLog } from '../../../../src/contract/log.js';
@@ -26,6 +27,20 @@ test('retry reports each failure until the operation succeeds', async () => {
 
 test('retry throws the last error after its timeout', async () => {
   await expect(retry(() => Promise.reject(new Error('down')), { delayMs: 1, timeoutMs: 10 })).rejects.toThrow('down');
+});
+
+test('a probe succeeds while idle connections exceed the limit', async () => {
+  const server = await serveHttp({ port: 0, host: '127.0.0.1', get: { '/livez': () => probeReply() } });
+  const { port } = server.address() as AddressInfo;
+  const idle = Array.from({ length: 140 }, () => connect(port, '127.0.0.1').on('error', () => {}));
+  onTestFinished(() => {
+    for (const socket of idle) socket.destroy();
+    server.close();
+  });
+  await Promise.all(idle.map((socket) => once(socket, 'connect')));
+  expect((await sendRequest(request({ host: '127.0.0.1', port, path: '/livez' }))).statusCode).toBe(200);
+  const open = await new Promise((resolve) => server.getConnections((_, count) => resolve(count)));
+  expect(open).toBeLessThanOrEqual(128);
 });
 
 const external = Object.values(networkInterfaces())
