@@ -1,7 +1,13 @@
 import type { FailoverSettings } from '../topology/props/failover.js';
+import { clientsOfSentinel } from './sentinel-memory.js';
+
+/** Sentinel's own default. More would need a higher limit of open files. */
+const MAX_CLIENTS = 10_000;
 
 export interface SentinelConfigProps extends Pick<FailoverSettings, 'downAfter' | 'failoverTimeout' | 'parallelSyncs'> {
   readonly masterName: string;
+  /** The memory limit of the Sentinel's container, in bytes. */
+  readonly memoryLimit: number;
   /** Whether servers and Sentinels are named as their certificate names them. @default - addresses are announced */
   readonly tls?: { readonly isSpoken: boolean };
 }
@@ -15,11 +21,13 @@ export class SentinelConfig {
   constructor(private readonly props: SentinelConfigProps) {}
 
   render(): string {
-    const { masterName, downAfter, failoverTimeout, parallelSyncs } = this.props;
+    const { masterName, downAfter, failoverTimeout, parallelSyncs, memoryLimit } = this.props;
     const lines = [
       // The password and the NetworkPolicy decide who may connect.
       'protected-mode no',
       'loglevel notice',
+      // A connection takes memory before it has logged in.
+      `maxclients ${Math.min(MAX_CLIENTS, clientsOfSentinel(memoryLimit))}`,
       `sentinel down-after-milliseconds ${masterName} ${downAfter.toMilliseconds()}`,
       `sentinel failover-timeout ${masterName} ${failoverTimeout.toMilliseconds()}`,
       `sentinel parallel-syncs ${masterName} ${parallelSyncs}`,

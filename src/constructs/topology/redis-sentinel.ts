@@ -144,7 +144,7 @@ export class RedisSentinel extends Construct {
     this.config = new TopologyConfig(this, 'Config', {
       ...this.part,
       redis: settings,
-      sentinel: settings,
+      sentinel: { ...settings, memoryLimit: bytes(settings.resources.sentinel.limits.memory) },
       rights: rightsOf(settings),
     });
     const listed = listedUsers(topology, settings.auth, settings.verification !== undefined);

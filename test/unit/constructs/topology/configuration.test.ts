@@ -162,6 +162,7 @@ describe('sentinel.conf', () => {
     downAfter: Duration.seconds(3),
     failoverTimeout: Duration.seconds(10),
     parallelSyncs: 1,
+    memoryLimit: 128 * 2 ** 20,
   });
 
   test('says how a master is watched, and nothing that differs between pods', () => {
@@ -169,6 +170,7 @@ describe('sentinel.conf', () => {
       [
         'protected-mode no',
         'loglevel notice',
+        'maxclients 4751',
         'sentinel down-after-milliseconds primary 3000',
         'sentinel failover-timeout primary 10000',
         'sentinel parallel-syncs primary 1',
