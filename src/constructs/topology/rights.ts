@@ -18,8 +18,8 @@ export interface RightsProps {
   readonly isBackedUp?: boolean;
 }
 
-/** Of an application, unless it says otherwise. */
-const DEFAULT_COMMANDS: readonly string[] = ['+@all', '-@admin', '-@dangerous', '+info', '+role'];
+/** An application's default commands. Function libraries are shared, so replacing one would run code as another user. */
+const DEFAULT_COMMANDS: readonly string[] = ['+@all', '-@admin', '-@dangerous', '-function', '+info', '+role'];
 
 /** Keys of the verification and its drill. */
 const VERIFICATION_KEYS = 'redis-sentinel:verification:*';

@@ -23,4 +23,14 @@ describe.each(INSTALLED)('a listed user on $kind', (engine) => {
       expect(ask(...as('reader'), 'PUBLISH', 'news', 'x')).toMatch(DENIED);
       expect(ask('ACL', 'DRYRUN', 'shop', 'PSUBSCRIBE', 'news:*')).toBe('OK');
     }));
+
+  it("can call another user's function, but cannot replace or delete it", () =>
+    withServer(engine, config, async ({ ask }) => {
+      const library = (result: number) =>
+        `#!lua name=lib\nredis.register_function('f', function() return ${result} end)`;
+      expect(ask('FUNCTION', 'LOAD', library(1))).toBe('lib');
+      expect(ask(...as('shop'), 'FUNCTION', 'LOAD', 'REPLACE', library(2))).toMatch(DENIED);
+      expect(ask(...as('shop'), 'FUNCTION', 'DELETE', 'lib')).toMatch(DENIED);
+      expect(ask(...as('shop'), 'FCALL', 'f', '0')).toBe('1');
+    }));
 });

@@ -35,7 +35,7 @@ describe('the rights of users', () => {
 
   it('are of applications what they say, and nothing that is dangerous unless they say it', () => {
     const { shop, report } = rights(withUsers().config, 'users.acl');
-    const defaults = ['-@all', '+@all', '-@admin', '-@dangerous', '+info', '+role'];
+    const defaults = ['-@all', '+@all', '-@admin', '-@dangerous', '-function', '+info', '+role'];
     expect(shop).toEqual(['~shop:*', '&shop:*', ...defaults]);
     expect(report?.join(' ').split(' &[^_a]* ')[0]).toBe(`~* &* ${defaults.join(' ')} -publish (+publish`);
     const granted = { keys: ['%R~a:*', 'b'], channels: [], commands: ['+get', '+config|get'] };
