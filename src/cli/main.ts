@@ -4,7 +4,7 @@ import { parseArguments } from './shared/arguments.js';
 import { PROGRAM, UsageError } from './shared/command.js';
 import { EXIT } from './shared/exit-codes.js';
 import { Interrupted } from './shared/interrupt.js';
-import { printJson } from './shared/print.js';
+import { printError, printJson } from './shared/print.js';
 import { coloured } from './shared/terminal.js';
 
 // Not `process.exit`: what was printed to a pipe may not be through yet.
@@ -23,7 +23,7 @@ async function main(words: readonly string[]): Promise<number> {
   } catch (error) {
     if (error instanceof Interrupted) return error.exitStatus;
     if (asJson) printJson({ error: asData(error) });
-    else console.error(explain(error));
+    else printError(explain(error));
     return error instanceof UsageError ? EXIT.usage : failure;
   }
 }

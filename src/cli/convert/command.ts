@@ -1,6 +1,6 @@
 import type { Command } from '../shared/command.js';
 import { EXIT } from '../shared/exit-codes.js';
-import { print, printJson } from '../shared/print.js';
+import { print, printError, printJson } from '../shared/print.js';
 import { ORIGIN_IDS } from './ids.js';
 
 export const convert: Command = {
@@ -40,7 +40,7 @@ export const convert: Command = {
     if (json) printJson(conversion);
     else {
       if (output === undefined) print(conversion.text.trimEnd());
-      console.error(report(conversion));
+      printError(report(conversion));
     }
     return EXIT.ok;
   },

@@ -1,11 +1,17 @@
 import { writeSync } from 'node:fs';
+import { printable } from './terminal.js';
 
 /**
  * Writes a line to standard output. Not `console.log`: to set up `process.stdout` takes node as long as to write a
  * manifest.
  */
 export function print(text: string): void {
-  printBytes(Buffer.from(`${text}\n`));
+  printBytes(Buffer.from(`${printable(text)}\n`));
+}
+
+/** Writes a line to standard error. */
+export function printError(text: string): void {
+  console.error(printable(text));
 }
 
 export function printBytes(bytes: Buffer): void {

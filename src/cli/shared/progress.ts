@@ -1,5 +1,5 @@
 import { print, printBytes } from './print.js';
-import { onTerminal } from './terminal.js';
+import { onTerminal, printable } from './terminal.js';
 
 /** To the beginning of the line, which is then empty. */
 const CLEAR_LINE = '\r\x1b[K';
@@ -35,7 +35,7 @@ export class Progress {
   readonly print = (line: string): void => {
     this.clear();
     this.since = Date.now();
-    if (this.live) this.write(`${line}\n`);
+    if (this.live) this.write(`${printable(line)}\n`);
     else print(line);
   };
 

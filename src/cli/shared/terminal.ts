@@ -28,6 +28,28 @@ export function coloured(colour: keyof typeof COLOURS, text: string, stream: Str
   return !process.env.NO_COLOR && onTerminal(stream) ? `\x1b[${COLOURS[colour]}m${text}\x1b[0m` : text;
 }
 
+const OWN_COLOUR = `\x1b\\[(?:0|${Object.values(COLOURS).join('|')})m`;
+/** Control characters, line separators, and the characters that change the direction of text. */
+const CONTROL = /[\p{Cc}\u2028\u2029\u202a-\u202e\u2066-\u2069]/gu;
+const KEPT_IN_OUTPUT = new RegExp(`(${OWN_COLOUR}|[\n\t])`);
+
+/** Replaces all control characters, including line breaks, with `\uXXXX`, which is also valid inside a JSON string. */
+export function escapeControls(text: string): string {
+  return text.replace(CONTROL, (character) => `\\u${character.charCodeAt(0).toString(16).padStart(4, '0')}`);
+}
+
+/**
+ * Escapes the control characters with which a name from a cluster, a bucket or a file could control the terminal. Line
+ * breaks, tabs and the colours of `coloured` are kept.
+ */
+export function printable(text: string): string {
+  const isKept = (index: number) => index % 2 === 1;
+  return text
+    .split(KEPT_IN_OUTPUT)
+    .map((part, index) => (isKept(index) ? part : escapeControls(part)))
+    .join('');
+}
+
 /** From the top of the empty screen. */
 export const CLEAR = '\x1b[H\x1b[2J';
 
@@ -35,7 +57,7 @@ export const CLEAR = '\x1b[H\x1b[2J';
 export function progressLine(): { show(text: string): void; clear(): void } {
   if (!onTerminal(2)) return { show: () => {}, clear: () => {} };
   return {
-    show: (text) => process.stderr.write(`\r${text}\x1b[K`),
+    show: (text) => process.stderr.write(`\r${printable(text)}\x1b[K`),
     clear: () => process.stderr.write('\r\x1b[K'),
   };
 }

@@ -1,9 +1,9 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import { EXIT } from '../shared/exit-codes.js';
 import { Kubectl } from '../shared/kubectl.js';
-import { print, printJson } from '../shared/print.js';
+import { print, printBytes, printJson } from '../shared/print.js';
 import type { Target } from '../shared/target.js';
-import { CLEAR, onTerminal } from '../shared/terminal.js';
+import { CLEAR, onTerminal, printable } from '../shared/terminal.js';
 import { judge } from './judge.js';
 import type { Judgement, StatusVerdict } from './judgement.js';
 import { observe } from './observe.js';
@@ -41,7 +41,7 @@ export async function watchStatus(target: Target, { json, signal }: ShowOptions)
     const text = textOf(shown, json);
     const changed = gist(shown) !== before;
     before = gist(shown);
-    if (live) print(`${CLEAR}${new Date().toLocaleTimeString('sv')}  ${text}`);
+    if (live) printBytes(Buffer.from(`${CLEAR}${new Date().toLocaleTimeString('sv')}  ${printable(text)}\n`));
     else if (changed) print(json ? text : `${new Date().toISOString()} ${text}\n`);
     await sleep(EVERY_MS, undefined, { signal });
   }
