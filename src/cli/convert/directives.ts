@@ -1,5 +1,5 @@
 import { isMapping } from '../../constructs/schema/value-kind.js';
-import { neededCommand, whyOwned } from '../../constructs/server/owned-directives.js';
+import { canonicalDirective, neededCommand, whyOwned } from '../../constructs/server/owned-directives.js';
 import type { Draft } from './draft.js';
 import { count, milliseconds, plainText, type Row, sets, wholeNumber } from './rows.js';
 
@@ -11,11 +11,16 @@ export const redisConf: Row = (draft, value, key) => {
   if (directives === undefined) return "it holds a template; here it is 'redisConfig: { directive: value }'";
   for (const [name, text] of directives) {
     const there = isMapping(value) ? `${key}.${name}` : `${key} (${name})`;
-    const reason = (OURS[name] ?? further(name))(draft, text, there);
+    const reason = (rowIn(OURS, canonicalDirective(name)) ?? further(name))(draft, text, there);
     if (reason !== undefined) draft.refuse(there, reason);
   }
   return undefined;
 };
+
+/** The name comes from the converted file, so it can be `__proto__` or `constructor`. */
+function rowIn(rows: Readonly<Record<string, Row>>, name: string): Row | undefined {
+  return Object.hasOwn(rows, name) ? rows[name] : undefined;
+}
 
 /** Also of sentinel.conf, whose directives have the master's name in the middle. */
 function directivesIn(value: unknown): readonly Directive[] | undefined {
@@ -75,9 +80,7 @@ const OURS: Readonly<Record<string, Row>> = {
     return undefined;
   },
   'min-replicas-to-write': minReplicas,
-  'min-slaves-to-write': minReplicas,
   'min-replicas-max-lag': maxLag,
-  'min-slaves-max-lag': maxLag,
   'rename-command': (draft, value, key) => rename(draft, String(value), key),
 };
 
@@ -94,6 +97,9 @@ function further(name: string): Row {
   return (draft, value, key) => {
     const owned = whyOwned(name);
     if (owned !== undefined) return owned;
+    // A dot would be read as a path in the topology.
+    if (!/^[a-z][a-z0-9_-]*$/.test(name))
+      return 'This name cannot be converted. If it is a directive, add it to `redisConfig` by hand.';
     const text = String(value).replace(/^"([^"\s]+)"$/, '$1');
     if (text === '') return 'it has no value';
     draft.put(`redisConfig.${name}`, /^\d{1,15}$/.test(text) ? Number(text) : text, key);
@@ -109,7 +115,7 @@ export const sentinelConf: Row = (draft, value, key) => {
     const words = first === 'sentinel' ? rest.split(/\s+/) : [first, ...rest.split(/\s+/)];
     const name = words[0] ?? '';
     const there = isMapping(value) ? `${key}.${name}` : `${key} (${name})`;
-    const row = OF_SENTINEL[name];
+    const row = rowIn(OF_SENTINEL, name);
     const reason = row
       ? row(draft, words.at(-1), there)
       : 'the agent renders the configuration of the Sentinels: drop it';

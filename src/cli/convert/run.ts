@@ -5,6 +5,7 @@ import { MAX_FOREIGN_BYTES, readTopologyText, STDIN } from '../../topology-file/
 import { newFileOf, schemaPath, writeNew } from '../init/run.js';
 import { alignColumns, wrapped } from '../shared/print.js';
 import { asInvoked } from '../shared/suggested.js';
+import { escapeControls } from '../shared/terminal.js';
 import { type Conversion, convert } from './convert.js';
 
 export interface ConvertOptions {
@@ -72,5 +73,7 @@ export function report({ from, notTaken, secret, addresses, clientLabel, migrate
     'To migrate the data without downtime (docs/migration.md), add:',
     `  ${migrateFrom}`,
     ...(output === undefined ? [] : ['', `Next: ${asInvoked(`cdk8s-redis-sentinel synth ${output}`)}`]),
-  ].join('\n');
+  ]
+    .map(escapeControls)
+    .join('\n');
 }

@@ -39,7 +39,13 @@ export function sourceOf(text: string, from?: string): Source {
   if (error) throw new Error(`this is not YAML: ${error.message}`);
   const objects = [...documents].map((one) => one.toJS({ maxAliasCount: 100 }) as unknown).filter(isMapping);
   const items = objects.flatMap((one) => (Array.isArray(one.items) && one.kind ? one.items.filter(isMapping) : [one]));
-  return ofOperator(items) ?? ofRelease(items, from) ?? ofValues(items, from);
+  const source = ofOperator(items) ?? ofRelease(items, from) ?? ofValues(items, from);
+  return { ...source, release: validName(source.release), sentinels: validName(source.sentinels) };
+}
+
+/** Names end up in shell commands and YAML that the user pastes, so anything but a Kubernetes name is dropped. */
+function validName(name: unknown): string | undefined {
+  return typeof name === 'string' && /^[a-z0-9][-a-z0-9.]*$/.test(name) ? name : undefined;
 }
 
 const NO_CLUSTER =

@@ -1,6 +1,7 @@
 import { stringify } from 'yaml';
 import { isMapping } from '../../constructs/schema/value-kind.js';
 import { wrapped } from '../shared/print.js';
+import { escapeControls } from '../shared/terminal.js';
 
 const WIDTH = 110;
 
@@ -44,5 +45,6 @@ function block(value: unknown, indent: string): string[] {
 
 /** Comment lines of at most the default width. @param hanging before each line but the first */
 export function commented(text: string, hanging = ''): string[] {
-  return wrapped(text, WIDTH - 2, hanging).map((line) => `# ${line}`.trimEnd());
+  // The text can quote the converted file, and a line break would end the comment.
+  return wrapped(escapeControls(text), WIDTH - 2, hanging).map((line) => `# ${line}`.trimEnd());
 }

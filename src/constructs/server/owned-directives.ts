@@ -28,9 +28,7 @@ const OWNED: Readonly<Record<string, string>> = {
   aclfile: 'the agent renders the default user, and further ones are not offered yet',
   'acl-pubsub-default': 'the agent renders the default user',
   replicaof: 'which server is the master is what Sentinel and the agent decide',
-  slaveof: 'which server is the master is what Sentinel and the agent decide',
   'replica-priority': 'the agent changes it, so that a replica without data is not promoted',
-  'slave-priority': 'the agent changes it, so that a replica without data is not promoted',
   'replica-announced': 'Sentinel must see every replica',
   'replica-announce-ip': "the agent renders it: the address of the server's own Service",
   'replica-announce-port': "the agent renders it: the port of the server's own Service",
@@ -56,9 +54,7 @@ const OWNED: Readonly<Record<string, string>> = {
   'repl-timeout': 'the agent reckons with 20 s',
   'repl-ping-replica-period': 'replicas must hear from their master often enough to count as linked',
   'min-replicas-to-write': "say it as 'writeSafety: { minReplicasToWrite }'",
-  'min-slaves-to-write': "say it as 'writeSafety: { minReplicasToWrite }'",
   'min-replicas-max-lag': "say it as 'writeSafety: { maxLag }'",
-  'min-slaves-max-lag': "say it as 'writeSafety: { maxLag }'",
   appendonly: "say it as 'persistence: { appendOnly: {} }', or 'persistence: none'",
   appendfsync: "say it as 'persistence: { appendOnly: { fsync } }'",
   'aof-load-truncated': 'what a crash cut off must not keep a server from starting',
@@ -132,9 +128,15 @@ const NEEDED_COMMANDS: ReadonlySet<string> = new Set([
   ...['sync', 'time', 'ttl', 'wait', 'waitaof'],
 ]);
 
+/** The name under which a directive is listed here. Redis also accepts `slave` for `replica`, and Valkey `primary` for `master`. */
+export function canonicalDirective(directive: string): string {
+  return directive.replace('slave', 'replica').replace('primary', 'master');
+}
+
 /** Why the directive is not the user's to give, and what to say instead; undefined where it is. */
 export function whyOwned(directive: string): string | undefined {
-  return Object.hasOwn(OWNED, directive) ? OWNED[directive] : undefined;
+  const name = canonicalDirective(directive);
+  return Object.hasOwn(OWNED, name) ? OWNED[name] : undefined;
 }
 
 /**
@@ -143,7 +145,7 @@ export function whyOwned(directive: string): string | undefined {
  * @param chosen what the topology's own props say of others
  */
 export function repeatsWhatIs(directive: string, value: string, chosen: Readonly<Record<string, string>>): boolean {
-  return value.toLowerCase() === (chosen[directive] ?? IN_FORCE[directive]);
+  return value.toLowerCase() === (chosen[directive] ?? IN_FORCE[canonicalDirective(directive)]);
 }
 
 /** The command that a `rename-command` takes away although it is needed; undefined where it is not. */
