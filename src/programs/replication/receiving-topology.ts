@@ -13,8 +13,7 @@ import {
 import type { Address } from '../../redis/address.js';
 import type { Endpoint } from '../../redis/endpoint.js';
 import { sendRequest } from '../runtime/http.js';
-import { queryInfo } from './query.js';
-import { type ExpectedCopy, errorCount, type VerifyOptions, verifyCopy } from './verify-copy.js';
+import { type ExpectedCopy, type VerifyOptions, verifyCopy } from './verify-copy.js';
 
 export interface ReceivingTopologyOptions {
   /** The agents' HTTP addresses, by ordinal. */
@@ -27,13 +26,6 @@ export interface ReceivingTopologyOptions {
 
 type WithoutNonce<Order> = Order extends unknown ? Omit<Order, 'id' | 'nonce'> : never;
 export type UnsignedOrder = WithoutNonce<ReceiveOrder>;
-
-/** The agent refused an order, and did not execute it. */
-export class OrderRefused extends Error {
-  constructor(readonly status: OrderReply) {
-    super(status.refusal);
-  }
-}
 
 /** Agents reply within 4 seconds. */
 const TIMEOUT_MS = 6000;
@@ -65,11 +57,6 @@ export class ReceivingTopology {
     return this.orderHead({ order: 'record', load: { ...load, problem: problem?.slice(0, MAX_PROBLEM_LENGTH) } });
   }
 
-  /** The head's count of failed commands. Read it before the load, and pass it to `verify`. */
-  async baseline(): Promise<number> {
-    return errorCount(await queryInfo(this.head()));
-  }
-
   /** See {@link verifyCopy}. */
   verify(expected: ExpectedCopy, options?: VerifyOptions): Promise<number> {
     return verifyCopy(this.options.servers, expected, options);
@@ -77,7 +64,7 @@ export class ReceivingTopology {
 
   /**
    * Orders the promotion. It is final if the returned phase is `active`; repeat the call while it is `promoting`.
-   * After any error other than `OrderRefused`, the outcome is unknown.
+   * After an error, the outcome may be unknown.
    */
   promote(offset: number): Promise<IncarnationStatus> {
     return this.orderHead({ order: 'promote', offset });
@@ -86,13 +73,13 @@ export class ReceivingTopology {
   /**
    * Sends an order to one agent.
    * @param after the status whose ID and nonce the order repeats
-   * @throws OrderRefused
+   * @throws Error - if the agent refuses the order or does not reply
    */
   async order(ordinal: number, { id, nonce }: IncarnationStatus, order: UnsignedOrder): Promise<IncarnationStatus> {
     const reply = await this.exchange(ordinal, JSON.stringify({ ...order, id, nonce }));
     // A refused order also changes the nonce.
     if (ordinal === HEAD_ORDINAL && this.last?.nonce === nonce) this.last = reply;
-    if (reply.refusal !== undefined) throw new OrderRefused(reply);
+    if (reply.refusal !== undefined) throw new Error(reply.refusal);
     return reply;
   }
 

@@ -1,8 +1,6 @@
 import { decompress } from './lzf.js';
 import { Malformed } from './malformed.js';
 
-export { Malformed };
-
 /** A parser that yields when it runs out of input, and continues after the next `feed()`. */
 export type Reading<T> = Generator<undefined, T, undefined>;
 
@@ -129,16 +127,6 @@ export class Reader {
   /** Reads a time in milliseconds since 1970. */
   *time(): Reading<number> {
     return Number((yield* this.take(8)).readBigInt64LE());
-  }
-
-  /** Reads up to the next CRLF. */
-  *line(): Reading<string> {
-    for (;;) {
-      const found = this.bytes.indexOf('\r\n', this.at);
-      if (found >= 0 && found + 2 <= this.end)
-        return (yield* this.take(found + 2 - this.at)).toString('latin1').slice(0, -2);
-      yield;
-    }
   }
 
   *length(): Reading<number> {
