@@ -39,7 +39,7 @@ export async function findPlace(source: BackupSource, previous: Position | undef
 }
 
 /** Returns the position under the master's current replication ID, or undefined if the master's history lacks it. */
-export function renamed(position: Position, master: Info): Position | undefined {
+function renamed(position: Position, master: Info): Position | undefined {
   const replicationId = master.get('master_replid') ?? '';
   if (position.replicationId === replicationId) return position;
   const isPast =
