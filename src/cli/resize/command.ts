@@ -1,6 +1,6 @@
-import type { Command } from '../shared/command.js';
+import { type Command, UsageError } from '../shared/command.js';
 import { EXIT } from '../shared/exit-codes.js';
-import { IN_CLUSTER } from '../shared/in-cluster.js';
+import { IN_CLUSTER, YES } from '../shared/in-cluster.js';
 import { print, printJson } from '../shared/print.js';
 import { aimedAt, asInvoked } from '../shared/suggested.js';
 
@@ -15,10 +15,11 @@ Then apply the new manifests.`;
 export const resize: Command = {
   name: 'resize',
   summary: 'Resizes the volumes of a running topology to match its file',
-  usage: 'FILE|NAME [-n NAMESPACE] [--context CONTEXT] [--new-volumes] [--dry-run]',
+  usage: 'FILE|NAME [-n NAMESPACE] [--context CONTEXT] [--new-volumes] [--dry-run] [--yes]',
   notes: [
     'Kubernetes cannot change the volume size of an existing StatefulSet. This command expands the claims, then recreates the StatefulSet and leaves its pods running. It changes nothing else, so apply the manifests afterwards.',
     'FILE is a topology, or the folder of its manifests; NAME is a topology in charts/. Through your own kubectl (KUBECTL names another) with your own rights: get and patch persistentvolumeclaims; get, delete and create statefulsets.',
+    'The command prints the context, the namespace and the planned changes, and asks for confirmation.',
     'All changes to claims are tried as a dry run first. The command is safe to repeat, and continues where it was interrupted.',
   ],
   operands: { kind: 'topology', min: 1, max: 1 },
@@ -29,12 +30,15 @@ export const resize: Command = {
       meaning: 'leave the claims as they are, and say how each server gets a new one: where volumes cannot grow',
     },
     { name: '--dry-run', meaning: 'only say what would be done, and whether the API server takes it' },
+    YES,
   ],
   examples: [
     { command: 'resize charts/production.yaml --dry-run', meaning: 'what it would do' },
     { command: 'resize production -n caches', meaning: 'then: kubectl apply -f dist/production' },
   ],
   async run({ operands: [given = ''], json, value, has }) {
+    if (!has('--dry-run') && !has('--yes') && (!process.stdin.isTTY || json))
+      throw new UsageError('resize asks for confirmation on a terminal. In a script, or with --json, add --yes.');
     const { resize } = await import('./run.js');
     const { interruptible } = await import('../shared/interrupt.js');
     const place = { namespace: value('--namespace'), context: value('--context') };
@@ -44,6 +48,7 @@ export const resize: Command = {
         ...place,
         newVolumes: has('--new-volumes'),
         isDry: has('--dry-run'),
+        isConfirmed: has('--yes'),
         signal,
         line: json ? () => {} : print,
       }),

@@ -2,6 +2,7 @@ import { selector } from '../../contract/labels.js';
 import { namespaceOf } from '../diff/run.js';
 import { sideOf } from '../diff/sides.js';
 import { claimsOf } from '../diff/topology-manifest.js';
+import { confirm, contextOf } from '../shared/confirm.js';
 import { type Ended, Kubectl } from '../shared/kubectl.js';
 import type { Claim, KubeObject, Workload } from '../shared/kubernetes.js';
 import { aimedAt } from '../shared/suggested.js';
@@ -16,6 +17,8 @@ export interface ResizeOptions {
   readonly newVolumes: boolean;
   /** Whether the API server only says whether it would do it. */
   readonly isDry: boolean;
+  /** Skips the confirmation prompt. */
+  readonly isConfirmed: boolean;
   readonly signal: AbortSignal;
   /** Told what is about to be done. */
   readonly line: (text: string) => void;
@@ -40,7 +43,7 @@ export async function resize(options: ResizeOptions): Promise<Resized[]> {
 }
 
 async function resizeOne(topology: string, objects: readonly KubeObject[], options: ResizeOptions): Promise<Resized> {
-  const { isDry, newVolumes, signal, line, context } = options;
+  const { isDry, isConfirmed, newVolumes, signal, line, context } = options;
   const place = { namespace: namespaceOf(objects, options.namespace), context };
   const kubectl = new Kubectl(place);
   const wanted = (objects as readonly Workload[]).filter(
@@ -55,9 +58,13 @@ async function resizeOne(topology: string, objects: readonly KubeObject[], optio
     line(`${topology}: nothing to do, its volumes are as the manifests say`);
   // The API server knows best whether it will: of the storage class, of quotas, and of the rights of whoever asks.
   for (const step of steps) if (step.do === 'change-claim') await change(step, kubectl, signal, true);
-  for (const step of steps) {
-    line(`${topology}: ${isDry ? 'would ' : ''}${step.what}`);
-    if (isDry) continue;
+  if (steps.length > 0) {
+    line(`Context: ${await contextOf(kubectl)}. Namespace: ${sets[0]?.metadata.namespace}.`);
+    if (isDry || !isConfirmed) for (const step of steps) line(`${topology}: would ${step.what}`);
+    if (!isDry && !isConfirmed) await confirm();
+  }
+  for (const step of isDry ? [] : steps) {
+    line(`${topology}: ${step.what}`);
     signal.throwIfAborted();
     if (step.do === 'change-claim') await change(step, kubectl, signal, false);
     else await replace(step, kubectl);

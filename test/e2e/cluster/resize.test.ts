@@ -39,7 +39,16 @@ interface Answer {
 
 /** The command, as a user runs it. */
 function resize(file: string, ...words: string[]): Answer {
-  const call = [join(root, 'build/main.js'), 'resize', file, '-n', deployment.kubectl.namespace, '--json', ...words];
+  const call = [
+    join(root, 'build/main.js'),
+    'resize',
+    file,
+    '-n',
+    deployment.kubectl.namespace,
+    '--json',
+    '--yes',
+    ...words,
+  ];
   return JSON.parse(spawnSync(process.execPath, call, { encoding: 'utf8', timeout: 300_000 }).stdout) as Answer;
 }
 

@@ -19,7 +19,7 @@ function items(text = BEFORE, managedFields: object[] = MANAGED): KubeObject[] {
       const { replicas, volumeClaimTemplates = [] } = set.spec as { replicas: number; volumeClaimTemplates?: Claim[] };
       const live = {
         ...set,
-        metadata: { ...set.metadata, uid: 'x', resourceVersion: '7', managedFields },
+        metadata: { ...set.metadata, namespace: 'caches', uid: 'x', resourceVersion: '7', managedFields },
         status: { replicas },
       };
       const claims = volumeClaimTemplates.flatMap((claim) =>
@@ -37,6 +37,7 @@ function items(text = BEFORE, managedFields: object[] = MANAGED): KubeObject[] {
 const cluster = (more: Answers = {}, there = items()): Answers => ({
   ...more,
   [GET]: { out: JSON.stringify({ items: there }) },
+  'config view': { out: 'production' },
   'patch persistentvolumeclaim': {},
   'delete statefulset': {},
   'apply --server-side': {},
@@ -46,16 +47,17 @@ const cluster = (more: Answers = {}, there = items()): Answers => ({
 
 /** What was asked of the cluster, but for what changes nothing. */
 const done = ({ calls }: StandIn) =>
-  calls.map(({ words }) => words.join(' ')).filter((call) => !/^get |--dry-run=server/.test(call));
+  calls.map(({ words }) => words.join(' ')).filter((call) => !/^get |^config view|--dry-run=server/.test(call));
 
 const GROW = '{"spec":{"resources":{"requests":{"storage":"16Gi"}}}}';
 
 describe('resize', () => {
   test('enlarges each claim, and creates the StatefulSet again as it was, by who applied it', async () => {
     const standIn = new StandIn(cluster(), { 'shop.yaml': 'memory: 4Gi\npersistence: { size: 16Gi }\n' });
-    const { status, stdout, stderr } = await standIn.run('resize', 'shop.yaml');
+    const { status, stdout, stderr } = await standIn.run('resize', 'shop.yaml', '--yes');
     expect({ status, stderr }).toEqual({ status: 0, stderr: '' });
     expect(stdout.split('\n')).toEqual([
+      'Context: production. Namespace: caches.',
       ...[0, 1, 2].map((i) => `shop: enlarge data-shop-${i} from 8Gi to 16Gi`),
       'shop: replace the StatefulSet shop, whose pods stay as they are',
       'Next, after synth: kubectl apply -f dist/shop',
@@ -74,17 +76,24 @@ describe('resize', () => {
     const { spec: old } = was as unknown as { spec: { volumeClaimTemplates: [Claim] } };
     const { metadata, spec, ...rest } = JSON.parse(standIn.calls.find(({ stdin }) => stdin)?.stdin ?? '');
     expect(Object.keys(rest).sort()).toEqual(['apiVersion', 'kind']);
-    expect(metadata).toEqual({ name: 'shop', labels: was?.metadata.labels });
+    expect(metadata).toEqual({ name: 'shop', namespace: 'caches', labels: was?.metadata.labels });
     expect(spec.volumeClaimTemplates[0].spec.resources.requests.storage).toBe('16Gi');
     // Not the new memory: to apply it is another matter.
     expect({ ...spec, volumeClaimTemplates: [] }).toEqual({ ...old, volumeClaimTemplates: [] });
+  });
+
+  test('changes nothing without a terminal, unless --yes is given', async () => {
+    const standIn = new StandIn(cluster(), { 'shop.yaml': 'persistence: { size: 16Gi }\n' });
+    const { stderr } = await standIn.run('resize', 'shop.yaml');
+    expect(stderr).toContain('add --yes');
+    expect(done(standIn)).toEqual([]);
   });
 
   test('with --dry-run only says so', async () => {
     const standIn = new StandIn(cluster(), { 'shop.yaml': 'persistence: { size: 16Gi }\n' });
     const { status, stdout } = await standIn.run('resize', 'shop.yaml', '--dry-run');
     expect(status).toBe(0);
-    expect(stdout).toMatch(/^shop: would enlarge data-shop-0 from 8Gi to 16Gi\n/);
+    expect(stdout).toMatch(/^Context: .*\nshop: would enlarge data-shop-0 from 8Gi to 16Gi\n/);
     expect(done(standIn)).toEqual([]);
   });
 
@@ -92,13 +101,13 @@ describe('resize', () => {
     const file = { 'shop.yaml': 'persistence: { size: 16Gi }\n' };
     const after = items('persistence: { size: 16Gi }\n');
     const again = new StandIn(cluster({}, after), file);
-    expect((await again.run('resize', 'shop.yaml')).stdout).toBe(
+    expect((await again.run('resize', 'shop.yaml', '--yes')).stdout).toBe(
       'shop: nothing to do, its volumes are as the manifests say\n',
     );
     expect(done(again)).toEqual([]);
     const [set] = items();
     const half = new StandIn(cluster({}, [set as KubeObject, ...after.slice(1, 3), items()[3] as KubeObject]), file);
-    expect((await half.run('resize', 'shop.yaml')).status).toBe(0);
+    expect((await half.run('resize', 'shop.yaml', '--yes')).status).toBe(0);
     expect(done(half).map((call) => call.split(' ').slice(0, 3).join(' '))).toEqual([
       'patch persistentvolumeclaim data-shop-2',
       'delete statefulset shop',
@@ -114,7 +123,7 @@ describe('resize', () => {
     const standIn = new StandIn(cluster({ 'patch persistentvolumeclaim data-shop-2': refused }), {
       'shop.yaml': 'memory: 4Gi\n',
     });
-    const { status, stderr } = await standIn.run('resize', 'shop.yaml');
+    const { status, stderr } = await standIn.run('resize', 'shop.yaml', '--yes');
     expect(status).toBe(1);
     expect(stderr).toMatch(
       /^error: data-shop-2 cannot be changed, and nothing has been changed: .*allowVolumeExpansion.*--new-volumes\n$/s,
@@ -128,7 +137,7 @@ describe('resize', () => {
     ['--new-volumes', 'persistence: { size: 16Gi }\n', ['--new-volumes']],
   ])('for %s leaves the claims, and says how each server gets a new one, the last first', async (_, text, words) => {
     const standIn = new StandIn(cluster(), { 'shop.yaml': text });
-    const { status, stdout } = await standIn.run('resize', 'shop.yaml', ...words);
+    const { status, stdout } = await standIn.run('resize', 'shop.yaml', '--yes', ...words);
     expect(status).toBe(0);
     expect(done(standIn).map((call) => call.split(' ')[0])).toEqual(['delete', 'apply']);
     expect(stdout.split('\n').filter((line) => line.includes('kubectl delete'))).toEqual(
@@ -139,7 +148,7 @@ describe('resize', () => {
   test('prints commands that act on the cluster and namespace that it was given', async () => {
     const standIn = new StandIn(cluster(), { 'shop.yaml': 'persistence: { size: 16Gi }\n' });
     const place = '--context staging -n caches';
-    const words = ['resize', 'shop.yaml', ...place.split(' ')];
+    const words = ['resize', 'shop.yaml', '--yes', ...place.split(' ')];
     expect((await standIn.run(...words)).stdout).toContain(`kubectl apply -f dist/shop ${place}\n`);
     const { stdout } = await standIn.run(...words, '--new-volumes');
     expect(stdout).toContain(`status shop.yaml --watch ${place}\n`);
@@ -150,7 +159,7 @@ describe('resize', () => {
     const separate = (size: string) => `sentinels: { separate: { count: 3, size: ${size} } }\n`;
     const file = { 'shop.yaml': `${separate('1Gi')}persistence: { claim: { labels: { backup: daily } } }\n` };
     const standIn = new StandIn(cluster({}, items(separate('100Mi'), [])), file);
-    expect((await standIn.run('resize', 'shop.yaml')).status).toBe(0);
+    expect((await standIn.run('resize', 'shop.yaml', '--yes')).status).toBe(0);
     const calls = done(standIn);
     expect(calls).toContain(
       'patch persistentvolumeclaim data-shop-0 --type=merge -p {"metadata":{"labels":{"backup":"daily"}}}',
@@ -189,7 +198,7 @@ describe('resize', () => {
     ],
   ])('says what to do where the StatefulSet %s', async (_, answers, expected, message) => {
     const standIn = new StandIn(cluster(answers), { 'shop.yaml': 'persistence: { size: 16Gi }\n' });
-    const { status, stderr } = await standIn.run('resize', 'shop.yaml');
+    const { status, stderr } = await standIn.run('resize', 'shop.yaml', '--yes');
     expect(status).toBe(expected);
     expect(stderr).toMatch(message);
   });
@@ -205,7 +214,7 @@ describe('resize', () => {
     ['no StatefulSet', 'memory: 1Gi\n', [], /there is no StatefulSet shop: /],
   ])('refuses where there is %s', async (_, text, there, message) => {
     const standIn = new StandIn(cluster({}, there), { 'shop.yaml': text });
-    const { status, stderr } = await standIn.run('resize', 'shop.yaml');
+    const { status, stderr } = await standIn.run('resize', 'shop.yaml', '--yes');
     expect(status).toBe(1);
     expect(stderr).toMatch(message);
     expect(done(standIn)).toEqual([]);
