@@ -7,8 +7,8 @@ const DEFAULT_COMPARED_KEYS = 200;
 
 export const cutover: Command = {
   name: 'cutover',
-  summary: 'Moves the writes from the source of a migration to its target, or back, without losing any',
-  usage: 'FILE|NAME [--check] [--back] [--switch-service SERVICE…] [--yes] [-n NAMESPACE] [--context CONTEXT]',
+  summary: "Moves the writes from a migration's source to its target, or back",
+  usage: 'FILE|NAME [--check] [--back] [--switch-service SERVICE…] [--yes] [-n NAMESPACE]',
   notes: [
     "For a topology with 'migrateFrom' or 'migrateTo'. It runs the preflight checks, names the context and the namespace, and asks for confirmation. It then pauses writes until the target has all of them, makes the source read-only, and lets the target accept writes. A cutover that fails is undone or completed, and the command can be repeated.",
     'After the cutover, the mover copies new writes to the source, so that --back can roll back.',

@@ -78,5 +78,6 @@ export function namesIn(folder: string): string[] {
 }
 
 export function isFolder(path: string): boolean {
-  return statSync(path, { throwIfNoEntry: false })?.isDirectory() ?? false;
+  // `statSync` throws if a parent of the path is a file, even with `throwIfNoEntry: false`.
+  return existsSync(path) && statSync(path).isDirectory();
 }

@@ -208,8 +208,11 @@ export interface AddressBlock {
   readonly except?: readonly string[];
 }
 
+/** A port in a NetworkPolicy rule. */
 export interface NetworkPort {
+  /** The transport protocol. */
   readonly protocol: 'TCP' | 'UDP';
+  /** The port number. */
   readonly port: number;
 }
 

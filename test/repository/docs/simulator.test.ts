@@ -33,8 +33,8 @@ it('has the same stand-ins for Node as Node itself, in so far as they are used',
   }
 });
 
-it.each(PICTURES)('$name.svg is of the present code (npm run docs)', (picture) => {
+it.each(PICTURES)('the picture $name is of the present code (npm run docs)', (picture) => {
   const path = `docs/pictures/${picture.name}.svg`;
-  expect(existsSync(new URL(`../../${path}`, import.meta.url))).toBe(true);
-  expect(readFileSync(new URL(`../../${path}`, import.meta.url), 'utf8')).toBe(drawn(picture));
+  expect(existsSync(new URL(`../../../${path}`, import.meta.url))).toBe(true);
+  expect(readFileSync(new URL(`../../../${path}`, import.meta.url), 'utf8')).toBe(drawn(picture));
 });

@@ -130,6 +130,7 @@ const JSON_CALLS = [
   ['verify', 'no-such.yaml'],
   ['status', 'no-such.yaml'],
   ['cutover', 'no-such.yaml'],
+  ['backup', 'no-such.yaml'],
   ['backups', 'no-such.yaml'],
   ['restore', 'no-such.yaml'],
   ['resize', 'no-such.yaml'],

@@ -182,7 +182,7 @@ describe('a topology that gives every prop', () => {
       expect(metadata.labels).toMatchObject({ tier: 'data', team: 'shop' });
       expect(metadata.annotations).toEqual({ 'sidecar.istio.io/inject': 'false' });
     }
-    expect(all('ServiceAccount').map(({ metadata }) => metadata.name)).toEqual(['every-auth']);
+    expect(all('ServiceAccount').map(({ metadata }) => metadata.name)).toEqual(['every-auth', 'every-backup']);
     for (const { spec } of all('Job')) {
       expect(spec.template.spec.containers[0].resources.limits).toEqual({ memory: '100Mi' });
     }
