@@ -7,7 +7,8 @@ export function describeBackups(seen: BackupsSeen | BackupsUnreadable): string |
   const { backup, archive, restoreTest } = seen;
   const { success, successAge } = backup;
   const details = success?.event === 'taken' ? ` (${success.backup}, ${success.keys} keys)` : '';
-  const window = archive?.window ? `${archive.window.from} to ${archive.window.to}` : 'none';
+  const missing = archive?.isSilent ? 'unknown' : 'none';
+  const window = archive?.window ? `${archive.window.from} to ${archive.window.to}` : missing;
   return [
     `last good backup: ${successAge === undefined ? 'none yet' : `${successAge} ago${details}`}`,
     ...(archive ? [`recovery window: ${window}`] : []),
@@ -46,6 +47,9 @@ export function* backupFindings(
   if (archive?.problem !== undefined) {
     const fix = `the archiver retries by itself; see kubectl logs deployment/${topology}-archive -c backup`;
     yield { kind: 'degraded', what: `recent writes are not archived: ${archive.problem}`, fix };
+  }
+  if (archive?.isSilent) {
+    yield { kind: 'unclear', what: 'the archiver did not reply in time', fix: 'run this command again' };
   }
   const testProblem = restoreTest && problemText(restoreTest);
   if (testProblem !== undefined) {

@@ -30,11 +30,16 @@ export interface ScheduleSeen {
   readonly problem?: string;
 }
 
+interface ArchiveSeen extends ArchiveStatus {
+  /** The archiver's pod did not reply in time, so its state is unknown. */
+  readonly isSilent?: boolean;
+}
+
 export interface BackupsSeen {
   readonly backup: ScheduleSeen;
   readonly restoreTest?: ScheduleSeen;
   /** Undefined without `continuous`. */
-  readonly archive?: ArchiveStatus;
+  readonly archive?: ArchiveSeen;
 }
 
 /** The topology has backup pods, but their CronJobs could not be read. */
@@ -115,12 +120,14 @@ function podTrouble(pod: Pod, now: number): string | undefined {
   return spec.nodeName === undefined ? undefined : stuckReason(pod);
 }
 
-async function askArchiver(pods: readonly Pod[], kubectl: Kubectl, signal?: AbortSignal): Promise<ArchiveStatus> {
+async function askArchiver(pods: readonly Pod[], kubectl: Kubectl, signal?: AbortSignal): Promise<ArchiveSeen> {
   const [pod] = newestFirst(pods.filter(({ metadata }) => metadata.labels?.[COMPONENT] === 'archive'));
   if (!pod) return { problem: 'The archiver has no pod.' };
   const { name } = pod.metadata;
   const command = ['exec', name, '-c', BACKUP_CONTAINER, '--', 'node', BACKUP_PROGRAM, 'archive-status'];
-  const last = parseLog<BackupEvent>((await kubectl.attempt(command, { timeout: TIMEOUT_MS, signal })).stdout).at(-1);
+  const { stdout, late } = await kubectl.attempt(command, { timeout: TIMEOUT_MS, signal });
+  if (late) return { isSilent: true };
+  const last = parseLog<BackupEvent>(stdout).at(-1);
   if (last?.event === 'archive-status') return last.status;
   return { problem: stuckReason(pod) ?? `Pod ${name} does not reply. A Secret or volume may be missing.` };
 }

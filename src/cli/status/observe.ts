@@ -50,6 +50,8 @@ export interface Observation {
 /** A cluster that answers does so within a second; of a pod whose node is gone nobody would hear for half a minute. */
 const LIST_TIMEOUT_MS = 5000;
 const ASK_TIMEOUT_MS = 4000;
+/** A restore has to work on an overloaded cluster, so it waits longer than `status` does. */
+const SLOW_TIMEOUT_MS = 30_000;
 /** So many `kubectl` at the same time. */
 const AT_ONCE = 8;
 
@@ -61,7 +63,7 @@ const ASK = ['node', '--max-semi-space-size=1', '--v8-pool-size=1', `${CONFIG_DI
  * @throws Error where the cluster does not answer, or has no such topology
  */
 export async function observe({ name }: Target, kubectl: Kubectl, signal?: AbortSignal): Promise<Observation> {
-  const { sets, pods: asked, allPods } = await observeMembers(name, kubectl, signal);
+  const { sets, pods: asked, allPods } = await observeMembers(name, kubectl, signal, ASK_TIMEOUT_MS);
   if (sets.length === 0 && asked.length === 0) {
     throw new Error(`there is no topology '${name}' in this namespace of the cluster; name another with --namespace`);
   }
@@ -86,11 +88,11 @@ export async function observe({ name }: Target, kubectl: Kubectl, signal?: Abort
 }
 
 /** Lists a topology's StatefulSets and pods, and asks the agents of the servers and Sentinels for their status. */
-export async function observeMembers(name: string, kubectl: Kubectl, signal?: AbortSignal) {
-  const items = await kubectl.list('pods,statefulsets', selector(name), { timeout: LIST_TIMEOUT_MS, signal });
+export async function observeMembers(name: string, kubectl: Kubectl, signal?: AbortSignal, timeout = SLOW_TIMEOUT_MS) {
+  const items = await kubectl.list('pods,statefulsets', selector(name), { timeout: Math.max(timeout, LIST_TIMEOUT_MS), signal });
   const allPods = items.filter(({ kind }) => kind === 'Pod') as Pod[];
   const sets = (items.filter(({ kind }) => kind === 'StatefulSet') as Workload[]).flatMap(setOf);
-  const ask = async (pod: PodSeen): Promise<PodSeen> => ({ ...pod, ...(await askAgent(pod, kubectl, signal)) });
+  const ask = async (pod: PodSeen): Promise<PodSeen> => ({ ...pod, ...(await askAgent(pod, kubectl, timeout, signal)) });
   return { sets, allPods, pods: (await inParallel(allPods.flatMap(podOf), ask)).sort(byName) };
 }
 
@@ -99,13 +101,13 @@ async function versionOf(kubectl: Kubectl, signal?: AbortSignal): Promise<string
   return code === 0 ? JSON.parse(stdout).serverVersion?.gitVersion : undefined;
 }
 
-async function askAgent(pod: PodSeen, kubectl: Kubectl, signal?: AbortSignal) {
+async function askAgent(pod: PodSeen, kubectl: Kubectl, timeout: number, signal?: AbortSignal) {
   if (pod.node === undefined) return { silence: 'the pod has no node yet' };
   const { code, stdout, stderr, late } = await kubectl.attempt(['exec', pod.name, '-c', 'agent', '--', ...ASK], {
-    timeout: ASK_TIMEOUT_MS,
+    timeout,
     signal,
   });
-  if (late) return { silence: `no answer in ${ASK_TIMEOUT_MS / 1000} s` };
+  if (late) return { silence: `no answer in ${timeout / 1000} s` };
   if (code !== 0) return { silence: stderr.trim().split('\n').at(-1) || `exec ended with status ${code}` };
   try {
     return { agent: parseAgentStatus(stdout) };

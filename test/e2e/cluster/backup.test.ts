@@ -83,7 +83,7 @@ it('backups are set up as documented', () =>
     await deployment.hurryKubelets();
     await write('backed-up');
     expect(await shell.must(backUp)).toContain('with 1000 keys');
-    await statusShows(/healthy.*\nlast good backup: \d+ min ago .*\nrecovery window: 2/, 0);
+    await statusShows(/^cache: healthy.*\nlast good backup: \d+ min ago .*\nrecovery window: 2/, 0);
   }));
 
 it('row 40: a FLUSHALL is undone under the old address in three commands', () =>
@@ -111,7 +111,7 @@ it('row 40: a FLUSHALL is undone under the old address in three commands', () =>
     expect(await application('DBSIZE; cli EXISTS newer')).toBe('2000\n0');
     expect(await addresses()).toEqual(before);
     expect(await shell.run(restore, values)).toEqual({ code: 1, text: expect.stringContaining('Nothing was changed') });
-    await statusShows(/healthy.*\nlast good backup: .* 2000 keys/, 0);
+    await statusShows(/^cache: healthy.*\nlast good backup: .* 2000 keys/, 0);
   }));
 
 it("row 30: a namesake in another namespace neither prunes nor restores production's backups", async () => {
@@ -140,9 +140,9 @@ it("row 30: a namesake in another namespace neither prunes nor restores producti
     const good = await other.must("kubectl get cronjob cache-backup -o jsonpath='{..containers[0].image}'");
     await patch('replace', image, 'registry.invalid/missing:1');
     await patch('replace', '/spec/schedule', '* * * * *');
-    await statusShows(/degraded.*backups are failing: .*(ErrImage|ImagePull)/s, 1, other);
+    await statusShows(/^cache: degraded.*backups are failing: .*(ErrImage|ImagePull)/s, 1, other);
     await patch('replace', image, good);
-    await statusShows(/healthy.*\nlast good backup: 0 min ago/, 0, other);
+    await statusShows(/^cache: healthy.*\nlast good backup: 0 min ago/, 0, other);
   }).finally(() => staging.delete());
 });
 
@@ -168,7 +168,7 @@ it('rows 31 and 36: a lost cluster that was recreated empty is restored in four 
     await shell.must('kubectl create secret generic cache-backup --from-file=rclone.conf=wrong.conf');
     await deployment.apply();
     await deployment.ready(120);
-    await statusShows(/degraded.*recent writes are not archived: .*Access was denied/s, 1);
+    await statusShows(/^cache: degraded.*recent writes are not archived: .*Access was denied/s, 1);
     await shell.must('kubectl delete secret cache-backup');
 
     await shell.must(createSecret);
@@ -184,7 +184,7 @@ it('rows 31 and 36: a lost cluster that was recreated empty is restored in four 
 it('the documented restore test passes, and status shows it', long, () =>
   investigated([deployment], async () => {
     for (const command of documented('Restore tests')) await shell.must(command);
-    await statusShows(/healthy.*last restore test: passed/s, 0);
+    await statusShows(/^cache: healthy.*last restore test: passed/s, 0);
   }),
 );
 
@@ -211,7 +211,7 @@ it('a backup and the archive outlast a bucket outage of ten minutes', long, () =
     await new NodeAgents().signal(await kubectl.get<Pod>('pod', 'store'), 'store', 'rclone', 'KILL');
     await shell.must('kubectl create job --from=cronjob/cache-backup patient');
     await sleep(STORE_OUTAGE_MS);
-    await statusShows(/degraded.*The remote is unreachable/s, 1);
+    await statusShows(/^cache: degraded.*The remote is unreachable/s, 1);
     await shell.must('kubectl label pod store --overwrite store=yes');
     await shell.must('kubectl wait job/patient --for=condition=complete --timeout=4m');
     await statusShows(/^cache: healthy/, 0);

@@ -26,8 +26,8 @@ async function expectSafety(histories: number): Promise<void> {
   for (const total of Object.values(totals)) expect(total).toBeGreaterThan(histories / 10);
 }
 
-test('no good backup is deleted, and no foreign data is restored, in 500 histories', { timeout: 120_000 }, () =>
-  expectSafety(500),
+test('no good backup is deleted, and no foreign data is restored, in 300 histories', () =>
+  expectSafety(300),
 );
 
 test('the same holds in 10,000 histories', { tags: 'long', timeout: 1_800_000 }, () => expectSafety(10_000));

@@ -107,3 +107,8 @@ test('does not claim health if it may not read the CronJobs', async () => {
   const { status: code, stdout } = await status([GOOD], undefined, { 'get cronjobs': { code: 1, err: 'Forbidden' } });
   expect([code, stdout]).toEqual([2, expect.stringContaining('the state of the backups is unknown')]);
 });
+
+test('a slow archiver is unknown, not degraded', async () => {
+  const { status: code, stdout } = await status([GOOD, TESTED], undefined, { 'exec archiver': { hang: true } });
+  expect([code, stdout]).toEqual([2, expect.stringContaining('recovery window: unknown')]);
+});
