@@ -42,7 +42,8 @@ export function planRetention(backups: readonly Backup[], taken: Manifest, polic
     ...newestPerPeriod(counted, PERIODS.daily, policy.daily),
     ...newestPerPeriod(counted, PERIODS.weekly, policy.weekly),
     ...newestPerPeriod(counted, PERIODS.monthly, policy.monthly),
-    sorted.find((one) => one.tested && !hasFailedTest(one)),
+    // A concurrent Job that has not seen the newest result may be deleting that backup, so the previous one stays too.
+    ...sorted.filter((one) => one.tested && !hasFailedTest(one)).slice(0, 2),
     // The backup after a collapse stays as well, because later runs detect the collapse by comparing the two.
     ...collapses.flatMap(({ before, after }) => [before, after]),
   ]);

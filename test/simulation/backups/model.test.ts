@@ -30,7 +30,14 @@ test('no good backup is deleted, and no foreign data is restored, in 300 histori
   expectSafety(300),
 );
 
-test('the same holds in 10,000 histories', { tags: 'long', timeout: 1_800_000 }, () => expectSafety(10_000));
+test('seed 3553: a tested backup survives a test that runs at the same time as two pruning Jobs', async () => {
+  const { History } = await import('./history.js');
+  const history = new History(3553);
+  await history.run();
+  expect(history.ledger.violations).toEqual([]);
+});
+
+test('no good backup is deleted, and no foreign data is restored, in 10,000 histories', { tags: 'long', timeout: 1_800_000 }, () => expectSafety(10_000));
 
 const SABOTAGES: readonly [what: string, module: string, replace: () => object, violation: string][] = [
   ['ignores collapses', 'contract/backups/catalog', () => ({ protectedCollapses: () => [] }), 'before a collapse'],

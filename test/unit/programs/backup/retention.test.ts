@@ -39,7 +39,7 @@ test('daily, weekly and monthly rules keep the last backup of each period', () =
 });
 
 test.each<[string, Partial<Backup>[], number[]]>([
-  ['the last one that passed a test', [PASSED, PASSED, {}, {}, {}], [2, 5]],
+  ['the last two that passed a test', [PASSED, PASSED, PASSED, {}, {}], [2, 3, 5]],
   ['a usable one while newer ones fail their tests', [{}, FAILED, FAILED], [1, 2, 3]],
   ["a scheduled one among the archiver's dumps", [{}, { forArchive: true }, { forArchive: true }], [1, 2, 3]],
   ['the one before a collapse, even after the data has grown back', [{}, {}, { keys: 0 }, {}, {}], [2, 3, 5]],
