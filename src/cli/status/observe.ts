@@ -89,10 +89,16 @@ export async function observe({ name }: Target, kubectl: Kubectl, signal?: Abort
 
 /** Lists a topology's StatefulSets and pods, and asks the agents of the servers and Sentinels for their status. */
 export async function observeMembers(name: string, kubectl: Kubectl, signal?: AbortSignal, timeout = SLOW_TIMEOUT_MS) {
-  const items = await kubectl.list('pods,statefulsets', selector(name), { timeout: Math.max(timeout, LIST_TIMEOUT_MS), signal });
+  const items = await kubectl.list('pods,statefulsets', selector(name), {
+    timeout: Math.max(timeout, LIST_TIMEOUT_MS),
+    signal,
+  });
   const allPods = items.filter(({ kind }) => kind === 'Pod') as Pod[];
   const sets = (items.filter(({ kind }) => kind === 'StatefulSet') as Workload[]).flatMap(setOf);
-  const ask = async (pod: PodSeen): Promise<PodSeen> => ({ ...pod, ...(await askAgent(pod, kubectl, timeout, signal)) });
+  const ask = async (pod: PodSeen): Promise<PodSeen> => ({
+    ...pod,
+    ...(await askAgent(pod, kubectl, timeout, signal)),
+  });
   return { sets, allPods, pods: (await inParallel(allPods.flatMap(podOf), ask)).sort(byName) };
 }
 

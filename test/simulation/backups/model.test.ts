@@ -26,9 +26,7 @@ async function expectSafety(histories: number): Promise<void> {
   for (const total of Object.values(totals)) expect(total).toBeGreaterThan(histories / 10);
 }
 
-test('no good backup is deleted, and no foreign data is restored, in 300 histories', () =>
-  expectSafety(300),
-);
+test('no good backup is deleted, and no foreign data is restored, in 300 histories', () => expectSafety(300));
 
 test('seed 3553: a tested backup survives a test that runs at the same time as two pruning Jobs', async () => {
   const { History } = await import('./history.js');
@@ -37,7 +35,11 @@ test('seed 3553: a tested backup survives a test that runs at the same time as t
   expect(history.ledger.violations).toEqual([]);
 });
 
-test('no good backup is deleted, and no foreign data is restored, in 10,000 histories', { tags: 'long', timeout: 1_800_000 }, () => expectSafety(10_000));
+test(
+  'no good backup is deleted, and no foreign data is restored, in 10,000 histories',
+  { tags: 'long', timeout: 1_800_000 },
+  () => expectSafety(10_000),
+);
 
 const SABOTAGES: readonly [what: string, module: string, replace: () => object, violation: string][] = [
   ['ignores collapses', 'contract/backups/catalog', () => ({ protectedCollapses: () => [] }), 'before a collapse'],
