@@ -33,7 +33,7 @@ interface JobRequest {
   readonly isOwned?: boolean;
 }
 
-/** Runs the backup program in the cluster, where the bucket's credentials are, from the templates of the CronJobs. */
+/** Runs the backup program in Jobs made from the CronJobs' templates. Only the cluster has the bucket's credentials. */
 export class BackupJobs {
   readonly names: Names;
 

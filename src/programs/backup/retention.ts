@@ -54,7 +54,7 @@ function hasFailedTest({ tested }: Backup): boolean {
   return tested?.problem !== undefined;
 }
 
-/** As in restic, periods without a backup do not count. */
+/** Returns the newest backup of each of the last `count` periods. Periods without a backup do not count. */
 function newestPerPeriod(backups: readonly Backup[], periodOf: (time: string) => string, count = 0): Backup[] {
   const newest = new Map<string, Backup>();
   for (const backup of backups) {

@@ -52,9 +52,12 @@ describe('status', () => {
     // A pipe gets no colours.
     expect(stdout).not.toContain('\x1b');
     const place = ['--context', 'there', '--namespace', 'caches'];
-    expect(standIn.calls.map(({ words }) => words.slice(0, 4))).toEqual(Array(5).fill(place));
+    expect(standIn.calls.map(({ words }) => words.slice(0, 4))).toEqual(Array(6).fill(place));
     const [list, ...execs] = standIn.calls.map(({ words }) => words.slice(4).join(' '));
-    expect(execs.pop()).toBe('get services -l redis-sentinel.cdk8s.io/switched-to=cache -o json');
+    expect(execs.splice(3).sort()).toEqual([
+      'get cronjobs,jobs,deployments -l app.kubernetes.io/name=redis-sentinel,app.kubernetes.io/instance=cache -o json',
+      'get services -l redis-sentinel.cdk8s.io/switched-to=cache -o json',
+    ]);
     expect(list).toBe(
       'get pods,statefulsets -l app.kubernetes.io/name=redis-sentinel,app.kubernetes.io/instance=cache -o json',
     );

@@ -33,7 +33,7 @@ export interface BackupStoreProps {
   readonly egress?: readonly NetworkEgressRule[];
 }
 
-/** When backups are taken, where they go, and how long they are kept. */
+/** The schedule, destination and retention of backups. */
 export interface BackupProps extends BackupStoreProps {
   /** The backup schedule, as a cron expression in UTC. `0 3 * * *` is every night at 03:00. */
   readonly schedule: string;

@@ -5,7 +5,7 @@ import { SentinelSource } from '../../../../src/programs/backup/source.js';
 import { endsWithTest } from '../../../support/ends-with.js';
 import { objectsOf } from './rehearsed.js';
 
-export const BACKUP_LOGIN = { user: 'backup', password: 'only for backups' } as const;
+const BACKUP_LOGIN = { user: 'backup', password: 'only for backups' } as const;
 
 /** Starts a topology with `backup`, and connects to it as a backup pod does, without the topology's password. */
 export async function backedUpRehearsal(props: RedisSentinelProps = {}) {
