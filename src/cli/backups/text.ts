@@ -8,13 +8,17 @@ const MAX_FLUSHES = 10;
 /** Formats the backups of all incarnations, the most recently active one first. @param running the running ID */
 export function catalogText({ namespace, incarnations }: Catalog, running: string | undefined, now: number): string {
   if (incarnations.length === 0) return 'There are no backups yet.';
+  const isRunning = (entry: CatalogEntry) => entry.id === running && entry.namespace === namespace;
   const newest = ({ backups }: CatalogEntry) => backups[0]?.time ?? '';
   const sorted = incarnations.toSorted((a, b) => newest(b).localeCompare(newest(a)));
   const blocks = sorted.map((entry) => {
-    const isRunning = entry.id === running && entry.namespace === namespace;
-    const heading = `Incarnation ${entry.id} in namespace ${entry.namespace}${isRunning ? ' (running)' : ''}`;
+    const heading = `Incarnation ${entry.id} in namespace ${entry.namespace}${isRunning(entry) ? ' (running)' : ''}`;
     return [heading, ...incarnationLines(entry, now).map((line) => `  ${line}`)].join('\n');
   });
+  // `restore --replace` needs the running ID, and a topology that was just recreated has no folder in the bucket yet.
+  if (running !== undefined && !incarnations.some(isRunning)) {
+    blocks.unshift(`Incarnation ${running} in namespace ${namespace} (running)\n  No backup yet.`);
+  }
   return blocks.join('\n\n');
 }
 

@@ -114,7 +114,7 @@ it('row 40: a FLUSHALL is undone under the old address in three commands', () =>
     await statusShows(/^cache: healthy.*\nlast good backup: .* 2000 keys/, 0);
   }));
 
-it("row 30: a namesake in another namespace neither prunes nor restores production's backups", async () => {
+it("row 30: a namesake in another namespace neither prunes nor restores production's backups", long, async () => {
   const file = fileWith('keep: 1, timeout: 40s');
   const staging = await Deployment.create(rendered(file), 'backup-staging');
   const other = new Shell(staging.kubectl.namespace, { 'rclone.conf': store });

@@ -53,6 +53,15 @@ test('backups lists each incarnation with its flushes and collapses, and deletes
   expect([job.metadata.ownerReferences, deletesJob(standIn)]).toEqual([undefined, true]);
 });
 
+test('backups names the running incarnation before it has a backup', async () => {
+  const lost = incarnation('cccc3333', { backups: [backupOn(20)] });
+  const standIn = new StandIn({ ...jobAnswers(EVENTS.listed(catalogOf(lost))), ...memberAnswers('active') });
+  const { stdout } = await standIn.run('backups', 'cache');
+  expect(stdout).toMatch(
+    /^Incarnation aaaa1111aaaa1111 in namespace shop \(running\)\n {2}No backup yet\.\n\nIncarnation cccc3333/,
+  );
+});
+
 test('backup waits for a Job that counts as a run of the CronJob', async () => {
   const standIn = new StandIn(jobAnswers(EVENTS.taken));
   expect(await standIn.run('backup', 'cache')).toEqual({ status: 0, stdout: 'Took the backup.\n', stderr: '' });
