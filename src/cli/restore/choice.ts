@@ -1,5 +1,10 @@
-import type { Catalog, CatalogEntry } from '../../contract/backups/catalog.js';
-import { chooseBackup, chooseIncarnation, type RestoreSelector } from '../../contract/backups/selection.js';
+import type { Backup, Catalog, CatalogEntry } from '../../contract/backups/catalog.js';
+import {
+  checkIsLatest,
+  chooseBackup,
+  chooseIncarnation,
+  type RestoreSelector,
+} from '../../contract/backups/selection.js';
 
 /** A selector that names its incarnation, so that it means the same in every Job and on every later run. */
 export interface RestoreChoice {
@@ -44,13 +49,24 @@ function pinPoint(
     const known = windows.map(({ from, to }) => `${from} to ${to}`).join(', ') || "none, which needs 'continuous'";
     throw new Error(`${time} is not in a recovery window of ${entry.folder}. Its windows: ${known}.`);
   }
+  if (backup === undefined) return pinLatest(entry, isRunning);
   const chosen = chooseBackup(entry, backup);
-  const end = backup === undefined ? windows.at(-1)?.to : undefined;
-  const dump = `the backup ${chosen.name} with ${chosen.keys} keys`;
+  return { selector: { backup: chosen.name }, description: dumpText(chosen) };
+}
+
+function pinLatest(entry: CatalogEntry, isRunning: boolean): RestoreChoice {
+  const chosen = chooseBackup(entry);
+  const end = entry.windows.at(-1)?.to;
   if (end === undefined || Date.parse(end) < Date.parse(chosen.time)) {
+    checkIsLatest(entry, chosen.time);
     // An incarnation that has stopped may have a last segment that is too short to form a window.
-    return { selector: isRunning || backup !== undefined ? { backup: chosen.name } : {}, description: dump };
+    return { selector: isRunning ? { backup: chosen.name } : {}, description: dumpText(chosen) };
   }
+  checkIsLatest(entry, end);
   // The latest state of a running incarnation keeps changing, so the test and the restore would load different data.
-  return { selector: isRunning ? { time: end } : {}, description: `${dump} and the archive until ${end}` };
+  return { selector: isRunning ? { time: end } : {}, description: `${dumpText(chosen)} and the archive until ${end}` };
+}
+
+function dumpText({ name, keys }: Backup): string {
+  return `the backup ${name} with ${keys} keys`;
 }

@@ -5,7 +5,7 @@ import { incarnationsOf, runningId } from '../backups/incarnation.js';
 import type { BackupJobs } from '../shared/backup-jobs.js';
 import { observeMembers } from '../status/observe.js';
 import { pinSelector, type RestoreChoice } from './choice.js';
-import { removeRecoveryConfigMap, wipe } from './wipe.js';
+import { removeRecoveryConfigMap, replacedByRecovery, wipe } from './wipe.js';
 
 export interface InPlaceOptions {
   readonly selector: RestoreSelector;
@@ -18,7 +18,7 @@ export interface InPlaceOptions {
 
 export type InPlaceResult = RestoreChoice &
   (
-    | { readonly outcome: 'needs-confirmation'; readonly running: string }
+    | { readonly outcome: 'needs-confirmation'; readonly running: string; readonly isActive: boolean }
     | { readonly outcome: 'restored'; readonly message: string; readonly previousData?: string }
   );
 
@@ -40,14 +40,16 @@ const NEEDED_PERMISSIONS = [
 export async function restoreInPlace(jobs: BackupJobs, options: InPlaceOptions): Promise<InPlaceResult> {
   const { replace } = options;
   await jobs.cronJob(jobs.names.recovery);
-  const running = await activeIncarnation(jobs);
-  if (running !== undefined && replace !== undefined && running !== replace) {
+  const { id, isActive } = await currentIncarnation(jobs);
+  const running = isActive ? id : undefined;
+  if (isActive && replace !== undefined && id !== replace) await refuseOtherIncarnation(jobs, id, replace);
+  const choice = pinSelector(await jobs.catalog(), options.selector, running ?? replace);
+  if (replace === undefined) return { ...choice, outcome: 'needs-confirmation', running: id, isActive };
+  if (namesPoint(choice.selector) && !namesPoint(options.selector)) {
     throw new Error(
-      `The running incarnation is ${running}, not ${replace}. Nothing was changed. An earlier run of this command may have replaced it already.`,
+      `Choose the point to restore with --backup, --time or --before-flush. The latest state of ${replace} is the data that you are replacing. Nothing was changed.`,
     );
   }
-  const choice = pinSelector(await jobs.catalog(), options.selector, running ?? replace);
-  if (running !== undefined && replace === undefined) return { ...choice, outcome: 'needs-confirmation', running };
   const env = {
     [SELECTOR_VARIABLE]: JSON.stringify(choice.selector),
     ALLOW_FUNCTIONS: options.allowFunctions ? 'yes' : 'no',
@@ -56,7 +58,7 @@ export async function restoreInPlace(jobs: BackupJobs, options: InPlaceOptions):
   try {
     if (running !== undefined) {
       jobs.report(`Deleting the pods and volumes of incarnation ${running}.`);
-      await wipe(jobs);
+      await wipe(jobs, running);
     }
     const { message } = await jobs.run('restored', { cronJob: jobs.names.recovery, env, spec: { backoffLimit: 2 } });
     await removeRecoveryConfigMap(jobs);
@@ -68,6 +70,22 @@ export async function restoreInPlace(jobs: BackupJobs, options: InPlaceOptions):
       `${(error as Error).message}\nThe restore is unfinished. Fix the cause, and run the command again.`,
     );
   }
+}
+
+function namesPoint({ backup, time, beforeFlush }: RestoreSelector): boolean {
+  return (backup ?? time ?? beforeFlush) !== undefined;
+}
+
+/** The restore Job can outlive a command that was killed. Its ConfigMap would make every later empty start read-only. */
+async function refuseOtherIncarnation(jobs: BackupJobs, running: string, replace: string): Promise<never> {
+  const mismatch = `The running incarnation is ${running}, not ${replace}.`;
+  if ((await replacedByRecovery(jobs)) !== replace) {
+    throw new Error(`${mismatch} Nothing was changed. An earlier run of this command may have replaced it already.`);
+  }
+  await removeRecoveryConfigMap(jobs);
+  throw new Error(
+    `${mismatch} An interrupted run replaced it, so only that run's ConfigMap was deleted now. Check the data, and run 'backup'.`,
+  );
 }
 
 /** Runs every step that can refuse the restore without damage. @returns the backup of the current data */
@@ -92,12 +110,13 @@ async function prepare(jobs: BackupJobs, running: string, env: Record<string, st
     const taking = jobs.run('taken', { cronJob: jobs.names.backup, env: { KEEP: undefined } });
     ({ backup } = await taking.catch(unchanged('The current data could not be backed up (see --skip-backup).')));
   }
-  if ((await activeIncarnation(jobs)) !== running) throw new Error('The incarnation has changed. Nothing was deleted.');
+  const { id, isActive } = await currentIncarnation(jobs);
+  if (!isActive || id !== running) throw new Error('The incarnation has changed. Nothing was deleted.');
   return backup;
 }
 
-/** @returns the ID of the incarnation, or undefined if the topology is receiving and so has accepted no writes */
-async function activeIncarnation({ names, kubectl, signal }: BackupJobs): Promise<string | undefined> {
+/** An incarnation that is not active is receiving, and so has accepted no writes. */
+async function currentIncarnation({ names, kubectl, signal }: BackupJobs): Promise<{ id: string; isActive: boolean }> {
   const { sets, pods, allPods } = await observeMembers(names.topology, kubectl, signal);
   if (allPods.some(({ metadata }) => metadata.labels?.[COMPONENT] === 'mover')) {
     throw new Error("A mover could overwrite or spread the restored data. Remove 'migrateFrom' or 'migrateTo' first.");
@@ -109,9 +128,11 @@ async function activeIncarnation({ names, kubectl, signal }: BackupJobs): Promis
       `Only ${answering} of ${members} agents reply, and a restore needs all of them. Check with 'status'.`,
     );
   }
-  if (incarnationsOf(pods).every(({ phase }) => phase === 'receiving')) return undefined;
+  const incarnations = incarnationsOf(pods);
   const id = runningId(pods);
-  if (id !== undefined && incarnationsOf(pods).some(({ phase }) => phase === 'active')) return id;
+  // Any value of --replace confirms the restore of a receiving topology, which may have no common ID yet.
+  if (incarnations.every(({ phase }) => phase === 'receiving')) return { id: id ?? 'receiving', isActive: false };
+  if (id !== undefined && incarnations.some(({ phase }) => phase === 'active')) return { id, isActive: true };
   throw new Error('The servers have not agreed on an incarnation yet. Try again in a few seconds.');
 }
 

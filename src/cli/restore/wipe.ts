@@ -12,15 +12,16 @@ const START_TIMEOUT_MS = 15 * 60_000;
  * Deletes the volumes and pods of all servers and Sentinels. The StatefulSets recreate them empty and in the receiving
  * phase, because the agents read the recovery ConfigMap. No object of the manifests changes, so GitOps has nothing to
  * revert, and the Services keep their addresses.
+ * @param replaces the ID of the incarnation that is deleted
  */
-export async function wipe(jobs: BackupJobs): Promise<void> {
+export async function wipe(jobs: BackupJobs, replaces: string): Promise<void> {
   const { kubectl, names } = jobs;
   const old = await listMembers(jobs);
   const configMap = {
     apiVersion: 'v1',
     kind: 'ConfigMap',
     metadata: { name: names.recovery },
-    data: { receive: 'yes' },
+    data: { receive: 'yes', replaces },
   };
   // Ctrl-C does not interrupt these three steps. A volume is only deleted once its pod is gone.
   await kubectl.run(['apply', '-f', '-'], { stdin: JSON.stringify(configMap), undisturbed: true });
@@ -33,6 +34,12 @@ export async function wipe(jobs: BackupJobs): Promise<void> {
 /** Ends a recovery. Pods that lose their volumes later start as usual again. */
 export async function removeRecoveryConfigMap({ kubectl, names }: BackupJobs): Promise<void> {
   await kubectl.run(['delete', 'configmap', names.recovery, '--ignore-not-found'], { undisturbed: true });
+}
+
+/** Returns the ID of the incarnation that an unfinished recovery replaces, or an empty text. */
+export async function replacedByRecovery({ kubectl, names, signal }: BackupJobs): Promise<string> {
+  const command = ['get', 'configmap', names.recovery, '--ignore-not-found', '-o', 'jsonpath={.data.replaces}'];
+  return (await kubectl.run(command, { signal })).trim();
 }
 
 async function waitUntilReceiving(jobs: BackupJobs, oldUids: ReadonlySet<string | undefined>): Promise<void> {

@@ -70,7 +70,7 @@ export interface IncarnationBackups {
   readonly id: string;
   /** The newest backup comes first. */
   readonly backups: readonly Backup[];
-  /** Manifests that were ignored, each with the reason. */
+  /** Manifests that were ignored. Each line starts with the file's name, and gives the reason. */
   readonly invalid: readonly string[];
 }
 

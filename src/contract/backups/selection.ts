@@ -60,15 +60,14 @@ function candidates<T extends IncarnationBackups>(
   const local = usable.filter((one) => one.namespace === namespace);
   const current = local.find(({ id }) => id === running);
   if (!current) return local;
+  const second = time ?? beforeFlush;
+  // The archive can hold data even if all backups are empty.
+  if (second !== undefined && current.backups.some((one) => one.time <= second)) return [current];
   // A topology that was recreated empty has backups too, but restoring them would only repeat the loss.
   if (current.backups.every(({ keys }) => keys === 0) && local.length > 1) {
     return local.filter((one) => one !== current);
   }
-  const second = time ?? beforeFlush;
-  const isInCurrent = current.backups.some((one) =>
-    backup === undefined ? second !== undefined && one.time <= second : one.name.startsWith(backup),
-  );
-  return isInCurrent ? [current] : local;
+  return backup !== undefined && current.backups.some(({ name }) => name.startsWith(backup)) ? [current] : local;
 }
 
 /**
@@ -82,4 +81,18 @@ export function chooseBackup({ backups, folder }: IncarnationBackups, name?: str
   const names = backups.slice(0, 10).map((one) => one.name);
   const problem = chosen ? 'several backups' : 'no valid backup';
   throw new Error(`${folder} has ${problem} named ${name ?? 'latest'}. Its backups: ${names.join(', ') || 'none'}.`);
+}
+
+/**
+ * Prevents an older state from being restored as the latest one. Files that are dated in the future are not backups.
+ * @param end the time of the latest state that can be restored, in UTC
+ * @throws Error if an invalid backup is newer than that
+ */
+export function checkIsLatest({ invalid, folder }: IncarnationBackups, end: string): void {
+  const damaged = invalid.find((reason) => {
+    const time = Date.parse(reason.replace(/^(.{10})T(\d\d)-(\d\d)-(\d\d)Z.*/s, '$1T$2:$3:$4Z'));
+    return Date.parse(end) < time && time <= Date.now();
+  });
+  if (damaged === undefined) return;
+  throw new Error(`The latest state of ${folder} cannot be restored: ${damaged}. Choose a time or a backup.`);
 }

@@ -5,9 +5,14 @@ import {
   type IncarnationBackups,
   type Manifest,
 } from '../../contract/backups/catalog.js';
-import { chooseBackup, chooseIncarnation, type RestoreSelector } from '../../contract/backups/selection.js';
+import {
+  checkIsLatest,
+  chooseBackup,
+  chooseIncarnation,
+  type RestoreSelector,
+} from '../../contract/backups/selection.js';
 import { archiveIn, partsIn } from './archive/contents.js';
-import { flushesOf, missingIn, planAfter, planBeforeFlush, planFor, timeText, windowsOf } from './archive/coverage.js';
+import { flushesOf, missingIn, planBeforeFlush, planFor, planLatest, timeText, windowsOf } from './archive/coverage.js';
 import type { Part } from './archive/parts.js';
 import { readIncarnations } from './catalog.js';
 import { dumpOf } from './manifest.js';
@@ -97,10 +102,11 @@ function planOf(incarnation: IncarnationBackups, parts: readonly Part[], selecto
       last.begin > second ? `until ${timeText(before.end)}, when an archiver outage began` : `until ${time}`;
     return { ...plan, until: second, point };
   }
-  const plan = planAfter(chooseBackup(incarnation, selector.backup), parts);
+  const plan = planLatest(chooseBackup(incarnation, selector.backup), parts, backups);
   const last = plan.parts.at(-1);
   const [missing] = missingIn(parts, last?.end ?? Date.parse(plan.base.time) / 1000);
   if (missing) throw new Error(`The latest writes cannot be restored: ${missing}. Choose a time or a backup.`);
+  if (selector.backup === undefined) checkIsLatest(incarnation, last ? timeText(last.end) : plan.base.time);
   return { ...plan, until, point: last ? `until ${timeText(last.end)}` : '' };
 }
 

@@ -33,6 +33,7 @@ function cluster(phases: Phase[], events: BackupEvent[], more: Answers = {}) {
     auth: {},
     apply: {},
     delete: {},
+    'get configmap': {},
     ...more,
   });
 }
@@ -103,6 +104,30 @@ describe('restore in place', () => {
     expect((await standIn.run(...UNDO, '--replace', RUNNING)).status).toBe(0);
     expect(steps(standIn)).toEqual(['list', 'restore', 'delete configmap cache-recovery', 'take']);
   });
+
+  test('only previews without --replace, even if a restore is unfinished', async () => {
+    const standIn = cluster(['receiving'], [LISTED, EVENTS.restored, EVENTS.taken]);
+    const { status, stdout } = await standIn.run(...UNDO);
+    expect([status, steps(standIn)]).toEqual([1, ['list']]);
+    expect(stdout).toContain('--replace bbbb2222bbbb2222');
+  });
+
+  test('does not take the backup of the replaced data for the latest point when it is repeated', async () => {
+    const flushed = incarnation(RUNNING, { backups: [backupOn(23, { keys: 0 }), backupOn(22)] });
+    const standIn = cluster(['receiving'], [EVENTS.listed(catalogOf(flushed)), EVENTS.restored, EVENTS.taken]);
+    const { status, stderr } = await standIn.run('restore', 'cache', '--replace', RUNNING);
+    expect([status, steps(standIn)]).toEqual([1, ['list']]);
+    expect(stderr).toContain('--backup, --time or --before-flush');
+  });
+
+  test.each([
+    ['cccc3333', ['delete configmap cache-recovery']],
+    [RUNNING, []],
+  ])('cleans up after a Job that outlived the command, if the ConfigMap replaces %s', async (replaces, expected) => {
+    const standIn = cluster(['active'], [], { 'get configmap': { out: replaces } });
+    expect((await standIn.run(...UNDO, '--replace', 'cccc3333')).status).toBe(1);
+    expect(steps(standIn)).toEqual(expected);
+  });
 });
 
 describe('the choice of the incarnation', () => {
@@ -123,6 +148,19 @@ describe('the choice of the incarnation', () => {
   test('finds a flush in the running incarnation, although earlier ones exist', () => {
     const { selector } = pinSelector(catalogOf(lost, FLUSHED), { beforeFlush: FLUSH_TIME }, RUNNING);
     expect(selector.incarnation).toBe(`shop_${RUNNING}`);
+  });
+
+  test('finds a flush in the running incarnation, although its only backup is from its empty start', () => {
+    const young = { ...FLUSHED, backups: [backupOn(22, { keys: 0 })] };
+    const { selector } = pinSelector(catalogOf(lost, young), { beforeFlush: FLUSH_TIME }, RUNNING);
+    expect(selector.incarnation).toBe(`shop_${RUNNING}`);
+  });
+
+  test('does not fall back to an older backup if the newest one is damaged', () => {
+    const invalid = ['2026-12-22T10-00-00Z-abcd.json is ignored because its dump is missing'];
+    expect(() => pinSelector(catalogOf(incarnation(RUNNING, { invalid })), {}, RUNNING)).toThrow('dump is missing');
+    // The archive reaches beyond the damaged backup, so nothing is lost.
+    expect(pinSelector(catalogOf({ ...FLUSHED, invalid }), {}, RUNNING).selector.time).toBe('2026-12-22T14:05:00Z');
   });
 
   test('refuses a time outside the recovery windows', () => {

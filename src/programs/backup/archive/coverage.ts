@@ -97,13 +97,21 @@ export function planBeforeFlush<B extends Base>(second: number, parts: readonly 
   return undefined;
 }
 
-/** Plans a restore of a dump and of everything that was archived after it. */
-export function planAfter<B extends Base>(base: B, parts: readonly Part[]): Plan<B> {
-  for (const chain of chainsOf(parts)) {
-    const plan = planUpTo(chain, [base]);
-    if (plan) return plan;
-  }
-  return { base, parts: [] };
+/**
+ * Plans a restore of everything that was saved. A dump from just before a failover can match no segment, because the
+ * archive continued under another replication ID. An older dump and the archive then reach further than the newest dump.
+ */
+export function planLatest(newest: Manifest, parts: readonly Part[], bases: readonly Manifest[]): Plan<Manifest> {
+  const chains = chainsOf(parts);
+  const plans = (from: readonly Manifest[]) => chains.flatMap((chain) => planUpTo(chain, from) ?? []);
+  const [own = { base: newest, parts: [] }] = plans([newest]);
+  const [other] = plans(bases);
+  const last = other?.parts.at(-1);
+  if (!other || !last) return own;
+  // Within one replication ID, offsets are more reliable than the clocks of two pods.
+  const isDumpAhead = last.replicationId === newest.replicationId && last.to < newest.offset;
+  const ownEnd = own.parts.at(-1)?.end ?? Date.parse(newest.time) / 1000;
+  return last.end > ownEnd && !isDumpAhead ? other : own;
 }
 
 /** Starts from the latest dump in the chain, so that as little as possible is replayed. */
