@@ -229,7 +229,14 @@ export class Mover {
   private async runSteps(start: CutoverState, context: Omit<CutoverContext, 'ledger' | 'connections'>) {
     const connections = new Task();
     const steps = new CutoverSteps({ ...context, connections, ledger: this.ledger });
-    const finished = await runCutover(start, (step) => steps.perform(step)).finally(() => connections.stop());
+    const durations: string[] = [];
+    const finished = await runCutover(start, (step) => {
+      const startedAt = performance.now();
+      return steps
+        .perform(step)
+        .finally(() => durations.push(`${step} ${Math.round(performance.now() - startedAt)} ms`));
+    }).finally(() => connections.stop());
+    context.log({ event: 'progress', message: `Steps: ${durations.join(', ')}.` });
     return { ...finished, isFrozen: steps.isFrozen };
   }
 

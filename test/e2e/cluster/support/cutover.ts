@@ -31,6 +31,7 @@ export class Cutover {
   /** @returns for how long nobody could write, in ms */
   async run(...options: string[]): Promise<number> {
     const said = await this.order(...options);
+    console.log(said);
     return Number(/Writes were paused for (\d+) ms/.exec(said)?.[1]);
   }
 
