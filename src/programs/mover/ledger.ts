@@ -22,6 +22,7 @@ export type Agents = Pick<ReceivingTopology, 'status' | 'order'>;
 /** Reads and writes the record of which side accepts writes. A write counts once a majority of the agents has stored it. */
 export class Ledger {
   private readonly ordinals: readonly number[];
+  private readonly lastOrders = new Map<number, Promise<unknown>>();
 
   constructor(
     private readonly agents: Agents,
@@ -51,6 +52,8 @@ export class Ledger {
   async begin(ownership: KnownOwnership): Promise<KnownOwnership> {
     const record = pending(ownership.record, this.migration);
     await this.store(ownership, record);
+    // Otherwise the promotion would wait for this write while applications are paused.
+    if (ownership.isReceiving) await this.lastOrders.get(HEAD_ORDINAL);
     return { ...ownership, record };
   }
 
@@ -86,7 +89,8 @@ export class Ledger {
 
   /** Sends an order about the load to the head. */
   async orderHead(order: UnsignedOrder): Promise<void> {
-    await this.agents.order(HEAD_ORDINAL, await this.agents.status(HEAD_ORDINAL), order);
+    const { agents } = this;
+    await this.inTurn(HEAD_ORDINAL, async () => agents.order(HEAD_ORDINAL, await agents.status(HEAD_ORDINAL), order));
   }
 
   private async store(ownership: KnownOwnership, record: WriterRecord, newestVersion = record.version): Promise<void> {
@@ -95,18 +99,22 @@ export class Ledger {
   }
 
   /** The nonce makes the check and the order one atomic step, so a mover that was replaced cannot undo a newer decision. */
-  private async send(
-    ordinal: number,
-    { id, isReceiving }: KnownOwnership,
-    newestVersion: number,
-    order: UnsignedOrder,
-  ) {
-    const status = await this.agents.status(ordinal);
-    const isPromoted = isReceiving && status.phase !== 'receiving';
-    if (status.id !== id || isPromoted || versionAt(status) > newestVersion) {
-      throw new Error(`The state of server ${ordinal} has changed in the meantime.`);
-    }
-    return this.agents.order(ordinal, status, order);
+  private send(ordinal: number, { id, isReceiving }: KnownOwnership, newestVersion: number, order: UnsignedOrder) {
+    return this.inTurn(ordinal, async () => {
+      const status = await this.agents.status(ordinal);
+      const isPromoted = isReceiving && status.phase !== 'receiving';
+      if (status.id !== id || isPromoted || versionAt(status) > newestVersion) {
+        throw new Error(`The state of server ${ordinal} has changed in the meantime.`);
+      }
+      return this.agents.order(ordinal, status, order);
+    });
+  }
+
+  /** An agent refuses an order while it executes another one, and a write returns before the slowest agent has replied. */
+  private inTurn<T>(ordinal: number, work: () => Promise<T>): Promise<T> {
+    const result = (this.lastOrders.get(ordinal) ?? Promise.resolve()).then(work, work);
+    this.lastOrders.set(ordinal, result);
+    return result;
   }
 }
 

@@ -1,0 +1,23 @@
+import { setTimeout as sleep } from 'node:timers/promises';
+import { expect, test } from 'vitest';
+import type { IncarnationStatus } from '../../../../src/contract/receiving.js';
+import type { KnownOwnership } from '../../../../src/programs/mover/decide/ownership.js';
+import { type Agents, Ledger } from '../../../../src/programs/mover/ledger.js';
+
+test('the promotion does not collide with an earlier order that the head is still executing', async () => {
+  const status: IncarnationStatus = { version: 1, id: 'id', phase: 'receiving', nonce: '' };
+  const busy = new Set<number>();
+  const agents: Agents = {
+    status: async () => status,
+    async order(ordinal, _, { order }) {
+      if (busy.has(ordinal)) throw new Error('Another order is being executed.');
+      busy.add(ordinal);
+      await sleep(ordinal === 0 ? 50 : 0);
+      busy.delete(ordinal);
+      return order === 'promote' ? { ...status, phase: 'active' } : status;
+    },
+  };
+  const ledger = new Ledger(agents, 3, { direction: 'from', external: 'redis' });
+  const pending = await ledger.begin((await ledger.read()) as KnownOwnership);
+  await expect(ledger.commit(pending, 0)).resolves.toBeUndefined();
+});
