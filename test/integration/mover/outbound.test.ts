@@ -51,13 +51,21 @@ async function copy(
   const roles = new Roles(options, { kind: 'known', id, record, isReceiving: false, witnesses: [] });
   const task = new Task();
   onTestFinished(() => task.stop());
-  const { sync } = await startOutbound(roles, { task, isDiscarded, mayProbe: false, onCopying() {} }).catch(
-    (error: Error) => {
-      task.stop(error);
-      throw error;
-    },
-  );
-  return { sync, task, caughtUp: () => writer.onMaster((master) => sync.catchUp(master)) };
+  const { sync, follower: master } = await startOutbound(roles, {
+    task,
+    isDiscarded,
+    mayProbe: false,
+    onCopying() {},
+  }).catch((error: Error) => {
+    task.stop(error);
+    throw error;
+  });
+  return {
+    sync,
+    task,
+    monitor: () => master.monitor(sync),
+    caughtUp: () => writer.onMaster((master) => sync.catchUp(master)),
+  };
 }
 
 async function expectSame(source: PlainServer, target: PlainServer): Promise<void> {
@@ -210,6 +218,18 @@ test.each([
   expect(await target.ask('MGET', 'old', 'new')).toEqual(['1', null]);
   await (await copy(source, target, { isDiscarded: true })).caughtUp();
   await expectSame(source, target);
+});
+
+test('a server that has restarted without its marker is not fenced again', async () => {
+  const [source, target] = await Promise.all([server(), server()]);
+  const { monitor } = await copy(source, target, { epoch: 1, isDiscarded: true });
+  await target.ask('ACL', 'SETUSER', 'default', '+@write');
+  await monitor();
+  expect(await takesWrites(target)).toBe(false);
+  await target.end();
+  await target.start();
+  await monitor().catch(() => {});
+  expect(await takesWrites(target)).toBe(true);
 });
 
 test('a target that has data, is a Cluster, or is too small is refused', async () => {

@@ -26,7 +26,7 @@ const OPTIONAL_IF_FORCED: readonly CutoverStep[] = ['pause', 'drain', 'fence', '
 export interface RunningCutover {
   readonly step: CutoverStep;
   readonly isForced: boolean;
-  /** The first failure so far. */
+  /** The failure to report. */
   readonly failure?: string;
 }
 
@@ -59,7 +59,8 @@ export function next(state: RunningCutover, event: StepResult): CutoverState {
     case 'succeeded':
       return advance(state);
     case 'failed':
-      return fail({ ...state, failure: state.failure ?? event.reason });
+      // In a forced cutover, a failed commit matters more than the failures that were tolerated before it.
+      return fail({ ...state, failure: state.step === 'commit' ? event.reason : (state.failure ?? event.reason) });
   }
 }
 

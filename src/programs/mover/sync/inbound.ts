@@ -7,6 +7,7 @@ import { convertDump } from '../../replication/rdb/convert.js';
 import type { Chunks } from '../../replication/rdb/header.js';
 import { type Position, SourceLink, SyncRefused } from '../../replication/source-link.js';
 import { errorCount } from '../../replication/verify-copy.js';
+import { retry } from '../../runtime/retry.js';
 import { ByteClient } from '../byte-client.js';
 import { assertCapacity, assertNotCluster } from '../capacity.js';
 import { canResume, includesHistory } from '../decide/sync-plan.js';
@@ -32,6 +33,8 @@ interface Attempt extends SessionOptions {
   /** Whether a full sync would replace data that nobody has ordered to discard. */
   readonly isProtected: boolean;
 }
+
+const RECONNECT_TIMEOUT_MS = 30_000;
 
 type Started = HeadLink & { readonly sync: Sync };
 
@@ -87,6 +90,13 @@ export class Inbound {
       throw new Error("Server 0 has restarted since the copy. See 'Promote a topology by hand' in docs/migration.md.");
     }
     link.resume(requested);
+    // The agents wait only briefly for all servers to be in sync, so the mover waits for that first.
+    const verify = () =>
+      this.head.topology.verify(
+        { position: requested, errors: 0 },
+        { signal: AbortSignal.timeout(RECONNECT_TIMEOUT_MS) },
+      );
+    await retry(verify, { delayMs: 50, timeoutMs: RECONNECT_TIMEOUT_MS });
     return requested.offset;
   }
 

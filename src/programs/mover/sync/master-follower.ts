@@ -56,6 +56,22 @@ export class MasterFollower implements Follower {
     if (!this.isFenced) return;
     const { roles } = this;
     await roles.assertDistinct();
-    await roles.follower.onServers((server) => roles.fence.apply(server));
+    await fenceFollower(roles, this.client);
+  }
+}
+
+/**
+ * Fences the follower, unless its master has been replaced. A server that has restarted may hold unrelated data.
+ * @param client the connection on which the marker was verified
+ */
+export async function fenceFollower({ follower, fence }: Roles, client: ByteClient): Promise<void> {
+  const servers = await follower.servers();
+  try {
+    const [verified, current] = await Promise.all([client.info('server'), servers[0].info('server')]);
+    if (verified.get('run_id') !== current.get('run_id')) throw new Error(`${servers[0].address} is a new master.`);
+    const [ofMaster] = await Promise.allSettled(servers.map((server) => fence.apply(server)));
+    if (ofMaster?.status === 'rejected') throw ofMaster.reason;
+  } finally {
+    for (const server of servers) server.close();
   }
 }

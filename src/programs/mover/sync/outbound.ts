@@ -12,7 +12,7 @@ import { unlessWithheld } from '../refusal.js';
 import type { Roles } from '../roles.js';
 import type { Task } from '../task.js';
 import { ExpiryProbes } from './expiry-probes.js';
-import { MasterFollower } from './master-follower.js';
+import { fenceFollower, MasterFollower } from './master-follower.js';
 import { MasterSink } from './master-sink.js';
 import { NeedsOrder, type Session, type SessionOptions } from './session.js';
 import { checkpointOfDump, hashesWithFieldTtls, startCommandSync } from './start-command-sync.js';
@@ -36,7 +36,7 @@ export async function startOutbound(roles: Roles, options: SessionOptions): Prom
     throw needsOrder(roles, `The ${roles.followerName} is not a copy of the ${roles.writerName}.`);
 
   const isFenced = plan.shouldFence && (await roles.follower.onMaster(whyNotFenceable)) === undefined;
-  if (isFenced) await roles.follower.onServers((server) => roles.fence.apply(server));
+  if (isFenced) await fenceFollower(roles, observer);
   const client = task.own(new ByteClient(isFenced ? roles.fence.bypass(master) : master));
   // Every transaction is conditional on the marker, so two movers can never both apply the same commands.
   await client.ask('WATCH', MARKER_KEY);

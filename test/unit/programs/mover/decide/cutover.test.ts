@@ -113,6 +113,17 @@ describe.each(['from', 'to'] as const)('a migration %s an external Redis', (dire
     expectSafe(world, 'target');
   });
 
+  test('a forced cutover reports why its commit failed, not that the source is down', async () => {
+    const world = new World(direction);
+    world.source.isUp = false;
+    const finished = await cutOver(
+      world,
+      (step) => Object.assign(world.agents, { reachable: step === 'commit' ? [] : [0, 1, 2] }),
+      true,
+    );
+    expect(finished?.failure).toBe('no reply');
+  });
+
   test('a forced cutover needs no source, and leaves no marker that would promise equal data', async () => {
     const world = new World(direction);
     const finished = await cutOver(world, (step) => Object.assign(world.source, { isUp: step !== 'confirm' }), true);
