@@ -95,7 +95,8 @@ export class CutoverSteps {
     const { session } = this;
     const verify = async () => {
       await session.sync.catchUp(writer);
-      await hold.assertHeld();
+      // Of two cutovers that start at once, at least one sees the other's user by now.
+      await Promise.all([hold.assertHeld(), this.context.roles.fence.assertNoOther(writer)]);
       if (session.sync.refusals.length > 0) throw new Error(session.sync.refusals[0]);
       await session.follower.verify();
       this.keys = await assertSameKeyCounts(writer, follower);

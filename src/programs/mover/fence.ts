@@ -70,9 +70,18 @@ export class Fence {
     await server.ask('ACL', 'DELUSER', ...own.map(({ name }) => name));
   }
 
-  async isApplied(server: Server): Promise<boolean> {
+  /**
+   * Throws if another migration has fenced the server, or is about to. Such a server only holds a copy, so moving its
+   * writes would leave two sides writable.
+   */
+  async assertNoOther(server: Server): Promise<void> {
     const names = await server.ask('ACL', 'USERS').catch(unlessWithheld);
-    return isList(names) && names.includes(this.owner);
+    const isForeign = (name: string) => name.startsWith(USER_PREFIX) && !name.startsWith(this.owner);
+    const other = isList(names) ? names.map(String).find(isForeign) : undefined;
+    if (other === undefined) return;
+    throw new Error(
+      `Another migration has moved the writes away from ${server.address}, and has created the ACL user ${other} there. Roll that migration back first. If its topology is gone, see 'Make the source writable by hand' in docs/migration.md.`,
+    );
   }
 }
 

@@ -13,10 +13,11 @@ import { withTimeout } from './task.js';
 
 const CATCH_UP_TIMEOUT_MS = 15_000;
 
-/** Throws the first reason why a cutover cannot start. It changes nothing. */
+/** Throws the first reason why a cutover cannot start. It changes no data. */
 export async function assertReady(roles: Roles, session: Session, request: CutoverRequest): Promise<void> {
-  const { writerName } = roles;
+  const { writerName, followerName } = roles;
   await roles.writer.onMaster(async (master) => {
+    await roles.fence.assertNoOther(master);
     const reason = request.writersStopped ? undefined : await whyNotFenceable(master);
     if (reason !== undefined) {
       throw new Error(
@@ -24,8 +25,19 @@ export async function assertReady(roles: Roles, session: Session, request: Cutov
       );
     }
     await assertCapacity(roles, await queryInfo(master.endpoint), session.follower.endpoint);
+    await session.sync.assertNotified?.();
     await catchUp(roles, session, master);
   });
+  const evicted = await session.follower.evictedKeys();
+  if (evicted > 0) {
+    const fix =
+      roles.ownership.record.writer === 'topology'
+        ? `Raise its maxmemory, and run 'cdkrs cutover --discard ${followerName}'`
+        : 'Create a new topology with more memory';
+    throw new Error(
+      `The ${followerName} has evicted ${evicted} keys of the copy. ${fix}. To continue without these keys, add --force.`,
+    );
+  }
   const { refusals } = session.sync;
   if (refusals.length > 0)
     throw new Error(`${refusals.slice(0, 5).join(' ')} Delete or convert such keys on the ${writerName}.`);

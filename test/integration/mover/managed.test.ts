@@ -19,7 +19,11 @@ const forbidden = (...commands: string[]) => [
   ...commands.map((name) => `-${name}`),
 ];
 
-const MANAGED = without('PSYNC', 'SYNC', 'REPLCONF', 'REPLICAOF', 'CONFIG', 'BGSAVE', 'DEBUG');
+/** `PARAMETERS` stands for the service's console. */
+const MANAGED = [
+  ...without('PSYNC', 'SYNC', 'REPLCONF', 'REPLICAOF', 'BGSAVE', 'DEBUG'),
+  ...['--rename-command', 'CONFIG', 'PARAMETERS'],
+];
 const NOTIFYING = [...MANAGED, ...without('CLIENT', 'ACL', 'PEXPIRETIME'), '--notify-keyspace-events'];
 const STOPPED = { writersStopped: true };
 const LIBRARY = "#!lua name=shop\nredis.register_function('answer', function() return 42 end)";
@@ -72,6 +76,13 @@ test(
     await source.ask('FLUSHALL');
     await expect.poll(() => target.ask('DBSIZE'), SOON).toBe(0);
     await migration.until('following');
+
+    await source.ask('PARAMETERS', 'SET', 'notify-keyspace-events', '');
+    await source.ask('SET', 'unreported', '1', 'EX', '1000');
+    await expect(migration.cutOver('target', STOPPED)).rejects.toThrow('does not report every write');
+    await source.ask('PARAMETERS', 'SET', 'notify-keyspace-events', 'EA');
+    await migration.until('following');
+    expect(await target.ask('GET', 'unreported')).toBe('1');
 
     const application = new Application([source, source]);
     await source.ask('SET', 'session', 'x', 'EX', '1000');

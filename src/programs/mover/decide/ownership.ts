@@ -50,6 +50,14 @@ export function ownershipOf(agents: readonly (IncarnationRecord | undefined)[], 
   }
   const record = currentRecord(members, isActive, migration);
   if (isActive && migration.direction === 'from' && record.epoch === 0) return { kind: 'independent' };
+  // The record only describes the address that the writes were moved to. Another server may hold anything.
+  if (record.epoch > 0 && !record.isPending && !isSameMigration(record, migration)) {
+    const key = record.direction === 'from' ? 'migrateFrom' : 'migrateTo';
+    return {
+      kind: 'unknown',
+      reason: `A cutover has moved the topology's writes to ${record.external}. Set '${key}' to that address again.`,
+    };
+  }
   const witnesses = isActive ? agents.map((_, ordinal) => ordinal) : [HEAD_ORDINAL];
   return { kind: 'known', id, record, isReceiving: !isActive, witnesses };
 }
@@ -64,9 +72,12 @@ function currentRecord(members: readonly IncarnationRecord[], isActive: boolean,
   // The promotion is the commit of the first cutover into a topology.
   const isPromoted = isActive && newest.isPending && newest.direction === 'from' && newest.epoch === 0;
   const record = isPromoted ? committed(newest) : newest;
-  const isSameMigration = record.direction === migration.direction && record.external === migration.external;
   // Editing the file must not make a topology writable again after its writes have moved elsewhere.
-  return isSameMigration || record.writer === 'external' ? record : initial;
+  return isSameMigration(record, migration) || record.writer === 'external' ? record : initial;
+}
+
+function isSameMigration(one: Migration, other: Migration): boolean {
+  return one.direction === other.direction && one.external === other.external;
 }
 
 export function pending(record: WriterRecord, migration: Migration): WriterRecord {

@@ -9,12 +9,20 @@ export interface StreamPosition {
   readonly database: number;
 }
 
+/** The number of keys that one server process has evicted since it started. */
+export interface EvictionCount {
+  readonly runId: string;
+  readonly keys: number;
+}
+
 /** How far a copy has come. */
 export interface Checkpoint {
   /** Every command up to this position has been applied. */
   readonly applied: StreamPosition;
   /** Keys that were written between this position and `applied` may be wrong, and have to be copied again. */
   readonly clean: StreamPosition;
+  /** The follower's evictions before the mover first wrote to it. Later evictions are missing from the copy. */
+  readonly evictions?: EvictionCount;
 }
 
 /** What the mover observes on a master that it has to keep in sync by sending commands. */

@@ -12,6 +12,7 @@ const MAX_BYTES = 64 * 1024 * 1024;
 const KEY_OVERHEAD_BYTES = 64;
 
 const PROBE_KEY = 'cdk8s-redis-sentinel:probe';
+const ADVICE = 'Set its parameter notify-keyspace-events to EA';
 
 /** One write for each class of keyspace events. Each event has the name of its command. */
 const PROBES = [
@@ -29,7 +30,9 @@ const PROBES = [
  */
 export class Changes {
   private readonly client: ByteClient;
-  private readonly probed = new Set<string>();
+  /** How often each event was reported for the test key. */
+  private readonly probed = new Map<string, number>();
+  private usesNotifications = false;
   private keys = new Map<number, Set<Bytes>>();
   private bytes = 0;
 
@@ -48,22 +51,29 @@ export class Changes {
    */
   async listen(server: ByteClient, mayProbe: boolean): Promise<void> {
     if ((await this.track().catch(unlessWithheld)) !== null) return;
-    const advice = 'Set its parameter notify-keyspace-events to EA';
     if (!mayProbe) {
       throw new NeedsOrder(
-        `The source refuses PSYNC and CLIENT TRACKING. ${advice}, and run 'cdkrs cutover --check'. The check writes and deletes a test key, and starts the copy.`,
+        `The source refuses PSYNC and CLIENT TRACKING. ${ADVICE}, and run 'cdkrs cutover --check'. The check writes and deletes a test key, and starts the copy.`,
       );
     }
     await this.client.ask('PSUBSCRIBE', '__keyevent@*__:*');
+    this.usesNotifications = true;
+    await this.assertNotified(server);
+  }
+
+  /** Throws if keyspace notifications are needed, but do not cover every write. The setting can change at any time. */
+  async assertNotified(server: ByteClient): Promise<void> {
+    if (!this.usesNotifications) return;
     // Such services also refuse CONFIG, so only a write shows which notifications are enabled.
     const writes = PROBES.flatMap(([name, ...rest]) => [
       [name, PROBE_KEY, ...rest],
       ['del', PROBE_KEY],
     ]);
+    const before = new Map(this.probed);
     await server.transaction(writes);
     await this.flush();
-    if (writes.every(([name = '']) => this.probed.has(name))) return;
-    throw new Error(`The source refuses PSYNC and CLIENT TRACKING, and does not report every write. ${advice}.`);
+    if (writes.every(([name = '']) => this.probed.get(name) !== before.get(name))) return;
+    throw new Error(`The source refuses PSYNC and CLIENT TRACKING, and does not report every write. ${ADVICE}.`);
   }
 
   /** Returns the keys that were written since the previous call, by database. */
@@ -104,7 +114,7 @@ export class Changes {
     const [, database, event] = /^__keyevent@(\d+)__:(.*)$/.exec(channel) ?? [];
     // A miss is caused by a read, which may be the mover's own.
     if (event === undefined || event === 'keymiss') return;
-    if (message === PROBE_KEY) this.probed.add(event);
+    if (message === PROBE_KEY) this.probed.set(event, (this.probed.get(event) ?? 0) + 1);
     else this.add(Number(database), String(message));
   }
 }

@@ -79,6 +79,11 @@ export class ReceivingFollower implements Follower {
     await this.head.topology.verify({ position: await this.position(), errors: 0 }, { signal: this.task.signal });
   }
 
+  /** Replicas do not evict keys. */
+  async evictedKeys(): Promise<number> {
+    return 0;
+  }
+
   prepare(sync: Sync): Promise<void> {
     return this.monitor(sync);
   }

@@ -73,6 +73,15 @@ export class KeySync implements Sync {
     await task.until(() => this.rounds.finished >= request);
   }
 
+  async assertNotified(): Promise<void> {
+    const { changes, source, task } = this.options;
+    await changes.assertNotified(source).catch((error: Error) => {
+      // Writes may have been missed, so all keys have to be copied again.
+      task.stop(error);
+      throw error;
+    });
+  }
+
   freeze(): void {
     this.isFrozen = true;
   }

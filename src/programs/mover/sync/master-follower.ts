@@ -1,21 +1,26 @@
 import type { Endpoint } from '../../../redis/endpoint.js';
 import { SourceLink } from '../../replication/source-link.js';
 import type { ByteClient } from '../byte-client.js';
-import type { StreamPosition } from '../decide/sync-plan.js';
+import type { EvictionCount, StreamPosition } from '../decide/sync-plan.js';
 import { MARKER_KEY } from '../marker.js';
 import type { Roles } from '../roles.js';
+import { evictionCount } from './evictions.js';
 import type { Follower } from './session.js';
 
 const REPLICA_TIMEOUT_MS = 1000;
 
 /** A master that the mover writes to as a client: an external Redis, or a topology that has been promoted. */
 export class MasterFollower implements Follower {
-  /** @param client the connection that writes the data */
+  /**
+   * @param client the connection that writes the data
+   * @param evictions the evictions that happened before the copy
+   */
   constructor(
     private readonly roles: Roles,
     readonly endpoint: Endpoint,
     private readonly client: ByteClient,
     readonly isFenced: boolean,
+    private readonly evictions: EvictionCount,
   ) {}
 
   /** A command counts as forwarded only after the master has replied. */
@@ -26,6 +31,10 @@ export class MasterFollower implements Follower {
     // Otherwise a failover right after the cutover could lose writes that the old writer's replicas had confirmed.
     const replicas = await this.client.ask('WAIT', '1', String(REPLICA_TIMEOUT_MS));
     if (replicas === 0) throw new Error(`The ${this.roles.followerName} has no replica that is in sync.`);
+  }
+
+  async evictedKeys(): Promise<number> {
+    return (await evictionCount(this.client)).keys - this.evictions.keys;
   }
 
   /** A master has no replication offset until its first replica connects, and a rollback needs one. */

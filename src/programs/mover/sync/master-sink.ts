@@ -3,7 +3,7 @@ import { CommandFramer } from '../../replication/framer.js';
 import { quoteKey } from '../../replication/rdb/refusals.js';
 import type { Argument } from '../../replication/resp.js';
 import { type ByteClient, ErrorReply } from '../byte-client.js';
-import type { Checkpoint } from '../decide/sync-plan.js';
+import type { Checkpoint, EvictionCount } from '../decide/sync-plan.js';
 import { MARKER_KEY, type Marker } from '../marker.js';
 import { errorIn } from '../pipe.js';
 import type { ExpiryProbes } from './expiry-probes.js';
@@ -17,6 +17,7 @@ export class MasterSink implements Sink {
     private readonly client: ByteClient,
     private readonly marker: Marker,
     private readonly probes: ExpiryProbes,
+    private readonly evictions: EvictionCount,
   ) {}
 
   async apply(writes: readonly TranslatedWrite[], checkpoint: Checkpoint): Promise<ReadonlySet<Write>> {
@@ -33,7 +34,10 @@ export class MasterSink implements Sink {
       commands.push(...commandsOf(write));
       return { write, start, probesEnd, end: commands.length };
     });
-    commands.push(['SELECT', '0'], ['SET', MARKER_KEY, this.marker.encode(checkpoint)]);
+    commands.push(
+      ['SELECT', '0'],
+      ['SET', MARKER_KEY, this.marker.encode({ ...checkpoint, evictions: this.evictions })],
+    );
     const replies = await this.execute(commands);
     const suspects = checks.filter(({ write, start, probesEnd, end }) => {
       const error = errorIn(replies.slice(start, end));

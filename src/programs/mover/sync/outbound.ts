@@ -11,6 +11,7 @@ import { MARKER_KEY } from '../marker.js';
 import { unlessWithheld } from '../refusal.js';
 import type { Roles } from '../roles.js';
 import type { Task } from '../task.js';
+import { evictionCount } from './evictions.js';
 import { ExpiryProbes } from './expiry-probes.js';
 import { fenceFollower, MasterFollower } from './master-follower.js';
 import { MasterSink } from './master-sink.js';
@@ -44,10 +45,12 @@ export async function startOutbound(roles: Roles, options: SessionOptions): Prom
 
   const source = await roles.writer.source();
   const info = await queryInfo(source);
+  let evictions = await evictionCount(client);
   let link: SourceLink;
   let checkpoint: Checkpoint;
   if (plan.action === 'resume') {
     checkpoint = plan.checkpoint;
+    if (checkpoint.evictions?.runId === evictions.runId) evictions = checkpoint.evictions;
     const lost = needsOrder(
       roles,
       `The ${roles.writerName} has restarted, or no longer has the writes that the ${roles.followerName} lacks.`,
@@ -62,7 +65,7 @@ export async function startOutbound(roles: Roles, options: SessionOptions): Prom
     link = task.own(await SourceLink.open(source));
     const { header, bytes } = await peekHeader(link.dump());
     await load(client, dumpToCommands(bytes, engineOf(await queryInfo(master))), task);
-    checkpoint = checkpointOfDump(link, header.aux);
+    checkpoint = { ...checkpointOfDump(link, header.aux), evictions };
     await Promise.all([
       client.ask('UNWATCH'),
       client.ask('SELECT', '0'),
@@ -70,9 +73,9 @@ export async function startOutbound(roles: Roles, options: SessionOptions): Prom
     ]);
     await client.ask('WATCH', MARKER_KEY);
   }
-  const sink = new MasterSink(client, roles.marker, new ExpiryProbes(hashesWithFieldTtls(info) > 0));
+  const sink = new MasterSink(client, roles.marker, new ExpiryProbes(hashesWithFieldTtls(info) > 0), evictions);
   const sync = await startCommandSync(roles, master, { link, checkpoint, sink, task });
-  return { sync, follower: new MasterFollower(roles, master, client, isFenced) };
+  return { sync, follower: new MasterFollower(roles, master, client, isFenced, evictions) };
 }
 
 /** Whether a master holds a complete copy from the current epoch, however far behind that copy is. */

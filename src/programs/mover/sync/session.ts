@@ -13,6 +13,8 @@ export interface Sync {
   readonly refusals: readonly string[];
   /** Waits until every write that the writer has accepted so far has been forwarded. */
   catchUp(writer: Server): Promise<void>;
+  /** Throws if the writer has stopped reporting its writes. A replication stream needs no such check. */
+  assertNotified?(): Promise<void>;
   /** Stops forwarding for good, but keeps the connections open. */
   freeze(): void;
 }
@@ -27,6 +29,8 @@ export interface Follower {
   applied(): Promise<void>;
   /** Waits for the follower's replicas. Throws if any server has failed to apply a write. */
   verify(): Promise<void>;
+  /** The number of keys that the server has evicted from the copy. */
+  evictedKeys(): Promise<number>;
   /** Does the slow part of a cutover's preparation, before writes are paused. */
   prepare(sync: Sync): Promise<void>;
   /** The position in the follower's own replication stream from which the other side can follow it. */

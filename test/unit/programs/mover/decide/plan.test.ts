@@ -34,6 +34,13 @@ test.each([
     'another target after the cutover',
     three('active', record({ ...TO, writer: 'external' })),
     { ...TO, external: 'other' },
+    'unknown',
+  ],
+  ['migrateTo after a rollback', three('active', record({ writer: 'external' })), TO, 'unknown'],
+  [
+    'another source before the cutover',
+    three('receiving', record({ epoch: 0, writer: 'external' })),
+    { ...FROM, external: 'other' },
     'external',
   ],
   ['migrateTo on a topology that is receiving', three('receiving'), TO, 'unknown'],
