@@ -123,7 +123,7 @@ class Cutover {
     await mover
       .send({ command: 'disconnect-clients' }, () => {})
       .catch((error: Error) =>
-        this.warn(`Some clients may still use the old side. Repeat this command. ${error.message}`),
+        this.warn(`Some clients may still use the previous master. Repeat this command. ${error.message}`),
       );
   }
 

@@ -15,7 +15,7 @@ export class Attempt {
   /** The number of keys on the follower, and its lag in bytes, at the last measurement. */
   measured = { keys: 0, behind: 0 };
   private readonly copying = deferred<void>();
-  /** Resolves when a full copy starts. */
+  /** Resolves when a full sync starts. */
   readonly copyStarted = this.copying.promise;
 
   /** @param isDiscarded a person has ordered that the follower's data be replaced */

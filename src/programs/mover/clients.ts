@@ -40,7 +40,7 @@ export async function disconnectClients(side: Side): Promise<void> {
 }
 
 /**
- * For a few seconds after a cutover, disconnects clients that still write to the old side or query its Sentinels.
+ * For a few seconds after a cutover, disconnects clients that still write to the old writer or query its Sentinels.
  * Most client libraries would otherwise keep such a connection forever. Readers stay connected.
  * @param signal aborted when another cutover starts
  */

@@ -30,7 +30,7 @@ interface Attempt extends SessionOptions {
   readonly source: Endpoint;
   readonly info: Info;
   readonly engine: Engine;
-  /** Whether a full sync would replace data that nobody has ordered to discard. */
+  /** Whether a full sync would replace data without an order to discard it. */
   readonly isProtected: boolean;
 }
 

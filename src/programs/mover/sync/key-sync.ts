@@ -138,7 +138,7 @@ export class KeySync implements Sync {
     await sink.send([['FUNCTION', 'FLUSH'], ...sources.map((code) => ['FUNCTION', 'LOAD', bufferOf(code)])]);
   }
 
-  /** Finds new databases. Throws if something has happened that needs a new full copy. */
+  /** Finds new databases. Throws if something has happened that needs a new full sync. */
   private async inspect(): Promise<void> {
     const { source } = this.options;
     const [databases, replication, statistics] = await Promise.all([

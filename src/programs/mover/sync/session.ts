@@ -51,7 +51,7 @@ export interface SessionOptions {
   readonly isDiscarded: boolean;
   /** A person has run `cutover`, so the mover may write a test key to the source. */
   readonly mayProbe: boolean;
-  /** Called when a full copy starts. */
+  /** Called when a full sync starts. */
   onCopying(): void;
 }
 
