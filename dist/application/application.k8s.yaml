@@ -15,7 +15,7 @@ metadata:
     app.kubernetes.io/instance: application
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
-  name: application-config-a97b1aec
+  name: application-config-8b8707eb
 data:
   hand-over.sh: |
     #!/bin/sh
@@ -115,6 +115,7 @@ data:
   sentinel.conf: |
     protected-mode no
     loglevel notice
+    maxclients 4751
     sentinel down-after-milliseconds mymaster 3000
     sentinel failover-timeout mymaster 10000
     sentinel parallel-syncs mymaster 1
@@ -746,11 +747,11 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: application-config-a97b1aec
+                  name: application-config-8b8707eb
               - configMap:
-                  name: application-agent-34673dfe
+                  name: application-agent-f32686d1
               - configMap:
-                  name: application-agent-774739cf
+                  name: application-agent-5689b0f5
         - name: auth
           secret:
             defaultMode: 288

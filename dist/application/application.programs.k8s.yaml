@@ -5,195 +5,195 @@ metadata:
     app.kubernetes.io/instance: application
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
-  name: application-agent-34673dfe
+  name: application-agent-f32686d1
 data:
   agent.cjs: |
-    // Joins and runs the 2 parts of program 73610d7b, which is too large for one ConfigMap.
+    // Joins and runs the 2 parts of program f5a49104, which is too large for one ConfigMap.
     const read = (_, index) => require('node:fs').readFileSync(__filename + '.part' + (index + 1), 'utf8');
     const scope = { exports, require, module, __filename, __dirname };
     require('node:vm')
       .compileFunction(Array.from({ length: 2 }, read).join(''), Object.keys(scope), { filename: __filename })
       .apply(exports, Object.values(scope));
   agent.cjs.part1: |
-    "use strict";var jr=1;function yo(t){return JSON.stringify(t,(n,r)=>r instanceof Map?Object.fromEntries(r):typeof r=="number"&&!Number.isFinite(r)?String(r):r,2)}var Vt=require("node:fs"),oo=require("node:path");var zr=require("node:path");var Ol={};function h(t,e=Ol,n=""){return{name:t,fields:e,text:n}}function go({name:t,fields:e,text:n}){let r=t;for(let[s,o]of Object.entries(e))o!==void 0&&(r+=
-    ` ${s}=${o}`);return n===""?r:/^[:;,]/.test(n)?r+n:`${r} ${n}`}var ie=require("node:fs"),St=require("node:fs/promises"),vo=require("node:path"),$r=384;function q(t,e){let n=`${t}.new`;(0,ie.writeFileSync)(n,e,{mode:$r}),(0,ie.renameSync)(
-    n,t)}async function Re(t,e){let n=`${t}.new`,r=await(0,St.open)(n,"w",$r);try{await r.writeFile(e),await r.sync()}finally{await r.close()}await(0,St.rename)(n,t),
-    await Fr((0,vo.dirname)(t))}async function Fr(t){let e=await(0,St.open)(t,"r");try{await e.sync()}finally{await e.close()}}function k(t){try{return(0,ie.readFileSync)(
-    t,"utf8")}catch{return}}function ue(t){(0,ie.rmSync)(t,{force:!0})}function Be(t,e){(0,ie.writeFileSync)(t,e,{mode:$r})}var wo=require("node:net"),So=require("node:tls");function bo({user:t,password:e}){if(e!==void 0)return t===void 0?["AUTH",e]:["AUTH",t,e]}function Ao(t){return/^ERR (AUTH .* without any password|Client sent AUTH)/.
-    test(t)}var xl=1e4;function Eo({host:t,port:e,tls:n}){let r={host:t,port:e,noDelay:!0,keepAlive:!0,keepAliveInitialDelay:xl};return n?(0,So.connect)({...r,...n}):
-    (0,wo.connect)(r)}var Rl=["ECONNRESET","ECONNABORTED","EPIPE"],Pl=["EADDRNOTAVAIL","EAFNOSUPPORT","ENETUNREACH"],Il=/^(ERR_TLS_|ERR_SSL_|ERR_OSSL_|CERT_|CRL_|DEPTH_ZERO_|SELF_SIGNED_|UNABLE_TO_|INVALID_CA$|INVALID_PURPOSE$|HOSTNAME_MISMATCH$|PATH_LENGTH_EXCEEDED$|EPROTO$)/;
-    function Mo(t,e){if(t instanceof AggregateError)return Nl(t.errors,e);let{code:n="",message:r}=t;return n==="ECONNREFUSED"?{kind:"refused",message:r,nobodyListens:!0}:
-    Rl.includes(n)?{kind:"refused",message:r}:Il.test(n)?{kind:"untrusted",message:r}:{kind:"silent",afterMs:e,message:r}}function Nl(t,e){let n=t.map(o=>o.message).
-    join("; "),r=t.filter(({code:o=""})=>!Pl.includes(o));return r.length>0&&r.every(({code:o})=>o==="ECONNREFUSED")?{kind:"refused",message:n,nobodyListens:!0}:{kind:"\
-    silent",afterMs:e,message:n}}function C(t){return Array.isArray(t)}function Oo(t){let e=t.split(" ",1)[0]??"";return e==="LOADING"||e==="BUSY"||e==="MASTERDOWN"||e==="MISCONF"||t.startsWith(
-    "ERR max number of clients")?"busy":e==="WRONGPASS"||e==="NOAUTH"||e==="NOPERM"?"denied":"error"}var bt={replyBytes:67108864,lineBytes:65536,depth:16},H=class extends Error{constructor(e){super(`malformed reply: ${e}`)}},xo=32,kl=64*1024,_l={"+":t=>t,"-":t=>({
-    error:t}),":":Cl,"(":t=>t,",":Dl,"#":t=>t==="t"?1:0,_:()=>null},Tl=["$","!","="],Ll={"*":{kind:"list",per:1},"~":{kind:"list",per:1},"%":{kind:"list",per:2},">":{
-    kind:"push",per:1},"|":{kind:"attribute",per:2}},Ro=13,Po=10,Xt=class{constructor(e,n=bt,r="utf8"){this.emit=e;this.limits=n;this.encoding=r}emit;limits;encoding;open=[];bulk;buffer=Buffer.
+    "use strict";var jr=1;function go(t){return JSON.stringify(t,(n,r)=>r instanceof Map?Object.fromEntries(r):typeof r=="number"&&!Number.isFinite(r)?String(r):r,2)}var Wt=require("node:fs"),io=require("node:path");var zr=require("node:path");var Il={};function h(t,e=Il,n=""){return{name:t,fields:e,text:n}}function vo({name:t,fields:e,text:n}){let r=t;for(let[s,o]of Object.entries(e))o!==void 0&&(r+=
+    ` ${s}=${o}`);return n===""?r:/^[:;,]/.test(n)?r+n:`${r} ${n}`}var ae=require("node:fs"),bt=require("node:fs/promises"),wo=require("node:path"),$r=384;function q(t,e){let n=`${t}.new`;(0,ae.writeFileSync)(n,e,{mode:$r}),(0,ae.renameSync)(
+    n,t)}async function Pe(t,e){let n=`${t}.new`,r=await(0,bt.open)(n,"w",$r);try{await r.writeFile(e),await r.sync()}finally{await r.close()}await(0,bt.rename)(n,t),
+    await Fr((0,wo.dirname)(t))}async function Fr(t){let e=await(0,bt.open)(t,"r");try{await e.sync()}finally{await e.close()}}function _(t){try{return(0,ae.readFileSync)(
+    t,"utf8")}catch{return}}function fe(t){(0,ae.rmSync)(t,{force:!0})}function Ge(t,e){(0,ae.writeFileSync)(t,e,{mode:$r})}var So=require("node:net"),bo=require("node:tls");function Ao({user:t,password:e}){if(e!==void 0)return t===void 0?["AUTH",e]:["AUTH",t,e]}function Eo(t){return/^ERR (AUTH .* without any password|Client sent AUTH)/.
+    test(t)}var Nl=1e4;function Mo({host:t,port:e,tls:n}){let r={host:t,port:e,noDelay:!0,keepAlive:!0,keepAliveInitialDelay:Nl};return n?(0,bo.connect)({...r,...n}):
+    (0,So.connect)(r)}var kl=["ECONNRESET","ECONNABORTED","EPIPE"],_l=["EADDRNOTAVAIL","EAFNOSUPPORT","ENETUNREACH"],Tl=/^(ERR_TLS_|ERR_SSL_|ERR_OSSL_|CERT_|CRL_|DEPTH_ZERO_|SELF_SIGNED_|UNABLE_TO_|INVALID_CA$|INVALID_PURPOSE$|HOSTNAME_MISMATCH$|PATH_LENGTH_EXCEEDED$|EPROTO$)/;
+    function Oo(t,e){if(t instanceof AggregateError)return Ll(t.errors,e);let{code:n="",message:r}=t;return n==="ECONNREFUSED"?{kind:"refused",message:r,nobodyListens:!0}:
+    kl.includes(n)?{kind:"refused",message:r}:Tl.test(n)?{kind:"untrusted",message:r}:{kind:"silent",afterMs:e,message:r}}function Ll(t,e){let n=t.map(o=>o.message).
+    join("; "),r=t.filter(({code:o=""})=>!_l.includes(o));return r.length>0&&r.every(({code:o})=>o==="ECONNREFUSED")?{kind:"refused",message:n,nobodyListens:!0}:{kind:"\
+    silent",afterMs:e,message:n}}function C(t){return Array.isArray(t)}function xo(t){let e=t.split(" ",1)[0]??"";return e==="LOADING"||e==="BUSY"||e==="MASTERDOWN"||e==="MISCONF"||t.startsWith(
+    "ERR max number of clients")?"busy":e==="WRONGPASS"||e==="NOAUTH"||e==="NOPERM"?"denied":"error"}var At={replyBytes:67108864,lineBytes:65536,depth:16},H=class extends Error{constructor(e){super(`malformed reply: ${e}`)}},Ro=32,Cl=64*1024,Dl={"+":t=>t,"-":t=>({
+    error:t}),":":Fl,"(":t=>t,",":Kl,"#":t=>t==="t"?1:0,_:()=>null},jl=["$","!","="],$l={"*":{kind:"list",per:1},"~":{kind:"list",per:1},"%":{kind:"list",per:2},">":{
+    kind:"push",per:1},"|":{kind:"attribute",per:2}},Po=13,Io=10,Jt=class{constructor(e,n=At,r="utf8"){this.emit=e;this.limits=n;this.encoding=r}emit;limits;encoding;open=[];bulk;buffer=Buffer.
     allocUnsafe(1024);held=0;replyBytes=0;take(e){let n=0;for(;n<e.length;)n=this.bulk?this.takeBulk(e,n,this.bulk):this.takeLine(e,n)}takeLine(e,n){let r=e.indexOf(
-    Po,n),s=r<0?e.length:r+1;if(this.held+s-n>this.limits.lineBytes)throw new H(`a line of over ${this.limits.lineBytes} bytes`);if(this.count(s-n),(r<0||this.held>
-    0)&&this.hold(e,n,s),r<0)return s;let[o,i,a]=this.held>0?[this.buffer,0,this.held]:[e,n,s];if(a-i<3||o[a-2]!==Ro)throw new H("a line does not end in CR LF");let d=String.
+    Io,n),s=r<0?e.length:r+1;if(this.held+s-n>this.limits.lineBytes)throw new H(`a line of over ${this.limits.lineBytes} bytes`);if(this.count(s-n),(r<0||this.held>
+    0)&&this.hold(e,n,s),r<0)return s;let[o,i,a]=this.held>0?[this.buffer,0,this.held]:[e,n,s];if(a-i<3||o[a-2]!==Po)throw new H("a line does not end in CR LF");let d=String.
     fromCharCode(o[i]),c=o.toString("utf8",i+1,a-2);return this.release(),this.understand(d,c),s}takeBulk(e,n,{type:r,length:s}){let o=Math.min(e.length,n+s+2-this.
-    held),i=this.held===0&&o-n===s+2;if(i||this.hold(e,n,o),!i&&this.held<s+2)return o;let[a,d]=i?[e,n]:[this.buffer,0];if(a[d+s]!==Ro||a[d+s+1]!==Po)throw new H("a\
+    held),i=this.held===0&&o-n===s+2;if(i||this.hold(e,n,o),!i&&this.held<s+2)return o;let[a,d]=i?[e,n]:[this.buffer,0];if(a[d+s]!==Po||a[d+s+1]!==Io)throw new H("a\
      bulk string is longer than it said");let c=a.toString(this.encoding,d,d+s);return this.release(),this.bulk=void 0,this.add(r==="!"?{error:c}:r==="="?c.slice(4):
-    c),o}understand(e,n){let r=_l[e]?.(n),s=Ll[e];if(r!==void 0)this.add(r);else if(Tl.includes(e))this.startBulk(e,Io(n));else if(s)this.startList(s.kind,s.per*Io(
+    c),o}understand(e,n){let r=Dl[e]?.(n),s=$l[e];if(r!==void 0)this.add(r);else if(jl.includes(e))this.startBulk(e,No(n));else if(s)this.startList(s.kind,s.per*No(
     n));else throw new H(`${JSON.stringify((e+n).slice(0,40))} is no answer of Redis`)}startBulk(e,n){n<0?this.add(null):(this.count(n+2),this.bulk={type:e,length:n})}startList(e,n){
     if(3*n>this.limits.replyBytes)throw new H(`a list of ${n}`);if(this.open.length>=this.limits.depth)throw new H(`lists nested more than ${this.limits.depth} deep`);
-    if(e==="push"&&this.open.length>0)throw new H("a push inside of a reply");n<0?this.add(null):(this.count(xo),this.open.push({kind:e,items:[],left:n}),this.closeLists())}add(e){
-    let n=this.open.at(-1);n?(this.count(xo),n.items.push(e),n.left--,this.closeLists()):this.finish(e,!1)}closeLists(){for(let e=this.open.at(-1);e?.left===0;e=this.
+    if(e==="push"&&this.open.length>0)throw new H("a push inside of a reply");n<0?this.add(null):(this.count(Ro),this.open.push({kind:e,items:[],left:n}),this.closeLists())}add(e){
+    let n=this.open.at(-1);n?(this.count(Ro),n.items.push(e),n.left--,this.closeLists()):this.finish(e,!1)}closeLists(){for(let e=this.open.at(-1);e?.left===0;e=this.
     open.at(-1)){if(this.open.pop(),e.kind==="attribute")continue;let n=this.open.at(-1);n?(n.items.push(e.items),n.left--):this.finish(e.items,e.kind==="push")}}finish(e,n){
     this.replyBytes=0,this.emit(e,n)}count(e){if(this.replyBytes+=e,this.replyBytes>this.limits.replyBytes)throw new H(`a reply of over ${this.limits.replyBytes} by\
     tes`)}hold(e,n,r){let s=this.held+r-n;if(s>this.buffer.length){let o=Buffer.allocUnsafe(Math.max(s,2*this.buffer.length));this.buffer.copy(o,0,0,this.held),this.
-    buffer=o}e.copy(this.buffer,this.held,n,r),this.held=s}release(){this.held=0,this.buffer.length>kl&&(this.buffer=Buffer.allocUnsafe(1024))}};function Cl(t){if(!/^[+-]?\d{1,20}$/.
-    test(t))throw new H(`'${t.slice(0,40)}' is no whole number`);let e=Number(t);return Number.isSafeInteger(e)?e:t}function Dl(t){return/^[+-]?inf$/.test(t)?t.startsWith(
-    "-")?Number.NEGATIVE_INFINITY:Number.POSITIVE_INFINITY:Number(t)}function Io(t){if(!/^(-1|\d{1,15})$/.test(t))throw new H(`'${t.slice(0,40)}' is no length`);return Number(
-    t)}var At=class{constructor(e,n){this.ms=e;this.act=n;this.dueAt=performance.now()+e,this.timeout=setTimeout(()=>this.due(),e)}ms;act;dueAt;timeout;stopped=!1;stop(){
+    buffer=o}e.copy(this.buffer,this.held,n,r),this.held=s}release(){this.held=0,this.buffer.length>Cl&&(this.buffer=Buffer.allocUnsafe(1024))}};function Fl(t){if(!/^[+-]?\d{1,20}$/.
+    test(t))throw new H(`'${t.slice(0,40)}' is no whole number`);let e=Number(t);return Number.isSafeInteger(e)?e:t}function Kl(t){return/^[+-]?inf$/.test(t)?t.startsWith(
+    "-")?Number.NEGATIVE_INFINITY:Number.POSITIVE_INFINITY:Number(t)}function No(t){if(!/^(-1|\d{1,15})$/.test(t))throw new H(`'${t.slice(0,40)}' is no length`);return Number(
+    t)}var Et=class{constructor(e,n){this.ms=e;this.act=n;this.dueAt=performance.now()+e,this.timeout=setTimeout(()=>this.due(),e)}ms;act;dueAt;timeout;stopped=!1;stop(){
     this.stopped=!0,clearTimeout(this.timeout)}due(){let e=performance.now()-this.dueAt,n=()=>setImmediate(()=>this.stopped||this.act());if(e<50){n();return}this.timeout=
-    setTimeout(n,Math.min(e,this.ms))}};var No=["subscribe","psubscribe","ssubscribe"],jl=["message","pmessage","smessage"],$l=["CLIENT","REPLY","SKIP"],Fl=1e3,Kl=1e4,Et=class t{constructor(e,n){this.
-    endpoint=e;this.options=n;this.ready=new Promise(r=>{this.settleReady=r}),this.closed=new Promise(r=>{this.settleClosed=r}),this.parser=new Xt((r,s)=>this.receive(
-    r,s),n.limits??bt),this.socket=Eo(e),this.socket.on("data",r=>this.take(r)),this.socket.on("error",r=>this.end(Mo(r,this.silence()))),this.socket.on("close",()=>this.
+    setTimeout(n,Math.min(e,this.ms))}};var ko=["subscribe","psubscribe","ssubscribe"],Hl=["message","pmessage","smessage"],Ul=["CLIENT","REPLY","SKIP"],Bl=1e3,Vl=1e4,Mt=class t{constructor(e,n){this.
+    endpoint=e;this.options=n;this.ready=new Promise(r=>{this.settleReady=r}),this.closed=new Promise(r=>{this.settleClosed=r}),this.parser=new Jt((r,s)=>this.receive(
+    r,s),n.limits??At),this.socket=Mo(e),this.socket.on("data",r=>this.take(r)),this.socket.on("error",r=>this.end(Oo(r,this.silence()))),this.socket.on("close",()=>this.
     end({kind:"refused",message:"the connection was closed"})),this.letIn()}endpoint;options;ready;closed;socket;parser;openedAt=performance.now();pending=[];settleReady=()=>{};settleClosed=()=>{};readyAt;ended;outbox="";flushing=!1;held=!1;subscribed=!1;connectTimer;static open(e,n={}){
     return new t(e,n)}get state(){return this.ended?"closed":this.readyAt===void 0?"connecting":"ready"}get oldestPendingSince(){let[e]=this.pending;if(!(this.state!==
     "ready"||!e))return Math.max(e.sentAt,this.readyAt)}get remoteAddress(){return this.socket.remoteAddress}send(e,n,r){if(this.ended)return Promise.resolve(this.ended);
-    let[s]=this.pending;if(s&&this.pending.length>=(this.options.maxPending??Kl)){let o=performance.now()-s.sentAt;return Promise.resolve({kind:"silent",afterMs:o,message:`${this.
-    pending.length} commands without an answer`})}return r&&(this.outbox+=Hr($l)+Hr(r)),new Promise(o=>this.enqueue(e,o,n))}close(){this.finish({kind:"refused",message:"\
-    the connection was closed here"})}letIn(){let{tls:e,connectTimeoutMs:n=Fl}=this.endpoint,r=bo(this.endpoint);this.connectTimer=new At(n,()=>{this.readyAt===void 0&&
-    this.end({kind:"silent",afterMs:this.silence()})}),r?(this.enqueue(r,s=>{if(this.ended)return;let o=s.kind==="error"&&Ao(s.message);s.kind==="reply"||o?this.becomeReady(
+    let[s]=this.pending;if(s&&this.pending.length>=(this.options.maxPending??Vl)){let o=performance.now()-s.sentAt;return Promise.resolve({kind:"silent",afterMs:o,message:`${this.
+    pending.length} commands without an answer`})}return r&&(this.outbox+=Hr(Ul)+Hr(r)),new Promise(o=>this.enqueue(e,o,n))}close(){this.finish({kind:"refused",message:"\
+    the connection was closed here"})}letIn(){let{tls:e,connectTimeoutMs:n=Bl}=this.endpoint,r=Ao(this.endpoint);this.connectTimer=new Et(n,()=>{this.readyAt===void 0&&
+    this.end({kind:"silent",afterMs:this.silence()})}),r?(this.enqueue(r,s=>{if(this.ended)return;let o=s.kind==="error"&&Eo(s.message);s.kind==="reply"||o?this.becomeReady(
     s):this.end(s)}),this.flush(),this.held=!0):this.socket.once(e?"secureConnect":"connect",()=>this.becomeReady({kind:"reply",reply:"OK"}));for(let s of this.options.
     setup??[])this.enqueue(s)}becomeReady(e){this.readyAt=performance.now(),this.connectTimer?.stop(),this.held=!1,this.flush(),this.settleReady(e)}enqueue(e,n,r){let s=performance.
-    now(),o=No.includes((e[0]??"").toLowerCase())?e.length-1:0,i={settle:n,sentAt:s,confirmations:o};if(r!==void 0){let a=()=>Kr(i,{kind:"silent",afterMs:performance.
-    now()-s});i.timer=new At(r,a)}this.pending.push(i),this.outbox+=Hr(e),!this.flushing&&(this.flushing=!0,process.nextTick(()=>{this.flushing=!1,this.flush()}))}flush(){
+    now(),o=ko.includes((e[0]??"").toLowerCase())?e.length-1:0,i={settle:n,sentAt:s,confirmations:o};if(r!==void 0){let a=()=>Kr(i,{kind:"silent",afterMs:performance.
+    now()-s});i.timer=new Et(r,a)}this.pending.push(i),this.outbox+=Hr(e),!this.flushing&&(this.flushing=!0,process.nextTick(()=>{this.flushing=!1,this.flush()}))}flush(){
     this.ended||this.held||this.outbox===""||(this.socket.write(this.outbox),this.outbox="")}take(e){if(!this.ended)try{this.parser.take(e)}catch(n){if(!(n instanceof
-    H))throw n;this.end({kind:"refused",message:n.message})}}receive(e,n){if(this.ended)return;let r=C(e)?e[0]:void 0,[s]=this.pending;if(s&&s.confirmations>0&&No.includes(
-    String(r))){if(this.subscribed=!0,s.confirmations--,s.confirmations>0)return}else if(C(e)&&(n||this.subscribed&&jl.includes(String(r)))){this.options.onPush?.(e);
-    return}let o=Hl(e),i=this.pending.shift();i?Kr(i,o):o.kind!=="reply"?this.end(o):this.end({kind:"refused",message:"malformed reply: nothing was asked"})}silence(){
+    H))throw n;this.end({kind:"refused",message:n.message})}}receive(e,n){if(this.ended)return;let r=C(e)?e[0]:void 0,[s]=this.pending;if(s&&s.confirmations>0&&ko.includes(
+    String(r))){if(this.subscribed=!0,s.confirmations--,s.confirmations>0)return}else if(C(e)&&(n||this.subscribed&&Hl.includes(String(r)))){this.options.onPush?.(e);
+    return}let o=Wl(e),i=this.pending.shift();i?Kr(i,o):o.kind!=="reply"?this.end(o):this.end({kind:"refused",message:"malformed reply: nothing was asked"})}silence(){
     return performance.now()-(this.oldestPendingSince??this.openedAt)}end(e){this.ended||(this.finish(e),this.options.onClosed?.(e))}finish(e){if(!this.ended){this.
-    ended=e,this.connectTimer?.stop(),this.socket.destroy(),this.outbox="";for(let n of this.pending.splice(0))Kr(n,e);this.settleReady(e),this.settleClosed(e)}}};async function Ve(t,e,n=1e3,r){
-    let s=Math.min(t.connectTimeoutMs??n,n),o=Et.open({...t,connectTimeoutMs:s},{limits:r}),i=await o.send(e,n);return o.close(),i}function Kr(t,e){let{settle:n,timer:r}=t;
-    t.settle=void 0,t.timer=void 0,r?.stop(),n?.(e)}function Hl(t){return typeof t!="object"||t===null||C(t)?{kind:"reply",reply:t}:{kind:Oo(t.error),message:t.error}}
+    ended=e,this.connectTimer?.stop(),this.socket.destroy(),this.outbox="";for(let n of this.pending.splice(0))Kr(n,e);this.settleReady(e),this.settleClosed(e)}}};async function Ye(t,e,n=1e3,r){
+    let s=Math.min(t.connectTimeoutMs??n,n),o=Mt.open({...t,connectTimeoutMs:s},{limits:r}),i=await o.send(e,n);return o.close(),i}function Kr(t,e){let{settle:n,timer:r}=t;
+    t.settle=void 0,t.timer=void 0,r?.stop(),n?.(e)}function Wl(t){return typeof t!="object"||t===null||C(t)?{kind:"reply",reply:t}:{kind:xo(t.error),message:t.error}}
     function Hr(t){return`*${t.length}\r
     ${t.map(e=>`$${Buffer.byteLength(e)}\r
     ${e}\r
-    `).join("")}`}var Ul=1e3,Pe={...bt,replyBytes:6*1024*1024},Z=class{constructor(e){this.props=e}props;life;second=!1;get standingSince(){return this.life?.readyAt}ask(e,n,r,s){
+    `).join("")}`}var Gl=1e3,Ie={...At,replyBytes:6*1024*1024},Z=class{constructor(e){this.props=e}props;life;second=!1;get standingSince(){return this.life?.readyAt}ask(e,n,r,s){
     let o=this.props.keys.accepted===void 0?1:2;this.send({args:e,unanswered:s,timeoutMs:r},n,o)}giveUp(){let{life:e}=this;e&&(e.gaveUp=!0,this.end(e),e.connection.
     close())}send(e,n,r){this.life??=this.open();let{life:s}=this,{args:o,timeoutMs:i,unanswered:a}=e;s.connection.send(o,i,a).then(d=>{if(d.kind==="denied"&&s.readyAt===
     void 0&&r>1){(this.life===void 0||this.life===s)&&(this.second=!this.second),this.end(s),this.send(e,n,r-1);return}n(s.gaveUp?{kind:"silent",afterMs:0}:d)})}open(){
-    let{host:e,port:n,keys:r,reach:s,setup:o,onPush:i}=this.props,a=this.second&&r.accepted!==void 0?r.accepted:r.used,d=Et.open({...s?.(e,n)??{host:e,port:n},user:r.
-    user,password:a,connectTimeoutMs:Ul},{setup:typeof o=="function"?o():o,limits:Pe,onPush:i,onClosed:()=>{this.end(c),this.props.onClosed?.(c.readyAt!==void 0)}}),
+    let{host:e,port:n,keys:r,reach:s,setup:o,onPush:i}=this.props,a=this.second&&r.accepted!==void 0?r.accepted:r.used,d=Mt.open({...s?.(e,n)??{host:e,port:n},user:r.
+    user,password:a,connectTimeoutMs:Gl},{setup:typeof o=="function"?o():o,limits:Ie,onPush:i,onClosed:()=>{this.end(c),this.props.onClosed?.(c.readyAt!==void 0)}}),
     c={connection:d,gaveUp:!1};return d.ready.then(l=>{d.state==="ready"&&(c.readyAt=this.props.now(),(l.kind==="reply"||l.kind==="error")&&this.props.onReady?.())}),
-    c}end(e){this.life===e&&(this.life=void 0)}};var $o=require("node:fs/promises"),Fo=require("node:path");var Mt="redis-sentinel:agent:mark",ko="agent:confirm",Jt="agent:lease";var We={epoch:0,offset:0,bytes:1},fe={epoch:0,offset:0,bytes:0};function _o(t,e){return t.epoch-e.epoch||t.offset-e.offset||t.bytes-e.bytes}function Ot({epoch:t,
+    c}end(e){this.life===e&&(this.life=void 0)}};var Fo=require("node:fs/promises"),Ko=require("node:path");var Ot="redis-sentinel:agent:mark",_o="agent:confirm",xt="agent:lease";var Qe={epoch:0,offset:0,bytes:1},pe={epoch:0,offset:0,bytes:0};function To(t,e){return t.epoch-e.epoch||t.offset-e.offset||t.bytes-e.bytes}function Rt({epoch:t,
     offset:e,bytes:n}){return`${t}/${e}/${n}`}function W({data:t}){return t.there&&t.fault===void 0}function zt(t){let{data:e,plan:n}=t;return W(t)?e.outdated&&n.whenAbandoned===
-    "promote-if-certain"?We:e.position:fe}var To=Buffer.from(`*3\r
+    "promote-if-certain"?Qe:e.position:pe}var Lo=Buffer.from(`*3\r
     $3\r
     SET\r
-    $${Mt.length}\r
-    ${Mt}\r
-    `),Bl=/^\$\d+\r\n(\d{1,15})\/(\d{1,15})(?:\/([\w-]+))?\r\n/,Vl=Buffer.from(`*2\r
+    $${Ot.length}\r
+    ${Ot}\r
+    `),Yl=/^\$\d+\r\n(\d{1,15})\/(\d{1,15})(?:\/([\w-]+))?\r\n/,Ql=Buffer.from(`*2\r
     $6\r
     SELECT\r
-    `),[Lo,Co,Wl,Gl,Yl]=[42,36,35,13,48],Ur=2**20,Do=256;function Ko({epoch:t,offset:e,id:n}){let r=n===void 0?`${t}/${e}`:`${t}/${e}/${n}`;return[["MULTI"],["SET",
-    Mt,r],["DEL",Mt],["EXEC"]]}async function Ho(t,e,n){let r=new Br(n);try{for(let i of e.increments.slice(-2))await r.scanFile((0,Fo.join)(t,i))}catch{return We}let{
-    mark:s,bytes:o}=r;return s?{epoch:s.epoch,offset:s.offset,bytes:o}:We}var Br=class{constructor(e){this.id=e}id;mark;bytes=0;argumentsLeft=0;commandStart=0;isCounted=!0;foundMark;async scanFile(e){
-    let n=await(0,$o.open)(e,"r");try{let{size:r}=await n.stat(),s=Buffer.alloc(Ur);this.argumentsLeft=0;for(let o=0;o<r;){let{bytesRead:i}=await n.read(s,0,Ur,o);if(i===
-    0)return;o+=this.scanChunk(s.subarray(0,i),o,r)}}finally{await n.close()}}scanChunk(e,n,r){let s=e.length<Ur?e.length:e.length-Do,o=0;for(;o<s;){let i=e[o];if(this.
-    argumentsLeft===0)this.startCommand(e,o,n);else if(i!==Co)throw new Error("an argument has no length");let a=0;for(o++;o<e.length&&e[o]!==Gl;o++)a=10*a+e[o]-Yl;
-    if(o+=2,i===Lo&&(this.argumentsLeft=a),i===Co){if(!(a>=0))throw new Error("an argument has an invalid length");o+=a+2,--this.argumentsLeft===0&&n+o<=r&&this.endCommand(
-    n+o)}}return o}startCommand(e,n,r){if(e[n]!==Lo&&e[n]!==Wl)throw new Error("expected a command");if(this.commandStart=r+n,this.isCounted=!jo(e,n,Vl),this.foundMark=
-    void 0,!jo(e,n,To))return;let s=Bl.exec(e.toString("latin1",n+To.length,n+Do));s&&s[3]===this.id&&(this.foundMark={epoch:Number(s[1]),offset:Number(s[2])})}endCommand(e){
-    this.foundMark?(this.mark=this.foundMark,this.bytes=0):this.isCounted&&(this.bytes+=e-this.commandStart)}};function jo(t,e,n){for(let r=0;r<n.length;r++)if(t[e+
-    r]!==n[r])return!1;return!0}function Ie(t){let e=new Map;for(let n of t.split(/\r?\n/)){let r=n.indexOf(":");r>0&&!n.startsWith("#")&&e.set(n.slice(0,r),n.slice(r+1))}return e}function Zt(t){
-    let e=Ie(t),n=e.get("role");if(n===void 0)return;let r=n==="slave",s=e.get("master_link_status")==="up";return{role:r?"replica":"master",loading:e.get("loading")===
-    "1",offset:Ge(e,r?"slave_repl_offset":"master_repl_offset",0),priority:Ge(e,"slave_priority",-1),master:e.get("master_host")??"",linkUp:s,syncing:e.get("master_\
-    sync_in_progress")==="1",heardMs:r?Vr(e,"master_last_io_seconds_ago"):0,linkDownMs:r&&!s?Vr(e,"master_link_down_since_seconds"):0,replicas:Ql(e).map(({host:o,offset:i,
-    lagMs:a,state:d})=>({address:o,offset:i,lagMs:a,online:d==="online"})),changes:Ge(e,"rdb_changes_since_last_save",0),rewriting:e.get("aof_rewrite_in_progress")===
-    "1"||e.get("aof_rewrite_scheduled")==="1"}}function Ql(t){let e=[];for(let[n,r]of t){if(!/^slave\d+$/.test(n))continue;let s=new Map(r.split(",").map(o=>o.split(
-    "=",2)));e.push({host:s.get("ip")??"",port:Ge(s,"port",0),state:s.get("state")??"",offset:Ge(s,"offset",0),lagMs:Vr(s,"lag")})}return e}function Ge(t,e,n){let r=Number(
-    t.get(e)??Number.NaN);return Number.isNaN(r)?n:r}function Vr(t,e){let n=Ge(t,e,-1);return n<0?Number.POSITIVE_INFINITY:n*1e3}var Wo=require("node:crypto"),Gr=require("node:fs"),Yr=require("node:path");var Uo=require("node:crypto"),Wr=["agent","replication","sentinel","exporter","mover"];function xt(t,e){return(0,Uo.createHmac)("sha256",t).update(`redis-sentinel user ${e}`).digest("base64url")}function U(t){return`"${t.replace(/[\\"]/g,"\\$&")}"`}function Bo({used:t,accepted:e}){if(t===void 0)return[];let n=`requirepass ${U(t)}`;return e===void 0?[n]:[n,`user default on ${U(`>${t}`)} ${U(`>${e}`)} ~* &* \
-    +@all`]}var Go={server:"users.acl",sentinel:"sentinel-users.acl"};function j({users:t},e,n){return n===void 0||t===void 0||t.default==="used"?{password:n}:{user:e,password:xt(
-    n,e)}}function Ye(t,e){return{user:j(t,"agent","").user,get used(){return j(t,"agent",e.used).password},get accepted(){return j(t,"agent",e.accepted).password}}}
+    `),[Co,Do,ql,Xl,Jl]=[42,36,35,13,48],Ur=2**20,jo=256;function Ho({epoch:t,offset:e,id:n}){let r=n===void 0?`${t}/${e}`:`${t}/${e}/${n}`;return[["MULTI"],["SET",
+    Ot,r],["DEL",Ot],["EXEC"]]}async function Uo(t,e,n){let r=new Br(n);try{for(let i of e.increments.slice(-2))await r.scanFile((0,Ko.join)(t,i))}catch{return Qe}let{
+    mark:s,bytes:o}=r;return s?{epoch:s.epoch,offset:s.offset,bytes:o}:Qe}var Br=class{constructor(e){this.id=e}id;mark;bytes=0;argumentsLeft=0;commandStart=0;isCounted=!0;foundMark;async scanFile(e){
+    let n=await(0,Fo.open)(e,"r");try{let{size:r}=await n.stat(),s=Buffer.alloc(Ur);this.argumentsLeft=0;for(let o=0;o<r;){let{bytesRead:i}=await n.read(s,0,Ur,o);if(i===
+    0)return;o+=this.scanChunk(s.subarray(0,i),o,r)}}finally{await n.close()}}scanChunk(e,n,r){let s=e.length<Ur?e.length:e.length-jo,o=0;for(;o<s;){let i=e[o];if(this.
+    argumentsLeft===0)this.startCommand(e,o,n);else if(i!==Do)throw new Error("an argument has no length");let a=0;for(o++;o<e.length&&e[o]!==Xl;o++)a=10*a+e[o]-Jl;
+    if(o+=2,i===Co&&(this.argumentsLeft=a),i===Do){if(!(a>=0))throw new Error("an argument has an invalid length");o+=a+2,--this.argumentsLeft===0&&n+o<=r&&this.endCommand(
+    n+o)}}return o}startCommand(e,n,r){if(e[n]!==Co&&e[n]!==ql)throw new Error("expected a command");if(this.commandStart=r+n,this.isCounted=!$o(e,n,Ql),this.foundMark=
+    void 0,!$o(e,n,Lo))return;let s=Yl.exec(e.toString("latin1",n+Lo.length,n+jo));s&&s[3]===this.id&&(this.foundMark={epoch:Number(s[1]),offset:Number(s[2])})}endCommand(e){
+    this.foundMark?(this.mark=this.foundMark,this.bytes=0):this.isCounted&&(this.bytes+=e-this.commandStart)}};function $o(t,e,n){for(let r=0;r<n.length;r++)if(t[e+
+    r]!==n[r])return!1;return!0}function Ne(t){let e=new Map;for(let n of t.split(/\r?\n/)){let r=n.indexOf(":");r>0&&!n.startsWith("#")&&e.set(n.slice(0,r),n.slice(r+1))}return e}function Zt(t){
+    let e=Ne(t),n=e.get("role");if(n===void 0)return;let r=n==="slave",s=e.get("master_link_status")==="up";return{role:r?"replica":"master",loading:e.get("loading")===
+    "1",offset:qe(e,r?"slave_repl_offset":"master_repl_offset",0),priority:qe(e,"slave_priority",-1),master:e.get("master_host")??"",linkUp:s,syncing:e.get("master_\
+    sync_in_progress")==="1",heardMs:r?Vr(e,"master_last_io_seconds_ago"):0,linkDownMs:r&&!s?Vr(e,"master_link_down_since_seconds"):0,replicas:zl(e).map(({host:o,offset:i,
+    lagMs:a,state:d})=>({address:o,offset:i,lagMs:a,online:d==="online"})),changes:qe(e,"rdb_changes_since_last_save",0),rewriting:e.get("aof_rewrite_in_progress")===
+    "1"||e.get("aof_rewrite_scheduled")==="1"}}function zl(t){let e=[];for(let[n,r]of t){if(!/^slave\d+$/.test(n))continue;let s=new Map(r.split(",").map(o=>o.split(
+    "=",2)));e.push({host:s.get("ip")??"",port:qe(s,"port",0),state:s.get("state")??"",offset:qe(s,"offset",0),lagMs:Vr(s,"lag")})}return e}function qe(t,e,n){let r=Number(
+    t.get(e)??Number.NaN);return Number.isNaN(r)?n:r}function Vr(t,e){let n=qe(t,e,-1);return n<0?Number.POSITIVE_INFINITY:n*1e3}var Go=require("node:crypto"),Gr=require("node:fs"),Yr=require("node:path");var Bo=require("node:crypto"),Wr=["agent","replication","sentinel","exporter","mover"];function Pt(t,e){return(0,Bo.createHmac)("sha256",t).update(`redis-sentinel user ${e}`).digest("base64url")}function U(t){return`"${t.replace(/[\\"]/g,"\\$&")}"`}function Vo({used:t,accepted:e}){if(t===void 0)return[];let n=`requirepass ${U(t)}`;return e===void 0?[n]:[n,`user default on ${U(`>${t}`)} ${U(`>${e}`)} ~* &* \
+    +@all`]}var Yo={server:"users.acl",sentinel:"sentinel-users.acl"};function j({users:t},e,n){return n===void 0||t===void 0||t.default==="used"?{password:n}:{user:e,password:Pt(
+    n,e)}}function Xe(t,e){return{user:j(t,"agent","").user,get used(){return j(t,"agent",e.used).password},get accepted(){return j(t,"agent",e.accepted).password}}}
     var en=class{constructor(e,n,r){this.settings=e;this.passwords=n;this.listed=r}settings;passwords;listed;lines(e,n){return this.settings.users?this.userLines(e):
-    [...Bo(n),...this.listed?this.userLines(e):[]]}userLines(e){return this.templates(e).map(({name:n,rights:r})=>{let s=this.hashesOf(n,r);return s===void 0?`user ${n}\
-     ${r}`:`user ${n} ${Xo(s)} ${r}`})}admitOwn(e){let n=[];for(let{name:r,rights:s}of this.templates(e)){let o=this.isListed(r)?void 0:this.hashesOf(r,s);o&&n.push(
-    Vo(r,o))}return n}admitListed(e){return Vo(e,this.listed?.hashesOf(e)??[])}hashesOf(e,n){if(/^(off|on nopass)\b/.test(n))return;if(this.isListed(e))return this.
-    listed?.hashesOf(e)??[];let{used:r,accepted:s}=this.passwords,o=Wr.includes(e);return[r,s].flatMap(i=>i===void 0?[]:Qr(o?xt(i,e):i))}isListed(e){return Qo(e)}templates(e){
-    return qo((0,Gr.readFileSync)((0,Yr.join)(this.settings.configDir,Go[e]),"utf8"))}};function Yo({configDir:t}){let e=(0,Gr.readFileSync)((0,Yr.join)(t,Go.server),
-    "utf8");return qo(e).flatMap(({name:n})=>Qo(n)?n:[])}function Qo(t){return t!=="default"&&!Wr.includes(t)}function qo(t){return t.split(`
-    `).flatMap(e=>{let[,n,r]=/^user (\S+) (.+)$/.exec(e)??[];return n===void 0||r===void 0?[]:{name:n,rights:r}})}function Qr(t){return(0,Wo.createHash)("sha256").update(
-    t).digest("hex")}function Xo(t){return t.length===0?"off":["on",...t.map(e=>`#${e}`)].join(" ")}function Vo(t,e){return["ACL","SETUSER",t,"resetpass",...Xo(e).split(
-    " ")]}function b(t){return Math.floor(t/2)+1}function E(t,e,n){let r=0,s=-1,o=!1,i=!1;for(let[l,u]of t.sentinels){let f=l===n?void 0:A(u,e);f&&(r++,o||=f.failoverInProgress,
-    f.epoch>s&&(s=f.epoch,i=!1),f.epoch===s&&(i||=!f.failoverInProgress))}let a,d=!1;for(let[l,u]of t.sentinels){let f=l===n?void 0:A(u,e);f?.epoch!==s||i&&f.failoverInProgress||
-    (a??=f.master,d||=f.master!==a)}if(d)return{answered:r,epoch:s,votes:0,failoverInProgress:o};let c=0;for(let[l,u]of t.sentinels){let f=l===n?void 0:A(u,e);f?.epoch===
-    s&&f.master===a&&c++}return{answered:r,epoch:s,votes:c,failoverInProgress:o,master:a}}function A(t,e){return t?.view&&t.viewAt>=e?t.view:void 0}function Rt(t,e){
-    for(let n of t.sentinels.values())if(A(n,e)?.elected)return!0;return!1}function S(t,e){return t?.info&&t.infoAt>=e&&t.contact!=="refused"?t.info:void 0}var ql=2e3;
-    function Ne(t){return t.linkUp&&t.heardMs<ql}function $(t,e,n=1e3){return t?t.pendingSince!==void 0&&e-t.pendingSince>=n?!0:t.contact==="silent":!1}function G(t){
-    return t?.contact==="denied"||t?.contact==="untrusted"||t?.contact==="busy"}function R(t){return t.servers.get(t.plan.me)}function Qe({role:t,master:e},n){return t===
-    "replica"&&e===n}function X(t){return R(t)?.infoAt??Number.NEGATIVE_INFINITY}function M(t){return t.server.state==="running"?S(R(t),t.server.since):void 0}function tn(t){
-    return R(t)?.contact==="refused"}function _(t){return t.plan.servers.filter(e=>e!==t.plan.me)}var Jo=1e3,zo=1e3;function Zo(t,e){if(e<Jo)return!1;for(let n in t){let r=t[n];if(r!==void 0&&r<Jo&&n!=="confirmed"&&n!=="lease")return!1}return!0}function ei(t,e){
+    [...Vo(n),...this.listed?this.userLines(e):[]]}userLines(e){return this.templates(e).map(({name:n,rights:r})=>{let s=this.hashesOf(n,r);return s===void 0?`user ${n}\
+     ${r}`:`user ${n} ${Jo(s)} ${r}`})}admitOwn(e){let n=[];for(let{name:r,rights:s}of this.templates(e)){let o=this.isListed(r)?void 0:this.hashesOf(r,s);o&&n.push(
+    Wo(r,o))}return n}admitListed(e){return Wo(e,this.listed?.hashesOf(e)??[])}hashesOf(e,n){if(/^(off|on nopass)\b/.test(n))return;if(this.isListed(e))return this.
+    listed?.hashesOf(e)??[];let{used:r,accepted:s}=this.passwords,o=Wr.includes(e);return[r,s].flatMap(i=>i===void 0?[]:Qr(o?Pt(i,e):i))}isListed(e){return qo(e)}templates(e){
+    return Xo((0,Gr.readFileSync)((0,Yr.join)(this.settings.configDir,Yo[e]),"utf8"))}};function Qo({configDir:t}){let e=(0,Gr.readFileSync)((0,Yr.join)(t,Yo.server),
+    "utf8");return Xo(e).flatMap(({name:n})=>qo(n)?n:[])}function qo(t){return t!=="default"&&!Wr.includes(t)}function Xo(t){return t.split(`
+    `).flatMap(e=>{let[,n,r]=/^user (\S+) (.+)$/.exec(e)??[];return n===void 0||r===void 0?[]:{name:n,rights:r}})}function Qr(t){return(0,Go.createHash)("sha256").update(
+    t).digest("hex")}function Jo(t){return t.length===0?"off":["on",...t.map(e=>`#${e}`)].join(" ")}function Wo(t,e){return["ACL","SETUSER",t,"resetpass",...Jo(e).split(
+    " ")]}function b(t){return Math.floor(t/2)+1}function A(t,e,n){let r=0,s=-1,o=!1,i=!1;for(let[l,u]of t.sentinels){let f=l===n?void 0:M(u,e);f&&(r++,o||=f.failoverInProgress,
+    f.epoch>s&&(s=f.epoch,i=!1),f.epoch===s&&(i||=!f.failoverInProgress))}let a,d=!1;for(let[l,u]of t.sentinels){let f=l===n?void 0:M(u,e);f?.epoch!==s||i&&f.failoverInProgress||
+    (a??=f.master,d||=f.master!==a)}if(d)return{answered:r,epoch:s,votes:0,failoverInProgress:o};let c=0;for(let[l,u]of t.sentinels){let f=l===n?void 0:M(u,e);f?.epoch===
+    s&&f.master===a&&c++}return{answered:r,epoch:s,votes:c,failoverInProgress:o,master:a}}function M(t,e){return t?.view&&t.viewAt>=e?t.view:void 0}function It(t,e){
+    for(let n of t.sentinels.values())if(M(n,e)?.elected)return!0;return!1}function S(t,e){return t?.info&&t.infoAt>=e&&t.contact!=="refused"?t.info:void 0}var Zl=2e3;
+    function ke(t){return t.linkUp&&t.heardMs<Zl}function $(t,e,n=1e3){return t?t.pendingSince!==void 0&&e-t.pendingSince>=n?!0:t.contact==="silent":!1}function G(t){
+    return t?.contact==="denied"||t?.contact==="untrusted"||t?.contact==="busy"}function R(t){return t.servers.get(t.plan.me)}function Je({role:t,master:e},n){return t===
+    "replica"&&e===n}function X(t){return R(t)?.infoAt??Number.NEGATIVE_INFINITY}function E(t){return t.server.state==="running"?S(R(t),t.server.since):void 0}function tn(t){
+    return R(t)?.contact==="refused"}function k(t){return t.plan.servers.filter(e=>e!==t.plan.me)}var zo=1e3,Zo=1e3;function ei(t,e){if(e<zo)return!1;for(let n in t){let r=t[n];if(r!==void 0&&r<zo&&n!=="confirmed"&&n!=="lease")return!1}return!0}function ti(t,e){
     return e!==void 0&&t.role===e.role&&t.loading===e.loading&&t.priority===e.priority&&t.master===e.master&&t.linkUp===e.linkUp&&t.syncing===e.syncing&&t.rewriting===
-    e.rewriting&&(t.role==="master"||Ne(t)&&Ne(e))&&t.replicas.length===e.replicas.length&&t.replicas.every((n,r)=>{let s=e.replicas[r],o=n.lagMs<=zo==s.lagMs<=zo;return n.
-    address===s.address&&n.online===s.online&&o})}function ti(t,e){return e!==void 0&&t.master===e.master&&t.epoch===e.epoch&&t.subjectivelyDown===e.subjectivelyDown&&
+    e.rewriting&&(t.role==="master"||ke(t)&&ke(e))&&t.replicas.length===e.replicas.length&&t.replicas.every((n,r)=>{let s=e.replicas[r],o=n.lagMs<=Zo==s.lagMs<=Zo;return n.
+    address===s.address&&n.online===s.online&&o})}function ni(t,e){return e!==void 0&&t.master===e.master&&t.epoch===e.epoch&&t.subjectivelyDown===e.subjectivelyDown&&
     t.objectivelyDown===e.objectivelyDown&&t.failoverInProgress===e.failoverInProgress&&t.elected===e.elected&&t.met===e.met&&t.downAfter===e.downAfter&&t.hasLinkedReplica===
-    e.hasLinkedReplica}var ke=require("node:crypto"),oi=require("node:fs"),ii=require("node:net"),nn=require("node:path"),L={cert:"tls.crt",key:"tls.key",ca:"ca.crt"},Xl="make the Sec\
-    ret, or give it the keys that the topology names (tls)",Jl="1.3.6.1.5.5.7.3.1",zl="1.3.6.1.5.5.7.3.2";function qe(t,e){let n={};for(let[i,a]of Object.entries(L))
-    try{n[i]=(0,oi.readFileSync)((0,nn.join)(t,a),"utf8")}catch(d){let{code:c}=d;return c!=="ENOENT"?{fault:`${(0,nn.join)(t,a)} cannot be read (${c}); its mode mus\
-    t let the pod's group read it`}:{missing:!0,fault:`${(0,nn.join)(t,a)} is not there; ${Xl}`}}let{cert:r="",key:s="",ca:o=""}=n;try{return{value:Zl({cert:r,key:s,
-    ca:o},e)}}catch(i){return{fault:i.message}}}function Zl(t,{host:e,asClient:n,now:r}){let s=ni(t.cert,L.cert),o=ni(t.ca,L.ca),[i]=s;if(!i.checkPrivateKey(eu(t.key)))
-    throw new Error(`${L.key} is not the key of the certificate in ${L.cert}; take both from the same issue`);let a=tu(s,o);for(let c of a)nu(c,r);ru(i,e),su(i,n);let d=(0,ke.createHash)(
-    "sha256").update(Object.values(t).join("\0")).digest("hex").slice(0,16);return{...t,id:d,expiresAt:Math.min(...a.map(({validTo:c})=>Date.parse(c)))}}function ni(t,e){
+    e.hasLinkedReplica}var _e=require("node:crypto"),ii=require("node:fs"),ai=require("node:net"),nn=require("node:path"),L={cert:"tls.crt",key:"tls.key",ca:"ca.crt"},eu="make the Sec\
+    ret, or give it the keys that the topology names (tls)",tu="1.3.6.1.5.5.7.3.1",nu="1.3.6.1.5.5.7.3.2";function ze(t,e){let n={};for(let[i,a]of Object.entries(L))
+    try{n[i]=(0,ii.readFileSync)((0,nn.join)(t,a),"utf8")}catch(d){let{code:c}=d;return c!=="ENOENT"?{fault:`${(0,nn.join)(t,a)} cannot be read (${c}); its mode mus\
+    t let the pod's group read it`}:{missing:!0,fault:`${(0,nn.join)(t,a)} is not there; ${eu}`}}let{cert:r="",key:s="",ca:o=""}=n;try{return{value:ru({cert:r,key:s,
+    ca:o},e)}}catch(i){return{fault:i.message}}}function ru(t,{host:e,asClient:n,now:r}){let s=ri(t.cert,L.cert),o=ri(t.ca,L.ca),[i]=s;if(!i.checkPrivateKey(su(t.key)))
+    throw new Error(`${L.key} is not the key of the certificate in ${L.cert}; take both from the same issue`);let a=ou(s,o);for(let c of a)iu(c,r);au(i,e),du(i,n);let d=(0,_e.createHash)(
+    "sha256").update(Object.values(t).join("\0")).digest("hex").slice(0,16);return{...t,id:d,expiresAt:Math.min(...a.map(({validTo:c})=>Date.parse(c)))}}function ri(t,e){
     let n=t.match(/-----BEGIN CERTIFICATE-----[\s\S]+?-----END CERTIFICATE-----/g)??[];if(n.length===0)throw new Error(`${e} holds no certificate in PEM (-----BEGIN\
-     CERTIFICATE-----)`);return n.map((r,s)=>{try{return new ke.X509Certificate(r)}catch{throw new Error(`certificate ${s+1} of ${e} is damaged`)}})}function eu(t){
-    if(t.includes("ENCRYPTED"))throw new Error(`${L.key} has a passphrase, which nobody could give; store it without one`);try{return(0,ke.createPrivateKey)(t)}catch{
-    throw new Error(`${L.key} holds no private key in PEM`)}}function tu(t,e){let n=[t[0]];for(let s=0;s<=t.length;s++){let o=n.at(-1),i=e.find(d=>ri(d,o));if(i)return i.
-    fingerprint256===o.fingerprint256?n:[...n,i];let a=t.find(d=>!n.includes(d)&&ri(d,o));if(!a)break;n.push(a)}let{issuer:r}=n.at(-1);throw new Error(`no authority\
-     in ${L.ca} has signed the certificate in ${L.cert}, whose issuer is ${ci(r)}; put that authority into ${L.ca}, and those between behind the certificate`)}function ri(t,e){
-    try{return e.checkIssued(t)&&e.verify(t.publicKey)}catch{return!1}}function nu({validFrom:t,validTo:e,subject:n},r){let s=`the certificate ${ci(n)}`;if(r>Date.parse(
-    e))throw new Error(`${s} has expired, on ${si(e)}; renew it`);if(r<Date.parse(t))throw new Error(`${s} is not valid before ${si(t)}; wait, or correct the clock \
-    of the node`)}function ai({cert:t},e){return di(new ke.X509Certificate(t),e)}function di(t,e){return((0,ii.isIP)(e)===0?t.checkHost(e):t.checkIP(e))!==void 0}function ru(t,e){
-    if(di(t,e))return;let n=t.subjectAltName??"none",r=n.length>300?`${n.slice(0,300)}\u2026`:n;throw new Error(`the certificate does not hold the name ${e}, by whi\
-    ch this pod is reached; it holds ${r}`)}function su({keyUsage:t},e){if(!(t===void 0||t.length===0)){if(!t.includes(Jl))throw new Error("the certificate is none \
-    of a server (extendedKeyUsage serverAuth)");if(e&&!t.includes(zl))throw new Error("the certificate may not be used as a client (extendedKeyUsage clientAuth), as\
-     replicas and Sentinels must with 'tls.clients'; issue it with both usages, or leave 'clients' out")}}function si(t){return new Date(t).toISOString().replace(".\
-    000Z","Z")}function ci(t){return`'${(t??"").split(`
-    `).join(", ")}'`}var ou={none:"no",optional:"optional",required:"yes"};function rn(t,e,n){if(!n)return[`port ${e}`];let r=n.transition?.[t];return[`port ${r?.plain??0}`,`tls-por\
-    t ${r?.tls??e}`,...Object.entries(qr(n.dir)).map(([s,o])=>`${s} ${U(o)}`),`tls-auth-clients ${ou[n.clients]}`,`tls-replication ${n.transition?.stage==="accept"?
+     CERTIFICATE-----)`);return n.map((r,s)=>{try{return new _e.X509Certificate(r)}catch{throw new Error(`certificate ${s+1} of ${e} is damaged`)}})}function su(t){
+    if(t.includes("ENCRYPTED"))throw new Error(`${L.key} has a passphrase, which nobody could give; store it without one`);try{return(0,_e.createPrivateKey)(t)}catch{
+    throw new Error(`${L.key} holds no private key in PEM`)}}function ou(t,e){let n=[t[0]];for(let s=0;s<=t.length;s++){let o=n.at(-1),i=e.find(d=>si(d,o));if(i)return i.
+    fingerprint256===o.fingerprint256?n:[...n,i];let a=t.find(d=>!n.includes(d)&&si(d,o));if(!a)break;n.push(a)}let{issuer:r}=n.at(-1);throw new Error(`no authority\
+     in ${L.ca} has signed the certificate in ${L.cert}, whose issuer is ${li(r)}; put that authority into ${L.ca}, and those between behind the certificate`)}function si(t,e){
+    try{return e.checkIssued(t)&&e.verify(t.publicKey)}catch{return!1}}function iu({validFrom:t,validTo:e,subject:n},r){let s=`the certificate ${li(n)}`;if(r>Date.parse(
+    e))throw new Error(`${s} has expired, on ${oi(e)}; renew it`);if(r<Date.parse(t))throw new Error(`${s} is not valid before ${oi(t)}; wait, or correct the clock \
+    of the node`)}function di({cert:t},e){return ci(new _e.X509Certificate(t),e)}function ci(t,e){return((0,ai.isIP)(e)===0?t.checkHost(e):t.checkIP(e))!==void 0}function au(t,e){
+    if(ci(t,e))return;let n=t.subjectAltName??"none",r=n.length>300?`${n.slice(0,300)}\u2026`:n;throw new Error(`the certificate does not hold the name ${e}, by whi\
+    ch this pod is reached; it holds ${r}`)}function du({keyUsage:t},e){if(!(t===void 0||t.length===0)){if(!t.includes(tu))throw new Error("the certificate is none \
+    of a server (extendedKeyUsage serverAuth)");if(e&&!t.includes(nu))throw new Error("the certificate may not be used as a client (extendedKeyUsage clientAuth), as\
+     replicas and Sentinels must with 'tls.clients'; issue it with both usages, or leave 'clients' out")}}function oi(t){return new Date(t).toISOString().replace(".\
+    000Z","Z")}function li(t){return`'${(t??"").split(`
+    `).join(", ")}'`}var cu={none:"no",optional:"optional",required:"yes"};function rn(t,e,n){if(!n)return[`port ${e}`];let r=n.transition?.[t];return[`port ${r?.plain??0}`,`tls-por\
+    t ${r?.tls??e}`,...Object.entries(qr(n.dir)).map(([s,o])=>`${s} ${U(o)}`),`tls-auth-clients ${cu[n.clients]}`,`tls-replication ${n.transition?.stage==="accept"?
     "no":"yes"}`,'tls-protocols "TLSv1.2 TLSv1.3"']}function qr(t){return{"tls-cert-file":`${t}/${L.cert}`,"tls-key-file":`${t}/${L.key}`,"tls-ca-cert-file":`${t}/${L.
-    ca}`}}var sn=1;function li(t){let{common:e,busyReplyMs:n,bind:r,port:s,dir:o,pidFile:i,me:a,admission:d,login:c,tls:l,master:u,position:f}=t;return`${[`busy-reply-thr\
+    ca}`}}var sn=1;function ui(t){let{common:e,busyReplyMs:n,bind:r,port:s,dir:o,pidFile:i,me:a,admission:d,login:c,tls:l,master:u,position:f}=t;return`${[`busy-reply-thr\
     eshold ${n}`,e.trimEnd(),`bind ${r}`,...rn("redis",s,l),`dir ${U(o)}`,`pidfile ${U(i)}`,`replica-announce-ip ${a}`,`replica-announce-port ${s}`,...d,...c.user===
     void 0?[]:[`masteruser ${c.user}`],...c.password===void 0?[]:[`masterauth ${U(c.password)}`],"replica-priority 0",...f?[`cluster-announce-hostname ${Xr(f)}`]:[],
     ...u===void 0?[]:[`replicaof ${u} ${t.masterPort??s}`]].join(`
     `)}
-    `}function Xr({epoch:t,offset:e,bytes:n}){return`position.${t}.${e}.${n}`}function ui(t){let e=/^position\.(\d+)\.(\d+)\.(\d+)$/.exec(t);return e?{epoch:Number(
-    e[1]),offset:Number(e[2]),bytes:Number(e[3])}:void 0}var iu={"maxmemory-clients":"evicted_clients","client-output-buffer-limit":"client_output_buffer_limit_disconnections",maxclients:"rejected_connections"};function fi(t,e,n){
-    let r=Ie(t),s=o=>{let i=Number(r.get(iu[o])??0),a=n?.[o],d=a!==void 0&&i>(i<a.count?0:a.count);return{count:i,at:d?e:a?.at}};return{"maxmemory-clients":s("maxme\
-    mory-clients"),"client-output-buffer-limit":s("client-output-buffer-limit"),maxclients:s("maxclients")}}var Xe=class{link;constructor(e,n){this.link=new Z({...e,onReady:()=>{n.onReady(),e.onReady?.()},onClosed:r=>{r&&n.onLost()}})}get standingSince(){return this.link.
-    standingSince}ask(e,n,r){let s=e.commands(),o=[];for(let[i,a]of s.entries()){let d=i===s.length-1,c=l=>{d?r(au(l,u=>e.take(u,n,o))):l.kind==="reply"&&o.push(l.reply)};
-    this.link.ask(a,c,void 0,i===0?e.unanswered:void 0)}}giveUp(){this.link.giveUp()}};function au(t,e){switch(t.kind){case"reply":{let n=e(t.reply);return typeof n==
+    `}function Xr({epoch:t,offset:e,bytes:n}){return`position.${t}.${e}.${n}`}function fi(t){let e=/^position\.(\d+)\.(\d+)\.(\d+)$/.exec(t);return e?{epoch:Number(
+    e[1]),offset:Number(e[2]),bytes:Number(e[3])}:void 0}var lu={"maxmemory-clients":"evicted_clients","client-output-buffer-limit":"client_output_buffer_limit_disconnections",maxclients:"rejected_connections"};function pi(t,e,n){
+    let r=Ne(t),s=o=>{let i=Number(r.get(lu[o])??0),a=n?.[o],d=a!==void 0&&i>(i<a.count?0:a.count);return{count:i,at:d?e:a?.at}};return{"maxmemory-clients":s("maxme\
+    mory-clients"),"client-output-buffer-limit":s("client-output-buffer-limit"),maxclients:s("maxclients")}}var Ze=class{link;constructor(e,n){this.link=new Z({...e,onReady:()=>{n.onReady(),e.onReady?.()},onClosed:r=>{r&&n.onLost()}})}get standingSince(){return this.link.
+    standingSince}ask(e,n,r){let s=e.commands(),o=[];for(let[i,a]of s.entries()){let d=i===s.length-1,c=l=>{d?r(uu(l,u=>e.take(u,n,o))):l.kind==="reply"&&o.push(l.reply)};
+    this.link.ask(a,c,void 0,i===0?e.unanswered:void 0)}}giveUp(){this.link.giveUp()}};function uu(t,e){switch(t.kind){case"reply":{let n=e(t.reply);return typeof n==
     "string"?n:n?"answered":"busy"}case"error":return"busy";case"busy":return t.message.startsWith("BUSY ")?"script":"busy";case"refused":return t.nobodyListens?"re\
-    fused":"closed";default:return t.kind}}var Jr="cluster-announce-hostname",du=100,on=class{constructor(e){this.context=e}context;disconnected;links=new Map;line(e,n,r){let{settings:s}=this.context,o=n===
-    "peer"?e:s.local,i=new Xe(pe(this.context,o,n),r);return n!=="confirm"&&this.links.set(e,i.link),i}link(e){return this.links.get(e)}clientsQuestion(){return{commands:()=>[
-    ["INFO","stats"]],take:e=>(this.disconnected=fi(String(e),this.context.clock.now(),this.disconnected),"same")}}};function pe({settings:t,passwords:e,reach:n,clock:r},s,o){
-    let i=[["CLIENT","NO-EVICT","ON"],["CLIENT","SETNAME",`agent-${o}`]],a=Ye(t,e);return{host:s,port:t.redisPort,keys:a,reach:n,now:()=>r.now(),setup:i}}function pi(t,{
+    fused":"closed";default:return t.kind}}var Jr="cluster-announce-hostname",fu=100,on=class{constructor(e){this.context=e}context;disconnected;links=new Map;line(e,n,r){let{settings:s}=this.context,o=n===
+    "peer"?e:s.local,i=new Ze(me(this.context,o,n),r);return n!=="confirm"&&this.links.set(e,i.link),i}link(e){return this.links.get(e)}clientsQuestion(){return{commands:()=>[
+    ["INFO","stats"]],take:e=>(this.disconnected=pi(String(e),this.context.clock.now(),this.disconnected),"same")}}};function me({settings:t,passwords:e,reach:n,clock:r},s,o){
+    let i=[["CLIENT","NO-EVICT","ON"],["CLIENT","SETNAME",`agent-${o}`]],a=Xe(t,e);return{host:s,port:t.redisPort,keys:a,reach:n,now:()=>r.now(),setup:i}}function mi(t,{
     canonical:e}){return{info:{commands:()=>[["INFO","replication","persistence"]],take:(n,r)=>{let s=typeof n=="string"?Zt(n):void 0;if(!s)return!1;let o=s.replicas.
-    map(d=>({...d,address:e(d.address)})),i={...s,master:e(s.master),replicas:o},a=ei(i,t.info);return t.info=i,t.infoAt=r,a?"same":!0}},position:{commands:()=>[["C\
-    ONFIG","GET",Jr]],take:(n,r)=>C(n)?(t.position=ui(String(n[1]??"")),t.positionAt=r,!0):!1}}}function mi({minReplicas:t},e){return{unanswered:["PUBLISH",ko,"?"],
-    commands:()=>[["WAIT",String(t),String(du)]],take:(n,r)=>typeof n!="number"?!1:e({askedAt:r,replicas:n})?"same":!0}}var cu=/^id=(\d+) .*\bname=sentinel-\S*-cmd .*\bflags=\S*b/;function hi(t){return t.split(`
-    `).flatMap(e=>cu.exec(e)?.[1]??[])}var wi=999,yi=2500,an=class{constructor(e,n){this.context=e;this.results=n}context;results;term;spare=[];release;hold({ms:e,refuseMs:n,number:r}){let s=this.term,
+    map(d=>({...d,address:e(d.address)})),i={...s,master:e(s.master),replicas:o},a=ti(i,t.info);return t.info=i,t.infoAt=r,a?"same":!0}},position:{commands:()=>[["C\
+    ONFIG","GET",Jr]],take:(n,r)=>C(n)?(t.position=fi(String(n[1]??"")),t.positionAt=r,!0):!1}}}function hi({minReplicas:t},e){return{unanswered:["PUBLISH",_o,"?"],
+    commands:()=>[["WAIT",String(t),String(fu)]],take:(n,r)=>typeof n!="number"?!1:e({askedAt:r,replicas:n})?"same":!0}}var pu=/^id=(\d+) .*\bname=sentinel-\S*-cmd .*\bflags=\S*b/;function yi(t){return t.split(`
+    `).flatMap(e=>pu.exec(e)?.[1]??[])}var Si=999,gi=2500,an=class{constructor(e,n){this.context=e;this.results=n}context;results;term;spare=[];release;hold({ms:e,refuseMs:n,number:r}){let s=this.term,
     o=this.now+e,i=this.takeSpare();this.term=this.begin(i??this.openInPlaceOf(s?.link),e,r),i&&s&&this.revoke(s,o),i||this.addSpare(),this.releaseAfter(e+n)}end(e){
     for(let r of[this.term?.link,this.release?.link,...this.spare.splice(0)])r?.giveUp();if(this.term=void 0,this.release=void 0,!e)return;let n=this.open();this.allow(
     n,()=>n.giveUp())}get now(){return this.context.clock.realNow()}begin(e,n,r){let s={link:e,endsBy:1/0,isRevoked:!1},o=()=>{s.endsBy=this.now+n};return this.allow(
-    e,o,["PUBLISH",Jt,""]),gi(e,n),vi(e,wi,()=>{s.isRevoked||this.results.set(r,"done")}),s}revoke(e,n){let{link:r}=e;e.isRevoked=!0,e.endsBy>=n||r.standingSince===
-    void 0?r.giveUp():this.allow(r,()=>this.term?this.spare.push(r):r.giveUp())}releaseAfter(e){let{release:n,now:r}=this;if(n?.link.standingSince!==void 0&&n.at>=r+
-    e)return;let s=this.openInPlaceOf(n?.link,()=>this.end(!1));gi(s,e+yi),this.allow(s),this.release={link:s,at:r+e+yi}}takeSpare(){for(let e=this.spare.shift();e;e=
-    this.spare.shift()){if(e.standingSince!==void 0)return e;e.giveUp()}}addSpare(){let e=this.open();e.ask(["PING"],()=>{}),this.spare.push(e)}openInPlaceOf(e,n){let r=this.
-    open();return r.ask(["PING"],({kind:s})=>{e?.giveUp(),s!=="reply"&&s!=="silent"&&n?.()}),r}open(){return new Z(pe(this.context,this.context.settings.local,"leas\
-    e"))}allow(e,n,r){vi(e,this.context.plan.minReplicas,n,r)}};function gi(t,e){t.ask(["WAIT",String(wi),String(e)],()=>{})}function vi(t,e,n,r){let s=["CONFIG","S\
-    ET","min-replicas-to-write",String(e)];t.ask(s,({kind:o})=>o==="reply"&&n?.(),void 0,r)}var Si=require("node:net"),lu=1e3,uu=["ECONNREFUSED","ECONNRESET"];function bi(t,e,n){let r=(0,Si.connect)({host:t,port:e});r.setTimeout(lu,()=>r.destroy()),r.once(
-    "connect",()=>{r.destroy(),n("done")}),r.once("error",({code:s})=>n(uu.includes(s)?"done":"refused"))}function Pt(t){switch(t.kind){case"reply":return"done";case"refused":return t.nobodyListens?"refused":"failed";case"silent":return"failed";default:return"refuse\
-    d"}}var It=1e3,dn=class{constructor(e,n,r,s,o,i,a){this.context=e;this.servers=n;this.sentinels=r;this.engines=s;this.facts=o;this.results=i;this.expire=a;this.lease=
-    new an(e,i),this.marks=new Z(pe(e,e.settings.local,"mark"))}context;servers;sentinels;engines;facts;results;expire;marks;lease;files=Promise.resolve();unwritten=new Set;carryOut(e){
+    e,o,["PUBLISH",xt,this.context.plan.me]),vi(e,n),wi(e,Si,()=>{s.isRevoked||this.results.set(r,"done")}),s}revoke(e,n){let{link:r}=e;e.isRevoked=!0,e.endsBy>=n||
+    r.standingSince===void 0?r.giveUp():this.allow(r,()=>this.term?this.spare.push(r):r.giveUp())}releaseAfter(e){let{release:n,now:r}=this;if(n?.link.standingSince!==
+    void 0&&n.at>=r+e)return;let s=this.openInPlaceOf(n?.link,()=>this.end(!1));vi(s,e+gi),this.allow(s),this.release={link:s,at:r+e+gi}}takeSpare(){for(let e=this.
+    spare.shift();e;e=this.spare.shift()){if(e.standingSince!==void 0)return e;e.giveUp()}}addSpare(){let e=this.open();e.ask(["PING"],()=>{}),this.spare.push(e)}openInPlaceOf(e,n){
+    let r=this.open();return r.ask(["PING"],({kind:s})=>{e?.giveUp(),s!=="reply"&&s!=="silent"&&n?.()}),r}open(){return new Z(me(this.context,this.context.settings.
+    local,"lease"))}allow(e,n,r){wi(e,this.context.plan.minReplicas,n,r)}};function vi(t,e){t.ask(["WAIT",String(Si),String(e)],()=>{})}function wi(t,e,n,r){let s=[
+    "CONFIG","SET","min-replicas-to-write",String(e)];t.ask(s,({kind:o})=>o==="reply"&&n?.(),void 0,r)}var bi=require("node:net"),mu=1e3,hu=["ECONNREFUSED","ECONNRESET"];function Ai(t,e,n){let r=(0,bi.connect)({host:t,port:e});r.setTimeout(mu,()=>r.destroy()),r.once(
+    "connect",()=>{r.destroy(),n("done")}),r.once("error",({code:s})=>n(hu.includes(s)?"done":"refused"))}function Nt(t){switch(t.kind){case"reply":return"done";case"refused":return t.nobodyListens?"refused":"failed";case"silent":return"failed";default:return"refuse\
+    d"}}var kt=1e3,dn=class{constructor(e,n,r,s,o,i,a){this.context=e;this.servers=n;this.sentinels=r;this.engines=s;this.facts=o;this.results=i;this.expire=a;this.lease=
+    new an(e,i),this.marks=new Z(me(e,e.settings.local,"mark"))}context;servers;sentinels;engines;facts;results;expire;marks;lease;files=Promise.resolve();unwritten=new Set;carryOut(e){
     this.byKind[e.do](e)}byKind={"start-server":e=>this.inFiles(e.do,()=>this.startServer(e)),"start-sentinel":e=>this.inFiles(e.do,()=>this.engines.startSentinel(e)),
     "end-server":e=>this.attempt(e.do,()=>this.engines.endServer()),"end-sentinel":e=>this.attempt(e.do,()=>this.engines.endSentinel()),"set-fact":({fact:e,holds:n})=>this.
-    inFiles(`set-fact ${e}`,()=>this.setFact(e,n)),"forget-promote":e=>this.attempt(e.do,()=>ue((0,zr.join)(this.context.settings.runDir,"promote"))),"release-hook":e=>this.
-    attempt(e.do,()=>Be((0,zr.join)(this.context.settings.runDir,"hand-over.done"),"")),"set-priority":({value:e})=>this.tellOwn(["CONFIG","SET","replica-priority",
+    inFiles(`set-fact ${e}`,()=>this.setFact(e,n)),"forget-promote":e=>this.attempt(e.do,()=>fe((0,zr.join)(this.context.settings.runDir,"promote"))),"release-hook":e=>this.
+    attempt(e.do,()=>Ge((0,zr.join)(this.context.settings.runDir,"hand-over.done"),"")),"set-priority":({value:e})=>this.tellOwn(["CONFIG","SET","replica-priority",
     String(e)]),follow:({server:e,master:n,number:r})=>this.follow(e,n,r),"follow-feeder":({host:e,port:n,number:r})=>this.tellOwn(["REPLICAOF",e,String(n)],r),"dro\
     p-clients":()=>this.tellOwn(["CLIENT","KILL","TYPE","normal","SKIPME","yes"]),pause:({ms:e,number:n})=>this.tellOwn(["CLIENT","PAUSE",String(e),"WRITE"],n),"hol\
     d-lease":e=>this.lease.hold(e),"end-lease":({mayWrite:e})=>this.lease.end(e),probe:({machine:e,number:n})=>this.probe(e,n),"free-sentinels":()=>this.freeSentinels(),
@@ -203,137 +203,137 @@ data:
     sentinels.setDownAfter(e,n,r),"reconnect-sentinel":()=>this.sentinels.reconnect()};async startServer(e){if(this.unwritten.size>0)throw new Error(`${[...this.unwritten].
     join(", ")} cannot be written; nothing was started`);await this.engines.startServer(e)}async setFact(e,n){e!=="had-data"&&this.unwritten.add(e),await this.facts.
     write(e,n),this.unwritten.delete(e)}tellOwn(e,n){this.tell(this.context.plan.me,e,n)}follow(e,n,r){let s=n===e?sn:this.context.settings.redisPort,o=n===void 0?[
-    "NO","ONE"]:[n,String(s)];this.tell(e,["REPLICAOF",...o],r)}tell(e,n,r){let s=this.servers.link(e);if(!s){let o=new Z(pe(this.context,e,"order"));o.ask(n,i=>{o.
-    giveUp(),this.results.set(r,Pt(i))},It);return}s.ask(n,o=>{this.expire(e),this.results.set(r,Pt(o)),this.context.changed()},It)}probe(e,n){let{reach:r,settings:s}=this.
-    context,{host:o}=r?.(e,s.sentinelPort)??{host:e};bi(o,s.sentinelPort,i=>this.results.set(n,i))}freeSentinels(){let e=this.servers.link(this.context.plan.me);e?.
-    ask(["CLIENT","LIST","TYPE","normal"],n=>{if(n.kind==="reply")for(let r of hi(String(n.reply)))e.ask(["CLIENT","KILL","ID",r],()=>{},It)},It)}mark(e,n=!0){for(let r of Ko(
-    e))this.marks.ask(r,({kind:s})=>{s==="refused"&&n&&r[0]==="EXEC"&&this.mark(e,!1)},It)}inFiles(e,n){this.files=this.files.then(n).catch(r=>this.failed(e,r))}attempt(e,n){
-    try{n()}catch(r){this.failed(e,r)}}failed(e,n){this.context.say(h("error",{},`volume: ${e}: ${n.message}`))}};var ss=require("node:fs/promises"),Te=require("node:path");function Ei(t,e){let n=Ai(t),r=Ai(e);for(let s=0;s<3;s++){let o=(n[s]??0)-(r[s]??0);if(o!==0)return o>0}return!0}function Mi(t){return/\bv=(\d\S*)/.exec(t)?.[1]}
-    function Ai(t){return t.split("-",1).join().split(".").map(Number)}var fu={"maxmemory-policy allkeys-lrm":{engine:"redis",version:"8.6.0"},"maxmemory-policy volatile-lrm":{engine:"redis",version:"8.6.0"},"repl-rdb-channel":{engine:"\
+    "NO","ONE"]:[n,String(s)];this.tell(e,["REPLICAOF",...o],r)}tell(e,n,r){let s=this.servers.link(e);if(!s){let o=new Z(me(this.context,e,"order"));o.ask(n,i=>{o.
+    giveUp(),this.results.set(r,Nt(i))},kt);return}s.ask(n,o=>{this.expire(e),this.results.set(r,Nt(o)),this.context.changed()},kt)}probe(e,n){let{reach:r,settings:s}=this.
+    context,{host:o}=r?.(e,s.sentinelPort)??{host:e};Ai(o,s.sentinelPort,i=>this.results.set(n,i))}freeSentinels(){let e=this.servers.link(this.context.plan.me);e?.
+    ask(["CLIENT","LIST","TYPE","normal"],n=>{if(n.kind==="reply")for(let r of yi(String(n.reply)))e.ask(["CLIENT","KILL","ID",r],()=>{},kt)},kt)}mark(e,n=!0){for(let r of Ho(
+    e))this.marks.ask(r,({kind:s})=>{s==="refused"&&n&&r[0]==="EXEC"&&this.mark(e,!1)},kt)}inFiles(e,n){this.files=this.files.then(n).catch(r=>this.failed(e,r))}attempt(e,n){
+    try{n()}catch(r){this.failed(e,r)}}failed(e,n){this.context.say(h("error",{},`volume: ${e}: ${n.message}`))}};var ss=require("node:fs/promises"),Le=require("node:path");function Mi(t,e){let n=Ei(t),r=Ei(e);for(let s=0;s<3;s++){let o=(n[s]??0)-(r[s]??0);if(o!==0)return o>0}return!0}function Oi(t){return/\bv=(\d\S*)/.exec(t)?.[1]}
+    function Ei(t){return t.split("-",1).join().split(".").map(Number)}var yu={"maxmemory-policy allkeys-lrm":{engine:"redis",version:"8.6.0"},"maxmemory-policy volatile-lrm":{engine:"redis",version:"8.6.0"},"repl-rdb-channel":{engine:"\
     redis",version:"8.0.0"},"replica-full-sync-buffer-limit":{engine:"redis",version:"8.0.0"},"dual-channel-replication-enabled":{engine:"valkey",version:"9.1.1"}};
-    function pu(t){return fu[t]}function mu(t,e,n){let r=pu(t);return!r||r.engine===e&&Ei(n,r.version)}function Oi(t,e,n){let r=t.split(`
-    `),s=o=>[o,o.split(" ",1).join()].every(i=>mu(i,e,n));return r.filter(s).join(`
-    `)}var cn=require("node:path"),hu={incomplete:"redis.incomplete",outdated:"redis.outdated","first-start":"redis.first-start","had-data":"sentinel/had-data"};function re(t,e){
-    return(0,cn.join)(t,hu[e])}function ln(t){return(0,cn.join)(t,"sentinel","addresses")}function un(t){return(0,cn.join)(t,"redis.pid")}var yu=1e3,gu=1e4,xi=13e3,vu=5e3;function Ri({strict:t,maxLag:e,downAfter:n}){let r=t?e:n;return Math.max(r-yu,Math.floor(r/2))}function Je({downAfter:t}){return t+
-    2e4}function Pi(t,e,n,r){let{plan:s,now:o,busySince:i}=t;if(i===void 0||t.server.state!=="running"||!n)return{memory:e.order===void 0?e:{},orders:[],needs:{},why:"\
-    it runs no long script"};let a=o-i,d={own:100};if(e.order===void 0){let p=r(),m={do:"set-down-after",ms:Je(s),of:"all",number:p},y=[h("busy",{downAfterMs:m.ms,reason:"\
+    function gu(t){return yu[t]}function vu(t,e,n){let r=gu(t);return!r||r.engine===e&&Mi(n,r.version)}function xi(t,e,n){let r=t.split(`
+    `),s=o=>[o,o.split(" ",1).join()].every(i=>vu(i,e,n));return r.filter(s).join(`
+    `)}var cn=require("node:path"),wu={incomplete:"redis.incomplete",outdated:"redis.outdated","first-start":"redis.first-start","had-data":"sentinel/had-data"};function re(t,e){
+    return(0,cn.join)(t,wu[e])}function ln(t){return(0,cn.join)(t,"sentinel","addresses")}function un(t){return(0,cn.join)(t,"redis.pid")}var Su=1e3,bu=1e4,Ri=13e3,Au=5e3;function Pi({strict:t,maxLag:e,downAfter:n}){let r=t?e:n;return Math.max(r-Su,Math.floor(r/2))}function et({downAfter:t}){return t+
+    2e4}function Ii(t,e,n,r){let{plan:s,now:o,busySince:i}=t;if(i===void 0||t.server.state!=="running"||!n)return{memory:e.order===void 0?e:{},orders:[],needs:{},why:"\
+    it runs no long script"};let a=o-i,d={own:100};if(e.order===void 0){let p=r(),m={do:"set-down-after",ms:et(s),of:"all",number:p},y=[h("busy",{downAfterMs:m.ms,reason:"\
     it-runs-a-long-script"})];return{memory:{order:p},orders:[m],needs:d,why:"busy: the Sentinels are told to wait",say:y,again:50}}let c=e.told||t.results.get(e.order)===
-    "done",l={...e,told:c},u=(p,m,y)=>({memory:l,orders:p,needs:d,why:m,say:y,again:50});if(s.strict&&a>=(c?xi:s.maxLag)){if(e.endedAt!==void 0&&o-e.endedAt<vu)return u(
+    "done",l={...e,told:c},u=(p,m,y)=>({memory:l,orders:p,needs:d,why:m,say:y,again:50});if(s.strict&&a>=(c?Ri:s.maxLag)){if(e.endedAt!==void 0&&o-e.endedAt<Au)return u(
     [],"it was ended");let p=c?"its-script-does-not-end":"it-runs-a-script-and-not-all-sentinels-wait";return{...u([{do:"end-server"}],"busy for too long",[h("ended\
-    -server",{busyMs:Math.round(a),reason:p})]),memory:{...l,endedAt:o}}}let f=a>=xi?"all":a>=gu?"own":void 0;return f===void 0||e.leftTo===f?u([],"busy: the Sentin\
+    -server",{busyMs:Math.round(a),reason:p})]),memory:{...l,endedAt:o}}}let f=a>=Ri?"all":a>=bu?"own":void 0;return f===void 0||e.leftTo===f?u([],"busy: the Sentin\
     els wait"):{...u([{do:"set-down-after",ms:s.downAfter,of:f}],"busy for too long",[h("busy-for-too-long",{leftTo:f==="own"?"own-sentinel":"all-sentinels",busyMs:Math.
-    round(a)})]),memory:{...l,leftTo:f}}}var Ni=require("node:crypto");function ki(t){let{masterName:e,port:n,redisPort:r,me:s,master:o,serverLogin:i,sentinelLogin:a}=t,d=[...rn("sentinel",n,t.tls),`bind ${t.bind}`,`dir ${U(t.dir)}`,
+    round(a)})]),memory:{...l,leftTo:f}}}var ki=require("node:crypto");function _i(t){let{masterName:e,port:n,redisPort:r,me:s,master:o,serverLogin:i,sentinelLogin:a}=t,d=[...rn("sentinel",n,t.tls),`bind ${t.bind}`,`dir ${U(t.dir)}`,
     ...t.admission,...a.user===void 0?[]:[`sentinel sentinel-user ${a.user}`],...a.password===void 0?[]:[`sentinel sentinel-pass ${U(a.password)}`],`sentinel myid ${t.
     sentinelIds[t.sentinels.indexOf(s)]}`,`sentinel announce-ip ${s}`,`sentinel announce-port ${n}`,`sentinel monitor ${e} ${o} ${r} ${t.quorum}`,...i.user===void 0?
     []:[`sentinel auth-user ${e} ${i.user}`],...i.password===void 0?[]:[`sentinel auth-pass ${e} ${U(i.password)}`],t.common.trimEnd(),`sentinel config-epoch ${e} ${t.
     configEpoch}`,`sentinel leader-epoch ${e} ${t.leaderEpoch}`,`sentinel current-epoch ${t.currentEpoch}`];for(let c of t.servers)c!==o&&d.push(`sentinel known-rep\
     lica ${e} ${c} ${r}`);for(let[c,l]of t.sentinels.entries())l!==s&&d.push(`sentinel known-sentinel ${e} ${l} ${n} ${t.sentinelIds[c]}`);return`${d.join(`
     `)}
-    `}function Zr(...t){return(0,Ni.createHash)("sha1").update(t.join("/")).digest("hex")}function _i(t,e){let n,r={"config-epoch":0,"leader-epoch":0,"current-epoch":0};
+    `}function Zr(...t){return(0,ki.createHash)("sha1").update(t.join("/")).digest("hex")}function Ti(t,e){let n,r={"config-epoch":0,"leader-epoch":0,"current-epoch":0};
     for(let s of(t??"").split(`
-    `)){let[o,i,...a]=s.trim().split(/\s+/);o==="sentinel"&&(i==="monitor"&&a[0]===e?n??=a[1]:i==="current-epoch"?r[i]=Ii(a[0]):(i==="config-epoch"||i==="leader-epo\
-    ch")&&a[0]===e&&(r[i]=Ii(a[1])))}return{master:n,configEpoch:r["config-epoch"],leaderEpoch:r["leader-epoch"],currentEpoch:r["current-epoch"]}}function Ii(t){return t!==
-    void 0&&/^\d{1,15}$/.test(t)?Number(t):0}var J=require("node:fs"),Fi=require("node:net"),ns=require("node:path"),Ki=require("node:tls");var Li=require("node:dns/promises"),me=require("node:fs"),fn=require("node:net"),es=require("node:path"),Ci=require("node:timers/promises");var wu="hosts",Su=500,bu=10;async function Di(t){let{settings:e,resolve:n=Au,everyMs:r=Su}=t,s=[...new Set([...e.servers,...e.sentinels])],o=new Map,i=new Set,a=async l=>{
-    i.has(l)||o.has(l)||(i.add(l),await n(l).then(u=>o.set(l,u),()=>{}),i.delete(l))};for(let l=1;;l++){let u=(0,Ci.setTimeout)(r);await Promise.race([Promise.all(s.
-    map(a)),u]);let f=s.filter(m=>!o.has(m));if(f.length===0)break;let p=l>=bu?ts(e):void 0;if(p)return t.say(h("names-unresolved",{using:"kept-addresses",names:f.join(
+    `)){let[o,i,...a]=s.trim().split(/\s+/);o==="sentinel"&&(i==="monitor"&&a[0]===e?n??=a[1]:i==="current-epoch"?r[i]=Ni(a[0]):(i==="config-epoch"||i==="leader-epo\
+    ch")&&a[0]===e&&(r[i]=Ni(a[1])))}return{master:n,configEpoch:r["config-epoch"],leaderEpoch:r["leader-epoch"],currentEpoch:r["current-epoch"]}}function Ni(t){return t!==
+    void 0&&/^\d{1,15}$/.test(t)?Number(t):0}var J=require("node:fs"),Ki=require("node:net"),ns=require("node:path"),Hi=require("node:tls");var Ci=require("node:dns/promises"),he=require("node:fs"),fn=require("node:net"),es=require("node:path"),Di=require("node:timers/promises");var Eu="hosts",Mu=500,Ou=10;async function ji(t){let{settings:e,resolve:n=xu,everyMs:r=Mu}=t,s=[...new Set([...e.servers,...e.sentinels])],o=new Map,i=new Set,a=async l=>{
+    i.has(l)||o.has(l)||(i.add(l),await n(l).then(u=>o.set(l,u),()=>{}),i.delete(l))};for(let l=1;;l++){let u=(0,Di.setTimeout)(r);await Promise.race([Promise.all(s.
+    map(a)),u]);let f=s.filter(m=>!o.has(m));if(f.length===0)break;let p=l>=Ou?ts(e):void 0;if(p)return t.say(h("names-unresolved",{using:"kept-addresses",names:f.join(
     ",")})),p;t.waiting(`names do not resolve: ${f.join(" ")} (is the Service there, does DNS answer, does the NetworkPolicy let DNS through?)`),await u}let d=l=>l.
-    map(u=>o.get(u)),c={servers:d(e.servers),sentinels:d(e.sentinels)};return q($i(e),`${c.servers.join(" ")}
+    map(u=>o.get(u)),c={servers:d(e.servers),sentinels:d(e.sentinels)};return q(Fi(e),`${c.servers.join(" ")}
     ${c.sentinels.join(" ")}
-    `),c}async function Au(t){return(0,fn.isIP)(t)!==0?t:(await(0,Li.lookup)(t)).address}function ji({servers:t,sentinels:e,runDir:n},r){let o=[...new Map([...Ti(t,
-    r.servers),...Ti(e,r.sentinels)])].filter(([a])=>(0,fn.isIP)(a)===0).map(([a,d])=>`${d} ${ae(a)}`),i=(0,es.join)(n,wu);(0,me.statSync)(i,{throwIfNoEntry:!1})?.isDirectory()&&
-    (0,me.rmdirSync)(i),(0,me.writeFileSync)(i,`${["127.0.0.1 localhost","::1 localhost",...o].join(`
+    `),c}async function xu(t){return(0,fn.isIP)(t)!==0?t:(await(0,Ci.lookup)(t)).address}function $i({servers:t,sentinels:e,runDir:n},r){let o=[...new Map([...Li(t,
+    r.servers),...Li(e,r.sentinels)])].filter(([a])=>(0,fn.isIP)(a)===0).map(([a,d])=>`${d} ${de(a)}`),i=(0,es.join)(n,Eu);(0,he.statSync)(i,{throwIfNoEntry:!1})?.isDirectory()&&
+    (0,he.rmdirSync)(i),(0,he.writeFileSync)(i,`${["127.0.0.1 localhost","::1 localhost",...o].join(`
     `)}
-    `,{mode:420})}function Ti(t,e){return t.map((n,r)=>[n,e[r]])}function ae(t){return t.replace(/\.$/,"")}function ts(t){try{let[e=[],n=[]]=(0,me.readFileSync)($i(
+    `,{mode:420})}function Li(t,e){return t.map((n,r)=>[n,e[r]])}function de(t){return t.replace(/\.$/,"")}function ts(t){try{let[e=[],n=[]]=(0,he.readFileSync)(Fi(
     t),"utf8").split(`
     `).map(s=>s.split(" ").filter(o=>(0,fn.isIP)(o)!==0));return e.length===t.servers.length&&n.length===t.sentinels.length?{servers:e,sentinels:n}:void 0}catch{return}}
-    function $i({runDir:t}){return(0,es.join)(t,"located")}var Eu=/^tls\.([0-9a-f]{16})$/,ze=class{constructor(e,n){this.settings=e;this.certificate=n;this.context=this.putDown(n)}settings;certificate;context;get current(){
+    function Fi({runDir:t}){return(0,es.join)(t,"located")}var Ru=/^tls\.([0-9a-f]{16})$/,tt=class{constructor(e,n){this.settings=e;this.certificate=n;this.context=this.putDown(n)}settings;certificate;context;get current(){
     return this.certificate}get config(){let{clients:e,transition:n}=this.settings.tls;return{dir:this.folder(this.certificate.id),clients:e,transition:n}}putInForce(e){
-    let n=this.certificate.id;this.context=this.putDown(e),this.certificate=e,this.forgetAllBut(n,e.id)}reach(e,n){return(r,s)=>{let o=r===this.settings.local?e:r,i=(0,Fi.isIP)(
+    let n=this.certificate.id;this.context=this.putDown(e),this.certificate=e,this.forgetAllBut(n,e.id)}reach(e,n){return(r,s)=>{let o=r===this.settings.local?e:r,i=(0,Ki.isIP)(
     o)===0?o:void 0,a=r===this.settings.local,d={secureContext:this.context,...i!==void 0&&{servername:i},...a&&{rejectUnauthorized:!1}};return{host:n.get(r)??r,port:s,
-    tls:d}}}putDown({id:e,cert:n,key:r,ca:s}){let o=(0,Ki.createSecureContext)({cert:n,key:r,ca:s,minVersion:"TLSv1.2"}),i=this.folder(e),a=`${i}.new`;(0,J.rmSync)(
+    tls:d}}}putDown({id:e,cert:n,key:r,ca:s}){let o=(0,Hi.createSecureContext)({cert:n,key:r,ca:s,minVersion:"TLSv1.2"}),i=this.folder(e),a=`${i}.new`;(0,J.rmSync)(
     a,{recursive:!0,force:!0}),(0,J.mkdirSync)(a,{mode:448});for(let[d,c]of Object.entries({cert:n,key:r,ca:s}))(0,J.writeFileSync)((0,ns.join)(a,L[d]),c,{mode:384});
     try{(0,J.renameSync)(a,i)}catch(d){if((0,J.rmSync)(a,{recursive:!0,force:!0}),!["ENOTEMPTY","EEXIST"].includes(d.code??""))throw d}return o}forgetAllBut(...e){for(let n of(0,J.readdirSync)(
-    this.settings.runDir)){let[,r]=Eu.exec(n)??[];r!==void 0&&!e.includes(r)&&(0,J.rmSync)(this.folder(r),{recursive:!0,force:!0})}}folder(e){return(0,ns.join)(this.
-    settings.runDir,`tls.${e}`)}};function pn(t){return/\/tls\.([0-9a-f]{16})\//.exec(t)?.[1]}function mn(t,e){return _e(t)?{servers:t.servers.map(ae),sentinels:t.sentinels.
-    map(ae)}:e}function Hi(t,e){let n=(r,s)=>r.map((o,i)=>[ae(o),s[i]]);return new Map([...n(t.servers,e.servers),...n(t.sentinels,e.sentinels)])}function Ze(t,{clients:e}){
-    return{host:Nt(t),asClient:e!=="none",now:Date.now()}}function Nt({hasServer:t,servers:e,sentinels:n,ordinal:r}){return ae((t?e:n)[r])}function _e({tls:t}){return t!==
-    void 0&&t.transition?.stage!=="accept"}function rs({tls:t,bind:e,local:n}){return t?.transition?n:e}function Ui({tls:t,local:e},n){return t?.transition&&{host:e,...t.transition[n]}}function hn(t,e,n){
-    let r=Hi(t,n),s=e?.reach(Nt(t),r),o=t.tls?.transition;if(!o)return s;let i=(l,u)=>({host:r.get(l)??l,port:u}),a=_e(t)&&s?s:i,{local:d,redisPort:c}=t;return(l,u)=>l!==
+    this.settings.runDir)){let[,r]=Ru.exec(n)??[];r!==void 0&&!e.includes(r)&&(0,J.rmSync)(this.folder(r),{recursive:!0,force:!0})}}folder(e){return(0,ns.join)(this.
+    settings.runDir,`tls.${e}`)}};function pn(t){return/\/tls\.([0-9a-f]{16})\//.exec(t)?.[1]}function mn(t,e){return Te(t)?{servers:t.servers.map(de),sentinels:t.sentinels.
+    map(de)}:e}function Ui(t,e){let n=(r,s)=>r.map((o,i)=>[de(o),s[i]]);return new Map([...n(t.servers,e.servers),...n(t.sentinels,e.sentinels)])}function nt(t,{clients:e}){
+    return{host:_t(t),asClient:e!=="none",now:Date.now()}}function _t({hasServer:t,servers:e,sentinels:n,ordinal:r}){return de((t?e:n)[r])}function Te({tls:t}){return t!==
+    void 0&&t.transition?.stage!=="accept"}function rs({tls:t,bind:e,local:n}){return t?.transition?n:e}function Bi({tls:t,local:e},n){return t?.transition&&{host:e,...t.transition[n]}}function hn(t,e,n){
+    let r=Ui(t,n),s=e?.reach(_t(t),r),o=t.tls?.transition;if(!o)return s;let i=(l,u)=>({host:r.get(l)??l,port:u}),a=Te(t)&&s?s:i,{local:d,redisPort:c}=t;return(l,u)=>l!==
     d?a(l,u):{host:d,port:(u===c?o.redis:o.sentinel).plain}}var yn=class{constructor(e,n,r,s,o){this.context=e;this.redis=n;this.sentinel=r;this.volume=s;this.serverStarted=o}context;redis;sentinel;volume;serverStarted;async startServer({
     master:e,position:n,setAside:r}){let s=this.redis.waits;if(!s)return;let{settings:o,plan:i,passwords:a,accounts:d,trust:c,say:l}=this.context;r&&l(h("put-aside",
-    {files:await this.volume.setAside(),reason:"cannot-be-read"}));let u=await(0,ss.readFile)((0,Te.join)(o.configDir,"redis.conf"),"utf8"),f=un(o.runDir);ue(f);let p=li(
-    {common:Oi(u,o.engine,Mi(s.version)??""),busyReplyMs:Ri(i),bind:rs(o),port:o.redisPort,dir:(0,Te.join)(o.dataDir,"redis"),pidFile:f,me:o.tls?Nt(o):i.me,admission:d.
-    lines("server",a),login:j(o,"replication",a.used),tls:c?.config,master:e,...e===i.me&&{masterPort:sn},position:n});q((0,Te.join)(o.runDir,"redis.conf"),p),this.
+    {files:await this.volume.setAside(),reason:"cannot-be-read"}));let u=await(0,ss.readFile)((0,Le.join)(o.configDir,"redis.conf"),"utf8"),f=un(o.runDir);fe(f);let p=ui(
+    {common:xi(u,o.engine,Oi(s.version)??""),busyReplyMs:Pi(i),bind:rs(o),port:o.redisPort,dir:(0,Le.join)(o.dataDir,"redis"),pidFile:f,me:o.tls?_t(o):i.me,admission:d.
+    lines("server",a),login:j(o,"replication",a.used),tls:c?.config,master:e,...e===i.me&&{masterPort:sn},position:n});q((0,Le.join)(o.runDir,"redis.conf"),p),this.
     serverStarted({token:s.token,aside:r===!0}),this.redis.order("start",s.token)}endServer(){let e=this.redis.runs;e!==void 0&&this.redis.order("kill",e)}endSentinel(){
     let e=this.sentinel.runs;e!==void 0&&this.sentinel.order("kill",e)}async startSentinel({master:e,...n}){let r=this.sentinel.waits;if(!r)return;let{settings:s,plan:o,
-    passwords:i,sentinelPasswords:a,accounts:d,trust:c}=this.context,l=(0,Te.join)(s.dataDir,"sentinel"),u=ki({common:await(0,ss.readFile)((0,Te.join)(s.configDir,"\
+    passwords:i,sentinelPasswords:a,accounts:d,trust:c}=this.context,l=(0,Le.join)(s.dataDir,"sentinel"),u=_i({common:await(0,ss.readFile)((0,Le.join)(s.configDir,"\
     sentinel.conf"),"utf8"),bind:rs(s),port:s.sentinelPort,redisPort:s.redisPort,dir:l,masterName:s.masterName,quorum:s.quorum,me:o.nearest,servers:o.servers,sentinels:o.
     sentinels,sentinelIds:o.sentinelIds,admission:d.lines("sentinel",a),serverLogin:j(s,"sentinel",i.used),sentinelLogin:j(s,"sentinel",a.used),tls:c?.config,master:e,
-    configEpoch:n.configEpoch,leaderEpoch:n.leaderEpoch,currentEpoch:n.currentEpoch});await Promise.all([Re((0,Te.join)(l,"sentinel.conf"),u),Re(ln(s.dataDir),Mu(o.
-    servers))]),this.sentinel.order("start",r.token)}};function Mu(t){return t.map((e,n)=>`${n} ${e}
-    `).join("")}var Bi=150,Wi=1e3,Vi=5,Ou=1e3,xu=200,Ru=1e3,kt=200,Pu=2;function he(t,e,n=0){let{now:r,realNow:s}=t;return{phase:"views",old:e,epoch:Math.max(Pu,n+1),attempt:1,
-    since:r,number:0,ahead:s-r}}function et({now:t,realNow:e,plan:n},{ahead:r}){return e-t-r>Math.min(Ru,n.downAfter/2)}function tt(t,e,n){return e.phase==="views"?
-    Iu(t,e,n):Nu(t,e)}function Gi(t,e,n){return t??e?.view?.master??n}function Iu(t,e,n){let{plan:r,now:s}=t;if(s<e.since)return{outcome:"going",election:e,orders:[],
-    needs:{},why:"another agent may have been elected"};let o=b(r.sentinels.length),i=E(t,e.since),a=s-e.since,d=r.sentinels.every(u=>{let f=t.sentinels.get(u);return A(
-    f,e.since)||$(f,s,Bi)?!0:f!==void 0&&f.askedAt>=e.since&&(f.contact==="refused"||G(f))});if(i.answered<o||!d&&a<Bi)return a>=Wi?{outcome:"lost",why:`${i.answered}\
+    configEpoch:n.configEpoch,leaderEpoch:n.leaderEpoch,currentEpoch:n.currentEpoch});await Promise.all([Pe((0,Le.join)(l,"sentinel.conf"),u),Pe(ln(s.dataDir),Pu(o.
+    servers))]),this.sentinel.order("start",r.token)}};function Pu(t){return t.map((e,n)=>`${n} ${e}
+    `).join("")}var Vi=150,Gi=1e3,Wi=5,Iu=1e3,Nu=200,ku=1e3,Tt=200,_u=2;function se(t,e,n=0){let{now:r,realNow:s}=t;return{phase:"views",old:e,epoch:Math.max(_u,n+1),attempt:1,
+    since:r,number:0,ahead:s-r}}function rt({now:t,realNow:e,plan:n},{ahead:r}){return e-t-r>Math.min(ku,n.downAfter/2)}function ye(t,e,n){return e.phase==="views"?
+    Tu(t,e,n):Lu(t,e)}function Yi(t,e,n){return t??e?.view?.master??n}function Tu(t,e,n){let{plan:r,now:s}=t;if(s<e.since)return{outcome:"going",election:e,orders:[],
+    needs:{},why:"another agent may have been elected"};let o=b(r.sentinels.length),i=A(t,e.since),a=s-e.since,d=r.sentinels.every(u=>{let f=t.sentinels.get(u);return M(
+    f,e.since)||$(f,s,Vi)?!0:f!==void 0&&f.askedAt>=e.since&&(f.contact==="refused"||G(f))});if(i.answered<o||!d&&a<Vi)return a>=Gi?{outcome:"lost",why:`${i.answered}\
      Sentinels answer`}:{outcome:"going",election:e,orders:[],needs:{sentinels:0},why:"asking whom the Sentinels name"};if(i.master!==e.old&&!e.isSettling)return{outcome:"\
-    lost",why:`the Sentinels name ${i.master??"two masters"}`};if(Rt(t,e.since))return{outcome:"lost",why:"a Sentinel was elected for a failover",again:kt};let c=Math.
+    lost",why:`the Sentinels name ${i.master??"two masters"}`};if(It(t,e.since))return{outcome:"lost",why:"a Sentinel was elected for a failover",again:Tt};let c=Math.
     max(e.epoch,i.epoch+1),l=n();return{outcome:"going",election:{...e,phase:"votes",epoch:c,since:s,number:l},orders:[{do:"ask-votes",old:e.isSettling?void 0:e.old,
-    epoch:c,number:l}],needs:Yi,why:`asking for votes in epoch ${c}`}}var Yi={sentinels:0};function Nu(t,e){let{plan:n,now:r}=t;if(Rt(t,e.since))return{outcome:"los\
-    t",why:"a Sentinel was elected before",again:kt};let{votes:s,answered:o,awaited:i,newest:a,isRivalAgent:d,isComplete:c}=ku(t,e),l=b(n.sentinels.length),u=Tu(t,e),
-    f=u===void 0?void 0:A(t.sentinels.get(u),e.since);if(f?.failoverInProgress)return{outcome:"lost",why:`a majority votes for ${u}`,again:kt};let p=u!==void 0&&!f&&
-    Lu(t,u),m=et(t,e);if(s>=l&&!m)return{outcome:"elected",epoch:e.epoch};if(!(o===n.sentinels.length||o>=l&&s+i<l&&!p||r-e.since>=Wi||t.results.has(e.number)&&c)&&
-    !m)return{outcome:"going",election:e,orders:[],needs:Yi,why:`${s} votes in epoch ${e.epoch}`};if(o<l)return{outcome:"lost",why:`${o} of ${n.sentinels.length} Se\
-    ntinels vote`};if(e.attempt>=Vi)return{outcome:"lost",why:`outvoted ${Vi} times`};let g=d?Ou+n.ordinal*xu:0,w={...e,...he(t,e.old),epoch:a+1,attempt:e.attempt+1,
-    since:r+g},O=m?"this agent did not run for a while":`outvoted in epoch ${e.epoch}`;return{outcome:"going",election:w,orders:[],needs:d?{}:{sentinels:0},why:O}}function ku(t,e){
+    epoch:c,number:l}],needs:Qi,why:`asking for votes in epoch ${c}`}}var Qi={sentinels:0};function Lu(t,e){let{plan:n,now:r}=t;if(It(t,e.since))return{outcome:"los\
+    t",why:"a Sentinel was elected before",again:Tt};let{votes:s,answered:o,awaited:i,newest:a,isRivalAgent:d,isComplete:c}=Cu(t,e),l=b(n.sentinels.length),u=ju(t,e),
+    f=u===void 0?void 0:M(t.sentinels.get(u),e.since);if(f?.failoverInProgress)return{outcome:"lost",why:`a majority votes for ${u}`,again:Tt};let p=u!==void 0&&!f&&
+    $u(t,u),m=rt(t,e);if(s>=l&&!m)return{outcome:"elected",epoch:e.epoch};if(!(o===n.sentinels.length||o>=l&&s+i<l&&!p||r-e.since>=Gi||t.results.has(e.number)&&c)&&
+    !m)return{outcome:"going",election:e,orders:[],needs:Qi,why:`${s} votes in epoch ${e.epoch}`};if(o<l)return{outcome:"lost",why:`${o} of ${n.sentinels.length} Se\
+    ntinels vote`};if(e.attempt>=Wi)return{outcome:"lost",why:`outvoted ${Wi} times`};let g=d?Iu+n.ordinal*Nu:0,w={...e,...se(t,e.old),epoch:a+1,attempt:e.attempt+1,
+    since:r+g},O=m?"this agent did not run for a while":`outvoted in epoch ${e.epoch}`;return{outcome:"going",election:w,orders:[],needs:d?{}:{sentinels:0},why:O}}function Cu(t,e){
     let{plan:n,now:r}=t,s={votes:0,answered:0,awaited:0,newest:e.epoch,isRivalAgent:!1,isComplete:!0};for(let o of t.sentinels.values()){let{vote:i}=o;if(i?.order!==
-    e.number){$(o,r)||s.awaited++;continue}if(!A(o,e.since)&&!G(o)){s.isComplete=!1,s.awaited++;continue}s.answered++,i.leader===n.electorId&&i.epoch===e.epoch?s.votes++:
-    i.epoch>=e.epoch&&(s.newest=Math.max(s.newest,i.epoch),s.isRivalAgent||=_u(t,i.leader))}return s}function _u({plan:t},e){return e!=="*"&&e!==t.electorId&&!t.sentinelIds.
-    includes(e)}function Tu({plan:t,sentinels:e},n){return t.sentinels.find((r,s)=>{let o=0;for(let{vote:i}of e.values())i?.order===n.number&&i.epoch>=n.epoch&&i.leader===
-    t.sentinelIds[s]&&o++;return o>=b(t.sentinels.length)})}function Lu({sentinels:t,now:e},n){let r=t.get(n);return!$(r,e)&&r?.contact!=="refused"}var _t=1e3,Qi=2e3,Cu=0,Du="nobody",gn=class{constructor(e,n,r,s){this.context=e;this.sentinels=n;this.seen=r;this.results=s}context;sentinels;seen;results;askVotes(e,n,r){
-    this.askForLeader(e,n,this.context.plan.electorId,r)}askGivenVotes(e,n){this.askForLeader(e,Cu,Du,n)}announce(e,n,r){let{plan:s}=this.context,o=s.sentinels.indexOf(
+    e.number){$(o,r)||s.awaited++;continue}if(!M(o,e.since)&&!G(o)){s.isComplete=!1,s.awaited++;continue}s.answered++,i.leader===n.electorId&&i.epoch===e.epoch?s.votes++:
+    i.epoch>=e.epoch&&(s.newest=Math.max(s.newest,i.epoch),s.isRivalAgent||=Du(t,i.leader))}return s}function Du({plan:t},e){return e!=="*"&&e!==t.electorId&&!t.sentinelIds.
+    includes(e)}function ju({plan:t,sentinels:e},n){return t.sentinels.find((r,s)=>{let o=0;for(let{vote:i}of e.values())i?.order===n.number&&i.epoch>=n.epoch&&i.leader===
+    t.sentinelIds[s]&&o++;return o>=b(t.sentinels.length)})}function $u({sentinels:t,now:e},n){let r=t.get(n);return!$(r,e)&&r?.contact!=="refused"}var Lt=1e3,qi=2e3,Fu=0,Ku="nobody",gn=class{constructor(e,n,r,s){this.context=e;this.sentinels=n;this.seen=r;this.results=s}context;sentinels;seen;results;askVotes(e,n,r){
+    this.askForLeader(e,n,this.context.plan.electorId,r)}askGivenVotes(e,n){this.askForLeader(e,Fu,Ku,n)}announce(e,n,r){let{plan:s}=this.context,o=s.sentinels.indexOf(
     s.nearest),i=this.all(r);for(let[a,d]of s.sentinels.entries()){let c=a===o?(o+1)%s.sentinels.length:o,l=this.hello(d,c,e,n);this.tell(d,["PUBLISH","__sentinel__\
-    :hello",l],i,Qi)}}flush(e){this.tellAll(["SENTINEL","FLUSHCONFIG"],e,Qi)}setDownAfter(e,n,r){let{settings:s,plan:o}=this.context,i=["SENTINEL","SET",s.masterName,
-    "down-after-milliseconds",String(e)];n==="all"?this.tellAll(i,r,_t):this.tell(o.nearest,i,()=>{},_t)}askFailover(){let{settings:e,plan:n}=this.context;this.tell(
-    n.nearest,["SENTINEL","FAILOVER",e.masterName],()=>{},_t)}reconnect(){let{settings:e,plan:n,passwords:r,sentinelPasswords:s}=this.context,o=d=>j(e,"sentinel",d).
+    :hello",l],i,qi)}}flush(e){this.tellAll(["SENTINEL","FLUSHCONFIG"],e,qi)}setDownAfter(e,n,r){let{settings:s,plan:o}=this.context,i=["SENTINEL","SET",s.masterName,
+    "down-after-milliseconds",String(e)];n==="all"?this.tellAll(i,r,Lt):this.tell(o.nearest,i,()=>{},Lt)}askFailover(){let{settings:e,plan:n}=this.context;this.tell(
+    n.nearest,["SENTINEL","FAILOVER",e.masterName],()=>{},Lt)}reconnect(){let{settings:e,plan:n,passwords:r,sentinelPasswords:s}=this.context,o=d=>j(e,"sentinel",d).
     password??"",i=["SENTINEL","CONFIG","SET","sentinel-pass",o(s.used)],a=["SENTINEL","SET",e.masterName,"auth-pass",o(r.used)];for(let d of[i,a])this.tell(n.nearest,
-    d,()=>{},_t)}askForLeader(e,n,r,s){let{settings:o,plan:i,changed:a}=this.context,d=this.all(s);for(let c of i.sentinels){let u=["SENTINEL","IS-MASTER-DOWN-BY-AD\
-    DR",Gi(e,this.seen.get(c),i.me),String(o.redisPort),String(n),r],f=p=>{let[,m,y]=p.kind==="reply"&&C(p.reply)?p.reply:[],g=this.seen.get(c);g&&typeof m=="string"&&
-    (g.vote={order:s,leader:m,epoch:Number(y)}),a(),d(p)};this.tell(c,u,f,_t)}}tellAll(e,n,r){let s=this.all(n);for(let o of this.context.plan.sentinels)this.tell(o,
-    e,s,r)}tell(e,n,r,s){this.sentinels.link(e)?.ask(n,r,s)}all(e){let n=this.results.ofSeveral(e,this.context.plan.sentinels.length);return r=>n(Pt(r))}hello(e,n,r,s){
-    let{settings:o,plan:i,memberNames:a}=this.context,d=this.sentinels.namedBy(e).master,{masterName:c,redisPort:l,sentinelPort:u}=o;return[...[a.like(d,i.sentinels[n]),
-    u,i.sentinelIds[n],s],c,a.like(d,r),l,s].join(",")}};function ye(t){let e=os(t),n=r=>Number(e.get(r)??-1);return{master:is(e),configEpoch:n("config-epoch"),quorum:n("quorum"),downAfterMs:n("down-after-milliseconds"),
+    d,()=>{},Lt)}askForLeader(e,n,r,s){let{settings:o,plan:i,changed:a}=this.context,d=this.all(s);for(let c of i.sentinels){let l=Yi(e,this.seen.get(c),i.me),u=e===
+    void 0&&this.sentinels.namedBy(c).port||o.redisPort,f=["SENTINEL","IS-MASTER-DOWN-BY-ADDR",l,String(u),String(n),r],p=m=>{let[,y,g]=m.kind==="reply"&&C(m.reply)?
+    m.reply:[],w=this.seen.get(c);w&&typeof y=="string"&&(w.vote={order:s,leader:y,epoch:Number(g)}),a(),d(m)};this.tell(c,f,p,Lt)}}tellAll(e,n,r){let s=this.all(n);
+    for(let o of this.context.plan.sentinels)this.tell(o,e,s,r)}tell(e,n,r,s){this.sentinels.link(e)?.ask(n,r,s)}all(e){let n=this.results.ofSeveral(e,this.context.
+    plan.sentinels.length);return r=>n(Nt(r))}hello(e,n,r,s){let{settings:o,plan:i,memberNames:a}=this.context,d=this.sentinels.namedBy(e).master,{masterName:c,redisPort:l,
+    sentinelPort:u}=o;return[...[a.like(d,i.sentinels[n]),u,i.sentinelIds[n],s],c,a.like(d,r),l,s].join(",")}};function ge(t){let e=os(t),n=r=>Number(e.get(r)??-1);return{master:is(e),configEpoch:n("config-epoch"),quorum:n("quorum"),downAfterMs:n("down-after-milliseconds"),
     replicaCount:n("num-slaves"),otherSentinelCount:n("num-other-sentinels"),failoverState:e.get("failover-state")??"",heardMs:n("last-ok-ping-reply")}}function vn(t){
     return C(t)?t.map(e=>is(os(e))):[]}function wn(t){return(C(t)?t.map(os):[]).map(n=>({...is(n),priority:Number(n.get("slave-priority")??-1),linkUp:n.get("master-\
-    link-status")==="ok",master:(n.get("master-host")??"").replace("?",""),...n.get("role-reported")==="master"&&{reportedMaster:!0}}))}function qi(t){if(!C(t)||typeof t[0]!=
+    link-status")==="ok",master:(n.get("master-host")??"").replace("?",""),...n.get("role-reported")==="master"&&{reportedMaster:!0}}))}function Xi(t){if(!C(t)||typeof t[0]!=
     "string")return;let e=Number(t[1]);return e>0&&e<65536?{host:t[0],port:e}:void 0}function os(t){let e=new Map;if(C(t))for(let n=0;n+1<t.length;n+=2)e.set(String(t[n]),String(t[n+1]));return e}function is(t){return{id:t.get("runid")??"",host:t.
-    get("ip")??"",port:Number(t.get("port")??0),flags:(t.get("flags")??"").split(",").filter(e=>e!=="")}}var Xi=1e4,ju=3e4,$u=3e4,Fu=6e4;function Ji(t,e){let{now:n,place:r,isCalm:s,others:o}=t,{endedAt:i}=e,a=(l,u)=>({memory:{since:u,endedAt:i},orders:[],why:l});if(i!==
-    void 0&&n-i<Fu)return a("its Sentinel restarts");if(!s)return a("its Sentinel does not answer, considers the master down, or is at a failover");if(!o.some(l=>l.
+    get("ip")??"",port:Number(t.get("port")??0),flags:(t.get("flags")??"").split(",").filter(e=>e!=="")}}var Ji=1e4,Hu=3e4,Uu=3e4,Bu=6e4;function zi(t,e){let{now:n,place:r,isCalm:s,others:o}=t,{endedAt:i}=e,a=(l,u)=>({memory:{since:u,endedAt:i},orders:[],why:l});if(i!==
+    void 0&&n-i<Bu)return a("its Sentinel restarts");if(!s)return a("its Sentinel does not answer, considers the master down, or is at a failover");if(!o.some(l=>l.
     includes("master_down")))return a("its Sentinel counts no stale vote");if(!o.every(l=>l.every(u=>u==="sentinel"||u==="master_down")))return a("waits until the o\
-    ther Sentinels are up");let c=e.since??n;return n-c<ju+r*$u?a("its Sentinel counts a stale vote, and waits for its turn",c):{memory:{endedAt:n},orders:[{do:"end\
-    -sentinel"}],say:[h("ended-sentinel",{reason:"counts-votes-that-are-over"})],why:"its Sentinel restarts"}}function Le(t,e,n){return t-n<=Math.min(250,e*.25)}var B=class{constructor(e){this.period=e}period;doneAt=Number.NEGATIVE_INFINITY;get due(){return this.doneAt+
-    this.period}isUp(e){return Le(this.due,this.period,e)?(this.doneAt=e,!0):!1}hurry(){this.doneAt=Number.NEGATIVE_INFINITY}};var Sn=class{constructor(e,n=Ji){this.host=e;this.decide=n}host;decide;why="not looked at yet";memory={};looks=new B(Xi);tick(e){return this.looks.isUp(e)&&this.
+    ther Sentinels are up");let c=e.since??n;return n-c<Hu+r*Uu?a("its Sentinel counts a stale vote, and waits for its turn",c):{memory:{endedAt:n},orders:[{do:"end\
+    -sentinel"}],say:[h("ended-sentinel",{reason:"counts-votes-that-are-over"})],why:"its Sentinel restarts"}}function Ce(t,e,n){return t-n<=Math.min(250,e*.25)}var B=class{constructor(e){this.period=e}period;doneAt=Number.NEGATIVE_INFINITY;get due(){return this.doneAt+
+    this.period}isUp(e){return Ce(this.due,this.period,e)?(this.doneAt=e,!0):!1}hurry(){this.doneAt=Number.NEGATIVE_INFINITY}};var Sn=class{constructor(e,n=zi){this.host=e;this.decide=n}host;decide;why="not looked at yet";memory={};looks=new B(Ji);tick(e){return this.looks.isUp(e)&&this.
     host.sentinelRuns&&this.look(),this.looks.due}look(){let{host:e}=this,{sentinels:n,nearest:r}=e.plan;e.askVotes(s=>{let o={now:e.now(),place:n.indexOf(r),...s},
-    {memory:i,orders:a,say:d=[],why:c}=this.decide(o,this.memory);this.memory=i,this.why=c;for(let l of d)e.say(l);for(let l of a)l.do==="end-sentinel"&&e.endSentinel()})}};var zi=1e3,bn=class{constructor(e,n,r,s){this.context=e;this.sentinels=n;this.runs=r;this.endSentinel=s}context;sentinels;runs;endSentinel;driver=new Sn(this);get why(){
+    {memory:i,orders:a,say:d=[],why:c}=this.decide(o,this.memory);this.memory=i,this.why=c;for(let l of d)e.say(l);for(let l of a)l.do==="end-sentinel"&&e.endSentinel()})}};var Zi=1e3,bn=class{constructor(e,n,r,s){this.context=e;this.sentinels=n;this.runs=r;this.endSentinel=s}context;sentinels;runs;endSentinel;driver=new Sn(this);get why(){
     return this.driver.why}tick(e){return this.driver.tick(e)}get plan(){return this.context.plan}get sentinelRuns(){return this.runs()}now(){return this.context.clock.
     now()}say(e){this.context.say(e)}askVotes(e){let{plan:n,settings:r}=this.context,s=this.sentinels.link(n.nearest),o=!1;s?.ask(["SENTINEL","MASTER",r.masterName],
-    i=>{o=i.kind==="reply"&&ye(i.reply).master.flags.join(",")==="master"},zi),s?.ask(["SENTINEL","SENTINELS",r.masterName],i=>{let a=i.kind==="reply"?vn(i.reply):[];
-    e({isCalm:o,others:a.map(({flags:d})=>d)})},zi)}};var Mn=require("node:fs/promises"),ea=require("node:path");var nt=require("node:fs/promises"),Tt=require("node:path");async function as(t,e){let n=e.find(o=>o.endsWith(".manifest")&&!o.startsWith("temp-"));if(n===void 0)
-    return;let r,s=[];for(let o of(await(0,nt.readFile)((0,Tt.join)(t,n),"utf8")).split(`
-    `)){let i=/^file "?(.+?)"? seq \d+ type ([bhi])\b/.exec(o);if(!i)continue;let a=(0,Tt.basename)(i[1]);i[2]==="b"?r=a:i[2]==="i"&&s.push(a)}return r===void 0&&s.
-    length===0?void 0:{manifest:n,base:r,increments:s}}var rt="appendonlydir";async function Zi(t){let e=(0,Tt.join)(t,"redis",rt),n=await(0,nt.readdir)(e).catch(()=>[]);
-    return(await as(e,n).catch(()=>{}))?.base??""}async function An(t,e,n){let r=await(0,nt.open)(t,"r");try{let{buffer:s,bytesRead:o}=await r.read(Buffer.alloc(n),
+    i=>{o=i.kind==="reply"&&ge(i.reply).master.flags.join(",")==="master"},Zi),s?.ask(["SENTINEL","SENTINELS",r.masterName],i=>{let a=i.kind==="reply"?vn(i.reply):[];
+    e({isCalm:o,others:a.map(({flags:d})=>d)})},Zi)}};var Mn=require("node:fs/promises"),ta=require("node:path");var st=require("node:fs/promises"),Ct=require("node:path");async function as(t,e){let n=e.find(o=>o.endsWith(".manifest")&&!o.startsWith("temp-"));if(n===void 0)
+    return;let r,s=[];for(let o of(await(0,st.readFile)((0,Ct.join)(t,n),"utf8")).split(`
+    `)){let i=/^file "?(.+?)"? seq \d+ type ([bhi])\b/.exec(o);if(!i)continue;let a=(0,Ct.basename)(i[1]);i[2]==="b"?r=a:i[2]==="i"&&s.push(a)}return r===void 0&&s.
+    length===0?void 0:{manifest:n,base:r,increments:s}}var ot="appendonlydir";async function ea(t){let e=(0,Ct.join)(t,"redis",ot),n=await(0,st.readdir)(e).catch(()=>[]);
+    return(await as(e,n).catch(()=>{}))?.base??""}async function An(t,e,n){let r=await(0,st.open)(t,"r");try{let{buffer:s,bytesRead:o}=await r.read(Buffer.alloc(n),
     0,n,e);return s.subarray(0,o)}finally{await r.close()}}var En=class{constructor(e){this.dataDir=e}dataDir;known=new Map;async write(e,n){let r=n&&e==="outdated";if(this.known.get(e)===n&&!r)return;let s=re(this.dataDir,
-    e);r?await Re(s,await Zi(this.dataDir)):(n?await(await(0,Mn.open)(s,"a",384)).close():await(0,Mn.rm)(s,{force:!0}),await Fr((0,ea.dirname)(s))),this.known.set(e,
-    n)}};var na=require("node:fs"),ra=require("node:http");var ta=1e3,Ku=1e3,Hu="/-/reload";function sa({exporter:t},e){t&&!(0,na.existsSync)(t.passwordsFile)&&oa(t.passwordsFile,"{}",e)}var On=class{constructor(e,n,r,s){
+    e);r?await Pe(s,await ea(this.dataDir)):(n?await(await(0,Mn.open)(s,"a",384)).close():await(0,Mn.rm)(s,{force:!0}),await Fr((0,ta.dirname)(s))),this.known.set(e,
+    n)}};var ra=require("node:fs"),sa=require("node:http");var na=1e3,Vu=1e3,Wu="/-/reload";function oa({exporter:t},e){t&&!(0,ra.existsSync)(t.passwordsFile)&&ia(t.passwordsFile,"{}",e)}var On=class{constructor(e,n,r,s){
     this.settings=e;this.passwords=n;this.sentinelPasswords=r;this.say=s}settings;passwords;sentinelPasswords;say;written;owes=!1;triedAt=-1/0;asking=!1;tick(e){let{
-    exporter:n}=this.settings;if(!n)return 1/0;let r=this.map(),s=r!==this.written;return(s||this.owes)&&e-this.triedAt>=ta&&(this.triedAt=e,s&&oa(n.passwordsFile,r,
-    this.say)&&(this.written=r,this.owes=!0),this.owes&&this.tell(n.port)),s||this.owes?this.triedAt+ta:1/0}map(){let{local:e,redisPort:n,sentinelPort:r}=this.settings,
-    s=_e(this.settings)?"rediss":"redis",o={[n]:this.passwords.used,[r]:this.sentinelPasswords.used},i=Object.entries(o).flatMap(([a,d])=>{let{user:c,password:l}=j(
+    exporter:n}=this.settings;if(!n)return 1/0;let r=this.map(),s=r!==this.written;return(s||this.owes)&&e-this.triedAt>=na&&(this.triedAt=e,s&&ia(n.passwordsFile,r,
+    this.say)&&(this.written=r,this.owes=!0),this.owes&&this.tell(n.port)),s||this.owes?this.triedAt+na:1/0}map(){let{local:e,redisPort:n,sentinelPort:r}=this.settings,
+    s=Te(this.settings)?"rediss":"redis",o={[n]:this.passwords.used,[r]:this.sentinelPasswords.used},i=Object.entries(o).flatMap(([a,d])=>{let{user:c,password:l}=j(
     this.settings,"exporter",d);return l===void 0?[]:[[`${s}://${c===void 0?"":`${c}@`}${e}:${a}`,l]]});return JSON.stringify(Object.fromEntries(i))}tell(e){if(this.
-    asking)return;this.asking=!0;let{written:n}=this,r=o=>{this.asking=!1,o&&n===this.written&&(this.owes=!1)},s=(0,ra.get)({host:this.settings.local,port:e,path:Hu,
-    timeout:Ku,agent:!1});s.once("timeout",()=>s.destroy(new Error("no answer"))),s.once("error",()=>r(!1)),s.once("response",o=>{o.resume(),r(o.statusCode===200)})}};
-    function oa(t,e,n){try{return q(t,e),!0}catch{return n(h("error",{},`volume: ${t} cannot be written; the exporter asks with the passwords of before`)),!1}}var Uu=1e3,Bu=1e3,xn=class{constructor(e,n,r,s){this.context=e;this.listed=n;this.accounts=r;this.wire=s;this.look()}context;listed;accounts;wire;looks=new B(Uu);owed={
+    asking)return;this.asking=!0;let{written:n}=this,r=o=>{this.asking=!1,o&&n===this.written&&(this.owes=!1)},s=(0,sa.get)({host:this.settings.local,port:e,path:Wu,
+    timeout:Vu,agent:!1});s.once("timeout",()=>s.destroy(new Error("no answer"))),s.once("error",()=>r(!1)),s.once("response",o=>{o.resume(),r(o.statusCode===200)})}};
+    function ia(t,e,n){try{return q(t,e),!0}catch{return n(h("error",{},`volume: ${t} cannot be written; the exporter asks with the passwords of before`)),!1}}var Gu=1e3,Yu=1e3,xn=class{constructor(e,n,r,s){this.context=e;this.listed=n;this.accounts=r;this.wire=s;this.look()}context;listed;accounts;wire;looks=new B(Gu);owed={
     server:new Set,sentinel:new Set};faults=new Map;get states(){return Object.fromEntries(this.listed.users.map(e=>[e,this.stateOf(e)]))}tick(e){if(this.looks.isUp(
     e)){this.look();for(let n of this.parts())this.tell(n)}return this.looks.due}stateOf(e){let n=this.listed.hashesOf(e).length;return n===0?{state:"missing",text:"\
     no password"}:n===1?{state:"stable",text:"one password"}:{state:"rotating",text:this.parts().some(s=>this.owed[s].has(e))?"two passwords, not told yet":"two pas\
@@ -343,29 +343,29 @@ data:
     hashesOf(e).length===0?"nobody can log in as it":"the one of before stays in force";this.context.say(h("user-password-ignored",{user:e,reason:n},`; ${r}`))}parts(){
     let{hasServer:e,hasSentinel:n}=this.context.plan;return[...e?["server"]:[],...n?["sentinel"]:[]]}tell(e){let{plan:n}=this.context,r=e==="server"?this.wire.servers.
     link(n.me):this.wire.sentinels.link(n.nearest);for(let s of this.owed[e]){let o=this.accounts.admitListed(s);r?.ask(o,({kind:i})=>{i==="reply"&&o.join()===this.
-    accounts.admitListed(s).join()&&this.owed[e].delete(s)},Bu)}}};var aa=1e4,Vu=1e3,Wu=2,Gu=10,Yu=5,Qu=5e3;function ds(){return{said:!1,turn:0,settled:!1,refusedBy:[],looks:0,surveyedAt:-1/0}}function da(t,e,n){let{secret:r,used:s,
-    accepted:o}=t;if(r.value===void 0)return qu(e,r.fault??"it cannot be read");let i=e.ignored===void 0?e:{...e,ignored:void 0};return r.value!==s&&r.value!==o?la(
-    i,s,r.value,"a new password"):r.value===o?Xu(t,i,o,n):Ju(t,i,n)}function qu(t,e){if(t.ignored===e)return ua(t,"the Secret cannot be used");let n=[h("password-ig\
-    nored",{reason:e},"; the one of before stays in force")];return{memory:{...t,ignored:e},orders:[],say:n,why:"the Secret cannot be used"}}function Xu(t,e,n,r){let{
-    orders:s,say:o,memory:i}=ca(t,e,"accept"),{survey:a,now:d,ordinal:c,downAfter:l}=t;if(r&&s.push({do:"survey",password:n}),a?.password!==n||a.askedAt<=i.surveyedAt)
-    return{memory:i,orders:s,say:o,why:"both are accepted; asking all whether they take the new one"};let u={...i,surveyedAt:a.askedAt};if(a.masterInsists)return ia(
+    accounts.admitListed(s).join()&&this.owed[e].delete(s)},Yu)}}};var da=1e4,Qu=1e3,qu=2,Xu=10,Ju=5,zu=5e3;function ds(){return{said:!1,turn:0,settled:!1,refusedBy:[],looks:0,surveyedAt:-1/0}}function ca(t,e,n){let{secret:r,used:s,
+    accepted:o}=t;if(r.value===void 0)return Zu(e,r.fault??"it cannot be read");let i=e.ignored===void 0?e:{...e,ignored:void 0};return r.value!==s&&r.value!==o?ua(
+    i,s,r.value,"a new password"):r.value===o?ef(t,i,o,n):tf(t,i,n)}function Zu(t,e){if(t.ignored===e)return fa(t,"the Secret cannot be used");let n=[h("password-ig\
+    nored",{reason:e},"; the one of before stays in force")];return{memory:{...t,ignored:e},orders:[],say:n,why:"the Secret cannot be used"}}function ef(t,e,n,r){let{
+    orders:s,say:o,memory:i}=la(t,e,"accept"),{survey:a,now:d,ordinal:c,downAfter:l}=t;if(r&&s.push({do:"survey",password:n}),a?.password!==n||a.askedAt<=i.surveyedAt)
+    return{memory:i,orders:s,say:o,why:"both are accepted; asking all whether they take the new one"};let u={...i,surveyedAt:a.askedAt};if(a.masterInsists)return aa(
     t,u,n,o,"the master takes only the new one");let f=a.unanswered.length>0?i.unansweredSince??a.askedAt:void 0,p={...u,unansweredSince:f};if(a.refusers.length>0)return{
-    memory:{...p,turn:0},orders:s,say:o,why:`not taken yet by ${a.refusers.join(" ")}`};if(f!==void 0&&d-f<l+aa)return{memory:p,orders:s,say:o,why:`no answer from ${a.
-    unanswered.join(" ")}`};let m=p.turn+1;return m<=Wu*c?{memory:{...p,turn:m},orders:s,say:o,why:"waits for its turn"}:ia(t,p,n,o,"all take the new one")}function Ju(t,e,n){
-    let r=e.step==="accept",o=t.accepted===void 0||r?{orders:[],say:[],memory:e}:ca(t,e,"use");return o.memory.settled||!t.parts.includes("sentinel")?r?ua(o.memory,
-    "the Secret was changed back"):{...o,isStable:t.accepted===void 0,why:t.accepted===void 0?"one password":"uses the new one, accepts the old one too"}:zu(t,o,n)}
-    function zu(t,e,n){let r=[...e.orders],s=[...e.say??[]],{survey:o,used:i,downAfter:a}=t,d=e.memory;if(n&&(d={...d,looks:d.looks+1},(d.refusedBy.length>0||d.seesDownSince!==
-    void 0||d.looks%Gu===Yu)&&r.push({do:"survey",password:i})),o?.password!==i||o.askedAt<=d.surveyedAt)return{memory:d,orders:r,say:s,why:"one password",isStable:!0};
+    memory:{...p,turn:0},orders:s,say:o,why:`not taken yet by ${a.refusers.join(" ")}`};if(f!==void 0&&d-f<l+da)return{memory:p,orders:s,say:o,why:`no answer from ${a.
+    unanswered.join(" ")}`};let m=p.turn+1;return m<=qu*c?{memory:{...p,turn:m},orders:s,say:o,why:"waits for its turn"}:aa(t,p,n,o,"all take the new one")}function tf(t,e,n){
+    let r=e.step==="accept",o=t.accepted===void 0||r?{orders:[],say:[],memory:e}:la(t,e,"use");return o.memory.settled||!t.parts.includes("sentinel")?r?fa(o.memory,
+    "the Secret was changed back"):{...o,isStable:t.accepted===void 0,why:t.accepted===void 0?"one password":"uses the new one, accepts the old one too"}:nf(t,o,n)}
+    function nf(t,e,n){let r=[...e.orders],s=[...e.say??[]],{survey:o,used:i,downAfter:a}=t,d=e.memory;if(n&&(d={...d,looks:d.looks+1},(d.refusedBy.length>0||d.seesDownSince!==
+    void 0||d.looks%Xu===Ju)&&r.push({do:"survey",password:i})),o?.password!==i||o.askedAt<=d.surveyedAt)return{memory:d,orders:r,say:s,why:"one password",isStable:!0};
     let{refusers:c,unanswered:l}=o,u=d.refusedBy.length>0&&d.refusedBy.join(" ")!==c.join(" "),f=c.length===0&&l.length===0,p=f&&o.seesDown?d.seesDownSince??o.askedAt:
-    void 0,m=p!==void 0&&o.askedAt-p>=Qu;(u||m)&&(r.push({do:"reconnect-sentinel"}),s.push(h("sentinel-reconnects",{reason:"others-take-the-password-now"})));let y=f&&
-    !u&&!o.seesDown&&d.looks*Vu>a+aa,g=c.length>0?`refused by ${c.join(" ")}`:"one password";return{memory:{...d,settled:y,refusedBy:c,seesDownSince:m?void 0:p,surveyedAt:o.
-    askedAt},orders:r,say:s,why:g,isStable:c.length===0}}function ca(t,e,n){let r=[],s=[];for(let a of t.parts)t.told.get(a)!==n&&r.push({do:"tell",part:a,step:n});
+    void 0,m=p!==void 0&&o.askedAt-p>=zu;(u||m)&&(r.push({do:"reconnect-sentinel"}),s.push(h("sentinel-reconnects",{reason:"others-take-the-password-now"})));let y=f&&
+    !u&&!o.seesDown&&d.looks*Qu>a+da,g=c.length>0?`refused by ${c.join(" ")}`:"one password";return{memory:{...d,settled:y,refusedBy:c,seesDownSince:m?void 0:p,surveyedAt:o.
+    askedAt},orders:r,say:s,why:g,isStable:c.length===0}}function la(t,e,n){let r=[],s=[];for(let a of t.parts)t.told.get(a)!==n&&r.push({do:"tell",part:a,step:n});
     let o=e.step===n?e:{...e,step:n,said:!1};if(r.length>0||o.said)return{orders:r,say:s,memory:o};let i=t.parts.join(",");return s.push(n==="accept"?h("password-ch\
-    anged",{acceptedBy:i}):h("password-used",{towards:"all",by:i})),{orders:r,say:s,memory:{...o,said:!0}}}function ia(t,e,n,r,s){return{...la(e,n,t.used,s),say:r}}
-    function la({surveyedAt:t},e,n,r){return{memory:{...ds(),surveyedAt:t},orders:[{do:"put-in-force",used:e,accepted:n}],why:r}}function ua(t,e){return{memory:t,orders:[],
-    why:e}}var Zu=1e3,ef=4,Rn=class{constructor(e,n=da){this.host=e;this.decide=n}host;decide;status={state:"rotating",text:"not checked yet"};memory=ds();told=new Map;telling=new Set;survey;surveying=!1;looks=new B(
-    Zu);change=0;tick(e){return this.looks.isUp(e)&&this.run(!0),this.looks.due}run(e){let{host:n,told:r,survey:s}=this,{plan:o,parts:i,secret:a}=n,{ordinal:d,downAfter:c}=o,
-    l=e;for(let u=0;u<ef;u++){let{used:f,accepted:p}=n.inForce,m={now:n.now(),ordinal:d,parts:i,downAfter:c,secret:a,used:f,accepted:p,told:r,survey:s},{memory:y,orders:g,
+    anged",{acceptedBy:i}):h("password-used",{towards:"all",by:i})),{orders:r,say:s,memory:{...o,said:!0}}}function aa(t,e,n,r,s){return{...ua(e,n,t.used,s),say:r}}
+    function ua({surveyedAt:t},e,n,r){return{memory:{...ds(),surveyedAt:t},orders:[{do:"put-in-force",used:e,accepted:n}],why:r}}function fa(t,e){return{memory:t,orders:[],
+    why:e}}var rf=1e3,sf=4,Rn=class{constructor(e,n=ca){this.host=e;this.decide=n}host;decide;status={state:"rotating",text:"not checked yet"};memory=ds();told=new Map;telling=new Set;survey;surveying=!1;looks=new B(
+    rf);change=0;tick(e){return this.looks.isUp(e)&&this.run(!0),this.looks.due}run(e){let{host:n,told:r,survey:s}=this,{plan:o,parts:i,secret:a}=n,{ordinal:d,downAfter:c}=o,
+    l=e;for(let u=0;u<sf;u++){let{used:f,accepted:p}=n.inForce,m={now:n.now(),ordinal:d,parts:i,downAfter:c,secret:a,used:f,accepted:p,told:r,survey:s},{memory:y,orders:g,
     say:w=[],why:O,isStable:N}=this.decide(m,this.memory,l),V=this.memory;this.memory=y,this.status={state:N?"stable":"rotating",text:O};for(let K of w)n.say(K);let T=g.
     find(K=>K.do==="put-in-force");if(!T){for(let K of g)this.carryOut(K);return}if(!n.putInForce(T.used,T.accepted)){this.memory=V;return}this.change++,r.clear(),l=
     !1}}carryOut(e){e.do==="tell"?this.tell(e.part,e.step):e.do==="reconnect-sentinel"?this.host.reconnectSentinel():e.do==="survey"&&this.ask(e.password)}tell(e,n){
@@ -373,22 +373,22 @@ data:
     run(!1))})}ask(e){if(this.surveying)return;this.surveying=!0;let{host:n,change:r}=this,s=n.now();n.askAll(e,o=>{let i=(...c)=>o.filter(({kind:l})=>c.includes(l)).
     map(({who:l})=>l),a=c=>{if(this.surveying=!1,r!==this.change)return;let l=i("silent","refused","untrusted");this.survey={password:e,askedAt:s,refusers:i("denied"),
     unanswered:l,...c},this.run(!1)},{used:d}=n.inForce;e===d?n.askSeesDown(c=>a({masterInsists:!1,seesDown:c})):o.some(({isMaster:c,kind:l})=>c&&l==="reply")?n.askMaster(
-    d,c=>a({masterInsists:c==="denied",seesDown:!1})):a({masterInsists:!1,seesDown:!1})})}};var Pn=require("node:fs"),pa=require("node:path");function ve(t){let e;try{e=(0,Pn.readFileSync)(t)}catch{return{missing:!0,fault:`${t} cannot be read; give the Secret the key that the topology names`}}let n=e.
+    d,c=>a({masterInsists:c==="denied",seesDown:!1})):a({masterInsists:!1,seesDown:!1})})}};var Pn=require("node:fs"),ma=require("node:path");function we(t){let e;try{e=(0,Pn.readFileSync)(t)}catch{return{missing:!0,fault:`${t} cannot be read; give the Secret the key that the topology names`}}let n=e.
     toString("utf8");return Buffer.from(n,"utf8").equals(e)?e.some(r=>r<32||r===127)?{fault:"the Secret's value holds a line break or another control character (a t\
     railing one comes from 'echo'; use 'printf %s' or --from-literal); clients would send another password"}:n===""?{fault:"the Secret's value is empty; it needs at\
-     least one character"}:{value:n}:{fault:"the Secret's value is not UTF-8; clients would send another password"}}var ma="the Secret's password is not there: make\
-     the Secret, or give it the key that the topology names (auth, by default the key 'password'); the kubelet then mounts it within a minute or two",ge=class t{constructor(e,n){
-    this.path=e;this.current=n}path;current;static none(){return new t("",[void 0])}static load(e,n,r="passwords"){let s=(0,pa.join)(e,r),o=k(s);if(o)return new t(s,
-    fa(o));if(n.value===void 0)return;let i=`${s}.${process.pid}`;Be(i,cs([n.value]));try{(0,Pn.linkSync)(i,s)}catch(a){if(a.code!=="EEXIST")throw a}finally{ue(i)}return new t(
-    s,fa(k(s)??cs([n.value])))}get used(){return this.current[0]}get accepted(){return this.current[1]}putInForce(e,n){q(this.path,cs([e,n])),this.current=[e,n]}redacted(e){
+     least one character"}:{value:n}:{fault:"the Secret's value is not UTF-8; clients would send another password"}}var ha="the Secret's password is not there: make\
+     the Secret, or give it the key that the topology names (auth, by default the key 'password'); the kubelet then mounts it within a minute or two",ve=class t{constructor(e,n){
+    this.path=e;this.current=n}path;current;static none(){return new t("",[void 0])}static load(e,n,r="passwords"){let s=(0,ma.join)(e,r),o=_(s);if(o)return new t(s,
+    pa(o));if(n.value===void 0)return;let i=`${s}.${process.pid}`;Ge(i,cs([n.value]));try{(0,Pn.linkSync)(i,s)}catch(a){if(a.code!=="EEXIST")throw a}finally{fe(i)}return new t(
+    s,pa(_(s)??cs([n.value])))}get used(){return this.current[0]}get accepted(){return this.current[1]}putInForce(e,n){q(this.path,cs([e,n])),this.current=[e,n]}redacted(e){
     return this.current.reduce((n,r)=>r?n.replaceAll(r,"***"):n,e)}};function cs([t,e=""]){return`${t}
     ${e}
-    `}function fa(t){let[e="",n=""]=t.split(`
-    `);return[e,n===""?void 0:n]}var ls=1e3;function ha({settings:t,passwords:e,sentinelPasswords:n}){let{passwordFile:r,sentinelPassword:s}=t,o=s==="same",i=[];return r!==void 0&&i.push({of:o?
+    `}function pa(t){let[e="",n=""]=t.split(`
+    `);return[e,n===""?void 0:n]}var ls=1e3;function ya({settings:t,passwords:e,sentinelPasswords:n}){let{passwordFile:r,sentinelPassword:s}=t,o=s==="same",i=[];return r!==void 0&&i.push({of:o?
     "all":"servers",file:r,inForce:e}),typeof s=="object"&&i.push({of:"sentinels",file:s.file,inForce:n}),i}var In=class{constructor(e,n,r,s,o){this.context=e;this.
     changing=n;this.wire=r;this.seen=s;this.sentinelOrders=o}context;changing;wire;seen;sentinelOrders;driver=new Rn(this);get of(){return{all:"the topology",servers:"\
     the servers",sentinels:"the Sentinels"}[this.changing.of]}get status(){return this.driver.status}tick(e){return this.driver.tick(e)}get plan(){return this.context.
-    plan}get secret(){return ve(this.changing.file)}get inForce(){let{used:e="",accepted:n}=this.changing.inForce;return{used:e,accepted:n}}get parts(){let{hasServer:e,
+    plan}get secret(){return we(this.changing.file)}get inForce(){let{used:e="",accepted:n}=this.changing.inForce;return{used:e,accepted:n}}get parts(){let{hasServer:e,
     hasSentinel:n}=this.plan;return[...e&&this.changing.of!=="sentinels"?["server"]:[],...n?["sentinel"]:[]]}now(){return this.context.clock.now()}say(e){this.context.
     say(e)}putInForce(e,n){try{return this.changing.inForce.putInForce(e,n),!0}catch{let{keptDir:r}=this.context.settings,s=`volume: the passwords in ${r} cannot be\
      written; the password of before stays in force`;return this.say(h("error",{},s)),!1}}reconnectSentinel(){this.sentinelOrders.reconnect()}tell(e,n,r){let s=this.
@@ -401,469 +401,481 @@ data:
     entinels"?[]:r.servers,d=o==="servers"?[]:r.sentinels,c=async(u,f,p)=>({who:`${u}:${f}`,kind:await this.ping(u,f,e),isMaster:p}),l=[...a.map(u=>c(u,s.redisPort,
     u===i)),...d.map(u=>c(u,s.sentinelPort,!1))];Promise.all(l).then(n)}askMaster(e,n){let{plan:r,settings:s}=this.context,o=this.seen.get(r.nearest)?.view?.master;
     o===void 0?n("silent"):this.ping(o,s.redisPort,e).then(n)}async ping(e,n,r){let{settings:s,reach:o}=this.context,i={...o?.(e,n)??{host:e,port:n},...j(s,"agent",
-    r)};return(await Ve(i,["PING"],ls,Pe)).kind}askSeesDown(e){let n=this.linkOf("sentinel");if(!n||!this.plan.hasSentinel){e(!1);return}let{masterName:r}=this.context.
-    settings,s=(i,a)=>new Promise(d=>{let c=["SENTINEL",i,r];n.ask(c,l=>d(l.kind==="reply"?a(l.reply).flatMap(u=>u.flags):[]),ls)}),o=[s("MASTER",i=>[ye(i).master]),
-    s("REPLICAS",wn),s("SENTINELS",vn)];Promise.all(o).then(i=>e(i.flat().includes("s_down")))}};var tf=5e3;function ya(t,e,n){if(t.server.state!=="running")return!1;let r=n!==void 0&&n>=t.server.since;if(e&&!r)return!0;let s=Math.max(t.now-tf,n??t.server.since),
-    o=X(t)>=s?M(t)?.role:void 0;if(o!=="master")return o==="replica";let{master:i,votes:a}=E(t,s);return i===t.plan.me&&a>=b(t.plan.sentinels.length)}function v(t,e,n=nf){return{memory:t,orders:[],needs:n,why:e}}var nf={};function Ce({orders:t,needs:e,why:n,say:r,again:s},o){return{memory:o,orders:t,needs:e,why:n,
-    say:r,again:s}}function Lt(t,e){let n,r,s=[],o=[],i=[];for(let a of _(t)){let d=t.servers.get(a),c=S(d,e);c?c.role==="master"?n??=a:c.priority>0&&(r??=a):t.now-e>=1e3&&$(d,t.now)?
-    o.push(a):!d||d.askedAt<e?i.push(a):G(d)?s.push(a):d.contact!=="refused"&&i.push(a)}return{master:n,promotable:r,reserved:s,silent:o,unknown:i}}var ga=400,sf=2e3;function st(t,{among:e,since:n,linked:r,slow:s,downAfterMs:o=0}){let i=new Set(s),a=Math.max(n,t.now-sf),d,c;for(let l of e){let u=t.servers.get(
-    l),f=S(u,a);if(!f){if(t.now-n>=ga&&$(u,t.now,ga)&&i.add(l),of(t,l,a,t.now-n>=o))continue;d??=`no answer from ${l} yet`;continue}if(f.role!=="replica"||f.priority===
+    r)};return(await Ye(i,["PING"],ls,Ie)).kind}askSeesDown(e){let n=this.linkOf("sentinel");if(!n||!this.plan.hasSentinel){e(!1);return}let{masterName:r}=this.context.
+    settings,s=(i,a)=>new Promise(d=>{let c=["SENTINEL",i,r];n.ask(c,l=>d(l.kind==="reply"?a(l.reply).flatMap(u=>u.flags):[]),ls)}),o=[s("MASTER",i=>[ge(i).master]),
+    s("REPLICAS",wn),s("SENTINELS",vn)];Promise.all(o).then(i=>e(i.flat().includes("s_down")))}};var of=5e3;function ga(t,e,n){if(t.server.state!=="running")return!1;let r=n!==void 0&&n>=t.server.since;if(e&&!r)return!0;let s=Math.max(t.now-of,n??t.server.since),
+    o=X(t)>=s?E(t)?.role:void 0;if(o!=="master")return o==="replica";let{master:i,votes:a}=A(t,s);return i===t.plan.me&&a>=b(t.plan.sentinels.length)}function v(t,e,n=af){return{memory:t,orders:[],needs:n,why:e}}var af={};function De({orders:t,needs:e,why:n,say:r,again:s},o){return{memory:o,orders:t,needs:e,why:n,
+    say:r,again:s}}function je(t,e){let n,r,s=[],o=[],i=[];for(let a of k(t)){let d=t.servers.get(a),c=S(d,e);c?c.role==="master"?n??=a:c.priority>0&&(r??=a):t.now-e>=1e3&&$(d,t.now)?
+    o.push(a):!d||d.askedAt<e?i.push(a):G(d)?s.push(a):d.contact!=="refused"&&i.push(a)}return{master:n,promotable:r,reserved:s,silent:o,unknown:i}}var va=400,cf=2e3;function it(t,{among:e,since:n,linked:r,slow:s,downAfterMs:o=0}){let i=new Set(s),a=Math.max(n,t.now-cf),d,c;for(let l of e){let u=t.servers.get(
+    l),f=S(u,a);if(!f){if(t.now-n>=va&&$(u,t.now,va)&&i.add(l),lf(t,l,a,t.now-n>=o))continue;d??=`no answer from ${l} yet`;continue}if(f.role!=="replica"||f.priority===
     0)continue;if(!r&&f.linkUp){d??=`${l} still reads from the old master`;continue}let p=!c||f.offset>c.offset,m=c&&f.offset===c.offset&&i.has(c.address)&&!i.has(l);
-    (p||m)&&(c={address:l,offset:f.offset})}return d!==void 0?{kind:"wait",why:d,slow:[...i]}:c?{kind:"found",...c}:{kind:"none"}}function of(t,e,n,r){let s=t.servers.
+    (p||m)&&(c={address:l,offset:f.offset})}return d!==void 0?{kind:"wait",why:d,slow:[...i]}:c?{kind:"found",...c}:{kind:"none"}}function lf(t,e,n,r){let s=t.servers.
     get(e);if(s?.contact==="refused"&&s.askedAt>=n)return!0;let o=t.sentinels.get(t.plan.nearest);return r&&o!==void 0&&o.replicasAt>=n&&(o.replicas?.get(e)??"").includes(
-    "down")}var af=2e3,va=1e3,wa=5e3,df=500,cf=1e4;function je(t,e,n,r,{followers:s=[],after:o}={}){let i=he(t,e,o);return{phase:"elect",heir:n,offset:r,election:i,number:0,
-    since:t.now,followers:s,leaving:[]}}function Nn(t,e,n){if(e.phase==="elect"){let r=tt(t,e.election,n);if(r.outcome==="lost")return r;if(r.outcome==="going"){let o=e.
-    followers.length>0?{servers:100,...r.needs}:r.needs;return{...r,needs:o,switching:{...e,election:r.election}}}let s={...e.election,epoch:r.epoch};return lf(t,{...e,
-    election:s},n)}if(et(t,e.election)){let{old:r,epoch:s}=e.election,o={...e,phase:"elect",election:he(t,r,s)};return De(o,"this agent did not run for a while",{sentinels:0})}
-    return e.phase==="leave"?uf(t,e):e.phase==="choose"?ff(t,e,n):pf(t,e,n)}function De(t,e,n={},r=[]){return{outcome:"going",switching:t,orders:r,needs:n,why:e}}function lf(t,e,n){
+    "down")}var uf=2e3,wa=1e3,Sa=5e3,ff=500,pf=1e4;function Fe(t,e,n,r,{followers:s=[],after:o}={}){let i=se(t,e,o);return{phase:"elect",heir:n,offset:r,election:i,number:0,
+    since:t.now,followers:s,leaving:[]}}function Nn(t,e,n){if(e.phase==="elect"){let r=ye(t,e.election,n);if(r.outcome==="lost")return r;if(r.outcome==="going"){let o=e.
+    followers.length>0?{servers:100,...r.needs}:r.needs;return{...r,needs:o,switching:{...e,election:r.election}}}let s={...e.election,epoch:r.epoch};return mf(t,{...e,
+    election:s},n)}if(rt(t,e.election)){let{old:r,epoch:s}=e.election,o={...e,phase:"elect",election:se(t,r,s)};return $e(o,"this agent did not run for a while",{sentinels:0})}
+    return e.phase==="leave"?hf(t,e):e.phase==="choose"?yf(t,e,n):gf(t,e,n)}function $e(t,e,n={},r=[]){return{outcome:"going",switching:t,orders:r,needs:n,why:e}}function mf(t,e,n){
     let{followers:r}=e;if(r.length===0)return us(t,e,n);let s=r.find(a=>S(t.servers.get(a),e.since)?.role==="master");if(s!==void 0)return us(t,{...e,heir:s},n);let o=r.
-    map(a=>({do:"follow",server:a,master:a,number:n()})),i=o.map(({number:a})=>a);return De({...e,phase:"leave",since:t.now,leaving:i},"replicas leave the old maste\
-    r",{},o)}function uf(t,e){let{now:n,results:r}=t,s=e.leaving.map(o=>r.get(o));return s.includes("failed")||n-e.since>=va?{outcome:"lost",why:"a replica does not\
-     say that it has left the old master"}:s.includes(void 0)?De(e,"replicas leave the old master"):De({...e,phase:"choose",since:n},"comparing replication offsets",
-    Sa)}var Sa={own:0,servers:0,sentinels:0};function ff(t,e,n){let{since:r,followers:s}=e;if(s.some(c=>S(t.servers.get(c),r)?.role==="master")||Rt(t,r))return{outcome:"\
-    lost",why:"a Sentinel was elected meanwhile",again:kt};let i=st(t,{among:s,since:r,linked:!0,slow:[]}),a=E(t,r).answered>=b(t.plan.sentinels.length);if(i.kind===
+    map(a=>({do:"follow",server:a,master:a,number:n()})),i=o.map(({number:a})=>a);return $e({...e,phase:"leave",since:t.now,leaving:i},"replicas leave the old maste\
+    r",{},o)}function hf(t,e){let{now:n,results:r}=t,s=e.leaving.map(o=>r.get(o));return s.includes("failed")||n-e.since>=wa?{outcome:"lost",why:"a replica does not\
+     say that it has left the old master"}:s.includes(void 0)?$e(e,"replicas leave the old master"):$e({...e,phase:"choose",since:n},"comparing replication offsets",
+    ba)}var ba={own:0,servers:0,sentinels:0};function yf(t,e,n){let{since:r,followers:s}=e;if(s.some(c=>S(t.servers.get(c),r)?.role==="master")||It(t,r))return{outcome:"\
+    lost",why:"a Sentinel was elected meanwhile",again:Tt};let i=it(t,{among:s,since:r,linked:!0,slow:[]}),a=A(t,r).answered>=b(t.plan.sentinels.length);if(i.kind===
     "found"&&a)return us(t,{...e,heir:i.address,offset:i.offset},n);if(i.kind==="none")return{outcome:"lost",why:"none may be promoted"};let d=i.kind==="wait"?i.why:
-    "asking the Sentinels once more";return t.now-r>=va?{outcome:"lost",why:d}:De(e,d,Sa)}function us(t,e,n){let{heir:r}=e,s=n(),o={...e,phase:"promote",number:s,since:t.
-    now};return De(o,`promoting ${r}`,{},[{do:"follow",server:r,number:s}])}function pf(t,e,n){let r=t.results.get(e.number),s=S(t.servers.get(e.heir),e.since);if(r===
-    "done"||s?.role==="master"){let{epoch:i}=e.election;return{outcome:"promoted",epoch:i,orders:ot(t,e.heir,i,n())}}if(r==="refused")return{outcome:"lost",why:`${e.
-    heir} refuses to be promoted`};if(t.now-e.since>=af)return{outcome:"lost",why:`${e.heir} does not answer`};let o=e.heir===t.plan.me?{own:100}:{servers:100};return De(
-    e,`promoting ${e.heir}`,o)}function ot(t,e,n,r){let s=new Set(t.plan.servers);for(let{address:o}of R(t)?.info?.replicas??[])s.add(o);return s.delete(e),[{do:"an\
-    nounce",master:e,epoch:n,number:r},...[...s].map(o=>({do:"follow",server:o,master:e}))]}function we(t,e,n){return{heir:e,epoch:n,since:t.now,toldAt:t.now}}function Se(t,e,n){
-    let{now:r,plan:s}=t,{heir:o,epoch:i,since:a,toldAt:d}=e,c=E(t,a);return c.epoch>=i&&c.votes>=b(s.sentinels.length)||r-a>=cf?{orders:[]}:r-d<df?{promoted:e,orders:[]}:
-    {promoted:{...e,toldAt:r},orders:[{do:"announce",master:o,epoch:i,number:n()}]}}var fs=1e3,ba=1e3,mf=1e3,hf=3e3;function Aa(t,e,n,r){let{now:s,plan:o}=t;if(e.switching)return Dt(t,e,e.switching,"master-down",r);let i=M(t);if(e.promoted&&i)return ps(
-    t,e,e.promoted,r);if(i?.role!=="replica"||i.priority===0)return{memory:Ct,orders:[],needs:{},why:"not a replica that may be promoted"};if(Ne(i)&&!n)return{memory:Ct,
-    orders:[],needs:{},why:"the master is heard of"};let a={sentinels:200,own:500},d=Qe(i,o.me)?E(t,s-fs).master:i.master;if(d===void 0)return{memory:Ct,orders:[],needs:a,
-    why:"nobody is named",again:100};let c=[...t.sentinels.values()].map(u=>A(u,s-fs));if(c.some(u=>u?.elected))return{memory:Ct,orders:[],needs:a,why:"a Sentinel w\
-    as elected for a failover",again:200};let l=c.filter(u=>u?.master===d&&(u.subjectivelyDown||u.objectivelyDown)).length;return l<b(o.sentinels.length)?{memory:Ct,
-    orders:[],needs:a,why:`${l} Sentinels consider the master down`,again:100}:yf(t,e,d,a,r)}function yf(t,e,n,r,s){let{now:o,plan:i}=t,a=e.downSince??o,d={...e,downSince:a};
+    "asking the Sentinels once more";return t.now-r>=wa?{outcome:"lost",why:d}:$e(e,d,ba)}function us(t,e,n){let{heir:r}=e,s=n(),o={...e,phase:"promote",number:s,since:t.
+    now};return $e(o,`promoting ${r}`,{},[{do:"follow",server:r,number:s}])}function gf(t,e,n){let r=t.results.get(e.number),s=S(t.servers.get(e.heir),e.since);if(r===
+    "done"||s?.role==="master"){let{epoch:i}=e.election;return{outcome:"promoted",epoch:i,orders:at(t,e.heir,i,n())}}if(r==="refused")return{outcome:"lost",why:`${e.
+    heir} refuses to be promoted`};if(t.now-e.since>=uf)return{outcome:"lost",why:`${e.heir} does not answer`};let o=e.heir===t.plan.me?{own:100}:{servers:100};return $e(
+    e,`promoting ${e.heir}`,o)}function at(t,e,n,r){let s=new Set(t.plan.servers);for(let{address:o}of R(t)?.info?.replicas??[])s.add(o);return s.delete(e),[{do:"an\
+    nounce",master:e,epoch:n,number:r},...[...s].map(o=>({do:"follow",server:o,master:e}))]}function Se(t,e,n){return{heir:e,epoch:n,since:t.now,toldAt:t.now}}function be(t,e,n){
+    let{now:r,plan:s}=t,{heir:o,epoch:i,since:a,toldAt:d}=e,c=A(t,a);return c.epoch>=i&&c.votes>=b(s.sentinels.length)||r-a>=pf?{orders:[]}:r-d<ff?{promoted:e,orders:[]}:
+    {promoted:{...e,toldAt:r},orders:[{do:"announce",master:o,epoch:i,number:n()}]}}var fs=1e3,Aa=1e3,vf=1e3,wf=3e3;function Ea(t,e,n,r){let{now:s,plan:o}=t;if(e.switching)return jt(t,e,e.switching,"master-down",r);let i=E(t);if(e.promoted&&i)return ps(
+    t,e,e.promoted,r);if(i?.role!=="replica"||i.priority===0)return{memory:Dt,orders:[],needs:{},why:"not a replica that may be promoted"};if(ke(i)&&!n)return{memory:Dt,
+    orders:[],needs:{},why:"the master is heard of"};let a={sentinels:200,own:500},d=Je(i,o.me)?A(t,s-fs).master:i.master;if(d===void 0)return{memory:Dt,orders:[],needs:a,
+    why:"nobody is named",again:100};let c=[...t.sentinels.values()].map(u=>M(u,s-fs));if(c.some(u=>u?.elected))return{memory:Dt,orders:[],needs:a,why:"a Sentinel w\
+    as elected for a failover",again:200};let l=c.filter(u=>u?.master===d&&(u.subjectivelyDown||u.objectivelyDown)).length;return l<b(o.sentinels.length)?{memory:Dt,
+    orders:[],needs:a,why:`${l} Sentinels consider the master down`,again:100}:Sf(t,e,d,a,r)}function Sf(t,e,n,r,s){let{now:o,plan:i}=t,a=e.downSince??o,d={...e,downSince:a};
     if(e.notBefore!==void 0&&o<e.notBefore)return{memory:d,orders:[],needs:r,why:"an election came to nothing",again:100};let c=i.servers.filter(w=>w!==n),l={...r,servers:50,
     own:50,replicas:300},u=Math.max(a,o-fs);if(c.some(w=>S(t.servers.get(w),u)?.role==="master"))return{memory:d,orders:[],needs:{...r,servers:200},why:"another is \
-    master already",again:200};let f=st(t,{among:c,since:a,linked:!0,slow:[],downAfterMs:hf});if(f.kind==="wait")return{memory:d,orders:[],needs:l,why:f.why,again:50};
+    master already",again:200};let f=it(t,{among:c,since:a,linked:!0,slow:[],downAfterMs:wf});if(f.kind==="wait")return{memory:d,orders:[],needs:l,why:f.why,again:50};
     if(f.kind==="none")return{memory:d,orders:[],needs:l,why:"none may be promoted",again:200};if(f.address!==i.me){let w=e.leftSince??o,O=`${f.address} is more up \
-    to date`;if(o-w<mf)return{memory:{...d,leftSince:w},orders:[],needs:l,why:O,again:200}}let p=c.filter(w=>S(t.servers.get(w),u)),m=S(t.servers.get(n),u)?.role===
+    to date`;if(o-w<vf)return{memory:{...d,leftSince:w},orders:[],needs:l,why:O,again:200}}let p=c.filter(w=>S(t.servers.get(w),u)),m=S(t.servers.get(n),u)?.role===
     "master",y=p.filter(w=>t.servers.get(w)?.info?.priority!==0);if(i.strict&&m&&y.length<b(i.servers.length))return{memory:d,orders:[],needs:{...r,servers:200},why:"\
-    the master answers this agent, and too few replicas do that may be promoted",again:200};let g=je(t,n,f.address,f.offset,{followers:p});return Dt(t,d,g,"master-d\
-    own",s)}var Ct={};function ps(t,e,n,r){let{promoted:s,orders:o}=Se(t,n,r),i=s?{sentinels:200}:{};return{memory:{...e,promoted:s},orders:o,needs:i,why:`promoted ${n.
-    heir}`,again:200}}function Dt(t,e,n,r,s){let{now:o}=t,i=Nn(t,n,s);if(i.outcome==="going")return{memory:{...e,switching:i.switching},orders:i.orders,needs:{own:100,
-    ...i.needs},why:i.why,again:50};let a={...e,switching:void 0,notBefore:o+ba};if(i.outcome==="lost"){let c=o+(i.again??ba),l=i.why.replaceAll(" ","-");return{memory:{
+    the master answers this agent, and too few replicas do that may be promoted",again:200};let g=Fe(t,n,f.address,f.offset,{followers:p});return jt(t,d,g,"master-d\
+    own",s)}var Dt={};function ps(t,e,n,r){let{promoted:s,orders:o}=be(t,n,r),i=s?{sentinels:200}:{};return{memory:{...e,promoted:s},orders:o,needs:i,why:`promoted ${n.
+    heir}`,again:200}}function jt(t,e,n,r,s){let{now:o}=t,i=Nn(t,n,s);if(i.outcome==="going")return{memory:{...e,switching:i.switching},orders:i.orders,needs:{own:100,
+    ...i.needs},why:i.why,again:50};let a={...e,switching:void 0,notBefore:o+Aa};if(i.outcome==="lost"){let c=o+(i.again??Aa),l=i.why.replaceAll(" ","-");return{memory:{
     ...a,notBefore:c,lost:i.why},orders:[],needs:{sentinels:200},why:i.why,say:e.lost===i.why?[]:[h("switch-lost",{to:n.heir,reason:l})],again:200}}let d=n.election.
-    old;return{memory:{...a,promoted:we(t,n.heir,i.epoch),lost:void 0},orders:i.orders,needs:{own:0,sentinels:100},why:`promoted ${n.heir}`,say:[h("switched",{to:n.
-    heir,epoch:i.epoch,offset:n.offset,reason:r,oldMaster:d})]}}var gf=1e4,jt=2500;function Oa(t,e,n){let{candidacy:r,durable:s}=e;if(r.switching){let i=Dt(t,r,r.switching,"most-up-to-date",n);return Ce(i,{candidacy:i.memory,
-    durable:s})}let o=M(t);if(r.promoted&&o){let i=ps(t,r,r.promoted,n);return Ce(i,{candidacy:i.memory,durable:s})}return o?.role!=="replica"||o.linkUp?Ea(e,"no ca\
-    ndidate"):s.candidate?wf(t,e,o,n):s.linked?Ea(e,"was linked to its master"):vf(t,e,o)}function Ea(t,e){return{memory:Object.keys(t.candidacy).length===0?t:{...t,
-    candidacy:{}},orders:[],needs:{},why:e}}function vf(t,e,n){let{plan:r,now:s}=t,o=Lt(t,Math.max(t.server.since,s-jt)),i=t.servers.get(n.master),a=S(i,s-jt),d=G(i)||
+    old;return{memory:{...a,promoted:Se(t,n.heir,i.epoch),lost:void 0},orders:i.orders,needs:{own:0,sentinels:100},why:`promoted ${n.heir}`,say:[h("switched",{to:n.
+    heir,epoch:i.epoch,offset:n.offset,reason:r,oldMaster:d})]}}var bf=1e4,$t=2500;function xa(t,e,n){let{candidacy:r,durable:s}=e;if(r.switching){let i=jt(t,r,r.switching,"most-up-to-date",n);return De(i,{candidacy:i.memory,
+    durable:s})}let o=E(t);if(r.promoted&&o){let i=ps(t,r,r.promoted,n);return De(i,{candidacy:i.memory,durable:s})}return o?.role!=="replica"||o.linkUp?Ma(e,"no ca\
+    ndidate"):s.candidate?Ef(t,e,o,n):s.linked?Ma(e,"was linked to its master"):Af(t,e,o)}function Ma(t,e){return{memory:Object.keys(t.candidacy).length===0?t:{...t,
+    candidacy:{}},orders:[],needs:{},why:e}}function Af(t,e,n){let{plan:r,now:s}=t,o=je(t,Math.max(t.server.since,s-$t)),i=t.servers.get(n.master),a=S(i,s-$t),d=G(i)||
     a!==void 0&&a.role==="master",c=o.promotable!==void 0||o.reserved.length>0&&!t.promoteOrdered;if(n.syncing||d||o.master||c)return{memory:{...e,candidacy:{}},orders:[],
     needs:{servers:500},why:"its master is there"};let l=e.candidacy.waitingSince??s,u={waitingSince:l},f=t.promoteOrdered&&o.unknown.length===0;if(s-l<r.whenAbandonedAfter&&
     !f){let y=r.whenAbandonedAfter/1e3,g=`its master ${n.master} is away and never let it in; after ${y} s it stands for election`;return{memory:{...e,candidacy:u},
     orders:[],needs:{servers:500},why:g,again:500}}let p=zt(t),m=f?{reason:"ordered-by-a-person"}:{reason:"never-let-in",afterMs:r.whenAbandonedAfter};return{memory:{
     candidacy:{},durable:{...e.durable,candidate:{position:p}}},orders:[{do:"show-position",position:p}],needs:{},why:"stands for election",say:[h("candidate",{master:n.
-    master,position:Ot(p),...m})]}}function wf(t,e,n,r){let{plan:s,now:o}=t,{candidacy:i,durable:a}=e,d=i.standingSince??o,c=E(t,o-jt),l=Sf(i,c.master,o),u={...i,waitingSince:void 0,
+    master,position:Rt(p),...m})]}}function Ef(t,e,n,r){let{plan:s,now:o}=t,{candidacy:i,durable:a}=e,d=i.standingSince??o,c=A(t,o-$t),l=Mf(i,c.master,o),u={...i,waitingSince:void 0,
     standingSince:d,named:l},f=w=>({memory:{candidacy:u,durable:a},orders:[],needs:{positions:1e3,sentinels:1e3,servers:500},why:w,again:500});if(i.notBefore!==void 0&&
-    o<i.notBefore)return f("an election came to nothing");if(n.loading)return f("reads its file");let p=Lt(t,Math.max(t.server.since,o-jt));if(p.master)return f(`${p.
-    master} is master`);if(l&&l.master!==s.me&&!bf(t.servers.get(l.master),l.since))return f(`asking ${l.master}, which the Sentinels name`);if(p.unknown.length>0)return f(
-    `asking ${p.unknown.join(" ")}`);if(t.promoteOrdered)return Ma(t,e,u,l?.master??n.master,n,r,"ordered");let m=Af(t),y=b(s.servers.length);if(m.count<y)return f(
+    o<i.notBefore)return f("an election came to nothing");if(n.loading)return f("reads its file");let p=je(t,Math.max(t.server.since,o-$t));if(p.master)return f(`${p.
+    master} is master`);if(l&&l.master!==s.me&&!Of(t.servers.get(l.master),l.since))return f(`asking ${l.master}, which the Sentinels name`);if(p.unknown.length>0)return f(
+    `asking ${p.unknown.join(" ")}`);if(t.promoteOrdered)return Oa(t,e,u,l?.master??n.master,n,r,"ordered");let m=xf(t),y=b(s.servers.length);if(m.count<y)return f(
     `${m.count} of ${s.servers.length} servers are up as candidates, ${y} must`);if(c.answered<b(s.sentinels.length))return f(`${c.answered} Sentinels answer`);let g=m.
     exact<y||(m.position?.epoch??0)<c.epoch;return s.whenAbandoned==="promote-if-certain"&&g?f(`who has every confirmed write is not certain (${m.exact} of ${s.servers.
     length} servers know their exact position, ${y} must; the newest in epoch ${m.position?.epoch??0}, the Sentinels know of ${c.epoch}): bring the last master back\
-    , or give up what only others have: promote (see the runbook)`):o-d<gf?f("waits for those that start later"):m.best!==s.me?f(`${m.best} is the most up-to-date o\
-    ne`):Ma(t,e,u,l?.master??n.master,n,r,"most-up-to-date")}function Ma(t,e,n,r,s,o,i){let a=je(t,r,t.plan.me,s.offset),d=Dt(t,n,a,i,o),c=e.durable.candidate?.position,
-    l=h("candidate-chosen",{reason:i,position:c&&Ot(c),loss:"what-only-servers-that-are-away-hold"});return{...d,memory:{candidacy:d.memory,durable:e.durable},say:[
-    l,...d.say??[]]}}function Sf({named:t},e,n){if(e!==void 0)return t?.master===e?t:{master:e,since:n}}function bf(t,e){return t!==void 0&&(t.contact==="answered"?
-    t.infoAt:t.askedAt)>=e}function Af(t){let e=0,n=0,r,s;for(let o of t.plan.servers){let i=t.servers.get(o);if(!i?.position||i.positionAt<t.now-jt||i.contact==="r\
-    efused")continue;let{position:a}=i;e++,a.epoch>0&&n++,(!s||_o(a,s)>0)&&(r=o,s=a)}return{count:e,exact:n,best:r,position:s}}var kn=100,it=1e3,xa=200,Ef=50,Mf=1e4,Of=2,xf=.7,ms=2500;function _n(t,e,n){let r=M(t);return r?r.role==="master"?Rf(t,e,r,n):If(t,e,r):{memory:{care:e.care.role===
-    void 0?e.care:{...e.care,role:void 0,file:void 0},durable:e.durable},orders:[],needs:{own:xa},why:"no server to look after"}}function Rf(t,{care:e,durable:n},r,s){
-    let o=[],i=[],a=Ra(t.plan,e,r,!0,!1);o.push(...a.orders),e.role!=="master"&&(o.push({do:"set-fact",fact:"first-start",holds:!1}),n.candidate&&o.push({do:"show-p\
+    , or give up what only others have: promote (see the runbook)`):o-d<bf?f("waits for those that start later"):m.best!==s.me?f(`${m.best} is the most up-to-date o\
+    ne`):Oa(t,e,u,l?.master??n.master,n,r,"most-up-to-date")}function Oa(t,e,n,r,s,o,i){let a=Fe(t,r,t.plan.me,s.offset),d=jt(t,n,a,i,o),c=e.durable.candidate?.position,
+    l=h("candidate-chosen",{reason:i,position:c&&Rt(c),loss:"what-only-servers-that-are-away-hold"});return{...d,memory:{candidacy:d.memory,durable:e.durable},say:[
+    l,...d.say??[]]}}function Mf({named:t},e,n){if(e!==void 0)return t?.master===e?t:{master:e,since:n}}function Of(t,e){return t!==void 0&&(t.contact==="answered"?
+    t.infoAt:t.askedAt)>=e}function xf(t){let e=0,n=0,r,s;for(let o of t.plan.servers){let i=t.servers.get(o);if(!i?.position||i.positionAt<t.now-$t||i.contact==="r\
+    efused")continue;let{position:a}=i;e++,a.epoch>0&&n++,(!s||To(a,s)>0)&&(r=o,s=a)}return{count:e,exact:n,best:r,position:s}}var kn=100,dt=1e3,Ra=200,Rf=50,Pf=1e4,If=2,Nf=.7,ms=2500;function _n(t,e,n){let r=E(t);return r?r.role==="master"?kf(t,e,r,n):Tf(t,e,r):{memory:{care:e.care.role===
+    void 0?e.care:{...e.care,role:void 0,file:void 0},durable:e.durable},orders:[],needs:{own:Ra},why:"no server to look after"}}function kf(t,{care:e,durable:n},r,s){
+    let o=[],i=[],a=Pa(t.plan,e,r,!0,!1);o.push(...a.orders),e.role!=="master"&&(o.push({do:"set-fact",fact:"first-start",holds:!1}),n.candidate&&o.push({do:"show-p\
     osition"}),r.priority!==0&&(o.push({do:"set-priority",value:0}),i.push(h("priority",{value:0,reason:"master"})))),t.promoteOrdered&&o.push({do:"forget-promote"});
-    let d=e.mark,c="master";if(t.plan.persistent&&s&&!r.loading){let p=E(t,t.now-ms),m=p.master===t.plan.me&&p.votes>=b(t.plan.sentinels.length),y=Math.max(1,p.epoch),
-    g=d&&X(t)-d.at>=it*xf,w=r.replicas.filter(({online:T})=>T).map(({address:T})=>T),O=d?.replicas.length!==w.length||w.some(T=>!d?.replicas.includes(T)),N=d&&t.now-
-    d.at>=Mf,V=!d||d.epoch!==y||g&&(r.changes!==d.changes||O)||N;m&&V&&(o.push({do:"mark",epoch:y,offset:r.offset,id:t.incarnation?.record?.id}),d={epoch:y,changes:r.
-    changes+Of,replicas:w,at:t.now},c="master, marked")}let l=n.seenAsMaster&&!n.candidate&&!n.linked,u={care:{role:"master",followed:e.followed,file:a.holds,mark:d},
-    durable:l?n:{...n,seenAsMaster:!0,candidate:void 0,linked:!1}},f=Pf(t)?Ef:it;return{memory:u,orders:o,needs:{own:it,sentinels:f},why:c,say:i}}function Pf({now:t,
-    plan:e,sentinels:n}){let r=A(n.get(e.nearest),t-ms);return r?.master!==e.me?!1:[...n.values()].some(s=>{let o=A(s,t-ms);return o!==void 0&&o.epoch<r.epoch})}function If(t,{
-    care:e,durable:n},r){let s=[],o=[],i=r.linkUp&&!r.syncing&&!r.loading,a=i||n.candidate?it:xa,d={own:Nf(t)?0:a,nearest:it},{raisedAt:c}=e,l=n.seenAsMaster||!n.linked||
-    e.role==="replica"&&e.file===void 0,u=Ra(t.plan,e,r,i,l);s.push(...u.orders),i&&(n.candidate&&s.push({do:"show-position"}),t.promoteOrdered&&s.push({do:"forget-\
-    promote"}),r.priority===0&&!n.cutOff&&(c===void 0||X(t)-c>=it/2)&&(s.push({do:"set-priority",value:kn}),o.push(h("priority",{value:kn,reason:"in-step"})),c=t.now));
-    let f=n.seenAsMaster||i&&(!n.linked||n.candidate);return{memory:{care:{role:"replica",followed:Qe(r,t.plan.me)?e.followed:r.master,file:u.holds,raisedAt:c},durable:f?
-    {...n,seenAsMaster:!1,linked:n.linked||i,candidate:i?void 0:n.candidate}:n},orders:s,needs:d,why:i?"replica in step":"replica not in step",say:o}}function Ra({persistent:t},{
+    let d=e.mark,c="master";if(t.plan.persistent&&s&&!r.loading){let p=A(t,t.now-ms),m=p.master===t.plan.me&&p.votes>=b(t.plan.sentinels.length),y=Math.max(1,p.epoch),
+    g=d&&X(t)-d.at>=dt*Nf,w=r.replicas.filter(({online:T})=>T).map(({address:T})=>T),O=d?.replicas.length!==w.length||w.some(T=>!d?.replicas.includes(T)),N=d&&t.now-
+    d.at>=Pf,V=!d||d.epoch!==y||g&&(r.changes!==d.changes||O)||N;m&&V&&(o.push({do:"mark",epoch:y,offset:r.offset,id:t.incarnation?.record?.id}),d={epoch:y,changes:r.
+    changes+If,replicas:w,at:t.now},c="master, marked")}let l=n.seenAsMaster&&!n.candidate&&!n.linked,u={care:{role:"master",followed:e.followed,file:a.holds,mark:d},
+    durable:l?n:{...n,seenAsMaster:!0,candidate:void 0,linked:!1}},f=_f(t)?Rf:dt;return{memory:u,orders:o,needs:{own:dt,sentinels:f},why:c,say:i}}function _f({now:t,
+    plan:e,sentinels:n}){let r=M(n.get(e.nearest),t-ms);return r?.master!==e.me?!1:[...n.values()].some(s=>{let o=M(s,t-ms);return o!==void 0&&o.epoch<r.epoch})}function Tf(t,{
+    care:e,durable:n},r){let s=[],o=[],i=r.linkUp&&!r.syncing&&!r.loading,a=i||n.candidate?dt:Ra,d={own:Lf(t)?0:a,nearest:dt},{raisedAt:c}=e,l=n.seenAsMaster||!n.linked||
+    e.role==="replica"&&e.file===void 0,u=Pa(t.plan,e,r,i,l);s.push(...u.orders),i&&(n.candidate&&s.push({do:"show-position"}),t.promoteOrdered&&s.push({do:"forget-\
+    promote"}),r.priority===0&&!n.cutOff&&(c===void 0||X(t)-c>=dt/2)&&(s.push({do:"set-priority",value:kn}),o.push(h("priority",{value:kn,reason:"in-step"})),c=t.now));
+    let f=n.seenAsMaster||i&&(!n.linked||n.candidate);return{memory:{care:{role:"replica",followed:Je(r,t.plan.me)?e.followed:r.master,file:u.holds,raisedAt:c},durable:f?
+    {...n,seenAsMaster:!1,linked:n.linked||i,candidate:i?void 0:n.candidate}:n},orders:s,needs:d,why:i?"replica in step":"replica not in step",say:o}}function Pa({persistent:t},{
     file:e},n,r,s){let o=n.loading&&n.syncing,i=e==="copying"||e==="outdated";return t&&(o||r&&n.rewriting&&s&&!i)?{orders:e==="copying"?[]:[{do:"set-fact",fact:"ou\
     tdated",holds:!0}],holds:o?"copying":"outdated"}:i&&(!r||n.rewriting)?{orders:[],holds:"outdated"}:r?e==="complete"||n.rewriting?{orders:[],holds:e??"unknown"}:
-    {orders:["incomplete","outdated"].map(d=>({do:"set-fact",fact:d,holds:!1})),holds:"complete"}:{orders:[],holds:void 0}}function Nf(t){let e=t.sentinels.get(t.plan.
-    nearest);return e?.view?.master===t.plan.me&&e.viewAt>=X(t)}var kf=500,_f=1e3;function Pa(t,e,n,r){let{now:s,plan:o}=t;if(!tn(t))return{memory:e.goneAt===void 0?e:{slow:[],lastMs:e.lastMs},orders:[],needs:{},why:"the ser\
+    {orders:["incomplete","outdated"].map(d=>({do:"set-fact",fact:d,holds:!1})),holds:"complete"}:{orders:[],holds:void 0}}function Lf(t){let e=t.sentinels.get(t.plan.
+    nearest);return e?.view?.master===t.plan.me&&e.viewAt>=X(t)}var Cf=500,Df=1e3;function Ia(t,e,n,r){let{now:s,plan:o}=t;if(!tn(t))return{memory:e.goneAt===void 0?e:{slow:[],lastMs:e.lastMs},orders:[],needs:{},why:"the ser\
     ver is there"};let i=e.goneAt??s,a=e.goneAt===void 0?{...e,goneAt:i}:e;if(r)return{memory:a,orders:[],needs:{},why:"the hand-over goes on"};if(a.switching)return hs(
-    t,a,n);if(a.promoted){let{promoted:w,orders:O}=Se(t,a.promoted,n),N=w?{sentinels:200}:{};return{memory:{...a,promoted:w},orders:O,needs:N,why:`${a.promoted.heir}\
-     was promoted`,again:200}}let d=A(t.sentinels.get(o.nearest),Math.max(i,s-500)),c={nearest:100};if(!d)return{memory:a,orders:[],needs:c,why:"asking the nearest \
+    t,a,n);if(a.promoted){let{promoted:w,orders:O}=be(t,a.promoted,n),N=w?{sentinels:200}:{};return{memory:{...a,promoted:w},orders:O,needs:N,why:`${a.promoted.heir}\
+     was promoted`,again:200}}let d=M(t.sentinels.get(o.nearest),Math.max(i,s-500)),c={nearest:100};if(!d)return{memory:a,orders:[],needs:c,why:"asking the nearest \
     Sentinel",again:100};if(d.master!==o.me)return{memory:{slow:[],goneAt:i,lastMs:e.lastMs},orders:[],needs:{},why:`${d.master} is named`};if(s-i>o.downAfter+2e3)return{
     memory:a,orders:[],needs:{},why:"left to the Sentinels and the other agents"};if(a.notBefore!==void 0&&s<a.notBefore)return{memory:a,orders:[],needs:c,why:"an e\
-    lection came to nothing",again:100};let l=_(t),u=Math.max(i,s-_f),f=w=>S(t.servers.get(w),u),p=l.find(w=>f(w)?.role==="master"),{ordered:m}=a;if(p!==void 0&&p===
-    m?.heir){let w=je(t,o.me,p,f(p)?.offset??0,{after:m.epoch});return hs(t,{...a,switching:w},n)}if(p!==void 0)return{memory:a,orders:[],needs:{...c,servers:200},why:`${p}\
-     is master already`,again:200};let y=st(t,{among:l,since:i,linked:!1,slow:a.slow});if(y.kind==="wait")return{memory:{...a,slow:y.slow},orders:[],needs:{...c,servers:20,
-    replicas:500},why:y.why,again:20};if(y.kind==="none")return{memory:a,orders:[],needs:{...c,servers:200},why:"no replica may be promoted",again:200};let g=je(t,o.
+    lection came to nothing",again:100};let l=k(t),u=Math.max(i,s-Df),f=w=>S(t.servers.get(w),u),p=l.find(w=>f(w)?.role==="master"),{ordered:m}=a;if(p!==void 0&&p===
+    m?.heir){let w=Fe(t,o.me,p,f(p)?.offset??0,{after:m.epoch});return hs(t,{...a,switching:w},n)}if(p!==void 0)return{memory:a,orders:[],needs:{...c,servers:200},why:`${p}\
+     is master already`,again:200};let y=it(t,{among:l,since:i,linked:!1,slow:a.slow});if(y.kind==="wait")return{memory:{...a,slow:y.slow},orders:[],needs:{...c,servers:20,
+    replicas:500},why:y.why,again:20};if(y.kind==="none")return{memory:a,orders:[],needs:{...c,servers:200},why:"no replica may be promoted",again:200};let g=Fe(t,o.
     me,y.address,y.offset,{after:m?.epoch});return hs(t,{...a,switching:g},n)}function hs(t,e,n){let{now:r}=t,s=e.switching,o=Nn(t,s,n);if(o.outcome==="going")return{
     memory:{...e,switching:o.switching},orders:o.orders,needs:{own:100,...o.needs},why:o.why,again:50};let i={...e,switching:void 0};if(o.outcome==="lost"){let{phase:d,
-    heir:c,election:l}=s,u=d==="promote"?{heir:c,epoch:l.epoch}:e.ordered;return{memory:{...i,notBefore:r+kf,lost:o.why,ordered:u},orders:[],needs:{nearest:100},why:o.
-    why,say:e.lost===o.why?[]:[h("switch-lost",{to:s.heir,reason:o.why.replaceAll(" ","-")})],again:100}}let a=Math.round(r-(e.goneAt??r));return{memory:{...i,promoted:we(
+    heir:c,election:l}=s,u=d==="promote"?{heir:c,epoch:l.epoch}:e.ordered;return{memory:{...i,notBefore:r+Cf,lost:o.why,ordered:u},orders:[],needs:{nearest:100},why:o.
+    why,say:e.lost===o.why?[]:[h("switch-lost",{to:s.heir,reason:o.why.replaceAll(" ","-")})],again:100}}let a=Math.round(r-(e.goneAt??r));return{memory:{...i,promoted:Se(
     t,s.heir,o.epoch),lastMs:a},orders:o.orders,needs:{sentinels:200},why:`${s.heir} was promoted`,say:[h("switched",{to:s.heir,epoch:o.epoch,offset:s.offset,reason:"\
-    server-gone",afterMs:a})]}}var vs=2e3,de=500,Tf=5e3;function Ia(t,{cutOff:e,durable:n}){if(t.server.state!=="running"||n.candidate)return v(Tn(n),"no replica that runs");let r=M(t);if(!r)
-    return v({cutOff:Ln,durable:n},"asking the own server");if(r.role!=="replica")return v(Tn(n),"no replica");if(Ne(r))return v(Tn(n),"the master is heard of");let s={
-    own:de,servers:de,sentinels:de};return{...(n.cutOff?Cf:Lf)(t,{cutOff:e,durable:n},r),needs:s}}function Lf(t,{cutOff:e,durable:n},r){let{now:s,plan:o}=t,i=gs(t,"\
-    sentinels")<b(o.sentinels.length)&&gs(t,"servers")<b(o.servers.length),a=o.strict&&!r.linkUp&&S(t.servers.get(r.master),s-2*de)?.role==="master";if(!(i||a)||r.priority===
+    server-gone",afterMs:a})]}}var vs=2e3,ce=500,jf=5e3;function Na(t,{cutOff:e,durable:n}){if(t.server.state!=="running"||n.candidate)return v(Tn(n),"no replica that runs");let r=E(t);if(!r)
+    return v({cutOff:Ln,durable:n},"asking the own server");if(r.role!=="replica")return v(Tn(n),"no replica");if(ke(r))return v(Tn(n),"the master is heard of");let s={
+    own:ce,servers:ce,sentinels:ce};return{...(n.cutOff?Ff:$f)(t,{cutOff:e,durable:n},r),needs:s}}function $f(t,{cutOff:e,durable:n},r){let{now:s,plan:o}=t,i=gs(t,"\
+    sentinels")<b(o.sentinels.length)&&gs(t,"servers")<b(o.servers.length),a=o.strict&&!r.linkUp&&S(t.servers.get(r.master),s-2*ce)?.role==="master";if(!(i||a)||r.priority===
     0)return v({cutOff:Ln,durable:n},"the master is not heard of");let d=e.aloneSince??s;return s-d<vs?{...v({cutOff:{aloneSince:d},durable:n},i?"nobody answers":"n\
-    o link to a master that answers"),again:de}:ys(t,0,Ln,{...n,cutOff:!0},"cut-off")}function Cf(t,{cutOff:e,durable:n},r){let{now:s,plan:o}=t,{orderedAt:i}=e,a=i===
-    void 0||X(t)-i>=de,d=(m,y)=>r.priority>0&&a?ys(t,0,{backSince:y},n,"cut-off"):{...v({cutOff:{orderedAt:i,backSince:y},durable:n},m),again:de};if(gs(t,"sentinels")<
-    b(o.sentinels.length))return d("cut off");let c=_(t).map(m=>S(t.servers.get(m),s-vs));if(c.some(m=>m&&(m.role==="master"||m.offset>r.offset)))return d("was cut \
-    off, and another is more up to date");let u=e.backSince??s,f=c.filter(m=>m!==void 0).length+1>=b(o.servers.length);if(!f&&s-u<Tf)return d("was cut off, and wait\
+    o link to a master that answers"),again:ce}:ys(t,0,Ln,{...n,cutOff:!0},"cut-off")}function Ff(t,{cutOff:e,durable:n},r){let{now:s,plan:o}=t,{orderedAt:i}=e,a=i===
+    void 0||X(t)-i>=ce,d=(m,y)=>r.priority>0&&a?ys(t,0,{backSince:y},n,"cut-off"):{...v({cutOff:{orderedAt:i,backSince:y},durable:n},m),again:ce};if(gs(t,"sentinels")<
+    b(o.sentinels.length))return d("cut off");let c=k(t).map(m=>S(t.servers.get(m),s-vs));if(c.some(m=>m&&(m.role==="master"||m.offset>r.offset)))return d("was cut \
+    off, and another is more up to date");let u=e.backSince??s,f=c.filter(m=>m!==void 0).length+1>=b(o.servers.length);if(!f&&s-u<jf)return d("was cut off, and wait\
     s for those that may be more up to date",u);let p=f?"most-up-to-date":"nobody-else";return a?r.priority>0?v(Tn(n),p):ys(t,kn,{backSince:u},n,p):{...v({cutOff:{orderedAt:i,
-    backSince:u},durable:n},p),again:de}}function ys(t,e,n,r,s){return{memory:{cutOff:{...n,orderedAt:t.now},durable:r},orders:[{do:"set-priority",value:e}],needs:{},
-    why:s,say:[h("priority",{value:e,reason:s})],again:de}}var Ln={};function Tn(t){return{cutOff:Ln,durable:t.cutOff?{...t,cutOff:void 0}:t}}function gs(t,e){let n=0;
-    for(let r of t[e].values())r.contact!=="refused"&&(r.answeredAt??-1/0)>=t.now-vs&&n++;return n}var Df=200,Na=1500,jf=5e3,$f=3e3,Ff=1e3;function ka(t,e,n,r){let o=r!==void 0&&M(t)?.role==="master"?Kf(t,r):e.turned,i=Hf(t,e,n,o,r);return o===void 0?i:Ce(i,{
-    ...i.memory,turned:o})}function Kf(t,e){return{from:e,epoch:E(t,t.now-jf).epoch,at:t.now}}function Hf(t,e,n,r,s){let{plan:o,now:i}=t,a=M(t);if(!a)return{memory:{},
+    backSince:u},durable:n},p),again:ce}}function ys(t,e,n,r,s){return{memory:{cutOff:{...n,orderedAt:t.now},durable:r},orders:[{do:"set-priority",value:e}],needs:{},
+    why:s,say:[h("priority",{value:e,reason:s})],again:ce}}var Ln={};function Tn(t){return{cutOff:Ln,durable:t.cutOff?{...t,cutOff:void 0}:t}}function gs(t,e){let n=0;
+    for(let r of t[e].values())r.contact!=="refused"&&(r.answeredAt??-1/0)>=t.now-vs&&n++;return n}var Kf=200,ka=1500,Hf=5e3,Uf=3e3,Bf=1e3;function _a(t,e,n,r){let o=r!==void 0&&E(t)?.role==="master"?Vf(t,r):e.turned,i=Wf(t,e,n,o,r);return o===void 0?i:De(i,{
+    ...i.memory,turned:o})}function Vf(t,e){return{from:e,epoch:A(t,t.now-Hf).epoch,at:t.now}}function Wf(t,e,n,r,s){let{plan:o,now:i}=t,a=E(t);if(!a)return{memory:{},
     orders:[],needs:{},why:"no server"};if(!n)return{memory:{},orders:[],needs:{},why:"a hand-over is at work"};let d=a.role==="master",c=m=>m===void 0||m===o.me||m===
-    a.master;if(!d&&c(A(t.sentinels.get(o.nearest),i-Na)?.master))return{memory:{},orders:[],needs:{},why:"follows whom its Sentinel names"};let l=E(t,i-Na);if(!(l.
-    votes>=b(o.sentinels.length))||c(l.master))return{memory:{},orders:[],needs:d?{}:{sentinels:200},why:"nobody else is named by a majority"};let f=l.master;return d&&
-    r?.from===f&&l.epoch<=r.epoch&&i-r.at<o.failoverTimeout?{memory:{},orders:[],needs:{sentinels:500},why:"the Sentinels have yet to name this server"}:Uf(t,e,{info:a,
-    master:f,epoch:l.epoch,followed:s})}function Uf(t,e,n){let{plan:r,now:s}=t,{info:o,master:i,epoch:a,followed:d}=n,c=o.role==="master",l=e.master===i&&e.since!==
-    void 0?e.since:s,{orderedAt:u}=e,f={since:l,master:i,orderedAt:u};if(u!==void 0&&s-u<Ff)return{memory:f,orders:[],needs:{own:100},why:`told to follow ${i}`,again:100};
-    let p={own:100,sentinels:100,servers:100},m=Qe(o,r.me)&&i===(d??i);if(m&&s-l<wa)return{memory:f,orders:[],needs:p,why:`has left ${i} for an election`,again:100};
-    let y=E(t,l+Df),g=y.votes>=b(r.sentinels.length)&&y.master===i,w=S(t.servers.get(i),l)?.role==="master",O=S(R(t),l)===o,N=r.strict&&c&&s-l>=$f;return!g||!O||!(w||
-    N||m)?{memory:f,orders:[],needs:p,why:`${i} is named; asking again`,again:50}:{memory:{orderedAt:s},orders:[{do:"follow",server:r.me,master:i},...c?[{do:"drop-c\
-    lients"}]:[]],needs:{own:0},why:c?`replaced by ${i}`:`follows ${i}`,say:[h(c?"demote":"follow",{newMaster:i,epoch:a})]}}var ws=5e3,Ss=1e3,Bf=ws+1e3,Vf=1e4;function Ta(t,e,n,r){let{now:s,plan:o}=t,i=(g,w={})=>({memory:_a,orders:[],needs:w,why:g});if(M(t)?.role!=="master")return i(
-    "not master");if(!n)return i("a switch is at work");if(e.told){let{promoted:g,orders:w}=Se(t,e.told,r);return{memory:g?{told:g}:_a,orders:w,needs:{sentinels:g?200:
-    ws},why:"was elected again",again:200}}let a=Wf(t),d=[...a.keys()].filter(g=>g!==o.me),c=a.get(o.me)??0;if(c===0||d.length===0)return i("the Sentinels agree",{sentinels:ws});
+    a.master;if(!d&&c(M(t.sentinels.get(o.nearest),i-ka)?.master))return{memory:{},orders:[],needs:{},why:"follows whom its Sentinel names"};let l=A(t,i-ka);if(!(l.
+    votes>=b(o.sentinels.length))||c(l.master))return{memory:{},orders:[],needs:d?{}:{sentinels:200},why:"nobody else is named by a majority"};let f=l.master;return!o.
+    servers.includes(f)&&(d||f!==s)?{memory:{},orders:[],needs:{},why:`${f} is named, but is not a member`}:d&&r?.from===f&&l.epoch<=r.epoch&&i-r.at<o.failoverTimeout?
+    {memory:{},orders:[],needs:{sentinels:500},why:"the Sentinels have yet to name this server"}:Gf(t,e,{info:a,master:f,epoch:l.epoch,followed:s})}function Gf(t,e,n){
+    let{plan:r,now:s}=t,{info:o,master:i,epoch:a,followed:d}=n,c=o.role==="master",l=e.master===i&&e.since!==void 0?e.since:s,{orderedAt:u}=e,f={since:l,master:i,orderedAt:u};
+    if(u!==void 0&&s-u<Bf)return{memory:f,orders:[],needs:{own:100},why:`told to follow ${i}`,again:100};let p={own:100,sentinels:100,servers:100},m=Je(o,r.me)&&i===
+    (d??i);if(m&&s-l<Sa)return{memory:f,orders:[],needs:p,why:`has left ${i} for an election`,again:100};let y=A(t,l+Kf),g=y.votes>=b(r.sentinels.length)&&y.master===
+    i,w=S(t.servers.get(i),l)?.role==="master",O=S(R(t),l)===o,N=r.strict&&c&&s-l>=Uf;return!g||!O||!(w||N||m)?{memory:f,orders:[],needs:p,why:`${i} is named; askin\
+    g again`,again:50}:{memory:{orderedAt:s},orders:[{do:"follow",server:r.me,master:i},...c?[{do:"drop-clients"}]:[]],needs:{own:0},why:c?`replaced by ${i}`:`follo\
+    ws ${i}`,say:[h(c?"demote":"follow",{newMaster:i,epoch:a})]}}var ws=5e3,Ss=1e3,Yf=ws+1e3,Qf=1e4;function La(t,e,n,r){let{now:s,plan:o}=t,i=(g,w={})=>({memory:Ta,orders:[],needs:w,why:g});if(E(t)?.role!=="master")return i(
+    "not master");if(!n)return i("a switch is at work");if(e.told){let{promoted:g,orders:w}=be(t,e.told,r);return{memory:g?{told:g}:Ta,orders:w,needs:{sentinels:g?200:
+    ws},why:"was elected again",again:200}}let a=qf(t),d=[...a.keys()].filter(g=>g!==o.me),c=a.get(o.me)??0;if(c===0||d.length===0)return i("the Sentinels agree",{sentinels:ws});
     let l=e.since??s,u={...e,since:l},f=`${d.join(" and ")} named beside ${o.me} in one epoch`,p=(g,w=u)=>({memory:w,orders:[],needs:{sentinels:Ss,servers:Ss},why:g});
-    if(e.election===void 0){if(s-l<Vf)return p(f);let g=Gf(t,c>=b(o.sentinels.length)?[]:d);if(g!==void 0){let w=`${o.me},${d.join(",")}`,O=`${w} ${g}`;return{...p(
-    `${g} may be master too`,{...u,said:O}),say:e.said===O?[]:[h("sentinels-disagree",{named:w,reason:`${g}-may-be-master`})]}}}let m=tt(t,e.election??{...he(t,o.me),
+    if(e.election===void 0){if(s-l<Qf)return p(f);let g=Xf(t,c>=b(o.sentinels.length)?[]:d);if(g!==void 0){let w=`${o.me},${d.join(",")}`,O=`${w} ${g}`;return{...p(
+    `${g} may be master too`,{...u,said:O}),say:e.said===O?[]:[h("sentinels-disagree",{named:w,reason:`${g}-may-be-master`})]}}}let m=ye(t,e.election??{...se(t,o.me),
     isSettling:!0},r);if(m.outcome==="going"){let{election:g,orders:w,needs:O,why:N}=m;return{memory:{...u,election:g},orders:w,needs:O,why:N,again:50}}if(m.outcome===
-    "lost")return p(m.why,{...u,election:void 0,since:s});let{epoch:y}=m;return{memory:{told:we(t,o.me,y)},orders:[{do:"announce",master:o.me,epoch:y,number:r()}],needs:{
-    sentinels:100},why:"was elected again",say:[h("settled-disagreement",{epoch:y,named:`${o.me},${d.join(",")}`})]}}var _a={};function Wf(t){let e=-1,n=new Map;for(let r of t.
-    sentinels.values()){let s=A(r,t.now-Bf);if(s){if(s.failoverInProgress)return new Map;s.epoch<e||(s.epoch>e&&n.clear(),e=s.epoch,n.set(s.master,(n.get(s.master)??
-    0)+1))}}return n}function Gf(t,e){let{plan:n,now:r,servers:s}=t,o=i=>S(s.get(i),r-2*Ss);return _(t).find(i=>o(i)?.role==="master")??e.find(i=>o(i)?.master!==n.me)}var be=250,La=250,Ca=1500,Yf=500,Da=6e3,Qf=1e3,bs=1e3,qf=700,ja=5e3;function $a(t,e,n){let{plan:r,now:s}=t,{fence:o,durable:i}=e;if(!(r.strict||r.detectNodeLoss)||
-    r.minReplicas===0)return{memory:e,orders:[],needs:{},why:"no fence in this topology"};let a=M(t);if(!a)return{memory:Cn(e),orders:[],needs:{},why:"no server"};if(a.
-    role!=="master")return i.fenced?Ha(e,"no longer master"):{memory:Cn(e),orders:[],needs:{},why:"not master"};if(!n)return{memory:i.fenced?Ua(e):Cn(e),orders:[],needs:{},
-    why:"a hand-over is at work"};if(i.fenced)return zf(t,e,a);let d=Jf(t,a);if(d.replicas>=r.minReplicas)return Xf(t,e);let{reassuredAt:c}=o,l=Dn,u="too few replic\
-    as confirm; a majority of the Sentinels answers";if(c!==void 0&&s-c<be)return{memory:e,orders:[],needs:l,why:u,again:be-(s-c)};let f=o.doubtSince??s,p=tp(t,f);return p>=
-    b(r.sentinels.length)?{memory:{fence:{reassuredAt:s},durable:i},orders:[],needs:l,why:u,again:be}:s-f<La||d.askedAt<f?{memory:{fence:{doubtSince:f},durable:i},orders:[],
-    needs:{confirmed:0,sentinels:s-f,own:be},why:"too few replicas confirm; asking the Sentinels",again:50}:Fa(t,e,p,"too-few-replicas-confirm-and-no-majority-answe\
-    rs")}function Xf(t,e){let{plan:n,now:r,sentinels:s,server:o}=t,i={memory:Cn(e),orders:[],needs:Dn,why:"replicas confirm"},a=l=>l?.master===n.me&&As(l),d=r-o.since>=
-    ja;if(!n.strict||!d||!a(A(s.get(n.nearest),r-Ca)))return i;let c=[...s.values()].filter(l=>a(A(l,r-La)));return c.length<n.sentinels.length?{...i,needs:{...Dn,sentinels:50}}:
-    Fa(t,e,c.length,"all-sentinels-consider-it-down")}function Fa({plan:t,now:e},{durable:n},r,s){return{memory:{fence:{fencedAt:e,pausedAt:e},durable:{...n,fenced:!0}},
-    orders:[{do:"pause",ms:t.downAfter+Da}],needs:Ka,why:"cut off: writes are paused",say:[h("fenced",{answering:r,of:t.sentinels.length,reason:s})],again:200}}function Jf(t,e){
-    let{confirmed:n,now:r,confirmPendingSince:s=r}=t;if(r-s>=Yf)return{askedAt:r,replicas:0};if(n&&r-n.askedAt<Ca)return n;let o=e.replicas.filter(({online:i,lagMs:a})=>i&&
-    a<=bs).length;return{askedAt:R(t)?.infoAt??-1/0,replicas:o}}var Dn={confirmed:be,own:1e3},Ka={own:200,sentinels:200};function zf(t,e,n){let{plan:r,now:s}=t,{fencedAt:o=s,
-    pausedAt:i}=e.fence,a=R(t)?.infoAt??o,d=n.replicas.filter(({online:g,lagMs:w})=>g&&a-w-bs>=o).length,c=Math.max(o+1,s-bs),l=E(t,c),u=l.answered===0||l.master===
-    r.me&&!l.failoverInProgress,f=u&&d>=r.minReplicas?e.fence.heardSince??s:void 0,p=Zf(t,c)>=b(r.sentinels.length),m=f!==void 0&&s-f>=ja&&!ep(t,c);if(u&&p||m)return Ha(
-    e,"no longer cut off");let y=i===void 0||s-i>=Qf;return{memory:{fence:{fencedAt:o,pausedAt:y?s:i,heardSince:f},durable:e.durable},orders:y?[{do:"pause",ms:r.downAfter+
-    Da}]:[],needs:Ka,why:"cut off: writes are paused",again:200}}function Ha(t,e){return{memory:Ua(t),orders:[{do:"unpause"}],needs:Dn,why:e,say:[h("fence-lifted")]}}
-    function Zf(t,e){let n=Math.max(qf,t.plan.downAfter/2),r=0;for(let s of t.sentinels.values()){let o=A(s,e);(o!==void 0&&!As(o)&&o.heardMs<=n||!o&&G(s)&&s.askedAt>=
-    e)&&r++}return r}function ep(t,e){return[...t.sentinels.values()].some(n=>{let r=A(n,e);return r!==void 0&&As(r)})}function As({subjectivelyDown:t,objectivelyDown:e}){
-    return t||e}function tp(t,e){let n=0;for(let{contact:r,askedAt:s}of t.sentinels.values())s>=e&&r!=="refused"&&r!=="silent"&&r!=="unknown"&&n++;return n}function Cn(t){
-    return Object.keys(t.fence).length===0?t:{...t,fence:{}}}function Ua({durable:t}){return{fence:{},durable:{...t,fenced:!1}}}var Ba=15e3,np=2e3,rp=150;function Ms(t,e,n){let{now:r,plan:s}=t,{heir:o,epoch:i,pausedAt:a}=e,d=Math.round(t.realNow-a),c=t.isProxied?r+rp:void 0,l=ot(t,o,i,n()),
-    u=c===void 0?op(l,s.me):l.filter(f=>!Es(f,s.me));return{memory:{...e,phase:"agree",epoch:i,since:r,lastMs:d,retiresAt:c,promoted:we(t,o,i)},orders:[...u,{do:"dr\
-    op-clients"}],needs:{sentinels:0,servers:0},why:"telling all",again:20}}function Va(t,e,n){let{since:r,retiresAt:s,heir:o}=e;if(s!==void 0){let a="waiting until\
+    "lost")return p(m.why,{...u,election:void 0,since:s});let{epoch:y}=m;return{memory:{told:Se(t,o.me,y)},orders:[{do:"announce",master:o.me,epoch:y,number:r()}],needs:{
+    sentinels:100},why:"was elected again",say:[h("settled-disagreement",{epoch:y,named:`${o.me},${d.join(",")}`})]}}var Ta={};function qf(t){let e=-1,n=new Map;for(let r of t.
+    sentinels.values()){let s=M(r,t.now-Yf);if(s){if(s.failoverInProgress)return new Map;s.epoch<e||(s.epoch>e&&n.clear(),e=s.epoch,n.set(s.master,(n.get(s.master)??
+    0)+1))}}return n}function Xf(t,e){let{plan:n,now:r,servers:s}=t,o=i=>S(s.get(i),r-2*Ss);return k(t).find(i=>o(i)?.role==="master")??e.find(i=>o(i)?.master!==n.me)}var Ae=250,Ca=250,Da=1500,Jf=500,ja=6e3,zf=1e3,bs=1e3,Zf=700,$a=5e3;function Fa(t,e,n){let{plan:r,now:s}=t,{fence:o,durable:i}=e;if(!(r.strict||r.detectNodeLoss)||
+    r.minReplicas===0)return{memory:e,orders:[],needs:{},why:"no fence in this topology"};let a=E(t);if(!a)return{memory:Cn(e),orders:[],needs:{},why:"no server"};if(a.
+    role!=="master")return i.fenced?Ua(e,"no longer master"):{memory:Cn(e),orders:[],needs:{},why:"not master"};if(!n)return{memory:i.fenced?Ba(e):Cn(e),orders:[],needs:{},
+    why:"a hand-over is at work"};if(i.fenced)return np(t,e,a);let d=tp(t,a);if(d.replicas>=r.minReplicas)return ep(t,e);let{reassuredAt:c}=o,l=Dn,u="too few replic\
+    as confirm; a majority of the Sentinels answers";if(c!==void 0&&s-c<Ae)return{memory:e,orders:[],needs:l,why:u,again:Ae-(s-c)};let f=o.doubtSince??s,p=op(t,f);return p>=
+    b(r.sentinels.length)?{memory:{fence:{reassuredAt:s},durable:i},orders:[],needs:l,why:u,again:Ae}:s-f<Ca||d.askedAt<f?{memory:{fence:{doubtSince:f},durable:i},orders:[],
+    needs:{confirmed:0,sentinels:s-f,own:Ae},why:"too few replicas confirm; asking the Sentinels",again:50}:Ka(t,e,p,"too-few-replicas-confirm-and-no-majority-answe\
+    rs")}function ep(t,e){let{plan:n,now:r,sentinels:s,server:o}=t,i={memory:Cn(e),orders:[],needs:Dn,why:"replicas confirm"},a=l=>l?.master===n.me&&As(l),d=r-o.since>=
+    $a;if(!n.strict||!d||!a(M(s.get(n.nearest),r-Da)))return i;let c=[...s.values()].filter(l=>a(M(l,r-Ca)));return c.length<n.sentinels.length?{...i,needs:{...Dn,sentinels:50}}:
+    Ka(t,e,c.length,"all-sentinels-consider-it-down")}function Ka({plan:t,now:e},{durable:n},r,s){return{memory:{fence:{fencedAt:e,pausedAt:e},durable:{...n,fenced:!0}},
+    orders:[{do:"pause",ms:t.downAfter+ja}],needs:Ha,why:"cut off: writes are paused",say:[h("fenced",{answering:r,of:t.sentinels.length,reason:s})],again:200}}function tp(t,e){
+    let{confirmed:n,now:r,confirmPendingSince:s=r}=t;if(r-s>=Jf)return{askedAt:r,replicas:0};if(n&&r-n.askedAt<Da)return n;let o=e.replicas.filter(({online:i,lagMs:a})=>i&&
+    a<=bs).length;return{askedAt:R(t)?.infoAt??-1/0,replicas:o}}var Dn={confirmed:Ae,own:1e3},Ha={own:200,sentinels:200};function np(t,e,n){let{plan:r,now:s}=t,{fencedAt:o=s,
+    pausedAt:i}=e.fence,a=R(t)?.infoAt??o,d=n.replicas.filter(({online:g,lagMs:w})=>g&&a-w-bs>=o).length,c=Math.max(o+1,s-bs),l=A(t,c),u=l.answered===0||l.master===
+    r.me&&!l.failoverInProgress,f=u&&d>=r.minReplicas?e.fence.heardSince??s:void 0,p=rp(t,c)>=b(r.sentinels.length),m=f!==void 0&&s-f>=$a&&!sp(t,c);if(u&&p||m)return Ua(
+    e,"no longer cut off");let y=i===void 0||s-i>=zf;return{memory:{fence:{fencedAt:o,pausedAt:y?s:i,heardSince:f},durable:e.durable},orders:y?[{do:"pause",ms:r.downAfter+
+    ja}]:[],needs:Ha,why:"cut off: writes are paused",again:200}}function Ua(t,e){return{memory:Ba(t),orders:[{do:"unpause"}],needs:Dn,why:e,say:[h("fence-lifted")]}}
+    function rp(t,e){let n=Math.max(Zf,t.plan.downAfter/2),r=0;for(let s of t.sentinels.values()){let o=M(s,e);(o!==void 0&&!As(o)&&o.heardMs<=n||!o&&G(s)&&s.askedAt>=
+    e)&&r++}return r}function sp(t,e){return[...t.sentinels.values()].some(n=>{let r=M(n,e);return r!==void 0&&As(r)})}function As({subjectivelyDown:t,objectivelyDown:e}){
+    return t||e}function op(t,e){let n=0;for(let{contact:r,askedAt:s}of t.sentinels.values())s>=e&&r!=="refused"&&r!=="silent"&&r!=="unknown"&&n++;return n}function Cn(t){
+    return Object.keys(t.fence).length===0?t:{...t,fence:{}}}function Ba({durable:t}){return{fence:{},durable:{...t,fenced:!1}}}var Va=2500,ip=1e3,ap=32,Es={sentinels:200,servers:200};function Wa(t,e,n,r){let{now:s,plan:o}=t,i=E(t);if(i?.role!=="master")return v(dp,"not master");let a=cp(
+    t,e,i),{master:d,votes:c}=A(t,s-Va),{newReplicas:l}=a;if(d===void 0||o.servers.includes(d)||l?.includes(d)||!n){let f=a.wasNamed||d===o.me&&c>=b(o.sentinels.length);
+    return v({wasNamed:f,newReplicas:l},"no repair is needed")}if(!a.wasNamed)return v(a,`${d} may have been promoted before this agent started`);if(a.since===void 0){
+    let f=[h("foreign-master",{master:d})];return{...v({...a,since:s},`${d} is not a member`,{servers:0}),say:f,again:50}}let u=a.election?void 0:lp(t,a.since,a.notBefore);
+    return u!==void 0?{...v(a,u,Es),again:200}:up(t,a,d,r)}var dp={};function cp({plan:t},e,n){let{newReplicas:r}=e;for(let{address:s}of n.replicas)t.servers.includes(
+    s)||r?.includes(s)||(r=[...r??[],s].slice(-ap));return r===e.newReplicas?e:{...e,newReplicas:r}}function lp(t,e,n=e){let{now:r,plan:s}=t;if(r<n)return"waiting f\
+    or the result of the last election";let o=Math.max(e,r-Va);if(je(t,o).unknown.length>0)return"asking the other servers for their master";let i=k(t).flatMap(d=>S(
+    t.servers.get(d),o)??[]);return i.some(({master:d})=>d!==s.me)?"a server does not replicate from this one":i.filter(({linkUp:d})=>d).length+1<b(s.servers.length)?
+    "too few servers replicate from this one":void 0}function up(t,e,n,r){let{now:s,plan:o}=t,i=ye(t,e.election??{...se(t,o.me),isSettling:!0},r);if(i.outcome==="go\
+    ing"){let{election:d,orders:c,needs:l,why:u}=i;return{memory:{...e,election:d},orders:c,needs:l,why:u,again:50}}let a={...e,election:void 0,notBefore:s+ip};return i.
+    outcome==="lost"?v(a,i.why,Es):{memory:a,orders:[{do:"announce",master:o.me,epoch:i.epoch,number:r()}],needs:Es,why:`replaced ${n} in the Sentinels`,say:[h("for\
+    eign-master-replaced",{master:n,epoch:i.epoch})]}}var Ga=15e3,fp=2e3,pp=150;function Os(t,e,n){let{now:r,plan:s}=t,{heir:o,epoch:i,pausedAt:a}=e,d=Math.round(t.realNow-a),c=t.isProxied?r+pp:void 0,l=at(t,o,i,n()),
+    u=c===void 0?hp(l,s.me):l.filter(f=>!Ms(f,s.me));return{memory:{...e,phase:"agree",epoch:i,since:r,lastMs:d,retiresAt:c,promoted:Se(t,o,i)},orders:[...u,{do:"dr\
+    op-clients"}],needs:{sentinels:0,servers:0},why:"telling all",again:20}}function Ya(t,e,n){let{since:r,retiresAt:s,heir:o}=e;if(s!==void 0){let a="waiting until\
      the proxies know of the heir";if(t.now<s)return{memory:e,orders:[],needs:{},why:a,again:s-t.now};let d={do:"follow",server:t.plan.me,master:o};return{memory:{...e,
-    retiresAt:void 0},orders:[d,{do:"drop-clients"}],needs:{sentinels:0,servers:0},why:"follows the heir",again:20}}let i=Ga(t,r);if(i)return Y(e,"handed over",[h("\
-    handed-over",{to:i,epoch:e.epoch,writesPausedMs:e.lastMs})]);if(t.now-r<Ba){let a=e.promoted&&Se(t,e.promoted,n);return{memory:{...e,promoted:a?.promoted},orders:a?.
+    retiresAt:void 0},orders:[d,{do:"drop-clients"}],needs:{sentinels:0,servers:0},why:"follows the heir",again:20}}let i=qa(t,r);if(i)return Y(e,"handed over",[h("\
+    handed-over",{to:i,epoch:e.epoch,writesPausedMs:e.lastMs})]);if(t.now-r<Ga){let a=e.promoted&&be(t,e.promoted,n);return{memory:{...e,promoted:a?.promoted},orders:a?.
     orders??[],needs:{sentinels:50,servers:50},why:"waiting until the Sentinels name the heir",again:20}}return Y(e,"the Sentinels do not agree",[h("hand-over-uncon\
     firmed",{reason:`the-Sentinels-do-not-name-${e.heir}`},", which is master; writes to this server stay paused")])}function jn(t,e,n,r){return{memory:{...e,phase:"\
-    by-sentinel",heir:n,since:t.now},orders:[],needs:{sentinels:0,servers:0},why:"asking whom the Sentinels name",say:[h("failover-wanted",{reason:r})],again:20}}function Wa(t,e,n){
-    let{now:r,plan:s}=t,{since:o}=e,i=Ga(t,o);if(i){let u=Math.round(t.realNow-e.pausedAt),f=Y({lastMs:u},"handed over",[h("handed-over",{to:i,by:"sentinel",writesPausedMs:u})]);
-    return{...f,orders:[{do:"follow",server:s.me,master:i},{do:"drop-clients"},...f.orders]}}if(r-o>=Ba)return Y(e,"the Sentinels did not agree",[h("hand-over-faile\
-    d",{reason:"the-Sentinels-did-not-agree"},"; writes stay paused, the shutdown waits for the replicas")]);let a=E(t,o);if(sp(t,e,a))return Ms(t,e,n);let{askedFailoverAt:d}=e,
-    l=(d===void 0||r-d>=np)&&a.master===s.me;return{memory:l?{...e,askedFailoverAt:r}:e,orders:l?[{do:"ask-failover"}]:[],needs:{sentinels:100,servers:100},why:"wai\
-    ting for the failover of a Sentinel",again:100}}function sp(t,e,n){let{heir:r,epoch:s,since:o,pausedUntil:i}=e,{plan:a}=t;if(s===void 0||t.realNow>=i||n.answered<
-    b(a.sentinels.length)||n.epoch>=s||n.failoverInProgress)return!1;let d=c=>S(t.servers.get(c),o)?.role;return d(r)==="master"&&_(t).every(c=>c===r||d(c)!=="maste\
-    r")}function Ga(t,e){let n=E(t,e);if(!(n.votes<b(t.plan.sentinels.length)||!n.master||n.master===t.plan.me))return S(t.servers.get(n.master),e)?.role==="master"?
-    n.master:void 0}function Y({lastMs:t},e,n=[]){return{memory:{phase:"over",lastMs:t},orders:[{do:"release-hook"}],needs:{},why:e,say:n}}function Es(t,e){return t.
-    do==="follow"&&t.server===e}function op(t,e){let[n,...r]=t.filter(o=>!Es(o,e)),s=t.filter(o=>Es(o,e));return[...n?[n]:[],...s,...r]}var Ya=5e3,ip=150,Qa=500,Os=2e3,qa=1e4,ap=3e3;function $n(t,e,n){let{now:r,handOverAsked:s}=t;if(s===void 0){let{phase:i,lastMs:a}=e;return{memory:i===void 0?e:
+    by-sentinel",heir:n,since:t.now},orders:[],needs:{sentinels:0,servers:0},why:"asking whom the Sentinels name",say:[h("failover-wanted",{reason:r})],again:20}}function Qa(t,e,n){
+    let{now:r,plan:s}=t,{since:o}=e,i=qa(t,o);if(i){let u=Math.round(t.realNow-e.pausedAt),f=Y({lastMs:u},"handed over",[h("handed-over",{to:i,by:"sentinel",writesPausedMs:u})]);
+    return{...f,orders:[{do:"follow",server:s.me,master:i},{do:"drop-clients"},...f.orders]}}if(r-o>=Ga)return Y(e,"the Sentinels did not agree",[h("hand-over-faile\
+    d",{reason:"the-Sentinels-did-not-agree"},"; writes stay paused, the shutdown waits for the replicas")]);let a=A(t,o);if(mp(t,e,a))return Os(t,e,n);let{askedFailoverAt:d}=e,
+    l=(d===void 0||r-d>=fp)&&a.master===s.me;return{memory:l?{...e,askedFailoverAt:r}:e,orders:l?[{do:"ask-failover"}]:[],needs:{sentinels:100,servers:100},why:"wai\
+    ting for the failover of a Sentinel",again:100}}function mp(t,e,n){let{heir:r,epoch:s,since:o,pausedUntil:i}=e,{plan:a}=t;if(s===void 0||t.realNow>=i||n.answered<
+    b(a.sentinels.length)||n.epoch>=s||n.failoverInProgress)return!1;let d=c=>S(t.servers.get(c),o)?.role;return d(r)==="master"&&k(t).every(c=>c===r||d(c)!=="maste\
+    r")}function qa(t,e){let n=A(t,e);if(!(n.votes<b(t.plan.sentinels.length)||!n.master||n.master===t.plan.me))return S(t.servers.get(n.master),e)?.role==="master"?
+    n.master:void 0}function Y({lastMs:t},e,n=[]){return{memory:{phase:"over",lastMs:t},orders:[{do:"release-hook"}],needs:{},why:e,say:n}}function Ms(t,e){return t.
+    do==="follow"&&t.server===e}function hp(t,e){let[n,...r]=t.filter(o=>!Ms(o,e)),s=t.filter(o=>Ms(o,e));return[...n?[n]:[],...s,...r]}var Xa=5e3,yp=150,Ja=500,xs=2e3,za=1e4,gp=3e3;function $n(t,e,n){let{now:r,handOverAsked:s}=t;if(s===void 0){let{phase:i,lastMs:a}=e;return{memory:i===void 0?e:
     {lastMs:a},orders:[],needs:{},why:"nobody asked"}}if(e.phase==="over")return{memory:e,orders:[],needs:{},why:"the pod may stop"};let o=e.phase===void 0?{phase:"\
-    begin",since:r,lastMs:e.lastMs}:e;if(!xs(o)&&o.phase!=="by-sentinel"&&tn(t))return Y(o,"the server is gone",o.phase==="begin"?[]:[h("hand-over-ended",{reason:"s\
-    erver-gone"})]);switch(o.phase){case"begin":return dp(t,o);case"elect":return lp(t,o,n);case"pause":return up(t,o);case"catch-up":return fp(t,o,n);case"promote":
-    return pp(t,o,n);case"agree":return Va(t,o,n);case"by-sentinel":return Wa(t,o,n)}}function at({phase:t}){return t!==void 0&&t!=="begin"}function xs({phase:t}){return t===
-    "promote"||t==="agree"}function dp(t,e){let{now:n,plan:r}=t,{since:s}=e,o=S(R(t),s),i={own:20,servers:20,sentinels:0};if(!o)return n-s<Os?{memory:e,orders:[],needs:i,
+    begin",since:r,lastMs:e.lastMs}:e;if(!Rs(o)&&o.phase!=="by-sentinel"&&tn(t))return Y(o,"the server is gone",o.phase==="begin"?[]:[h("hand-over-ended",{reason:"s\
+    erver-gone"})]);switch(o.phase){case"begin":return vp(t,o);case"elect":return Sp(t,o,n);case"pause":return bp(t,o);case"catch-up":return Ap(t,o,n);case"promote":
+    return Ep(t,o,n);case"agree":return Ya(t,o,n);case"by-sentinel":return Qa(t,o,n)}}function Ke({phase:t}){return t!==void 0&&t!=="begin"}function Rs({phase:t}){return t===
+    "promote"||t==="agree"}function vp(t,e){let{now:n,plan:r}=t,{since:s}=e,o=S(R(t),s),i={own:20,servers:20,sentinels:0};if(!o)return n-s<xs?{memory:e,orders:[],needs:i,
     why:"asking the own server",again:50}:Y(e,"the server does not answer",[h("hand-over-impossible",{reason:"server-does-not-answer"},"; it stops without")]);if(o.
-    role!=="master")return Y(e,"not master");let a=[];for(let d of _(t)){let c=t.servers.get(d),l=S(c,s);if(l)Xa(l,r.me)&&l.linkUp&&!l.syncing&&a.push(d);else if(!cp(
-    c,n,s)&&n-s<Os)return{memory:e,orders:[],needs:i,why:`asking ${d}`,again:50}}return a.length===0?Y(e,"no heir",[h("no-heir",{},": no replica is linked and may b\
-    e promoted; stopping without a hand-over")]):{memory:{...e,phase:"elect",since:n,candidates:a,election:he(t,r.me)},orders:[],needs:{sentinels:0},why:"electing",
-    say:[h("hand-over",{from:r.me,to:a.join(",")})],again:20}}function Xa(t,e){return t.role==="replica"&&t.priority>0&&t.master===e}function cp(t,e,n){return e-n>=
-    Qa&&$(t,e,Qa)?!0:t!==void 0&&t.askedAt>=n&&(G(t)||t.contact==="refused")}function lp(t,e,n){let r=tt(t,e.election,n);if(r.outcome==="going")return{memory:{...e,
-    election:r.election},orders:r.orders,needs:r.needs,why:r.why,again:20};let s=n(),o=r.outcome==="elected"?r.epoch:void 0,i=Math.max(qa,t.plan.grace-qa);return{memory:{
+    role!=="master")return Y(e,"not master");let a=[];for(let d of k(t)){let c=t.servers.get(d),l=S(c,s);if(l)Za(l,r.me)&&l.linkUp&&!l.syncing&&a.push(d);else if(!wp(
+    c,n,s)&&n-s<xs)return{memory:e,orders:[],needs:i,why:`asking ${d}`,again:50}}return a.length===0?Y(e,"no heir",[h("no-heir",{},": no replica is linked and may b\
+    e promoted; stopping without a hand-over")]):{memory:{...e,phase:"elect",since:n,candidates:a,election:se(t,r.me)},orders:[],needs:{sentinels:0},why:"electing",
+    say:[h("hand-over",{from:r.me,to:a.join(",")})],again:20}}function Za(t,e){return t.role==="replica"&&t.priority>0&&t.master===e}function wp(t,e,n){return e-n>=
+    Ja&&$(t,e,Ja)?!0:t!==void 0&&t.askedAt>=n&&(G(t)||t.contact==="refused")}function Sp(t,e,n){let r=ye(t,e.election,n);if(r.outcome==="going")return{memory:{...e,
+    election:r.election},orders:r.orders,needs:r.needs,why:r.why,again:20};let s=n(),o=r.outcome==="elected"?r.epoch:void 0,i=Math.max(za,t.plan.grace-za);return{memory:{
     ...e,phase:"pause",epoch:o,number:s,since:t.now,pausedAt:t.realNow,pausedUntil:t.realNow+i},orders:[{do:"pause",ms:i,number:s}],needs:{},why:"pausing writes",...r.
-    outcome==="lost"&&{say:[h("hand-over-not-elected",{reason:r.why.replaceAll(" ","-")})]},again:20}}function up(t,e){let n=t.results.get(e.number);return n==="don\
-    e"?{memory:{...e,phase:"catch-up",since:t.now},orders:[],needs:{own:0,servers:0},why:"writes are paused",again:5}:n===void 0&&t.now-e.since<Os?{memory:e,orders:[],
+    outcome==="lost"&&{say:[h("hand-over-not-elected",{reason:r.why.replaceAll(" ","-")})]},again:20}}function bp(t,e){let n=t.results.get(e.number);return n==="don\
+    e"?{memory:{...e,phase:"catch-up",since:t.now},orders:[],needs:{own:0,servers:0},why:"writes are paused",again:5}:n===void 0&&t.now-e.since<xs?{memory:e,orders:[],
     needs:{},why:"pausing writes",again:20}:Y(e,"writes cannot be paused",[h("hand-over-impossible",{reason:n==="refused"?"pause-was-refused":"pause-was-not-confirm\
-    ed"},"; stopping without a hand-over")])}function fp(t,e,n){let{now:r}=t,{since:s,candidates:o,epoch:i}=e,a=S(R(t),s),d=r-s,c={memory:e,orders:[],needs:{own:0,servers:0},
-    why:"waiting for an heir that has everything",again:10};if(!a)return d<Ya?c:Y(e,"the server does not answer",[h("hand-over-failed",{reason:"server-does-not-answ\
-    er"})]);let l=o.filter(p=>{let m=S(t.servers.get(p),s);return m!==void 0&&Xa(m,t.plan.me)&&m.offset>=a.offset}),u=l.includes(o[0])||d>=ip?l[0]:void 0;if(!u){if(d<
-    Ya)return c;let p=[h("hand-over-failed",{reason:"no-replica-caught-up"},"; writes stay paused, the shutdown waits for the replicas")];return Y(e,"no replica cau\
-    ght up",p)}if(t.realNow>=e.pausedUntil-ap)return Y(e,"the pause is over",[h("hand-over-failed",{reason:"the-pause-runs-out"})]);if(i===void 0||et(t,e.election))
+    ed"},"; stopping without a hand-over")])}function Ap(t,e,n){let{now:r}=t,{since:s,candidates:o,epoch:i}=e,a=S(R(t),s),d=r-s,c={memory:e,orders:[],needs:{own:0,servers:0},
+    why:"waiting for an heir that has everything",again:10};if(!a)return d<Xa?c:Y(e,"the server does not answer",[h("hand-over-failed",{reason:"server-does-not-answ\
+    er"})]);let l=o.filter(p=>{let m=S(t.servers.get(p),s);return m!==void 0&&Za(m,t.plan.me)&&m.offset>=a.offset}),u=l.includes(o[0])||d>=yp?l[0]:void 0;if(!u){if(d<
+    Xa)return c;let p=[h("hand-over-failed",{reason:"no-replica-caught-up"},"; writes stay paused, the shutdown waits for the replicas")];return Y(e,"no replica cau\
+    ght up",p)}if(t.realNow>=e.pausedUntil-gp)return Y(e,"the pause is over",[h("hand-over-failed",{reason:"the-pause-runs-out"})]);if(i===void 0||rt(t,e.election))
     return jn(t,e,u,"not-elected");let f=n();return{memory:{...e,phase:"promote",heir:u,epoch:i,number:f,since:r},orders:[{do:"follow",server:u,number:f}],needs:{},
-    why:`promoting ${u}`,again:20}}function pp(t,e,n){let{now:r,results:s}=t,{heir:o,since:i}=e,a=s.get(e.number),d=S(t.servers.get(o),i)?.role==="master";return et(
-    t,e.election)?jn(t,e,o,"this-agent-did-not-run"):a==="done"||d?Ms(t,e,n):r-i<2e3&&a!=="refused"?{memory:e,orders:[],needs:{servers:50},why:`promoting ${o}`,again:20}:
-    jn(t,e,o,"heir-was-not-promoted")}var Fn=6e4,mp=500,hp=5e3,Rs=50,yp=20;function Kn(t,e,n){let{plan:r,now:s}=t,o=R(t);if(t.server.state!=="running"||!o||o.contact==="refused")return{memory:e,orders:[],
+    why:`promoting ${u}`,again:20}}function Ep(t,e,n){let{now:r,results:s}=t,{heir:o,since:i}=e,a=s.get(e.number),d=S(t.servers.get(o),i)?.role==="master";return rt(
+    t,e.election)?jn(t,e,o,"this-agent-did-not-run"):a==="done"||d?Os(t,e,n):r-i<2e3&&a!=="refused"?{memory:e,orders:[],needs:{servers:50},why:`promoting ${o}`,again:20}:
+    jn(t,e,o,"heir-was-not-promoted")}var Fn=6e4,Mp=500,Op=5e3,Ps=50,xp=20;function Kn(t,e,n){let{plan:r,now:s}=t,o=R(t);if(t.server.state!=="running"||!o||o.contact==="refused")return{memory:e,orders:[],
     needs:{},why:"nothing listens"};let{confirmPendingSince:i}=t,{answeredAt:a=Number.NEGATIVE_INFINITY}=o,c=i!==void 0&&i>a?s-i:0;if(o.pendingSince===void 0)return{
-    memory:e,orders:[],needs:c>=150?{own:100}:{},why:"it answers"};let l=s-o.pendingSince,u=l>=mp?Math.max(l,c):l,f=r.strict&&n?r.maxLag:Fn,p={orders:[],needs:{},why:"\
-    an answer is due",again:Rs};if(u<f-2*Rs)return{...p,memory:e};let m=gp(t,e),y={...e,runs:m};return u<f||s-m.since<Rs?{...p,memory:y}:e.endedAt!==void 0&&s-e.endedAt<
-    hp?{memory:y,orders:[],needs:{},why:"it was ended",again:200}:{memory:{endedAt:s},orders:[{do:"end-server"}],needs:{},why:"it hangs",say:[h("ended-server",{silentMs:Math.
-    round(u),limitMs:f,reason:"it-hangs"})]}}function gp({now:t,realNow:e},{runs:n}){let r=e-t;return n!==void 0&&r-n.ahead<yp?n:{since:t,ahead:r}}var Ja=500;function za(t,e,{phase:n},r){let{now:s}=t,{state:o,since:i}=t.server,a=n==="over"?i:e.stopping;if(!(r||n==="catch-up"||n==="by-sentinel"||a===i)||o!==
+    memory:e,orders:[],needs:c>=150?{own:100}:{},why:"it answers"};let l=s-o.pendingSince,u=l>=Mp?Math.max(l,c):l,f=r.strict&&n?r.maxLag:Fn,p={orders:[],needs:{},why:"\
+    an answer is due",again:Ps};if(u<f-2*Ps)return{...p,memory:e};let m=Rp(t,e),y={...e,runs:m};return u<f||s-m.since<Ps?{...p,memory:y}:e.endedAt!==void 0&&s-e.endedAt<
+    Op?{memory:y,orders:[],needs:{},why:"it was ended",again:200}:{memory:{endedAt:s},orders:[{do:"end-server"}],needs:{},why:"it hangs",say:[h("ended-server",{silentMs:Math.
+    round(u),limitMs:f,reason:"it-hangs"})]}}function Rp({now:t,realNow:e},{runs:n}){let r=e-t;return n!==void 0&&r-n.ahead<xp?n:{since:t,ahead:r}}var ed=500;function td(t,e,{phase:n},r){let{now:s}=t,{state:o,since:i}=t.server,a=n==="over"?i:e.stopping;if(!(r||n==="catch-up"||n==="by-sentinel"||a===i)||o!==
     "running"||R(t)?.info?.role!=="master")return{memory:e.freedAt===void 0&&e.stopping===a?e:{stopping:a},orders:[],needs:{},why:"writes are not paused"};let c=e.freedAt??
-    s,l=c+Ja-s;return l>0?{memory:{freedAt:c,stopping:a},orders:[],needs:{},why:"writes are paused",again:l}:{memory:{freedAt:s,stopping:a},orders:[{do:"free-sentin\
-    els"}],needs:{},why:"writes are paused",again:Ja}}var dt="/incarnation",Za="x-signature";var Hn=["new","receiving","promoting","active"];var Q={agents:2e3};function se(t){return t.servers[0]}function oe(t){return t.hasServer&&t.ordinal===0}function Ae({servers:t,sentinels:e,me:n}){return[...new Set(
-    [...t,...e])].filter(r=>r!==n)}function $e({phase:t}){return t==="promoting"||t==="active"}function $t(t,e=Number.NEGATIVE_INFINITY){return Ae(t.plan).filter(n=>{
-    let r=t.incarnation.peers.get(n);return!r||r.askedAt<e||$e(r.record)})}function ed(t){let{record:e,isSaving:n}=t.incarnation;return n?v(void 0,"writing the phase to the volume",Q):e?.phase==="receiving"?Sp(t,e):vp(t)?D({phase:"acti\
-    ve"},"volume-in-use"):e?wp(t,e):!t.plan.hasServer||t.server.state==="waiting"?D({phase:"new"},"empty-volume"):v(void 0,"inspecting the volume",Q)}function Is({incarnation:t}){
-    let e=[t.record,...[...t.peers.values()].map(({record:n})=>n)];return t.mayReceive||e.some(n=>n?.id!==void 0&&!$e(n))}function vp({data:t,server:e,sentinelState:n}){
-    return t.there||e.state==="running"||n.configEpoch>0||n.hadData}function wp(t,e){let{plan:n,incarnation:r}=t,s=[...r.peers.values()].map(l=>l.record),o=s.find($e);
-    if(o)return D({...o,phase:"active",hasReceived:void 0},"peer-is-active");if(!Is(t))return v(void 0,"no data is expected",Q);let i=$t(t);if(i.length>0)return Ps(
-    `the volume is empty, and the agents at ${i.join(" ")} must report the phase`);if(!oe(n))return td(t,e)??Ps("the agent of server 0 has not proposed an incarnati\
-    on ID");if(e.id===void 0)return D({phase:"new",id:r.unusedId},"proposed");let a=Ae(n).filter(l=>r.peers.get(l)?.record.id!==e.id);if(a.length>0)return Ps(`the a\
+    s,l=c+ed-s;return l>0?{memory:{freedAt:c,stopping:a},orders:[],needs:{},why:"writes are paused",again:l}:{memory:{freedAt:s,stopping:a},orders:[{do:"free-sentin\
+    els"}],needs:{},why:"writes are paused",again:ed}}var ct="/incarnation",nd="x-signature";var Hn=["new","receiving","promoting","active"];var Q={agents:2e3};function oe(t){return t.servers[0]}function ie(t){return t.hasServer&&t.ordinal===0}function Ee({servers:t,sentinels:e,me:n}){return[...new Set(
+    [...t,...e])].filter(r=>r!==n)}function He({phase:t}){return t==="promoting"||t==="active"}function Ft(t,e=Number.NEGATIVE_INFINITY){return Ee(t.plan).filter(n=>{
+    let r=t.incarnation.peers.get(n);return!r||r.askedAt<e||He(r.record)})}function rd(t){let{record:e,isSaving:n}=t.incarnation;return n?v(void 0,"writing the phase to the volume",Q):e?.phase==="receiving"?Np(t,e):Pp(t)?D({phase:"acti\
+    ve"},"volume-in-use"):e?Ip(t,e):!t.plan.hasServer||t.server.state==="waiting"?D({phase:"new"},"empty-volume"):v(void 0,"inspecting the volume",Q)}function Ns({incarnation:t}){
+    let e=[t.record,...[...t.peers.values()].map(({record:n})=>n)];return t.mayReceive||e.some(n=>n?.id!==void 0&&!He(n))}function Pp({data:t,server:e,sentinelState:n}){
+    return t.there||e.state==="running"||n.configEpoch>0||n.hadData}function Ip(t,e){let{plan:n,incarnation:r}=t,s=[...r.peers.values()].map(l=>l.record),o=s.find(He);
+    if(o)return D({...o,phase:"active",hasReceived:void 0},"peer-is-active");if(!Ns(t))return v(void 0,"no data is expected",Q);let i=Ft(t);if(i.length>0)return Is(
+    `the volume is empty, and the agents at ${i.join(" ")} must report the phase`);if(!ie(n))return sd(t,e)??Is("the agent of server 0 has not proposed an incarnati\
+    on ID");if(e.id===void 0)return D({phase:"new",id:r.unusedId},"proposed");let a=Ee(n).filter(l=>r.peers.get(l)?.record.id!==e.id);if(a.length>0)return Is(`the a\
     gents at ${a.join(" ")} have not accepted the incarnation ID`);let d=s.map(({load:l})=>l),c=d.find(l=>l?.state==="complete")??d.find(l=>l!==void 0);return D({phase:"\
-    receiving",id:e.id,load:c,hasReceived:!0},"all-members-agree")}function Sp(t,e){let{plan:n,incarnation:r}=t,s=[...r.peers.values()].map(d=>d.record).filter($e),
-    o=s.length===Ae(n).length,i=s.find(({id:d})=>d===e.id||o);if(i){let{load:d=e.load,promotedOffset:c}=i;return D({...e,phase:oe(n)?"promoting":"active",load:d,promotedOffset:c},
-    "peer-is-active")}let a=r.peers.get(se(n))?.record;return a?.phase==="receiving"&&a.id===e.id&&JSON.stringify(a.load)!==JSON.stringify(e.load)?{...D({...e,load:a.
-    load},"copying the load record"),say:[]}:td(t,e)??v(void 0,"receiving",Q)}function td(t,e){let n=t.incarnation.peers.get(se(t.plan))?.record;if(!(n?.id===void 0||
-    n.id===e.id||$t(t).length>0))return D({phase:"receiving",id:n.id,load:n.load??e.load,hasReceived:!0},"joins-the-head")}function Ps(t){return v(void 0,t,Q)}function D(t,e){
-    return{memory:void 0,orders:[{do:"save-incarnation",record:t}],needs:Q,why:e,say:[h("incarnation",{phase:t.phase,id:t.id,reason:e})]}}var bp=5e3,Ap=6e4;function nd(t,e){let{incarnation:n,now:r}=t,s=M(t),o=n?.record;if(!n||o?.phase!=="active"||!s)return v(lt,"no active server");if(n.isSaving)return v(
-    e,"writing the ID to the volume");let i=c=>n.peers.get(c)?.record.id;if(s.role==="master"){if(o.id!==void 0)return v(lt,"the master has an ID");let c=e.askingSince??
-    r,l=_(t).map(i).find(Boolean),u=_(t).every(f=>n.peers.has(f));return!l&&!u&&r-c<bp?v({askingSince:c},"asking",Q):{...D({...o,id:l??n.unusedId},l?"id-of-a-peer":
-    "first-id"),memory:lt}}if(!s.linkUp)return v(lt,"no link to a master");let{checked:a}=e;if(a?.master===s.master&&r-a.at<Ap)return v(e,"the ID is current");let d=i(
-    s.master);return d===void 0?v(lt,"asking the master",Q):d!==o.id?{...D({...o,id:d,migration:void 0},"id-of-the-master"),memory:lt}:v({checked:{master:s.master,at:r}},
-    "the ID is current")}var lt={};var Ns=700,Ep=5e3,Mp=10;function rd(t,e,n,r,s){let o=a=>v({lease:e,hasRunOut:!1},a);if(!t.plan.detectNodeLoss)return o("no lease in this topology");let i=M(t)?.
-    role==="master";if(Op(t,e)){let a=i&&r,d=a?[h("fenced",{reason:"lease-ran-out"})]:[];return{...v({lease:{refuses:!0},hasRunOut:a},"the lease ran out"),say:d,again:1}}
+    receiving",id:e.id,load:c,hasReceived:!0},"all-members-agree")}function Np(t,e){let{plan:n,incarnation:r}=t,s=[...r.peers.values()].map(d=>d.record).filter(He),
+    o=s.length===Ee(n).length,i=s.find(({id:d})=>d===e.id||o);if(i){let{load:d=e.load,promotedOffset:c}=i;return D({...e,phase:ie(n)?"promoting":"active",load:d,promotedOffset:c},
+    "peer-is-active")}let a=r.peers.get(oe(n))?.record;return a?.phase==="receiving"&&a.id===e.id&&JSON.stringify(a.load)!==JSON.stringify(e.load)?{...D({...e,load:a.
+    load},"copying the load record"),say:[]}:sd(t,e)??v(void 0,"receiving",Q)}function sd(t,e){let n=t.incarnation.peers.get(oe(t.plan))?.record;if(!(n?.id===void 0||
+    n.id===e.id||Ft(t).length>0))return D({phase:"receiving",id:n.id,load:n.load??e.load,hasReceived:!0},"joins-the-head")}function Is(t){return v(void 0,t,Q)}function D(t,e){
+    return{memory:void 0,orders:[{do:"save-incarnation",record:t}],needs:Q,why:e,say:[h("incarnation",{phase:t.phase,id:t.id,reason:e})]}}var kp=5e3,_p=6e4;function od(t,e){let{incarnation:n,now:r}=t,s=E(t),o=n?.record;if(!n||o?.phase!=="active"||!s)return v(ut,"no active server");if(n.isSaving)return v(
+    e,"writing the ID to the volume");let i=c=>n.peers.get(c)?.record.id;if(s.role==="master"){if(o.id!==void 0)return v(ut,"the master has an ID");let c=e.askingSince??
+    r,l=k(t).map(i).find(Boolean),u=k(t).every(f=>n.peers.has(f));return!l&&!u&&r-c<kp?v({askingSince:c},"asking",Q):{...D({...o,id:l??n.unusedId},l?"id-of-a-peer":
+    "first-id"),memory:ut}}if(!s.linkUp)return v(ut,"no link to a master");let{checked:a}=e;if(a?.master===s.master&&r-a.at<_p)return v(e,"the ID is current");let d=i(
+    s.master);return d===void 0?v(ut,"asking the master",Q):d!==o.id?{...D({...o,id:d,migration:void 0},"id-of-the-master"),memory:ut}:v({checked:{master:s.master,at:r}},
+    "the ID is current")}var ut={};var ks=700,Tp=5e3,Lp=10;function id(t,e,n,r,s){let o=a=>v({lease:e,hasRunOut:!1},a);if(!t.plan.detectNodeLoss)return o("no lease in this topology");let i=E(t)?.
+    role==="master";if(Cp(t,e)){let a=i&&r,d=a?[h("fenced",{reason:"lease-ran-out"})]:[];return{...v({lease:{refuses:!0},hasRunOut:a},"the lease ran out"),say:d,again:1}}
     if(!i||!r){let a="no master that may write",{number:d,refuses:c}=e;return d===void 0&&(i||!c)?o(a):{memory:{lease:i?{refuses:c}:{},hasRunOut:!1},orders:[{do:"en\
-    d-lease",mayWrite:!i}],needs:{},why:a}}return e.refuses?{...v({lease:{},hasRunOut:!1},"the fence is lifted"),orders:[{do:"end-lease",mayWrite:!0}],again:1}:xp(t,
-    e,n,s)}function Op({results:t,realNow:e},{number:n,endsAt:r=1/0}){return n!==void 0&&(t.get(n)==="done"||e>r)}function xp(t,e,n,r){let{confirmed:s,plan:o,now:i,
-    realNow:a}=t,d={confirmed:be},c=a-i;if(e.stalledMs===void 0||c-e.stalledMs>Mp){let m={lease:{...e,assuredAt:i-1,stalledMs:c},hasRunOut:!1};return v(m,"earlier c\
-    onfirmations do not count",{confirmed:0})}let l=s&&s.replicas>=o.minReplicas?s.askedAt:-1/0,u=Math.max(l,n.reassuredAt??-1/0),f=Math.floor(Ns-(i-u));if(u<=(e.assuredAt??
-    -1/0)||f<be)return v({lease:e,hasRunOut:!1},"asking whether the replicas confirm",d);let p=r();return{memory:{lease:{assuredAt:u,number:p,stalledMs:c,endsAt:a+f},
-    hasRunOut:!1},orders:[{do:"hold-lease",ms:f,refuseMs:Ep,number:p}],needs:d,why:"the lease is renewed"}}var sd=350,Rp=Ns+200,Pp=3e3,Un=50,Ip=10,od=200,id=400;function ad(t,e,n){let{plan:r,now:s,lease:o}=t;if(!r.detectNodeLoss)return v(e,"no detection in this topol\
-    ogy");let i=M(t),a=i?.role==="replica"&&i.master!==r.me?i.master:void 0,d=a===e.master?e.since:s;if(a===void 0||o===void 0||a!==e.master||s-o.heardAt<sd){let l=[],
-    {restoredAt:u}=e;return(Bn(e)||Np(t,e))&&(l.push({do:"set-down-after",ms:r.downAfter,of:"own"}),u=s),{memory:{master:a,since:d,restoredAt:u},orders:l,needs:_p,why:"\
-    the master is heard of"}}if(Bn(e))return v(e,"said that the node is lost",dd);if(e.answer)return v(e,e.answer);let c=Math.max(o.steadySince,d??s);return o.heardAt-
-    c<Pp?v(e,"no lease was held for long enough"):kp(t,e,a,s-o.heardAt,n)}function Np({sentinels:t,plan:e},{restoredAt:n=-1/0}){return A(t.get(e.nearest),n+od)?.downAfter===
-    id}function kp(t,e,n,r,s){let{plan:o,now:i,results:a}=t,{probes:d=[]}=e,c=d.map(({number:y})=>a.get(y)).find(y=>y!==void 0);if(c!==void 0){let y=c==="done"?"its\
-     machine answers":"the network answers in place of its machine";return v({...e,answer:y},y)}let l=d.filter(({at:y})=>i-y>=od).length;if(r>=Rp&&l>=Ip)return{memory:{
-    ...e,saidAt:i},orders:[{do:"set-down-after",ms:id,of:"own"}],needs:dd,why:"the node is lost",say:[h("node-lost",{master:n,silentMs:Math.round(r),attempts:d.length})],
+    d-lease",mayWrite:!i}],needs:{},why:a}}return e.refuses?{...v({lease:{},hasRunOut:!1},"the fence is lifted"),orders:[{do:"end-lease",mayWrite:!0}],again:1}:Dp(t,
+    e,n,s)}function Cp({results:t,realNow:e},{number:n,endsAt:r=1/0}){return n!==void 0&&(t.get(n)==="done"||e>r)}function Dp(t,e,n,r){let{confirmed:s,plan:o,now:i,
+    realNow:a}=t,d={confirmed:Ae},c=a-i;if(e.stalledMs===void 0||c-e.stalledMs>Lp){let m={lease:{...e,assuredAt:i-1,stalledMs:c},hasRunOut:!1};return v(m,"earlier c\
+    onfirmations do not count",{confirmed:0})}let l=s&&s.replicas>=o.minReplicas?s.askedAt:-1/0,u=Math.max(l,n.reassuredAt??-1/0),f=Math.floor(ks-(i-u));if(u<=(e.assuredAt??
+    -1/0)||f<Ae)return v({lease:e,hasRunOut:!1},"asking whether the replicas confirm",d);let p=r();return{memory:{lease:{assuredAt:u,number:p,stalledMs:c,endsAt:a+f},
+    hasRunOut:!1},orders:[{do:"hold-lease",ms:f,refuseMs:Tp,number:p}],needs:d,why:"the lease is renewed"}}var ad=350,jp=ks+200,$p=3e3,Un=50,Fp=10,dd=200,cd=400;function ld(t,e,n){let{plan:r,now:s,lease:o}=t;if(!r.detectNodeLoss)return v(e,"no detection in this topol\
+    ogy");let i=E(t),a=i?.role==="replica"&&i.master!==r.me?i.master:void 0,d=a===e.master?e.since:s;if(a===void 0||o===void 0||a!==e.master||s-o.heardAt<ad){let l=[],
+    {restoredAt:u}=e;return(Bn(e)||Kp(t,e))&&(l.push({do:"set-down-after",ms:r.downAfter,of:"own"}),u=s),{memory:{master:a,since:d,restoredAt:u},orders:l,needs:Up,why:"\
+    the master is heard of"}}if(Bn(e))return v(e,"said that the node is lost",ud);if(e.answer)return v(e,e.answer);let c=Math.max(o.steadySince,d??s);return o.heardAt-
+    c<$p?v(e,"no lease was held for long enough"):Hp(t,e,a,s-o.heardAt,n)}function Kp({sentinels:t,plan:e},{restoredAt:n=-1/0}){return M(t.get(e.nearest),n+dd)?.downAfter===
+    cd}function Hp(t,e,n,r,s){let{plan:o,now:i,results:a}=t,{probes:d=[]}=e,c=d.map(({number:y})=>a.get(y)).find(y=>y!==void 0);if(c!==void 0){let y=c==="done"?"its\
+     machine answers":"the network answers in place of its machine";return v({...e,answer:y},y)}let l=d.filter(({at:y})=>i-y>=dd).length;if(r>=jp&&l>=Fp)return{memory:{
+    ...e,saidAt:i},orders:[{do:"set-down-after",ms:cd,of:"own"}],needs:ud,why:"the node is lost",say:[h("node-lost",{master:n,silentMs:Math.round(r),attempts:d.length})],
     again:Un};let u="is its machine there?",f=d.at(-1)?.at??Number.NEGATIVE_INFINITY;if(i-f<Un)return{...v(e,u),again:Un-(i-f)};let p=s(),m=o.sentinels[o.servers.indexOf(
-    n)]??n;return{memory:{...e,probes:[...d,{number:p,at:i}]},orders:[{do:"probe",machine:m,number:p}],needs:{},why:u,again:Un}}var _p={lease:sd},dd={sentinels:50,own:50};
-    function Bn({saidAt:t}){return t!==void 0}var Tp=1e3,cd=1e4,Lp=2e3,Cp=6e5,ld=500;function ud(t,e){let{now:n,plan:r}=t,s=M(t);if(s?.role!=="master"||r.minReplicas===0)return v(Dp,"no master that refuses \
-    writes");let o=r.downAfter+Tp;if(s.replicas.filter(({online:m,lagMs:y})=>m&&y<o).length>=r.minReplicas)return v(ks(e,!0),"replicas are heard of");if(!e.hadReplicas)
-    return v(e,"no replica was heard of yet");let a={own:1e3,sentinels:ld};if(r.sentinels.filter(m=>!$(t.sentinels.get(m),n)).length>=b(r.sentinels.length))return v(
-    ks(e),"a majority of the Sentinels is there",a);let{sentAt:c,droppedAt:l=Number.NEGATIVE_INFINITY}=e,u=c===void 0||n-c>=Cp;if(!u&&n-c>=cd)return v(ks(e),"cut of\
-    f; clients were sent to the other side",a);let f=u&&r.hasSentinel?[{do:"end-sentinel"}]:[],p=n-l>=Lp;return p&&f.push({do:"drop-clients"}),{memory:{hadReplicas:!0,
-    sentAt:u?n:c,droppedAt:p?n:l,isAway:!0},orders:f,needs:a,why:"cut off: clients are sent to the other side",say:u?[h("clients-sent-away",{seconds:cd/1e3,reason:"\
-    cut-off-and-others-may-have-a-master"})]:void 0,again:ld}}var Dp={};function ks(t,e=t.hadReplicas){return t.isAway||e!==t.hadReplicas?{hadReplicas:e,sentAt:t.sentAt}:
-    t}var jp=500,$p=3e3;function fd(t,e,n,r,s){let{plan:o,now:i}=t;if(M(t)?.role!=="master"||r)return{memory:{},orders:[],needs:{},why:"no promotion by a Sentinel"};if(e.
+    n)]??n;return{memory:{...e,probes:[...d,{number:p,at:i}]},orders:[{do:"probe",machine:m,number:p}],needs:{},why:u,again:Un}}var Up={lease:ad},ud={sentinels:50,own:50};
+    function Bn({saidAt:t}){return t!==void 0}var Bp=1e3,fd=1e4,Vp=2e3,Wp=6e5,pd=500;function md(t,e){let{now:n,plan:r}=t,s=E(t);if(s?.role!=="master"||r.minReplicas===0)return v(Gp,"no master that refuses \
+    writes");let o=r.downAfter+Bp;if(s.replicas.filter(({online:m,lagMs:y})=>m&&y<o).length>=r.minReplicas)return v(_s(e,!0),"replicas are heard of");if(!e.hadReplicas)
+    return v(e,"no replica was heard of yet");let a={own:1e3,sentinels:pd};if(r.sentinels.filter(m=>!$(t.sentinels.get(m),n)).length>=b(r.sentinels.length))return v(
+    _s(e),"a majority of the Sentinels is there",a);let{sentAt:c,droppedAt:l=Number.NEGATIVE_INFINITY}=e,u=c===void 0||n-c>=Wp;if(!u&&n-c>=fd)return v(_s(e),"cut of\
+    f; clients were sent to the other side",a);let f=u&&r.hasSentinel?[{do:"end-sentinel"}]:[],p=n-l>=Vp;return p&&f.push({do:"drop-clients"}),{memory:{hadReplicas:!0,
+    sentAt:u?n:c,droppedAt:p?n:l,isAway:!0},orders:f,needs:a,why:"cut off: clients are sent to the other side",say:u?[h("clients-sent-away",{seconds:fd/1e3,reason:"\
+    cut-off-and-others-may-have-a-master"})]:void 0,again:pd}}var Gp={};function _s(t,e=t.hadReplicas){return t.isAway||e!==t.hadReplicas?{hadReplicas:e,sentAt:t.sentAt}:
+    t}var Yp=500,Qp=3e3;function hd(t,e,n,r,s){let{plan:o,now:i}=t;if(E(t)?.role!=="master"||r)return{memory:{},orders:[],needs:{},why:"no promotion by a Sentinel"};if(e.
     since===void 0){if(n===void 0)return{memory:{},orders:[],needs:{},why:"no promotion by a Sentinel"};let m=s();return{memory:{since:i,old:n,number:m},orders:[{do:"\
-    ask-given-votes",old:n,number:m}],needs:{allReplicas:0},why:"promoted; asking for the votes",again:50}}let{since:a,old:d,number:c}=e;if(i-a>$p)return{memory:{},
+    ask-given-votes",old:n,number:m}],needs:{allReplicas:0},why:"promoted; asking for the votes",again:50}}let{since:a,old:d,number:c}=e;if(i-a>Qp)return{memory:{},
     orders:[],needs:{},why:"the Sentinels found the promotion out by themselves"};let l=new Map;for(let{vote:m}of t.sentinels.values()){if(m?.order!==c||m.epoch<=0||
     m.leader==="*")continue;let y=`${m.leader} ${m.epoch}`,g=l.get(y)??{votes:0,leader:m.leader,epoch:m.epoch};g.votes++,l.set(y,g)}let u=[...l.values()].find(({votes:m})=>m>=
     b(o.sentinels.length));if(!u)return{memory:e,orders:[],needs:{},why:"no majority has voted yet",again:100};let f=o.sentinelIds.indexOf(u.leader),p=f<0?void 0:t.
     sentinels.get(o.sentinels[f]??"");return p?p.replicasAt<a?{memory:e,orders:[],needs:{allReplicas:0},why:"asking the elected Sentinel",again:50}:(p.replicas?.get(
-    o.me)??"").includes("promoted")?{memory:{},orders:ot(t,o.me,u.epoch,s()),needs:{sentinels:100},why:"proclaimed",say:[h("proclaimed",{epoch:u.epoch,elected:`${f}`,
-    oldMaster:d})]}:{memory:e,orders:[],needs:{allReplicas:100},why:"the elected Sentinel promotes another",again:100}:Fp(t,e,u.epoch,s)}function Fp(t,e,n,r){let{plan:s,
-    now:o}=t,{since:i,old:a}=e,d={sentinels:100,servers:100},c=p=>({memory:e,orders:[],needs:d,why:p,again:100}),l=E(t,i);if(l.epoch>=n)return{memory:{},orders:[],needs:{},
-    why:"the agent that promoted it has told all"};if(o-i<jp||l.answered<b(s.sentinels.length))return c("promoted by an agent");let u=t.servers.get(a);if(S(u,i)?.role===
-    "master")return c("the old master is there");let f=$(u,o)||u?.contact==="refused"&&u.askedAt>=i;return!S(u,i)&&!f?c(`asking ${a}`):{memory:{},orders:ot(t,s.me,n,
-    r()),needs:{sentinels:100},why:"proclaimed, as the agent that promoted it is gone",say:[h("proclaimed",{epoch:n,elected:"agent",oldMaster:a})]}}var _s=1500;function Ee({known:t,named:e},n,r){let{data:s}=t;return{memory:{...n,startedAt:t.now},orders:[{do:"set-fact",fact:"incomplete",holds:!1},...t.promoteOrdered?
-    [{do:"forget-promote"}]:[],...Kp(t),{do:"start-server",as:"master",setAside:s.fault!==void 0}],needs:{},why:`starts as master: ${r.reason}`,say:[h("start-master",
-    {epoch:e.epoch,...r,...ut(s.fault)})]}}function Kp(t){let{incarnation:e}=t;return!e||W(t)?[]:[{do:"save-incarnation",record:{phase:"active",id:e.unusedId}}]}function Ts({
-    known:t,named:e},n,r){let{data:s}=t,o=zt(t);return{memory:{startedAt:t.now},orders:[...W(t)?[]:[{do:"set-fact",fact:"incomplete",holds:!0}],{do:"start-server",as:"\
-    candidate",master:n,position:o,setAside:s.fault!==void 0}],needs:{},why:"starts as a candidate",say:[h("start-candidate",{master:n,epoch:e.epoch,position:Ot(o),
-    ...r,...ut(s.fault)})]}}function ut(t){return t===void 0?{}:{putAside:`damaged-file (${t})`}}function I(t,e,n=200){return{memory:t,orders:[],needs:{sentinels:n,
-    servers:n,own:_s},why:e,again:100}}var Hp=5e3,Up=3e4;function pd(t,e){let{now:n,plan:r,server:s}=t,{orderedAt:o=Number.NEGATIVE_INFINITY}=e;if(o>=s.since&&n-o<Hp)return v(e,"an order is under way");
-    if(s.state==="waiting")return Bp(t);let i=M(t);if(!i||i.loading)return v({},"the server is not available");let a=i.role==="master"||!oe(r)&&i.master!==se(r),d=ce(
-    t,i)&&!i.linkUp&&!i.syncing&&!t.incarnation.pending;if(!a&&!d)return v({},"the server is in the chain");let c=e.faultySince??n;if(a){if($t(t,c).length>0||X(t)<c)
-    return v({faultySince:c},"asking for a promotion")}else if(n-c<Up)return v({faultySince:c},"waiting for the feeder");let l=a?"not-promoted":"feeder-lost";return{
-    memory:{orderedAt:n},orders:[{do:"follow",server:r.me,master:se(r)}],needs:{},why:l,say:[h("follow",{master:se(r),reason:l})]}}function ce({plan:t},e){return oe(
-    t)&&e?.role==="replica"&&e.master!==t.me}function Bp(t){let{data:e,plan:n,now:r}=t;if(e.there&&e.foreign)return v({},`${e.fault}`);let s=se(n),o=W(t)?[]:[{do:"s\
+    o.me)??"").includes("promoted")?{memory:{},orders:at(t,o.me,u.epoch,s()),needs:{sentinels:100},why:"proclaimed",say:[h("proclaimed",{epoch:u.epoch,elected:`${f}`,
+    oldMaster:d})]}:{memory:e,orders:[],needs:{allReplicas:100},why:"the elected Sentinel promotes another",again:100}:qp(t,e,u.epoch,s)}function qp(t,e,n,r){let{plan:s,
+    now:o}=t,{since:i,old:a}=e,d={sentinels:100,servers:100},c=p=>({memory:e,orders:[],needs:d,why:p,again:100}),l=A(t,i);if(l.epoch>=n)return{memory:{},orders:[],needs:{},
+    why:"the agent that promoted it has told all"};if(o-i<Yp||l.answered<b(s.sentinels.length))return c("promoted by an agent");let u=t.servers.get(a);if(S(u,i)?.role===
+    "master")return c("the old master is there");let f=$(u,o)||u?.contact==="refused"&&u.askedAt>=i;return!S(u,i)&&!f?c(`asking ${a}`):{memory:{},orders:at(t,s.me,n,
+    r()),needs:{sentinels:100},why:"proclaimed, as the agent that promoted it is gone",say:[h("proclaimed",{epoch:n,elected:"agent",oldMaster:a})]}}var Ts=1500;function Me({known:t,named:e},n,r){let{data:s}=t;return{memory:{...n,startedAt:t.now},orders:[{do:"set-fact",fact:"incomplete",holds:!1},...t.promoteOrdered?
+    [{do:"forget-promote"}]:[],...Xp(t),{do:"start-server",as:"master",setAside:s.fault!==void 0}],needs:{},why:`starts as master: ${r.reason}`,say:[h("start-master",
+    {epoch:e.epoch,...r,...ft(s.fault)})]}}function Xp(t){let{incarnation:e}=t;return!e||W(t)?[]:[{do:"save-incarnation",record:{phase:"active",id:e.unusedId}}]}function Ls({
+    known:t,named:e},n,r){let{data:s}=t,o=zt(t),i=t.plan.servers.includes(n)?n:t.plan.me;return{memory:{startedAt:t.now},orders:[...W(t)?[]:[{do:"set-fact",fact:"in\
+    complete",holds:!0}],{do:"start-server",as:"candidate",master:i,position:o,setAside:s.fault!==void 0}],needs:{},why:"starts as a candidate",say:[h("start-candid\
+    ate",{master:n,epoch:e.epoch,position:Rt(o),...r,...ft(s.fault)})]}}function ft(t){return t===void 0?{}:{putAside:`damaged-file (${t})`}}function I(t,e,n=200){return{
+    memory:t,orders:[],needs:{sentinels:n,servers:n,own:Ts},why:e,again:100}}var Jp=5e3,zp=3e4;function yd(t,e){let{now:n,plan:r,server:s}=t,{orderedAt:o=Number.NEGATIVE_INFINITY}=e;if(o>=s.since&&n-o<Jp)return v(e,"an order is under way");
+    if(s.state==="waiting")return Zp(t);let i=E(t);if(!i||i.loading)return v({},"the server is not available");let a=i.role==="master"||!ie(r)&&i.master!==oe(r),d=le(
+    t,i)&&!i.linkUp&&!i.syncing&&!t.incarnation.pending;if(!a&&!d)return v({},"the server is in the chain");let c=e.faultySince??n;if(a){if(Ft(t,c).length>0||X(t)<c)
+    return v({faultySince:c},"asking for a promotion")}else if(n-c<zp)return v({faultySince:c},"waiting for the feeder");let l=a?"not-promoted":"feeder-lost";return{
+    memory:{orderedAt:n},orders:[{do:"follow",server:r.me,master:oe(r)}],needs:{},why:l,say:[h("follow",{master:oe(r),reason:l})]}}function le({plan:t},e){return ie(
+    t)&&e?.role==="replica"&&e.master!==t.me}function Zp(t){let{data:e,plan:n,now:r}=t;if(e.there&&e.foreign)return v({},`${e.fault}`);let s=oe(n),o=W(t)?[]:[{do:"s\
     et-fact",fact:"incomplete",holds:!0}];return o.push({do:"start-server",as:"replica",master:s,setAside:e.fault!==void 0}),{memory:{orderedAt:r},orders:o,needs:{},
-    why:"starts as a replica",say:[h("start-replica",{master:s,reason:"receiving",...ut(e.fault)})]}}var Vp=2,md=500,Wp=1e3,Gp={...Q,own:0,sentinels:10,reconnect:10};function hd(t,e,n,r){let{plan:s,now:o,data:i}=t,a=m=>({...v(n,m,Gp),again:20}),d=(m,y)=>{let{last:g}=n;
-    if(g?.order===m.do&&o-g.at<Wp)return a(y);let w=m.do==="end-server"?[h("ended-server",{reason:y})]:[];return{...a(y),memory:{last:{order:m.do,at:o}},orders:[m],
+    why:"starts as a replica",say:[h("start-replica",{master:s,reason:"receiving",...ft(e.fault)})]}}var em=2,gd=500,tm=1e3,nm={...Q,own:0,sentinels:10,reconnect:10};function vd(t,e,n,r){let{plan:s,now:o,data:i}=t,a=m=>({...v(n,m,nm),again:20}),d=(m,y)=>{let{last:g}=n;
+    if(g?.order===m.do&&o-g.at<tm)return a(y);let w=m.do==="end-server"?[h("ended-server",{reason:y})]:[];return{...a(y),memory:{last:{order:m.do,at:o}},orders:[m],
     say:w}},c=m=>({...D({...e,phase:"active"},m),memory:n});if(t.promoteOrdered)return{...a("promoting"),orders:[{do:"forget-promote"}]};if(t.incarnation.isSaving)return a(
-    "writing the phase to the volume");let l=M(t);if(l?.role==="master")return c("promoted");if(!Ls(t))return v(n,"a majority of the members must record the promoti\
-    on",Q);if(t.server.state!=="running")return c("promoted-without-the-head");let u=o-md,f=s.sentinels.flatMap(m=>A(t.sentinels.get(m),u)??[]);return f.some(m=>m.master!==
+    "writing the phase to the volume");let l=E(t);if(l?.role==="master")return c("promoted");if(!Cs(t))return v(n,"a majority of the members must record the promoti\
+    on",Q);if(t.server.state!=="running")return c("promoted-without-the-head");let u=o-gd,f=s.sentinels.flatMap(m=>M(t.sentinels.get(m),u)??[]);return f.some(m=>m.master!==
     s.me||m.subjectivelyDown||m.failoverInProgress)?d({do:"end-server"},"failover-during-promotion"):!l||l.loading||X(t)<u?a("the server is not available"):!(e.load===
-    void 0||r||W(t)&&!i.outdated)||ce(t,l)?d({do:"end-server"},"does-not-hold-the-load"):f.length<b(s.sentinels.length)?a("a majority of the Sentinels must start"):
-    d({do:"follow",server:s.me},"promoting")}function Ls(t){let e=n=>t.incarnation.peers.get(n)?.record.phase==="active";return[_(t),Ae(t.plan)].some(n=>n.filter(e).
-    length+1>=b(n.length+1))}function yd(t,e){let{plan:n,incarnation:r,now:s}=t;if(!t.promoteOrdered||r.isSaving||r.pending)return v(void 0,"not ordered");let o=S(R(
-    t),s-md),i={...v(void 0,"promoting",{own:20}),again:20};if(!oe(n)||o?.linkUp||o?.syncing){let a=[h("order-refused",{order:"promote"},"This is not server 0, or a\
-     feeder is connected.")];return{...i,orders:[{do:"forget-promote"}],say:a}}return t.server.state==="running"&&(!o||o.loading)?i:ce(t,o)?{...i,orders:[{do:"follo\
+    void 0||r||W(t)&&!i.outdated)||le(t,l)?d({do:"end-server"},"does-not-hold-the-load"):f.length<b(s.sentinels.length)?a("a majority of the Sentinels must start"):
+    d({do:"follow",server:s.me},"promoting")}function Cs(t){let e=n=>t.incarnation.peers.get(n)?.record.phase==="active";return[k(t),Ee(t.plan)].some(n=>n.filter(e).
+    length+1>=b(n.length+1))}function wd(t,e){let{plan:n,incarnation:r,now:s}=t;if(!t.promoteOrdered||r.isSaving||r.pending)return v(void 0,"not ordered");let o=S(R(
+    t),s-gd),i={...v(void 0,"promoting",{own:20}),again:20};if(!ie(n)||o?.linkUp||o?.syncing){let a=[h("order-refused",{order:"promote"},"This is not server 0, or a\
+     feeder is connected.")];return{...i,orders:[{do:"forget-promote"}],say:a}}return t.server.state==="running"&&(!o||o.loading)?i:le(t,o)?{...i,orders:[{do:"follo\
     w",server:n.me,master:n.me}]}:D({...e,phase:"promoting"},"ordered-by-a-person")}function Vn(t){let{sentinelState:e,incarnation:n,plan:r}=t;return!n?.record?.hasReceived||
-    e.configEpoch>0?t:{...t,sentinelState:{...e,master:se(r),configEpoch:Vp}}}var js=5e3,Yp=1e4,Qp=500;function gd(t,e){let{now:n,sentinelState:r}=t,{startedAt:s,adoptingSince:o=n}=e.sentinel;return s!==void 0&&s>=t.sentinel.since&&n-s<js?
-    {memory:e,orders:[],needs:{},why:"ordered to start",again:100}:r.master!==void 0?vd(t,e,r.master,r,[h("remembered",{master:r.master,epoch:r.configEpoch})]):qp(t,
-    Wn(e,{adoptingSince:o,startedAt:void 0}),o)}function qp(t,e,n){let{now:r,plan:s}=t,{heldUntil:o}=e.sentinel,i=o!==void 0&&r<o,a=Math.max(n,r-2e3),d=Zp(t,i?a:o??
-    n);if(d.asking!==void 0)return i?Cs(e):Ds(e,`asking ${d.asking}`,{sentinels:200});let c=E(t,i?a:o??a,s.nearest),l=c.answered===0?Jp(d):void 0;if(l!==void 0)return Ds(
-    e,l,{sentinels:500});let u=Xp(e.sentinel.adopted,c),f=e.sentinel.seesDown===!0||d.seesDown,p=f||d.someUnreached;if(p&&i)return Cs(Wn(e,{adopted:u,seesDown:f}));
-    if(p&&o===void 0){let m=Math.min(s.failoverTimeout,Yp)+1e3;return{...Cs(Wn(e,{adopted:u,seesDown:f,heldUntil:r+m})),say:[h("holding-back",{seconds:m/1e3,reason:"\
-    a-vote-may-be-forgotten"})]}}return zp(t,Wn(e,em),u,c.answered)}function Xp(t,{master:e,epoch:n}){return e!==void 0&&n>=(t?.epoch??0)?{master:e,epoch:n}:t}function Jp({
+    e.configEpoch>0?t:{...t,sentinelState:{...e,master:oe(r),configEpoch:em}}}var $s=5e3,rm=1e4,sm=500;function Sd(t,e){let{now:n,sentinelState:r}=t,{startedAt:s,adoptingSince:o=n}=e.sentinel;return s!==void 0&&s>=t.sentinel.since&&n-s<$s?
+    {memory:e,orders:[],needs:{},why:"ordered to start",again:100}:r.master!==void 0?bd(t,e,r.master,r,[h("remembered",{master:r.master,epoch:r.configEpoch})]):om(t,
+    Wn(e,{adoptingSince:o,startedAt:void 0}),o)}function om(t,e,n){let{now:r,plan:s}=t,{heldUntil:o}=e.sentinel,i=o!==void 0&&r<o,a=Math.max(n,r-2e3),d=cm(t,i?a:o??
+    n);if(d.asking!==void 0)return i?Ds(e):js(e,`asking ${d.asking}`,{sentinels:200});let c=A(t,i?a:o??a,s.nearest),l=c.answered===0?am(d):void 0;if(l!==void 0)return js(
+    e,l,{sentinels:500});let u=im(e.sentinel.adopted,c),f=e.sentinel.seesDown===!0||d.seesDown,p=f||d.someUnreached;if(p&&i)return Ds(Wn(e,{adopted:u,seesDown:f}));
+    if(p&&o===void 0){let m=Math.min(s.failoverTimeout,rm)+1e3;return{...Ds(Wn(e,{adopted:u,seesDown:f,heldUntil:r+m})),say:[h("holding-back",{seconds:m/1e3,reason:"\
+    a-vote-may-be-forgotten"})]}}return dm(t,Wn(e,lm),u,c.answered)}function im(t,{master:e,epoch:n}){return e!==void 0&&n>=(t?.epoch??0)?{master:e,epoch:n}:t}function am({
     denied:t,untrusted:e}){return t>0?"the other Sentinels refuse this pod's password":e>0?"the other Sentinels' certificates are not accepted, or this pod's by the\
-    m":void 0}function zp(t,e,n,r){let{sentinelState:s,plan:o}=t,i=n?.epoch??s.configEpoch,a={configEpoch:i,leaderEpoch:Math.max(i,s.leaderEpoch),currentEpoch:Math.
-    max(i,s.currentEpoch)},d=n?[h("adopted",{master:n.master,epoch:n.epoch,answering:r})]:[];return vd(t,e,n?.master??o.servers[0],a,d)}function Wn(t,e){return{...t,
-    sentinel:{...t.sentinel,...e}}}function Ds(t,e,n){return{memory:t,orders:[],needs:n,why:e,again:100}}function Cs(t){return Ds(t,"holds back: a vote of its own m\
-    ay be forgotten",{sentinels:Qp})}function Zp(t,e){let n={denied:0,untrusted:0,someUnreached:!1,seesDown:!1};for(let r of t.plan.sentinels){if(r===t.plan.nearest)
-    continue;let s=t.sentinels.get(r),o=A(s,e);if(o)n.seesDown||=o.subjectivelyDown||o.objectivelyDown||o.failoverInProgress;else if($(s,t.now))n.someUnreached=!0;else if(G(
+    m":void 0}function dm(t,e,n,r){let{sentinelState:s,plan:o}=t,i=n?.epoch??s.configEpoch,a={configEpoch:i,leaderEpoch:Math.max(i,s.leaderEpoch),currentEpoch:Math.
+    max(i,s.currentEpoch)},d=n?[h("adopted",{master:n.master,epoch:n.epoch,answering:r})]:[];return bd(t,e,n?.master??o.servers[0],a,d)}function Wn(t,e){return{...t,
+    sentinel:{...t.sentinel,...e}}}function js(t,e,n){return{memory:t,orders:[],needs:n,why:e,again:100}}function Ds(t){return js(t,"holds back: a vote of its own m\
+    ay be forgotten",{sentinels:sm})}function cm(t,e){let n={denied:0,untrusted:0,someUnreached:!1,seesDown:!1};for(let r of t.plan.sentinels){if(r===t.plan.nearest)
+    continue;let s=t.sentinels.get(r),o=M(s,e);if(o)n.seesDown||=o.subjectivelyDown||o.objectivelyDown||o.failoverInProgress;else if($(s,t.now))n.someUnreached=!0;else if(G(
     s)&&(s?.askedAt??-1/0)>=e)n.someUnreached=!0,s?.contact==="untrusted"?n.untrusted++:n.denied++;else if(s?.contact!=="refused"||s.askedAt<e)return{...n,asking:r}}
-    return n}var em={adopted:void 0,heldUntil:void 0,seesDown:void 0,adoptingSince:void 0};function vd(t,e,n,r,s){let o=t.sentinelState.hadData&&r.configEpoch===0?1:
+    return n}var lm={adopted:void 0,heldUntil:void 0,seesDown:void 0,adoptingSince:void 0};function bd(t,e,n,r,s){let o=t.sentinelState.hadData&&r.configEpoch===0?1:
     r.configEpoch,i=Math.max(1,r.currentEpoch,o),{leaderEpoch:a}=r;return{memory:{sentinel:{...e.sentinel,startedAt:t.now,patientSince:void 0},durable:{...e.durable,
     patient:!0}},orders:[{do:"start-sentinel",master:n,configEpoch:o,leaderEpoch:a,currentEpoch:i}],needs:{},why:"starts its Sentinel",say:[...s,h("start-sentinel",
-    {master:n,epoch:o})],again:100}}var tm=6e4,$s=1e4,nm=2,rm=3e3;function Gn(t,e){let{plan:n,sentinel:r}=t;return n.hasSentinel?r.state==="waiting"?gd(t,e):om(t,e):{memory:e,orders:[],needs:{},why:"\
-    no Sentinel in this pod"}}function sm(t,e){let{now:n}=t,{endedAt:r}=e.sentinel;return r!==void 0&&n-r<js?{memory:e,orders:[],needs:{nearest:1e3},why:"its Sentin\
+    {master:n,epoch:o})],again:100}}var um=6e4,Fs=1e4,fm=2,pm=3e3;function Gn(t,e){let{plan:n,sentinel:r}=t;return n.hasSentinel?r.state==="waiting"?Sd(t,e):hm(t,e):{memory:e,orders:[],needs:{},why:"\
+    no Sentinel in this pod"}}function mm(t,e){let{now:n}=t,{endedAt:r}=e.sentinel;return r!==void 0&&n-r<$s?{memory:e,orders:[],needs:{nearest:1e3},why:"its Sentin\
     el was ended",again:1e3}:{memory:{...e,sentinel:{...e.sentinel,endedAt:n}},orders:[{do:"end-sentinel"}],needs:{nearest:1e3},why:"its Sentinel hangs",say:[h("end\
-    ed-sentinel",{limitMs:Fn,reason:"it-hangs"})]}}function om(t,e){let{now:n,plan:r,sentinel:s,sentinelState:o}=t,i=t.sentinels.get(r.nearest),a=i?.pendingSince===
-    void 0?0:n-Math.max(i.pendingSince,s.since);if(s.state==="running"&&a>=Fn)return sm(t,e);let d=A(i,Math.max(s.since,n-2500));if(s.state!=="running"||!d)return{memory:e,
+    ed-sentinel",{limitMs:Fn,reason:"it-hangs"})]}}function hm(t,e){let{now:n,plan:r,sentinel:s,sentinelState:o}=t,i=t.sentinels.get(r.nearest),a=i?.pendingSince===
+    void 0?0:n-Math.max(i.pendingSince,s.since);if(s.state==="running"&&a>=Fn)return mm(t,e);let d=M(i,Math.max(s.since,n-2500));if(s.state!=="running"||!d)return{memory:e,
     orders:[],needs:{nearest:200},why:"its Sentinel does not answer yet"};let c=!!(o.hadData||e.sentinel.hadDataSigned),l=c?{nearest:e.durable.patient?300:1e3}:{nearest:300,
     replicas:1e3},u={sentinel:e.sentinel,durable:e.durable,why:"its Sentinel runs",orders:[],needs:l,say:[]};return!c&&d.hasLinkedReplica&&(u.orders.push({do:"set-f\
-    act",fact:"had-data",holds:!0}),u.sentinel={...u.sentinel,hadDataSigned:!0}),u.durable.patient&&im(t,d,c,u),dm(t,d,cm(i),u),{memory:u.sentinel===e.sentinel&&u.durable===
-    e.durable?e:{sentinel:u.sentinel,durable:u.durable},orders:u.orders,needs:l,why:u.why,say:u.say}}function im(t,e,n,r){let{now:s,plan:o}=t,{patientSince:i,answersSince:a}=r.
-    sentinel,d=!e.met&&lm(t,e.master);if(r.why="its Sentinel has not met the master yet",!d&&a!==void 0&&(r.sentinel={...r.sentinel,answersSince:void 0}),i===void 0){
-    r.orders.push({do:"set-down-after",ms:tm,of:"own"}),r.sentinel={...r.sentinel,patientSince:s};return}let c=(n||e.epoch>=nm)&&s-i>=$s;if(d||!(e.met||c)){r.needs.
-    servers=1e3,d&&am(s,r);return}e.downAfter!==Je(o)&&r.orders.push({do:"set-down-after",ms:o.downAfter,of:"own"}),r.durable={...r.durable,patient:!1},r.sentinel={
-    ...r.sentinel,patientSince:void 0,reconnectAfter:void 0},r.why=e.met?"its Sentinel has met the master":"its patience is over"}function am(t,e){let{answersSince:n,
-    reconnectAfter:r=rm}=e.sentinel;n===void 0?e.sentinel={...e.sentinel,answersSince:t}:t-n>=r&&(e.orders.push({do:"reconnect-sentinel"}),e.say.push(h("sentinel-re\
-    connects",{reason:"has-not-met-a-master-that-answers"})),e.sentinel={...e.sentinel,answersSince:t,reconnectAfter:2*r})}function dm({now:t,plan:e},n,r,s){let{waitsSince:o}=s.
-    sentinel;s.durable.patient||n.downAfter!==Je(e)?o!==void 0&&(s.sentinel={...s.sentinel,waitsSince:void 0}):o===void 0?s.sentinel={...s.sentinel,waitsSince:t}:r>
+    act",fact:"had-data",holds:!0}),u.sentinel={...u.sentinel,hadDataSigned:!0}),u.durable.patient&&ym(t,d,c,u),vm(t,d,wm(i),u),{memory:u.sentinel===e.sentinel&&u.durable===
+    e.durable?e:{sentinel:u.sentinel,durable:u.durable},orders:u.orders,needs:l,why:u.why,say:u.say}}function ym(t,e,n,r){let{now:s,plan:o}=t,{patientSince:i,answersSince:a}=r.
+    sentinel,d=!e.met&&Sm(t,e.master);if(r.why="its Sentinel has not met the master yet",!d&&a!==void 0&&(r.sentinel={...r.sentinel,answersSince:void 0}),i===void 0){
+    r.orders.push({do:"set-down-after",ms:um,of:"own"}),r.sentinel={...r.sentinel,patientSince:s};return}let c=(n||e.epoch>=fm)&&s-i>=Fs;if(d||!(e.met||c)){r.needs.
+    servers=1e3,d&&gm(s,r);return}e.downAfter!==et(o)&&r.orders.push({do:"set-down-after",ms:o.downAfter,of:"own"}),r.durable={...r.durable,patient:!1},r.sentinel={
+    ...r.sentinel,patientSince:void 0,reconnectAfter:void 0},r.why=e.met?"its Sentinel has met the master":"its patience is over"}function gm(t,e){let{answersSince:n,
+    reconnectAfter:r=pm}=e.sentinel;n===void 0?e.sentinel={...e.sentinel,answersSince:t}:t-n>=r&&(e.orders.push({do:"reconnect-sentinel"}),e.say.push(h("sentinel-re\
+    connects",{reason:"has-not-met-a-master-that-answers"})),e.sentinel={...e.sentinel,answersSince:t,reconnectAfter:2*r})}function vm({now:t,plan:e},n,r,s){let{waitsSince:o}=s.
+    sentinel;s.durable.patient||n.downAfter!==et(e)?o!==void 0&&(s.sentinel={...s.sentinel,waitsSince:void 0}):o===void 0?s.sentinel={...s.sentinel,waitsSince:t}:r>
     o&&(s.orders.push({do:"set-down-after",ms:e.downAfter,of:"own"}),s.sentinel={...s.sentinel,waitsSince:t},s.say.push(h("sentinel-waits-no-longer",{reason:"it-hea\
-    rs-the-master"})))}function cm(t){return t?.view?t.viewAt-t.view.heardMs:Number.NEGATIVE_INFINITY}function lm({servers:t,now:e},n){let r=t.get(n);return r?.contact===
-    "answered"&&r.info?.role==="master"&&e-(r.answeredAt??-1/0)<2500}function wd({known:t,named:e,memory:n}){let{plan:r,data:s}=t;return r.ordinal!==0?!1:e.epoch===0||e.epoch===1&&(r.persistent&&s.firstStart||n.noting!==void 0)}function Sd(t,e){
+    rs-the-master"})))}function wm(t){return t?.view?t.viewAt-t.view.heardMs:Number.NEGATIVE_INFINITY}function Sm({servers:t,now:e},n){let r=t.get(n);return r?.contact===
+    "answered"&&r.info?.role==="master"&&e-(r.answeredAt??-1/0)<2500}function Ad({known:t,named:e,memory:n}){let{plan:r,data:s}=t;return r.ordinal!==0?!1:e.epoch===0||e.epoch===1&&(r.persistent&&s.firstStart||n.noting!==void 0)}function Ed(t,e){
     let{known:n,named:r,nextNumber:s}=t,{plan:o,now:i,results:a}=n,{noting:d}=e,c=b(o.sentinels.length),l=()=>{let f=s(),p=[{do:"announce",master:o.me,epoch:1,number:f}];
     return r.epoch===0&&p.unshift({do:"set-fact",fact:"first-start",holds:!0}),{...I({...e,noting:{phase:"announce",number:f,since:i}},"the Sentinels note the first\
-     start"),orders:p}};if(!d)return r.epoch===1&&r.votes>=c?Ee(t,e,{reason:"first-start"}):l();let u=i-d.since>3e3;if(d.phase==="announce"&&(u||a.has(d.number))){let f=s();
+     start"),orders:p}};if(!d)return r.epoch===1&&r.votes>=c?Me(t,e,{reason:"first-start"}):l();let u=i-d.since>3e3;if(d.phase==="announce"&&(u||a.has(d.number))){let f=s();
     return{...I({...e,noting:{phase:"flush",number:f,since:i}},"the Sentinels write the first start to disk"),orders:[{do:"flush-sentinels",number:f}]}}if(d.phase===
-    "flush"&&(u||a.has(d.number)))return I({...e,noting:{phase:"look",number:0,since:i}},"asks whether all have noted it",0);if(d.phase==="look"){let f=E(n,d.since);
-    if(f.epoch===1&&f.master===o.me&&f.votes>=c)return Ee(t,e,{reason:"first-start"});if(f.answered>=c&&i-d.since>=300)return l()}return I(e,`${r.votes} Sentinels h\
-    ave noted the first start, ${c} must`,50)}var bd=5e3,um=2e4,fm=5e3;function Ad(t,e,n){let r=pm(t,e.start,n);return Ce(r,{start:r.memory,durable:Fs(e.durable,r.orders)})}function Fs(t,e){for(let n of e){
-    if(n.do!=="start-server")continue;let{position:r}=n;return{...t,seenAsMaster:!1,linked:!1,fenced:!1,candidate:r&&{position:r}}}return t}function pm(t,e,n){let{server:r,
-    now:s,plan:o}=t;if(r.state!=="waiting")return{memory:mm,orders:[],needs:{},why:`server ${r.state}`};let{startedAt:i}=e;if(i!==void 0&&i>=r.since&&s-i<fm)return{
-    memory:e,orders:[],needs:{},why:"ordered to start",again:100};let a=Math.max(r.since,s-_s),d=E(t,a),c=b(o.sentinels.length),l={known:t,memory:e,named:d,peers:Lt(
+    "flush"&&(u||a.has(d.number)))return I({...e,noting:{phase:"look",number:0,since:i}},"asks whether all have noted it",0);if(d.phase==="look"){let f=A(n,d.since);
+    if(f.epoch===1&&f.master===o.me&&f.votes>=c)return Me(t,e,{reason:"first-start"});if(f.answered>=c&&i-d.since>=300)return l()}return I(e,`${r.votes} Sentinels h\
+    ave noted the first start, ${c} must`,50)}var Md=5e3,bm=2e4,Am=5e3;function Od(t,e,n){let r=Em(t,e.start,n);return De(r,{start:r.memory,durable:Ks(e.durable,r.orders)})}function Ks(t,e){for(let n of e){
+    if(n.do!=="start-server")continue;let{position:r}=n;return{...t,seenAsMaster:!1,linked:!1,fenced:!1,candidate:r&&{position:r}}}return t}function Em(t,e,n){let{server:r,
+    now:s,plan:o}=t;if(r.state!=="waiting")return{memory:Mm,orders:[],needs:{},why:`server ${r.state}`};let{startedAt:i}=e;if(i!==void 0&&i>=r.since&&s-i<Am)return{
+    memory:e,orders:[],needs:{},why:"ordered to start",again:100};let a=Math.max(r.since,s-Ts),d=A(t,a),c=b(o.sentinels.length),l={known:t,memory:e,named:d,peers:je(
     t,a),since:a,nextNumber:n};if(d.answered<c){let u=o.sentinels.filter(m=>t.sentinels.get(m)?.contact==="denied"),f=o.sentinels.filter(m=>t.sentinels.get(m)?.contact===
-    "untrusted"),p=(u.length>0?`; ${Ed} ${u.join(" ")}`:"")+(f.length>0?`; ${Md} ${f.join(" ")}`:"");return I({...e,abandonedSince:void 0},`${d.answered} of ${o.sentinels.
-    length} Sentinels answer, ${c} must${p}`)}return d.master?d.master===o.me?ym(l):vm(l,d.master):I(e,`the Sentinels name two masters in epoch ${d.epoch}`)}var mm={},
-    Ed="these refuse this pod's password, which has been changed; the kubelets bring it to all within a minute or two:",Md="the certificate is not accepted by or of",
-    hm={denied:Ed,untrusted:Md,busy:"alive, but too busy to say what they are:"};function Od(t,e){let n=t.servers.get(e[0])?.contact??"busy";return`${hm[n]} ${e.join(
-    " ")}`}function ym(t){let{known:e,named:n,peers:r}=t,{data:s,plan:o,now:i}=e,a=W(e)&&!s.outdated,d=r.silent.length>0?t.memory.silentSince??i:void 0,c=!r.master&&
+    "untrusted"),p=(u.length>0?`; ${xd} ${u.join(" ")}`:"")+(f.length>0?`; ${Rd} ${f.join(" ")}`:"");return I({...e,abandonedSince:void 0},`${d.answered} of ${o.sentinels.
+    length} Sentinels answer, ${c} must${p}`)}return d.master?d.master===o.me?xm(l):Pm(l,d.master):I(e,`the Sentinels name two masters in epoch ${d.epoch}`)}var Mm={},
+    xd="these refuse this pod's password, which has been changed; the kubelets bring it to all within a minute or two:",Rd="the certificate is not accepted by or of",
+    Om={denied:xd,untrusted:Rd,busy:"alive, but too busy to say what they are:"};function Pd(t,e){let n=t.servers.get(e[0])?.contact??"busy";return`${Om[n]} ${e.join(
+    " ")}`}function xm(t){let{known:e,named:n,peers:r}=t,{data:s,plan:o,now:i}=e,a=W(e)&&!s.outdated,d=r.silent.length>0?t.memory.silentSince??i:void 0,c=!r.master&&
     !r.promotable&&!a,{emptySince:l,noting:u,startedAt:f}=t.memory,p={silentSince:d,emptySince:c?l:void 0,abandonedSince:void 0,noting:u,startedAt:f},m=`(epoch ${n.
     epoch})`;if(r.master)return I(p,`another server is master: ${r.master}; the Sentinels have yet to agree on it ${m}`);if(r.promotable)return I(p,`not listening, \
-    so that a replica with the data is promoted: ${r.promotable} ${m}`);if(r.reserved.length>0)return I(p,Od(e,r.reserved));if(r.unknown.length>0)return I(p,`asking\
-     ${r.unknown.join(" ")}`);if(d!==void 0&&i-d<bd){let g=`for ${bd/1e3} s at the most`;return I(p,`no answer from ${r.silent.join(" ")}, which may be promotable; ${g}`)}
-    if(s.there&&s.foreign)return I(p,`${s.fault}`);if(a)return Ee(t,p,{reason:"no-other-has-the-data"});if(!W(e)&&wd(t))return Sd(t,p);if(e.promoteOrdered)return Ee(
-    t,p,{reason:"ordered-by-a-person",loss:"all-that-only-other-servers-hold"});let y=p.emptySince??i;if(W(e))return gm(t,{...p,emptySince:y},i-y);if(o.whenEmpty===
-    "start"){let g=o.whenEmptyAfter;return i-y>=g?Ee(t,p,{reason:"nobody-has-data",afterMs:g}):I({...p,emptySince:y},`this master has lost its data and no other ser\
+    so that a replica with the data is promoted: ${r.promotable} ${m}`);if(r.reserved.length>0)return I(p,Pd(e,r.reserved));if(r.unknown.length>0)return I(p,`asking\
+     ${r.unknown.join(" ")}`);if(d!==void 0&&i-d<Md){let g=`for ${Md/1e3} s at the most`;return I(p,`no answer from ${r.silent.join(" ")}, which may be promotable; ${g}`)}
+    if(s.there&&s.foreign)return I(p,`${s.fault}`);if(a)return Me(t,p,{reason:"no-other-has-the-data"});if(!W(e)&&Ad(t))return Ed(t,p);if(e.promoteOrdered)return Me(
+    t,p,{reason:"ordered-by-a-person",loss:"all-that-only-other-servers-hold"});let y=p.emptySince??i;if(W(e))return Rm(t,{...p,emptySince:y},i-y);if(o.whenEmpty===
+    "start"){let g=o.whenEmptyAfter;return i-y>=g?Me(t,p,{reason:"nobody-has-data",afterMs:g}):I({...p,emptySince:y},`this master has lost its data and no other ser\
     ver has any; it starts empty after ${g/1e3} s`)}return I({...p,emptySince:y},`this master has lost its data and no server that has any is up; a majority of the \
-    others goes on without it after ${o.whenAbandonedAfter/1e3} s. If all have lost theirs: promote (see the runbook)`)}function gm(t,e,n){let{plan:r}=t.known,s="th\
+    others goes on without it after ${o.whenAbandonedAfter/1e3} s. If all have lost theirs: promote (see the runbook)`)}function Rm(t,e,n){let{plan:r}=t.known,s="th\
     is master's file is of before the full copy that it had taken",o=`a majority of the others goes on without it after ${r.whenAbandonedAfter/1e3} s`;if(r.whenAbandoned===
-    "promote-if-certain")return I(e,`${s}; ${o}. If they cannot: promote (see the runbook)`);let i=r.whenAbandonedAfter+um;return n>=i?Ee(t,e,{reason:"nobody-else-g\
-    oes-on",afterMs:i,loss:"what-was-written-since-its-last-full-copy"}):I(e,`${s}; ${o}, or it starts with that after ${i/1e3} s`)}function vm(t,e){let{known:n,named:r,
+    "promote-if-certain")return I(e,`${s}; ${o}. If they cannot: promote (see the runbook)`);let i=r.whenAbandonedAfter+bm;return n>=i?Me(t,e,{reason:"nobody-else-g\
+    oes-on",afterMs:i,loss:"what-was-written-since-its-last-full-copy"}):I(e,`${s}; ${o}, or it starts with that after ${i/1e3} s`)}function Pm(t,e){let{known:n,named:r,
     peers:s,since:o}=t,{data:i,plan:a,now:d}=n,{abandonedSince:c,noting:l,startedAt:u}=t.memory,f={silentSince:void 0,emptySince:void 0,abandonedSince:c,noting:l,startedAt:u};
     if(i.there&&i.foreign)return I(f,`${i.fault}`);if(S(n.servers.get(e),o)?.role==="master"){let y=[];return W(n)||y.push({do:"set-fact",fact:"incomplete",holds:!0}),
     y.push({do:"set-fact",fact:"first-start",holds:!1}),n.promoteOrdered&&y.push({do:"forget-promote"}),y.push({do:"start-server",as:"replica",master:e,setAside:i.fault!==
-    void 0}),{memory:{startedAt:d},orders:y,needs:{},why:`starts as a replica of ${e}`,say:[h("start-replica",{master:e,epoch:r.epoch,...ut(i.fault)})]}}if(s.master||
+    void 0}),{memory:{startedAt:d},orders:y,needs:{},why:`starts as a replica of ${e}`,say:[h("start-replica",{master:e,epoch:r.epoch,...ft(i.fault)})]}}if(s.master||
     s.promotable)return I({...f,abandonedSince:void 0},`master ${e} does not answer as master: a failover is under way (epoch ${r.epoch})`);if(s.reserved.length>0&&
-    !n.promoteOrdered)return I({...f,abandonedSince:void 0},Od(n,s.reserved));if(s.unknown.length>0)return I(f,`asking ${s.unknown.join(" ")}`);let p=f.abandonedSince??
-    d,m=a.whenAbandonedAfter;return n.promoteOrdered?Ts(t,e,{reason:"ordered-by-a-person"}):d-p>=m?Ts(t,e,{reason:"master-away",afterMs:m}):I({...f,abandonedSince:p},
-    `the last master ${e} is not back and no server may be promoted; after ${m/1e3} s the most up-to-date one is`)}var wm=2e3,Sm=4e3,bm={own:0,servers:0},Rd="Server 0 has no link to the feeder.";function Ks(t,e,n){let{pending:r,record:s,isSaving:o}=t.incarnation;if(!r||!s)return v(
-    {},"no order");let{order:i,receivedAt:a}=r,d=t.now-a>=Sm;if(o)return v(e,"writing to the volume");if(i.order==="promote"&&i.id===s.id&&s.promotedOffset===i.offset)
-    return s.phase==="active"||d?ee(i):{...v({},"promoting"),again:100};let c=Am(t,s,r);if(c)return ee(i,c);let l=Em({known:t,record:s,memory:e,receivedAt:a,nextNumber:n},
-    i);return d&&l.orders[0]?.do!=="reply-to-feeder"?ee(i,"The order timed out."):l}function Am(t,e,n){let{order:r,hasCurrentNonce:s}=n;if(r.order!=="migration"||e.
-    phase!=="active"&&e.phase!=="receiving"){if(e.phase!=="receiving")return`The topology is ${e.phase}. Only a receiving topology accepts data.`;if(!oe(t.plan))return"\
-    Only the agent of server 0 accepts this order.";let[o]=[...t.incarnation.peers].find(([,i])=>$e(i.record))??[];if(o)return`The member at ${o} is active, so it m\
+    !n.promoteOrdered)return I({...f,abandonedSince:void 0},Pd(n,s.reserved));if(s.unknown.length>0)return I(f,`asking ${s.unknown.join(" ")}`);let p=f.abandonedSince??
+    d,m=a.whenAbandonedAfter;return n.promoteOrdered?Ls(t,e,{reason:"ordered-by-a-person"}):d-p>=m?Ls(t,e,{reason:"master-away",afterMs:m}):I({...f,abandonedSince:p},
+    `the last master ${e} is not back and no server may be promoted; after ${m/1e3} s the most up-to-date one is`)}var Im=2e3,Nm=4e3,km={own:0,servers:0},Nd="Server 0 has no link to the feeder.";function Hs(t,e,n){let{pending:r,record:s,isSaving:o}=t.incarnation;if(!r||!s)return v(
+    {},"no order");let{order:i,receivedAt:a}=r,d=t.now-a>=Nm;if(o)return v(e,"writing to the volume");if(i.order==="promote"&&i.id===s.id&&s.promotedOffset===i.offset)
+    return s.phase==="active"||d?ee(i):{...v({},"promoting"),again:100};let c=_m(t,s,r);if(c)return ee(i,c);let l=Tm({known:t,record:s,memory:e,receivedAt:a,nextNumber:n},
+    i);return d&&l.orders[0]?.do!=="reply-to-feeder"?ee(i,"The order timed out."):l}function _m(t,e,n){let{order:r,hasCurrentNonce:s}=n;if(r.order!=="migration"||e.
+    phase!=="active"&&e.phase!=="receiving"){if(e.phase!=="receiving")return`The topology is ${e.phase}. Only a receiving topology accepts data.`;if(!ie(t.plan))return"\
+    Only the agent of server 0 accepts this order.";let[o]=[...t.incarnation.peers].find(([,i])=>He(i.record))??[];if(o)return`The member at ${o} is active, so it m\
     ay hold live data.`}return r.id!==e.id?"The order is for another incarnation of the topology.":s?void 0:"The nonce is stale: another order was accepted, or the \
-    agent has restarted."}function Em(t,e){switch(e.order){case"attach":return Mm(t,e);case"record":return Om(t,e);case"promote":return xm(t,e);case"migration":return JSON.
-    stringify(e.record)===JSON.stringify(t.record.migration)?ee(e):{...D({...t.record,migration:e.record},"migration-recorded"),memory:{}}}}function Mm(t,e){let{known:n,
+    agent has restarted."}function Tm(t,e){switch(e.order){case"attach":return Lm(t,e);case"record":return Cm(t,e);case"promote":return Dm(t,e);case"migration":return JSON.
+    stringify(e.record)===JSON.stringify(t.record.migration)?ee(e):{...D({...t.record,migration:e.record},"migration-recorded"),memory:{}}}}function Lm(t,e){let{known:n,
     record:r,memory:s}=t,{source:o,host:i,port:a,discard:d}=e,{load:c}=r;if(c?.state==="complete"&&!d){if(c.source!==o)return ee(e,`The topology holds a complete co\
-    py of ${c.source}. Replacing it needs an explicit order.`)}else if(c?.state!=="loading"||c.source!==o)return Pd(r,{source:o,state:"loading"});if(!s.command){let f=S(
-    R(n),t.receivedAt);return!f||f.loading?Us(t,e,"Server 0 is not running, or is loading its files."):Id(t,p=>({do:"follow-feeder",host:i,port:a,number:p}))}let l=n.
-    results.get(s.command.number);return l!==void 0&&l!=="done"?ee(e,"Server 0 did not accept REPLICAOF."):l==="done"&&ce(n,S(R(n),s.command.sentAt))?ee(e):Yn(s,"at\
-    taching")}function Om(t,e){let{known:n,record:r,receivedAt:s}=t;if(JSON.stringify(e.load)===JSON.stringify(r.load))return ee(e);if(e.load.state==="complete"&&r.
-    load?.state!=="complete"){let o=S(R(n),s);if(!o||!Hs(o))return Us(t,e,Rd)}return Pd(r,e.load)}function xm(t,e){let{known:n,record:r,memory:s,receivedAt:o}=t,{me:i}=n.
-    plan;if(r.load?.state!=="complete")return ee(e,"The load is not complete.");if(!s.command){let c=S(R(n),o),l=c&&Hs(c)?xd(n,c,e.offset,o):Rd;return l?Us(t,e,l):Id(
-    t,u=>({do:"follow",server:i,master:i,number:u}))}let a=S(R(n),s.command.sentAt);if(!a||ce(n,a))return Yn(s,"detaching from the feeder");let d=xd(n,a,e.offset,o);
-    return d?ee(e,d):{...D({...r,phase:"promoting",promotedOffset:e.offset},"ordered-by-the-feeder"),memory:s}}function xd(t,e,n,r){let{plan:s}=t;if(e.loading||e.offset<
-    n)return`Server 0 has not reached offset ${n}.`;for(let o of _(t)){let i=S(t.servers.get(o),r);if(!e.replicas.some(d=>d.address===o&&d.online)||!i||!Hs(i)||i.offset<
-    n||i.priority<=0)return`Server ${s.servers.indexOf(o)} is not in sync at offset ${n}.`}}function Hs({linkUp:t,syncing:e,loading:n}){return t&&!e&&!n}function Pd(t,e){
+    py of ${c.source}. Replacing it needs an explicit order.`)}else if(c?.state!=="loading"||c.source!==o)return kd(r,{source:o,state:"loading"});if(!s.command){let f=S(
+    R(n),t.receivedAt);return!f||f.loading?Bs(t,e,"Server 0 is not running, or is loading its files."):_d(t,p=>({do:"follow-feeder",host:i,port:a,number:p}))}let l=n.
+    results.get(s.command.number);return l!==void 0&&l!=="done"?ee(e,"Server 0 did not accept REPLICAOF."):l==="done"&&le(n,S(R(n),s.command.sentAt))?ee(e):Yn(s,"at\
+    taching")}function Cm(t,e){let{known:n,record:r,receivedAt:s}=t;if(JSON.stringify(e.load)===JSON.stringify(r.load))return ee(e);if(e.load.state==="complete"&&r.
+    load?.state!=="complete"){let o=S(R(n),s);if(!o||!Us(o))return Bs(t,e,Nd)}return kd(r,e.load)}function Dm(t,e){let{known:n,record:r,memory:s,receivedAt:o}=t,{me:i}=n.
+    plan;if(r.load?.state!=="complete")return ee(e,"The load is not complete.");if(!s.command){let c=S(R(n),o),l=c&&Us(c)?Id(n,c,e.offset,o):Nd;return l?Bs(t,e,l):_d(
+    t,u=>({do:"follow",server:i,master:i,number:u}))}let a=S(R(n),s.command.sentAt);if(!a||le(n,a))return Yn(s,"detaching from the feeder");let d=Id(n,a,e.offset,o);
+    return d?ee(e,d):{...D({...r,phase:"promoting",promotedOffset:e.offset},"ordered-by-the-feeder"),memory:s}}function Id(t,e,n,r){let{plan:s}=t;if(e.loading||e.offset<
+    n)return`Server 0 has not reached offset ${n}.`;for(let o of k(t)){let i=S(t.servers.get(o),r);if(!e.replicas.some(d=>d.address===o&&d.online)||!i||!Us(i)||i.offset<
+    n||i.priority<=0)return`Server ${s.servers.indexOf(o)} is not in sync at offset ${n}.`}}function Us({linkUp:t,syncing:e,loading:n}){return t&&!e&&!n}function kd(t,e){
     let n=[h("load",{state:e.state,source:e.source},e.problem)];return{memory:{},orders:[{do:"save-incarnation",record:{...t,load:e}}],needs:{},why:"saving",say:n}}
-    function Id({known:t,nextNumber:e},n){let r=e();return{...Yn({command:{number:r,sentAt:t.now}},"sending REPLICAOF"),orders:[n(r)]}}function Us({known:t,receivedAt:e},n,r){
-    return t.now-e<wm?Yn({},r):ee(n,r)}function Yn(t,e){return{memory:t,orders:[],needs:bm,why:e,again:20}}function ee({order:t},e){let n=[e?h("order-refused",{order:t},
-    e):h("order-accepted",{order:t})];return{memory:{},orders:[{do:"reply-to-feeder",refusal:e}],needs:{},why:e??"done",say:n}}function Nd(t,e,n){if(!t.incarnation)return;let r=t,{record:s,pending:o}=r.incarnation;if(s?.phase==="active"){o&&n.take("feeder-order",Ks(r,{},n.nextNumber));return}
-    let i=e;s?.phase!=="promoting"&&n.take("phase",ed(r));let a=()=>n.hasOrdered("save-incarnation")?Rm(r):r,d=n.take("feeder-order",Ks(a(),i.feederOrder,n.nextNumber));
-    if((s===void 0||s.phase==="new")&&!Is(r))return;if(s?.phase==="receiving")n.take("manual-promotion",yd(a(),s)),i=Pm(r,i,n);else if(s?.phase==="promoting"){let u=n.
-    take("promotion",hd(r,s,i.promotion,i.durable.linked));if(i={...i,promotion:u},Ls(r)){let f={sentinel:i.sentinel,durable:i.durable};i={...i,...n.take("sentinel",
-    Gn(Vn(r),f))}}}r.plan.hasServer&&(i=Im(r,i,n));let l=n.sayWaiting(r.now,i.waiting,Nm(r,n));return n.end({...i,feederOrder:d,waiting:l,numbers:n.numbers})}function Rm(t){
-    return{...t,incarnation:{...t.incarnation,isSaving:!0}}}function Pm(t,e,n){if(t.sentinel.state==="running"&&n.take("sentinel",{...v(void 0,"no Sentinel runs whi\
-    le receiving"),orders:[{do:"end-sentinel"}]}),!t.plan.hasServer)return e;let r=pd(t,e.chain);return{...e,chain:n.take("chain",r),durable:Fs(e.durable,r.orders)}}
-    function Im(t,e,n){let r=n.take("care",_n(t,{care:e.care,durable:e.durable},!1)),s=t.incarnation?.record?.phase==="promoting",o=n.take("hang",Kn(t,e.hang,s)),i=n.
-    take("hand-over",$n(t,e.handOver,n.nextNumber));return{...e,...r,hang:o,handOver:i}}function Nm({incarnation:{record:t},server:e},n){return t?.phase==="promotin\
-    g"?n.reasonOf("promotion"):t?.phase!=="receiving"?n.reasonOf("phase"):e.state==="waiting"?n.reasonOf("chain"):void 0}var km=1e3,_m=1e3,kd=3e4,Tm=8,Qn=class{constructor(e){this.numbers=e}numbers;orders=[];say=[];needs=Lm();names=[];reasons=[];again=km;nextNumber=()=>(this.numbers++,
+    function _d({known:t,nextNumber:e},n){let r=e();return{...Yn({command:{number:r,sentAt:t.now}},"sending REPLICAOF"),orders:[n(r)]}}function Bs({known:t,receivedAt:e},n,r){
+    return t.now-e<Im?Yn({},r):ee(n,r)}function Yn(t,e){return{memory:t,orders:[],needs:km,why:e,again:20}}function ee({order:t},e){let n=[e?h("order-refused",{order:t},
+    e):h("order-accepted",{order:t})];return{memory:{},orders:[{do:"reply-to-feeder",refusal:e}],needs:{},why:e??"done",say:n}}function Td(t,e,n){if(!t.incarnation)return;let r=t,{record:s,pending:o}=r.incarnation;if(s?.phase==="active"){o&&n.take("feeder-order",Hs(r,{},n.nextNumber));return}
+    let i=e;s?.phase!=="promoting"&&n.take("phase",rd(r));let a=()=>n.hasOrdered("save-incarnation")?jm(r):r,d=n.take("feeder-order",Hs(a(),i.feederOrder,n.nextNumber));
+    if((s===void 0||s.phase==="new")&&!Ns(r))return;if(s?.phase==="receiving")n.take("manual-promotion",wd(a(),s)),i=$m(r,i,n);else if(s?.phase==="promoting"){let u=n.
+    take("promotion",vd(r,s,i.promotion,i.durable.linked));if(i={...i,promotion:u},Cs(r)){let f={sentinel:i.sentinel,durable:i.durable};i={...i,...n.take("sentinel",
+    Gn(Vn(r),f))}}}r.plan.hasServer&&(i=Fm(r,i,n));let l=n.sayWaiting(r.now,i.waiting,Km(r,n));return n.end({...i,feederOrder:d,waiting:l,numbers:n.numbers})}function jm(t){
+    return{...t,incarnation:{...t.incarnation,isSaving:!0}}}function $m(t,e,n){if(t.sentinel.state==="running"&&n.take("sentinel",{...v(void 0,"no Sentinel runs whi\
+    le receiving"),orders:[{do:"end-sentinel"}]}),!t.plan.hasServer)return e;let r=yd(t,e.chain);return{...e,chain:n.take("chain",r),durable:Ks(e.durable,r.orders)}}
+    function Fm(t,e,n){let r=n.take("care",_n(t,{care:e.care,durable:e.durable},!1)),s=t.incarnation?.record?.phase==="promoting",o=n.take("hang",Kn(t,e.hang,s)),i=n.
+    take("hand-over",$n(t,e.handOver,n.nextNumber));return{...e,...r,hang:o,handOver:i}}function Km({incarnation:{record:t},server:e},n){return t?.phase==="promotin\
+    g"?n.reasonOf("promotion"):t?.phase!=="receiving"?n.reasonOf("phase"):e.state==="waiting"?n.reasonOf("chain"):void 0}var Hm=1e3,Um=1e3,Ld=3e4,Bm=8,Qn=class{constructor(e){this.numbers=e}numbers;orders=[];say=[];needs=Vm();names=[];reasons=[];again=Hm;nextNumber=()=>(this.numbers++,
     this.numbers);take(e,n){for(let r of n.orders)this.orders.push(r);if(n.say)for(let r of n.say)this.say.push(r);for(let r in n.needs){let s=r,o=n.needs[s],i=this.
     needs[s];o!==void 0&&(i===void 0||o<i)&&(this.needs[s]=o)}return this.names.push(e),this.reasons.push(n.why),n.again!==void 0&&n.again<this.again&&(this.again=n.
     again),n.memory}hasOrdered(e){return this.orders.some(n=>n.do===e)}reasonOf(e){return this.reasons[this.names.indexOf(e)]}sayWaiting(e,n,r){if(r===void 0)return n.
     reason===void 0?n:{since:e};let s=n.reason===void 0?e:n.since,o=n.reason===r?n.changedAt??e:e,i=n.said??[],a=i.find(u=>u.reason===r)?.at??Number.NEGATIVE_INFINITY,
-    d=e-o>=_m&&e-a>=kd,c=e-(i[0]?.at??s)>=kd;if(!d&&!c)return{reason:r,since:s,changedAt:o,said:i};this.say.push(h("waiting",{},r));let l=i.filter(u=>u.reason!==r).
-    slice(0,Tm-1);return{reason:r,since:s,changedAt:o,said:[{reason:r,at:e},...l]}}end(e){let{orders:n,say:r,needs:s,names:o,reasons:i,again:a}=this,{reason:d,since:c}=e.
-    waiting,l=d===void 0?void 0:{reason:d,since:c};return new Bs(e,n,s,r,l,a,o,i)}},Bs=class{constructor(e,n,r,s,o,i,a,d){this.memory=e;this.orders=n;this.needs=r;this.
+    d=e-o>=Um&&e-a>=Ld,c=e-(i[0]?.at??s)>=Ld;if(!d&&!c)return{reason:r,since:s,changedAt:o,said:i};this.say.push(h("waiting",{},r));let l=i.filter(u=>u.reason!==r).
+    slice(0,Bm-1);return{reason:r,since:s,changedAt:o,said:[{reason:r,at:e},...l]}}end(e){let{orders:n,say:r,needs:s,names:o,reasons:i,again:a}=this,{reason:d,since:c}=e.
+    waiting,l=d===void 0?void 0:{reason:d,since:c};return new Vs(e,n,s,r,l,a,o,i)}},Vs=class{constructor(e,n,r,s,o,i,a,d){this.memory=e;this.orders=n;this.needs=r;this.
     say=s;this.waiting=o;this.again=i;this.names=a;this.reasons=d}memory;orders;needs;say;waiting;again;names;reasons;get why(){return Object.fromEntries(this.names.
-    map((e,n)=>[e,this.reasons[n]]))}};function Lm(){return{own:void 0,servers:void 0,positions:void 0,nearest:void 0,sentinels:void 0,replicas:void 0,allReplicas:void 0,
-    confirmed:void 0,lease:void 0,cpu:void 0,agents:void 0,reconnect:void 0}}function Vs(t={}){return{durable:{seenAsMaster:!1,linked:!1,fenced:!1,patient:!1,...t},numbers:0,start:{},care:{},cutOff:{},fence:{},lease:{},nodeLoss:{},otherSide:{},
-    staleRole:{},hang:{},busy:{},demotion:{},crash:{slow:[]},proclamation:{},disagreement:{},takeover:{},stuck:{raised:"unknown"},candidacy:{},handOver:{},held:{},sentinel:{
-    hadDataSigned:!1},spinning:{everyMs:1e3,seenAt:-1/0},waiting:{since:-1/0},incarnationId:{},chain:{},feederOrder:{},promotion:{}}}var Cm=8e3,Ws=25;function Td(t,e){let n=t.sentinelCpu,r={cpu:e.everyMs};if(!t.plan.hasSentinel||t.sentinel.state!=="running")return{memory:e,orders:[],needs:{},
-    why:"no Sentinel runs"};if(!n||n.at<=e.seenAt)return{memory:e,orders:[],needs:r,why:"looked at"};if(n.percent<Ws)return{memory:{everyMs:1e3,seenAt:n.at},orders:[],
-    needs:{cpu:1e3},why:"does not spin"};if(!e.isBusy)return{memory:{...e,isBusy:!0,seenAt:n.at},orders:[],needs:r,why:"busy: it may spin"};let s=Math.min(Cm,e.everyMs*
+    map((e,n)=>[e,this.reasons[n]]))}};function Vm(){return{own:void 0,servers:void 0,positions:void 0,nearest:void 0,sentinels:void 0,replicas:void 0,allReplicas:void 0,
+    confirmed:void 0,lease:void 0,cpu:void 0,agents:void 0,reconnect:void 0}}function Ws(t={}){return{durable:{seenAsMaster:!1,linked:!1,fenced:!1,patient:!1,...t},numbers:0,start:{},care:{},cutOff:{},fence:{},lease:{},nodeLoss:{},otherSide:{},
+    staleRole:{},hang:{},busy:{},demotion:{},crash:{slow:[]},proclamation:{},disagreement:{},foreignMaster:{},takeover:{},stuck:{raised:"unknown"},candidacy:{},handOver:{},
+    held:{},sentinel:{hadDataSigned:!1},spinning:{everyMs:1e3,seenAt:-1/0},waiting:{since:-1/0},incarnationId:{},chain:{},feederOrder:{},promotion:{}}}var Wm=8e3,Gs=25;function Dd(t,e){let n=t.sentinelCpu,r={cpu:e.everyMs};if(!t.plan.hasSentinel||t.sentinel.state!=="running")return{memory:e,orders:[],needs:{},
+    why:"no Sentinel runs"};if(!n||n.at<=e.seenAt)return{memory:e,orders:[],needs:r,why:"looked at"};if(n.percent<Gs)return{memory:{everyMs:1e3,seenAt:n.at},orders:[],
+    needs:{cpu:1e3},why:"does not spin"};if(!e.isBusy)return{memory:{...e,isBusy:!0,seenAt:n.at},orders:[],needs:r,why:"busy: it may spin"};let s=Math.min(Wm,e.everyMs*
     2);return{memory:{everyMs:s,seenAt:n.at,isBusy:!0},orders:[{do:"reconnect-sentinel"}],needs:{cpu:s},why:"it spins",say:[h("sentinel-reconnects",{reason:"spins",
-    cpuPercent:Math.round(n.percent)})]}}var qn="reported_master";var Ld=200;function Cd(t,e,n){let{plan:r,now:s,sentinels:o}=t;if(!n||!r.hasSentinel)return v(Dm,"not fenced");if(e.hasEnded)return v(e,"its Sentinel was ended");
-    let{replicas:i=[],replicasAt:a=-1/0}=o.get(r.nearest)??{},[d]=[...i].find(([,c])=>c.includes("s_down")&&c.includes(qn))??[];return d===void 0||s-a>2*Ld?v(e,"its\
-     Sentinel remembers no other master",{replicas:Ld}):{memory:{hasEnded:!0},orders:[{do:"end-sentinel"}],needs:{},why:`its Sentinel would demote ${d}`,say:[h("end\
-    ed-sentinel",{reason:"remembers-another-master",server:d})]}}var Dm={};function Dd(t,e,n){let{plan:r,now:s}=t,o=M(t);if(!o)return{memory:e,orders:[],needs:{},why:"no server"};if(o.role==="master"||o.linkUp){let p=e.raised==="unknow\
-    n"&&s-t.server.since<$s;if(e.raised==="no"||p)return{memory:e,orders:[],needs:{},why:"a master is there"};let{downAfter:m}=A(t.sentinels.get(r.nearest),s-2e3)??
-    {};return e.raised==="unknown"&&(m===r.downAfter||m===Je(r))?{memory:{raised:"no"},orders:[],needs:{},why:"a master is there"}:{memory:{raised:"no"},orders:[{do:"\
+    cpuPercent:Math.round(n.percent)})]}}var qn="reported_master";var jd=200;function $d(t,e,n){let{plan:r,now:s,sentinels:o}=t;if(!n||!r.hasSentinel)return v(Gm,"not fenced");if(e.hasEnded)return v(e,"its Sentinel was ended");
+    let{replicas:i=[],replicasAt:a=-1/0}=o.get(r.nearest)??{},[d]=[...i].find(([,c])=>c.includes("s_down")&&c.includes(qn))??[];return d===void 0||s-a>2*jd?v(e,"its\
+     Sentinel remembers no other master",{replicas:jd}):{memory:{hasEnded:!0},orders:[{do:"end-sentinel"}],needs:{},why:`its Sentinel would demote ${d}`,say:[h("end\
+    ed-sentinel",{reason:"remembers-another-master",server:d})]}}var Gm={};function Fd(t,e,n){let{plan:r,now:s}=t,o=E(t);if(!o)return{memory:e,orders:[],needs:{},why:"no server"};if(o.role==="master"||o.linkUp){let p=e.raised==="unknow\
+    n"&&s-t.server.since<Fs;if(e.raised==="no"||p)return{memory:e,orders:[],needs:{},why:"a master is there"};let{downAfter:m}=M(t.sentinels.get(r.nearest),s-2e3)??
+    {};return e.raised==="unknown"&&(m===r.downAfter||m===et(r))?{memory:{raised:"no"},orders:[],needs:{},why:"a master is there"}:{memory:{raised:"no"},orders:[{do:"\
     set-down-after",ms:r.downAfter,of:"all"}],needs:{},why:"a master is there"}}let a=2*r.failoverTimeout+r.downAfter,d=o.linkDownMs>=a&&o.linkDownMs<Number.POSITIVE_INFINITY;
-    if(n||!d)return{memory:e,orders:[],needs:{},why:"not for long enough"};let c=A(t.sentinels.get(r.nearest),t.now-2e3),l=e.raisedAt!==void 0&&s-e.raisedAt<a;if(!c?.
+    if(n||!d)return{memory:e,orders:[],needs:{},why:"not for long enough"};let c=M(t.sentinels.get(r.nearest),t.now-2e3),l=e.raisedAt!==void 0&&s-e.raisedAt<a;if(!c?.
     objectivelyDown||l)return{memory:e,orders:[],needs:{nearest:1e3},why:"waits for the Sentinels"};let u=o.linkDownMs/10+r.downAfter,f=Math.round(u);return{memory:{
     raised:"yes",raisedAt:s},orders:[{do:"set-down-after",ms:f,of:"all"}],needs:{},why:"down-after is raised",say:[h("unstick",{linkDownMs:o.linkDownMs,downAfterMs:f,
-    limitMs:a,reason:"no-failover"})]}}function jd(t,e){let{plan:n}=t,r=new Qn(e.numbers),{nextNumber:s}=r,{durable:o}=e,i=Nd(t,e,r);if(i)return i;let a=r.take("other-side",ud(t,e.otherSide)),d={sentinel:e.
+    limitMs:a,reason:"no-failover"})]}}function Kd(t,e){let{plan:n}=t,r=new Qn(e.numbers),{nextNumber:s}=r,{durable:o}=e,i=Td(t,e,r);if(i)return i;let a=r.take("other-side",md(t,e.otherSide)),d={sentinel:e.
     sentinel,durable:o},c=a.isAway&&t.sentinel.state==="waiting",l=r.take("sentinel",c?v(d,"stays away: the other side may have a master"):Gn(Vn(t),d));o=l.durable;
-    let u=r.take("spinning",Td(t,e.spinning));if(!n.hasServer){let Dr=t.sentinel.state==="waiting"&&l.sentinel.startedAt===void 0?r.reasonOf("sentinel"):void 0,Ml=r.
-    sayWaiting(t.now,e.waiting,Dr);return r.end({...e,waiting:Ml,sentinel:l.sentinel,spinning:u,durable:o,numbers:r.numbers})}let f=r.take("hand-over",$n(t,e.handOver,
-    s)),p=!at(f)&&!o.fenced,m=e.care.role==="replica"?e.care.followed:void 0,y=r.take("start",Ad(t,{start:e.start,durable:o},s)),{start:g}=y;o=y.durable;let w=r.take(
-    "care",_n(t,{care:e.care,durable:o},p));o=w.durable;let O=r.take("cut-off",Ia(t,{cutOff:e.cutOff,durable:o}));o=O.durable;let N=r.take("fence",$a(t,{fence:e.fence,
-    durable:o},!at(f)));o=N.durable;let V=!at(f)&&!o.fenced,T=r.take("lease",rd(t,e.lease,N.fence,V,s));T.hasRunOut&&(o={...o,fenced:!0});let K=r.take("stale-role",
-    Cd(t,e.staleRole,o.fenced)),He=r.take("node-loss",ad(t,e.nodeLoss,s)),xe=r.take("held",za(t,e.held,f,o.fenced)),Ue=r.take("hang",Kn(t,e.hang,o.seenAsMaster)),Gt=r.
-    take("busy",Pi(t,e.busy,o.seenAsMaster,s)),Yt=w.care.role==="master"?m:void 0,Cr=r.take("demotion",ka(t,e.demotion,!at(f),m)),Qt=r.take("crash",Pa(t,e.crash,s,xs(
-    f))),qt=r.take("takeover",Aa(t,e.takeover,Bn(He),s)),wt=r.take("candidacy",Oa(t,{candidacy:e.candidacy,durable:o},s));o=wt.durable;let z=[e.takeover,e.candidacy].
-    some(({switching:ho,promoted:Dr})=>ho??Dr),gl=r.take("proclamation",fd(t,e.proclamation,Yt,z,s)),vl=r.take("disagreement",Ta(t,e.disagreement,!at(f),s)),wl=r.take(
-    "stuck",Dd(t,e.stuck,o.candidate!==void 0)),Sl=r.take("incarnation-id",nd(t,e.incarnationId)),bl=o.candidate!==void 0||wt.candidacy.waitingSince!==void 0,Al=jm(
-    t,g.startedAt!==void 0,bl,r),El=r.sayWaiting(t.now,e.waiting,Al);return r.end({durable:o,numbers:r.numbers,start:g,care:w.care,cutOff:O.cutOff,fence:N.fence,lease:T.
-    lease,nodeLoss:He,otherSide:a,staleRole:K,hang:Ue,busy:Gt,demotion:Cr,crash:Qt,proclamation:gl,disagreement:vl,takeover:qt,stuck:wl,candidacy:wt.candidacy,handOver:f,
-    held:xe,sentinel:l.sentinel,spinning:u,waiting:El,incarnationId:Sl,chain:e.chain,feederOrder:e.feederOrder,promotion:e.promotion})}function jm(t,e,n,r){return t.
-    server.state==="waiting"?e?void 0:r.reasonOf("start"):n?r.reasonOf("candidacy"):void 0}var Xn=class{lease;within;get lateAt(){return this.lease&&this.within!==void 0?this.lease.heardAt+this.within:Number.POSITIVE_INFINITY}isAwaited(e){return this.
+    let u=r.take("spinning",Dd(t,e.spinning));if(!n.hasServer){let Dr=t.sentinel.state==="waiting"&&l.sentinel.startedAt===void 0?r.reasonOf("sentinel"):void 0,Pl=r.
+    sayWaiting(t.now,e.waiting,Dr);return r.end({...e,waiting:Pl,sentinel:l.sentinel,spinning:u,durable:o,numbers:r.numbers})}let f=r.take("hand-over",$n(t,e.handOver,
+    s)),p=!Ke(f)&&!o.fenced,m=e.care.role==="replica"?e.care.followed:void 0,y=r.take("start",Od(t,{start:e.start,durable:o},s)),{start:g}=y;o=y.durable;let w=r.take(
+    "care",_n(t,{care:e.care,durable:o},p));o=w.durable;let O=r.take("cut-off",Na(t,{cutOff:e.cutOff,durable:o}));o=O.durable;let N=r.take("fence",Fa(t,{fence:e.fence,
+    durable:o},!Ke(f)));o=N.durable;let V=!Ke(f)&&!o.fenced,T=r.take("lease",id(t,e.lease,N.fence,V,s));T.hasRunOut&&(o={...o,fenced:!0});let K=r.take("stale-role",
+    $d(t,e.staleRole,o.fenced)),Ve=r.take("node-loss",ld(t,e.nodeLoss,s)),Re=r.take("held",td(t,e.held,f,o.fenced)),We=r.take("hang",Kn(t,e.hang,o.seenAsMaster)),Yt=r.
+    take("busy",Ii(t,e.busy,o.seenAsMaster,s)),Qt=w.care.role==="master"?m:void 0,Cr=r.take("demotion",_a(t,e.demotion,!Ke(f),m)),qt=r.take("crash",Ia(t,e.crash,s,Rs(
+    f))),Xt=r.take("takeover",Ea(t,e.takeover,Bn(Ve),s)),St=r.take("candidacy",xa(t,{candidacy:e.candidacy,durable:o},s));o=St.durable;let z=[e.takeover,e.candidacy].
+    some(({switching:yo,promoted:Dr})=>yo??Dr),Sl=r.take("proclamation",hd(t,e.proclamation,Qt,z,s)),bl=r.take("disagreement",La(t,e.disagreement,!Ke(f),s)),Al=r.take(
+    "foreign-master",Wa(t,e.foreignMaster,!Ke(f),s)),El=r.take("stuck",Fd(t,e.stuck,o.candidate!==void 0)),Ml=r.take("incarnation-id",od(t,e.incarnationId)),Ol=o.candidate!==
+    void 0||St.candidacy.waitingSince!==void 0,xl=Ym(t,g.startedAt!==void 0,Ol,r),Rl=r.sayWaiting(t.now,e.waiting,xl);return r.end({durable:o,numbers:r.numbers,start:g,
+    care:w.care,cutOff:O.cutOff,fence:N.fence,lease:T.lease,nodeLoss:Ve,otherSide:a,staleRole:K,hang:We,busy:Yt,demotion:Cr,crash:qt,proclamation:Sl,disagreement:bl,
+    foreignMaster:Al,takeover:Xt,stuck:El,candidacy:St.candidacy,handOver:f,held:Re,sentinel:l.sentinel,spinning:u,waiting:Rl,incarnationId:Ml,chain:e.chain,feederOrder:e.
+    feederOrder,promotion:e.promotion})}function Ym(t,e,n,r){return t.server.state==="waiting"?e?void 0:r.reasonOf("start"):n?r.reasonOf("candidacy"):void 0}var Xn=class{lease;within;get lateAt(){return this.lease&&this.within!==void 0?this.lease.heardAt+this.within:Number.POSITIVE_INFINITY}isAwaited(e){return this.
     within!==void 0&&e<this.lateAt}expectWithin(e,n){this.within=this.lease&&e!==void 0&&n<this.lease.heardAt+e?e:void 0}heard(e){let{heardAt:n=Number.NEGATIVE_INFINITY,
-    steadySince:r=e}=this.lease??{};this.lease={heardAt:e,steadySince:e-n>600?e:r}}};var $m=250,Jn=class{constructor(e,n,r,s){this.host=e;this.known=n;this.now=r;this.changed=s;let{mayReceive:o,stored:i}=e;this.nonce=e.randomId(),this.observed={
+    steadySince:r=e}=this.lease??{};this.lease={heardAt:e,steadySince:e-n>600?e:r}}};var Qm=250,Jn=class{constructor(e,n,r,s){this.host=e;this.known=n;this.now=r;this.changed=s;let{mayReceive:o,stored:i}=e;this.nonce=e.randomId(),this.observed={
     mayReceive:o,record:i,isSaving:!1,unusedId:e.randomId(),peers:this.peers}}host;known;now;changed;observed;peers=new Map;watches=new Map;nonce;openSaves=0;replyToFeeder;get status(){
-    let{record:e}=this.observed;if(!e)return;let n=this.known(),r={head:0,attached:ce(n,M(n))};return{version:1,...e,...e.phase==="receiving"&&r,nonce:this.nonce}}submit(e,n){
+    let{record:e}=this.observed;if(!e)return;let n=this.known(),r={head:0,attached:le(n,E(n))};return{version:1,...e,...e.phase==="receiving"&&r,nonce:this.nonce}}submit(e,n){
     if(this.observed.pending){n({...this.status,refusal:"Another order is being executed."});return}let r=e.nonce===this.nonce;r&&(this.nonce=this.host.randomId()),
     this.observed.pending={order:e,receivedAt:this.now(),hasCurrentNonce:r},this.replyToFeeder=n,this.changed()}reply(e){let{replyToFeeder:n}=this;this.observed.pending=
     void 0,this.replyToFeeder=void 0,n?.({...this.status,refusal:e})}save(e){let{observed:n,host:r}=this;this.openSaves++,n.isSaving=!0,n.unusedId=r.randomId(),r.save(
     e,s=>{n.isSaving=--this.openSaves>0,s&&(n.record=e,this.nonce=r.randomId()),this.changed()})}watchPeers(e,n){let r=Number.POSITIVE_INFINITY;if(!e)return this.watches.
-    clear(),this.peers.clear(),r;for(let s of Ae(this.known().plan)){let o=this.watches.get(s)??{isOpen:!1,retryAt:n};this.watches.set(s,o),!o.isOpen&&(o.retryAt<=n?
+    clear(),this.peers.clear(),r;for(let s of Ee(this.known().plan)){let o=this.watches.get(s)??{isOpen:!1,retryAt:n};this.watches.set(s,o),!o.isOpen&&(o.retryAt<=n?
     this.request(s,o,n):r=Math.min(r,o.retryAt))}return r}request(e,n,r){n.isOpen=!0,this.host.fetch(e,n.nonce,s=>{if(this.watches.get(e)===n){if(n.isOpen=!1,n.nonce=
-    s?.nonce||void 0,n.nonce||(n.retryAt=this.now()+$m),s){let{phase:o,id:i,load:a,promotedOffset:d}=s;this.peers.set(e,{record:{phase:o,id:i,load:a,promotedOffset:d},
-    askedAt:r})}else this.peers.delete(e);this.changed()}})}};var zn=class{needs={};atEase=!1;decideAt=Number.NEGATIVE_INFINITY;decided({needs:e,again:n},r,s){this.needs=e,this.atEase=Zo(e,n),this.decideAt=Math.min(s,r+n)}get isAtEase(){
-    return this.atEase}onlyAsks(e,n){return this.atEase&&!n&&!Le(this.decideAt,1e3,e)}sleepsUntil(e,n,r){let s=Math.min(this.decideAt,n);return r?Math.min(s,e+250):
-    s}};function $d({state:t,since:e},n,r){return t==="waiting"?500:t==="running"&&r-e<2e3?10:n===void 0||r-n<1e3?50:200}var ft=5e3,Ys=200,Km=3,pt=class{constructor(e){this.props=e;this.line=e.line({onReady:()=>{this.connectingSince=void 0},onLost:()=>e.onLost?.()});for(let n in e.
+    s?.nonce||void 0,n.nonce||(n.retryAt=this.now()+Qm),s){let{phase:o,id:i,load:a,promotedOffset:d}=s;this.peers.set(e,{record:{phase:o,id:i,load:a,promotedOffset:d},
+    askedAt:r})}else this.peers.delete(e);this.changed()}})}};var zn=class{needs={};atEase=!1;decideAt=Number.NEGATIVE_INFINITY;decided({needs:e,again:n},r,s){this.needs=e,this.atEase=ei(e,n),this.decideAt=Math.min(s,r+n)}get isAtEase(){
+    return this.atEase}onlyAsks(e,n){return this.atEase&&!n&&!Ce(this.decideAt,1e3,e)}sleepsUntil(e,n,r){let s=Math.min(this.decideAt,n);return r?Math.min(s,e+250):
+    s}};function Hd({state:t,since:e},n,r){return t==="waiting"?500:t==="running"&&r-e<2e3?10:n===void 0||r-n<1e3?50:200}var pt=5e3,Qs=200,Xm=3,mt=class{constructor(e){this.props=e;this.line=e.line({onReady:()=>{this.connectingSince=void 0},onLost:()=>e.onLost?.()});for(let n in e.
     questions){let r=e.questions[n];this.asking.set(n,{question:r,attemptAt:-1/0,inFlight:!1,dueAt:-1/0})}}props;line;asking=new Map;open=[];silentSince;connectingSince;get seen(){
     return this.props.seen}get isStanding(){return this.line.standingSince!==void 0}want(e,n,r){let s=this.asking.get(e);if(!s)return Number.POSITIVE_INFINITY;let o=Math.
-    max(n,this.isStanding?this.props.minPause??Km:this.reconnectPause(r));if(!s.inFlight){let i=s.attemptAt+o;if(!Le(i,n,r))return i;this.ask(s,r,!0)}return s.dueAt=
+    max(n,this.isStanding?this.props.minPause??Xm:this.reconnectPause(r));if(!s.inFlight){let i=s.attemptAt+o;if(!Ce(i,n,r))return i;this.ask(s,r,!0)}return s.dueAt=
     s.attemptAt+o,s.dueAt>r?s.dueAt:Number.POSITIVE_INFINITY}expire(e){let n=this.asking.get(e);n&&(n.attemptAt=-1/0)}tick(e){let[n]=this.open,{seen:r,standingOnly:s}=this.
     props;if(n===void 0&&this.silentSince===void 0&&this.connectingSince===void 0)return r.pendingSince=void 0,Number.POSITIVE_INFINITY;let o=this.line.standingSince;
-    if(n!==void 0&&e-Math.max(n,o??n)>=ft&&(this.silentSince??=this.pendingSince(e),this.line.giveUp()),r.pendingSince=this.pendingSince(e),s&&o===void 0&&this.connectingSince!==
-    void 0){let i=this.connectingSince+ft;if(i>e)return i}return n===void 0?Number.POSITIVE_INFINITY:Math.max(n,o??n)+ft}reconnectPause(e){return this.props.reconnectPause?.(
-    e)??Ys}pendingSince(e){if(this.silentSince!==void 0)return this.silentSince;let[n]=this.open;if(!this.props.standingOnly)return n;let r=this.line.standingSince;
-    if(r!==void 0)return n===void 0?void 0:Math.max(n,r);if(!(this.connectingSince===void 0||e-this.connectingSince<ft))return this.connectingSince+ft}ask(e,n,r){e.
+    if(n!==void 0&&e-Math.max(n,o??n)>=pt&&(this.silentSince??=this.pendingSince(e),this.line.giveUp()),r.pendingSince=this.pendingSince(e),s&&o===void 0&&this.connectingSince!==
+    void 0){let i=this.connectingSince+pt;if(i>e)return i}return n===void 0?Number.POSITIVE_INFINITY:Math.max(n,o??n)+pt}reconnectPause(e){return this.props.reconnectPause?.(
+    e)??Qs}pendingSince(e){if(this.silentSince!==void 0)return this.silentSince;let[n]=this.open;if(!this.props.standingOnly)return n;let r=this.line.standingSince;
+    if(r!==void 0)return n===void 0?void 0:Math.max(n,r);if(!(this.connectingSince===void 0||e-this.connectingSince<pt))return this.connectingSince+pt}ask(e,n,r){e.
     attemptAt=n,e.inFlight=!0,this.isStanding||(this.connectingSince??=n),this.open.push(n),this.props.seen.pendingSince=this.pendingSince(n),this.line.ask(e.question,
     n,s=>{e.inFlight=!1,this.close(n),s==="again"?this.ask(e,this.props.now(),r):s==="closed"&&r?this.ask(e,this.props.now(),!1):this.conclude(e,n,s)})}close(e){this.
     open.length===1?this.open.pop():this.open.splice(this.open.indexOf(e),1)}conclude(e,n,r){let{seen:s,standingOnly:o}=this.props,i=this.props.now();if(r==="silent"&&
-    o){if(this.connectingSince!==void 0&&i-this.connectingSince<ft){this.props.changed();return}}else r==="silent"?this.silentSince??=n:(this.silentSince=void 0,this.
-    connectingSince=void 0);s.busySince=r==="script"?s.busySince??n:void 0;let a=Hm(r),d=r!=="same"||s.contact!==a;s.contact=a,s.askedAt=n,r!=="silent"&&(s.answeredAt=
-    i),s.pendingSince=this.pendingSince(i),d||i>=e.dueAt?this.props.changed():this.props.unchanged()}};function Hm(t){return t==="same"?"answered":t==="closed"||t===
-    "script"?"busy":t}var mt=Number.NEGATIVE_INFINITY;function Fd(){return{contact:"unknown",askedAt:mt,answeredAt:void 0,pendingSince:void 0,info:void 0,infoAt:mt,position:void 0,positionAt:mt}}
-    function Kd(){return{contact:"unknown",askedAt:mt,answeredAt:void 0,pendingSince:void 0,view:void 0,viewAt:mt,vote:void 0,replicas:void 0,replicasAt:mt}}var Vm=15e3,Zn=class{constructor(e){this.props=e;let{plan:n}=e;this.ofServers=n.servers.map(r=>this.meetServer(r)),this.ofSentinels=n.sentinels.map(r=>this.meetSentinel(
+    o){if(this.connectingSince!==void 0&&i-this.connectingSince<pt){this.props.changed();return}}else r==="silent"?this.silentSince??=n:(this.silentSince=void 0,this.
+    connectingSince=void 0);s.busySince=r==="script"?s.busySince??n:void 0;let a=Jm(r),d=r!=="same"||s.contact!==a;s.contact=a,s.askedAt=n,r!=="silent"&&(s.answeredAt=
+    i),s.pendingSince=this.pendingSince(i),d||i>=e.dueAt?this.props.changed():this.props.unchanged()}};function Jm(t){return t==="same"?"answered":t==="closed"||t===
+    "script"?"busy":t}var ht=Number.NEGATIVE_INFINITY;function Ud(){return{contact:"unknown",askedAt:ht,answeredAt:void 0,pendingSince:void 0,info:void 0,infoAt:ht,position:void 0,positionAt:ht}}
+    function Bd(){return{contact:"unknown",askedAt:ht,answeredAt:void 0,pendingSince:void 0,view:void 0,viewAt:ht,vote:void 0,replicas:void 0,replicasAt:ht}}var eh=15e3,Zn=class{constructor(e){this.props=e;let{plan:n}=e;this.ofServers=n.servers.map(r=>this.meetServer(r)),this.ofSentinels=n.sentinels.map(r=>this.meetSentinel(
     r)),this.nearest=this.ofSentinels[n.sentinels.indexOf(n.nearest)],n.hasServer&&(this.own=this.ofServers[n.servers.indexOf(n.me)],this.confirm=this.meetConfirmation()),
     this.all=[...this.ofServers,...this.ofSentinels,...this.confirm?[this.confirm]:[]]}props;servers=new Map;sentinels=new Map;confirmed;all;ofServers;ofSentinels;nearest;own;confirm;confirmSeen={
     contact:"unknown",askedAt:-1/0};ownProcess={state:"absent",since:-1/0};goneSince;sentinelPause;get confirmPendingSince(){return this.confirmSeen.pendingSince}get busySince(){
@@ -874,206 +886,194 @@ data:
     e,n),this.wantOfSentinels(e,n))}tick(e){this.own?.seen.contact!=="refused"?this.goneSince=void 0:this.goneSince??=e;let r=Number.POSITIVE_INFINITY;for(let s of this.
     all)r=Math.min(r,s.tick(e));return r}wantOfServers({own:e,servers:n,positions:r,confirmed:s},o){let i=Number.POSITIVE_INFINITY;for(let a of this.ofServers)a===this.
     own?(e!==void 0&&(i=Math.min(i,a.want("info",a.isStanding?e:0,o))),s!==void 0&&a.isStanding&&(i=Math.min(i,this.confirm.want("confirm",s,o))),a.isStanding&&(i=Math.
-    min(i,a.want("clients",Vm,o)))):n!==void 0&&(i=Math.min(i,a.want("info",n,o))),r!==void 0&&(i=Math.min(i,a.want("position",r,o)));return i}wantOfSentinels(e,n){
-    let{hasSentinel:r}=this.props.plan;this.sentinelPause=e.reconnect;let s=Number.POSITIVE_INFINITY;for(let o of this.ofSentinels){let i=o===this.nearest,a=i?Hd(e.
-    nearest,e.sentinels):e.sentinels,d=a!==void 0&&i&&r&&!o.isStanding?0:a,c=i?Hd(e.replicas,e.allReplicas):e.allReplicas;d!==void 0&&(s=Math.min(s,o.want("view",d,
+    min(i,a.want("clients",eh,o)))):n!==void 0&&(i=Math.min(i,a.want("info",n,o))),r!==void 0&&(i=Math.min(i,a.want("position",r,o)));return i}wantOfSentinels(e,n){
+    let{hasSentinel:r}=this.props.plan;this.sentinelPause=e.reconnect;let s=Number.POSITIVE_INFINITY;for(let o of this.ofSentinels){let i=o===this.nearest,a=i?Vd(e.
+    nearest,e.sentinels):e.sentinels,d=a!==void 0&&i&&r&&!o.isStanding?0:a,c=i?Vd(e.replicas,e.allReplicas):e.allReplicas;d!==void 0&&(s=Math.min(s,o.want("view",d,
     n))),c!==void 0&&(s=Math.min(s,o.want("replicas",c,n))),i&&r&&e.cpu!==void 0&&(s=Math.min(s,o.want("cpu",e.cpu,n)))}return s}meetServer(e){let{plan:n,wire:r,now:s,
-    changed:o,unchanged:i}=this.props,a=Fd();this.servers.set(e,a);let d=n.hasServer&&e===n.me,c=new pt({line:l=>r.toServer(e,d?"watch":"peer",l),seen:a,questions:r.
+    changed:o,unchanged:i}=this.props,a=Ud();this.servers.set(e,a);let d=n.hasServer&&e===n.me,c=new mt({line:l=>r.toServer(e,d?"watch":"peer",l),seen:a,questions:r.
     serverQuestions(e,a),now:s,changed:o,unchanged:i,...d&&{standingOnly:!0,minPause:10,reconnectPause:l=>this.ownPause(l),onLost:()=>{c.expire("info"),o()}}});return c}meetConfirmation(){
     let{plan:e,wire:n,now:r,changed:s,unchanged:o}=this.props,i=n.confirmQuestion(a=>{let d=a.replicas===this.confirmed?.replicas&&a.replicas>=e.minReplicas;return this.
-    confirmed=a,d&&!e.detectNodeLoss});return new pt({line:a=>n.toServer(e.me,"confirm",a),seen:this.confirmSeen,questions:{confirm:i},now:r,changed:s,unchanged:o,standingOnly:!0,
-    reconnectPause:a=>this.ownPause(a)})}meetSentinel(e){let{plan:n,wire:r,now:s,changed:o,unchanged:i}=this.props,a=Kd();this.sentinels.set(e,a);let d=n.hasSentinel&&
-    e===n.nearest;return new pt({line:c=>r.toSentinel(e,c),seen:a,questions:r.sentinelQuestions(e,a),now:s,changed:o,unchanged:i,reconnectPause:()=>this.sentinelPause??
-    (d?50:Ys)})}ownPause(e){return $d(this.ownProcess,this.goneSince,e)}};function Hd(t,e){return t===void 0||e===void 0?t??e:Math.min(t,e)}var er=class{constructor(e,n){this.now=e;this.changed=n}now;changed;map=new Map;at=new Map;set(e,n){if(e===void 0)return;let r=this.now();this.map.set(e,n),this.
+    confirmed=a,d&&!e.detectNodeLoss});return new mt({line:a=>n.toServer(e.me,"confirm",a),seen:this.confirmSeen,questions:{confirm:i},now:r,changed:s,unchanged:o,standingOnly:!0,
+    reconnectPause:a=>this.ownPause(a)})}meetSentinel(e){let{plan:n,wire:r,now:s,changed:o,unchanged:i}=this.props,a=Bd();this.sentinels.set(e,a);let d=n.hasSentinel&&
+    e===n.nearest;return new mt({line:c=>r.toSentinel(e,c),seen:a,questions:r.sentinelQuestions(e,a),now:s,changed:o,unchanged:i,reconnectPause:()=>this.sentinelPause??
+    (d?50:Qs)})}ownPause(e){return Hd(this.ownProcess,this.goneSince,e)}};function Vd(t,e){return t===void 0||e===void 0?t??e:Math.min(t,e)}var er=class{constructor(e,n){this.now=e;this.changed=n}now;changed;map=new Map;at=new Map;set(e,n){if(e===void 0)return;let r=this.now();this.map.set(e,n),this.
     at.set(e,r);for(let[s,o]of this.at){if(this.at.size<=200&&r-o<3e4)break;this.at.delete(s),this.map.delete(s)}this.changed()}ofSeveral(e,n){let r=n,s="done";return o=>{
     o!=="done"&&s!=="failed"&&(s=o),--r===0&&this.set(e,s)}}};var tr=class{constructor(e){this.props=e;let{host:n,plan:r,wire:s,known:o,recalled:i}=e,{clock:a}=n,d=()=>a.now(),c=()=>this.changed();this.results=new er(d,c),
     this.peers=new Zn({plan:r,wire:s,now:d,changed:c,unchanged:()=>this.unchanged()}),this.incarnation=e.incarnation&&new Jn(e.incarnation,()=>this.known,d,c),this.
     known={...o,now:d(),realNow:a.realNow(),plan:r,servers:this.peers.servers,sentinels:this.peers.sentinels,confirmed:void 0,confirmPendingSince:void 0,results:this.
-    results.map,incarnation:this.incarnation?.observed},this.memory=Vs(i)}props;peers;results;known;incarnation;memory;decision;pace=new zn;leases=new Xn;isDue=!1;askAt=Number.
+    results.map,incarnation:this.incarnation?.observed},this.memory=Ws(i)}props;peers;results;known;incarnation;memory;decision;pace=new zn;leases=new Xn;isDue=!1;askAt=Number.
     POSITIVE_INFINITY;wakesAt;changed(){this.isDue||(this.isDue=!0,this.props.host.soon(()=>this.pass()))}unchanged(){this.pace.isAtEase?this.isDue||this.sleep(this.
     props.host.clock.now()):this.changed()}leaseRenewed(){let e=this.props.host.clock.now(),n=this.leases.isAwaited(e);this.leases.heard(e),n?this.isDue||this.sleep(
-    e):this.changed()}pass(){this.isDue=!1;let{host:e,decide:n=jd}=this.props,{known:r,peers:s}=this,o=e.clock.now();r.now=o,r.realNow=e.clock.realNow();let i=Math.
+    e):this.changed()}pass(){this.isDue=!1;let{host:e,decide:n=Kd}=this.props,{known:r,peers:s}=this,o=e.clock.now();r.now=o,r.realNow=e.clock.realNow();let i=Math.
     min(e.look(r,o),s.tick(o));s.ownDoes(r.server),r.confirmed=s.confirmed,r.confirmPendingSince=s.confirmPendingSince,r.busySince=s.busySince,r.lease=this.leases.lease;
     let a=n(r,this.memory);this.decision=a,this.memory=a.memory;for(let d of a.say)e.say(d);for(let d of a.orders)this.carryOut(d);e.remember(this.memory.durable,r),
     e.decided(),this.pace.decided(a,o,i),this.leases.expectWithin(a.needs.lease,o),this.ask(o)}carryOut(e){e.do==="save-incarnation"?this.incarnation?.save(e.record):
     e.do==="reply-to-feeder"?this.incarnation?.reply(e.refusal):this.props.host.carryOut(e)}ask(e){let{needs:n}=this.pace,r=this.incarnation?.watchPeers(n.agents!==
     void 0,e)??Number.POSITIVE_INFINITY;this.askAt=Math.min(this.peers.want(n,e),r),this.sleep(e)}sleep(e){let{host:n}=this.props,r=Math.min(this.askAt,this.leases.
     lateAt),s=Math.max(e+1,this.pace.sleepsUntil(e,r,this.peers.awaitsOwn));s!==this.wakesAt&&(this.wakesAt=s,n.clock.expect(s),n.sleep(s-e,()=>this.wake()))}wake(){
-    this.wakesAt=void 0;let e=this.props.host.clock.now();e<this.leases.lateAt&&this.pace.onlyAsks(e,this.peers.awaitsOwn)?this.ask(e):this.pass()}};var Xd=require("node:crypto"),lr=require("node:fs"),Jd=require("node:http"),zd=require("node:path");var Ud=require("node:events"),Bd=require("node:http"),Wm=128,nr=5e3,Gm=8192,Ym=/^(::ffff:)?127\.|^::1$/;async function Vd(t){let e={maxHeaderSize:Gm,connectionsCheckingInterval:2*
-    nr},n=(0,Bd.createServer)(e,(r,s)=>{let[o="/",i]=(r.url??"/").split("?",2),a=Qm(t,{path:o,query:new URLSearchParams(i),request:r,response:s});a&&Ft(s,a)});return n.
-    maxConnections=Wm,n.headersTimeout=nr,n.requestTimeout=nr,n.timeout=nr,await(0,Ud.once)(n.listen({port:t.port,host:t.host}),"listening"),n.on("error",()=>{}),n}
-    function Qm({get:t,signedPost:e={},post:n},r){let{method:s,socket:o}=r.request;if(s==="POST"&&Object.hasOwn(e,r.path))return e[r.path]?.(r);if(s==="POST"&&n)return Ym.
-    test(o.remoteAddress??"")?(o.setTimeout(0),n(r)):{status:403,body:"POST is only accepted from this pod"};if(s!=="GET")return{status:405,body:"method not allowed"};
-    let i=Object.hasOwn(t,r.path)?t[r.path]:void 0;return i?i(r):{status:404,body:`not found; try ${Object.keys(t).join(", ")}`}}function Ft(t,{status:e,body:n,contentType:r}){
-    t.writeHead(e,{"Content-Type":r??"text/plain; charset=utf-8",Connection:"close"}),t.end(n.endsWith(`
+    this.wakesAt=void 0;let e=this.props.host.clock.now();e<this.leases.lateAt&&this.pace.onlyAsks(e,this.peers.awaitsOwn)?this.ask(e):this.pass()}};var Zd=require("node:crypto"),lr=require("node:fs"),ec=require("node:http"),tc=require("node:path");var Wd=require("node:events"),Gd=require("node:http"),th=128,nr=5e3,nh=8192,rh=/^(::ffff:)?127\.|^::1$/;async function Yd(t){let e={maxHeaderSize:nh,connectionsCheckingInterval:2*
+    nr},n=(0,Gd.createServer)(e,(r,s)=>{let[o="/",i]=(r.url??"/").split("?",2),a=oh(t,{path:o,query:new URLSearchParams(i),request:r,response:s});a&&Kt(s,a)});return sh(
+    n),n.headersTimeout=nr,n.requestTimeout=nr,n.timeout=nr,await(0,Wd.once)(n.listen({port:t.port,host:t.host}),"listening"),n.on("error",()=>{}),n}function sh(t){
+    let e=new Map;t.on("connection",n=>{if(e.set(n,n.remoteAddress),n.once("close",()=>e.delete(n)),e.size<=th)return;let r=new Map;for(let[o,i]of e)o.timeout!==0&&
+    r.set(i,[...r.get(i)??[],o]);let[s=n]=[...r.values()].sort((o,i)=>i.length-o.length)[0]??[];e.delete(s),s.destroy()})}function oh({get:t,signedPost:e={},post:n},r){
+    let{method:s,socket:o}=r.request;if(s==="POST"&&Object.hasOwn(e,r.path))return e[r.path]?.(r);if(s==="POST"&&n)return rh.test(o.remoteAddress??"")?(o.setTimeout(
+    0),n(r)):{status:403,body:"POST is only accepted from this pod"};if(s!=="GET")return{status:405,body:"method not allowed"};let i=Object.hasOwn(t,r.path)?t[r.path]:
+    void 0;return i?i(r):{status:404,body:`not found; try ${Object.keys(t).join(", ")}`}}function Kt(t,{status:e,body:n,contentType:r}){t.writeHead(e,{"Content-Type":r??
+    "text/plain; charset=utf-8",Connection:"close"}),t.end(n.endsWith(`
     `)?n:`${n}
-    `)}function rr(t){return{status:t===void 0?200:503,body:t??"ok"}}function Wd(t){return{status:200,body:t,contentType:"text/plain; version=0.0.4; charset=utf-8"}}
+    `)}function rr(t){return{status:t===void 0?200:503,body:t??"ok"}}function Qd(t){return{status:200,body:t,contentType:"text/plain; version=0.0.4; charset=utf-8"}}
     function sr(t){return{status:200,body:JSON.stringify(t),contentType:"application/json"}}function or(t,e){return new Promise((n,r)=>{t.on("timeout",()=>t.destroy(
-    new Error(`the request to ${t.host} timed out`))),t.on("error",r).on("response",n).end(e)})}var Qs=/^[\w-]{1,64}$/,qm=/^[\w.:-]{1,253}$/,Xm=["loading","complete","failed"],Jm=2*8192+1024;async function dr(t){let e=Buffer.alloc(0);for await(let r of t)if(e=
-    Buffer.concat([e,r]),e.length>Jm)throw new Error("the message is too large");let n=e.toString("utf8");return{text:n,value:JSON.parse(n)}}function Gd(t){let e=Kt(
-    t),n={id:Me(e,"id",Qs),nonce:Me(e,"nonce")},r=Xs(e,"order",["attach","record","promote","migration"]);if(r==="record")return{...n,order:r,load:Qd(e.load)};if(r===
-    "migration")return{...n,order:r,record:qd(e.record)};if(r==="promote")return{...n,order:r,offset:ir(e,"offset",0)};let s={host:Me(e,"host",qm),port:ir(e,"port",
-    1,65535)};return{...n,order:r,...s,source:Me(e,"source"),discard:e.discard===!0}}function qs(t){let e=Kt(t);return{phase:Xs(e,"phase",Hn),...e.id!==void 0&&{id:Me(
-    e,"id",Qs)},...e.load!==void 0&&{load:Qd(e.load)},...e.promotedOffset!==void 0&&{promotedOffset:ir(e,"promotedOffset",0)},...e.migration!==void 0&&{migration:qd(
-    e.migration)},...e.hasReceived===!0&&{hasReceived:!0}}}function Yd(t){return{...qs(t),version:1,nonce:Me(Kt(t),"nonce",Qs)}}function Qd(t){let e=Kt(t),n={source:Me(
-    e,"source"),state:Xs(e,"state",Xm)};return e.problem===void 0?n:{...n,problem:Me(e,"problem")}}function qd(t){let e=Kt(t);return{...e,version:ir(e,"version",0)}}
-    function Kt(t){if(typeof t=="object"&&t!==null)return t;throw new Error("expected a JSON object")}function Me(t,e,n=/^/){let r=t[e];if(typeof r=="string"&&n.test(
-    r))return r;throw new Error(`'${e}' is missing or invalid`)}function Xs(t,e,n){let r=n.find(s=>s===t[e]);if(r!==void 0)return r;throw new Error(`'${e}' must be \
+    new Error(`the request to ${t.host} timed out`))),t.on("error",r).on("response",n).end(e)})}var qs=/^[\w-]{1,64}$/,ih=/^[\w.:-]{1,253}$/,ah=["loading","complete","failed"],dh=2*8192+1024;async function dr(t){let e=Buffer.alloc(0);for await(let r of t)if(e=
+    Buffer.concat([e,r]),e.length>dh)throw new Error("the message is too large");let n=e.toString("utf8");return{text:n,value:JSON.parse(n)}}function qd(t){let e=Ht(
+    t),n={id:Oe(e,"id",qs),nonce:Oe(e,"nonce")},r=Js(e,"order",["attach","record","promote","migration"]);if(r==="record")return{...n,order:r,load:Jd(e.load)};if(r===
+    "migration")return{...n,order:r,record:zd(e.record)};if(r==="promote")return{...n,order:r,offset:ir(e,"offset",0)};let s={host:Oe(e,"host",ih),port:ir(e,"port",
+    1,65535)};return{...n,order:r,...s,source:Oe(e,"source"),discard:e.discard===!0}}function Xs(t){let e=Ht(t);return{phase:Js(e,"phase",Hn),...e.id!==void 0&&{id:Oe(
+    e,"id",qs)},...e.load!==void 0&&{load:Jd(e.load)},...e.promotedOffset!==void 0&&{promotedOffset:ir(e,"promotedOffset",0)},...e.migration!==void 0&&{migration:zd(
+    e.migration)},...e.hasReceived===!0&&{hasReceived:!0}}}function Xd(t){return{...Xs(t),version:1,nonce:Oe(Ht(t),"nonce",qs)}}function Jd(t){let e=Ht(t),n={source:Oe(
+    e,"source"),state:Js(e,"state",ah)};return e.problem===void 0?n:{...n,problem:Oe(e,"problem")}}function zd(t){let e=Ht(t);return{...e,version:ir(e,"version",0)}}
+    function Ht(t){if(typeof t=="object"&&t!==null)return t;throw new Error("expected a JSON object")}function Oe(t,e,n=/^/){let r=t[e];if(typeof r=="string"&&n.test(
+    r))return r;throw new Error(`'${e}' is missing or invalid`)}function Js(t,e,n){let r=n.find(s=>s===t[e]);if(r!==void 0)return r;throw new Error(`'${e}' must be \
     one of ${n.join(", ")}`)}function ir(t,e,n,r=Number.MAX_SAFE_INTEGER){let s=t[e];if(typeof s=="number"&&Number.isInteger(s)&&s>=n&&s<=r)return s;throw new Error(
-    `'${e}' must be an integer from ${n} to ${r}`)}var zm=3e3,Zm=1e3,eh={version:1,phase:"active",nonce:""};function Ht(t){let e=Zd(t);if((0,lr.existsSync)(e))try{return qs(JSON.parse((0,lr.readFileSync)(e,"utf8")))}catch(n){
-    throw new Error(`volume: ${e} is unreadable (${n.message}). Copy it from another server.`)}}function Zd(t){return(0,zd.join)(t,"incarnation.json")}var cr=class{constructor(e,n){
-    this.context=e;this.enqueue=n;this.mayReceive=e.settings.mayReceive,this.stored=Ht(e.settings.dataDir)}context;enqueue;mayReceive;stored;randomId(){return(0,Xd.randomBytes)(
-    8).toString("hex")}save(e,n){let r=Zd(this.context.settings.dataDir),s=`${JSON.stringify(e)}
-    `;this.enqueue(()=>Re(r,s).then(()=>n(!0),o=>{this.context.say(h("error",{},`volume: ${r} cannot be written: ${o.message}`)),setTimeout(()=>n(k(r)===s),Zm)}))}fetch(e,n,r){
-    this.requestStatus(e,n).then(r,()=>r())}async requestStatus(e,n){let{reach:r,settings:s}=this.context,o=r?.(e,s.agentPort).host??e,i=n===void 0?dt:`${dt}?after=${n}`,
-    a=AbortSignal.timeout(zm),d=await or((0,Jd.request)({host:o,port:s.agentPort,path:i,signal:a}));return d.statusCode===200?Yd((await dr(d)).value):(d.resume(),d.
-    statusCode===404?eh:void 0)}};var bc=require("node:fs"),eo=require("node:path");var ec=require("node:timers/promises"),Js=class{constructor(e,n){this.firstMs=e;this.maxMs=n;this.delayMs=e}firstMs;maxMs;delayMs;async wait(e){let{delayMs:n}=this;
-    this.delayMs=Math.min(2*n,this.maxMs),await(0,ec.setTimeout)(n,void 0,{signal:e})}reset(){this.delayMs=this.firstMs}};async function tc(t,e){let{delayMs:n,maxDelayMs:r=n,
-    timeoutMs:s=Number.POSITIVE_INFINITY,signal:o,onError:i}=e,a=performance.now()+s,d=new Js(n,r);for(let c=1;;c++){try{return await t()}catch(l){if(performance.now()>
-    a)throw l;i?.(l,c)}await d.wait(o)}}var te=require("node:fs"),sc=require("node:path");var Ut=class{constructor(e,n,r,s,o){this.prepare=s;this.changed=o;this.at=(0,sc.join)(e,n),this.process={state:"absent",since:r}}prepare;changed;process;at;waiting;running;preparing;prepared;stamp="";get waits(){
+    `'${e}' must be an integer from ${n} to ${r}`)}var ch=3e3,lh=1e3,uh={version:1,phase:"active",nonce:""};function Ut(t){let e=nc(t);if((0,lr.existsSync)(e))try{return Xs(JSON.parse((0,lr.readFileSync)(e,"utf8")))}catch(n){
+    throw new Error(`volume: ${e} is unreadable (${n.message}). Copy it from another server.`)}}function nc(t){return(0,tc.join)(t,"incarnation.json")}var cr=class{constructor(e,n){
+    this.context=e;this.enqueue=n;this.mayReceive=e.settings.mayReceive,this.stored=Ut(e.settings.dataDir)}context;enqueue;mayReceive;stored;randomId(){return(0,Zd.randomBytes)(
+    8).toString("hex")}save(e,n){let r=nc(this.context.settings.dataDir),s=`${JSON.stringify(e)}
+    `;this.enqueue(()=>Pe(r,s).then(()=>n(!0),o=>{this.context.say(h("error",{},`volume: ${r} cannot be written: ${o.message}`)),setTimeout(()=>n(_(r)===s),lh)}))}fetch(e,n,r){
+    this.requestStatus(e,n).then(r,()=>r())}async requestStatus(e,n){let{reach:r,settings:s}=this.context,o=r?.(e,s.agentPort).host??e,i=n===void 0?ct:`${ct}?after=${n}`,
+    a=AbortSignal.timeout(ch),d=await or((0,ec.request)({host:o,port:s.agentPort,path:i,signal:a}));return d.statusCode===200?Xd((await dr(d)).value):(d.resume(),d.
+    statusCode===404?uh:void 0)}};var Mc=require("node:fs"),to=require("node:path");var rc=require("node:timers/promises"),zs=class{constructor(e,n){this.firstMs=e;this.maxMs=n;this.delayMs=e}firstMs;maxMs;delayMs;async wait(e){let{delayMs:n}=this;
+    this.delayMs=Math.min(2*n,this.maxMs),await(0,rc.setTimeout)(n,void 0,{signal:e})}reset(){this.delayMs=this.firstMs}};async function sc(t,e){let{delayMs:n,maxDelayMs:r=n,
+    timeoutMs:s=Number.POSITIVE_INFINITY,signal:o,onError:i}=e,a=performance.now()+s,d=new zs(n,r);for(let c=1;;c++){try{return await t()}catch(l){if(performance.now()>
+    a)throw l;i?.(l,c)}await d.wait(o)}}var te=require("node:fs"),ac=require("node:path");var Bt=class{constructor(e,n,r,s,o){this.prepare=s;this.changed=o;this.at=(0,ac.join)(e,n),this.process={state:"absent",since:r}}prepare;changed;process;at;waiting;running;preparing;prepared;stamp="";get waits(){
     return this.process.state==="waiting"?this.waiting:void 0}get runs(){return this.process.state==="running"?this.running:void 0}ended(){let e=/^(\S+) (\d+)$/m.exec(
-    k(`${this.at}.ended`)??"");return e?{token:e[1],status:Number(e[2])}:void 0}look(e){let n=`${rc(`${this.at}.waiting`)} ${rc(`${this.at}.running`)}`;if(n!==this.
-    stamp){this.stamp=n,this.waiting=nc(`${this.at}.waiting`),this.running=nc(`${this.at}.running`)?.token;let{waiting:r}=this;r&&r.token!==this.preparing&&(this.preparing=
+    _(`${this.at}.ended`)??"");return e?{token:e[1],status:Number(e[2])}:void 0}look(e){let n=`${ic(`${this.at}.waiting`)} ${ic(`${this.at}.running`)}`;if(n!==this.
+    stamp){this.stamp=n,this.waiting=oc(`${this.at}.waiting`),this.running=oc(`${this.at}.running`)?.token;let{waiting:r}=this;r&&r.token!==this.preparing&&(this.preparing=
     r.token,this.prepareFor(r))}this.settle(e)}order(e,n){let r=(0,te.openSync)(`${this.at}.orders`,te.constants.O_RDWR|te.constants.O_NONBLOCK);try{(0,te.writeSync)(
     r,`${e} ${n}
     `)}finally{(0,te.closeSync)(r)}}async prepareFor(e){await this.prepare(e),this.prepared=e.token,this.changed()}settle(e){let n=this.waiting?this.prepared===this.
-    waiting.token?"waiting":"absent":this.running?"running":"absent";n!==this.process.state&&(this.process.state=n,this.process.since=e)}};function nc(t){let[e,n=""]=(k(
+    waiting.token?"waiting":"absent":this.running?"running":"absent";n!==this.process.state&&(this.process.state=n,this.process.since=e)}};function oc(t){let[e,n=""]=(_(
     t)??"").split(`
-    `);return e?{token:e,version:n}:void 0}function rc(t){let e=(0,te.statSync)(t,{throwIfNoEntry:!1});return e?`${e.ino}:${e.mtimeMs}`:"-"}var dc=require("node:fs"),ur=require("node:fs/promises"),Bt=require("node:path");var oc=require("node:net");var ic={canonical:t=>t,like:(t,e)=>e};function ac(t,e,n){let r=new Map,s=new Map;for(let o of["servers","sentinels"])for(let[i,a]of n[o].entries()){let d=ae(t[o][i]);
-    r.set(d,a).set(e[o][i],a),s.set(a,d)}return{canonical:o=>r.get(ae(o))??o,like:(o,i)=>o!==void 0&&(0,oc.isIP)(o)===0?s.get(i)??i:i}}function cc(t,e,n,{canonical:r}=ic){let s=(0,Bt.join)(t,"sentinel"),{master:o,...i}=_i(k((0,Bt.join)(s,"sentinel.conf")),e);return{master:o===void 0?void 0:th(o,
-    k(ln(t)),n,r),...i,hadData:(0,dc.existsSync)(re(t,"had-data"))}}function th(t,e,n,r){for(let o of(e??"").split(`
-    `)){let[i,a]=o.split(" ");if(a===t)return n[Number(i)]}let s=r(t);return n.includes(s)?s:void 0}async function lc(t){let e=(0,Bt.join)(t,"sentinel");for(let n of await(0,ur.readdir)(
-    e))/^sentinel\.conf[-.].+/.test(n)&&await(0,ur.rm)((0,Bt.join)(e,n),{force:!0})}var P=require("node:fs/promises"),F=require("node:path");function zs(t){let e=/^(?:REDIS0?|VALKEY)(\d{3})/.exec(t.toString("latin1",0,9));return e?{magic:t[0]===82?"REDIS":"VALKEY",version:Number(e[1]),writer:nh(t)}:void 0}
-    function nh(t){let e=9;for(;t[e]===250;){let n=uc(t,e+1),r=n&&uc(t,n.end);if(!r)return;if(n.text==="redis-ver")return`Redis ${r.text}`;if(n.text==="valkey-ver")
-    return`Valkey ${r.text}`;e=r.end}}function uc(t,e){let n=t[e];if(n===void 0)return;if(n<64)return{text:t.toString("latin1",e+1,e+1+n),end:e+1+n};let r=[1,2,4][n-
-    192];return r===void 0?void 0:{text:"",end:e+1+r}}function fc(t){let e=/^(Redis|Valkey) server v=((\d+)\.(\d+)\S*)/i.exec(t);if(!e)return;let n=/^valkey/i.test(
-    e[1])?"valkey":"redis",r=`${n==="redis"?"Redis":"Valkey"} ${e[2]}`;return{engine:n,major:Number(e[3]),minor:Number(e[4]),name:r}}var rh=80;function sh({engine:t,
-    major:e,minor:n}){return t==="valkey"?11:e===8&&n===6?13:e>8||e===8&&n>0?Number.POSITIVE_INFINITY:e===8||n>=4?12:n>=2?11:10}function pc(t,e,n){if(oh(e,n))return;
+    `);return e?{token:e,version:n}:void 0}function ic(t){let e=(0,te.statSync)(t,{throwIfNoEntry:!1});return e?`${e.ino}:${e.mtimeMs}`:"-"}var uc=require("node:fs"),ur=require("node:fs/promises"),Vt=require("node:path");var dc=require("node:net");var cc={canonical:t=>t,like:(t,e)=>e};function lc(t,e,n){let r=new Map,s=new Map;for(let o of["servers","sentinels"])for(let[i,a]of n[o].entries()){let d=de(t[o][i]);
+    r.set(d,a).set(e[o][i],a),s.set(a,d)}return{canonical:o=>r.get(de(o))??o,like:(o,i)=>o!==void 0&&(0,dc.isIP)(o)===0?s.get(i)??i:i}}function fc(t,e,n,{canonical:r}=cc){let s=(0,Vt.join)(t,"sentinel"),{master:o,...i}=Ti(_((0,Vt.join)(s,"sentinel.conf")),e);return{master:o===void 0?void 0:fh(o,
+    _(ln(t)),n,r),...i,hadData:(0,uc.existsSync)(re(t,"had-data"))}}function fh(t,e,n,r){for(let o of(e??"").split(`
+    `)){let[i,a]=o.split(" ");if(a===t)return n[Number(i)]}let s=r(t);return n.includes(s)?s:void 0}async function pc(t){let e=(0,Vt.join)(t,"sentinel");for(let n of await(0,ur.readdir)(
+    e))/^sentinel\.conf[-.].+/.test(n)&&await(0,ur.rm)((0,Vt.join)(e,n),{force:!0})}var P=require("node:fs/promises"),F=require("node:path");function Zs(t){let e=/^(?:REDIS0?|VALKEY)(\d{3})/.exec(t.toString("latin1",0,9));return e?{magic:t[0]===82?"REDIS":"VALKEY",version:Number(e[1]),writer:ph(t)}:void 0}
+    function ph(t){let e=9;for(;t[e]===250;){let n=mc(t,e+1),r=n&&mc(t,n.end);if(!r)return;if(n.text==="redis-ver")return`Redis ${r.text}`;if(n.text==="valkey-ver")
+    return`Valkey ${r.text}`;e=r.end}}function mc(t,e){let n=t[e];if(n===void 0)return;if(n<64)return{text:t.toString("latin1",e+1,e+1+n),end:e+1+n};let r=[1,2,4][n-
+    192];return r===void 0?void 0:{text:"",end:e+1+r}}function hc(t){let e=/^(Redis|Valkey) server v=((\d+)\.(\d+)\S*)/i.exec(t);if(!e)return;let n=/^valkey/i.test(
+    e[1])?"valkey":"redis",r=`${n==="redis"?"Redis":"Valkey"} ${e[2]}`;return{engine:n,major:Number(e[3]),minor:Number(e[4]),name:r}}var mh=80;function hh({engine:t,
+    major:e,minor:n}){return t==="valkey"?11:e===8&&n===6?13:e>8||e===8&&n>0?Number.POSITIVE_INFINITY:e===8||n>=4?12:n>=2?11:10}function yc(t,e,n){if(yh(e,n))return;
     let r=e.writer??"another engine";return`${t} was written by ${r} (format ${e.version}), which ${n.name} cannot read: give this topology ${r} or newer again, or \
-    an empty volume to this pod, which then copies from the master`}function oh({magic:t,version:e},n){return t==="REDIS"?e<=sh(n):n.engine==="redis"||n.major<9?!1:
-    n.major>9||e<=rh}var ih=65536,ht="dump.rdb",ah=/^temp-.*\.(rdb|aof|manifest)$/,dh=255,ch=9,fr=class{constructor(e,n,r=!1){this.dataDir=e;this.persistent=n;this.snapshots=r;this.
-    dir=(0,F.join)(e,"redis")}dataDir;persistent;snapshots;dir;async makeRoom(){await Zs(this.dir)}async look(e,n,r){let s=await this.removeLeftovers();if(this.snapshots)
-    return{...await this.lookAtSnapshot(e,n),removed:s};let o=(0,F.join)(this.dir,rt),i=(await(0,P.readdir)(o).catch(()=>[])).sort(),a=await yc(o,i),d=await Oe(re(this.
-    dataDir,"first-start"));if(!(this.persistent&&await gc(o,i)))return{data:{there:!1,firstStart:d,position:fe},fingerprint:a,removed:s};let l=await as(o,i).catch(
-    ()=>{}),u=await(0,P.readFile)(re(this.dataDir,"outdated"),"utf8").catch(()=>{}),f=u!==void 0&&u===(l?.base??""),m=u!==void 0&&!f||!await Oe(re(this.dataDir,"inc\
-    omplete")),y=l?await hc(o,l,e,mc(n,a)?n:void 0):{fault:"its append-only files have no manifest that can be read"},g=m&&l&&!y?await Ho(o,l,r):fe;return{data:{there:m,
-    firstStart:d,position:g,...f&&{outdated:f},...y},fingerprint:a,removed:s}}async lookAtSnapshot(e,n){let r=[ht],s=await yc(this.dir,r),o=await Oe((0,F.join)(this.
-    dataDir,"redis.first-start"));if(!await gc(this.dir,r))return{data:{there:!1,firstStart:o,position:fe},fingerprint:s};let i=!await Oe((0,F.join)(this.dataDir,"r\
-    edis.incomplete")),a={manifest:ht,base:ht,increments:[]},d=await hc(this.dir,a,e,mc(n,s)?n:void 0);return{data:{there:i,firstStart:o,position:i&&!d?We:fe,...d},
-    fingerprint:s}}async setAside(){let e=this.snapshots?ht:rt,n=(0,F.join)(this.dir,`${e}.damaged`);return await(0,P.rm)(n,{recursive:!0,force:!0}),await(0,P.rename)(
-    (0,F.join)(this.dir,e),n),await(0,P.rm)(re(this.dataDir,"outdated"),{force:!0}),n}async putBack(){let e=(0,F.join)(this.dir,this.snapshots?ht:rt),n=`${e}.damage\
-    d`;if(!await Oe(n))return;let r=await Oe(re(this.dataDir,"incomplete"));if(!(await Oe(e)&&!r))return await(0,P.rm)(e,{recursive:!0,force:!0}),await(0,P.rename)(
-    n,e),e}async removeLeftovers(){let e=[];for(let n of[this.dir,(0,F.join)(this.dir,rt)])for(let r of await(0,P.readdir)(n).catch(()=>[])){let s=!this.persistent&&
-    n===this.dir&&r===ht;if(!ah.test(r)&&!s)continue;let o=(0,F.join)(n,r),{size:i}=await(0,P.stat)(o);await(0,P.rm)(o,{force:!0}),e.push(`${r}(${i})`)}return e}};async function Zs(t){
-    let e=(0,F.join)(t,".room");try{await(0,P.mkdir)(t,{recursive:!0,mode:448}),await(0,P.writeFile)(e,Buffer.alloc(ih))}catch(n){let{code:r}=n;throw new Error(`vol\
+    an empty volume to this pod, which then copies from the master`}function yh({magic:t,version:e},n){return t==="REDIS"?e<=hh(n):n.engine==="redis"||n.major<9?!1:
+    n.major>9||e<=mh}var gh=65536,yt="dump.rdb",vh=/^temp-.*\.(rdb|aof|manifest)$/,wh=255,Sh=9,fr=class{constructor(e,n,r=!1){this.dataDir=e;this.persistent=n;this.snapshots=r;this.
+    dir=(0,F.join)(e,"redis")}dataDir;persistent;snapshots;dir;async makeRoom(){await eo(this.dir)}async look(e,n,r){let s=await this.removeLeftovers();if(this.snapshots)
+    return{...await this.lookAtSnapshot(e,n),removed:s};let o=(0,F.join)(this.dir,ot),i=(await(0,P.readdir)(o).catch(()=>[])).sort(),a=await wc(o,i),d=await xe(re(this.
+    dataDir,"first-start"));if(!(this.persistent&&await Sc(o,i)))return{data:{there:!1,firstStart:d,position:pe},fingerprint:a,removed:s};let l=await as(o,i).catch(
+    ()=>{}),u=await(0,P.readFile)(re(this.dataDir,"outdated"),"utf8").catch(()=>{}),f=u!==void 0&&u===(l?.base??""),m=u!==void 0&&!f||!await xe(re(this.dataDir,"inc\
+    omplete")),y=l?await vc(o,l,e,gc(n,a)?n:void 0):{fault:"its append-only files have no manifest that can be read"},g=m&&l&&!y?await Uo(o,l,r):pe;return{data:{there:m,
+    firstStart:d,position:g,...f&&{outdated:f},...y},fingerprint:a,removed:s}}async lookAtSnapshot(e,n){let r=[yt],s=await wc(this.dir,r),o=await xe((0,F.join)(this.
+    dataDir,"redis.first-start"));if(!await Sc(this.dir,r))return{data:{there:!1,firstStart:o,position:pe},fingerprint:s};let i=!await xe((0,F.join)(this.dataDir,"r\
+    edis.incomplete")),a={manifest:yt,base:yt,increments:[]},d=await vc(this.dir,a,e,gc(n,s)?n:void 0);return{data:{there:i,firstStart:o,position:i&&!d?Qe:pe,...d},
+    fingerprint:s}}async setAside(){let e=this.snapshots?yt:ot,n=(0,F.join)(this.dir,`${e}.damaged`);return await(0,P.rm)(n,{recursive:!0,force:!0}),await(0,P.rename)(
+    (0,F.join)(this.dir,e),n),await(0,P.rm)(re(this.dataDir,"outdated"),{force:!0}),n}async putBack(){let e=(0,F.join)(this.dir,this.snapshots?yt:ot),n=`${e}.damage\
+    d`;if(!await xe(n))return;let r=await xe(re(this.dataDir,"incomplete"));if(!(await xe(e)&&!r))return await(0,P.rm)(e,{recursive:!0,force:!0}),await(0,P.rename)(
+    n,e),e}async removeLeftovers(){let e=[];for(let n of[this.dir,(0,F.join)(this.dir,ot)])for(let r of await(0,P.readdir)(n).catch(()=>[])){let s=!this.persistent&&
+    n===this.dir&&r===yt;if(!vh.test(r)&&!s)continue;let o=(0,F.join)(n,r),{size:i}=await(0,P.stat)(o);await(0,P.rm)(o,{force:!0}),e.push(`${r}(${i})`)}return e}};async function eo(t){
+    let e=(0,F.join)(t,".room");try{await(0,P.mkdir)(t,{recursive:!0,mode:448}),await(0,P.writeFile)(e,Buffer.alloc(gh))}catch(n){let{code:r}=n;throw new Error(`vol\
     ume: ${t} cannot be written by uid ${process.getuid?.()}: it is read-only, full, or lacks fsGroup (${r}); nothing was started`)}finally{await(0,P.rm)(e,{force:!0}).
-    catch(()=>{})}}function mc(t,e){return t!==void 0&&(t.fingerprint??e)===e}async function hc(t,e,n,r){let{base:s,increments:o,manifest:i}=e;for(let c of s===void 0?
-    o:[s,...o])if(!await Oe((0,F.join)(t,c)))return{fault:`${c} is missing, which ${i} names`};let a=s&&await lh(t,s,n);if(a)return{fault:a,foreign:!0};let d=s&&await uh(
-    t,s);if(d)return{fault:d};if(r)return{fault:`its files could not be loaded (status ${r.status}; the log of the redis container says why)`}}async function lh(t,e,n){
-    let r=zs(await An((0,F.join)(t,e),0,512)),s=fc(n);return r&&s?pc(e,r,s):void 0}async function uh(t,e){let n=(0,F.join)(t,e),{size:r}=await(0,P.stat)(n);if(r===0)
-    return`${e} is empty`;if(!(zs(await An(n,0,512))!==void 0))return;let[o]=await An(n,Math.max(0,r-ch),1);return o===dh?void 0:`${e} is cut short`}async function yc(t,e){
-    let n=[];for(let r of e){let s=await(0,P.stat)((0,F.join)(t,r)).catch(()=>{});s&&n.push(`${r}:${s.size}:${Math.floor(s.mtimeMs)}`)}return n.join(" ")}async function gc(t,e){
-    for(let n of e){let r=await(0,P.stat)((0,F.join)(t,n)).catch(()=>{});if(r&&r.size>0)return!0}return!1}async function Oe(t){return(0,P.access)(t).then(()=>!0,()=>!1)}var wc=require("node:path");var yt=class{path;text;constructor(e){this.path=(0,wc.join)(e,"agent.json"),this.text=k(this.path)??"{}"}read(){try{return JSON.parse(this.text)}catch{return{}}}write(e){
-    let n=JSON.stringify(e);n!==this.text&&(q(this.path,n),this.text=n)}};var fh=5e3,Sc="start",Ac=128,ph=[4,6,7,8,11].map(t=>Ac+t),pr=class{constructor(e,n,r,s){this.context=e;this.facts=n;this.waiting=r;this.somebodyAnswers=s;let{settings:o,
-    clock:i}=e,{runDir:a}=o,d=()=>e.changed();this.volume=new fr(o.dataDir,o.persistent,o.snapshots),this.redis=new Ut(a,"redis",i.now(),c=>this.prepareServer(c),d),
-    this.sentinel=new Ut(a,"sentinel",i.now(),()=>this.prepareSentinel(),d),this.sentinelState=this.readSentinelState(),this.stateFile=new yt(a),this.remembered=this.
-    stateFile.read()}context;facts;waiting;somebodyAnswers;redis;sentinel;volume;data={there:!1,firstStart:!1,position:fe};sentinelState;stateFile;remembered;startedHere;look(e){
+    catch(()=>{})}}function gc(t,e){return t!==void 0&&(t.fingerprint??e)===e}async function vc(t,e,n,r){let{base:s,increments:o,manifest:i}=e;for(let c of s===void 0?
+    o:[s,...o])if(!await xe((0,F.join)(t,c)))return{fault:`${c} is missing, which ${i} names`};let a=s&&await bh(t,s,n);if(a)return{fault:a,foreign:!0};let d=s&&await Ah(
+    t,s);if(d)return{fault:d};if(r)return{fault:`its files could not be loaded (status ${r.status}; the log of the redis container says why)`}}async function bh(t,e,n){
+    let r=Zs(await An((0,F.join)(t,e),0,512)),s=hc(n);return r&&s?yc(e,r,s):void 0}async function Ah(t,e){let n=(0,F.join)(t,e),{size:r}=await(0,P.stat)(n);if(r===0)
+    return`${e} is empty`;if(!(Zs(await An(n,0,512))!==void 0))return;let[o]=await An(n,Math.max(0,r-Sh),1);return o===wh?void 0:`${e} is cut short`}async function wc(t,e){
+    let n=[];for(let r of e){let s=await(0,P.stat)((0,F.join)(t,r)).catch(()=>{});s&&n.push(`${r}:${s.size}:${Math.floor(s.mtimeMs)}`)}return n.join(" ")}async function Sc(t,e){
+    for(let n of e){let r=await(0,P.stat)((0,F.join)(t,n)).catch(()=>{});if(r&&r.size>0)return!0}return!1}async function xe(t){return(0,P.access)(t).then(()=>!0,()=>!1)}var Ac=require("node:path");var gt=class{path;text;constructor(e){this.path=(0,Ac.join)(e,"agent.json"),this.text=_(this.path)??"{}"}read(){try{return JSON.parse(this.text)}catch{return{}}}write(e){
+    let n=JSON.stringify(e);n!==this.text&&(q(this.path,n),this.text=n)}};var Eh=5e3,Ec="start",Oc=128,Mh=[4,6,7,8,11].map(t=>Oc+t),pr=class{constructor(e,n,r,s){this.context=e;this.facts=n;this.waiting=r;this.somebodyAnswers=s;let{settings:o,
+    clock:i}=e,{runDir:a}=o,d=()=>e.changed();this.volume=new fr(o.dataDir,o.persistent,o.snapshots),this.redis=new Bt(a,"redis",i.now(),c=>this.prepareServer(c),d),
+    this.sentinel=new Bt(a,"sentinel",i.now(),()=>this.prepareSentinel(),d),this.sentinelState=this.readSentinelState(),this.stateFile=new gt(a),this.remembered=this.
+    stateFile.read()}context;facts;waiting;somebodyAnswers;redis;sentinel;volume;data={there:!1,firstStart:!1,position:pe};sentinelState;stateFile;remembered;startedHere;look(e){
     this.redis.look(e),this.sentinel.look(e)}started({token:e,aside:n}){this.startedHere=e,this.write({...this.remembered,server:{token:e,data:this.data,loaded:!1,aside:n}})}get hasStarted(){
     return this.startedHere!==void 0&&this.startedHere===this.redis.runs}recall(){let{durable:e={},server:n,sentinelToken:r}=this.remembered,s=n!==void 0&&n.token===
     this.redis.runs,o=r!==void 0&&r===this.sentinel.runs;s&&(this.data=n.data);let{patient:i,...a}=e,d=o?i:!0,c=this.sentinel.runs!==void 0&&d!==void 0;return{...s&&
     a,...c&&{patient:d}}}remember(e,n){let{remembered:r}=this,{server:s}=r,o=this.redis.runs,i=this.sentinel.runs??r.sentinelToken;if(s&&s.token===o&&!s.loaded){let l=n.
     servers.get(n.plan.me);l?.info?.loading===!1&&l.infoAt>=n.server.since&&(s={...s,loaded:!0})}else o!==void 0&&s?.token!==o&&(s={token:o,data:this.data,loaded:!0});
-    let a=s?.loaded===!0&&s.token===o;a&&this.waiting.over(Sc);let d=a?void 0:r.blameless;(!(s===r.server&&i===r.sentinelToken)||e!==r.durable||d!==r.blameless)&&this.
+    let a=s?.loaded===!0&&s.token===o;a&&this.waiting.over(Ec);let d=a?void 0:r.blameless;(!(s===r.server&&i===r.sentinelToken)||e!==r.durable||d!==r.blameless)&&this.
     write({...r,durable:e,server:s,sentinelToken:i,blameless:d})}write(e){this.remembered=e;try{this.stateFile.write(e),this.waiting.over("notes")}catch(n){this.waiting.
-    because("notes",`volume: ${n.message}`,"error")}}async prepareServer(e){let{settings:n,say:r}=this.context;ue((0,eo.join)(n.runDir,"hand-over.asked"));let s=this.
-    endedEarly();if(s!==void 0){let o=`the server ended with status ${s} before it was ready; the log of the redis container says why`;this.waiting.because(Sc,o,"er\
+    because("notes",`volume: ${n.message}`,"error")}}async prepareServer(e){let{settings:n,say:r}=this.context;fe((0,to.join)(n.runDir,"hand-over.asked"));let s=this.
+    endedEarly();if(s!==void 0){let o=`the server ended with status ${s} before it was ready; the log of the redis container says why`;this.waiting.because(Ec,o,"er\
     ror")}await this.untilItWorks("server",async()=>{await this.volume.makeRoom();let o=this.failedToLoad(s);o!==void 0&&this.remembered.server?.aside&&await this.putBack();
-    let i=this.remembered.blameless?void 0:o,a=i===void 0?this.remembered.failure:{status:i},d=Ht(n.dataDir)?.id,{data:c,fingerprint:l,removed:u}=await this.volume.
+    let i=this.remembered.blameless?void 0:o,a=i===void 0?this.remembered.failure:{status:i},d=Ut(n.dataDir)?.id,{data:c,fingerprint:l,removed:u}=await this.volume.
     look(e.version,a,d);i!==void 0&&this.write({...this.remembered,failure:{status:i,fingerprint:l}}),u.length>0&&r(h("leftovers-removed",{files:u.join(",")})),c.fault!==
     void 0&&r(h("data-unreadable",{},c.fault)),this.data=c})}endedEarly(){let e=this.redis.ended(),{server:n}=this.remembered;return!n||e?.token!==n.token||n.loaded?
-    void 0:e.status>0&&e.status<Ac||ph.includes(e.status)?e.status:void 0}failedToLoad(e){if((0,bc.existsSync)(un(this.context.settings.runDir)))return this.somebodyAnswers()?
+    void 0:e.status>0&&e.status<Oc||Mh.includes(e.status)?e.status:void 0}failedToLoad(e){if((0,Mc.existsSync)(un(this.context.settings.runDir)))return this.somebodyAnswers()?
     void 0:e}async putBack(){let{server:e}=this.remembered,n=await this.volume.putBack();e&&n!==void 0&&(e.data.there&&await this.facts.write("incomplete",!1),this.
     context.say(h("put-back",{files:n,reason:"ends-without-them-too"})));let r={blameless:!0,failure:void 0};this.write({...this.remembered,...r,server:e&&{...e,aside:!1}})}async prepareSentinel(){
-    let{dataDir:e}=this.context.settings;await this.untilItWorks("sentinel",async()=>{await Zs((0,eo.join)(e,"sentinel")),await lc(e),this.sentinelState=this.readSentinelState()})}async untilItWorks(e,n){
-    await tc(n,{delayMs:fh,onError:({message:s})=>this.waiting.because(e,s,"error")}),this.waiting.over(e)}readSentinelState(){let{settings:e,plan:n,memberNames:r}=this.
-    context;return cc(e.dataDir,e.masterName,n.servers,r)}};var mh=6e4,Ec=5e3,hh=1e3,yh=500,gh=1e3,mr=class{constructor(e,n){this.context=e;this.servers=n}context;servers;aheadMs;isOff=!1;dueAt=Number.NEGATIVE_INFINITY;tick(e){
-    return Le(this.dueAt,Ec,e)&&(this.dueAt=e+(this.aheadMs===void 0?Ec:mh),this.compare()),this.dueAt}async compare(){let{plan:e,say:n}=this.context,[r,...s]=await Promise.
-    all([e.me,...e.servers.filter(i=>i!==e.me)].map(i=>this.ask(i)));this.aheadMs=vh(r,s);let o=Math.abs(this.aheadMs??0)>=gh;o!==this.isOff&&n(o?h("clock-off",{aheadMs:Math.
+    let{dataDir:e}=this.context.settings;await this.untilItWorks("sentinel",async()=>{await eo((0,to.join)(e,"sentinel")),await pc(e),this.sentinelState=this.readSentinelState()})}async untilItWorks(e,n){
+    await sc(n,{delayMs:Eh,onError:({message:s})=>this.waiting.because(e,s,"error")}),this.waiting.over(e)}readSentinelState(){let{settings:e,plan:n,memberNames:r}=this.
+    context;return fc(e.dataDir,e.masterName,n.servers,r)}};var Oh=6e4,xc=5e3,xh=1e3,Rh=500,Ph=1e3,mr=class{constructor(e,n){this.context=e;this.servers=n}context;servers;aheadMs;isOff=!1;dueAt=Number.NEGATIVE_INFINITY;tick(e){
+    return Ce(this.dueAt,xc,e)&&(this.dueAt=e+(this.aheadMs===void 0?xc:Oh),this.compare()),this.dueAt}async compare(){let{plan:e,say:n}=this.context,[r,...s]=await Promise.
+    all([e.me,...e.servers.filter(i=>i!==e.me)].map(i=>this.ask(i)));this.aheadMs=Ih(r,s);let o=Math.abs(this.aheadMs??0)>=Ph;o!==this.isOff&&n(o?h("clock-off",{aheadMs:Math.
     round(this.aheadMs??0)}):h("clock-right")),this.isOff=o}ask(e){return new Promise(n=>{let r=this.servers.link(e);if(!r)return n(void 0);let s=Date.now();r.ask([
-    "INFO","server"],o=>{let i=Date.now(),a=o.kind==="reply"&&typeof o.reply=="string"?o.reply:"",d=Number(Ie(a).get("server_time_usec"))/1e3,c=i>=s&&i-s<=yh;n(c&&Number.
-    isFinite(d)?d-(s+i)/2:void 0)},hh)})}};function vh(t,e){let n=e.filter(i=>i!==void 0);if(t===void 0||n.length===0)return;let r=[t,...n].sort((i,a)=>i-a),[s=t,o=t]=[
-    r[r.length-1>>1],r[r.length>>1]];return Math.abs(t-s)>Math.abs(t-o)?t-s:t-o}var Mc=require("node:path");var wh=6e4,Sh=65536,hr=class{constructor(e,n,r){this.context=e;this.planned=n;this.redis=r}context;planned;redis;status;isLow=!1;looks=new B(wh);tick(e){return this.
-    looks.isUp(e)&&this.look(),this.looks.due}look(){let{settings:e,say:n}=this.context,r=k((0,Mc.join)(e.runDir,"redis.limit"))??"",{planned:s}=this,o=Number(r),i=o<=
-    s-Sh;this.status=/^\d+\n$/.test(r)?{limit:o,planned:s,isLowered:i}:void 0;let a=this.status?.isLowered===!0;a&&!this.isLow&&n(h("memory-limit-lowered",{limitBytes:o,
-    plannedBytes:s})),this.isLow=a;let d=this.redis.runs;if(d!==void 0)try{this.redis.order("limit",d)}catch{}}};var bh=["+switch-master","+sdown","-sdown","+odown","-odown","+try-failover","+promoted-slave","+failover-end","+failover-state-reconf-slaves"],Ah=1e3,Eh=1e4,yr=class{link;attemptAt=-1/0;pinging=!1;constructor(e,n,r){
-    let{setup:s=[]}=e,o=typeof s=="function"?s():s;this.link=new Z({...e,setup:[...o,["SUBSCRIBE",...n]],onPush:r})}tick(e){let n=this.link.standingSince===void 0?Ah:
-    Eh;return e<this.attemptAt+n?this.attemptAt+n:(this.pinging&&this.link.giveUp(),this.attemptAt=e,this.pinging=!0,this.link.ask(["PING"],()=>{this.pinging=!1}),e+
-    n)}};function Oc(t,e){let{settings:n,plan:r,sentinelPasswords:s,reach:o,clock:i}=t,a={host:r.hasSentinel?n.local:r.nearest,port:n.sentinelPort,keys:Ye(n,s),reach:o,
-    now:()=>i.now()};return new yr(a,bh,e)}function xc(t,e){return new yr(pe(t,t.settings.local,"lease-events"),[Jt],e)}var Rc=require("node:path");var gr=class{constructor(e){this.context=e}context;cpu;links=new Map;named=new Map;cpuBefore;line(e,n){let{settings:r,sentinelPasswords:s,trust:o,reach:i,clock:a}=this.
-    context,d=this.isOwn(e),c={host:d?r.local:e,port:r.sentinelPort,keys:Ye(r,s),reach:i,now:()=>a.now(),setup:o&&d?()=>Mh(r.dataDir):void 0,onReady:d?()=>this.setDebug():
-    void 0},l=new Xe(c,n);return this.links.set(e,l.link),l}link(e){return this.links.get(e)}namedBy(e){let n=this.named.get(e);return n||(n={},this.named.set(e,n)),
+    "INFO","server"],o=>{let i=Date.now(),a=o.kind==="reply"&&typeof o.reply=="string"?o.reply:"",d=Number(Ne(a).get("server_time_usec"))/1e3,c=i>=s&&i-s<=Rh;n(c&&Number.
+    isFinite(d)?d-(s+i)/2:void 0)},xh)})}};function Ih(t,e){let n=e.filter(i=>i!==void 0);if(t===void 0||n.length===0)return;let r=[t,...n].sort((i,a)=>i-a),[s=t,o=t]=[
+    r[r.length-1>>1],r[r.length>>1]];return Math.abs(t-s)>Math.abs(t-o)?t-s:t-o}var Rc=require("node:path");var Nh=6e4,kh=65536,hr=class{constructor(e,n,r){this.context=e;this.planned=n;this.redis=r}context;planned;redis;status;isLow=!1;looks=new B(Nh);tick(e){return this.
+    looks.isUp(e)&&this.look(),this.looks.due}look(){let{settings:e,say:n}=this.context,r=_((0,Rc.join)(e.runDir,"redis.limit"))??"",{planned:s}=this,o=Number(r),i=o<=
+    s-kh;this.status=/^\d+\n$/.test(r)?{limit:o,planned:s,isLowered:i}:void 0;let a=this.status?.isLowered===!0;a&&!this.isLow&&n(h("memory-limit-lowered",{limitBytes:o,
+    plannedBytes:s})),this.isLow=a;let d=this.redis.runs;if(d!==void 0)try{this.redis.order("limit",d)}catch{}}};var _h=["+switch-master","+sdown","-sdown","+odown","-odown","+try-failover","+promoted-slave","+failover-end","+failover-state-reconf-slaves"],Th=1e3,Lh=1e4,yr=class{link;attemptAt=-1/0;pinging=!1;constructor(e,n,r){
+    let{setup:s=[]}=e,o=typeof s=="function"?s():s;this.link=new Z({...e,setup:[...o,["SUBSCRIBE",...n]],onPush:r})}tick(e){let n=this.link.standingSince===void 0?Th:
+    Lh;return e<this.attemptAt+n?this.attemptAt+n:(this.pinging&&this.link.giveUp(),this.attemptAt=e,this.pinging=!0,this.link.ask(["PING"],()=>{this.pinging=!1}),e+
+    n)}};function Pc(t,e){let{settings:n,plan:r,sentinelPasswords:s,reach:o,clock:i}=t,a={host:r.hasSentinel?n.local:r.nearest,port:n.sentinelPort,keys:Xe(n,s),reach:o,
+    now:()=>i.now()};return new yr(a,_h,e)}function Ic(t,e){let{settings:n,plan:r,memberNames:s}=t;return new yr(me(t,n.local,"lease-events"),[xt],o=>{Ch(o,r.servers,
+    s)&&e()})}function Ch(t,e,n){let[,r,s]=t;return r===xt&&typeof s=="string"&&e.includes(n.canonical(s))}var Nc=require("node:path");var gr=class{constructor(e){this.context=e}context;cpu;links=new Map;named=new Map;cpuBefore;line(e,n){let{settings:r,sentinelPasswords:s,trust:o,reach:i,clock:a}=this.
+    context,d=this.isOwn(e),c={host:d?r.local:e,port:r.sentinelPort,keys:Xe(r,s),reach:i,now:()=>a.now(),setup:o&&d?()=>Dh(r.dataDir):void 0,onReady:d?()=>this.setDebug():
+    void 0},l=new Ze(c,n);return this.links.set(e,l.link),l}link(e){return this.links.get(e)}namedBy(e){let n=this.named.get(e);return n||(n={},this.named.set(e,n)),
     n}isOwn(e){let{plan:n}=this.context;return n.hasSentinel&&e===n.nearest}questions(e,n){let r=this.isOwn(e),s=this.namedBy(e),{masterName:o}=this.context.settings,
     {canonical:i}=this.context.memberNames,a=["SENTINEL","MASTER",o],d=["SENTINEL","GET-MASTER-ADDR-BY-NAME",o],c=!1;return{view:{commands:()=>c?[d,a]:[a],take:(l,u,[
-    f])=>{let{master:p,configEpoch:m,failoverState:y,heardMs:g,downAfterMs:w}=ye(l);if(p.host==="")return!1;let O=K=>p.flags.includes(K),N=c;if(c=O("failover_in_pro\
-    gress"),c&&!N)return"again";s.master=qi(f??null)?.host??p.host;let V={master:i(s.master),epoch:m,subjectivelyDown:O("s_down"),objectivelyDown:O("o_down"),failoverInProgress:O(
-    "failover_in_progress"),elected:O("failover_in_progress")&&y!=="wait_start",met:p.id!=="",heardMs:g,downAfter:w,hasLinkedReplica:n.view?.hasLinkedReplica},T=ti(
-    V,n.view);return n.view=V,n.viewAt=u,T?"same":!0}},replicas:{commands:()=>[["SENTINEL","REPLICAS",o]],take:(l,u)=>{if(!C(l))return!1;let f=wn(l);return s.replicas=
-    f.map(({host:p})=>p),n.replicas=new Map(f.map(({host:p,flags:m,reportedMaster:y})=>[i(p),[...m,...y?[qn]:[]].join(",")])),n.replicasAt=u,r&&n.view&&(n.view={...n.
-    view,hasLinkedReplica:f.some(({linkUp:p})=>p)}),!0}},...r&&{cpu:{commands:()=>[["INFO","cpu"]],take:l=>this.takeCpu(l)}}}}setDebug(){let{settings:e,plan:n,sentinelPasswords:r,
-    say:s}=this.context,{sentinelDebug:o}=e;this.links.get(n.nearest)?.ask(["SENTINEL","DEBUG",...o],i=>{i.kind==="error"&&s(h("error",{},`SENTINEL DEBUG ${o.join("\
-     ")} was refused: ${r.redacted(i.message)}`))})}takeCpu(e){let n=Ie(typeof e=="string"?e:""),r=Number(n.get("used_cpu_sys"))+Number(n.get("used_cpu_user"));if(!Number.
-    isFinite(r))return!1;let{clock:s}=this.context,o=s.realNow(),i=this.cpuBefore;return this.cpuBefore={realAt:o,ms:r*1e3},i&&this.cpuBefore.ms>=i.ms&&o>i.realAt&&
-    (this.cpu={at:s.now(),percent:(this.cpuBefore.ms-i.ms)/(o-i.realAt)*100}),this.cpu!==void 0&&this.cpu.percent<Ws?"same":!0}};function to(t){let e=k((0,Rc.join)(
-    t,"sentinel","sentinel.conf"))??"";return pn(/^tls-cert-file .*$/m.exec(e)?.[0]??"")}function Mh(t){let e=to(t);return e===void 0?[]:[["CLIENT","SETNAME",`agent\
-    -tls.${e}`]]}var vr=class{constructor(e){this.context=e;this.servers=new on(e),this.sentinels=new gr(e)}context;servers;sentinels;toServer(e,n,r){return this.servers.line(e,
-    n,r)}toSentinel(e,n){return this.sentinels.line(e,n)}serverQuestions(e,n){let{plan:r,memberNames:s}=this.context,o=r.hasServer&&e===r.me;return{...pi(n,s),...o&&
-    {clients:this.servers.clientsQuestion()}}}confirmQuestion(e){return mi(this.context.plan,e)}sentinelQuestions(e,n){return this.sentinels.questions(e,n)}};var Oh=["switched","proclaimed"],wr=class{decisions=new Map;silences=0;longestSilenceMs=0;failovers=0;lastFailover;masterSince;counted=!1;count({name:e,fields:n}){
-    Oh.includes(e)&&(this.failovers++,this.lastFailover={at:Date.now(),reason:`${n.reason??e}`}),this.decisions.set(e,(this.decisions.get(e)??0)+1)}silence(e,n){let r=e===
+    f])=>{let{master:p,configEpoch:m,failoverState:y,heardMs:g,downAfterMs:w}=ge(l);if(p.host==="")return!1;let O=K=>p.flags.includes(K),N=c;if(c=O("failover_in_pro\
+    gress"),c&&!N)return"again";s.master=Xi(f??null)?.host??p.host,s.port=p.port;let V={master:i(s.master),epoch:m,subjectivelyDown:O("s_down"),objectivelyDown:O("o\
+    _down"),failoverInProgress:O("failover_in_progress"),elected:O("failover_in_progress")&&y!=="wait_start",met:p.id!=="",heardMs:g,downAfter:w,hasLinkedReplica:n.
+    view?.hasLinkedReplica},T=ni(V,n.view);return n.view=V,n.viewAt=u,T?"same":!0}},replicas:{commands:()=>[["SENTINEL","REPLICAS",o]],take:(l,u)=>{if(!C(l))return!1;
+    let f=wn(l);return s.replicas=f.map(({host:p})=>p),n.replicas=new Map(f.map(({host:p,flags:m,reportedMaster:y})=>[i(p),[...m,...y?[qn]:[]].join(",")])),n.replicasAt=
+    u,r&&n.view&&(n.view={...n.view,hasLinkedReplica:f.some(({linkUp:p})=>p)}),!0}},...r&&{cpu:{commands:()=>[["INFO","cpu"]],take:l=>this.takeCpu(l)}}}}setDebug(){
+    let{settings:e,plan:n,sentinelPasswords:r,say:s}=this.context,{sentinelDebug:o}=e;this.links.get(n.nearest)?.ask(["SENTINEL","DEBUG",...o],i=>{i.kind==="error"&&
+    s(h("error",{},`SENTINEL DEBUG ${o.join(" ")} was refused: ${r.redacted(i.message)}`))})}takeCpu(e){let n=Ne(typeof e=="string"?e:""),r=Number(n.get("used_cpu_s\
+    ys"))+Number(n.get("used_cpu_user"));if(!Number.isFinite(r))return!1;let{clock:s}=this.context,o=s.realNow(),i=this.cpuBefore;return this.cpuBefore={realAt:o,ms:r*
+    1e3},i&&this.cpuBefore.ms>=i.ms&&o>i.realAt&&(this.cpu={at:s.now(),percent:(this.cpuBefore.ms-i.ms)/(o-i.realAt)*100}),this.cpu!==void 0&&this.cpu.percent<Gs?"s\
+    ame":!0}};function no(t){let e=_((0,Nc.join)(t,"sentinel","sentinel.conf"))??"";return pn(/^tls-cert-file .*$/m.exec(e)?.[0]??"")}function Dh(t){let e=no(t);return e===
+    void 0?[]:[["CLIENT","SETNAME",`agent-tls.${e}`]]}var vr=class{constructor(e){this.context=e;this.servers=new on(e),this.sentinels=new gr(e)}context;servers;sentinels;toServer(e,n,r){return this.servers.line(e,
+    n,r)}toSentinel(e,n){return this.sentinels.line(e,n)}serverQuestions(e,n){let{plan:r,memberNames:s}=this.context,o=r.hasServer&&e===r.me;return{...mi(n,s),...o&&
+    {clients:this.servers.clientsQuestion()}}}confirmQuestion(e){return hi(this.context.plan,e)}sentinelQuestions(e,n){return this.sentinels.questions(e,n)}};var jh=["switched","proclaimed"],wr=class{decisions=new Map;silences=0;longestSilenceMs=0;failovers=0;lastFailover;masterSince;counted=!1;count({name:e,fields:n}){
+    jh.includes(e)&&(this.failovers++,this.lastFailover={at:Date.now(),reason:`${n.reason??e}`}),this.decisions.set(e,(this.decisions.get(e)??0)+1)}silence(e,n){let r=e===
     void 0?0:n-e;if(r<500){this.counted=!1;return}this.counted||this.silences++,this.counted=!0,this.longestSilenceMs=Math.max(this.longestSilenceMs,r)}role(e){e!==
-    "master"?this.masterSince=void 0:this.masterSince??=Date.now()}};var Tc=require("node:fs"),ro=require("node:net"),Lc=require("node:path");var Ic=5e3,Pc=1e4,xh=3e4,Rh=6e4;function Nc(){return{lookedAt:Number.NEGATIVE_INFINITY}}function kc(t,e){let{current:n,lookedAt:r,now:s}=t;if(e.settled===n&&!t.
+    "master"?this.masterSince=void 0:this.masterSince??=Date.now()}};var Dc=require("node:fs"),so=require("node:net"),jc=require("node:path");var _c=5e3,kc=1e4,$h=3e4,Fh=6e4;function Tc(){return{lookedAt:Number.NEGATIVE_INFINITY}}function Lc(t,e){let{current:n,lookedAt:r,now:s}=t;if(e.settled===n&&!t.
     tellsAddresses)return{memory:e,orders:[],why:"in use"};if(r<=e.lookedAt)return{memory:e,orders:[{do:"look"}],why:"asking who uses it"};let o={...e,lookedAt:r},i=[
     {do:"look"}],a=[],d=!t.hasServer||t.server===n;t.hasServer&&t.server!==void 0&&!d&&i.unshift({do:"load"});let c=t.own===void 0?void 0:t.sentinels[t.own];if(c===
     void 0||c.id===n&&!t.tellsAddresses)return d?{memory:{settled:n,lookedAt:r},orders:[],say:[h("certificate-in-use",{id:n})],why:"in use"}:{memory:o,orders:i,say:a,
     why:"the server loads it"};if(c.id===void 0)return{memory:o,orders:i,say:a,why:"its Sentinel does not tell its certificate"};let{endedAt:u}=e;if(u!==void 0&&s-u<
-    Rh)return{memory:o,orders:i,say:a,why:"its Sentinel restarts"};let f=Ph(t,t.own);if(f!==void 0)return{memory:{...o,turnSince:void 0},orders:i,say:a,why:f};let p=e.
-    turnSince??r,m=c.id===n?Pc*(1+t.own):Pc,g=t.sentinels.every((O,N)=>N===t.own||_c(O))?m:xh;if(r-p<g)return{memory:{...o,turnSince:p},orders:i,say:a,why:"its Sent\
+    Fh)return{memory:o,orders:i,say:a,why:"its Sentinel restarts"};let f=Kh(t,t.own);if(f!==void 0)return{memory:{...o,turnSince:void 0},orders:i,say:a,why:f};let p=e.
+    turnSince??r,m=c.id===n?kc*(1+t.own):kc,g=t.sentinels.every((O,N)=>N===t.own||Cc(O))?m:$h;if(r-p<g)return{memory:{...o,turnSince:p},orders:i,say:a,why:"its Sent\
     inel is next"};let w=c.id===n?"tells-addresses":"new-certificate";return{memory:{...o,turnSince:void 0,endedAt:s},orders:[{do:"end-sentinel"},...i],say:[h("ende\
-    d-sentinel",{reason:w,id:n})],why:"its Sentinel restarts"}}function Ph({sentinels:t,current:e},n){let r=t[n]?.untrusted!==!0,s=a=>a===n&&t[a]?.id!==e,o=t.find((a,d)=>!_c(
+    d-sentinel",{reason:w,id:n})],why:"its Sentinel restarts"}}function Kh({sentinels:t,current:e},n){let r=t[n]?.untrusted!==!0,s=a=>a===n&&t[a]?.id!==e,o=t.find((a,d)=>!Cc(
     a)&&!s(d));if(o&&r)return`waits until ${o.address} answers, and sees nobody down`;let i=t.slice(0,n).find(({id:a,away:d})=>a!==e&&(r||!d));return i&&`waits for \
-    its turn, after ${i.address}`}function _c({healthy:t,untrusted:e}){return t||e===!0}var Sr=class{constructor(e,n=kc){this.host=e;this.decide=n}host;decide;why="not looked at yet";memory=Nc();looks=new B(Ic);looking=!1;lookedAt=Number.NEGATIVE_INFINITY;server;sentinels=[];tick(e){
+    its turn, after ${i.address}`}function Cc({healthy:t,untrusted:e}){return t||e===!0}var Sr=class{constructor(e,n=Lc){this.host=e;this.decide=n}host;decide;why="not looked at yet";memory=Tc();looks=new B(_c);looking=!1;lookedAt=Number.NEGATIVE_INFINITY;server;sentinels=[];tick(e){
     return this.looks.isUp(e)&&this.run(this.host.refresh(e)),this.looks.due}run(e){let{host:n,lookedAt:r,server:s,sentinels:o}=this,{plan:i}=n,a=i.hasSentinel&&n.sentinelRuns?
     i.sentinels.indexOf(i.nearest):void 0,d=a!==void 0&&n.tellsAddresses,{hasServer:c}=i,l={now:n.now(),current:e,lookedAt:r,server:s,hasServer:c,sentinels:o,own:a,
     tellsAddresses:d},{memory:u,orders:f,say:p=[],why:m}=this.decide(l,this.memory);this.memory=u,this.why=m;for(let y of p)n.say(y);for(let y of f)this.carryOut(y)}carryOut(e){
     e.do==="load"?this.host.loadCertificate():e.do==="end-sentinel"?this.host.endSentinel():this.look()}look(){if(this.looking)return;this.looking=!0;let e=this.host.
-    now();this.host.askCertificates((n,r)=>{this.looking=!1,this.server=n,this.sentinels=r,this.lookedAt=e})}};var so=1e3,br=864e5,Ih=14*br,Ar=class{constructor(e,n,r,s,o){this.context=e;this.trust=n;this.wire=r;this.runs=s;this.endSentinel=o;this.stamp=this.stampNow()}context;trust;wire;runs;endSentinel;driver=new Sr(
+    now();this.host.askCertificates((n,r)=>{this.looking=!1,this.server=n,this.sentinels=r,this.lookedAt=e})}};var oo=1e3,br=864e5,Hh=14*br,Ar=class{constructor(e,n,r,s,o){this.context=e;this.trust=n;this.wire=r;this.runs=s;this.endSentinel=o;this.stamp=this.stampNow()}context;trust;wire;runs;endSentinel;driver=new Sr(
     this);ignored;stamp="";warnedAt=-1/0;get status(){return{why:this.driver.why,expires:new Date(this.trust.current.expiresAt).toISOString(),days:Math.floor((this.
     trust.current.expiresAt-Date.now())/br*10)/10,...this.ignored!==void 0&&{ignored:this.ignored}}}tick(e){return this.driver.tick(e)}get plan(){return this.context.
     plan}get sentinelRuns(){return this.runs()}get tellsAddresses(){let{plan:e,memberNames:n}=this.context,{master:r,replicas:s=[]}=this.wire.sentinels.namedBy(e.nearest);
-    return(r===void 0?s:[r,...s]).some(i=>(0,ro.isIP)(i)!==0&&(0,ro.isIP)(n.canonical(i))===0)}now(){return this.context.clock.now()}say(e){this.context.say(e)}refresh(e){
+    return(r===void 0?s:[r,...s]).some(i=>(0,so.isIP)(i)!==0&&(0,so.isIP)(n.canonical(i))===0)}now(){return this.context.clock.now()}say(e){this.context.say(e)}refresh(e){
     return this.readFiles(),this.warn(e),this.trust.current.id}readFiles(){let e=this.stampNow();if(e===this.stamp&&this.ignored===void 0)return;this.stamp=e;let{settings:n,
-    say:r}=this.context,{tls:s}=n;if(!s)return;let{value:o,fault:i}=qe(s.dir,Ze(n,s));if(!o){i!==this.ignored&&r(h("certificate-ignored",{reason:i},"; the one of be\
+    say:r}=this.context,{tls:s}=n;if(!s)return;let{value:o,fault:i}=ze(s.dir,nt(n,s));if(!o){i!==this.ignored&&r(h("certificate-ignored",{reason:i},"; the one of be\
     fore stays in force")),this.ignored=i;return}if(this.ignored=void 0,o.id!==this.trust.current.id)try{this.trust.putInForce(o),r(h("certificate-renewed",{id:o.id,
     expires:new Date(o.expiresAt).toISOString()}))}catch(a){this.stamp="",r(h("error",{},`certificate: ${a.message}`))}}warn(e){let{expiresAt:n}=this.trust.current,
-    r=n-Date.now();if(r>Ih||e-this.warnedAt<br)return;this.warnedAt=e;let s=Number((r/br).toFixed(1));this.context.say(h("certificate-ends",{days:s,expires:new Date(
+    r=n-Date.now();if(r>Hh||e-this.warnedAt<br)return;this.warnedAt=e;let s=Number((r/br).toFixed(1));this.context.say(h("certificate-ends",{days:s,expires:new Date(
     n).toISOString()}))}loadCertificate(){let{plan:e,say:n}=this.context,r=Object.entries(qr(this.trust.config.dir)).flat(),s=o=>{o.kind==="error"&&n(h("error",{},`\
-    the server does not take the new certificate: ${o.message}`))};this.wire.servers.link(e.me)?.ask(["CONFIG","SET",...r],s,so)}askCertificates(e){let{plan:n,settings:r}=this.
+    the server does not take the new certificate: ${o.message}`))};this.wire.servers.link(e.me)?.ask(["CONFIG","SET",...r],s,oo)}askCertificates(e){let{plan:n,settings:r}=this.
     context,s=n.hasSentinel?n.sentinels.indexOf(n.nearest):-1,o=Promise.all(n.sentinels.map(i=>this.askSentinel(i)));Promise.all([this.askServer(),o,this.isOwnAccepted()]).
-    then(([i,a,d])=>{let c=s<0?void 0:to(r.dataDir);e(i,a.map((l,u)=>u===s?{...l,id:c,untrusted:!d}:l))})}async askServer(){let{plan:e}=this.context,n=e.hasServer?this.
-    wire.servers.link(e.me):void 0,r=n&&await no(n,["CONFIG","GET","tls-cert-file"]);return r?.kind==="reply"&&C(r.reply)?pn(String(r.reply[1])):void 0}async isOwnAccepted(){
-    let{plan:e,settings:n,reach:r}=this.context;if(!e.hasSentinel||!r)return!0;let s=r(e.nearest,n.sentinelPort);return(await Ve(s,["PING"],so,Pe)).kind!=="untruste\
-    d"}async askSentinel(e){let n=this.wire.sentinels.link(e);if(!n)return{address:e,healthy:!1,away:!0};let[r,s]=await Promise.all([no(n,["SENTINEL","MASTER",this.
-    context.settings.masterName]),no(n,["CLIENT","LIST"])]);if(r.kind==="untrusted")return{address:e,healthy:!1,untrusted:!0};if(r.kind!=="reply")return{address:e,healthy:!1,
-    away:!0};let{id:o,flags:i}=ye(r.reply).master,a=/\bname=agent-tls\.([0-9a-f]{16})\b/.exec(s.kind==="reply"?String(s.reply):"");return{address:e,id:a?.[1],healthy:o!==
-    ""&&i.join(",")==="master"}}stampNow(){let e=this.context.settings.tls?.dir??"";return Object.values(L).map(n=>{let r=(0,Tc.statSync)((0,Lc.join)(e,n),{throwIfNoEntry:!1});
-    return r?`${r.ino}:${r.mtimeMs}`:"-"}).join(" ")}};function no(t,e){return new Promise(n=>t.ask(e,n,so))}var Nh=2e3,kh=5e3,Er=class{constructor(e,n,r){this.context=e;this.whenDecided=r;let{settings:s,plan:o,clock:i,trust:a,listed:d,accounts:c,passwords:l,sentinelPasswords:u,
-    say:f}=e;this.clock=i,this.wire=new vr(e);let{servers:p,sentinels:m}=this.wire,y=new En(s.dataDir);this.lifecycle=new pr(e,y,n,()=>this.driver.peers.ownIsStanding);
-    let{redis:g,sentinel:w,volume:O}=this.lifecycle,N=i.now();this.files.isUp(N)&&this.lifecycle.look(N);let V=this.lifecycle.recall(),{data:T,sentinelState:K}=this.
-    lifecycle,He={server:g.process,sentinel:w.process,data:T,sentinelState:K,promoteOrdered:!1},xe=new cr(e,z=>this.actor.inFiles("save-incarnation",z));this.driver=
-    new tr({host:this,plan:o,wire:this.wire,known:He,recalled:V,incarnation:xe});let{peers:Ue,results:Gt}=this.driver,Yt=new gn(e,m,Ue.sentinels,Gt),Cr=new yn(e,g,w,
-    O,z=>this.lifecycle.started(z));this.actor=new dn(e,p,Yt,Cr,y,Gt,z=>Ue.expireServer(z)),this.passwordChanges=ha(e).map(z=>new In(e,z,this.wire,Ue.sentinels,Yt));
-    let Qt=()=>w.process.state==="running",qt=()=>this.actor.carryOut({do:"end-sentinel"});this.renewal=a&&new Ar(e,a,this.wire,Qt,qt),this.listedChange=d&&new xn(e,
-    d,c,this.wire),o.hasSentinel&&s.engine==="valkey"&&(this.staleVotes=new bn(e,m,Qt,qt)),o.hasServer&&(this.clocks=new mr(e,p),this.memoryLimit=new hr(e,s.memory,
-    g));let wt=[Oc(e,()=>Ue.expireNearest()),o.detectNodeLoss&&o.hasServer&&xc(e,()=>this.driver.leaseRenewed()),...this.passwordChanges,this.listedChange,new On(s,
+    then(([i,a,d])=>{let c=s<0?void 0:no(r.dataDir);e(i,a.map((l,u)=>u===s?{...l,id:c,untrusted:!d}:l))})}async askServer(){let{plan:e}=this.context,n=e.hasServer?this.
 immutable: true
 ---
 apiVersion: v1
@@ -1083,192 +1083,207 @@ metadata:
     app.kubernetes.io/instance: application
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
-  name: application-agent-774739cf
+  name: application-agent-5689b0f5
 data:
   agent.cjs.part2: |
-    l,u,f),this.renewal,this.staleVotes,this.clocks,this.memoryLimit];this.chores=wt.filter(z=>!!z)}context;whenDecided;clock;counters=new wr;passwordChanges;renewal;staleVotes;clocks;memoryLimit;listedChange;decidedAt=-1/0;driver;wire;lifecycle;actor;chores;files=new B(
+    wire.servers.link(e.me):void 0,r=n&&await ro(n,["CONFIG","GET","tls-cert-file"]);return r?.kind==="reply"&&C(r.reply)?pn(String(r.reply[1])):void 0}async isOwnAccepted(){
+    let{plan:e,settings:n,reach:r}=this.context;if(!e.hasSentinel||!r)return!0;let s=r(e.nearest,n.sentinelPort);return(await Ye(s,["PING"],oo,Ie)).kind!=="untruste\
+    d"}async askSentinel(e){let n=this.wire.sentinels.link(e);if(!n)return{address:e,healthy:!1,away:!0};let[r,s]=await Promise.all([ro(n,["SENTINEL","MASTER",this.
+    context.settings.masterName]),ro(n,["CLIENT","LIST"])]);if(r.kind==="untrusted")return{address:e,healthy:!1,untrusted:!0};if(r.kind!=="reply")return{address:e,healthy:!1,
+    away:!0};let{id:o,flags:i}=ge(r.reply).master,a=/\bname=agent-tls\.([0-9a-f]{16})\b/.exec(s.kind==="reply"?String(s.reply):"");return{address:e,id:a?.[1],healthy:o!==
+    ""&&i.join(",")==="master"}}stampNow(){let e=this.context.settings.tls?.dir??"";return Object.values(L).map(n=>{let r=(0,Dc.statSync)((0,jc.join)(e,n),{throwIfNoEntry:!1});
+    return r?`${r.ino}:${r.mtimeMs}`:"-"}).join(" ")}};function ro(t,e){return new Promise(n=>t.ask(e,n,oo))}var Uh=2e3,Bh=5e3,Er=class{constructor(e,n,r){this.context=e;this.whenDecided=r;let{settings:s,plan:o,clock:i,trust:a,listed:d,accounts:c,passwords:l,sentinelPasswords:u,
+    say:f}=e;this.clock=i,this.wire=new vr(e);let{servers:p,sentinels:m}=this.wire,y=new En(s.dataDir);this.lifecycle=new pr(e,y,n,()=>this.driver.peers.ownIsStanding);
+    let{redis:g,sentinel:w,volume:O}=this.lifecycle,N=i.now();this.files.isUp(N)&&this.lifecycle.look(N);let V=this.lifecycle.recall(),{data:T,sentinelState:K}=this.
+    lifecycle,Ve={server:g.process,sentinel:w.process,data:T,sentinelState:K,promoteOrdered:!1},Re=new cr(e,z=>this.actor.inFiles("save-incarnation",z));this.driver=
+    new tr({host:this,plan:o,wire:this.wire,known:Ve,recalled:V,incarnation:Re});let{peers:We,results:Yt}=this.driver,Qt=new gn(e,m,We.sentinels,Yt),Cr=new yn(e,g,w,
+    O,z=>this.lifecycle.started(z));this.actor=new dn(e,p,Qt,Cr,y,Yt,z=>We.expireServer(z)),this.passwordChanges=ya(e).map(z=>new In(e,z,this.wire,We.sentinels,Qt));
+    let qt=()=>w.process.state==="running",Xt=()=>this.actor.carryOut({do:"end-sentinel"});this.renewal=a&&new Ar(e,a,this.wire,qt,Xt),this.listedChange=d&&new xn(e,
+    d,c,this.wire),o.hasSentinel&&s.engine==="valkey"&&(this.staleVotes=new bn(e,m,qt,Xt)),o.hasServer&&(this.clocks=new mr(e,p),this.memoryLimit=new hr(e,s.memory,
+    g));let St=[Pc(e,()=>We.expireNearest()),o.detectNodeLoss&&o.hasServer&&Ic(e,()=>this.driver.leaseRenewed()),...this.passwordChanges,this.listedChange,new On(s,
+    l,u,f),this.renewal,this.staleVotes,this.clocks,this.memoryLimit];this.chores=St.filter(z=>!!z)}context;whenDecided;clock;counters=new wr;passwordChanges;renewal;staleVotes;clocks;memoryLimit;listedChange;decidedAt=-1/0;driver;wire;lifecycle;actor;chores;files=new B(
     1e3);proxyAskedAt=-1/0;stalledAt;timer;watcher;get known(){return this.driver.known}get memory(){return this.driver.memory}get decision(){return this.driver.decision}get incarnation(){
     let{incarnation:e}=this.driver;return e&&{driver:e,passwords:this.context.passwords}}get passwordStates(){let e=this.passwordChanges.map(({of:n,status:r})=>[n,r]);
-    return{...Object.fromEntries(e),...this.listedChange?.states}}mayBeReached(e){return e==="sentinel"?this.known.sentinel.state==="running":ya(this.known,this.lifecycle.
-    hasStarted,this.stalledAt)}stalled(){this.stalledAt=this.clock.now(),this.changed()}start(){let{runDir:e}=this.context.settings;this.watcher=(0,Vt.watch)(e,{persistent:!1},
+    return{...Object.fromEntries(e),...this.listedChange?.states}}mayBeReached(e){return e==="sentinel"?this.known.sentinel.state==="running":ga(this.known,this.lifecycle.
+    hasStarted,this.stalledAt)}stalled(){this.stalledAt=this.clock.now(),this.changed()}start(){let{runDir:e}=this.context.settings;this.watcher=(0,Wt.watch)(e,{persistent:!1},
     ()=>{this.files.hurry(),this.changed()}),this.watcher.on("error",()=>this.watcher?.close()),this.driver.pass()}changed(){this.driver.changed()}askedByProxy(){this.
     proxyAskedAt=this.clock.now()}soon(e){setImmediate(e)}sleep(e,n){clearTimeout(this.timer),this.timer=setTimeout(n,Math.ceil(e))}look(e,n){this.files.isUp(n)&&this.
     lookAtFiles(e,n);let r=this.files.due;for(let s of this.chores)r=Math.min(r,s.tick(n));return e.sentinelCpu=this.wire.sentinels.cpu,e.clientsDisconnected=this.wire.
-    servers.disconnected,e.isProxied=n-this.proxyAskedAt<Nh,e.data=this.lifecycle.data,e.sentinelState=this.lifecycle.sentinelState,r}carryOut(e){this.actor.carryOut(
+    servers.disconnected,e.isProxied=n-this.proxyAskedAt<Uh,e.data=this.lifecycle.data,e.sentinelState=this.lifecycle.sentinelState,r}carryOut(e){this.actor.carryOut(
     e)}remember(e,n){this.lifecycle.remember(e,n)}say(e){this.context.say(e),this.counters.count(e)}decided(){let{known:e}=this;if(this.decidedAt=e.realNow,e.plan.hasServer){
-    let n=e.servers.get(e.plan.me);this.counters.silence(n?.pendingSince,e.now),this.counters.role(S(n,e.now-kh)?.role)}this.whenDecided()}lookAtFiles(e,n){let{runDir:r}=this.
-    context.settings;this.lifecycle.look(n);let s=(0,Vt.existsSync)((0,oo.join)(r,"hand-over.asked"));e.handOverAsked=s?e.handOverAsked??n:void 0,e.promoteOrdered=(0,Vt.existsSync)(
-    (0,oo.join)(r,"promote"))}};var io=require("node:path");var Mr=class{constructor(e,n,r){this.dir=n;this.users=r;this.path=(0,io.join)(e,"user-passwords"),this.kept=_h(k(this.path))}dir;users;path;kept;hashesOf(e){return this.
-    kept[e]??[]}look(){let e={...this.kept},n=this.users.map(r=>{let{value:s,missing:o,fault:i}=ve((0,io.join)(this.dir,r));if(s===void 0)return{user:r,changed:!1,fault:o?
+    let n=e.servers.get(e.plan.me);this.counters.silence(n?.pendingSince,e.now),this.counters.role(S(n,e.now-Bh)?.role)}this.whenDecided()}lookAtFiles(e,n){let{runDir:r}=this.
+    context.settings;this.lifecycle.look(n);let s=(0,Wt.existsSync)((0,io.join)(r,"hand-over.asked"));e.handOverAsked=s?e.handOverAsked??n:void 0,e.promoteOrdered=(0,Wt.existsSync)(
+    (0,io.join)(r,"promote"))}};var ao=require("node:path");var Mr=class{constructor(e,n,r){this.dir=n;this.users=r;this.path=(0,ao.join)(e,"user-passwords"),this.kept=Vh(_(this.path))}dir;users;path;kept;hashesOf(e){return this.
+    kept[e]??[]}look(){let e={...this.kept},n=this.users.map(r=>{let{value:s,missing:o,fault:i}=we((0,ao.join)(this.dir,r));if(s===void 0)return{user:r,changed:!1,fault:o?
     "its key is not in the Secret":i};let[a]=this.hashesOf(r),d=Qr(s);return d===a?{user:r,changed:!1}:(e[r]=a===void 0?[d]:[d,a],{user:r,changed:!0})});return n.some(
-    ({changed:r})=>r)&&(q(this.path,JSON.stringify(e)),this.kept=e),n}};function _h(t){try{return JSON.parse(t??"{}")}catch{return{}}}var Or=class{constructor(e=()=>performance.now()){this.real=e}real;stalls=0;stalledMs=0;longestStallMs=0;due=Number.POSITIVE_INFINITY;now(){return this.notice(this.
+    ({changed:r})=>r)&&(q(this.path,JSON.stringify(e)),this.kept=e),n}};function Vh(t){try{return JSON.parse(t??"{}")}catch{return{}}}var Or=class{constructor(e=()=>performance.now()){this.real=e}real;stalls=0;stalledMs=0;longestStallMs=0;due=Number.POSITIVE_INFINITY;now(){return this.notice(this.
     real())-this.stalledMs}realNow(){return this.real()}expect(e){this.due=e+this.stalledMs}notice(e){let n=e-this.due-50;return n>0&&(this.stalls++,this.stalledMs+=
-    n,this.longestStallMs=Math.max(this.longestStallMs,n),this.due=e),e}};var jc={downAfter:gt("DOWN_AFTER_MS",1,100),failoverTimeout:gt("FAILOVER_TIMEOUT_MS",1,1e3),whenEmpty:Dc("WHEN_EMPTY",["stay-down","start"]),whenEmptyAfter:gt("\
-    WHEN_EMPTY_AFTER",1e3),whenAbandoned:Dc("WHEN_ABANDONED",["promote","promote-if-certain"]),whenAbandonedAfter:gt("WHEN_ABANDONED_AFTER",1e3),minReplicas:{variable:"\
-    MIN_REPLICAS",write:t=>t,read:t=>t.number("MIN_REPLICAS",0,99)},maxLag:gt("MAX_LAG",1e3),strict:Cc("FENCE"),detectNodeLoss:Cc("DETECT_NODE_LOSS"),grace:gt("GRAC\
-    E",1e3,1)};function gt(t,e,n=0){return{variable:t,write:r=>r/e,read:r=>r.number(t,n,864e5/e)*e}}function Cc(t){return{variable:t,write:e=>e?"yes":"no",read:e=>e.
-    oneOf(t,["yes","no"])==="yes"}}function Dc(t,e){return{variable:t,write:n=>n,read:n=>n.oneOf(t,e)}}var $c=Object.keys(jc);function Fc(t){return Object.fromEntries($c.map(e=>[e,jc[e].read(t)]))}function Kc(t){return Object.fromEntries($c.map(e=>[e,t[e]]))}var Uc=require("node:net");function Hc(t,e){let n=/^(?:\[([0-9a-fA-F:.]+)\]|([^:[\],\s]+))(?::(\d{1,5}))?$/.exec(t),r=n?.[1]??n?.[2],s=Number(n?.[3]??e);return r!==void 0&&s>=1&&s<=65535?
-    {host:r,port:s}:void 0}var co=class extends Error{constructor(n){super(`environment: ${n.join("; ")}`);this.problems=n}problems};function Bc(t,e){let n=new lo(t),r=e(n);if(n.problems.
-    length>0)throw new co(n.problems);return r}var lo=class{constructor(e){this.environment=e}environment;problems=[];has(e){return this.environment[e]!==void 0}optional(e){return this.environment[e]}text(e,n=/^[^\r\n]+$/,r="\
+    n,this.longestStallMs=Math.max(this.longestStallMs,n),this.due=e),e}};var Kc={downAfter:vt("DOWN_AFTER_MS",1,100),failoverTimeout:vt("FAILOVER_TIMEOUT_MS",1,1e3),whenEmpty:Fc("WHEN_EMPTY",["stay-down","start"]),whenEmptyAfter:vt("\
+    WHEN_EMPTY_AFTER",1e3),whenAbandoned:Fc("WHEN_ABANDONED",["promote","promote-if-certain"]),whenAbandonedAfter:vt("WHEN_ABANDONED_AFTER",1e3),minReplicas:{variable:"\
+    MIN_REPLICAS",write:t=>t,read:t=>t.number("MIN_REPLICAS",0,99)},maxLag:vt("MAX_LAG",1e3),strict:$c("FENCE"),detectNodeLoss:$c("DETECT_NODE_LOSS"),grace:vt("GRAC\
+    E",1e3,1)};function vt(t,e,n=0){return{variable:t,write:r=>r/e,read:r=>r.number(t,n,864e5/e)*e}}function $c(t){return{variable:t,write:e=>e?"yes":"no",read:e=>e.
+    oneOf(t,["yes","no"])==="yes"}}function Fc(t,e){return{variable:t,write:n=>n,read:n=>n.oneOf(t,e)}}var Hc=Object.keys(Kc);function Uc(t){return Object.fromEntries(Hc.map(e=>[e,Kc[e].read(t)]))}function Bc(t){return Object.fromEntries(Hc.map(e=>[e,t[e]]))}var Wc=require("node:net");function Vc(t,e){let n=/^(?:\[([0-9a-fA-F:.]+)\]|([^:[\],\s]+))(?::(\d{1,5}))?$/.exec(t),r=n?.[1]??n?.[2],s=Number(n?.[3]??e);return r!==void 0&&s>=1&&s<=65535?
+    {host:r,port:s}:void 0}var lo=class extends Error{constructor(n){super(`environment: ${n.join("; ")}`);this.problems=n}problems};function Gc(t,e){let n=new uo(t),r=e(n);if(n.problems.
+    length>0)throw new lo(n.problems);return r}var uo=class{constructor(e){this.environment=e}environment;problems=[];has(e){return this.environment[e]!==void 0}optional(e){return this.environment[e]}text(e,n=/^[^\r\n]+$/,r="\
     not empty, and of one line"){return this.checked(e,s=>n.test(s),r)}oneOf(e,n){let r=s=>n.includes(s);return this.checked(e,r,n.map(s=>`'${s}'`).join(" or "))}number(e,n,r=999999999){
     let s=o=>/^\d{1,9}$/.test(o)&&Number(o)>=n&&Number(o)<=r;return Number(this.checked(e,s,`a whole number from ${n} to ${r}`))}port(e){return this.number(e,1,65535)}path(e){
     return this.text(e,/^\/[^\r\n]*$/,"an absolute path")}passwordFile(e){let n=this.text(e,/^(none$|\/[^\r\n]*$)/,"an absolute path, or 'none'");return n==="none"?
-    void 0:n}hosts(e){let n=s=>ao(s).length>0&&ao(s).every(Th),r=ao(this.checked(e,n,"host names or addresses with spaces between them"));return r.length>99&&this.problems.
-    push(`${e} must name at most ${99} hosts, got ${r.length}`),r}addresses(e,n){let r=o=>o.split(",").map(i=>Hc(i.trim(),n)),s=this.checked(e,o=>r(o).every(Boolean),
+    void 0:n}hosts(e){let n=s=>co(s).length>0&&co(s).every(Wh),r=co(this.checked(e,n,"host names or addresses with spaces between them"));return r.length>99&&this.problems.
+    push(`${e} must name at most ${99} hosts, got ${r.length}`),r}addresses(e,n){let r=o=>o.split(",").map(i=>Vc(i.trim(),n)),s=this.checked(e,o=>r(o).every(Boolean),
     "addresses 'host:port', separated by commas");return r(s).filter(o=>o!==void 0)}checked(e,n,r){let s=this.environment[e];return s!==void 0&&n(s)?s:(this.problems.
-    push(`${e} must be ${r}, ${s===void 0?"but is not set":`got '${s}'`}`),"")}};function ao(t){return t.split(" ").filter(e=>e!=="")}function Th(t){return(0,Uc.isIP)(
-    t)!==0||/^[a-zA-Z0-9]([a-zA-Z0-9.-]*)$/.test(t)}function Vc(t){return Bc(t,Lh)}function Lh(t){let e=t.oneOf("PARTS",["server sentinel","server","sentinel"]),n=e.includes("server"),r=e.includes("sentinel"),s=t.
+    push(`${e} must be ${r}, ${s===void 0?"but is not set":`got '${s}'`}`),"")}};function co(t){return t.split(" ").filter(e=>e!=="")}function Wh(t){return(0,Wc.isIP)(
+    t)!==0||/^[a-zA-Z0-9]([a-zA-Z0-9.-]*)$/.test(t)}function Yc(t){return Gc(t,Gh)}function Gh(t){let e=t.oneOf("PARTS",["server sentinel","server","sentinel"]),n=e.includes("server"),r=e.includes("sentinel"),s=t.
     text("POD_NAME",/^.*-\d+$/,"a name that ends in the ordinal, as a StatefulSet gives it"),o=Number(/\d+$/.exec(s)?.[0]??0),i=t.hosts("SERVERS"),a=t.hosts("SENTIN\
     ELS"),d=t.oneOf("PERSISTENT",["yes","snapshots","no"]),c=(l,u)=>{u.length===0||o<u.length||t.problems.push(`${l} must name a host for ordinal ${o}, got ${u.length}\
-    : ${u.join(" ")}`)};return n&&c("SERVERS",i),r&&c("SENTINELS",a),{...Fc(t),namespace:t.text("NAMESPACE"),podName:s,ordinal:o,topology:t.text("TOPOLOGY"),masterName:t.
+    : ${u.join(" ")}`)};return n&&c("SERVERS",i),r&&c("SENTINELS",a),{...Uc(t),namespace:t.text("NAMESPACE"),podName:s,ordinal:o,topology:t.text("TOPOLOGY"),masterName:t.
     text("MASTER_NAME",/^[\w.-]+$/,"letters, digits, dots, dashes and underscores"),engine:t.oneOf("ENGINE",["redis","valkey"]),hasServer:n,hasSentinel:r,redisPort:t.
     port("REDIS_PORT"),sentinelPort:t.port("SENTINEL_PORT"),agentPort:t.port("AGENT_PORT"),rolePort:t.port("ROLE_PORT"),bind:t.text("BIND"),local:t.text("LOCAL"),servers:i,
     sentinels:a,quorum:t.number("QUORUM",1,99),sentinelDebug:t.text("SENTINEL_DEBUG",/^\s*([A-Z-]+ \d+\s*)+$/,"names and numbers, as 'TILT-PERIOD 5000 INFO-PERIOD 1\
     000'").trim().split(/\s+/),persistent:d!=="no",snapshots:d==="snapshots",mayReceive:t.has("RECEIVE")&&t.oneOf("RECEIVE",["yes","no"])==="yes",memory:t.number("M\
-    EMORY_MIB",1)*2**20,passwordFile:t.passwordFile("PASSWORD_FILE"),sentinelPassword:Ch(t),exporter:Dh(t),tls:jh(t),users:Fh(t),usersDir:t.has("USERS_DIR")||t.has(
+    EMORY_MIB",1)*2**20,passwordFile:t.passwordFile("PASSWORD_FILE"),sentinelPassword:Yh(t),exporter:Qh(t),tls:qh(t),users:Jh(t),usersDir:t.has("USERS_DIR")||t.has(
     "DEFAULT_USER")?t.path("USERS_DIR"):void 0,configDir:t.path("CONFIG_DIR"),dataDir:t.path("DATA_DIR"),runDir:t.path("RUN_DIR"),keptDir:t.path(t.has("KEPT_DIR")?"\
-    KEPT_DIR":"RUN_DIR")}}function Ch(t){if(!t.has("SENTINEL_PASSWORD_FILE"))return"same";let e=t.passwordFile("SENTINEL_PASSWORD_FILE");return e===void 0?"none":{file:e}}
-    function Dh(t){if(t.has("EXPORTER_PASSWORDS"))return{passwordsFile:t.path("EXPORTER_PASSWORDS"),port:t.port("EXPORTER_PORT")}}function jh(t){if(!t.has("TLS_DIR"))
-    return;let e=t.oneOf("TLS_CLIENTS",["none","optional","required"]);return{dir:t.path("TLS_DIR"),clients:e,transition:$h(t)}}function $h(t){if(!t.has("TLS_TRANSI\
+    KEPT_DIR":"RUN_DIR")}}function Yh(t){if(!t.has("SENTINEL_PASSWORD_FILE"))return"same";let e=t.passwordFile("SENTINEL_PASSWORD_FILE");return e===void 0?"none":{file:e}}
+    function Qh(t){if(t.has("EXPORTER_PASSWORDS"))return{passwordsFile:t.path("EXPORTER_PASSWORDS"),port:t.port("EXPORTER_PORT")}}function qh(t){if(!t.has("TLS_DIR"))
+    return;let e=t.oneOf("TLS_CLIENTS",["none","optional","required"]);return{dir:t.path("TLS_DIR"),clients:e,transition:Xh(t)}}function Xh(t){if(!t.has("TLS_TRANSI\
     TION"))return;let e=r=>({plain:t.port(`${r}_PLAIN_PORT`),tls:t.port(`${r}_TLS_PORT`)});return{stage:t.oneOf("TLS_TRANSITION",["accept","prefer"]),redis:e("REDIS"),
-    sentinel:e("SENTINEL")}}function Fh(t){if(t.has("DEFAULT_USER"))return{default:t.oneOf("DEFAULT_USER",["closed","open","used"])}}function Wc(t){let[,e,n,r]=/^(UP|NOLB|DOWN)\b(?: (\d+)\/(\d+))?/.exec(String(t??""))??[];switch(e){case"UP":return n===r?"up":"doubted";case"NOLB":return"stoppi\
-    ng";case"DOWN":return"down";default:return}}function Gc(t,e){if(!e)return t==="up"?void 0:200;if(t!=="down")return e.certain&&t!=="stopping"?404:503}var Rr=class{waiting=new Set;get size(){
+    sentinel:e("SENTINEL")}}function Jh(t){if(t.has("DEFAULT_USER"))return{default:t.oneOf("DEFAULT_USER",["closed","open","used"])}}function Qc(t){let[,e,n,r]=/^(UP|NOLB|DOWN)\b(?: (\d+)\/(\d+))?/.exec(String(t??""))??[];switch(e){case"UP":return n===r?"up":"doubted";case"NOLB":return"stoppi\
+    ng";case"DOWN":return"down";default:return}}function qc(t,e){if(!e)return t==="up"?void 0:200;if(t!=="down")return e.certain&&t!=="stopping"?404:503}var Rr=class{waiting=new Set;get size(){
     return this.waiting.size}hold(e,n,r=250){let s=setTimeout(()=>{this.waiting.delete(o),n()},r),o={attempt:e,timer:s};return this.waiting.add(o),()=>this.end(o)}look(){
-    for(let e of this.waiting)e.attempt()&&this.end(e)}end(e){clearTimeout(e.timer),this.waiting.delete(e)}};function x(t,e,n){return{name:t,type:"gauge",help:e,samples:typeof n=="number"?[[{},n]]:n??[]}}function Fe(t,e,n){return{...x(t,e,n),type:"counter"}}function uo(t,e){
-    return`${e.filter(({samples:r})=>r.length>0).flatMap(({name:r,type:s,help:o,samples:i})=>[`# HELP ${t}${r} ${o}`,`# TYPE ${t}${r} ${s}`,...i.map(([a,d])=>`${t}${r}${Kh(
+    for(let e of this.waiting)e.attempt()&&this.end(e)}end(e){clearTimeout(e.timer),this.waiting.delete(e)}};function x(t,e,n){return{name:t,type:"gauge",help:e,samples:typeof n=="number"?[[{},n]]:n??[]}}function Ue(t,e,n){return{...x(t,e,n),type:"counter"}}function fo(t,e){
+    return`${e.filter(({samples:r})=>r.length>0).flatMap(({name:r,type:s,help:o,samples:i})=>[`# HELP ${t}${r} ${o}`,`# TYPE ${t}${r} ${s}`,...i.map(([a,d])=>`${t}${r}${zh(
     a)} ${d}`)]).join(`
     `)}
-    `}function le(t){return t?1:0}function Kh(t){let e=Object.entries(t).map(([n,r])=>`${n}="${Hh(r)}"`);return e.length===0?"":`{${e.join(",")}}`}function Hh(t){return t.
-    replace(/\\/g,"\\\\").replace(/"/g,'\\"').replace(/\n/g,"\\n")}var Yc=5e3,Uh=1e4;function Qc(t){let{known:e,memory:n,counters:r,clock:s,certificate:o,now:i}=t,a=E(e,i-Yc);return uo("redis_sentinel_agent_",[Xc(),...e.plan.hasServer?
-    Vh(t):[],...Bh(e.incarnation?.record),x("sentinels_answering","Sentinels that have told who is master within five seconds.",a.answered),x("sentinels_agreeing","\
+    `}function ue(t){return t?1:0}function zh(t){let e=Object.entries(t).map(([n,r])=>`${n}="${Zh(r)}"`);return e.length===0?"":`{${e.join(",")}}`}function Zh(t){return t.
+    replace(/\\/g,"\\\\").replace(/"/g,'\\"').replace(/\n/g,"\\n")}var Xc=5e3,ey=1e4;function Jc(t){let{known:e,memory:n,counters:r,clock:s,certificate:o,now:i}=t,a=A(e,i-Xc);return fo("redis_sentinel_agent_",[Zc(),...e.plan.hasServer?
+    ny(t):[],...ty(e.incarnation?.record),x("sentinels_answering","Sentinels that have told who is master within five seconds.",a.answered),x("sentinels_agreeing","\
     Sentinels that name the same master, of the newest configuration.",a.master===void 0?0:a.votes),x("config_epoch","The newest configuration epoch that a Sentinel\
-     tells.",Math.max(0,a.epoch)),...Jc(Gh(t)),x("last_hand_over_seconds","For how long writes stood still in the last hand-over.",Pr(n.handOver.lastMs)),Fe("failov\
+     tells.",Math.max(0,a.epoch)),...el(sy(t)),x("last_hand_over_seconds","For how long writes stood still in the last hand-over.",Pr(n.handOver.lastMs)),Ue("failov\
     ers_total","Failovers that this agent carried out, or told to all.",r.failovers),x("last_failover_timestamp_seconds","When that was last, and why.",r.lastFailover?
     [[{reason:r.lastFailover.reason},r.lastFailover.at/1e3]]:[]),x("last_failover_seconds","From the end of the server to the promotion of another, last time.",Pr(n.
-    crash.lastMs)),Fe("stalls_total","How often the agent itself did not run when it was to.",s.stalls),Fe("stalled_seconds_total","For how long it did not; that is\
-     left out of every silence.",s.stalledMs/1e3),x("longest_stall_seconds","The longest of these times.",s.longestStallMs/1e3),Fe("decisions_total","Events of the \
+    crash.lastMs)),Ue("stalls_total","How often the agent itself did not run when it was to.",s.stalls),Ue("stalled_seconds_total","For how long it did not; that is\
+     left out of every silence.",s.stalledMs/1e3),x("longest_stall_seconds","The longest of these times.",s.longestStallMs/1e3),Ue("decisions_total","Events of the \
     log that decisions came to, by their names.",[...r.decisions].map(([d,c])=>[{decision:d},c])),x("certificate_expires_timestamp_seconds","When the certificate in\
      force ends, in seconds since 1970.",o&&Date.parse(o.expires)/1e3),x("certificate_ignored","Whether the mounted certificate is not taken, as it is not valid.",o&&
-    le(o.ignored!==void 0)),x("resident_memory_bytes","Memory of the agent.",process.memoryUsage.rss())])}function qc(t,e){return uo("redis_sentinel_agent_",[Xc(),...Jc(
-    [...t].map(zc(e)))])}function Xc(){return x("build_info","The agent and the program that runs it.",[[{node:process.version},1]])}function Bh(t){return[x("phase",
-    "The phase that is recorded on the volume of this pod: 1 for the current phase.",Hn.map(e=>[{phase:e},le(t?.phase===e)])),x("load_failed","Whether the topology \
-    is receiving data and the load has failed.",le(t?.phase==="receiving"&&t.load?.state==="failed"))]}function Vh({known:t,memory:e,counters:n,room:r,clockAheadMs:s,
-    memoryLimit:o,now:i}){let a=S(R(t),i-Yc);return[x("server_up","Whether the server of this pod answers.",le(a!==void 0)),x("server_role","The role of the server \
-    of this pod: 1 for the one that it has.",[[{role:"master"},le(a?.role==="master")],[{role:"replica"},le(a?.role==="replica")]]),x("server_master_since_timestamp\
+    ue(o.ignored!==void 0)),x("resident_memory_bytes","Memory of the agent.",process.memoryUsage.rss())])}function zc(t,e){return fo("redis_sentinel_agent_",[Zc(),...el(
+    [...t].map(tl(e)))])}function Zc(){return x("build_info","The agent and the program that runs it.",[[{node:process.version},1]])}function ty(t){return[x("phase",
+    "The phase that is recorded on the volume of this pod: 1 for the current phase.",Hn.map(e=>[{phase:e},ue(t?.phase===e)])),x("load_failed","Whether the topology \
+    is receiving data and the load has failed.",ue(t?.phase==="receiving"&&t.load?.state==="failed"))]}function ny({known:t,memory:e,counters:n,room:r,clockAheadMs:s,
+    memoryLimit:o,now:i}){let a=S(R(t),i-Xc);return[x("server_up","Whether the server of this pod answers.",ue(a!==void 0)),x("server_role","The role of the server \
+    of this pod: 1 for the one that it has.",[[{role:"master"},ue(a?.role==="master")],[{role:"replica"},ue(a?.role==="replica")]]),x("server_master_since_timestamp\
     _seconds","Since when the server of this pod is master, as far as this agent has seen.",Pr(n.masterSince)),x("server_link_up","Whether the replica is linked to \
-    its master.",le(a?.role==="replica"&&a.linkUp)),x("server_offset_bytes","The replication offset of the server.",a?.offset),...Wh(t,a),Fe("server_silences_total",
+    its master.",ue(a?.role==="replica"&&a.linkUp)),x("server_offset_bytes","The replication offset of the server.",a?.offset),...ry(t,a),Ue("server_silences_total",
     "How often the server did not answer for half a second.",n.silences),x("server_longest_silence_seconds","The longest time for which it did not answer.",n.longestSilenceMs/
-    1e3),Fe("server_clients_disconnected_total","Clients that the server has disconnected, or not let in, by the limit that it names as the reason.",Object.entries(
-    t.clientsDisconnected??{}).map(([d,{count:c}])=>[{limit:d},c])),x("fenced","Whether writes are paused since the master is cut off.",le(e.durable.fenced)),x("ser\
+    1e3),Ue("server_clients_disconnected_total","Clients that the server has disconnected, or not let in, by the limit that it names as the reason.",Object.entries(
+    t.clientsDisconnected??{}).map(([d,{count:c}])=>[{limit:d},c])),x("fenced","Whether writes are paused since the master is cut off.",ue(e.durable.fenced)),x("ser\
     ver_clock_ahead_seconds","By how much the clock of the server is ahead of that of most servers.",Pr(s)),x("server_memory_limit_bytes","Memory that the container\
      of the server may take.",o),x("volume_size_bytes","Size of the volume with the data.",r?.size),x("volume_available_bytes","What is left on it.",r?.available)]}
-    function Wh({plan:t},e){if(e?.role!=="master")return[];let{offset:n,replicas:r}=e,s=i=>r.map(a=>[{ordinal:String(t.servers.indexOf(a.address))},i(a)]),o=r.filter(
-    ({online:i,lagMs:a})=>i&&a<=(t.maxLag||Uh));return[x("replicas_in_step","Replicas whose last acknowledgement is young enough to count.",o.length),x("replica_lag\
+    function ry({plan:t},e){if(e?.role!=="master")return[];let{offset:n,replicas:r}=e,s=i=>r.map(a=>[{ordinal:String(t.servers.indexOf(a.address))},i(a)]),o=r.filter(
+    ({online:i,lagMs:a})=>i&&a<=(t.maxLag||ey));return[x("replicas_in_step","Replicas whose last acknowledgement is young enough to count.",o.length),x("replica_lag\
     _seconds","Since when a replica has not acknowledged.",s(({lagMs:i})=>i/1e3)),x("replica_behind_bytes","What a replica has not acknowledged of the replication s\
-    tream.",s(i=>Math.max(0,n-i.offset)))]}function Jc(t){return[x("waiting","What of this pod waits, and for what: 1 for each.",t.map(([e])=>[e,1])),x("waiting_sec\
-    onds","For how long it has waited, for this reason or one before it.",t)]}function Gh({decision:t,waiting:e,now:n}){let r=[...e];return t?.waiting&&r.push(["ser\
-    ver",t.waiting]),r.map(zc(n))}function zc(t){return([e,{reason:n,since:r}])=>[{who:e,reason:n},Math.max(0,t-r)/1e3]}function Pr(t){return t===void 0?void 0:t/1e3}var Ir=5e3,fo=["redis","sentinel","master","replica"];function Zc(t,e,n,r){let s=e.incarnation?.record?.phase,o=s==="promoting"&&e.servers.get(e.plan.me)?.info?.
-    role==="master";if((s==="receiving"||s==="promoting")&&!o)return Yh(t,e);if(t==="sentinel")return Ke(qh(e,r));let i=Ke(Qh(e,r));if(i)return{...i,certain:e.servers.
-    get(e.plan.me)?.contact==="refused"};if(t!=="redis")return t==="master"?Xh(e,n,r):Jh(e,r)}function Yh(t,{plan:e,servers:n}){if(t==="sentinel")return;if(t!=="red\
-    is")return vt("the topology is receiving data");let r=n.get(e.me)?.contact??"unknown";return r==="answered"?void 0:Ke(`the server does not answer (${r})`)}function Qh({
+    tream.",s(i=>Math.max(0,n-i.offset)))]}function el(t){return[x("waiting","What of this pod waits, and for what: 1 for each.",t.map(([e])=>[e,1])),x("waiting_sec\
+    onds","For how long it has waited, for this reason or one before it.",t)]}function sy({decision:t,waiting:e,now:n}){let r=[...e];return t?.waiting&&r.push(["ser\
+    ver",t.waiting]),r.map(tl(n))}function tl(t){return([e,{reason:n,since:r}])=>[{who:e,reason:n},Math.max(0,t-r)/1e3]}function Pr(t){return t===void 0?void 0:t/1e3}var Ir=5e3,po=["redis","sentinel","master","replica"];function nl(t,e,n,r){let s=e.incarnation?.record?.phase,o=s==="promoting"&&e.servers.get(e.plan.me)?.info?.
+    role==="master";if((s==="receiving"||s==="promoting")&&!o)return oy(t,e);if(t==="sentinel")return Be(ay(e,r));let i=Be(iy(e,r));if(i)return{...i,certain:e.servers.
+    get(e.plan.me)?.contact==="refused"};if(t!=="redis")return t==="master"?dy(e,n,r):cy(e,r)}function oy(t,{plan:e,servers:n}){if(t==="sentinel")return;if(t!=="red\
+    is")return wt("the topology is receiving data");let r=n.get(e.me)?.contact??"unknown";return r==="answered"?void 0:Be(`the server does not answer (${r})`)}function iy({
     plan:t,servers:e},n){if(!t.hasServer)return"there is no server in this pod";let r=e.get(t.me);if(!r?.info||r.contact!=="answered")return`the server does not ans\
     wer (${r?.contact??"unknown"})`;let{info:s,infoAt:o}=r;if(n-o>Ir)return`the server has not answered for ${Math.round((n-o)/1e3)} s`;if(s.loading)return"the serv\
     er reads its file, or a copy from its master";if(s.role!=="master")return s.linkUp?s.syncing?"the replica receives a full copy":void 0:`the replica has no link \
-    to its master ${s.master}`}function qh({plan:t,sentinels:e},n){if(!t.hasSentinel)return"there is no Sentinel in this pod";let r=e.get(t.nearest);return!r?.view||
+    to its master ${s.master}`}function ay({plan:t,sentinels:e},n){if(!t.hasSentinel)return"there is no Sentinel in this pod";let r=e.get(t.nearest);return!r?.view||
     r.contact!=="answered"?`the Sentinel does not answer (${r?.contact??"unknown"})`:n-r.viewAt>Ir?`the Sentinel has not answered for ${Math.round((n-r.viewAt)/1e3)}\
-     s`:r.view.master===""?"the Sentinel names no master":void 0}function Xh(t,e,n){let{plan:r}=t;if(t.servers.get(r.me)?.info?.role!=="master")return vt("the serve\
-    r is a replica");if(e.durable.fenced)return vt("the master is cut off: its writes are paused");if(e.handOver.phase!==void 0)return vt("a hand-over is at work");
-    let s=E(t,n-Ir),o=b(r.sentinels.length);if(s.answered<o)return Ke(`${s.answered} of ${r.sentinels.length} Sentinels answer, ${o} must`);if(s.master===void 0)return Ke(
-    "the Sentinels name two masters");if(s.master!==r.me)return vt(`the Sentinels name ${s.master}`);if(!(s.votes>=o))return Ke(`${s.votes} of ${r.sentinels.length}\
-     Sentinels name this server`)}function Jh(t,e){let{plan:n}=t,r=t.servers.get(n.me)?.info;if(r?.role!=="replica")return vt("the server is the master");let s=E(t,
-    e-Ir).master;return s===r.master?void 0:Ke(`the replica follows ${r.master}, the Sentinels name ${s}`)}function vt(t){return{reason:t,certain:!0}}function Ke(t){
-    return t===void 0?void 0:{reason:t,certain:!1}}var nl=require("node:crypto");var el=require("node:crypto");function tl(t,e){return(0,el.createHmac)("sha256",e).update(t).digest("hex")}var zh=2e3;async function rl({request:t,query:e},n,r){if(!n?.driver.status)return{status:503,body:"The agent has not inspected its volume yet."};if(t.method==="\
-    POST")return Zh(t,n);let{driver:s}=n,o=e.get("after"),i=()=>s.status?.nonce!==o;return i()||await new Promise(a=>{let d=()=>(i()&&a(),i());t.socket.once("close",
-    r.hold(d,a,zh))}),sr(s.status)}async function Zh(t,{driver:e,passwords:n}){if(Number(t.headers["content-length"])>8192)return{status:413,body:`An order must not\
-     exceed ${8192} bytes.`};try{let{text:r,value:s}=await dr(t);if(!ey(r,String(t.headers[Za]),n))return{status:401,body:"The signature is invalid. Sign the order \
-    with the topology's password."};let o=Gd(s),i=await new Promise(a=>e.submit(o,a));return i.refusal!==void 0?{...sr(i),status:409}:{...sr(i),status:i.phase==="pr\
-    omoting"?202:200}}catch(r){return{status:400,body:`The order is invalid: ${r.message}.`}}}function ey(t,e,{used:n,accepted:r}){let s=[n,r].filter(a=>a!==void 0),
-    o=s.length===0?[""]:s.flatMap(a=>[a,xt(a,"replication")]),i=Buffer.from(e);return o.some(a=>{let d=Buffer.from(tl(t,a));return d.length===i.length&&(0,nl.timingSafeEqual)(
-    d,i)})}function sl({port:t,bind:e,pages:n,held:r}){let s=o=>{rl(o,n.incarnation(),r).then(i=>Ft(o.response,i))};return Vd({port:t,host:e.startsWith("*")?void 0:e.split(
-    " ")[0],signedPost:{[dt]:s},get:{[dt]:s,"/livez":()=>rr(n.livez()),"/startedz":()=>rr(n.startedz()),"/readyz":o=>ry(o,n,r),"/metrics":()=>Wd(n.metrics()),"/stat\
-    us":()=>({status:200,body:yo(n.status()),contentType:"application/json"})}})}function ry({query:t,request:e,response:n},r,s){let o=fo.find(u=>u===t.get("of"));if(!o)
-    return{status:400,body:`'of' must be one of ${fo.join(", ")}, got '${t.get("of")??""}'`};let i=()=>rr(r.readyz(o)?.reason),a=Wc(e.headers["x-haproxy-server-stat\
-    e"]);if(!a)return i();r.proxyAsks(o);let d=t.get("unsure")==="404",c=()=>{let u=r.readyz(o),f=Gc(a,u&&{...u,certain:u.certain||d});return f!==void 0&&Ft(n,{status:f,
-    body:u?.reason??"ok"}),f!==void 0};if(c())return;let l=s.hold(c,()=>Ft(n,i()),d?4e3:250);e.socket.once("close",l)}function ol(t,{servers:e,sentinels:n}){let{namespace:r,topology:s,ordinal:o,hasServer:i,hasSentinel:a}=t;return{...Kc(t),ordinal:o,hasServer:i,hasSentinel:a,me:(i?
-    e:n)[o],servers:e,sentinels:n,nearest:n[a?o:o%n.length],electorId:Zr(r,s,"agent",o),sentinelIds:n.map((d,c)=>Zr(r,s,c)),persistent:t.persistent}}var il=require("node:fs/promises"),Nr=class{constructor(e){this.folder=e}folder;last;isLooking=!1;read(){return this.isLooking||this.look(),this.last}async look(){
-    this.isLooking=!0;try{let{bsize:e,blocks:n,bavail:r}=await(0,il.statfs)(this.folder);this.last={size:e*n,available:e*r}}catch{this.last=void 0}this.isLooking=!1}};var cl=require("node:fs"),po=require("node:path");var al=require("node:http"),dl=require("node:stream/consumers");var sy=3e3;async function kr({local:t,agentPort:e}){return(0,dl.text)(await or((0,al.request)({host:t,port:e,path:"/status",timeout:sy})))}var oy=1e3;async function ll(t,e=!1){let{runDir:n,keptDir:r,podName:s,redisPort:o}=t,i=Ht(t.dataDir),a=i?.phase==="receiving"||i?.phase==="promoting";a&&await iy(
-    t,e);let d=ts(t);if(!d)throw new Error("the pod's agent has not found its addresses yet (see its log); nothing was done");let c=t.passwordFile,l=c===void 0?ge.none():
-    ge.load(r,ve(c));if(!l)throw new Error("there is no password yet; nothing was done");let u=ay(t,d);for(let p of mn(t,d).servers){let m=l.accepted===void 0?[l.used]:
-    [l.used,l.accepted];for(let y of m){let g=await Ve({...u(p,o),...j(t,"agent",y)},["INFO","replication"],oy,Pe);if(g.kind==="reply"&&Zt(String(g.reply))?.role===
-    "master")throw new Error(`${p} is master: nothing to promote; for a planned switch delete its pod, the hand-over loses nothing`);if(g.kind!=="denied")break}}let f=(0,cl.existsSync)(
-    (0,po.join)(n,"redis.waiting"));if(!a&&!f&&!new yt(n).read().durable?.candidate)throw new Error("the server of this pod is not waiting to start, and no candidat\
-    e (see the log of the agent); nothing was done");return Be((0,po.join)(n,"promote"),""),h("promote",{pod:s},": ordered; follow the log of this pod's agent")}async function iy(t,e){
+     s`:r.view.master===""?"the Sentinel names no master":void 0}function dy(t,e,n){let{plan:r}=t;if(t.servers.get(r.me)?.info?.role!=="master")return wt("the serve\
+    r is a replica");if(e.durable.fenced)return wt("the master is cut off: its writes are paused");if(e.handOver.phase!==void 0)return wt("a hand-over is at work");
+    let s=A(t,n-Ir),o=b(r.sentinels.length);if(s.answered<o)return Be(`${s.answered} of ${r.sentinels.length} Sentinels answer, ${o} must`);if(s.master===void 0)return Be(
+    "the Sentinels name two masters");if(s.master!==r.me)return wt(`the Sentinels name ${s.master}`);if(!(s.votes>=o))return Be(`${s.votes} of ${r.sentinels.length}\
+     Sentinels name this server`)}function cy(t,e){let{plan:n}=t,r=t.servers.get(n.me)?.info;if(r?.role!=="replica")return wt("the server is the master");let s=A(t,
+    e-Ir).master;return s===r.master?void 0:Be(`the replica follows ${r.master}, the Sentinels name ${s}`)}function wt(t){return{reason:t,certain:!0}}function Be(t){
+    return t===void 0?void 0:{reason:t,certain:!1}}var ol=require("node:crypto");var rl=require("node:crypto");function sl(t,e){return(0,rl.createHmac)("sha256",e).update(t).digest("hex")}var ly=2e3;async function il({request:t,query:e},n,r){if(!n?.driver.status)return{status:503,body:"The agent has not inspected its volume yet."};if(t.method==="\
+    POST")return uy(t,n);let{driver:s}=n,o=e.get("after"),i=()=>s.status?.nonce!==o;return i()||await new Promise(a=>{let d=()=>(i()&&a(),i());t.socket.once("close",
+    r.hold(d,a,ly))}),sr(s.status)}async function uy(t,{driver:e,passwords:n}){if(Number(t.headers["content-length"])>8192)return{status:413,body:`An order must not\
+     exceed ${8192} bytes.`};try{let{text:r,value:s}=await dr(t);if(!fy(r,String(t.headers[nd]),n))return{status:401,body:"The signature is invalid. Sign the order \
+    with the topology's password."};let o=qd(s),i=await new Promise(a=>e.submit(o,a));return i.refusal!==void 0?{...sr(i),status:409}:{...sr(i),status:i.phase==="pr\
+    omoting"?202:200}}catch(r){return{status:400,body:`The order is invalid: ${r.message}.`}}}function fy(t,e,{used:n,accepted:r}){let s=[n,r].filter(a=>a!==void 0),
+    o=s.length===0?[""]:s.flatMap(a=>[a,Pt(a,"replication")]),i=Buffer.from(e);return o.some(a=>{let d=Buffer.from(sl(t,a));return d.length===i.length&&(0,ol.timingSafeEqual)(
+    d,i)})}function al({port:t,bind:e,pages:n,held:r}){let s=o=>{il(o,n.incarnation(),r).then(i=>Kt(o.response,i))};return Yd({port:t,host:e.startsWith("*")?void 0:e.split(
+    " ")[0],signedPost:{[ct]:s},get:{[ct]:s,"/livez":()=>rr(n.livez()),"/startedz":()=>rr(n.startedz()),"/readyz":o=>hy(o,n,r),"/metrics":()=>Qd(n.metrics()),"/stat\
+    us":()=>({status:200,body:go(n.status()),contentType:"application/json"})}})}function hy({query:t,request:e,response:n},r,s){let o=po.find(u=>u===t.get("of"));if(!o)
+    return{status:400,body:`'of' must be one of ${po.join(", ")}, got '${t.get("of")??""}'`};let i=()=>rr(r.readyz(o)?.reason),a=Qc(e.headers["x-haproxy-server-stat\
+    e"]);if(!a)return i();r.proxyAsks(o);let d=t.get("unsure")==="404",c=()=>{let u=r.readyz(o),f=qc(a,u&&{...u,certain:u.certain||d});return f!==void 0&&Kt(n,{status:f,
+    body:u?.reason??"ok"}),f!==void 0};if(c())return;let l=s.hold(c,()=>Kt(n,i()),d?4e3:250);e.socket.once("close",l)}function dl(t,{servers:e,sentinels:n}){let{namespace:r,topology:s,ordinal:o,hasServer:i,hasSentinel:a}=t;return{...Bc(t),ordinal:o,hasServer:i,hasSentinel:a,me:(i?
+    e:n)[o],servers:e,sentinels:n,nearest:n[a?o:o%n.length],electorId:Zr(r,s,"agent",o),sentinelIds:n.map((d,c)=>Zr(r,s,c)),persistent:t.persistent}}var cl=require("node:fs/promises"),Nr=class{constructor(e){this.folder=e}folder;last;isLooking=!1;read(){return this.isLooking||this.look(),this.last}async look(){
+    this.isLooking=!0;try{let{bsize:e,blocks:n,bavail:r}=await(0,cl.statfs)(this.folder);this.last={size:e*n,available:e*r}}catch{this.last=void 0}this.isLooking=!1}};var fl=require("node:fs"),mo=require("node:path");var ll=require("node:http"),ul=require("node:stream/consumers");var yy=3e3;async function kr({local:t,agentPort:e}){return(0,ul.text)(await or((0,ll.request)({host:t,port:e,path:"/status",timeout:yy})))}var gy=1e3;async function pl(t,e=!1){let{runDir:n,keptDir:r,podName:s,redisPort:o}=t,i=Ut(t.dataDir),a=i?.phase==="receiving"||i?.phase==="promoting";a&&await vy(
+    t,e);let d=ts(t);if(!d)throw new Error("the pod's agent has not found its addresses yet (see its log); nothing was done");let c=t.passwordFile,l=c===void 0?ve.none():
+    ve.load(r,we(c));if(!l)throw new Error("there is no password yet; nothing was done");let u=wy(t,d);for(let p of mn(t,d).servers){let m=l.accepted===void 0?[l.used]:
+    [l.used,l.accepted];for(let y of m){let g=await Ye({...u(p,o),...j(t,"agent",y)},["INFO","replication"],gy,Ie);if(g.kind==="reply"&&Zt(String(g.reply))?.role===
+    "master")throw new Error(`${p} is master: nothing to promote; for a planned switch delete its pod, the hand-over loses nothing`);if(g.kind!=="denied")break}}let f=(0,fl.existsSync)(
+    (0,mo.join)(n,"redis.waiting"));if(!a&&!f&&!new gt(n).read().durable?.candidate)throw new Error("the server of this pod is not waiting to start, and no candidat\
+    e (see the log of the agent); nothing was done");return Ge((0,mo.join)(n,"promote"),""),h("promote",{pod:s},": ordered; follow the log of this pod's agent")}async function vy(t,e){
     if(!t.hasServer||t.ordinal!==0)throw new Error("The topology is receiving data, and only server 0 can end that. Run promote in its pod.");let{incarnation:n}=JSON.
     parse(await kr(t));if(n?.phase!=="receiving")throw new Error("The agent is starting, or is already promoting. Try again.");if(n.attached)throw new Error("A move\
     r or a restore Job is still attached. Use cutover, or remove migrateFrom or restore and wait 30 s.");let{load:r}=n;if(r&&r.state!=="complete"&&!e){let s=r.problem===
-    void 0?"":` (${r.problem})`;throw new Error(`The copy of ${r.source} is incomplete${s}. Run 'promote --incomplete' to use the partial data anyway.`)}}function ay(t,e){
-    let{tls:n,runDir:r,local:s}=t,o=(c,l)=>({host:c,port:l});if(!n)return o;let{value:i,fault:a}=qe(n.dir,Ze(t,n));if(!i)throw new Error(`tls: ${a}; nothing was don\
-    e`);return hn(t,new ze({tls:n,runDir:r,local:s},i),e)??o}function ul(t,e=process.stdout){return n=>{e.write(`${JSON.stringify({time:new Date().toISOString(),program:t,...n})}
-    `)}}var dy=3e4,cy=32,ly=ul("agent",process.stderr);function ne(t){ly({event:t.name,...t.fields,message:go(t)})}var _r=class{constructor(e,n=ne){this.now=e;this.tell=
+    void 0?"":` (${r.problem})`;throw new Error(`The copy of ${r.source} is incomplete${s}. Run 'promote --incomplete' to use the partial data anyway.`)}}function wy(t,e){
+    let{tls:n,runDir:r,local:s}=t,o=(c,l)=>({host:c,port:l});if(!n)return o;let{value:i,fault:a}=ze(n.dir,nt(t,n));if(!i)throw new Error(`tls: ${a}; nothing was don\
+    e`);return hn(t,new tt({tls:n,runDir:r,local:s},i),e)??o}function ml(t,e=process.stdout){return n=>{e.write(`${JSON.stringify({time:new Date().toISOString(),program:t,...n})}
+    `)}}var Sy=3e4,by=32,Ay=ml("agent",process.stderr);function ne(t){Ay({event:t.name,...t.fields,message:vo(t)})}var _r=class{constructor(e,n=ne){this.now=e;this.tell=
     n}now;tell;reasons=new Map;saidAt=new Map;because(e,n,r="waiting"){let s=this.now(),o=this.reasons.get(e);if(o?.reason!==n&&this.reasons.set(e,{reason:n,since:o?.
-    since??s}),s-(this.saidAt.get(n)??Number.NEGATIVE_INFINITY)<dy)return;this.saidAt.delete(n),this.saidAt.set(n,s);let[i]=this.saidAt.keys();this.saidAt.size>cy&&
-    i!==void 0&&this.saidAt.delete(i),this.tell(h(r,{},n))}over(e){this.reasons.delete(e)}all(e){return{...e&&{server:e},...Object.fromEntries(this.reasons)}}};var fl=require("node:net");function pl(t){let e=t("master");return e?t("replica")?e.certain?"none":"unsure":"replica":"master"}var uy=5e3,fy=2e3,py=1024,Tr=class{constructor(e){
-    this.role=e}role;listeners=new Set;server;said="unsure";async serve(e,n){let r=(0,fl.createServer)({noDelay:!0,keepAlive:!0,keepAliveInitialDelay:6e4},s=>this.welcome(
-    s));r.maxConnections=fy,await new Promise((s,o)=>{r.once("error",o),r.listen({port:e,...n.startsWith("*")?{}:{host:n.split(" ")[0]}},s)}),setInterval(()=>this.tell(),
-    uy).unref(),this.server=r}look(){this.listeners.size>0&&this.role()!==this.said&&this.tell()}close(){this.server?.close();for(let e of this.listeners)e.destroy()}tell(){
-    if(this.listeners.size!==0){this.said=this.role();for(let e of this.listeners)e.writableLength>py?e.destroy():e.write(`${this.said}
+    since??s}),s-(this.saidAt.get(n)??Number.NEGATIVE_INFINITY)<Sy)return;this.saidAt.delete(n),this.saidAt.set(n,s);let[i]=this.saidAt.keys();this.saidAt.size>by&&
+    i!==void 0&&this.saidAt.delete(i),this.tell(h(r,{},n))}over(e){this.reasons.delete(e)}all(e){return{...e&&{server:e},...Object.fromEntries(this.reasons)}}};var hl=require("node:net");function yl(t){let e=t("master");return e?t("replica")?e.certain?"none":"unsure":"replica":"master"}var Ey=5e3,My=2e3,Oy=1024,Tr=class{constructor(e){
+    this.role=e}role;listeners=new Set;server;said="unsure";async serve(e,n){let r=(0,hl.createServer)({noDelay:!0,keepAlive:!0,keepAliveInitialDelay:6e4},s=>this.welcome(
+    s));r.maxConnections=My,await new Promise((s,o)=>{r.once("error",o),r.listen({port:e,...n.startsWith("*")?{}:{host:n.split(" ")[0]}},s)}),setInterval(()=>this.tell(),
+    Ey).unref(),this.server=r}look(){this.listeners.size>0&&this.role()!==this.said&&this.tell()}close(){this.server?.close();for(let e of this.listeners)e.destroy()}tell(){
+    if(this.listeners.size!==0){this.said=this.role();for(let e of this.listeners)e.writableLength>Oy?e.destroy():e.write(`${this.said}
     `)}}welcome(e){e.on("error",()=>e.destroy()),e.on("close",()=>this.listeners.delete(e)),e.on("data",({length:n})=>n>1&&e.destroy()),this.listeners.add(e),this.role()!==
     this.said?this.tell():e.write(`${this.said}
-    `)}};var Wt=require("node:net");var my={connections:2e3,firstByteMs:1e4,waitingBytes:24*1024*1024,farewellMs:1e4,tryMs:50},hy=22,yy=3e5,gy=4,vy=511,Lr=class{constructor(e){this.props=e;this.limits=
-    {...my,...e.limits},this.beat=setInterval(()=>this.endIfStalled(),e.staleMs/gy)}props;server;limits;pairs=new Set;waitingBytes=0;timer;probing;ended=!1;fault;ranAt=performance.
+    `)}};var Gt=require("node:net");var xy={connections:2e3,firstByteMs:1e4,waitingBytes:24*1024*1024,farewellMs:1e4,tryMs:50},Ry=22,Py=3e5,Iy=4,Ny=511,Lr=class{constructor(e){this.props=e;this.limits=
+    {...xy,...e.limits},this.beat=setInterval(()=>this.endIfStalled(),e.staleMs/Iy)}props;server;limits;pairs=new Set;waitingBytes=0;timer;probing;ended=!1;fault;ranAt=performance.
     now();beat;start(){this.tryToOpen()}get of(){return this.props.of}get isOpen(){return this.server?.listening===!0}get status(){return{open:this.isOpen,connections:this.
     pairs.size}}end(){this.ended=!0,clearTimeout(this.timer),clearInterval(this.beat),this.close()}endIfStalled(){let e=performance.now(),n=e-this.ranAt>this.props.
     staleMs;return this.ranAt=e,n?(this.props.stalled(),this.server&&(this.close(),this.tryToOpen()),!0):!1}async tryToOpen(){this.ended||this.server||(this.props.mayOpen()&&
     await this.engineListens()&&await this.open(),!this.server&&!this.ended&&(this.timer=setTimeout(()=>this.tryToOpen(),this.limits.tryMs)))}open(){let{port:e,bind:n}=this.
-    props,s=(0,Wt.createServer)({allowHalfOpen:!0,noDelay:!0,keepAlive:!0,keepAliveInitialDelay:yy},o=>this.admit(o));return s.maxConnections=this.limits.connections,
+    props,s=(0,Gt.createServer)({allowHalfOpen:!0,noDelay:!0,keepAlive:!0,keepAliveInitialDelay:Py},o=>this.admit(o));return s.maxConnections=this.limits.connections,
     this.server=s,new Promise(o=>{s.on("error",a=>{this.tell(a.message),!s.listening&&(this.server===s&&(this.server=void 0),o())});let i=n.startsWith("*")?{}:{host:n.
-    split(" ")[0]};s.listen({port:e,backlog:vy,...i},()=>{this.fault=void 0,o()})})}tell(e){e!==this.fault&&this.props.say(h("error",{},`door of=${this.props.of} ${e}`)),
+    split(" ")[0]};s.listen({port:e,backlog:Ny,...i},()=>{this.fault=void 0,o()})})}tell(e){e!==this.fault&&this.props.say(h("error",{},`door of=${this.props.of} ${e}`)),
     this.fault=e}close(){let{server:e}=this;this.server=void 0,e?.listening?e.close():e?.once("listening",()=>e.close());for(let n of this.pairs)n.destroy()}admit(e){
-    let{inside:n}=this.props,r=new mo(e,n,this.limits,{ended:()=>this.pairs.delete(r),engineEnded:()=>this.look(),endIfStalled:()=>this.endIfStalled(),waits:s=>{this.
+    let{inside:n}=this.props,r=new ho(e,n,this.limits,{ended:()=>this.pairs.delete(r),engineEnded:()=>this.look(),endIfStalled:()=>this.endIfStalled(),waits:s=>{this.
     waitingBytes+=s},isFull:()=>this.waitingBytes>this.limits.waitingBytes});this.pairs.add(r)}async look(){await this.engineListens()||!this.server||(this.close(),
-    await this.tryToOpen())}engineListens(){return this.probing??=wy(this.props.inside).finally(()=>{this.probing=void 0}),this.probing}};function wy({host:t,plain:e}){
-    return new Promise(n=>{let r=(0,Wt.connect)({host:t,port:e}),s=i=>{clearTimeout(o),r.destroy(),n(i)},o=setTimeout(()=>s(!0),1e3);r.once("connect",()=>s(!0)),r.once(
-    "error",({code:i})=>s(i!=="ECONNREFUSED"&&i!=="ECONNRESET"))})}var mo=class{constructor(e,n,r,s){this.outer=e;this.inside=n;this.limits=r;this.events=s;this.timer=
+    await this.tryToOpen())}engineListens(){return this.probing??=ky(this.props.inside).finally(()=>{this.probing=void 0}),this.probing}};function ky({host:t,plain:e}){
+    return new Promise(n=>{let r=(0,Gt.connect)({host:t,port:e}),s=i=>{clearTimeout(o),r.destroy(),n(i)},o=setTimeout(()=>s(!0),1e3);r.once("connect",()=>s(!0)),r.once(
+    "error",({code:i})=>s(i!=="ECONNREFUSED"&&i!=="ECONNRESET"))})}var ho=class{constructor(e,n,r,s){this.outer=e;this.inside=n;this.limits=r;this.events=s;this.timer=
     setTimeout(()=>this.destroy(),r.firstByteMs),e.on("error",()=>this.destroy()),e.once("close",()=>this.destroy()),e.once("end",()=>{this.inner||this.destroy()}),
     e.once("data",o=>this.lead(o))}outer;inside;limits;events;inner;timer;waiting=0;isOver=!1;isLeaving=!1;destroy(){this.isOver||(this.isOver=!0,clearTimeout(this.
     timer),this.outer.destroy(),this.inner?.destroy(),this.events.waits(-this.waiting),this.events.ended())}lead(e){clearTimeout(this.timer);let{host:n,plain:r,tls:s}=this.
-    inside,{outer:o}=this,i=e[0]===hy?s:r,a=(0,Wt.connect)({host:n,port:i,noDelay:!0,allowHalfOpen:!0});this.inner=a,a.on("error",()=>this.engineEnds()),a.once("end",
+    inside,{outer:o}=this,i=e[0]===Ry?s:r,a=(0,Gt.connect)({host:n,port:i,noDelay:!0,allowHalfOpen:!0});this.inner=a,a.on("error",()=>this.engineEnds()),a.once("end",
     ()=>this.engineEnds()),a.once("close",()=>this.engineEnds()),this.pass(a,e,o),o.on("data",d=>this.pass(a,d,o)),o.once("end",()=>a.end()),a.on("data",d=>this.pass(
     o,d,a))}pass(e,n,r){if(this.events.endIfStalled()||e.write(n))return;r.pause();let s=e.writableLength;if(this.waiting+=s,this.events.waits(s),this.events.isFull()){
     this.destroy();return}e.once("drain",()=>{this.isOver||(this.waiting-=s,this.events.waits(-s),r.resume())})}engineEnds(){if(this.isOver||this.isLeaving)return;this.
     isLeaving=!0;let{outer:e}=this;(e.readableEnded?Promise.resolve():this.events.engineEnded()).then(()=>{if(this.isOver)return;let r=setTimeout(()=>this.destroy(),
-    this.limits.farewellMs);e.once("close",()=>clearTimeout(r)),e.destroySoon()})}};var ml=500,Sy=3e4,by={reason:"nobody is led to it yet",certain:!1},Ay="usage: agent.cjs [promote [--incomplete] | status]";async function Ey(t){let e=Vc(process.
-    env);if(t.length===0)return My(e);if(!["promote","promote --incomplete","status"].includes(t.join(" ")))throw new Error(`${Ay}, got '${t.join(" ")}'`);t[0]==="p\
-    romote"?ne(await ll(e,t.length>1)):process.stdout.write(await kr(e))}async function My(t){sa(t,ne);let e=new Or,n=new _r(()=>e.realNow()),r=new Rr,s,o={hasNames:!1},
-    i=[],a=t.hasServer&&t.persistent?new Nr(t.dataDir):void 0,d=Py(e,n,{start:o,volume:a,doors:i,transition:t.tls?.transition?.stage},()=>s);await sl({port:t.agentPort,
-    bind:t.bind,pages:d,held:r});let c=new Tr(()=>pl(d.readyz));t.hasServer&&await c.serve(t.rolePort,t.bind);let l=()=>Di({settings:t,say:ne,waiting:xe=>n.because(
-    "agent",xe)}),u=t.tls&&await l();u&&ji(t,u),o.hasNames=!0;let f=await hl(t,t.passwordFile,"passwords",n),p=await xy(t,f,n),m=await Ry(t,n),y=u??await l();n.over(
-    "agent");let g=mn(t,y),w=ol(t,g),O=ac(t,y,g),N=hn(t,m,y),{usersDir:V,keptDir:T}=t,K=V===void 0?void 0:new Mr(T,V,Yo(t)),He=new en(t,f,K);s=new Er({settings:t,plan:w,
-    passwords:f,sentinelPasswords:p,trust:m,reach:N,memberNames:O,accounts:He,listed:K,clock:e,say:ne,changed:()=>s?.changed()},n,()=>{r.look(),c.look()}),ne(h("wat\
-    ching-over",{me:w.me,ordinal:w.ordinal,parts:`${t.hasServer?"server":""}${t.hasSentinel?" sentinel":""}`})),s.start(),i.push(...Oy(t,s));for(let xe of i)xe.start()}
-    function Oy(t,e){let{bind:n,redisPort:r,sentinelPort:s,hasServer:o,hasSentinel:i,downAfter:a}=t,d={bind:n,staleMs:a,say:ne,stalled:()=>e.stalled()},c=(l,u)=>{let f=Ui(
-    t,l);return f?[new Lr({...d,of:l,port:u,inside:f,mayOpen:()=>e.mayBeReached(l)})]:[]};return[...o?c("redis",r):[],...i?c("sentinel",s):[]]}async function xy(t,e,n){
-    let{sentinelPassword:r}=t;return r==="same"?e:hl(t,r==="none"?void 0:r.file,"sentinel-passwords",n)}async function hl(t,e,n,r){if(e===void 0)return ge.none();for(;;){
-    let s=ve(e),o=ge.load(t.keptDir,s,n);if(o)return o;r.because("agent",s.missing?ma:`password: ${s.fault}`,s.missing?"waiting":"error"),await new Promise(i=>setTimeout(
-    i,ml))}}async function Ry(t,e){let{tls:n,runDir:r,local:s}=t;if(n)for(;;){let{value:o,fault:i="",missing:a}=qe(n.dir,Ze(t,n));if(o)return t.exporter!==void 0&&_e(
-    t)&&!ai(o,s)&&ne(h("error",{},`certificate: it does not hold ${s}, so the exporter of this pod cannot ask its server`)),new ze({tls:n,runDir:r,local:s},o);e.because(
-    "agent",`tls: ${i}`,a?"waiting":"error"),await new Promise(d=>setTimeout(d,ml))}}function Py(t,e,{start:n,volume:r,doors:s,transition:o},i){let a=()=>e.reasons.
-    get("agent")?.reason??"the agent is starting";return{livez(){let d=i(),c=d?t.realNow()-d.decidedAt:0;return c>Sy?`no decision for ${Math.round(c/1e3)} s`:void 0},
-    startedz:()=>n.hasNames?void 0:a(),readyz(d){let c=i();if(!c)return{reason:a(),certain:!1};let l=Zc(d,c.known,c.memory,t.now()),u=s.find(f=>f.of===(d==="sentine\
-    l"?d:"redis"));return l??(u?.isOpen===!1?by:void 0)},incarnation:()=>i()?.incarnation,proxyAsks(d){d==="master"&&i()?.askedByProxy()},metrics(){let d=i(),c=r?.read();
-    if(!d)return qc(e.reasons,t.realNow());let{known:l,memory:u,decision:f,counters:p,renewal:m}=d,y=m?.status;return Qc({known:l,memory:u,decision:f,counters:p,clock:t,
+    this.limits.farewellMs);e.once("close",()=>clearTimeout(r)),e.destroySoon()})}};var gl=500,_y=3e4,Ty={reason:"nobody is led to it yet",certain:!1},Ly="usage: agent.cjs [promote [--incomplete] | status]";async function Cy(t){let e=Yc(process.
+    env);if(t.length===0)return Dy(e);if(!["promote","promote --incomplete","status"].includes(t.join(" ")))throw new Error(`${Ly}, got '${t.join(" ")}'`);t[0]==="p\
+    romote"?ne(await pl(e,t.length>1)):process.stdout.write(await kr(e))}async function Dy(t){oa(t,ne);let e=new Or,n=new _r(()=>e.realNow()),r=new Rr,s,o={hasNames:!1},
+    i=[],a=t.hasServer&&t.persistent?new Nr(t.dataDir):void 0,d=Ky(e,n,{start:o,volume:a,doors:i,transition:t.tls?.transition?.stage},()=>s);await al({port:t.agentPort,
+    bind:t.bind,pages:d,held:r});let c=new Tr(()=>yl(d.readyz));t.hasServer&&await c.serve(t.rolePort,t.bind);let l=()=>ji({settings:t,say:ne,waiting:Re=>n.because(
+    "agent",Re)}),u=t.tls&&await l();u&&$i(t,u),o.hasNames=!0;let f=await vl(t,t.passwordFile,"passwords",n),p=await $y(t,f,n),m=await Fy(t,n),y=u??await l();n.over(
+    "agent");let g=mn(t,y),w=dl(t,g),O=lc(t,y,g),N=hn(t,m,y),{usersDir:V,keptDir:T}=t,K=V===void 0?void 0:new Mr(T,V,Qo(t)),Ve=new en(t,f,K);s=new Er({settings:t,plan:w,
+    passwords:f,sentinelPasswords:p,trust:m,reach:N,memberNames:O,accounts:Ve,listed:K,clock:e,say:ne,changed:()=>s?.changed()},n,()=>{r.look(),c.look()}),ne(h("wat\
+    ching-over",{me:w.me,ordinal:w.ordinal,parts:`${t.hasServer?"server":""}${t.hasSentinel?" sentinel":""}`})),s.start(),i.push(...jy(t,s));for(let Re of i)Re.start()}
+    function jy(t,e){let{bind:n,redisPort:r,sentinelPort:s,hasServer:o,hasSentinel:i,downAfter:a}=t,d={bind:n,staleMs:a,say:ne,stalled:()=>e.stalled()},c=(l,u)=>{let f=Bi(
+    t,l);return f?[new Lr({...d,of:l,port:u,inside:f,mayOpen:()=>e.mayBeReached(l)})]:[]};return[...o?c("redis",r):[],...i?c("sentinel",s):[]]}async function $y(t,e,n){
+    let{sentinelPassword:r}=t;return r==="same"?e:vl(t,r==="none"?void 0:r.file,"sentinel-passwords",n)}async function vl(t,e,n,r){if(e===void 0)return ve.none();for(;;){
+    let s=we(e),o=ve.load(t.keptDir,s,n);if(o)return o;r.because("agent",s.missing?ha:`password: ${s.fault}`,s.missing?"waiting":"error"),await new Promise(i=>setTimeout(
+    i,gl))}}async function Fy(t,e){let{tls:n,runDir:r,local:s}=t;if(n)for(;;){let{value:o,fault:i="",missing:a}=ze(n.dir,nt(t,n));if(o)return t.exporter!==void 0&&Te(
+    t)&&!di(o,s)&&ne(h("error",{},`certificate: it does not hold ${s}, so the exporter of this pod cannot ask its server`)),new tt({tls:n,runDir:r,local:s},o);e.because(
+    "agent",`tls: ${i}`,a?"waiting":"error"),await new Promise(d=>setTimeout(d,gl))}}function Ky(t,e,{start:n,volume:r,doors:s,transition:o},i){let a=()=>e.reasons.
+    get("agent")?.reason??"the agent is starting";return{livez(){let d=i(),c=d?t.realNow()-d.decidedAt:0;return c>_y?`no decision for ${Math.round(c/1e3)} s`:void 0},
+    startedz:()=>n.hasNames?void 0:a(),readyz(d){let c=i();if(!c)return{reason:a(),certain:!1};let l=nl(d,c.known,c.memory,t.now()),u=s.find(f=>f.of===(d==="sentine\
+    l"?d:"redis"));return l??(u?.isOpen===!1?Ty:void 0)},incarnation:()=>i()?.incarnation,proxyAsks(d){d==="master"&&i()?.askedByProxy()},metrics(){let d=i(),c=r?.read();
+    if(!d)return zc(e.reasons,t.realNow());let{known:l,memory:u,decision:f,counters:p,renewal:m}=d,y=m?.status;return Jc({known:l,memory:u,decision:f,counters:p,clock:t,
     certificate:y,clockAheadMs:d.clocks?.aheadMs,memoryLimit:d.memoryLimit?.status?.limit,waiting:e.reasons,room:c,now:t.now()})},status(){let d=i();if(!d)return{version:jr,
     waiting:e.all()};let{known:c,memory:l,decision:u}=d,{why:f,needs:p,waiting:m}=u??{},y=d.passwordChanges.map(g=>g.status.text).join("; ")||"there is none";return{
     version:jr,now:t.now(),incarnation:d.incarnation?.driver.status,waiting:e.all(m),fenced:l.durable.fenced,isSwitchingOver:l.handOver.phase!==void 0&&l.handOver.phase!==
     "over",isCandidate:l.durable.candidate!==void 0,why:{...f,password:y,staleVotes:d.staleVotes?.why},transition:o,...s.length>0&&{doors:Object.fromEntries(s.map(g=>[
     g.of,g.status]))},...d.renewal&&{certificate:d.renewal.status},passwords:d.passwordStates,clockAheadMs:d.clocks?.aheadMs,memoryLimit:d.memoryLimit?.status,needs:p,
-    known:{...c,servers:Object.fromEntries(c.servers),sentinels:Object.fromEntries(c.sentinels)},memory:l}}}}function yl(t){let{message:e,stack:n=""}=t instanceof Error?
+    known:{...c,servers:Object.fromEntries(c.servers),sentinels:Object.fromEntries(c.sentinels)},memory:l}}}}function wl(t){let{message:e,stack:n=""}=t instanceof Error?
     t:new Error(String(t)),[,r=""]=n.split(`
-    `);ne(h("error",{},`${e} ${r.trim()}`)),process.exit(1)}for(let t of["SIGTERM","SIGINT"])process.on(t,()=>process.exit(0));process.on("uncaughtException",yl);process.
-    on("unhandledRejection",yl);Ey(process.argv.slice(2)).catch(t=>{ne(h("error",{},t.message)),process.exit(1)});
+    `);ne(h("error",{},`${e} ${r.trim()}`)),process.exit(1)}for(let t of["SIGTERM","SIGINT"])process.on(t,()=>process.exit(0));process.on("uncaughtException",wl);process.
+    on("unhandledRejection",wl);Cy(process.argv.slice(2)).catch(t=>{ne(h("error",{},t.message)),process.exit(1)});
 immutable: true

@@ -15,7 +15,7 @@ metadata:
     app.kubernetes.io/instance: cache
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
-  name: cache-config-dc4e250e
+  name: cache-config-3f025e14
 data:
   hand-over.sh: |
     #!/bin/sh
@@ -112,6 +112,7 @@ data:
   sentinel.conf: |
     protected-mode no
     loglevel notice
+    maxclients 4751
     sentinel down-after-milliseconds mymaster 1000
     sentinel failover-timeout mymaster 10000
     sentinel parallel-syncs mymaster 1
@@ -172,7 +173,7 @@ metadata:
     app.kubernetes.io/instance: cache
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
-  name: cache-auth-89cc9410
+  name: cache-auth-191141bd
 spec:
   backoffLimit: 6
   template:
@@ -238,7 +239,7 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: cache-auth-a6a0b8d2
+                  name: cache-auth-432a0cfc
 ---
 apiVersion: v1
 kind: Service
@@ -864,11 +865,11 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: cache-config-dc4e250e
+                  name: cache-config-3f025e14
               - configMap:
-                  name: cache-agent-34673dfe
+                  name: cache-agent-f32686d1
               - configMap:
-                  name: cache-agent-774739cf
+                  name: cache-agent-5689b0f5
         - name: auth
           secret:
             defaultMode: 288

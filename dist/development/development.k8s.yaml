@@ -15,7 +15,7 @@ metadata:
     app.kubernetes.io/instance: development
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
-  name: development-config-b2a167c8
+  name: development-config-5758bfaa
 data:
   hand-over.sh: |
     #!/bin/sh
@@ -115,6 +115,7 @@ data:
   sentinel.conf: |
     protected-mode no
     loglevel notice
+    maxclients 4751
     sentinel down-after-milliseconds mymaster 3000
     sentinel failover-timeout mymaster 10000
     sentinel parallel-syncs mymaster 1
@@ -761,11 +762,11 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: development-config-b2a167c8
+                  name: development-config-5758bfaa
               - configMap:
-                  name: development-agent-34673dfe
+                  name: development-agent-f32686d1
               - configMap:
-                  name: development-agent-774739cf
+                  name: development-agent-5689b0f5
         - name: auth
           secret:
             defaultMode: 288

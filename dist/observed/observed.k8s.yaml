@@ -15,7 +15,7 @@ metadata:
     app.kubernetes.io/instance: observed
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
-  name: observed-config-497a79d3
+  name: observed-config-94535d9f
 data:
   hand-over.sh: |
     #!/bin/sh
@@ -113,6 +113,7 @@ data:
   sentinel.conf: |
     protected-mode no
     loglevel notice
+    maxclients 4751
     sentinel down-after-milliseconds mymaster 3000
     sentinel failover-timeout mymaster 10000
     sentinel parallel-syncs mymaster 1
@@ -820,11 +821,11 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: observed-config-497a79d3
+                  name: observed-config-94535d9f
               - configMap:
-                  name: observed-agent-34673dfe
+                  name: observed-agent-f32686d1
               - configMap:
-                  name: observed-agent-774739cf
+                  name: observed-agent-5689b0f5
         - name: auth
           secret:
             defaultMode: 288

@@ -15,7 +15,7 @@ metadata:
     app.kubernetes.io/instance: production
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
-  name: production-config-1b51b99f
+  name: production-config-57319471
 data:
   hand-over.sh: |
     #!/bin/sh
@@ -115,6 +115,7 @@ data:
   sentinel.conf: |
     protected-mode no
     loglevel notice
+    maxclients 4751
     sentinel down-after-milliseconds mymaster 3000
     sentinel failover-timeout mymaster 10000
     sentinel parallel-syncs mymaster 1
@@ -746,11 +747,11 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: production-config-1b51b99f
+                  name: production-config-57319471
               - configMap:
-                  name: production-agent-34673dfe
+                  name: production-agent-f32686d1
               - configMap:
-                  name: production-agent-774739cf
+                  name: production-agent-5689b0f5
         - name: auth
           secret:
             defaultMode: 288

@@ -15,7 +15,7 @@ metadata:
     app.kubernetes.io/instance: secure
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
-  name: secure-config-f85ce798
+  name: secure-config-e02a4ba8
 data:
   hand-over.sh: |
     #!/bin/sh
@@ -122,6 +122,7 @@ data:
   sentinel.conf: |
     protected-mode no
     loglevel notice
+    maxclients 4751
     sentinel down-after-milliseconds mymaster 3000
     sentinel failover-timeout mymaster 10000
     sentinel parallel-syncs mymaster 1
@@ -135,7 +136,7 @@ data:
     user sentinel &__sentinel__:hello -@all +ping +info +role +publish +subscribe +multi +exec +slaveof +config|rewrite +script|kill +client|setname +client|kill
     user exporter -@all +ping +info +slowlog|get +slowlog|len +latency|latest +latency|histogram +client|setname
     user verification ~redis-sentinel:verification:* -@all +ping +info +role +hello +set +get +del +ttl +wait +config|get +client|setname
-    user shop ~shop:* &shop:* -@all +@all -@admin -@dangerous +info +role
+    user shop ~shop:* &shop:* -@all +@all -@admin -@dangerous -function +info +role
 immutable: true
 ---
 apiVersion: v1
@@ -841,11 +842,11 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: secure-config-f85ce798
+                  name: secure-config-e02a4ba8
               - configMap:
-                  name: secure-agent-34673dfe
+                  name: secure-agent-f32686d1
               - configMap:
-                  name: secure-agent-774739cf
+                  name: secure-agent-5689b0f5
         - name: auth
           secret:
             defaultMode: 288

@@ -4,7 +4,7 @@ import { CONFIRM_CHANNEL, LEASE_CHANNEL } from '../../contract/agent-keys.js';
 export const HELLO_CHANNEL = '__sentinel__:hello';
 
 /** The channels on which only Sentinels and agents may publish. */
-export const CONTROL_CHANNELS: readonly string[] = [HELLO_CHANNEL, CONFIRM_CHANNEL, LEASE_CHANNEL];
+const CONTROL_CHANNELS: readonly string[] = [HELLO_CHANNEL, CONFIRM_CHANNEL, LEASE_CHANNEL];
 
 /** The ACL names that include PUBLISH. */
 const PUBLISH_NAMES = ['publish', '@all', '@pubsub', '@fast'];

@@ -34,7 +34,7 @@ export interface Scene {
 
 export const WAITING: Partial<Known> = { server: { state: 'waiting', since: 0 } };
 
-export function knownOf(scene: Scene): Known {
+function knownOf(scene: Scene): Known {
   const { ordinal = 0, record, peers = [record, record], order, afterMs = 0, sentinels = [] } = scene;
   const base = knowing().known;
   const me = ADDRESSES[ordinal] as string;
