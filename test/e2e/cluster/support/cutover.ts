@@ -20,10 +20,10 @@ export class Cutover {
     private readonly topology: string,
   ) {}
 
-  /** Until one side follows the other. */
+  /** Waits until the two sides are in sync. The cutover itself checks the clients, as that depends on its options. */
   async inStep(seconds: number, ...options: string[]): Promise<void> {
     await until('one side in step with the other', seconds, async () => {
-      const said = await this.order('--check', ...options).catch((error: Error) => error.message);
+      const said = await this.order('--check', '--ignore-clients', ...options).catch((error: Error) => error.message);
       return said.includes('The preflight checks have passed') ? true : new Pending(said);
     });
   }
