@@ -88,6 +88,8 @@ export class RcloneStore implements Store {
   private async send(action: string, options: RequestOptions, body: Content): Promise<IncomingMessage> {
     const response = await new Promise<IncomingMessage>((resolve, reject) => {
       const outgoing = request({ socketPath: this.socket, agent: false, ...options }, resolve).on('error', reject);
+      // rclone closes a connection that has sent no headers for 10 s, and the body's first block can take longer.
+      outgoing.flushHeaders();
       // If the body throws, the request is destroyed, so rclone never takes a truncated upload for a whole file.
       pipeline(body, outgoing).catch(reject);
     });
