@@ -15,8 +15,6 @@ import { parseRecord, parseStatus, readJson } from './http/incarnation-messages.
 const REQUEST_TIMEOUT_MS = 3000;
 /** The decisions would repeat a failed write at once, so its failure is reported with this delay. */
 const FAILED_SAVE_DELAY_MS = 1000;
-/** An agent of an earlier version has no such endpoint, and its topology is always active. */
-const EARLIER_VERSION: IncarnationStatus = { version: 1, phase: 'active', nonce: '' };
 
 /**
  * Reads the incarnation record from a data volume.
@@ -81,6 +79,6 @@ export class PodIncarnation implements IncarnationHost {
     const response = await sendRequest(request({ host, port: settings.agentPort, path, signal }));
     if (response.statusCode === 200) return parseStatus((await readJson(response)).value);
     response.resume();
-    return response.statusCode === 404 ? EARLIER_VERSION : undefined;
+    return undefined;
   }
 }

@@ -9,7 +9,7 @@ import type { AppendOnlyFiles } from './append-only.js';
 export interface Mark {
   readonly epoch: number;
   readonly offset: number;
-  /** Undefined only until a topology of an earlier version has been given an ID. */
+  /** Undefined if the master had not been given an ID when it wrote the mark. */
   readonly id?: string;
 }
 
