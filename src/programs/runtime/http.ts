@@ -34,6 +34,8 @@ export interface HttpServerOptions {
 /** Enough for the kubelet, Prometheus and three health checks from each proxy. */
 const MAX_CONNECTIONS = 128;
 const REQUEST_TIMEOUT_MS = 5000;
+/** An agent may take 4 s to reply to an order, and longer when it is starved of CPU. */
+const SIGNED_POST_TIMEOUT_MS = 15_000;
 const MAX_HEADER_BYTES = 8192;
 const LOOPBACK = /^(::ffff:)?127\.|^::1$/;
 
@@ -78,7 +80,10 @@ function limitConnections(server: Server): void {
 
 function route({ get, signedPost = {}, post }: HttpServerOptions, exchange: HttpExchange): HttpReply | undefined {
   const { method, socket } = exchange.request;
-  if (method === 'POST' && Object.hasOwn(signedPost, exchange.path)) return signedPost[exchange.path]?.(exchange);
+  if (method === 'POST' && Object.hasOwn(signedPost, exchange.path)) {
+    socket.setTimeout(SIGNED_POST_TIMEOUT_MS);
+    return signedPost[exchange.path]?.(exchange);
+  }
   if (method === 'POST' && post) {
     if (!LOOPBACK.test(socket.remoteAddress ?? '')) return { status: 403, body: 'POST is only accepted from this pod' };
     socket.setTimeout(0);

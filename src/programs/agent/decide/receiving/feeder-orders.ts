@@ -9,7 +9,7 @@ import { isHead, isPastReceiving, type ReceivingKnown } from './state.js';
 
 /** An order is refused if its preconditions do not hold by then. */
 const PRECONDITION_TIMEOUT_MS = 2000;
-/** A promotion that takes longer gets the reply `promoting`. The HTTP server closes idle connections after 5 s. */
+/** A promotion that takes longer gets the reply `promoting`, and the feeder repeats its order. */
 const REPLY_TIMEOUT_MS = 4000;
 const POLL: Needs = { own: 0, servers: 0 };
 const NO_FEEDER = 'Server 0 has no link to the feeder.';
