@@ -103,7 +103,7 @@ test('the copy survives a crash of the head and a failover of the source', {
 
 test('a topology with ACL users is opened and fenced for those users', { tags: 'long', timeout: 180_000 }, async () => {
   const auth = Auth.fromSecret(undefined, { users: [{ name: 'shop' }] });
-  const [source, rehearsal] = await Promise.all([server(), receivingTopology({ auth })]);
+  const [source, rehearsal] = await Promise.all([server(), receivingTopology({ auth, verification: {} })]);
   const migration = await new RunningMover(rehearsal, source, 'from', true).until('following');
   const { host, port } = podOf(rehearsal).endpoint;
   const write = () => query({ host, port, user: 'shop', password: rehearsal.sites.password }, 'SET', 'key', 'value');
