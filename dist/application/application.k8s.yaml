@@ -749,9 +749,9 @@ spec:
               - configMap:
                   name: application-config-8b8707eb
               - configMap:
-                  name: application-agent-f32686d1
+                  name: application-agent-461e5270
               - configMap:
-                  name: application-agent-5689b0f5
+                  name: application-agent-ca7c72c8
         - name: auth
           secret:
             defaultMode: 288

@@ -173,7 +173,7 @@ metadata:
     app.kubernetes.io/instance: cache
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
-  name: cache-auth-191141bd
+  name: cache-auth-a71f484e
 spec:
   backoffLimit: 6
   template:
@@ -239,7 +239,7 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: cache-auth-432a0cfc
+                  name: cache-auth-04522e78
 ---
 apiVersion: v1
 kind: Service
@@ -867,9 +867,9 @@ spec:
               - configMap:
                   name: cache-config-3f025e14
               - configMap:
-                  name: cache-agent-f32686d1
+                  name: cache-agent-461e5270
               - configMap:
-                  name: cache-agent-5689b0f5
+                  name: cache-agent-ca7c72c8
         - name: auth
           secret:
             defaultMode: 288

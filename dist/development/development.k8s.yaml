@@ -764,9 +764,9 @@ spec:
               - configMap:
                   name: development-config-5758bfaa
               - configMap:
-                  name: development-agent-f32686d1
+                  name: development-agent-461e5270
               - configMap:
-                  name: development-agent-5689b0f5
+                  name: development-agent-ca7c72c8
         - name: auth
           secret:
             defaultMode: 288

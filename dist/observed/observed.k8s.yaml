@@ -823,9 +823,9 @@ spec:
               - configMap:
                   name: observed-config-94535d9f
               - configMap:
-                  name: observed-agent-f32686d1
+                  name: observed-agent-461e5270
               - configMap:
-                  name: observed-agent-5689b0f5
+                  name: observed-agent-ca7c72c8
         - name: auth
           secret:
             defaultMode: 288

@@ -749,9 +749,9 @@ spec:
               - configMap:
                   name: production-config-57319471
               - configMap:
-                  name: production-agent-f32686d1
+                  name: production-agent-461e5270
               - configMap:
-                  name: production-agent-5689b0f5
+                  name: production-agent-ca7c72c8
         - name: auth
           secret:
             defaultMode: 288

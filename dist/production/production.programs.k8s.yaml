@@ -5,10 +5,10 @@ metadata:
     app.kubernetes.io/instance: production
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
-  name: production-agent-f32686d1
+  name: production-agent-461e5270
 data:
   agent.cjs: |
-    // Joins and runs the 2 parts of program f5a49104, which is too large for one ConfigMap.
+    // Joins and runs the 2 parts of program 0dfe78fd, which is too large for one ConfigMap.
     const read = (_, index) => require('node:fs').readFileSync(__filename + '.part' + (index + 1), 'utf8');
     const scope = { exports, require, module, __filename, __dirname };
     require('node:vm')
@@ -18,13 +18,13 @@ data:
     "use strict";var jr=1;function go(t){return JSON.stringify(t,(n,r)=>r instanceof Map?Object.fromEntries(r):typeof r=="number"&&!Number.isFinite(r)?String(r):r,2)}var Wt=require("node:fs"),io=require("node:path");var zr=require("node:path");var Il={};function h(t,e=Il,n=""){return{name:t,fields:e,text:n}}function vo({name:t,fields:e,text:n}){let r=t;for(let[s,o]of Object.entries(e))o!==void 0&&(r+=
     ` ${s}=${o}`);return n===""?r:/^[:;,]/.test(n)?r+n:`${r} ${n}`}var ae=require("node:fs"),bt=require("node:fs/promises"),wo=require("node:path"),$r=384;function q(t,e){let n=`${t}.new`;(0,ae.writeFileSync)(n,e,{mode:$r}),(0,ae.renameSync)(
     n,t)}async function Pe(t,e){let n=`${t}.new`,r=await(0,bt.open)(n,"w",$r);try{await r.writeFile(e),await r.sync()}finally{await r.close()}await(0,bt.rename)(n,t),
-    await Fr((0,wo.dirname)(t))}async function Fr(t){let e=await(0,bt.open)(t,"r");try{await e.sync()}finally{await e.close()}}function _(t){try{return(0,ae.readFileSync)(
+    await Fr((0,wo.dirname)(t))}async function Fr(t){let e=await(0,bt.open)(t,"r");try{await e.sync()}finally{await e.close()}}function k(t){try{return(0,ae.readFileSync)(
     t,"utf8")}catch{return}}function fe(t){(0,ae.rmSync)(t,{force:!0})}function Ge(t,e){(0,ae.writeFileSync)(t,e,{mode:$r})}var So=require("node:net"),bo=require("node:tls");function Ao({user:t,password:e}){if(e!==void 0)return t===void 0?["AUTH",e]:["AUTH",t,e]}function Eo(t){return/^ERR (AUTH .* without any password|Client sent AUTH)/.
     test(t)}var Nl=1e4;function Mo({host:t,port:e,tls:n}){let r={host:t,port:e,noDelay:!0,keepAlive:!0,keepAliveInitialDelay:Nl};return n?(0,bo.connect)({...r,...n}):
-    (0,So.connect)(r)}var kl=["ECONNRESET","ECONNABORTED","EPIPE"],_l=["EADDRNOTAVAIL","EAFNOSUPPORT","ENETUNREACH"],Tl=/^(ERR_TLS_|ERR_SSL_|ERR_OSSL_|CERT_|CRL_|DEPTH_ZERO_|SELF_SIGNED_|UNABLE_TO_|INVALID_CA$|INVALID_PURPOSE$|HOSTNAME_MISMATCH$|PATH_LENGTH_EXCEEDED$|EPROTO$)/;
+    (0,So.connect)(r)}var _l=["ECONNRESET","ECONNABORTED","EPIPE"],kl=["EADDRNOTAVAIL","EAFNOSUPPORT","ENETUNREACH"],Tl=/^(ERR_TLS_|ERR_SSL_|ERR_OSSL_|CERT_|CRL_|DEPTH_ZERO_|SELF_SIGNED_|UNABLE_TO_|INVALID_CA$|INVALID_PURPOSE$|HOSTNAME_MISMATCH$|PATH_LENGTH_EXCEEDED$|EPROTO$)/;
     function Oo(t,e){if(t instanceof AggregateError)return Ll(t.errors,e);let{code:n="",message:r}=t;return n==="ECONNREFUSED"?{kind:"refused",message:r,nobodyListens:!0}:
-    kl.includes(n)?{kind:"refused",message:r}:Tl.test(n)?{kind:"untrusted",message:r}:{kind:"silent",afterMs:e,message:r}}function Ll(t,e){let n=t.map(o=>o.message).
-    join("; "),r=t.filter(({code:o=""})=>!_l.includes(o));return r.length>0&&r.every(({code:o})=>o==="ECONNREFUSED")?{kind:"refused",message:n,nobodyListens:!0}:{kind:"\
+    _l.includes(n)?{kind:"refused",message:r}:Tl.test(n)?{kind:"untrusted",message:r}:{kind:"silent",afterMs:e,message:r}}function Ll(t,e){let n=t.map(o=>o.message).
+    join("; "),r=t.filter(({code:o=""})=>!kl.includes(o));return r.length>0&&r.every(({code:o})=>o==="ECONNREFUSED")?{kind:"refused",message:n,nobodyListens:!0}:{kind:"\
     silent",afterMs:e,message:n}}function C(t){return Array.isArray(t)}function xo(t){let e=t.split(" ",1)[0]??"";return e==="LOADING"||e==="BUSY"||e==="MASTERDOWN"||e==="MISCONF"||t.startsWith(
     "ERR max number of clients")?"busy":e==="WRONGPASS"||e==="NOAUTH"||e==="NOPERM"?"denied":"error"}var At={replyBytes:67108864,lineBytes:65536,depth:16},H=class extends Error{constructor(e){super(`malformed reply: ${e}`)}},Ro=32,Cl=64*1024,Dl={"+":t=>t,"-":t=>({
     error:t}),":":Fl,"(":t=>t,",":Kl,"#":t=>t==="t"?1:0,_:()=>null},jl=["$","!","="],$l={"*":{kind:"list",per:1},"~":{kind:"list",per:1},"%":{kind:"list",per:2},">":{
@@ -48,7 +48,7 @@ data:
     "-")?Number.NEGATIVE_INFINITY:Number.POSITIVE_INFINITY:Number(t)}function No(t){if(!/^(-1|\d{1,15})$/.test(t))throw new H(`'${t.slice(0,40)}' is no length`);return Number(
     t)}var Et=class{constructor(e,n){this.ms=e;this.act=n;this.dueAt=performance.now()+e,this.timeout=setTimeout(()=>this.due(),e)}ms;act;dueAt;timeout;stopped=!1;stop(){
     this.stopped=!0,clearTimeout(this.timeout)}due(){let e=performance.now()-this.dueAt,n=()=>setImmediate(()=>this.stopped||this.act());if(e<50){n();return}this.timeout=
-    setTimeout(n,Math.min(e,this.ms))}};var ko=["subscribe","psubscribe","ssubscribe"],Hl=["message","pmessage","smessage"],Ul=["CLIENT","REPLY","SKIP"],Bl=1e3,Vl=1e4,Mt=class t{constructor(e,n){this.
+    setTimeout(n,Math.min(e,this.ms))}};var _o=["subscribe","psubscribe","ssubscribe"],Hl=["message","pmessage","smessage"],Ul=["CLIENT","REPLY","SKIP"],Bl=1e3,Vl=1e4,Mt=class t{constructor(e,n){this.
     endpoint=e;this.options=n;this.ready=new Promise(r=>{this.settleReady=r}),this.closed=new Promise(r=>{this.settleClosed=r}),this.parser=new Jt((r,s)=>this.receive(
     r,s),n.limits??At),this.socket=Mo(e),this.socket.on("data",r=>this.take(r)),this.socket.on("error",r=>this.end(Oo(r,this.silence()))),this.socket.on("close",()=>this.
     end({kind:"refused",message:"the connection was closed"})),this.letIn()}endpoint;options;ready;closed;socket;parser;openedAt=performance.now();pending=[];settleReady=()=>{};settleClosed=()=>{};readyAt;ended;outbox="";flushing=!1;held=!1;subscribed=!1;connectTimer;static open(e,n={}){
@@ -60,10 +60,10 @@ data:
     this.end({kind:"silent",afterMs:this.silence()})}),r?(this.enqueue(r,s=>{if(this.ended)return;let o=s.kind==="error"&&Eo(s.message);s.kind==="reply"||o?this.becomeReady(
     s):this.end(s)}),this.flush(),this.held=!0):this.socket.once(e?"secureConnect":"connect",()=>this.becomeReady({kind:"reply",reply:"OK"}));for(let s of this.options.
     setup??[])this.enqueue(s)}becomeReady(e){this.readyAt=performance.now(),this.connectTimer?.stop(),this.held=!1,this.flush(),this.settleReady(e)}enqueue(e,n,r){let s=performance.
-    now(),o=ko.includes((e[0]??"").toLowerCase())?e.length-1:0,i={settle:n,sentAt:s,confirmations:o};if(r!==void 0){let a=()=>Kr(i,{kind:"silent",afterMs:performance.
+    now(),o=_o.includes((e[0]??"").toLowerCase())?e.length-1:0,i={settle:n,sentAt:s,confirmations:o};if(r!==void 0){let a=()=>Kr(i,{kind:"silent",afterMs:performance.
     now()-s});i.timer=new Et(r,a)}this.pending.push(i),this.outbox+=Hr(e),!this.flushing&&(this.flushing=!0,process.nextTick(()=>{this.flushing=!1,this.flush()}))}flush(){
     this.ended||this.held||this.outbox===""||(this.socket.write(this.outbox),this.outbox="")}take(e){if(!this.ended)try{this.parser.take(e)}catch(n){if(!(n instanceof
-    H))throw n;this.end({kind:"refused",message:n.message})}}receive(e,n){if(this.ended)return;let r=C(e)?e[0]:void 0,[s]=this.pending;if(s&&s.confirmations>0&&ko.includes(
+    H))throw n;this.end({kind:"refused",message:n.message})}}receive(e,n){if(this.ended)return;let r=C(e)?e[0]:void 0,[s]=this.pending;if(s&&s.confirmations>0&&_o.includes(
     String(r))){if(this.subscribed=!0,s.confirmations--,s.confirmations>0)return}else if(C(e)&&(n||this.subscribed&&Hl.includes(String(r)))){this.options.onPush?.(e);
     return}let o=Wl(e),i=this.pending.shift();i?Kr(i,o):o.kind!=="reply"?this.end(o):this.end({kind:"refused",message:"malformed reply: nothing was asked"})}silence(){
     return performance.now()-(this.oldestPendingSince??this.openedAt)}end(e){this.ended||(this.finish(e),this.options.onClosed?.(e))}finish(e){if(!this.ended){this.
@@ -80,7 +80,7 @@ data:
     let{host:e,port:n,keys:r,reach:s,setup:o,onPush:i}=this.props,a=this.second&&r.accepted!==void 0?r.accepted:r.used,d=Mt.open({...s?.(e,n)??{host:e,port:n},user:r.
     user,password:a,connectTimeoutMs:Gl},{setup:typeof o=="function"?o():o,limits:Ie,onPush:i,onClosed:()=>{this.end(c),this.props.onClosed?.(c.readyAt!==void 0)}}),
     c={connection:d,gaveUp:!1};return d.ready.then(l=>{d.state==="ready"&&(c.readyAt=this.props.now(),(l.kind==="reply"||l.kind==="error")&&this.props.onReady?.())}),
-    c}end(e){this.life===e&&(this.life=void 0)}};var Fo=require("node:fs/promises"),Ko=require("node:path");var Ot="redis-sentinel:agent:mark",_o="agent:confirm",xt="agent:lease";var Qe={epoch:0,offset:0,bytes:1},pe={epoch:0,offset:0,bytes:0};function To(t,e){return t.epoch-e.epoch||t.offset-e.offset||t.bytes-e.bytes}function Rt({epoch:t,
+    c}end(e){this.life===e&&(this.life=void 0)}};var Fo=require("node:fs/promises"),Ko=require("node:path");var Ot="redis-sentinel:agent:mark",ko="agent:confirm",xt="agent:lease";var Qe={epoch:0,offset:0,bytes:1},pe={epoch:0,offset:0,bytes:0};function To(t,e){return t.epoch-e.epoch||t.offset-e.offset||t.bytes-e.bytes}function Rt({epoch:t,
     offset:e,bytes:n}){return`${t}/${e}/${n}`}function W({data:t}){return t.there&&t.fault===void 0}function zt(t){let{data:e,plan:n}=t;return W(t)?e.outdated&&n.whenAbandoned===
     "promote-if-certain"?Qe:e.position:pe}var Lo=Buffer.from(`*3\r
     $3\r
@@ -124,30 +124,30 @@ data:
     (a??=f.master,d||=f.master!==a)}if(d)return{answered:r,epoch:s,votes:0,failoverInProgress:o};let c=0;for(let[l,u]of t.sentinels){let f=l===n?void 0:M(u,e);f?.epoch===
     s&&f.master===a&&c++}return{answered:r,epoch:s,votes:c,failoverInProgress:o,master:a}}function M(t,e){return t?.view&&t.viewAt>=e?t.view:void 0}function It(t,e){
     for(let n of t.sentinels.values())if(M(n,e)?.elected)return!0;return!1}function S(t,e){return t?.info&&t.infoAt>=e&&t.contact!=="refused"?t.info:void 0}var Zl=2e3;
-    function ke(t){return t.linkUp&&t.heardMs<Zl}function $(t,e,n=1e3){return t?t.pendingSince!==void 0&&e-t.pendingSince>=n?!0:t.contact==="silent":!1}function G(t){
+    function _e(t){return t.linkUp&&t.heardMs<Zl}function $(t,e,n=1e3){return t?t.pendingSince!==void 0&&e-t.pendingSince>=n?!0:t.contact==="silent":!1}function G(t){
     return t?.contact==="denied"||t?.contact==="untrusted"||t?.contact==="busy"}function R(t){return t.servers.get(t.plan.me)}function Je({role:t,master:e},n){return t===
     "replica"&&e===n}function X(t){return R(t)?.infoAt??Number.NEGATIVE_INFINITY}function E(t){return t.server.state==="running"?S(R(t),t.server.since):void 0}function tn(t){
-    return R(t)?.contact==="refused"}function k(t){return t.plan.servers.filter(e=>e!==t.plan.me)}var zo=1e3,Zo=1e3;function ei(t,e){if(e<zo)return!1;for(let n in t){let r=t[n];if(r!==void 0&&r<zo&&n!=="confirmed"&&n!=="lease")return!1}return!0}function ti(t,e){
+    return R(t)?.contact==="refused"}function _(t){return t.plan.servers.filter(e=>e!==t.plan.me)}var zo=1e3,Zo=1e3;function ei(t,e){if(e<zo)return!1;for(let n in t){let r=t[n];if(r!==void 0&&r<zo&&n!=="confirmed"&&n!=="lease")return!1}return!0}function ti(t,e){
     return e!==void 0&&t.role===e.role&&t.loading===e.loading&&t.priority===e.priority&&t.master===e.master&&t.linkUp===e.linkUp&&t.syncing===e.syncing&&t.rewriting===
-    e.rewriting&&(t.role==="master"||ke(t)&&ke(e))&&t.replicas.length===e.replicas.length&&t.replicas.every((n,r)=>{let s=e.replicas[r],o=n.lagMs<=Zo==s.lagMs<=Zo;return n.
+    e.rewriting&&(t.role==="master"||_e(t)&&_e(e))&&t.replicas.length===e.replicas.length&&t.replicas.every((n,r)=>{let s=e.replicas[r],o=n.lagMs<=Zo==s.lagMs<=Zo;return n.
     address===s.address&&n.online===s.online&&o})}function ni(t,e){return e!==void 0&&t.master===e.master&&t.epoch===e.epoch&&t.subjectivelyDown===e.subjectivelyDown&&
     t.objectivelyDown===e.objectivelyDown&&t.failoverInProgress===e.failoverInProgress&&t.elected===e.elected&&t.met===e.met&&t.downAfter===e.downAfter&&t.hasLinkedReplica===
-    e.hasLinkedReplica}var _e=require("node:crypto"),ii=require("node:fs"),ai=require("node:net"),nn=require("node:path"),L={cert:"tls.crt",key:"tls.key",ca:"ca.crt"},eu="make the Sec\
+    e.hasLinkedReplica}var ke=require("node:crypto"),ii=require("node:fs"),ai=require("node:net"),nn=require("node:path"),L={cert:"tls.crt",key:"tls.key",ca:"ca.crt"},eu="make the Sec\
     ret, or give it the keys that the topology names (tls)",tu="1.3.6.1.5.5.7.3.1",nu="1.3.6.1.5.5.7.3.2";function ze(t,e){let n={};for(let[i,a]of Object.entries(L))
     try{n[i]=(0,ii.readFileSync)((0,nn.join)(t,a),"utf8")}catch(d){let{code:c}=d;return c!=="ENOENT"?{fault:`${(0,nn.join)(t,a)} cannot be read (${c}); its mode mus\
     t let the pod's group read it`}:{missing:!0,fault:`${(0,nn.join)(t,a)} is not there; ${eu}`}}let{cert:r="",key:s="",ca:o=""}=n;try{return{value:ru({cert:r,key:s,
     ca:o},e)}}catch(i){return{fault:i.message}}}function ru(t,{host:e,asClient:n,now:r}){let s=ri(t.cert,L.cert),o=ri(t.ca,L.ca),[i]=s;if(!i.checkPrivateKey(su(t.key)))
-    throw new Error(`${L.key} is not the key of the certificate in ${L.cert}; take both from the same issue`);let a=ou(s,o);for(let c of a)iu(c,r);au(i,e),du(i,n);let d=(0,_e.createHash)(
+    throw new Error(`${L.key} is not the key of the certificate in ${L.cert}; take both from the same issue`);let a=ou(s,o);for(let c of a)iu(c,r);au(i,e),du(i,n);let d=(0,ke.createHash)(
     "sha256").update(Object.values(t).join("\0")).digest("hex").slice(0,16);return{...t,id:d,expiresAt:Math.min(...a.map(({validTo:c})=>Date.parse(c)))}}function ri(t,e){
     let n=t.match(/-----BEGIN CERTIFICATE-----[\s\S]+?-----END CERTIFICATE-----/g)??[];if(n.length===0)throw new Error(`${e} holds no certificate in PEM (-----BEGIN\
-     CERTIFICATE-----)`);return n.map((r,s)=>{try{return new _e.X509Certificate(r)}catch{throw new Error(`certificate ${s+1} of ${e} is damaged`)}})}function su(t){
-    if(t.includes("ENCRYPTED"))throw new Error(`${L.key} has a passphrase, which nobody could give; store it without one`);try{return(0,_e.createPrivateKey)(t)}catch{
+     CERTIFICATE-----)`);return n.map((r,s)=>{try{return new ke.X509Certificate(r)}catch{throw new Error(`certificate ${s+1} of ${e} is damaged`)}})}function su(t){
+    if(t.includes("ENCRYPTED"))throw new Error(`${L.key} has a passphrase, which nobody could give; store it without one`);try{return(0,ke.createPrivateKey)(t)}catch{
     throw new Error(`${L.key} holds no private key in PEM`)}}function ou(t,e){let n=[t[0]];for(let s=0;s<=t.length;s++){let o=n.at(-1),i=e.find(d=>si(d,o));if(i)return i.
     fingerprint256===o.fingerprint256?n:[...n,i];let a=t.find(d=>!n.includes(d)&&si(d,o));if(!a)break;n.push(a)}let{issuer:r}=n.at(-1);throw new Error(`no authority\
      in ${L.ca} has signed the certificate in ${L.cert}, whose issuer is ${li(r)}; put that authority into ${L.ca}, and those between behind the certificate`)}function si(t,e){
     try{return e.checkIssued(t)&&e.verify(t.publicKey)}catch{return!1}}function iu({validFrom:t,validTo:e,subject:n},r){let s=`the certificate ${li(n)}`;if(r>Date.parse(
     e))throw new Error(`${s} has expired, on ${oi(e)}; renew it`);if(r<Date.parse(t))throw new Error(`${s} is not valid before ${oi(t)}; wait, or correct the clock \
-    of the node`)}function di({cert:t},e){return ci(new _e.X509Certificate(t),e)}function ci(t,e){return((0,ai.isIP)(e)===0?t.checkHost(e):t.checkIP(e))!==void 0}function au(t,e){
+    of the node`)}function di({cert:t},e){return ci(new ke.X509Certificate(t),e)}function ci(t,e){return((0,ai.isIP)(e)===0?t.checkHost(e):t.checkIP(e))!==void 0}function au(t,e){
     if(ci(t,e))return;let n=t.subjectAltName??"none",r=n.length>300?`${n.slice(0,300)}\u2026`:n;throw new Error(`the certificate does not hold the name ${e}, by whi\
     ch this pod is reached; it holds ${r}`)}function du({keyUsage:t},e){if(!(t===void 0||t.length===0)){if(!t.includes(tu))throw new Error("the certificate is none \
     of a server (extendedKeyUsage serverAuth)");if(e&&!t.includes(nu))throw new Error("the certificate may not be used as a client (extendedKeyUsage clientAuth), as\
@@ -174,7 +174,7 @@ data:
     let i=[["CLIENT","NO-EVICT","ON"],["CLIENT","SETNAME",`agent-${o}`]],a=Xe(t,e);return{host:s,port:t.redisPort,keys:a,reach:n,now:()=>r.now(),setup:i}}function mi(t,{
     canonical:e}){return{info:{commands:()=>[["INFO","replication","persistence"]],take:(n,r)=>{let s=typeof n=="string"?Zt(n):void 0;if(!s)return!1;let o=s.replicas.
     map(d=>({...d,address:e(d.address)})),i={...s,master:e(s.master),replicas:o},a=ti(i,t.info);return t.info=i,t.infoAt=r,a?"same":!0}},position:{commands:()=>[["C\
-    ONFIG","GET",Jr]],take:(n,r)=>C(n)?(t.position=fi(String(n[1]??"")),t.positionAt=r,!0):!1}}}function hi({minReplicas:t},e){return{unanswered:["PUBLISH",_o,"?"],
+    ONFIG","GET",Jr]],take:(n,r)=>C(n)?(t.position=fi(String(n[1]??"")),t.positionAt=r,!0):!1}}}function hi({minReplicas:t},e){return{unanswered:["PUBLISH",ko,"?"],
     commands:()=>[["WAIT",String(t),String(fu)]],take:(n,r)=>typeof n!="number"?!1:e({askedAt:r,replicas:n})?"same":!0}}var pu=/^id=(\d+) .*\bname=sentinel-\S*-cmd .*\bflags=\S*b/;function yi(t){return t.split(`
     `).flatMap(e=>pu.exec(e)?.[1]??[])}var Si=999,gi=2500,an=class{constructor(e,n){this.context=e;this.results=n}context;results;term;spare=[];release;hold({ms:e,refuseMs:n,number:r}){let s=this.term,
     o=this.now+e,i=this.takeSpare();this.term=this.begin(i??this.openInPlaceOf(s?.link),e,r),i&&s&&this.revoke(s,o),i||this.addSpare(),this.releaseAfter(e+n)}end(e){
@@ -188,7 +188,7 @@ data:
     local,"lease"))}allow(e,n,r){wi(e,this.context.plan.minReplicas,n,r)}};function vi(t,e){t.ask(["WAIT",String(Si),String(e)],()=>{})}function wi(t,e,n,r){let s=[
     "CONFIG","SET","min-replicas-to-write",String(e)];t.ask(s,({kind:o})=>o==="reply"&&n?.(),void 0,r)}var bi=require("node:net"),mu=1e3,hu=["ECONNREFUSED","ECONNRESET"];function Ai(t,e,n){let r=(0,bi.connect)({host:t,port:e});r.setTimeout(mu,()=>r.destroy()),r.once(
     "connect",()=>{r.destroy(),n("done")}),r.once("error",({code:s})=>n(hu.includes(s)?"done":"refused"))}function Nt(t){switch(t.kind){case"reply":return"done";case"refused":return t.nobodyListens?"refused":"failed";case"silent":return"failed";default:return"refuse\
-    d"}}var kt=1e3,dn=class{constructor(e,n,r,s,o,i,a){this.context=e;this.servers=n;this.sentinels=r;this.engines=s;this.facts=o;this.results=i;this.expire=a;this.lease=
+    d"}}var _t=1e3,dn=class{constructor(e,n,r,s,o,i,a){this.context=e;this.servers=n;this.sentinels=r;this.engines=s;this.facts=o;this.results=i;this.expire=a;this.lease=
     new an(e,i),this.marks=new Z(me(e,e.settings.local,"mark"))}context;servers;sentinels;engines;facts;results;expire;marks;lease;files=Promise.resolve();unwritten=new Set;carryOut(e){
     this.byKind[e.do](e)}byKind={"start-server":e=>this.inFiles(e.do,()=>this.startServer(e)),"start-sentinel":e=>this.inFiles(e.do,()=>this.engines.startSentinel(e)),
     "end-server":e=>this.attempt(e.do,()=>this.engines.endServer()),"end-sentinel":e=>this.attempt(e.do,()=>this.engines.endSentinel()),"set-fact":({fact:e,holds:n})=>this.
@@ -204,10 +204,10 @@ data:
     join(", ")} cannot be written; nothing was started`);await this.engines.startServer(e)}async setFact(e,n){e!=="had-data"&&this.unwritten.add(e),await this.facts.
     write(e,n),this.unwritten.delete(e)}tellOwn(e,n){this.tell(this.context.plan.me,e,n)}follow(e,n,r){let s=n===e?sn:this.context.settings.redisPort,o=n===void 0?[
     "NO","ONE"]:[n,String(s)];this.tell(e,["REPLICAOF",...o],r)}tell(e,n,r){let s=this.servers.link(e);if(!s){let o=new Z(me(this.context,e,"order"));o.ask(n,i=>{o.
-    giveUp(),this.results.set(r,Nt(i))},kt);return}s.ask(n,o=>{this.expire(e),this.results.set(r,Nt(o)),this.context.changed()},kt)}probe(e,n){let{reach:r,settings:s}=this.
+    giveUp(),this.results.set(r,Nt(i))},_t);return}s.ask(n,o=>{this.expire(e),this.results.set(r,Nt(o)),this.context.changed()},_t)}probe(e,n){let{reach:r,settings:s}=this.
     context,{host:o}=r?.(e,s.sentinelPort)??{host:e};Ai(o,s.sentinelPort,i=>this.results.set(n,i))}freeSentinels(){let e=this.servers.link(this.context.plan.me);e?.
-    ask(["CLIENT","LIST","TYPE","normal"],n=>{if(n.kind==="reply")for(let r of yi(String(n.reply)))e.ask(["CLIENT","KILL","ID",r],()=>{},kt)},kt)}mark(e,n=!0){for(let r of Ho(
-    e))this.marks.ask(r,({kind:s})=>{s==="refused"&&n&&r[0]==="EXEC"&&this.mark(e,!1)},kt)}inFiles(e,n){this.files=this.files.then(n).catch(r=>this.failed(e,r))}attempt(e,n){
+    ask(["CLIENT","LIST","TYPE","normal"],n=>{if(n.kind==="reply")for(let r of yi(String(n.reply)))e.ask(["CLIENT","KILL","ID",r],()=>{},_t)},_t)}mark(e,n=!0){for(let r of Ho(
+    e))this.marks.ask(r,({kind:s})=>{s==="refused"&&n&&r[0]==="EXEC"&&this.mark(e,!1)},_t)}inFiles(e,n){this.files=this.files.then(n).catch(r=>this.failed(e,r))}attempt(e,n){
     try{n()}catch(r){this.failed(e,r)}}failed(e,n){this.context.say(h("error",{},`volume: ${e}: ${n.message}`))}};var ss=require("node:fs/promises"),Le=require("node:path");function Mi(t,e){let n=Ei(t),r=Ei(e);for(let s=0;s<3;s++){let o=(n[s]??0)-(r[s]??0);if(o!==0)return o>0}return!0}function Oi(t){return/\bv=(\d\S*)/.exec(t)?.[1]}
     function Ei(t){return t.split("-",1).join().split(".").map(Number)}var yu={"maxmemory-policy allkeys-lrm":{engine:"redis",version:"8.6.0"},"maxmemory-policy volatile-lrm":{engine:"redis",version:"8.6.0"},"repl-rdb-channel":{engine:"\
     redis",version:"8.0.0"},"replica-full-sync-buffer-limit":{engine:"redis",version:"8.0.0"},"dual-channel-replication-enabled":{engine:"valkey",version:"9.1.1"}};
@@ -222,14 +222,14 @@ data:
     [],"it was ended");let p=c?"its-script-does-not-end":"it-runs-a-script-and-not-all-sentinels-wait";return{...u([{do:"end-server"}],"busy for too long",[h("ended\
     -server",{busyMs:Math.round(a),reason:p})]),memory:{...l,endedAt:o}}}let f=a>=Ri?"all":a>=bu?"own":void 0;return f===void 0||e.leftTo===f?u([],"busy: the Sentin\
     els wait"):{...u([{do:"set-down-after",ms:s.downAfter,of:f}],"busy for too long",[h("busy-for-too-long",{leftTo:f==="own"?"own-sentinel":"all-sentinels",busyMs:Math.
-    round(a)})]),memory:{...l,leftTo:f}}}var ki=require("node:crypto");function _i(t){let{masterName:e,port:n,redisPort:r,me:s,master:o,serverLogin:i,sentinelLogin:a}=t,d=[...rn("sentinel",n,t.tls),`bind ${t.bind}`,`dir ${U(t.dir)}`,
+    round(a)})]),memory:{...l,leftTo:f}}}var _i=require("node:crypto");function ki(t){let{masterName:e,port:n,redisPort:r,me:s,master:o,serverLogin:i,sentinelLogin:a}=t,d=[...rn("sentinel",n,t.tls),`bind ${t.bind}`,`dir ${U(t.dir)}`,
     ...t.admission,...a.user===void 0?[]:[`sentinel sentinel-user ${a.user}`],...a.password===void 0?[]:[`sentinel sentinel-pass ${U(a.password)}`],`sentinel myid ${t.
     sentinelIds[t.sentinels.indexOf(s)]}`,`sentinel announce-ip ${s}`,`sentinel announce-port ${n}`,`sentinel monitor ${e} ${o} ${r} ${t.quorum}`,...i.user===void 0?
     []:[`sentinel auth-user ${e} ${i.user}`],...i.password===void 0?[]:[`sentinel auth-pass ${e} ${U(i.password)}`],t.common.trimEnd(),`sentinel config-epoch ${e} ${t.
     configEpoch}`,`sentinel leader-epoch ${e} ${t.leaderEpoch}`,`sentinel current-epoch ${t.currentEpoch}`];for(let c of t.servers)c!==o&&d.push(`sentinel known-rep\
     lica ${e} ${c} ${r}`);for(let[c,l]of t.sentinels.entries())l!==s&&d.push(`sentinel known-sentinel ${e} ${l} ${n} ${t.sentinelIds[c]}`);return`${d.join(`
     `)}
-    `}function Zr(...t){return(0,ki.createHash)("sha1").update(t.join("/")).digest("hex")}function Ti(t,e){let n,r={"config-epoch":0,"leader-epoch":0,"current-epoch":0};
+    `}function Zr(...t){return(0,_i.createHash)("sha1").update(t.join("/")).digest("hex")}function Ti(t,e){let n,r={"config-epoch":0,"leader-epoch":0,"current-epoch":0};
     for(let s of(t??"").split(`
     `)){let[o,i,...a]=s.trim().split(/\s+/);o==="sentinel"&&(i==="monitor"&&a[0]===e?n??=a[1]:i==="current-epoch"?r[i]=Ni(a[0]):(i==="config-epoch"||i==="leader-epo\
     ch")&&a[0]===e&&(r[i]=Ni(a[1])))}return{master:n,configEpoch:r["config-epoch"],leaderEpoch:r["leader-epoch"],currentEpoch:r["current-epoch"]}}function Ni(t){return t!==
@@ -256,23 +256,23 @@ data:
     this.settings.runDir)){let[,r]=Ru.exec(n)??[];r!==void 0&&!e.includes(r)&&(0,J.rmSync)(this.folder(r),{recursive:!0,force:!0})}}folder(e){return(0,ns.join)(this.
     settings.runDir,`tls.${e}`)}};function pn(t){return/\/tls\.([0-9a-f]{16})\//.exec(t)?.[1]}function mn(t,e){return Te(t)?{servers:t.servers.map(de),sentinels:t.sentinels.
     map(de)}:e}function Ui(t,e){let n=(r,s)=>r.map((o,i)=>[de(o),s[i]]);return new Map([...n(t.servers,e.servers),...n(t.sentinels,e.sentinels)])}function nt(t,{clients:e}){
-    return{host:_t(t),asClient:e!=="none",now:Date.now()}}function _t({hasServer:t,servers:e,sentinels:n,ordinal:r}){return de((t?e:n)[r])}function Te({tls:t}){return t!==
+    return{host:kt(t),asClient:e!=="none",now:Date.now()}}function kt({hasServer:t,servers:e,sentinels:n,ordinal:r}){return de((t?e:n)[r])}function Te({tls:t}){return t!==
     void 0&&t.transition?.stage!=="accept"}function rs({tls:t,bind:e,local:n}){return t?.transition?n:e}function Bi({tls:t,local:e},n){return t?.transition&&{host:e,...t.transition[n]}}function hn(t,e,n){
-    let r=Ui(t,n),s=e?.reach(_t(t),r),o=t.tls?.transition;if(!o)return s;let i=(l,u)=>({host:r.get(l)??l,port:u}),a=Te(t)&&s?s:i,{local:d,redisPort:c}=t;return(l,u)=>l!==
+    let r=Ui(t,n),s=e?.reach(kt(t),r),o=t.tls?.transition;if(!o)return s;let i=(l,u)=>({host:r.get(l)??l,port:u}),a=Te(t)&&s?s:i,{local:d,redisPort:c}=t;return(l,u)=>l!==
     d?a(l,u):{host:d,port:(u===c?o.redis:o.sentinel).plain}}var yn=class{constructor(e,n,r,s,o){this.context=e;this.redis=n;this.sentinel=r;this.volume=s;this.serverStarted=o}context;redis;sentinel;volume;serverStarted;async startServer({
     master:e,position:n,setAside:r}){let s=this.redis.waits;if(!s)return;let{settings:o,plan:i,passwords:a,accounts:d,trust:c,say:l}=this.context;r&&l(h("put-aside",
     {files:await this.volume.setAside(),reason:"cannot-be-read"}));let u=await(0,ss.readFile)((0,Le.join)(o.configDir,"redis.conf"),"utf8"),f=un(o.runDir);fe(f);let p=ui(
-    {common:xi(u,o.engine,Oi(s.version)??""),busyReplyMs:Pi(i),bind:rs(o),port:o.redisPort,dir:(0,Le.join)(o.dataDir,"redis"),pidFile:f,me:o.tls?_t(o):i.me,admission:d.
+    {common:xi(u,o.engine,Oi(s.version)??""),busyReplyMs:Pi(i),bind:rs(o),port:o.redisPort,dir:(0,Le.join)(o.dataDir,"redis"),pidFile:f,me:o.tls?kt(o):i.me,admission:d.
     lines("server",a),login:j(o,"replication",a.used),tls:c?.config,master:e,...e===i.me&&{masterPort:sn},position:n});q((0,Le.join)(o.runDir,"redis.conf"),p),this.
     serverStarted({token:s.token,aside:r===!0}),this.redis.order("start",s.token)}endServer(){let e=this.redis.runs;e!==void 0&&this.redis.order("kill",e)}endSentinel(){
     let e=this.sentinel.runs;e!==void 0&&this.sentinel.order("kill",e)}async startSentinel({master:e,...n}){let r=this.sentinel.waits;if(!r)return;let{settings:s,plan:o,
-    passwords:i,sentinelPasswords:a,accounts:d,trust:c}=this.context,l=(0,Le.join)(s.dataDir,"sentinel"),u=_i({common:await(0,ss.readFile)((0,Le.join)(s.configDir,"\
+    passwords:i,sentinelPasswords:a,accounts:d,trust:c}=this.context,l=(0,Le.join)(s.dataDir,"sentinel"),u=ki({common:await(0,ss.readFile)((0,Le.join)(s.configDir,"\
     sentinel.conf"),"utf8"),bind:rs(s),port:s.sentinelPort,redisPort:s.redisPort,dir:l,masterName:s.masterName,quorum:s.quorum,me:o.nearest,servers:o.servers,sentinels:o.
     sentinels,sentinelIds:o.sentinelIds,admission:d.lines("sentinel",a),serverLogin:j(s,"sentinel",i.used),sentinelLogin:j(s,"sentinel",a.used),tls:c?.config,master:e,
     configEpoch:n.configEpoch,leaderEpoch:n.leaderEpoch,currentEpoch:n.currentEpoch});await Promise.all([Pe((0,Le.join)(l,"sentinel.conf"),u),Pe(ln(s.dataDir),Pu(o.
     servers))]),this.sentinel.order("start",r.token)}};function Pu(t){return t.map((e,n)=>`${n} ${e}
-    `).join("")}var Vi=150,Gi=1e3,Wi=5,Iu=1e3,Nu=200,ku=1e3,Tt=200,_u=2;function se(t,e,n=0){let{now:r,realNow:s}=t;return{phase:"views",old:e,epoch:Math.max(_u,n+1),attempt:1,
-    since:r,number:0,ahead:s-r}}function rt({now:t,realNow:e,plan:n},{ahead:r}){return e-t-r>Math.min(ku,n.downAfter/2)}function ye(t,e,n){return e.phase==="views"?
+    `).join("")}var Vi=150,Gi=1e3,Wi=5,Iu=1e3,Nu=200,_u=1e3,Tt=200,ku=2;function se(t,e,n=0){let{now:r,realNow:s}=t;return{phase:"views",old:e,epoch:Math.max(ku,n+1),attempt:1,
+    since:r,number:0,ahead:s-r}}function rt({now:t,realNow:e,plan:n},{ahead:r}){return e-t-r>Math.min(_u,n.downAfter/2)}function ye(t,e,n){return e.phase==="views"?
     Tu(t,e,n):Lu(t,e)}function Yi(t,e,n){return t??e?.view?.master??n}function Tu(t,e,n){let{plan:r,now:s}=t;if(s<e.since)return{outcome:"going",election:e,orders:[],
     needs:{},why:"another agent may have been elected"};let o=b(r.sentinels.length),i=A(t,e.since),a=s-e.since,d=r.sentinels.every(u=>{let f=t.sentinels.get(u);return M(
     f,e.since)||$(f,s,Vi)?!0:f!==void 0&&f.askedAt>=e.since&&(f.contact==="refused"||G(f))});if(i.answered<o||!d&&a<Vi)return a>=Gi?{outcome:"lost",why:`${i.answered}\
@@ -378,9 +378,9 @@ data:
     railing one comes from 'echo'; use 'printf %s' or --from-literal); clients would send another password"}:n===""?{fault:"the Secret's value is empty; it needs at\
      least one character"}:{value:n}:{fault:"the Secret's value is not UTF-8; clients would send another password"}}var ha="the Secret's password is not there: make\
      the Secret, or give it the key that the topology names (auth, by default the key 'password'); the kubelet then mounts it within a minute or two",ve=class t{constructor(e,n){
-    this.path=e;this.current=n}path;current;static none(){return new t("",[void 0])}static load(e,n,r="passwords"){let s=(0,ma.join)(e,r),o=_(s);if(o)return new t(s,
+    this.path=e;this.current=n}path;current;static none(){return new t("",[void 0])}static load(e,n,r="passwords"){let s=(0,ma.join)(e,r),o=k(s);if(o)return new t(s,
     pa(o));if(n.value===void 0)return;let i=`${s}.${process.pid}`;Ge(i,cs([n.value]));try{(0,Pn.linkSync)(i,s)}catch(a){if(a.code!=="EEXIST")throw a}finally{fe(i)}return new t(
-    s,pa(_(s)??cs([n.value])))}get used(){return this.current[0]}get accepted(){return this.current[1]}putInForce(e,n){q(this.path,cs([e,n])),this.current=[e,n]}redacted(e){
+    s,pa(k(s)??cs([n.value])))}get used(){return this.current[0]}get accepted(){return this.current[1]}putInForce(e,n){q(this.path,cs([e,n])),this.current=[e,n]}redacted(e){
     return this.current.reduce((n,r)=>r?n.replaceAll(r,"***"):n,e)}};function cs([t,e=""]){return`${t}
     ${e}
     `}function pa(t){let[e="",n=""]=t.split(`
@@ -405,7 +405,7 @@ data:
     settings,s=(i,a)=>new Promise(d=>{let c=["SENTINEL",i,r];n.ask(c,l=>d(l.kind==="reply"?a(l.reply).flatMap(u=>u.flags):[]),ls)}),o=[s("MASTER",i=>[ge(i).master]),
     s("REPLICAS",wn),s("SENTINELS",vn)];Promise.all(o).then(i=>e(i.flat().includes("s_down")))}};var of=5e3;function ga(t,e,n){if(t.server.state!=="running")return!1;let r=n!==void 0&&n>=t.server.since;if(e&&!r)return!0;let s=Math.max(t.now-of,n??t.server.since),
     o=X(t)>=s?E(t)?.role:void 0;if(o!=="master")return o==="replica";let{master:i,votes:a}=A(t,s);return i===t.plan.me&&a>=b(t.plan.sentinels.length)}function v(t,e,n=af){return{memory:t,orders:[],needs:n,why:e}}var af={};function De({orders:t,needs:e,why:n,say:r,again:s},o){return{memory:o,orders:t,needs:e,why:n,
-    say:r,again:s}}function je(t,e){let n,r,s=[],o=[],i=[];for(let a of k(t)){let d=t.servers.get(a),c=S(d,e);c?c.role==="master"?n??=a:c.priority>0&&(r??=a):t.now-e>=1e3&&$(d,t.now)?
+    say:r,again:s}}function je(t,e){let n,r,s=[],o=[],i=[];for(let a of _(t)){let d=t.servers.get(a),c=S(d,e);c?c.role==="master"?n??=a:c.priority>0&&(r??=a):t.now-e>=1e3&&$(d,t.now)?
     o.push(a):!d||d.askedAt<e?i.push(a):G(d)?s.push(a):d.contact!=="refused"&&i.push(a)}return{master:n,promotable:r,reserved:s,silent:o,unknown:i}}var va=400,cf=2e3;function it(t,{among:e,since:n,linked:r,slow:s,downAfterMs:o=0}){let i=new Set(s),a=Math.max(n,t.now-cf),d,c;for(let l of e){let u=t.servers.get(
     l),f=S(u,a);if(!f){if(t.now-n>=va&&$(u,t.now,va)&&i.add(l),lf(t,l,a,t.now-n>=o))continue;d??=`no answer from ${l} yet`;continue}if(f.role!=="replica"||f.priority===
     0)continue;if(!r&&f.linkUp){d??=`${l} still reads from the old master`;continue}let p=!c||f.offset>c.offset,m=c&&f.offset===c.offset&&i.has(c.address)&&!i.has(l);
@@ -431,7 +431,7 @@ data:
     nounce",master:e,epoch:n,number:r},...[...s].map(o=>({do:"follow",server:o,master:e}))]}function Se(t,e,n){return{heir:e,epoch:n,since:t.now,toldAt:t.now}}function be(t,e,n){
     let{now:r,plan:s}=t,{heir:o,epoch:i,since:a,toldAt:d}=e,c=A(t,a);return c.epoch>=i&&c.votes>=b(s.sentinels.length)||r-a>=pf?{orders:[]}:r-d<ff?{promoted:e,orders:[]}:
     {promoted:{...e,toldAt:r},orders:[{do:"announce",master:o,epoch:i,number:n()}]}}var fs=1e3,Aa=1e3,vf=1e3,wf=3e3;function Ea(t,e,n,r){let{now:s,plan:o}=t;if(e.switching)return jt(t,e,e.switching,"master-down",r);let i=E(t);if(e.promoted&&i)return ps(
-    t,e,e.promoted,r);if(i?.role!=="replica"||i.priority===0)return{memory:Dt,orders:[],needs:{},why:"not a replica that may be promoted"};if(ke(i)&&!n)return{memory:Dt,
+    t,e,e.promoted,r);if(i?.role!=="replica"||i.priority===0)return{memory:Dt,orders:[],needs:{},why:"not a replica that may be promoted"};if(_e(i)&&!n)return{memory:Dt,
     orders:[],needs:{},why:"the master is heard of"};let a={sentinels:200,own:500},d=Je(i,o.me)?A(t,s-fs).master:i.master;if(d===void 0)return{memory:Dt,orders:[],needs:a,
     why:"nobody is named",again:100};let c=[...t.sentinels.values()].map(u=>M(u,s-fs));if(c.some(u=>u?.elected))return{memory:Dt,orders:[],needs:a,why:"a Sentinel w\
     as elected for a failover",again:200};let l=c.filter(u=>u?.master===d&&(u.subjectivelyDown||u.objectivelyDown)).length;return l<b(o.sentinels.length)?{memory:Dt,
@@ -470,19 +470,19 @@ data:
     l=h("candidate-chosen",{reason:i,position:c&&Rt(c),loss:"what-only-servers-that-are-away-hold"});return{...d,memory:{candidacy:d.memory,durable:e.durable},say:[
     l,...d.say??[]]}}function Mf({named:t},e,n){if(e!==void 0)return t?.master===e?t:{master:e,since:n}}function Of(t,e){return t!==void 0&&(t.contact==="answered"?
     t.infoAt:t.askedAt)>=e}function xf(t){let e=0,n=0,r,s;for(let o of t.plan.servers){let i=t.servers.get(o);if(!i?.position||i.positionAt<t.now-$t||i.contact==="r\
-    efused")continue;let{position:a}=i;e++,a.epoch>0&&n++,(!s||To(a,s)>0)&&(r=o,s=a)}return{count:e,exact:n,best:r,position:s}}var kn=100,dt=1e3,Ra=200,Rf=50,Pf=1e4,If=2,Nf=.7,ms=2500;function _n(t,e,n){let r=E(t);return r?r.role==="master"?kf(t,e,r,n):Tf(t,e,r):{memory:{care:e.care.role===
-    void 0?e.care:{...e.care,role:void 0,file:void 0},durable:e.durable},orders:[],needs:{own:Ra},why:"no server to look after"}}function kf(t,{care:e,durable:n},r,s){
+    efused")continue;let{position:a}=i;e++,a.epoch>0&&n++,(!s||To(a,s)>0)&&(r=o,s=a)}return{count:e,exact:n,best:r,position:s}}var _n=100,dt=1e3,Ra=200,Rf=50,Pf=1e4,If=2,Nf=.7,ms=2500;function kn(t,e,n){let r=E(t);return r?r.role==="master"?_f(t,e,r,n):Tf(t,e,r):{memory:{care:e.care.role===
+    void 0?e.care:{...e.care,role:void 0,file:void 0},durable:e.durable},orders:[],needs:{own:Ra},why:"no server to look after"}}function _f(t,{care:e,durable:n},r,s){
     let o=[],i=[],a=Pa(t.plan,e,r,!0,!1);o.push(...a.orders),e.role!=="master"&&(o.push({do:"set-fact",fact:"first-start",holds:!1}),n.candidate&&o.push({do:"show-p\
     osition"}),r.priority!==0&&(o.push({do:"set-priority",value:0}),i.push(h("priority",{value:0,reason:"master"})))),t.promoteOrdered&&o.push({do:"forget-promote"});
     let d=e.mark,c="master";if(t.plan.persistent&&s&&!r.loading){let p=A(t,t.now-ms),m=p.master===t.plan.me&&p.votes>=b(t.plan.sentinels.length),y=Math.max(1,p.epoch),
     g=d&&X(t)-d.at>=dt*Nf,w=r.replicas.filter(({online:T})=>T).map(({address:T})=>T),O=d?.replicas.length!==w.length||w.some(T=>!d?.replicas.includes(T)),N=d&&t.now-
     d.at>=Pf,V=!d||d.epoch!==y||g&&(r.changes!==d.changes||O)||N;m&&V&&(o.push({do:"mark",epoch:y,offset:r.offset,id:t.incarnation?.record?.id}),d={epoch:y,changes:r.
     changes+If,replicas:w,at:t.now},c="master, marked")}let l=n.seenAsMaster&&!n.candidate&&!n.linked,u={care:{role:"master",followed:e.followed,file:a.holds,mark:d},
-    durable:l?n:{...n,seenAsMaster:!0,candidate:void 0,linked:!1}},f=_f(t)?Rf:dt;return{memory:u,orders:o,needs:{own:dt,sentinels:f},why:c,say:i}}function _f({now:t,
+    durable:l?n:{...n,seenAsMaster:!0,candidate:void 0,linked:!1}},f=kf(t)?Rf:dt;return{memory:u,orders:o,needs:{own:dt,sentinels:f},why:c,say:i}}function kf({now:t,
     plan:e,sentinels:n}){let r=M(n.get(e.nearest),t-ms);return r?.master!==e.me?!1:[...n.values()].some(s=>{let o=M(s,t-ms);return o!==void 0&&o.epoch<r.epoch})}function Tf(t,{
     care:e,durable:n},r){let s=[],o=[],i=r.linkUp&&!r.syncing&&!r.loading,a=i||n.candidate?dt:Ra,d={own:Lf(t)?0:a,nearest:dt},{raisedAt:c}=e,l=n.seenAsMaster||!n.linked||
     e.role==="replica"&&e.file===void 0,u=Pa(t.plan,e,r,i,l);s.push(...u.orders),i&&(n.candidate&&s.push({do:"show-position"}),t.promoteOrdered&&s.push({do:"forget-\
-    promote"}),r.priority===0&&!n.cutOff&&(c===void 0||X(t)-c>=dt/2)&&(s.push({do:"set-priority",value:kn}),o.push(h("priority",{value:kn,reason:"in-step"})),c=t.now));
+    promote"}),r.priority===0&&!n.cutOff&&(c===void 0||X(t)-c>=dt/2)&&(s.push({do:"set-priority",value:_n}),o.push(h("priority",{value:_n,reason:"in-step"})),c=t.now));
     let f=n.seenAsMaster||i&&(!n.linked||n.candidate);return{memory:{care:{role:"replica",followed:Je(r,t.plan.me)?e.followed:r.master,file:u.holds,raisedAt:c},durable:f?
     {...n,seenAsMaster:!1,linked:n.linked||i,candidate:i?void 0:n.candidate}:n},orders:s,needs:d,why:i?"replica in step":"replica not in step",say:o}}function Pa({persistent:t},{
     file:e},n,r,s){let o=n.loading&&n.syncing,i=e==="copying"||e==="outdated";return t&&(o||r&&n.rewriting&&s&&!i)?{orders:e==="copying"?[]:[{do:"set-fact",fact:"ou\
@@ -494,7 +494,7 @@ data:
      was promoted`,again:200}}let d=M(t.sentinels.get(o.nearest),Math.max(i,s-500)),c={nearest:100};if(!d)return{memory:a,orders:[],needs:c,why:"asking the nearest \
     Sentinel",again:100};if(d.master!==o.me)return{memory:{slow:[],goneAt:i,lastMs:e.lastMs},orders:[],needs:{},why:`${d.master} is named`};if(s-i>o.downAfter+2e3)return{
     memory:a,orders:[],needs:{},why:"left to the Sentinels and the other agents"};if(a.notBefore!==void 0&&s<a.notBefore)return{memory:a,orders:[],needs:c,why:"an e\
-    lection came to nothing",again:100};let l=k(t),u=Math.max(i,s-Df),f=w=>S(t.servers.get(w),u),p=l.find(w=>f(w)?.role==="master"),{ordered:m}=a;if(p!==void 0&&p===
+    lection came to nothing",again:100};let l=_(t),u=Math.max(i,s-Df),f=w=>S(t.servers.get(w),u),p=l.find(w=>f(w)?.role==="master"),{ordered:m}=a;if(p!==void 0&&p===
     m?.heir){let w=Fe(t,o.me,p,f(p)?.offset??0,{after:m.epoch});return hs(t,{...a,switching:w},n)}if(p!==void 0)return{memory:a,orders:[],needs:{...c,servers:200},why:`${p}\
      is master already`,again:200};let y=it(t,{among:l,since:i,linked:!1,slow:a.slow});if(y.kind==="wait")return{memory:{...a,slow:y.slow},orders:[],needs:{...c,servers:20,
     replicas:500},why:y.why,again:20};if(y.kind==="none")return{memory:a,orders:[],needs:{...c,servers:200},why:"no replica may be promoted",again:200};let g=Fe(t,o.
@@ -504,21 +504,21 @@ data:
     why,say:e.lost===o.why?[]:[h("switch-lost",{to:s.heir,reason:o.why.replaceAll(" ","-")})],again:100}}let a=Math.round(r-(e.goneAt??r));return{memory:{...i,promoted:Se(
     t,s.heir,o.epoch),lastMs:a},orders:o.orders,needs:{sentinels:200},why:`${s.heir} was promoted`,say:[h("switched",{to:s.heir,epoch:o.epoch,offset:s.offset,reason:"\
     server-gone",afterMs:a})]}}var vs=2e3,ce=500,jf=5e3;function Na(t,{cutOff:e,durable:n}){if(t.server.state!=="running"||n.candidate)return v(Tn(n),"no replica that runs");let r=E(t);if(!r)
-    return v({cutOff:Ln,durable:n},"asking the own server");if(r.role!=="replica")return v(Tn(n),"no replica");if(ke(r))return v(Tn(n),"the master is heard of");let s={
+    return v({cutOff:Ln,durable:n},"asking the own server");if(r.role!=="replica")return v(Tn(n),"no replica");if(_e(r))return v(Tn(n),"the master is heard of");let s={
     own:ce,servers:ce,sentinels:ce};return{...(n.cutOff?Ff:$f)(t,{cutOff:e,durable:n},r),needs:s}}function $f(t,{cutOff:e,durable:n},r){let{now:s,plan:o}=t,i=gs(t,"\
     sentinels")<b(o.sentinels.length)&&gs(t,"servers")<b(o.servers.length),a=o.strict&&!r.linkUp&&S(t.servers.get(r.master),s-2*ce)?.role==="master";if(!(i||a)||r.priority===
     0)return v({cutOff:Ln,durable:n},"the master is not heard of");let d=e.aloneSince??s;return s-d<vs?{...v({cutOff:{aloneSince:d},durable:n},i?"nobody answers":"n\
     o link to a master that answers"),again:ce}:ys(t,0,Ln,{...n,cutOff:!0},"cut-off")}function Ff(t,{cutOff:e,durable:n},r){let{now:s,plan:o}=t,{orderedAt:i}=e,a=i===
     void 0||X(t)-i>=ce,d=(m,y)=>r.priority>0&&a?ys(t,0,{backSince:y},n,"cut-off"):{...v({cutOff:{orderedAt:i,backSince:y},durable:n},m),again:ce};if(gs(t,"sentinels")<
-    b(o.sentinels.length))return d("cut off");let c=k(t).map(m=>S(t.servers.get(m),s-vs));if(c.some(m=>m&&(m.role==="master"||m.offset>r.offset)))return d("was cut \
+    b(o.sentinels.length))return d("cut off");let c=_(t).map(m=>S(t.servers.get(m),s-vs));if(c.some(m=>m&&(m.role==="master"||m.offset>r.offset)))return d("was cut \
     off, and another is more up to date");let u=e.backSince??s,f=c.filter(m=>m!==void 0).length+1>=b(o.servers.length);if(!f&&s-u<jf)return d("was cut off, and wait\
-    s for those that may be more up to date",u);let p=f?"most-up-to-date":"nobody-else";return a?r.priority>0?v(Tn(n),p):ys(t,kn,{backSince:u},n,p):{...v({cutOff:{orderedAt:i,
+    s for those that may be more up to date",u);let p=f?"most-up-to-date":"nobody-else";return a?r.priority>0?v(Tn(n),p):ys(t,_n,{backSince:u},n,p):{...v({cutOff:{orderedAt:i,
     backSince:u},durable:n},p),again:ce}}function ys(t,e,n,r,s){return{memory:{cutOff:{...n,orderedAt:t.now},durable:r},orders:[{do:"set-priority",value:e}],needs:{},
     why:s,say:[h("priority",{value:e,reason:s})],again:ce}}var Ln={};function Tn(t){return{cutOff:Ln,durable:t.cutOff?{...t,cutOff:void 0}:t}}function gs(t,e){let n=0;
-    for(let r of t[e].values())r.contact!=="refused"&&(r.answeredAt??-1/0)>=t.now-vs&&n++;return n}var Kf=200,ka=1500,Hf=5e3,Uf=3e3,Bf=1e3;function _a(t,e,n,r){let o=r!==void 0&&E(t)?.role==="master"?Vf(t,r):e.turned,i=Wf(t,e,n,o,r);return o===void 0?i:De(i,{
+    for(let r of t[e].values())r.contact!=="refused"&&(r.answeredAt??-1/0)>=t.now-vs&&n++;return n}var Kf=200,_a=1500,Hf=5e3,Uf=3e3,Bf=1e3;function ka(t,e,n,r){let o=r!==void 0&&E(t)?.role==="master"?Vf(t,r):e.turned,i=Wf(t,e,n,o,r);return o===void 0?i:De(i,{
     ...i.memory,turned:o})}function Vf(t,e){return{from:e,epoch:A(t,t.now-Hf).epoch,at:t.now}}function Wf(t,e,n,r,s){let{plan:o,now:i}=t,a=E(t);if(!a)return{memory:{},
     orders:[],needs:{},why:"no server"};if(!n)return{memory:{},orders:[],needs:{},why:"a hand-over is at work"};let d=a.role==="master",c=m=>m===void 0||m===o.me||m===
-    a.master;if(!d&&c(M(t.sentinels.get(o.nearest),i-ka)?.master))return{memory:{},orders:[],needs:{},why:"follows whom its Sentinel names"};let l=A(t,i-ka);if(!(l.
+    a.master;if(!d&&c(M(t.sentinels.get(o.nearest),i-_a)?.master))return{memory:{},orders:[],needs:{},why:"follows whom its Sentinel names"};let l=A(t,i-_a);if(!(l.
     votes>=b(o.sentinels.length))||c(l.master))return{memory:{},orders:[],needs:d?{}:{sentinels:200},why:"nobody else is named by a majority"};let f=l.master;return!o.
     servers.includes(f)&&(d||f!==s)?{memory:{},orders:[],needs:{},why:`${f} is named, but is not a member`}:d&&r?.from===f&&l.epoch<=r.epoch&&i-r.at<o.failoverTimeout?
     {memory:{},orders:[],needs:{sentinels:500},why:"the Sentinels have yet to name this server"}:Gf(t,e,{info:a,master:f,epoch:l.epoch,followed:s})}function Gf(t,e,n){
@@ -537,7 +537,7 @@ data:
     "lost")return p(m.why,{...u,election:void 0,since:s});let{epoch:y}=m;return{memory:{told:Se(t,o.me,y)},orders:[{do:"announce",master:o.me,epoch:y,number:r()}],needs:{
     sentinels:100},why:"was elected again",say:[h("settled-disagreement",{epoch:y,named:`${o.me},${d.join(",")}`})]}}var Ta={};function qf(t){let e=-1,n=new Map;for(let r of t.
     sentinels.values()){let s=M(r,t.now-Yf);if(s){if(s.failoverInProgress)return new Map;s.epoch<e||(s.epoch>e&&n.clear(),e=s.epoch,n.set(s.master,(n.get(s.master)??
-    0)+1))}}return n}function Xf(t,e){let{plan:n,now:r,servers:s}=t,o=i=>S(s.get(i),r-2*Ss);return k(t).find(i=>o(i)?.role==="master")??e.find(i=>o(i)?.master!==n.me)}var Ae=250,Ca=250,Da=1500,Jf=500,ja=6e3,zf=1e3,bs=1e3,Zf=700,$a=5e3;function Fa(t,e,n){let{plan:r,now:s}=t,{fence:o,durable:i}=e;if(!(r.strict||r.detectNodeLoss)||
+    0)+1))}}return n}function Xf(t,e){let{plan:n,now:r,servers:s}=t,o=i=>S(s.get(i),r-2*Ss);return _(t).find(i=>o(i)?.role==="master")??e.find(i=>o(i)?.master!==n.me)}var Ae=250,Ca=250,Da=1500,Jf=500,ja=6e3,zf=1e3,bs=1e3,Zf=700,$a=5e3;function Fa(t,e,n){let{plan:r,now:s}=t,{fence:o,durable:i}=e;if(!(r.strict||r.detectNodeLoss)||
     r.minReplicas===0)return{memory:e,orders:[],needs:{},why:"no fence in this topology"};let a=E(t);if(!a)return{memory:Cn(e),orders:[],needs:{},why:"no server"};if(a.
     role!=="master")return i.fenced?Ua(e,"no longer master"):{memory:Cn(e),orders:[],needs:{},why:"not master"};if(!n)return{memory:i.fenced?Ba(e):Cn(e),orders:[],needs:{},
     why:"a hand-over is at work"};if(i.fenced)return np(t,e,a);let d=tp(t,a);if(d.replicas>=r.minReplicas)return ep(t,e);let{reassuredAt:c}=o,l=Dn,u="too few replic\
@@ -563,7 +563,7 @@ data:
     let f=[h("foreign-master",{master:d})];return{...v({...a,since:s},`${d} is not a member`,{servers:0}),say:f,again:50}}let u=a.election?void 0:lp(t,a.since,a.notBefore);
     return u!==void 0?{...v(a,u,Es),again:200}:up(t,a,d,r)}var dp={};function cp({plan:t},e,n){let{newReplicas:r}=e;for(let{address:s}of n.replicas)t.servers.includes(
     s)||r?.includes(s)||(r=[...r??[],s].slice(-ap));return r===e.newReplicas?e:{...e,newReplicas:r}}function lp(t,e,n=e){let{now:r,plan:s}=t;if(r<n)return"waiting f\
-    or the result of the last election";let o=Math.max(e,r-Va);if(je(t,o).unknown.length>0)return"asking the other servers for their master";let i=k(t).flatMap(d=>S(
+    or the result of the last election";let o=Math.max(e,r-Va);if(je(t,o).unknown.length>0)return"asking the other servers for their master";let i=_(t).flatMap(d=>S(
     t.servers.get(d),o)??[]);return i.some(({master:d})=>d!==s.me)?"a server does not replicate from this one":i.filter(({linkUp:d})=>d).length+1<b(s.servers.length)?
     "too few servers replicate from this one":void 0}function up(t,e,n,r){let{now:s,plan:o}=t,i=ye(t,e.election??{...se(t,o.me),isSettling:!0},r);if(i.outcome==="go\
     ing"){let{election:d,orders:c,needs:l,why:u}=i;return{memory:{...e,election:d},orders:c,needs:l,why:u,again:50}}let a={...e,election:void 0,notBefore:s+ip};return i.
@@ -582,7 +582,7 @@ data:
     d",{reason:"the-Sentinels-did-not-agree"},"; writes stay paused, the shutdown waits for the replicas")]);let a=A(t,o);if(mp(t,e,a))return Os(t,e,n);let{askedFailoverAt:d}=e,
     l=(d===void 0||r-d>=fp)&&a.master===s.me;return{memory:l?{...e,askedFailoverAt:r}:e,orders:l?[{do:"ask-failover"}]:[],needs:{sentinels:100,servers:100},why:"wai\
     ting for the failover of a Sentinel",again:100}}function mp(t,e,n){let{heir:r,epoch:s,since:o,pausedUntil:i}=e,{plan:a}=t;if(s===void 0||t.realNow>=i||n.answered<
-    b(a.sentinels.length)||n.epoch>=s||n.failoverInProgress)return!1;let d=c=>S(t.servers.get(c),o)?.role;return d(r)==="master"&&k(t).every(c=>c===r||d(c)!=="maste\
+    b(a.sentinels.length)||n.epoch>=s||n.failoverInProgress)return!1;let d=c=>S(t.servers.get(c),o)?.role;return d(r)==="master"&&_(t).every(c=>c===r||d(c)!=="maste\
     r")}function qa(t,e){let n=A(t,e);if(!(n.votes<b(t.plan.sentinels.length)||!n.master||n.master===t.plan.me))return S(t.servers.get(n.master),e)?.role==="master"?
     n.master:void 0}function Y({lastMs:t},e,n=[]){return{memory:{phase:"over",lastMs:t},orders:[{do:"release-hook"}],needs:{},why:e,say:n}}function Ms(t,e){return t.
     do==="follow"&&t.server===e}function hp(t,e){let[n,...r]=t.filter(o=>!Ms(o,e)),s=t.filter(o=>Ms(o,e));return[...n?[n]:[],...s,...r]}var Xa=5e3,yp=150,Ja=500,xs=2e3,za=1e4,gp=3e3;function $n(t,e,n){let{now:r,handOverAsked:s}=t;if(s===void 0){let{phase:i,lastMs:a}=e;return{memory:i===void 0?e:
@@ -592,7 +592,7 @@ data:
     return Ep(t,o,n);case"agree":return Ya(t,o,n);case"by-sentinel":return Qa(t,o,n)}}function Ke({phase:t}){return t!==void 0&&t!=="begin"}function Rs({phase:t}){return t===
     "promote"||t==="agree"}function vp(t,e){let{now:n,plan:r}=t,{since:s}=e,o=S(R(t),s),i={own:20,servers:20,sentinels:0};if(!o)return n-s<xs?{memory:e,orders:[],needs:i,
     why:"asking the own server",again:50}:Y(e,"the server does not answer",[h("hand-over-impossible",{reason:"server-does-not-answer"},"; it stops without")]);if(o.
-    role!=="master")return Y(e,"not master");let a=[];for(let d of k(t)){let c=t.servers.get(d),l=S(c,s);if(l)Za(l,r.me)&&l.linkUp&&!l.syncing&&a.push(d);else if(!wp(
+    role!=="master")return Y(e,"not master");let a=[];for(let d of _(t)){let c=t.servers.get(d),l=S(c,s);if(l)Za(l,r.me)&&l.linkUp&&!l.syncing&&a.push(d);else if(!wp(
     c,n,s)&&n-s<xs)return{memory:e,orders:[],needs:i,why:`asking ${d}`,again:50}}return a.length===0?Y(e,"no heir",[h("no-heir",{},": no replica is linked and may b\
     e promoted; stopping without a hand-over")]):{memory:{...e,phase:"elect",since:n,candidates:a,election:se(t,r.me)},orders:[],needs:{sentinels:0},why:"electing",
     say:[h("hand-over",{from:r.me,to:a.join(",")})],again:20}}function Za(t,e){return t.role==="replica"&&t.priority>0&&t.master===e}function wp(t,e,n){return e-n>=
@@ -633,20 +633,20 @@ data:
     "peer-is-active")}let a=r.peers.get(oe(n))?.record;return a?.phase==="receiving"&&a.id===e.id&&JSON.stringify(a.load)!==JSON.stringify(e.load)?{...D({...e,load:a.
     load},"copying the load record"),say:[]}:sd(t,e)??v(void 0,"receiving",Q)}function sd(t,e){let n=t.incarnation.peers.get(oe(t.plan))?.record;if(!(n?.id===void 0||
     n.id===e.id||Ft(t).length>0))return D({phase:"receiving",id:n.id,load:n.load??e.load,hasReceived:!0},"joins-the-head")}function Is(t){return v(void 0,t,Q)}function D(t,e){
-    return{memory:void 0,orders:[{do:"save-incarnation",record:t}],needs:Q,why:e,say:[h("incarnation",{phase:t.phase,id:t.id,reason:e})]}}var kp=5e3,_p=6e4;function od(t,e){let{incarnation:n,now:r}=t,s=E(t),o=n?.record;if(!n||o?.phase!=="active"||!s)return v(ut,"no active server");if(n.isSaving)return v(
+    return{memory:void 0,orders:[{do:"save-incarnation",record:t}],needs:Q,why:e,say:[h("incarnation",{phase:t.phase,id:t.id,reason:e})]}}var _p=5e3,kp=6e4;function od(t,e){let{incarnation:n,now:r}=t,s=E(t),o=n?.record;if(!n||o?.phase!=="active"||!s)return v(ut,"no active server");if(n.isSaving)return v(
     e,"writing the ID to the volume");let i=c=>n.peers.get(c)?.record.id;if(s.role==="master"){if(o.id!==void 0)return v(ut,"the master has an ID");let c=e.askingSince??
-    r,l=k(t).map(i).find(Boolean),u=k(t).every(f=>n.peers.has(f));return!l&&!u&&r-c<kp?v({askingSince:c},"asking",Q):{...D({...o,id:l??n.unusedId},l?"id-of-a-peer":
-    "first-id"),memory:ut}}if(!s.linkUp)return v(ut,"no link to a master");let{checked:a}=e;if(a?.master===s.master&&r-a.at<_p)return v(e,"the ID is current");let d=i(
+    r,l=_(t).map(i).find(Boolean),u=_(t).every(f=>n.peers.has(f));return!l&&!u&&r-c<_p?v({askingSince:c},"asking",Q):{...D({...o,id:l??n.unusedId},l?"id-of-a-peer":
+    "first-id"),memory:ut}}if(!s.linkUp)return v(ut,"no link to a master");let{checked:a}=e;if(a?.master===s.master&&r-a.at<kp)return v(e,"the ID is current");let d=i(
     s.master);return d===void 0?v(ut,"asking the master",Q):d!==o.id?{...D({...o,id:d,migration:void 0},"id-of-the-master"),memory:ut}:v({checked:{master:s.master,at:r}},
-    "the ID is current")}var ut={};var ks=700,Tp=5e3,Lp=10;function id(t,e,n,r,s){let o=a=>v({lease:e,hasRunOut:!1},a);if(!t.plan.detectNodeLoss)return o("no lease in this topology");let i=E(t)?.
+    "the ID is current")}var ut={};var _s=700,Tp=5e3,Lp=10;function id(t,e,n,r,s){let o=a=>v({lease:e,hasRunOut:!1},a);if(!t.plan.detectNodeLoss)return o("no lease in this topology");let i=E(t)?.
     role==="master";if(Cp(t,e)){let a=i&&r,d=a?[h("fenced",{reason:"lease-ran-out"})]:[];return{...v({lease:{refuses:!0},hasRunOut:a},"the lease ran out"),say:d,again:1}}
     if(!i||!r){let a="no master that may write",{number:d,refuses:c}=e;return d===void 0&&(i||!c)?o(a):{memory:{lease:i?{refuses:c}:{},hasRunOut:!1},orders:[{do:"en\
     d-lease",mayWrite:!i}],needs:{},why:a}}return e.refuses?{...v({lease:{},hasRunOut:!1},"the fence is lifted"),orders:[{do:"end-lease",mayWrite:!0}],again:1}:Dp(t,
     e,n,s)}function Cp({results:t,realNow:e},{number:n,endsAt:r=1/0}){return n!==void 0&&(t.get(n)==="done"||e>r)}function Dp(t,e,n,r){let{confirmed:s,plan:o,now:i,
     realNow:a}=t,d={confirmed:Ae},c=a-i;if(e.stalledMs===void 0||c-e.stalledMs>Lp){let m={lease:{...e,assuredAt:i-1,stalledMs:c},hasRunOut:!1};return v(m,"earlier c\
-    onfirmations do not count",{confirmed:0})}let l=s&&s.replicas>=o.minReplicas?s.askedAt:-1/0,u=Math.max(l,n.reassuredAt??-1/0),f=Math.floor(ks-(i-u));if(u<=(e.assuredAt??
+    onfirmations do not count",{confirmed:0})}let l=s&&s.replicas>=o.minReplicas?s.askedAt:-1/0,u=Math.max(l,n.reassuredAt??-1/0),f=Math.floor(_s-(i-u));if(u<=(e.assuredAt??
     -1/0)||f<Ae)return v({lease:e,hasRunOut:!1},"asking whether the replicas confirm",d);let p=r();return{memory:{lease:{assuredAt:u,number:p,stalledMs:c,endsAt:a+f},
-    hasRunOut:!1},orders:[{do:"hold-lease",ms:f,refuseMs:Tp,number:p}],needs:d,why:"the lease is renewed"}}var ad=350,jp=ks+200,$p=3e3,Un=50,Fp=10,dd=200,cd=400;function ld(t,e,n){let{plan:r,now:s,lease:o}=t;if(!r.detectNodeLoss)return v(e,"no detection in this topol\
+    hasRunOut:!1},orders:[{do:"hold-lease",ms:f,refuseMs:Tp,number:p}],needs:d,why:"the lease is renewed"}}var ad=350,jp=_s+200,$p=3e3,Un=50,Fp=10,dd=200,cd=400;function ld(t,e,n){let{plan:r,now:s,lease:o}=t;if(!r.detectNodeLoss)return v(e,"no detection in this topol\
     ogy");let i=E(t),a=i?.role==="replica"&&i.master!==r.me?i.master:void 0,d=a===e.master?e.since:s;if(a===void 0||o===void 0||a!==e.master||s-o.heardAt<ad){let l=[],
     {restoredAt:u}=e;return(Bn(e)||Kp(t,e))&&(l.push({do:"set-down-after",ms:r.downAfter,of:"own"}),u=s),{memory:{master:a,since:d,restoredAt:u},orders:l,needs:Up,why:"\
     the master is heard of"}}if(Bn(e))return v(e,"said that the node is lost",ud);if(e.answer)return v(e,e.answer);let c=Math.max(o.steadySince,d??s);return o.heardAt-
@@ -657,12 +657,12 @@ data:
     again:Un};let u="is its machine there?",f=d.at(-1)?.at??Number.NEGATIVE_INFINITY;if(i-f<Un)return{...v(e,u),again:Un-(i-f)};let p=s(),m=o.sentinels[o.servers.indexOf(
     n)]??n;return{memory:{...e,probes:[...d,{number:p,at:i}]},orders:[{do:"probe",machine:m,number:p}],needs:{},why:u,again:Un}}var Up={lease:ad},ud={sentinels:50,own:50};
     function Bn({saidAt:t}){return t!==void 0}var Bp=1e3,fd=1e4,Vp=2e3,Wp=6e5,pd=500;function md(t,e){let{now:n,plan:r}=t,s=E(t);if(s?.role!=="master"||r.minReplicas===0)return v(Gp,"no master that refuses \
-    writes");let o=r.downAfter+Bp;if(s.replicas.filter(({online:m,lagMs:y})=>m&&y<o).length>=r.minReplicas)return v(_s(e,!0),"replicas are heard of");if(!e.hadReplicas)
+    writes");let o=r.downAfter+Bp;if(s.replicas.filter(({online:m,lagMs:y})=>m&&y<o).length>=r.minReplicas)return v(ks(e,!0),"replicas are heard of");if(!e.hadReplicas)
     return v(e,"no replica was heard of yet");let a={own:1e3,sentinels:pd};if(r.sentinels.filter(m=>!$(t.sentinels.get(m),n)).length>=b(r.sentinels.length))return v(
-    _s(e),"a majority of the Sentinels is there",a);let{sentAt:c,droppedAt:l=Number.NEGATIVE_INFINITY}=e,u=c===void 0||n-c>=Wp;if(!u&&n-c>=fd)return v(_s(e),"cut of\
+    ks(e),"a majority of the Sentinels is there",a);let{sentAt:c,droppedAt:l=Number.NEGATIVE_INFINITY}=e,u=c===void 0||n-c>=Wp;if(!u&&n-c>=fd)return v(ks(e),"cut of\
     f; clients were sent to the other side",a);let f=u&&r.hasSentinel?[{do:"end-sentinel"}]:[],p=n-l>=Vp;return p&&f.push({do:"drop-clients"}),{memory:{hadReplicas:!0,
     sentAt:u?n:c,droppedAt:p?n:l,isAway:!0},orders:f,needs:a,why:"cut off: clients are sent to the other side",say:u?[h("clients-sent-away",{seconds:fd/1e3,reason:"\
-    cut-off-and-others-may-have-a-master"})]:void 0,again:pd}}var Gp={};function _s(t,e=t.hadReplicas){return t.isAway||e!==t.hadReplicas?{hadReplicas:e,sentAt:t.sentAt}:
+    cut-off-and-others-may-have-a-master"})]:void 0,again:pd}}var Gp={};function ks(t,e=t.hadReplicas){return t.isAway||e!==t.hadReplicas?{hadReplicas:e,sentAt:t.sentAt}:
     t}var Yp=500,Qp=3e3;function hd(t,e,n,r,s){let{plan:o,now:i}=t;if(E(t)?.role!=="master"||r)return{memory:{},orders:[],needs:{},why:"no promotion by a Sentinel"};if(e.
     since===void 0){if(n===void 0)return{memory:{},orders:[],needs:{},why:"no promotion by a Sentinel"};let m=s();return{memory:{since:i,old:n,number:m},orders:[{do:"\
     ask-given-votes",old:n,number:m}],needs:{allReplicas:0},why:"promoted; asking for the votes",again:50}}let{since:a,old:d,number:c}=e;if(i-a>Qp)return{memory:{},
@@ -695,7 +695,7 @@ data:
     on",Q);if(t.server.state!=="running")return c("promoted-without-the-head");let u=o-gd,f=s.sentinels.flatMap(m=>M(t.sentinels.get(m),u)??[]);return f.some(m=>m.master!==
     s.me||m.subjectivelyDown||m.failoverInProgress)?d({do:"end-server"},"failover-during-promotion"):!l||l.loading||X(t)<u?a("the server is not available"):!(e.load===
     void 0||r||W(t)&&!i.outdated)||le(t,l)?d({do:"end-server"},"does-not-hold-the-load"):f.length<b(s.sentinels.length)?a("a majority of the Sentinels must start"):
-    d({do:"follow",server:s.me},"promoting")}function Cs(t){let e=n=>t.incarnation.peers.get(n)?.record.phase==="active";return[k(t),Ee(t.plan)].some(n=>n.filter(e).
+    d({do:"follow",server:s.me},"promoting")}function Cs(t){let e=n=>t.incarnation.peers.get(n)?.record.phase==="active";return[_(t),Ee(t.plan)].some(n=>n.filter(e).
     length+1>=b(n.length+1))}function wd(t,e){let{plan:n,incarnation:r,now:s}=t;if(!t.promoteOrdered||r.isSaving||r.pending)return v(void 0,"not ordered");let o=S(R(
     t),s-gd),i={...v(void 0,"promoting",{own:20}),again:20};if(!ie(n)||o?.linkUp||o?.syncing){let a=[h("order-refused",{order:"promote"},"This is not server 0, or a\
      feeder is connected.")];return{...i,orders:[{do:"forget-promote"}],say:a}}return t.server.state==="running"&&(!o||o.loading)?i:le(t,o)?{...i,orders:[{do:"follo\
@@ -771,29 +771,29 @@ data:
     s.promotable)return I({...f,abandonedSince:void 0},`master ${e} does not answer as master: a failover is under way (epoch ${r.epoch})`);if(s.reserved.length>0&&
     !n.promoteOrdered)return I({...f,abandonedSince:void 0},Pd(n,s.reserved));if(s.unknown.length>0)return I(f,`asking ${s.unknown.join(" ")}`);let p=f.abandonedSince??
     d,m=a.whenAbandonedAfter;return n.promoteOrdered?Ls(t,e,{reason:"ordered-by-a-person"}):d-p>=m?Ls(t,e,{reason:"master-away",afterMs:m}):I({...f,abandonedSince:p},
-    `the last master ${e} is not back and no server may be promoted; after ${m/1e3} s the most up-to-date one is`)}var Im=2e3,Nm=4e3,km={own:0,servers:0},Nd="Server 0 has no link to the feeder.";function Hs(t,e,n){let{pending:r,record:s,isSaving:o}=t.incarnation;if(!r||!s)return v(
+    `the last master ${e} is not back and no server may be promoted; after ${m/1e3} s the most up-to-date one is`)}var Im=2e3,Nm=4e3,_m={own:0,servers:0},Nd="Server 0 has no link to the feeder.";function Hs(t,e,n){let{pending:r,record:s,isSaving:o}=t.incarnation;if(!r||!s)return v(
     {},"no order");let{order:i,receivedAt:a}=r,d=t.now-a>=Nm;if(o)return v(e,"writing to the volume");if(i.order==="promote"&&i.id===s.id&&s.promotedOffset===i.offset)
-    return s.phase==="active"||d?ee(i):{...v({},"promoting"),again:100};let c=_m(t,s,r);if(c)return ee(i,c);let l=Tm({known:t,record:s,memory:e,receivedAt:a,nextNumber:n},
-    i);return d&&l.orders[0]?.do!=="reply-to-feeder"?ee(i,"The order timed out."):l}function _m(t,e,n){let{order:r,hasCurrentNonce:s}=n;if(r.order!=="migration"||e.
+    return s.phase==="active"||d?ee(i):{...v({},"promoting"),again:100};let c=km(t,s,r);if(c)return ee(i,c);let l=Tm({known:t,record:s,memory:e,receivedAt:a,nextNumber:n},
+    i);return d&&l.orders[0]?.do!=="reply-to-feeder"?ee(i,"The order timed out."):l}function km(t,e,n){let{order:r,hasCurrentNonce:s}=n;if(r.order!=="migration"||e.
     phase!=="active"&&e.phase!=="receiving"){if(e.phase!=="receiving")return`The topology is ${e.phase}. Only a receiving topology accepts data.`;if(!ie(t.plan))return"\
     Only the agent of server 0 accepts this order.";let[o]=[...t.incarnation.peers].find(([,i])=>He(i.record))??[];if(o)return`The member at ${o} is active, so it m\
     ay hold live data.`}return r.id!==e.id?"The order is for another incarnation of the topology.":s?void 0:"The nonce is stale: another order was accepted, or the \
     agent has restarted."}function Tm(t,e){switch(e.order){case"attach":return Lm(t,e);case"record":return Cm(t,e);case"promote":return Dm(t,e);case"migration":return JSON.
     stringify(e.record)===JSON.stringify(t.record.migration)?ee(e):{...D({...t.record,migration:e.record},"migration-recorded"),memory:{}}}}function Lm(t,e){let{known:n,
     record:r,memory:s}=t,{source:o,host:i,port:a,discard:d}=e,{load:c}=r;if(c?.state==="complete"&&!d){if(c.source!==o)return ee(e,`The topology holds a complete co\
-    py of ${c.source}. Replacing it needs an explicit order.`)}else if(c?.state!=="loading"||c.source!==o)return kd(r,{source:o,state:"loading"});if(!s.command){let f=S(
-    R(n),t.receivedAt);return!f||f.loading?Bs(t,e,"Server 0 is not running, or is loading its files."):_d(t,p=>({do:"follow-feeder",host:i,port:a,number:p}))}let l=n.
+    py of ${c.source}. Replacing it needs an explicit order.`)}else if(c?.state!=="loading"||c.source!==o)return _d(r,{source:o,state:"loading"});if(!s.command){let f=S(
+    R(n),t.receivedAt);return!f||f.loading?Bs(t,e,"Server 0 is not running, or is loading its files."):kd(t,p=>({do:"follow-feeder",host:i,port:a,number:p}))}let l=n.
     results.get(s.command.number);return l!==void 0&&l!=="done"?ee(e,"Server 0 did not accept REPLICAOF."):l==="done"&&le(n,S(R(n),s.command.sentAt))?ee(e):Yn(s,"at\
     taching")}function Cm(t,e){let{known:n,record:r,receivedAt:s}=t;if(JSON.stringify(e.load)===JSON.stringify(r.load))return ee(e);if(e.load.state==="complete"&&r.
-    load?.state!=="complete"){let o=S(R(n),s);if(!o||!Us(o))return Bs(t,e,Nd)}return kd(r,e.load)}function Dm(t,e){let{known:n,record:r,memory:s,receivedAt:o}=t,{me:i}=n.
-    plan;if(r.load?.state!=="complete")return ee(e,"The load is not complete.");if(!s.command){let c=S(R(n),o),l=c&&Us(c)?Id(n,c,e.offset,o):Nd;return l?Bs(t,e,l):_d(
+    load?.state!=="complete"){let o=S(R(n),s);if(!o||!Us(o))return Bs(t,e,Nd)}return _d(r,e.load)}function Dm(t,e){let{known:n,record:r,memory:s,receivedAt:o}=t,{me:i}=n.
+    plan;if(r.load?.state!=="complete")return ee(e,"The load is not complete.");if(!s.command){let c=S(R(n),o),l=c&&Us(c)?Id(n,c,e.offset,o):Nd;return l?Bs(t,e,l):kd(
     t,u=>({do:"follow",server:i,master:i,number:u}))}let a=S(R(n),s.command.sentAt);if(!a||le(n,a))return Yn(s,"detaching from the feeder");let d=Id(n,a,e.offset,o);
     return d?ee(e,d):{...D({...r,phase:"promoting",promotedOffset:e.offset},"ordered-by-the-feeder"),memory:s}}function Id(t,e,n,r){let{plan:s}=t;if(e.loading||e.offset<
-    n)return`Server 0 has not reached offset ${n}.`;for(let o of k(t)){let i=S(t.servers.get(o),r);if(!e.replicas.some(d=>d.address===o&&d.online)||!i||!Us(i)||i.offset<
-    n||i.priority<=0)return`Server ${s.servers.indexOf(o)} is not in sync at offset ${n}.`}}function Us({linkUp:t,syncing:e,loading:n}){return t&&!e&&!n}function kd(t,e){
+    n)return`Server 0 has not reached offset ${n}.`;for(let o of _(t)){let i=S(t.servers.get(o),r);if(!e.replicas.some(d=>d.address===o&&d.online)||!i||!Us(i)||i.offset<
+    n||i.priority<=0)return`Server ${s.servers.indexOf(o)} is not in sync at offset ${n}.`}}function Us({linkUp:t,syncing:e,loading:n}){return t&&!e&&!n}function _d(t,e){
     let n=[h("load",{state:e.state,source:e.source},e.problem)];return{memory:{},orders:[{do:"save-incarnation",record:{...t,load:e}}],needs:{},why:"saving",say:n}}
-    function _d({known:t,nextNumber:e},n){let r=e();return{...Yn({command:{number:r,sentAt:t.now}},"sending REPLICAOF"),orders:[n(r)]}}function Bs({known:t,receivedAt:e},n,r){
-    return t.now-e<Im?Yn({},r):ee(n,r)}function Yn(t,e){return{memory:t,orders:[],needs:km,why:e,again:20}}function ee({order:t},e){let n=[e?h("order-refused",{order:t},
+    function kd({known:t,nextNumber:e},n){let r=e();return{...Yn({command:{number:r,sentAt:t.now}},"sending REPLICAOF"),orders:[n(r)]}}function Bs({known:t,receivedAt:e},n,r){
+    return t.now-e<Im?Yn({},r):ee(n,r)}function Yn(t,e){return{memory:t,orders:[],needs:_m,why:e,again:20}}function ee({order:t},e){let n=[e?h("order-refused",{order:t},
     e):h("order-accepted",{order:t})];return{memory:{},orders:[{do:"reply-to-feeder",refusal:e}],needs:{},why:e??"done",say:n}}function Td(t,e,n){if(!t.incarnation)return;let r=t,{record:s,pending:o}=r.incarnation;if(s?.phase==="active"){o&&n.take("feeder-order",Hs(r,{},n.nextNumber));return}
     let i=e;s?.phase!=="promoting"&&n.take("phase",rd(r));let a=()=>n.hasOrdered("save-incarnation")?jm(r):r,d=n.take("feeder-order",Hs(a(),i.feederOrder,n.nextNumber));
     if((s===void 0||s.phase==="new")&&!Ns(r))return;if(s?.phase==="receiving")n.take("manual-promotion",wd(a(),s)),i=$m(r,i,n);else if(s?.phase==="promoting"){let u=n.
@@ -801,7 +801,7 @@ data:
     Gn(Vn(r),f))}}}r.plan.hasServer&&(i=Fm(r,i,n));let l=n.sayWaiting(r.now,i.waiting,Km(r,n));return n.end({...i,feederOrder:d,waiting:l,numbers:n.numbers})}function jm(t){
     return{...t,incarnation:{...t.incarnation,isSaving:!0}}}function $m(t,e,n){if(t.sentinel.state==="running"&&n.take("sentinel",{...v(void 0,"no Sentinel runs whi\
     le receiving"),orders:[{do:"end-sentinel"}]}),!t.plan.hasServer)return e;let r=yd(t,e.chain);return{...e,chain:n.take("chain",r),durable:Ks(e.durable,r.orders)}}
-    function Fm(t,e,n){let r=n.take("care",_n(t,{care:e.care,durable:e.durable},!1)),s=t.incarnation?.record?.phase==="promoting",o=n.take("hang",Kn(t,e.hang,s)),i=n.
+    function Fm(t,e,n){let r=n.take("care",kn(t,{care:e.care,durable:e.durable},!1)),s=t.incarnation?.record?.phase==="promoting",o=n.take("hang",Kn(t,e.hang,s)),i=n.
     take("hand-over",$n(t,e.handOver,n.nextNumber));return{...e,...r,hang:o,handOver:i}}function Km({incarnation:{record:t},server:e},n){return t?.phase==="promotin\
     g"?n.reasonOf("promotion"):t?.phase!=="receiving"?n.reasonOf("phase"):e.state==="waiting"?n.reasonOf("chain"):void 0}var Hm=1e3,Um=1e3,Ld=3e4,Bm=8,Qn=class{constructor(e){this.numbers=e}numbers;orders=[];say=[];needs=Vm();names=[];reasons=[];again=Hm;nextNumber=()=>(this.numbers++,
     this.numbers);take(e,n){for(let r of n.orders)this.orders.push(r);if(n.say)for(let r of n.say)this.say.push(r);for(let r in n.needs){let s=r,o=n.needs[s],i=this.
@@ -834,10 +834,10 @@ data:
     let u=r.take("spinning",Dd(t,e.spinning));if(!n.hasServer){let Dr=t.sentinel.state==="waiting"&&l.sentinel.startedAt===void 0?r.reasonOf("sentinel"):void 0,Pl=r.
     sayWaiting(t.now,e.waiting,Dr);return r.end({...e,waiting:Pl,sentinel:l.sentinel,spinning:u,durable:o,numbers:r.numbers})}let f=r.take("hand-over",$n(t,e.handOver,
     s)),p=!Ke(f)&&!o.fenced,m=e.care.role==="replica"?e.care.followed:void 0,y=r.take("start",Od(t,{start:e.start,durable:o},s)),{start:g}=y;o=y.durable;let w=r.take(
-    "care",_n(t,{care:e.care,durable:o},p));o=w.durable;let O=r.take("cut-off",Na(t,{cutOff:e.cutOff,durable:o}));o=O.durable;let N=r.take("fence",Fa(t,{fence:e.fence,
+    "care",kn(t,{care:e.care,durable:o},p));o=w.durable;let O=r.take("cut-off",Na(t,{cutOff:e.cutOff,durable:o}));o=O.durable;let N=r.take("fence",Fa(t,{fence:e.fence,
     durable:o},!Ke(f)));o=N.durable;let V=!Ke(f)&&!o.fenced,T=r.take("lease",id(t,e.lease,N.fence,V,s));T.hasRunOut&&(o={...o,fenced:!0});let K=r.take("stale-role",
     $d(t,e.staleRole,o.fenced)),Ve=r.take("node-loss",ld(t,e.nodeLoss,s)),Re=r.take("held",td(t,e.held,f,o.fenced)),We=r.take("hang",Kn(t,e.hang,o.seenAsMaster)),Yt=r.
-    take("busy",Ii(t,e.busy,o.seenAsMaster,s)),Qt=w.care.role==="master"?m:void 0,Cr=r.take("demotion",_a(t,e.demotion,!Ke(f),m)),qt=r.take("crash",Ia(t,e.crash,s,Rs(
+    take("busy",Ii(t,e.busy,o.seenAsMaster,s)),Qt=w.care.role==="master"?m:void 0,Cr=r.take("demotion",ka(t,e.demotion,!Ke(f),m)),qt=r.take("crash",Ia(t,e.crash,s,Rs(
     f))),Xt=r.take("takeover",Ea(t,e.takeover,Bn(Ve),s)),St=r.take("candidacy",xa(t,{candidacy:e.candidacy,durable:o},s));o=St.durable;let z=[e.takeover,e.candidacy].
     some(({switching:yo,promoted:Dr})=>yo??Dr),Sl=r.take("proclamation",hd(t,e.proclamation,Qt,z,s)),bl=r.take("disagreement",La(t,e.disagreement,!Ke(f),s)),Al=r.take(
     "foreign-master",Wa(t,e.foreignMaster,!Ke(f),s)),El=r.take("stuck",Fd(t,e.stuck,o.candidate!==void 0)),Ml=r.take("incarnation-id",od(t,e.incarnationId)),Ol=o.candidate!==
@@ -911,51 +911,50 @@ data:
     e.do==="reply-to-feeder"?this.incarnation?.reply(e.refusal):this.props.host.carryOut(e)}ask(e){let{needs:n}=this.pace,r=this.incarnation?.watchPeers(n.agents!==
     void 0,e)??Number.POSITIVE_INFINITY;this.askAt=Math.min(this.peers.want(n,e),r),this.sleep(e)}sleep(e){let{host:n}=this.props,r=Math.min(this.askAt,this.leases.
     lateAt),s=Math.max(e+1,this.pace.sleepsUntil(e,r,this.peers.awaitsOwn));s!==this.wakesAt&&(this.wakesAt=s,n.clock.expect(s),n.sleep(s-e,()=>this.wake()))}wake(){
-    this.wakesAt=void 0;let e=this.props.host.clock.now();e<this.leases.lateAt&&this.pace.onlyAsks(e,this.peers.awaitsOwn)?this.ask(e):this.pass()}};var Zd=require("node:crypto"),lr=require("node:fs"),ec=require("node:http"),tc=require("node:path");var Wd=require("node:events"),Gd=require("node:http"),th=128,nr=5e3,nh=8192,rh=/^(::ffff:)?127\.|^::1$/;async function Yd(t){let e={maxHeaderSize:nh,connectionsCheckingInterval:2*
-    nr},n=(0,Gd.createServer)(e,(r,s)=>{let[o="/",i]=(r.url??"/").split("?",2),a=oh(t,{path:o,query:new URLSearchParams(i),request:r,response:s});a&&Kt(s,a)});return sh(
-    n),n.headersTimeout=nr,n.requestTimeout=nr,n.timeout=nr,await(0,Wd.once)(n.listen({port:t.port,host:t.host}),"listening"),n.on("error",()=>{}),n}function sh(t){
+    this.wakesAt=void 0;let e=this.props.host.clock.now();e<this.leases.lateAt&&this.pace.onlyAsks(e,this.peers.awaitsOwn)?this.ask(e):this.pass()}};var Zd=require("node:crypto"),lr=require("node:fs"),ec=require("node:http"),tc=require("node:path");var Wd=require("node:events"),Gd=require("node:http"),th=128,nr=5e3,nh=15e3,rh=8192,sh=/^(::ffff:)?127\.|^::1$/;async function Yd(t){let e={maxHeaderSize:rh,connectionsCheckingInterval:2*
+    nr},n=(0,Gd.createServer)(e,(r,s)=>{let[o="/",i]=(r.url??"/").split("?",2),a=ih(t,{path:o,query:new URLSearchParams(i),request:r,response:s});a&&Kt(s,a)});return oh(
+    n),n.headersTimeout=nr,n.requestTimeout=nr,n.timeout=nr,await(0,Wd.once)(n.listen({port:t.port,host:t.host}),"listening"),n.on("error",()=>{}),n}function oh(t){
     let e=new Map;t.on("connection",n=>{if(e.set(n,n.remoteAddress),n.once("close",()=>e.delete(n)),e.size<=th)return;let r=new Map;for(let[o,i]of e)o.timeout!==0&&
-    r.set(i,[...r.get(i)??[],o]);let[s=n]=[...r.values()].sort((o,i)=>i.length-o.length)[0]??[];e.delete(s),s.destroy()})}function oh({get:t,signedPost:e={},post:n},r){
-    let{method:s,socket:o}=r.request;if(s==="POST"&&Object.hasOwn(e,r.path))return e[r.path]?.(r);if(s==="POST"&&n)return rh.test(o.remoteAddress??"")?(o.setTimeout(
-    0),n(r)):{status:403,body:"POST is only accepted from this pod"};if(s!=="GET")return{status:405,body:"method not allowed"};let i=Object.hasOwn(t,r.path)?t[r.path]:
-    void 0;return i?i(r):{status:404,body:`not found; try ${Object.keys(t).join(", ")}`}}function Kt(t,{status:e,body:n,contentType:r}){t.writeHead(e,{"Content-Type":r??
-    "text/plain; charset=utf-8",Connection:"close"}),t.end(n.endsWith(`
+    r.set(i,[...r.get(i)??[],o]);let[s=n]=[...r.values()].sort((o,i)=>i.length-o.length)[0]??[];e.delete(s),s.destroy()})}function ih({get:t,signedPost:e={},post:n},r){
+    let{method:s,socket:o}=r.request;if(s==="POST"&&Object.hasOwn(e,r.path))return o.setTimeout(nh),e[r.path]?.(r);if(s==="POST"&&n)return sh.test(o.remoteAddress??
+    "")?(o.setTimeout(0),n(r)):{status:403,body:"POST is only accepted from this pod"};if(s!=="GET")return{status:405,body:"method not allowed"};let i=Object.hasOwn(
+    t,r.path)?t[r.path]:void 0;return i?i(r):{status:404,body:`not found; try ${Object.keys(t).join(", ")}`}}function Kt(t,{status:e,body:n,contentType:r}){t.writeHead(
+    e,{"Content-Type":r??"text/plain; charset=utf-8",Connection:"close"}),t.end(n.endsWith(`
     `)?n:`${n}
     `)}function rr(t){return{status:t===void 0?200:503,body:t??"ok"}}function Qd(t){return{status:200,body:t,contentType:"text/plain; version=0.0.4; charset=utf-8"}}
     function sr(t){return{status:200,body:JSON.stringify(t),contentType:"application/json"}}function or(t,e){return new Promise((n,r)=>{t.on("timeout",()=>t.destroy(
-    new Error(`the request to ${t.host} timed out`))),t.on("error",r).on("response",n).end(e)})}var qs=/^[\w-]{1,64}$/,ih=/^[\w.:-]{1,253}$/,ah=["loading","complete","failed"],dh=2*8192+1024;async function dr(t){let e=Buffer.alloc(0);for await(let r of t)if(e=
-    Buffer.concat([e,r]),e.length>dh)throw new Error("the message is too large");let n=e.toString("utf8");return{text:n,value:JSON.parse(n)}}function qd(t){let e=Ht(
+    new Error(`the request to ${t.host} timed out`))),t.on("error",r).on("response",n).end(e)})}var qs=/^[\w-]{1,64}$/,ah=/^[\w.:-]{1,253}$/,dh=["loading","complete","failed"],ch=2*8192+1024;async function dr(t){let e=Buffer.alloc(0);for await(let r of t)if(e=
+    Buffer.concat([e,r]),e.length>ch)throw new Error("the message is too large");let n=e.toString("utf8");return{text:n,value:JSON.parse(n)}}function qd(t){let e=Ht(
     t),n={id:Oe(e,"id",qs),nonce:Oe(e,"nonce")},r=Js(e,"order",["attach","record","promote","migration"]);if(r==="record")return{...n,order:r,load:Jd(e.load)};if(r===
-    "migration")return{...n,order:r,record:zd(e.record)};if(r==="promote")return{...n,order:r,offset:ir(e,"offset",0)};let s={host:Oe(e,"host",ih),port:ir(e,"port",
+    "migration")return{...n,order:r,record:zd(e.record)};if(r==="promote")return{...n,order:r,offset:ir(e,"offset",0)};let s={host:Oe(e,"host",ah),port:ir(e,"port",
     1,65535)};return{...n,order:r,...s,source:Oe(e,"source"),discard:e.discard===!0}}function Xs(t){let e=Ht(t);return{phase:Js(e,"phase",Hn),...e.id!==void 0&&{id:Oe(
     e,"id",qs)},...e.load!==void 0&&{load:Jd(e.load)},...e.promotedOffset!==void 0&&{promotedOffset:ir(e,"promotedOffset",0)},...e.migration!==void 0&&{migration:zd(
     e.migration)},...e.hasReceived===!0&&{hasReceived:!0}}}function Xd(t){return{...Xs(t),version:1,nonce:Oe(Ht(t),"nonce",qs)}}function Jd(t){let e=Ht(t),n={source:Oe(
-    e,"source"),state:Js(e,"state",ah)};return e.problem===void 0?n:{...n,problem:Oe(e,"problem")}}function zd(t){let e=Ht(t);return{...e,version:ir(e,"version",0)}}
+    e,"source"),state:Js(e,"state",dh)};return e.problem===void 0?n:{...n,problem:Oe(e,"problem")}}function zd(t){let e=Ht(t);return{...e,version:ir(e,"version",0)}}
     function Ht(t){if(typeof t=="object"&&t!==null)return t;throw new Error("expected a JSON object")}function Oe(t,e,n=/^/){let r=t[e];if(typeof r=="string"&&n.test(
     r))return r;throw new Error(`'${e}' is missing or invalid`)}function Js(t,e,n){let r=n.find(s=>s===t[e]);if(r!==void 0)return r;throw new Error(`'${e}' must be \
     one of ${n.join(", ")}`)}function ir(t,e,n,r=Number.MAX_SAFE_INTEGER){let s=t[e];if(typeof s=="number"&&Number.isInteger(s)&&s>=n&&s<=r)return s;throw new Error(
-    `'${e}' must be an integer from ${n} to ${r}`)}var ch=3e3,lh=1e3,uh={version:1,phase:"active",nonce:""};function Ut(t){let e=nc(t);if((0,lr.existsSync)(e))try{return Xs(JSON.parse((0,lr.readFileSync)(e,"utf8")))}catch(n){
-    throw new Error(`volume: ${e} is unreadable (${n.message}). Copy it from another server.`)}}function nc(t){return(0,tc.join)(t,"incarnation.json")}var cr=class{constructor(e,n){
-    this.context=e;this.enqueue=n;this.mayReceive=e.settings.mayReceive,this.stored=Ut(e.settings.dataDir)}context;enqueue;mayReceive;stored;randomId(){return(0,Zd.randomBytes)(
+    `'${e}' must be an integer from ${n} to ${r}`)}var lh=3e3,uh=1e3;function Ut(t){let e=nc(t);if((0,lr.existsSync)(e))try{return Xs(JSON.parse((0,lr.readFileSync)(e,"utf8")))}catch(n){throw new Error(`volume: ${e}\
+     is unreadable (${n.message}). Copy it from another server.`)}}function nc(t){return(0,tc.join)(t,"incarnation.json")}var cr=class{constructor(e,n){this.context=
+    e;this.enqueue=n;this.mayReceive=e.settings.mayReceive,this.stored=Ut(e.settings.dataDir)}context;enqueue;mayReceive;stored;randomId(){return(0,Zd.randomBytes)(
     8).toString("hex")}save(e,n){let r=nc(this.context.settings.dataDir),s=`${JSON.stringify(e)}
-    `;this.enqueue(()=>Pe(r,s).then(()=>n(!0),o=>{this.context.say(h("error",{},`volume: ${r} cannot be written: ${o.message}`)),setTimeout(()=>n(_(r)===s),lh)}))}fetch(e,n,r){
+    `;this.enqueue(()=>Pe(r,s).then(()=>n(!0),o=>{this.context.say(h("error",{},`volume: ${r} cannot be written: ${o.message}`)),setTimeout(()=>n(k(r)===s),uh)}))}fetch(e,n,r){
     this.requestStatus(e,n).then(r,()=>r())}async requestStatus(e,n){let{reach:r,settings:s}=this.context,o=r?.(e,s.agentPort).host??e,i=n===void 0?ct:`${ct}?after=${n}`,
-    a=AbortSignal.timeout(ch),d=await or((0,ec.request)({host:o,port:s.agentPort,path:i,signal:a}));return d.statusCode===200?Xd((await dr(d)).value):(d.resume(),d.
-    statusCode===404?uh:void 0)}};var Mc=require("node:fs"),to=require("node:path");var rc=require("node:timers/promises"),zs=class{constructor(e,n){this.firstMs=e;this.maxMs=n;this.delayMs=e}firstMs;maxMs;delayMs;async wait(e){let{delayMs:n}=this;
+    a=AbortSignal.timeout(lh),d=await or((0,ec.request)({host:o,port:s.agentPort,path:i,signal:a}));if(d.statusCode===200)return Xd((await dr(d)).value);d.resume()}};var Mc=require("node:fs"),to=require("node:path");var rc=require("node:timers/promises"),zs=class{constructor(e,n){this.firstMs=e;this.maxMs=n;this.delayMs=e}firstMs;maxMs;delayMs;async wait(e){let{delayMs:n}=this;
     this.delayMs=Math.min(2*n,this.maxMs),await(0,rc.setTimeout)(n,void 0,{signal:e})}reset(){this.delayMs=this.firstMs}};async function sc(t,e){let{delayMs:n,maxDelayMs:r=n,
     timeoutMs:s=Number.POSITIVE_INFINITY,signal:o,onError:i}=e,a=performance.now()+s,d=new zs(n,r);for(let c=1;;c++){try{return await t()}catch(l){if(performance.now()>
     a)throw l;i?.(l,c)}await d.wait(o)}}var te=require("node:fs"),ac=require("node:path");var Bt=class{constructor(e,n,r,s,o){this.prepare=s;this.changed=o;this.at=(0,ac.join)(e,n),this.process={state:"absent",since:r}}prepare;changed;process;at;waiting;running;preparing;prepared;stamp="";get waits(){
     return this.process.state==="waiting"?this.waiting:void 0}get runs(){return this.process.state==="running"?this.running:void 0}ended(){let e=/^(\S+) (\d+)$/m.exec(
-    _(`${this.at}.ended`)??"");return e?{token:e[1],status:Number(e[2])}:void 0}look(e){let n=`${ic(`${this.at}.waiting`)} ${ic(`${this.at}.running`)}`;if(n!==this.
+    k(`${this.at}.ended`)??"");return e?{token:e[1],status:Number(e[2])}:void 0}look(e){let n=`${ic(`${this.at}.waiting`)} ${ic(`${this.at}.running`)}`;if(n!==this.
     stamp){this.stamp=n,this.waiting=oc(`${this.at}.waiting`),this.running=oc(`${this.at}.running`)?.token;let{waiting:r}=this;r&&r.token!==this.preparing&&(this.preparing=
     r.token,this.prepareFor(r))}this.settle(e)}order(e,n){let r=(0,te.openSync)(`${this.at}.orders`,te.constants.O_RDWR|te.constants.O_NONBLOCK);try{(0,te.writeSync)(
     r,`${e} ${n}
     `)}finally{(0,te.closeSync)(r)}}async prepareFor(e){await this.prepare(e),this.prepared=e.token,this.changed()}settle(e){let n=this.waiting?this.prepared===this.
-    waiting.token?"waiting":"absent":this.running?"running":"absent";n!==this.process.state&&(this.process.state=n,this.process.since=e)}};function oc(t){let[e,n=""]=(_(
+    waiting.token?"waiting":"absent":this.running?"running":"absent";n!==this.process.state&&(this.process.state=n,this.process.since=e)}};function oc(t){let[e,n=""]=(k(
     t)??"").split(`
     `);return e?{token:e,version:n}:void 0}function ic(t){let e=(0,te.statSync)(t,{throwIfNoEntry:!1});return e?`${e.ino}:${e.mtimeMs}`:"-"}var uc=require("node:fs"),ur=require("node:fs/promises"),Vt=require("node:path");var dc=require("node:net");var cc={canonical:t=>t,like:(t,e)=>e};function lc(t,e,n){let r=new Map,s=new Map;for(let o of["servers","sentinels"])for(let[i,a]of n[o].entries()){let d=de(t[o][i]);
-    r.set(d,a).set(e[o][i],a),s.set(a,d)}return{canonical:o=>r.get(de(o))??o,like:(o,i)=>o!==void 0&&(0,dc.isIP)(o)===0?s.get(i)??i:i}}function fc(t,e,n,{canonical:r}=cc){let s=(0,Vt.join)(t,"sentinel"),{master:o,...i}=Ti(_((0,Vt.join)(s,"sentinel.conf")),e);return{master:o===void 0?void 0:fh(o,
-    _(ln(t)),n,r),...i,hadData:(0,uc.existsSync)(re(t,"had-data"))}}function fh(t,e,n,r){for(let o of(e??"").split(`
+    r.set(d,a).set(e[o][i],a),s.set(a,d)}return{canonical:o=>r.get(de(o))??o,like:(o,i)=>o!==void 0&&(0,dc.isIP)(o)===0?s.get(i)??i:i}}function fc(t,e,n,{canonical:r}=cc){let s=(0,Vt.join)(t,"sentinel"),{master:o,...i}=Ti(k((0,Vt.join)(s,"sentinel.conf")),e);return{master:o===void 0?void 0:fh(o,
+    k(ln(t)),n,r),...i,hadData:(0,uc.existsSync)(re(t,"had-data"))}}function fh(t,e,n,r){for(let o of(e??"").split(`
     `)){let[i,a]=o.split(" ");if(a===t)return n[Number(i)]}let s=r(t);return n.includes(s)?s:void 0}async function pc(t){let e=(0,Vt.join)(t,"sentinel");for(let n of await(0,ur.readdir)(
     e))/^sentinel\.conf[-.].+/.test(n)&&await(0,ur.rm)((0,Vt.join)(e,n),{force:!0})}var P=require("node:fs/promises"),F=require("node:path");function Zs(t){let e=/^(?:REDIS0?|VALKEY)(\d{3})/.exec(t.toString("latin1",0,9));return e?{magic:t[0]===82?"REDIS":"VALKEY",version:Number(e[1]),writer:ph(t)}:void 0}
     function ph(t){let e=9;for(;t[e]===250;){let n=mc(t,e+1),r=n&&mc(t,n.end);if(!r)return;if(n.text==="redis-ver")return`Redis ${r.text}`;if(n.text==="valkey-ver")
@@ -987,7 +986,7 @@ data:
     let r=Zs(await An((0,F.join)(t,e),0,512)),s=hc(n);return r&&s?yc(e,r,s):void 0}async function Ah(t,e){let n=(0,F.join)(t,e),{size:r}=await(0,P.stat)(n);if(r===0)
     return`${e} is empty`;if(!(Zs(await An(n,0,512))!==void 0))return;let[o]=await An(n,Math.max(0,r-Sh),1);return o===wh?void 0:`${e} is cut short`}async function wc(t,e){
     let n=[];for(let r of e){let s=await(0,P.stat)((0,F.join)(t,r)).catch(()=>{});s&&n.push(`${r}:${s.size}:${Math.floor(s.mtimeMs)}`)}return n.join(" ")}async function Sc(t,e){
-    for(let n of e){let r=await(0,P.stat)((0,F.join)(t,n)).catch(()=>{});if(r&&r.size>0)return!0}return!1}async function xe(t){return(0,P.access)(t).then(()=>!0,()=>!1)}var Ac=require("node:path");var gt=class{path;text;constructor(e){this.path=(0,Ac.join)(e,"agent.json"),this.text=_(this.path)??"{}"}read(){try{return JSON.parse(this.text)}catch{return{}}}write(e){
+    for(let n of e){let r=await(0,P.stat)((0,F.join)(t,n)).catch(()=>{});if(r&&r.size>0)return!0}return!1}async function xe(t){return(0,P.access)(t).then(()=>!0,()=>!1)}var Ac=require("node:path");var gt=class{path;text;constructor(e){this.path=(0,Ac.join)(e,"agent.json"),this.text=k(this.path)??"{}"}read(){try{return JSON.parse(this.text)}catch{return{}}}write(e){
     let n=JSON.stringify(e);n!==this.text&&(q(this.path,n),this.text=n)}};var Eh=5e3,Ec="start",Oc=128,Mh=[4,6,7,8,11].map(t=>Oc+t),pr=class{constructor(e,n,r,s){this.context=e;this.facts=n;this.waiting=r;this.somebodyAnswers=s;let{settings:o,
     clock:i}=e,{runDir:a}=o,d=()=>e.changed();this.volume=new fr(o.dataDir,o.persistent,o.snapshots),this.redis=new Bt(a,"redis",i.now(),c=>this.prepareServer(c),d),
     this.sentinel=new Bt(a,"sentinel",i.now(),()=>this.prepareSentinel(),d),this.sentinelState=this.readSentinelState(),this.stateFile=new gt(a),this.remembered=this.
@@ -1016,14 +1015,14 @@ data:
     round(this.aheadMs??0)}):h("clock-right")),this.isOff=o}ask(e){return new Promise(n=>{let r=this.servers.link(e);if(!r)return n(void 0);let s=Date.now();r.ask([
     "INFO","server"],o=>{let i=Date.now(),a=o.kind==="reply"&&typeof o.reply=="string"?o.reply:"",d=Number(Ne(a).get("server_time_usec"))/1e3,c=i>=s&&i-s<=Rh;n(c&&Number.
     isFinite(d)?d-(s+i)/2:void 0)},xh)})}};function Ih(t,e){let n=e.filter(i=>i!==void 0);if(t===void 0||n.length===0)return;let r=[t,...n].sort((i,a)=>i-a),[s=t,o=t]=[
-    r[r.length-1>>1],r[r.length>>1]];return Math.abs(t-s)>Math.abs(t-o)?t-s:t-o}var Rc=require("node:path");var Nh=6e4,kh=65536,hr=class{constructor(e,n,r){this.context=e;this.planned=n;this.redis=r}context;planned;redis;status;isLow=!1;looks=new B(Nh);tick(e){return this.
-    looks.isUp(e)&&this.look(),this.looks.due}look(){let{settings:e,say:n}=this.context,r=_((0,Rc.join)(e.runDir,"redis.limit"))??"",{planned:s}=this,o=Number(r),i=o<=
-    s-kh;this.status=/^\d+\n$/.test(r)?{limit:o,planned:s,isLowered:i}:void 0;let a=this.status?.isLowered===!0;a&&!this.isLow&&n(h("memory-limit-lowered",{limitBytes:o,
-    plannedBytes:s})),this.isLow=a;let d=this.redis.runs;if(d!==void 0)try{this.redis.order("limit",d)}catch{}}};var _h=["+switch-master","+sdown","-sdown","+odown","-odown","+try-failover","+promoted-slave","+failover-end","+failover-state-reconf-slaves"],Th=1e3,Lh=1e4,yr=class{link;attemptAt=-1/0;pinging=!1;constructor(e,n,r){
+    r[r.length-1>>1],r[r.length>>1]];return Math.abs(t-s)>Math.abs(t-o)?t-s:t-o}var Rc=require("node:path");var Nh=6e4,_h=65536,hr=class{constructor(e,n,r){this.context=e;this.planned=n;this.redis=r}context;planned;redis;status;isLow=!1;looks=new B(Nh);tick(e){return this.
+    looks.isUp(e)&&this.look(),this.looks.due}look(){let{settings:e,say:n}=this.context,r=k((0,Rc.join)(e.runDir,"redis.limit"))??"",{planned:s}=this,o=Number(r),i=o<=
+    s-_h;this.status=/^\d+\n$/.test(r)?{limit:o,planned:s,isLowered:i}:void 0;let a=this.status?.isLowered===!0;a&&!this.isLow&&n(h("memory-limit-lowered",{limitBytes:o,
+    plannedBytes:s})),this.isLow=a;let d=this.redis.runs;if(d!==void 0)try{this.redis.order("limit",d)}catch{}}};var kh=["+switch-master","+sdown","-sdown","+odown","-odown","+try-failover","+promoted-slave","+failover-end","+failover-state-reconf-slaves"],Th=1e3,Lh=1e4,yr=class{link;attemptAt=-1/0;pinging=!1;constructor(e,n,r){
     let{setup:s=[]}=e,o=typeof s=="function"?s():s;this.link=new Z({...e,setup:[...o,["SUBSCRIBE",...n]],onPush:r})}tick(e){let n=this.link.standingSince===void 0?Th:
     Lh;return e<this.attemptAt+n?this.attemptAt+n:(this.pinging&&this.link.giveUp(),this.attemptAt=e,this.pinging=!0,this.link.ask(["PING"],()=>{this.pinging=!1}),e+
     n)}};function Pc(t,e){let{settings:n,plan:r,sentinelPasswords:s,reach:o,clock:i}=t,a={host:r.hasSentinel?n.local:r.nearest,port:n.sentinelPort,keys:Xe(n,s),reach:o,
-    now:()=>i.now()};return new yr(a,_h,e)}function Ic(t,e){let{settings:n,plan:r,memberNames:s}=t;return new yr(me(t,n.local,"lease-events"),[xt],o=>{Ch(o,r.servers,
+    now:()=>i.now()};return new yr(a,kh,e)}function Ic(t,e){let{settings:n,plan:r,memberNames:s}=t;return new yr(me(t,n.local,"lease-events"),[xt],o=>{Ch(o,r.servers,
     s)&&e()})}function Ch(t,e,n){let[,r,s]=t;return r===xt&&typeof s=="string"&&e.includes(n.canonical(s))}var Nc=require("node:path");var gr=class{constructor(e){this.context=e}context;cpu;links=new Map;named=new Map;cpuBefore;line(e,n){let{settings:r,sentinelPasswords:s,trust:o,reach:i,clock:a}=this.
     context,d=this.isOwn(e),c={host:d?r.local:e,port:r.sentinelPort,keys:Xe(r,s),reach:i,now:()=>a.now(),setup:o&&d?()=>Dh(r.dataDir):void 0,onReady:d?()=>this.setDebug():
     void 0},l=new Ze(c,n);return this.links.set(e,l.link),l}link(e){return this.links.get(e)}namedBy(e){let n=this.named.get(e);return n||(n={},this.named.set(e,n)),
@@ -1039,23 +1038,23 @@ data:
     s(h("error",{},`SENTINEL DEBUG ${o.join(" ")} was refused: ${r.redacted(i.message)}`))})}takeCpu(e){let n=Ne(typeof e=="string"?e:""),r=Number(n.get("used_cpu_s\
     ys"))+Number(n.get("used_cpu_user"));if(!Number.isFinite(r))return!1;let{clock:s}=this.context,o=s.realNow(),i=this.cpuBefore;return this.cpuBefore={realAt:o,ms:r*
     1e3},i&&this.cpuBefore.ms>=i.ms&&o>i.realAt&&(this.cpu={at:s.now(),percent:(this.cpuBefore.ms-i.ms)/(o-i.realAt)*100}),this.cpu!==void 0&&this.cpu.percent<Gs?"s\
-    ame":!0}};function no(t){let e=_((0,Nc.join)(t,"sentinel","sentinel.conf"))??"";return pn(/^tls-cert-file .*$/m.exec(e)?.[0]??"")}function Dh(t){let e=no(t);return e===
+    ame":!0}};function no(t){let e=k((0,Nc.join)(t,"sentinel","sentinel.conf"))??"";return pn(/^tls-cert-file .*$/m.exec(e)?.[0]??"")}function Dh(t){let e=no(t);return e===
     void 0?[]:[["CLIENT","SETNAME",`agent-tls.${e}`]]}var vr=class{constructor(e){this.context=e;this.servers=new on(e),this.sentinels=new gr(e)}context;servers;sentinels;toServer(e,n,r){return this.servers.line(e,
     n,r)}toSentinel(e,n){return this.sentinels.line(e,n)}serverQuestions(e,n){let{plan:r,memberNames:s}=this.context,o=r.hasServer&&e===r.me;return{...mi(n,s),...o&&
     {clients:this.servers.clientsQuestion()}}}confirmQuestion(e){return hi(this.context.plan,e)}sentinelQuestions(e,n){return this.sentinels.questions(e,n)}};var jh=["switched","proclaimed"],wr=class{decisions=new Map;silences=0;longestSilenceMs=0;failovers=0;lastFailover;masterSince;counted=!1;count({name:e,fields:n}){
     jh.includes(e)&&(this.failovers++,this.lastFailover={at:Date.now(),reason:`${n.reason??e}`}),this.decisions.set(e,(this.decisions.get(e)??0)+1)}silence(e,n){let r=e===
     void 0?0:n-e;if(r<500){this.counted=!1;return}this.counted||this.silences++,this.counted=!0,this.longestSilenceMs=Math.max(this.longestSilenceMs,r)}role(e){e!==
-    "master"?this.masterSince=void 0:this.masterSince??=Date.now()}};var Dc=require("node:fs"),so=require("node:net"),jc=require("node:path");var _c=5e3,kc=1e4,$h=3e4,Fh=6e4;function Tc(){return{lookedAt:Number.NEGATIVE_INFINITY}}function Lc(t,e){let{current:n,lookedAt:r,now:s}=t;if(e.settled===n&&!t.
+    "master"?this.masterSince=void 0:this.masterSince??=Date.now()}};var Dc=require("node:fs"),so=require("node:net"),jc=require("node:path");var kc=5e3,_c=1e4,$h=3e4,Fh=6e4;function Tc(){return{lookedAt:Number.NEGATIVE_INFINITY}}function Lc(t,e){let{current:n,lookedAt:r,now:s}=t;if(e.settled===n&&!t.
     tellsAddresses)return{memory:e,orders:[],why:"in use"};if(r<=e.lookedAt)return{memory:e,orders:[{do:"look"}],why:"asking who uses it"};let o={...e,lookedAt:r},i=[
     {do:"look"}],a=[],d=!t.hasServer||t.server===n;t.hasServer&&t.server!==void 0&&!d&&i.unshift({do:"load"});let c=t.own===void 0?void 0:t.sentinels[t.own];if(c===
     void 0||c.id===n&&!t.tellsAddresses)return d?{memory:{settled:n,lookedAt:r},orders:[],say:[h("certificate-in-use",{id:n})],why:"in use"}:{memory:o,orders:i,say:a,
     why:"the server loads it"};if(c.id===void 0)return{memory:o,orders:i,say:a,why:"its Sentinel does not tell its certificate"};let{endedAt:u}=e;if(u!==void 0&&s-u<
     Fh)return{memory:o,orders:i,say:a,why:"its Sentinel restarts"};let f=Kh(t,t.own);if(f!==void 0)return{memory:{...o,turnSince:void 0},orders:i,say:a,why:f};let p=e.
-    turnSince??r,m=c.id===n?kc*(1+t.own):kc,g=t.sentinels.every((O,N)=>N===t.own||Cc(O))?m:$h;if(r-p<g)return{memory:{...o,turnSince:p},orders:i,say:a,why:"its Sent\
+    turnSince??r,m=c.id===n?_c*(1+t.own):_c,g=t.sentinels.every((O,N)=>N===t.own||Cc(O))?m:$h;if(r-p<g)return{memory:{...o,turnSince:p},orders:i,say:a,why:"its Sent\
     inel is next"};let w=c.id===n?"tells-addresses":"new-certificate";return{memory:{...o,turnSince:void 0,endedAt:s},orders:[{do:"end-sentinel"},...i],say:[h("ende\
     d-sentinel",{reason:w,id:n})],why:"its Sentinel restarts"}}function Kh({sentinels:t,current:e},n){let r=t[n]?.untrusted!==!0,s=a=>a===n&&t[a]?.id!==e,o=t.find((a,d)=>!Cc(
     a)&&!s(d));if(o&&r)return`waits until ${o.address} answers, and sees nobody down`;let i=t.slice(0,n).find(({id:a,away:d})=>a!==e&&(r||!d));return i&&`waits for \
-    its turn, after ${i.address}`}function Cc({healthy:t,untrusted:e}){return t||e===!0}var Sr=class{constructor(e,n=Lc){this.host=e;this.decide=n}host;decide;why="not looked at yet";memory=Tc();looks=new B(_c);looking=!1;lookedAt=Number.NEGATIVE_INFINITY;server;sentinels=[];tick(e){
+    its turn, after ${i.address}`}function Cc({healthy:t,untrusted:e}){return t||e===!0}var Sr=class{constructor(e,n=Lc){this.host=e;this.decide=n}host;decide;why="not looked at yet";memory=Tc();looks=new B(kc);looking=!1;lookedAt=Number.NEGATIVE_INFINITY;server;sentinels=[];tick(e){
     return this.looks.isUp(e)&&this.run(this.host.refresh(e)),this.looks.due}run(e){let{host:n,lookedAt:r,server:s,sentinels:o}=this,{plan:i}=n,a=i.hasSentinel&&n.sentinelRuns?
     i.sentinels.indexOf(i.nearest):void 0,d=a!==void 0&&n.tellsAddresses,{hasServer:c}=i,l={now:n.now(),current:e,lookedAt:r,server:s,hasServer:c,sentinels:o,own:a,
     tellsAddresses:d},{memory:u,orders:f,say:p=[],why:m}=this.decide(l,this.memory);this.memory=u,this.why=m;for(let y of p)n.say(y);for(let y of f)this.carryOut(y)}carryOut(e){
@@ -1083,7 +1082,7 @@ metadata:
     app.kubernetes.io/instance: production
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
-  name: production-agent-5689b0f5
+  name: production-agent-ca7c72c8
 data:
   agent.cjs.part2: |
     wire.servers.link(e.me):void 0,r=n&&await ro(n,["CONFIG","GET","tls-cert-file"]);return r?.kind==="reply"&&C(r.reply)?pn(String(r.reply[1])):void 0}async isOwnAccepted(){
@@ -1113,7 +1112,7 @@ data:
     e)}remember(e,n){this.lifecycle.remember(e,n)}say(e){this.context.say(e),this.counters.count(e)}decided(){let{known:e}=this;if(this.decidedAt=e.realNow,e.plan.hasServer){
     let n=e.servers.get(e.plan.me);this.counters.silence(n?.pendingSince,e.now),this.counters.role(S(n,e.now-Bh)?.role)}this.whenDecided()}lookAtFiles(e,n){let{runDir:r}=this.
     context.settings;this.lifecycle.look(n);let s=(0,Wt.existsSync)((0,io.join)(r,"hand-over.asked"));e.handOverAsked=s?e.handOverAsked??n:void 0,e.promoteOrdered=(0,Wt.existsSync)(
-    (0,io.join)(r,"promote"))}};var ao=require("node:path");var Mr=class{constructor(e,n,r){this.dir=n;this.users=r;this.path=(0,ao.join)(e,"user-passwords"),this.kept=Vh(_(this.path))}dir;users;path;kept;hashesOf(e){return this.
+    (0,io.join)(r,"promote"))}};var ao=require("node:path");var Mr=class{constructor(e,n,r){this.dir=n;this.users=r;this.path=(0,ao.join)(e,"user-passwords"),this.kept=Vh(k(this.path))}dir;users;path;kept;hashesOf(e){return this.
     kept[e]??[]}look(){let e={...this.kept},n=this.users.map(r=>{let{value:s,missing:o,fault:i}=we((0,ao.join)(this.dir,r));if(s===void 0)return{user:r,changed:!1,fault:o?
     "its key is not in the Secret":i};let[a]=this.hashesOf(r),d=Qr(s);return d===a?{user:r,changed:!1}:(e[r]=a===void 0?[d]:[d,a],{user:r,changed:!0})});return n.some(
     ({changed:r})=>r)&&(q(this.path,JSON.stringify(e)),this.kept=e),n}};function Vh(t){try{return JSON.parse(t??"{}")}catch{return{}}}var Or=class{constructor(e=()=>performance.now()){this.real=e}real;stalls=0;stalledMs=0;longestStallMs=0;due=Number.POSITIVE_INFINITY;now(){return this.notice(this.
@@ -1211,7 +1210,7 @@ data:
     e"]);if(!a)return i();r.proxyAsks(o);let d=t.get("unsure")==="404",c=()=>{let u=r.readyz(o),f=qc(a,u&&{...u,certain:u.certain||d});return f!==void 0&&Kt(n,{status:f,
     body:u?.reason??"ok"}),f!==void 0};if(c())return;let l=s.hold(c,()=>Kt(n,i()),d?4e3:250);e.socket.once("close",l)}function dl(t,{servers:e,sentinels:n}){let{namespace:r,topology:s,ordinal:o,hasServer:i,hasSentinel:a}=t;return{...Bc(t),ordinal:o,hasServer:i,hasSentinel:a,me:(i?
     e:n)[o],servers:e,sentinels:n,nearest:n[a?o:o%n.length],electorId:Zr(r,s,"agent",o),sentinelIds:n.map((d,c)=>Zr(r,s,c)),persistent:t.persistent}}var cl=require("node:fs/promises"),Nr=class{constructor(e){this.folder=e}folder;last;isLooking=!1;read(){return this.isLooking||this.look(),this.last}async look(){
-    this.isLooking=!0;try{let{bsize:e,blocks:n,bavail:r}=await(0,cl.statfs)(this.folder);this.last={size:e*n,available:e*r}}catch{this.last=void 0}this.isLooking=!1}};var fl=require("node:fs"),mo=require("node:path");var ll=require("node:http"),ul=require("node:stream/consumers");var yy=3e3;async function kr({local:t,agentPort:e}){return(0,ul.text)(await or((0,ll.request)({host:t,port:e,path:"/status",timeout:yy})))}var gy=1e3;async function pl(t,e=!1){let{runDir:n,keptDir:r,podName:s,redisPort:o}=t,i=Ut(t.dataDir),a=i?.phase==="receiving"||i?.phase==="promoting";a&&await vy(
+    this.isLooking=!0;try{let{bsize:e,blocks:n,bavail:r}=await(0,cl.statfs)(this.folder);this.last={size:e*n,available:e*r}}catch{this.last=void 0}this.isLooking=!1}};var fl=require("node:fs"),mo=require("node:path");var ll=require("node:http"),ul=require("node:stream/consumers");var yy=3e3;async function _r({local:t,agentPort:e}){return(0,ul.text)(await or((0,ll.request)({host:t,port:e,path:"/status",timeout:yy})))}var gy=1e3;async function pl(t,e=!1){let{runDir:n,keptDir:r,podName:s,redisPort:o}=t,i=Ut(t.dataDir),a=i?.phase==="receiving"||i?.phase==="promoting";a&&await vy(
     t,e);let d=ts(t);if(!d)throw new Error("the pod's agent has not found its addresses yet (see its log); nothing was done");let c=t.passwordFile,l=c===void 0?ve.none():
     ve.load(r,we(c));if(!l)throw new Error("there is no password yet; nothing was done");let u=wy(t,d);for(let p of mn(t,d).servers){let m=l.accepted===void 0?[l.used]:
     [l.used,l.accepted];for(let y of m){let g=await Ye({...u(p,o),...j(t,"agent",y)},["INFO","replication"],gy,Ie);if(g.kind==="reply"&&Zt(String(g.reply))?.role===
@@ -1219,12 +1218,12 @@ data:
     (0,mo.join)(n,"redis.waiting"));if(!a&&!f&&!new gt(n).read().durable?.candidate)throw new Error("the server of this pod is not waiting to start, and no candidat\
     e (see the log of the agent); nothing was done");return Ge((0,mo.join)(n,"promote"),""),h("promote",{pod:s},": ordered; follow the log of this pod's agent")}async function vy(t,e){
     if(!t.hasServer||t.ordinal!==0)throw new Error("The topology is receiving data, and only server 0 can end that. Run promote in its pod.");let{incarnation:n}=JSON.
-    parse(await kr(t));if(n?.phase!=="receiving")throw new Error("The agent is starting, or is already promoting. Try again.");if(n.attached)throw new Error("A move\
+    parse(await _r(t));if(n?.phase!=="receiving")throw new Error("The agent is starting, or is already promoting. Try again.");if(n.attached)throw new Error("A move\
     r or a restore Job is still attached. Use cutover, or remove migrateFrom or restore and wait 30 s.");let{load:r}=n;if(r&&r.state!=="complete"&&!e){let s=r.problem===
     void 0?"":` (${r.problem})`;throw new Error(`The copy of ${r.source} is incomplete${s}. Run 'promote --incomplete' to use the partial data anyway.`)}}function wy(t,e){
     let{tls:n,runDir:r,local:s}=t,o=(c,l)=>({host:c,port:l});if(!n)return o;let{value:i,fault:a}=ze(n.dir,nt(t,n));if(!i)throw new Error(`tls: ${a}; nothing was don\
     e`);return hn(t,new tt({tls:n,runDir:r,local:s},i),e)??o}function ml(t,e=process.stdout){return n=>{e.write(`${JSON.stringify({time:new Date().toISOString(),program:t,...n})}
-    `)}}var Sy=3e4,by=32,Ay=ml("agent",process.stderr);function ne(t){Ay({event:t.name,...t.fields,message:vo(t)})}var _r=class{constructor(e,n=ne){this.now=e;this.tell=
+    `)}}var Sy=3e4,by=32,Ay=ml("agent",process.stderr);function ne(t){Ay({event:t.name,...t.fields,message:vo(t)})}var kr=class{constructor(e,n=ne){this.now=e;this.tell=
     n}now;tell;reasons=new Map;saidAt=new Map;because(e,n,r="waiting"){let s=this.now(),o=this.reasons.get(e);if(o?.reason!==n&&this.reasons.set(e,{reason:n,since:o?.
     since??s}),s-(this.saidAt.get(n)??Number.NEGATIVE_INFINITY)<Sy)return;this.saidAt.delete(n),this.saidAt.set(n,s);let[i]=this.saidAt.keys();this.saidAt.size>by&&
     i!==void 0&&this.saidAt.delete(i),this.tell(h(r,{},n))}over(e){this.reasons.delete(e)}all(e){return{...e&&{server:e},...Object.fromEntries(this.reasons)}}};var hl=require("node:net");function yl(t){let e=t("master");return e?t("replica")?e.certain?"none":"unsure":"replica":"master"}var Ey=5e3,My=2e3,Oy=1024,Tr=class{constructor(e){
@@ -1246,7 +1245,7 @@ data:
     this.fault=e}close(){let{server:e}=this;this.server=void 0,e?.listening?e.close():e?.once("listening",()=>e.close());for(let n of this.pairs)n.destroy()}admit(e){
     let{inside:n}=this.props,r=new ho(e,n,this.limits,{ended:()=>this.pairs.delete(r),engineEnded:()=>this.look(),endIfStalled:()=>this.endIfStalled(),waits:s=>{this.
     waitingBytes+=s},isFull:()=>this.waitingBytes>this.limits.waitingBytes});this.pairs.add(r)}async look(){await this.engineListens()||!this.server||(this.close(),
-    await this.tryToOpen())}engineListens(){return this.probing??=ky(this.props.inside).finally(()=>{this.probing=void 0}),this.probing}};function ky({host:t,plain:e}){
+    await this.tryToOpen())}engineListens(){return this.probing??=_y(this.props.inside).finally(()=>{this.probing=void 0}),this.probing}};function _y({host:t,plain:e}){
     return new Promise(n=>{let r=(0,Gt.connect)({host:t,port:e}),s=i=>{clearTimeout(o),r.destroy(),n(i)},o=setTimeout(()=>s(!0),1e3);r.once("connect",()=>s(!0)),r.once(
     "error",({code:i})=>s(i!=="ECONNREFUSED"&&i!=="ECONNRESET"))})}var ho=class{constructor(e,n,r,s){this.outer=e;this.inside=n;this.limits=r;this.events=s;this.timer=
     setTimeout(()=>this.destroy(),r.firstByteMs),e.on("error",()=>this.destroy()),e.once("close",()=>this.destroy()),e.once("end",()=>{this.inner||this.destroy()}),
@@ -1257,9 +1256,9 @@ data:
     o,d,a))}pass(e,n,r){if(this.events.endIfStalled()||e.write(n))return;r.pause();let s=e.writableLength;if(this.waiting+=s,this.events.waits(s),this.events.isFull()){
     this.destroy();return}e.once("drain",()=>{this.isOver||(this.waiting-=s,this.events.waits(-s),r.resume())})}engineEnds(){if(this.isOver||this.isLeaving)return;this.
     isLeaving=!0;let{outer:e}=this;(e.readableEnded?Promise.resolve():this.events.engineEnded()).then(()=>{if(this.isOver)return;let r=setTimeout(()=>this.destroy(),
-    this.limits.farewellMs);e.once("close",()=>clearTimeout(r)),e.destroySoon()})}};var gl=500,_y=3e4,Ty={reason:"nobody is led to it yet",certain:!1},Ly="usage: agent.cjs [promote [--incomplete] | status]";async function Cy(t){let e=Yc(process.
+    this.limits.farewellMs);e.once("close",()=>clearTimeout(r)),e.destroySoon()})}};var gl=500,ky=3e4,Ty={reason:"nobody is led to it yet",certain:!1},Ly="usage: agent.cjs [promote [--incomplete] | status]";async function Cy(t){let e=Yc(process.
     env);if(t.length===0)return Dy(e);if(!["promote","promote --incomplete","status"].includes(t.join(" ")))throw new Error(`${Ly}, got '${t.join(" ")}'`);t[0]==="p\
-    romote"?ne(await pl(e,t.length>1)):process.stdout.write(await kr(e))}async function Dy(t){oa(t,ne);let e=new Or,n=new _r(()=>e.realNow()),r=new Rr,s,o={hasNames:!1},
+    romote"?ne(await pl(e,t.length>1)):process.stdout.write(await _r(e))}async function Dy(t){oa(t,ne);let e=new Or,n=new kr(()=>e.realNow()),r=new Rr,s,o={hasNames:!1},
     i=[],a=t.hasServer&&t.persistent?new Nr(t.dataDir):void 0,d=Ky(e,n,{start:o,volume:a,doors:i,transition:t.tls?.transition?.stage},()=>s);await al({port:t.agentPort,
     bind:t.bind,pages:d,held:r});let c=new Tr(()=>yl(d.readyz));t.hasServer&&await c.serve(t.rolePort,t.bind);let l=()=>ji({settings:t,say:ne,waiting:Re=>n.because(
     "agent",Re)}),u=t.tls&&await l();u&&$i(t,u),o.hasNames=!0;let f=await vl(t,t.passwordFile,"passwords",n),p=await $y(t,f,n),m=await Fy(t,n),y=u??await l();n.over(
@@ -1273,7 +1272,7 @@ data:
     i,gl))}}async function Fy(t,e){let{tls:n,runDir:r,local:s}=t;if(n)for(;;){let{value:o,fault:i="",missing:a}=ze(n.dir,nt(t,n));if(o)return t.exporter!==void 0&&Te(
     t)&&!di(o,s)&&ne(h("error",{},`certificate: it does not hold ${s}, so the exporter of this pod cannot ask its server`)),new tt({tls:n,runDir:r,local:s},o);e.because(
     "agent",`tls: ${i}`,a?"waiting":"error"),await new Promise(d=>setTimeout(d,gl))}}function Ky(t,e,{start:n,volume:r,doors:s,transition:o},i){let a=()=>e.reasons.
-    get("agent")?.reason??"the agent is starting";return{livez(){let d=i(),c=d?t.realNow()-d.decidedAt:0;return c>_y?`no decision for ${Math.round(c/1e3)} s`:void 0},
+    get("agent")?.reason??"the agent is starting";return{livez(){let d=i(),c=d?t.realNow()-d.decidedAt:0;return c>ky?`no decision for ${Math.round(c/1e3)} s`:void 0},
     startedz:()=>n.hasNames?void 0:a(),readyz(d){let c=i();if(!c)return{reason:a(),certain:!1};let l=nl(d,c.known,c.memory,t.now()),u=s.find(f=>f.of===(d==="sentine\
     l"?d:"redis"));return l??(u?.isOpen===!1?Ty:void 0)},incarnation:()=>i()?.incarnation,proxyAsks(d){d==="master"&&i()?.askedByProxy()},metrics(){let d=i(),c=r?.read();
     if(!d)return zc(e.reasons,t.realNow());let{known:l,memory:u,decision:f,counters:p,renewal:m}=d,y=m?.status;return Jc({known:l,memory:u,decision:f,counters:p,clock:t,

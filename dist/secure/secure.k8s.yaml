@@ -844,9 +844,9 @@ spec:
               - configMap:
                   name: secure-config-e02a4ba8
               - configMap:
-                  name: secure-agent-f32686d1
+                  name: secure-agent-461e5270
               - configMap:
-                  name: secure-agent-5689b0f5
+                  name: secure-agent-ca7c72c8
         - name: auth
           secret:
             defaultMode: 288
