@@ -7,6 +7,7 @@ import { differences } from '../../support/compare-servers.js';
 import { timesSaid } from '../topology/support/agent.js';
 import { healthyRehearsal } from '../topology/support/rehearsed.js';
 import { epochOf } from '../topology/support/reigns.js';
+import { SECRET, SHOP, TOPOLOGY, USERS } from '../topology/support/users.js';
 import { Application } from './support/application.js';
 import { fillWithAll } from './support/contents.js';
 import { podOf, RunningMover, receivingTopology, SOON, server, takesWrites, withReplica } from './support/moving.js';
@@ -102,17 +103,20 @@ test('the copy survives a crash of the head and a failover of the source', {
 });
 
 test('a topology with ACL users is opened and fenced for those users', { tags: 'long', timeout: 180_000 }, async () => {
-  const auth = Auth.fromSecret(undefined, { users: [{ name: 'shop' }] });
-  const [source, rehearsal] = await Promise.all([server(), receivingTopology({ auth, verification: {} })]);
-  const migration = await new RunningMover(rehearsal, source, 'from', true).until('following');
+  const auth = Auth.fromSecret(undefined, { users: USERS });
+  const [source, rehearsal] = await Promise.all([
+    server(),
+    receivingTopology({ auth, verification: {} }, undefined, SECRET),
+  ]);
+  const migration = await new RunningMover(rehearsal, source, 'from', TOPOLOGY).until('following');
   const { host, port } = podOf(rehearsal).endpoint;
-  const write = () => query({ host, port, user: 'shop', password: rehearsal.sites.password }, 'SET', 'key', 'value');
+  const write = () => query({ host, port, user: 'shop', password: SHOP }, 'SET', 'shop:key', 'value');
   await migration.cutOver();
   expect(await write()).toBe('OK');
   await migration.until('moved');
   await migration.cutOver('source');
   await expect(write()).rejects.toThrow('NOPERM');
-  expect(await source.ask('GET', 'key')).toBe('value');
+  expect(await source.ask('GET', 'shop:key')).toBe('value');
   await migration.until('following');
   await migration.cutOver();
   expect(await write()).toBe('OK');

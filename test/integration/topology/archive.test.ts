@@ -20,8 +20,9 @@ it.skipIf(!hasRclone)(
     };
     await write(first);
     rehearsal.killServer(first);
-    await write(await rehearsal.masterOtherThan(first));
-    await rehearsal.healthy();
+    await rehearsal.masterOtherThan(first);
+    // The new master refuses writes until a replica has connected.
+    await write(await rehearsal.healthy());
     // A StatefulSet replaces its pods in this order.
     for (const pod of rehearsal.servers.toReversed()) {
       await rehearsal.replacePod(pod);

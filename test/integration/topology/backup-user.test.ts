@@ -11,7 +11,10 @@ import { realStore } from '../backup/store.js';
 import { backedUpRehearsal } from './support/backed-up.js';
 
 async function backsUpWithoutWriting(auth?: Auth): Promise<void> {
-  const [{ store }, { rehearsal, master, source }] = await Promise.all([realStore(), backedUpRehearsal({ auth })]);
+  const [{ store }, { rehearsal, master, source }] = await Promise.all([
+    realStore(),
+    backedUpRehearsal({ auth, verification: {} }),
+  ]);
   await rehearsal.view.redis(master, 'SET', 'key', 'value');
   const replicas = rehearsal.servers.filter((pod) => pod !== master);
   for (const pod of replicas) await until(async () => (await rehearsal.view.redis(pod, 'GET', 'key')) === 'value');

@@ -35,10 +35,14 @@ export async function server(program = PROGRAMS[0], config?: readonly string[]):
 }
 
 /** Starts a topology that waits for data. @param program the engine; the default is `redis-server` */
-export async function receivingTopology(props: RedisSentinelProps = {}, program?: Program): Promise<Rehearsal> {
+export async function receivingTopology(
+  props: RedisSentinelProps = {},
+  program?: Program,
+  secret?: Record<string, string>,
+): Promise<Rehearsal> {
   const engine = program?.name.startsWith('valkey') ? Engine.valkey() : Engine.redis();
   const searchPath = program?.path.includes('/') ? dirname(program.path) : undefined;
-  const rehearsal = await rehearsed({ ...RECEIVING, engine, ...props }, { searchPath });
+  const rehearsal = await rehearsed({ ...RECEIVING, engine, ...props }, { searchPath, secret });
   rehearsal.start();
   await untilPhase(rehearsal, 'receiving');
   return rehearsal;
@@ -48,15 +52,15 @@ export function plainSide(name: string, { endpoint: { host, port, password } }: 
   return new Side({ name, sentinels: [], masterName: '', server: { host, port }, login: () => ({ password }) });
 }
 
-/** @param hasUsers the topology has ACL users, so the mover logs in as its own user */
-export function topologySide(name: string, { sites }: Rehearsal, hasUsers = false): Side {
-  const { masterName, sentinels, server } = whereaboutsOf(sites, 2000, hasUsers ? ownLogin(sites.password) : {});
+/** @param mainPassword the password of a topology with ACL users, from which the mover derives its own */
+export function topologySide(name: string, { sites }: Rehearsal, mainPassword?: string): Side {
+  const { masterName, sentinels, server } = whereaboutsOf(sites, 2000, ownLogin(mainPassword));
   const { user, password, tls } = server('', 0);
   return new Side({ name, masterName, sentinels: sentinels(), login: () => ({ user, password, tls }) });
 }
 
-function ownLogin(password = '') {
-  return { user: 'mover', password: derivedPassword(password, 'mover') };
+function ownLogin(mainPassword?: string) {
+  return mainPassword === undefined ? {} : { user: 'mover', password: derivedPassword(mainPassword, 'mover') };
 }
 
 /** A client of one server of a topology. */
@@ -84,27 +88,32 @@ export class RunningMover {
   readonly events: MoverEvent[] = [];
   private readonly log = (event: MoverEvent) => void this.events.push(event);
 
-  constructor(rehearsal: Rehearsal, external: Reachable | Side, direction: 'from' | 'to' = 'from', hasUsers = false) {
+  constructor(
+    rehearsal: Rehearsal,
+    external: Reachable | Side,
+    direction: 'from' | 'to' = 'from',
+    mainPassword?: string,
+  ) {
     const { sites } = rehearsal;
     const [externalName, topologyName] = direction === 'from' ? ['source', 'target'] : ['target', 'source'];
-    const { server } = whereaboutsOf(sites, 2000, hasUsers ? ownLogin(sites.password) : {});
+    const { server } = whereaboutsOf(sites, 2000, ownLogin(mainPassword));
     const hosts = sites.servers.map((pod) => sites.addressOf(pod));
     const options: MoverOptions = {
       migration: { direction, external: 'external.example.com' },
       sides: {
-        topology: topologySide(topologyName, rehearsal, hasUsers),
+        topology: topologySide(topologyName, rehearsal, mainPassword),
         external: external instanceof Side ? external : plainSide(externalName, external),
       },
       topology: {
         agents: hosts.map((host) => ({ host, port: sites.agentPort })),
         servers: hosts.map((host) => server(host, sites.redisPort)),
-        password: sites.password,
+        password: mainPassword ?? sites.password,
       },
       host: '127.0.0.1',
       feed: {
         port: 0,
         host: '127.0.0.1',
-        password: hasUsers ? derivedPassword(sites.password ?? '', 'replication') : sites.password,
+        password: mainPassword === undefined ? sites.password : derivedPassword(mainPassword, 'replication'),
       },
     };
     this.mover = new Mover(options, this.log);
