@@ -1,4 +1,5 @@
 import { type AgentChange, changedAgent, withFile } from '../../support/changed-agent.js';
+import type { KubeObject } from '../cluster/support/objects.js';
 import { RenderedTopology } from '../cluster/support/rendered-topology.js';
 import plainHandover from './scripts/plain-handover.sh';
 
@@ -39,8 +40,21 @@ export async function sabotaged(manifest: RenderedTopology, sabotage: Sabotage):
   const { name, file, to } = sabotage;
   try {
     const content = typeof to === 'string' ? to : await changedAgent(to);
-    return RenderedTopology.from(withFile(manifest.objects, file, content), `${manifest.path} without ${name}`);
+    return RenderedTopology.from(withProgram(manifest.objects, file, content), `${manifest.path} without ${name}`);
   } catch (error) {
     throw new Error(`${name} cannot be switched off: ${(error as Error).message}`);
   }
+}
+
+/** Replaces a file. If it is stored in parts, the new content is spread over them, because one ConfigMap cannot hold it. */
+function withProgram(objects: readonly KubeObject[], file: string, content: string): KubeObject[] {
+  const keys = objects.flatMap((object) => Object.keys((object as { data?: object }).data ?? {}));
+  const parts = keys.filter((key) => key.startsWith(`${file}.part`)).length;
+  if (parts === 0) return withFile(objects, file, content);
+  const size = Math.ceil(content.length / parts);
+  let changed = [...objects];
+  for (let index = 0; index < parts; index++) {
+    changed = withFile(changed, `${file}.part${index + 1}`, content.slice(index * size, (index + 1) * size));
+  }
+  return changed;
 }
