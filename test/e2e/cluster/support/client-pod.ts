@@ -14,6 +14,8 @@ const NAME = 'load';
 const PROGRAM = '/program/load.cjs';
 const PASSWORD = '/password';
 const TLS = '/tls';
+/** A namespace with a ResourceQuota refuses pods without limits. The load program never reaches these. */
+const GENEROUS_LIMITS = { cpu: '4', memory: '4Gi' };
 
 export interface ClientPodProps {
   /** @default load */
@@ -179,7 +181,7 @@ function objects(
           image: NODE_IMAGE,
           command: ['sleep', '86400'],
           // Without it the pod has a hundredth of what its node's other pods are given, and is measured in their stead.
-          resources: { requests: { cpu, memory: '128Mi' } },
+          resources: { requests: { cpu, memory: '128Mi' }, limits: GENEROUS_LIMITS },
           securityContext: { allowPrivilegeEscalation: false, capabilities: { drop: ['ALL'] } },
           volumeMounts: [
             { name: 'program', mountPath: '/program' },
