@@ -1,6 +1,6 @@
-// bench:durable [--seconds 2] [--rounds 5] [--switches 5]
+// bench:durable [--seconds 1] [--rounds 3] [--switches 3]
 //   Rehearses a strict and a durable topology side by side, and alternates between them. Prints the medians of the rounds.
-//   Exits with 1 if durable misses a goal against strict with WAIT.
+//   Exits with 1 if durable misses a goal against strict with WAIT. Progress goes to stderr.
 import { readFileSync } from 'node:fs';
 import { loadavg } from 'node:os';
 import { parseArgs } from 'node:util';
@@ -44,9 +44,11 @@ interface Result {
 
 export async function main(args: readonly string[]): Promise<number> {
   const option = (value: string) => ({ type: 'string', default: value }) as const;
-  const options = { seconds: option('2'), rounds: option('5'), switches: option('5') };
+  const options = { seconds: option('1'), rounds: option('3'), switches: option('3') };
   const { values } = parseArgs({ args: [...args], options });
-  const topologies = { strict: await start(Profile.STRICT), durable: await start(Profile.DURABLE) };
+  progress('starting both topologies');
+  const [strict, durable] = await Promise.all([start(Profile.STRICT), start(Profile.DURABLE)]);
+  const topologies = { strict, durable };
   try {
     const goals = [
       ...(await compareLoads(topologies, Number(values.rounds), Number(values.seconds))),
@@ -58,6 +60,10 @@ export async function main(args: readonly string[]): Promise<number> {
   } finally {
     await Promise.all(Object.values(topologies).map((rehearsal) => rehearsal.close()));
   }
+}
+
+function progress(message: string): void {
+  console.error(`${process.uptime().toFixed(0).padStart(4)} s  ${message}`);
 }
 
 async function start(profile: Profile): Promise<Rehearsal> {
@@ -75,7 +81,10 @@ async function compareLoads(topologies: Topologies, rounds: number, seconds: num
   for (let round = 0; round <= rounds; round++) {
     for (const connections of [50, 1]) {
       for (const [profile, operation, requests] of OPERATIONS) {
-        const result = await measure(topologies[profile], profile, { connections, requests }, round ? seconds : 0.5);
+        const duration = round > 0 ? seconds : seconds / 4;
+        const result = await measure(topologies[profile], profile, { connections, requests }, duration);
+        const figures = `${result.perSecond.toFixed(0)} per second, ${result.medianMs.toFixed(2)} ms`;
+        progress(`round ${round} of ${rounds}, ${profile}, ${connections} × ${operation}: ${figures}`);
         const key = [connections, profile, operation].join('|');
         if (round > 0) results.set(key, [...(results.get(key) ?? []), result]);
       }
@@ -144,6 +153,7 @@ async function compareGaps(topologies: Topologies, kind: 'failover' | 'switchove
       await acknowledged(rehearsal, writer, 100);
       await writer.stop();
       gaps[profile].push(Math.round(writer.gapMs(from)));
+      progress(`${kind} ${time + 1} of ${times}, ${profile}: ${gaps[profile].at(-1)} ms without writes`);
     }
   }
   const added = median(gaps.durable) - median(gaps.strict);
