@@ -1,5 +1,6 @@
-// node run-main.mjs FOLDER …: runs `main` of test/FOLDER/main.ts, a benchmark on the cluster that the environment names
-// (test/e2e/cluster/support/environment.ts lists it all; KUBECONFIG is enough where nodes can pull images). main.ts tells the rest.
+// node bench/run.mjs FOLDER [ARGS...]
+// Runs `main(args)` of FOLDER/main.ts and exits with its result. test/e2e/cluster/support/environment.ts lists the
+// variables that select the cluster. KUBECONFIG is enough if the nodes can pull images.
 import { createViteServer } from 'vitest/node';
 import { root, viteAssets } from '../tools/build/asset-plugins.mjs';
 

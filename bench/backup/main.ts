@@ -24,7 +24,7 @@ import { restoreByHand, timed, untilSettled, withReceivingTopology } from './res
 
 const PASSWORD = 'secret';
 const CONNECTIONS = 4;
-/** By the server itself. */
+/** A Lua script that writes a batch of keys. */
 const FILL = `for i = ARGV[1], ARGV[1] + ARGV[2] - 1 do
   local from = i * 7 % (#ARGV[4] - ARGV[3])
   redis.call('SET', 'key:' .. i, string.sub(ARGV[4], from + 1, from + ARGV[3]))
@@ -54,7 +54,7 @@ export async function main(args: readonly string[]): Promise<number> {
   if (!program || !gigabytes || !bytes || !rate || !seconds) throw new Error('there is no server, or a number is none');
   const folder = mkdtempSync(join(tmpdir(), 'backup-speed-'));
   const pin = (cpu: number) => values.apart && execFileSync('taskset', ['-pc', `${cpu}`, `${process.pid}`]);
-  // What is started inherits it.
+  // Child processes inherit the CPU affinity.
   pin(1);
   const store = await RealStore.start();
   const servers: PlainServer[] = [];
@@ -120,14 +120,14 @@ export async function main(args: readonly string[]): Promise<number> {
 
 async function fill(server: PlainServer, total: number, bytes: number): Promise<void> {
   const step = Math.ceil(STEP_BYTES / bytes);
-  // Nothing that a server could make smaller.
+  // Random text keeps the dump from compressing well.
   const text = randomBytes(2 * bytes).toString('base64');
   for (let from = 0; from < total / bytes; from += step) {
     await server.ask('EVAL', FILL, '0', `${from}`, `${step}`, `${bytes}`, text);
   }
 }
 
-/** Of an application in a process of its own, ms. */
+/** Returns the median latency in milliseconds of an application that runs in a separate process. */
 async function medianOf(
   port: number,
   passwordFile: string,

@@ -1,6 +1,6 @@
-// bench:blocking
-//   How long commands hold up the whole server of this machine (another's folder may come first in PATH), and from how many elements
-//   on that is longer than a master of the profile `strict` may be silent. It needs no cluster, and 3 GiB of memory.
+// npm run bench:blocking
+//   Measures how long slow commands block each engine on the PATH, per million elements, and prints the size at which a
+//   command blocks for longer than the `maxLag` of the strict profile. It needs 3 GiB of memory and no cluster.
 import { createConnection } from 'node:net';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { Duration, Size } from 'cdk8s';
@@ -18,12 +18,12 @@ const PORT = 6379;
 const LIMIT_MS = Profile.STRICT.values.maxLag.toMilliseconds();
 
 type Ask = (...command: string[]) => Promise<Reply>;
-/** Sends a command, and does not look at what is answered. */
+/** Sends a command and discards the reply without parsing it. */
 type Send = (...command: readonly string[]) => void;
 
 interface Case {
   readonly title: string;
-  /** What a script does for each number `i`, to a key `k`. */
+  /** A Lua statement that adds element number `i`. */
   readonly fill: string;
   readonly command: readonly string[];
 }
@@ -88,11 +88,12 @@ async function row(ask: Ask, send: Send, { title, fill, command }: Case): Promis
   const before = await processorMs(ask);
   send(...command);
   await sleep(ARRIVED_MS);
-  // It is answered when the server is done with that.
+  // The server replies to INFO only after the measured command has finished.
   const name = (command[0] ?? '').toLowerCase();
   const stats = String(await ask('INFO', 'commandstats'));
   const lasted = Number(new RegExp(`^cmdstat_${name}:calls=1,usec=(\\d+)`, 'm').exec(stats)?.[1]) / 1000;
-  // What the processor did for others meanwhile does not count; nor does sending the answer, which is not done at one go.
+  // The elapsed time includes waiting for a CPU. The CPU time includes sending the reply, which happens in pieces and
+  // does not block. The smaller value is more accurate.
   const ms = Math.min(lasted, (await processorMs(ask)) - before);
   await ask('FLUSHALL');
   const perMillion = (ms / ELEMENTS) * MILLION;
@@ -100,14 +101,14 @@ async function row(ask: Ask, send: Send, { title, fill, command }: Case): Promis
   return `| ${title} | ${Number(perMillion.toPrecision(2))} | ${from} |`;
 }
 
-/** What the thread that answers has taken of a processor, ms. */
+/** Returns the CPU time that the server's main thread has used, in milliseconds. */
 async function processorMs(ask: Ask): Promise<number> {
   const info = parseInfo(String(await ask('INFO', 'cpu')));
   const of = (mode: string) => Number(info.get(`used_cpu_${mode}_main_thread`));
   return (of('user') + of('sys')) * 1000;
 }
 
-/** The longest single write while a set grows: its table is doubled again and again. */
+/** Returns the table row for the longest pause while a sorted set grows and its hash table is resized. */
 async function growth(ask: Ask): Promise<string> {
   let longest = 0;
   await build(ask, SORTED, (ms) => {
@@ -116,7 +117,7 @@ async function growth(ask: Ask): Promise<string> {
   return `| the longest of ${ELEMENTS / STEP} scripts with ${STEP} \`ZADD\` each | ${longest.toPrecision(2)} ms in all | |`;
 }
 
-/** For what was sent on another connection, ms. */
+/** The time allowed for a command to reach the server, in milliseconds. */
 const ARRIVED_MS = 100;
 const STEP = 1000;
 

@@ -1,8 +1,9 @@
-// bench:idle [--topology production] [--namespace NAME] [--settle 120] [--seconds 60] [--soak MINUTES]
-//   deploys that topology of dist/ (or takes the one that runs in that namespace), lets it be idle, and prints what each of
-//   its containers costs. Exit status 1 where a bound of verdict.ts is not kept, 2 where nothing could be measured.
-//   IDLE_SLACK: how many times more of the processors is let pass, 1 unless set.
-//   --soak: then has a Sentinel fail over once a minute, and says whether the agents' memory and sockets grow.
+// npm run bench:idle -- [--topology production] [--namespace NAME] [--settle 120] [--seconds 60] [--soak MINUTES]
+//   Deploys a topology from dist/ and measures the CPU and memory usage of its idle containers. Exits with 1 if a limit
+//   in verdict.ts is exceeded, and with 2 if the measurement failed.
+//   --namespace   Measures a running topology instead of deploying one.
+//   --soak        Then triggers a failover every minute, and fails if an agent's memory or socket count grows.
+//   IDLE_SLACK    An environment variable that multiplies the CPU limits. Defaults to 1.
 import { parseArgs } from 'node:util';
 import { NODE_IMAGE } from '../../src/constructs/kube/images.js';
 import { Deployment } from '../../test/e2e/cluster/support/deployment.js';
@@ -17,8 +18,8 @@ import { complaints, growth, tableOf } from './verdict.js';
 import { yardstick } from './yardstick.js';
 
 /**
- * After the start, until what it takes is over, s: a kubelet's first looks, and V8's compilation of what runs often. In its
- * second minute a master's agent takes a third more than from its third on.
+ * The default time to wait before measuring, in seconds. V8 is still compiling hot code at first: a master's agent uses
+ * a third more CPU in its second minute than later.
  */
 const SETTLE = '120';
 const MASTER_PORT = 6379;
@@ -45,7 +46,7 @@ export async function main(args: readonly string[]): Promise<number> {
     await deployment.ready(180);
     await deployment.verified(180);
     const { kubectl } = deployment;
-    // Its pod is none of the topology, and costs nothing any more.
+    // The verification Job is not part of an idle topology.
     await kubectl.run(['delete', 'job', manifest.verification.metadata.name]);
     const code = await measure(kubectl, manifest, times);
     if (!values.soak) return code;
@@ -99,7 +100,7 @@ function allOf(usages: Usage[], pods: readonly Pod[]): Usage[] | Pending {
   return usages.length === wanted ? usages : new Pending(`${usages.length} of ${wanted} containers`);
 }
 
-/** Asked of the servers themselves, by one process in each. */
+/** Returns the replication role of each pod that runs a server. */
 async function rolesOf(kubectl: Kubectl, pods: readonly string[]): Promise<Map<string, string>> {
   const ask = `IFS= read -r REDISCLI_AUTH <"$RUN_DIR/passwords"; export REDISCLI_AUTH VALKEYCLI_AUTH="$REDISCLI_AUTH"
     exec "$ENGINE-cli" -p ${MASTER_PORT} ROLE`;

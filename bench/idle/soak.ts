@@ -11,8 +11,8 @@ const ASK_SENTINEL = readFileSync(join(import.meta.dirname, '../../test/e2e/faul
 const MINUTE = 60_000;
 
 /**
- * Has a Sentinel fail over once a minute, and looks at all agents just before: what the last failover took is over by then. No
- * server is ended: a kubelet lets a container that ends again and again wait for up to five minutes.
+ * Samples each agent's memory and socket count once a minute, and triggers a failover after each sample. It kills no
+ * servers, because the kubelet would delay their restarts by up to five minutes.
  */
 export async function soak(deployment: Deployment, agents: NodeAgents, minutes: number): Promise<Sample[]> {
   const { manifest } = deployment;

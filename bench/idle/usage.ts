@@ -1,16 +1,16 @@
 import type { Kubectl } from '../../test/e2e/cluster/support/kubectl.js';
 
-/** What a container has used of a processor since it started, and what it holds of memory, at one moment. */
+/** A kubelet's sample of one container's cumulative CPU time and current memory. */
 export interface Usage {
   readonly pod: string;
   readonly container: string;
-  /** ms since 1970: when the kubelet looked, which it does every ten seconds or so. */
+  /** When the kubelet took the sample, in milliseconds since the epoch. It samples about every ten seconds. */
   readonly at: number;
   readonly cpuNanoseconds: number;
   readonly workingSetBytes: number;
 }
 
-/** The part of a kubelet's summary that is read here. */
+/** The fields that are used from the kubelet's `/stats/summary` response. */
 export interface Summary {
   readonly pods: readonly {
     readonly podRef: { readonly name: string; readonly namespace: string };
@@ -22,7 +22,7 @@ export interface Summary {
   }[];
 }
 
-/** Of all containers of these pods. One that its kubelet has not looked at yet is not among them. */
+/** Extracts the container samples of the given pods. Containers without statistics are omitted. */
 export function usagesOf(summaries: readonly Summary[], namespace: string, pods: ReadonlySet<string>): Usage[] {
   const found: Usage[] = [];
   for (const { podRef, containers = [] } of summaries.flatMap((summary) => summary.pods)) {
@@ -41,7 +41,7 @@ export function usagesOf(summaries: readonly Summary[], namespace: string, pods:
   return found;
 }
 
-/** Asks the kubelets of these nodes, through the API: it needs no metrics server, and no power over the nodes. */
+/** Fetches the latest container samples from the kubelets through the API server. This needs no metrics-server. */
 export async function askKubelets(
   kubectl: Kubectl,
   nodes: readonly string[],
@@ -56,18 +56,18 @@ export async function askKubelets(
   return usagesOf(summaries, kubectl.namespace, new Set(pods));
 }
 
-/** What a container costs while nobody asks anything of it. */
+/** A container's resource usage between two samples. */
 export interface Cost {
   readonly pod: string;
   readonly container: string;
-  /** Thousandths of a processor, on average. */
+  /** The average CPU usage, in millicores. */
   readonly millicores: number;
   readonly workingSetBytes: number;
-  /** The time that was measured, ms. */
+  /** The time between the two samples, in milliseconds. */
   readonly ms: number;
 }
 
-/** @throws where a container was not looked at twice, or has restarted in between: it would cost nothing */
+/** Calculates each container's usage between two samples. Throws if a container restarted or has no newer sample. */
 export function costs(before: readonly Usage[], after: readonly Usage[]): Cost[] {
   return after.map(({ pod, container, at, cpuNanoseconds, workingSetBytes }) => {
     const earlier = before.find((other) => other.pod === pod && other.container === container);

@@ -21,21 +21,21 @@ const usage = (props: Partial<Usage>): Usage => ({
   ...props,
 });
 
-describe('what a container costs', () => {
-  it('is the time of a processor that it used, by the clock of the kubelet that looked', () => {
+describe('the resource usage of a container', () => {
+  it('is the CPU time used between two kubelet samples', () => {
     const [found] = costs([usage({ cpuNanoseconds: 1e9 })], [usage({ at: 50_000, cpuNanoseconds: 1.5e9 })]);
     expect(found).toMatchObject({ millicores: 10, ms: 50_000, workingSetBytes: MIB });
   });
 
   it.each([
-    ['was not looked at before', [], usage({ at: 1 })],
-    ['was looked at once', [usage({ at: 5 })], usage({ at: 5 })],
+    ['has no earlier sample', [], usage({ at: 1 })],
+    ['was sampled only once', [usage({ at: 5 })], usage({ at: 5 })],
     ['has restarted', [usage({ cpuNanoseconds: 2 })], usage({ at: 1, cpuNanoseconds: 1 })],
-  ])('is unknown where it %s', (_, before, after) => {
+  ])('cannot be calculated if the container %s', (_, before, after) => {
     expect(() => costs(before, [after])).toThrow('cache-0, redis: its kubelet must look at it twice');
   });
 
-  it("is read from the kubelets' summaries, of these pods alone", () => {
+  it('is read from the kubelet summaries, for the given pods only', () => {
     const container = (name: string) => ({
       name,
       cpu: { time: '2026-01-01T00:00:00Z', usageCoreNanoSeconds: 7 },
@@ -53,27 +53,27 @@ describe('what a container costs', () => {
   });
 });
 
-describe('the bounds of an idle pod', () => {
-  it('are kept', () => {
+describe('the resource limits of an idle pod', () => {
+  it('are met by usage within the limits and the slack', () => {
     expect(complaints([cost('redis', 9), cost('sentinel', 8), cost('agent', 8, 64)])).toEqual([]);
     expect(complaints([cost('redis', 9), cost('sentinel', 8), cost('agent', 9.9, 64)], 1.25)).toEqual([]);
     expect(complaints([cost('agent', 10.1, 64)], 1.25)).toEqual(['cache-0, agent: 10.1 m, at most 8 m']);
   });
 
   it.each<[string, Cost[], string]>([
-    ['the whole pod', [cost('redis', 18), cost('agent', 7.5)], 'cache-0: 25.5 m, at most 25 m'],
-    ["the agent's processor", [cost('agent', 8.1)], 'cache-0, agent: 8.1 m, at most 8 m'],
+    ['the CPU usage of the whole pod', [cost('redis', 18), cost('agent', 7.5)], 'cache-0: 25.5 m, at most 25 m'],
+    ["the agent's CPU usage", [cost('agent', 8.1)], 'cache-0, agent: 8.1 m, at most 8 m'],
     ["the agent's memory", [cost('agent', 1, 64.5)], 'cache-0, agent: 64.5 MiB, at most 64 MiB'],
     ['a pod without an agent', [cost('redis', 1)], 'cache-0: has no agent'],
-  ])('name %s', (_, found, sentence) => expect(complaints(found)).toEqual([sentence]));
+  ])('report a violation for %s', (_, found, sentence) => expect(complaints(found)).toEqual([sentence]));
 
-  it('stand beside a table with each container and the sum', () => {
+  it('are shown with a table of each container and the total', () => {
     const text = tableOf([cost('redis', 5), cost('agent', 2.5, 40)], new Map([['cache-0', 'master']]));
     expect(text).toMatch(/cache-0 \(master\) +\| all +\| 7\.5 +\| 50\.0 /);
   });
 });
 
-describe('a soak', () => {
+describe('a soak test', () => {
   const samples = (of: (minute: number) => Partial<Sample>): Sample[] =>
     Array.from({ length: 60 }, (_, minute) => ({
       minute,
@@ -83,7 +83,7 @@ describe('a soak', () => {
       ...of(minute),
     }));
 
-  it('is flat whatever the first ten minutes took, and whatever a failover takes', () => {
+  it('ignores growth in the first ten minutes and spikes during failovers', () => {
     const flat = samples((minute) => ({
       workingSetBytes: (minute < 10 ? 30 + minute : 45 + (minute % 5)) * MIB,
       sockets: minute % 7 === 0 ? 30 : 12,
@@ -91,18 +91,18 @@ describe('a soak', () => {
     expect(growth(flat)).toEqual([]);
   });
 
-  it('names memory that grows by a fifth of a MiB a minute', () => {
+  it('reports memory that grows by 0.2 MiB per minute', () => {
     const leaking = samples((minute) => ({ workingSetBytes: (45 + minute / 5) * MIB }));
     expect(growth(leaking)).toEqual([expect.stringContaining('cache-0: memory grew from 47.0 to 53.8 MiB')]);
   });
 
-  it('names sockets that are left open', () => {
+  it('reports leaked sockets', () => {
     expect(growth(samples((minute) => ({ sockets: 12 + Math.floor(minute / 5) })))).toEqual([
       'cache-0: sockets grew from 14 to 20',
     ]);
   });
 
-  it('says nothing good of a soak that is too short', () => {
+  it('fails if it has too few samples', () => {
     expect(growth(samples(() => ({})).slice(0, 15))).toEqual([expect.stringContaining('say nothing about growth')]);
   });
 });

@@ -1,16 +1,16 @@
 import { markdownTable } from '../../test/e2e/cluster/support/figures.js';
 import type { Cost } from './usage.js';
 
-/** What an idle pod of a strict topology may cost, all containers together; thousandths of a processor. */
+/** The maximum CPU usage of an idle pod in the strict profile, over all containers, in millicores. */
 const POD_LIMIT = 25;
-/** What its agent may, of that. */
+/** The maximum CPU usage of an idle agent, in millicores. */
 const AGENT_LIMIT = 8;
-/** Working set of the agent, MiB. */
+/** The maximum working set of an idle agent, in MiB. */
 const AGENT_MEMORY_LIMIT = 64;
 
 const MIB = 2 ** 20;
 
-/** A row for each container, and one for each pod. */
+/** Formats a Markdown table with a row for each container and a total for each pod. */
 export function tableOf(all: readonly Cost[], roles: ReadonlyMap<string, string>): string {
   const rows = podsOf(all).flatMap(([pod, own]) => [
     ...own.map((cost) => row(pod, cost.container, [cost])),
@@ -19,10 +19,7 @@ export function tableOf(all: readonly Cost[], roles: ReadonlyMap<string, string>
   return markdownTable(['pod', 'container', 'CPU, m', 'working set, MiB'], rows).join('\n');
 }
 
-/**
- * Every bound that is not kept, a sentence each.
- * @param slack how many times more of the processors is let pass, on a machine whose processors are others' too
- */
+/** Returns a message for each exceeded limit. `slack` multiplies the CPU limits, but not the memory limit. */
 export function complaints(all: readonly Cost[], slack = 1): string[] {
   const found: string[] = [];
   for (const [pod, own] of podsOf(all)) {
@@ -56,25 +53,26 @@ function row(pod: string, container: string, own: readonly Cost[]): string[] {
   return [pod, container, sum(own).toFixed(1), mebibytes.toFixed(1)];
 }
 
-/** An agent at one moment of a soak. */
+/** One measurement of an agent during a soak test. */
 export interface Sample {
-  /** Minutes since the soak began. */
+  /** Minutes since the start of the soak test. */
   readonly minute: number;
   readonly pod: string;
   readonly workingSetBytes: number;
   readonly sockets: number;
 }
 
-/** Until everything has happened once, in minutes: buffers and code are not yet what they will be. */
+/** The number of initial minutes in which growth is ignored. */
 const WARM_UP = 10;
-/** What a garbage collector leaves lying about, MiB. */
+/** Memory growth up to this many MiB is treated as noise. */
 const MEMORY_NOISE = 4;
-/** Connections that are being replaced at the moment. */
+/** Growth by up to this many sockets is treated as noise. */
 const SOCKET_NOISE = 4;
 
 /**
- * What has grown after the first ten minutes, a sentence each: the least of the last third against the least of the first. A
- * leak raises the least too; what a failover takes for a moment does not.
+ * Returns a message for each agent whose memory or socket count grew after the warm-up. It compares the minimum of the
+ * first third of the samples with that of the last third. A leak raises the minimum, but a spike during a failover does
+ * not.
  */
 export function growth(samples: readonly Sample[]): string[] {
   const found: string[] = [];

@@ -1,8 +1,8 @@
-// bench:large [--sizes 2,4,8] [--profiles strict,default] [--servers 3] [--faults 'master killed,…']
-//   On a cluster that may be broken: fills a topology with so many GB, tries these faults on it, and prints a table: what clients
-//   feel, how long until all is as before, and what it takes. The nodes need three times the memory (twice with two
-//   servers, which `strict` does not take), and volumes three times that.
-//   The environment is that of test:faults.
+// npm run bench:large -- [--sizes 2,4,8] [--profiles strict,default] [--servers 3] [--faults 'master killed,...']
+//   Fills a topology with the given gigabytes of data, injects faults, and prints the write outage, recovery time, data
+//   loss, syncs, load times and memory usage. It needs a disposable cluster and the environment of test:faults.
+//   The nodes need three times the memory of a server (twice with two servers, which `strict` does not allow), and the
+//   volumes three times as much again.
 
 import { parseArgs } from 'node:util';
 import { NODE_IMAGE } from '../../src/constructs/kube/images.js';
@@ -18,9 +18,12 @@ import { tryFault } from '../../test/e2e/faults/trial.js';
 
 const FAULTS = 'master killed,pod of the master deleted,node of the master crashes';
 const VALUE_BYTES = 10_000;
-/** Of the data: 65 % of memory is maxmemory, of which a part is for the backlog and for clients. */
+/**
+ * A server's memory limit as a multiple of the data size. maxmemory is 65% of the limit, and includes the backlog and
+ * client buffers.
+ */
 const MEMORY = 2;
-/** What is read and copied grows with the data. */
+/** The extra recovery time allowed per gigabyte of data, in seconds. */
 const SECONDS_PER_GB = 60;
 
 const HEAD =
@@ -100,7 +103,7 @@ async function row(stage: Stage, gigabytes: number, fault: CatalogueFault): Prom
   for (const sentence of broken) console.error(`  ${sentence}`);
 }
 
-/** The longest time in which a server that was started since has read its file, s. */
+/** Returns the longest AOF load time in the servers' recent logs, in seconds. */
 async function loadedIn(target: ClusterTarget): Promise<number> {
   const logs = await Promise.all(
     target.pods.map(({ metadata }) => target.kubectl(['logs', metadata.name, '-c', 'redis', '--tail=200'])),
@@ -109,13 +112,13 @@ async function loadedIn(target: ClusterTarget): Promise<number> {
   return Math.max(0, ...times.map(([, seconds]) => Number(seconds)));
 }
 
-/** What a server has and what its last child copied beside it, bytes: they are there at the same time. */
+/** Estimates a server's peak memory in bytes: its RSS plus the copy-on-write size of the last fork. */
 function memoryOf(info: ReadonlyMap<string, string>): number {
   const of = (name: string) => Number(info.get(name) ?? 0);
   return of('used_memory_rss') + Math.max(of('rdb_last_cow_size'), of('aof_last_cow_size'));
 }
 
-/** Of a server's container, bytes. */
+/** Returns the memory limit of the server container, in bytes. */
 function limitOf({ deployment }: ClusterTarget): number {
   const [set] = deployment.manifest.ofKind<StatefulSet>('StatefulSet');
   const limit =
@@ -125,7 +128,10 @@ function limitOf({ deployment }: ClusterTarget): number {
   return Number(number) * (unit === 'Gi' ? 2 ** 30 : 2 ** 20);
 }
 
-/** The longest time from a container's start until its server began, s: its agent checks the files, and finds out what it is to be. */
+/**
+ * Returns the longest time from the start of a container to the start of its server, in seconds. During this time, the
+ * agent checks the data files and determines the server's role.
+ */
 async function readIn(target: ClusterTarget): Promise<number> {
   const times = target.pods.map(async ({ metadata, status }) => {
     const container = status.containerStatuses?.find(({ name }) => name === 'redis');

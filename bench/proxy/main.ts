@@ -1,7 +1,7 @@
-// bench:proxy [--connections 50] [--seconds 5] [--rounds 5] [--rate 2000]
-//   deploys `observed` of dist/, and asks its master in turns at its own Service, through the proxies, and through one in the client's own pod: as fast as answers come,
-//   and at a rate far below what the machine can do; and tells where the processors' time goes. Exit status 1 where the bounds
-//   below are not kept.
+// npm run bench:proxy -- [--connections 50] [--seconds 5] [--rounds 5] [--rate 2000]
+//   Deploys dist/observed, and compares throughput, latency and CPU time for three routes to the master: direct, through
+//   the proxies, and through a sidecar proxy. Each route is measured at full speed and at a low fixed rate.
+//   Exits with 1 if a limit below is missed.
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { parseArgs } from 'node:util';
@@ -13,11 +13,11 @@ import { printedSidecar } from '../../test/e2e/cluster/support/printed-sidecar.j
 import { RenderedTopology } from '../../test/e2e/cluster/support/rendered-topology.js';
 import { Parts, type Spent } from './spent.js';
 
-/** Of what is answered without proxies. */
+/** The minimum throughput through the proxies, as a fraction of the direct throughput. */
 const MIN_THROUGHPUT = 0.8;
-/** What a proxy may add to the 99th percentile, ms. */
+/** The maximum p99 latency that the proxies may add, in milliseconds. */
 const MAX_ADDED_MS = 0.5;
-/** What a proxy in the client's own pod may add to the median, ms. */
+/** The maximum median latency that a sidecar proxy may add, in milliseconds. */
 const MAX_ADDED_IN_POD_MS = 0.1;
 const ASKER = readFileSync(join(import.meta.dirname, 'asker.cjs'), 'utf8');
 
@@ -37,7 +37,7 @@ export async function main(args: readonly string[]): Promise<number> {
       rate: { type: 'string', default: '2000' },
     },
   });
-  // The cluster has no operator that would read them.
+  // The cluster has no Prometheus Operator.
   const topology = RenderedTopology.of('observed').without('PodMonitor', 'PrometheusRule');
   const deployment = await Deployment.create(topology, 'proxied');
   try {
@@ -89,7 +89,7 @@ function partOf(pod: string, container: string, master: string, client: string):
   return pod === master ? 'master' : 'replicas';
 }
 
-/** Where the time of the processors goes when answers come as fast as they can: the slowest part decides, if each has its own. */
+/** Prints the CPU time per reply of each component. */
 function tell(spent: ReadonlyMap<string, Spent>): void {
   const names = ['client', 'proxies', 'master', 'replicas'];
   const rows = [...spent].map(([way, of]) => [way, ...names.map((name) => (of[name] ?? 0).toFixed(1))]);

@@ -3,19 +3,19 @@ import type { Pod } from '../../test/e2e/cluster/support/objects.js';
 import { Pending, until } from '../../test/e2e/cluster/support/wait.js';
 import { askKubelets, type Usage } from '../idle/usage.js';
 
-/** Processor time of each part, in µs for each answer. */
+/** The CPU time per reply of each component, in microseconds. */
 export type Spent = Readonly<Record<string, number>>;
 
-/** What the parts of a topology, and who asks it, take of the processors while something is asked. */
+/** Measures the CPU time of groups of containers, using the kubelets' statistics. */
 export class Parts {
-  /** @param partOf `undefined` for a pod's container that is none of interest */
+  /** @param partOf - Returns the component that a container belongs to, or undefined to ignore the container. */
   constructor(
     private readonly kubectl: Kubectl,
     private readonly pods: readonly Pod[],
     private readonly partOf: (pod: string, container: string) => string | undefined,
   ) {}
 
-  /** @param asking returns how many answers came */
+  /** Measures the CPU time used during `asking`, which returns the number of replies. */
   async while(asking: () => Promise<number>): Promise<Spent> {
     const before = await this.lookAfter(Date.now());
     const answers = await asking();
@@ -30,7 +30,7 @@ export class Parts {
     return spent;
   }
 
-  /** Of all these containers, when the kubelets have looked at them after that time: they do every ten seconds or so. */
+  /** Waits until the kubelets have sampled every container after `time`, and returns the samples. */
   private lookAfter(time: number): Promise<Usage[]> {
     const nodes = [...new Set(this.pods.map(({ spec }) => spec.nodeName as string))];
     const names = this.pods.map(({ metadata }) => metadata.name);

@@ -2,7 +2,7 @@ import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { build, type Plugin } from 'esbuild';
 
-/** A change of the agent's source, which must have the text `from` once. */
+/** A text replacement in the agent's source. `from` must occur exactly once in the file. */
 export interface AgentChange {
   /** Below src/programs/agent. */
   readonly source: string;
@@ -13,7 +13,10 @@ export interface AgentChange {
 const root = join(import.meta.dirname, '../..');
 const PROGRAM = join(root, 'src/programs/agent');
 
-/** The agent's program with these changes. @throws where the source is no longer as a change knows it */
+/**
+ * Bundles the agent with the given source changes, and returns the program text. Throws if a change does not match the
+ * source.
+ */
 export async function changedAgent(...changes: readonly AgentChange[]): Promise<string> {
   const { outputFiles } = await build({
     absWorkingDir: root,
@@ -61,7 +64,7 @@ interface AnyObject {
   readonly data?: unknown;
 }
 
-/** Objects with another content of that file, which must be in one ConfigMap. */
+/** Returns a copy of the objects in which one ConfigMap file has the given content. */
 export function withFile<Kind extends AnyObject>(objects: readonly Kind[], file: string, content: string): Kind[] {
   let done = 0;
   const changed = objects.map((object) => {

@@ -8,22 +8,22 @@ import { versionIn } from '../../src/contract/versions/version.js';
 import { own } from './own-processes.js';
 import { removeFolder } from './remove-folder.js';
 
-/** The engines of this machine, in their own versions. */
+/** The engines on the PATH, with their versions. */
 export const INSTALLED = (['redis', 'valkey'] as const).flatMap((kind) => {
   const { stdout } = spawnSync(`${kind}-server`, ['--version'], { encoding: 'utf8' });
   const version = versionIn(stdout ?? '');
   return version === undefined ? [] : [Engine.of({ kind, version })];
 });
 
-/** A server that was started for one test. */
+/** A running server that listens on a Unix socket. */
 export interface Server {
   readonly socket: string;
   ask(...command: string[]): string;
-  /** A setting as the server has it. */
+  /** Returns a directive's value from CONFIG GET. */
   config(name: string): string;
 }
 
-/** Runs a server with the configuration on a socket, and lets it be asked. */
+/** Starts a real server with the configuration, runs `check`, and kills the server. */
 export async function withServer(
   { kind }: Engine,
   configuration: string,

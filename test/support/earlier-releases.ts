@@ -8,16 +8,17 @@ const BASELINE = '40e98436c7478f908a88b2570ed95ffbbb2caf49';
 const ROOT = join(import.meta.dirname, '../..');
 
 export interface Release<T> {
-  /** For the name of a test. */
+  /** The name of the release in test titles. */
   readonly name: string;
-  /** Empty where git does not know the release, as in a copy without its history. */
+  /** The objects of the topology in that release. Empty if the Git history lacks the release. */
   readonly objects: T[];
 }
 
 /**
- * A topology of dist/ in the last two releases before this commit, newest first. Without releases, in the baseline commit.
- * @param from a tag or commit to take instead of both
- * @throws Error where git does not know `from`: a test that was asked for must not be skipped
+ * Returns a topology's manifests from dist/ in the last two releases before HEAD, newest first. Uses `BASELINE` if
+ * there is no release.
+ * @param from - A tag or commit to use instead.
+ * @throws Error if `from` does not exist, so that a requested test is not silently skipped.
  */
 export function earlierReleases<T>(topology: string, from = process.env.UPGRADE_FROM, cwd = ROOT): Release<T>[] {
   const run = (...args: string[]) => spawnSync('git', args, { cwd, encoding: 'utf8', maxBuffer: 2 ** 26 });
@@ -36,7 +37,7 @@ export function earlierReleases<T>(topology: string, from = process.env.UPGRADE_
 
   if (from) return [{ name: from, objects: objectsOf(from) }];
   const tags = isKnown('HEAD') ? lines('tag', '--merged=HEAD', '--no-contains=HEAD', '--sort=-version:refname') : [];
-  // Without release candidates, which git would sort above their release.
+  // Release candidates are excluded, because git sorts them above their release.
   const releases = tags.filter((tag) => /^v[\d.]+$/.test(tag));
   if (releases.length === 0) return [{ name: 'the baseline', objects: isKnown(BASELINE) ? objectsOf(BASELINE) : [] }];
   return releases.slice(0, 2).map((release, age) => ({

@@ -1,9 +1,9 @@
-// A run that is killed tells its workers nothing: they would go on alone, and their servers with them.
+// Workers get no signal when the test run is killed. Without this handler, they and their servers would keep running.
 function endWithRun(): never {
   process.exit(1);
 }
 
-// Once for each worker, which may have several files.
+// This file is loaded once per test file, but each worker needs only one listener.
 if (!process.listeners('disconnect').some(({ name }) => name === endWithRun.name)) {
   process.once('disconnect', endWithRun);
 }

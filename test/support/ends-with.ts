@@ -3,12 +3,12 @@ import { join } from 'node:path';
 import { onTestFinished } from 'vitest';
 import type { Rehearsal } from '../../src/cli/rehearse/rehearsal.js';
 
-/** How many lines of each log a failed test shows. */
+/** The number of lines of each log that are printed after a failure. */
 const TAIL = 60;
 
 /**
- * Closes a rehearsal with its test. Where the test failed, the ends of its logs are shown; with the variable `FAILED_LOGS`,
- * a folder, the whole logs are also kept there, in a file named after the test.
+ * Closes the rehearsal when the test finishes. If the test failed, prints the end of each log, and saves the full logs
+ * in the folder FAILED_LOGS if that variable is set.
  */
 export function endsWithTest(rehearsal: Rehearsal): void {
   onTestFinished(async ({ task }) => {

@@ -5,8 +5,8 @@ const FIRST = 10_000 + (Number(process.env.VITEST_POOL_ID ?? 0) % 32) * PORTS_PE
 let next = process.pid;
 
 /**
- * A port of this worker's own, below those that the kernel hands out: one of these could go to another test before the server
- * listens on it, or while it restarts.
+ * Returns a free port from this worker's own range. The range is below the ephemeral ports, so neither other workers
+ * nor outgoing connections can take the port before it is used.
  */
 export async function freePort(): Promise<number> {
   for (let tried = 0; tried < PORTS_PER_WORKER; tried++) {

@@ -11,7 +11,7 @@ function folder(): string {
   return made;
 }
 
-/** Started by a shell that has ended since. */
+/** Starts a process whose parent exits immediately, and returns its process ID. */
 function orphan(command: string, options: object): number {
   const pid = Number(
     execFileSync('sh', ['-c', `${command} >/dev/null 2>&1 & echo $!`], { ...options, encoding: 'utf8' }),
@@ -20,20 +20,23 @@ function orphan(command: string, options: object): number {
     try {
       process.kill(pid, 'SIGKILL');
     } catch {
-      // It has ended.
+      // The process has already exited.
     }
   });
   return pid;
 }
 
 it.each([
-  ['works in the folder', (at: string) => orphan('exec sleep 100', { cwd: at })],
-  ['has it in its environment', (at: string) => orphan('exec sleep 100', { env: { ...process.env, TMPDIR: at } })],
-  ['has it among its arguments', (at: string) => orphan(`exec tail -f /dev/null ${at}/file`, {})],
-])('finds a process that %s, until it has ended', async (_, start) => {
+  ['has the folder as its working directory', (at: string) => orphan('exec sleep 100', { cwd: at })],
+  [
+    'has the folder in its environment',
+    (at: string) => orphan('exec sleep 100', { env: { ...process.env, TMPDIR: at } }),
+  ],
+  ['has the folder in its arguments', (at: string) => orphan(`exec tail -f /dev/null ${at}/file`, {})],
+])('finds a process that %s, until it exits', async (_, start) => {
   const at = folder();
   const pid = start(at);
-  // In the midst of `exec` a process has neither arguments nor an environment.
+  // During an exec, a process briefly has neither arguments nor an environment in /proc.
   await vi.waitFor(() => expect(readFileSync(`/proc/${pid}/stat`, 'utf8')).toMatch(/\((sleep|tail)\) S /), 30_000);
   const found = await leftBehind(at, 200);
   expect(found.map((left) => left.pid)).toContain(pid);
@@ -42,7 +45,7 @@ it.each([
   expect(await leftBehind(at)).toEqual([]);
 });
 
-it('leaves out what descends from this process, and ends with it', async () => {
+it('ignores descendants of this process', async () => {
   const at = folder();
   const child = spawn('sleep', ['100'], { cwd: at });
   onTestFinished(() => void child.kill('SIGKILL'));
@@ -50,6 +53,6 @@ it('leaves out what descends from this process, and ends with it', async () => {
   expect(processesOf(at)).toEqual([]);
 });
 
-it('finds nothing where there is nothing', () => {
+it('finds no process for an unused folder', () => {
   expect(processesOf(folder())).toEqual([]);
 });

@@ -1,16 +1,16 @@
 import { readdirSync, readFileSync, readlinkSync } from 'node:fs';
 import { setTimeout as sleep } from 'node:timers/promises';
 
-/** A process that was started for a run of tests. */
+/** A process that the tests left running. */
 export interface Left {
   readonly pid: number;
-  /** What it was started as. */
+  /** The command line. */
   readonly command: string;
 }
 
 /**
- * The processes that have to do with a folder: they work in it, or their arguments or environment name it. Not those that
- * descend from this one, which end with it.
+ * Finds the processes that have `folder` in their arguments, environment or working directory. This process and its
+ * descendants are excluded.
  */
 export function processesOf(folder: string): Left[] {
   const numbers = readdirSync('/proc').filter((name) => /^\d+$/.test(name));
@@ -19,7 +19,7 @@ export function processesOf(folder: string): Left[] {
     .map((pid) => ({ pid: Number(pid), command: part(pid, 'cmdline').replaceAll('\0', ' ').trim() }));
 }
 
-/** What is still there of them once they have had some time to end. */
+/** Waits up to `patienceMs` for the folder's processes to exit, and returns those that remain. */
 export async function leftBehind(folder: string, patienceMs = 5000): Promise<Left[]> {
   const end = performance.now() + patienceMs;
   let left = processesOf(folder);
@@ -59,7 +59,7 @@ function part(pid: string, name: string): string {
   try {
     return readFileSync(`/proc/${pid}/${name}`, 'utf8');
   } catch {
-    // It has ended.
+    // The process has exited or is not readable.
     return '';
   }
 }

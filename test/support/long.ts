@@ -1,12 +1,12 @@
-/** `npm run test:long`: also the tests that are tagged `long`, and all seeds of the simulation. */
+/** Whether this is `npm run test:long`, which includes the tests tagged `long` and all simulation seeds. */
 export const isLong = process.env.LONG === 'yes';
 
-/** The tag for a configuration of vitest: unless they are wanted, its tests are reported as skipped. */
+/** Returns the Vitest tag `long`. Tests with this tag are skipped unless `isWanted` is true. */
 export function longTag(isWanted: boolean) {
   return { name: 'long', description: 'Runs at night and before a release.', ...(!isWanted && { skip: true }) };
 }
 
-/** Of so many seeds or schedules, how many this run tries: all at night, else a fifth. */
+/** Scales a number of test cases: all of them in a long run, and a fifth otherwise. */
 export function share(count: number): number {
   return isLong ? count : Math.ceil(count / 5);
 }

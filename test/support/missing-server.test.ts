@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { startServer } from './agent/engine.js';
 
-it('a test whose server is not installed fails at once, and says which program is missing', async () => {
+it('a test fails immediately and names the program if its server is not installed', async () => {
   await expect(startServer({ engine: 'not-installed' })).rejects.toThrow('not-installed-server ENOENT');
 });

@@ -1,6 +1,9 @@
 import { spawnSync } from 'node:child_process';
 
-/** Node signs no certificates: tests that need one are skipped where `openssl` is not to be had. */
+/**
+ * Returns whether openssl is installed. Node.js cannot sign certificates, so tests that need one are skipped without
+ * it.
+ */
 export function hasOpenssl(): boolean {
   return spawnSync('openssl', ['version']).status === 0;
 }

@@ -4,7 +4,7 @@ import { atEnd } from '../../src/cli/shared/interrupt.js';
 const running = new Set<ChildProcess>();
 let isWatching = false;
 
-/** A process that ends with this one, also where the run is broken off before the test could end it. */
+/** Registers a child process to be killed when this process exits, even if the test run is interrupted. */
 export function own<Child extends ChildProcess>(child: Child): Child {
   running.add(child);
   child.once('exit', () => running.delete(child));

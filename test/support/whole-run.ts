@@ -4,11 +4,11 @@ import { join } from 'node:path';
 import { leftBehind } from './left-behind.js';
 
 /**
- * Before all tests of a run: a folder for everything temporary, by which all is known that belongs to the run. After them:
- * no process may be left behind; one that is makes the run fail, and is ended.
+ * The global Vitest setup. It gives the test run its own temporary folder. The teardown removes the folder, kills any
+ * processes that still use it, and fails the run if there were any.
  */
 export default function setup(): (() => Promise<void>) | undefined {
-  // Each project does this; the run is the first one's.
+  // Vitest calls this once per project, and only the first call creates the folder.
   if (process.env.TEST_RUN_FOLDER !== undefined) return;
   const previous = process.env.TMPDIR;
   const folder = mkdtempSync(join(tmpdir(), 'tests-'));
@@ -22,7 +22,7 @@ export default function setup(): (() => Promise<void>) | undefined {
     if (previous === undefined) delete process.env.TMPDIR;
     else process.env.TMPDIR = previous;
     if (left.length === 0) return;
-    // What a teardown throws is told, but does not make the run fail.
+    // Vitest prints an error from the teardown, but does not change the exit code.
     process.exitCode = 1;
     throw new Error(`left behind by the tests:\n${left.map(({ pid, command }) => `  ${pid} ${command}`).join('\n')}`);
   };

@@ -1,4 +1,4 @@
-// idle/speed: exit status 0 on a machine that is slow at the moment, 1 on one that is not.
+// Exits with 0 if this machine is slow (see yardstick.ts), and with 1 otherwise.
 import { SLOW_MS, yardstick } from '../yardstick.js';
 
 export async function main(): Promise<number> {

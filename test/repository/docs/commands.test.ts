@@ -9,9 +9,9 @@ import { BLOCKS, PAGES, read } from './support/pages.js';
 
 const { scripts } = JSON.parse(read('package.json')) as { scripts: Record<string, string> };
 
-/** Commands of npm itself that the pages name. */
+/** Built-in npm commands that the documentation may mention. */
 const OF_NPM = ['audit', 'init', 'ci', 'install', 'pack', 'publish', 'version', 'i'];
-/** Commands of npm that run a script of that name. */
+/** Scripts that npm runs without `run`. */
 const SHORT = ['start', 'test'];
 
 it.each(PAGES)('%s names only npm commands that exist', (page) => {
@@ -24,7 +24,7 @@ it.each(PAGES)('%s names only npm commands that exist', (page) => {
 });
 
 it.each(BLOCKS.filter(({ language }) => language === 'sh').map((block) => [block.place, block.text]))(
-  'the commands of %s parse',
+  'the shell commands in %s parse',
   (_, text) => {
     const { status, stderr } = spawnSync('sh', ['-n'], { input: text, encoding: 'utf8' });
     expect({ status, stderr }).toEqual({ status: 0, stderr: '' });
@@ -38,12 +38,12 @@ it.each(BLOCKS.filter(({ language }) => language === 'js').map((block) => [block
   },
 );
 
-it('has no block without a language, and none in one that nothing is said about', () => {
+it('every code block has a known language', () => {
   const known = ['yaml', 'json', 'ts', 'js', 'sh', 'text', 'mermaid', 'go', 'python', 'java', 'ruby', 'php'];
   expect(BLOCKS.filter(({ language }) => !known.includes(language)).map(({ place }) => place)).toEqual([]);
 });
 
-/** What the pages have this project's command do, without what only a shell understands. */
+/** Every CLI invocation in a shell block, with its arguments. */
 const CALLS = BLOCKS.filter(({ language }) => language === 'sh').flatMap(({ place, text }) =>
   [...text.matchAll(/(?<![/_])(?:cdk8s-redis-sentinel|cdkrs|node build\/main\.js) +([^\n<>|&;#]*)/g)].map(
     ([, words = '']) => ({
@@ -53,7 +53,7 @@ const CALLS = BLOCKS.filter(({ language }) => language === 'sh').flatMap(({ plac
   ),
 );
 
-it.each(CALLS)('$place: cdk8s-redis-sentinel $words is understood', ({ words }) => {
+it.each(CALLS)('$place: cdk8s-redis-sentinel $words has valid arguments', ({ words }) => {
   expect(() => parseArguments(words.split(/ +/), COMMANDS, DEFAULT_COMMAND)).not.toThrow();
 });
 
@@ -66,17 +66,17 @@ it('destructive commands select only the objects of one topology', () => {
   expect(selecting.filter((call) => !ours.test(call))).toEqual([]);
 });
 
-it('the pages have such calls', () => {
+it('the pages contain CLI commands to check', () => {
   expect(CALLS.length).toBeGreaterThan(10);
 });
 
-it('the page about the command line says what the commands say of themselves', () => {
+it('the CLI reference matches the help output', () => {
   const page = read('docs/cli.md');
   const described = JSON.parse(run(['help', '--json']).stdout);
   expect(page, 'run: npm run docs').toBe(withCommands(page, described));
 });
 
-/** Calls that would meet the pod of the verification, which has no agent and stays when it has ended. */
+/** The kubectl commands that must not select the verification pod, which has no agent and remains after it finishes. */
 const OF_ALL_PODS = PAGES.flatMap((page) =>
   [...read(page).matchAll(/kubectl (?:logs [^`\n]*-c agent|wait --for=delete pod)[^`\n]*/g)].map(([call]) => ({
     page,
@@ -84,10 +84,10 @@ const OF_ALL_PODS = PAGES.flatMap((page) =>
   })),
 ).filter(({ call }) => call.includes('redis-sentinel.cdk8s.io/topology='));
 
-it.each(OF_ALL_PODS)('$page: $call chooses pods of servers and Sentinels alone', ({ call }) => {
+it.each(OF_ALL_PODS)('$page: $call selects only server and Sentinel pods', ({ call }) => {
   expect(call).toContain('app.kubernetes.io/component in (server,sentinel)');
 });
 
-it('the pages have such calls of kubectl', () => {
+it('the pages contain kubectl commands to check', () => {
   expect(OF_ALL_PODS.length).toBeGreaterThan(4);
 });

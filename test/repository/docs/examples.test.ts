@@ -21,13 +21,13 @@ const blocks = BLOCKS.filter(({ language }) => language === 'ts').map((block) =>
   block.page === 'docs/api.md' ? { ...block, text: `${PREAMBLE}{\n${block.text}}\n` } : block,
 );
 
-// Inside the repository, where the modules are found.
+// The folder is inside the repository, so that imports resolve to its node_modules.
 mkdirSync(join(root, 'build'), { recursive: true });
 const folder = mkdtempSync(join(root, 'build', 'docs-examples-'));
 afterAll(() => rmSync(folder, { recursive: true, force: true }));
 const fileOf = (block: Block) => `${block.place.replace(/\W+/g, '-')}.ts`;
 
-describe('the TypeScript of the pages', () => {
+describe('the TypeScript in the documentation', () => {
   it('compiles against the library', () => {
     for (const block of blocks) writeFileSync(join(folder, fileOf(block)), block.text);
     const config = {
@@ -48,14 +48,14 @@ describe('the TypeScript of the pages', () => {
       cwd: root,
       encoding: 'utf8',
     });
-    // What the library's own sources have wrong is told by `npm run typecheck`.
+    // Only errors in the examples count. The type check covers the rest.
     const ours = `${stdout}${stderr}`
       .split('\n')
       .filter((line) => line !== '' && !/^(src|test|node_modules)\/|^\s/.test(line));
     expect(ours).toEqual([]);
   });
 
-  it('is there', () => {
+  it('has more than one example', () => {
     expect(blocks.length).toBeGreaterThan(1);
   });
 });
@@ -95,6 +95,6 @@ it.each(pairs)('$place gives the same objects as the topology $name', async ({ b
   expect(written).toEqual(topologyManifest(parseTopology(`${name}.yaml`, topology.text)).objects);
 });
 
-it('has such a pair', () => {
+it('at least one TypeScript example has a matching topology file', () => {
   expect(pairs).not.toEqual([]);
 });

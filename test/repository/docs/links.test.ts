@@ -6,7 +6,7 @@ import { anchorsOf, type Link, linksOf, PAGES, read, root } from './support/page
 const isElsewhere = ({ target }: Link) => /^[a-z]+:/.test(target);
 const local = PAGES.flatMap(linksOf).filter((link) => !isElsewhere(link));
 
-/** Where a relative link leads: a path from the repository's folder, and an anchor. */
+/** Resolves a link to a path relative to the repository root, and its anchor. */
 function destination({ page, target }: Link): { path: string; anchor?: string } {
   const [path = '', anchor] = target.split('#');
   return { path: path === '' ? page : normalize(join(dirname(page), path)), anchor };
@@ -26,7 +26,7 @@ describe.each(PAGES)('%s', (page) => {
   });
 });
 
-it('leads from the README to every page', () => {
+it('every page is reachable from the README', () => {
   const reached = new Set(['README.md']);
   for (const page of reached) {
     for (const link of local) {
@@ -40,7 +40,7 @@ it('keeps the README to 200 lines', () => {
   expect(read('README.md').trimEnd().split('\n').length).toBeLessThanOrEqual(200);
 });
 
-it('names in code only files of this repository that are there', () => {
+it('file paths in inline code exist in the repository', () => {
   // That page names the files of its own example, which another test synthesizes.
   const named = PAGES.filter((page) => page !== 'docs/fleets.md').flatMap((page) =>
     [...read(page).matchAll(/`((?:src|test|charts)\/[\w./-]*\w)`/g)].map(([, path = '']) => ({ page, path })),
@@ -49,7 +49,7 @@ it('names in code only files of this repository that are there', () => {
   expect(named.filter(({ path }) => !statSync(join(root, path), { throwIfNoEntry: false }))).toEqual([]);
 });
 
-describe('a message of the command or of a program', () => {
+describe('a message of the CLI or an in-pod program', () => {
   const sources = readdirSync(join(root, 'src'), { recursive: true, encoding: 'utf8' })
     .filter((file) => file.endsWith('.ts'))
     .map((file) => ({ file, text: read(join('src', file)) }));

@@ -14,12 +14,9 @@ const pages = pagesOf(
   read,
 );
 
-it.each([...pages])(
-  '%s shows the figures of the fault suite and of the cluster tests as they were kept',
-  (page, text) => {
-    expect(existsSync(join(root, page)) && read(page)).toBe(text);
-  },
-);
+it.each([...pages])('%s shows the recorded results of the fault suite and the cluster tests', (page, text) => {
+  expect(existsSync(join(root, page)) && read(page)).toBe(text);
+});
 
 it('has a page for each measured profile and for the clients, and no others', () => {
   const found = readdirSync(join(root, FOLDER)).map((file) => `${FOLDER}/${file}`);

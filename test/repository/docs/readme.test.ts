@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { read } from './support/pages.js';
 
-it('names the version of the package', () => {
+it('the README states the package version', () => {
   expect(read('README.md')).toContain(`Version ${JSON.parse(read('package.json')).version}`);
 });

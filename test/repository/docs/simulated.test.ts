@@ -8,7 +8,10 @@ import { read } from './support/pages.js';
 const page = read('docs/simulated-and-measured.md');
 const { shapes, seeds, load } = jobOfPage();
 
-/** All of them take half a minute; what changes the decisions changes most of them. */
+/**
+ * The faults that are simulated again. All faults would take 30 seconds, and a change to the agent's decisions affects
+ * most of them.
+ */
 const SAMPLE = [
   'master killed',
   'replica gone then master killed',
@@ -16,7 +19,7 @@ const SAMPLE = [
   'volume of the master lost',
 ];
 
-it.each(SAMPLE)('says of %s what the simulator says (npm run docs)', (fault) => {
+it.each(SAMPLE)('shows the current simulator results for %s (npm run docs)', (fault) => {
   for (const shape of shapes) {
     const results = [];
     for (let seed = seeds.first; seed <= seeds.last; seed++) results.push(measure({ shape, fault, load }, seed));
@@ -24,7 +27,7 @@ it.each(SAMPLE)('says of %s what the simulator says (npm run docs)', (fault) => 
   }
 });
 
-it('has a line for every fault of the simulator', () => {
+it('has a row for every simulated fault', () => {
   const missing = CATALOGUE.filter(({ name }) => !page.includes(`| ${name} | strict |`));
   expect(missing).toEqual([]);
 });

@@ -5,7 +5,7 @@ import { read } from './support/pages.js';
 const page = read('docs/simulation.md');
 const section = (heading: string) => (page.split(`## ${heading}\n`)[1] ?? '').split('\n## ')[0] ?? '';
 
-it('names every kind of fault, and no other', () => {
+it('lists exactly the fault kinds of the simulator', () => {
   const named = [...section('Faults').matchAll(/`([a-z][a-z-]*)`/g)].map(([, kind]) => kind);
   expect(named.sort()).toEqual([...KINDS].sort());
 });
@@ -19,7 +19,7 @@ it.each([
     /^\| ([a-z -]+) \| /gim,
   ],
   ['severity', 'src/simulator/model/setting.ts', /export type Severity = (.*);/, 'Severity', /^\| `(\w+)` \| /gm],
-])('names every %s, and no other', (_, source, type, heading, cell) => {
+])('lists every %s of the simulator and no others', (_, source, type, heading, cell) => {
   const [, union = ''] = type.exec(read(source)) ?? [];
   const known = [...union.matchAll(/'([^']+)'/g)].map(([, word]) => word);
   const named = [...section(heading).matchAll(cell)].map(([, word]) => word).filter((word) => word !== 'invariant');

@@ -4,7 +4,7 @@ import { expect, it } from 'vitest';
 import { drawn, PICTURES } from '../../../tools/docs/pictures.js';
 import { read } from './support/pages.js';
 
-/** What a person waits for at most, compressed. */
+/** The maximum gzipped size of the web page. */
 const MAX_BYTES = 300_000;
 
 it('keeps the web page small', () => {
@@ -13,7 +13,7 @@ it('keeps the web page small', () => {
   expect(bytes).toBeLessThan(MAX_BYTES);
 });
 
-it('has the same stand-ins for Node as Node itself, in so far as they are used', async () => {
+it('the browser shims behave like the Node.js functions that they replace', async () => {
   const own = await import('../../../src/simulator/web/node-modules.js');
   const { basename, extname } = await import('node:path');
   const { isIP } = await import('node:net');
@@ -26,7 +26,7 @@ it('has the same stand-ins for Node as Node itself, in so far as they are used',
   }
 });
 
-it.each(PICTURES)('the picture $name is of the present code (npm run docs)', (picture) => {
+it.each(PICTURES)('the picture $name is up to date (npm run docs)', (picture) => {
   const path = `docs/pictures/${picture.name}.svg`;
   expect(existsSync(new URL(`../../../${path}`, import.meta.url))).toBe(true);
   expect(readFileSync(new URL(`../../../${path}`, import.meta.url), 'utf8')).toBe(drawn(picture));

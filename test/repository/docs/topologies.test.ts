@@ -12,7 +12,7 @@ import { BLOCKS, type Block, read } from './support/pages.js';
 const yaml = BLOCKS.filter(({ language }) => language === 'yaml');
 const isRefused = ({ words }: Block) => words[0] === 'refused';
 const isForeign = ({ words }: Block) => words[0] === 'convert';
-/** For the chart of an application. */
+/** Helm values of an application, not a topology. */
 const isOfApplication = ({ words }: Block) => words[0] === 'values';
 /** test/unit/cli/fleet.test.ts synthesises these files together. */
 const isOfFleet = ({ words }: Block) => words[0] === 'fleet';
@@ -27,7 +27,7 @@ describe('topologies', () => {
     expect(objects.filter(({ kind }) => kind === 'StatefulSet')).not.toEqual([]);
   });
 
-  it.each(cases(yaml.filter(isRefused)))('%s is refused with the answer that follows', (_, block) => {
+  it.each(cases(yaml.filter(isRefused)))('%s is rejected with the error in the next block', (_, block) => {
     const [, file = ''] = block.words;
     const answer = BLOCKS[BLOCKS.indexOf(block) + 1];
     let message = 'it was taken\n';
@@ -40,10 +40,10 @@ describe('topologies', () => {
     expect(message).toBe(answer?.text);
   });
 
-  it.each(cases(yaml.filter(isForeign)))('%s is converted to what follows', (_, block) => {
+  it.each(cases(yaml.filter(isForeign)))('%s is converted to the topology in the next block', (_, block) => {
     const answer = BLOCKS[BLOCKS.indexOf(block) + 1]?.text ?? '';
     const { text } = convert(block.text, 'shop');
-    // Most are shown without what is said of them.
+    // A page may omit the comments of the converted topology.
     const lines = text.split('\n').filter((line) => answer.includes('#') || (line !== '' && !line.startsWith('#')));
     expect(`${lines.join('\n').trimEnd()}\n`).toBe(answer);
   });
@@ -56,13 +56,13 @@ describe('topologies', () => {
   });
 });
 
-it('lists every key of a topology file, as the props have it (`npm run docs` writes the tables)', () => {
+it('the key tables match the props (`npm run docs` updates them)', () => {
   const page = read('docs/configuration.md');
   expect(withKeyTables(page)).toBe(page);
   expect(page).toContain('| `failover.downAfter` |');
 });
 
-it('tells how memory is divided as it is', () => {
+it('the sizing tables match the calculated memory budget and client limits', () => {
   const page = read('docs/sizing.md');
   const mebibytes = (bytes: number) => String(Math.round(bytes / 2 ** 20));
   const rows = [...page.matchAll(/^\| (\d+)([MG])i( \| \d+){7} \|$/gm)].map(([row, amount, unit]) => {

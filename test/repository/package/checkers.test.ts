@@ -6,7 +6,7 @@ import { afterAll, describe, expect, it } from 'vitest';
 import { parseAllDocuments } from 'yaml';
 import { root } from '../docs/support/pages.js';
 
-/** Programs of other projects that judge manifests: where they are not to be had, their tests are skipped by name. */
+/** The search path for the third-party manifest checkers. The tests of a checker that is not installed are skipped. */
 const PATH = [process.env.PATH, join(homedir(), 'go/bin')].join(delimiter);
 const has = (program: string) => spawnSync(program, ['--help'], { env: { PATH } }).error === undefined;
 const run = (program: string, args: readonly string[]) => {
@@ -21,7 +21,7 @@ const run = (program: string, args: readonly string[]) => {
 const folder = mkdtempSync(join(tmpdir(), 'checkers-'));
 afterAll(() => rmSync(folder, { recursive: true }));
 
-/** Of the topologies: what the example of an application has besides is its own affair. */
+/** One manifest file per example in dist/, with only the objects that this library creates. */
 const MANIFESTS = readdirSync(join(root, 'dist')).map((name) => {
   const texts = readdirSync(join(root, 'dist', name)).map((file) =>
     readFileSync(join(root, 'dist', name, file), 'utf8'),
@@ -33,14 +33,14 @@ const MANIFESTS = readdirSync(join(root, 'dist')).map((name) => {
   return [name, path] as const;
 });
 
-/** Of a command line; what follows a `#` says why. */
+/** Reads the command-line arguments in a file, ignoring comments. */
 const wordsOf = (file: string) =>
   readFileSync(join(root, file), 'utf8')
     .split('\n')
     .flatMap((line) => line.replace(/#.*/, '').split(/\s+/))
     .filter((word) => word !== '');
 
-describe('every manifest of dist/ is content to', () => {
+describe('every manifest in dist/ passes', () => {
   it.runIf(has('kube-linter')).each(MANIFESTS)('kube-linter: %s', (_, manifest) => {
     const { status, said } = run('kube-linter', ['lint', '--config', 'tools/lint/kube-linter.yaml', manifest]);
     expect(said).toContain('No lint errors found!');
@@ -72,7 +72,7 @@ describe('every manifest of dist/ is content to', () => {
 });
 
 it.each(['tools/lint/kube-linter.yaml', 'tools/lint/kube-score.args', 'tools/lint/polaris.yaml'])(
-  'each exception of %s is argued in its line',
+  'each exception in %s has a comment with the reason',
   (file) => {
     const text = readFileSync(join(root, file), 'utf8');
     const exceptions = text.split('\n').filter((line) => /^\s*(- |--|\w+: ignore)/.test(line));

@@ -6,15 +6,18 @@ import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { afterAll, beforeAll, expect, it } from 'vitest';
 
-// The library as an app gets it: packed, unpacked, compiled against with `skipLibCheck: false`, and run. Nothing is
-// downloaded: the peers are those of this repository.
+// Packs the library, compiles applications against it with `skipLibCheck: false`, and runs them. Nothing is downloaded:
+// the peer dependencies come from this repository.
 
 const root = join(import.meta.dirname, '../../..');
 const modules = join(root, 'node_modules');
 const folder = mkdtempSync(join(tmpdir(), 'redis-sentinel-consumers-'));
 afterAll(() => rmSync(folder, { recursive: true, force: true }));
 
-/** The one of `cdk8s init` comes with cdk8s' own tools, as newer ones no longer know `moduleResolution: node10`. */
+/**
+ * The compilers to test. A `cdk8s init` project uses the TypeScript 5 from cdk8s-cli, because newer versions do not
+ * support `moduleResolution: node10`.
+ */
 const COMPILERS = {
   'TypeScript 5': dirname(
     createRequire(createRequire(`${modules}/cdk8s-cli/`).resolve('jsii/package.json')).resolve(
@@ -31,7 +34,7 @@ beforeAll(() => {
   execFileSync('tar', ['-xzf', join(folder, archive), '-C', folder]);
 });
 
-/** What `cdk8s init typescript-app` writes, but for what concerns only its output. */
+/** The compiler options that `cdk8s init typescript-app` writes, except those that only affect the output. */
 const OF_INIT = {
   alwaysStrict: true,
   declaration: true,
@@ -55,23 +58,23 @@ interface App {
   readonly options: object;
 }
 
-/** Every other way of loading it is looked at in published.test.ts, without a compilation each. */
+/** The project setups to compile. published.test.ts checks the other module resolution modes without compiling. */
 const APPS: readonly App[] = [
-  { what: 'as cdk8s init makes it', compiler: 'TypeScript 5', type: 'commonjs', options: OF_INIT },
+  { what: 'created by cdk8s init', compiler: 'TypeScript 5', type: 'commonjs', options: OF_INIT },
   {
-    what: 'CommonJS, nodenext',
+    what: 'with CommonJS and nodenext',
     compiler: 'this TypeScript',
     type: 'commonjs',
     options: { ...MODERN, module: 'nodenext' },
   },
   {
-    what: 'ES modules, nodenext',
+    what: 'with ES modules and nodenext',
     compiler: 'this TypeScript',
     type: 'module',
     options: { ...MODERN, module: 'nodenext' },
   },
   {
-    what: 'ES modules, for a bundler',
+    what: 'with ES modules and bundler resolution',
     compiler: 'this TypeScript',
     type: 'module',
     options: { ...MODERN, module: 'esnext', moduleResolution: 'bundler' },
@@ -103,7 +106,7 @@ export const wrong: RedisSentinelProps = { tls: Auth.none() };
 console.log(JSON.stringify({ servers: servers.node.id, kinds: chart.toJson().map((object: { kind: string }) => object.kind) }));
 `;
 
-/** @returns the folder of an app with the library and its peers, but nothing else */
+/** Creates an application that has only the package and its peer dependencies installed. Returns its folder. */
 function makeApp({ type, options }: Pick<App, 'type' | 'options'>, plus: string): string {
   const app = mkdtempSync(join(folder, 'app-'));
   const own = join(app, 'node_modules');
@@ -142,17 +145,17 @@ it.each(APPS)(
   },
 );
 
-it('there is more than one cdk8s-plus to try', () => {
+it('more than one cdk8s-plus version is installed for these tests', () => {
   expect(PLUS.length).toBeGreaterThan(1);
 });
 
-it.each(PLUS)('bind() takes a workload of %s, where no other is installed', { timeout: 300_000 }, (plus) => {
+it.each(PLUS)('bind() accepts a workload of %s when no other cdk8s-plus is installed', { timeout: 300_000 }, (plus) => {
   const app = makeApp({ type: 'commonjs', options: { ...MODERN, module: 'nodenext' } }, plus);
   expect(compile(app, 'this TypeScript')).toBe('');
   expect(run(app).kinds).toContain('Deployment');
 });
 
-it('is one library, whichever way it is loaded', () => {
+it('import and require() return the same exports', () => {
   const app = makeApp({ type: 'commonjs', options: OF_INIT }, 'cdk8s-plus-27');
   const text = `import { createRequire } from 'node:module';
 import * as imported from 'cdk8s-redis-sentinel';
@@ -185,7 +188,7 @@ it('the CLI runs with the declared dependencies only, and does not contain a cop
   }
 });
 
-it('packs what runs, and not what builds it', () => {
+it('the package contains the runtime files and no build tools', () => {
   const packed = readdirSync(join(folder, 'package/build'));
   expect(packed).toEqual(expect.arrayContaining(['main.js', 'rehearse.js', 'lib', 'THIRD-PARTY-NOTICES.txt']));
   for (const file of ['simulate.js', 'docs.js', 'synth', 'synth-charts.js']) expect(packed).not.toContain(file);

@@ -7,7 +7,7 @@ import { earlierReleases } from '../../support/earlier-releases.js';
 
 it('the upgrade tests start from the two releases before this commit', () => {
   const cwd = mkdtempSync(join(tmpdir(), 'releases-'));
-  // Without the user's configuration, and without the repository that a hook of git would name.
+  // git must not inherit the user's configuration, or the repository that a Git hook sets in the environment.
   const env = { PATH: process.env.PATH };
   const git = (...args: string[]) =>
     execFileSync('git', ['-c', 'user.name=test', '-c', 'user.email=test@example.com', ...args], { cwd, env });

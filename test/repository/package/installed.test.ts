@@ -6,7 +6,7 @@ import { dirname, join, normalize } from 'node:path';
 import { afterAll, describe, expect, it } from 'vitest';
 import { linksOf, PAGES } from '../docs/support/pages.js';
 
-// The package as somebody gets it who installs it into an empty folder, from an archive and from a git address.
+// Installs the package into an empty folder from an archive and from a Git URL, as a user would.
 
 const root = join(import.meta.dirname, '../../..');
 const folder = mkdtempSync(join(tmpdir(), 'redis-sentinel-installed-'));
@@ -15,7 +15,7 @@ afterAll(() => rmSync(folder, { recursive: true, force: true }));
 const git = (...words: string[]) => execFileSync('git', words, { cwd: folder, stdio: 'pipe' });
 const hasRegistry = spawnSync('npm', ['ping', '--fetch-retries=0', '--fetch-timeout=10000']).status === 0;
 
-/** The repository as it lies here, committed: git knows nothing of what is not. */
+/** Commits the working tree's files to a new Git repository, and returns its URL. */
 function makeRepository(): string {
   const clone = join(folder, 'repository');
   const listed = execFileSync('git', ['ls-files', '-z', '--cached', '--others', '--exclude-standard'], { cwd: root });
@@ -39,11 +39,11 @@ function makeArchive(): string {
 
 const WAYS: [string, () => string][] = [
   ['an archive', makeArchive],
-  ['a git address', makeRepository],
+  ['a Git URL', makeRepository],
 ];
 
-describe.skipIf(!hasRegistry).each(WAYS)('installed from %s (where npm reaches a registry)', (way, make) => {
-  it('the command runs, and its documentation is there with all that it links to', { timeout: 900_000 }, () => {
+describe.skipIf(!hasRegistry).each(WAYS)('installed from %s (needs an npm registry)', (way, make) => {
+  it('the CLI runs, and the documentation and all its link targets are included', { timeout: 900_000 }, () => {
     const app = join(folder, way.replaceAll(' ', '-'));
     mkdirSync(app);
     writeFileSync(join(app, 'package.json'), '{ "private": true }');

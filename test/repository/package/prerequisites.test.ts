@@ -9,7 +9,7 @@ const TOOLS = ['sh', 'sed', 'head', 'grep', 'cat', 'env', 'chmod', 'touch'];
 
 let bin: string;
 
-/** A PATH on which every program is a fake that logs its call, or one of the harmless tools above. */
+/** Each test gets a PATH that contains only basic tools and the fakes that the test adds. */
 beforeEach(() => {
   bin = mkdtempSync(join(tmpdir(), 'prerequisites-'));
   for (const tool of TOOLS) {
@@ -27,7 +27,7 @@ function fake(name: string, body = ''): void {
   chmodSync(path, 0o755);
 }
 
-/** sudo that runs nothing but `true` and apt-get, so that the test changes nothing on this machine. */
+/** Adds a fake sudo that logs its calls and executes only apt-get, so that the test changes nothing on this machine. */
 function fakeSudo(): void {
   const log = `echo "sudo $*" >> "${join(bin, 'log')}"`;
   fake('sudo', `shift; [ "$*" = true ] && exit; ${log}; case "$*" in *apt-get*) exec "$@";; esac`);
@@ -57,7 +57,7 @@ function installs(program: string): string {
   return `case "$*" in *install*) echo '#!/bin/sh' > '${path}'; chmod 755 '${path}';; esac`;
 }
 
-test('does nothing where nothing is missing', () => {
+test('does nothing if all prerequisites are installed', () => {
   for (const program of [
     'redis-server',
     'busybox',
@@ -69,10 +69,10 @@ test('does nothing where nothing is missing', () => {
     'prometheus',
     'prometheus-redis-exporter',
     'chromium',
-    // They have the clients.
+    // These provide the client libraries.
     'python3',
     'php',
-    // And the module.
+    // This is the Redis module.
     'redisearch.so',
   ])
     fake(program);
@@ -92,7 +92,7 @@ test('installs redis-server through apt-get, without letting its service start',
   expect(forbid < install && install < allow, calls.join('\n')).toBe(true);
 });
 
-test('lets services start again after an installation that failed', () => {
+test('allows services to start again after a failed installation', () => {
   fakeSudo();
   fakeInstaller('apt-get', 'exit 100');
   const { status, stderr, calls } = run();
@@ -101,13 +101,13 @@ test('lets services start again after an installation that failed', () => {
   expect(calls.at(-1)).toContain('rm -f');
 });
 
-test('installs redis through brew where there is no apt-get', () => {
+test('installs redis through brew if apt-get is missing', () => {
   fake('busybox');
   fakeInstaller('brew', installs('redis-server'));
   expect(run()).toMatchObject({ status: 0, calls: ['brew install redis'] });
 });
 
-test('fails where it may not install, and says how to get redis-server', () => {
+test('fails without permission to install, and prints how to install redis-server', () => {
   fakeInstaller('apt-get', 'exit 1');
   const { status, stderr, calls } = run();
   expect(status).toBe(1);
@@ -115,7 +115,7 @@ test('fails where it may not install, and says how to get redis-server', () => {
   expect(calls).toEqual([]);
 });
 
-test('goes on without valkey-server, shellcheck, strace, haproxy, openssl, chromium and clients, and says so', () => {
+test('warns and continues without valkey-server, shellcheck, strace, haproxy, openssl, chromium and clients', () => {
   fake('redis-server');
   const { status, stderr } = run();
   expect(status).toBe(0);
@@ -130,7 +130,7 @@ test('goes on without valkey-server, shellcheck, strace, haproxy, openssl, chrom
   }
 });
 
-test('in CI, tries to install what can be done without, and goes on when that fails', () => {
+test('in CI, tries to install the optional tools and continues if that fails', () => {
   fake('redis-server');
   fake('busybox');
   fakeSudo();
@@ -141,7 +141,7 @@ test('in CI, tries to install what can be done without, and goes on when that fa
   expect(calls.filter((call) => call.startsWith('apt-get') && call.includes('install -y'))).toHaveLength(13);
 });
 
-test('respects a policy that the machine has already', () => {
+test('leaves an existing policy-rc.d unchanged', () => {
   fakeSudo();
   fakeInstaller('apt-get', installs('redis-server'));
   fake('policy', 'exit 104');
@@ -150,7 +150,7 @@ test('respects a policy that the machine has already', () => {
   expect(calls.join('\n')).not.toContain('/policy');
 });
 
-test('installs for the rehearsal no more than it runs', () => {
+test('does not install test tools for a rehearsal', () => {
   fakeSudo();
   fakeInstaller('apt-get', installs('redis-server'));
   const { status, stderr } = run({}, []);

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import * as library from '../../../src/index.js';
 
-it('what the library gives at run time is this, and nothing by chance', () => {
+it('the library exports exactly these values', () => {
   expect(Object.keys(library).sort()).toEqual([
     'Auth',
     'Drill',

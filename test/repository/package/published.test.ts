@@ -7,7 +7,7 @@ import { publint } from 'publint';
 import { formatMessage } from 'publint/utils';
 import { afterAll, beforeAll, expect, it } from 'vitest';
 
-// What the tools of others find in the package as it would be published.
+// Checks the packed package with publint and Are the Types Wrong.
 
 const root = join(import.meta.dirname, '../../..');
 const folder = mkdtempSync(join(tmpdir(), 'redis-sentinel-published-'));
@@ -20,13 +20,13 @@ beforeAll(() => {
   archive = new Uint8Array(readFileSync(join(folder, filename)));
 });
 
-it('publint finds nothing in it', async () => {
+it('publint reports no problems in the package', async () => {
   const { buffer } = archive;
   const { messages, pkg } = await publint({ pack: { tarball: buffer as ArrayBuffer }, strict: true });
   expect(messages.map((message) => formatMessage(message, pkg))).toEqual([]);
 });
 
-it('its types are right for every way of loading it', async () => {
+it('the type declarations resolve in every module resolution mode', async () => {
   const result = await checkPackage(createPackageFromTarballData(archive));
   expect(result.types).not.toBe(false);
   expect('problems' in result ? result.problems : undefined).toEqual([]);

@@ -24,8 +24,8 @@ const CHANGELOG = `# Changelog
 - The first one.
 `;
 
-describe('the notes of a release', () => {
-  it('are its section of the changelog, with links to the files of its tag', () => {
+describe('the release notes', () => {
+  it('are the changelog section of the version, with links to the tagged files', () => {
     expect(notesOf(CHANGELOG, '0.2.0', 'v0.2.0', PAGE)).toBe(
       [
         '### New',
@@ -36,7 +36,7 @@ describe('the notes of a release', () => {
     expect(notesOf(CHANGELOG, '0.1.0', 'v0.1.0', PAGE)).toBe('### New\n\n- The first one.');
   });
 
-  it('are refused for a tag of another version, and while the section is not that of a release', () => {
+  it('fail if the tag does not match the version or the section is unreleased', () => {
     expect(() => notesOf(CHANGELOG, '0.1.0', 'v0.2.0', PAGE)).toThrow(
       "the tag of version 0.1.0 is v0.1.0, got 'v0.2.0'",
     );
@@ -44,7 +44,7 @@ describe('the notes of a release', () => {
     expect(() => notesOf(unreleased, '0.2.0', 'v0.2.0', PAGE)).toThrow("no section '0.2.0 (YYYY-MM-DD)'");
   });
 
-  it('can be cut from the changelog as it is, once its newest section is dated', () => {
+  it('can be extracted from the current changelog once its newest section has a date', () => {
     const { version } = JSON.parse(read('package.json')) as { version: string };
     const dated = read('CHANGELOG.md').replace(`## Unreleased (${version})`, `## ${version} (2026-12-23)`);
     expect(notesOf(dated, version, `v${version}`, PAGE)).toMatch(/^### /);
@@ -60,13 +60,13 @@ describe('the workflows', () => {
   const folder = join(root, '.github/workflows');
   const workflows = readdirSync(folder).map((file) => [file, readFileSync(join(folder, file), 'utf8')] as const);
 
-  it.each(workflows)('%s names the actions of others by their commits, with the version beside it', (_, text) => {
+  it.each(workflows)('%s pins third-party actions to a commit, with the version in a comment', (_, text) => {
     const others = [...text.matchAll(/uses: (?!\.\/)(.*)/g)].map(([, used]) => used);
     expect(others.filter((used) => !/^[\w/-]+@[0-9a-f]{40} # v\d+\.\d+\.\d+$/.test(used ?? ''))).toEqual([]);
   });
 
   const hasActionlint = spawnSync('actionlint', ['--version']).status === 0;
-  it.skipIf(!hasActionlint)('actionlint has nothing to say', () => {
+  it.skipIf(!hasActionlint)('actionlint reports no problems', () => {
     expect(spawnSync('actionlint', { cwd: root, encoding: 'utf8' }).stdout).toBe('');
   });
 });

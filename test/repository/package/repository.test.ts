@@ -12,19 +12,16 @@ const FILES = [
   ...['README.md', 'CHANGELOG.md', 'CONTRIBUTING.md', 'SECURITY.md', 'LICENSE'],
 ];
 
-// Five profiles of V8, which a test run had left behind, were once part of it.
-it.skipIf(!existsSync(join(root, '.git')))(
-  'nothing lies at the top of the repository that does not belong there',
-  () => {
-    const files = execFileSync('git', ['ls-files'], {
-      cwd: root,
-      encoding: 'utf8',
-    });
-    const tops = new Set(files.split('\n').flatMap((file) => file.split('/')[0] || []));
-    expect([...tops].filter((top) => !FOLDERS.includes(top) && !FILES.includes(top))).toEqual([]);
-  },
-);
+// This catches stray files that were committed by accident.
+it.skipIf(!existsSync(join(root, '.git')))('the repository root contains only the expected files and folders', () => {
+  const files = execFileSync('git', ['ls-files'], {
+    cwd: root,
+    encoding: 'utf8',
+  });
+  const tops = new Set(files.split('\n').flatMap((file) => file.split('/')[0] || []));
+  expect([...tops].filter((top) => !FOLDERS.includes(top) && !FILES.includes(top))).toEqual([]);
+});
 
-it('the lock file names no place to download from', () => {
+it('the lock file contains no registry URLs', () => {
   expect(readFileSync(join(root, 'package-lock.json'), 'utf8')).not.toContain('"resolved"');
 });

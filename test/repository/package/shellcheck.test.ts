@@ -10,7 +10,7 @@ const scripts = ['src', 'test', 'tools', 'bench']
   .sort();
 const found = spawnSync('shellcheck', ['--version']).status === 0;
 
-it.skipIf(!found).each(scripts)('has nothing for shellcheck to say: %s', (script) => {
+it.skipIf(!found).each(scripts)('passes shellcheck: %s', (script) => {
   const { status, stdout } = spawnSync('shellcheck', ['-s', 'sh', '-S', 'style', script], {
     cwd: root,
     encoding: 'utf8',

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { freshAddress } from './addresses.js';
 
-it('workers that were started one after the other share no address, however many each has used', () => {
+it('workers with consecutive process IDs never share an address', () => {
   const drawn = (pid: number) => Array.from({ length: 1000 }, () => freshAddress(pid));
   const ofSecond = new Set(drawn(5001));
   expect(drawn(5000).filter((address) => ofSecond.has(address))).toEqual([]);

@@ -1,8 +1,8 @@
 let next = 0;
 
 /**
- * A loopback address that no other test of this machine uses. Each process has a /24 of its own, above those of rehearsals, and goes
- * round in it: a worker runs many files, and the servers of 250 addresses ago have ended.
+ * Returns a loopback address that no other test uses. Each process has its own /24, above the range that rehearsals
+ * use. It reuses an address after 250 calls, when the earlier server has exited.
  */
 export function freshAddress(pid = process.pid): string {
   return `127.${128 + (Math.floor(pid / 256) % 127)}.${pid % 256}.${1 + (next++ % 250)}`;

@@ -6,11 +6,11 @@ import { Results } from '../../../src/programs/agent/drive/results.js';
 import { SocketWire } from '../../../src/programs/agent/observe/wire.js';
 import type { TestContext } from './test-context.js';
 
-/** Asks real servers and Sentinels for what is needed again and again, as the driver does, until the test is over. */
+/** Polls real servers and Sentinels for `needs`, as the agent does, until the test finishes. */
 export function asking(context: TestContext, needs: Needs) {
   const now = () => context.clock.now();
   const wire = new SocketWire(context);
-  /** How often something new was known, and how often an answer told nothing new. */
+  /** Counts the `changed` and `unchanged` callbacks. */
   const told = { news: 0, repeats: 0 };
   const peers = new Peers({
     plan: context.plan,
@@ -31,7 +31,7 @@ export function asking(context: TestContext, needs: Needs) {
   return { wire, peers, told, now, results: new Results(now, () => {}) };
 }
 
-/** What is known of somebody who is known. */
+/** Returns the state observed for an address, or throws if there is none. */
 export function known<Seen>(all: ReadonlyMap<Address, Seen>, address: Address): Seen {
   const seen = all.get(address);
   if (seen === undefined) throw new Error(`${address} is not known`);

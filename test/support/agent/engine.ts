@@ -13,7 +13,7 @@ import { until } from './wait.js';
 export const PORT = 6379;
 export const PASSWORD = 'test-password';
 
-/** An engine that this machine has; tests for the others are skipped by name. */
+/** Returns whether the engine's server is on the PATH. */
 export function hasEngine(engine: string): boolean {
   try {
     execFileSync(`${engine}-server`, ['--version'], { stdio: 'ignore' });
@@ -27,9 +27,9 @@ export interface EngineServer {
   readonly host: string;
   readonly dir: string;
   readonly process: ChildProcess;
-  /** The reply; fails for anything else. */
+  /** Sends a command on a new connection, and throws if it fails. */
   redis(...command: string[]): Promise<Reply>;
-  /** SIGKILL, and waits for the end. */
+  /** Sends SIGKILL and waits for the process to exit. */
   kill(): Promise<void>;
   ended(): Promise<number | null>;
 }
@@ -41,13 +41,13 @@ export interface ServerOptions {
   readonly dir?: string;
   readonly password?: string;
   readonly sentinel?: boolean;
-  /** A configuration file in the place of `args`. */
+  /** A configuration file that replaces the default arguments. */
   readonly config?: string;
-  /** Do not wait until it answers. */
+  /** Return without waiting for a reply to PING. */
   readonly atOnce?: boolean;
 }
 
-/** A real server on a loopback address of its own; it ends with the test. */
+/** Starts a real server on its own loopback address. The server is killed when the test finishes. */
 export async function startServer(options: ServerOptions = {}, ...args: string[]): Promise<EngineServer> {
   const { engine = 'redis', host = freshAddress(), port = PORT, password = PASSWORD, config } = options;
   const dir = options.dir ?? temporary();
@@ -78,13 +78,13 @@ export async function startServer(options: ServerOptions = {}, ...args: string[]
     },
     ended: () => end,
   };
-  // Without such a program there is nothing to wait for.
+  // This fails immediately if the program is not installed, instead of timing out.
   await new Promise<void>((resolve, reject) => child.once('spawn', resolve).once('error', reject));
   if (!options.atOnce) await until(async () => (await once(['PING'])).kind === 'reply', `${engine}-server answers`);
   return server;
 }
 
-/** A folder that ends with the test. */
+/** Creates a temporary folder that is removed when the test finishes. */
 export function temporary(): string {
   const folder = mkdtempSync(join(tmpdir(), 'agent-'));
   onTestFinished(() => removeFolder(folder));

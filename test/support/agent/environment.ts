@@ -1,4 +1,6 @@
-/** An environment as a pod's agent gets it; paths that do not exist unless a test makes them. */
+/**
+ * Returns a valid agent environment for pod 1 of a three-pod topology, with `changes` applied. Its paths do not exist.
+ */
 export function environment(
   changes: Readonly<Record<string, string | undefined>> = {},
 ): Record<string, string | undefined> {

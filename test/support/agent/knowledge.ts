@@ -25,12 +25,12 @@ const INFO: ServerInfo = {
 };
 export const REPLICA: Partial<ServerInfo> = { role: 'replica', master: OTHER, linkUp: true, priority: 100 };
 
-/** What an agent knows, with defaults for the rest. */
+/** Overrides for the state that `knowing()` builds. */
 export interface Knowledge {
   info?: Partial<ServerInfo>;
   infoAt?: number;
   contact?: 'answered' | 'refused';
-  /** Whom each Sentinel names, and in which epoch; undefined: it does not answer. */
+  /** The master and epoch that each Sentinel reports. Undefined means that the Sentinel does not reply. */
   named?: ([string, number] | undefined)[];
   viewAt?: number;
   parts?: string;

@@ -20,37 +20,40 @@ import { type EngineName, gatherBinaries, type ShellKind } from '../../../src/cl
 import { exitOf, killSession, sessionMembers } from '../../../src/cli/rehearse/processes.js';
 
 const SCRIPTS = join(import.meta.dirname, '../../../src/constructs/agent/scripts');
-/** Ample for a process to start on a busy machine; a test that needs it has failed already. */
+/** The timeout of `until()`. It is generous because the machine may be under load. */
 const PATIENCE_MS = 20_000;
 
 export interface PodFoldersOptions {
   readonly shell?: ShellKind;
   readonly engine?: EngineName;
-  /** A script in the place of the engine's server. */
+  /** A shell script to run instead of the real server. */
   readonly fake?: string;
   readonly grace?: number;
-  /** What the kernel says when it is asked for a random uuid; without a text it has no such file. */
+  /** Replaces the kernel's UUID file with this text, or with an empty file. Requires `canReplaceUuid()`. */
   readonly uuid?: { readonly text: string | undefined };
 }
 
 const UUID = '/proc/sys/kernel/random/uuid';
-/** In a mount namespace of its own, $1 takes the place of that file; the rest is the command. */
+/**
+ * Bind-mounts the first argument over the kernel's UUID file, then runs the remaining arguments. It runs in a private
+ * mount namespace.
+ */
 const REPLACE = `mount --bind "$1" ${UUID} && shift && exec "$@"`;
 const UNSHARE = ['--map-root-user', '--mount', '/bin/sh', '-c', REPLACE, 'sh'];
 
-/** Not every machine lets everybody have a mount namespace. */
+/** Returns whether this machine allows the user and mount namespaces that the `uuid` option needs. */
 export function canReplaceUuid(): boolean {
   return spawnSync('unshare', [...UNSHARE, '/dev/null', 'true']).status === 0;
 }
 
-/** The folders of one pod, with the scripts' environment; they go with the test. */
+/** The folders and environment of a pod, for testing its shell scripts without an agent. */
 export class PodFolders {
   readonly folder = mkdtempSync(join(tmpdir(), 'launcher-'));
   readonly run = join(this.folder, 'run');
   readonly data = join(this.folder, 'data');
   private readonly shell: string;
   private readonly env: Record<string, string>;
-  /** Runs the command that follows it. */
+  /** The command that wraps each script, if any. */
   private readonly prefix: readonly string[] = [];
 
   constructor({ shell = 'system', engine = 'redis', fake, grace = 60, uuid }: PodFoldersOptions = {}) {
@@ -90,7 +93,7 @@ export class PodFolders {
     return this.start('launch.sh', part);
   }
 
-  /** A file of the memory volume; undefined where there is none. */
+  /** Reads a file in the run folder. Returns undefined if it does not exist. */
   file(name: string): string | undefined {
     const path = join(this.run, name);
     return existsSync(path) ? readFileSync(path, 'utf8') : undefined;
@@ -100,7 +103,7 @@ export class PodFolders {
     writeFileSync(join(this.run, name), text);
   }
 
-  /** The token under which the launcher waits. */
+  /** Waits until the launcher is waiting for an order, and returns its token. */
   async token(part = 'redis'): Promise<string> {
     await until(() => this.file(`${part}.waiting`) !== undefined, `no ${part}.waiting`);
     return this.file(`${part}.waiting`)?.split('\n')[0] ?? '';
@@ -112,12 +115,12 @@ export class PodFolders {
     closeSync(pipe);
   }
 
-  /** A configuration with which a server listens on a socket in the memory volume. */
+  /** Writes a minimal redis.conf that listens only on a Unix socket. */
   configure(): void {
     this.write('redis.conf', `port 0\nunixsocket ${this.socket}\ndir ${this.data}\nsave ""\n`);
   }
 
-  /** What the server answers to PING; undefined without an answer within a second. */
+  /** Sends PING to the server. Returns the raw reply, or undefined if there is none. */
   ping(): Promise<string | undefined> {
     return new Promise((resolve) => {
       const connection = createConnection(this.socket, () => connection.write('PING\r\n'));
@@ -136,7 +139,7 @@ export class PodFolders {
   }
 }
 
-/** A script that runs as the leader of its session, as a container's first process. */
+/** A running script in its own session. All processes of the session are killed when the test finishes. */
 export class Running {
   readonly exit: Promise<number>;
   output = '';
@@ -151,17 +154,17 @@ export class Running {
     return this.child.pid ?? -1;
   }
 
-  /** The script, and what it has started. */
+  /** The script's process and all other processes in its session. */
   get processes() {
     return sessionMembers(this.pid);
   }
 
-  /** The launcher is there with its reader of orders, and nothing else. */
+  /** Whether the launcher is waiting for an order, with only itself and one subshell running. */
   get waits(): boolean {
     return this.processes.map(({ program }) => program).join() === 'sh,sh';
   }
 
-  /** The process of the engine. */
+  /** Waits for the server process and returns its process ID. */
   async server(program = /-server$/): Promise<number> {
     const found = () => this.processes.find((process) => program.test(process.program));
     await until(

@@ -33,11 +33,14 @@ export interface PodsOptions {
   readonly count?: number;
   readonly env?: Readonly<Record<string, string>>;
   readonly redisConf?: string;
-  /** What the Secret holds; null: there is none. */
+  /** The content of the password file. If null, the file is not created. */
   readonly secret?: string | null;
 }
 
-/** A few pods without Kubernetes: the agent's bundle, launch.sh and real engines, each pod on a loopback address. */
+/**
+ * Creates the pods of a topology as local folders and loopback addresses. They run the real agent, launcher and engine
+ * once started.
+ */
 export function makePods(options: PodsOptions = {}): Pod[] {
   const { count = 3 } = options;
   const folder = temporary();
@@ -130,7 +133,7 @@ export class Pod {
     this.redis.start();
   }
 
-  /** What the agent has said. */
+  /** Returns the agent's log so far. */
   log(): string {
     return this.agent.log();
   }
@@ -156,14 +159,14 @@ export class Pod {
     return (await this.info()).get('role') ?? 'down';
   }
 
-  /** The process of the engine itself. */
+  /** Returns the process ID of the launcher's child. */
   pid(part: 'redis' | 'sentinel'): number {
     const parent = this[part].pid;
     return Number(readFileSync(`/proc/${parent}/task/${parent}/children`, 'utf8').trim().split(' ')[0]);
   }
 }
 
-/** A container's program, started again when it ends, as a kubelet does. */
+/** The process of one container. It is restarted after it exits, as the kubelet would do. */
 export class Program {
   private child?: ChildProcess;
   private stopped = false;
@@ -195,13 +198,13 @@ export class Program {
     onTestFinished(() => this.kill());
   }
 
-  /** SIGKILL to all of the container; it is not started again. */
+  /** Kills the process group without restarting it. */
   async kill(): Promise<void> {
     this.stopped = true;
     await this.end('SIGKILL');
   }
 
-  /** Ends it for the moment. */
+  /** Signals the process group and waits up to 5 s for the exit. The program restarts unless `kill()` was called. */
   async end(signal: NodeJS.Signals): Promise<void> {
     const { child } = this;
     if (!child?.pid || child.exitCode !== null || child.signalCode !== null) return;
@@ -209,7 +212,7 @@ export class Program {
     try {
       process.kill(-child.pid, signal);
     } catch {
-      // It has just ended.
+      // The process has already exited.
     }
     await Promise.race([ended, sleep(5000)]);
   }

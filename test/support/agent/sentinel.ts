@@ -13,7 +13,7 @@ export interface SentinelsOptions {
   readonly addresses?: readonly string[];
 }
 
-/** Real Sentinels of `master`, with the ids of the topology `shop/cache`. */
+/** Starts real Sentinels that monitor `master`, with the configuration that the agent generates. */
 export async function startSentinels(
   master: string,
   count: number,

@@ -15,7 +15,7 @@ export interface TestContext extends AgentContext {
   readonly said: string[];
 }
 
-/** The context of ordinal 0, whose servers and Sentinels are at these addresses. */
+/** Creates the context of the agent on the first of `servers`. Log lines are collected in the context. */
 export function testContext(
   servers: readonly string[],
   changes: Readonly<Record<string, string>> = {},

@@ -1,4 +1,4 @@
-/** Waits until it is so; where it never is, the error says what was waited for. */
+/** Polls until the condition is true. Throws an error that includes `what` after `limitMs`. */
 export async function until(isSo: () => boolean | Promise<boolean>, what: string, limitMs = 20_000): Promise<void> {
   const end = performance.now() + limitMs;
   while (!(await isSo())) {

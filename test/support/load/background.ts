@@ -2,14 +2,14 @@ import { spawn } from 'node:child_process';
 import { existsSync, openSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { sleep } from './client.js';
 
-/** The files by which a load in the background is watched and told, all beside its history. */
+/** The files through which a background load is controlled and reports its results. */
 export interface Files {
   readonly history: string;
-  /** Whoever makes it ends the load. */
+  /** Created to make the load stop. */
   readonly stop: string;
-  /** The load makes it when each of its writers has had its first acknowledgement. */
+  /** Created by the load once every writer has had a write acknowledged. */
   readonly flowing: string;
-  /** The load makes it last; it holds its exit code. */
+  /** Created by the load when it exits. Contains the exit code. */
   readonly ended: string;
   readonly log: string;
 }
@@ -22,7 +22,7 @@ export const filesOf = (history: string): Files => ({
   log: `${history}.log`,
 });
 
-/** Starts this program's `write` on its own, and returns when writes flow. */
+/** Starts the load as a detached process, and waits until every writer has had a write acknowledged. */
 export async function start(files: Files, args: readonly string[], patienceMs: number): Promise<void> {
   for (const file of Object.values(files)) rmSync(file, { force: true });
   const log = openSync(files.log, 'w');
@@ -33,7 +33,7 @@ export async function start(files: Files, args: readonly string[], patienceMs: n
   await appearance(files.flowing, files, patienceMs, 'no acknowledged write of each writer');
 }
 
-/** Ends the load, and returns when all is read back and written. */
+/** Stops the load and waits until it has read back all writes. Throws if the load failed. */
 export async function stop(files: Files, patienceMs: number): Promise<void> {
   writeFileSync(files.stop, '');
   await appearance(files.ended, files, patienceMs, 'the load has not read everything back');
@@ -41,7 +41,7 @@ export async function stop(files: Files, patienceMs: number): Promise<void> {
   if (code !== '0') throw new Error(`the load ended with ${code}: ${tail(files.log)}`);
 }
 
-/** @throws with the complaint where the load has ended without making that file, or time is up */
+/** Waits until `file` exists. Throws with the end of the load's log if the load exits or the timeout expires first. */
 export async function appearance(
   file: string,
   files: Files,
@@ -51,7 +51,7 @@ export async function appearance(
 ): Promise<void> {
   const deadline = Date.now() + patienceMs;
   for (;;) {
-    // Before the look at the file, which may come in between.
+    // The exit is checked first, because the file can appear between the two checks.
     const isOver = exists(files.ended) || Date.now() > deadline;
     if (exists(file)) return;
     if (isOver) throw new Error(`${complaint} in ${patienceMs} ms: ${tail(files.log)}`);

@@ -2,13 +2,13 @@ import { describe, expect, it } from 'vitest';
 import { check, lostBy } from './checker.js';
 import { formatEntry, type HistoryEntry, parseHistory, type WriteEntry } from './history.js';
 
-/** A write that took 5 ms and was confirmed by one replica. */
+/** Builds an acknowledged and confirmed write. Writes are 10 ms apart by default. */
 const write = (seq: number, props: Partial<WriteEntry> = {}): WriteEntry => {
   const invoked = props.invoked ?? 1000 + seq * 10;
   return { kind: 'write', writer: 0, seq, invoked, completed: invoked + 5, outcome: 'ok', waited: 1, ...props };
 };
 
-/** Everything that was acknowledged is found, but for what `found` says otherwise. */
+/** Appends read-back entries in which every acknowledged write is present, unless `found` overrides the value. */
 const readBack = (writes: readonly WriteEntry[], found: Record<number, string | null> = {}): HistoryEntry[] => [
   ...writes,
   ...writes.map(({ writer, seq, outcome }) => ({
@@ -38,20 +38,20 @@ describe('the checker', () => {
   });
 
   it.each([
-    ['no replica had it', 0],
-    ['WAIT was not answered', undefined],
+    ['no replica confirmed it', 0],
+    ['WAIT got no reply', undefined],
   ])('does not count a lost write as confirmed when %s', (_, waited) => {
     const report = check(readBack([write(0, { waited })], { 0: null }));
     expect([report.lost.length, report.lostConfirmed.length, report.confirmed]).toEqual([1, 0, 0]);
   });
 
-  it('does not call a refused or an unanswered write lost', () => {
+  it('does not count a refused or unanswered write as lost', () => {
     const writes = [write(0, { outcome: 'error' }), write(1, { outcome: 'unknown' }), write(2, { outcome: 'unknown' })];
     const report = check(readBack(writes, { 2: '2' }));
     expect(report).toMatchObject({ acknowledged: 0, refused: 1, unknown: 2, unknownApplied: 1, lost: [] });
   });
 
-  it('keeps the writers apart', () => {
+  it('checks each writer separately', () => {
     const report = check(
       readBack([write(0), write(0, { writer: 1 })])
         .filter((e) => e.kind === 'write' || (e.kind === 'read-back' && e.writer === 0))
@@ -60,13 +60,13 @@ describe('the checker', () => {
     expect(report.lost).toEqual([expect.objectContaining({ writer: 1, seq: 0 })]);
   });
 
-  it('refuses a history in which an acknowledged write was never read back', () => {
+  it('rejects a history in which an acknowledged write was never read back', () => {
     const [first, ...rest] = readBack([write(0), write(1)]);
     const cut = [first as HistoryEntry, ...rest.slice(0, -1)];
     expect(() => check(cut)).toThrow('write 1 of writer 0 was never read back');
   });
 
-  it('blames a lost write on the first fault that came after it', () => {
+  it('attributes a lost write to the first fault that ended after it', () => {
     const faults = [
       { name: 'first', from: 100, to: 200 },
       { name: 'second', from: 300, to: 400 },
@@ -93,7 +93,7 @@ describe('an outage', () => {
     expect(outage).toMatchObject({ fault: 'kill', from: 990, to: 2200, ms: 1210 });
   });
 
-  it('is found when it begins some time after the fault was ordered', () => {
+  it('is found if it starts some time after the fault was injected', () => {
     const [outage] = check(readBack(at(990, 1100, 1500, 2400, 2900, 3001)), [fault]).outages;
     expect(outage?.ms).toBe(900);
   });
@@ -103,7 +103,7 @@ describe('an outage', () => {
     expect(outage?.ms).toBe(510);
   });
 
-  it('counts writes of all writers together, and of each alone', () => {
+  it('is measured for all writers together and for each writer', () => {
     const others = at(990, 1400, 1800, 2200, 2600, 3100).map((w) => ({ ...w, writer: 1 }));
     const [outage] = check(readBack([...at(990, 3050), ...others]), [fault]).outages;
     expect(outage?.ms).toBe(450);
@@ -128,9 +128,9 @@ describe('a history', () => {
   });
 
   it.each([
-    ['a cut line', '{"kind":"write","wri', 'history line 2 is not JSON'],
-    ['a foreign line', '{"kind":"reed"}', "'kind' must be one of write, read-back"],
-  ])('is refused with %s', (_, line, message) => {
+    ['a truncated line', '{"kind":"write","wri', 'history line 2 is not JSON'],
+    ['an unknown kind of entry', '{"kind":"reed"}', "'kind' must be one of write, read-back"],
+  ])('is rejected if it has %s', (_, line, message) => {
     expect(() => parseHistory(`${formatEntry(write(0))}${line}\n`)).toThrow(message);
   });
 });

@@ -1,25 +1,25 @@
 import type { HistoryEntry, ReadBackEntry, WriteEntry } from './history.js';
 import { type FaultWindow, type Outage, outageOf } from './outages.js';
 
-/** An acknowledged write that the master did not have at the end. */
+/** An acknowledged write whose key was missing or had another value at the end. */
 export interface LostWrite {
   readonly writer: number;
   readonly seq: number;
   readonly acknowledgedAt: number;
   readonly master?: string;
   readonly waited?: number;
-  /** What the master had instead. */
+  /** The value that was read back, or null if the key was missing. */
   readonly found: string | null;
 }
 
 export interface Report {
   readonly operations: number;
   readonly acknowledged: number;
-  /** Acknowledged by the master, and by at least one replica (`WAIT`). */
+  /** The number of acknowledged writes that WAIT confirmed on at least one replica. */
   readonly confirmed: number;
   readonly refused: number;
   readonly unknown: number;
-  /** Operations without a reply that turned out to have been applied: allowed, and told. */
+  /** The number of writes with an unknown outcome that were present at the end. */
   readonly unknownApplied: number;
   readonly lost: readonly LostWrite[];
   readonly lostConfirmed: readonly LostWrite[];
@@ -27,12 +27,10 @@ export interface Report {
 }
 
 /**
- * Judges a finished run: pure, so that a history copied out of its pod can be judged again.
+ * Checks a finished history for lost writes, and measures the outage during each fault. It finds every acknowledged
+ * write that is missing or different in the read-back. It cannot detect a write that was lost temporarily.
  *
- * It promises to find every acknowledged write that is missing from, or different in, the read-back. It does not see a
- * write that was lost for a while and came back.
- *
- * @throws when a write has no read-back: such a history can prove no loss, and no absence of one.
+ * @throws Error if a write has no read-back, because such a history proves nothing.
  */
 export function check(history: readonly HistoryEntry[], faults: readonly FaultWindow[] = []): Report {
   const writes = history.filter((entry): entry is WriteEntry => entry.kind === 'write');
@@ -76,8 +74,8 @@ export function check(history: readonly HistoryEntry[], faults: readonly FaultWi
 }
 
 /**
- * The lost writes that a fault may be blamed for: acknowledged before its window ended and after the previous one's end.
- * A later fault may have lost them too; the run's total is what counts, this helps to look.
+ * Returns the lost writes that were acknowledged after the previous fault's window and up to the end of this one. This
+ * is only a debugging aid, because a later fault may have lost them.
  */
 export function lostBy(lost: readonly LostWrite[], faults: readonly FaultWindow[], index: number): LostWrite[] {
   const from = index === 0 ? Number.NEGATIVE_INFINITY : (faults[index - 1] as FaultWindow).to;

@@ -4,33 +4,42 @@ import type { Whereabouts } from '../../../src/redis/find-master.js';
 import { LastingConnection } from '../../../src/redis/lasting-connection.js';
 import type { MasterWatch } from '../../../src/redis/watch-master.js';
 
-/** Where someone listens. */
+/** The address of a server or Sentinel. */
 export interface Address extends Pick<Endpoint, 'host' | 'port'> {
-  /** Which its certificate must hold, where there is TLS. @default - the host */
+  /**
+   * The name to verify in the TLS certificate.
+   * @default - the host
+   */
   readonly name?: string;
 }
 
 export interface Access {
   readonly sentinels: readonly Address[];
-  /** Only `observe` asks them directly; writers go through Sentinel. */
+  /** The addresses of all servers, for observing them directly. */
   readonly servers: readonly Address[];
   readonly masterName: string;
-  /** Read again for each connection: a Secret may change under an application. */
+  /** Returns the current password. It is called for each connection, so that rotation works. */
   readonly password: () => string | undefined;
-  /** Whom to trust; read again like the password. @default - there is no TLS */
+  /**
+   * Returns the current CA certificate in PEM format. It is called for each connection.
+   * @default - no TLS
+   */
   readonly ca?: () => string;
 }
 
-/** A command without an answer is given up after this time, in ms: its result is then unknown. */
+/** The command timeout, in milliseconds. After a timeout, the outcome of the command is unknown. */
 export const COMMAND_TIMEOUT = 1000;
 
-/** A dead node does not refuse, it is silent; on a cluster's network half a second is a long time to be let in. */
+/**
+ * The connection timeout, in milliseconds. A dead node does not refuse connections, and 500 ms is ample on a cluster
+ * network.
+ */
 const CONNECT_TIMEOUT = 500;
 
-/** How soon an attempt that failed is followed by another, in ms. */
+/** The delay between connection attempts, in milliseconds. */
 const RETRY = 50;
 
-/** Hears what a connection goes through. */
+/** A callback for connection events. */
 type Tell = (event: string, detail: string) => void;
 
 export function whereaboutsOf(access: Access): Whereabouts {
@@ -43,23 +52,22 @@ export function whereaboutsOf(access: Access): Whereabouts {
 }
 
 /**
- * A connection to the master, found as an application finds it: by asking the Sentinels, and by leaving a server that they
- * no longer name.
- * @param first which Sentinel is asked first
+ * Opens a connection that finds the master through the Sentinels and follows failovers. `first` selects the Sentinel to
+ * query first.
  */
 export function masterConnection(access: Access, watch: MasterWatch, tell?: Tell, first = 0): LastingConnection {
   return LastingConnection.toMaster(whereaboutsOf(access), watch, { first, tell, retryMs: RETRY });
 }
 
 /**
- * A connection to one server by its address, whatever its role: the client that never asks a Sentinel. Beside a master
- * that is cut off it shows until when that one serves.
+ * Opens a connection that stays with one server regardless of its role. It shows how long a partitioned master keeps
+ * serving clients.
  */
 export function pinnedConnection(address: Address, access: Access, tell?: Tell): LastingConnection {
   return LastingConnection.toServer(() => endpointOf(address, access), { tell, retryMs: RETRY });
 }
 
-/** A connection through one address behind which the master is, whoever it is: an application that knows no Sentinel. */
+/** Opens a connection to a fixed address, such as the master Service. It reconnects if a command times out. */
 export function plainConnection(address: Address, access: Access, tell?: Tell): LastingConnection {
   return LastingConnection.toServer(() => endpointOf(address, access), { tell, retryMs: RETRY, leaveSilent: true });
 }
@@ -69,17 +77,17 @@ export function endpointOf({ host, port, name }: Address, { password, ca }: Pick
   return { host, port, password: password(), tls, connectTimeoutMs: CONNECT_TIMEOUT };
 }
 
-/** The password in a mounted Secret; the one newline that an editor leaves at its end is no part of it. */
+/** Reads a password file and removes one trailing newline. */
 export function readPassword(path: string): string {
   return readFileSync(path, 'utf8').replace(/\n$/, '');
 }
 
-/** `host:port,host:port` */
+/** Parses `host:port,host:port`. */
 export function parseAddresses(text: string): Address[] {
   return text.split(',').map(addressIn);
 }
 
-/** `host:port` */
+/** Parses `host:port`. */
 export function addressIn(text: string): Address {
   const match = /^(.+):(\d+)$/.exec(text);
   if (!match?.[1]) throw new Error(`an address must be host:port, got '${text}'`);

@@ -41,7 +41,7 @@ const lost = (...times: number[]): LostWrite[] =>
   times.map((acknowledgedAt, seq) => ({ writer: 0, seq, acknowledgedAt, master: 'a', found: null }));
 
 describe('the verdict on a run', () => {
-  it('is that nothing is broken when all is kept', () => {
+  it('reports nothing if all guarantees hold', () => {
     expect(brokenPromises(kept, promises, measure)).toEqual([]);
   });
 
@@ -49,52 +49,47 @@ describe('the verdict on a run', () => {
     ['a lost write', { lost: lost(1) }, {}, '1 acknowledged writes lost: w0:0 of a'],
     ['a lost confirmed write', { lostConfirmed: lost(1) }, { lost: 'any' }, '1 confirmed writes lost'],
     ['more lost writes than were in flight', { lost: lost(1, 2, 3, 4, 5) }, { lost: 'in-flight' }, 'at most 4'],
-    [
-      'lost writes of a longer time than max-lag + 2 s',
-      { lost: lost(1, 4100) },
-      { lost: 'cut-off' },
-      'of 4099 ms lost',
-    ],
-    ['a long outage of writes', { writeOutage: { from: 0, to: 1, ms: 1001 } }, {}, '1001 ms without an answered write'],
-    ['a long outage of reads', { readOutage: { from: 0, to: 1, ms: 1001 } }, {}, '1001 ms without an answered read'],
+    ['lost writes that span more than max-lag + 2 s', { lost: lost(1, 4100) }, { lost: 'cut-off' }, 'of 4099 ms lost'],
+    ['a long write outage', { writeOutage: { from: 0, to: 1, ms: 1001 } }, {}, '1001 ms without an answered write'],
+    ['a long read outage', { readOutage: { from: 0, to: 1, ms: 1001 } }, {}, '1001 ms without an answered read'],
     ['two masters', { twoMasters: { ms: 0, writes: 1 } }, {}, 'two servers accepted writes'],
     [
-      'a master that was replaced without need',
+      'an unnecessary failover',
       { reigns: [reign('a'), reign('b')] },
       { master: 'stays' },
       'the master had no fault, and was replaced: a, b were master',
     ],
     [
-      'a client that was left with the old master',
+      'a client that stayed connected to the old master',
       { clingingDisconnected: false },
       { clingingClients: 'disconnected' },
       'never disconnected',
     ],
-    ['a topology that is not healthy', { healthyAfter: undefined }, {}, 'not healthy again'],
+    ['a topology that did not recover', { healthyAfter: undefined }, {}, 'not healthy again'],
     [
-      'one that is healthy too late',
+      'a topology that recovered too late',
       { healthyAfter: { fault: 1, healed: 60_001 } },
       {},
       'healthy again after 60001 ms',
     ],
-    ['no write at all', { acknowledged: 0 }, {}, 'the run proves nothing'],
-    ['no confirmed write', { confirmed: 0 }, {}, 'proves nothing about those'],
-  ])('names %s', (_, found, promised, sentence) => {
+    ['a run without acknowledged writes', { acknowledged: 0 }, {}, 'the run proves nothing'],
+    ['a run without confirmed writes', { confirmed: 0 }, {}, 'proves nothing about those'],
+  ])('reports %s', (_, found, promised, sentence) => {
     const broken = brokenPromises({ ...kept, ...found }, { ...promises, ...promised }, measure);
     expect(broken).toEqual([expect.stringContaining(sentence)]);
   });
 
   it.each<[string, Partial<Judgement>, Partial<Promises>]>([
-    ['writes in flight at a crash', { lost: lost(1, 2, 3, 4) }, { lost: 'in-flight' }],
-    ['writes of a master that is cut off', { lost: lost(1, 4000) }, { lost: 'cut-off' }],
+    ['losing the writes in flight at a crash', { lost: lost(1, 2, 3, 4) }, { lost: 'in-flight' }],
+    ['losing the writes of a partitioned master', { lost: lost(1, 4000) }, { lost: 'cut-off' }],
     ['two masters', { twoMasters: { ms: 5000, writes: 9 } }, { twoMasters: 'while-cut-off' }],
-    ['another master', { reigns: [reign('a'), reign('b')] }, {}],
+    ['a change of master', { reigns: [reign('a'), reign('b')] }, {}],
     ['a master that paused', { reigns: [reign('a'), reign('a')] }, { master: 'stays' }],
-  ])('allows %s where that is all that is promised', (_, found, promised) => {
+  ])('allows %s if the guarantees permit it', (_, found, promised) => {
     expect(brokenPromises({ ...kept, ...found }, { ...promises, ...promised }, measure)).toEqual([]);
   });
 
-  it('has slack for times alone', () => {
+  it('applies slack only to durations', () => {
     const slow = {
       writeOutage: { from: 0, to: 1, ms: 1900 },
       healthyAfter: { fault: 1, healed: 110_000 },
@@ -105,22 +100,25 @@ describe('the verdict on a run', () => {
   });
 });
 
-describe('the catalogue', () => {
-  it('has no two faults of the same name', () => {
+describe('the fault catalogue', () => {
+  it('has unique fault names', () => {
     const names = CATALOGUE.map((fault) => fault.name);
     expect(new Set(names).size).toBe(names.length);
   });
 
-  it.each(['strict', 'default', 'cache'] as const)('promises in %s that confirmed writes survive', (profile) => {
-    const facts = factsOf(topologyOf(profile, 'valkey'), profile);
-    for (const fault of CATALOGUE) expect(fault.promises(facts)?.lostConfirmed ?? 'none').toBe('none');
-  });
+  it.each(['strict', 'default', 'cache'] as const)(
+    'guarantees in the %s profile that confirmed writes survive',
+    (profile) => {
+      const facts = factsOf(topologyOf(profile, 'valkey'), profile);
+      for (const fault of CATALOGUE) expect(fault.promises(facts)?.lostConfirmed ?? 'none').toBe('none');
+    },
+  );
 
-  it('promises in strict that there are never two masters', () => {
+  it('guarantees in the strict profile that there is no split brain', () => {
     for (const fault of CATALOGUE) expect(fault.promises(strict)?.twoMasters).toBe('never');
   });
 
-  it('is tried in an order that the seed decides, each fault as often as the others', () => {
+  it('is shuffled by the seed, with each fault equally often', () => {
     const order = randomOrder(CATALOGUE, 2 * CATALOGUE.length, 3);
     expect(order).toEqual(randomOrder(CATALOGUE, 2 * CATALOGUE.length, 3));
     expect(order).not.toEqual(randomOrder(CATALOGUE, 2 * CATALOGUE.length, 4));
@@ -129,21 +127,21 @@ describe('the catalogue', () => {
 });
 
 describe('a sabotage', () => {
-  it.each([NO_GUARD, NO_PRIORITY_RULE, NO_HAND_OVER])('switches off $name in the manifest', async (sabotage) => {
+  it.each([NO_GUARD, NO_PRIORITY_RULE, NO_HAND_OVER])('disables $name in the manifest', async (sabotage) => {
     const manifest = topologyOf('default', 'redis');
     const before = JSON.stringify(manifest.objects);
     expect(JSON.stringify((await sabotaged(manifest, sabotage)).objects)).not.toBe(before);
     expect(JSON.stringify(manifest.objects)).toBe(before);
   });
 
-  it("is refused where the agent's source is not as it expects", async () => {
+  it("fails if the agent's source lacks the text to replace", async () => {
     const changed = { ...NO_GUARD, to: { source: 'decide/start.ts', from: 'no such line', to: '' } };
     const refusal = /the guard cannot be switched off/;
     await expect(sabotaged(topologyOf('default', 'redis'), changed)).rejects.toThrow(refusal);
   });
 });
 
-/** A writes until 1000, B from 2500. */
+/** A history with a failover at 1 s and a write outage of 1.5 s. */
 const history = (): HistoryEntry[] => {
   const at = (master: string, from: number, to: number): WriteEntry[] =>
     Array.from({ length: (to - from) / 10 }, (_, i) => from + i * 10).map((time) => ({
@@ -185,7 +183,7 @@ const outcome = (props: Partial<Outcome> = {}): Outcome => ({
 });
 
 describe('the report', () => {
-  it('has a row for each fault of each topology, and the sum of all', () => {
+  it('has a row for each fault of each topology, and a total', () => {
     const text = table([
       outcome(),
       outcome({ writeOutage: 2510, clientsIdle: 333, lost: 1, broken: ['1 acknowledged writes lost'] }),
@@ -197,7 +195,7 @@ describe('the report', () => {
     expect(text).toContain('3 faults: 1,950 writes acknowledged, 1,950 of them confirmed by a replica; 1 lost');
   });
 
-  it('keeps runs under another load apart', () => {
+  it('shows runs with a different load separately', () => {
     const text = table([outcome(), outcome({ pause: 1 }), outcome({ pause: 1 })]);
     expect(text.match(/^\*\*.*$/gm)).toEqual([
       '**strict, redis:8.2.2**',
@@ -205,13 +203,13 @@ describe('the report', () => {
     ]);
   });
 
-  it('says on which days a row was measured, as the names of the histories tell', () => {
+  it('derives the measurement dates from the history file names', () => {
     const on = (day: string) => outcome({ history: `strict-redis-kill-${Date.parse(day).toString(36)}.jsonl` });
     expect(daysOf([on('2026-11-26T23:00Z'), on('2026-11-25T01:00Z')])).toBe('2026-11-25 to 2026-11-26');
     expect(daysOf([on('2026-11-25T23:00Z'), on('2026-11-25T01:00Z')])).toBe('2026-11-25');
   });
 
-  it('is put between its marks, again and again', () => {
+  it('replaces the text between its markers idempotently', () => {
     const text = 'a\n<!-- faults:begin -->\nold\n<!-- faults:end -->\nb\n';
     const once = filled(text, 'faults', 'new\n');
     expect(once).toBe('a\n<!-- faults:begin -->\n\nnew\n\n<!-- faults:end -->\nb\n');
@@ -220,7 +218,7 @@ describe('the report', () => {
   });
 });
 
-describe('the pages of the report', () => {
+describe('the report pages', () => {
   const marked = (part: string) => `<!-- ${part}:begin -->\n<!-- ${part}:end -->\n`;
   const read = () => marked('times') + marked('faults') + marked('cluster') + marked('clients');
   const pages = pagesOf(
@@ -249,7 +247,7 @@ describe('the pages of the report', () => {
     read,
   );
 
-  it('are one for each profile, with a table for each engine and load', () => {
+  it('include one page per profile, with a table for each engine and load', () => {
     expect([...pages.keys()]).toEqual([
       'README.md',
       'docs/measurements/clients.md',
@@ -263,17 +261,17 @@ describe('the pages of the report', () => {
     ]);
   });
 
-  it('say in short for how long there are no writes', () => {
+  it('summarize the write outage in the README', () => {
     expect(pages.get('README.md')).toMatch(/\| The master crashes +\| not measured +\| 0 +\| 1\.51 s/);
   });
 
-  it('tell of trials beyond the promises wherever they say that nothing was lost', () => {
+  it('mention the trials that exceeded the guarantees next to the claim that nothing was lost', () => {
     expect(pages.get('README.md')).toContain('of which 0 were lost.\nThe other 1 had 3 failures at once');
     expect(pages.get('README.md')).toContain('lost 1,234 confirmed writes');
     expect(pages.get('docs/measurements.md')).toContain('three at once');
   });
 
-  it('are led to by a row for each of those tables', () => {
+  it('are linked from an overview row for each table', () => {
     const rows = pages
       .get('docs/measurements.md')
       ?.split('\n')

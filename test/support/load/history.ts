@@ -1,19 +1,19 @@
 /**
- * What the load program saw, one JSON object a line, so that a run can be copied out of its pod and judged again.
- * Times are milliseconds since 1970 on the load pod's clock (monotonic within a run).
+ * A history records all operations of a load, one JSON object per line, so that it can be copied from the pod and
+ * evaluated again. Times are milliseconds since the epoch on the load pod's clock, which is monotonic within a run.
  */
 
 /**
- * What became of an operation.
+ * The result of an operation.
  * - `ok`: the server acknowledged it.
- * - `error`: certainly not applied: never sent, or refused with an error reply.
- * - `unknown`: sent, and no reply came: applied or not.
+ * - `error`: it was not applied, because it was never sent or got an error reply.
+ * - `unknown`: it was sent and got no reply, so it may have been applied.
  */
 export type Outcome = 'ok' | 'error' | 'unknown';
 
 /**
- * `SET <run>:w<writer>:<seq> <seq>`. Every write has a key of its own, so that each single one can be missed. Under a load with
- * readers it is one `MSET` of that key and of the writer's register, which holds the number of its last write.
+ * One write: `SET <run>:w<writer>:<seq> <seq>`. Each write has its own key, so that every loss is detected. If there
+ * are readers, an MSET also stores `seq` in the writer's register.
  */
 export interface WriteEntry {
   readonly kind: 'write';
@@ -22,44 +22,47 @@ export interface WriteEntry {
   readonly invoked: number;
   readonly completed: number;
   readonly outcome: Outcome;
-  /** Address of the server that answered. */
+  /** The IP address that the command was sent to. */
   readonly master?: string;
-  /** How many replicas had the write, by `WAIT` on the same connection; absent when not asked or not answered. */
+  /**
+   * The number of replicas that confirmed the write, as returned by WAIT. Undefined if WAIT was not sent or got no
+   * reply.
+   */
   readonly waited?: number;
   readonly error?: string;
 }
 
-/** `MGET` of the registers of several writers. Each reads as the last acknowledged write or a later one, or it is stale. */
+/** One read of the writers' registers. A register holds the sequence number of its writer's latest write. */
 export interface ReadEntry {
   readonly kind: 'read';
   readonly reader: number;
   readonly invoked: number;
   readonly completed: number;
   readonly outcome: Outcome;
-  /** Address of the server that answered. */
+  /** The IP address that the command was sent to. */
   readonly master?: string;
-  /** By writer, from 0. */
+  /** The register values, indexed by writer. */
   readonly values?: readonly (string | null)[];
   readonly error?: string;
 }
 
-/** A time in which a fault was there and the topology recovered from it; written by whoever caused it. */
+/** An injected fault. The test adds this entry, so that a history can be evaluated on its own. */
 export interface FaultEntry {
   readonly kind: 'fault';
   readonly name: string;
   readonly from: number;
-  /** When the last thing was done to the topology, be it harm or repair. */
+  /** When the fault was removed. */
   readonly healed: number;
-  /** When nothing was wrong any more, or it was given up. */
+  /** When the topology was healthy again, or when the test stopped waiting. */
   readonly to: number;
   readonly healthy: boolean;
-  /** Writers that cling to one server by its address, whoever is master. */
+  /** The numbers of the writers and readers that were pinned to one server. */
   readonly pinned: readonly number[];
-  /** Host names of the servers that were master before and after it, by their addresses. */
+  /** The host names of the masters before and after the fault, keyed by address. */
   readonly servers: Readonly<Record<string, string>>;
 }
 
-/** One key read from the master after the load had stopped; `value` is null where the master has none. */
+/** The final value of a write's key, read after the load has stopped. Null if the key is missing. */
 export interface ReadBackEntry {
   readonly kind: 'read-back';
   readonly writer: number;
@@ -67,12 +70,12 @@ export interface ReadBackEntry {
   readonly value: string | null;
 }
 
-/** What a client went through, to see where the time of an outage went. */
+/** An event on a client's connection. */
 export interface ConnectionEntry {
   readonly kind: 'connection';
   readonly writer: number;
   readonly at: number;
-  /** `ready`, with the address; `close` and `error` (an attempt that failed), with the reason. */
+  /** The kind of event, such as `close`. */
   readonly event: string;
   readonly detail?: string;
 }
@@ -81,14 +84,14 @@ export type HistoryEntry = WriteEntry | ReadEntry | ReadBackEntry | ConnectionEn
 
 const KINDS: readonly HistoryEntry['kind'][] = ['write', 'read-back', 'connection', 'read', 'fault'];
 
-/** The run is part of each key: what an earlier run left behind must not stand for a write that this one lost. */
+/** Returns the key of a write. It includes the run, so that a key from an earlier run cannot hide a lost write. */
 export const keyOf = (run: string, writer: number, seq: number): string => `${run}:w${writer}:${seq}`;
 
 export const registerOf = (run: string, writer: number): string => `${run}:w${writer}:last`;
 
 export const formatEntry = (entry: HistoryEntry): string => `${JSON.stringify(entry)}\n`;
 
-/** @throws when a line is cut or foreign: half a history proves nothing. */
+/** Parses a history. Throws on a truncated line or an unknown kind of entry. */
 export function parseHistory(text: string): HistoryEntry[] {
   return text
     .split('\n')

@@ -4,7 +4,7 @@ import { judge } from './judge.js';
 import { reigns, twoMasters } from './masters.js';
 import { staleReads } from './reads.js';
 
-/** A write that took 4 ms. */
+/** Builds an acknowledged write that takes 4 ms. */
 const write = (seq: number, completed: number, master: string, props: Partial<WriteEntry> = {}): WriteEntry => ({
   kind: 'write',
   writer: 0,
@@ -17,7 +17,7 @@ const write = (seq: number, completed: number, master: string, props: Partial<Wr
   ...props,
 });
 
-/** One write each 10 ms by one server. */
+/** Builds acknowledged writes to one server, 10 ms apart. */
 const series = (master: string, from: number, to: number, writer = 0): WriteEntry[] =>
   Array.from({ length: (to - from) / 10 + 1 }, (_, i) => write(from + i * 10, from + i * 10, master, { writer }));
 
@@ -31,29 +31,29 @@ const read = (invoked: number, ...values: (string | null)[]): ReadEntry => ({
   values,
 });
 
-describe('two masters', () => {
-  it('are not seen where one follows the other', () => {
+describe('split brain', () => {
+  it('is not reported if one master follows the other', () => {
     expect(twoMasters([...series('a', 0, 1000), ...series('b', 1010, 2000)])).toEqual({ ms: 0, writes: 0 });
   });
 
-  it('are seen for the time in which both accepted writes', () => {
+  it('is reported for the time in which both servers accepted writes', () => {
     const seen = twoMasters([...series('a', 0, 3000, 9), ...series('b', 2000, 5000)]);
-    // b's first write is complete at 2000, a's last is sent at 2996.
+    // The overlap runs from the first reply of b (2000) to the last write sent to a (2996).
     expect(seen).toEqual({ ms: 996, writes: expect.any(Number) });
     expect(seen.writes).toBeGreaterThan(100);
   });
 
-  it('are seen by a single write that another accepted between two of the master', () => {
+  it('is reported for a single write that another server accepted between two writes of the master', () => {
     expect(twoMasters([...series('b', 2000, 3000), write(1, 2504, 'a', { writer: 9 })])).toEqual({ ms: 0, writes: 1 });
   });
 
-  it('are not seen where a server is master again after another was', () => {
+  it('is not reported if a former master is promoted again', () => {
     const there = [...series('a', 0, 1000), ...series('b', 2500, 4000), ...series('a', 5500, 7000)];
     expect(twoMasters(there)).toEqual({ ms: 0, writes: 0 });
     expect(reigns(there).map(({ server }) => server)).toEqual(['a', 'b', 'a']);
   });
 
-  it('are not seen where an answer of the old master comes late', () => {
+  it('is not reported if a reply of the old master arrives late', () => {
     const late = write(999, 1500, 'a', { invoked: 990, writer: 9 });
     expect(twoMasters([...series('a', 0, 980), late, ...series('b', 1400, 2500)])).toEqual({ ms: 0, writes: 0 });
   });
@@ -63,31 +63,31 @@ describe('a stale read', () => {
   const writes = [write(0, 100, 'a'), write(1, 200, 'a'), write(2, 300, 'a')];
   const all = () => true;
 
-  it('misses a write that was acknowledged before it was sent', () => {
+  it('is a read that misses a write acknowledged before the read was sent', () => {
     expect(staleReads([read(250, '0')], writes, all)).toEqual([
       expect.objectContaining({ value: '0', expected: 1, ms: 50 }),
     ]);
   });
 
   it.each([
-    ['sees it', read(250, '1')],
-    ['sees a later one', read(250, '2')],
-    ['is older than every write', read(50, null)],
-    ['was not answered', { ...read(250, '0'), outcome: 'unknown' as const }],
-  ])('is none when it %s', (_, entry) => {
+    ['returns the last write', read(250, '1')],
+    ['returns a later write', read(250, '2')],
+    ['precedes all writes', read(50, null)],
+    ['got no reply', { ...read(250, '0'), outcome: 'unknown' as const }],
+  ])('is not reported if the read %s', (_, entry) => {
     expect(staleReads([entry], writes, all)).toEqual([]);
   });
 
-  it('is none when what it misses was lost', () => {
+  it('is not reported if the missed write was lost', () => {
     expect(staleReads([read(250, '0')], writes, ({ seq }) => seq !== 1)).toEqual([]);
   });
 
-  it('is none when it sees a write that nobody answered, which may have come late', () => {
+  it('is not reported if the read returns an unanswered write, which may have been applied late', () => {
     const unanswered = write(0, 100, 'a', { outcome: 'unknown' });
     expect(staleReads([read(250, '0')], [unanswered, write(1, 200, 'a')], all)).toEqual([]);
   });
 
-  it('is looked for among the writes of each writer alone', () => {
+  it('is detected for each writer separately', () => {
     const second = write(0, 200, 'a', { writer: 1 });
     expect(staleReads([read(250, '1', null)], [...writes, second], all)).toEqual([
       expect.objectContaining({ writer: 1, value: null, expected: 0 }),
@@ -95,7 +95,7 @@ describe('a stale read', () => {
   });
 });
 
-describe('the judgement of a fault', () => {
+describe('the evaluation of a fault', () => {
   const fault: FaultEntry = {
     kind: 'fault',
     name: 'kill',
@@ -112,7 +112,7 @@ describe('the judgement of a fault', () => {
     ...rest,
   ];
 
-  it('tells outages of clients that ask Sentinel, not of the one that clings to a server', () => {
+  it('measures outages of Sentinel clients, and ignores the pinned client', () => {
     const writes = [...series('a', 0, 1000), ...series('b', 2500, 6000), ...series('a', 0, 2000, 100)];
     const found = judge(withReadBack(writes, fault, read(990, '900'), read(1900, '900'), read(4990, '4000')));
     expect(found.writeOutage.ms).toBe(1500);
@@ -121,26 +121,26 @@ describe('the judgement of a fault', () => {
     expect(found.reigns.map(({ server }) => server)).toEqual(['cache-0', 'cache-1']);
   });
 
-  it('tells how long the clients themselves stood still in the outage', () => {
+  it('reports how long the clients themselves stalled during the outage', () => {
     const writes = [...series('a', 0, 1000), ...series('b', 2500, 6000)];
     const reads = [...[960, 980, 1000, 1400, 1420, 2500].map((at) => read(at)), read(1020, '0')];
     const clinging = { ...read(1700), reader: 100 };
-    // From the answer at 1424 to the end of the outage; before it only from 1024 to 1400.
+    // The longest pause is from 1424 to 2500. The pinned reader's read in between does not count.
     expect(judge(withReadBack(writes, fault, ...reads, clinging)).clientsIdle).toBe(1076);
     expect(judge(withReadBack(writes, fault)).clientsIdle).toBe(0);
   });
 
-  it('keeps stale reads of the clinging client apart', () => {
+  it('reports stale reads of the pinned client separately', () => {
     const stale = read(4000, '500');
     const found = judge(withReadBack(series('a', 0, 6000), fault, stale, { ...stale, reader: 100 }));
     expect([found.staleReads.length, found.pinnedStaleReads.length]).toEqual([1, 1]);
   });
 
-  it('has no time until it was healthy where it never was', () => {
+  it('has no recovery time if the topology never became healthy', () => {
     expect(judge(withReadBack(series('a', 0, 6000), { ...fault, healthy: false })).healthyAfter).toBeUndefined();
   });
 
-  it('refuses a history without its fault', () => {
+  it('rejects a history without a fault entry', () => {
     expect(() => judge(withReadBack(series('a', 0, 100)))).toThrow('a history must hold one fault, has 0');
   });
 });

@@ -5,10 +5,10 @@ import { type Reign, reigns, type TwoMasters, twoMasters } from './masters.js';
 import { longestIdle } from './outages.js';
 import { type StaleRead, staleReads } from './reads.js';
 
-/** What a history says about the one fault in it. Times in ms. */
+/** The results of one fault, calculated from its history. */
 export interface Judgement {
   readonly fault: string;
-  /** The fault's window, on the load's clock. */
+  /** When the fault was injected and removed, and when the observation ended. */
   readonly window: { readonly from: number; readonly healed: number; readonly to: number };
   readonly operations: number;
   readonly acknowledged: number;
@@ -16,33 +16,39 @@ export interface Judgement {
   readonly unknown: number;
   readonly lost: readonly LostWrite[];
   readonly lostConfirmed: readonly LostWrite[];
-  /** The longest time without an acknowledged write of those clients that ask Sentinel. */
+  /** The longest period without an acknowledged write. Pinned clients are excluded. */
   readonly writeOutage: Gap;
   /**
-   * Of that time, in ms: the longest part in which a reader in the writers' process had no question under way. It asks 50
-   * times a second, whatever comes back: beyond 20 ms it was not the topology that kept the clients waiting, for their
-   * process did not run. 0 where nobody reads.
+   * The longest time in the write outage during which a reader had no read in flight, in milliseconds. Readers send 50
+   * reads per second regardless of the replies, so more than 20 ms means that the client process itself stalled. It is
+   * 0 without readers.
    */
   readonly clientsIdle: number;
-  /** The same for reads from the master. */
+  /** The longest period without a successful read. Pinned clients are excluded. */
   readonly readOutage: Gap;
   readonly twoMasters: TwoMasters;
-  /** Of clients that ask Sentinel. */
+  /** The stale reads of clients that are not pinned. */
   readonly staleReads: readonly StaleRead[];
-  /** Of clients that cling to one server: a master that is cut off cannot know what it misses. */
+  /**
+   * The stale reads of pinned clients. They are counted separately, because a partitioned master cannot detect the
+   * writes that it misses.
+   */
   readonly pinnedStaleReads: readonly StaleRead[];
-  /** Whether a client that clings to one server lost its connection; undefined where there was none. */
+  /** Whether a pinned client's connection was closed during the fault. Undefined if there is no pinned client. */
   readonly clingingDisconnected?: boolean;
-  /** Who was master when, by host name. */
+  /** The periods in which each server accepted writes, in order. */
   readonly reigns: readonly Reign[];
-  /** From the fault, and from the last thing done, until nothing was wrong any more; undefined where that never came. */
+  /**
+   * The recovery time in milliseconds, measured from the injection and from the removal of the fault. Undefined if the
+   * topology did not recover.
+   */
   readonly healthyAfter?: { readonly fault: number; readonly healed: number };
 }
 
 /**
- * Judges the history of one fault: pure, so that a kept file is judged alike.
+ * Evaluates the history of one fault.
  *
- * @throws when there is not exactly one fault in it, or when a write was never read back
+ * @throws Error if the history does not contain exactly one fault, or if a write has no read-back.
  */
 export function judge(history: readonly HistoryEntry[]): Judgement {
   const faults = history.filter((entry): entry is FaultEntry => entry.kind === 'fault');

@@ -1,17 +1,15 @@
-// The load program. It runs in a pod, as an application would.
-//   load start [LOAD] ACCESS   begins to write in the background; returns when each writer has had its first acknowledgement
-//   load stop [LOAD]           ends that and waits until every key is read back: the history is then complete
-//   load write [LOAD] ACCESS   the same in the foreground, until SIGTERM, the file HISTORY.stop, or the time is over
-//   load observe ACCESS        prints what every server and Sentinel says, as a line of JSON
-//   load watch ACCESS          the same in answer to each line of its input
-//   load clock                 prints this pod's time in ms
-// LOAD:   --history FILE, --run WORD (what the keys begin with; default: the time), --writers 4, --rate 50 (operations a
-//         second of each), --pause MS (between two operations of a writer, in place of a rate), --wait 1 (replicas asked
-//         for by WAIT after each write; 0: none), --for 900 (seconds), --readers 0, --watched N (readers read the
-//         registers of writers 0 to N; default: all writers where there are readers), --pinned HOST:PORT (cling to that
-//         server), --pinned-name NAME (that its certificate must hold; default: HOST), --plain HOST:PORT (write through
-//         the Service that leads to the master), --first 0 (number of the first writer and reader)
-// ACCESS: --sentinels HOST:PORT,… --servers HOST:PORT,… [--password-file FILE] [--ca-file FILE] [--master-name mymaster]
+// The load generator. It runs in a pod, like an application.
+//   load start [LOAD] ACCESS   Starts writing in the background. Returns once every writer has had a write acknowledged.
+//   load stop [LOAD]           Stops the load. Returns once all keys are read back and the history is complete.
+//   load write [LOAD] ACCESS   Writes in the foreground until SIGTERM, the file HISTORY.stop, or the end of --for.
+//   load observe ACCESS        Prints the state of all servers and Sentinels as one line of JSON.
+//   load watch ACCESS          Runs `observe` for each line on stdin.
+//   load clock                 Prints this pod's time in milliseconds.
+// LOAD (see `RunOptions` in run.ts):
+//   --history FILE, --run PREFIX, --writers 4, --rate 50, --pause MS, --wait 1, --for 900, --readers 0, --watched N,
+//   --pinned HOST:PORT, --pinned-name CERTIFICATE_NAME, --plain HOST:PORT, --first 0
+// ACCESS:
+//   --sentinels HOST:PORT,... --servers HOST:PORT,... [--password-file FILE] [--ca-file FILE] [--master-name mymaster]
 import { readFileSync, renameSync, writeFileSync } from 'node:fs';
 import { createInterface } from 'node:readline';
 import { parseArgs } from 'node:util';
@@ -20,9 +18,9 @@ import { type Access, addressIn, now, parseAddresses, readPassword } from './cli
 import { observe } from './observe.js';
 import { run } from './run.js';
 
-/** In ms: a load that finds no master in this time will find none. */
+/** How long `start` waits for the first acknowledged writes, in milliseconds. */
 const START_PATIENCE = 30_000;
-/** In ms: longer than reading back is patient. */
+/** How long `stop` waits for the read-back, in milliseconds. */
 const STOP_PATIENCE = 120_000;
 
 const args = process.argv.slice(2);
@@ -42,9 +40,9 @@ const { positionals, values: flags } = parseArgs({
     'pinned-name': { type: 'string' },
     plain: { type: 'string' },
     first: { type: 'string', default: '0' },
-    // A load that nobody stops any more must not run for ever.
+    // The load stops after this many seconds, even if the test never stops it.
     for: { type: 'string', default: '900' },
-    // By default what `bind()` gives an application.
+    // The defaults are the variables that `bind()` sets.
     sentinels: { type: 'string', default: process.env.REDIS_SENTINELS ?? '' },
     servers: { type: 'string', default: '' },
     'password-file': { type: 'string', default: process.env.REDIS_PASSWORD_FILE ?? '' },
@@ -71,10 +69,10 @@ if (!command) {
   console.error(`load: the command must be one of ${Object.keys(commands).join(', ')}, got '${name}'`);
   process.exit(2);
 }
-// However it ends, whoever waits for the load is told.
+// `stop` runs in another process, and reads the exit code from a file.
 if (name === 'write') {
   process.on('exit', (code) => {
-    // It appears with its content: whoever waits reads it at once.
+    // The rename is atomic, so `stop` never reads an empty file.
     writeFileSync(`${files.ended}.new`, String(code));
     renameSync(`${files.ended}.new`, files.ended);
   });

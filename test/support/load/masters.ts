@@ -1,29 +1,32 @@
 import type { WriteEntry } from './history.js';
 
-/** Acknowledgements of one server that are further apart belong to two reigns, in ms: no failover and back is as short. */
+/**
+ * A longer gap between a server's acknowledged writes starts a new period, in milliseconds. A failover and a failback
+ * together always take longer.
+ */
 const REIGN_PAUSE = 1000;
 
-/** The time in which one server acknowledged writes without a long pause. */
+/** A period in which one server continuously accepted writes. */
 export interface Reign {
   readonly server: string;
-  /** The server surely accepted a write not after this. */
+  /** When the first write was acknowledged. */
   readonly from: number;
-  /** And surely still did at this time. */
+  /** When the last acknowledged write was sent. */
   readonly to: number;
   readonly acknowledged: number;
 }
 
-/** That two servers accepted writes at the same time, beyond doubt. */
+/** The evidence of split brain in a history. */
 export interface TwoMasters {
-  /** How long they both did, in ms. */
+  /** How long two servers both accepted writes, in milliseconds. */
   readonly ms: number;
-  /** Writes that a server accepted between two that another one accepted. */
+  /** The number of writes that one server accepted during another server's period as master. */
   readonly writes: number;
 }
 
 /**
- * Who was master when, by the writes that were acknowledged, in the order of time. A server accepts a write somewhere
- * between its invocation and its completion; so a reign is counted from its first completion to its last invocation.
+ * Returns the periods in which each server accepted writes, ordered by start. A period runs from the first reply to the
+ * last request, so network delays cannot make it appear longer than it was.
  */
 export function reigns(writes: readonly WriteEntry[]): Reign[] {
   const open = new Map<string, WriteEntry[]>();
@@ -50,9 +53,9 @@ export function reigns(writes: readonly WriteEntry[]): Reign[] {
 }
 
 /**
- * Never more than there was: what might have been before or after by a round trip does not count as time, but each single
- * write that another server's reign encloses is counted. A pinned client beside the old master is needed to see anything:
- * those that ask Sentinel leave it.
+ * Detects split brain without false positives. It measures how long the periods of different servers overlap, and
+ * counts the writes that lie entirely within another server's period. This needs a client pinned to the old master,
+ * because Sentinel clients leave it.
  */
 export function twoMasters(writes: readonly WriteEntry[]): TwoMasters {
   const all = reigns(writes);

@@ -7,7 +7,7 @@ const expected: Expectation = {
   quorum: 2,
 };
 
-/** b is the master, and all is well. */
+/** Builds the observation of a healthy topology whose master is b. */
 function healthy() {
   const replica = (host: string) => ({ host, role: 'slave', follows: '10.0.0.2:6379', link: 'connected' });
   const sentinel = (host: string) => ({
@@ -27,7 +27,7 @@ function healthy() {
 }
 
 describe('a topology', () => {
-  it('is healthy when all agree', () => {
+  it('is healthy if all servers and Sentinels agree', () => {
     expect(complaints(healthy(), expected)).toEqual([]);
   });
 
@@ -49,7 +49,7 @@ describe('a topology', () => {
       'server a: slave of 10.0.0.3:6379, link connected',
     ],
     [
-      'a Sentinel that names another master',
+      'a Sentinel that reports another master',
       (s) => amend(s, { master: '10.0.0.1:6379' }),
       'Sentinel a: names 10.0.0.1:6379',
     ],
@@ -60,7 +60,7 @@ describe('a topology', () => {
     ],
     ['a wrong quorum', (s) => amend(s, { quorum: 1 }), 'Sentinel a: quorum 1, not 2'],
     [
-      'a ghost among the replicas',
+      'a stale replica entry',
       (s) =>
         amend(s, {
           replicas: [...(s.sentinels[0]?.replicas ?? []), { address: '10.0.0.9:6379', flags: 's_down,slave' }],
@@ -68,7 +68,7 @@ describe('a topology', () => {
       'Sentinel a: replicas are [10.0.0.1:6379 10.0.0.3:6379 10.0.0.9:6379]',
     ],
     [
-      'a ghost among the Sentinels',
+      'a stale Sentinel entry',
       (s) =>
         amend(s, {
           sentinels: [...(s.sentinels[0]?.sentinels ?? []), { address: '10.0.0.9:26379', flags: 'sentinel' }],
@@ -81,7 +81,7 @@ describe('a topology', () => {
       'Sentinel a: replicas are [10.0.0.3:6379]',
     ],
     [
-      'a Sentinel that does not reach a peer',
+      'a Sentinel that cannot reach a peer',
       (s) => amend(s, { sentinels: s.sentinels[0]?.sentinels?.map((p) => ({ ...p, flags: 's_down,sentinel' })) }),
       '10.0.0.2:26379 is s_down,sentinel',
     ],
@@ -91,7 +91,7 @@ describe('a topology', () => {
     expect(complaints(seen, expected).join('\n')).toContain(complaint);
   });
 
-  it('is not healthy when another server than the required one is master', () => {
+  it('is not healthy if the master is not the expected server', () => {
     expect(complaints(healthy(), { ...expected, master: 'c' })).toEqual(['master must be c, is b']);
   });
 });

@@ -1,25 +1,25 @@
-/** What every server and every Sentinel of a topology says about it, each asked directly. */
+/** The state that all servers and Sentinels report at one time. */
 export interface Observation {
   readonly servers: readonly ObservedServer[];
   readonly sentinels: readonly ObservedSentinel[];
 }
 
-/** A server's answer to ROLE. */
+/** A server's reply to ROLE. */
 export interface ObservedServer {
   readonly host: string;
   readonly error?: string;
   readonly role?: string;
-  /** A replica's: whom it follows, and the state of the link. */
+  /** For a replica, the address of its master as `host:port`. */
   readonly follows?: string;
   readonly link?: string;
-  /** A master's: the addresses of its replicas. */
+  /** For a master, the addresses of its connected replicas. */
   readonly replicas?: readonly string[];
 }
 
 export interface ObservedSentinel {
   readonly host: string;
   readonly error?: string;
-  /** `address:port` of the master it names. */
+  /** The master's address as `host:port`. */
   readonly master?: string;
   readonly flags?: string;
   readonly quorum?: number;
@@ -32,17 +32,17 @@ export interface Peer {
   readonly flags: string;
 }
 
-/** How a topology is when nothing is wrong. Addresses are the announced ones. */
+/** The expected members and settings of a healthy topology. */
 export interface Expectation {
-  /** By host name, the announced address of each server and Sentinel. */
+  /** Maps each server's host name to its announced address, as `host:port`. */
   readonly servers: Readonly<Record<string, string>>;
   readonly sentinels: Readonly<Record<string, string>>;
   readonly quorum: number;
-  /** A particular server, by host name, must be the master. */
+  /** The host that must be the master. If undefined, any server may be. */
   readonly master?: string;
 }
 
-/** Everything that is not as it should be, a sentence each; none when the topology is healthy. */
+/** Returns a message for each deviation from a healthy topology. An empty list means that it is healthy. */
 export function complaints(seen: Observation, expected: Expectation): string[] {
   const found: string[] = [];
   const masters = seen.servers.filter((server) => server.role === 'master');
@@ -82,7 +82,7 @@ function sentinelComplaints(
   return found;
 }
 
-/** A ghost is an address too many; a flag such as `s_down` says that the known peer is not reached. */
+/** Checks that a Sentinel lists exactly the expected peers, each with exactly the given flags. */
 function peerComplaints(what: string, known: readonly Peer[], expected: readonly string[], flags: string): string[] {
   const addresses = known.map((peer) => peer.address);
   const same = [...addresses].sort().join(' ') === [...expected].sort().join(' ');

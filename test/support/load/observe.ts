@@ -4,7 +4,7 @@ import { askFullView, type Peer as KnownPeer } from '../../../src/redis/sentinel
 import { type Access, type Address, COMMAND_TIMEOUT, endpointOf } from './client.js';
 import type { Observation, ObservedSentinel, ObservedServer, Peer } from './observation.js';
 
-/** Asks all of them at once; who does not answer is in the result with the reason. */
+/** Queries every server and Sentinel in parallel, each on a new connection. Failures are recorded in the result. */
 export async function observe(access: Access): Promise<Observation> {
   const [servers, sentinels] = await Promise.all([
     Promise.all(access.servers.map((address) => look(address, access, serverView))),

@@ -1,18 +1,18 @@
 import { type Gap, longestGap, type Window } from '../../../src/redis/outages.js';
 import type { ReadEntry, WriteEntry } from './history.js';
 
-/** The time in which a fault was injected and the topology recovered from it, on the load pod's clock. */
+/** The name and time window of a fault. */
 export interface FaultWindow extends Window {
   readonly name: string;
 }
 
 export interface Outage extends Gap {
   readonly fault: string;
-  /** What each writer saw of it: its own longest gap in the window, by its number. */
+  /** The longest gap of each individual writer. */
   readonly perWriter: ReadonlyMap<number, Gap>;
 }
 
-/** The longest gap between consecutive acknowledged writes of all writers that touches the fault's window. */
+/** Returns the longest gap between acknowledged writes during a fault, overall and for each writer. */
 export function outageOf(writes: readonly WriteEntry[], fault: FaultWindow): Outage {
   const acknowledged = writes.filter((write) => write.outcome === 'ok');
   const perWriter = new Map<number, Gap>();
@@ -22,7 +22,7 @@ export function outageOf(writes: readonly WriteEntry[], fault: FaultWindow): Out
   return { fault: fault.name, ...longestGap(acknowledged.map(completion), fault), perWriter };
 }
 
-/** The longest part of a gap in which one reader had no question under way, in ms. */
+/** Returns the longest time within `gap` in which a reader had no read in flight, in milliseconds. */
 export function longestIdle(reads: readonly ReadEntry[], gap: Gap): number {
   const latest = new Map<number, number>();
   let longest = 0;

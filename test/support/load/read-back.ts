@@ -3,18 +3,17 @@ import { describe, isList, type Reply } from '../../../src/redis/outcome.js';
 import { COMMAND_TIMEOUT, sleep } from './client.js';
 import { keyOf, type ReadBackEntry } from './history.js';
 
-/** Keys a request: short enough for COMMAND_TIMEOUT on a busy machine. */
+/** The number of keys per MGET. */
 const CHUNK = 500;
 
-/** How long a master is sought, in ms. */
+/** The timeout of the whole read-back, in milliseconds. */
 const PATIENCE = 60_000;
 
 /**
- * Reads every key of the run from the master, whatever became of its write, and then deletes it: many runs one after the
- * other would fill the servers, and a full cache evicts keys that nobody lost.
+ * Reads the key of every attempted write from the master, logs its value, and deletes the key. Without the deletion,
+ * consecutive runs would fill the servers, and evictions would look like lost writes.
  *
- * @param connection to the master
- * @param operations how many operations each writer had, by its number
+ * @param operations - The number of writes of each writer.
  */
 export async function readBack(
   connection: LastingConnection,
@@ -38,7 +37,7 @@ export async function readBack(
   }
 }
 
-/** Both may be done twice without harm. */
+/** Retries a command until it succeeds or the deadline passes. */
 async function patiently(connection: LastingConnection, command: readonly string[], deadline: number): Promise<Reply> {
   for (;;) {
     const outcome = await connection.send(command, COMMAND_TIMEOUT);

@@ -4,15 +4,15 @@ import { COMMAND_TIMEOUT, now, sleep } from './client.js';
 import { type ReadEntry, registerOf } from './history.js';
 import { outcomeOf } from './writer.js';
 
-/** Reads the registers of several writers again and again: what they hold tells how old the answers are. */
+/** Reads the writers' registers at a fixed rate, one request at a time, and logs each result. */
 export class Reader {
   private stopped = false;
   private readonly keys: readonly string[];
 
   /**
-   * @param run as of the writers
-   * @param rate reads a second, at most
-   * @param watched registers of the writers from 0 to this number, excluded
+   * @param run - The key prefix of the writers.
+   * @param rate - The maximum number of reads per second.
+   * @param watched - The number of writers whose registers are read, starting at writer 0.
    */
   constructor(
     private readonly number: number,

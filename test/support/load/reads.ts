@@ -1,27 +1,28 @@
 import type { ReadEntry, WriteEntry } from './history.js';
 
-/** A read that missed a write which had been acknowledged before it was sent, and which was there at the end. */
+/** A read that returned an older value than a write that was acknowledged before the read was sent. */
 export interface StaleRead {
   readonly reader: number;
   readonly invoked: number;
   readonly master?: string;
   readonly writer: number;
   readonly value: string | null;
-  /** The last write that it had to see. */
+  /** The lowest sequence number that the read should have returned. */
   readonly expected: number;
-  /** How long before the read the first write that it misses had been acknowledged, in ms. */
+  /** The time from the acknowledgement of the first missed write to the read, in milliseconds. */
   readonly ms: number;
 }
 
 interface History {
   readonly seqs: readonly number[];
   readonly completed: readonly number[];
-  /** Writes that nobody answered: they may take effect at any later time, and hide what was there. */
+  /** The writes with an unknown outcome. These can be applied late and overwrite a newer register value. */
   readonly unknown: ReadonlySet<number>;
 }
 
 /**
- * @param survives whether an acknowledged write was found in the end: a lost one is told as lost, not as a stale read too
+ * Finds stale reads. Only writes for which `survives` is true count, so that a lost write is not also reported as a
+ * stale read.
  */
 export function staleReads(
   reads: readonly ReadEntry[],
@@ -57,7 +58,7 @@ function historyFrom(writes: readonly WriteEntry[], survives: (write: WriteEntry
 function missed(read: ReadEntry, writer: number, value: string | null, history: History): StaleRead[] {
   const seen = value === null ? -1 : Number(value);
   const { seqs, completed, unknown } = history;
-  // A writer does one thing at a time: its writes complete in the order of their numbers.
+  // A writer has one write in flight at a time, so its completion times are sorted and can be searched.
   const before = firstIndex(completed, (at) => at >= read.invoked);
   const expected = seqs[before - 1];
   if (expected === undefined || seen >= expected || unknown.has(seen)) return [];
@@ -66,7 +67,7 @@ function missed(read: ReadEntry, writer: number, value: string | null, history: 
   return [{ reader: read.reader, invoked: read.invoked, master: read.master, writer, value, expected, ms }];
 }
 
-/** Index of the first for which `holds` is true; it is so for all that follow. */
+/** Returns the first index at which `holds` is true, or the length if there is none. Uses binary search. */
 function firstIndex(values: readonly number[], holds: (value: number) => boolean): number {
   let low = 0;
   let high = values.length;

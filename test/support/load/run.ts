@@ -21,30 +21,36 @@ import { Writer } from './writer.js';
 export interface RunOptions {
   readonly access: Access;
   readonly files: Files;
-  /** One word that no other run's keys begin with. */
+  /** The key prefix, which is unique to this load. */
   readonly run: string;
   readonly writers: number;
-  /** Operations a second of each writer. */
+  /** Operations per second for each writer and reader. */
   readonly rate: number;
-  /** Of each writer between two operations, in ms, in place of a rate. */
+  /** If set, writers pause this many milliseconds between writes instead of using `rate`. */
   readonly pause?: number;
-  /** Replicas that `WAIT` asks for after each write. */
+  /** The number of replicas to WAIT for after each write. 0 disables WAIT. */
   readonly wait: number;
-  /** Clients that read the writers' registers, as often. */
+  /** The number of readers. */
   readonly readers: number;
-  /** Number of the first writer and reader, so that the histories of two programs can be judged together. */
+  /** The number of the first writer and reader, so that the histories of several loads can be merged. */
   readonly first: number;
-  /** Whose registers are read: those of the writers from 0 to this, excluded; 0: no writer writes one. */
+  /** The number of writers whose registers are read. If it is 0, no registers are written. */
   readonly watched: number;
-  /** A server to cling to. @default - the master, wherever it goes */
+  /**
+   * The server that all clients stay connected to, regardless of failovers.
+   * @default - clients follow the master
+   */
   readonly pinned?: Address;
-  /** The Service that leads to the master, in place of the Sentinels. */
+  /** A fixed address, such as the master Service, to use instead of the Sentinels. */
   readonly plain?: Address;
-  /** When nobody stops it. */
+  /** The maximum duration of the load, in seconds. */
   readonly seconds: number;
 }
 
-/** Writes until it is told to stop, then reads every key back. When it returns, the history is complete. */
+/**
+ * Runs the writers and readers until they are stopped, then reads back every write. Everything is recorded in the
+ * history file.
+ */
 export async function run(options: RunOptions): Promise<void> {
   const { access, files, run: name, writers: count, rate, pause, wait, readers, first, watched, seconds } = options;
   const file = createWriteStream(files.history);
@@ -83,7 +89,7 @@ export async function run(options: RunOptions): Promise<void> {
   await running;
   for (const client of clients) client.close();
 
-  // Where applications have been led they read too.
+  // If the clients used a fixed address, the read-back uses it too.
   const { plain } = options;
   const reading = plain ? plainConnection(plain, access) : masterConnection(access, watch);
   await readBack(reading, name, new Map(writers.map((writer, index) => [first + index, writer.operations])), log);

@@ -22,7 +22,7 @@ describe('the kind of an image', () => {
 it.each([
   ['production', ['password']],
   ['secure', ['password', 'shop', 'verification']],
-])('dist/%s mounts of its Secret the keys %j', (name, keys) => {
+])('dist/%s mounts the Secret keys %j', (name, keys) => {
   expect(RenderedTopology.of(name).passwordKeys).toEqual(keys);
 });
 
@@ -33,7 +33,7 @@ describe('a median', () => {
     [[7], 7],
   ])('of %j is %d', (values, expected) => expect(median(values)).toBe(expected));
 
-  it('of nothing is no number, and so within no bound', () => {
+  it('of an empty list is NaN, so it satisfies no limit', () => {
     expect(median([]) <= 1000).toBe(false);
   });
 });
@@ -46,7 +46,7 @@ describe('a shuffled order', () => {
     expect(shuffled(items, 7)).toEqual(shuffled(items, 7));
   });
 
-  it('differs with the seed, and leaves the original as it was', () => {
+  it('differs for another seed, and does not modify the input', () => {
     expect(shuffled(items, 1)).not.toEqual(shuffled(items, 2));
     expect(items).toEqual([1, 2, 3, 4, 5, 6, 7, 8]);
   });
@@ -55,7 +55,7 @@ describe('a shuffled order', () => {
 describe('a dialogue', () => {
   const among = (script: string) => new Dialogue('sh', ['-c', script]);
 
-  it('asks the same program again and again, one question at a time', async () => {
+  it('sends requests to the same process, one at a time', async () => {
     const dialogue = among('while read -r line; do sleep 0.05; echo "$$ $line"; done');
     const answers = await Promise.all([dialogue.ask('a'), dialogue.ask('b')]);
     const [[first], [second]] = answers.map((answer) => answer.split(' ')) as [string[], string[]];
@@ -63,7 +63,7 @@ describe('a dialogue', () => {
     expect(second).toBe(first);
   });
 
-  it('starts the program again once it has ended', async () => {
+  it('restarts the program after it exits', async () => {
     const dialogue = among('read -r line; echo "$$ $line"');
     const first = await dialogue.ask('a');
     await until('another process', 5, async () => {
@@ -72,11 +72,11 @@ describe('a dialogue', () => {
     });
   });
 
-  it('names the program that ends in place of an answer, and what it said', async () => {
+  it('reports the command and its stderr if the program exits without a reply', async () => {
     await expect(among('echo "no such pod" >&2; exit 3').ask()).rejects.toThrow(/sh -c .*: ended with 3: no such pod/);
   });
 
-  it('kills the program that is silent, and asks another the next time', async () => {
+  it('kills the program on a timeout, and starts a new process for the next request', async () => {
     const dialogue = among('read -r line; [ "$line" = b ] || exec sleep 100; echo "$line"');
     await expect(dialogue.ask('a', 100)).rejects.toThrow(/no answer in 100 ms/);
     expect(await dialogue.ask('b')).toBe('b');

@@ -12,7 +12,7 @@ afterEach(async () => {
   for (const end of atEnd.splice(0).reverse()) await end();
 });
 
-/** What a writer saw in that time of a server that answers so. */
+/** Runs a writer against a fake server for `ms` milliseconds, and returns the logged writes. */
 async function written(ms: number, options: Partial<WriterOptions>, answer: Answer): Promise<WriteEntry[]> {
   const server = await FakeServer.start(answer);
   const connection = LastingConnection.toServer(() => server.endpoint);
@@ -33,23 +33,23 @@ async function written(ms: number, options: Partial<WriterOptions>, answer: Answ
 const serve: Answer = ([name]) => (name === 'WAIT' ? ':2\r\n' : '+OK\r\n');
 
 it('writes faster with a short pause than at the default rate', async () => {
-  // Long enough for the first stall of a machine that is busy starting other tests to be a small part of it.
+  // The runs are long enough that an initial stall on a busy machine has little effect.
   const [byDefault, fast] = await Promise.all([written(2000, {}, serve), written(2000, { pause: 1 }, serve)]);
   expect(byDefault.length).toBeGreaterThan(1);
   expect(fast.length).toBeGreaterThan(2 * byDefault.length);
 });
 
-it('notes who answered, and how many replicas had the write', async () => {
+it('records the server that replied and the number of replicas that confirmed the write', async () => {
   const [first] = await written(50, { wait: 1 }, serve);
   expect(first).toMatchObject({ writer: 3, seq: 0, outcome: 'ok', master: '127.0.0.1', waited: 2 });
 });
 
-it('does not count a refused write as an unknown one', async () => {
+it('records a refused write as an error, not as unknown', async () => {
   const [first] = await written(50, {}, () => '-NOREPLICAS Not enough good replicas to write.\r\n');
   expect(first).toMatchObject({ outcome: 'error', error: expect.stringMatching(/^NOREPLICAS/) });
 });
 
-it('writes the register together with its key, where there are readers', async () => {
+it('writes the register together with the key if there are readers', async () => {
   const commands: (readonly string[])[] = [];
   await written(50, { register: true }, (command) => {
     commands.push(command);
@@ -64,4 +64,4 @@ it.each<[outcome: Failure, expected: Outcome]>([
   [{ kind: 'denied', message: 'NOAUTH' }, 'error'],
   [{ kind: 'refused', message: 'the connection was closed' }, 'unknown'],
   [{ kind: 'silent', afterMs: 1000 }, 'unknown'],
-])('takes %j for %s', (outcome, expected) => expect(outcomeOf(outcome)).toBe(expected));
+])('classifies %j as %s', (outcome, expected) => expect(outcomeOf(outcome)).toBe(expected));

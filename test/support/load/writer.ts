@@ -4,24 +4,23 @@ import { COMMAND_TIMEOUT, now, sleep } from './client.js';
 import { keyOf, type Outcome, registerOf, type WriteEntry } from './history.js';
 
 export interface WriterOptions {
-  /** One word that no other run's keys begin with. */
+  /** The key prefix, which is unique to this load. */
   readonly run: string;
-  /** Operations a second, at most. */
+  /** The maximum number of writes per second. */
   readonly rate: number;
-  /** From the answer to one operation until the next, in ms, in place of a rate: how fast an application is. */
+  /** If set, the writer pauses this many milliseconds between writes instead of using `rate`. */
   readonly pause?: number;
-  /** Replicas that `WAIT` asks for after each write; 0 asks nothing. */
+  /** The number of replicas to WAIT for after each write. 0 disables WAIT. */
   readonly wait: number;
-  /** Write the writer's register as well, for readers. */
+  /** Also store each sequence number in the writer's register, for readers. */
   readonly register?: boolean;
 }
 
-/** How long `WAIT` waits for its replicas, in ms. Below COMMAND_TIMEOUT, so that it is the server that answers. */
+/** The timeout argument of WAIT, in milliseconds. It is shorter than the command timeout. */
 const WAIT_TIMEOUT = 300;
 
 /**
- * One application thread: one operation at a time, on a connection of its own, until it is told to stop. A failed
- * operation is not repeated; the next one follows.
+ * Writes consecutive sequence numbers to unique keys, one at a time, and logs each outcome. A write is never retried.
  */
 export class Writer {
   private seq = 0;
@@ -38,7 +37,7 @@ export class Writer {
     this.stopped = true;
   }
 
-  /** How many operations there were: the keys to read back are 0 to this, excluded. */
+  /** The number of writes attempted so far. */
   get operations(): number {
     return this.seq;
   }
@@ -48,7 +47,7 @@ export class Writer {
     let due = now();
     while (!this.stopped) {
       this.log(await this.write(this.seq++));
-      // What a slow operation missed is not made up for in a burst.
+      // After a slow write, the writer does not catch up with a burst.
       due = pause === undefined ? Math.max(due + 1000 / rate, now()) : now() + pause;
       await sleep(due - now());
     }
@@ -63,7 +62,8 @@ export class Writer {
     const { run, wait, register } = this.options;
     const key = keyOf(run, this.number, seq);
     const write = register ? ['MSET', key, `${seq}`, registerOf(run, this.number), `${seq}`] : ['SET', key, `${seq}`];
-    // Both leave in one go: after a reconnection between them, WAIT would count replicas of another master, for no write.
+    // The write and WAIT are sent together. After a reconnection between them, WAIT would count the replicas of another
+    // master without covering the write.
     const set = this.connection.send(write, COMMAND_TIMEOUT);
     const confirmation =
       wait > 0 ? connection.send(['WAIT', `${wait}`, `${WAIT_TIMEOUT}`], COMMAND_TIMEOUT) : undefined;
@@ -78,7 +78,7 @@ export class Writer {
   }
 }
 
-/** Only a server's own refusal says that nothing was written. */
+/** Classifies a failure. An error reply means that the write was not applied; otherwise the outcome is unknown. */
 export function outcomeOf({ kind }: Failure): Outcome {
   return kind === 'error' || kind === 'busy' || kind === 'denied' ? 'error' : 'unknown';
 }

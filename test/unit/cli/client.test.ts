@@ -11,13 +11,13 @@ import { HOME, run } from './command.js';
 
 test.each<[string, RedisSentinelProps]>([
   ['a plain topology', {}],
-  ['one in a namespace', { namespace: 'caches' }],
+  ['a topology in a namespace', { namespace: 'caches' }],
   ['separate Sentinels', { sentinels: Sentinels.separate({ count: 3 }) }],
   ['another Secret', { auth: Auth.fromSecret('shared', { key: 'redis' }) }],
   ['Sentinels with another Secret', { auth: Auth.fromSecret(undefined, { sentinels: SentinelAuth.fromSecret('s') }) }],
   ['Sentinels without a password', { auth: Auth.fromSecret(undefined, { sentinels: SentinelAuth.none() }) }],
   ['no password at all', { auth: Auth.none() }],
-])('of %s, client tells what bind() sets', (_, props) => {
+])('for %s, client prints the same settings that bind() sets', (_, props) => {
   const chart = new Chart(new App(), 'chart', { namespace: props.namespace });
   const cache = new RedisSentinel(chart, 'cache', { name: 'cache', ...props });
   const shop = new Deployment(chart, 'shop', { containers: [{ image: 'shop:1' }] });
@@ -30,7 +30,7 @@ test.each<[string, RedisSentinelProps]>([
   expect(template.metadata.labels).toMatchObject(values.podLabels);
 });
 
-test('client gives a file of environment variables, with what cannot be one as comments', () => {
+test('client prints an environment file, with the other requirements as comments', () => {
   const { status, stdout } = run(['client', join(HOME, 'charts/production.yaml'), '--prefix', 'CACHE']);
   expect(status).toBe(0);
   expect(
@@ -44,7 +44,7 @@ CACHE_PASSWORD_FILE=/etc/redis-sentinel/production/password
 `);
 });
 
-test('client --json has the facts, and never a password', () => {
+test('client --json prints the connection details and no password', () => {
   const { stdout } = run(['client', join(HOME, 'charts/development.yaml'), '--json']);
   expect(JSON.parse(stdout)).toMatchObject({
     topology: 'development',
@@ -55,7 +55,7 @@ test('client --json has the facts, and never a password', () => {
   });
 });
 
-test('client refuses a chart in TypeScript, and says what there is instead', () => {
+test('client rejects a TypeScript chart and suggests its output folder', () => {
   expect(run(['client', 'charts/application.ts'])).toMatchObject({
     status: 1,
     stderr: expect.stringContaining('Commands such as client and validate accept its output folder'),

@@ -6,7 +6,7 @@ import { onTestFinished } from 'vitest';
 
 export const HOME = join(import.meta.dirname, '../../..');
 export const MAIN = join(HOME, 'build/main.js');
-/** What node is given to start the command, before the command's own arguments. */
+/** The Node.js arguments that start the built CLI, with a compile cache for faster startup. */
 export const START = ['--require', join(import.meta.dirname, 'support/compile-cache.cjs'), MAIN];
 
 export interface Run {
@@ -15,7 +15,7 @@ export interface Run {
   readonly stderr: string;
 }
 
-/** Runs the built command, as a person would. */
+/** Runs the built CLI and waits for it to exit. */
 export function run(
   words: readonly string[],
   options: { cwd?: string; env?: NodeJS.ProcessEnv; node?: string } = {},
@@ -25,14 +25,14 @@ export function run(
   const { CDK8S_OUTDIR: _, ...inherited } = process.env;
   const { status, stdout, stderr } = spawnSync(node, [...START, ...words], {
     cwd,
-    // What is known of versions depends on the day, and no other test should.
+    // Version warnings depend on the date, so the tests use a fixed one.
     env: { ...inherited, SOURCE_DATE_EPOCH: '1797552000', ...env },
     encoding: 'utf8',
   });
   return { status, stdout, stderr };
 }
 
-/** A folder with these files, which is gone after the test. */
+/** Creates a temporary folder with these files. It is removed when the test finishes. */
 export function folderWith(files: Readonly<Record<string, string | Buffer>> = {}): string {
   const folder = mkdtempSync(join(tmpdir(), 'redis-sentinel-cli-'));
   onTestFinished(() => rmSync(folder, { recursive: true, force: true }));
@@ -44,7 +44,7 @@ export function folderWith(files: Readonly<Record<string, string | Buffer>> = {}
   return folder;
 }
 
-/** Every file below the folder with its content, for a comparison byte for byte. */
+/** Returns the content of every file under a folder, keyed by relative path. */
 export function contents(folder: string): Record<string, string> {
   if (!existsSync(folder)) return {};
   const files = readdirSync(folder, { recursive: true, withFileTypes: true }).filter((entry) => entry.isFile());

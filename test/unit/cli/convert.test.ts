@@ -5,7 +5,7 @@ import { contents, folderWith, run } from './command.js';
 
 const VALUES = 'architecture: replication\nauth: { password: hunter2 }\nsentinel: { enabled: true, masterSet: shop }\n';
 
-test('convert -o writes a topology that synth takes, and tells what else is to be done', () => {
+test('convert -o writes a topology that synth accepts, and prints the remaining steps', () => {
   const cwd = folderWith({ 'values.yaml': VALUES });
   const { status, stdout, stderr } = run(['convert', 'values.yaml', '-o', 'charts/shop.yaml'], { cwd });
   expect({ status, stdout }).toEqual({ status: 0, stdout: '' });
@@ -19,7 +19,7 @@ test('convert -o writes a topology that synth takes, and tells what else is to b
   expect(Object.values(contents(cwd)).filter((text) => text.includes('hunter2'))).toHaveLength(1);
 });
 
-test('convert without -o prints the topology alone on standard output', () => {
+test('convert without -o prints only the topology to stdout', () => {
   const cwd = folderWith({ 'values.yaml': VALUES });
   const { stdout } = run(['convert', 'values.yaml'], { cwd });
   expect(run(['validate', 'again.yaml'], { cwd: folderWith({ 'again.yaml': stdout }) })).toMatchObject({ status: 0 });
@@ -33,7 +33,7 @@ test.each([
   [['My_Cache.yaml'], "'name' must be at most 39 lower-case letters"],
   [['shop.txt'], 'shop.txt has no YAML extension'],
   [['shop.yaml', '--from', 'helm'], '--from must be one of bitnami-redis, '],
-])('convert -o %j is refused, and writes nothing', (output, message) => {
+])('convert -o %j fails and writes nothing', (output, message) => {
   const cwd = folderWith({ 'values.yaml': VALUES, 'there.yaml': 'mine' });
   const before = contents(cwd);
   const { status, stderr } = run(['convert', 'values.yaml', '-o', ...output], { cwd });

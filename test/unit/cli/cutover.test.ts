@@ -91,7 +91,7 @@ test('needs --yes without a terminal', async () => {
 test.runIf(process.platform === 'linux').each([
   ['y', true],
   ['', false],
-])("asks on a terminal, and with the answer '%s' cuts over: %s", (answer, expected) => {
+])("prompts on a terminal, and with the answer '%s' cuts over: %s", (answer, expected) => {
   const standIn = new StandIn(cluster());
   const line = [process.execPath, ...START, 'cutover', 'cache'].map((word) => `'${word}'`).join(' ');
   const options = { cwd: standIn.folder, env: { ...process.env, ...standIn.environment }, input: `${answer}\n` };

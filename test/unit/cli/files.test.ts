@@ -22,7 +22,7 @@ function runWithInput(words: readonly string[], input: string, cwd = folderWith(
   return { status, stdout, stderr, cwd };
 }
 
-test('synth - reads standard input, and gives the bytes that a file gives', () => {
+test('synth - reads standard input and gives the same output as for a file', () => {
   const { status, cwd } = runWithInput(['synth', '-'], ONE);
   expect(status).toBe(0);
   const file = folderWith({ 'one.yaml': ONE });
@@ -32,13 +32,13 @@ test('synth - reads standard input, and gives the bytes that a file gives', () =
 
 test.each<[string, string, RegExp]>([
   ['without a name', 'memory: 1Gi\n', /^<stdin>:1:1: 'name' must be set if the topology is read from standard input/],
-  ['with a mistake', 'name: one\nserverz: 3\n', /^<stdin>:2:1: 'serverz' is unknown here/],
+  ['with a validation error', 'name: one\nserverz: 3\n', /^<stdin>:2:1: 'serverz' is unknown here/],
   [
-    'too large',
+    'that is too large',
     `# ${'x'.repeat(70_000)}`,
     /^<stdin>: a topology must be at most 64 KiB, but standard input is larger\n$/,
   ],
-])('standard input %s is refused', (_, input, message) => {
+])('standard input %s is rejected', (_, input, message) => {
   for (const command of ['synth', 'validate']) {
     const { status, stderr, cwd } = runWithInput([command, '-'], input);
     expect(stderr).toMatch(message);
@@ -47,7 +47,7 @@ test.each<[string, string, RegExp]>([
   }
 });
 
-test('synth --stdout gives one stream of all objects, and writes nothing', () => {
+test('synth --stdout prints all objects as one stream and writes no files', () => {
   const cwd = folderWith({ 'charts/one.yaml': ONE, 'charts/two.yaml': 'profile: cache\n' });
   const { status, stdout } = run(['synth', '--stdout'], { cwd });
   expect(status).toBe(0);
@@ -61,19 +61,19 @@ test('synth --stdout gives one stream of all objects, and writes nothing', () =>
   expect({ kind, items: inAnyOrder(items) }).toEqual({ kind: 'List', items: written });
 });
 
-test('synth --json tells what became of each topology', () => {
+test('synth --json reports the change to each topology', () => {
   const cwd = folderWith({ 'one.yaml': ONE });
   const { files } = JSON.parse(run(['synth', 'one.yaml', '--json'], { cwd }).stdout);
   expect(files).toEqual([{ name: 'one', path: 'dist/one', change: 'new' }]);
 });
 
-test('validate takes what synth takes, and writes nothing', () => {
+test('validate accepts a valid topology and writes no files', () => {
   const cwd = folderWith({ 'charts/one.yaml': ONE });
   expect(run(['validate'], { cwd })).toEqual({ status: 0, stdout: "charts/one.yaml: 'one' is valid\n", stderr: '' });
   expect(Object.keys(contents(cwd))).toEqual(['charts/one.yaml']);
 });
 
-test('validate says of a mistake what synth says', () => {
+test('validate reports the same errors as synth', () => {
   const cwd = folderWith({ 'x.yaml': 'servers: 2\nprofile: strickt\n', 'y.yaml': 'memory: 1\n' });
   const validated = run(['validate', 'x.yaml', 'y.yaml'], { cwd });
   expect(validated).toEqual(run(['synth', 'x.yaml', 'y.yaml'], { cwd }));
@@ -85,7 +85,7 @@ test('validate says of a mistake what synth says', () => {
   expect(problems[0]).toMatchObject({ file: 'x.yaml', position: { line: 1, column: 10 } });
 });
 
-test('init writes a topology that validate takes, where editors find the schema', () => {
+test('init writes a valid topology with a schema reference for editors', () => {
   const cwd = folderWith({ 'charts/.keep': '' });
   expect(run(['init'], { cwd }).stdout).toMatch(/^charts\/topology\.yaml new\n/);
   expect(run(['validate'], { cwd })).toMatchObject({ status: 0, stderr: '' });
@@ -101,13 +101,13 @@ test.each([
   ['shop', { 'charts/.keep': '' }, 'charts/shop.yaml'],
   ['shop.yaml', { 'charts/.keep': '' }, 'shop.yaml'],
   ['caches/shop.yml', {}, 'caches/shop.yml'],
-])('init %s beside %j writes %s', (given, files, written) => {
+])('init %s with the files %j writes %s', (given, files, written) => {
   const cwd = folderWith(files);
   expect(run(['init', given], { cwd })).toMatchObject({ status: 0, stderr: '' });
   expect(Object.keys(contents(cwd))).toEqual([...Object.keys(files), written].sort());
 });
 
-test('init refuses a name that no topology can have', () => {
+test('init rejects an invalid topology name', () => {
   const cwd = folderWith();
   const { status, stderr } = run(['init', 'My_Shop'], { cwd });
   expect({ status, stderr }).toMatchObject({
@@ -117,25 +117,25 @@ test('init refuses a name that no topology can have', () => {
   expect(contents(cwd)).toEqual({});
 });
 
-test('a folder stands for the topologies in it', () => {
+test('a folder argument selects the topologies in it', () => {
   const cwd = folderWith({ 'charts/one.yaml': ONE, 'more/two.yaml': 'memory: 1Gi\n', 'more/notes.md': '' });
   expect(run(['validate', 'charts', 'more'], { cwd }).stdout).toBe(
     "charts/one.yaml: 'one' is valid\nmore/two.yaml: 'two' is valid\n",
   );
   run(['synth'], { cwd });
   expect(run(['synth', 'more'], { cwd }).stdout).toBe('dist/two new\n');
-  // All of charts/, however it is said: then what is left over goes.
+  // Passing charts/ is the same as passing no argument, so obsolete folders are removed.
   expect(run(['synth', './charts/'], { cwd }).stdout).toContain('dist/two removed\n');
 });
 
-test('client takes the name of a topology, wherever in charts/ it is', () => {
+test('client finds a topology in charts/ by name, regardless of the file name', () => {
   const cwd = folderWith({ 'charts/caches.yaml': ONE, 'charts/wrong.yaml': 'a: b' });
   const { status, stdout } = run(['client', 'one'], { cwd });
   expect(status).toBe(0);
   expect(stdout).toBe(run(['client', 'charts/caches.yaml'], { cwd }).stdout);
 });
 
-test('init never writes over a file unless told to', () => {
+test('init overwrites a file only with --force', () => {
   const cwd = folderWith({ 'shop.yaml': 'mine' });
   const { status, stderr } = run(['init', 'shop.yaml'], { cwd });
   expect({ status, stderr }).toEqual({
@@ -151,7 +151,7 @@ const comments = topologyText('x.yaml', HOME)
   .split('\n')
   .filter((line) => /^#\w/.test(line));
 
-test.each(comments)('the line %s of init can be taken in', (comment) => {
+test.each(comments)('the line %s from init is valid when uncommented', (comment) => {
   const line = comment.slice(1);
   const word = line.slice(0, line.indexOf(':'));
   const text = topologyText('x.yaml', HOME)
@@ -162,14 +162,14 @@ test.each(comments)('the line %s of init can be taken in', (comment) => {
   expect(parseTopology('x.yaml', text).props).toHaveProperty(word);
 });
 
-test.each(allKeys())('the example of explain %s is read without a fault', (key) => {
+test.each(allKeys())('the example of explain %s is valid', (key) => {
   const [document] = parseAllDocuments(explain(key).example);
   const reading = Reading.begin();
   topologyKeys.read((document as { toJS(): unknown }).toJS(), reading);
   expect(reading.faults).toEqual([]);
 });
 
-test('explain tells type, default, meaning and example of a key, and what is below it', () => {
+test("explain prints a key's type, default, description, example and nested keys", () => {
   const { stdout } = run(['explain', 'failover.downAfter']);
   expect(stdout).toBe(`failover.downAfter: The time without a reply after which a Sentinel considers a server down.
 
@@ -185,25 +185,25 @@ test('explain tells type, default, meaning and example of a key, and what is bel
   });
 });
 
-test('explain knows the keys of a list as it knows those of a mapping', () => {
+test('explain covers the keys of list items', () => {
   const { keys, type } = JSON.parse(run(['explain', 'auth.users', '--json']).stdout);
   expect(keys).toContainEqual({ key: 'auth.users.keys', meaning: expect.any(String) });
   expect(type).toBe('a list, each with nested keys');
   expect(run(['explain', 'auth.users.keys']).stdout).toContain('users: [{ name: shop, keys: ');
 });
 
-test('explain without a key lists all at the top', () => {
+test('explain without a key lists all top-level keys', () => {
   const { stdout } = run(['explain']);
   for (const word of Object.keys(topologyKeys.entries)) expect(stdout).toMatch(new RegExp(`^  ${word} `, 'm'));
 });
 
-test('Ctrl-C during synth leaves no half of anything', async () => {
+test('Ctrl-C during synth leaves no partial output', async () => {
   const cwd = folderWith();
   const files = Array.from({ length: 30 }, (_, i) => `t${i}.yaml`);
   for (const file of files) writeFileSync(join(cwd, file), 'memory: 1Gi\n');
   const child = spawn(process.execPath, [MAIN, 'synth', ...files], { cwd, stdio: 'ignore' });
   const ended = once(child, 'exit');
-  // In the midst of its writing: some of what it stages is there.
+  // Wait until synth has started to write, so that the signal interrupts it.
   while (!readdirSync(cwd).includes('dist') || readdirSync(join(cwd, 'dist')).length === 0) {
     await new Promise((resolve) => setTimeout(resolve, 2));
   }

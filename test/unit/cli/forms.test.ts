@@ -23,7 +23,7 @@ const ofCharts = (name: string) => topology(`${name}.yaml`, readFileSync(join(RO
 
 const TOPOLOGY_FILES = readdirSync(join(ROOT, 'charts')).filter((file) => file.endsWith('.yaml'));
 
-/** Of every kind of object, and with all that a value can stand for. */
+/** The examples in charts/, and two topologies that use more features. */
 const MANIFESTS: readonly ManifestFile[] = [
   ...TOPOLOGY_FILES.map((file) => ofCharts(file.replace(/\.yaml$/, ''))),
   topology(
@@ -56,12 +56,12 @@ const objectsIn = (text: string): KubeObject[] =>
     .map((document) => document.toJS() as KubeObject | null)
     .filter((object) => object !== null);
 
-/** In an order that no form disturbs. */
+/** Normalizes and sorts objects for comparison. */
 const sorted = (objects: readonly KubeObject[]) =>
   objects.map((object) => JSON.parse(JSON.stringify(object)) as KubeObject).sort((a, b) => (key(a) < key(b) ? -1 : 1));
 const key = ({ kind, metadata }: KubeObject) => `${kind} ${metadata.namespace} ${metadata.name}`;
 
-/** As Kustomize puts an object into a namespace. */
+/** Returns the object as Kustomize would put it into a namespace. */
 function within(object: KubeObject, namespace: string | undefined): KubeObject {
   if (namespace === undefined) return object;
   const { subjects } = object as { subjects?: object[] };
@@ -72,7 +72,7 @@ function within(object: KubeObject, namespace: string | undefined): KubeObject {
   };
 }
 
-/** Without what only a chart has. */
+/** Removes the `helm.sh/` annotations. */
 function withoutHelm(objects: readonly KubeObject[]): KubeObject[] {
   return objects.map((object) => {
     const { annotations = {}, ...metadata } = object.metadata;
@@ -82,14 +82,14 @@ function withoutHelm(objects: readonly KubeObject[]): KubeObject[] {
   });
 }
 
-/** What the chart's templates give with its own values, and others over them. */
+/** Renders a chart without Helm, with `changes` applied to its default values. */
 function chartObjects(files: Files, name: string, changes: object = {}, namespace = 'caches'): KubeObject[] {
   const values = { ...parse(files[`${name}/values.yaml`] ?? ''), ...changes };
   const templates = Object.entries(files).filter(([path]) => /templates\/.*\.yaml$/.test(path));
   return templates.flatMap(([, text]) => objectsIn(rendered(text, { values, namespace })));
 }
 
-/** Written to a folder that is gone after the test. */
+/** Writes the files to a temporary folder that is removed after the test. */
 function written(files: Files): string {
   const folder = mkdtempSync(join(tmpdir(), 'redis-sentinel-forms-'));
   onTestFinished(() => rmSync(folder, { recursive: true, force: true }));
@@ -111,17 +111,17 @@ const hasHelm = command('helm', 'version').status === 0;
 
 describe.each(NAMED)('$name', ({ name, manifest }) => {
   const plain = sorted(manifest.objects);
-  /** What a base says of its namespace, its objects do not. */
+  /** A Kustomize base sets the namespace in kustomization.yaml, not in the objects. */
   const { namespace, objects } = withoutNamespace(manifest);
   const open = sorted(objects);
 
-  it.each(FORMATS)('as %s, a file for each object has the same objects as one file', (format: Format) => {
+  it.each(FORMATS)('in the %s format, --split gives the same objects', (format: Format) => {
     const [whole, split] = [false, true].map((each) => filesOf(formOf(format, each, '1.2.3'), manifest));
     const objects = (files: Files = {}) =>
       Object.keys(files)
         .filter((path) => !/(kustomization|fixed|values|Chart)\.yaml$|\.(json|txt|tpl)$/.test(path))
         .map((path) => {
-          // Braces of an alert are its own, where no chart is made.
+          // Only Helm templates are rendered. In the other formats, braces belong to the alerts.
           const text = files[path] ?? '';
           return { path, objects: objectsIn(format === 'helm' ? rendered(text, ANY) : text) };
         });
@@ -141,7 +141,7 @@ describe.each(NAMED)('$name', ({ name, manifest }) => {
     expect(inMany).toHaveLength(manifest.objects.length);
   });
 
-  it('as a Kustomize base names every file with objects, and these are the same objects', () => {
+  it('the Kustomize base lists every manifest file and has the same objects', () => {
     for (const split of [false, true]) {
       const files = filesOf(formOf('kustomize', split, '1.2.3'), manifest);
       const { resources } = parse(files[`${name}/kustomization.yaml`] ?? '') as { resources: string[] };
@@ -149,19 +149,19 @@ describe.each(NAMED)('$name', ({ name, manifest }) => {
     }
   });
 
-  it.runIf(hasKustomize)('as a Kustomize base is built by kubectl to the same objects', () => {
+  it.runIf(hasKustomize)('kubectl builds the Kustomize base to the same objects', () => {
     const folder = written(filesOf(formOf('kustomize', true, '1.2.3'), manifest));
     const { status, stdout, stderr } = command(KUBECTL, 'kustomize', join(folder, name));
     expect({ status, stderr }).toEqual({ status: 0, stderr: '' });
     expect(sorted(objectsIn(stdout))).toEqual(sorted(open.map((object) => within(object, namespace))));
   });
 
-  it('as a Helm chart gives the same objects with its own values', () => {
+  it('the Helm chart gives the same objects with its default values', () => {
     const files = filesOf(formOf('helm', false, '1.2.3'), manifest);
     expect(sorted(withoutHelm(chartObjects(files, name, {}, manifest.namespace)))).toEqual(plain);
   });
 
-  it.runIf(hasHelm)('as a Helm chart is linted and rendered by helm to the same objects', () => {
+  it.runIf(hasHelm)('helm lints the chart and renders the same objects', () => {
     const folder = join(written(filesOf(formOf('helm', false, '1.2.3'), manifest)), name);
     const lint = command('helm', 'lint', '--strict', folder);
     expect(lint.status, lint.stdout + lint.stderr).toBe(0);
@@ -172,7 +172,7 @@ describe.each(NAMED)('$name', ({ name, manifest }) => {
   });
 });
 
-it.each(Object.entries(TOPOLOGIES))('of %s the chart gives the same objects', (name, props) => {
+it.each(Object.entries(TOPOLOGIES))('the Helm chart of %s gives the same objects', (name, props) => {
   const manifest = topologyManifest({ name: 'cache', file: `${name}.yaml`, props: { ...props, name: 'cache' } });
   const files = filesOf(formOf('helm', false, '1.2.3'), manifest);
   expect(sorted(withoutHelm(chartObjects(files, 'cache', {}, manifest.namespace)))).toEqual(sorted(manifest.objects));
@@ -182,7 +182,7 @@ const ANY = {
   values: new Proxy({}, { get: () => ANYTHING }) as Record<string, unknown>,
   namespace: 'caches',
 };
-/** A value that has every other value in it. */
+/** A value that has every property and renders as `any`. */
 const ANYTHING: unknown = new Proxy(
   Object.assign(() => {}, { toString: () => 'any' }),
   {
@@ -190,7 +190,7 @@ const ANYTHING: unknown = new Proxy(
   },
 );
 
-/** An overlay that has this besides the base. */
+/** Builds an overlay with these lines, and returns its objects. */
 function overlay(lines: string, manifest = ofCharts('production')) {
   const folder = written({
     ...filesOf(formOf('kustomize', false, '1.2.3'), manifest),
@@ -207,25 +207,25 @@ describe.runIf(hasKustomize)('an overlay of a Kustomize base', () => {
       return (spec?.template?.spec?.initContainers ?? []).map(({ restartPolicy }) => restartPolicy);
     });
 
-  it('may choose the namespace: nothing else changes', () => {
+  it('can set the namespace without changing anything else', () => {
     const moved = objects.map((object) => ({ ...object, metadata: { ...object.metadata, namespace: 'caches' } }));
     expect(sorted(overlay('namespace: caches'))).toEqual(sorted(moved));
   });
 
-  it('may choose another namespace than the topology, which is then named nowhere', () => {
+  it("can override the topology's namespace completely", () => {
     const text = 'namespace: caches\nverification: true\naccess: { master: true }\nmetrics: { rules: true }\n';
     const moved = JSON.stringify(overlay('namespace: elsewhere', topology('production.yaml', text)));
     expect(moved).toContain('"namespace":"elsewhere"');
     expect(moved).not.toContain('caches');
   });
 
-  it('is refused by the API server with a namespace, where a certificate holds the one of the topology', () => {
+  it('produces an invalid StatefulSet if it changes a namespace that a certificate contains', () => {
     const text = 'namespace: caches\ntls: { certManager: { issuer: { name: ours } } }\n';
     const moved = overlay('namespace: elsewhere', topology('production.yaml', text));
     expect(new Set(restartPolicies(moved))).toEqual(new Set(['elsewhere']));
   });
 
-  it('may choose another registry', () => {
+  it('can change the registry', () => {
     const images = 'images: [{ name: docker.io/library/redis, newName: registry.example.com/redis }]';
     const text = JSON.stringify(overlay(images));
     expect(text).toContain('"registry.example.com/redis:');
@@ -236,7 +236,7 @@ describe.runIf(hasKustomize)('an overlay of a Kustomize base', () => {
     ['namePrefix: staging-', 'staging-Always'],
     ['nameSuffix: -blue', 'Always-blue'],
     ['replicas: [{ name: production, count: 5 }]', 5],
-  ])('with %s has a StatefulSet that the API server refuses', (line, policy) => {
+  ])('with %s produces a StatefulSet that the API server rejects', (line, policy) => {
     expect(new Set(restartPolicies(objects))).toEqual(new Set(['Always']));
     expect(new Set(restartPolicies(overlay(line)))).toEqual(new Set([policy]));
   });
@@ -252,7 +252,7 @@ describe('a Helm chart', () => {
     return JSON.stringify(validate.errors);
   };
 
-  it('with another name gives what the topology of that name has', () => {
+  it('with another name gives the same objects as a topology of that name', () => {
     const other = topologyManifest({ ...LOADED, name: 'sessions', props: { ...LOADED.props, name: 'sessions' } });
     const withoutHashes = (of: readonly KubeObject[]) =>
       JSON.parse(JSON.stringify(sorted(of)).replaceAll(/-[0-9a-f]{8}"/g, '-HASH"'));
@@ -293,7 +293,7 @@ describe('a Helm chart', () => {
     expect(new Set([...plain.jobs, ...mirrored.jobs]).size).toBe(4);
   });
 
-  it('has values that its schema takes', () => {
+  it('has default values that match its schema', () => {
     for (const each of MANIFESTS) {
       const chart = filesOf(formOf('helm', false, '1.2.3'), each);
       const own = parse(chart[`${each.name}/values.yaml`] ?? '');
@@ -310,11 +310,11 @@ describe('a Helm chart', () => {
       { resources: { server: { redis: { requests: { memory: '2Gi' } } } } },
       'memory also determines settings in redis.conf',
     ],
-  ])('refuses %j with the reason', (values, reason) => {
+  ])('rejects %j with the reason', (values, reason) => {
     expect(refusal(values)).toContain(reason);
   });
 
-  it.runIf(hasHelm)('has helm itself say the reason', () => {
+  it.runIf(hasHelm)('makes helm print the reason for a rejected value', () => {
     const chart = join(written(files), 'cache');
     const { status, stderr } = command(
       'helm',
@@ -332,7 +332,7 @@ describe('a Helm chart', () => {
     );
   });
 
-  it.runIf(hasHelm)('is rendered by helm with values of a person', () => {
+  it.runIf(hasHelm)('is rendered by helm with custom values', () => {
     const chart = join(written(files), 'cache');
     const values = ['name=sessions', 'imageRegistry=registry.example.com', 'resources.server.redis.requests.cpu=2'];
     const set = values.flatMap((value) => ['--set', value]);
@@ -347,7 +347,7 @@ describe('a Helm chart', () => {
     expect(jobs.some((name) => /^sessions-auth-[0-9a-f]{8}$/.test(name))).toBe(true);
   });
 
-  it.runIf(hasHelm)('gives a volume a class where a person names one', () => {
+  it.runIf(hasHelm)('applies a custom storage class and size', () => {
     const chart = join(written(filesOf(formOf('helm', false, '1.2.3'), ofCharts('production'))), 'production');
     const where = ['--kube-version', '1.29.0', '--set', 'storage.server.className=fast,storage.server.size=16Gi'];
     const { stdout } = command('helm', 'template', 'any', chart, ...where);
@@ -356,13 +356,13 @@ describe('a Helm chart', () => {
     expect(claim).toContain('"storage":"16Gi"');
   });
 
-  it('refuses what it cannot express', () => {
+  it('rejects unknown values and invalid names', () => {
     expect(refusal({ replicass: 5 })).toContain('additional');
     expect(refusal({ name: 'Not A Name' })).toContain('pattern');
     expect(refusal({})).toBe('null');
   });
 
-  it('leaves a braced text of an object as it is', () => {
+  it("preserves template braces in an object's data", () => {
     const braced = { ...manifest, renamed: () => [CONFIG], objects: [CONFIG] };
     expect(withoutHelm(chartObjects(filesOf(formOf('helm', false, '1.2.3'), braced), 'cache'))).toEqual([CONFIG]);
   });
@@ -374,7 +374,7 @@ describe('a Helm chart', () => {
     data: { program: 'a {{ .Values.b }} {{{ c }}} {{- d -}}\n"{{" `x`\n', line: '{{ e }}' },
   };
 
-  it('keeps the configuration that pods of the revision before may still need', () => {
+  it('keeps the ConfigMaps that pods of the previous revision may still need', () => {
     const kept = chartObjects(files, 'cache').filter(
       ({ metadata }) => metadata.annotations?.['helm.sh/resource-policy'] === 'keep',
     );
@@ -385,14 +385,14 @@ describe('a Helm chart', () => {
     expect(kept.map(({ metadata }) => metadata.name)).toEqual(mounted);
   });
 
-  it('runs the verification as its test', () => {
+  it('runs the verification as a Helm test', () => {
     const hooks = chartObjects(files, 'cache').filter(({ metadata }) => metadata.annotations?.['helm.sh/hook']);
     expect(hooks.map(({ kind, metadata }) => [kind, metadata.annotations?.['helm.sh/hook']])).toEqual([
       ['Job', 'test'],
     ]);
   });
 
-  it('says after the installation how the topology is reached', () => {
+  it('prints the connection details in its notes', () => {
     const values = parse(files['cache/values.yaml'] ?? '');
     expect(files['cache/templates/NOTES.txt']).toContain('{{ .Values.name }}-sentinel:26379');
     expect(values).toMatchObject({ name: 'cache', imageRegistry: '' });
@@ -405,13 +405,13 @@ it('a chart names the engine and its version', () => {
   expect([description, appVersion]).toEqual(['A topology of Valkey with Sentinel', '8.1.4']);
 });
 
-it('a chart whose content changes has another version', () => {
+it('the chart version changes with the content', () => {
   const version = (manifest: ManifestFile) =>
     parse(filesOf(formOf('helm', false, '1.2.3'), manifest)[`${manifest.name}/Chart.yaml`] ?? '').version;
   expect(version(ofCharts('cache'))).toBe(version(ofCharts('cache')));
   expect(version(topology('cache.yaml', 'memory: 1Gi\n'))).not.toBe(version(topology('cache.yaml', 'memory: 2Gi\n')));
 });
 
-it('is tried on every topology of charts/', () => {
+it('the format tests cover the topologies in charts/', () => {
   expect(TOPOLOGY_FILES.length).toBeGreaterThan(3);
 });

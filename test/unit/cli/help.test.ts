@@ -6,7 +6,7 @@ import { folderWith, run as runAgain } from './command.js';
 
 const answers = new Map<string, ReturnType<typeof runAgain>>();
 
-/** What does not depend on a folder is asked once. */
+/** Runs the CLI. Results are cached unless a working directory is given. */
 function run(words: readonly string[], options?: { cwd: string }) {
   if (options) return runAgain(words, options);
   const key = words.join(' ');
@@ -17,13 +17,13 @@ function run(words: readonly string[], options?: { cwd: string }) {
 
 const NAMES = COMMANDS.map(({ name }) => name);
 
-test.each([[], ['help'], ['--help'], ['-h']])('%j names every command with what it does', (...words) => {
+test.each([[], ['help'], ['--help'], ['-h']])('%j lists every command with its summary', (...words) => {
   const { status, stdout, stderr } = run(words);
   expect({ status, stderr }).toEqual({ status: 0, stderr: '' });
   for (const { name, summary } of COMMANDS) expect(stdout).toMatch(new RegExp(`^  ${name} +${summary}$`, 'm'));
 });
 
-test.each(NAMES)('%s --help says how it is used, with its options, examples and exit status', (name) => {
+test.each(NAMES)('%s --help prints the usage, options, examples and exit codes', (name) => {
   const command = COMMANDS.find((each) => each.name === name);
   const { status, stdout, stderr } = run([name, '--help']);
   expect({ status, stderr }).toEqual({ status: 0, stderr: '' });
@@ -34,31 +34,31 @@ test.each(NAMES)('%s --help says how it is used, with its options, examples and 
   expect(run(['help', name]).stdout).toBe(stdout);
 });
 
-test('every line of every help fits into 120 columns', () => {
+test('all help output fits in 120 columns', () => {
   const lines = ['', ...NAMES].flatMap((name) =>
     run([name, '--help'].filter((word) => word !== '')).stdout.split('\n'),
   );
   expect(lines.filter((line) => line.length > 120)).toEqual([]);
 });
 
-test('as JSON, help has every command with its options, and no code', () => {
+test('help --json lists every command and the exit codes', () => {
   const { commands, exit } = JSON.parse(run(['help', '--json']).stdout);
   expect(commands.map(({ name }: { name: string }) => name)).toEqual(NAMES);
   expect(exit).toContainEqual({ status: 64, meaning: 'invalid command line' });
 });
 
-test('every command has a summary, and those that do something for a person an example', () => {
+test('every command has a summary, and all except version have an example', () => {
   expect(COMMANDS.filter(({ summary }) => summary === '')).toEqual([]);
   expect(COMMANDS.filter(({ examples }) => examples.length === 0).map(({ name }) => name)).toEqual(['version']);
 });
 
-test('the short name that help tells is one of the package', async () => {
+test('the package installs the short command name that help mentions', async () => {
   const { default: manifest } = await import('../../../package.json', { with: { type: 'json' } });
   expect(manifest.bin).toEqual({ [PROGRAM]: 'build/main.js', [SHORT]: 'build/main.js' });
   expect(run(['help']).stdout).toContain(`${SHORT} is short for ${PROGRAM}`);
 });
 
-test('tells its version', async () => {
+test('prints the version', async () => {
   const { default: manifest } = await import('../../../package.json', { with: { type: 'json' } });
   expect(run(['--version'])).toEqual({ status: 0, stderr: '', stdout: `${manifest.version}\n` });
   expect(JSON.parse(run(['version', '--json']).stdout)).toEqual({ version: manifest.version, node: process.version });
@@ -73,7 +73,7 @@ test.each(['help', 'version'])('%s loads no package, so that it starts quickly',
   expect(stderr).not.toContain('node_modules');
 });
 
-test('a mistake of the command line is JSON where JSON is asked for', () => {
+test('a usage error is printed as JSON with --json', () => {
   const { status, stdout, stderr } = run(['synth', '--jsn', '--json']);
   expect({ status, stderr }).toEqual({ status: 64, stderr: '' });
   expect(JSON.parse(stdout).error.message).toMatch(/^Unknown option '--jsn', did you mean '--json'/);
@@ -81,7 +81,7 @@ test('a mistake of the command line is JSON where JSON is asked for', () => {
 
 const completion = (shell: string) => run(['completion', shell]).stdout;
 
-/** What bash would offer behind these words. */
+/** Returns the completions that bash offers for these words. */
 function offered(...words: string[]): string[] {
   const script = `${completion('bash')}
 COMP_WORDS=(cdk8s-redis-sentinel "$@"); COMP_CWORD=$#; _cdk8s_redis_sentinel; printf '%s\\n' "\${COMPREPLY[@]}"`;
@@ -105,7 +105,7 @@ test.each<[string[], string[]]>([
   expect(offered(...words)).toEqual(expected);
 });
 
-test.each(['zsh', 'fish'])('the completion of %s has every command with its options', (shell) => {
+test.each(['zsh', 'fish'])('the %s completion includes every command and option', (shell) => {
   const script = completion(shell);
   for (const { name, options } of COMMANDS) {
     expect(script).toMatch(new RegExp(`\\b${name}\\b`));
@@ -148,7 +148,7 @@ const JSON_CALLS = [
   ['simulate', '--list'],
 ];
 
-test.each(JSON_CALLS.map((words) => [words]))('%j --json prints one JSON document, and nothing beside it', (words) => {
+test.each(JSON_CALLS.map((words) => [words]))('%j --json prints exactly one JSON document', (words) => {
   const cwd = folderWith({ 'one.yaml': 'memory: 1Gi\n', 'values.yaml': 'architecture: replication\n' });
   const { stdout, stderr } = run([...words, '--json'], { cwd });
   expect(stderr).toBe('');

@@ -16,7 +16,7 @@ const FILES = { 'cache.yaml': 'memory: 1Gi\nnamespace: caches\n' };
 const json = (value: unknown) =>
   JSON.stringify(value, (_, each) => (typeof each === 'number' && !Number.isFinite(each) ? String(each) : each));
 
-/** A cluster with that topology, whose agents answer by `exec`. */
+/** Returns the kubectl replies for a cluster in the observed state. */
 function cluster(observation = observed()): Answers {
   const labels = labelsOf('cache', 'server');
   const items = [
@@ -45,12 +45,12 @@ function cluster(observation = observed()): Answers {
 }
 
 describe('status', () => {
-  test('asks the agent of every pod of the topology, and says what is the matter', async () => {
+  test('queries the agent in every pod of the topology and prints the verdict', async () => {
     const standIn = new StandIn(cluster());
     const { status, stdout, stderr } = await standIn.run('status', 'cache', '-n', 'caches', '--context', 'there');
     expect({ status, stderr }).toEqual({ status: 0, stderr: '' });
     expect(stdout).toMatch(/^cache: healthy; cache-0 is master\n/);
-    // A pipe gets no colours.
+    // Piped output has no colours.
     expect(stdout).not.toContain('\x1b');
     const place = ['--context', 'there', '--namespace', 'caches'];
     expect(standIn.calls.map(({ words }) => words.slice(0, 4))).toEqual(Array(6).fill(place));
@@ -83,7 +83,7 @@ describe('status', () => {
       told: /^waiting: .*message: failed: no store$/,
     },
     { pod: 'restore', phase: 'Succeeded', out: '', told: /^none: $/ },
-  ])('tells how far the data have come where the pod of a $pod is $phase', async ({ pod, phase, out, told }) => {
+  ])('reports the copy progress if the $pod pod is $phase', async ({ pod, phase, out, told }) => {
     const answers = cluster();
     const { items } = JSON.parse((answers[GET_PODS] as { out: string }).out);
     items.push({
@@ -116,7 +116,7 @@ describe('status', () => {
     expect(status).toBe(1);
   });
 
-  test('takes name and namespace from a file, and the current namespace where there is none', async () => {
+  test('takes the name and namespace from a file, and defaults to the current namespace', async () => {
     const standIn = new StandIn(cluster(), { ...FILES, 'other.yaml': 'name: cache\n' });
     expect((await standIn.run('status', 'cache.yaml')).status).toBe(0);
     expect(standIn.calls[0]?.words.slice(0, 2)).toEqual(['--namespace', 'caches']);
@@ -128,14 +128,14 @@ describe('status', () => {
   test.each<[string, Parameters<typeof observed>[0], number]>([
     ['healthy', {}, 0],
     ['unhealthy', { servers: { 1: { linkUp: false } } }, 1],
-    ['not to be told', { agents: { 1: null } }, 2],
-  ])('of a topology that is %s', async (_, deviation, expected) => {
+    ['in an unknown state', { agents: { 1: null } }, 2],
+  ])('sets the verdict and exit code for a topology that is %s', async (_, deviation, expected) => {
     const { status, stdout } = await new StandIn(cluster(observed(deviation))).run('status', 'cache', '--json');
     expect(status).toBe(expected);
     expect(JSON.parse(stdout).verdict).toBe(['healthy', 'unhealthy', 'unknown'][expected]);
   });
 
-  test('says why it cannot tell', async () => {
+  test('prints why the health is unknown', async () => {
     const nothing = new StandIn({ [GET_PODS]: { out: '{"items":[]}' }, 'get --ignore-not-found': {} });
     expect(await nothing.run('status', 'cache')).toEqual({
       status: 2,
@@ -150,7 +150,7 @@ describe('status', () => {
     expect(JSON.parse(stdout).error.message).toBe('kubectl get pods,statefulsets: The connection was refused');
   });
 
-  test('does not wait longer than some seconds for an agent that never answers', async () => {
+  test('times out on an agent that never replies', async () => {
     const standIn = new StandIn({ ...cluster(), 'exec cache-1 ': { hang: true } });
     const begin = performance.now();
     const { status, stdout } = await standIn.run('status', 'cache', '--timeout', '3s');
@@ -160,7 +160,7 @@ describe('status', () => {
     expect(performance.now() - begin).toBeLessThan(20_000);
   });
 
-  test('watching, tells only what changes, until Ctrl-C', async () => {
+  test('--watch prints only changes, until Ctrl-C', async () => {
     const standIn = new StandIn(cluster());
     const { child, ended, printed } = standIn.start('status', 'cache', '--watch');
     await until(() => standIn.calls.filter(({ words }) => words[0] === 'get').length > 2);
@@ -188,7 +188,7 @@ describe('status', () => {
     expect(status).toBe(1);
   });
 
-  test('refuses a namespace that is not the one of the file', async () => {
+  test("rejects a namespace that differs from the file's", async () => {
     const standIn = new StandIn({}, FILES);
     const { status, stderr } = await standIn.run('status', 'cache.yaml', '-n', 'elsewhere');
     expect({ status, stderr: stderr.split('\n')[0] }).toEqual({
@@ -199,7 +199,7 @@ describe('status', () => {
   });
 });
 
-/** `script` of util-linux gives a program a terminal. */
+/** Whether util-linux `script` is available to provide a terminal. */
 const canHaveTerminal = spawnSync('script', ['--version']).stdout?.includes('util-linux') ?? false;
 
 describe.skipIf(!canHaveTerminal)('on a terminal', () => {
@@ -213,7 +213,7 @@ describe.skipIf(!canHaveTerminal)('on a terminal', () => {
     return { status, text: stdout.replaceAll('\r', '') };
   };
 
-  test('the verdict has a colour, and with NO_COLOR none', () => {
+  test('the verdict is coloured unless NO_COLOR is set or the terminal is dumb', () => {
     const { status, text } = shown({ NO_COLOR: '' });
     expect(status).toBe(0);
     expect(text).toContain('\x1b[32mhealthy\x1b[0m');
@@ -222,7 +222,7 @@ describe.skipIf(!canHaveTerminal)('on a terminal', () => {
   });
 });
 
-test('where there is no kubectl, it says so', async () => {
+test('reports a missing kubectl', async () => {
   const { run } = await import('./command.js');
   const { status, stderr } = run(['status', 'cache'], { env: { KUBECTL: 'no-such-program' } });
   expect({ status, stderr }).toEqual({
@@ -271,7 +271,7 @@ const VERIFY: Answers = {
 describe('verify', () => {
   const kinds = (text = '') => (JSON.parse(text).items as KubeObject[]).map(({ kind }) => kind);
 
-  test('creates the Job of the file with what it needs, tells its log, deletes it, and ends as it ended', async () => {
+  test('creates the Job and its dependencies, prints its log, deletes them, and returns its exit code', async () => {
     const standIn = new StandIn(VERIFY, FILES);
     const { status, stdout, stderr } = await standIn.run('verify', 'cache.yaml');
     expect({ status, stderr }).toEqual({ status: 1, stderr: '' });
@@ -291,7 +291,7 @@ describe('verify', () => {
     );
   });
 
-  test('what is there already is neither created nor deleted', async () => {
+  test('neither creates nor deletes objects that already exist', async () => {
     const { needs } = verificationOf({ name: 'cache' });
     const there = needs.map(({ kind, metadata }) =>
       kind === 'ConfigMap' ? `configmap/${metadata.name}` : `networkpolicy.networking.k8s.io/${metadata.name}`,
@@ -302,7 +302,7 @@ describe('verify', () => {
     expect(standIn.calls.at(-1)?.words.filter((word) => word.includes('/'))).toEqual([expect.stringMatching(/^job\//)]);
   });
 
-  test('as JSON, the report alone; and with --keep the Job stays', async () => {
+  test('--json prints only the report, and --keep keeps the Job', async () => {
     const standIn = new StandIn(VERIFY, FILES);
     const { status, stdout } = await standIn.run('verify', 'cache.yaml', '--json', '--keep');
     expect(status).toBe(1);
@@ -310,7 +310,7 @@ describe('verify', () => {
     expect(standIn.calls.some(({ words }) => words.includes('delete'))).toBe(false);
   });
 
-  test('by name, runs the newest Job of the cluster once more', async () => {
+  test('with a topology name, reruns the newest Job in the cluster', async () => {
     const jobs = ['2026-01-01T00:00:00Z', '2026-02-01T00:00:00Z'].map((creationTimestamp) => {
       const job = structuredClone(verificationOf({ name: 'cache' }).job) as KubeObject & Record<string, never>;
       return { ...job, metadata: { ...job.metadata, creationTimestamp, uid: 'x' }, status: { failed: 1 } };
@@ -322,13 +322,13 @@ describe('verify', () => {
     expect(job.spec.template.spec).toEqual((jobs[1] as unknown as JobObject).spec.template.spec);
   });
 
-  test('says so where there is no Job to run again', async () => {
+  test('fails if there is no Job to rerun', async () => {
     const { status, stderr } = await new StandIn({ 'get jobs -l': { out: '{"items":[]}' } }).run('verify', 'cache');
     expect(status).toBe(2);
     expect(stderr).toMatch(/^error: there is no verification Job of 'cache' .* name the topology's file instead/);
   });
 
-  test('a Job that ends without a report could not tell', async () => {
+  test('reports unknown health if the Job finishes without a report', async () => {
     const failed = {
       conditions: [{ type: 'Failed', status: 'True', message: 'Job was active longer than specified deadline' }],
     };
@@ -363,7 +363,7 @@ describe('verify', () => {
     expect(status).toBe(1);
   });
 
-  test('a log that breaks off is read again, and no line is told twice', async () => {
+  test('resumes an interrupted log without repeating lines', async () => {
     const [first = ''] = LOG.split('\n');
     const standIn = new StandIn(
       { ...VERIFY, 'logs --follow pod/': [{ out: `${first}\n`, code: 1 }, { out: LOG }] },
@@ -374,7 +374,7 @@ describe('verify', () => {
     expect(stdout).toContain('unhealthy, 2 checks');
   });
 
-  test.each(['SIGINT', 'SIGTERM'] as const)('%s deletes the Job, and leaves no process', async (signal) => {
+  test.each(['SIGINT', 'SIGTERM'] as const)('%s deletes the Job and exits', async (signal) => {
     const standIn = new StandIn({ ...VERIFY, 'logs --follow pod/': { out: 'ok    ping\n', hang: true } }, FILES);
     const { child, ended, printed } = standIn.start('verify', 'cache.yaml');
     await until(() => printed().includes('ping'));
@@ -384,7 +384,7 @@ describe('verify', () => {
     expect(standIn.calls.at(-1)?.words).toContain('delete');
   });
 
-  test('a Job that cannot be created is told as kubectl tells it', async () => {
+  test("prints kubectl's error if the Job cannot be created", async () => {
     const standIn = new StandIn({ ...VERIFY, 'create -f -': { err: 'forbidden\n', code: 1 } }, FILES);
     expect(await standIn.run('verify', 'cache.yaml')).toMatchObject({
       status: 2,
@@ -393,7 +393,7 @@ describe('verify', () => {
   });
 });
 
-test('the Job of verify is that of synth, by another name and without what belongs to another', () => {
+test('verify runs the same Job as synth, with a new name and without controller labels', () => {
   const props = { name: 'cache', verification: true };
   const { objects } = topologyManifest({ name: 'cache', file: '', props });
   const emitted = objects.find(({ kind }) => kind === 'Job') as JobObject;

@@ -10,7 +10,7 @@ import { ADDRESSES, type Deviation, observed, statusOf } from './support/observe
 const [, SECOND = ''] = ADDRESSES;
 const known = (ordinal: number, deviation: Deviation = {}) => statusOf(ordinal, deviation).known as never;
 
-test('a healthy topology has nothing to be fixed, and every fact in its rows', () => {
+test('a healthy topology has no findings and complete table rows', () => {
   const { verdict, master, servers, sentinels, findings, waiting } = judge(observed());
   expect({ verdict, master, findings, waiting }).toEqual({
     verdict: 'healthy',
@@ -26,7 +26,7 @@ test('a healthy topology has nothing to be fixed, and every fact in its rows', (
   expect(sentinels).toEqual([0, 1, 2].map((i) => ({ pod: `cache-${i}`, names: 'cache-0', epoch: 4, flags: [] })));
 });
 
-test('an old version is told of, and changes no verdict', () => {
+test('an outdated version is a warning and does not change the verdict', () => {
   const image = 'docker.io/library/redis:8.2.2';
   const judgement = judge(observed({ images: [image, image, 'docker.io/library/node:24'] }));
   expect(judgement).toMatchObject({
@@ -36,7 +36,7 @@ test('an old version is told of, and changes no verdict', () => {
   expect(judgementText(judgement)).toContain('warning  redis 8.2.2 is out of date: ');
 });
 
-/** What deviates, the verdict, and what is said of it: all of it, in that order. */
+/** A title, the deviation from a healthy topology, and the expected verdict and findings. */
 const CASES: [string, Deviation, Verdict, string[]][] = [
   [
     'a replica without a link',
@@ -45,25 +45,25 @@ const CASES: [string, Deviation, Verdict, string[]][] = [
     ['Replica cache-1 is not connected to cache-0.'],
   ],
   [
-    'a full copy',
+    'a full sync',
     { servers: { 1: { syncing: true, linkUp: false } } },
     'unhealthy',
     ['Replica cache-1 is receiving a full sync.'],
   ],
   [
-    'a replica of another',
+    'a replica of another server',
     { servers: { 2: { master: SECOND } } },
     'unhealthy',
     ['Replica cache-2 replicates from cache-1 instead of cache-0.'],
   ],
   [
-    'a replica that may not be promoted',
+    'a replica that cannot be promoted',
     { servers: { 2: { priority: 0 } } },
     'unhealthy',
     ['Replica cache-2 cannot be promoted yet (priority 0).'],
   ],
   [
-    'late replicas',
+    'lagging replicas',
     {
       servers: {
         0: { replicas: ADDRESSES.slice(1).map((address) => ({ address, offset: 1, lagMs: 4000, online: true })) },
@@ -77,7 +77,7 @@ const CASES: [string, Deviation, Verdict, string[]][] = [
     ],
   ],
   [
-    'a certificate that ends soon, and is renewed by one that cannot be used',
+    'an expiring certificate with an invalid replacement',
     {
       agents: {
         0: { certificate: { expires: '2027-01-02T03:04:05.000Z', days: 3.4, why: 'in use' } },
@@ -99,7 +99,7 @@ const CASES: [string, Deviation, Verdict, string[]][] = [
     ],
   ],
   [
-    'TLS that is half turned on',
+    'an unfinished TLS transition',
     { agents: { 0: { transition: 'accept' }, 1: { transition: 'prefer' }, 2: { transition: 'prefer' } } },
     'unhealthy',
     [
@@ -108,7 +108,7 @@ const CASES: [string, Deviation, Verdict, string[]][] = [
     ],
   ],
   [
-    'clocks that differ',
+    'clock skew',
     { agents: { 0: { clockAheadMs: -3 }, 1: { clockAheadMs: 300_000 }, 2: { clockAheadMs: -2000 } } },
     'unhealthy',
     [
@@ -134,19 +134,19 @@ const CASES: [string, Deviation, Verdict, string[]][] = [
     ['a client changed quorum to 1 in cache-1, and the agent restored 2'],
   ],
   [
-    'a setting that stays changed',
+    'a setting that the agent has not restored',
     { agents: { 1: { settingChanges: [{ setting: 'quorum', found: '1', expected: '2', isRestored: false }] } } },
     'unhealthy',
     ['quorum is 1 instead of 2 in cache-1, so the guarantees do not apply'],
   ],
   [
-    'a certificate that lasts',
+    'a certificate that is not about to expire',
     { agents: { 0: { certificate: { expires: '2027-03-02T03:04:05.000Z', days: 62, why: 'in use' } } } },
     'healthy',
     [],
   ],
   [
-    'a Sentinel whose certificate its own agent alone accepts',
+    'a Sentinel whose certificate only its own agent accepts',
     { untrusted: { sentinel: 2 } },
     'unhealthy',
     ["The Sentinel of cache-2 and the agents of cache-0, cache-1 reject each other's certificates."],
@@ -161,7 +161,7 @@ const CASES: [string, Deviation, Verdict, string[]][] = [
     ],
   ],
   [
-    'a server that has disconnected clients a while ago, and others long ago',
+    'a server with recent and old client disconnections',
     {
       agents: {
         0: {
@@ -182,8 +182,8 @@ const CASES: [string, Deviation, Verdict, string[]][] = [
       'The server of cache-0 has disconnected or rejected clients in the last 2 min because of client-output-buffer-limit.',
     ],
   ],
-  ['no replica, where none is asked for', { minReplicas: 0, servers: { 0: { replicas: [] } } }, 'healthy', []],
-  ['a server that is silent', { servers: { 1: null } }, 'unhealthy', ['The server of cache-1 is down.']],
+  ['no replicas if none is required', { minReplicas: 0, servers: { 0: { replicas: [] } } }, 'healthy', []],
+  ['a server that does not reply', { servers: { 1: null } }, 'unhealthy', ['The server of cache-1 is down.']],
   [
     'no master',
     { servers: { 0: { role: 'replica', priority: 100, linkUp: false } } },
@@ -191,18 +191,23 @@ const CASES: [string, Deviation, Verdict, string[]][] = [
     ['There is no master.', 'Replica cache-0 is not connected to any master.'],
   ],
   [
-    'two masters',
+    'split brain',
     { servers: { 1: { role: 'master' } } },
     'unhealthy',
     ['Split brain: cache-0 and cache-1 are both masters.'],
   ],
   [
-    'a Sentinel that names another',
+    'a Sentinel that reports another master',
     { sentinels: { 2: { master: SECOND } } },
     'unhealthy',
     ['The Sentinel of cache-2 reports cache-1 as the master instead of cache-0.'],
   ],
-  ['a silent Sentinel', { sentinels: { 2: null } }, 'unhealthy', ['The Sentinel of cache-2 does not reply.']],
+  [
+    'a Sentinel that does not reply',
+    { sentinels: { 2: null } },
+    'unhealthy',
+    ['The Sentinel of cache-2 does not reply.'],
+  ],
   [
     'a master considered down',
     { sentinels: { 0: { subjectivelyDown: true } } },
@@ -210,7 +215,7 @@ const CASES: [string, Deviation, Verdict, string[]][] = [
     ['The Sentinel of cache-0 reports the master cache-0 as down.'],
   ],
   [
-    'a failover at work',
+    'a failover in progress',
     { sentinels: { 1: { objectivelyDown: true, failoverInProgress: true } } },
     'unhealthy',
     ['The Sentinel of cache-1 reports the master cache-0 as down by quorum and failing over.'],
@@ -222,20 +227,20 @@ const CASES: [string, Deviation, Verdict, string[]][] = [
     ['Writes on cache-0 are paused, because it cannot reach its replicas or the Sentinels.'],
   ],
   [
-    'a hand-over',
+    'a switchover',
     { agents: { 0: { isSwitchingOver: true } } },
     'unhealthy',
     ['A switchover from cache-0 is in progress.'],
   ],
-  ['a hand-over that is over', { agents: { 0: { isSwitchingOver: false } } }, 'healthy', []],
+  ['a finished switchover', { agents: { 0: { isSwitchingOver: false } } }, 'healthy', []],
   [
-    'a candidate',
+    'a candidate for promotion',
     { agents: { 1: { isCandidate: true } } },
     'unhealthy',
     ['cache-1 has no master and is a candidate for promotion.'],
   ],
   [
-    'a server that waits',
+    'a server that is waiting to start',
     { agents: { 1: { waiting: { server: { reason: 'no master is named', since: 88_000 } } } } },
     'unhealthy',
     ['The server of cache-1 has waited for 12 s: no master is named.'],
@@ -253,7 +258,7 @@ const CASES: [string, Deviation, Verdict, string[]][] = [
     ['The agent of cache-1 is starting.'],
   ],
   [
-    'an agent that does not tell, of a server that the others see',
+    'an unresponsive agent whose server other agents can reach',
     { agents: { 1: null } },
     'unknown',
     ['The agent of cache-1 did not report its status: no answer in 4 s.'],
@@ -265,13 +270,13 @@ const CASES: [string, Deviation, Verdict, string[]][] = [
     ['StatefulSet cache has not created the pod cache-2.'],
   ],
   [
-    'a pod without a node',
+    'an unschedulable pod',
     { pods: { 2: { ready: false, problem: { kind: 'without-node', why: '0/2 nodes are available' } } } },
     'unhealthy',
     ['Pod cache-2 cannot be scheduled: 0/2 nodes are available.'],
   ],
   [
-    'agents that know only what is old',
+    'agents with only stale observations',
     { stale: true },
     'unknown',
     [
@@ -281,7 +286,7 @@ const CASES: [string, Deviation, Verdict, string[]][] = [
     ],
   ],
   [
-    'nobody who tells',
+    'no agent replies',
     { agents: { 0: null, 1: null, 2: null } },
     'unknown',
     [0, 1, 2].map((i) => `The agent of cache-${i} did not report its status: no answer in 4 s.`),
@@ -295,13 +300,13 @@ test.each(CASES)('%s', (_, deviation, verdict, what) => {
   expect(judgement.findings.filter(({ fix }) => fix === '')).toEqual([]);
 });
 
-test("a server's own agent is believed before the others", () => {
+test("a server's own agent takes precedence over the other agents", () => {
   const others = { servers: { 1: { role: 'master' } } } as const;
   const { servers } = judge(observed({ agents: { 0: { known: known(0, others) }, 2: { known: known(2, others) } } }));
   expect(servers[1]).toMatchObject({ role: 'replica' });
 });
 
-test('Sentinels in pods of their own are told by the names of these', () => {
+test('separate Sentinels are listed by their own pod names', () => {
   const sentinels = ['10.0.1.1', '10.0.1.2', '10.0.1.3'];
   const { pods, sets, topology } = observed();
   const view = statusOf(0).known?.sentinels[ADDRESSES[0] ?? ''];
@@ -330,13 +335,13 @@ test('Sentinels in pods of their own are told by the names of these', () => {
   );
 });
 
-test('of a pod whose agent is silent, the others tell', () => {
+test('other agents supply the state of a pod whose agent does not reply', () => {
   const { servers, sentinels } = judge(observed({ agents: { 1: null } }));
   expect(servers[1]).toMatchObject({ role: 'replica', link: 'up' });
   expect(sentinels[1]).toMatchObject({ names: 'cache-0' });
 });
 
-test('what an agent writes for infinite times is read as such', () => {
+test("parses infinite timestamps in an agent's status, and rejects unknown formats", () => {
   expect(parseAgentStatus('{"version":1,"known":{"at":"-Infinity","text":"x"}}')).toEqual({
     version: 1,
     known: { at: -Infinity, text: 'x' },
@@ -357,16 +362,16 @@ const pod = (status: Pod['status'], deletionTimestamp?: string): Pod => ({
 
 test.each<[string, Pod, boolean, string?, RegExp?]>([
   ['a ready pod', pod({}), true],
-  ['one that is deleted', pod({}, '2026-01-01'), true, 'is terminating', /^Wait/],
+  ['a terminating pod', pod({}, '2026-01-01'), true, 'is terminating', /^Wait/],
   [
-    'one without a node',
+    'an unschedulable pod',
     pod({ conditions: [{ type: 'PodScheduled', status: 'False', reason: 'Unschedulable', message: 'no room' }] }),
     false,
     'cannot be scheduled: no room',
     /^kubectl describe pod/,
   ],
   [
-    'an image that is not there',
+    'an image that cannot be pulled',
     pod({
       initContainerStatuses: [
         { ...STARTED, name: 'agent', ready: false, state: { waiting: { reason: 'ImagePullBackOff' } } },
@@ -377,7 +382,7 @@ test.each<[string, Pod, boolean, string?, RegExp?]>([
     /^Correct the topology's image/,
   ],
   [
-    'a container that ends again and again, whatever it says',
+    'a crash-looping container, regardless of its message',
     pod({
       containerStatuses: [
         {
@@ -393,7 +398,7 @@ test.each<[string, Pod, boolean, string?, RegExp?]>([
     /^kubectl logs cache-0 -c redis --previous$/,
   ],
   [
-    'one that starts',
+    'a starting pod',
     pod({
       containerStatuses: [
         { ...STARTED, name: 'redis', ready: false, state: { waiting: { reason: 'PodInitializing' } } },
@@ -404,18 +409,18 @@ test.each<[string, Pod, boolean, string?, RegExp?]>([
     /^kubectl describe pod cache-0$/,
   ],
   [
-    'one whose node is gone',
+    'a pod whose node is gone',
     pod({ containerStatuses: [{ ...STARTED, name: 'redis', ready: true }] }),
     false,
     'is not ready (its node may be gone)',
     /^kubectl describe/,
   ],
-])('%s is told as such, with what to do', (_, item, ready, what, fix) => {
+])('gives the problem and fix, if any, for %s', (_, item, ready, what, fix) => {
   const problem = podProblem(item, ready);
   expect(problem && described('cache-0', problem)).toEqual(what && { what, fix: expect.stringMatching(fix ?? '') });
 });
 
-test('a person sees a table of servers, one of Sentinels, and what is to be fixed', () => {
+test('the text output has a table of servers, a table of Sentinels, and the findings', () => {
   const text = judgementText(judge(observed({ servers: { 1: { linkUp: false } } })));
   expect(text).toBe(`cache: unhealthy; cache-0 is master
 
@@ -433,7 +438,7 @@ wrong  Replica cache-1 is not connected to cache-0.
   to fix: kubectl logs cache-1 -c redis --tail=20`);
 });
 
-test('where a change of passwords stands is told while one is under way, and a user without one is wrong', () => {
+test('a password rotation is shown while in progress, and a user without a password is unhealthy', () => {
   const states = {
     'no password': { state: 'missing', text: 'any wording' },
     'one password': { state: 'stable', text: 'settled' },
@@ -454,7 +459,7 @@ test('where a change of passwords stands is told while one is under way, and a u
   ]);
 });
 
-test('agents that call the members by name are understood beside such as call them by address', () => {
+test('agents that use host names can be combined with agents that use IP addresses', () => {
   const byName = (ordinal: number) =>
     ADDRESSES.reduce(
       (text, address, place) => text.replaceAll(`"${address}"`, `"cache-${place}.shop.svc.cluster.local"`),
@@ -479,7 +484,7 @@ test.each([
   ['v1.35.2', false, 0],
   [undefined, true, 0],
 ])(
-  'Kubernetes %s, TLS %s: warned %i times of kubelets that do not start a crashed server again',
+  'Kubernetes %s, TLS %s: %i warnings about kubelets that do not restart a crashed server',
   (kubernetes, tls, times) => {
     const certificate = { expires: '2027-03-02T03:04:05.000Z', days: 62, why: 'in use' };
     const { findings } = judge({ ...observed({ agents: { 0: tls ? { certificate } : {} } }), kubernetes });

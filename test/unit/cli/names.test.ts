@@ -24,7 +24,7 @@ test.each([
   expect(standIn.calls[0]?.words.join(' ').slice(0, begin.length)).toBe(begin);
 });
 
-test('a topology with a mistake is answered with that mistake, and not as unknown', () => {
+test('an invalid topology is reported with its validation error, not as unknown', () => {
   const cwd = folderWith({ 'charts/shop.yaml': 'memory: 8Gi\npersistence: { size: 8Gi }\n' });
   expect(run(['diff', 'shop'], { cwd }).stderr).toContain("'persistence.size' must be at least 16Gi");
 });

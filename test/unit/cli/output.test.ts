@@ -6,7 +6,7 @@ import { contents, folderWith } from './command.js';
 
 const OURS = 'labels:\n  app.kubernetes.io/managed-by: cdk8s-redis-sentinel\n';
 
-test('nothing is in its place before the commit, and everything after it', () => {
+test('files are moved into place only by the commit', () => {
   const folder = folderWith({ 'a.k8s.yaml': 'old' });
   const output = new Output(folder);
   expect(output.add('a.k8s.yaml', Buffer.from('new'))).toBe('changed');
@@ -16,7 +16,7 @@ test('nothing is in its place before the commit, and everything after it', () =>
   expect(contents(folder)).toEqual({ 'a.k8s.yaml': 'new', 'b.k8s.yaml': 'new' });
 });
 
-test('when one file cannot be put in its place, all others are taken back', () => {
+test('all files are rolled back if one cannot be moved into place', () => {
   const folder = folderWith({ 'a.k8s.yaml': 'old', 'gone/gone.yaml': OURS });
   const before = contents(folder);
   const output = new Output(folder);
@@ -24,14 +24,14 @@ test('when one file cannot be put in its place, all others are taken back', () =
   output.add('b.k8s.yaml', Buffer.from('new'));
   output.add('c.k8s.yaml', Buffer.from('new'));
   output.removeOthers(['gone']);
-  // Somebody makes a folder of that name in the meantime.
+  // A folder at the path of the last file makes the commit fail.
   mkdirSync(join(folder, 'c.k8s.yaml'));
   expect(() => output.commit()).toThrow('EISDIR');
   expect(contents(folder)).toEqual(before);
   expect(readdirSync(folder).sort()).toEqual(['a.k8s.yaml', 'c.k8s.yaml', 'gone']);
 });
 
-test('discarded, it leaves no trace, not even of a folder that it made', () => {
+test('discarding removes everything, including newly created folders', () => {
   const parent = folderWith();
   const output = new Output(join(parent, 'deep/out'));
   output.add('a.k8s.yaml', Buffer.from('new'));
@@ -39,7 +39,7 @@ test('discarded, it leaves no trace, not even of a folder that it made', () => {
   expect(readdirSync(parent)).toEqual([]);
 });
 
-test('a run that is still going on keeps its staging folder', () => {
+test('a concurrent run keeps its staging folder', () => {
   const folder = folderWith();
   const first = new Output(folder);
   first.add('a.k8s.yaml', Buffer.from('first'));
@@ -50,7 +50,7 @@ test('a run that is still going on keeps its staging folder', () => {
   expect(contents(folder)).toEqual({ 'a.k8s.yaml': 'first' });
 });
 
-test('only what bears the label of this project counts as left over', () => {
+test("only files with this project's label are removed as obsolete", () => {
   const folder = folderWith({ 'a/a.yaml': OURS, 'b/b.yaml': 'kind: Secret\n' });
   const output = new Output(folder);
   expect(output.removeOthers(['a', 'b'])).toEqual(['a']);
@@ -58,7 +58,7 @@ test('only what bears the label of this project counts as left over', () => {
   expect(Object.keys(contents(folder))).toEqual(['b/b.yaml']);
 });
 
-test('in its own folders it removes what it once made and makes no more, and what is then empty', () => {
+test('obsolete generated files and the resulting empty folders are removed', () => {
   const folder = folderWith({
     'one/kustomization.yaml': '# Made by cdk8s-redis-sentinel\n',
     'one/old.yaml': OURS,
@@ -80,7 +80,7 @@ test('in its own folders it removes what it once made and makes no more, and wha
   expect(readdirSync(folder).sort()).toEqual(['mixed', 'one', 'two']);
 });
 
-test('with topologies named it leaves what others have alone', () => {
+test('the folders of topologies that were not named are left unchanged', () => {
   const folder = folderWith({ 'one/old.yaml': OURS, 'two/old.yaml': OURS });
   const output = new Output(folder);
   output.add('one/new.yaml', Buffer.from('new'));
@@ -89,7 +89,7 @@ test('with topologies named it leaves what others have alone', () => {
   expect(Object.keys(contents(folder))).toEqual(['one/new.yaml', 'two/old.yaml']);
 });
 
-test('folders that it made are gone again when another file cannot be put in its place', () => {
+test('a rollback removes newly created folders', () => {
   const folder = folderWith({ 'one/old.yaml': OURS });
   const before = contents(folder);
   const output = new Output(folder);

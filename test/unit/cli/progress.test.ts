@@ -8,12 +8,12 @@ afterEach(() => {
   vi.useRealTimers();
 });
 
-/** What a terminal shows of what was written: the last of what stood in each line. */
+/** Returns the lines that a terminal would show, after erased text is removed. */
 function screen(written: string): string[] {
   return written.split('\n').map((line) => line.split('\r\x1b[K').at(-1) ?? '');
 }
 
-it('says on a terminal for how long nothing has come, until the next line takes its place', () => {
+it('on a terminal, shows the elapsed time until the next line is printed', () => {
   let written = '';
   const progress = new Progress({
     live: true,
@@ -34,7 +34,7 @@ it('says on a terminal for how long nothing has come, until the next line takes 
   expect(screen(written)).toEqual(['created job/cache-verify', 'wait  pod  its image is pulled', '']);
 });
 
-it('elsewhere writes nothing of its own', () => {
+it('without a terminal, shows no timer', () => {
   let written = '';
   const progress = new Progress({
     live: false,

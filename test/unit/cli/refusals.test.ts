@@ -7,7 +7,7 @@ import { contents, folderWith, run } from './command.js';
 const VALID = { 'charts/one.yaml': 'memory: 1Gi\n' };
 const USAGE = /\nTry: cdk8s-redis-sentinel help\n$/;
 
-/** What each file is, beside a valid one; and what is said about it. */
+/** Each case adds invalid files and also changes a valid topology, which must not be written either. */
 test.each<[string, Record<string, string | Buffer>, RegExp]>([
   [
     'an unknown key',
@@ -15,7 +15,7 @@ test.each<[string, Record<string, string | Buffer>, RegExp]>([
     /^charts\/two\.yaml:1:1: 'serverz' is unknown here; did you mean 'servers'\?\n$/,
   ],
   [
-    'a broken rule',
+    'an invalid value',
     { 'charts/two.yaml': 'memory: 1Gi\nservers: 4\n' },
     /^charts\/two\.yaml:2:10: 'servers' must be .*got 4.*\n$/,
   ],
@@ -40,23 +40,23 @@ test.each<[string, Record<string, string | Buffer>, RegExp]>([
     { 'charts/two.yaml': `# ${'x'.repeat(70_000)}\n` },
     /^charts\/two\.yaml: a topology file must be at most 64 KiB, got 69 KiB\n$/,
   ],
-  ['a folder with the name of a file', { 'charts/two.yaml/x': '' }, /^charts\/two\.yaml: this is a folder/],
+  ['a folder named like a topology file', { 'charts/two.yaml/x': '' }, /^charts\/two\.yaml: this is a folder/],
   [
-    'a name twice',
+    'a duplicate name',
     { 'charts/two.yaml': 'memory: 1Gi\nname: one\n' },
     /^charts\/two\.yaml:2:7: 'name' is 'one', as in charts\/one\.yaml:1:1, so both would be written to the folder one\. Rename one of them\.\n$/,
   ],
   [
-    'two suffixes',
+    'the same name with two extensions',
     { 'charts/one.yml': 'memory: 1Gi\n' },
     /^charts\/one\.yml:1:1: 'name' is 'one', as in charts\/one\.yaml:1:1/,
   ],
   [
-    'several at once, all told',
+    'a set of files with several errors',
     { 'charts/three.yaml': 'servers: x\nquorum: y\n', 'charts/two.yaml': 'a: b\n' },
     /^charts\/three\.yaml:1:10: .*\ncharts\/three\.yaml:2:9: .*\ncharts\/two\.yaml:1:1: .*\n$/,
   ],
-])('%s is refused, and dist/ stays as it was', (_, files, message) => {
+])('%s is rejected, and dist/ is unchanged', (_, files, message) => {
   const cwd = folderWith(VALID);
   expect(run(['synth'], { cwd }).status).toBe(0);
   writeFileSync(join(cwd, 'dist/extra.txt'), 'mine');
@@ -115,7 +115,7 @@ test.each<[string[], RegExp]>([
     /^'persistence\.snapshots\.size' is unknown; did you mean 'persistence\.size'\?/,
   ],
   [['explain', 'memory.limit'], /^'memory' has no nested keys, got 'limit'\n/],
-])('%j is refused', (words, message) => {
+])('%j is rejected', (words, message) => {
   const cwd = folderWith(VALID);
   const { status, stdout, stderr } = run(words, { cwd });
   expect(stderr).toMatch(message);
@@ -125,7 +125,7 @@ test.each<[string[], RegExp]>([
 });
 
 test.each<[string, string[], RegExp]>([
-  ['a file that is not there', ['synth', 'charts/nine.yaml'], /^charts\/nine\.yaml: there is no such file\n$/],
+  ['a missing file', ['synth', 'charts/nine.yaml'], /^charts\/nine\.yaml: there is no such file\n$/],
   ['a folder', ['client', 'charts/'], /^charts\/: this is a folder\. Pass the files in it: charts\/\*\.yaml\n$/],
   ['a device', ['synth', '/dev/zero'], /^\/dev\/zero: this is not a regular file\n$/],
   [
@@ -133,8 +133,8 @@ test.each<[string, string[], RegExp]>([
     ['synth', '-o', 'charts/one.yaml'],
     /^error: Cannot write the manifests to the folder charts\/one\.yaml: a file with that name exists\n$/,
   ],
-  ['a rehearsal of a file that is not there', ['rehearse', 'nine.yaml'], /^nine\.yaml: there is no such file\n$/],
-])('%s is refused', (_, words, message) => {
+  ['a rehearsal of a missing file', ['rehearse', 'nine.yaml'], /^nine\.yaml: there is no such file\n$/],
+])('%s is rejected', (_, words, message) => {
   const cwd = folderWith(VALID);
   const { status, stderr } = run(words, { cwd });
   expect(stderr).toMatch(message);
@@ -142,7 +142,7 @@ test.each<[string, string[], RegExp]>([
   expect(Object.keys(contents(cwd))).toEqual(['charts/one.yaml']);
 });
 
-test('says so where there is no charts/, or nothing in it', () => {
+test('reports a missing or empty charts/ folder', () => {
   expect(run(['synth'], { cwd: folderWith() }).stderr).toMatch(
     /^error: The folder charts\/ does not exist\. Pass the topology files/,
   );

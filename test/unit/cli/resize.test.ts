@@ -11,7 +11,7 @@ const MANAGED = [
   { manager: 'kube-controller-manager', operation: 'Update', subresource: 'status' },
 ];
 
-/** The StatefulSet of that file as it runs, with a claim for each pod. */
+/** Returns a topology's StatefulSets and PVCs as the API server would list them. */
 function items(text = BEFORE, managedFields: object[] = MANAGED): KubeObject[] {
   const { objects } = topologyManifest(parseTopology('shop.yaml', text));
   return (objects.filter(({ kind }) => kind === 'StatefulSet') as (KubeObject & Record<'spec', never>)[]).flatMap(
@@ -33,7 +33,7 @@ function items(text = BEFORE, managedFields: object[] = MANAGED): KubeObject[] {
   );
 }
 
-/** With other answers to some calls, which are looked for first. */
+/** Returns the kubectl replies for a cluster that accepts every change. */
 const cluster = (more: Answers = {}, there = items()): Answers => ({
   ...more,
   [GET]: { out: JSON.stringify({ items: there }) },
@@ -45,14 +45,14 @@ const cluster = (more: Answers = {}, there = items()): Answers => ({
   ...more,
 });
 
-/** What was asked of the cluster, but for what changes nothing. */
+/** Returns the kubectl calls that change something, excluding dry runs. */
 const done = ({ calls }: StandIn) =>
   calls.map(({ words }) => words.join(' ')).filter((call) => !/^get |^config view|--dry-run=server/.test(call));
 
 const GROW = '{"spec":{"resources":{"requests":{"storage":"16Gi"}}}}';
 
 describe('resize', () => {
-  test('enlarges each claim, and creates the StatefulSet again as it was, by who applied it', async () => {
+  test('enlarges each PVC and recreates the StatefulSet with its original field manager', async () => {
     const standIn = new StandIn(cluster(), { 'shop.yaml': 'memory: 4Gi\npersistence: { size: 16Gi }\n' });
     const { status, stdout, stderr } = await standIn.run('resize', 'shop.yaml', '--yes');
     expect({ status, stderr }).toEqual({ status: 0, stderr: '' });
@@ -68,7 +68,7 @@ describe('resize', () => {
       'delete statefulset shop --cascade=orphan',
       'apply --server-side --force-conflicts --field-manager=argocd-controller -f -',
     ]);
-    // All claims are tried before the first is changed.
+    // All PVC patches are dry-run before the first real change.
     const dry = standIn.calls.map(({ words }) => words.includes('--dry-run=server'));
     expect(dry.slice(0, 5)).toEqual([false, true, true, true, false]);
 
@@ -79,7 +79,7 @@ describe('resize', () => {
     const { labels, annotations } = was?.metadata ?? {};
     expect(metadata).toEqual({ name: 'shop', namespace: 'caches', labels, annotations });
     expect(spec.volumeClaimTemplates[0].spec.resources.requests.storage).toBe('16Gi');
-    // Not the new memory: to apply it is another matter.
+    // The memory change is not applied yet, so no pod restarts.
     expect({ ...spec, volumeClaimTemplates: [] }).toEqual({ ...old, volumeClaimTemplates: [] });
   });
 
@@ -90,7 +90,7 @@ describe('resize', () => {
     expect(done(standIn)).toEqual([]);
   });
 
-  test('with --dry-run only says so', async () => {
+  test('with --dry-run prints the plan and changes nothing', async () => {
     const standIn = new StandIn(cluster(), { 'shop.yaml': 'persistence: { size: 16Gi }\n' });
     const { status, stdout } = await standIn.run('resize', 'shop.yaml', '--dry-run');
     expect(status).toBe(0);
@@ -98,7 +98,7 @@ describe('resize', () => {
     expect(done(standIn)).toEqual([]);
   });
 
-  test('does nothing the second time, and goes on where it was broken off', async () => {
+  test('is idempotent and resumes after an interruption', async () => {
     const file = { 'shop.yaml': 'persistence: { size: 16Gi }\n' };
     const after = items('persistence: { size: 16Gi }\n');
     const again = new StandIn(cluster({}, after), file);
@@ -116,7 +116,7 @@ describe('resize', () => {
     ]);
   });
 
-  test('changes nothing where the API server refuses one claim, and says what to do', async () => {
+  test('changes nothing and prints the fix if the API server rejects one PVC', async () => {
     const refused = {
       err: 'Error from server (Forbidden): only dynamically provisioned pvc can be resized and the storageclass that provisions the pvc must support resize\n',
       code: 1,
@@ -133,10 +133,10 @@ describe('resize', () => {
   });
 
   it.each([
-    ['another class', 'persistence: { size: 8Gi, storageClass: fast }\n', []],
+    ['another storage class', 'persistence: { size: 8Gi, storageClass: fast }\n', []],
     ['a smaller size', 'persistence: { size: 4Gi }\n', []],
     ['--new-volumes', 'persistence: { size: 16Gi }\n', ['--new-volumes']],
-  ])('for %s leaves the claims, and says how each server gets a new one, the last first', async (_, text, words) => {
+  ])('for %s keeps the PVCs and prints the commands to replace them, highest ordinal first', async (_, text, words) => {
     const standIn = new StandIn(cluster(), { 'shop.yaml': text });
     const { status, stdout } = await standIn.run('resize', 'shop.yaml', '--yes', ...words);
     expect(status).toBe(0);
@@ -156,7 +156,7 @@ describe('resize', () => {
     expect(stdout).toContain(`pvc data-shop-0 --wait=false ${place} && kubectl delete pod shop-0 ${place}\n`);
   });
 
-  test('labels claims, and enlarges those of Sentinels with pods of their own', async () => {
+  test('labels PVCs and enlarges those of separate Sentinels', async () => {
     const separate = (size: string) => `sentinels: { separate: { count: 3, size: ${size} } }\n`;
     const file = { 'shop.yaml': `${separate('1Gi')}persistence: { claim: { labels: { backup: daily } } }\n` };
     const standIn = new StandIn(cluster({}, items(separate('100Mi'), [])), file);
@@ -174,7 +174,7 @@ describe('resize', () => {
   const EXISTS = { err: 'Error from server (AlreadyExists): statefulsets.apps "shop" already exists\n', code: 1 };
   it.each<[string, Answers, number, RegExp]>([
     [
-      'is gone when it cannot be created again',
+      'was deleted and cannot be recreated',
       {
         'apply --server-side': { err: 'The connection was refused\n', code: 1 },
         'get statefulset shop': { err: 'NotFound', code: 1 },
@@ -183,13 +183,13 @@ describe('resize', () => {
       /was deleted and could not be recreated: The connection was refused\n.*kubectl apply/,
     ],
     [
-      'is put back as it was by somebody else',
+      'was recreated with the old size by another tool',
       { 'apply --server-side': EXISTS, 'get statefulset shop': { out: JSON.stringify(items()[0]) } },
       1,
       /Give that tool the new manifests, then run resize again/,
     ],
     [
-      'is put back as it is to be',
+      'was recreated with the new size by another tool',
       {
         'apply --server-side': EXISTS,
         'get statefulset shop': { out: JSON.stringify(items('persistence: { size: 16Gi }\n')[0]) },
@@ -197,7 +197,7 @@ describe('resize', () => {
       0,
       /^$/,
     ],
-  ])('says what to do where the StatefulSet %s', async (_, answers, expected, message) => {
+  ])('handles a StatefulSet that %s', async (_, answers, expected, message) => {
     const standIn = new StandIn(cluster(answers), { 'shop.yaml': 'persistence: { size: 16Gi }\n' });
     const { status, stderr } = await standIn.run('resize', 'shop.yaml', '--yes');
     expect(status).toBe(expected);
@@ -205,15 +205,15 @@ describe('resize', () => {
   });
 
   test.each([
-    ['no volumes', 'persistence: none\n', items(), /The servers of 'shop' have no volumes/],
+    ['a topology without volumes', 'persistence: none\n', items(), /The servers of 'shop' have no volumes/],
     [
-      'none before',
+      'a running StatefulSet without volumes',
       'memory: 1Gi\n',
       items('persistence: none\n'),
       /The StatefulSet shop has no volumes yet, .* Run diff to see what to do/,
     ],
-    ['no StatefulSet', 'memory: 1Gi\n', [], /The StatefulSet shop does not exist\. /],
-  ])('refuses where there is %s', async (_, text, there, message) => {
+    ['a missing StatefulSet', 'memory: 1Gi\n', [], /The StatefulSet shop does not exist\. /],
+  ])('fails for %s', async (_, text, there, message) => {
     const standIn = new StandIn(cluster({}, there), { 'shop.yaml': text });
     const { status, stderr } = await standIn.run('resize', 'shop.yaml', '--yes');
     expect(status).toBe(1);

@@ -18,13 +18,13 @@ function synth(options: Parameters<typeof run>[1] = {}): Record<string, string> 
 
 let plain: Record<string, string> | undefined;
 
-/** What all others are compared with. */
+/** Returns the cached output of a run with default options. */
 function reference(): Record<string, string> {
   plain ??= synth();
   return plain;
 }
 
-test('the committed dist/ is what charts/ give', () => {
+test('the committed dist/ matches charts/', () => {
   const output = join(folderWith(), 'out');
   cpSync(join(HOME, 'dist'), output, { recursive: true });
   const before = contents(output);
@@ -38,22 +38,22 @@ test('the committed dist/ is what charts/ give', () => {
 test.each<[string, Parameters<typeof run>[1]]>([
   ['from another folder', { cwd: '/' }],
   ['in another time zone', { env: { TZ: 'Asia/Kathmandu' } }],
-  ['in another language', { env: { LANG: 'tr_TR.UTF-8', LC_ALL: 'tr_TR.UTF-8' } }],
-  ['with other options for node', { env: { NODE_OPTIONS: '--max-old-space-size=512' } }],
-  ['once more', {}],
-])('%s, the same topologies give the same bytes', (_, options) => {
+  ['in another locale', { env: { LANG: 'tr_TR.UTF-8', LC_ALL: 'tr_TR.UTF-8' } }],
+  ['with other Node.js options', { env: { NODE_OPTIONS: '--max-old-space-size=512' } }],
+  ['in a second run', {}],
+])('the output is byte-identical %s', (_, options) => {
   expect(synth(options)).toEqual(reference());
 });
 
-/** Paths of other versions of node, separated by colons. */
+/** Paths of other Node.js executables, separated by colons. */
 const OTHER_NODES = (process.env.OTHER_NODES ?? '').split(':').filter((path) => path !== '');
 
-test.skipIf(OTHER_NODES.length === 0)('the other versions of node named in OTHER_NODES give the same bytes', () => {
+test.skipIf(OTHER_NODES.length === 0)('the output is byte-identical with the Node.js versions in OTHER_NODES', () => {
   const expected = reference();
   for (const node of OTHER_NODES) expect(synth({ node }), node).toEqual(expected);
 });
 
-test.each(TOPOLOGIES)('as a library in an App of cdk8s, %s gives the same bytes', (name) => {
+test.each(TOPOLOGIES)('the output for %s is byte-identical with the library in a cdk8s app', (name) => {
   const file = join(HOME, `charts/${name}.yaml`);
   const { props } = parseTopology(file, readFileSync(file, 'utf8'));
   const chart = new Chart(new App(), 'any', { namespace: props.namespace });
@@ -64,7 +64,10 @@ test.each(TOPOLOGIES)('as a library in an App of cdk8s, %s gives the same bytes'
   expect(documents(Yaml.stringify(...chart.toJson()))).toEqual(documents(Buffer.from(written, 'latin1').toString()));
 });
 
-/** A project of its own, for the command of cdk8s writes into the folder it is called in. */
+/**
+ * Creates a temporary project with this repository's cdk8s.yaml, build and topologies, and a function that runs the
+ * cdk8s CLI there.
+ */
 function project(): { cwd: string; cdk8s: (...words: string[]) => string } {
   const cwd = folderWith();
   cpSync(join(HOME, 'cdk8s.yaml'), join(cwd, 'cdk8s.yaml'));
@@ -78,14 +81,14 @@ function project(): { cwd: string; cdk8s: (...words: string[]) => string } {
   return { cwd, cdk8s };
 }
 
-test('`cdk8s synth` gives the same bytes in dist/', () => {
+test('`cdk8s synth` writes byte-identical output to dist/', () => {
   const { cwd, cdk8s } = project();
   cdk8s('synth');
   expect(contents(join(cwd, 'dist'))).toEqual(reference());
   expect(contents(join(cwd, 'build/synth'))).toEqual(reference());
 });
 
-test('`cdk8s synth` of a faulty topology fails, and leaves dist/ as it was', { tags: 'long' }, () => {
+test('`cdk8s synth` fails for an invalid topology and leaves dist/ unchanged', { tags: 'long' }, () => {
   const { cwd, cdk8s } = project();
   cdk8s('synth');
   writeFileSync(join(cwd, 'charts/cache.yaml'), 'servers: 2\n');
@@ -93,7 +96,7 @@ test('`cdk8s synth` of a faulty topology fails, and leaves dist/ as it was', { t
   expect(contents(join(cwd, 'dist'))).toEqual(reference());
 });
 
-test('`cdk8s synth --output` writes only where it says', { tags: 'long' }, () => {
+test('`cdk8s synth --output` writes only to that folder', { tags: 'long' }, () => {
   const { cwd, cdk8s } = project();
   cdk8s('synth', '--output', 'elsewhere');
   expect(contents(join(cwd, 'elsewhere'))).toEqual(reference());

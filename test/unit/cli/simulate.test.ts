@@ -3,7 +3,7 @@ import { folderWith, run } from './command.js';
 
 const KILLED = ['--fault', 'master killed'];
 
-it('tells what a fault comes to, and why', () => {
+it('prints the result of a fault with an explanation', () => {
   const { status, stdout, stderr } = run(['simulate', 'strict', ...KILLED, '--seeds', '1..3']);
   expect({ status, stderr }).toEqual({ status: 0, stderr: '' });
   expect(stdout).toMatch(/^strict: strict, 3 servers, /);
@@ -39,18 +39,18 @@ it('compares a file with a profile, as JSON', { tags: 'long' }, () => {
   expect(quick?.gap.median).toBeLessThan(strict?.gap.median as number);
 });
 
-it('tells one run event by event, always the same', () => {
+it('--explain prints the events of one run deterministically', () => {
   const words = ['simulate', 'strict', ...KILLED, '--explain', '5'];
   const { stdout } = run(words);
   expect(stdout).toMatch(/FAULT +kills the server of pod 0/);
   expect(run(words).stdout).toBe(stdout);
 });
 
-it('lists its faults', () => {
+it('--list prints the faults', () => {
   expect(run(['simulate', '--list']).stdout).toMatch(/^node of the master crashes +the master's node loses power/m);
 });
 
-describe('refuses', () => {
+describe('rejects', () => {
   it.each([
     [[], 'simulate needs a topology: a file, or strict, durable, default or cache'],
     [
@@ -78,7 +78,7 @@ describe('refuses', () => {
     expect(stderr).toContain(message);
   });
 
-  it('a file with a mistake, as validate does', () => {
+  it('an invalid file, as validate does', () => {
     const folder = folderWith({ 'odd.yaml': 'servers: 4\n' });
     const { status, stderr } = run(['simulate', 'odd.yaml'], { cwd: folder });
     expect(status).toBe(1);

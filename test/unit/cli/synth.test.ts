@@ -6,7 +6,7 @@ import { contents, folderWith, HOME, run } from './command.js';
 
 const VALID = { 'charts/one.yaml': 'memory: 1Gi\n', 'charts/two.yaml': 'profile: cache\n' };
 
-test('writes a folder for each topology of charts/, named after it, with the programs in a file of their own', () => {
+test('writes a folder for each topology in charts/, with the programs in a separate file', () => {
   const cwd = folderWith({ ...VALID, 'charts/three.yml': 'name: drei\n', 'charts/notes.md': 'not a topology' });
   const { status, stdout, stderr } = run(['synth'], { cwd });
   expect({ status, stderr }).toEqual({ status: 0, stderr: '' });
@@ -14,7 +14,7 @@ test('writes a folder for each topology of charts/, named after it, with the pro
   expect(stdout).toBe('dist/one new\ndist/drei new\ndist/two new\n');
   const files = contents(join(cwd, 'dist/one'));
   expect(Object.keys(files)).toEqual(['one.k8s.yaml', 'one.programs.k8s.yaml']);
-  // What a person reviews has no line that nobody reads.
+  // The file that users review contains no bundled code.
   expect(Math.max(...(files['one.k8s.yaml'] ?? '').split('\n').map((line) => line.length))).toBeLessThan(500);
   for (const text of Object.values(files)) {
     const documents = parseAllDocuments(text, { version: '1.1' });
@@ -22,7 +22,7 @@ test('writes a folder for each topology of charts/, named after it, with the pro
   }
 });
 
-test('says which images are out of date on the day, and writes the same manifest on any', () => {
+test('warns about outdated images, and writes the same manifest on any date', () => {
   const cwd = folderWith({ 'charts/old.yaml': 'engine: { redis: "8.0" }\n' });
   const on = (day: string) => ({ cwd, env: { SOURCE_DATE_EPOCH: `${Date.parse(day) / 1000}` } });
   expect(run(['synth'], on('2026-12-01'))).toMatchObject({ status: 0, stdout: 'dist/old new\n', stderr: '' });
@@ -34,7 +34,7 @@ test('says which images are out of date on the day, and writes the same manifest
   expect(run(['charts/old.yaml', '--stdout'], on('2026-12-02')).stderr).toBe(stderr);
 });
 
-test('says which files changed, and touches only those', () => {
+test('reports which topologies changed', () => {
   const cwd = folderWith(VALID);
   run(['synth'], { cwd });
   writeFileSync(join(cwd, 'charts/two.yaml'), 'profile: strict\n');
@@ -42,7 +42,7 @@ test('says which files changed, and touches only those', () => {
   expect(stdout).toBe('dist/one unchanged\ndist/two changed\n');
 });
 
-test('removes the folder of a topology that is gone, and nothing that somebody else put there', () => {
+test('removes the folder of a deleted topology, and keeps files that it did not write', () => {
   const cwd = folderWith({
     ...VALID,
     'dist/kustomization.yaml': 'resources: []\n',
@@ -64,7 +64,7 @@ test('removes the folder of a topology that is gone, and nothing that somebody e
 const RENAMED = { 'charts/one.yaml': 'memory: 1Gi\n', 'charts/two.yaml': 'memory: 1Gi\n' };
 
 test.each([[], ['--format', 'kustomize'], ['--format', 'helm'], ['--split']])(
-  'a renamed file is refused where it would empty a topology: %j %j',
+  'refuses a file rename that would replace a topology with an empty one: %j %j',
   (...form) => {
     const cwd = folderWith(RENAMED);
     const synth = () => run(['synth', ...form], { cwd });
@@ -76,12 +76,12 @@ test.each([[], ['--format', 'kustomize'], ['--format', 'helm'], ['--split']])(
     expect(status).toBe(1);
     expect(stderr).toMatch(new RegExp(`^error: ${path} would be removed while charts/shop.yaml is new\\.`));
     expect(contents(join(cwd, 'dist'))).toEqual(before);
-    // The one way out that it names.
+    // The first suggested fix keeps the topology.
     expect(stderr).toContain("set 'name: two' in charts/shop.yaml");
     writeFileSync(join(cwd, 'charts/shop.yaml'), 'memory: 1Gi\nname: two\n');
     expect(synth()).toMatchObject({ status: 0, stderr: '' });
     expect(contents(join(cwd, 'dist'))).toEqual(before);
-    // And the other.
+    // The second one replaces it.
     expect(stderr).toContain(`delete ${path} and run synth again`);
     writeFileSync(join(cwd, 'charts/shop.yaml'), 'memory: 1Gi\n');
     rmSync(join(cwd, path), { recursive: true });
@@ -89,7 +89,7 @@ test.each([[], ['--format', 'kustomize'], ['--format', 'helm'], ['--split']])(
   },
 );
 
-test('a topology with volumes does not go without a word', () => {
+test('warns when a topology with volumes is removed', () => {
   const cwd = folderWith(RENAMED);
   run(['synth'], { cwd });
   rmSync(join(cwd, 'charts/two.yaml'));
@@ -100,7 +100,7 @@ test('a topology with volumes does not go without a word', () => {
   );
 });
 
-test('with files named, writes those and leaves all others alone', () => {
+test('with file arguments, writes only those topologies', () => {
   const cwd = folderWith(VALID);
   run(['synth'], { cwd });
   const { stdout } = run(['synth', 'charts/one.yaml'], { cwd });
@@ -109,7 +109,7 @@ test('with files named, writes those and leaves all others alone', () => {
 });
 
 test.each([['-o', 'out/put'], ['--output', 'out/put'], ['--output=out/put']])(
-  'writes to the folder of %s %s',
+  'writes to the folder given by %s %s',
   (...words) => {
     const cwd = folderWith({ 'one.yaml': 'memory: 1Gi\n' });
     expect(run(['synth', 'one.yaml', ...words], { cwd }).status).toBe(0);
@@ -118,25 +118,25 @@ test.each([['-o', 'out/put'], ['--output', 'out/put'], ['--output=out/put']])(
   },
 );
 
-test('the command may be left out before a file', () => {
+test('synth is the default command for a file argument', () => {
   const cwd = folderWith({ 'one.yaml': 'memory: 1Gi\n' });
   expect(run(['one.yaml'], { cwd }).stdout).toBe('dist/one new\n');
 });
 
-test('a folder behind a symbolic link is written to, and the link stays', () => {
+test('writes through a symbolic link to the output folder', () => {
   const cwd = folderWith({ ...VALID, 'real/keep.txt': '' });
   symlinkSync('real', join(cwd, 'dist'));
   expect(run(['synth'], { cwd }).status).toBe(0);
   expect(readdirSync(join(cwd, 'real')).sort()).toEqual(['keep.txt', 'one', 'two']);
 });
 
-test('what a killed run left behind does not disturb the next, which clears it away', () => {
+test('removes the staging folder of a killed run', () => {
   const cwd = folderWith({ ...VALID, 'dist/.synth-999999999-abcdef/one.k8s.yaml': 'half a fi' });
   expect(run(['synth'], { cwd }).status).toBe(0);
   expect(readdirSync(join(cwd, 'dist')).sort()).toEqual(['one', 'two']);
 });
 
-test('a topology named like one that another makes objects of is refused, with both named', () => {
+test('rejects two topologies whose object names collide, and names both', () => {
   const separate = 'sentinels: { separate: { count: 3 } }\n';
   const files = ['charts/x.yaml', 'charts/x-sentinel.yaml'];
   const cwd = folderWith({ [files[0] ?? '']: separate, [files[1] ?? '']: 'memory: 1Gi\n' });
@@ -151,7 +151,7 @@ test('a topology named like one that another makes objects of is refused, with b
   expect(run(['synth'], { cwd: apart })).toMatchObject({ status: 0, stderr: '' });
 });
 
-test('a TypeScript chart is refused as an operand', () => {
+test('rejects a TypeScript chart as an argument', () => {
   const { status, stderr } = run(['synth', 'charts/application.ts', '-o', folderWith()]);
   expect(status).toBe(1);
   expect(stderr).toMatch(/^charts\/application\.ts: this command reads YAML topologies only\./);
@@ -167,7 +167,7 @@ test('the manifests of a TypeScript chart in charts/ are neither removed nor rep
   expect(run(['diff'], { cwd })).toEqual({ status: 0, stdout: 'one: no change\n', stderr: '' });
 });
 
-test.runIf(process.getuid?.() !== 0)('a folder that may not be written to is named', () => {
+test.runIf(process.getuid?.() !== 0)('reports an output folder that is not writable', () => {
   const cwd = folderWith(VALID);
   mkdirSync(join(cwd, 'dist'));
   chmodSync(join(cwd, 'dist'), 0o500);
@@ -176,7 +176,7 @@ test.runIf(process.getuid?.() !== 0)('a folder that may not be written to is nam
   expect(stderr).toContain('dist');
 });
 
-test('needs nothing of the folder it is called from', () => {
+test('works from any working directory', () => {
   const cwd = folderWith();
   const { status } = run(['synth', join(HOME, 'charts/cache.yaml'), '-o', join(cwd, 'out')], { cwd });
   expect(status).toBe(0);
@@ -198,7 +198,7 @@ test.each([
   expect(changed).toEqual({ files: [{ name: 'one', path: 'dist/one', change: 'changed' }] });
 });
 
-test('what a folder has no more use for goes, and the folder of a topology that is gone; what is not ours stays', () => {
+test('removes obsolete generated files and folders, and keeps other files', () => {
   const cwd = folderWith({ ...VALID, 'dist/one/values-of-ours.yaml': 'name: shop\n' });
   run(['synth', '--format', 'helm', '--split'], { cwd });
   const configs = () => readdirSync(join(cwd, 'dist/one/templates')).filter((file) => file.includes('-config-'));
@@ -221,7 +221,7 @@ test('what a folder has no more use for goes, and the folder of a topology that 
 test.each([
   ['--split', '--split writes several files'],
   ['--format=helm', '--format helm writes several files'],
-])('%s is refused with --stdout, and the message says what to give instead', (word, reason) => {
+])('%s is rejected with --stdout, and the error suggests --output', (word, reason) => {
   const cwd = folderWith(VALID);
   const { status, stderr } = run(['synth', word, '--stdout'], { cwd });
   expect(status).toBe(64);

@@ -3,11 +3,11 @@ import { expect, test } from 'vitest';
 import { parseAllDocuments } from 'yaml';
 import { encode } from '../../../src/cli/shared/yaml.js';
 
-/** Each would be something else than this text if it stood there as it is. */
+/** Strings that a YAML parser could read as another type or with different content. */
 const MISREAD = [
   ...['', ' ', '~', 'null', 'y', 'No', 'yes', 'on', 'OFF', 'true', 'False'],
   ...['0', '1', '-1', '1.5', '.5', '1.', '1e3', '1E5', '0x1F', '017', '0o17', '0b11', '1_000', '12:30', '12:30:45'],
-  // Numbers to Go alone.
+  // Go parses these as numbers.
   ...['9e_1', '9E0_', '+_1', '0o_7'],
   ...['2026-01-01', '.inf', '.nan', '-', '- a', '? b', ': c', 'a: b', 'a:', 'a #b', '#b', '*x', '&x', '!x', '%x', '@x'],
   ...[
@@ -33,7 +33,7 @@ const MISREAD = [
 const data = Object.fromEntries(MISREAD.map((text, i) => [`k${i}`, text]));
 const CONFIG_MAP = { apiVersion: 'v1', kind: 'ConfigMap', metadata: { name: 'texts' }, data };
 
-test('a reader of YAML 1.1 finds every text as it was, as a value, in a list and as a key', () => {
+test('a YAML 1.1 parser reads every string back unchanged as a value, list item and key', () => {
   const objects = [CONFIG_MAP, { list: MISREAD }, Object.fromEntries(MISREAD.map((text) => [text, text]))];
   const documents = parseAllDocuments(encode(objects).toString(), { version: '1.1' });
   expect(documents.map((document) => document.toJS())).toEqual(objects);
@@ -41,7 +41,7 @@ test('a reader of YAML 1.1 finds every text as it was, as a value, in a list and
 
 const hasKubectl = spawnSync('kubectl', ['version', '--client']).status === 0;
 
-test.skipIf(!hasKubectl)('kubectl finds every text as it was', () => {
+test.skipIf(!hasKubectl)('kubectl reads every string back unchanged', () => {
   const { stdout, stderr } = spawnSync('kubectl', ['label', '--local', '-f', '-', 'read=true', '-o', 'json'], {
     input: encode([CONFIG_MAP]),
     encoding: 'utf8',
@@ -50,7 +50,7 @@ test.skipIf(!hasKubectl)('kubectl finds every text as it was', () => {
   expect(JSON.parse(stdout).data).toEqual(data);
 });
 
-test('what needs no quotes has none, programs are blocks, and no line is folded', () => {
+test('quotes only when needed, writes scripts as blocks, and folds no lines', () => {
   const shared = { cpu: '50m' };
   const long = 'word '.repeat(60).trim();
   const object = { a: ['1abc', '10.0.0.1', '5Gi', '1-2'], long, script: 'if x\n  y\n', one: shared, two: shared };

@@ -19,7 +19,7 @@ function configOf(props: RedisSentinelProps): string {
     .find(({ data }) => 'haproxy.cfg' in data).data['haproxy.cfg'];
 }
 
-/** The lines of a section, its first one included. */
+/** Returns the trimmed lines of a section of haproxy.cfg. */
 function section(name: string, from = config): string[] {
   const found = from.split('\n\n').find((text) => text.startsWith(`${name}\n`)) ?? '';
   return found
@@ -28,11 +28,11 @@ function section(name: string, from = config): string[] {
     .map((line) => line.trim());
 }
 
-/** The line that begins with a word. */
+/** Returns the value of a directive's first occurrence. */
 const value = (word: string, from = config) => new RegExp(`^ *${word} (.*)$`, 'm').exec(from)?.[1];
 
-describe('a topology without further access', () => {
-  test('has no proxies, and nobody but clients and members is let in', () => {
+describe('a topology without the access prop', () => {
+  test('has no proxies and no NetworkPolicy rule for them', () => {
     const { all, cache } = synth();
     expect(all('Deployment')).toEqual([]);
     expect(cache.masterAddress ?? cache.readAddress ?? cache.proxies).toBeUndefined();
@@ -40,13 +40,13 @@ describe('a topology without further access', () => {
     expect(JSON.stringify(all('NetworkPolicy'))).not.toContain('proxy');
   });
 
-  test('is the same with `false` for both', () => {
+  test('is the same as one with master and read set to false', () => {
     expect(synth({ access: { master: false, read: false } }).objects).toEqual(synth().objects);
   });
 });
 
 describe('the Services', () => {
-  test('have these names, and lead to the proxies', () => {
+  test('have the expected names and route to the proxies', () => {
     const selector = { ...spec.selector.matchLabels };
     expect(manifest.one('Service', 'cache-master').spec).toEqual({
       selector,
@@ -59,7 +59,7 @@ describe('the Services', () => {
     expect(manifest.cache).toMatchObject({ masterAddress: 'cache-master:6379', readAddress: 'cache-read:6379' });
   });
 
-  test('are there one by one', () => {
+  test('can be enabled separately', () => {
     const names = (props: RedisSentinelProps) =>
       synth(props)
         .all('Service')
@@ -69,7 +69,7 @@ describe('the Services', () => {
     expect(names({ access: { read: {} } })).toEqual(['cache-read']);
   });
 
-  test('in front of the Sentinels may have annotations, and need no proxy', () => {
+  test('for the Sentinels accept annotations and need no proxy', () => {
     const { one, all } = synth({ access: { sentinel: { annotations: { a: 'b' } } } });
     expect(one('Service', 'cache-sentinel')).toMatchObject({
       metadata: { annotations: { a: 'b' } },
@@ -80,7 +80,7 @@ describe('the Services', () => {
 });
 
 describe('the proxies', () => {
-  test('are two, replaced one by one after another is there, and evicted one at a time', () => {
+  test('default to two replicas, roll with a surge pod, and are evicted one at a time', () => {
     expect(spec.replicas).toBe(2);
     expect(spec.strategy).toEqual({ type: 'RollingUpdate', rollingUpdate: { maxUnavailable: 0, maxSurge: 1 } });
     expect(manifest.one('PodDisruptionBudget', 'cache-proxy').spec).toEqual({
@@ -90,17 +90,17 @@ describe('the proxies', () => {
     });
   });
 
-  test('are as many as is said in either place', () => {
+  test('take the replica count from either the master or the read option', () => {
     const replicas = (access: RedisSentinelProps['access']) => synth({ access }).one('Deployment').spec.replicas;
     expect(replicas({ master: { replicas: 3 }, read: true })).toBe(3);
     expect(replicas({ master: true, read: { replicas: 4 } })).toBe(4);
   });
 
-  // With as many nodes as proxies, none would be left for the one that is to take the place of another.
+  // Required anti-affinity would block the surge pod of a rolling update if every node already has a proxy.
   test.each([
     [Spread.REQUIRED, 'DoNotSchedule'],
     [Spread.PREFERRED, 'ScheduleAnyway'],
-  ])('keep apart by nodes, each revision by itself: %s', (spread, whenUnsatisfiable) => {
+  ])('are spread across nodes, separately for each revision: %s', (spread, whenUnsatisfiable) => {
     const { affinity, topologySpreadConstraints } = synth({ ...BOTH, spread }).one('Deployment').spec.template.spec;
     expect(topologySpreadConstraints[0]).toEqual({
       maxSkew: 1,
@@ -114,7 +114,7 @@ describe('the proxies', () => {
     expect(affinity.podAntiAffinity.preferredDuringSchedulingIgnoredDuringExecution).toHaveLength(1);
   });
 
-  test('are rolled by another configuration', () => {
+  test('are rolled when their configuration changes', () => {
     const name = (props: RedisSentinelProps) =>
       synth(props).one('Deployment').spec.template.spec.volumes[0].configMap.name;
     expect(name({ ...BOTH, servers: 5 })).not.toBe(name(BOTH));
@@ -132,18 +132,18 @@ describe('the proxies', () => {
     ).toBe(IMAGES.haproxy.replace('docker.io', 'mirror.example'));
   });
 
-  test('stop softly: they take connections for a while, then keep those that are open, all within the grace', () => {
+  test('drain connections within the termination grace period', () => {
     const [, , stay, leave] = haproxy.lifecycle.preStop.exec.command.map(Number);
     const hardStop = Number.parseInt(value('hard-stop-after') ?? '', 10);
     expect(pod.terminationGracePeriodSeconds).toBe(60);
     expect(stay).toBeGreaterThanOrEqual(5);
     expect(stay + hardStop).toBeLessThan(stay + leave);
     expect(stay + leave).toBeLessThan(60);
-    // Before an old one goes, the nodes have heard of the new one.
+    // Endpoints must have time to include a new proxy before an old one stops.
     expect(spec.minReadySeconds).toBeGreaterThanOrEqual(5);
   });
 
-  test('are started when they have found a server, and stay ready whatever becomes of the servers', () => {
+  test('finish starting once they find a server, and stay ready regardless of the servers', () => {
     expect(haproxy.startupProbe.httpGet.path).toBe('/startedz');
     for (const probe of [haproxy.readinessProbe, haproxy.livenessProbe]) expect(probe.httpGet.path).toBe('/livez');
     for (const { port } of [haproxy.startupProbe, haproxy.readinessProbe, haproxy.livenessProbe].map(
@@ -154,7 +154,7 @@ describe('the proxies', () => {
   });
 });
 
-test('every port that the proxies use of a server is one of its Service', () => {
+test("each server's Service exposes every port that the proxies use", () => {
   const [, checked] = /default-server check port ([0-9]+)/.exec(config) ?? [];
   const used = new Set([...config.matchAll(/^ *server .*:([0-9]+)/gm)].map(([, port]) => Number(port)));
   expect([...used, Number(checked)]).toEqual([6379, 8379]);
@@ -168,7 +168,7 @@ describe('haproxy.cfg', () => {
   const servers = (backend: string, from = config) =>
     section(`backend ${backend}`, from).filter((line) => line.startsWith('server '));
 
-  test('asks the agent of each server for its role', () => {
+  test("checks each server's role through its agent", () => {
     expect(section('backend master')).toContain('option httpchk GET /readyz?of=master');
     expect(section('backend read')).toContain('option httpchk GET /readyz?of=replica');
     expect(servers('last')).toEqual([0, 1, 2].map((i) => `server cache-${i} "\${SERVER_${i}}:6379"`));
@@ -177,17 +177,17 @@ describe('haproxy.cfg', () => {
       expect(checks).toContain('check port 8379');
       expect(checks).toContain('on-marked-down shutdown-sessions');
       expect(checks).toContain('init-addr none');
-      // Else a server that stands in for another one, whose name it has, would never get an address.
+      // A backup entry has the same host name as its primary entry, and would otherwise never get an address.
       expect(checks).toContain('resolve-opts allow-dup-ip');
     }
   });
 
-  test('leads to who was master by its agent for as long as a kubelet lets that one wait, and away once another is', () => {
+  test('keeps routing to the last master while its agent restarts, until another master appears', () => {
     expect(section('backend last')).toContain('option httpchk GET /readyz?of=master&unsure=404');
     const [, everyMs, failures] = /fastinter (\d+)ms .* fall (\d+) /.exec(section('backend last').join('\n')) ?? [];
     const [, answerMs] = /^timeout check (\d+)ms$/m.exec(section('backend last').join('\n')) ?? [];
     expect(Number(answerMs)).toBeGreaterThan(PATIENT_HOLD_MS);
-    // The longest back-off.
+    // The kubelet's restart back-off is at most five minutes.
     expect(Number(everyMs) * Number(failures)).toBeGreaterThan(5 * 60_000);
     expect(servers('master')).toEqual([
       ...[0, 1, 2].map((i) => `server cache-${i} "\${SERVER_${i}}:6379" on-marked-up shutdown-backup-sessions`),
@@ -197,7 +197,7 @@ describe('haproxy.cfg', () => {
     expect(config).not.toMatch(/default_backend last/);
   });
 
-  test('names every server in an environment variable, by the Service of its pod', () => {
+  test("takes each server's Service name from an environment variable", () => {
     const { env } = haproxy;
     for (const name of new Set([...config.matchAll(/\$\{(\w+)\}/g)].map(([, name]) => name))) {
       expect(env.map((one: PlainObject) => one.name)).toContain(name);
@@ -205,7 +205,7 @@ describe('haproxy.cfg', () => {
     expect(env).toContainEqual({ name: 'SERVER_2', value: 'cache-2.$(NAMESPACE).svc.cluster.local.' });
   });
 
-  test('leads readers to the master where there is no replica, and away from it when there is one again', () => {
+  test('routes reads to the master only while there is no replica', () => {
     expect(
       servers('read')
         .slice(0, 3)
@@ -219,12 +219,12 @@ describe('haproxy.cfg', () => {
     expect(configOf({ access: { master: true } })).not.toMatch(/backend read|of=replica/);
   });
 
-  test('lets a client be silent for as long as it likes, and notices one that is gone', () => {
+  test('allows idle clients and detects dead connections with TCP keepalive', () => {
     for (const side of ['client', 'server']) expect(value(`timeout ${side}`)).toBe('24d');
     for (const side of ['cli', 'srv']) expect(value(`${side}tcpka-idle`)).toBe('60s');
   });
 
-  test('drops no address when DNS does not answer', () => {
+  test('keeps addresses if DNS fails', () => {
     const lines = section('resolvers cluster');
     for (const answer of ['nx', 'timeout', 'refused', 'other']) expect(lines).toContain(`hold ${answer} 24d`);
   });
@@ -233,14 +233,14 @@ describe('haproxy.cfg', () => {
     expect(section('resolvers cluster').join()).not.toContain('hold obsolete');
   });
 
-  // A server whose node is gone fails after 500 ms, then every 400 ms.
+  // If a server's node is gone, its check fails after 500 ms and then every 400 ms.
   test.each([
     [1, 3],
     [2, 5],
     [3, 7],
     [10, 7],
   ])(
-    'leaves a server whose agent is away alone for about downAfter, %i s, and 3 s at most: %i failures',
+    'tolerates an unreachable agent for about downAfter (%i s), but at most 3 s: %i failures',
     (downAfter, failures) => {
       const failover = { downAfter: Duration.seconds(downAfter), tiltPeriod: Duration.seconds(Math.max(downAfter, 3)) };
       expect(configOf({ ...BOTH, failover })).toContain(` fastinter 300ms downinter 100ms fall ${failures} rise 1 `);
@@ -250,13 +250,13 @@ describe('haproxy.cfg', () => {
   test.each([
     ['128Mi', 2457],
     ['64Mi', 819],
-  ])('takes as many clients as there is memory for: %s', (memory, clients) => {
+  ])('derives maxconn from the memory limit: %s', (memory, clients) => {
     const from = configOf({
       access: { master: true },
       resources: { proxy: { memory: Size.mebibytes(Number.parseInt(memory, 10)) } },
     });
     expect(Number(value('maxconn', section('frontend to-master', from).join('\n')))).toBe(clients);
-    // Else a check of liveness would wait for a client to go.
+    // The global limit leaves room for probes when the frontend is full.
     expect(Number(value('maxconn', section('global', from).join('\n')))).toBeGreaterThan(clients);
   });
 
@@ -281,13 +281,13 @@ describe('the NetworkPolicies', () => {
   };
   const ports = (...numbers: number[]) => numbers.map((port) => ({ protocol: 'TCP', port }));
 
-  test('let the proxies in to servers and agents, and not to Sentinels', () => {
+  test('allow the proxies to reach servers and agents, but not Sentinels', () => {
     const { ingress } = policy('cache');
     const open = ingress.filter(({ from }: PlainObject) => JSON.stringify(from).includes('"proxy"'));
     expect(open.flatMap((rule: PlainObject) => rule.ports)).toEqual(ports(6379, 8379));
   });
 
-  test('let clients in to the proxies as to the servers, who collects metrics to their status, and the proxies to no more', () => {
+  test("admit clients and metrics scrapers to the proxies, and restrict the proxies' egress", () => {
     const network = Network.clients({ namespaces: ['shop'], metrics: { namespaces: ['monitoring'] } });
     const { ingress, egress, podSelector } = policy('cache-proxy', { ...BOTH, network });
     const toServers = policy('cache', { ...BOTH, network }).ingress[0].from;
@@ -301,7 +301,7 @@ describe('the NetworkPolicies', () => {
     expect(egress).toHaveLength(2);
   });
 
-  test('let everybody in to the proxies where the network is open', () => {
+  test('allow all ingress to the proxies if the network is open', () => {
     expect(policy('cache-proxy', { ...BOTH, network: Network.open() }).ingress[0].from).toBeUndefined();
     expect(synth({ ...BOTH, network: Network.none() }).all('NetworkPolicy')).toEqual([]);
   });

@@ -10,7 +10,7 @@ const IMAGE = 'registry.example/shop:1';
 const LABEL = { 'redis-sentinel.cdk8s.io/client-cache': 'true' };
 
 describe('bind', () => {
-  test('gives a workload addresses, master name, password file and the label that lets it in', () => {
+  test('gives a workload the addresses, master name, password file and client label', () => {
     const { chart, cache } = setup();
     const shop = deployment(chart);
     cache.bind(shop);
@@ -45,7 +45,7 @@ describe('bind', () => {
     expect(latest?.initContainers?.[0].restartPolicy).toBe(sidecar ? 'Always' : undefined);
   });
 
-  test('takes every kind of workload', () => {
+  test('accepts Pods and CronJobs', () => {
     const { chart, cache } = setup();
     cache.bind(new Pod(chart, 'pod', { containers: [{ image: IMAGE }] }));
     cache.bind(new CronJob(chart, 'cron', { schedule: Cron.daily(), containers: [{ image: IMAGE }] }));
@@ -53,7 +53,7 @@ describe('bind', () => {
     expect(manifest(chart, 'CronJob').spec.jobTemplate.spec.template.metadata.labels).toMatchObject(LABEL);
   });
 
-  test('takes a container by itself, for a pod that gets the labels another way', () => {
+  test('accepts a single container, whose pod gets the client labels separately', () => {
     const { chart, cache } = setup();
     const container = new Container({ image: IMAGE });
     cache.bind(container);
@@ -76,7 +76,7 @@ describe('bind', () => {
     expect(volumes).toHaveLength(1);
   });
 
-  test('mounts no password where there is none, and another where the Sentinels have their own', () => {
+  test('mounts no password without auth, and a second one if the Sentinels have their own', () => {
     const { chart } = setup();
     const own = Auth.fromSecret(undefined, { sentinels: SentinelAuth.fromSecret('others') });
     const shop = deployment(chart);
@@ -95,7 +95,7 @@ describe('bind', () => {
     expect(volumes.map(({ secret }: PlainObject) => secret.secretName)).toEqual(['own-auth', 'others']);
   });
 
-  test('lets one application use two topologies, told apart by a prefix', () => {
+  test('lets one application use two topologies with different prefixes', () => {
     const { chart, cache } = setup();
     const sessions = new RedisSentinel(chart, 'sessions', { name: 'sessions' });
     const shop = deployment(chart);
@@ -109,7 +109,7 @@ describe('bind', () => {
     expect(Object.keys(metadata.labels)).toContain('redis-sentinel.cdk8s.io/client-sessions');
   });
 
-  test('puts the password into the environment only when asked to, and then from the Secret', () => {
+  test('sets the password variable from the Secret on request', () => {
     const { chart, cache } = setup();
     const shop = deployment(chart);
     cache.bind(shop, { passwordInEnvironment: true });
@@ -120,7 +120,7 @@ describe('bind', () => {
     });
   });
 
-  test('refuses a workload of another namespace, which cannot mount the Secret, unless given a copy of it', () => {
+  test('rejects a workload in another namespace unless it is given a copy of the Secret', () => {
     const { chart, cache } = setup();
     const shop = deployment(chart, 'shop');
     expect(() => cache.bind(shop)).toThrow(
@@ -131,7 +131,7 @@ describe('bind', () => {
     expect(volume.secret.secretName).toBe('cache-copy');
   });
 
-  test('refuses a workload without the container, and says which it has', () => {
+  test("rejects an unknown container name and lists the workload's containers", () => {
     const { chart, cache } = setup();
     expect(() => cache.bind(deployment(chart), { container: 'worker' })).toThrow(
       "'bind' must be given a workload with the container 'worker', but 'chart/shop' has 'main'",

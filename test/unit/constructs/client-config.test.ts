@@ -16,8 +16,8 @@ const SETTINGS = {
   auth: Auth.fromSecret(),
 };
 
-describe('what clients are told', () => {
-  test('names each Sentinel in full, in the three forms that applications ask for', () => {
+describe('the client ConfigMap', () => {
+  test("lists the Sentinels' fully qualified names in three formats", () => {
     const { data, metadata } = synth({ namespace: 'caches' }).one('ConfigMap', 'cache-client');
     const hosts = [0, 1, 2].map((ordinal) => `cache-${ordinal}.caches.svc.cluster.local`);
     expect(metadata.namespace).toBe('caches');
@@ -26,7 +26,7 @@ describe('what clients are told', () => {
     expect(JSON.parse(data.REDIS_SENTINEL_NODES)).toEqual(hosts.map((host) => ({ host, port: 26379 })));
   });
 
-  test('has everything else that a client must know, and no password', () => {
+  test('has all other connection settings, but no password', () => {
     expect(synth().one('ConfigMap', 'cache-client').data).toEqual({
       REDIS_SENTINELS: 'cache-0:26379,cache-1:26379,cache-2:26379',
       REDIS_SENTINELS_JSON: '["cache-0:26379","cache-1:26379","cache-2:26379"]',
@@ -47,7 +47,7 @@ describe('what clients are told', () => {
   test.each([
     ['none', Auth.none(), []],
     [
-      'the servers’',
+      'servers only',
       Auth.fromSecret('a', { sentinels: SentinelAuth.none() }),
       ['REDIS_SECRET=a', 'REDIS_SECRET_KEY=password'],
     ],
@@ -56,7 +56,7 @@ describe('what clients are told', () => {
       Auth.fromSecret('a', { sentinels: SentinelAuth.fromSecret('b', { key: 'k' }) }),
       ['REDIS_SECRET=a', 'REDIS_SECRET_KEY=password', 'REDIS_SENTINEL_SECRET=b', 'REDIS_SENTINEL_SECRET_KEY=k'],
     ],
-  ])('names the Secrets that there are: %s', (_, auth, expected) => {
+  ])('names the Secrets in use: %s', (_, auth, expected) => {
     const { data } = synth({ auth }).one('ConfigMap', 'cache-client');
     const named = Object.entries(data).filter(([name]) => /SECRET/.test(name));
     expect(named.map(([name, value]) => `${name}=${value}`)).toEqual(expected);
@@ -68,16 +68,16 @@ describe('what clients are told', () => {
     expect(data.REDIS_SENTINELS).toMatch(/^cache-sentinel-0:26379,/);
   });
 
-  test('is the same as what bind() sets, where both have it', () => {
+  test('has the same Sentinel addresses as bind()', () => {
     const { cache, one } = synth({ namespace: 'caches' });
     expect(cache.sentinelAddresses.join(',')).toBe(one('ConfigMap', 'cache-client').data.REDIS_SENTINELS);
   });
 
-  test('is mounted by no pod of the topology: a change restarts nobody', () => {
+  test("is not mounted by the topology's pods, so a change restarts none of them", () => {
     expect(JSON.stringify(synth().one('StatefulSet').spec)).not.toContain('cache-client');
   });
 
-  test('names the Service that leads to the master where there is one', () => {
+  test('includes the master Service if there is one', () => {
     const { master } = clientFacts({ ...SETTINGS, access: { master: true } });
     expect(master).toBe('cache-master.caches.svc.cluster.local:6379');
     expect(clientFacts({ ...SETTINGS, access: {} }).master).toBe(undefined);

@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { Auth, Network, type RedisSentinelProps, Sentinels } from '../../../src/index.js';
 import { type PlainObject, synth } from './synth.js';
 
-/** A pod, as a policy sees it. */
+/** A pod or external host at one end of a connection. */
 interface Peer {
   readonly labels: Readonly<Record<string, string>>;
   readonly namespace: string;
@@ -20,7 +20,7 @@ const EVERYTHING: RedisSentinelProps = {
 };
 const CLIENT = { 'redis-sentinel.cdk8s.io/client-cache': 'true' };
 
-/** Whoever is not of the topology, and somebody of each of its parts. */
+/** Returns the topology's pods by component, and several peers outside the topology. */
 function peersIn({ objects }: { objects: PlainObject[] }): Record<string, Peer> {
   const parts = objects
     .filter(({ spec }) => spec?.template)
@@ -47,7 +47,7 @@ function selects(selector: PlainObject, labels: Readonly<Record<string, string>>
   );
 }
 
-/** As Kubernetes reads a rule: without peers it is for all. */
+/** Returns whether a NetworkPolicy rule matches a peer. */
 function isFor(rule: PlainObject, side: 'from' | 'to', peer: Peer): boolean {
   if (rule[side] === undefined) return true;
   return rule[side].some(({ podSelector, namespaceSelector, ipBlock }: PlainObject) => {
@@ -60,7 +60,10 @@ function isFor(rule: PlainObject, side: 'from' | 'to', peer: Peer): boolean {
   });
 }
 
-/** What one may open a connection to: `server:6379`. Without a policy of its own a pod is open, and reaches everybody. */
+/**
+ * Returns each `peer:port` that `from` can reach. Both the source's egress rules and the target's ingress rules must
+ * allow the connection.
+ */
 function flows(manifest: { objects: PlainObject[]; all(kind: string): PlainObject[] }, from: string): string[] {
   const peers = peersIn(manifest);
   const policies = manifest.all('NetworkPolicy').map(({ spec }) => spec);
@@ -82,7 +85,7 @@ function flows(manifest: { objects: PlainObject[]; all(kind: string): PlainObjec
 const PARTS = ['server', 'sentinel', 'proxy', 'verification', 'secret'];
 const ofParts = (found: readonly string[]) => found.filter((flow) => PARTS.includes(flow.split(':')[0] ?? ''));
 
-describe('by the NetworkPolicies of a topology with all parts', () => {
+describe('the NetworkPolicies of a topology with all components', () => {
   const manifest = synth(EVERYTHING);
   const members = [6379, 8379, 26379].flatMap((port) => [`server:${port}`, `sentinel:${port}`]);
   const proxies = ['proxy:6379', 'proxy:6380'];
@@ -92,11 +95,11 @@ describe('by the NetworkPolicies of a topology with all parts', () => {
     ['sentinel', [...members, ...proxies, 'dns:53']],
     ['proxy', ['server:6379', 'sentinel:6379', 'server:8379', 'sentinel:8379', 'dns:53']],
     ['verification', ['server:6379', 'sentinel:6379', 'server:26379', 'sentinel:26379', ...proxies, 'dns:53']],
-  ])('%s reaches what it needs, and nothing else', (from, expected) => {
+  ])('%s can reach only the ports that it needs', (from, expected) => {
     expect(flows(manifest, from).sort()).toEqual([...expected].sort());
   });
 
-  it('the Job that makes the Secret reaches the Kubernetes API alone, whose address is nobody’s here', () => {
+  it('the Job that generates the Secret can reach only the Kubernetes API port', () => {
     expect(ofParts(flows(manifest, 'secret'))).toEqual([]);
     expect(new Set(flows(manifest, 'secret').map((flow) => flow.split(':')[1]))).toEqual(new Set(['443']));
   });
@@ -111,11 +114,11 @@ describe('by the NetworkPolicies of a topology with all parts', () => {
     ['one of shop', []],
     ['the internet', []],
     ['dns', []],
-  ])('%s is let in to its ports alone', (from, expected) => {
+  ])('%s can reach only the expected ports', (from, expected) => {
     expect(ofParts(flows(manifest, from)).sort()).toEqual([...expected].sort());
   });
 
-  it('every pod has a policy, both ways', () => {
+  it('every pod has an ingress and an egress policy', () => {
     const policies = manifest.all('NetworkPolicy').map(({ spec }) => spec);
     for (const part of PARTS) {
       const { labels } = peersIn(manifest)[part] as Peer;
@@ -126,7 +129,7 @@ describe('by the NetworkPolicies of a topology with all parts', () => {
   });
 });
 
-it('the default topology lets in its clients and nobody who collects metrics', () => {
+it('the default topology admits its clients, but no metrics scrapers or other pods', () => {
   const manifest = synth({ namespace: HERE, metrics: { exporter: true } });
   expect(ofParts(flows(manifest, 'client')).sort()).toEqual(['server:26379', 'server:6379']);
   for (const stranger of ['client of shop', 'prometheus', 'neighbour', 'the internet']) {

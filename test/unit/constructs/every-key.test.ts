@@ -5,7 +5,7 @@ import { topologyKeys } from '../../../src/constructs/topology/keys.js';
 import { parseTopology } from '../../../src/topology-file/load.js';
 import { BARE, CHANGES } from './every-key.js';
 
-/** Every key that holds no further ones. */
+/** Returns the dotted paths of all keys that have no nested keys. */
 function leaves(entries: AnyEntries, path = ''): string[] {
   return Object.entries(entries).flatMap(([name, kind]) => {
     const inner = 'entries' in kind ? (kind.entries as AnyEntries) : undefined;
@@ -17,7 +17,7 @@ function manifestOf(topology: string): string {
   return JSON.stringify(topologyManifest(parseTopology('cache.yaml', topology || 'memory: 1Gi')).objects);
 }
 
-test('every key of a topology file is here', () => {
+test('every key of a topology file has a test case', () => {
   expect(Object.keys(CHANGES).sort()).toEqual(leaves(topologyKeys.entries).sort());
 });
 

@@ -2,7 +2,10 @@ const RESTORE = (more: string) => `restore: { from: s3:a${more} }`;
 const EXTERNAL = (keys = '') => `network: open\naccess: { external: { host: a.example, firstPort: 30100, ${keys} } }\n`;
 const BACKUP = (more: string) => `backup: { schedule: "0 3 * * *", to: s3:a${more} }`;
 
-/** Each key that holds no further ones, with a value other than its default; `…` stands for what the topology has besides. */
+/**
+ * For each key, a topology that sets it. A pair gives the baseline first; otherwise the baseline is the default
+ * topology.
+ */
 export const CHANGES: Readonly<Record<string, string | readonly [without: string, given: string]>> = {
   name: 'name: other',
   namespace: 'namespace: caches',
@@ -226,7 +229,7 @@ export const CHANGES: Readonly<Record<string, string | readonly [without: string
   'verification.ttl': ['verification: true', 'verification: { ttl: 1h }'],
 };
 
-/** Bare values that stand for something. */
+/** Values that are a single word or boolean. */
 export const BARE: Readonly<Record<string, string | readonly [without: string, given: string]>> = {
   'engine: valkey': 'engine: valkey',
   'sentinels: with-servers': ['sentinels: { separate: { count: 3 } }', 'sentinels: with-servers'],
@@ -302,7 +305,7 @@ function ofStandby(): Record<string, string | readonly [string, string]> {
   };
 }
 
-/** What is said of another Redis, as a key of the topology. */
+/** Returns the cases for the keys that describe an external Redis. */
 function ofAnotherRedis(prop: 'migrateFrom' | 'migrateTo'): Record<string, string | readonly [string, string]> {
   const server = (keys: string) => `${prop}: { server: old${keys} }`;
   const sentinels = (keys: string) => `${prop}: { sentinels: { hosts: [old]${keys} } }`;

@@ -4,7 +4,7 @@ import { Auth, Drill, Persistence, VerificationHook, type VerificationOptions } 
 import { type PlainObject, synth } from './synth.js';
 import { EVERY_PROP } from './topologies.js';
 
-/** Every option, as every prop. */
+/** Sets every verification option. */
 const EVERY_OPTION: Required<VerificationOptions> = {
   drill: Drill.switchover({ limit: Duration.seconds(90), writers: 2 }),
   hook: VerificationHook.fluxForce(),
@@ -26,8 +26,8 @@ const exporterOf = (set: PlainObject) =>
   set.spec.template.spec.containers.find(({ name }: PlainObject) => name === 'exporter');
 const env = Object.fromEntries(agent.env.map(({ name, value }: PlainObject) => [name, value]));
 
-describe('a topology that gives every prop', () => {
-  test('has so many servers and Sentinels', () => {
+describe('a topology that sets every prop', () => {
+  test('has the given numbers of servers and Sentinels', () => {
     expect(servers.spec.replicas).toBe(4);
     expect(sentinels.spec.replicas).toBe(5);
     expect(env.SERVERS.split(' ')).toHaveLength(4);
@@ -36,7 +36,7 @@ describe('a topology that gives every prop', () => {
     );
   });
 
-  test('runs the image of the engine, by its digest', () => {
+  test('runs the engine image pinned by digest', () => {
     const image = `registry.example/redis:8.2.2@${EVERY_PROP.engine.digest}`;
     const containers = [pod.containers[0], sentinels.spec.template.spec.containers[0]];
     expect(new Set(containers.map((container: PlainObject) => container.image))).toEqual(new Set([image]));
@@ -47,7 +47,7 @@ describe('a topology that gives every prop', () => {
     expect(exporterOf(servers).image).toBe('registry.example/exporter:1');
   });
 
-  test('tells the agents what was chosen', () => {
+  test('passes the settings to the agents', () => {
     expect(env).toMatchObject({
       TOPOLOGY: 'every',
       PARTS: 'server',
@@ -67,7 +67,7 @@ describe('a topology that gives every prop', () => {
     });
   });
 
-  test('reserves what was asked for, and limits memory to it', () => {
+  test('has the given resource requests and limits', () => {
     const [sentinel] = sentinels.spec.template.spec.containers;
     expect(redis.resources).toEqual({ requests: { cpu: '2', memory: '6Gi' }, limits: { cpu: '4', memory: '8Gi' } });
     expect(sentinel.resources).toEqual({
@@ -85,7 +85,7 @@ describe('a topology that gives every prop', () => {
     }
   });
 
-  test('has volumes of the size and class', () => {
+  test('has volumes of the given size and storage class', () => {
     const volume = (set: PlainObject) => set.spec.volumeClaimTemplates[0].spec;
     expect(volume(servers)).toMatchObject({ storageClassName: 'fast', resources: { requests: { storage: '40Gi' } } });
     expect(volume(sentinels)).toMatchObject({
@@ -94,7 +94,7 @@ describe('a topology that gives every prop', () => {
     });
   });
 
-  test('prefers one pod to a node, and lets two share one', () => {
+  test('has preferred, not required, node anti-affinity', () => {
     const { podAntiAffinity } = pod.affinity;
     expect(podAntiAffinity.requiredDuringSchedulingIgnoredDuringExecution).toBeUndefined();
     expect(podAntiAffinity.preferredDuringSchedulingIgnoredDuringExecution).toHaveLength(1);
@@ -105,7 +105,7 @@ describe('a topology that gives every prop', () => {
     expect(manifest.cache.password).toEqual({ name: 'vault-password', key: 'redis', optional: true });
   });
 
-  test('lets clients in from the namespaces that are named', () => {
+  test('admits clients from the given namespaces', () => {
     const [{ from }] = manifest.one('NetworkPolicy', 'every').spec.ingress;
     expect(from.at(-1)).toEqual({ ipBlock: { cidr: '10.0.0.0/8' } });
     expect(from.at(-2)).toEqual({
@@ -116,7 +116,7 @@ describe('a topology that gives every prop', () => {
     });
   });
 
-  test('marks every object with the labels and annotations, and the pods with the labels', () => {
+  test('puts the labels and annotations on every object, and the labels on the pods', () => {
     for (const { metadata } of manifest.objects) {
       expect(metadata).toMatchObject({ labels: { team: 'shop' }, annotations: { contact: 'shop@example.com' } });
     }
@@ -124,7 +124,7 @@ describe('a topology that gives every prop', () => {
     expect(servers.spec.selector.matchLabels.team).toBeUndefined();
   });
 
-  test('is configured with what was chosen', () => {
+  test('writes the settings to redis.conf and sentinel.conf', () => {
     expect(config['redis.conf']).toContain('\nmaxmemory-policy volatile-lfu\n');
     expect(config['redis.conf']).toContain('\nappendfsync always\n');
     expect(config['redis.conf']).toContain('\nmin-replicas-to-write 2\nmin-replicas-max-lag 4\n');
@@ -133,7 +133,7 @@ describe('a topology that gives every prop', () => {
     expect(config['sentinel.conf']).toContain('\nsentinel parallel-syncs primary 2\n');
   });
 
-  test('writes further directives, maxmemory and snapshots into redis.conf, and each directive once', () => {
+  test('writes custom directives, maxmemory and snapshots to redis.conf without duplicates', () => {
     const lines = config['redis.conf'].trimEnd().split('\n');
     expect(lines).toEqual(
       expect.arrayContaining([
@@ -149,7 +149,7 @@ describe('a topology that gives every prop', () => {
     expect(lines.filter((line: string) => line.startsWith('tcp-keepalive'))).toHaveLength(1);
   });
 
-  test('lets a snapshot that fails stop writes only where there is no append-only file', () => {
+  test('stops writes after a failed snapshot only if there is no append-only file', () => {
     const setting = (persistence: Persistence) => {
       const conf: string = synth({ ...EVERY_PROP, persistence }).config.data['redis.conf'];
       return /^stop-writes-on-bgsave-error (.*)$/m.exec(conf)?.[1];
@@ -159,14 +159,14 @@ describe('a topology that gives every prop', () => {
     expect(setting(Persistence.of({ appendOnly: {} }))).toBeUndefined();
   });
 
-  test('makes its claims as was asked, and says what becomes of them', () => {
+  test('sets the PVC labels, annotations and retention policy', () => {
     const [claim] = servers.spec.volumeClaimTemplates;
     expect(claim.metadata.labels).toMatchObject({ backup: 'daily', ...servers.spec.selector.matchLabels });
     expect(claim.metadata.annotations).toEqual({ owner: 'shop' });
     expect(servers.spec.persistentVolumeClaimRetentionPolicy).toEqual({ whenDeleted: 'Delete', whenScaled: 'Retain' });
   });
 
-  test('reaches every pod, of servers, Sentinels, proxies, the mover, the archive and Jobs, with what is said of pods', () => {
+  test('applies the pod options to servers, Sentinels, proxies, the mover, the archiver and Jobs', () => {
     const { all } = synth({ ...EVERY_PROP, auth: Auth.generated() }, (cache) => cache.addVerification());
     const pods = [...all('StatefulSet'), ...all('Deployment'), ...all('Job')].map((one) => one.spec.template);
     expect(pods).toHaveLength(7);
@@ -179,7 +179,7 @@ describe('a topology that gives every prop', () => {
         runtimeClassName: 'gvisor',
         imagePullSecrets: [{ name: 'pull' }],
         securityContext: { runAsUser: 1234, runAsGroup: 1234, fsGroup: 1234 },
-        // What the hook added.
+        // `podTemplate` added this.
         hostAliases: [],
       });
       expect(metadata.labels).toMatchObject({ tier: 'data', team: 'shop' });
@@ -191,7 +191,7 @@ describe('a topology that gives every prop', () => {
     }
   });
 
-  test('mounts the Sentinels’ own Secret where the agent and the verification look for it', () => {
+  test("mounts the Sentinels' own Secret in the agent and the verification Job", () => {
     expect(agent.volumeMounts).toContainEqual({
       name: 'sentinel-auth',
       mountPath: '/etc/redis-sentinel/sentinel-auth',
@@ -206,14 +206,14 @@ describe('a topology that gives every prop', () => {
     ]);
   });
 
-  test('has alerts that lead to the runbooks, and a dashboard in its folder', () => {
+  test('has alerts that link to the runbooks, and a dashboard in the given folder', () => {
     const { metadata, spec } = manifest.one('PrometheusRule', 'every-alerts');
     expect(metadata.labels.release).toBe('prometheus');
     expect(spec.groups[0].rules[0].annotations.runbook_url).toMatch(/^https:\/\/wiki\.example\/runbooks#/);
     expect(manifest.one('ConfigMap', 'every-dashboard').metadata.annotations.grafana_folder).toBe('Redis');
   });
 
-  test('lets those who collect metrics in to agents and exporters, and asks kube-dns alone', () => {
+  test('admits metrics scrapers to agents and exporters, and limits DNS to kube-dns', () => {
     const { ingress, egress } = manifest.one('NetworkPolicy', 'every').spec;
     expect(ingress[2].ports).toEqual([{ protocol: 'TCP', port: 8379 }]);
     expect(ingress[2].from.at(-1).namespaceSelector.matchExpressions[0].values).toEqual(['monitoring']);
@@ -221,7 +221,7 @@ describe('a topology that gives every prop', () => {
     expect(egress.at(-1).to[0].podSelector.matchLabels).toEqual({ 'k8s-app': 'kube-dns' });
   });
 
-  test('has so many proxies, with the image and what they may take', () => {
+  test('has the given number of proxies, with the given image and resources', () => {
     const [haproxy] = proxies.spec.template.spec.containers;
     expect(proxies.spec.replicas).toBe(3);
     expect(haproxy.image).toBe('registry.example/haproxy:3.2');
@@ -234,7 +234,7 @@ describe('a topology that gives every prop', () => {
     expect(haproxy.env).toContainEqual({ name: 'SERVER_3', value: 'every-3.$(NAMESPACE).svc.cluster.example.' });
   });
 
-  test('has the Services as they are asked for', () => {
+  test('configures the Services as given', () => {
     expect(manifest.one('Service', 'every-master')).toMatchObject({
       metadata: {
         annotations: { contact: 'shop@example.com', 'external-dns.alpha.kubernetes.io/hostname': 'redis.example' },
@@ -253,11 +253,11 @@ describe('a topology that gives every prop', () => {
     expect(manifest.cache.readAddress).toBe('every-read.caches.svc.cluster.example:6379');
   });
 
-  test('keeps zones apart by force', () => {
+  test('requires spreading across zones', () => {
     expect(pod.topologySpreadConstraints[0].whenUnsatisfiable).toBe('DoNotSchedule');
   });
 
-  test('is verified as was chosen', () => {
+  test('applies the verification options', () => {
     const { metadata, spec } = synth(EVERY_PROP, (cache) => cache.addVerification(EVERY_OPTION)).one('Job');
     const [container] = spec.template.spec.containers;
     expect(metadata.annotations).toMatchObject({ 'kustomize.toolkit.fluxcd.io/force': 'enabled' });
@@ -267,7 +267,7 @@ describe('a topology that gives every prop', () => {
     expect(asked).toMatchObject({ MODE: 'switchover', DRILL_LIMIT: '90', DRILL_WRITERS: '2', READY_TIMEOUT: '200' });
   });
 
-  test('names the Sentinels by their full names', () => {
+  test('returns fully qualified Sentinel addresses', () => {
     expect(manifest.cache.sentinelAddresses[4]).toBe('every-sentinel-4.caches.svc.cluster.example:26379');
   });
 });

@@ -7,7 +7,7 @@ import { TOPOLOGIES } from './topologies.js';
 
 const PASSWORD = 'correct horse battery staple';
 
-/** What the engine's containers run. */
+/** The folder of the shell scripts that run in the pods. */
 const FOLDER = new URL('../../../src/constructs/agent/scripts/', import.meta.url);
 const SCRIPTS = readdirSync(FOLDER).map((name) => ({ name, text: readFileSync(new URL(name, FOLDER), 'utf8') }));
 
@@ -21,12 +21,12 @@ describe.each(Object.entries(TOPOLOGIES))('%s', (_title, props) => {
   const sets = all('StatefulSet').map((set) => set.spec.template);
   const engines = sets.flatMap(containersOf).filter(({ name }) => !['agent', 'exporter'].includes(name));
 
-  test('no two objects are the same', () => {
+  test('no two objects have the same kind and name', () => {
     const ids = objects.map(({ kind, metadata }) => `${kind} ${metadata.name}`);
     expect(new Set(ids).size).toBe(ids.length);
   });
 
-  test('the order is account, configuration, password, Services, pods, policy, verification', () => {
+  test('objects are ordered ConfigMaps, Services, workloads, NetworkPolicies, verification Job', () => {
     const kinds = objects.map(({ kind }) => kind);
     const inOrder = ['ConfigMap', 'Service', 'StatefulSet', 'Deployment', 'NetworkPolicy'];
     const positions = inOrder.map((kind) => kinds.indexOf(kind)).filter((position) => position >= 0);
@@ -34,7 +34,7 @@ describe.each(Object.entries(TOPOLOGIES))('%s', (_title, props) => {
     expect(kinds.at(-1)).toBe('Job');
   });
 
-  test('every object carries the labels, the namespace and a name that Kubernetes takes', () => {
+  test('every object has the labels, the namespace and a valid name', () => {
     for (const { kind, metadata } of objects) {
       expect(metadata.labels).toMatchObject({
         ...props.labels,
@@ -62,7 +62,7 @@ describe.each(Object.entries(TOPOLOGIES))('%s', (_title, props) => {
     }
   });
 
-  test('each Service leads to pods that have the port', () => {
+  test('each Service selects pods that have its target ports', () => {
     for (const { spec, metadata } of all('Service')) {
       const pod = podBehind([...all('StatefulSet'), ...all('Deployment')], spec.selector);
       expect(pod, metadata.name).toBeDefined();
@@ -112,12 +112,12 @@ describe.each(Object.entries(TOPOLOGIES))('%s', (_title, props) => {
     }
   });
 
-  test('no Service hides a pod that its peers wait for', () => {
+  test("each member's Service also routes to its pod while the pod is not ready", () => {
     for (const set of all('StatefulSet')) {
       for (let ordinal = 0; ordinal < set.spec.replicas; ordinal++) {
         const pod = `${set.metadata.name}-${ordinal}`;
         const { spec } = manifest.one('Service', pod);
-        // By the labels too, as controllers that match policies against Services need them.
+        // The selector includes the labels, because some controllers match NetworkPolicies against Service selectors.
         expect(spec.selector).toEqual({ ...set.spec.selector.matchLabels, 'statefulset.kubernetes.io/pod-name': pod });
         expect(spec.publishNotReadyAddresses).toBe(true);
         expect(spec.clusterIP).toBeUndefined();
@@ -125,7 +125,7 @@ describe.each(Object.entries(TOPOLOGIES))('%s', (_title, props) => {
     }
   });
 
-  test('every pod passes Pod Security restricted, and no root file system can be written to', () => {
+  test('every pod passes Pod Security restricted and has read-only root file systems', () => {
     for (const { spec } of pods) {
       expect(spec.securityContext).toMatchObject({ runAsNonRoot: true, seccompProfile: { type: 'RuntimeDefault' } });
       expect(['hostNetwork', 'hostPID', 'hostIPC'].filter((key) => spec[key])).toEqual([]);
@@ -150,7 +150,7 @@ describe.each(Object.entries(TOPOLOGIES))('%s', (_title, props) => {
     }
   });
 
-  test('nothing in the pods can speak to the Kubernetes API, but for the Job that makes a password', () => {
+  test('only the Job that generates the password has access to the Kubernetes API', () => {
     for (const { spec, metadata } of pods) {
       const isMaker = metadata.labels['app.kubernetes.io/component'] === 'secret';
       expect(spec.automountServiceAccountToken).toBe(isMaker);
@@ -161,7 +161,7 @@ describe.each(Object.entries(TOPOLOGIES))('%s', (_title, props) => {
     }
   });
 
-  test('the password is on no command line, in no environment and in no ConfigMap', () => {
+  test('the password appears in no command line, environment variable or ConfigMap', () => {
     for (const { env = [], command, args = [] } of containers) {
       for (const variable of env) expect(variable.valueFrom?.secretKeyRef).toBeUndefined();
       expect(JSON.stringify([env, command, args])).not.toContain(PASSWORD);
@@ -178,7 +178,7 @@ describe.each(Object.entries(TOPOLOGIES))('%s', (_title, props) => {
       expect(secrets).toEqual(
         keys.map((key) => ({
           secretName: key?.name,
-          // A Secret that people make may lack its key: the pods start, and say so.
+          // With an optional Secret, the pod starts and its agent can report that the password is missing.
           optional: key?.optional,
           defaultMode: props.pod?.securityContext === 'none' ? 0o444 : 0o440,
           items: [{ key: key?.key, path: 'password' }],
@@ -187,13 +187,13 @@ describe.each(Object.entries(TOPOLOGIES))('%s', (_title, props) => {
     }
   });
 
-  test('the certificate’s key is given to agents, and to others only where they make themselves known by it', () => {
+  test('only agents and exporters mount the TLS key, unless client certificates are used', () => {
     const certificate = manifest.cache.mounts.tlsSecret;
     const mayHaveKey =
       props.tls?.clients === undefined || props.tls.clients === 'none' ? ['agent', 'exporter'] : undefined;
     for (const { spec } of pods) {
       const volume = spec.volumes.find(({ name }: PlainObject) => name === 'tls');
-      // The verification connects as clients are told to.
+      // The verification uses TLS only if clients do.
       const speaksIt = props.tls?.isSpoken || spec.initContainers !== undefined;
       expect(volume !== undefined).toBe(certificate !== undefined && ofTopology(spec) && speaksIt);
       const hasKey = volume?.secret.items.some(({ path }: PlainObject) => path === 'tls.key');
@@ -204,7 +204,7 @@ describe.each(Object.entries(TOPOLOGIES))('%s', (_title, props) => {
     }
   });
 
-  test('the engine’s containers are told nothing but where they are, and have no way to the password’s file', () => {
+  test('the engine containers get a minimal environment and do not mount the password', () => {
     for (const { env, volumeMounts } of engines) {
       expect(env.map(({ name }: PlainObject) => name)).toEqual(['ENGINE', 'RUN_DIR', 'DATA_DIR', 'GRACE']);
       const names = props.tls ? ['run'] : [];
@@ -212,7 +212,7 @@ describe.each(Object.entries(TOPOLOGIES))('%s', (_title, props) => {
     }
   });
 
-  test('one ConfigMap holds the configuration with every script as it is, others the agent', () => {
+  test('one ConfigMap holds the configuration and the unmodified scripts, and others hold the agent', () => {
     const [{ data }, agent] = sets[0].spec.volumes[0].projected.sources.map((source: PlainObject) =>
       manifest.one('ConfigMap', source.configMap.name),
     );
@@ -222,7 +222,7 @@ describe.each(Object.entries(TOPOLOGIES))('%s', (_title, props) => {
     const always = ['hand-over.sh', 'launch.sh', 'redis.conf', 'sentinel.conf'];
     expect(Object.keys(data).sort()).toEqual([...always, ...ofUsers].sort());
     for (const configMap of all('ConfigMap')) {
-      // What pods run is fixed; what clients and Grafana are told is found by its name.
+      // ConfigMaps that other applications refer to by name have no hash, so they must be mutable.
       expect(configMap.immutable).toBe(/-(client|sidecar|dashboard)$/.test(configMap.metadata.name) ? undefined : true);
     }
   });
@@ -232,7 +232,7 @@ describe.each(Object.entries(TOPOLOGIES))('%s', (_title, props) => {
       expect(appliedAnnotationBytes(object), object.metadata.name).toBeLessThanOrEqual(MAX_ANNOTATION_BYTES);
   });
 
-  test('sidecars outlive the server: they are init containers that restart always, and wait for no other but for names', () => {
+  test('sidecars are restartable init containers, and only an agent with TLS has a startup probe', () => {
     for (const { spec } of sets) {
       for (const sidecar of spec.initContainers) {
         expect(sidecar.restartPolicy).toBe('Always');
@@ -243,7 +243,7 @@ describe.each(Object.entries(TOPOLOGIES))('%s', (_title, props) => {
     }
   });
 
-  test('an agent is the first sidecar beside every engine, and all agents are told the same but for what is beside them', () => {
+  test("the agent is the first sidecar in every pod, with the same settings except for the pod's parts", () => {
     const agents = sets.map(({ spec }) => spec.initContainers[0]);
     const told = (agent: PlainObject) =>
       agent.env.filter(({ name }: PlainObject) => name !== 'PARTS' && !name.startsWith('EXPORTER_'));
@@ -257,7 +257,7 @@ describe.each(Object.entries(TOPOLOGIES))('%s', (_title, props) => {
     for (const { spec } of sets) expect(containersOf({ spec }).filter(({ name }) => name === 'agent')).toHaveLength(1);
   });
 
-  test('no probe starts a process, and none ends an engine because its agent is away', () => {
+  test('all probes use HTTP, and engine containers have only a readiness probe', () => {
     for (const { startupProbe, livenessProbe, readinessProbe } of containers) {
       for (const probe of [startupProbe, livenessProbe, readinessProbe]) {
         if (probe) expect(Object.keys(probe)).toContain('httpGet');
@@ -269,7 +269,7 @@ describe.each(Object.entries(TOPOLOGIES))('%s', (_title, props) => {
     }
   });
 
-  test('each probe’s port is one that its pod has', () => {
+  test('each probe uses a port that its pod declares', () => {
     for (const template of sets) {
       const portsOf = ({ ports = [] }: PlainObject) => ports as { name: string; containerPort: number }[];
       const numbers = containersOf(template)
@@ -277,7 +277,7 @@ describe.each(Object.entries(TOPOLOGIES))('%s', (_title, props) => {
         .map(({ containerPort }) => containerPort);
       for (const container of containersOf(template)) {
         for (const probe of [container.livenessProbe, container.readinessProbe].filter(Boolean)) {
-          // By its name only a port of the same container is found.
+          // A probe can refer by name only to a port of its own container.
           const own = portsOf(container).find(({ name }) => name === probe.httpGet.port)?.containerPort;
           expect(numbers).toContain(own ?? probe.httpGet.port);
         }
@@ -295,7 +295,7 @@ describe.each(Object.entries(TOPOLOGIES))('%s', (_title, props) => {
     }
   });
 
-  test('volume claims say what they are, so that GitOps tools see no difference', () => {
+  test('volume claim templates have an apiVersion and kind, so that GitOps tools see no drift', () => {
     for (const { spec } of all('StatefulSet')) {
       for (const claim of spec.volumeClaimTemplates ?? []) {
         expect(claim).toMatchObject({ apiVersion: 'v1', kind: 'PersistentVolumeClaim', metadata: { name: 'data' } });
@@ -304,12 +304,15 @@ describe.each(Object.entries(TOPOLOGIES))('%s', (_title, props) => {
   });
 });
 
-/** What a volume's files come from. */
+/** Returns the sources of a projected volume, or else the volume itself. */
 function sourcesOf(volume: PlainObject): PlainObject[] {
   return volume.projected?.sources ?? [volume];
 }
 
-/** Not those of the proxies and of the Job that makes a password, which speak to nobody. */
+/**
+ * Returns whether a pod connects to the servers itself. This excludes the proxies and the Job that generates the
+ * password.
+ */
 function ofTopology(spec: PlainObject): boolean {
   return spec.containers.some(({ name }: PlainObject) =>
     ['redis', 'sentinel', 'verify', 'mover', 'backup'].includes(name),
@@ -325,7 +328,7 @@ function matches(selector: Record<string, string> | undefined, pod: PlainObject)
   return Object.entries(selector).every(([key, value]) => pod.metadata.labels[key] === value);
 }
 
-/** The template of a pod that a Service selects, by its labels or by its name. */
+/** Returns the pod template that a Service selector matches, including a selector for a single pod. */
 function podBehind(sets: PlainObject[], selector: Record<string, string>): PlainObject {
   const pod = selector['statefulset.kubernetes.io/pod-name'];
   const set = sets.find(({ metadata, spec }) =>
@@ -336,7 +339,7 @@ function podBehind(sets: PlainObject[], selector: Record<string, string>): Plain
   return set?.spec.template;
 }
 
-/** Services that the environment of the containers names. */
+/** Returns the Service names in the containers' environment variables. */
 function hostsIn(containers: PlainObject[]): string[] {
   const values = containers.flatMap(({ env = [] }) => env.map(({ value = '' }) => value as string));
   return values.flatMap((value) => [...value.matchAll(/([a-z0-9-]+)\.[^. ]+\.svc\./g)].map((found) => found[1] ?? ''));

@@ -19,17 +19,17 @@ describe('an exporter', () => {
   const pod = podOf(EXPORTER);
   const exporter = exporterOf(pod);
 
-  test('runs beside the server and not before it, so that a server starts where the image cannot be pulled', () => {
+  test('is a regular container, so that the server starts even if the exporter image cannot be pulled', () => {
     expect(pod.containers.map(({ name }: PlainObject) => name)).toEqual(['redis', 'exporter']);
     expect(pod.initContainers.map(({ name }: PlainObject) => name)).toEqual(['agent', 'sentinel']);
   });
 
-  test('is ended by no probe, and keeps no pod from being ready while it runs', () => {
+  test('has no probes', () => {
     const { livenessProbe, readinessProbe, startupProbe } = exporter;
     expect([livenessProbe, readinessProbe, startupProbe]).toEqual([undefined, undefined, undefined]);
   });
 
-  test('sees the password’s file and nothing else of the pod', () => {
+  test('mounts only its password file', () => {
     const mount = { name: 'exporter', mountPath: '/run/redis-sentinel-exporter' };
     expect(exporter.volumeMounts).toEqual([{ ...mount, readOnly: true }]);
     expect(pod.initContainers[0].volumeMounts).toContainEqual(mount);
@@ -45,7 +45,7 @@ describe('an exporter', () => {
     });
   });
 
-  test('tells no values of keys, and answers within the time that Prometheus gives a scrape', () => {
+  test('exports no key values, and times out before a Prometheus scrape does', () => {
     expect(exporter.command).toEqual([
       '/redis_exporter',
       '-redis.addr=redis://127.0.0.1:6379',
@@ -57,22 +57,22 @@ describe('an exporter', () => {
   });
 
   test.each<[string, RedisSentinelProps, boolean]>([
-    ['nothing wants one', { auth: Auth.none() }, false],
-    ['the servers alone want one', { auth: Auth.fromSecret('a', { sentinels: SentinelAuth.none() }) }, true],
-    ['Sentinels beside the servers want one', { auth: withSentinels() }, true],
-  ])('has a file for passwords where %s: %#', (_, props, hasFile) => {
+    ['nothing requires a password', { auth: Auth.none() }, false],
+    ['only the servers require a password', { auth: Auth.fromSecret('a', { sentinels: SentinelAuth.none() }) }, true],
+    ['the Sentinels have their own password', { auth: withSentinels() }, true],
+  ])('has a password file only when needed, if %s: %#', (_, props, hasFile) => {
     const pod = podOf({ ...props, ...EXPORTER });
     expect(exporterOf(pod).command.includes(FILE)).toBe(hasFile);
     expect(named(pod.volumes, 'exporter') !== undefined).toBe(hasFile);
     expect('EXPORTER_PASSWORDS' in environmentOf(pod.initContainers[0])).toBe(hasFile);
   });
 
-  test('asks nobody but the server where it shall not tell of the Sentinel', () => {
+  test('disables the scrape endpoint if Sentinel metrics are off', () => {
     const { command } = exporterOf(podOf({ metrics: { exporter: { sentinels: false } } }));
     expect(command).toContain('-disable-scrape-endpoint');
   });
 
-  test('is beside separate Sentinels too, and asks them', () => {
+  test('also runs in the pods of separate Sentinels', () => {
     const props = { ...EXPORTER, sentinels: SEPARATE };
     const { command } = exporterOf(podOf(props, 'cache-sentinel'));
     expect(command.slice(1, 3)).toEqual(['-redis.addr=redis://127.0.0.1:26379', FILE]);
@@ -83,30 +83,30 @@ describe('an exporter', () => {
     );
   });
 
-  test('of Sentinels without a password needs none, whatever the servers have', () => {
+  test('of Sentinels without a password gets no password file, even if the servers have one', () => {
     const auth = Auth.fromSecret('a', { sentinels: SentinelAuth.none() });
     const props = { ...EXPORTER, auth, sentinels: SEPARATE };
     expect(exporterOf(podOf(props, 'cache-sentinel')).command).not.toContain(FILE);
     expect(exporterOf(podOf(props)).command).toContain(FILE);
   });
 
-  test('is not there unless it is asked for', () => {
+  test('is not created by default', () => {
     expect(exporterOf(podOf({ metrics: { monitor: {} } }))).toBe(undefined);
   });
 });
 
-describe('the network', () => {
+describe('the NetworkPolicy', () => {
   const opens = (props: RedisSentinelProps) =>
     synth(props)
       .one('NetworkPolicy')
       .spec.ingress.filter(({ ports }: PlainObject) => ports.some(({ port }: PlainObject) => port === 9121));
 
-  test('keeps everybody from the exporters, open or not, until it is told who collects metrics', () => {
+  test('blocks the exporters until metrics scrapers are configured, even if the network is open', () => {
     expect(opens(EXPORTER)).toEqual([]);
     expect(opens({ ...EXPORTER, network: Network.open() })).toEqual([]);
   });
 
-  test('lets in the namespaces and the peers that are named', () => {
+  test('admits the given namespaces and peers', () => {
     const peer = {
       namespaceSelector: { matchLabels: { a: 'b' } },
       podSelector: { matchLabels: { app: 'prometheus' } },
@@ -126,7 +126,7 @@ describe('the network', () => {
     expect(opens({ ...EXPORTER, network: Network.clients({ metrics: { from: [peer] } }) })[0].from).toEqual([peer]);
   });
 
-  test('lets the pods out to no exporter', () => {
+  test('allows no egress to the exporters', () => {
     const { egress } = synth(EXPORTER).one('NetworkPolicy').spec;
     expect(JSON.stringify(egress)).not.toContain('9121');
   });
@@ -139,7 +139,7 @@ describe('a PodMonitor', () => {
   const { apiVersion, metadata, spec } = one('PodMonitor', 'cache-metrics');
   const pod = one('StatefulSet').spec.template;
 
-  test('has the labels by which Prometheus finds it, and finds the pods', () => {
+  test('has the given labels and selects the pods', () => {
     expect(apiVersion).toBe('monitoring.coreos.com/v1');
     expect(metadata.labels.release).toBe('prometheus');
     expect(pod.metadata.labels).toMatchObject(spec.selector.matchLabels);
@@ -147,7 +147,7 @@ describe('a PodMonitor', () => {
     expect(all('Service').map((service) => service.metadata.name)).not.toContain('cache-metrics');
   });
 
-  test('reads the agent, the server and the Sentinel, with labels that keep them and two topologies apart', () => {
+  test('scrapes the agent, server and Sentinel, and adds topology and endpoint labels', () => {
     const relabelings = (endpoint: string) => [
       { action: 'replace', targetLabel: 'topology', replacement: 'cache' },
       { action: 'replace', targetLabel: 'endpoint', replacement: endpoint },
@@ -173,14 +173,14 @@ describe.each(['PodMonitor', 'ServiceMonitor'] as const)('%s', (kind) => {
       ({ port, path, relabelings }: PlainObject) => `${port}${path} ${relabelings[1].replacement}`,
     );
 
-  test('is there once for each component, and reads each page of it once', () => {
+  test('is created once per component and scrapes each endpoint once', () => {
     expect(all(kind).map((each) => [each.metadata.name, pagesOf(each)])).toEqual([
       ['cache-metrics', ['agent/metrics agent', 'exporter/metrics redis']],
       ['cache-sentinel-metrics', ['agent/metrics agent', 'exporter/metrics sentinel']],
     ]);
   });
 
-  test('reads ports that the pods behind it have, and no others’ pods', () => {
+  test("selects only its component's pods, and uses ports that they declare", () => {
     for (const { metadata, spec } of all(kind)) {
       const set = metadata.name.replace('-metrics', '');
       const pods = one('StatefulSet', set).spec.template;
@@ -199,7 +199,7 @@ describe.each(['PodMonitor', 'ServiceMonitor'] as const)('%s', (kind) => {
   });
 });
 
-test('a ServiceMonitor goes by a Service of its own, which leads to pods that are not ready too', () => {
+test('a ServiceMonitor uses its own Service, which includes pods that are not ready', () => {
   const { all, one } = synth({ metrics: { monitor: { kind: 'ServiceMonitor' } } });
   const { selector, endpoints } = one('ServiceMonitor').spec;
   const found = all('Service').filter(({ metadata }) =>
@@ -215,7 +215,7 @@ test('a ServiceMonitor goes by a Service of its own, which leads to pods that ar
   expect(endpoints[0].interval).toBe(undefined);
 });
 
-test('agents have metrics without any key, and nobody is told of them', () => {
+test('no monitor is created by default', () => {
   const { objects } = synth();
   expect(objects.filter(({ kind }) => kind.endsWith('Monitor'))).toEqual([]);
 });

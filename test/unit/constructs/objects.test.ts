@@ -11,7 +11,7 @@ test.each([
   ['cache-2-master.shop.svc:6379', 'cache-2'],
   ['cache-0:6379', 'cache'],
   ['redis.example.com:6379', undefined],
-])('what copies from %s is a client of the topology behind it', (host, topology) => {
+])('the mover for the source %s has the client labels that it needs', (host, topology) => {
   const migrateFrom = host.includes('sentinel') ? ExternalRedis.sentinels([host]) : ExternalRedis.server(host);
   const { metadata } = synth({ migrateFrom }).one('Deployment', 'cache-mover').spec.template;
   const clientOf = ['cache', ...(topology === undefined ? [] : [topology])].map(
@@ -21,8 +21,8 @@ test.each([
 });
 
 describe('the names of objects', () => {
-  // Locked: a renamed StatefulSet orphans its volumes, a renamed Service gets an address that the peers do not know.
-  test('are these, for Sentinels with the servers', () => {
+  // These names must not change. A renamed StatefulSet orphans its volumes, and a renamed Service gets a new address.
+  test('are stable with Sentinels in the server pods', () => {
     expect(identities(synth())).toEqual([
       'ServiceAccount cache',
       'ConfigMap cache-config-<hash>',
@@ -40,7 +40,7 @@ describe('the names of objects', () => {
     ]);
   });
 
-  test('are these, for separate Sentinels and a generated password', () => {
+  test('are stable with separate Sentinels and a generated password', () => {
     const props = { sentinels: Sentinels.separate({ count: 3 }), auth: Auth.generated() };
     expect(identities(synth(props))).toEqual([
       'ServiceAccount cache',
@@ -71,7 +71,7 @@ describe('the names of objects', () => {
     ]);
   });
 
-  test('are these, with Services for the master and for readers', () => {
+  test('are stable with master and read Services', () => {
     const names = identities(synth({ access: { master: true, read: true } }));
     expect(names.filter((name) => !identities(synth()).includes(name))).toEqual([
       'Service cache-master',
@@ -83,7 +83,7 @@ describe('the names of objects', () => {
     ]);
   });
 
-  test('are these, with alerts and a dashboard', () => {
+  test('are stable with alerts and a dashboard', () => {
     const names = identities(synth({ metrics: { rules: true, dashboard: true } }));
     expect(names.filter((name) => !identities(synth()).includes(name))).toEqual([
       'PrometheusRule cache-alerts',
@@ -91,7 +91,7 @@ describe('the names of objects', () => {
     ]);
   });
 
-  test('of volumes and containers are these', () => {
+  test('are stable for volumes and containers', () => {
     const { spec } = synth().one('StatefulSet');
     const names = (list: PlainObject[]) => list.map(({ name }) => name);
     expect(spec.volumeClaimTemplates.map((claim: PlainObject) => claim.metadata.name)).toEqual(['data']);
@@ -105,8 +105,8 @@ describe('the labels', () => {
   const OURS = { 'app.kubernetes.io/name': 'redis-sentinel', 'app.kubernetes.io/instance': 'cache' };
   const of = (component: string) => ({ ...OURS, 'app.kubernetes.io/component': component });
 
-  // Locked: a selector cannot be changed in a StatefulSet that exists, and applications carry the client label.
-  test('by which objects are selected are these', () => {
+  // These labels must not change. A StatefulSet's selector is immutable, and applications carry the client label.
+  test('in selectors are stable', () => {
     const manifest = synth({ sentinels: Sentinels.separate({ count: 3 }) });
     for (const [name, component] of Object.entries({ cache: 'server', 'cache-sentinel': 'sentinel' })) {
       const { selector, template } = manifest.one('StatefulSet', name).spec;
@@ -124,7 +124,7 @@ describe('the labels', () => {
     });
   });
 
-  test('that let a client in are these', () => {
+  test('of clients are stable', () => {
     const chart = new Chart(new App(), 'chart');
     expect(new RedisSentinel(chart, 'cache', { name: 'cache' }).clientLabels).toEqual({
       'redis-sentinel.cdk8s.io/client-cache': 'true',
@@ -133,7 +133,7 @@ describe('the labels', () => {
 });
 
 describe('a topology in a manifest', () => {
-  test('is the same, byte for byte, however often it is made', () => {
+  test('is deterministic', () => {
     expect(JSON.stringify(synth().objects)).toBe(JSON.stringify(synth().objects));
   });
 
@@ -143,7 +143,7 @@ describe('a topology in a manifest', () => {
     expect(configOf({ labels: { team: 'shop' } })).toBe(configOf());
   });
 
-  test("is in the chart's namespace when it names none, and a chart's topologies do not get in each other's way", () => {
+  test("defaults to the chart's namespace, and can share the chart with another topology", () => {
     const chart = new Chart(new App(), 'chart', { namespace: 'caches' });
     new RedisSentinel(chart, 'first', { name: 'first' });
     const second = new RedisSentinel(chart, 'second', { name: 'second' });
@@ -151,7 +151,7 @@ describe('a topology in a manifest', () => {
     expect(second.sentinelAddresses[0]).toBe('second-0.caches.svc.cluster.local:26379');
   });
 
-  test('is refused with every fault that it has', () => {
+  test('is rejected with all its validation errors', () => {
     expect(() => synth({ servers: 2, memory: Size.mebibytes(100) })).toThrow(
       /The topology at chart\/cache is invalid:\n {2}- 'servers' must be an odd.*\n {2}- 'memory' must be/,
     );
@@ -163,7 +163,7 @@ describe('the pods', () => {
   const pod = spec.template.spec;
   const selector = { matchLabels: spec.selector.matchLabels };
 
-  test('start all at once, since any of them may be the last master, and are replaced one by one', () => {
+  test('start in parallel, because any of them may be the last master, and are updated one at a time', () => {
     expect(spec).toMatchObject({
       podManagementPolicy: 'Parallel',
       updateStrategy: { type: 'RollingUpdate' },
@@ -171,7 +171,7 @@ describe('the pods', () => {
     });
   });
 
-  test('never share a node, and share a zone as little as can be', () => {
+  test('never share a node, and prefer different zones', () => {
     const term = { topologyKey: 'kubernetes.io/hostname', labelSelector: selector };
     expect(pod.affinity.podAntiAffinity).toEqual({ requiredDuringSchedulingIgnoredDuringExecution: [term] });
     expect(pod.topologySpreadConstraints).toEqual([
@@ -184,14 +184,14 @@ describe('the pods', () => {
     ]);
   });
 
-  test('hand over before a server is stopped, and leave an agent a minute without an answer', () => {
+  test('switch over before a server stops, and allow an agent one minute of failed liveness probes', () => {
     const [agent] = pod.initContainers;
     const [redis] = pod.containers;
     expect(redis.lifecycle.preStop.exec.command).toEqual(['/bin/sh', '/etc/redis-sentinel/config/hand-over.sh']);
     expect(agent.livenessProbe.periodSeconds * agent.livenessProbe.failureThreshold).toBe(60);
   });
 
-  test('run what the ConfigMaps hold', () => {
+  test('run only files that the ConfigMaps contain', () => {
     const files = JSON.stringify(pod).matchAll(/"\/etc\/redis-sentinel\/config\/([\w.-]+)"/g);
     const names = new Set([...files].map(([, name]) => name ?? ''));
     expect([...names].sort()).toEqual(['agent.cjs', 'hand-over.sh', 'launch.sh']);
@@ -201,20 +201,20 @@ describe('the pods', () => {
     expect(held).toEqual(expect.arrayContaining([...names]));
   });
 
-  test('run the agent in the image of the Jobs, so that a node pulls one more than the engine’s', () => {
+  test('use the same image for the agent and the Jobs', () => {
     const { one } = synth({}, (cache) => cache.addVerification());
     expect(one('Job').spec.template.spec.containers[0].image).toBe(pod.initContainers[0].image);
   });
 });
 
 describe('persistence', () => {
-  test('none makes no claims, and data that is gone with the pod, of a limited size', () => {
+  test('none uses a size-limited emptyDir instead of PVCs', () => {
     const { spec } = synth({ persistence: Persistence.none(), memory: Size.gibibytes(2) }).one('StatefulSet');
     expect(spec.volumeClaimTemplates).toBeUndefined();
     expect(spec.template.spec.volumes.at(-1)).toEqual({ name: 'data', emptyDir: { sizeLimit: '2Gi' } });
   });
 
-  test('none means that nobody waits for data that cannot come back', () => {
+  test('none lets empty servers start without waiting for data', () => {
     expect(environment({ persistence: Persistence.none() })).toMatchObject({ WHEN_EMPTY: 'start', PERSISTENT: 'no' });
   });
 
@@ -222,7 +222,7 @@ describe('persistence', () => {
     { memory: Size.mebibytes(512), storage: '8Gi' },
     { memory: Size.gibibytes(3), storage: '9Gi' },
     { memory: Size.gibibytes(16), storage: '48Gi' },
-  ])('takes $storage for $memory.amount of memory, which holds a rewrite', ({ memory, storage }) => {
+  ])('requests $storage for $memory.amount of memory, enough for an AOF rewrite', ({ memory, storage }) => {
     const [claim] = synth({ memory }).one('StatefulSet').spec.volumeClaimTemplates;
     expect(claim.spec.resources.requests.storage).toBe(storage);
   });
@@ -258,7 +258,7 @@ describe('profiles', () => {
     expect(environment({ profile })).toMatchObject(told);
   });
 
-  test('tilt for less than a replica stays eligible: 5 s, and 3 s where downAfter is 1 s', () => {
+  test("set a TILT period within a replica's eligibility: 5 s, or 3 s if downAfter is 1 s", () => {
     expect(environment().SENTINEL_DEBUG).toBe(
       'TILT-PERIOD 5000 ELECTION-TIMEOUT 1000 INFO-PERIOD 1000 ASK-PERIOD 500 PING-PERIOD 500',
     );
@@ -267,18 +267,18 @@ describe('profiles', () => {
 });
 
 describe('the password', () => {
-  test('comes from the Secret of the topology by default, which is not made', () => {
+  test('defaults to an existing Secret named after the topology', () => {
     const { cache, all } = synth();
     expect(cache.password).toEqual({ name: 'cache-auth', key: 'password', optional: true });
     expect(all('Secret')).toEqual([]);
   });
 
-  test('is written into a Secret in development', () => {
+  test('is written to a Secret if it is a literal', () => {
     const props = { auth: Auth.literal('secret'), allowInsecureAuth: true };
     expect(synth(props).one('Secret', 'cache-auth').stringData).toEqual({ password: 'secret' });
   });
 
-  test('comes out of a store through an ExternalSecret', () => {
+  test('can come from an ExternalSecret', () => {
     const auth = Auth.externalSecret({
       store: { name: 'vault', kind: 'ClusterSecretStore' },
       remoteKey: 'redis/cache',
@@ -289,7 +289,7 @@ describe('the password', () => {
     expect(spec).toEqual({
       refreshInterval: '3600s',
       secretStoreRef: { name: 'vault', kind: 'ClusterSecretStore' },
-      // Also what the operator's API server fills in, so that GitOps tools see no difference.
+      // The defaults are explicit, so that GitOps tools see no drift.
       target: { name: 'cache-auth', creationPolicy: 'Owner', deletionPolicy: 'Retain' },
       data: [
         {
@@ -306,7 +306,7 @@ describe('the password', () => {
     });
   });
 
-  test('is made by a Job whose name changes with what it does', () => {
+  test('can be generated by a Job whose name changes with its settings', () => {
     const name = (length?: number) => synth({ auth: Auth.generated({ length }) }).one('Job').metadata.name;
     expect(name(64)).not.toBe(name());
     expect(name(43)).toBe(name());
@@ -314,7 +314,7 @@ describe('the password', () => {
 });
 
 describe('the NetworkPolicy', () => {
-  test('lets in own pods and clients of the same namespace', () => {
+  test("admits the topology's pods and clients in the same namespace", () => {
     const { spec } = synth().one('NetworkPolicy');
     expect(spec.ingress[0].from).toEqual([
       { podSelector: spec.podSelector },
@@ -323,7 +323,7 @@ describe('the NetworkPolicy', () => {
     expect(spec.policyTypes).toEqual(['Ingress', 'Egress']);
   });
 
-  test('lets nobody but own pods to the agents, whatever else is open', () => {
+  test("admits only the topology's pods to the agents, even if the network is open", () => {
     for (const network of [Network.clients(), Network.open()]) {
       const { spec } = synth({ network }).one('NetworkPolicy');
       const rules = spec.ingress.filter(({ ports }: PlainObject) =>
@@ -333,7 +333,7 @@ describe('the NetworkPolicy', () => {
     }
   });
 
-  test('lets out to own pods and DNS', () => {
+  test("allows egress to the topology's pods and DNS", () => {
     const { spec } = synth().one('NetworkPolicy');
     expect(spec.egress.map(({ ports }: PlainObject) => ports.map((port: PlainObject) => port.port))).toEqual([
       [6379, 26379, 8379],
@@ -342,14 +342,14 @@ describe('the NetworkPolicy', () => {
     expect(spec.egress[0].to).toEqual([{ podSelector: spec.podSelector }]);
   });
 
-  test('lets the verification Job in as the client that it is', () => {
+  test('admits the verification Job as a client', () => {
     const { one } = synth({}, (cache) => cache.addVerification());
     expect(one('Job').spec.template.metadata.labels).toMatchObject(
       one('NetworkPolicy', 'cache').spec.ingress[0].from[1].podSelector.matchLabels,
     );
   });
 
-  test('lets everybody in when open, and is not made when none', () => {
+  test('admits all clients with Network.open(), and is omitted with Network.none()', () => {
     const { spec } = synth({ network: Network.open() }).one('NetworkPolicy');
     expect(spec.ingress[0].from).toBeUndefined();
     expect(spec.egress).toHaveLength(2);
@@ -358,7 +358,7 @@ describe('the NetworkPolicy', () => {
 });
 
 describe('the NetworkPolicies of Jobs', () => {
-  test('let the verification out to servers, Sentinels and DNS, and nobody in', () => {
+  test('allow the verification egress to servers, Sentinels and DNS, and no ingress', () => {
     const { one } = synth({ verification: true });
     const { spec } = one('NetworkPolicy', 'cache-verify');
     expect(one('Job').spec.template.metadata.labels).toMatchObject(spec.podSelector.matchLabels);
@@ -370,7 +370,7 @@ describe('the NetworkPolicies of Jobs', () => {
     ]);
   });
 
-  test('let the Job that makes a Secret out to the API server alone', () => {
+  test('allow the Job that generates the Secret egress to the API server only', () => {
     const { spec } = synth({ auth: Auth.generated() }).one('NetworkPolicy', 'cache-auth');
     expect(spec).toMatchObject({ policyTypes: ['Ingress', 'Egress'] });
     expect(spec).not.toHaveProperty('ingress');
@@ -379,8 +379,8 @@ describe('the NetworkPolicies of Jobs', () => {
   });
 });
 
-describe('what no prop says', () => {
-  test('can be patched in the parts, and in each pod by a hook that is told whose it is', () => {
+describe('escape hatches', () => {
+  test('the child constructs are exposed, and podTemplate is called for each component', () => {
     const components: string[] = [];
     const { cache, one } = synth({
       sentinels: Sentinels.separate({ count: 3 }),
@@ -411,7 +411,7 @@ describe('what no prop says', () => {
     const main = parts.flatMap((part) => {
       const objects = part.node.findAll().filter(ApiObject.isApiObject);
       const workloads = objects.filter(({ kind }) => ['StatefulSet', 'Deployment', 'Job', 'CronJob'].includes(kind));
-      // What holds others of them as well, the topology itself, has the servers.
+      // The main object is the only object or the only workload. For the topology itself, it is the first workload.
       const [one] = objects.length === 1 ? objects : workloads.length === 1 || part === cache ? workloads : [];
       return one ? [{ part, one }] : [];
     });
@@ -420,7 +420,7 @@ describe('what no prop says', () => {
     expect(ApiObject.of(cache).name).toBe(cache.settings.name);
   });
 
-  test('a verification is there once, by the prop or by the method', () => {
+  test('the verification is added by the prop or by the method, but not by both', () => {
     expect(synth({ verification: { ttl: Duration.hours(1) } }).one('Job').spec.ttlSecondsAfterFinished).toBe(3600);
     expect(() => synth({ verification: true }, (cache) => cache.addVerification())).toThrow(
       'already has a verification Job',
@@ -428,7 +428,7 @@ describe('what no prop says', () => {
   });
 });
 
-test('objects of cdk8s-plus stand for a name and an amount', () => {
+test('accepts Secret and Cpu objects from cdk8s-plus', () => {
   const chart = new Chart(new App(), 'other');
   const { one } = synth({
     auth: Auth.fromSecret(Secret.fromSecretName(chart, 'Secret', 'ours')),
@@ -442,7 +442,7 @@ test('objects of cdk8s-plus stand for a name and an amount', () => {
 describe('separate Sentinels', () => {
   const { one } = synth({ sentinels: Sentinels.separate({ count: 3 }) });
 
-  test('leave servers with an agent, and Services without a Sentinel port', () => {
+  test('leave only the agent sidecar in server pods, and no Sentinel port in their Services', () => {
     const { initContainers } = one('StatefulSet', 'cache').spec.template.spec;
     expect(initContainers.map((container: PlainObject) => container.name)).toEqual(['agent']);
     expect(one('Service', 'cache-0').spec.ports.map((port: PlainObject) => port.name)).toEqual([
@@ -452,7 +452,7 @@ describe('separate Sentinels', () => {
     ]);
   });
 
-  test('have agents that know which parts are beside them', () => {
+  test('set PARTS for each agent to the processes in its pod', () => {
     const parts = (set: string) =>
       one('StatefulSet', set).spec.template.spec.initContainers[0].env.find(({ name }: PlainObject) => name === 'PARTS')
         .value;
@@ -460,7 +460,7 @@ describe('separate Sentinels', () => {
     expect(environment().PARTS).toBe('server sentinel');
   });
 
-  test('are what the Sentinel Service leads to, and keep their state on a small volume', () => {
+  test('back the Sentinel Service, and keep their state on a small volume', () => {
     const { spec } = one('StatefulSet', 'cache-sentinel');
     expect(spec.template.metadata.labels).toMatchObject(one('Service', 'cache-sentinel').spec.selector);
     expect(spec.volumeClaimTemplates[0].spec.resources.requests.storage).toBe('100Mi');
@@ -473,7 +473,7 @@ function identities({ objects }: ReturnType<typeof synth>): string[] {
   return all.filter((name, index) => !(name.endsWith('<hash>') && name === all[index - 1]));
 }
 
-/** What an agent beside a server is told. */
+/** Returns the environment variables of the agent in a server pod. */
 function environment(props = {}): Record<string, string> {
   const [agent] = synth(props).one('StatefulSet', 'cache').spec.template.spec.initContainers;
   return Object.fromEntries(agent.env.map(({ name, value }: PlainObject) => [name, value]));

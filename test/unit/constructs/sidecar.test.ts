@@ -31,7 +31,7 @@ function podOf(chart: Chart, kind = 'Deployment') {
 }
 
 describe('bind with a sidecar', () => {
-  test('adds a proxy that runs as long as the pod, and gives the application its address in place of the Sentinels', () => {
+  test("adds a proxy sidecar, and gives the application its address instead of the Sentinels'", () => {
     const { chart, cache } = setup();
     cache.bind(deployment(chart), { sidecar: true });
     const { metadata, pod, proxy, env } = podOf(chart);
@@ -51,7 +51,7 @@ describe('bind with a sidecar', () => {
     expect(objects(chart, 'ConfigMap').map((object) => object.metadata.name)).toContain('cache-sidecar');
   });
 
-  test('passes Pod Security restricted whatever the pod says, and needs no disk', () => {
+  test("passes Pod Security restricted regardless of the pod's settings, with a read-only file system", () => {
     const { chart, cache } = setup();
     cache.bind(new Job(chart, 'job', { containers: [{ image: IMAGE }] }), { sidecar: true });
     expect(podOf(chart, 'Job').proxy.securityContext).toEqual({
@@ -65,7 +65,7 @@ describe('bind with a sidecar', () => {
     });
   });
 
-  test('leaves the user to the cluster where the topology does', () => {
+  test('sets no user ID if the topology has securityContext none', () => {
     const { chart, cache } = setup({ pod: { securityContext: 'none' } });
     cache.bind(deployment(chart), { sidecar: true });
     expect(podOf(chart).proxy.securityContext).not.toHaveProperty('runAsUser');
@@ -81,7 +81,7 @@ describe('bind with a sidecar', () => {
     expect(annotations({ tls: Tls.fromSecret() })).not.toEqual(annotations({}));
   });
 
-  test('gives two containers of a pod one proxy, and two topologies one each, at ports of their own', () => {
+  test("shares one proxy between a pod's containers, and gives each topology its own proxy and ports", () => {
     const { chart, cache } = setup();
     const shop = deployment(chart);
     shop.addContainer({ name: 'worker', image: IMAGE });
@@ -96,7 +96,7 @@ describe('bind with a sidecar', () => {
     expect(env).toMatchObject({ REDIS_PORT: '6379', SESSIONS_PORT: '6390', SESSIONS_READ_PORT: '6391' });
   });
 
-  test('writes the password into the URL only where the environment has it, and behind it', () => {
+  test('with passwordInEnvironment, refers to the password in the URL and defines it first', () => {
     const { chart, cache } = setup({ auth: Auth.fromSecret(undefined, { users: [{ name: 'shop' }] }) });
     cache.bind(deployment(chart), { sidecar: true, passwordInEnvironment: true });
     const { pod, env } = podOf(chart);
@@ -105,7 +105,7 @@ describe('bind with a sidecar', () => {
     expect(names.indexOf('REDIS_URL')).toBeGreaterThan(names.indexOf('REDIS_PASSWORD'));
   });
 
-  test('brings its configuration into the namespace of the application, once, and goes on to the topology', () => {
+  test("copies its ConfigMap once to the application's namespace, and connects to the topology's", () => {
     const { chart, cache } = setup({ auth: Auth.none() });
     cache.bind(deployment(chart, 'shop'), { sidecar: true });
     cache.bind(new Job(chart, 'job', { metadata: { namespace: 'shop' }, containers: [{ image: IMAGE }] }), {
@@ -116,7 +116,7 @@ describe('bind with a sidecar', () => {
     expect(podOf(chart).proxy.env).toContainEqual({ name: 'NAMESPACE', value: 'caches' });
   });
 
-  test('gives the authorities to the proxy and no TLS to the application, and asks for a certificate where one is needed', () => {
+  test('terminates TLS in the proxy, and requires a client certificate if the topology does', () => {
     const { chart, cache } = setup({ tls: Tls.fromSecret(undefined, { clients: 'required' }) });
     expect(() => cache.bind(deployment(chart), { sidecar: true })).toThrow(
       "'sidecar.certificate' must name a Secret with a client certificate for 'cache'",
@@ -136,19 +136,19 @@ describe('bind with a sidecar', () => {
     [{ port: 80 }, "'sidecar.port' must be a port from 1024 to 65535, got 80"],
     [{ port: 7000, readPort: 7000 }, "'sidecar.readPort' must differ from 'sidecar.port'"],
     [{ memory: Size.mebibytes(8) }, "'sidecar.memory' must be at least 32Mi"],
-  ])('refuses %j', (sidecar, message) => {
+  ])('rejects %j', (sidecar, message) => {
     const { chart, cache } = setup();
     expect(() => cache.bind(deployment(chart), { sidecar })).toThrow(message);
   });
 
-  test('refuses a container by itself, which has no pod yet', () => {
+  test('rejects a container without a workload', () => {
     expect(() => setup().cache.bind(new Container({ image: IMAGE }), { sidecar: true })).toThrow(
       "'bind' must be given a workload for a 'sidecar'",
     );
   });
 });
 
-test('client --format sidecar prints the same container, what it mounts, and its ConfigMap', () => {
+test('client --format sidecar prints the same container, volumes and ConfigMap', () => {
   const { chart, cache } = setup();
   cache.bind(deployment(chart), { sidecar: true });
   const { pod, metadata } = podOf(chart);
@@ -160,7 +160,7 @@ test('client --format sidecar prints the same container, what it mounts, and its
   expect(config.data).toEqual(made?.data);
 });
 
-test('clients reach the port on which agents say what a server is, and no other port of them', () => {
+test("clients can reach the agents' role port, but no other agent port", () => {
   const { chart } = setup();
   const policy = objects(chart, 'NetworkPolicy').find(({ metadata }) => metadata.name === 'cache');
   const ports = policy?.spec.ingress

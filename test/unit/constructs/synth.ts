@@ -2,22 +2,22 @@ import { App, Chart } from 'cdk8s';
 import type { RedisSentinelProps } from '../../../src/constructs/topology/props.js';
 import { RedisSentinel } from '../../../src/constructs/topology/redis-sentinel.js';
 
-/** An object of a manifest, as plain data. */
+/** An untyped Kubernetes object or part of one. */
 // biome-ignore lint/suspicious/noExplicitAny: tests reach into objects of every kind
 export type PlainObject = any;
 
 export interface Synthesised {
   readonly cache: RedisSentinel;
   readonly objects: PlainObject[];
-  /** Every object of a kind. */
+  /** Returns all objects of a kind. */
   all(kind: string): PlainObject[];
-  /** The ConfigMap with the configuration and the scripts. */
+  /** The ConfigMap that contains redis.conf. */
   readonly config: PlainObject;
-  /** The one object of that kind and name. */
+  /** Returns the only object with this kind and name, or throws. */
   one(kind: string, name?: string): PlainObject;
 }
 
-/** The manifest of a topology named `cache`. */
+/** Synthesizes a topology named `cache`. `more` runs before the synthesis. */
 export function synth(props: RedisSentinelProps = {}, more: (cache: RedisSentinel, chart: Chart) => void = () => {}) {
   const chart = new Chart(new App(), 'chart');
   const cache = new RedisSentinel(chart, 'cache', { name: 'cache', ...props });

@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { Tls, type TlsTransition } from '../../../src/index.js';
 import { type PlainObject, synth } from './synth.js';
 
-/** What is made in that stage; undefined: TLS alone. */
+/** Returns the parts of the manifest that a TLS transition could affect. */
 function made(transition?: TlsTransition) {
   const manifest = synth({
     name: 'cache',
@@ -29,35 +29,35 @@ function made(transition?: TlsTransition) {
   };
 }
 
-describe('while TLS is turned on or off', () => {
+describe('during a TLS transition', () => {
   const only = made();
 
-  it('agents reserve more of a processor, since all connections go through them', () => {
+  it('agents request more CPU, because all connections pass through them', () => {
     expect([only.cpu, made('accept').cpu, made('prefer').cpu]).toEqual(['50m', '200m', '200m']);
   });
 
   it.each(['accept', 'prefer'] as const)(
-    'agents are told in %s where the engines listen, on ports of their own',
+    'in %s, the agents get distinct ports outside the ephemeral range',
     (stage) => {
       const { agent } = made(stage);
       expect(agent).toMatchObject({ TLS_TRANSITION: stage, REDIS_PORT: '6379', SENTINEL_PORT: '26379' });
       const ports = Object.entries(agent).filter(([name]) => name.endsWith('_PORT'));
       expect(ports).toHaveLength(9);
       expect(new Set(ports.map(([, port]) => port)).size).toBe(9);
-      // Linux gives the ports from 32768 on to whoever connects.
+      // Linux assigns ports from 32768 up to outgoing connections.
       for (const [name, port] of ports) expect(Number(port), name).toBeLessThan(32_768);
       expect(only.agent).not.toHaveProperty('TLS_TRANSITION');
     },
   );
 
-  it('nothing else of the network changes', () => {
+  it('the Services and the NetworkPolicy are unchanged', () => {
     for (const stage of ['accept', 'prefer'] as const) {
       const { services, policy } = made(stage);
       expect([services, policy]).toEqual([only.services, only.policy]);
     }
   });
 
-  it('clients are told in `accept` what they are told without TLS, and in `prefer` what with it', () => {
+  it('clients get the plain-text settings in `accept` and the TLS settings in `prefer`', () => {
     expect(made('prefer').client).toEqual(only.client);
     const { REDIS_TLS, REDIS_TLS_CLIENTS, REDIS_CA_SECRET, REDIS_CA_SECRET_KEY, ...plain } = only.client;
     expect([REDIS_TLS, REDIS_TLS_CLIENTS, REDIS_CA_SECRET, REDIS_CA_SECRET_KEY]).toEqual([
@@ -69,14 +69,14 @@ describe('while TLS is turned on or off', () => {
     expect(made('accept').client).toEqual(plain);
   });
 
-  it('the exporter and the verification connect likewise', () => {
+  it('the exporter and the verification use plain text in `accept` and TLS in `prefer`', () => {
     expect(made('accept').exporter).toContain('-redis.addr=redis://127.0.0.1:6379');
     expect(made('accept').verify).not.toHaveProperty('TLS_CA_FILE');
     expect(made('prefer').exporter).toBe(only.exporter);
     expect(made('prefer').verify).toEqual(only.verify);
   });
 
-  it('Sentinels understand names from the first stage on, and tell them from the second on', () => {
+  it('Sentinels resolve host names from `accept` on, and announce them from `prefer` on', () => {
     const told = (text: string) => text.match(/^sentinel (resolve|announce)-hostnames \w+$/gm);
     expect(told(made('accept').sentinelConf)).toEqual(['sentinel resolve-hostnames yes']);
     expect(told(made('prefer').sentinelConf)).toEqual(told(only.sentinelConf));

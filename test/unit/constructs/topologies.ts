@@ -15,8 +15,8 @@ import {
 } from '../../../src/index.js';
 
 /**
- * Every prop, so that a new one breaks this file until somebody has decided what it does to the manifests. But for
- * `migrateTo`, `restore` and `standbyOf`, which are refused beside `migrateFrom`.
+ * A topology that sets every prop, except those that conflict with `migrateFrom`. The type makes the compiler fail if a
+ * new prop is missing here.
  */
 export const EVERY_PROP: Required<Omit<RedisSentinelProps, 'migrateTo' | 'restore' | 'standbyOf'>> = {
   name: 'every',
@@ -141,7 +141,7 @@ export const EVERY_PROP: Required<Omit<RedisSentinelProps, 'migrateTo' | 'restor
   annotations: { contact: 'shop@example.com' },
 };
 
-/** One of every kind of topology: what must hold for all is tried with each. */
+/** Valid topologies that cover the main variants, keyed by test title. */
 export const TOPOLOGIES: Record<string, RedisSentinelProps> = {
   'the defaults': {},
   'the strict profile': { profile: Profile.STRICT, namespace: 'caches' },
@@ -169,7 +169,7 @@ export const TOPOLOGIES: Record<string, RedisSentinelProps> = {
   'no password': { auth: Auth.none() },
   'Sentinels without a password': { auth: Auth.fromSecret(undefined, { sentinels: SentinelAuth.none() }) },
   'no fixed user': { pod: { securityContext: 'none' } },
-  'snapshots alone': { persistence: Persistence.of({ snapshots: {} }) },
+  'snapshots only': { persistence: Persistence.of({ snapshots: {} }) },
   'alerts and a dashboard': { metrics: { rules: true, dashboard: true } },
   'exporters and PodMonitors': { metrics: { exporter: true, monitor: {} } },
   'exporters of servers and separate Sentinels': {
@@ -197,13 +197,13 @@ export const TOPOLOGIES: Record<string, RedisSentinelProps> = {
     sentinels: Sentinels.separate({ count: 3 }),
     auth: Auth.none(),
   },
-  'a certificate of cert-manager': { tls: Tls.certManager({ issuer: { name: 'ca' } }), namespace: 'caches' },
-  'TLS that is accepted': {
+  'a certificate from cert-manager': { tls: Tls.certManager({ issuer: { name: 'ca' } }), namespace: 'caches' },
+  'TLS in the accept stage': {
     tls: Tls.fromSecret(undefined, { transition: 'accept' }),
     metrics: { exporter: true },
     verification: true,
   },
-  'TLS that is preferred, separate Sentinels': {
+  'TLS in the prefer stage, separate Sentinels': {
     tls: Tls.fromSecret(undefined, { transition: 'prefer', clients: 'required' }),
     sentinels: Sentinels.separate({ count: 3 }),
     metrics: { exporter: true },

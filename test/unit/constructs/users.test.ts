@@ -12,7 +12,7 @@ const USERS = [
 const withUsers = (props: RedisSentinelProps = {}) =>
   synth({ auth: Auth.fromSecret(undefined, { users: USERS }), metrics: { exporter: true }, ...props });
 
-/** The rights of each user, by name. */
+/** Returns the ACL rules of each user in an ACL file. */
 function rights(config: PlainObject, file: 'users.acl' | 'sentinel-users.acl'): Record<string, string[]> {
   const lines: string[] = config.data[file].trimEnd().split('\n');
   return Object.fromEntries(
@@ -20,8 +20,8 @@ function rights(config: PlainObject, file: 'users.acl' | 'sentinel-users.acl'): 
   );
 }
 
-describe('the rights of users', () => {
-  it('begin with no command, and name no password', () => {
+describe('ACL permissions', () => {
+  it('start from -@all and contain no passwords', () => {
     const { config } = withUsers({ verification: true });
     for (const file of ['users.acl', 'sentinel-users.acl'] as const) {
       const { default: ofDefault, ...others } = rights(config, file);
@@ -33,7 +33,7 @@ describe('the rights of users', () => {
     }
   });
 
-  it('are of applications what they say, and nothing that is dangerous unless they say it', () => {
+  it('of applications are as configured, and exclude dangerous commands by default', () => {
     const { shop, report } = rights(withUsers().config, 'users.acl');
     const defaults = ['-@all', '+@all', '-@admin', '-@dangerous', '-function', '+info', '+role'];
     expect(shop).toEqual(['~shop:*', '&shop:*', ...defaults]);
@@ -47,7 +47,7 @@ describe('the rights of users', () => {
     expect(odd).toEqual(['%R~a:*', '~b', '-@all', '+get', '+config|get']);
   });
 
-  it('are of the verification only what it does', () => {
+  it('of the verification user cover only its drill', () => {
     const of = (drill?: Drill) => {
       const { config } = withUsers({ verification: { drill } });
       const both = [rights(config, 'users.acl'), rights(config, 'sentinel-users.acl')];
@@ -60,13 +60,13 @@ describe('the rights of users', () => {
     expect(rights(withUsers().config, 'users.acl')).not.toHaveProperty('verification');
   });
 
-  it('are of a Sentinel what its engine asks of it', () => {
+  it('of the Sentinel user depend on the engine', () => {
     const sentinel = (engine: Engine) => rights(withUsers({ engine }).config, 'users.acl').sentinel;
     expect(sentinel(Engine.valkey())).toContain('+failover');
     expect(sentinel(Engine.redis())).not.toContain('+failover');
   });
 
-  it('leave the default user open to the topology’s password where that is asked for', () => {
+  it('keep the default user enabled if defaultUser is open or used', () => {
     for (const defaultUser of ['open', 'used'] as const) {
       const { config } = withUsers({ auth: Auth.fromSecret(undefined, { users: USERS, defaultUser }) });
       expect(rights(config, 'users.acl').default).toEqual(['~*', '&*', '+@all']);
@@ -75,7 +75,7 @@ describe('the rights of users', () => {
 });
 
 describe('passwords of users', () => {
-  it('reach the agent as files, the verification with its own alone, and no other container', () => {
+  it('are mounted only in the agent, and the verification Job gets only its own', () => {
     const { one, all } = withUsers({ verification: true });
     const { spec } = one('StatefulSet', 'cache').spec.template;
     const users = spec.volumes.find(({ name }: PlainObject) => name === 'users');
@@ -106,14 +106,14 @@ describe('passwords of users', () => {
     expect(secret).toMatchObject({ secretName: 'cache-auth', items: [{ key: 'verification', path: 'password' }] });
   });
 
-  it('are made by the Job, each its own', () => {
+  it('are generated separately by the Job', () => {
     const { all } = withUsers({ auth: Auth.generated({ users: USERS }), verification: true });
     const job = all('Job').find(({ metadata }) => metadata.name.startsWith('cache-auth-'));
     const env = job.spec.template.spec.containers[0].env;
     expect(env.find(({ name }: PlainObject) => name === 'SECRET_KEY').value).toBe('password shop verification');
   });
 
-  it('come from the same entry of a store, each under its name', () => {
+  it('come from one ExternalSecret entry, with a property for each user', () => {
     const store = { store: { name: 'vault' }, remoteKey: 'redis', property: 'password' };
     const { one } = withUsers({ auth: Auth.externalSecret({ ...store, users: USERS }) });
     const data = one('ExternalSecret').spec.data.map(({ secretKey, remoteRef }: PlainObject) => [
@@ -126,13 +126,13 @@ describe('passwords of users', () => {
     ]);
   });
 
-  it('are all the literal one, in development', () => {
+  it('all equal the literal password if there is one', () => {
     const { one } = withUsers({ allowInsecureAuth: true, auth: Auth.literal('x', { users: USERS }) });
     expect(one('Secret').stringData).toEqual({ password: 'x', shop: 'x' });
   });
 });
 
-it('an exporter logs in as its own user, and asks for no configuration, in which passwords stand', () => {
+it('the exporter logs in as its own user, and does not read the configuration, which contains passwords', () => {
   const { one } = withUsers();
   const { containers } = one('StatefulSet', 'cache').spec.template.spec;
   const { command } = containers.find(({ name }: PlainObject) => name === 'exporter');
@@ -156,24 +156,24 @@ describe('an application', () => {
     return { env, secret: spec.volumes[0].secret };
   }
 
-  it('gets the name and the password of its user, and no other', () => {
+  it("gets only its own user's name and password", () => {
     const { env, secret } = bound({ user: 'report' });
     expect(env.REDIS_USERNAME).toBe('report');
     expect(secret).toEqual({ secretName: 'report-redis', items: [{ key: 'password', path: 'password' }] });
   });
 
-  it('need not say which one where there is but one', () => {
+  it('can omit the user if there is only one', () => {
     expect(bound({}, [{ name: 'shop' }] as never).env.REDIS_USERNAME).toBe('shop');
   });
 
   it.each([
     [{}, /got none\. Choose one of shop, report/],
     [{ user: 'sohp' }, /got 'sohp'\. Choose one of shop, report/],
-  ])('must say which one where there are several: %o', (options, says) => {
+  ])('must name a valid user if there are several: %o', (options, says) => {
     expect(() => bound(options)).toThrow(says);
   });
 
-  it('finds all of them in the client’s ConfigMap, by the names of their Secrets', () => {
+  it("finds each user's Secret in the client ConfigMap", () => {
     const { cache } = withUsers();
     const variables = clientVariables(cache.clientFacts);
     expect(JSON.parse(variables.REDIS_USERS_JSON ?? '')).toEqual([

@@ -3,7 +3,7 @@ import { FOREIGN_KEYS } from '../../../src/topology-file/foreign-keys.js';
 import { parseTopology } from '../../../src/topology-file/load.js';
 import { WRONG } from './wrong.js';
 
-/** What is said about the file `cache.yaml` of this text, a line for each fault. */
+/** Returns the error lines for a topology file, or an empty list if it is valid. */
 function faults(text: string): string[] {
   try {
     parseTopology('cache.yaml', text);
@@ -119,7 +119,7 @@ test.each([
   ['servers: *three', '1:10: the alias *three is undefined. Add the anchor &three to an earlier value.'],
   ['servers: !custom 3', '1:10: invalid YAML: '],
   ['name: My_Cache', "1:7: 'name' "],
-])('%j is refused', (text, expected) => {
+])('%j is rejected', (text, expected) => {
   const [first = '', ...others] = faults(text);
   expect(first).toContain(expected);
   expect(first).toMatch(/^cache\.yaml:\d+:\d+: /);
@@ -127,7 +127,7 @@ test.each([
 });
 
 test.each(WRONG.map(({ topology, says }) => [topology, says]))(
-  '%j is refused with its place and a remedy',
+  '%j is rejected with its position and a fix',
   (topology, says) => {
     const [first = '', ...others] = faults(topology);
     expect(first.replace('cache.yaml:', '')).toMatch(/^\d+:\d+: /);
@@ -136,12 +136,12 @@ test.each(WRONG.map(({ topology, says }) => [topology, says]))(
   },
 );
 
-test('every key of another chart that has an answer is refused with it', () => {
+test('every known key of another chart is rejected with its hint', () => {
   for (const { key, answer } of FOREIGN_KEYS.all) {
     const path = key.split('.');
     const text = path.reduceRight((inner, name) => `{ ${name}: ${inner} }`, '1');
     const problems = faults(text).join('\n');
-    // Where the first key is itself another chart's, its answer is given.
+    // If the top-level key is unknown too, its hint is shown instead.
     const answers = [answer, FOREIGN_KEYS.answer(path.slice(0, 1))].filter((one) => one !== undefined);
     expect(
       answers.some((one) => problems.includes(one)),
@@ -150,7 +150,7 @@ test('every key of another chart that has an answer is refused with it', () => {
   }
 });
 
-test('merges what was marked, as YAML has it', () => {
+test('supports YAML merge keys', () => {
   const text = 'resources: { sentinel: &small { cpu: 10m, memory: 64Mi }, agent: { <<: *small, memory: 96Mi } }\n';
   expect(parseTopology('cache.yaml', text).props.resources?.agent).toMatchObject({ cpu: '10m' });
   expect(
@@ -158,7 +158,7 @@ test('merges what was marked, as YAML has it', () => {
   ).toHaveLength(1);
 });
 
-test('refuses aliases of aliases, and soon', () => {
+test('rejects nested aliases quickly', () => {
   const levels = Array.from({ length: 12 }, (_, i) => `a${i + 1}: &a${i + 1} [${Array(9).fill(`*a${i}`).join(', ')}]`);
   const start = Date.now();
   expect(faults(`a0: &a0 [x]\n${levels.join('\n')}\n`)).toEqual([
@@ -167,7 +167,7 @@ test('refuses aliases of aliases, and soon', () => {
   expect(Date.now() - start).toBeLessThan(5000);
 });
 
-test('tells everything that is wrong at once, from the top down: keys, values and rules', () => {
+test('reports all key, value and rule errors at once, in file order', () => {
   expect(
     faults(`memory: 1
 servers: 4
@@ -186,30 +186,30 @@ zone: a
   ]);
 });
 
-test('a value used through an alias is named where it is used', () => {
+test('an error in an aliased value is reported at the alias', () => {
   expect(faults('name: &n cache\nservers: *n\n')).toEqual([
     "cache.yaml:2:10: 'servers' must be a whole number such as 3, got 'cache'",
   ]);
 });
 
-test('a rule that a value breaks is told at that value', () => {
+test('a rule violation is reported at the offending value', () => {
   expect(faults('engine: redis\nservers: 5\nsentinels:\n  separate:\n    count: 2\n')).toEqual([
     expect.stringMatching(/^cache\.yaml:5:12: 'sentinels' must be an odd number of at least 3, got 2/),
   ]);
 });
 
-test('reads a byte order mark and Windows line ends', () => {
+test('accepts a byte order mark and Windows line endings', () => {
   expect(faults('\ufeffservers: 3\r\nmemory: 1Gi\r\n')).toEqual([]);
 });
 
-test.each(['[', '{a: ', '- ', '? '])('refuses 15,000 nested %j without giving way', (opening) => {
+test.each(['[', '{a: ', '- ', '? '])('rejects 15,000 nested %j without crashing', (opening) => {
   const [first, ...others] = faults(`labels:\n  ${opening.repeat(15_000)}`);
   expect(first).toMatch(/^cache\.yaml(:\d+:\d+)?: /);
   expect(first?.length).toBeLessThan(300);
   expect(others.length).toBeLessThan(20);
 });
 
-test('refuses 10,000 aliases of nothing at once', () => {
+test('rejects 10,000 undefined aliases quickly', () => {
   const start = Date.now();
   expect(faults(`labels: [${'*a,'.repeat(10_000)}]`).length).toBeGreaterThan(0);
   expect(Date.now() - start).toBeLessThan(5000);

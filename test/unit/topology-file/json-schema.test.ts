@@ -14,13 +14,13 @@ const validate = new Ajv({ strict: true, strictRequired: false, allowUnionTypes:
   topologyJsonSchema(),
 );
 
-/** What the validator has against a topology; nothing when it is content. */
+/** Returns the JSON Schema errors of a topology file. */
 function faults(text: string): string[] {
   validate(parse(text, { merge: true }));
   return (validate.errors ?? []).map(({ instancePath, message }) => `${instancePath} ${message}`);
 }
 
-test('the schema in docs/ is that of the keys (`npm run docs` writes it)', () => {
+test('the schema in docs/ is up to date (`npm run docs` updates it)', () => {
   const written = JSON.parse(readFileSync(join(HOME, SCHEMA_FILE), 'utf8'));
   expect(written).toEqual(JSON.parse(JSON.stringify(topologyJsonSchema())));
 });
@@ -37,12 +37,12 @@ describe.each(charts)('charts/%s', (chart) => {
   });
 });
 
-test.each(Object.entries(CASES))('takes what people run: %s', (_, { topology }) => {
+test.each(Object.entries(CASES))('accepts the real-world case %s', (_, { topology }) => {
   expect(faults(topology)).toEqual([]);
 });
 
 test.each(WRONG.filter(({ by }) => by === 'keys').map(({ topology }) => topology))(
-  'refuses %j as the command does',
+  'rejects %j, as the CLI does',
   (topology) => {
     expect(faults(topology)).not.toEqual([]);
   },

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { parseTopology } from '../../../src/topology-file/load.js';
 
-/** What is said of a file of these lines. */
+/** Returns the error lines for a file with these lines, without the file name. */
 function said(...lines: string[]): string[] {
   try {
     parseTopology('t.yaml', `${lines.join('\n')}\n`);
@@ -13,7 +13,7 @@ function said(...lines: string[]): string[] {
 
 test.each<[string, string[], string]>([
   [
-    'a key that is indented for no reason',
+    'a key indented under a scalar value',
     ['profile: strict', '', 'memory: 1Gi', '  verification: true'],
     "4:3: 'verification' is indented under 'memory', which already has a value. Remove 2 spaces.",
   ],
@@ -23,12 +23,12 @@ test.each<[string, string[], string]>([
     "3:4: 'tiltPeriod' is indented under 'downAfter', which already has a value. Remove 1 space.",
   ],
   [
-    'a key one space too shallow goes where it is known',
+    'a nested key one space too shallow',
     ['failover:', '  downAfter: 3s', ' tiltPeriod: 5s'],
     "3:2: 'tiltPeriod' is indented by 1 space, which matches no key above it. Use 2 spaces to align it with 'downAfter'.",
   ],
   [
-    'or to the outer ones',
+    'a top-level key indented by one space',
     ['failover:', '  downAfter: 3s', ' memory: 1Gi'],
     "3:2: 'memory' is indented by 1 space, which matches no key above it. Use no spaces to align it with 'failover'.",
   ],
@@ -38,7 +38,7 @@ test.each<[string, string[], string]>([
     "1:2: this key is indented by 1 space, but 'servers' on line 2 by no spaces. Start all top-level keys in the same column.",
   ],
   [
-    'an item of a list that is too shallow',
+    'a list item that is too shallow',
     ['network:', '  clients:', '    namespaces:', '    - shop', '   - other'],
     "5:4: '-' is indented by 3 spaces, which matches no key above it. Use 4 spaces to align it with '-'.",
   ],
@@ -48,84 +48,80 @@ test.each<[string, string[], string]>([
     '3:1: YAML does not allow tabs for indentation. Use spaces.',
   ],
   [
-    'an item among keys',
+    'a list item among keys',
     ['memory: 1Gi', '- servers: 3'],
     "2:1: a list item cannot appear among keys such as 'memory'. Remove the '-'.",
   ],
   [
-    'a key among items',
+    'a key among list items',
     ['labels:', '  - a', '  b: c'],
     "3:3: the key 'b' cannot appear among list items. Align it with 'labels'.",
   ],
   [
-    'no space behind the colon',
+    'a missing space after the colon',
     ['servers: 3', 'memory:1Gi', 'profile: strict'],
     "2:8: a space is missing after the colon. Write 'memory: 1Gi'.",
   ],
-  ['nor in the only line', ['memory:1Gi'], "1:8: a space is missing after the colon. Write 'memory: 1Gi'."],
   [
-    'nor in one that YAML takes for a text',
+    'a missing space after the colon in a one-line file',
+    ['memory:1Gi'],
+    "1:8: a space is missing after the colon. Write 'memory: 1Gi'.",
+  ],
+  [
+    'a missing space after the colon in a nested key',
     ['failover:', '  downAfter:3s'],
     "2:3: 'failover' must be a mapping such as failover: { downAfter: 3s }, got 'downAfter:3s'. Add a space after the colon: 'downAfter: 3s'.",
   ],
   [
-    'nor in brackets',
+    'a missing space after the colon in a flow mapping',
     ['failover: { downAfter:3s }'],
     "1:13: 'failover.downAfter:3s' is unknown here. Add a space after the colon: 'downAfter: 3s'.",
   ],
-  ['no colon', ['servers 3', 'memory: 1Gi'], "1:8: a colon is missing after 'servers'. Write 'servers: 3'."],
+  ['a missing colon', ['servers 3', 'memory: 1Gi'], "1:8: a colon is missing after 'servers'. Write 'servers: 3'."],
   [
-    'a sign of another language',
+    'an equals sign instead of a colon',
     ['memory = 1Gi'],
     "1:7: YAML separates a key and its value with a colon, not '='. Write 'memory: 1Gi'.",
   ],
   [
-    'two keys in a line',
+    'a second key on the same line',
     ['failover: downAfter: 3s'],
     "1:11: two keys are on one line. Write 'failover: { downAfter: 3s }', or move 'downAfter:' to the next line and indent it by 2 more spaces.",
   ],
   [
-    'a quote that stays open',
+    'an unclosed quote',
     ['name: "cache', 'memory: 1Gi'],
     '1:7: this " is never closed. Add another " at the end of the string.',
   ],
   [
-    'a brace that stays open',
+    'an unclosed brace',
     ['failover: { downAfter: 3s', 'memory: 1Gi'],
     '1:11: this { is never closed. Add a } after its contents.',
   ],
-  [
-    'a bracket that another closes',
-    ['network: { clients: { namespaces: [shop }}'],
-    '1:41: expected ] to close the preceding [',
-  ],
-  ['a brace too many', ['auth: { secret: { name: x } }}'], "1:30: unexpected text after the value. Remove '}'."],
+  ['a mismatched bracket', ['network: { clients: { namespaces: [shop }}'], '1:41: expected ] to close the preceding ['],
+  ['an extra closing brace', ['auth: { secret: { name: x } }}'], "1:30: unexpected text after the value. Remove '}'."],
   ['a value that needs quotes', ['registry: @mirror'], '1:11: a value that begins with @ must be in quotes: "@mirror"'],
+  ['a duplicate key', ['servers: 3', 'servers: 5'], "2:1: 'servers' is already set on line 1. Remove one of them."],
   [
-    'a key that stands twice',
-    ['servers: 3', 'servers: 5'],
-    "2:1: 'servers' is already set on line 1. Remove one of them.",
-  ],
-  [
-    'keys beside the one that they belong to',
+    'a key aligned with its parent',
     ['persistence:', 'appendOnly:', '  fsync: always'],
     "2:1: 'appendOnly' belongs under 'persistence'. Indent it by 2 more spaces.",
   ],
   [
-    'keys below one that they belong beside',
+    'a key nested under its sibling',
     ['persistence:', '  appendOnly:', '    fsync: always', '    snapshots: {}'],
     "4:5: 'persistence.appendOnly.snapshots' is unknown here. It belongs at 'persistence.snapshots'. Align it with 'appendOnly'.",
   ],
   [
-    'a key without its keys',
+    'a mapping key without a value',
     ['auth:', '  generated:'],
     "2:3: 'auth.generated' must be a mapping such as generated: {}, got nothing. Write {} after the colon to use the defaults.",
   ],
-])('%s is told where it is, with the fix, and nothing else', (_, lines, expected) => {
+])('%s is reported as one error with its position and fix', (_, lines, expected) => {
   expect(said(...lines)).toEqual([expected]);
 });
 
-test('what is laid out well is never blamed for a fault elsewhere', () => {
+test('valid syntax is not reported because of an error elsewhere', () => {
   const text = [
     "# a comment: with 'signs' { in it",
     'name: "a: b"',

@@ -16,6 +16,6 @@ test.each([
   ['replicas', undefined],
   ['', undefined],
   ['x'.repeat(100_000), undefined],
-])('%s is a slip for %s', (typed, meant) => {
+])('the suggestion for %s is %s', (typed, meant) => {
   expect(nearest(typed, KNOWN)).toBe(meant);
 });

@@ -5,12 +5,12 @@ import { topologyKeys } from '../../../src/constructs/topology/keys.js';
 import { parseTopology } from '../../../src/topology-file/load.js';
 import { TopologyFileError } from '../../../src/topology-file/problem.js';
 
-/** Valid, or refused with the place of each fault. */
+/** Asserts that a text either parses or fails with errors that have positions. */
 function isAnswered(text: string): void {
   try {
     parseTopology('cache.yaml', text);
   } catch (error) {
-    // Anything else would be a stack trace for the person who wrote the file.
+    // Any other exception is a bug in the parser.
     if (!(error instanceof TopologyFileError)) throw error;
     for (const line of error.message.split('\n').filter((each) => each.startsWith('cache.yaml'))) {
       expect(line).toMatch(/^cache\.yaml:\d+:\d+: ./);
@@ -18,7 +18,7 @@ function isAnswered(text: string): void {
   }
 }
 
-/** Every key that a topology knows, at any depth. */
+/** All key names in the schema, at any depth. */
 const KEYS = [...new Set(keysIn(topologyKeys.schema()))];
 
 function keysIn(schema: unknown): string[] {
@@ -41,7 +41,7 @@ const { value: VALUE } = fc.letrec<{ value: unknown }>((tie) => ({
   ),
 }));
 
-it('any keys with any values are answered with the place of each fault', () => {
+it('arbitrary keys and values parse, or fail with a position for each error', () => {
   const topology = fc.dictionary(fc.constantFrom(...KEYS), VALUE, { maxKeys: 4 });
   fc.assert(
     fc.property(topology, (props) => isAnswered(stringify(props))),
@@ -49,7 +49,7 @@ it('any keys with any values are answered with the place of each fault', () => {
   );
 });
 
-it('any text is', () => {
+it('arbitrary text parses, or fails with a position for each error', () => {
   const yaml = fc.array(
     fc.oneof(
       fc.constantFrom(
@@ -86,7 +86,7 @@ it('any text is', () => {
   );
 });
 
-it('a file that grows to billions of values by aliases is refused, and soon', () => {
+it('a billion laughs attack is rejected quickly', () => {
   const names = [...'abcdefghij'];
   const lines = names.map((name, index) => {
     const of = names[index - 1];
@@ -97,6 +97,6 @@ it('a file that grows to billions of values by aliases is refused, and soon', ()
   expect(performance.now() - began).toBeLessThan(5000);
 });
 
-it('lists in lists to any depth are refused', () => {
+it('deeply nested lists do not crash the parser', () => {
   for (const depth of [100, 5000]) isAnswered(`servers: ${'['.repeat(depth)}${']'.repeat(depth)}`);
 });

@@ -20,12 +20,12 @@ import { loadTopologies, parseTopology } from '../../../src/topology-file/load.j
 
 const CHARTS = join(import.meta.dirname, '../../../charts');
 
-test('the name is that of the file, unless the file says another', () => {
+test('the name defaults to the file name', () => {
   expect(parseTopology('charts/my-cache.yaml', 'memory: 1Gi').name).toBe('my-cache');
   expect(parseTopology('charts/my-cache.yaml', 'name: other').name).toBe('other');
 });
 
-test('every prop can be said in a file', () => {
+test('every prop can be set in a topology file', () => {
   const text = `
 name: everything
 namespace: caches
@@ -98,7 +98,7 @@ defaultCpuLimit: 2
 labels: { team: shop }
 annotations: { contact: shop@example.com }
 `;
-  // Required: a new prop that the file does not know fails to compile here. `migrateTo` is said as `migrateFrom` is, `restore` as `backup`.
+  // `Required` makes this fail to compile if a new prop is missing. The omitted props conflict with `migrateFrom`.
   const expected: Required<Omit<TopologyFileProps, 'migrateTo' | 'restore' | 'standbyOf'>> = {
     name: 'everything',
     namespace: 'caches',
@@ -270,7 +270,7 @@ test.each([
     { drill: Drill.switchover({ limit: Duration.seconds(90), writers: 2 }) },
   ],
   ['verification: { drill: { observe: { limit: 10m } } }', { drill: Drill.observe({ limit: Duration.minutes(10) }) }],
-])('%s asks for the verification %j', (text, expected) => {
+])('%s sets the verification to %j', (text, expected) => {
   expect(parseTopology('x.yaml', text).props.verification).toEqual(expected);
 });
 
@@ -278,7 +278,7 @@ test('a bracket may be closed in the column of its key', () => {
   expect(parseTopology('x.yaml', 'auth: {\n  secret: { name: a }\n}\nservers: 5\n').props.servers).toBe(5);
 });
 
-test('values may be marked once and used again', () => {
+test('anchors and aliases are supported', () => {
   const text = 'resources:\n  sentinel: &small { cpu: 10m }\n  agent: *small\n';
   expect(parseTopology('x.yaml', text).props.resources).toEqual({ sentinel: { cpu: '10m' }, agent: { cpu: '10m' } });
 });
@@ -290,7 +290,7 @@ test('the topologies of this repository are valid', () => {
   );
 });
 
-test('the same file named twice is one topology', () => {
+test('a file that is passed twice is loaded once', () => {
   const file = join(CHARTS, 'cache.yaml');
   expect(loadTopologies([file, join(CHARTS, '../charts/cache.yaml')])).toHaveLength(1);
 });

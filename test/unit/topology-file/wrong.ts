@@ -1,15 +1,18 @@
 import { REDIS_VERSION, VALKEY_VERSION } from '../../../src/contract/versions/images.js';
 
-/** A topology with one fault, and what is said of it. */
+/** An invalid topology file and its expected error. */
 export interface Wrong {
   readonly topology: string;
-  /** Who finds it: the YAML reader, the keys (which the JSON Schema knows too), or the rules. */
+  /**
+   * The stage that rejects the file: YAML parsing, key and type checks, or validation rules. The JSON Schema must also
+   * reject the `keys` cases.
+   */
   readonly by: 'yaml' | 'keys' | 'rules';
-  /** `line:column: message`, or how it begins. */
+  /** The start of the expected error, without the file name. */
   readonly says: string;
 }
 
-/** In the order of what people bring along: keys of other charts first. */
+/** Typical mistakes in topology files, including keys from other Helm charts. */
 export const WRONG: readonly Wrong[] = [
   {
     topology: 'replicaCount: 3',

@@ -3,7 +3,7 @@ import { join } from 'node:path';
 
 export const root = join(import.meta.dirname, '../../../..');
 
-/** Paths of all pages, from the repository's folder. */
+/** All documentation pages, relative to the repository root. */
 export const PAGES: readonly string[] = [
   'README.md',
   'CONTRIBUTING.md',
@@ -19,15 +19,15 @@ export function read(page: string): string {
   return readFileSync(join(root, page), 'utf8');
 }
 
-/** A fenced block: the first word after the fence is its language, what follows says what is tried with it. */
+/** A fenced code block. `words` holds the words that follow the language on the opening fence. */
 export interface Block {
   readonly page: string;
-  /** Of its first line in the page, from 1. */
+  /** The line number of the block's first content line, starting at 1. */
   readonly line: number;
   readonly language: string;
   readonly words: readonly string[];
   readonly text: string;
-  /** `docs/cli.md:12`, for messages. */
+  /** The location, as `page:line`. */
   readonly place: string;
 }
 
@@ -49,7 +49,7 @@ export function blocksOf(page: string): Block[] {
 
 export const BLOCKS: readonly Block[] = PAGES.flatMap(blocksOf);
 
-/** The page without its fenced blocks: what is written in it is prose. */
+/** Returns the text of a page without its code blocks. */
 function proseOf(page: string): string {
   return read(page).replace(/^```[\s\S]*?^```$/gm, '');
 }
@@ -76,7 +76,7 @@ export interface Link {
   readonly target: string;
 }
 
-/** Links and images of a page. */
+/** Returns the links of a page, except those in code. */
 export function linksOf(page: string): Link[] {
   const prose = proseOf(page).replace(/`[^`\n]*`/g, '');
   return [...prose.matchAll(/\]\(([^)\s]+)\)/g)].map(([, target = '']) => ({ page, target }));

@@ -12,28 +12,28 @@ import { parseTopology } from '../../../../src/topology-file/load.js';
 const folder = join(import.meta.dirname, 'inputs');
 const INPUTS = readdirSync(folder).map((file) => [file, readFileSync(join(folder, file), 'utf8')] as const);
 
-/** In each input that has one. */
+/** The plain-text password in the input files. */
 const PASSWORD = 'hunter2-in-plain-text';
 
 describe.each(INPUTS)('%s', (file, text) => {
   const conversion = convert(text, 'cache');
 
-  test('becomes this topology', async () => {
+  test('converts to the topology in the snapshot', async () => {
     await expect(conversion.text).toMatchFileSnapshot(`topologies/${file}`);
   });
 
-  test('becomes a topology that has manifests', () => {
+  test('converts to a topology that synthesizes', () => {
     const { objects } = topologyManifest(parseTopology('cache.yaml', conversion.text));
     expect(objects.length).toBeGreaterThan(5);
   });
 
-  test('can take its data along', () => {
+  test('suggests a valid migrateFrom setting', () => {
     const migrateFrom = conversion.migrateFrom.replaceAll('RELEASE', 'shop');
     const { objects } = topologyManifest(parseTopology('cache.yaml', `${conversion.text}\n${migrateFrom}\n`));
     expect(objects.map(({ metadata }) => metadata.name)).toContain('cache-mover');
   });
 
-  test('has no key that goes unmentioned', () => {
+  test('has every key reported as converted or not converted', () => {
     const keys = parseAllDocuments(text).flatMap((document) => keysOf(document.toJS()));
     const { taken, notTaken } = conversion;
     const mentioned = [...Object.keys(taken), ...notTaken.flatMap((each) => each.keys)];
@@ -42,22 +42,22 @@ describe.each(INPUTS)('%s', (file, text) => {
     expect(keys.filter((key) => !isMentioned(key))).toEqual([]);
   });
 
-  test('tells no password', () => {
+  test('does not leak its password into the output', () => {
     expect(JSON.stringify(conversion)).not.toContain(PASSWORD);
   });
 });
 
-test('a block that a chart takes no notice of is never passed over', () => {
+test('a block that the chart ignores is reported as not converted', () => {
   const text = 'architecture: replication\nmaster: { resources: { limits: { memory: 1Gi } } }\n';
   const { topology, notTaken } = convert(`${text}replica: { resources: { limits: { memory: 128Mi } } }\n`, 'cache');
-  // The larger one, which is also the default.
+  // The larger limit is used. It is omitted because it equals the default.
   expect(topology.memory).toBeUndefined();
   expect(notTaken.flatMap(({ keys }) => keys)).toContain('replica.resources.limits.memory');
   const above = convert(`${text}resources: { limits: { memory: 4Gi } }\n`, 'cache');
   expect(above.notTaken.find(({ keys }) => keys.includes('resources'))?.reason).toContain('ignores this key');
 });
 
-test('a slip in a key, which the chart passed over, is told with the key that was meant', () => {
+test('a misspelt key is reported with a suggestion', () => {
   const { notTaken } = convert('architecture: replication\nsentinal: { enabled: true }\n', 'cache');
   expect(notTaken.find(({ keys }) => keys.includes('sentinal'))?.reason).toContain("did you mean 'sentinel'?");
 });
@@ -71,14 +71,14 @@ test.each([
   ['replica.persistence.storageClass', 'gp3', 'persistence'],
   ['sentinel.masterSet', 'shop', 'masterName'],
   ['auth.existingSecret', 'shop', 'auth'],
-])('%s: %s is in the topology', (key, value, place) => {
+])('%s: %s is carried over to the topology', (key, value, place) => {
   const inner = key.split('.').reduceRight((held, part) => `{ ${part}: ${held} }`, value);
   const others = key.startsWith('sentinel') ? '' : 'sentinel: { enabled: true }\n';
   const { topology } = convert(`architecture: replication\n${others}<<: ${inner}\n`, 'cache');
   expect(JSON.stringify(topology[place])).toContain(value === '7000' ? '7s' : value);
 });
 
-test('whatever numbers people have, a valid topology comes of them', () => {
+test('arbitrary numeric values convert to a valid topology', () => {
   const size = fc
     .tuple(fc.integer({ min: 1, max: 5000 }), fc.constantFrom('Mi', 'Gi', 'M', 'G', ''))
     .map((parts) => parts.join(''));
@@ -116,7 +116,7 @@ test.each([
     'postgresql: { enabled: true }',
     'Cannot detect which chart these values are for. Use --from with one of: bitnami-redis',
   ],
-  // Another database of Bitnami's.
+  // These values are for another Bitnami chart.
   ['architecture: replication\nauth: { database: shop }\nprimary: {}', 'Cannot detect which chart'],
   ['kind: RedisCluster\napiVersion: redis.redis.opstreelabs.in/v1beta2', 'A Redis Cluster cannot be converted'],
   ['a: [', 'The file is not valid YAML'],
@@ -126,15 +126,15 @@ test.each([
       .join('\n---\n'),
     'The file contains several RedisFailover objects (a, b)',
   ],
-])('%j is refused', (text, message) => {
+])('%j is rejected', (text, message) => {
   expect(() => convert(text, 'cache')).toThrow(message);
 });
 
-test('each origin can be named', () => {
+test('ORIGIN_IDS lists every supported source', () => {
   expect(ORIGINS.map(({ id }) => id)).toEqual(ORIGIN_IDS);
 });
 
-/** Paths of all values of a document, as a conversion names them. */
+/** Returns the keys of a document that the conversion report must mention. */
 function keysOf(document: Readonly<Record<string, unknown>>): string[] {
   const { kind, metadata, spec } = document as {
     kind?: string;
@@ -164,7 +164,7 @@ test.each([
     'architecture: replication\nauth: { existingSecret: ours, existingSecretPasswordKey: redis }',
     'migrateFrom: { server: RELEASE-redis-headless, password: { name: ours, key: redis } }',
   ],
-])('the data of %j are at %s', (text, migrateFrom) => {
+])('%j suggests %s', (text, migrateFrom) => {
   expect(convert(text, 'cache').migrateFrom).toBe(migrateFrom);
 });
 

@@ -1,6 +1,6 @@
 import type { Finding } from '../../../../src/cli/diff/finding.js';
 
-/** What is edited, the file before and after, the area, the kind, and what is said of it. */
+/** A title, the topology before and after, and the area, kind and text of the expected finding. */
 export type Case = readonly [string, string, string, Finding['area'], Finding['kind'], RegExp];
 
 const STRICT = 'profile: strict\n';
@@ -8,9 +8,9 @@ const DURABLE = 'profile: durable\n';
 const SEPARATE = 'sentinels: { separate: { count: 3 } }\n';
 const USERS = 'auth: { secret: {}, users: [{ name: shop }]';
 
-/** For each rule an edit that it tells of. */
+/** Topology changes and the findings that `diff` must report for them. */
 export const CASES: readonly Case[] = [
-  // What begins again, or stops halfway.
+  // Changes that recreate the topology or stall its rollout.
   ['the namespace', 'namespace: a', 'namespace: b', 'topology', 'danger', /in the namespace b instead of a/],
   [
     'a newer engine',
@@ -21,9 +21,9 @@ export const CASES: readonly Case[] = [
     /becomes redis [\d.]+ instead of redis 8\.0\.5$/,
   ],
   ['an older engine', '', 'engine: { redis: 8.0.5 }', 'topology', 'danger', /cannot read the existing data files/],
-  ['Valkey after a Redis that it reads', 'engine: { redis: 7.2.9 }', 'engine: valkey', 'topology', 'change', /valkey/],
+  ['Valkey after a compatible Redis', 'engine: { redis: 7.2.9 }', 'engine: valkey', 'topology', 'change', /valkey/],
   ['Valkey after a newer Redis', '', 'engine: valkey', 'topology', 'danger', /cannot read the existing data files/],
-  ['TLS at once', '', 'tls: { secret: {} }', 'topology', 'danger', /no TLS to TLS only in one step/],
+  ['TLS in one step', '', 'tls: { secret: {} }', 'topology', 'danger', /no TLS to TLS only in one step/],
   [
     'TLS in steps',
     '',
@@ -32,10 +32,10 @@ export const CASES: readonly Case[] = [
     'change',
     /Old and new pods are compatible/,
   ],
-  ['users at once', '', `${USERS} }`, 'topology', 'danger', /no ACL users to ACL users only in one step/],
+  ['users in one step', '', `${USERS} }`, 'topology', 'danger', /no ACL users to ACL users only in one step/],
   ['users in steps', '', `${USERS}, defaultUser: used }`, 'topology', 'change', /Old and new pods are compatible/],
   ['no password', '', 'auth: none', 'topology', 'danger', /require no password/],
-  ["the master's name", '', 'masterName: shop', 'topology', 'danger', /`shop` instead of `mymaster`/],
+  ['the master name', '', 'masterName: shop', 'topology', 'danger', /`shop` instead of `mymaster`/],
   ['separate Sentinels', '', SEPARATE, 'topology', 'danger', /3 Sentinels in separate pods instead of 0/],
   ['durable, for the guarantees', STRICT, DURABLE, 'guarantees', 'change', /no acknowledged write is lost/],
   ['durable, for the clients', STRICT, DURABLE, 'clients', 'change', /ports 6380 and 6381 instead of 6379/],
@@ -123,7 +123,7 @@ export const CASES: readonly Case[] = [
     /^The volume of each server becomes 16Gi instead of 8Gi/,
   ],
   [
-    'more memory, whose volume follows',
+    'more memory, which enlarges the volume',
     'memory: 1Gi',
     'memory: 4Gi',
     'volumes',
@@ -132,7 +132,7 @@ export const CASES: readonly Case[] = [
   ],
   ['a smaller volume', '', 'persistence: { size: 4Gi }', 'volumes', 'refused', /Volumes cannot shrink/],
   [
-    'another class',
+    'another storage class',
     '',
     'persistence: { storageClass: fast }',
     'volumes',
@@ -140,14 +140,14 @@ export const CASES: readonly Case[] = [
     /the class fast instead of the cluster's default/,
   ],
   [
-    'labels of claims',
+    'PVC labels',
     '',
     'persistence: { claim: { labels: { a: b } } }',
     'volumes',
     'refused',
     /different labels or annotations/,
   ],
-  ['no volumes any more', '', 'persistence: none', 'volumes', 'refused', /loses its volume/],
+  ['removed volumes', '', 'persistence: none', 'volumes', 'refused', /loses its volume/],
   ['volumes', 'persistence: none', '', 'volumes', 'refused', /^Each server gets a volume/],
   [
     "Sentinels' volumes",
@@ -166,7 +166,7 @@ export const CASES: readonly Case[] = [
     /of each Sentinel uses the class fast/,
   ],
   [
-    'volumes that go with the topology',
+    'volumes deleted with the topology',
     '',
     'persistence: { retention: { whenDeleted: Delete } }',
     'volumes',
@@ -174,7 +174,7 @@ export const CASES: readonly Case[] = [
     /deletes its data/,
   ],
   [
-    'volumes that go with a server',
+    'volumes deleted on scale-down',
     '',
     'persistence: { retention: { whenScaled: Delete } }',
     'volumes',
@@ -190,7 +190,7 @@ export const CASES: readonly Case[] = [
     'change',
     /isolated master may lose 5 s of writes, instead of 4 s of writes/,
   ],
-  ['no replica that confirms', '', 'profile: cache', 'guarantees', 'change', /accepts writes without any replica/],
+  ['no minimum of replicas', '', 'profile: cache', 'guarantees', 'change', /accepts writes without any replica/],
   ['no fence', STRICT, '', 'guarantees', 'change', /`WAIT` confirmed may be lost/],
   ['downAfter', '', 'failover: { downAfter: 5s }', 'guarantees', 'change', /down after 5 s, instead of 3 s/],
   [
@@ -210,8 +210,8 @@ export const CASES: readonly Case[] = [
     'danger',
     /If it has more data than that, it refuses writes/,
   ],
-  ['who goes on after a stop', STRICT, '', 'guarantees', 'change', /the most up-to-date server takes over/],
-  ['nodes shared', 'spread: required', 'spread: preferred', 'guarantees', 'change', /may share a node/],
+  ['takeover after a shutdown', STRICT, '', 'guarantees', 'change', /the most up-to-date server takes over/],
+  ['shared nodes', 'spread: required', 'spread: preferred', 'guarantees', 'change', /may share a node/],
   [
     'the quorum',
     '',
@@ -221,14 +221,7 @@ export const CASES: readonly Case[] = [
     /3 Sentinels must agree that the master is down, instead of 2/,
   ],
   // Clients.
-  [
-    "clients: the master's name",
-    '',
-    'masterName: shop',
-    'clients',
-    'change',
-    /ask the Sentinels for the master `shop`/,
-  ],
+  ['clients: the master name', '', 'masterName: shop', 'clients', 'change', /ask the Sentinels for the master `shop`/],
   [
     'clients: more Sentinels',
     '',
@@ -255,7 +248,7 @@ export const CASES: readonly Case[] = [
     /of the Secret other instead of/,
   ],
   [
-    'clients: a user gone',
+    'clients: a removed user',
     `${USERS} }`,
     USERS.replace('shop', 'blog').concat(' }'),
     'clients',
@@ -263,7 +256,7 @@ export const CASES: readonly Case[] = [
     /can no longer log in as shop/,
   ],
   [
-    'clients: the master Service gone',
+    'clients: a removed master Service',
     'access: { master: true }',
     '',
     'clients',
@@ -313,7 +306,7 @@ export const CASES: readonly Case[] = [
   ],
   // Cost.
   [
-    'cost: processors',
+    'cost: CPU',
     '',
     'resources: { redis: { cpu: 200m } }',
     'cost',

@@ -6,7 +6,7 @@ import { parseTopology } from '../../../../src/topology-file/load.js';
 import { folderWith, HOME, run } from '../command.js';
 import { StandIn } from '../support/stand-in.js';
 
-/** An edit of each example, and a word of what it does. */
+/** For each example: the text to replace, its replacement, and the expected exit code and output. */
 const EDITS: Readonly<Record<string, readonly [string | RegExp, string, number, RegExp]>> = {
   'cache.yaml': ['memory: 512Mi', 'memory: 1Gi', 1, /cache-2, cache-1 and cache-0 are replaced/],
   'development.yaml': ['size: 1Gi', 'size: 2Gi', 3, /becomes 2Gi instead of 1Gi.*resize charts\/development\.yaml/s],
@@ -15,12 +15,12 @@ const EDITS: Readonly<Record<string, readonly [string | RegExp, string, number, 
   'secure.yaml': ['- name: shop', '- name: blog', 1, /Applications can no longer log in as shop/],
 };
 
-test('there is an edit of each example', () => {
+test('every example has a test edit', () => {
   const files = readdirSync(join(HOME, 'charts')).filter((file) => file.endsWith('.yaml'));
   expect(Object.keys(EDITS).sort()).toEqual(files.sort());
 });
 
-it.each(Object.entries(EDITS))('%s against what was written before', (file, [from, to, expected, what]) => {
+it.each(Object.entries(EDITS))('%s is compared with its previous output', (file, [from, to, expected, what]) => {
   const text = readFileSync(join(HOME, 'charts', file), 'utf8');
   const cwd = folderWith({ [`charts/${file}`]: text });
   expect(run(['synth'], { cwd }).status).toBe(0);
@@ -33,7 +33,7 @@ it.each(Object.entries(EDITS))('%s against what was written before', (file, [fro
   writeFileSync(join(cwd, 'charts', file), edited);
   const { status, stdout, stderr } = run(['diff', `charts/${file}`], { cwd });
   expect({ status, stderr }).toEqual({ status: expected, stderr: '' });
-  // Without the breaks of lines.
+  // The output is wrapped, so whitespace is normalized.
   expect(stdout.replace(/\s+/g, ' ')).toMatch(what);
 });
 
@@ -46,7 +46,7 @@ describe('diff', () => {
   const BEFORE = 'memory: 1Gi\n';
   const AFTER = 'memory: 1Gi\nservers: 5\n';
 
-  test('of two files is of one topology, though each would be named after its file', () => {
+  test('of two files without `name` treats them as one topology', () => {
     const cwd = folderWith({ 'before.yaml': BEFORE, 'shop.yaml': AFTER });
     const { status, stdout } = run(['diff', 'before.yaml', 'shop.yaml'], { cwd });
     expect(status).toBe(1);
@@ -54,7 +54,7 @@ describe('diff', () => {
     expect(stdout).toContain('shop-3 and shop-4 start at once');
   });
 
-  test('of files with names of their own says that one goes and another comes', () => {
+  test('of two files with different names reports one topology as removed and one as new', () => {
     const cwd = folderWith({ 'a.yaml': `name: old\n${BEFORE}`, 'b.yaml': `name: new\n${BEFORE}` });
     const { status, stdout } = run(['diff', 'a.yaml', 'b.yaml'], { cwd });
     expect(status).toBe(3);
@@ -62,7 +62,7 @@ describe('diff', () => {
     expect(stdout).toContain("The topology 'old' is removed");
   });
 
-  test('of manifests, in a file or a folder, is the same', () => {
+  test('gives the same result for manifests as for the topology file', () => {
     const cwd = folderWith({ 'shop.yaml': BEFORE, 'after/shop.yaml': AFTER });
     run(['synth', 'shop.yaml'], { cwd });
     const expected = run(['diff', 'shop.yaml', 'after/shop.yaml', '--json'], { cwd });
@@ -72,7 +72,7 @@ describe('diff', () => {
     }
   });
 
-  test('without files is of all of charts/, those that are gone included', () => {
+  test('without arguments compares all of charts/, including removed topologies', () => {
     const cwd = folderWith({ 'charts/one.yaml': BEFORE, 'charts/two.yaml': BEFORE });
     run(['synth'], { cwd });
     writeFileSync(join(cwd, 'charts/two.yaml'), 'name: three\n');
@@ -85,14 +85,14 @@ describe('diff', () => {
     expect(Object.fromEntries(changes)).toEqual({ one: 'none', two: 'gone', three: 'new' });
   });
 
-  test('in Markdown has the commands in a block', () => {
+  test('in Markdown puts commands in a code block', () => {
     const cwd = folderWith({ 'before.yaml': BEFORE, 'shop.yaml': 'memory: 4Gi\n' });
     const { stdout } = run(['diff', 'before.yaml', 'shop.yaml', '--format', 'markdown'], { cwd });
     expect(stdout).toMatch(/^### `shop`: changed; Kubernetes refuses a part of it\n\n\*\*Kubernetes refuses\*\*\n\n- /);
     expect(stdout).toContain('  ```sh\n  cdk8s-redis-sentinel resize shop.yaml\n  ```\n');
   });
 
-  test('names what is another where nobody notices anything', () => {
+  test('lists the changed objects if the change has no other effect', () => {
     const cwd = folderWith({ 'before.yaml': BEFORE, 'shop.yaml': `${BEFORE}metrics: { rules: true }\n` });
     const { status, stdout } = run(['diff', 'before.yaml', 'shop.yaml'], { cwd });
     expect(status).toBe(1);
@@ -109,13 +109,13 @@ describe('diff', () => {
     [['chart', 'a.yaml'], 64, /^chart is a Helm chart\. .* helm template chart > before\.yaml\n/],
     [['notes', 'a.yaml'], 64, /^notes contains no topology\. /],
     [['missing.yaml'], 2, /there is no such file/],
-  ])('%j is answered', (words, status, message) => {
+  ])('%j fails with an explanation', (words, status, message) => {
     const cwd = folderWith({ 'a.yaml': BEFORE, 'b.yaml': BEFORE, 'chart/Chart.yaml': 'name: a\n', 'notes/a.txt': 'x' });
     const answer = run(['diff', ...words], { cwd });
     expect(answer).toMatchObject({ status, stderr: expect.stringMatching(message) });
   });
 
-  test('with --cluster asks for what runs, in the namespace of the file, and for no Secret', async () => {
+  test('with --cluster reads the live objects in the namespace of the file, but no Secrets', async () => {
     const text = 'memory: 1Gi\nnamespace: caches\n';
     const items = topologyManifest(parseTopology('shop.yaml', text)).objects;
     const standIn = new StandIn({ 'get ': { out: JSON.stringify({ items }) } }, { 'shop.yaml': text });
@@ -161,14 +161,14 @@ describe('diff', () => {
     expect(run(['diff', 'before.yaml', 'shop.yaml'], { cwd, env }).stdout).toContain('npx cdk8s-redis-sentinel resize');
   });
 
-  test('with a cluster that does not answer could not tell', async () => {
+  test('exits with 2 if the cluster is unreachable', async () => {
     const standIn = new StandIn({ 'get ': { err: 'The connection was refused\n', code: 1 } }, { 'shop.yaml': BEFORE });
     expect((await standIn.run('diff', 'shop.yaml', '--cluster')).status).toBe(2);
   });
 });
 
-describe('synth warns', () => {
-  test('of what Kubernetes will refuse, once', () => {
+describe('the warnings of synth', () => {
+  test('report a change that Kubernetes will reject, only once', () => {
     const cwd = folderWith({ 'shop.yaml': 'memory: 1Gi\n' });
     run(['synth', 'shop.yaml'], { cwd });
     writeFileSync(join(cwd, 'shop.yaml'), 'memory: 4Gi\n');
@@ -180,7 +180,7 @@ describe('synth warns', () => {
     expect(run(['synth', 'shop.yaml'], { cwd }).stderr).toBe('');
   });
 
-  test.each(['kustomize', 'helm'])('of nothing where the %s form has what it had', (format) => {
+  test.each(['kustomize', 'helm'])('are absent for an allowed change in the %s format', (format) => {
     const cwd = folderWith({ 'shop.yaml': 'memory: 1Gi\nnamespace: caches\n' });
     run(['synth', 'shop.yaml', '--format', format], { cwd });
     writeFileSync(join(cwd, 'shop.yaml'), 'memory: 1Gi\nnamespace: caches\nservers: 5\n');

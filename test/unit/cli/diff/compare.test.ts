@@ -8,7 +8,7 @@ import type { KubeObject } from '../../../../src/cli/shared/kubernetes.js';
 import { CASES } from './cases.js';
 import { changed, objectsOf } from './topologies.js';
 
-describe('an edit of', () => {
+describe('the findings for an edit', () => {
   it.each(CASES)('%s', (_, before, after, area, kind, what) => {
     const { findings } = changed(before, after);
     const said = findings
@@ -17,7 +17,7 @@ describe('an edit of', () => {
     expect(said).toContainEqual(expect.stringMatching(what));
   });
 
-  it('nothing says nothing', () => {
+  it('an equivalent topology has no findings', () => {
     expect(changed('profile: strict', 'profile: strict\nservers: 3')).toMatchObject({ change: 'none', findings: [] });
   });
 });
@@ -33,14 +33,14 @@ it.each([
   expect(changed(before, after).findings.filter(({ kind }) => kind !== 'change')).toEqual([]);
 });
 
-it('each rule has a case', () => {
+it('every rule has a test case', () => {
   const told = new Set(
     CASES.flatMap(([, before, after]) => changed(before, after).findings.map(({ area, field }) => `${area} ${field}`)),
   );
   expect(RULES.map(({ area, field }) => `${area} ${field}`).filter((rule) => !told.has(rule))).toEqual([]);
 });
 
-it('what is refused or dangerous comes first, and says what to do', () => {
+it('rejected and dangerous changes are listed first, and rejected changes have a fix', () => {
   for (const [, before, after] of CASES) {
     const { findings } = changed(before, after);
     const isPlain = findings.map(({ kind }) => kind === 'change');
@@ -49,8 +49,8 @@ it('what is refused or dangerous comes first, and says what to do', () => {
   }
 });
 
-describe('Kubernetes refuses', () => {
-  /** An object that has the field, and another value of it. */
+describe('immutable fields', () => {
+  /** For each immutable field, two objects that differ in that field. */
   const OBJECTS: Readonly<Record<string, readonly [object, object]>> = {
     'StatefulSet spec.serviceName': [{ spec: { serviceName: 'a' } }, { spec: { serviceName: 'b' } }],
     'StatefulSet spec.podManagementPolicy': [{ spec: {} }, { spec: { podManagementPolicy: 'Parallel' } }],
@@ -71,7 +71,7 @@ describe('Kubernetes refuses', () => {
     'RoleBinding roleRef': [{ roleRef: { name: 'a' } }, { roleRef: { name: 'b' } }],
   };
 
-  it.each(FIXED.map(({ kind, field }) => `${kind} ${field}`))('another %s', (field) => {
+  it.each(FIXED.map(({ kind, field }) => `${kind} ${field}`))('a change of %s is reported as rejected', (field) => {
     const [before, after] = (OBJECTS[field] ?? []).map((own) => [
       { apiVersion: 'v1', kind: field.split(' ')[0] ?? '', metadata: { name: 'x' }, ...own } as KubeObject,
     ]);
@@ -81,7 +81,7 @@ describe('Kubernetes refuses', () => {
     expect(refused(before, before)).toEqual([]);
   });
 
-  it('no address that is left to the cluster, and no class of a load balancer that comes to be one', () => {
+  it('omitting clusterIP is allowed, and so is a class on a Service that becomes a LoadBalancer', () => {
     const service = (spec: object) => [
       { apiVersion: 'v1', kind: 'Service', metadata: { name: 'x' }, spec } as KubeObject,
     ];
@@ -92,7 +92,7 @@ describe('Kubernetes refuses', () => {
   });
 });
 
-test('a topology that is gone is dangerous, and a new one is not', () => {
+test('removing a topology is dangerous, and adding one is not', () => {
   const objects = objectsOf('');
   expect(compare({ topology: 'cache', before: objects, given: 'cache' })).toMatchObject({
     change: 'gone',
@@ -101,8 +101,8 @@ test('a topology that is gone is dangerous, and a new one is not', () => {
   expect(compare({ topology: 'cache', after: objects, given: 'cache' })).toMatchObject({ change: 'new', findings: [] });
 });
 
-// Recorded with an API server of version 1.34.2: `kubectl create --dry-run=server -o json`.
-test('a pod template is the same when an API server gives it back', () => {
+// templates.json was recorded with `kubectl create --dry-run=server -o json` on Kubernetes 1.34.2.
+test("a pod template is unchanged by the API server's defaults", () => {
   const recorded = JSON.parse(readFileSync(join(import.meta.dirname, 'templates.json'), 'utf8')) as {
     written: object;
     given: object;

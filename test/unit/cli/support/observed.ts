@@ -4,22 +4,22 @@ import type { AgentStatus, MasterView, ServerInfo } from '../../../../src/contra
 export const ADDRESSES = ['10.0.0.1', '10.0.0.2', '10.0.0.3'];
 const NOW = 100_000;
 
-/** What deviates from a healthy topology of three, by ordinal. */
+/** Differences from a healthy topology. Members are keyed by ordinal. */
 export interface Deviation {
-  /** `null`: it does not answer. */
+  /** Null means that the server does not reply. */
   readonly servers?: Readonly<Record<number, Partial<ServerInfo> | null>>;
   readonly sentinels?: Readonly<Record<number, Partial<MasterView> | null>>;
-  /** Servers and Sentinels that the agents of other pods do not trust. */
+  /** The ordinals of members whose certificate the agents in other pods reject. */
   readonly untrusted?: { readonly server?: number; readonly sentinel?: number };
   readonly pods?: Readonly<Record<number, Partial<PodSeen>>>;
   readonly agents?: Readonly<Record<number, Partial<AgentStatus> | null>>;
-  /** Of the plan. */
+  /** The required number of replicas. Defaults to 1. */
   readonly minReplicas?: number;
-  /** Of the pods' containers. */
+  /** The container images in use. */
   readonly images?: readonly string[];
-  /** How many pods are there. */
+  /** The number of pods that exist. */
   readonly there?: number;
-  /** What was known is older than what counts. */
+  /** Whether all observations of the agents are a minute old. */
   readonly stale?: boolean;
 }
 
@@ -57,7 +57,7 @@ const VIEW: MasterView = {
   heardMs: 100,
 };
 
-/** A topology of three servers with a Sentinel each, of which `cache-0` is master. */
+/** Builds an observation of a three-pod topology whose master is cache-0. */
 export function observed(deviation: Deviation = {}): Observation {
   const { there = 3, pods = {}, agents = {} } = deviation;
   return {
@@ -73,7 +73,7 @@ export function observed(deviation: Deviation = {}): Observation {
   };
 }
 
-/** What the agent of that pod says, as it would say it over the wire. */
+/** Builds the status that the agent with this ordinal reports. */
 export function statusOf(ordinal: number, deviation: Deviation = {}): AgentStatus {
   const { servers = {}, sentinels = {}, untrusted = {}, minReplicas = 1, stale = false } = deviation;
   const at = stale ? NOW - 60_000 : NOW - 500;

@@ -10,7 +10,10 @@ interface Answer {
   readonly hang?: true;
 }
 
-/** Answers of the stand-in for kubectl, by the first words of a call: the first that fits. */
+/**
+ * Fake kubectl replies, keyed by the start of the arguments. The first matching key is used, and a list gives the
+ * replies to consecutive calls.
+ */
 export type Answers = Readonly<Record<string, Answer | readonly Answer[]>>;
 
 export interface Call {
@@ -18,7 +21,7 @@ export interface Call {
   readonly stdin?: string;
 }
 
-/** The command beside a stand-in for kubectl. */
+/** Runs the CLI against a fake kubectl that records its calls. */
 export class StandIn {
   readonly folder: string;
 
@@ -29,7 +32,7 @@ export class StandIn {
   get calls(): Call[] {
     const file = join(this.folder, 'calls');
     if (!existsSync(file)) return [];
-    // What follows the last line's end is being written: nothing yet, or a part of a call.
+    // The last element is dropped because it is empty, or a line that is still being written.
     const lines = readFileSync(file, 'utf8').split('\n').slice(0, -1);
     return lines.map((line) => JSON.parse(line));
   }
@@ -63,7 +66,7 @@ export class StandIn {
     return this.start(...words).ended;
   }
 
-  /** What is called later. */
+  /** Replaces the replies for later calls. */
   set answers(answers: Answers) {
     writeFileSync(join(this.folder, 'answers.json'), JSON.stringify(answers));
   }

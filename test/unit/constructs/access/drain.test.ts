@@ -6,7 +6,7 @@ import { expect, it, onTestFinished } from 'vitest';
 
 const SCRIPT = join(import.meta.dirname, '../../../../src/constructs/access/scripts/drain.sh');
 
-/** What the script calls, in this order; `kill`, which the shell has itself, is a function of that name. */
+/** Runs drain.sh with fake `sleep` and `kill` commands, and returns their calls. */
 function calls(args: readonly string[]): { status: number | null; log: string[] } {
   const folder = mkdtempSync(join(tmpdir(), 'drain-'));
   onTestFinished(() => rmSync(folder, { recursive: true }));
@@ -22,11 +22,11 @@ function calls(args: readonly string[]): { status: number | null; log: string[] 
   return { status, log: readFileSync(log, 'utf8').trim().split('\n') };
 }
 
-it('takes connections for a while, has HAProxy stop softly, and stays until it has', () => {
+it('waits, sends HAProxy a soft stop, and waits for the drain', () => {
   expect(calls(['5', '52'])).toEqual({ status: 0, log: ['sleep 5', 'kill -USR1 1', 'sleep 52'] });
 });
 
-it('does nothing without its times', () => {
+it('fails without its arguments and does nothing', () => {
   const { status, log } = calls([]);
   expect(status).not.toBe(0);
   expect(log).toEqual(['']);

@@ -10,16 +10,16 @@ import { alertsOf, groupsOf, sharedGroups, WATCHED } from './support/watched-top
 
 const PROMTOOL = programOf('promtool');
 const AGENT = 'redis_sentinel_agent_';
-/** When faults begin, minutes. */
+/** Every fault starts at minute 20. */
 const FAULT = { from: 20 };
 
-/** What fires: the number of alerts by their names, without `RedisSentinel`. */
+/** The number of firing alerts, by name without the `RedisSentinel` prefix. */
 type Firing = Readonly<Record<string, number>>;
 
 interface Case {
   readonly what: string;
   readonly history: History;
-  /** What fires, and when, in minutes. Nothing fires one step before. */
+  /** The alerts that fire at given minutes. None may fire one step before the first entry. */
   readonly fires: readonly (readonly [at: number, firing: Firing])[];
 }
 
@@ -32,7 +32,7 @@ const exporters = (name: string, pod: string, value: number) =>
 const cronJobs = (name: string, lastSuccess: number | 'gone') =>
   history().set('kube_cronjob_status_last_successful_time', { cronjob: `cache-${name}` }, { from: 0 }, lastSuccess);
 
-/** Each alert for its fault: not before its time, and then. */
+/** Faults, each with the alerts that it must trigger and no others. */
 const FAULTS: readonly Case[] = [
   {
     what: 'no server is master',
@@ -65,7 +65,7 @@ const FAULTS: readonly Case[] = [
     fires: [[22, { SeveralMasters: 1 }]],
   },
   {
-    what: 'no replica is in step',
+    what: 'no replica is in sync',
     history: agents('replicas_in_step', {}, 0),
     fires: [[22, { WritesRefused: 1 }]],
   },
@@ -75,7 +75,7 @@ const FAULTS: readonly Case[] = [
     fires: [[21.5, { Fenced: 1 }]],
   },
   {
-    what: 'an agent has carried out a failover',
+    what: 'an agent has performed a failover',
     history: agents('failovers_total', { pod: 'cache-1' }, 1),
     fires: [
       [20, { FailedOver: 1 }],
@@ -93,7 +93,7 @@ const FAULTS: readonly Case[] = [
     ],
   },
   {
-    what: 'a server does not answer',
+    what: 'a server does not reply',
     history: agents('server_up', { pod: 'cache-2' }, 0),
     fires: [[25, { ServerDown: 1 }]],
   },
@@ -111,12 +111,12 @@ const FAULTS: readonly Case[] = [
     ],
   },
   {
-    what: 'a volume has a tenth of its room left',
+    what: 'a volume has 10% free space',
     history: agents('volume_available_bytes', { pod: 'cache-1' }, 0.8 * 2 ** 30),
     fires: [[35, { VolumeFilling: 1 }]],
   },
   {
-    what: 'one of three Sentinels answers',
+    what: 'one of three Sentinels replies',
     history: agents('sentinels_answering', {}, 1).set(`${AGENT}sentinels_agreeing`, {}, FAULT, 1),
     fires: [
       [22, { NoSentinelMajority: 1 }],
@@ -124,22 +124,22 @@ const FAULTS: readonly Case[] = [
     ],
   },
   {
-    what: 'two of three Sentinels answer',
+    what: 'two of three Sentinels reply',
     history: agents('sentinels_answering', {}, 2).set(`${AGENT}sentinels_agreeing`, {}, FAULT, 2),
     fires: [[35, { SentinelsMissing: 1 }]],
   },
   {
-    what: 'a Sentinel names another master',
+    what: 'a Sentinel reports another master',
     history: agents('sentinels_agreeing', {}, 2),
     fires: [[25, { SentinelsDisagree: 1 }]],
   },
   {
-    what: 'a server waits for this and that',
+    what: 'a server keeps waiting, for changing reasons',
     history: waiting(),
     fires: [[25.5, { Waiting: 1 }]],
   },
   {
-    what: 'an agent does not run for a fifth of the time',
+    what: 'an agent is stalled 20% of the time',
     history: agents('stalled_seconds_total', { pod: 'cache-1' }, (minutes) => 1 + minutes * 12),
     fires: [
       [30, {}],
@@ -167,7 +167,7 @@ const FAULTS: readonly Case[] = [
     fires: [[35, { AgentsMissing: 1 }]],
   },
   {
-    what: 'no metrics are read at all',
+    what: 'no metrics are scraped',
     history: history().unread({ topology: 'cache' }, FAULT),
     fires: [[35, { AgentsMissing: 1, ExportersMissing: 1 }]],
   },
@@ -192,22 +192,22 @@ const FAULTS: readonly Case[] = [
     fires: [[22, { SnapshotsFail: 1 }]],
   },
   {
-    what: 'an exporter does not reach its server',
+    what: 'an exporter cannot reach its server',
     history: exporters('up', 'cache-2', 0),
     fires: [[35, { ExportersMissing: 1 }]],
   },
   {
-    what: 'a certificate ends in thirteen days',
+    what: 'a certificate expires in 13 days',
     history: agents('certificate_expires_timestamp_seconds', { pod: 'cache-1' }, 13 * 86_400),
     fires: [[25, { CertificateEnds: 1 }]],
   },
   {
-    what: 'a renewed certificate is not taken',
+    what: 'a renewed certificate is ignored',
     history: agents('certificate_ignored', { pod: 'cache-1' }, 1),
     fires: [[25, { CertificateIgnored: 1 }]],
   },
   {
-    what: 'a proxy knows no master',
+    what: 'a proxy has no master',
     history: history().set('haproxy_backend_active_servers', { pod: 'cache-proxy-abc' }, FAULT, 0),
     fires: [[22, { ProxyWithoutMaster: 1 }]],
   },
@@ -227,7 +227,7 @@ const FAULTS: readonly Case[] = [
     fires: [[35.5, { BackupTooOld: 1 }]],
   },
   {
-    what: 'nobody tells of backups',
+    what: 'the metrics of the backup CronJob are missing',
     history: history().unread({ cronjob: 'cache-backup' }, FAULT),
     fires: [[35, { BackupTooOld: 1 }]],
   },
@@ -248,7 +248,7 @@ function receiving(): History {
   return all;
 }
 
-/** A reason, and then another: the time goes on, and it is one alert. */
+/** A server that waits from minute 20 on, and whose reason changes at minute 24. */
 function waiting(): History {
   const labels = { namespace: 'shop', topology: 'cache', pod: 'cache-2', who: 'server' };
   const all = history();
@@ -269,17 +269,17 @@ function waiting(): History {
   return all;
 }
 
-/** What comes and goes as a matter of course. */
+/** Normal events that must not trigger any alert. */
 const HEALTHY: Readonly<Record<string, History>> = {
   'nothing happens': history(),
   'one scrape of a pod fails': history().unread({ pod: 'cache-0' }, { from: 20, to: 20.5 }),
-  'a hand-over, whose two servers are read half a minute apart': history().handOver(20, 'cache-0', 'cache-1'),
-  'a rolling update, in which each pod is away for two minutes': rolled(),
+  'a switchover whose two servers are scraped 30 seconds apart': history().handOver(20, 'cache-0', 'cache-1'),
+  'a rolling update in which each pod is down for two minutes': rolled(),
   'a node is drained, and its pod comes back after four minutes': history().unread(
     { pod: 'cache-1' },
     { from: 20, to: 24 },
   ),
-  'a replica copies everything for four minutes': history()
+  'a full sync takes four minutes': history()
     .set(`${AGENT}server_link_up`, { pod: 'cache-1' }, { from: 20, to: 24 }, 0)
     .set(`${AGENT}server_offset_bytes`, { pod: 'cache-1' }, { from: 24 }, 50e9),
   'a burst of writes lasts for ten minutes': history().set(
@@ -294,11 +294,11 @@ const HEALTHY: Readonly<Record<string, History>> = {
     { from: 20, to: 25 },
     2 ** 29,
   ),
-  'another topology of the namespace has no master': besides('shop', 'other'),
-  'another namespace has a topology of this name, without a master': besides('search', 'cache'),
+  'another topology in the namespace has no master': besides('shop', 'other'),
+  'a topology of the same name in another namespace has no master': besides('search', 'cache'),
 };
 
-/** Roles move with the pods, the master last. */
+/** A rolling update: the replicas first, then a switchover and the former master. */
 function rolled(): History {
   const all = history();
   for (const [place, pod] of ['cache-2', 'cache-1'].entries()) {
@@ -321,7 +321,7 @@ describe.runIf(PROMTOOL)('in promtool', () => {
   afterAll(() => rmSync(folder, { recursive: true, force: true }));
   beforeAll(() => writeFileSync(join(folder, 'rules.yaml'), JSON.stringify({ groups: groupsOf() })));
 
-  /** What promtool has against them; nothing where it is content. */
+  /** Runs promtool's unit tests. Returns its output if they fail, or an empty string. */
   function verdict(...tests: readonly object[]): string {
     return verdictOn('rules.yaml', tests);
   }
@@ -330,9 +330,9 @@ describe.runIf(PROMTOOL)('in promtool', () => {
     const file = join(folder, 'test.yaml');
     const interval = `${STEP_SECONDS}s`;
     const units = tests.map((test) => ({ interval, ...test }));
-    // JSON is YAML, and written in no time.
+    // JSON is valid YAML, and much faster to write.
     writeFileSync(file, JSON.stringify({ rule_files: [rules], evaluation_interval: interval, tests: units }));
-    // A fifth of its time went into collecting garbage, on processors that other tests wait for.
+    // Without these settings, promtool spends a fifth of its time on garbage collection.
     const env = { ...process.env, GOGC: '800', GOMAXPROCS: '1' };
     const { status, stdout, stderr } = spawnSync(PROMTOOL as string, ['test', 'rules', file], {
       encoding: 'utf8',
@@ -341,7 +341,7 @@ describe.runIf(PROMTOOL)('in promtool', () => {
     return status === 0 ? '' : stdout + stderr;
   }
 
-  /** A comment tells in what promtool says of an expression whose it is. */
+  /** Expects exactly these alerts at minute `at`. The PromQL comment identifies the case in promtool's output. */
   const firing = (of: string, at: number, alerts: Firing) => ({
     expr: `count by (alertname) (ALERTS{alertstate="firing"}) # ${of}`,
     eval_time: `${at * 60}s`,
@@ -372,23 +372,23 @@ describe.runIf(PROMTOOL)('in promtool', () => {
     expect(told).toContain(`${alertsOf().length} rules found`);
   });
 
-  // In one run each: most of what promtool takes is its start.
-  describe('each fires for its fault, and not before', () => {
+  // promtool is slow to start, so all cases share one run.
+  describe('each alert fires for its fault, and not earlier', () => {
     let told = '';
     beforeAll(() => {
       told = verdict(...FAULTS.map(faultTest));
     });
     it.each(FAULTS.map(({ what }) => what))('%s', (what) => expect(told).not.toContain(`# ${what}"`));
-    it('and promtool has nothing else to say', () => expect(told).toBe(''));
+    it('promtool reports no other failures', () => expect(told).toBe(''));
   });
 
-  describe('none fires where', () => {
+  describe('no alert fires in normal operation', () => {
     let told = '';
     beforeAll(() => {
       told = verdict(...Object.entries(HEALTHY).map(healthyTest));
     });
     it.each(Object.keys(HEALTHY))('%s', (what) => expect(told).not.toContain(`# ${what}"`));
-    it('and promtool has nothing else to say', () => expect(told).toBe(''));
+    it('promtool reports no other failures', () => expect(told).toBe(''));
   });
 
   it("the shared rules apply each topology's own thresholds, and ignore a topology that does not use them", () => {
@@ -415,7 +415,7 @@ describe.runIf(PROMTOOL)('in promtool', () => {
     expect(verdictOn('two.yaml', [test])).toBe('');
   });
 
-  it('would tell of an alert that fires where none should, and of one that does not', () => {
+  it('the test detects both an unexpected alert and a missing alert', () => {
     const { inputSeries } = agents('fenced', { pod: 'cache-0' }, 1);
     const [ever, never] = [silent('one'), firing('another', 21, { Fenced: 1 })];
     const told = verdict({ input_series: inputSeries, promql_expr_test: [ever, never] });
@@ -423,7 +423,7 @@ describe.runIf(PROMTOOL)('in promtool', () => {
     expect(told).toMatch(/# another".*\n.*exp: .*RedisSentinelFenced.*\n.*got: nil/);
   });
 
-  it('says of what waits for what it waits', () => {
+  it('the Waiting alert includes the reason', () => {
     const alert = alertsOf().find(({ alert }) => alert === 'RedisSentinelWaiting');
     const expected = {
       exp_labels: { severity: 'warning', namespace: 'shop', topology: 'cache', pod: 'cache-2', who: 'server' },
@@ -438,7 +438,7 @@ describe.runIf(PROMTOOL)('in promtool', () => {
   });
 });
 
-it('tries each alert', () => {
+it('every alert has a test case', () => {
   const tried = new Set(FAULTS.flatMap(({ fires }) => fires.flatMap(([, firing]) => Object.keys(firing))));
   expect(alertsOf().map(({ alert }) => alert)).toEqual(
     expect.arrayContaining([...tried].map((name) => `RedisSentinel${name}`)),

@@ -18,13 +18,15 @@ import { alertsOf, dashboardOf, dashboardQueries, metricsIn, WATCHED } from './s
 const RULES: RedisSentinelProps = { metrics: { rules: true } };
 const namesOf = (props: RedisSentinelProps) => alertsOf(props).map(({ alert }) => alert.replace('RedisSentinel', ''));
 
-/** Names of the metrics that a program told when it was asked: see the first line of each file. */
+/**
+ * Returns the names of the metrics recorded from a real program. The first line of each file describes the recording.
+ */
 function recorded(program: string): string[] {
   const text = readFileSync(new URL(`recorded/${program}.txt`, import.meta.url), 'utf8');
   return text.split('\n').filter((line) => line !== '' && !line.startsWith('#'));
 }
 
-/** Of an agent of which there is everything to tell. */
+/** Returns the names of all metrics that the agent can export. */
 function ofAgent(): string[] {
   const counters = new Counters();
   counters.role('master');
@@ -48,92 +50,90 @@ const KNOWN = new Set([
   ...ofAgent(),
   ...['redis_exporter', 'haproxy', 'kube-state-metrics'].flatMap((program) => recorded(program)),
 ]);
-/** Of the topology, or of one of its CronJobs: who tells of these knows no topologies. */
+/** Matches a label selector for this topology or its CronJobs. kube-state-metrics has no topology label. */
 const OWN = /^\{namespace="shop", (topology="cache"|cronjob="cache-(backup|restore-test)"\})/;
 
 describe('each alert', () => {
   const alerts = alertsOf();
 
-  it.each(alerts.map((alert) => [alert.alert, alert] as const))('%s asks for metrics that there are', (_, { expr }) => {
+  it.each(alerts.map((alert) => [alert.alert, alert] as const))('%s queries only metrics that exist', (_, { expr }) => {
     expect(metricsIn(expr).length).toBeGreaterThan(0);
     expect(metricsIn(expr).filter((name) => !KNOWN.has(name))).toEqual([]);
   });
 
-  it.each(alerts.map((alert) => [alert.alert, alert] as const))('%s is of this topology alone', (_, { expr }) => {
+  it.each(alerts.map((alert) => [alert.alert, alert] as const))('%s selects only this topology', (_, { expr }) => {
     const selectors = expr.match(/\{[^}]*\}/g) ?? [];
     expect(selectors.filter((each) => !OWN.test(each))).toEqual([]);
     expect(selectors).toHaveLength(metricsIn(expr).length);
   });
 
   it.each(alerts.map((alert) => [alert.alert, alert] as const))(
-    '%s says what to do, in the words of the runbooks',
+    '%s includes the text of its runbook',
     (_, { alert, annotations: { runbook = '', runbook_url: url } }) => {
       expect(anchorsOf('docs/runbooks.md')).toContain(alert.toLowerCase());
       const [first = ''] = runbook.split(/[.:`\n]/, 1);
       expect(first.length).toBeGreaterThan(10);
       expect(read('docs/runbooks.md').split(`### ${alert}\n`)[1]?.trimStart()).toMatch(new RegExp(`^${first}`));
-      // Links lead nowhere from an alert, Prometheus takes braces for its own, and commands are to be copied.
+      // Markdown links do not work in an alert, Prometheus interprets braces, and commands must be ready to copy.
       expect(runbook).not.toMatch(/\]\(|\{\{|^#|production/m);
       expect(url).toBeUndefined();
     },
   );
 
-  it.each(alerts.map((alert) => [alert.alert, alert] as const))('%s says how bad it is, and what is so', (_, alert) => {
-    expect(['critical', 'warning', 'info']).toContain(alert.labels.severity);
-    expect(alert.annotations.summary).toMatch(
-      /^Redis \{\{ \$labels\.namespace \}\}\/\{\{ \$labels\.(pod|topology) \}\} \w/,
-    );
-    expect(alert.annotations.description).toMatch(/^[A-Z].*(\.|\}\})$/);
-  });
+  it.each(alerts.map((alert) => [alert.alert, alert] as const))(
+    '%s has a severity, summary and description',
+    (_, alert) => {
+      expect(['critical', 'warning', 'info']).toContain(alert.labels.severity);
+      expect(alert.annotations.summary).toMatch(
+        /^Redis \{\{ \$labels\.namespace \}\}\/\{\{ \$labels\.(pod|topology) \}\} \w/,
+      );
+      expect(alert.annotations.description).toMatch(/^[A-Z].*(\.|\}\})$/);
+    },
+  );
 
-  it('has a name of its own', () => {
+  it('has a unique name', () => {
     expect(new Set(alerts.map(({ alert }) => alert)).size).toBe(alerts.length);
   });
 });
 
-it('lists them all in the page about metrics (`npm run docs` writes the table)', () => {
+it('the metrics page lists every alert (`npm run docs` updates the table)', () => {
   const page = read('docs/metrics.md');
   expect(withAlertTable(page)).toBe(page);
   for (const { alert } of alertsOf()) expect(page).toContain(`(runbooks.md#${alert.toLowerCase()})`);
 });
 
-describe('alerts are left out', () => {
+describe('alerts are omitted', () => {
   it.each<[string, RedisSentinelProps, RedisSentinelProps, string[]]>([
     [
-      'about what an exporter tells, without one',
+      'for exporter metrics without an exporter',
       WATCHED,
       { ...WATCHED, metrics: { rules: true } },
       ['MemoryNearLimit', 'AppendOnlyFails', 'SnapshotsFail', 'ExportersMissing'],
     ],
-    ['about proxies, without them', WATCHED, { ...WATCHED, access: {} }, ['ProxyWithoutMaster']],
+    ['for proxies without proxies', WATCHED, { ...WATCHED, access: {} }, ['ProxyWithoutMaster']],
+    ['for backups without backups', WATCHED, { ...WATCHED, backup: undefined }, ['BackupTooOld', 'RestoreTestTooOld']],
     [
-      'about backups, where none are taken',
-      WATCHED,
-      { ...WATCHED, backup: undefined },
-      ['BackupTooOld', 'RestoreTestTooOld'],
-    ],
-    [
-      'about tests of restores, without them',
+      'for restore tests if they are disabled',
       WATCHED,
       { ...WATCHED, backup: { schedule: '@daily', to: 's3:bucket', restoreTest: 'never' } },
       ['RestoreTestTooOld'],
     ],
-    ['about the fence, outside of strict', { ...RULES, profile: WATCHED.profile }, RULES, ['Fenced']],
-    ['about volumes, without them', RULES, { ...RULES, persistence: Persistence.none() }, ['VolumeFilling']],
+    ['for the fence in the default profile', { ...RULES, profile: WATCHED.profile }, RULES, ['Fenced']],
+    ['for volumes without persistence', RULES, { ...RULES, persistence: Persistence.none() }, ['VolumeFilling']],
     [
-      'about replicas that writes need, where they need none',
+      'for refused writes if no replica is required',
       RULES,
       { ...RULES, writeSafety: { minReplicasToWrite: 0 } },
       ['WritesRefused'],
     ],
     [
-      'about memory, where a full server makes room by itself',
+      'for memory with an eviction policy',
       WATCHED,
       { ...WATCHED, maxmemoryPolicy: 'allkeys-lru' },
       ['MemoryNearLimit'],
     ],
     [
-      'about snapshots, where none are taken',
+      'for snapshots without snapshots',
       WATCHED,
       { ...WATCHED, persistence: Persistence.appendOnly() },
       ['SnapshotsFail'],
@@ -145,14 +145,14 @@ describe('alerts are left out', () => {
 });
 
 describe('the PrometheusRule', () => {
-  it('has the labels by which Prometheus finds it, and the topology’s', () => {
+  it("has the given labels and the topology's labels", () => {
     const rules = { labels: { release: 'prometheus' } };
     const { metadata, apiVersion } = synth({ labels: { team: 'shop' }, metrics: { rules } }).one('PrometheusRule');
     expect(apiVersion).toBe('monitoring.coreos.com/v1');
     expect(metadata.labels).toMatchObject({ release: 'prometheus', team: 'shop' });
   });
 
-  it('leads to runbooks elsewhere where they are said to be', () => {
+  it('links to the runbooks at a custom URL', () => {
     const [alert] = alertsOf({ metrics: { rules: { runbooks: 'https://wiki.example/r' } } });
     expect(alert?.annotations).toMatchObject({ runbook_url: 'https://wiki.example/r#redissentinelnomaster' });
     expect(alert?.annotations.runbook).toContain('Manual promotion');
@@ -171,7 +171,7 @@ describe('the PrometheusRule', () => {
     [15, 3, '2m', '1m', '5m', '15m'],
     [120, 3, '6m30s', '6m', '6m', '15m'],
     [30, 60, '3m30s', '1m30s', '5m', '15m'],
-  ])('waits for at least three scrapes: read every %s s, downAfter %s s', (interval, downAfter, ...times) => {
+  ])('waits for at least three scrapes: interval %s s, downAfter %s s', (interval, downAfter, ...times) => {
     const props: RedisSentinelProps = {
       ...WATCHED,
       failover: { downAfter: Duration.seconds(downAfter) },
@@ -181,11 +181,11 @@ describe('the PrometheusRule', () => {
     expect(['NoMaster', 'Fenced', 'ReplicaOutOfSync', 'AgentsMissing'].map(timeOf)).toEqual(times);
   });
 
-  it('is not there unless it is asked for', () => {
+  it('is not created by default', () => {
     expect(synth({ metrics: { monitor: {} } }).all('PrometheusRule')).toEqual([]);
   });
 
-  it('is refused runbooks at an anchor', () => {
+  it('rejects a runbook URL with an anchor', () => {
     const runbooks = 'https://wiki.example/r#top';
     expect(() => synth({ metrics: { rules: { runbooks } } })).toThrow(/'runbooks' must be a URL without an anchor/);
   });
@@ -194,7 +194,7 @@ describe('the PrometheusRule', () => {
 describe('the dashboard', () => {
   const board = dashboardOf();
 
-  it('asks for metrics that there are, of this topology alone', () => {
+  it('queries only metrics that exist, and only for this topology', () => {
     const queries = dashboardQueries();
     expect(queries.length).toBeGreaterThan(30);
     for (const expr of queries) {
@@ -206,14 +206,14 @@ describe('the dashboard', () => {
     }
   });
 
-  it('shows only what is told: nothing of servers without an exporter', () => {
+  it('uses only agent metrics if there is no exporter', () => {
     const props: RedisSentinelProps = { ...WATCHED, backup: undefined, metrics: { dashboard: true } };
     const names = dashboardQueries(props).flatMap(metricsIn);
     expect(names.length).toBeGreaterThan(15);
     expect(names.filter((name) => !name.startsWith('redis_sentinel_agent_'))).toEqual([]);
   });
 
-  it('shows all that a mover tells, where there is one', () => {
+  it('shows every metric of the mover during a migration', () => {
     const told = metricsOf({ phase: 'copying', text: '', behind: 0, keysBehind: 0, keys: 0 }).match(
       /(?<=^# TYPE )\S+/gm,
     );
@@ -221,7 +221,7 @@ describe('the dashboard', () => {
     expect(asked.filter((name) => !KNOWN.has(name)).sort()).toEqual(told?.sort());
   });
 
-  it('has panels that do not lie on each other, and none beyond the width', () => {
+  it('has panels that do not overlap or exceed the grid width', () => {
     const taken = new Set<string>();
     for (const { gridPos: at } of board.panels) {
       expect(at.x + at.w).toBeLessThanOrEqual(24);
@@ -236,20 +236,20 @@ describe('the dashboard', () => {
     expect(new Set(ids).size).toBe(ids.length);
   });
 
-  it('is one of its own for each topology, found by its label', () => {
+  it('has a unique UID per topology, and the Grafana discovery label', () => {
     const { metadata } = synth(WATCHED).one('ConfigMap', 'cache-dashboard');
     expect(metadata.labels.grafana_dashboard).toBe('1');
     expect(dashboardOf({ ...WATCHED, namespace: 'search' }).uid).not.toBe(board.uid);
     expect(board.uid.length).toBeLessThanOrEqual(40);
   });
 
-  it('lets whoever looks choose the namespace where it is not known', () => {
+  it('has a namespace variable if the namespace is unknown', () => {
     const names = ({ templating }: typeof board) => templating.list.map(({ name }: { name: string }) => name);
     expect(names(board)).toEqual(['datasource']);
     expect(names(dashboardOf({ ...WATCHED, namespace: undefined }))).toEqual(['datasource', 'namespace']);
   });
 
-  it('has the labels and annotations that it is given', () => {
+  it('has the given labels and annotations', () => {
     const dashboard = { labels: { grafana_dashboard: 'yes' }, annotations: { grafana_folder: 'Redis' } };
     const { metadata } = synth({ annotations: { contact: 'a' }, metrics: { dashboard } }).one(
       'ConfigMap',

@@ -9,7 +9,7 @@ import { INSTALLED, withServer } from '../../../support/configured-server.js';
 
 const MEMORY = Size.mebibytes(256);
 
-describe.each(INSTALLED)('a server of 256Mi of $kind $version', (engine) => {
+describe.each(INSTALLED)('a $kind $version server with 256Mi of memory', (engine) => {
   const configuration = new RedisConfig({
     engine,
     memory: MEMORY,
@@ -20,7 +20,7 @@ describe.each(INSTALLED)('a server of 256Mi of $kind $version', (engine) => {
   }).render();
   const { atOnce, largestValue } = clientLimits(memoryBudget(MEMORY.toMebibytes() * 2 ** 20), engine);
 
-  test('disconnects none of the clients that may all come back at once', async () => {
+  test('accepts the budgeted number of simultaneous clients without evicting any', async () => {
     await withServer(engine, configuration, async ({ ask, socket }) => {
       const clients = await Promise.all(Array.from({ length: atOnce }, () => connected(socket)));
       await Promise.all(clients.map((client) => answered(client, 'SET key value\r\n')));
@@ -31,12 +31,12 @@ describe.each(INSTALLED)('a server of 256Mi of $kind $version', (engine) => {
     });
   });
 
-  test('gives every value back that it takes, and refuses a larger one', async () => {
+  test('stores and returns the largest allowed value, and rejects a larger one', async () => {
     await withServer(engine, configuration, async ({ socket }) => {
       const client = await connected(socket);
       expect(await answered(client, set(largestValue))).toBe('+OK\r\n');
       expect((await answered(client, 'GET large\r\n', largestValue)).length).toBeGreaterThan(largestValue);
-      // The rest of it is not waited for.
+      // The server rejects the length before it has received the value.
       expect(await answered(client, set(largestValue + 1).slice(0, 100))).toContain('invalid bulk length');
       client.destroy();
     });
@@ -53,14 +53,14 @@ async function connected(path: string): Promise<Socket> {
     await once(client, 'connect');
     return client;
   } catch (error) {
-    // While the server's backlog is full, TCP would wait. A Unix socket fails instead.
+    // A Unix socket returns EAGAIN while its listen backlog is full.
     if ((error as NodeJS.ErrnoException).code !== 'EAGAIN') throw error;
     await setTimeout(10);
     return connected(path);
   }
 }
 
-/** The answer, which is longer than that. Rejects where the connection ends before. */
+/** Sends a command, and returns the reply once it is complete and longer than `longerThan` bytes. */
 function answered(client: Socket, command: string, longerThan = 0): Promise<string> {
   return new Promise((resolve, reject) => {
     let text = '';

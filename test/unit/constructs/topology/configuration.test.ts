@@ -23,7 +23,7 @@ const DEFAULTS: RedisConfigProps = {
   maxLag: Duration.seconds(3),
 };
 
-/** What the agent renders for each pod. */
+/** The directives that the agent adds for each pod. */
 const OF_THE_AGENT =
   /^(bind|port|dir|replica-announce|requirepass|masterauth|masteruser|replica-priority|replicaof|cluster-announce)/m;
 
@@ -64,13 +64,13 @@ describe('redis.conf', () => {
     ['valkey', '9.1.0', []],
     ['valkey', '9.1.1', ['dual-channel-replication-enabled yes']],
     ['valkey', '10.0.0', ['dual-channel-replication-enabled yes']],
-  ])('has a full copy on a connection of its own where %s %s is safe with it: %j', (kind, version, expected) => {
+  ])('uses a separate connection for full syncs only if that is safe in %s %s: %j', (kind, version, expected) => {
     const lines = new RedisConfig({ ...DEFAULTS, engine: Engine.of({ kind, version }) }).render().split('\n');
     const found = lines.filter((line) => /^(repl-rdb-channel|replica-full-sync|dual-channel)/.test(line));
     expect(found.map((line) => line.replace(/ \d+$/, ''))).toEqual(expected);
   });
 
-  test('holds nothing that differs between pods', () => {
+  test('contains no pod-specific directives', () => {
     expect(new RedisConfig(DEFAULTS).render()).not.toMatch(OF_THE_AGENT);
   });
 
@@ -97,7 +97,7 @@ describe('redis.conf', () => {
         'client-output-buffer-limit': expect.stringContaining('slave 214748364 0 0'),
       },
     },
-  ] as const)('is taken by a real server as it is meant: $title', async ({ props, expected }) => {
+  ] as const)('is applied as intended by a real server: $title', async ({ props, expected }) => {
     for (const engine of INSTALLED) {
       await withServer(engine, new RedisConfig({ ...DEFAULTS, engine, ...props }).render(), async ({ config }) => {
         for (const [name, value] of Object.entries(expected)) expect(config(name), name).toEqual(value);
@@ -105,7 +105,7 @@ describe('redis.conf', () => {
     }
   });
 
-  test.each(INSTALLED)('has each policy that $kind $version knows, and no other', async (engine) => {
+  test.each(INSTALLED)('allows exactly the eviction policies that $kind $version supports', async (engine) => {
     await withServer(engine, '', async ({ ask }) => {
       const known = MAXMEMORY_POLICIES.filter((policy) => ask('CONFIG', 'SET', 'maxmemory-policy', policy) === 'OK');
       const ours = MAXMEMORY_POLICIES.filter((policy) =>
@@ -116,7 +116,7 @@ describe('redis.conf', () => {
   });
 
   test.each(INSTALLED)(
-    'that was made for another version or engine is taken without what $kind $version does not know',
+    'for another version or engine loads on $kind $version once unknown directives are removed',
     async (engine) => {
       for (const other of [Engine.redis('8.2.2'), Engine.valkey('9.1.2')]) {
         const made = new RedisConfig({ ...DEFAULTS, engine: other }).render();
@@ -128,14 +128,14 @@ describe('redis.conf', () => {
   );
 
   test.each(INSTALLED)(
-    'ends a client that does not read its answers, and no other, on $kind $version',
+    'disconnects only a client that does not read its replies, on $kind $version',
     async (engine) => {
       const memory = Size.mebibytes(256);
       await withServer(
         engine,
         new RedisConfig({ ...DEFAULTS, engine, memory, minReplicasToWrite: 0 }).render(),
         async ({ ask, socket }) => {
-          // Of a larger one some engines hold no copy for each answer.
+          // The value is small, because some engines do not copy a larger one for each reply.
           ask('SET', 'large', 'x'.repeat(10_000));
           const patient = createConnection(socket);
           const greedy = createConnection(socket);
@@ -143,7 +143,7 @@ describe('redis.conf', () => {
           greedy.on('error', () => undefined);
           greedy.write('GET large\r\n'.repeat(10_000));
           const clients = () => ask('CLIENT', 'LIST', 'TYPE', 'normal').split('\n').length;
-          // The one that asks, and the one that waits.
+          // Wait until only the idle client and the client that runs CLIENT LIST remain.
           while (clients() > 2) await sleep(50);
           expect(patient.destroyed).toBe(false);
           expect(Number(/used_memory:(\d+)/.exec(ask('INFO', 'memory'))?.[1])).toBeLessThan(20 * MIB);
@@ -165,7 +165,7 @@ describe('sentinel.conf', () => {
     memoryLimit: 128 * 2 ** 20,
   });
 
-  test('says how a master is watched, and nothing that differs between pods', () => {
+  test('has the monitoring settings and no pod-specific directives', () => {
     expect(config.render()).toBe(
       [
         'protected-mode no',

@@ -3,13 +3,13 @@ import { withoutUnknown } from '../../../../src/contract/engine/directives.js';
 import { versionIn } from '../../../../src/contract/versions/version.js';
 import { Engine } from '../../../../src/index.js';
 
-describe('a server that is asked', () => {
+describe('engine version handling', () => {
   test.each([
     ['Redis server v=8.0.2 sha=00000000:0 malloc=jemalloc-5.3.0 bits=64 build=b843bbd074c0e1da', '8.0.2'],
     ['Valkey server v=9.1.2 sha=70a7ce0e:0 malloc=libc bits=64 build=d2240fb5107c29c6', '9.1.2'],
     ['', undefined],
     ['redis-server: not found', undefined],
-  ])('%j is of version %s', (line, version) => {
+  ])('%j is parsed as version %s', (line, version) => {
     expect(versionIn(line)).toBe(version);
   });
 
@@ -18,7 +18,7 @@ describe('a server that is asked', () => {
     ['redis', '8.0.2', 'port 1\nrepl-rdb-channel yes\n'],
     ['valkey', '8.1.1', 'port 1\n'],
     ['valkey', '9.1.2', 'port 1\ndual-channel-replication-enabled yes\n'],
-  ] as const)('%s %s is spared the directives of others', (engine, version, left) => {
+  ] as const)('%s %s does not get directives that it does not support', (engine, version, left) => {
     const all = 'port 1\nrepl-rdb-channel yes\ndual-channel-replication-enabled yes\n';
     expect(withoutUnknown(all, engine, version)).toBe(left);
   });
@@ -27,7 +27,7 @@ describe('a server that is asked', () => {
     ['redis', '8.5.9', ''],
     ['redis', '8.6.0', 'maxmemory-policy allkeys-lrm\n'],
     ['valkey', '9.1.2', ''],
-  ] as const)('%s %s is spared values that only others know', (engine, version, left) => {
+  ] as const)('%s %s does not get values that it does not support', (engine, version, left) => {
     expect(withoutUnknown('maxmemory-policy allkeys-lrm\n', engine, version)).toBe(left);
     expect(withoutUnknown('maxmemory-policy allkeys-lru\n', engine, version)).toBe('maxmemory-policy allkeys-lru\n');
   });
@@ -46,7 +46,7 @@ describe('an engine', () => {
     expect(Engine.redis(version).isAtLeast(other)).toBe(expected);
   });
 
-  test('comes from its official image, or another, with the digest if there is one', () => {
+  test('uses the official image or a custom one, with the digest if given', () => {
     expect(Engine.redis('8.2.2').imageReference).toBe('docker.io/library/redis:8.2.2');
     expect(Engine.valkey('9.1.2').imageReference).toBe('docker.io/valkey/valkey:9.1.2');
     const mirrored = Engine.of({

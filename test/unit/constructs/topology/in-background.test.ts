@@ -5,7 +5,7 @@ import { claimAddresses } from '../../../../src/cli/rehearse/addresses.js';
 import { RedisConfig } from '../../../../src/constructs/server/redis-config.js';
 import { INSTALLED, type Server, withServer } from '../../../support/configured-server.js';
 
-/** More than the 64 elements that a server frees at once in any case. */
+/** The size of the test key. A server frees keys of up to 64 elements synchronously. */
 const MEMBERS = 1000;
 
 type Ask = Server['ask'];
@@ -19,14 +19,14 @@ const WAYS: readonly (readonly [title: string, free: (ask: Ask) => void])[] = [
   ['is deleted', (ask) => ask('DEL', 'large')],
   ['is deleted by a script', (ask) => ask('EVAL', "return redis.call('DEL', KEYS[1])", '1', 'large')],
   ['is overwritten', (ask) => ask('SET', 'large', 'small')],
-  ['is renamed over', (ask) => [ask('SET', 'small', '1'), ask('RENAME', 'small', 'large')]],
-  ['goes with all others of its database', (ask) => ask('FLUSHDB')],
-  ['goes with all others', (ask) => ask('FLUSHALL')],
+  ['is overwritten by RENAME', (ask) => [ask('SET', 'small', '1'), ask('RENAME', 'small', 'large')]],
+  ['is removed by FLUSHDB', (ask) => ask('FLUSHDB')],
+  ['is removed by FLUSHALL', (ask) => ask('FLUSHALL')],
   [
     'is evicted',
     (ask) => {
       ask('CONFIG', 'SET', 'maxmemory-policy', 'allkeys-random');
-      // Less than an empty server takes: all goes.
+      // This is less than an empty server uses, so all keys are evicted.
       ask('CONFIG', 'SET', 'maxmemory', '1');
       ask('SET', 'one', 'more');
     },
@@ -47,13 +47,13 @@ describe.each(INSTALLED)('$kind $version frees a large key in the background', (
     await withServer(engine, configuration, async ({ ask }) => {
       fill(ask, 'large');
       free(ask);
-      // By itself it looks for keys that have expired ten times a second.
+      // The server checks for expired keys ten times per second.
       for (let looks = 0; looks < 100 && freed(ask) === 0; looks++) await sleep(50);
       expect(freed(ask)).toBe(1);
     });
   });
 
-  test('that a replica had before a full copy', async () => {
+  test('that a replica discards in a full sync', async () => {
     const block = await claimAddresses([1], [6379]);
     onTestFinished(() => block.release());
     await withServer(engine, configuration, async (master) => {

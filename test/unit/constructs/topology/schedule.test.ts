@@ -14,10 +14,10 @@ test.each([
   ['30 4 * * 0', 7 * DAY],
   ['0 0 1,15 * *', 17 * DAY],
   ['0 0 1 * ?', 31 * DAY],
-  // One of the two days is enough where both are named.
+  // If both the day of the month and the weekday are set, cron runs when either matches.
   ['0 0 1 * MON', 7 * DAY],
   ['0 0 29 2 *', 4 * 365 * DAY + DAY],
-])("between two runs of '%s' are at most %s s", (text, gap) => {
+])("the longest interval between runs of '%s' is %s s", (text, gap) => {
   expect(Schedule.parse(text)?.longestGap).toBe(gap);
 });
 
@@ -35,4 +35,4 @@ test.each([
   '@never',
   '0  3 * * *',
   '1-2-3 * * * *',
-])("'%s' is no schedule", (text) => expect(Schedule.parse(text)).toBeUndefined());
+])("'%s' is not a valid schedule", (text) => expect(Schedule.parse(text)).toBeUndefined());

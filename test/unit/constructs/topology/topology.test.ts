@@ -15,12 +15,12 @@ import { STRICT } from './refusals/strict.js';
 import { TLS } from './refusals/tls.js';
 import { WRITE_SAFETY } from './refusals/write-safety.js';
 
-/** Every rule that the props break. */
+/** Returns the validation errors of the props. */
 function checkTopology(props: RedisSentinelProps & { readonly name: string }) {
   return Topology.resolve(props).violations ?? [];
 }
 
-/** By the kind of rule, as src/constructs/topology/props has a file for each. */
+/** The cases, grouped like the files in src/constructs/topology/props. */
 const REFUSALS: Record<string, readonly Refusal[]> = {
   members: MEMBERS,
   'write safety': WRITE_SAFETY,
@@ -35,7 +35,7 @@ const REFUSALS: Record<string, readonly Refusal[]> = {
 };
 
 describe.each(Object.entries(REFUSALS))('%s', (_title, cases) => {
-  test.each(cases)('refuses $fault', ({ props, path, says }) => {
+  test.each(cases)('rejects $fault', ({ props, path, says }) => {
     const violations = checkTopology({ name: 'cache', ...props });
     expect(violations).toHaveLength(1);
     expect(violations[0]?.path).toEqual(path);
@@ -60,17 +60,17 @@ test.each(Object.values(REFUSALS).flat())(
   },
 );
 
-test.each(Object.entries(TOPOLOGIES))('takes %s', (_title, props) => {
+test.each(Object.entries(TOPOLOGIES))('accepts %s', (_title, props) => {
   expect(checkTopology({ name: 'cache', ...props })).toEqual([]);
 });
 
-test('never repeats a password', () => {
+test('never includes a password in an error', () => {
   const messages = checkTopology({ name: 'cache', auth: Auth.literal('hunter2\n') });
   expect(messages).toHaveLength(2);
   expect(JSON.stringify(messages)).not.toContain('hunter2');
 });
 
-test('names all faults at once, in the order of their kinds', () => {
+test('reports all validation errors at once, ordered by kind', () => {
   const paths = checkTopology({
     ...EVERY_PROP,
     name: 'X',
@@ -80,7 +80,7 @@ test('names all faults at once, in the order of their kinds', () => {
   expect(paths).toEqual(['name', 'sentinels', 'memory', 'resources']);
 });
 
-test('a bad downAfter is one fault, not one for each period that follows from it', () => {
+test('an invalid downAfter causes one error, not one for each derived period', () => {
   expect(checkTopology({ name: 'cache', failover: { downAfter: Duration.millis(10) } })).toHaveLength(1);
 });
 

@@ -37,7 +37,7 @@ const ofCommand = (fault: string, rule: string, says: RegExp): Refused => ({
 const REFUSED: readonly Refused[] = [
   { fault: 'no user at all', props: withUsers(), path: ['auth', 'users'], says: /1 to 50 users, got '0'/ },
   {
-    fault: 'very many users',
+    fault: 'too many users',
     props: withUsers(...Array.from({ length: 51 }, (_, i) => ({ name: `u${i}` }))),
     path: ['auth', 'users'],
     says: /1 to 50 users, got '51'/,
@@ -47,13 +47,13 @@ const REFUSED: readonly Refused[] = [
   ofName('a name with a line break', 'shop\nuser evil on nopass ~* +@all', /1 to 63 letters/),
   ofName('a name that is a path', '../password', /begin with a letter or digit/),
   ofName('a name with a slash', 'a/b', /letters, digits, hyphens/),
-  ofName('a name with a letter beyond ASCII', 'größe', /letters, digits, hyphens/),
+  ofName('a name with a non-ASCII letter', 'größe', /letters, digits, hyphens/),
   ofName('a long name', 'a'.repeat(64), /1 to 63/),
   ...['default', 'agent', 'replication', 'sentinel', 'exporter', 'verification'].map((name) =>
     ofName(`the name ${name}`, name, /reserved for the topology/),
   ),
   {
-    fault: 'a name that stands twice',
+    fault: 'a duplicate name',
     props: withUsers(shop, { name: 'shop' }),
     path: ['auth', 'users', 1, 'name'],
     says: /must be unique, got 'shop'/,
@@ -64,11 +64,11 @@ const REFUSED: readonly Refused[] = [
   ofKeys('a pattern with an apostrophe', "it's", /without spaces, quotes/),
   ofKeys('a pattern with a line break', 'shop\nuser evil on nopass', /control characters/),
   ofKeys('a pattern with a zero byte', 'a\0b', /control characters/),
-  ofKeys('a pattern with its sign', '~shop:*', /without the ACL prefix/),
+  ofKeys('a key pattern with its ACL prefix', '~shop:*', /without the ACL prefix/),
   ofKeys('a pattern with a wrong permission', '%X~shop:*', /without the ACL prefix/),
   ofKeys('a very long pattern', 'a'.repeat(513), /1 to 512/),
   {
-    fault: 'a channel with its sign',
+    fault: 'a channel with its ACL prefix',
     props: withUsers({ name: 'shop', channels: ['&shop:*'] }),
     path: ['auth', 'users', 0, 'channels', 0],
     says: /without the ACL prefix/,
@@ -83,7 +83,7 @@ const REFUSED: readonly Refused[] = [
   ofCommand('a command in capitals', '+GET', /lower-case ACL rules .*, got '\+GET'/),
   ofCommand('two commands in one rule', '+get +set', /rules that begin with \+ or -/),
   ofCommand('an unknown category', '+@dangerus', /Did you mean \+@dangerous\?/),
-  ofCommand('a category that is far off', '-@qqqqqq', /Run ACL CAT/),
+  ofCommand('an unknown category without a close match', '-@qqqqqq', /Run ACL CAT/),
   ofCommand('nopass', 'nopass', /rules that begin with \+ or -/),
   ofCommand('a key pattern among commands', '~*', /rules that begin with \+ or -/),
   ofCommand('reset', 'reset', /rules that begin with \+ or -/),
@@ -120,7 +120,7 @@ const REFUSED: readonly Refused[] = [
     says: /already holds the verification Job's password/,
   },
   {
-    fault: 'a user named as the topology’s key',
+    fault: 'a user named after the Secret key of the topology',
     props: withUsers({ name: 'password' }),
     path: ['auth', 'users', 0, 'name'],
     says: /already holds the topology's own password/,
@@ -145,17 +145,17 @@ const REFUSED: readonly Refused[] = [
   },
 ];
 
-describe('a topology is refused', () => {
+describe('a topology is rejected', () => {
   it.each(REFUSED)('with $fault', ({ props, path, says }) => {
     const { violations = [] } = resolve(Auth.fromSecret(undefined, props));
     expect(violations.map((one) => one.path)).toContainEqual(path);
     const found = violations.find((one) => one.path.join() === path.join());
     expect(found?.message).toMatch(says);
-    // What is wrong, and how to fix it.
+    // The message must include a fix.
     expect(found?.message).toMatch(/^.+\. (Choose|Did you mean|Give|List|Put|Remove|Run|Set|Use|Write) .+[.?]$/s);
   });
 
-  it('with a password in the manifests, which is not repeated', () => {
+  it('with a password in an ACL rule, which the error does not repeat', () => {
     for (const rule of ['>hunter2', '<hunter2', '#hunter2', '!hunter2']) {
       const auth = Auth.fromSecret(undefined, withUsers({ name: 'shop', commands: [rule] }));
       const [found] = resolve(auth).violations ?? [];
@@ -164,7 +164,7 @@ describe('a topology is refused', () => {
     }
   });
 
-  it('where an entry of a store is to hold several passwords, and it is not said under which name', () => {
+  it('with users and an ExternalSecret that has no property', () => {
     const auth = Auth.externalSecret({ store: { name: 'vault' }, remoteKey: 'redis', ...withUsers(shop) });
     expect(resolve(auth).violations?.[0]?.message).toMatch(/such as 'property: password'/);
   });
@@ -181,7 +181,7 @@ it.each([
   expect(resolve(Auth.fromSecret(undefined, withUsers({ name: 'shop', ...props }))).violations).toBeUndefined();
 });
 
-test('a file says where the fault is', () => {
+test('errors in a topology file include the position', () => {
   const text = 'auth:\n  secret: {}\n  users:\n    - { name: shop }\n    - name: agent\n';
   expect(() => parseTopology('cache.yaml', text)).toThrow(/5:\d+: .*must not be one of default, agent/);
   const unknown = 'auth:\n  secret: {}\n  users:\n    - { name: shop, key: "a" }\n';

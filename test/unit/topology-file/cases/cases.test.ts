@@ -2,12 +2,12 @@ import { describe, expect, test } from 'vitest';
 import { CASES } from './cases.js';
 import { lookAt } from './look.js';
 
-test('there are all 32 of them', () => {
+test('there are 32 real-world cases', () => {
   expect(Object.keys(CASES)).toHaveLength(32);
 });
 
 describe.each(Object.entries(CASES))('%s', (_, { topology, found, expected }) => {
-  test('has in its manifest what was asked for', () => {
+  test('has the requested settings in its manifest', () => {
     expect(found(lookAt(topology))).toEqual(expected);
   });
 });

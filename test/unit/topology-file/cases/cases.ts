@@ -1,18 +1,18 @@
 import { REDIS_VERSION } from '../../../../src/contract/versions/images.js';
 import type { Look } from './look.js';
 
-/** A configuration that people run, found in a public repository and written with our keys. */
+/** A real configuration from a public repository, expressed as a topology file. */
 export interface Case {
-  /** What it asks for, in the keys of its own chart or operator. */
+  /** A summary of the original configuration. */
   readonly asked: string;
   readonly topology: string;
-  /** What was asked for, as it stands in the manifest. */
+  /** Extracts the values to compare with `expected`. */
   found(look: Look): unknown;
   readonly expected: unknown;
 }
 
 const EXPORTER = 'metrics: { exporter: true, monitor: { kind: ServiceMonitor, interval: 30s } }\n';
-/** As it stands in the manifest. */
+/** Extracts the exporter command and the scraped endpoints. */
 const scraped = ({ all, pod }: Look) => ({
   exporter: pod.containers[1]?.command[0],
   monitor: all('ServiceMonitor')[0]?.spec.endpoints.map(
@@ -24,7 +24,7 @@ const SCRAPED = {
   monitor: ['/metrics 30s', '/metrics 30s', '/scrape 30s'],
 };
 const MASTER = 'access: { master: true }\n';
-/** Where the master Service leads to. */
+/** The expected result for a master Service with the default proxies. */
 const PROXIED = { port: 'master', proxies: 2 };
 const proxied = ({ all }: Look) => ({
   port: all('Service').find(({ metadata }) => metadata.name === 'cache-master')?.spec.ports[0].targetPort,

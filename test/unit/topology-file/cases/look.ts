@@ -2,27 +2,27 @@ import { topologyManifest } from '../../../../src/cli/shared/manifests.js';
 import { parseTopology } from '../../../../src/topology-file/load.js';
 import type { PlainObject } from '../../constructs/synth.js';
 
-/** A manifest, with what is most often asked for. */
+/** Shortcuts to the parts of a manifest that the cases check. */
 export interface Look {
   readonly all: (kind: string) => PlainObject[];
-  /** StatefulSet of the servers. */
+  /** The servers' StatefulSet. */
   readonly servers: PlainObject;
   readonly pod: PlainObject;
   readonly redis: PlainObject;
   readonly agent: PlainObject;
-  /** Wherever it runs. */
+  /** The Sentinel container. */
   readonly sentinel: PlainObject;
-  /** The first claim of the servers. */
+  /** The servers' volume claim template, if any. */
   readonly claim: PlainObject;
-  /** Of the agent. */
+  /** The agent's environment variables. */
   readonly env: Readonly<Record<string, string>>;
-  /** Lines of redis.conf. */
+  /** The lines of redis.conf. */
   readonly conf: readonly string[];
-  /** Of servers and Sentinels. */
+  /** The members' NetworkPolicy. */
   readonly policy: PlainObject;
-  /** In front of the Sentinels. */
+  /** The external Service of pod 0, if any. */
   readonly externalService: PlainObject;
-  /** Secrets that the servers' pods mount, as name/key. */
+  /** The mounted Secrets, as `name/key`. */
   readonly secrets: readonly string[];
 }
 

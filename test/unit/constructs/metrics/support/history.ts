@@ -1,20 +1,23 @@
-/** Minutes for which the series go on, and how often one has a sample. */
+/** The length of a metrics history, in minutes. */
 export const MINUTES = 60;
 export const STEP_SECONDS = 30;
 const STEPS = (MINUTES * 60) / STEP_SECONDS;
 
 type Labels = Readonly<Record<string, string>>;
-/** A sample for each step; `stale`: the series has ended, `gone`: nobody has read it. */
+/** A sample. `stale` is a Prometheus staleness marker, and `gone` is a missing sample. */
 type Value = number | 'stale' | 'gone';
 
-/** From one minute to another, the second one not included. */
+/** A time range, in minutes from the start of the history. */
 export interface Span {
   readonly from: number;
-  /** @default - to the end */
+  /**
+   * The end of the range (exclusive).
+   * @default - the end of the history
+   */
   readonly to?: number;
 }
 
-/** What Prometheus has read of topologies over an hour; without a change, that all is well. */
+/** One hour of metrics for promtool tests. It starts as a healthy topology, and its methods add faults. */
 export class History {
   private readonly series = new Map<
     string,
@@ -25,7 +28,7 @@ export class History {
     this.topology('shop', 'cache');
   }
 
-  /** Three servers with Sentinels, exporters and two proxies, of which the first server is master. */
+  /** Adds the series of a healthy topology with three servers, two proxies and backups. Pod 0 is the master. */
   topology(namespace: string, topology: string): this {
     for (const ordinal of [0, 1, 2]) {
       const pod = { namespace, topology, pod: `${topology}-${ordinal}` };
@@ -78,14 +81,17 @@ export class History {
     return this;
   }
 
-  /** A series that there was not. */
+  /** Adds a series that covers the whole history. */
   add(name: string, labels: Labels, value: number | ((step: number) => number)): this {
     const values = Array.from({ length: STEPS }, (_, step) => (typeof value === 'number' ? value : value(step)));
     this.series.set(`${name}${labelText(labels)}`, { name, labels, values });
     return this;
   }
 
-  /** A metric of these pods has another value for a time. @param value of a step, and of how many minutes since the span began */
+  /**
+   * Overwrites a time range in every series with this name and these labels. A function value receives the minutes
+   * since the start of the range. Throws if no series matches.
+   */
   set(
     name: string,
     where: Labels,
@@ -104,7 +110,7 @@ export class History {
     return this;
   }
 
-  /** Nothing of these pods is read, as where a scrape fails. */
+  /** Simulates failed scrapes of all series with these labels. */
   unread(where: Labels, { from, to = MINUTES }: Span): this {
     for (const { labels, values } of this.series.values()) {
       if (!matches(labels, where)) continue;
@@ -113,11 +119,11 @@ export class History {
     return this;
   }
 
-  /** Another server is master from that minute on; the metrics of both pods are read at moments of their own. */
+  /** Simulates a switchover between two pods at minute `at`. */
   handOver(at: number, from: string, to: string): this {
     const pods = { [from]: 0, [to]: 1 };
     for (const [pod, isMaster] of Object.entries(pods)) {
-      // The new one is read half a minute later.
+      // The new master is scraped 30 seconds later than the old one.
       const span = { from: at + isMaster * 0.5 };
       this.set('redis_sentinel_agent_server_role', { pod, role: 'master' }, span, isMaster);
       this.set('redis_sentinel_agent_server_role', { pod, role: 'replica' }, span, 1 - isMaster);
@@ -126,7 +132,7 @@ export class History {
     return this;
   }
 
-  /** As promtool takes it. */
+  /** The history in promtool's `input_series` format. */
   get inputSeries(): { readonly series: string; readonly values: string }[] {
     return [...this.series.values()].map(({ name, labels, values }) => ({
       series: `${name}${labelText(labels)}`,

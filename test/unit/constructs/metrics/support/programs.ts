@@ -1,7 +1,7 @@
 import { existsSync } from 'node:fs';
 import { delimiter, join } from 'node:path';
 
-/** Where a program is; undefined: it is not on this machine, and the tests that need it are skipped by name. */
+/** Returns the path of a program on the PATH, or undefined if it is not installed. */
 export function programOf(name: string): string | undefined {
   return (process.env.PATH ?? '')
     .split(delimiter)

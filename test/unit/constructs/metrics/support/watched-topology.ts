@@ -4,7 +4,7 @@ import type { Alert } from '../../../../../src/constructs/metrics/rules/alert.js
 import { Persistence, Profile, type RedisSentinelProps, SharedMonitoring, Tls } from '../../../../../src/index.js';
 import { type PlainObject, synth } from '../../synth.js';
 
-/** A topology of which there are all alerts. */
+/** A topology with the features that enable the optional alerts and panels. */
 export const WATCHED: RedisSentinelProps = {
   namespace: 'shop',
   profile: Profile.STRICT,
@@ -39,7 +39,7 @@ export function alertsOf(props: RedisSentinelProps = WATCHED): Alert[] {
   return groupsOf(props).flatMap(({ rules }) => rules);
 }
 
-/** Every expression of the dashboard, with what Grafana would put in the place of its variables. */
+/** Returns the dashboard's PromQL queries, with Grafana variables replaced by values. */
 export function dashboardQueries(props: RedisSentinelProps = WATCHED): string[] {
   return dashboardOf(props)
     .panels.flatMap(({ targets = [] }: PlainObject) => targets.map(({ expr }: PlainObject) => expr))
@@ -50,7 +50,7 @@ export function dashboardOf(props: RedisSentinelProps = WATCHED): PlainObject {
   return JSON.parse(synth(props).one('ConfigMap', 'cache-dashboard').data['cache-dashboard.json']);
 }
 
-/** Names of the metrics in an expression. */
+/** Returns the metric names in a PromQL expression. */
 export function metricsIn(expr: string): string[] {
   return [...expr.replace(/"[^"]*"/g, '""').matchAll(/\b(redis|haproxy|kube)_\w+/g)].map(([name]) => name);
 }

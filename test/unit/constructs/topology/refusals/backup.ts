@@ -5,13 +5,13 @@ const restore = (props: object) => ({ restore: { from: 's3:bucket/cache', ...pro
 
 export const BACKUP: readonly Refusal[] = [
   {
-    fault: 'a moment without its zone',
+    fault: 'a time without a time zone',
     props: restore({ time: '2026-12-22 14:03' }),
     path: ['restore', 'time'],
     says: /must be a UTC timestamp in whole seconds, got '2026-12-22 14:03'\. Write it as 2026-12-22T14:03:07Z/,
   },
   {
-    fault: 'a moment that is on no calendar',
+    fault: 'a date that does not exist',
     props: restore({ time: '2026-13-22T14:03:07Z' }),
     path: ['restore', 'time'],
     says: /must be a UTC timestamp in whole seconds/,

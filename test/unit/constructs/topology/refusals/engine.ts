@@ -17,7 +17,7 @@ export const ENGINE: readonly Refusal[] = [
     says: /must be valkey 8\.0 or newer/,
   },
   {
-    fault: 'a tag that tells no version',
+    fault: 'a tag without a version',
     props: { engine: Engine.redis('latest') },
     path: ['engine', 'version'],
     says: /must have a version number such as 7\.2\.0, got 'latest'/,
@@ -29,7 +29,7 @@ export const ENGINE: readonly Refusal[] = [
     says: /without a tag or digest/,
   },
   {
-    fault: 'a digest that is cut off',
+    fault: 'a truncated digest',
     props: { engine: engine({ digest: 'sha256:abc' }) },
     path: ['engine', 'digest'],
     says: /64 lower-case hexadecimal digits, got 'sha256:abc'/,

@@ -30,7 +30,7 @@ export const FAILOVER: readonly Refusal[] = [
     says: /3000 to 180000 ms/,
   },
   {
-    fault: "Sentinel's own tilt period with a short downAfter, which can end in no eligible replica for ever",
+    fault: "Sentinel's default TILT period with a short downAfter, which can leave no replica eligible",
     props: { failover: { tiltPeriod: s(30) } },
     path: ['failover', 'tiltPeriod'],
     says: /1000 to 18000 ms, got 30000 ms\. .* After a TILT period/,
@@ -48,13 +48,13 @@ export const FAILOVER: readonly Refusal[] = [
     says: /500 to 1000 ms/,
   },
   {
-    fault: 'an ask period that makes answers stale',
+    fault: 'an ask period that makes replies stale',
     props: { failover: { pollPeriods: { ask: ms(100) } } },
     path: ['failover', 'pollPeriods', 'ask'],
     says: /500 to 1000 ms/,
   },
   {
-    fault: 'an info period that is load only',
+    fault: 'an info period that only adds load',
     props: { failover: { pollPeriods: { info: ms(50) } } },
     path: ['failover', 'pollPeriods', 'info'],
     says: /300 to 10000 ms/,

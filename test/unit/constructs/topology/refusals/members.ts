@@ -10,7 +10,12 @@ export const MEMBERS: readonly Refusal[] = [
     path: ['servers'],
     says: "'servers' must be a whole number of at least 2, got 1. Use 3, or 2 with separate Sentinels. A failover needs a replica to promote.",
   },
-  { fault: 'a server and a half', props: { servers: 3.5 }, path: ['servers'], says: /whole number .* got 3\.5/ },
+  {
+    fault: 'a fractional number of servers',
+    props: { servers: 3.5 },
+    path: ['servers'],
+    says: /whole number .* got 3\.5/,
+  },
   {
     fault: 'four servers with a Sentinel each',
     props: { servers: 4 },
@@ -36,7 +41,7 @@ export const MEMBERS: readonly Refusal[] = [
     says: /got 1\. Use 3/,
   },
   {
-    fault: 'a quorum that is no majority',
+    fault: 'a quorum below a majority',
     props: { servers: 5, quorum: 2 },
     path: ['quorum'],
     says: /must be a majority of the 5 Sentinels \(3 to 5\), got 2/,
@@ -47,5 +52,5 @@ export const MEMBERS: readonly Refusal[] = [
     path: ['quorum'],
     says: /\(2 to 3\), got 4/,
   },
-  { fault: 'half a vote', props: { quorum: 2.5 }, path: ['quorum'], says: /got 2\.5/ },
+  { fault: 'a fractional quorum', props: { quorum: 2.5 }, path: ['quorum'], says: /got 2\.5/ },
 ];

@@ -15,7 +15,7 @@ export const NAMES: readonly Refusal[] = [
     says: /begins with a letter/,
   },
   {
-    fault: 'a name that leaves no room for what is put behind it',
+    fault: 'a name too long for its suffixes',
     props: { name: 'a'.repeat(41) },
     path: ['name'],
     says: /at most 39/,
@@ -33,13 +33,13 @@ export const NAMES: readonly Refusal[] = [
     says: /got 'my master'/,
   },
   {
-    fault: 'a cluster domain with a dot at its end',
+    fault: 'a cluster domain with a trailing dot',
     props: { clusterDomain: 'cluster.local.' },
     path: ['clusterDomain'],
     says: /without a trailing dot/,
   },
   {
-    fault: 'a storage class that is none',
+    fault: 'an invalid storage class name',
     props: { persistence: Persistence.appendOnly({ storageClass: 'Fast SSD' }) },
     path: ['persistence', 'storageClass'],
     says: /name of a StorageClass/,
@@ -51,7 +51,7 @@ export const NAMES: readonly Refusal[] = [
     says: /got 'team-\*'/,
   },
   {
-    fault: 'a label that the selectors are made of',
+    fault: 'a label that the selectors use',
     props: { labels: { 'app.kubernetes.io/name': 'x' } },
     path: ['labels', 'app.kubernetes.io/name'],
     says: /selectors/,
@@ -75,7 +75,7 @@ export const NAMES: readonly Refusal[] = [
     says: /valid Kubernetes keys/,
   },
   {
-    fault: 'a policy that Redis does not know',
+    fault: 'an unknown eviction policy',
     props: { maxmemoryPolicy: 'lru' as never },
     path: ['maxmemoryPolicy'],
     says: /one of noeviction, .* got 'lru'/,

@@ -3,7 +3,7 @@ import type { Refusal } from './refusal.js';
 
 export const PASSWORD: readonly Refusal[] = [
   {
-    fault: 'a password in production',
+    fault: 'a literal password without allowInsecureAuth',
     props: { auth: Auth.literal('secret') },
     path: ['auth', 'literal'],
     says: /must not be a literal password.*allowInsecureAuth/,
@@ -21,31 +21,31 @@ export const PASSWORD: readonly Refusal[] = [
     says: /without line breaks/,
   },
   {
-    fault: 'a Secret with a name that none can have',
+    fault: 'an invalid Secret name',
     props: { auth: Auth.fromSecret('My_Secret') },
     path: ['auth', 'secret', 'name'],
     says: /got 'My_Secret'/,
   },
   {
-    fault: 'a key that no Secret can have',
+    fault: 'an invalid Secret key',
     props: { auth: Auth.fromSecret('cache', { key: 'a/b' }) },
     path: ['auth', 'secret', 'key'],
     says: /got 'a\/b'/,
   },
   {
-    fault: 'a store that cannot be one',
+    fault: 'an invalid SecretStore name',
     props: { auth: Auth.externalSecret({ store: { name: 'A B' }, remoteKey: 'x' }) },
     path: ['auth', 'externalSecret', 'store', 'name'],
     says: /SecretStore/,
   },
   {
-    fault: 'no entry of the store',
+    fault: 'an empty remoteKey',
     props: { auth: Auth.externalSecret({ store: { name: 'a' }, remoteKey: '' }) },
     path: ['auth', 'externalSecret', 'remoteKey'],
     says: /name of the entry/,
   },
   {
-    fault: 'a password that can be guessed',
+    fault: 'a generated password that is too short',
     props: { auth: Auth.generated({ length: 8 }) },
     path: ['auth', 'generated', 'length'],
     says: /22 to 512.* got '8'/,

@@ -1,6 +1,6 @@
 import type { RedisSentinelProps } from '../../../../../src/index.js';
 
-/** One mistake in a topology that is otherwise right, and what is said of it. */
+/** Invalid props, with the path and message of the one validation error that they must cause. */
 export interface Refusal {
   readonly fault: string;
   readonly props: RedisSentinelProps;

@@ -4,13 +4,13 @@ import type { Refusal } from './refusal.js';
 
 export const SIZES: readonly Refusal[] = [
   {
-    fault: 'memory that the process does not fit into',
+    fault: 'memory below the minimum',
     props: { memory: Size.mebibytes(100) },
     path: ['memory'],
     says: "'memory' must be at least 128Mi, got 100Mi. Increase it. The server needs 25Mi for the replication backlog, 23Mi for client buffers, 16Mi for full syncs and copy-on-write, and 19Mi for the process, which leaves 17Mi for data.",
   },
   {
-    fault: 'memory that nothing fits into',
+    fault: 'memory far below the minimum',
     props: { memory: Size.mebibytes(32) },
     path: ['memory'],
     says: /got 32Mi\. .* leaves 5Mi for data/,
@@ -40,19 +40,19 @@ export const SIZES: readonly Refusal[] = [
     says: /at least 16Mi/,
   },
   {
-    fault: 'an agent without memory',
+    fault: 'an agent with too little memory',
     props: { resources: { agent: { memory: Size.mebibytes(64) } } },
     path: ['resources', 'agent', 'memory'],
     says: /at least 96Mi/,
   },
   {
-    fault: 'a Sentinel that a few clients would end',
+    fault: 'a Sentinel with too little memory for its clients',
     props: { resources: { sentinel: { memory: Size.mebibytes(32) } } },
     path: ['resources', 'sentinel', 'memory'],
     says: /at least 64Mi, got 32Mi\. .* uses 25 KiB, so 819 clients would exhaust a Sentinel's memory/,
   },
   {
-    fault: 'CPU in a unit that Kubernetes does not know',
+    fault: 'an invalid CPU quantity',
     props: { resources: { redis: { cpu: '1 core' } } },
     path: ['resources', 'redis', 'cpu'],
     says: /got '1 core'\. Use a value such as 100m or 0\.5/,

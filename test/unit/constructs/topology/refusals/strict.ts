@@ -13,7 +13,7 @@ export const STRICT: readonly Refusal[] = [
     says: /must not be none in the strict profile/,
   },
   {
-    fault: 'a file that is not forced to disk',
+    fault: 'an fsync policy other than always',
     props: { profile: Profile.STRICT, persistence: Persistence.appendOnly({ fsync: 'everysec' }) },
     path: ['persistence', 'appendOnly', 'fsync'],
     says: /must be always in the strict profile, got everysec/,
@@ -25,19 +25,19 @@ export const STRICT: readonly Refusal[] = [
     says: /at least 1 with 3 servers in the strict profile/,
   },
   {
-    fault: 'writes that less than half of the servers has',
+    fault: 'writes that reach fewer than half of the servers',
     props: { servers: 5, profile: Profile.STRICT, writeSafety: { minReplicasToWrite: 1 } },
     path: ['writeSafety', 'minReplicasToWrite'],
     says: /at least 2 with 5 servers in the strict profile/,
   },
   {
-    fault: 'Sentinels that may elect without a server that confirmed',
+    fault: 'separate Sentinels',
     props: { profile: Profile.STRICT, sentinels: Sentinels.separate({ count: 3 }) },
     path: ['sentinels'],
     says: /must run with the servers in the strict profile/,
   },
   {
-    fault: 'a master that may still write when another is elected',
+    fault: 'a maxLag that lets the old master write after a failover',
     props: { profile: Profile.STRICT, writeSafety: { maxLag: s(3) } },
     path: ['writeSafety', 'maxLag'],
     says: /at least 1 s shorter than 'downAfter' .* got 3 s with 'downAfter' 3 s\. Set 'maxLag' to 2s/,

@@ -7,37 +7,37 @@ const namespace = 'caches';
 
 export const TLS: readonly Refusal[] = [
   {
-    fault: 'a certificate’s Secret with a name that none can have',
+    fault: 'an invalid TLS Secret name',
     props: { tls: Tls.fromSecret('My_Secret') },
     path: ['tls', 'secret', 'name'],
     says: /got 'My_Secret'/,
   },
   {
-    fault: 'a key that no certificate’s Secret can have',
+    fault: 'an invalid TLS Secret key',
     props: { tls: Tls.fromSecret('cache', { keys: { ca: 'a/b' } }) },
     path: ['tls', 'secret', 'keys', 'ca'],
     says: /got 'a\/b'/,
   },
   {
-    fault: 'an issuer that cannot be one',
+    fault: 'an invalid issuer name',
     props: { namespace, tls: Tls.certManager({ issuer: { name: 'A B' } }) },
     path: ['tls', 'certManager', 'issuer', 'name'],
     says: /Issuer or ClusterIssuer/,
   },
   {
-    fault: 'a certificate of which nobody knows the names',
+    fault: 'a cert-manager certificate without a namespace',
     props: { tls: Tls.certManager({ issuer }) },
     path: ['tls', 'certManager'],
     says: /'namespace' must be set if 'tls.certManager'/,
   },
   {
-    fault: 'a certificate that lasts for minutes',
+    fault: 'a certificate duration below one hour',
     props: { namespace, tls: Tls.certManager({ issuer, duration: Duration.minutes(30) }) },
     path: ['tls', 'certManager', 'duration'],
     says: /at least 1h.* got '1800 s'/,
   },
   {
-    fault: 'a renewal before the beginning',
+    fault: 'a renewBefore longer than the duration',
     props: { namespace, tls: Tls.certManager({ issuer, duration: Duration.hours(2), renewBefore: Duration.hours(3) }) },
     path: ['tls', 'certManager', 'renewBefore'],
     says: /less than 'duration'/,

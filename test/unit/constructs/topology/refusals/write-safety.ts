@@ -8,7 +8,7 @@ const s = (value: number) => Duration.seconds(value);
 
 export const WRITE_SAFETY: readonly Refusal[] = [
   {
-    fault: 'replicas without which the loss of one server stops all writes',
+    fault: 'a replica minimum at which losing one server stops all writes',
     props: { writeSafety: { minReplicasToWrite: 2 } },
     path: ['writeSafety', 'minReplicasToWrite'],
     says: /at most 1 with 3 servers, got 2\. Use at least 4 servers.* the loss of one server stops all writes/,
@@ -20,37 +20,37 @@ export const WRITE_SAFETY: readonly Refusal[] = [
     says: /got 1 from the default profile\. Use at least 3 servers, or set 'writeSafety: \{ minReplicasToWrite: 0 \}'/,
   },
   {
-    fault: 'fewer than no replicas',
+    fault: 'a negative number of replicas',
     props: { writeSafety: { minReplicasToWrite: -1 } },
     path: ['writeSafety', 'minReplicasToWrite'],
     says: /got -1/,
   },
   {
-    fault: 'the detection of lost nodes with a master that needs no replica',
+    fault: 'detectNodeLoss if writes need no replica',
     props: { writeSafety: { minReplicasToWrite: 0 }, failover: { detectNodeLoss: true } },
     path: ['failover', 'detectNodeLoss'],
     says: /must be false while 'minReplicasToWrite' is 0/,
   },
   {
-    fault: 'the detection of lost nodes with separate Sentinels',
+    fault: 'detectNodeLoss with separate Sentinels',
     props: { sentinels: separate(3), failover: { detectNodeLoss: true } },
     path: ['failover', 'detectNodeLoss'],
     says: /must be false with separate Sentinels/,
   },
   {
-    fault: 'a lag that nobody looks at',
+    fault: 'a maxLag that has no effect',
     props: { writeSafety: { minReplicasToWrite: 0, maxLag: s(2) } },
     path: ['writeSafety', 'maxLag'],
     says: /must not be set while 'minReplicasToWrite' is 0/,
   },
   {
-    fault: 'a lag of one second and a half',
+    fault: 'a fractional maxLag',
     props: { writeSafety: { maxLag: ms(1500) } },
     path: ['writeSafety', 'maxLag'],
     says: /whole seconds.* got 1\.5 s/,
   },
   {
-    fault: 'no lag at all',
+    fault: 'a maxLag of zero',
     props: { writeSafety: { maxLag: s(0) } },
     path: ['writeSafety', 'maxLag'],
     says: /at least 1 s/,
