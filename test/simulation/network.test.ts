@@ -11,7 +11,7 @@ function networkOf(hosts: number) {
   return { events, network, arrived, arrives };
 }
 
-it('what was sent into a cut arrives after its end, and that of a pod that is gone since does not', () => {
+it('packets held by a partition arrive after it heals, unless their sender has been deleted', () => {
   const { events, network, arrived, arrives } = networkOf(3);
   for (const other of [0, 1]) network.cut(other, 2);
   network.send(0, 2, arrives('from the pod that lives'));
@@ -23,7 +23,7 @@ it('what was sent into a cut arrives after its end, and that of a pod that is go
   expect(arrived).toEqual(['from the pod that lives']);
 });
 
-it('the same where the pod goes after the end of the cut, before it has sent again', () => {
+it('held packets are dropped if their sender is deleted after the partition heals but before it retransmits', () => {
   const { events, network, arrived, arrives } = networkOf(2);
   network.cut(0, 1);
   network.send(0, 1, arrives('late'));
@@ -34,7 +34,7 @@ it('the same where the pod goes after the end of the cut, before it has sent aga
   expect(arrived).toEqual([]);
 });
 
-it('what is sent to the address of a pod that is gone is lost until the address is', () => {
+it('traffic to a deleted pod is lost until its address is removed from the routing', () => {
   const { events, network, arrived, arrives } = networkOf(2);
   network.lose(1);
   network.connect(0, 1, arrives('a connection to the pod that is gone'));
@@ -47,7 +47,7 @@ it('what is sent to the address of a pod that is gone is lost until the address 
   expect(arrived).toEqual(['a connection after it']);
 });
 
-it('a cut goes on when an address within it is settled', () => {
+it('a partition stays in effect when the routing of an address inside it is updated', () => {
   const { events, network, arrived, arrives } = networkOf(2);
   network.cut(0, 1);
   network.cut(1, 0);
@@ -63,9 +63,9 @@ it('a cut goes on when an address within it is settled', () => {
 });
 
 it.each([
-  ['begins before what the first held up is sent again', 900, 5000],
-  ['is over before that', 2000, 2010],
-])('what two cuts held up arrives in the order in which it was sent, where the second %s', (_, between, end) => {
+  ['begins before the first retransmission', 900, 5000],
+  ['ends before the first retransmission', 2000, 2010],
+])('packets held by two partitions arrive in order when the second partition %s', (_, between, end) => {
   const { events, network, arrived, arrives } = networkOf(2);
   network.cut(0, 1);
   network.send(0, 1, arrives('first'));

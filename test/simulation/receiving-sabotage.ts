@@ -53,7 +53,7 @@ export const RECEIVING_SABOTAGES: readonly Sabotage[] = [
     breaks: ['a server was writable before the promotion'],
   },
   {
-    name: 'the refusal of orders after the promotion',
+    name: 'the rejection of commands after the promotion',
     differences: { decide: attachesInAnyPhase },
     choice,
     kinds: ['kill-agent'],
@@ -67,7 +67,7 @@ export const RECEIVING_SABOTAGES: readonly Sabotage[] = [
     breaks: ['a promoted topology was loaded'],
   },
   {
-    name: 'the nonce of an order',
+    name: 'the nonce of a command',
     differences: { decide: acceptsAnyNonce },
     choice,
     kinds: ['kill-server', 'hang-server'],

@@ -4,22 +4,22 @@ import { SimulatedTopology } from './support/simulated-topology.js';
 
 const SEEDS = Array.from({ length: 5 }, (_, index) => index + 1);
 
-it('what Sentinels and the cron send to the replicas does not overtake writes that wait for the disk', () => {
+it('Sentinel messages and pings in the replication stream do not overtake writes that wait for fsync', () => {
   for (const seed of SEEDS) {
-    // The disk is nearly always busy, so that almost every hello message and ping comes while a write waits.
+    // Writes come almost as fast as the disk syncs, so one is nearly always waiting for fsync.
     const topology = SimulatedTopology.healthy(seed, { profile: 'strict' }, { fsyncMs: 5, writeEveryMs: 6 });
-    // A replica that was sent an offset twice ends the run.
+    // The simulation throws if a replica is sent the same offset twice.
     topology.run(20_000);
     expect(topology.violations).toEqual([]);
   }
 });
 
-/** Redis makes the connection in its cron, which counts the tenths of a second that it has loaded. */
+/** Redis connects to its master from its cron, whose 0.1 s ticks also count while the server loads its data. */
 it.each([
-  ['a moment', 2, 900],
+  ['2 ms', 2, 900],
   ['0.25 s', 250, 700],
-  ['just a second', 1000, 0],
-])('a replica that has loaded its data for %s connects so late', (_, loadMs, later) => {
+  ['1 s', 1000, 0],
+])('a replica that takes %s to load its data connects at the next one-second tick', (_, loadMs, later) => {
   const topology = SimulatedTopology.healthy(1, { profile: 'default' });
   const replica = topology.server(2);
   topology.world.loadMs = () => loadMs;
@@ -37,7 +37,7 @@ it.each([
   expect(topology.now - readyAt).toBeLessThan(later + 60);
 });
 
-it('a write that waits while the only replica takes a copy is confirmed as soon as that one is in step', () => {
+it('a write that waits during the full sync of the only replica is confirmed as soon as that replica is in sync', () => {
   for (const seed of SEEDS) {
     const topology = SimulatedTopology.healthy(seed, { profile: 'cache' }, { copyMs: 400, loadMs: 100 });
     const [master, replica] = [topology.server(0), topology.server(1)];
@@ -45,7 +45,7 @@ it('a write that waits while the only replica takes a copy is confirmed as soon 
     topology.until('a copy', () => replica.link.state === 'copying');
     let confirmed = 0;
     const write = topology.world.ledger.next(topology.world.clientHost);
-    // The clients of the topology would ask again and again.
+    // Stop the other writers, which would keep requesting acknowledgements.
     for (const writer of topology.world.writers) writer.stopped = true;
     takeWrite(master, master.clients, write, 1, 5000, (answer) => {
       if (answer.kind === 'ok') confirmed = answer.confirmed;

@@ -5,12 +5,12 @@ import { share } from '../support/long.js';
 import { RECEIVING_SABOTAGES } from './receiving-sabotage.js';
 import { SABOTAGES, type Sabotage } from './sabotage.js';
 
-/** A rule that is missing must show within so many seeds. */
+/** The number of seeds within which each removed safeguard must cause a violation. */
 const SEEDS = 300;
-/** With the rule in place, the same must hold in so many. */
+/** The number of seeds that are also run with the safeguard in place, as a control. */
 const CONTROL_SEEDS = share(20);
 
-/** Of the invariants that the sabotage should break, those that this schedule does. */
+/** Runs one seed with or without the sabotage, and returns the expected invariants that were violated. */
 function broken(seed: number, { choice, kinds, setting, breaks, ...sabotage }: Sabotage, sabotaged: boolean): string[] {
   const drawn = { ...drawSetting(seed, choice), ...setting };
   const differences = { ...sabotage.inBoth, ...(sabotaged && sabotage.differences) };
@@ -28,7 +28,7 @@ describe.each([...SABOTAGES, ...RECEIVING_SABOTAGES].map((sabotage): [string, Sa
       expect(seeds.find((seed) => broken(seed, sabotage, true).length > 0)).toBeDefined();
     });
 
-    it('and none with it, in the same schedules', () => {
+    it('the same schedules have no violation with the safeguard in place', () => {
       for (const seed of seeds.slice(0, CONTROL_SEEDS)) expect(broken(seed, sabotage, false)).toEqual([]);
     });
   },

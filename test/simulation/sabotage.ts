@@ -10,18 +10,23 @@ import type { Choice, Setting } from '../../src/simulator/model/setting.js';
 import type { Differences } from '../../src/simulator/model/world.js';
 import type { Kind } from '../../src/simulator/random/faults.js';
 
-/** A rule that is taken out, and what must then be seen to go wrong. */
+/** A safeguard that is removed on purpose, to prove that the simulation detects its absence. */
 export interface Sabotage {
   readonly name: string;
   readonly differences: Differences;
-  /** Missing with and without the rule, as it would hide that the rule is gone. */
+  /**
+   * Safeguards that are removed in both the sabotaged run and the control run, because they would hide the sabotage.
+   */
   readonly inBoth?: Differences;
   readonly choice: Choice;
-  /** What brings it to light. */
+  /** The kinds of fault to inject. */
   readonly kinds: readonly Kind[];
   readonly setting?: Partial<Setting>;
   readonly breaks: readonly Invariant[];
-  /** Where it was last seen to show. The search begins there, so one that is out of date only costs time. @default 1 */
+  /**
+   * The seed that last found the violation. The search starts there, so an outdated value only costs time.
+   * @default 1
+   */
   readonly firstSeed?: number;
 }
 
@@ -42,7 +47,7 @@ function without(kind: Order['do'], unless: (known: Known) => boolean = () => fa
   return withOrders((orders, known) => (unless(known) ? orders : orders.filter((order) => order.do !== kind)));
 }
 
-/** The master that the Sentinels know starts as soon as it may listen, whoever may have its data. */
+/** Starts a server as master whenever its local Sentinel reports it as master, even if it has no data. */
 const unguarded = withOrders((orders, known) => {
   const { plan, server } = known;
   const named = known.sentinels.get(plan.nearest)?.view?.master === plan.me;
@@ -53,20 +58,20 @@ const unguarded = withOrders((orders, known) => {
   ];
 });
 
-/** Pauses of a hand-over are over at once. */
+/** Does not pause writes during a switchover. */
 const unpaused = withOrders((orders, known) =>
   known.handOverAsked === undefined
     ? orders
     : orders.map((order) => (order.do === 'pause' ? { ...order, ms: 0 } : order)),
 );
 
-/** What the nearest Sentinel says is taken for the view of all, its vote too. */
+/** Treats the local Sentinel's replies, including its vote, as the replies of all Sentinels. */
 const oneSentinelDecides = withKnown((known) => {
   const nearest = known.sentinels.get(known.plan.nearest) as SentinelSeen;
   return { ...known, sentinels: new Map(known.plan.sentinels.map((address) => [address, nearest])) };
 });
 
-/** Every replica is believed to have everything. */
+/** Treats every replica as caught up during a switchover. */
 const undrained = withKnown((known) => {
   if (known.handOverAsked === undefined) return known;
   return withServers(known, (seen) =>
@@ -74,7 +79,7 @@ const undrained = withKnown((known) => {
   );
 });
 
-/** Of two replicas the one that is behind is taken for the one ahead. */
+/** Inverts the replicas' offsets, so that the least up-to-date replica is promoted. */
 const worstHeir = withKnown((known) =>
   withServers(known, (seen) =>
     seen.info?.role === 'replica' ? { ...seen, info: { ...seen.info, offset: 1e12 - seen.info.offset } } : seen,
@@ -87,21 +92,21 @@ export function withServers(known: Known, change: (seen: ServerSeen) => ServerSe
   return { ...known, servers };
 }
 
-/** A pod uses the new password as soon as it has heard of it, whoever else takes it. */
+/** Starts using a new password without waiting until all members accept it. */
 const hasty: typeof decidePassword = (known, memory, look) => {
   const { survey } = known;
   const agreeing = survey && { ...survey, refusers: [], unanswered: [] };
   return decidePassword({ ...known, ordinal: 0, survey: agreeing }, memory, look);
 };
 
-/** Each Sentinel takes its turn at once. */
+/** Restarts a Sentinel without waiting for the other Sentinels. */
 const together: typeof decideRenewal = (known, memory) => {
   const others = (one: RenewalKnown['sentinels'][number], place: number) =>
     place === known.own ? one : { ...one, id: known.current, healthy: true };
   return decideRenewal({ ...known, sentinels: known.sentinels.map(others) }, memory);
 };
 
-/** A server goes on with the certificate with which it was started. */
+/** Never loads a renewed certificate into the server. */
 const unloaded: typeof decideRenewal = (known, memory) => {
   const step = decideRenewal(known, memory);
   return { ...step, orders: step.orders.filter((order) => order.do !== 'load') };
@@ -130,7 +135,7 @@ export const SABOTAGES: readonly Sabotage[] = [
     breaks: ['a password was sent to a non-member', 'a confirmed write is lost'],
   },
   {
-    name: 'the rule that only members get orders',
+    name: 'the rule that only members get commands',
     differences: { decide: trustsInfo },
     choice: { severity: 'few', hostile: true },
     kinds: ['delete-pod'],
@@ -144,7 +149,7 @@ export const SABOTAGES: readonly Sabotage[] = [
     breaks: ['a confirmed write is lost'],
   },
   {
-    name: 'the guard',
+    name: 'the start guard',
     differences: { decide: unguarded },
     choice: { profile: 'cache', severity: 'many' },
     kinds: ['kill-containers', 'kill-server'],
@@ -152,7 +157,7 @@ export const SABOTAGES: readonly Sabotage[] = [
     firstSeed: 10,
   },
   {
-    name: 'priority 0 until the first copy',
+    name: 'priority 0 until the first full sync',
     differences: { startPriority: 100 },
     choice: { severity: 'beyond' },
     kinds: ['lose-volume', 'kill-pod', 'kill-server'],
@@ -161,7 +166,7 @@ export const SABOTAGES: readonly Sabotage[] = [
     firstSeed: 42,
   },
   {
-    name: 'the majority of an election',
+    name: 'the majority requirement in elections',
     differences: { decide: oneSentinelDecides },
     choice: { severity: 'many' },
     kinds: ['isolate-node'],
@@ -171,7 +176,7 @@ export const SABOTAGES: readonly Sabotage[] = [
   {
     name: 'the fence',
     differences: { decide: without('pause', ({ handOverAsked }) => handOverAsked !== undefined) },
-    // It stops a master that is cut off too, after max-lag.
+    // min-replicas-to-write is turned off, because it also stops an isolated master after max-lag.
     inBoth: { engine: { minReplicas: 0 } },
     choice: { profile: 'strict', severity: 'many' },
     kinds: ['isolate-node'],
@@ -187,14 +192,14 @@ export const SABOTAGES: readonly Sabotage[] = [
     firstSeed: 14,
   },
   {
-    name: 'the end of a master that hangs',
+    name: 'killing a hung master',
     differences: { decide: without('end-server') },
     choice: { profile: 'strict', severity: 'many' },
     kinds: ['hang-server'],
     breaks: ['two servers accept writes'],
   },
   {
-    name: 'the pause of a hand-over',
+    name: 'the write pause in a switchover',
     differences: { decide: unpaused },
     choice: { severity: 'many' },
     kinds: ['delete-pod'],
@@ -203,7 +208,7 @@ export const SABOTAGES: readonly Sabotage[] = [
     firstSeed: 11,
   },
   {
-    name: 'the wait for an heir that has everything',
+    name: 'the wait for the switchover target to catch up',
     differences: { decide: undrained },
     choice: { severity: 'many' },
     kinds: ['delete-pod'],
@@ -212,7 +217,7 @@ export const SABOTAGES: readonly Sabotage[] = [
     firstSeed: 8,
   },
   {
-    name: "leaving the agent's own stalls out",
+    name: "excluding the agent's own stalls from timeouts",
     differences: { dishonestClock: true },
     choice: { profile: 'strict', severity: 'many' },
     kinds: ['hang-agent'],
@@ -221,7 +226,7 @@ export const SABOTAGES: readonly Sabotage[] = [
     firstSeed: 47,
   },
   {
-    name: 'an id of its own in an election',
+    name: 'a separate ID for the agent in elections',
     differences: { plan: (plan) => ({ ...plan, electorId: plan.sentinelIds[plan.ordinal] as string }) },
     choice: { severity: 'many' },
     kinds: ['kill-server'],
@@ -229,7 +234,7 @@ export const SABOTAGES: readonly Sabotage[] = [
     breaks: ['a failover that nobody needed', 'two servers accept writes'],
   },
   {
-    name: 'the choice of the most up-to-date heir',
+    name: 'the choice of the most up-to-date replica',
     differences: { decide: worstHeir },
     choice: { profile: 'strict', severity: 'beyond' },
     kinds: ['cut-pair', 'kill-server'],
@@ -237,7 +242,7 @@ export const SABOTAGES: readonly Sabotage[] = [
     firstSeed: 46,
   },
   {
-    name: 'the wait until all take a new password',
+    name: 'the wait until all members accept a new password',
     differences: { steps: { password: hasty } },
     choice: { severity: 'many' },
     kinds: ['change-password'],
@@ -251,18 +256,18 @@ export const SABOTAGES: readonly Sabotage[] = [
     breaks: ['a password or certificate of before is in use'],
   },
   {
-    name: 'the turns of Sentinels that are restarted',
+    name: 'restarting Sentinels one at a time',
     differences: { steps: { renewal: together } },
     choice: { severity: 'few' },
     kinds: ['renew-certificate'],
     breaks: ['two Sentinels were restarted at a time'],
   },
   {
-    name: 'the restart of a Sentinel that counts old votes',
+    name: 'the restart of a Sentinel with stale votes',
     differences: { steps: { staleVotes: (known, memory) => ({ ...decideStaleVotes(known, memory), orders: [] }) } },
     inBoth: { engine: { keepsVotes: true } },
     choice: { severity: 'few', servers: 3 },
-    // What the agents do not settle sooner.
+    // The agents do not resolve these faults before the Sentinels do.
     kinds: ['isolate-node', 'crash-node'],
     breaks: ['votes that are over still count'],
   },

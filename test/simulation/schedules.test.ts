@@ -6,12 +6,15 @@ import { own } from '../support/own-processes.js';
 
 const PROGRAM = join(import.meta.dirname, '../../build/simulate.js');
 /**
- * What is promised under each of them holds. (`beyond` goes beyond that: `npm run simulate -- --severity beyond`.) A rule that is
- * missing shows in far fewer (sabotage.test.ts); what only one in thousands shows is looked for at night, with more of them.
+ * Scales the number of schedules. `SCHEDULES` sets the total for the severities `few` and `many`, under which all
+ * guarantees must hold. To exceed them, run `npm run simulate -- --severity beyond`.
+ *
+ * A missing safeguard shows in far fewer schedules (see sabotage.test.ts). The nightly run uses more, to find rare
+ * bugs.
  */
 const TIMES = Number(process.env.SCHEDULES || share(1000)) / 1000;
 const SCHEDULES = { few: Math.ceil(400 * TIMES), many: Math.ceil(600 * TIMES) };
-/** To compile the program in a further thread takes longer than a few schedules do. */
+/** The short test run uses one thread, because compiling the program in another takes longer than a few schedules. */
 const THREADS = isLong ? [] : ['--workers', '1'];
 
 function simulate(...args: string[]): Promise<{ code: number; output: string }> {
@@ -25,7 +28,7 @@ function simulate(...args: string[]): Promise<{ code: number; output: string }> 
 }
 
 it.each(Object.entries(SCHEDULES))(
-  'nothing happens that never must, with %s faults in %i schedules',
+  'no invariant is violated with %s faults in %i schedules',
   async (severity, schedules) => {
     const { code, output } = await simulate('--seeds', `1..${schedules}`, '--severity', severity);
     console.log(output.trimEnd().split('\n').at(-1));
@@ -41,24 +44,24 @@ it('the durable profile loses no acknowledged write', async () => {
   expect(output).toMatch(/ [1-9]\d* writes acknowledged, \d+ confirmed, 0 lost; .* 0 violations\n$/);
 });
 
-it('nor where lost nodes are detected', { tags: 'long' }, async () => {
+it('no invariant is violated with node loss detection', { tags: 'long' }, async () => {
   const { output } = await simulate('--seeds', `${Math.ceil(100 * TIMES)}`, '--severity', 'many', '--node-loss');
   expect(output).toMatch(/ pause-node \d+, .* 0 violations\n$/);
 });
 
-it('nor while a topology receives data and is promoted', async () => {
+it('no invariant is violated while a topology receives data and is promoted', async () => {
   const schedules = Math.ceil(300 * TIMES);
   const { output } = await simulate('--seeds', `${schedules}`, '--severity', 'many', '--receive');
   expect(output).toMatch(new RegExp(`^${schedules} schedules, .* 0 violations\n$`));
 });
 
-it('nor while a hostile client forges hello messages and announces false replicas', async () => {
+it('no invariant is violated while a hostile client forges hello messages and announces false replicas', async () => {
   const schedules = Math.ceil(200 * TIMES);
   const { output } = await simulate('--seeds', `${schedules}`, '--severity', 'few', '--hostile');
   expect(output).toMatch(/ forge-hello \d+.* 0 violations\n$/);
 });
 
-it('nor when switchovers are requested around the faults', async () => {
+it('no invariant is violated when switchovers are requested around the faults', async () => {
   const { output } = await simulate('--seeds', `${Math.ceil(200 * TIMES)}`, '--switchovers');
   expect(output).toMatch(/ switchover \d+.* 0 violations\n$/);
 });
@@ -68,25 +71,25 @@ it('a head that hangs during its promotion does not become master after the fail
   expect(output).toMatch(/ 0 violations\n$/);
 });
 
-it('one of two servers finishes a promotion during which the other is lost for good', async () => {
+it('one of two servers completes a promotion during which the other is permanently lost', async () => {
   const { output } = await simulate('--seeds', '1313..1313', '--receive', '--severity', 'many', '--profile', 'strict');
   expect(output).toMatch(/ 0 violations\n$/);
 });
 
-// It went on 2 ms before, and its answer still waited for the disk.
-it('a server that was ended before its answer came had not answered', async () => {
+// In this seed the server had resumed 2 ms earlier, and its reply was still waiting for the disk.
+it('a server that is killed before its reply arrives does not count as having replied', async () => {
   const { output } = await simulate('--seeds', '200117..200117', '--severity', 'many');
   expect(output).toMatch(/ 0 violations\n$/);
 });
 
-it('a seed is the same schedule each time, event for event', async () => {
+it('a seed always produces the same events', async () => {
   const [one, other] = await Promise.all([simulate('--explain', '42'), simulate('--explain', '42')]);
   expect(one.code).toBe(0);
   expect(one.output).toBe(other.output);
   expect(one.output).toMatch(/^seed 42: /);
 });
 
-it('what it cannot read is refused, with what is allowed', async () => {
+it('an invalid argument exits with code 2 and names the option', async () => {
   const { code, output } = await simulate('--seeds', 'many');
   expect(code).toBe(2);
   expect(output).toMatch(/--seeds/);

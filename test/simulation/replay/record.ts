@@ -10,24 +10,30 @@ import { runSeed } from '../../../src/simulator/random/run.js';
 import type { Said } from './replies.js';
 import { type Entry, Recorder } from './tape.js';
 
-/** One life of an agent. */
+/** The recording of one agent process, from start to exit. */
 export interface Recording extends Pick<DriverProps<unknown>, 'plan' | 'known' | 'recalled'> {
   readonly tape: readonly Entry[];
 }
 
-/** What a host finds when it looks. Votes come with it, since orders write them down and not the wire. */
+/**
+ * The result of a call of `Host.look`: its return value, and the observed state that it updated. Votes are recorded
+ * here because commands store them, not the wire.
+ */
 export interface Looked {
   readonly due: number;
   readonly facts: Partial<Known>;
   readonly votes: readonly (Vote | undefined)[];
 }
 
-/** What must be the same of a decision. Its memory shows in those that follow. */
+/**
+ * The fields of a decision that the recording and the replay must agree on. Memory is omitted, because a difference
+ * there shows in later decisions.
+ */
 export function essenceOf({ orders, say, needs, why, again }: Decision) {
   return { orders, say, needs, why, again };
 }
 
-/** Runs the schedule of a seed. @returns each life of each agent in it */
+/** Simulates one seed, and returns a recording for each agent process that ran. */
 export function recordSeed(seed: number, choice: Choice): Recording[] {
   const recordings: Recording[] = [];
   const driver = (props: DriverProps<Question>) => {
@@ -86,7 +92,7 @@ function recordedHost(host: Host, recorder: Recorder): Host {
 }
 
 function recordedWire(wire: Wire<Question>, recorder: Recorder): Wire<Question> {
-  /** The kind of each question, and what was last answered to it. */
+  /** The name of each request, and a function that returns the content of its latest reply. */
   const questions = new Map<Question, { readonly kind: string; said(): Said }>();
   const line = (name: string, events: LineEvents, open: (events: LineEvents) => Line<Question>): Line<Question> => {
     const inner = open({

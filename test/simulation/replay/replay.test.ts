@@ -13,9 +13,9 @@ const wireOf = (context: AgentContext, { plan }: Recording) => new SocketWire({ 
 
 it.each<[string, Choice]>([
   ['many faults', { severity: 'many' }],
-  ['detection of lost nodes', { severity: 'many', detectNodeLoss: true }],
+  ['node loss detection', { severity: 'many', detectNodeLoss: true }],
 ])(
-  `fed with the recorded answers, a pod's driver decides as the simulated one did: ${SEEDS} seeds with %s`,
+  `the production driver makes the same decisions as the simulated one on recorded replies: ${SEEDS} seeds with %s`,
   (_, choice) => {
     const context = testContext(['127.0.0.1']);
     let decisions = 0;
@@ -27,13 +27,13 @@ it.each<[string, Choice]>([
         expect(count, `seed ${seed}, the agent of ${life.plan.me}`).not.toThrow();
       }
     }
-    // Three agents at least, each of which decides once a second at least, for a minute.
+    // Guard against an empty recording: each of three agents decides at least once a second for a minute.
     expect(decisions).toBeGreaterThan(SEEDS * 3 * 60);
     console.log(`${SEEDS} seeds, ${decisions} decisions`);
   },
 );
 
-it('a pod that reads an answer otherwise than the simulation is found out', () => {
+it('the replay fails if the production code parses a reply differently from the simulation', () => {
   const context = testContext(['127.0.0.1']);
   const mistaken = { ...context, memberNames: { ...context.memberNames, canonical: () => '10.9.9.9' } };
   const [life] = recordSeed(1, { severity: 'few' }) as [Recording];

@@ -9,12 +9,11 @@ import { replyTo, type Said } from './replies.js';
 import { Player } from './tape.js';
 
 /**
- * Feeds a recorded life to a new driver that has a pod's questions: these read the answers as Redis would put them, and tell by
- * themselves what is news.
+ * Replays a recording against a new driver, and returns the number of decisions. Throws at the first call or decision
+ * that differs from the recording.
  *
- * @param pod the wire of a pod; only its questions are used
- * @returns how many decisions were taken
- * @throws at the first decision, question or timer that differs from the recorded one
+ * The recorded replies are encoded as Redis replies and parsed by the production code in `pod`. This checks that the
+ * simulation and a real pod give the driver the same observed state.
  */
 export function replay({ plan, known, recalled, tape }: Recording, pod: Wire<Question>): number {
   const player = new Player(tape);
@@ -96,7 +95,8 @@ function playedWire(player: Player, pod: Wire<Question>): Wire<Question> {
   return {
     toServer: (address, purpose, events) => line(`${purpose} ${address}`, events),
     toSentinel: (address, events) => line(`sentinel ${address}`, events),
-    // The models know nothing of disconnected clients, nor of a Sentinel's processor.
+    // The other requests are omitted, because the models do not simulate disconnected clients or a Sentinel's CPU
+    // usage.
     serverQuestions: (address, seen) => {
       const { info, position } = pod.serverQuestions(address, seen);
       return named({ info, position });
@@ -112,7 +112,7 @@ function playedWire(player: Player, pod: Wire<Question>): Wire<Question> {
 function answer(question: Question, askedAt: number, said: Said): End {
   const replies = question.commands().map((command) => replyTo(command, said));
   const taken = question.take(replies.at(-1) ?? null, askedAt, replies.slice(0, -1));
-  // A pod asks a Sentinel once more when it learns of a failover. The models answer both at once.
+  // A real agent queries a Sentinel again when it sees a failover. The model's single reply covers both requests.
   if (taken === 'again') return answer(question, askedAt, said);
   if (taken === 'same') return taken;
   return taken ? 'answered' : 'busy';

@@ -8,7 +8,7 @@ import {
 import { positionText } from '../../../src/programs/agent/render/redis-conf.js';
 import type { Reply } from '../../../src/redis/outcome.js';
 
-/** What a simulated server or Sentinel has answered. */
+/** The content of a simulated server's or Sentinel's reply. */
 export interface Said {
   readonly info?: ServerInfo;
   readonly position?: Position;
@@ -17,7 +17,7 @@ export interface Said {
   readonly replicas?: SentinelSeen['replicas'];
 }
 
-/** The same as a real one puts it, in reply to that command. */
+/** Encodes the recorded content as the reply that a real server or Sentinel sends to `command`. */
 export function replyTo(command: readonly string[], { info, position, confirmedBy, view, replicas }: Said): Reply {
   const [name, what, setting = ''] = command;
   if (name === 'INFO' && info) return infoText(info);
@@ -55,7 +55,7 @@ function infoText(info: ServerInfo): string {
   return [...Object.entries(fields).map(([name, value]) => `${name}:${value}`), ...replicas].join('\r\n');
 }
 
-/** INFO counts whole seconds, and -1 for never. */
+/** Converts milliseconds to whole seconds as in INFO, where -1 means never. */
 function seconds(ms: number): number {
   return Number.isFinite(ms) ? Math.floor(ms / 1000) : -1;
 }

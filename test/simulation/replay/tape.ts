@@ -1,20 +1,20 @@
 import { isDeepStrictEqual } from 'node:util';
 
 /**
- * What crosses a driver's ports, in its order: the driver calls a port, the port returns, or something comes in. An input may come
- * while a port is called, as when a connection that is given up ends its questions.
+ * One event at the boundary of the driver: a `call` from the driver to its host or wire, the `return` of such a call,
+ * or an `input` to the driver from outside. Inputs can occur between a call and its return.
  */
 export type Entry =
   | { readonly kind: 'call'; readonly name: string; readonly args: unknown }
   | { readonly kind: 'return'; readonly value: unknown }
   | { readonly kind: 'input'; readonly name: string; readonly args: readonly unknown[] };
 
-/** Writes a tape. */
+/** Records the calls and inputs of a driver. */
 export class Recorder {
   readonly tape: Entry[] = [];
   private isInDriver = true;
 
-  /** The driver calls a port. */
+  /** Records a call that the driver makes, and its return value. */
   call<T>(name: string, args: unknown, port: () => T): T {
     this.tape.push({ kind: 'call', name, args });
     const value = this.run(false, port);
@@ -22,7 +22,7 @@ export class Recorder {
     return value;
   }
 
-  /** The same function, recorded where it is called from outside the driver. */
+  /** Wraps an entry point of the driver so that calls from outside the driver are recorded. */
   input<Args extends unknown[]>(name: string, take: (...args: Args) => void): (...args: Args) => void {
     return (...args) => {
       if (!this.isInDriver) this.tape.push({ kind: 'input', name, args });
@@ -30,7 +30,7 @@ export class Recorder {
     };
   }
 
-  /** The driver has been constructed. */
+  /** Marks the end of the driver's construction. */
   ready(): void {
     this.isInDriver = false;
   }
@@ -44,14 +44,14 @@ export class Recorder {
   }
 }
 
-/** Plays a tape to another driver, and throws at the first call that differs from the recorded one. */
+/** Feeds the recorded inputs and return values to a driver, and throws if the driver makes a different call. */
 export class Player {
   private position = 0;
   private readonly inputs = new Map<string, (...args: never[]) => void>();
 
   constructor(private readonly tape: readonly Entry[]) {}
 
-  /** @returns what the port returned when it was recorded */
+  /** Checks a call against the recording, and returns the recorded value. */
   call<T>(name: string, args?: unknown): T {
     const made: Entry = { kind: 'call', name, args };
     if (!isDeepStrictEqual(this.tape[this.position], made)) throw this.difference(made);
@@ -63,7 +63,7 @@ export class Player {
     return entry.value as T;
   }
 
-  /** Who takes the inputs of that name from now on. */
+  /** Registers the handler for the recorded inputs with this name. */
   input(name: string, take: (...args: never[]) => void): void {
     this.inputs.set(name, take);
   }

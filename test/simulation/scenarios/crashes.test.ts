@@ -4,12 +4,12 @@ import type { ProfileName } from '../../../src/simulator/model/setting.js';
 import { share } from '../../support/long.js';
 import { SimulatedTopology } from '../support/simulated-topology.js';
 
-/** What else is drawn (how long copies, questions and starts take) comes from these seeds. */
+/** Each scenario runs with several seeds, which vary the timing. */
 const SEEDS = Array.from({ length: share(20) }, (_, index) => index + 1);
 const PROFILES: readonly ProfileName[] = ['strict', 'default', 'cache'];
 
-describe.each(PROFILES)('in %s', (profile) => {
-  it('a master that is killed has a successor within a second, after one failover, and loses nothing confirmed', () => {
+describe.each(PROFILES)('profile %s', (profile) => {
+  it('a killed master is replaced within 1 s by a single failover, and no confirmed write is lost', () => {
     for (const seed of SEEDS) {
       const topology = SimulatedTopology.healthy(seed, { profile });
       topology.kill(0);
@@ -22,7 +22,7 @@ describe.each(PROFILES)('in %s', (profile) => {
     }
   });
 
-  it('a master whose node crashes has a successor soon after down-after', () => {
+  it('a master whose node crashes is replaced soon after down-after', () => {
     for (const seed of SEEDS) {
       const topology = SimulatedTopology.healthy(seed, { profile });
       const { downAfter } = topology.world.engine;
@@ -38,7 +38,7 @@ describe.each(PROFILES)('in %s', (profile) => {
     }
   });
 
-  it('a node that crashes soon after all pods were restarted costs no more than at any other time', () => {
+  it('a node crash soon after a rolling restart causes no longer outage than usual', () => {
     for (const seed of SEEDS) {
       const topology = SimulatedTopology.healthy(seed, { profile });
       for (const ordinal of [2, 1, 0]) {
@@ -52,7 +52,7 @@ describe.each(PROFILES)('in %s', (profile) => {
     }
   });
 
-  it('a pod that is deleted hands over, and loses nothing that was acknowledged', () => {
+  it('deleting the pod of the master causes a switchover, and no acknowledged write is lost', () => {
     for (const seed of SEEDS) {
       const topology = SimulatedTopology.healthy(seed, { profile });
       topology.delete(0);
@@ -63,7 +63,7 @@ describe.each(PROFILES)('in %s', (profile) => {
     }
   });
 
-  it('an agent that gets no processor for ten seconds has no server ended and nobody promoted', () => {
+  it('agents that get no CPU for 10 s kill no server and cause no failover', () => {
     for (const seed of SEEDS) {
       const topology = SimulatedTopology.healthy(seed, { profile });
       for (let round = 0; round < 20; round++) {
@@ -78,10 +78,10 @@ describe.each(PROFILES)('in %s', (profile) => {
   });
 });
 
-describe('in strict', () => {
+describe('profile strict', () => {
   const profile = 'strict';
 
-  it('a master that hangs is ended after max-lag, and what it would have answered is not', () => {
+  it('a hung master is killed after max-lag, and no confirmed write is lost', () => {
     for (const seed of SEEDS) {
       const topology = SimulatedTopology.healthy(seed, { profile });
       topology.hang(0, 20_000);
@@ -95,7 +95,7 @@ describe('in strict', () => {
     }
   });
 
-  it('disks that take 0.7 s for each fsync make writes slow, and have nobody ended', () => {
+  it('an fsync latency of 0.7 s slows writes down, but no server is killed', () => {
     for (const seed of SEEDS) {
       const topology = SimulatedTopology.healthy(seed, { profile });
       topology.slowDisks(700);
@@ -107,7 +107,7 @@ describe('in strict', () => {
     }
   });
 
-  it('a master that is cut off for a while takes no write after its successor has, and nothing confirmed is lost', () => {
+  it('a temporarily isolated master accepts no write after the new master has, and no confirmed write is lost', () => {
     for (const seed of SEEDS) {
       const topology = SimulatedTopology.healthy(seed, { profile });
       topology.isolate(0, 6000);
@@ -120,9 +120,9 @@ describe('in strict', () => {
   });
 });
 
-// In cache, down-after is over before an election of such questions is, and a Sentinel is elected first.
-describe.each(['strict', 'default', 'cache'] as const)('in %s', (profile) => {
-  it('there is one failover for one crash when each question takes 0.2 s', () => {
+// In the cache profile, down-after expires before such a slow election ends, so a Sentinel is elected first.
+describe.each(['strict', 'default', 'cache'] as const)('profile %s', (profile) => {
+  it('one crash causes only one failover when each request takes 0.2 s', () => {
     for (const seed of SEEDS) {
       const topology = SimulatedTopology.healthy(seed, { profile }, { questionMs: 200 });
       topology.kill(0);

@@ -7,8 +7,7 @@ import { share } from '../../support/long.js';
 import { SimulatedTopology } from '../support/simulated-topology.js';
 
 /**
- * What random schedules have brought to light, each as the shortest story that shows it. What else is drawn comes from these
- * seeds.
+ * These are regression tests for bugs that random schedules found. Each runs with several seeds, which vary the timing.
  */
 const SEEDS = Array.from({ length: share(40) }, (_, index) => index + 1);
 
@@ -18,8 +17,8 @@ function expectNothingLost(topology: SimulatedTopology): void {
   if (topology.master) expect(topology.lost.confirmed, story).toBe(0);
 }
 
-describe('a first start', () => {
-  it('is no reason for a failover, whoever meets the master first', () => {
+describe('the first start', () => {
+  it('causes no failover, regardless of which member connects to the master first', () => {
     for (const seed of SEEDS) {
       const topology = new SimulatedTopology(seed, { profile: 'cache' });
       topology.run(15_000);
@@ -29,7 +28,7 @@ describe('a first start', () => {
 });
 
 describe('a replica', () => {
-  it('that was cut off does not promote itself over the one that is in step, when it is back and the master is gone', () => {
+  it('that returns from a partition after the master has crashed is not promoted instead of the in-sync replica', () => {
     for (const seed of SEEDS) {
       const topology = SimulatedTopology.healthy(seed, { profile: 'strict' });
       topology.isolate(1, 12_000);
@@ -40,7 +39,7 @@ describe('a replica', () => {
     }
   });
 
-  it('that was killed while it was cut off is in step again soon after, whatever it had begun before', () => {
+  it('that was killed during a partition is in sync again within 15 s, whichever stage its sync had reached', () => {
     for (const seed of SEEDS) {
       for (const ms of [3300, 4300, 5300, 6300]) {
         const topology = SimulatedTopology.healthy(seed, { profile: 'strict' }, { copyMs: 500, loadMs: 300 });
@@ -55,11 +54,11 @@ describe('a replica', () => {
     }
   });
 
-  // Whoever reaches nobody cannot tell whether it is cut off or the last one left.
+  // A replica that reaches no other member cannot know whether it is isolated or the last survivor.
   it.each(['strict', 'default'] as const)(
-    'that was cut off is not promoted over the one that was left alone, in %s',
+    'that was isolated is not promoted instead of the replica that stayed connected (%s)',
     (profile) => {
-      // With these, without the rule, a Sentinel that was back promoted its own replica.
+      // Without the fix, a returning Sentinel promoted its local replica with these seeds.
       for (const seed of [13, 17, 19, 20, 23, 29, 41, 48]) {
         for (let ms = 1000; ms < 12_000; ms += 1100) {
           const scene = SimulatedTopology.healthy(seed, { profile });
@@ -76,23 +75,24 @@ describe('a replica', () => {
 });
 
 describe('a master', () => {
-  // Its replicas, which heard it again before they knew of its successor, confirmed what was lost with it.
-  it('that is cut off for as long as an election takes, while its agent hangs, loses nothing that was confirmed', () => {
+  // The replicas reconnected to the old master before they learned of the new one, and confirmed writes that were then
+  // lost.
+  it('that is isolated for the duration of an election while its agent hangs loses no confirmed write', () => {
     const chance = 0.5;
     const faults: Fault[] = [
       { at: 22_579, kind: 'isolate-node', victim: 'master', lasts: 2998, chance },
       { at: 23_177, kind: 'hang-agent', victim: 'master', lasts: 3104, chance },
     ];
-    // With these, where Sentinels replaced it by themselves, some was.
+    // These seeds lost confirmed writes when the Sentinels ran the failover themselves.
     for (const seed of [700_013, 700_014, 700_022, 700_041, 700_043, 700_049, 700_056]) {
       const setting = { ...drawSetting(436, { profile: 'strict', severity: 'many' }), seed };
       expect(runSeed(seed, { setting, faults }).violations).toEqual([]);
     }
   });
 
-  // As where a storage network fails with the other: its confirmations are late, and late ones told nothing.
-  it('that is cut off while its disk is slow takes no write after its successor has', () => {
-    // With these, without the rule, it took some.
+  // This happens if the storage network fails too. Confirmations are then late, and the fence used to ignore late ones.
+  it('that is isolated while its disk is slow accepts no write after the new master has', () => {
+    // Without the fix, the old master accepted writes with these seeds.
     for (const seed of [202, 312, 351, 367, 417, 427, 516, 548]) {
       const isolatedAt = 20_000 + ((seed * 7919) % 9000);
       const faults: Fault[] = [
@@ -103,8 +103,8 @@ describe('a master', () => {
     }
   });
 
-  it('whose agent hangs while it is cut off takes no writes again before its successor has all replicas', () => {
-    // With these, while a pause lasted 3 s, replicas confirmed writes that were lost with it.
+  it('whose agent hangs during a partition does not resume writes before the replicas have moved to the new master', () => {
+    // When a pause lasted only 3 s, these seeds lost confirmed writes.
     for (const seed of [4, 19, 41, 57]) {
       const chance = (seed * 0.31415926) % 1;
       const faults: Fault[] = [
@@ -115,7 +115,7 @@ describe('a master', () => {
     }
   });
 
-  it('that is no longer cut off takes no writes again while its successor is being elected', () => {
+  it('whose partition has healed does not resume writes while a new master is being elected', () => {
     for (const seed of SEEDS) {
       for (let ms = 2800; ms <= 3700; ms += 100) {
         const topology = SimulatedTopology.healthy(
@@ -132,9 +132,9 @@ describe('a master', () => {
   });
 });
 
-describe('a client that reaches both sides of a cut', () => {
-  // Without the rule it stays with a master that refuses its writes until the cut is over.
-  it.each(['strict', 'default'] as const)('writes to the master of the other side soon, in %s', (profile) => {
+describe('a client that can reach both sides of a partition', () => {
+  // Without the fix, the client stays on a master that rejects its writes until the partition heals.
+  it.each(['strict', 'default'] as const)('moves to the master on the majority side within 10 s (%s)', (profile) => {
     for (const seed of SEEDS.slice(0, 8)) {
       const topology = SimulatedTopology.healthy(seed, { profile }, { writers: 2, waitShare: 0 });
       const others = [topology.server(1), topology.server(2)];
@@ -150,7 +150,7 @@ describe('a client that reaches both sides of a cut', () => {
 });
 
 describe('a Sentinel', () => {
-  it('without a memory does not adopt the old master in the new epoch from one that is at a failover', () => {
+  it('that lost its state does not adopt the old master with the new epoch from a Sentinel that is running a failover', () => {
     for (const seed of SEEDS) {
       const topology = SimulatedTopology.healthy(seed, { profile: 'default' });
       for (const ordinal of [1, 2]) topology.pod(ordinal).killAgent();
@@ -165,7 +165,7 @@ describe('a Sentinel', () => {
     }
   });
 
-  it('that held back does not bring an epoch back that all others have forgotten', () => {
+  it('whose start was delayed does not reintroduce an epoch that all other Sentinels have lost', () => {
     for (const seed of SEEDS) {
       const topology = SimulatedTopology.healthy(seed, { profile: 'cache' });
       topology.kill(0);
@@ -184,13 +184,13 @@ describe('a Sentinel', () => {
 });
 
 describe.each(['strict', 'default', 'cache'] as const)(
-  'Sentinels that name two masters in one epoch, in %s',
+  'Sentinels that report two masters in one epoch (%s)',
   (profile) => {
     it.each<[string, readonly number[], readonly number[]]>([
-      ['one of three differs', [0, 1, 2], [2]],
-      ['the own one of the master differs', [0, 1, 2], [0]],
-      ['two are tied, and the third is gone', [0, 1], [1]],
-    ])('name one again, nobody is promoted, and the next crash has a successor: %s', (_, there, astray) => {
+      ['one of three disagrees', [0, 1, 2], [2]],
+      ["the master's local Sentinel disagrees", [0, 1, 2], [0]],
+      ['two disagree and the third is down', [0, 1], [1]],
+    ])('converge without a failover, and can fail over afterwards: %s', (_, there, astray) => {
       for (const seed of SEEDS) {
         const topology = SimulatedTopology.healthy(seed, { profile });
         const sentinels = there.map((ordinal) => topology.pod(ordinal).sentinel as Sentinel);
@@ -210,7 +210,7 @@ describe.each(['strict', 'default', 'cache'] as const)(
           expect(topology.writesAgain(), topology.lines.join('\n')).toBeLessThan(1000);
           topology.becomesHealthy();
         }
-        // It was made by the test, and is in the past.
+        // The test itself creates two masters in one epoch.
         expect(topology.violations.filter((invariant) => invariant !== 'two masters in one epoch')).toEqual([]);
         expect(topology.lost.confirmed).toBe(0);
       }
@@ -219,53 +219,53 @@ describe.each(['strict', 'default', 'cache'] as const)(
 );
 
 describe('an agent', () => {
-  it('that stood still after the promotion has nobody else promoted in a hand-over', () => {
+  it('that stalls after the promotion in a switchover does not cause a second promotion', () => {
     expect(runSeed(100_138, { severity: 'many' }).violations).toEqual([]);
   });
 });
 
-// The first six take another course since the model loses what is sent to a pod that is gone. What they showed is tested where it
-// was fixed: candidacy, hang and sentinel in test/unit/programs/agent/decide, and the order of a pod that is gone in network.test.ts.
-describe('a schedule that once broke something', () => {
+// The first six seeds no longer reproduce their bugs, because the model now drops traffic to deleted pods. Those bugs
+// are covered by the candidacy, hang and sentinel tests in test/unit/programs/agent/decide, and by network.test.ts.
+describe('regression schedules', () => {
   it.each([
-    ['a candidate beside one that had just been promoted', 1_006_291, 'few'],
-    ['the same in another profile', 1_010_281, 'many'],
-    ['an agent that stood still with its server', 1_001_248, 'many'],
-    ['an agent that stood still, and read nothing before it decided', 1_017_560, 'many'],
-    ['Sentinels that came back without files while the master was dead', 1_014_140, 'many'],
-    ['an order on its way out of a pod that was gone', 1_000_346, 'many'],
-    ['a server that had stood still, and then waited for a slow disk', 1_032_795, 'many'],
-    ['a replica whose master was restarted in the midst of its copy, and nobody told it', 1_064_864, 'many'],
-    ['Sentinels that hung in a connection to a master whose pod had been gone', 1_061_479, 'few'],
-    ['a fence that was lifted as the Sentinels came to consider its master down', 1_075_204, 'few'],
-    ['a fence that was lifted by replicas alone while a failover was under way', 1_067_100, 'many'],
-    ['a Sentinel whose agent was killed just after it had it started', 1_077_683, 'many'],
-    ['a master of everysec that had its first second of writes taken by a loss of power', 1_133_737, 'many'],
-  ] as const)('breaks nothing: %s', (_, seed, severity) => {
+    ['a candidate ran next to a server that had just been promoted', 1_006_291, 'few'],
+    ['a candidate ran next to a server that had just been promoted, in another profile', 1_010_281, 'many'],
+    ['an agent stalled together with its server', 1_001_248, 'many'],
+    ['an agent stalled and then decided before reading its sockets', 1_017_560, 'many'],
+    ['Sentinels restarted without their files while the master was down', 1_014_140, 'many'],
+    ['a command was still in flight from a deleted pod', 1_000_346, 'many'],
+    ['a server stalled and then waited for a slow disk', 1_032_795, 'many'],
+    ['a replica did not notice that its master restarted during the full sync', 1_064_864, 'many'],
+    ['Sentinels hung on a connection to a master whose pod had been deleted', 1_061_479, 'few'],
+    ['a fence was lifted just as the Sentinels marked the master as down', 1_075_204, 'few'],
+    ['a fence was lifted on the evidence of replicas only, during a failover', 1_067_100, 'many'],
+    ['an agent was killed just after it started its Sentinel', 1_077_683, 'many'],
+    ['a master with appendfsync everysec lost its first second of writes in a power failure', 1_133_737, 'many'],
+  ] as const)('no violation: %s', (_, seed, severity) => {
     expect(runSeed(seed, { severity }).violations).toEqual([]);
   });
 });
 
-describe('a schedule with lost nodes that once broke something', () => {
+describe('regression schedules with node loss detection', () => {
   it.each([
-    ['a pod that started while a change of the password was taken back', 2_012_818, 'many'],
-    ['what a cut had held overtook a packet that was sent again', 2_072_660, 'many'],
-    ['a master with a slow disk never answered what a pause had held', 2_085_489, 'few'],
-    ['failover after failover under an expired certificate, until only a stale replica was left', 2_110_555, 'many'],
-    ['a server that hung while it still waited for a disk that had been slow', 2_120_520, 'many'],
-    ['an agent that was elected second demoted the heir of the first', 2_150_879, 'many'],
+    ['a pod started while a password change was being rolled back', 2_012_818, 'many'],
+    ['packets held by a partition overtook a retransmitted packet', 2_072_660, 'many'],
+    ['a master with a slow disk never replied to commands that a pause had blocked', 2_085_489, 'few'],
+    ['an expired certificate caused repeated failovers until only a stale replica was left', 2_110_555, 'many'],
+    ['a server hung while it was still waiting for a slow disk', 2_120_520, 'many'],
+    ['the agent that was elected second demoted the server that the first had promoted', 2_150_879, 'many'],
     ['Sentinels replaced a master with an expired certificate that replicas still confirmed', 2_184_211, 'many'],
-  ] as const)('breaks nothing: %s', (_, seed, severity) => {
+  ] as const)('no violation: %s', (_, seed, severity) => {
     expect(runSeed(seed, { severity, detectNodeLoss: true }).violations).toEqual([]);
   });
 });
 
-describe('a strict schedule with an expired certificate that once lost confirmed writes', () => {
+describe('regression schedules in which an expired certificate lost confirmed writes in the strict profile', () => {
   it.each([
-    ['Sentinels promoted a replica that had never linked to the new master', 5_086_916, false],
-    ['the same after two failovers', 4_153_235, true],
-    ['the model held hello messages back on a connection that was made after the cut', 4_075_149, true],
-  ] as const)('breaks nothing: %s', (_, seed, detectNodeLoss) => {
+    ['Sentinels promoted a replica that had never connected to the new master', 5_086_916, false],
+    ['Sentinels promoted a replica that had never connected to the new master, after two failovers', 4_153_235, true],
+    ['the model delayed hello messages on a connection that was opened after the partition', 4_075_149, true],
+  ] as const)('no violation: %s', (_, seed, detectNodeLoss) => {
     expect(runSeed(seed, { profile: 'strict', severity: 'many', detectNodeLoss }).violations).toEqual([]);
   });
 });

@@ -6,10 +6,13 @@ import { SimulatedTopology } from '../support/simulated-topology.js';
 
 const SEEDS = Array.from({ length: share(20) }, (_, index) => index + 1);
 const PERSISTENT: readonly ProfileName[] = ['strict', 'default'];
-/** Loading takes long enough for a test to strike meanwhile. */
+/** Timings of a dataset that takes a while to load, in milliseconds. */
 const SLOW_TO_LOAD = { loadMs: 2500, copyMs: 500, rewriteMs: 100 };
 
-/** In strict they lose their power, and what was not forced to disk; in default that may be a second's writes. */
+/**
+ * Stops all pods at once, and restarts all but those in `except`. The nodes lose power only with `appendfsync always`,
+ * because otherwise a power loss may drop a second of writes.
+ */
 function stopAll(topology: SimulatedTopology, except: readonly number[] = []): void {
   const { fsync } = topology.world.engine;
   for (const ordinal of topology.world.servers.keys()) {
@@ -19,8 +22,8 @@ function stopAll(topology: SimulatedTopology, except: readonly number[] = []): v
   }
 }
 
-describe.each(PERSISTENT)('in %s, after a full outage', (profile) => {
-  it('the last master goes on with all of its data', () => {
+describe.each(PERSISTENT)('after a full outage (%s)', (profile) => {
+  it('the last master resumes with all of its data', () => {
     for (const seed of SEEDS) {
       const topology = SimulatedTopology.healthy(seed, { profile });
       topology.run(3000);
@@ -32,7 +35,7 @@ describe.each(PERSISTENT)('in %s, after a full outage', (profile) => {
     }
   });
 
-  it('the others go on without the last master, whose volume is lost, with every confirmed write', () => {
+  it('the replicas recover every confirmed write if the volume of the last master is lost', () => {
     for (const seed of SEEDS) {
       const topology = SimulatedTopology.healthy(seed, { profile });
       topology.run(5000);
@@ -44,7 +47,7 @@ describe.each(PERSISTENT)('in %s, after a full outage', (profile) => {
     }
   });
 
-  it('the others go on without the last master, which never returns', () => {
+  it('the replicas recover if the last master never returns', () => {
     for (const seed of SEEDS) {
       const topology = SimulatedTopology.healthy(seed, { profile });
       topology.run(5000);
@@ -55,7 +58,7 @@ describe.each(PERSISTENT)('in %s, after a full outage', (profile) => {
     }
   });
 
-  it('the others go on when the last master ends for good while it is loading, before any of them has a copy', () => {
+  it('the replicas recover if the last master fails permanently while loading, before any replica has synced', () => {
     for (const seed of SEEDS) {
       const topology = SimulatedTopology.healthy(seed, { profile }, SLOW_TO_LOAD);
       topology.run(5000);
@@ -70,8 +73,8 @@ describe.each(PERSISTENT)('in %s, after a full outage', (profile) => {
   });
 });
 
-describe('of five servers in default, after a full outage', () => {
-  it('one of four candidates is promoted, and no other after it', () => {
+describe('after a full outage of five servers (default)', () => {
+  it('exactly one of four candidates is promoted', () => {
     for (const seed of SEEDS) {
       const topology = SimulatedTopology.healthy(seed, { profile: 'default', servers: 5 });
       topology.run(3000);
@@ -85,7 +88,7 @@ describe('of five servers in default, after a full outage', () => {
   });
 });
 
-describe('after a full outage, with a server that missed the last writes, one whose file is damaged, and no last master', () => {
+describe('after a full outage in which the master is lost, one replica is stale and the other has a damaged file', () => {
   function story(seed: number, differences: Differences): SimulatedTopology {
     const topology = SimulatedTopology.healthy(seed, { profile: 'strict' }, { waitShare: 1 }, differences);
     topology.crash(2, 9000);
@@ -97,7 +100,7 @@ describe('after a full outage, with a server that missed the last writes, one wh
     return topology;
   }
 
-  it('strict waits for a person, since it is not certain who has every confirmed write', () => {
+  it('strict waits for an operator, because no server is certain to have every confirmed write', () => {
     for (const seed of SEEDS) {
       const topology = story(seed, {});
       expect(topology.master?.name, topology.lines.join('\n')).toBeUndefined();
@@ -105,7 +108,7 @@ describe('after a full outage, with a server that missed the last writes, one wh
     }
   });
 
-  it('without that certainty, confirmed writes are lost', () => {
+  it('promoting a server anyway loses confirmed writes', () => {
     const lost = SEEDS.map((seed) => {
       const topology = story(seed, { plan: (plan) => ({ ...plan, whenAbandoned: 'promote' }) });
       return topology.master ? topology.lost.confirmed : 0;

@@ -7,7 +7,7 @@ import { SimulatedTopology } from '../support/simulated-topology.js';
 
 const SEEDS = [1, 2, 3, 4, 5];
 const STRICT: RunOptions = { profile: 'strict', severity: 'many', detectNodeLoss: true };
-/** With that chance a client is cut off with the master. */
+/** Returns a fault that hits the current master. */
 const ofMaster = (kind: Fault['kind'], at: number, lasts: number): Fault => ({
   kind,
   victim: 'master',
@@ -33,7 +33,7 @@ describe('with detectNodeLoss', () => {
     }
   });
 
-  it('the lease stops a master that is cut off while its agent hangs, and nothing else would', () => {
+  it('only the lease stops writes on a master that is isolated while its agent hangs', () => {
     const faults = [ofMaster('isolate-node', 15_000, 8000), ofMaster('hang-agent', 15_001, 4000)];
     const broken = (options: RunOptions) =>
       SEEDS.flatMap((seed) => runSeed(seed, { ...STRICT, faults, ...options }).violations.map((one) => one.invariant));
@@ -41,7 +41,7 @@ describe('with detectNodeLoss', () => {
     expect(broken({ differences: { decide: endlessLease } })).toContain('two servers accept writes');
   });
 
-  it('a Sentinel that last saw the successor as master does not demote it when a short cut ends', () => {
+  it('a Sentinel with a stale role for the new master does not demote it when a short partition heals', () => {
     const keepingSentinel: Decide = (known, memory) => decide(known, { ...memory, staleRole: { hasEnded: true } });
     const broken = (differences = {}) =>
       runSeed(2_005_297, { severity: 'few', detectNodeLoss: true, differences }).violations.map((one) => one.invariant);
@@ -50,13 +50,13 @@ describe('with detectNodeLoss', () => {
   });
 
   it.each([
-    ['an agent that hangs just after it has fenced a master whom the Sentinels reach', 2_024_873],
-    ['a lone replica that is behind, and a master whose certificate has expired', 2_021_887],
-  ])('no confirmed write is lost by %s', (_, seed) => {
+    ['an agent hangs just after fencing a master that the Sentinels can reach', 2_024_873],
+    ['the only replica lags and the certificate of the master has expired', 2_021_887],
+  ])('no confirmed write is lost when %s', (_, seed) => {
     expect(runSeed(seed, { severity: 'many', detectNodeLoss: true }).violations).toEqual([]);
   });
 
-  it.each(['pause-agents', 'delay-packets'] as const)('%s is no reason for a failover', (kind) => {
+  it.each(['pause-agents', 'delay-packets'] as const)('%s causes no failover', (kind) => {
     for (const seed of SEEDS) {
       const outcome = runSeed(seed, { ...STRICT, faults: [ofMaster(kind, 15_000, 15_000)] });
       expect(outcome).toMatchObject({ failovers: 0, violations: [] });

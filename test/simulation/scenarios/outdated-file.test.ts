@@ -3,19 +3,19 @@ import { share } from '../../support/long.js';
 import { SimulatedTopology } from '../support/simulated-topology.js';
 
 const SEEDS = Array.from({ length: share(20) }, (_, index) => index + 1);
-/** A server that has copied everything has a file of before for good seven seconds. */
+/** Timings with an AOF rewrite that takes much longer than the full sync, in milliseconds. */
 const SLOW_TO_WRITE = { copyMs: 200, loadMs: 100, rewriteMs: 10_000, waitShare: 1 };
 
 const copies = (text: string) => / redis-\d +has a copy of /.test(text);
 
 function healthy(seed: number, profile: 'strict' | 'default'): SimulatedTopology {
   const topology = SimulatedTopology.healthy(seed, { profile }, SLOW_TO_WRITE);
-  // Until their first files are written.
+  // Wait for the initial AOF rewrites to finish.
   topology.run(18_000);
   return topology;
 }
 
-/** All are killed and come back, so that both replicas copy everything. */
+/** Restarts all pods, and waits until both replicas have completed a full sync. */
 function restartAll(topology: SimulatedTopology): void {
   const before = topology.lines.filter(copies).length;
   for (const ordinal of [0, 1, 2]) topology.killPod(ordinal, 1000);
@@ -23,7 +23,9 @@ function restartAll(topology: SimulatedTopology): void {
   topology.becomesHealthy();
 }
 
-/** Both replicas have copied everything and end before that is in their files, and the master is gone. */
+/**
+ * Kills the master permanently and restarts the replicas while their AOF rewrites after a full sync are still running.
+ */
 function endedTooSoon(seed: number, profile: 'strict' | 'default'): SimulatedTopology {
   const topology = healthy(seed, profile);
   restartAll(topology);
@@ -33,13 +35,13 @@ function endedTooSoon(seed: number, profile: 'strict' | 'default'): SimulatedTop
   return topology;
 }
 
-describe('after a full copy, and before it is in the file', () => {
-  it('no replica of a strict master that is gone for good is promoted by itself', () => {
+describe('between a full sync and the end of the AOF rewrite', () => {
+  it('strict does not automatically promote a replica of a permanently lost master', () => {
     for (const seed of SEEDS) {
       const topology = endedTooSoon(seed, 'strict');
       topology.run(60_000);
       expect(topology.master, topology.lines.join('\n')).toBeUndefined();
-      // The last master is back, and has everything.
+      // When the master returns, no confirmed write is missing.
       topology.pod(0).create();
       topology.becomesHealthy(120_000);
       expect(topology.lost.confirmed, topology.lines.join('\n')).toBe(0);
@@ -47,19 +49,20 @@ describe('after a full copy, and before it is in the file', () => {
     }
   });
 
-  it('in default one of them is', () => {
+  it('default promotes a replica of a permanently lost master', () => {
     for (const seed of SEEDS) {
       const topology = endedTooSoon(seed, 'default');
       topology.becomesHealthy(120_000, [0]);
     }
   });
 
-  it('a new master that ends with all others does not come back as one: the replica that has a file is promoted', () => {
+  it('if all pods are killed, the replica with a complete file is promoted instead of the new master', () => {
     let tried = 0;
     for (const seed of SEEDS) {
       const topology = healthy(seed, 'strict');
       const before = topology.lines.filter(copies).length;
-      // The heir has just copied everything, so its file is of before; the other one has all of it.
+      // Server 1 does a full sync and may be promoted before its AOF rewrite ends. Seeds that promote server 2 are
+      // skipped.
       topology.killPod(1, 500);
       topology.until('it has a copy', () => topology.lines.filter(copies).length > before);
       topology.becomesHealthy();
@@ -67,7 +70,7 @@ describe('after a full copy, and before it is in the file', () => {
       topology.becomesHealthy(30_000, [0]);
       if (topology.master !== topology.server(1)) continue;
       tried++;
-      // Until there is a mark of its reign.
+      // Wait until the new master has written a mark in its epoch.
       topology.run(2000);
       for (const ordinal of [1, 2]) topology.killPod(ordinal, 1000);
       topology.becomesHealthy(120_000);

@@ -10,8 +10,8 @@ const STEP_MS = 50;
 const HEALTHY_MS = 60_000;
 
 /**
- * A topology in virtual time, in which a test does one thing after the other. It begins healthy, with a master and its
- * replicas in step. `lines` is the timeline; it belongs into the message of an expectation that fails.
+ * A simulated topology for scripted scenarios: a test injects faults, advances the simulated time and checks the
+ * result. The invariants are checked throughout, and `lines` holds the event log for failure messages.
  */
 export class SimulatedTopology {
   readonly world: World;
@@ -26,7 +26,7 @@ export class SimulatedTopology {
     this.world.isQuiet = false;
   }
 
-  /** Begins, and waits until all is healthy. */
+  /** Creates a topology and runs it until it is healthy. */
   static healthy(...args: ConstructorParameters<typeof SimulatedTopology>): SimulatedTopology {
     const topology = new SimulatedTopology(...args);
     topology.becomesHealthy();
@@ -41,7 +41,7 @@ export class SimulatedTopology {
     this.world.events.runUntil(this.now + ms);
   }
 
-  /** Runs until it is so; tells how long that took, ms. */
+  /** Runs until `condition` holds, and returns the elapsed simulated milliseconds. Throws after `withinMs`. */
   until(what: string, condition: () => boolean, withinMs = HEALTHY_MS): number {
     const began = this.now;
     while (!condition()) {
@@ -51,7 +51,10 @@ export class SimulatedTopology {
     return this.now - began;
   }
 
-  /** One master, all others in step with it, all Sentinels of one mind. */
+  /**
+   * Runs until there is one master that all replicas and Sentinels follow, ignoring the pods in `except`. Returns the
+   * elapsed milliseconds.
+   */
   becomesHealthy(withinMs = HEALTHY_MS, except: readonly number[] = []): number {
     return this.until('healthy', () => this.isHealthy(except), withinMs);
   }
@@ -71,7 +74,7 @@ export class SimulatedTopology {
     });
   }
 
-  /** The only master there is; undefined where there is none, or more than one. */
+  /** The running master. Undefined if there is none, or more than one. */
   get master(): Server | undefined {
     const masters = this.world.servers.filter((server) => server.alive && server.role === 'master' && !server.loading);
     return masters.length === 1 ? masters[0] : undefined;
@@ -93,12 +96,12 @@ export class SimulatedTopology {
     return server;
   }
 
-  /** What never must happen and did. */
+  /** The invariants that have been violated so far. */
   get violations(): Invariant[] {
     return this.world.checks.violations.map(({ invariant }) => invariant);
   }
 
-  /** Writes that were acknowledged, and those that WAIT confirmed, which the master has not. */
+  /** The numbers of acknowledged and of confirmed writes that the current master lacks. */
   get lost(): { acknowledged: number; confirmed: number } {
     const { master } = this;
     if (!master) throw new Error(`there is no master\n${this.lines.join('\n')}`);
@@ -106,12 +109,12 @@ export class SimulatedTopology {
     return { acknowledged: acknowledged.length, confirmed: confirmed.length };
   }
 
-  /** How often an agent, or all of them, said that. */
+  /** Counts the agents' log lines that contain `words`. */
   said(words: string, agent = 'agent'): number {
     return this.lines.filter((text) => text.includes(` ${agent}`) && text.includes(words)).length;
   }
 
-  /** Until a client's next write is acknowledged, ms. */
+  /** Runs until a write is acknowledged, and returns the elapsed milliseconds. */
   writesAgain(withinMs = HEALTHY_MS): number {
     const before = this.world.ledger.lastAcknowledgedAt;
     const began = this.now;
@@ -119,9 +122,9 @@ export class SimulatedTopology {
     return this.world.ledger.lastAcknowledgedAt - began;
   }
 
-  // What is done to it.
+  // Fault injection
 
-  /** That somebody takes over from it is needed, from now on. */
+  /** Logs an injected fault, and reports it to the invariant checks. */
   private strikes(ordinal: number, what: string): void {
     this.world.checks.disturbed(ordinal);
     this.lines.push(line(this.now, ['TEST', what]));
@@ -142,19 +145,19 @@ export class SimulatedTopology {
     if (agent) this.world.events.after(ms, agent.stop());
   }
 
-  /** kubectl delete pod; the next one comes after `awayMs`, unless it never does. */
+  /** Deletes a pod gracefully, and recreates it after `awayMs`. */
   delete(ordinal: number, awayMs = 1000, volume: 'kept' | 'lost' = 'kept'): void {
     this.strikes(ordinal, `deletes pod ${ordinal}`);
     this.faults.delete(ordinal, { awayMs, volumeLost: volume === 'lost' });
   }
 
-  /** All of it is killed, its node stays; the next one comes after `awayMs`, unless it never does. */
+  /** Kills a pod without a grace period while its node stays up, and recreates it after `awayMs` (by default never). */
   killPod(ordinal: number, awayMs = Number.POSITIVE_INFINITY): void {
     this.strikes(ordinal, `kills pod ${ordinal}`);
     this.faults.crash(ordinal, { awayMs });
   }
 
-  /** Its node loses its power, and comes back after `awayMs`, unless it never does. */
+  /** Cuts the power and the network of a pod's node, and restores them after `awayMs` (by default never). */
   crash(ordinal: number, awayMs = Number.POSITIVE_INFINITY): void {
     this.strikes(ordinal, `crashes the node of pod ${ordinal}`);
     const heal = this.faults.isolate([ordinal]);
@@ -170,7 +173,7 @@ export class SimulatedTopology {
     this.faults.after(ms, this.faults.isolate([ordinal]));
   }
 
-  /** Only from the other pods: clients reach both sides. */
+  /** Partitions a pod from the other pods. Clients can still reach it. */
   cutFromOthers(ordinal: number, ms: number): void {
     this.strikes(ordinal, `cuts pod ${ordinal} off from the others for ${ms} ms`);
     const others = this.world.pods.filter(({ host }) => host !== ordinal);
@@ -182,7 +185,7 @@ export class SimulatedTopology {
   }
 }
 
-/** It has met the master, names it, and waits for down-after and no longer. */
+/** Whether a Sentinel has connected to `server` as its master, runs no failover, and has the normal down-after. */
 function isCalm({ master, failoverInProgress, downAfter, world }: Sentinel, server: Server): boolean {
   return master.target === server && master.runId !== 0 && !failoverInProgress && downAfter === world.engine.downAfter;
 }

@@ -27,7 +27,7 @@ function open(endpoint: Endpoint, options?: ConnectionOptions): Connection {
   return connection;
 }
 
-/** Lets in whoever says `secret`; echoes what it is asked. */
+/** Echoes each command, and accepts AUTH only with the password 'secret'. */
 const withPassword: Answer = ([name = '', ...args]) => {
   if (name === 'AUTH') return args.at(-1) === 'secret' ? '+OK\r\n' : '-WRONGPASS invalid\r\n';
   return `+${[name, ...args].join(' ')}\r\n`;
@@ -35,8 +35,8 @@ const withPassword: Answer = ([name = '', ...args]) => {
 
 const echo: Answer = (command) => `+${command.join(' ')}\r\n`;
 
-describe('answers', () => {
-  test('each command gets its own, sent together and before the connection is there', async () => {
+describe('replies', () => {
+  test('pipelined commands that are sent before the connection is ready each get their own reply', async () => {
     const { endpoint } = await serve(withPassword);
     const connection = open({ ...endpoint, password: 'secret' });
     expect(connection.state).toBe('connecting');
@@ -46,7 +46,7 @@ describe('answers', () => {
     expect(connection.state).toBe('ready');
   });
 
-  test('a command that is to stay unanswered goes just before the one it belongs to, and takes nobody an answer', async () => {
+  test('a command with CLIENT REPLY SKIP is sent just before its main command, and consumes no reply', async () => {
     let isSkipped = false;
     const server = await serve((command) => {
       const answer = isSkipped ? undefined : echo(command, undefined as never);
@@ -67,7 +67,7 @@ describe('answers', () => {
     expect(server.commands.map(([name]) => name)).toEqual(['ECHO', 'CLIENT', 'PUBLISH', 'WAIT', 'ECHO']);
   });
 
-  test('what is set up is sent behind AUTH and before all else', async () => {
+  test('setup commands are sent after AUTH and before all other commands', async () => {
     const server = await serve(withPassword);
     const connection = open(
       { ...server.endpoint, password: 'secret' },
@@ -90,19 +90,19 @@ describe('answers', () => {
     ['NOAUTH no', 'denied'],
     ['NOPERM no', 'denied'],
     ['ERR max number of clients reached', 'busy'],
-  ])('the error %s is %s', async (message, kind) => {
+  ])('the error %s is classified as %s', async (message, kind) => {
     const { endpoint } = await serve(() => `-${message}\r\n`);
     expect(await ask(endpoint, ['SET', 'a', 'b'])).toEqual({ kind, message });
   });
 
-  test('an error inside a list is part of the answer', async () => {
+  test('an error inside an array is part of the reply', async () => {
     const { endpoint } = await serve(() => '*2\r\n+OK\r\n-WRONGTYPE no\r\n');
     expect(await ask(endpoint, ['EXEC'])).toEqual({ kind: 'reply', reply: ['OK', { error: 'WRONGTYPE no' }] });
   });
 });
 
 describe('passwords', () => {
-  test('a wrong one: every command is denied, and the connection closes', async () => {
+  test('a wrong password denies every command and closes the connection', async () => {
     const { endpoint } = await serve(withPassword);
     const closed: Outcome[] = [];
     const connection = open({ ...endpoint, password: 'wrong' }, { onClosed: (outcome) => closed.push(outcome) });
@@ -115,13 +115,13 @@ describe('passwords', () => {
     expect(closed).toEqual([denied]);
   });
 
-  test('a server that wants none lets in', async () => {
+  test('a server that requires no password accepts the connection', async () => {
     const refusal = '-ERR AUTH <password> called without any password configured for the default user.\r\n';
     const { endpoint } = await serve(([name]) => (name === 'AUTH' ? refusal : '+PONG\r\n'));
     expect(await ask({ ...endpoint, password: 'secret' }, ['PING'])).toEqual({ kind: 'reply', reply: 'PONG' });
   });
 
-  test('a server without room for one more is no server without a password', async () => {
+  test('a server at maxclients is reported as busy, not as having no password', async () => {
     const message = 'ERR max number of clients reached';
     const { endpoint } = await serve((_, socket) => {
       socket.end(`-${message}\r\n`);
@@ -147,8 +147,8 @@ describe('passwords', () => {
   });
 });
 
-describe('no answer in time', () => {
-  test('is silence; the connection stays, and later answers find their commands', async () => {
+describe('timeouts', () => {
+  test('a timeout keeps the connection open, and later replies still match their commands', async () => {
     const server = await serve(([name]) => (name === 'HANG' ? undefined : `+${name}\r\n`));
     const connection = open(server.endpoint);
     await connection.ready;
@@ -161,7 +161,7 @@ describe('no answer in time', () => {
     expect(await second).toEqual({ kind: 'reply', reply: 'PING' });
   });
 
-  test('the oldest command that is owed an answer tells since when, also after it timed out', async () => {
+  test('oldestPendingSince tracks the oldest command without a reply, even after its timeout', async () => {
     const server = await serve(([name]) => (name === 'PING' ? '+PONG\r\n' : undefined));
     const connection = open(server.endpoint);
     const early = connection.send(['HANG'], 1);
@@ -178,7 +178,7 @@ describe('no answer in time', () => {
     await until(() => connection.oldestPendingSince === undefined);
   });
 
-  test('a server that accepts and says nothing is silent when connecting takes too long', async () => {
+  test('a server that accepts the connection but never replies hits the connect timeout', async () => {
     const { endpoint } = await serve(() => undefined);
     const connection = open({ ...endpoint, password: 'secret', connectTimeoutMs: 30 });
     expect(await connection.send(['PING'])).toMatchObject({ kind: 'silent' });
@@ -186,11 +186,12 @@ describe('no answer in time', () => {
     expect(connection.state).toBe('closed');
   });
 
-  test('an answer that came while this process did not run is an answer', async () => {
+  test('a reply that arrived while the process was blocked is not a timeout', async () => {
     const { endpoint } = await serve(echo);
     const connection = open(endpoint);
     await connection.ready;
-    // The server runs in this process too: it gets its turn first, and the answer lies there when the timer is due.
+    // The fake server runs in this process, so let it reply first. Then block until the reply and the timer are both
+    // due.
     const answer = connection.send(['PING'], 20);
     await new Promise(setImmediate);
     const until = performance.now() + 100;
@@ -198,11 +199,11 @@ describe('no answer in time', () => {
     expect(await answer).toEqual({ kind: 'reply', reply: 'PING' });
   });
 
-  test('a name that nobody knows tells nothing of a server', async () => {
+  test('a DNS failure is reported as silent, not as refused', async () => {
     expect(await ask({ host: 'nowhere.invalid', port: 6379 }, ['PING'], 5000)).toMatchObject({ kind: 'silent' });
   });
 
-  test('what hangs does not fill the memory', async () => {
+  test('the number of pending commands is limited', async () => {
     const { endpoint } = await serve(() => undefined);
     const connection = open(endpoint, { maxPending: 3 });
     for (let i = 0; i < 3; i++) void connection.send(['HANG']);
@@ -210,8 +211,8 @@ describe('no answer in time', () => {
   });
 });
 
-describe('nobody there', () => {
-  test('a port at which nobody listens refuses', async () => {
+describe('refused and closed connections', () => {
+  test('a port without a listener is reported as refused', async () => {
     const server = await FakeServer.start(echo);
     await server.stop();
     const closed: Outcome[] = [];
@@ -225,7 +226,7 @@ describe('nobody there', () => {
   });
 
   test.each(['destroy', 'resetAndDestroy', 'end'] as const)(
-    'a connection that ends by %s before the answer',
+    'a connection that is closed with %s before the reply is reported as refused',
     async (how) => {
       const { endpoint } = await serve((_, socket) => {
         socket[how]();
@@ -235,13 +236,13 @@ describe('nobody there', () => {
     },
   );
 
-  test('who answers in another language', async () => {
+  test('a reply in another protocol is reported as malformed', async () => {
     const { endpoint } = await serve(() => 'HTTP/1.1 400 Bad Request\r\n\r\n');
     const outcome = await ask(endpoint, ['PING']);
     expect(outcome).toMatchObject({ kind: 'refused', message: expect.stringMatching(/^malformed/) });
   });
 
-  test('an answer that nobody asked for ends the connection', async () => {
+  test('an unsolicited reply closes the connection', async () => {
     const server = await serve(() => '+one\r\n+two\r\n');
     const connection = open(server.endpoint);
     expect(await connection.send(['PING'])).toEqual({ kind: 'reply', reply: 'one' });
@@ -251,7 +252,7 @@ describe('nobody there', () => {
     });
   });
 
-  test('closed by this side, nobody is told, and commands end as refused', async () => {
+  test('close() fails pending commands as refused, and does not call onClosed', async () => {
     const { endpoint } = await serve(() => undefined);
     const closed: Outcome[] = [];
     const connection = open(endpoint, { onClosed: (outcome) => closed.push(outcome) });
@@ -268,7 +269,7 @@ describe('subscriptions', () => {
   test.each([
     ['RESP2', '*'],
     ['RESP3', '>'],
-  ])('%s: messages come unasked, the confirmations are the answer', async (_, list) => {
+  ])('%s: messages are pushed, and the confirmations are the reply', async (_, list) => {
     const server = await serve(([name, ...args]) =>
       name === 'SUBSCRIBE'
         ? args.map((channel, i) => `${list}3\r\n+subscribe\r\n+${channel}\r\n:${i + 1}\r\n`).join(message(list))
@@ -290,7 +291,7 @@ describe('subscriptions', () => {
     ]);
   });
 
-  test('who is not subscribed may be answered with a list that begins so', async () => {
+  test('without a subscription, an array that looks like a message is an ordinary reply', async () => {
     const { endpoint } = await serve(() => message('*'));
     expect(await ask(endpoint, ['LRANGE', 'list', '0', '-1'])).toEqual({
       kind: 'reply',
@@ -305,7 +306,7 @@ describe('subscriptions', () => {
 });
 
 describe.skipIf(spawnSync('openssl', ['version']).status !== 0)('TLS', () => {
-  test('a certificate of the authority that is trusted', async () => {
+  test('accepts a certificate from the trusted CA', async () => {
     const { key, cert } = certificate();
     const endpoint = { ...(await serveTls({ key, cert })), tls: { ca: cert, servername: 'localhost' } };
     const connection = open(endpoint);
@@ -313,7 +314,7 @@ describe.skipIf(spawnSync('openssl', ['version']).status !== 0)('TLS', () => {
     expect(await connection.ready).toEqual({ kind: 'reply', reply: 'OK' });
   });
 
-  test('a certificate of nobody known, and one of another name', async () => {
+  test('rejects a certificate from an unknown CA or for another name', async () => {
     const { key, cert } = certificate();
     const { host, port } = await serveTls({ key, cert });
     const ways = [{ servername: 'localhost' }, { ca: cert, servername: 'other.example' }];
@@ -322,23 +323,23 @@ describe.skipIf(spawnSync('openssl', ['version']).status !== 0)('TLS', () => {
     }
   });
 
-  test('a server that does not accept ours', async () => {
+  test('reports a server that rejects the client certificate as untrusted', async () => {
     const { key, cert } = certificate();
     const { host, port } = await serveTls({ key, cert, requestCert: true, rejectUnauthorized: true });
     const outcome = await ask({ host, port, tls: { ca: cert, servername: 'localhost' } }, ['PING']);
     expect(outcome).toMatchObject({ kind: 'untrusted' });
   });
 
-  test('one that has expired', async () => {
+  test('rejects an expired certificate', async () => {
     const { key, certificate: cert, ca } = new Authority().issue({ names: ['DNS:localhost'], days: 0 });
-    // It ends with the second in which it was made.
+    // A certificate that is valid for 0 days expires after a second.
     await sleep(1100);
     const { host, port } = await serveTls({ key, cert });
     const outcome = await ask({ host, port, tls: { ca, servername: 'localhost' } }, ['PING']);
     expect(outcome).toMatchObject({ kind: 'untrusted', message: expect.stringMatching(/expired/) });
   });
 
-  test('a server without TLS', async () => {
+  test('fails against a server without TLS', async () => {
     const { endpoint } = await serve(echo);
     const { cert } = certificate();
     expect((await ask({ ...endpoint, tls: { ca: cert } }, ['PING'], 500)).kind).toMatch(/untrusted|silent/);
@@ -375,7 +376,7 @@ function certificate(): { key: string; cert: string } {
   return { key: readFileSync(key, 'utf8'), cert: readFileSync(cert, 'utf8') };
 }
 
-/** The suite's own time-out ends it. */
+/** Polls until the condition holds. The test's timeout limits the wait. */
 async function until(condition: () => boolean): Promise<void> {
   while (!condition()) await sleep(5);
 }

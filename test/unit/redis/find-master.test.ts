@@ -13,7 +13,10 @@ afterEach(async () => {
   for (const end of atEnd.splice(0).reverse()) await end();
 });
 
-/** Servers that say what role they have, and Sentinels that name one of them. */
+/**
+ * Two fake servers and two fake Sentinels. `roles` holds each server's role, and `named` the server that each Sentinel
+ * reports as master.
+ */
 class FakeTopology implements Whereabouts {
   readonly masterName = 'mymaster';
   readonly roles: string[] = [];
@@ -61,7 +64,7 @@ class FakeTopology implements Whereabouts {
     return (this.servers[host] as FakeServer).endpoint;
   }
 
-  /** A failover to another server, of which one Sentinel knows. */
+  /** Makes server `to` the master, and makes the given Sentinels publish +switch-master. */
   move(to: number, ...sentinels: number[]): void {
     for (const [index] of this.roles.entries()) this.roles[index] = index === to ? 'master' : 'slave';
     for (const index of sentinels) {
@@ -87,20 +90,20 @@ function lastingOf(topology: FakeTopology, first = 0) {
 }
 
 describe('one attempt to find the master', () => {
-  test('leads to the server that a Sentinel names', async () => {
+  test('connects to the server that a Sentinel reports', async () => {
     const topology = await FakeTopology.start();
     const found = (await findMaster(topology, 1)) as Connection;
     atEnd.push(() => found.close());
     expect([found.state, found.endpoint]).toEqual(['ready', topology.server(0)]);
   });
 
-  test('does not believe a Sentinel that names a replica', async () => {
+  test('fails if the reported server is a replica', async () => {
     const topology = await FakeTopology.start();
     topology.named[0] = 1;
     expect(await findMaster(topology, 0)).toMatchObject({ message: expect.stringMatching(/is not master$/) });
   });
 
-  test('tells which Sentinel did not answer, and asks another one the next time', async () => {
+  test('reports which Sentinel failed, and succeeds with the next one', async () => {
     const topology = await FakeTopology.start();
     const { port } = topology.sentinels()[0] as { port: number };
     await topology.watchers[0]?.stop();
@@ -114,8 +117,8 @@ describe('one attempt to find the master', () => {
   });
 });
 
-describe('a connection to the master that lasts', () => {
-  test('finds the new one when it is lost', async () => {
+describe('a reconnecting connection to the master', () => {
+  test('finds the new master after a disconnect', async () => {
     const topology = await FakeTopology.start();
     const { lasting, events } = lastingOf(topology);
     const before = await lasting.found();
@@ -127,7 +130,7 @@ describe('a connection to the master that lasts', () => {
     expect(events.filter((event) => event !== 'error')).toEqual(['ready', 'close', 'ready']);
   });
 
-  test('leaves one that hangs when a Sentinel names another', async () => {
+  test('switches without a disconnect when a Sentinel reports a new master', async () => {
     const topology = await FakeTopology.start();
     const { lasting } = lastingOf(topology, 1);
     await lasting.found();
@@ -136,7 +139,7 @@ describe('a connection to the master that lasts', () => {
     await until(() => lasting.current?.endpoint.host === '127.0.0.2');
   });
 
-  test('stays where it is when another Sentinel hears of it later', async () => {
+  test('does not reconnect when a second Sentinel reports the same change', async () => {
     const topology = await FakeTopology.start();
     const { lasting, watch, events } = lastingOf(topology, 1);
     await lasting.found();
@@ -150,7 +153,7 @@ describe('a connection to the master that lasts', () => {
     expect(events).toHaveLength(count);
   });
 
-  test('leaves one that refuses writes as a replica, and does not send the write again', async () => {
+  test('reconnects after READONLY, and does not resend the write', async () => {
     const topology = await FakeTopology.start();
     const { lasting } = lastingOf(topology);
     await lasting.found();
@@ -162,7 +165,7 @@ describe('a connection to the master that lasts', () => {
     expect(writes).toHaveLength(1);
   });
 
-  test('refuses a command at once while there is none, and says why', async () => {
+  test('fails a command immediately with the reason while it is not connected', async () => {
     const topology = await FakeTopology.start();
     topology.roles.fill('slave');
     const { lasting } = lastingOf(topology);
@@ -173,7 +176,7 @@ describe('a connection to the master that lasts', () => {
     });
   });
 
-  test('that is closed lets go of whoever waits for it', async () => {
+  test('releases waiting callers when it is closed', async () => {
     const topology = await FakeTopology.start();
     topology.roles.fill('slave');
     const { lasting } = lastingOf(topology);
@@ -183,7 +186,7 @@ describe('a connection to the master that lasts', () => {
   });
 });
 
-test('a watch that lost a Sentinel tells what changed meanwhile', async () => {
+test('a watch that reconnects to a Sentinel reports the change that it missed', async () => {
   const topology = await FakeTopology.start();
   const watch = new MasterWatch(topology);
   atEnd.push(() => watch.close());
@@ -197,7 +200,7 @@ test('a watch that lost a Sentinel tells what changed meanwhile', async () => {
   expect(changes).toEqual(['127.0.0.2']);
 });
 
-test('clients that look for the master ask each Sentinel over one connection, as long as it stands', async () => {
+test('clients that search for the master share one connection per Sentinel, which is reopened if it closes', async () => {
   const topology = await FakeTopology.start();
   topology.roles.fill('slave');
   const watch = new MasterWatch(topology);
@@ -205,14 +208,14 @@ test('clients that look for the master ask each Sentinel over one connection, as
   atEnd.push(() => watch.close(), ...clients.map((client) => () => client.close()));
   const questions = (index: number) => topology.watchers[index]?.commands.length ?? 0;
   await until(() => questions(0) > 30 && questions(1) > 30);
-  // The other is the subscription.
+  // Each Sentinel has one connection for the subscription and one for queries.
   expect(topology.watchers.map(({ sockets }) => sockets.size)).toEqual([2, 2]);
   for (const socket of topology.watchers[0]?.sockets ?? []) socket.destroy();
   const before = questions(0);
   await until(() => questions(0) > before + 30);
 });
 
-/** The suite's own time-out ends it. */
+/** Polls until the condition holds. The test's timeout limits the wait. */
 async function until(condition: () => boolean): Promise<void> {
   while (!condition()) await sleep(5);
 }

@@ -72,44 +72,44 @@ const unlinked = REPLICA.replace('status:up', 'status:down').replace('ago:4', 'a
 test.each<[name: string, text: string, expected: ServerInfo]>([
   ['a master', MASTER, master],
   ['a replica', REPLICA, replica],
-  ['one whose file is being rewritten', `${REPLICA}aof_rewrite_in_progress:1\n`, { ...replica, rewriting: true }],
+  ['a replica during an AOF rewrite', `${REPLICA}aof_rewrite_in_progress:1\n`, { ...replica, rewriting: true }],
   [
-    'one whose file is about to be',
+    'a replica with a scheduled AOF rewrite',
     `${REPLICA}aof_rewrite_in_progress:0\naof_rewrite_scheduled:1\n`,
     { ...replica, rewriting: true },
   ],
   [
-    'one without a link',
+    'a replica whose link is down',
     `${unlinked}master_link_down_since_seconds:3\n`,
     { ...replica, linkUp: false, heardMs: NEVER, linkDownMs: 3000 },
   ],
   [
-    'one that never had a link',
+    'a replica that never had a link',
     `${unlinked}master_link_down_since_seconds:-1\n`,
     { ...replica, linkUp: false, heardMs: NEVER, linkDownMs: NEVER },
   ],
-  ['one that must not be promoted', REPLICA.replace('priority:100', 'priority:0'), { ...replica, priority: 0 }],
+  ['a replica with priority 0', REPLICA.replace('priority:100', 'priority:0'), { ...replica, priority: 0 }],
   [
-    'one that is being filled',
+    'a replica in a full sync',
     REPLICA.replace('in_progress:0', 'in_progress:1').replace('loading:0', 'loading:1'),
     { ...replica, syncing: true, loading: true },
   ],
-])('INFO of %s', (_, text, expected) => {
+])('parses the INFO of %s', (_, text, expected) => {
   expect(serverInfo(text.replaceAll('\n', '\r\n'))).toEqual(expected);
 });
 
-test('what has no section on replication is no INFO of a server', () => {
+test('returns undefined for an INFO without a replication section', () => {
   expect(serverInfo('# Sentinel\r\nsentinel_masters:1\r\n')).toBeUndefined();
 });
 
-test('a value may contain colons, and headings are no values', () => {
+test('allows colons in values, and skips section headings', () => {
   expect([...parseInfo('# Server\r\nexecutable:/usr/bin/a:b\r\n\r\nempty:\r\n')]).toEqual([
     ['executable', '/usr/bin/a:b'],
     ['empty', ''],
   ]);
 });
 
-test('a replica that is still being filled is listed with its state', () => {
+test('lists a replica in a full sync with its state', () => {
   expect(replicasIn(parseInfo(MASTER)).map(({ host, port, state }) => [host, port, state])).toEqual([
     ['10.96.0.2', 6379, 'online'],
     ['fd00::3', 6380, 'wait_bgsave'],

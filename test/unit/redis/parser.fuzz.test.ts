@@ -20,13 +20,13 @@ function parse(chunks: readonly Uint8Array[], limits: Limits): Parsed {
     for (const chunk of chunks) parser.take(Buffer.from(chunk));
     return { replies, malformed: false };
   } catch (error) {
-    // Anything else would end the agent.
+    // Any other error would crash the agent.
     if (!(error instanceof Malformed)) throw error;
     return { replies, malformed: true };
   }
 }
 
-/** Bytes as they come from a peer that knows the protocol and breaks it, and from one that does not know it. */
+/** Generates random bytes, and random sequences of RESP fragments, which reach deeper into the parser. */
 const HOSTILE = fc.oneof(
   fc.uint8Array({ maxLength: 300 }),
   fc
@@ -57,14 +57,14 @@ const HOSTILE = fc.oneof(
     ),
 );
 
-/** Where bytes are cut into packets. */
+/** Splits the bytes at the given positions. */
 const cut = (bytes: Uint8Array, at: readonly number[]) => {
   const places = [...new Set(at.map((place) => place % (bytes.length + 1)))].sort((a, b) => a - b);
   return [0, ...places].map((from, index) => bytes.subarray(from, places[index] ?? bytes.length));
 };
 
-describe('whatever comes', () => {
-  it('is understood, or given up as no answer of Redis, however it is cut', () => {
+describe('arbitrary input', () => {
+  it('is parsed or rejected as malformed, with the same result however it is chunked', () => {
     fc.assert(
       fc.property(HOSTILE, fc.array(fc.nat(), { maxLength: 10 }), (bytes, at) => {
         const whole = parse([bytes], SMALL);
@@ -74,7 +74,7 @@ describe('whatever comes', () => {
     );
   });
 
-  it('is parsed to what was said, where it is an answer', () => {
+  it('that is valid RESP is parsed to the encoded values', () => {
     const { value } = fc.letrec<{ value: Reply }>((tie) => ({
       value: fc.oneof(
         { maxDepth: 3 },
@@ -93,7 +93,7 @@ describe('whatever comes', () => {
     );
   });
 
-  it('of the wrong kind, or lying about itself, is no fact, and no error either', () => {
+  it('of the wrong type or with invalid fields does not make the reply readers throw', () => {
     const { reply } = fc.letrec<{ reply: Reply }>((tie) => ({
       reply: fc.oneof(
         { maxDepth: 3 },
@@ -125,20 +125,20 @@ describe('whatever comes', () => {
   });
 });
 
-/** What a peer may send for ever, each the beginning and what is repeated behind it. */
+/** Inputs that would use unbounded memory: `head` is sent once, and `rest` repeatedly. */
 const ENDLESS: [what: string, head: string, rest: string][] = [
-  ['a line that does not end', '+', 'x'.repeat(1000)],
-  ['a list of numbers', '*1500000\r\n', ':1\r\n'.repeat(250)],
-  ['a list of empty lists', '*1500000\r\n', '*0\r\n'.repeat(250)],
-  ['a list of short texts', '*1500000\r\n', '+ab\r\n'.repeat(200)],
-  ['lists in lists', '', '*1\r\n'],
-  ['a text that is announced too long', '$6300000\r\n', 'x'],
-  ['a list that is announced too long', '*99999999\r\n', ':1\r\n'],
-  ['attributes of an answer that does not come', '', `|100\r\n${':1\r\n'.repeat(200)}`],
+  ['an endless line', '+', 'x'.repeat(1000)],
+  ['a huge array of integers', '*1500000\r\n', ':1\r\n'.repeat(250)],
+  ['a huge array of empty arrays', '*1500000\r\n', '*0\r\n'.repeat(250)],
+  ['a huge array of short strings', '*1500000\r\n', '+ab\r\n'.repeat(200)],
+  ['endlessly nested arrays', '', '*1\r\n'],
+  ['a bulk string with an oversized length', '$6300000\r\n', 'x'],
+  ['an array with an oversized length', '*99999999\r\n', ':1\r\n'],
+  ['endless attributes without a reply', '', `|100\r\n${':1\r\n'.repeat(200)}`],
   ['a map', '%700000\r\n', ':1\r\n:2\r\n'.repeat(125)],
 ];
 
-it.each(ENDLESS)('an agent gives up %s, within the memory that it has for it', (_, head, rest) => {
+it.each(ENDLESS)('an agent rejects %s within its reply size limit', (_, head, rest) => {
   const limits = AGENT_LIMITS;
   const parser = new Parser(() => {}, limits);
   let taken = 0;

@@ -1,4 +1,4 @@
-/** Numbers below 1 that a seed decides (mulberry32), so that a failing case can be run again. */
+/** Returns a seeded generator of numbers in [0, 1) (mulberry32), so that a failure can be reproduced. */
 export function randomOf(seed: number): () => number {
   let state = seed;
   return () => {

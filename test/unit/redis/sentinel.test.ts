@@ -22,7 +22,7 @@ const REPLICA = (
 
 const OTHER = 'name a ip 10.96.1.2 port 26379 runid 0b flags sentinel'.split(' ');
 
-test('what a Sentinel says of the master', () => {
+test('parses the reply to SENTINEL MASTER', () => {
   expect(viewOf(MASTER)).toEqual({
     master: { id: 'fcd583bf', host: '10.96.0.1', port: 6379, flags: ['s_down', 'master'] },
     configEpoch: 7,
@@ -36,7 +36,7 @@ test('what a Sentinel says of the master', () => {
   expect(viewOf([...MASTER, 'failover-state', 'wait_start']).failoverState).toBe('wait_start');
 });
 
-test('a replica that has told nothing yet has no master, no link, and its priority', () => {
+test('parses a replica that has not reported yet as having no master and no link', () => {
   expect(replicaPeers([REPLICA])).toEqual([
     {
       id: '0a',
@@ -50,14 +50,14 @@ test('a replica that has told nothing yet has no master, no link, and its priori
   ]);
 });
 
-test('a Sentinel that knows no master of that name gives no address', () => {
+test('returns an address only for a valid host and port', () => {
   expect(namedAddress(null)).toBeUndefined();
   expect(namedAddress(['message', '+switch-master'])).toBeUndefined();
   expect(namedAddress(['10.96.0.1', '65536'])).toBeUndefined();
   expect(namedAddress(['10.96.0.1', '6379'])).toEqual({ host: '10.96.0.1', port: 6379 });
 });
 
-test('everything that one Sentinel knows is asked in one go', async () => {
+test('askFullView returns the master, the replicas and the other Sentinels', async () => {
   const answers: Record<string, unknown> = { MASTER, REPLICAS: [REPLICA], SENTINELS: [OTHER] };
   const sentinel = await connectTo(([, what = '']) => resp(answers[what]));
   expect(await askFullView(sentinel, 'mymaster', 5000)).toMatchObject({
@@ -67,7 +67,7 @@ test('everything that one Sentinel knows is asked in one go', async () => {
   });
 });
 
-test('one that does not answer everything is no view', async () => {
+test('askFullView returns the error if one of its commands fails', async () => {
   const sentinel = await connectTo(([, what]) =>
     what === 'REPLICAS' ? '-ERR No such master with that name\r\n' : '*0\r\n',
   );

@@ -1,12 +1,12 @@
 import { createServer, type Server, type Socket } from 'node:net';
 import { createServer as createTlsServer, type TlsOptions } from 'node:tls';
 
-/** What is done about a command: bytes to send; or nothing is sent. */
+/** Returns the raw reply to a command, or undefined to send nothing. */
 export type Answer = (command: readonly string[], socket: Socket) => string | undefined;
 
-/** A server that answers what a test wants it to: also nothing, also nonsense. */
+/** A scripted Redis server, for replies that a real server cannot be made to send. */
 export class FakeServer {
-  /** Everything that it was asked, in order. */
+  /** All commands received, in order. */
   readonly commands: string[][] = [];
   readonly sockets = new Set<Socket>();
 
@@ -51,7 +51,7 @@ export class FakeServer {
   }
 }
 
-/** The first whole command, of ASCII only, and what follows it. */
+/** Splits the first complete command off the text, and returns it with the remainder. */
 function next(text: string): [string[] | undefined, string] {
   const count = Number(/^\*(\d+)\r\n/.exec(text)?.[1] ?? 'NaN');
   const lines = text.split('\r\n');

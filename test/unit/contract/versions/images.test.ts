@@ -12,15 +12,15 @@ test.each([
   ['docker.io/library/redis:8.2.10', REDIS, '8.2.10'],
   ['host:5000/valkey', 'host:5000/valkey', ''],
   [`host:5000/node:24.24.0-slim@sha256:${'0'.repeat(64)}`, 'host:5000/node', '24.24.0-slim'],
-])('the parts of %s', (image, name, tag) => {
+])('parses the name and tag of %s', (image, name, tag) => {
   expect([nameOf(image), tagOf(image)]).toEqual([name, tag]);
 });
 
-test('nothing was known against the default images when the table was last compared with its sources', () => {
+test('the default images had no known problem on the date the table was last updated', () => {
   expect(agedImages(Object.values(IMAGES), COMPARED)).toEqual([]);
 });
 
-/** An image, a day, and what is said of it: in parts of the sentence, and the remedy. */
+/** Each case has an image, the current date, parts of the expected warning, and the expected remedy. */
 const CASES: [string, string, string[], string][] = [
   [`${REDIS}:8.2.2`, COMPARED, ['redis 8.2.2', 'CVE-2026-23479', 'CVE-2025-62507'], 'upgrade to 8.2.10 or newer'],
   ['mirror.example:5000/hub/redis:8.2.1-alpine', COMPARED, ['CVE-2025-49844'], 'upgrade to 8.2.10 or newer'],
@@ -38,7 +38,7 @@ const CASES: [string, string, string[], string][] = [
   [IMAGES.haproxy, '2031-01-01', ['since 2030-06-30'], 'update cdk8s-redis-sentinel, or choose a newer version'],
 ];
 
-test.each(CASES)('%s on %s', (image, day, parts, remedy) => {
+test.each(CASES)('warns about %s on %s', (image, day, parts, remedy) => {
   const [aged, ...others] = agedImages([image, image], day);
   expect(others).toEqual([]);
   expect(aged?.remedy).toBe(remedy);
@@ -55,25 +55,28 @@ test.each([
   'valkey/valkey:8.1.9',
   'valkey/valkey:9.0.9',
   'valkey/valkey:9.2.2',
-])('nothing is said of %s', (image) => {
+])('does not warn about %s', (image) => {
   expect(agedImages([image], COMPARED)).toEqual([]);
 });
 
-describe('the table', () => {
-  it.each(Object.entries(KNOWN))('of %s has its lines in order, a line for each fix, and real days', (_, known) => {
-    const lines = Object.keys(known.until);
-    const fixes = known.holes.flatMap(({ fixedIn }) => fixedIn);
-    const byNumber = new Intl.Collator('en', { numeric: true }).compare;
-    expect(lines).toEqual([...lines].sort(byNumber));
-    for (const { fixedIn } of known.holes) expect(fixedIn).toEqual([...fixedIn].sort(byNumber));
-    for (const fix of fixes) expect(lines.filter((line) => fix.startsWith(`${line}.`))).toHaveLength(1);
-    for (const day of Object.values(known.until)) {
-      if (day !== undefined) expect(new Date(day).toISOString()).toBe(`${day}T00:00:00.000Z`);
-    }
-  });
+describe('the version table', () => {
+  it.each(Object.entries(KNOWN))(
+    'for %s has sorted release lines, a release line for each fix, and valid dates',
+    (_, known) => {
+      const lines = Object.keys(known.until);
+      const fixes = known.holes.flatMap(({ fixedIn }) => fixedIn);
+      const byNumber = new Intl.Collator('en', { numeric: true }).compare;
+      expect(lines).toEqual([...lines].sort(byNumber));
+      for (const { fixedIn } of known.holes) expect(fixedIn).toEqual([...fixedIn].sort(byNumber));
+      for (const fix of fixes) expect(lines.filter((line) => fix.startsWith(`${line}.`))).toHaveLength(1);
+      for (const day of Object.values(known.until)) {
+        if (day !== undefined) expect(new Date(day).toISOString()).toBe(`${day}T00:00:00.000Z`);
+      }
+    },
+  );
 });
 
-test('no version of an image stands in the sources but in this room', () => {
+test('image versions appear only in src/contract/versions', () => {
   const [name, images] = ['src/contract/versions', Object.values(IMAGES).map(nameOf)];
   const files = readdirSync(join(root, 'src'), { recursive: true, encoding: 'utf8' })
     .map((file) => `src/${file}`)
@@ -85,7 +88,7 @@ test('no version of an image stands in the sources but in this room', () => {
   expect(pinned).toEqual([]);
 });
 
-describe('the dependency bot', () => {
+describe('the Renovate configuration', () => {
   const config = JSON.parse(readFileSync(join(root, 'renovate.json'), 'utf8'));
   const [{ managerFilePatterns, matchStrings }] = config.customManagers;
   const found = (file: string) =>
@@ -100,7 +103,7 @@ describe('the dependency bot', () => {
     );
   });
 
-  it('stays in the line of each image that has one', () => {
+  it('allows the current version of each image that has a version rule', () => {
     const rules = config.packageRules as { matchPackageNames: string[]; allowedVersions: string }[];
     for (const { matchPackageNames, allowedVersions } of rules) {
       const image = Object.values(IMAGES).find((each) => matchPackageNames.includes(nameOf(each)));
@@ -108,7 +111,7 @@ describe('the dependency bot', () => {
     }
   });
 
-  it('finds the images of the examples, which are the same', () => {
+  it('finds the images in the examples, and they match the default images', () => {
     const ofCharts = readdirSync(join(root, 'charts')).filter((file) => looksAt(`charts/${file}`));
     const images = ofCharts.flatMap((file) =>
       found(`charts/${file}`).map((groups) => `${groups?.depName}:${groups?.currentValue}`),

@@ -18,7 +18,7 @@ user agent -@all +ping
 user shop ~shop:* -@all +get
 `;
 
-/** A pod's files, with these passwords of its users. */
+/** Creates the configuration and Secret directories of a pod with ACL users. */
 function pod(users: Readonly<Record<string, string | Buffer>> = {}, template = TEMPLATE, choice = 'closed') {
   const folder = temporary();
   const dirs = { CONFIG_DIR: join(folder, 'config'), USERS_DIR: join(folder, 'users'), KEPT_DIR: join(folder, 'kept') };
@@ -31,8 +31,8 @@ function pod(users: Readonly<Record<string, string | Buffer>> = {}, template = T
   return { settings, listed, give, dirs };
 }
 
-describe('the lines of a configuration', () => {
-  it('hold hashes of passwords, and no password', () => {
+describe('the generated ACL lines', () => {
+  it('contain password hashes instead of passwords', () => {
     const { settings, listed } = pod({ shop: AWKWARD });
     listed.look();
     const lines = new Accounts(settings, { used: 'old', accepted: 'new' }, listed).lines('server', {});
@@ -43,27 +43,27 @@ describe('the lines of a configuration', () => {
     ]);
   });
 
-  it('let nobody in as a user without a password', () => {
+  it('disable a user that has no password', () => {
     const { settings, listed } = pod();
     listed.look();
     const lines = new Accounts(settings, { used: 'x' }, listed).lines('sentinel', {});
     expect(lines[2]).toBe('user shop off ~shop:* -@all +get');
   });
 
-  it.each(['open', 'used'])('let in the default user with the topology’s password where it is %s', (choice) => {
+  it.each(['open', 'used'])("give the default user the topology's password if it is %s", (choice) => {
     const { settings, listed } = pod({}, 'user default ~* &* +@all\n', choice);
     const lines = new Accounts(settings, { used: 'old', accepted: 'new' }, listed).lines('server', {});
     expect(lines).toEqual([`user default on #${hash('old')} #${hash('new')} ~* &* +@all`]);
   });
 
-  it('are those of one password where there are no users', () => {
+  it('are a single requirepass line if there are no ACL users', () => {
     const settings = readSettings(environment());
     const accounts = new Accounts(settings, { used: 'servers' }, undefined);
     expect(accounts.lines('sentinel', { used: 'sentinels' })).toEqual(['requirepass "sentinels"']);
   });
 });
 
-it('a running server is told of all passwords of a user at once, so that none is away for a moment', () => {
+it('sets all passwords of a user in one ACL SETUSER, so that none is briefly invalid', () => {
   const { settings, listed, give } = pod({ shop: 'first' });
   listed.look();
   give('shop', 'second');
@@ -83,8 +83,8 @@ it('a running server is told of all passwords of a user at once, so that none is
   ]);
 });
 
-describe('a login', () => {
-  it('is a user’s own, with a password that tells nothing of the others', () => {
+describe('loginOf', () => {
+  it('returns a distinct derived password for each built-in user', () => {
     const passwords = OWN_USERS.map((user) => loginOf(pod().settings, user, AWKWARD));
     expect(passwords.map(({ user }) => user)).toEqual([...OWN_USERS]);
     expect(new Set(passwords.map(({ password }) => password)).size).toBe(OWN_USERS.length);
@@ -92,9 +92,9 @@ describe('a login', () => {
   });
 
   it.each([
-    ['without users', () => readSettings(environment())],
-    ['with users that are not used yet', () => pod({}, TEMPLATE, 'used').settings],
-  ])('%s is the default user’s', (_, make) => {
+    ['without ACL users', () => readSettings(environment())],
+    ['while the ACL users are not in use yet', () => pod({}, TEMPLATE, 'used').settings],
+  ])('returns the default user %s', (_, make) => {
     const settings = make();
     expect(loginOf(settings, 'agent', 'x')).toEqual({ password: 'x' });
     expect(agentKeys(settings, { used: 'x', accepted: 'y' })).toMatchObject({
@@ -104,13 +104,13 @@ describe('a login', () => {
     });
   });
 
-  it('is none where there is no password', () => {
+  it('returns no credentials if there is no password', () => {
     expect(loginOf(readSettings(environment()), 'sentinel', undefined)).toEqual({ password: undefined });
   });
 });
 
-describe('passwords of users that are not the topology’s own', () => {
-  it('are the newest and the one before, kept as hashes for the next agent and for nobody else to read', () => {
+describe('passwords of application users', () => {
+  it('keep the current and the previous value as hashes, in a private file that survives an agent restart', () => {
     const { listed, give, dirs } = pod({ shop: 'first' });
     expect(listed.users).toEqual(['shop']);
     expect(listed.look()).toEqual([{ user: 'shop', changed: true }]);
@@ -133,12 +133,12 @@ describe('passwords of users that are not the topology’s own', () => {
 
   it.each([
     ['simple', 'simple'],
-    ['quotes, signs of ACL and of a shell', AWKWARD],
+    ['quotes with ACL and shell metacharacters', AWKWARD],
     ['512 characters', 'ä'.repeat(512)],
-    ['a lone quote', '"'],
-    ['a lone backslash', '\\'],
-    ['words of ACL', 'nopass'],
-    ['what looks like a hash', `#${'a'.repeat(64)}`],
+    ['a single quotation mark', '"'],
+    ['a single backslash', '\\'],
+    ['an ACL keyword', 'nopass'],
+    ['a string that looks like a hash', `#${'a'.repeat(64)}`],
   ])('may be %s', (_, value) => {
     const { listed } = pod({ shop: value });
     expect(listed.look()).toEqual([{ user: 'shop', changed: true }]);
@@ -148,12 +148,12 @@ describe('passwords of users that are not the topology’s own', () => {
   it.each([
     ['nothing', '', "the Secret's value is empty"],
     ['two lines', 'one\ntwo', 'holds a line break'],
-    ['a line break at its end', 'secret\n', "a trailing one comes from 'echo'"],
-    ['a carriage return', 'secret\r', 'control character'],
-    ['a tabulator', 'a\tb', 'control character'],
-    ['a zero byte', 'a\0b', 'control character'],
-    ['bytes that are no text', Buffer.from([0x61, 0xff]), 'not UTF-8'],
-  ])('must not be %s, and what was in force stays', (_, value, fault) => {
+    ['a line with a trailing newline', 'secret\n', "a trailing one comes from 'echo'"],
+    ['a line with a carriage return', 'secret\r', 'control character'],
+    ['a line with a tab', 'a\tb', 'control character'],
+    ['a line with a NUL byte', 'a\0b', 'control character'],
+    ['invalid UTF-8', Buffer.from([0x61, 0xff]), 'not UTF-8'],
+  ])('are rejected if the value is %s, and the previous password stays valid', (_, value, fault) => {
     const { listed, give } = pod({ shop: 'first' });
     listed.look();
     give('shop', value);
@@ -161,7 +161,7 @@ describe('passwords of users that are not the topology’s own', () => {
     expect(listed.hashesOf('shop')).toEqual([hash('first')]);
   });
 
-  it('may be missing, and stay in force where the key goes', () => {
+  it('report a missing Secret key, and stay valid if the key is removed', () => {
     const { listed, give, dirs } = pod();
     expect(listed.look()).toEqual([{ user: 'shop', changed: false, fault: 'its key is not in the Secret' }]);
     give('shop', 'first');
@@ -171,7 +171,7 @@ describe('passwords of users that are not the topology’s own', () => {
     expect(listed.hashesOf('shop')).toEqual([hash('first')]);
   });
 
-  it('stay as they were where they cannot be written down', () => {
+  it('stay unchanged if they cannot be saved', () => {
     const { listed, give, dirs } = pod({ shop: 'first' });
     listed.look();
     rmSync(dirs.KEPT_DIR, { recursive: true });

@@ -35,21 +35,21 @@ describe.skipIf(!hasOpenssl())('a mounted certificate (needs openssl)', () => {
   const cut = (text: string) => text.replace(/^(.+\n.{20})[\s\S]*(\n-----END)/, '$1$2');
 
   it.each<[string, Record<string, string>, Partial<Demands>, string | RegExp]>([
-    ['is not there', {}, {}, /tls\.crt is not there; make the Secret/],
-    ['lacks its key', without('tls.key'), {}, /tls\.key is not there/],
-    ['lacks its authorities', without('ca.crt'), {}, /ca\.crt is not there/],
-    ['has no authorities, as ACME leaves them', swapped('ca.crt', ''), {}, 'ca.crt holds no certificate in PEM'],
+    ['is missing', {}, {}, /tls\.crt is not there; make the Secret/],
+    ['has no tls.key', without('tls.key'), {}, /tls\.key is not there/],
+    ['has no ca.crt', without('ca.crt'), {}, /ca\.crt is not there/],
+    ['has an empty ca.crt, as ACME issuers write it', swapped('ca.crt', ''), {}, 'ca.crt holds no certificate in PEM'],
     ['is empty', swapped('tls.crt', ''), {}, 'tls.crt holds no certificate in PEM'],
-    ['is something else', swapped('tls.crt', 'hello'), {}, 'tls.crt holds no certificate in PEM'],
+    ['is not PEM', swapped('tls.crt', 'hello'), {}, 'tls.crt holds no certificate in PEM'],
     ['is damaged', swapped('tls.crt', cut(good['tls.crt'] as string)), {}, 'certificate 1 of tls.crt is damaged'],
     [
-      'has damaged authorities',
+      'has a damaged CA certificate',
       swapped('ca.crt', cut(good['ca.crt'] as string)),
       {},
       'certificate 1 of ca.crt is damaged',
     ],
     [
-      'has something else for a key',
+      'has a certificate in tls.key',
       swapped('tls.key', good['tls.crt'] as string),
       {},
       'tls.key holds no private key in PEM',
@@ -62,13 +62,13 @@ describe.skipIf(!hasOpenssl())('a mounted certificate (needs openssl)', () => {
       'tls.key has a passphrase',
     ],
     [
-      'has the key of another',
+      'has the key of another certificate',
       swapped('tls.key', stranger['tls.key'] as string),
       {},
       'tls.key is not the key of the certificate',
     ],
     [
-      'was signed by another authority',
+      'was signed by another CA',
       swapped('ca.crt', stranger['ca.crt'] as string),
       {},
       'no authority in ca.crt has signed',
@@ -76,22 +76,27 @@ describe.skipIf(!hasOpenssl())('a mounted certificate (needs openssl)', () => {
     ['has expired', good, { now: Date.now() + 31 * DAY_MS }, /has expired, on \d{4}-\d\d-\d\dT/],
     ['is not valid yet', good, { now: Date.now() - DAY_MS }, /is not valid before \d{4}-\d\d-\d\dT/],
     [
-      'does not hold the name',
+      'does not cover the host name',
       good,
       { host: 'cache-1.shop.svc.cluster.local' },
       /does not hold the name cache-1.*it holds DNS:cache-0/,
     ],
-    ['does not hold the address', good, { host: '127.0.0.2' }, 'does not hold the name 127.0.0.2'],
-    ['is a client’s alone', clientOnly, {}, 'extendedKeyUsage serverAuth'],
-    ['may be no client’s where one is demanded', serverOnly, { asClient: true }, 'extendedKeyUsage clientAuth'],
-  ])('that %s is refused, with the reason', (_, files, demands, says) => {
+    ['does not cover the IP address', good, { host: '127.0.0.2' }, 'does not hold the name 127.0.0.2'],
+    ['is valid for client authentication only', clientOnly, {}, 'extendedKeyUsage serverAuth'],
+    [
+      'lacks client authentication when that is required',
+      serverOnly,
+      { asClient: true },
+      'extendedKeyUsage clientAuth',
+    ],
+  ])('that %s is rejected with the reason', (_, files, demands, says) => {
     const { value, fault } = read(files, demands);
     expect(value).toBeUndefined();
     expect(fault).toMatch(says);
     expect(fault).not.toContain('PRIVATE KEY');
   });
 
-  it('that cannot be read is refused with the file and the cause', () => {
+  it('that cannot be read is rejected with the file name and the error code', () => {
     const dir = temporary();
     mkdirSync(join(dir, 'tls.crt'));
     const { fault } = readCertificate(dir, { host: HOST, asClient: false, now: Date.now() });
@@ -99,17 +104,13 @@ describe.skipIf(!hasOpenssl())('a mounted certificate (needs openssl)', () => {
   });
 
   it.each<[string, Record<string, string>, Partial<Demands>]>([
-    ['holds the name', good, {}],
-    ['holds the address', good, { host: '127.0.0.1' }],
-    ['holds the name by a wildcard', wildcard, {}],
-    ['may be a client’s too', good, { asClient: true }],
-    ['is a server’s alone where no other is demanded', serverOnly, {}],
-    [
-      'has two authorities, as while one takes the other’s place',
-      swapped('ca.crt', `${other.certificate}${authority.certificate}`),
-      {},
-    ],
-  ])('that %s is taken', (_, files, demands) => {
+    ['covers the host name', good, {}],
+    ['covers the IP address', good, { host: '127.0.0.1' }],
+    ['covers the host name with a wildcard', wildcard, {}],
+    ['is also valid for client authentication', good, { asClient: true }],
+    ['is valid for server authentication only when nothing more is required', serverOnly, {}],
+    ['has two CAs, as during a CA rotation', swapped('ca.crt', `${other.certificate}${authority.certificate}`), {}],
+  ])('that %s is accepted', (_, files, demands) => {
     const { value, fault } = read(files, demands);
     expect(fault).toBeUndefined();
     expect(value?.id).toMatch(/^[0-9a-f]{16}$/);
@@ -118,7 +119,7 @@ describe.skipIf(!hasOpenssl())('a mounted certificate (needs openssl)', () => {
     expect(days).toBeLessThan(30.1);
   });
 
-  it('is that of the hosts that it holds', () => {
+  it('matches only the hosts that it covers', () => {
     const { value } = read(good) as { value: Certificate };
     expect([HOST, '127.0.0.1', '127.0.0.2', 'other'].map((host) => isOf(value, host))).toEqual([
       true,
@@ -128,7 +129,7 @@ describe.skipIf(!hasOpenssl())('a mounted certificate (needs openssl)', () => {
     ]);
   });
 
-  it('has another id where any of its files is another', () => {
+  it('gets a different ID if any of its files changes', () => {
     const ids = [good, wildcard, swapped('ca.crt', `${authority.certificate}${other.certificate}`)].map(
       (files) => read(files).value?.id,
     );

@@ -4,9 +4,9 @@ import { clientsDisconnected } from '../../../../src/programs/agent/observe/clie
 const stats = (evicted: number, refused = 0) =>
   `# Stats\r\nrejected_connections:${refused}\r\nevicted_clients:${evicted}\r\n`;
 
-test('a server says how many clients it has disconnected, and it is noted when there are more', () => {
+test('reads the counters of disconnected clients, and records when one increases', () => {
   let seen = clientsDisconnected(stats(4), 100);
-  // They may be of long ago.
+  // The time of earlier disconnections is unknown.
   expect(seen['maxmemory-clients']).toEqual({ count: 4 });
   seen = clientsDisconnected(stats(6), 200, seen);
   seen = clientsDisconnected(stats(6), 300, seen);
@@ -17,7 +17,7 @@ test('a server says how many clients it has disconnected, and it is noted when t
   });
 });
 
-test('one that was restarted counts again', () => {
+test('starts counting again after a server restart', () => {
   const before = clientsDisconnected(stats(6), 100);
   expect(clientsDisconnected(stats(0), 200, before)['maxmemory-clients']).toEqual({ count: 0 });
   expect(clientsDisconnected(stats(2), 200, before)['maxmemory-clients']).toEqual({ count: 2, at: 200 });

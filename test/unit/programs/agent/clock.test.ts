@@ -1,13 +1,13 @@
 import { expect, it } from 'vitest';
 import { Clock, LATE_MS } from '../../../../src/programs/agent/clock.js';
 
-/** A clock over a time that the test sets. */
+/** Creates a clock whose real time the test controls. */
 function clockAt(start: number) {
   const time = { real: start };
   return { time, clock: new Clock(() => time.real) };
 }
 
-it('runs with real time while every wake-up comes when it is due', () => {
+it('follows real time while timers fire on time', () => {
   const { time, clock } = clockAt(1000);
   clock.expect(1100);
   time.real = 1100 + LATE_MS;
@@ -15,7 +15,7 @@ it('runs with real time while every wake-up comes when it is due', () => {
   expect(clock.stalls).toBe(0);
 });
 
-it('leaves out what a wake-up comes too late', () => {
+it('excludes the time by which a timer fires late', () => {
   const { time, clock } = clockAt(0);
   clock.expect(100);
   time.real = 5000;
@@ -26,19 +26,19 @@ it('leaves out what a wake-up comes too late', () => {
   expect(clock).toMatchObject({ stalls: 1, stalledMs: 4850, longestStallMs: 4850 });
 });
 
-it('notices a stall at the first reading after it, before the wake-up itself has run', () => {
+it('detects a stall at the first reading after it, before the timer has fired', () => {
   const { time, clock } = clockAt(0);
   clock.expect(100);
   time.real = 3000;
   const seen = clock.now();
-  // The late wake-up sets the next one, and is no second stall.
+  // The late timer now schedules the next one, which must not count as a second stall.
   clock.expect(seen + 100);
   time.real = 3100;
   expect(clock.now()).toBe(seen + 100);
   expect(clock.stalls).toBe(1);
 });
 
-it('sees a stall within a turn, after one that was seen already', () => {
+it('detects a second stall within the same turn of the event loop', () => {
   const { time, clock } = clockAt(0);
   clock.expect(100);
   time.real = 1000;
@@ -48,7 +48,7 @@ it('sees a stall within a turn, after one that was seen already', () => {
   expect(clock.stalls).toBe(2);
 });
 
-it('counts no time that is not due yet as a stall', () => {
+it('does not count the time before a timer is due as a stall', () => {
   const { time, clock } = clockAt(0);
   clock.expect(1000);
   time.real = 900;

@@ -6,21 +6,21 @@ import { testContext } from '../../../support/agent/test-context.js';
 import { sleep, until } from '../../../support/agent/wait.js';
 
 it.each<[string, number | undefined, (number | undefined)[], number | undefined]>([
-  ['its own is ahead of all', 300, [0, 1], 299],
-  ['its own is behind', -300, [0, 1], -300],
-  ['another is ahead', 0, [300, 0], 0],
-  ['two differ, and nobody knows which is right', 0, [300], -300],
-  ['one of five is ahead', 0, [0, 0, 0, 300], 0],
-  ['another one does not tell', 0, [undefined, 2], -2],
-  ['no other tells', 0, [undefined, undefined], undefined],
-  ['its own server does not tell', undefined, [0, 0], undefined],
-])('how far a clock is ahead where %s', (_, own, others, ahead) => {
+  ['the local clock is ahead of all others', 300, [0, 1], 299],
+  ['the local clock is behind', -300, [0, 1], -300],
+  ['another clock is ahead', 0, [300, 0], 0],
+  ['there are only two clocks and they differ', 0, [300], -300],
+  ['one of five clocks is ahead', 0, [0, 0, 0, 300], 0],
+  ['one other server reports no time', 0, [undefined, 2], -2],
+  ['no other server reports its time', 0, [undefined, undefined], undefined],
+  ['the local server reports no time', undefined, [0, 0], undefined],
+])('computes the clock offset when %s', (_, own, others, ahead) => {
   expect(aheadOf(own, others)).toBe(ahead);
 });
 
 const ADDRESSES = ['10.0.0.1', '10.0.0.2', '10.0.0.3'];
 
-/** @param aheadMs of each server's clock; @param lateMs after which each answers */
+/** Creates `Clocks` for servers whose clocks are ahead by `aheadMs` and whose replies take `lateMs`. */
 function compared(aheadMs: readonly number[], lateMs = 0) {
   const context = testContext(ADDRESSES);
   const link = (address: string) => ({
@@ -34,7 +34,7 @@ function compared(aheadMs: readonly number[], lateMs = 0) {
   return { clocks, said: context.said, now: context.clock.now() };
 }
 
-it('says once that the clock of the own server is off, and once that it is right again', async () => {
+it('logs once when the clock of the local server is off, and once when it is correct again', async () => {
   const ahead = [300_000, 0, 0];
   const { clocks, said, now } = compared(ahead);
   for (const minute of [0, 2, 4]) {
@@ -50,7 +50,7 @@ it('says once that the clock of the own server is off, and once that it is right
   expect(said[1]).toBe('clock-right');
 });
 
-it('takes no late answer for a clock that is behind', async () => {
+it('does not mistake a slow reply for a clock that is behind', async () => {
   const { clocks, said, now } = compared([0, 0, 0], 600);
   clocks.tick(now);
   await sleep(800);

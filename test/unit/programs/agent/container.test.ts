@@ -5,7 +5,7 @@ import { expect, it, onTestFinished } from 'vitest';
 import { Container, type Life } from '../../../../src/programs/agent/observe/container.js';
 import { temporary } from '../../../support/agent/engine.js';
 
-/** A container, whose files the test writes as launch.sh does. */
+/** Creates a `Container` whose run directory the test writes, instead of the start script. */
 function container() {
   const runDir = temporary();
   const prepared: Life[] = [];
@@ -31,7 +31,7 @@ function container() {
 
 const settled = () => new Promise((resolve) => setImmediate(resolve));
 
-it('is absent, then waits once all is prepared, then runs, then waits in its next life', async () => {
+it('goes from absent to waiting to running, and starts over after a container restart', async () => {
   const { redis, runDir, prepared, write, finish } = container();
   redis.look(10);
   expect(redis.process).toEqual({ state: 'absent', since: 0 });
@@ -59,14 +59,14 @@ it('is absent, then waits once all is prepared, then runs, then waits in its nex
   expect(prepared.at(-1)?.token).toBe('second');
 });
 
-it('prepares each life once, however often it is looked at', () => {
+it('prepares each container start only once, however often it is polled', () => {
   const { redis, write, prepared } = container();
   write('redis.waiting', 'first\nv\n');
   for (let now = 0; now < 5; now++) redis.look(now);
   expect(prepared).toHaveLength(1);
 });
 
-it('sends orders through the pipe, and does not wait where nobody reads', async () => {
+it('writes commands to the named pipe, and does not block if there is no reader', async () => {
   const { redis, runDir } = container();
   execFileSync('mkfifo', [join(runDir, 'redis.orders')]);
   redis.order('start', 'lost');
@@ -81,7 +81,7 @@ it('sends orders through the pipe, and does not wait where nobody reads', async 
     read += data;
     if (read === 'ready\n') redis.order('kill', 'token');
   });
-  // Not 'exit', which may come before the last of its output.
+  // Wait for 'close', because output can still arrive after 'exit'.
   await new Promise((resolve) => reader.once('close', resolve));
   expect(read).toBe('ready\nkill token\n');
 });

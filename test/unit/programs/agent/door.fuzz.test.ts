@@ -9,7 +9,7 @@ let door: Door;
 let port = 0;
 const servers = ['plain', 'tls'].map((name) => createServer((socket) => echo(socket, name)));
 
-/** Says which port it is, and then what it is told. */
+/** Replies with the port's name, followed by an echo of all data. */
 function echo(socket: Socket, name: string): void {
   socket.on('error', () => {});
   socket.once('data', () => socket.write(`${name} `));
@@ -45,7 +45,7 @@ afterAll(() => {
   for (const server of servers) server.close();
 });
 
-/** What comes back until the end, of what is sent in these pieces. */
+/** Sends the pieces through the listener one at a time, and returns everything that comes back. */
 async function through(pieces: readonly Uint8Array[]): Promise<Buffer> {
   const socket = connect({ host: HOST, port, noDelay: true });
   const came: Buffer[] = [];
@@ -59,7 +59,7 @@ async function through(pieces: readonly Uint8Array[]): Promise<Buffer> {
   return Buffer.concat(came);
 }
 
-it('passes on whatever is sent, in whatever pieces, as it is, and judges by its first byte alone', async () => {
+it('forwards any bytes unchanged however they are chunked, and routes by the first byte only', async () => {
   const piece = fc.uint8Array({ minLength: 1, maxLength: 50_000, size: 'max' });
   const first = fc.oneof(fc.constant(Uint8Array.of(0x16)), piece);
   await fc.assert(
@@ -75,7 +75,7 @@ it('passes on whatever is sent, in whatever pieces, as it is, and judges by its 
   expect(door.isOpen).toBe(true);
 });
 
-it('survives whoever comes and goes at any moment', async () => {
+it('survives clients that disconnect at any moment', async () => {
   await fc.assert(
     fc.asyncProperty(fc.uint8Array({ maxLength: 100 }), fc.nat(3), async (bytes, how) => {
       const socket = connect(port, HOST);

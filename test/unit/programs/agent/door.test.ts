@@ -9,7 +9,10 @@ import { freePort } from '../../../support/free-port.js';
 const HOST = '127.0.0.1';
 const HANDSHAKE = Buffer.from([0x16, 0x03, 0x01, 0x02, 0x00]);
 
-/** Stands for the engine: two ports, whose names it says to whoever speaks to them. */
+/**
+ * A fake engine with a plaintext and a TLS port. By default it replies with the port's name and the number of bytes
+ * received.
+ */
 class Engine {
   readonly sockets: Socket[] = [];
   private servers: Server[] = [];
@@ -30,7 +33,7 @@ class Engine {
 
   async start(): Promise<void> {
     const listen = async (port: number, name: string) => {
-      // As an engine, which does not end a connection because the other side has said all.
+      // Half-open connections let the engine reply after the client has finished sending.
       const server = createServer({ allowHalfOpen: true }, (socket) => {
         this.sockets.push(socket);
         socket.on('error', () => {});
@@ -43,7 +46,7 @@ class Engine {
     this.servers = [await listen(this.plain, 'plain'), await listen(this.tls, 'tls')];
   }
 
-  /** As the kernel ends a process: no port, and no connection any more. */
+  /** Simulates a process exit: closes the listening ports, then all connections. */
   stop(): void {
     for (const server of this.servers) server.close();
     for (const socket of this.sockets.splice(0)) socket.destroy();
@@ -54,11 +57,11 @@ function echo(socket: Socket, name: string): void {
   socket.on('data', (chunk) => socket.write(`${name}:${chunk.length};`));
 }
 
-/** Longer than a busy machine stalls. */
+/** High enough that a busy test machine does not count as a stall. */
 const STALE_MS = 20_000;
 
 interface Setting {
-  /** @default - one that is free */
+  /** The port to listen on. @default - a free port */
   readonly port?: number;
   readonly staleMs?: number;
   readonly limits?: Partial<DoorLimits>;
@@ -66,7 +69,7 @@ interface Setting {
   readonly engine?: Engine;
 }
 
-/** A door before an engine, which opens as soon as it may. */
+/** Starts a listener in front of a fake engine. It may not be open yet when this returns. */
 async function opened({ port: wanted, limits, mayOpen = () => true, engine, staleMs = STALE_MS }: Setting = {}) {
   const before = engine ?? (await Engine.at());
   const port = wanted ?? (await freePort());
@@ -88,7 +91,7 @@ async function opened({ port: wanted, limits, mayOpen = () => true, engine, stal
   return { door, engine: before, port, said };
 }
 
-/** Connects, and notes what comes. */
+/** Connects a client, and records its data and events. */
 function client(port: number) {
   const socket = connect(port, HOST);
   onTestFinished(() => {
@@ -110,7 +113,7 @@ function client(port: number) {
   return { socket, seen };
 }
 
-/** How an attempt to connect ends. */
+/** Tries to connect, and returns 'connected' or the error code. */
 async function attempt(port: number): Promise<string> {
   const { socket, seen } = client(port);
   await Promise.race([once(socket, 'connect'), once(socket, 'close')]).catch(() => {});
@@ -121,8 +124,8 @@ it.each<[string, Buffer | string, string]>([
   ['a command', '*1\r\n$4\r\nPING\r\n', 'plain:14;'],
   ['an inline command', 'PING\r\n', 'plain:6;'],
   ['a TLS handshake', HANDSHAKE, 'tls:5;'],
-  ['a byte that is neither', Buffer.from([0x80]), 'plain:1;'],
-])('%s is led to the port for it', async (_, sent, answer) => {
+  ['any other byte', Buffer.from([0x80]), 'plain:1;'],
+])('%s is routed to the matching port', async (_, sent, answer) => {
   const { door, port } = await opened();
   await until(() => door.isOpen, 'an open door');
   const { socket, seen } = client(port);
@@ -131,7 +134,7 @@ it.each<[string, Buffer | string, string]>([
   expect(seen.text).toBe(answer);
 });
 
-it('judges by the first byte, however the rest comes', async () => {
+it('routes by the first byte, even if the rest arrives later', async () => {
   const { door, port } = await opened();
   await until(() => door.isOpen, 'an open door');
   const { socket, seen } = client(port);
@@ -142,17 +145,17 @@ it('judges by the first byte, however the rest comes', async () => {
   await until(() => seen.text === 'tls:1;tls:4;', 'the rest');
 });
 
-it('keeps nobody who says nothing', async () => {
+it('closes a connection that sends nothing', async () => {
   const { door, port, engine } = await opened({ limits: { firstByteMs: 100 } });
   await until(() => door.isOpen, 'an open door');
   const { seen } = client(port);
   await until(() => seen.closed, 'an end');
   expect(door.status).toEqual({ open: true, connections: 0 });
-  // The door's own looks apart, nobody came to the engine.
+  // The listener's own probe connects to the engine, but sends nothing.
   expect(engine.sockets.filter((socket) => socket.bytesRead > 0)).toEqual([]);
 });
 
-it('takes no more at once than it may', async () => {
+it('enforces the connection limit', async () => {
   const { door, port } = await opened({ limits: { connections: 2 } });
   await until(() => door.isOpen, 'an open door');
   const clients = [client(port), client(port), client(port)];
@@ -162,7 +165,7 @@ it('takes no more at once than it may', async () => {
   expect(door.status.connections).toBe(2);
 });
 
-it('refuses while the engine does not listen, and lets in as soon as it does', async () => {
+it('refuses connections until the engine listens', async () => {
   const engine = await Engine.at();
   engine.stop();
   const { door, port } = await opened({ engine });
@@ -172,7 +175,7 @@ it('refuses while the engine does not listen, and lets in as soon as it does', a
   expect(await attempt(port)).toBe('connected');
 });
 
-it('refuses whoever lost a connection by the end of the engine, at the first attempt', async () => {
+it('refuses the first reconnect of a client that lost its connection because the engine exited', async () => {
   const { door, port, engine } = await opened();
   await until(() => door.isOpen, 'an open door');
   for (let life = 0; life < 10; life++) {
@@ -189,7 +192,7 @@ it('refuses whoever lost a connection by the end of the engine, at the first att
   }
 });
 
-it('refuses whoever comes first after the end of an engine of which nobody knew', async () => {
+it('closes the first connection after an unnoticed engine exit, and refuses the next', async () => {
   const { door, port, engine } = await opened();
   await until(() => door.isOpen, 'an open door');
   engine.stop();
@@ -200,7 +203,7 @@ it('refuses whoever comes first after the end of an engine of which nobody knew'
   expect(await attempt(port)).toBe('ECONNREFUSED');
 });
 
-it('is silence where the engine hangs', async () => {
+it('keeps connections open and silent while the engine hangs', async () => {
   const { door, port } = await opened({ engine: await Engine.at([], (socket) => socket.pause()) });
   await until(() => door.isOpen, 'an open door');
   const { socket, seen } = client(port);
@@ -210,7 +213,7 @@ it('is silence where the engine hangs', async () => {
   expect(door.isOpen).toBe(true);
 });
 
-it('ends one connection that the engine ends, with what it said before, and no other', async () => {
+it('closes only the connection that the engine closes, after forwarding its last data', async () => {
   const speak = (socket: Socket) => socket.on('data', (chunk) => `${chunk}` === 'BYE' && socket.end('see you'));
   const { door, port } = await opened({ engine: await Engine.at([], speak) });
   await until(() => door.isOpen, 'an open door');
@@ -222,7 +225,7 @@ it('ends one connection that the engine ends, with what it said before, and no o
   expect([other.seen.closed, door.isOpen]).toEqual([false, true]);
 });
 
-it('gives an answer to who has said all and waits for it', async () => {
+it('forwards the reply to a client that has half-closed its connection', async () => {
   const speak = (socket: Socket) => {
     socket.on('data', () => {});
     socket.on('end', () => socket.end('that was all'));
@@ -234,7 +237,7 @@ it('gives an answer to who has said all and waits for it', async () => {
   await until(() => seen.text === 'that was all', 'the answer');
 });
 
-it('reads no more from the engine than a client takes, and goes on when it takes it', async () => {
+it('applies backpressure to the engine while a client does not read', async () => {
   const block = Buffer.alloc(1024 * 1024);
   let sent = 0;
   const speak = (socket: Socket) => {
@@ -256,7 +259,7 @@ it('reads no more from the engine than a client takes, and goes on when it takes
   socket.pause();
   socket.write('PING\r\n');
   await new Promise((resolve) => setTimeout(resolve, 1000));
-  // What the kernel holds for four sockets; the rest is still the engine's.
+  // The kernel's socket buffers hold several megabytes.
   expect(sent).toBeLessThan(32 * block.length);
   let taken = 0;
   socket.on('data', (chunk: Buffer) => {
@@ -266,7 +269,7 @@ it('reads no more from the engine than a client takes, and goes on when it takes
   await until(() => taken >= 64 * block.length, 'all of it');
 });
 
-it('ends what stalls beyond what may wait in all', async () => {
+it('closes a stalled connection when the total buffer limit is exceeded', async () => {
   const speak = (socket: Socket) => socket.once('data', () => socket.write(Buffer.alloc(64 * 1024 * 1024)));
   const { door, port } = await opened({ engine: await Engine.at([], speak), limits: { waitingBytes: 1 } });
   await until(() => door.isOpen, 'an open door');
@@ -276,7 +279,7 @@ it('ends what stalls beyond what may wait in all', async () => {
   await until(() => door.status.connections === 0, 'an end');
 });
 
-it('leads nobody to an engine that must not be reached', async () => {
+it('refuses connections while the engine must not be reached', async () => {
   let may = false;
   const { door, port } = await opened({ mayOpen: () => may });
   await new Promise((resolve) => setTimeout(resolve, 200));
@@ -285,7 +288,7 @@ it('leads nobody to an engine that must not be reached', async () => {
   await until(() => door.isOpen, 'an open door');
 });
 
-it('says once that its port is taken, and opens when it is free', async () => {
+it('logs once that its port is in use, and listens when it becomes free', async () => {
   const port = await freePort();
   const other = createServer().listen(port, HOST);
   await once(other, 'listening');
@@ -297,7 +300,7 @@ it('says once that its port is taken, and opens when it is free', async () => {
   await until(() => door.isOpen, 'an open door');
 });
 
-it('passes nothing on that has lain in its sockets while it did not run', async () => {
+it('forwards no data that arrived while the process was stalled', async () => {
   let may = true;
   const { door, port, engine, said } = await opened({ staleMs: 2000, mayOpen: () => may });
   await until(() => door.isOpen, 'an open door');
@@ -312,7 +315,7 @@ it('passes nothing on that has lain in its sockets while it did not run', async 
   await until(() => seen.closed, 'an end');
   expect(read()).toBe(before);
   expect([said, door.status]).toEqual([['stalled'], { open: false, connections: 0 }]);
-  // And goes on once the server may be reached.
+  // It stays closed until the agent allows it to open again.
   expect(await attempt(port)).toBe('ECONNREFUSED');
   may = true;
   await until(() => door.isOpen, 'an open door');

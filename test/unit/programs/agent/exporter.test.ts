@@ -25,7 +25,7 @@ function stage() {
   return { local, file, settings, passwords, said, say, read: () => JSON.parse(readFileSync(file, 'utf8')) };
 }
 
-/** Answers as redis_exporter does, and remembers what it was asked. */
+/** Starts a fake exporter, and returns the list in which it records its requests. */
 async function exporter(host: string, status = () => 200): Promise<string[]> {
   const asked: string[] = [];
   const server: Server = createServer((request, response) => {
@@ -39,22 +39,22 @@ async function exporter(host: string, status = () => 200): Promise<string[]> {
   return asked;
 }
 
-describe('the passwords of an exporter', () => {
-  it('are an empty map before they are known, since it ends where it has no file', () => {
+describe('the password file of the exporter', () => {
+  it('is an empty map at first, because the exporter exits if the file is missing', () => {
     const { settings, read, say, file } = stage();
     prepareExporter(settings, say);
     expect(read()).toEqual({});
     expect(statSync(file).mode & 0o077).toBe(0);
   });
 
-  it('are kept when the agent starts again', () => {
+  it('is kept across an agent restart', () => {
     const { settings, passwords, read, say } = stage();
     new ExporterPasswords(settings, passwords, passwords, say).tick(0);
     prepareExporter(settings, say);
     expect(Object.values(read())).toEqual(['old "quoted"', 'old "quoted"']);
   });
 
-  it('stand under the addresses that the exporter is started with, and those that want none under none', () => {
+  it('is keyed by the target addresses, and omits targets without a password', () => {
     const { settings, passwords, read, say, local } = stage();
     new ExporterPasswords(settings, passwords, passwords, say).tick(0);
     expect(Object.keys(read())).toEqual([`redis://${local}:6379`, `redis://${local}:26379`]);
@@ -62,7 +62,7 @@ describe('the passwords of an exporter', () => {
     expect(Object.keys(read())).toEqual([`redis://${local}:6379`]);
   });
 
-  it('are read again after a change, and only then', async () => {
+  it('is reloaded only after a change', async () => {
     const { settings, passwords, read, say, local } = stage();
     const asked = await exporter(local);
     const told = new ExporterPasswords(settings, passwords, passwords, say);
@@ -77,7 +77,7 @@ describe('the passwords of an exporter', () => {
     expect(asked).toHaveLength(2);
   });
 
-  it('are told again to an exporter that is away or fails, once a second', async () => {
+  it('has its reload retried once a second while the exporter is down or fails', async () => {
     const { settings, passwords, say, local } = stage();
     let now = 0;
     const told = new ExporterPasswords(settings, passwords, passwords, say);
@@ -94,7 +94,7 @@ describe('the passwords of an exporter', () => {
     await until(() => again() === Infinity, 'it is told');
   });
 
-  it('are tried again where they cannot be written', () => {
+  it('is written again after a write error', () => {
     const { settings, passwords, read, said, say, file } = stage();
     const told = new ExporterPasswords(settings, passwords, passwords, say);
     rmSync(dirname(file), { recursive: true });
@@ -105,7 +105,7 @@ describe('the passwords of an exporter', () => {
     expect(Object.values(read())).toHaveLength(2);
   });
 
-  it('are nobody’s where there is no exporter', () => {
+  it('is not written if there is no exporter', () => {
     const { passwords, say } = stage();
     const settings = readSettings(environment());
     prepareExporter(settings, say);

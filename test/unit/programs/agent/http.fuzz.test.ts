@@ -26,7 +26,7 @@ async function serving(): Promise<string> {
   return host;
 }
 
-/** What is answered to these bytes until the server, or this side after a moment, ends the connection. */
+/** Sends raw bytes, and returns everything received until the connection closes or is idle for 3 s. */
 function answered(host: string, bytes: Uint8Array): Promise<string> {
   return new Promise((resolve) => {
     let text = '';
@@ -77,13 +77,13 @@ const REQUEST = fc.oneof(
     ),
 );
 
-it('whatever is asked, the agent answers with a page, a refusal or nothing, and goes on', async () => {
+it('any request gets a page, an error or no response, and the agent keeps serving', async () => {
   const host = await serving();
   await fc.assert(
     fc.asyncProperty(REQUEST, async (request) => {
       const text = await answered(host, request);
       const [, status] = /^HTTP\/1\.1 (\d{3}) /.exec(text) ?? [];
-      // 503 is the answer of what is not ready, and 100 comes before one.
+      // 503 means not ready, and 100 precedes a final response.
       expect([undefined, '100', '200', '400', '404', '405', '408', '413', '417', '431', '503']).toContain(status);
       expect((await fetch(`http://${host}:${PORT}/livez`)).status).toBe(200);
     }),
@@ -91,13 +91,13 @@ it('whatever is asked, the agent answers with a page, a refusal or nothing, and 
   );
 }, 30_000);
 
-it('headers that do not end are refused at 8 KiB', async () => {
+it('oversized headers are rejected with 431', async () => {
   const host = await serving();
   const request = Buffer.from(`GET /livez HTTP/1.1\r\nX: ${'x'.repeat(20_000)}\r\n\r\n`);
   expect(await answered(host, request)).toMatch(/^HTTP\/1\.1 431 /);
 });
 
-it('nothing that is asked orders anything: what is not GET is refused on every page', async () => {
+it('methods other than GET are rejected on every page', async () => {
   const host = await serving();
   for (const method of ['POST', 'PUT', 'DELETE', 'PATCH', 'OPTIONS']) {
     for (const path of ['/livez', '/readyz?of=redis', '/metrics', '/status', '/promote']) {

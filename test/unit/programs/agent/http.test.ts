@@ -24,29 +24,39 @@ describe('readiness', () => {
   const FENCED = { durable: { ...newMemory().durable, fenced: true } };
   it.each<[ReadinessOf, string, Knowledge, RegExp | undefined]>([
     ['redis', 'a master', {}, undefined],
-    ['redis', 'a replica in step', { info: REPLICA }, undefined],
-    ['redis', 'a replica without its link', { info: { ...REPLICA, linkUp: false } }, /no link to its master 10.0.0.1/],
-    ['redis', 'a replica that receives a copy', { info: { ...REPLICA, syncing: true } }, /full copy/],
-    ['redis', 'a server that loads', { info: { loading: true } }, /reads its file/],
-    ['redis', 'a server that is gone', { contact: 'refused' }, /does not answer \(refused\)/],
-    ['redis', 'a server that has not answered for long', { infoAt: NOW - 7000 }, /has not answered for 7 s/],
+    ['redis', 'a replica in sync', { info: REPLICA }, undefined],
+    [
+      'redis',
+      'a replica whose link is down',
+      { info: { ...REPLICA, linkUp: false } },
+      /no link to its master 10.0.0.1/,
+    ],
+    ['redis', 'a replica in a full sync', { info: { ...REPLICA, syncing: true } }, /full copy/],
+    ['redis', 'a server that is loading', { info: { loading: true } }, /reads its file/],
+    ['redis', 'a server that is down', { contact: 'refused' }, /does not answer \(refused\)/],
+    ['redis', 'a server whose last reply is old', { infoAt: NOW - 7000 }, /has not answered for 7 s/],
     ['redis', 'a pod without a server', { parts: 'sentinel' }, /no server in this pod/],
-    ['sentinel', 'one that names a master', {}, undefined],
-    ['sentinel', 'one that alone names a master', { named: [undefined, [OTHER, 1], undefined] }, undefined],
-    ['sentinel', 'one that does not answer', { named: [[ME, 4], undefined, [ME, 4]] }, /does not answer \(silent\)/],
-    ['sentinel', 'one that has not answered for long', { viewAt: NOW - 6000 }, /has not answered for 6 s/],
-    ['sentinel', 'a pod without one', { parts: 'server' }, /no Sentinel in this pod/],
-    ['master', 'the master that all name', {}, undefined],
-    ['master', 'the master that a majority names', { named: [undefined, [ME, 4], [ME, 4]] }, undefined],
-    ['replica', 'a replica in step with the master that is named', { info: REPLICA, named: ALL_OTHER }, undefined],
+    ['sentinel', 'a Sentinel that reports a master', {}, undefined],
+    ['sentinel', 'the only Sentinel that replies', { named: [undefined, [OTHER, 1], undefined] }, undefined],
+    [
+      'sentinel',
+      'a Sentinel that does not reply',
+      { named: [[ME, 4], undefined, [ME, 4]] },
+      /does not answer \(silent\)/,
+    ],
+    ['sentinel', 'a Sentinel whose last reply is old', { viewAt: NOW - 6000 }, /has not answered for 6 s/],
+    ['sentinel', 'a pod without a Sentinel', { parts: 'server' }, /no Sentinel in this pod/],
+    ['master', 'a master that all Sentinels report', {}, undefined],
+    ['master', 'a master that a majority reports', { named: [undefined, [ME, 4], [ME, 4]] }, undefined],
+    ['replica', 'a replica in sync with the reported master', { info: REPLICA, named: ALL_OTHER }, undefined],
     ['replica', 'a master', {}, /is the master/],
-    ['replica', 'one without its link', { info: { ...REPLICA, linkUp: false }, named: ALL_OTHER }, /no link/],
-    ['replica', 'one that follows the last master', { info: REPLICA }, /follows 10.0.0.1, the Sentinels name 10.0.0.2/],
+    ['replica', 'a replica whose link is down', { info: { ...REPLICA, linkUp: false }, named: ALL_OTHER }, /no link/],
+    ['replica', 'a replica of the previous master', { info: REPLICA }, /follows 10.0.0.1, the Sentinels name 10.0.0.2/],
     ['master', 'a replica', { info: REPLICA }, /is a replica/],
-    ['master', 'a master that is gone', { contact: 'refused' }, /does not answer/],
+    ['master', 'a master that is down', { contact: 'refused' }, /does not answer/],
     [
       'master',
-      'a master that is replaced',
+      'a master that has been replaced',
       {
         named: [
           [OTHER, 5],
@@ -58,7 +68,7 @@ describe('readiness', () => {
     ],
     [
       'master',
-      'two in one epoch',
+      'two masters in one epoch',
       {
         named: [
           [OTHER, 4],
@@ -70,7 +80,7 @@ describe('readiness', () => {
     ],
     [
       'master',
-      'a newer one that not all know yet',
+      'a new master that only a minority reports',
       {
         named: [
           [ME, 5],
@@ -82,13 +92,18 @@ describe('readiness', () => {
     ],
     [
       'master',
-      'a minority that answers',
+      'only a minority of Sentinels replies',
       { named: [undefined, [ME, 4], undefined] },
       /1 of 3 Sentinels answer, 2 must/,
     ],
-    ['master', 'a fenced one', { memory: FENCED }, /writes are paused/],
-    ['master', 'one that hands over', { memory: { handOver: { phase: 'begin', since: 0 } } }, /a hand-over is at work/],
-  ])('of %s: %s', (of, _, input, reason) => {
+    ['master', 'a fenced master', { memory: FENCED }, /writes are paused/],
+    [
+      'master',
+      'a master in a switchover',
+      { memory: { handOver: { phase: 'begin', since: 0 } } },
+      /a hand-over is at work/,
+    ],
+  ])('for %s: %s', (of, _, input, reason) => {
     const { known, memory } = knowing(input);
     const why = whyNotReady(of, known, memory, NOW)?.reason;
     if (reason) expect(why).toMatch(reason);
@@ -96,22 +111,22 @@ describe('readiness', () => {
   });
 });
 
-describe('what HAProxy is answered', () => {
+describe('the response to an HAProxy check', () => {
   const FENCED = { durable: { ...newMemory().durable, fenced: true } };
 
-  // The difference decides whether it gets new connections from this moment on, or is given time.
+  // Certainty decides whether HAProxy stops sending new connections immediately, or gives the server time.
   it.each<[ReadinessOf, string, Knowledge, boolean]>([
     ['master', 'a replica', { info: REPLICA }, true],
-    ['master', 'a fenced one', { memory: FENCED }, true],
-    ['master', 'one that hands over', { memory: { handOver: { phase: 'begin', since: 0 } } }, true],
-    ['master', 'one in whose place another is named', { named: ALL_OTHER }, true],
-    ['master', 'one at whose port nobody listens', { contact: 'refused' }, true],
-    ['master', 'one that has not answered for long', { infoAt: NOW - 7000 }, false],
-    ['master', 'one that a minority names', { named: [undefined, [ME, 4], undefined] }, false],
+    ['master', 'a fenced master', { memory: FENCED }, true],
+    ['master', 'a master in a switchover', { memory: { handOver: { phase: 'begin', since: 0 } } }, true],
+    ['master', 'a master that has been replaced', { named: ALL_OTHER }, true],
+    ['master', 'a server that refuses connections', { contact: 'refused' }, true],
+    ['master', 'a server whose last reply is old', { infoAt: NOW - 7000 }, false],
+    ['master', 'a master that only a minority reports', { named: [undefined, [ME, 4], undefined] }, false],
     ['replica', 'the master', {}, true],
-    ['replica', 'one that follows the last master', { info: REPLICA }, false],
-    ['replica', 'one that copies', { info: { ...REPLICA, syncing: true }, named: ALL_OTHER }, false],
-  ])('is certain or not of %s: %s', (of, _, input, certain) => {
+    ['replica', 'a replica of the previous master', { info: REPLICA }, false],
+    ['replica', 'a replica in a full sync', { info: { ...REPLICA, syncing: true }, named: ALL_OTHER }, false],
+  ])('distinguishes certain from uncertain failures of the %s check: %s', (of, _, input, certain) => {
     const { known, memory } = knowing(input);
     expect(whyNotReady(of, known, memory, NOW)?.certain).toBe(certain);
   });
@@ -126,25 +141,26 @@ describe('what HAProxy is answered', () => {
     ['DOWN 1/2; name=master/cache-0', 'down'],
     ['MAINT', undefined],
     [undefined, undefined],
-  ] as const)('follows from what it believes: %s', (header, belief) => {
+  ] as const)('depends on the server state header: %s', (header, belief) => {
     expect(beliefOf(header)).toBe(belief);
   });
 
   const CERTAIN: NotReady = { reason: 'a replica', certain: true };
   const DOUBT: NotReady = { reason: 'starting', certain: false };
   it.each<[Belief, number | undefined, number | undefined, number | undefined]>([
-    // Ready, certainly not, not known to be; nothing: it waits.
+    // The columns are the status if ready, if certainly not ready, and if uncertain. Undefined means that the check is
+    // held.
     ['up', undefined, 404, 503],
     ['doubted', 200, 404, 503],
     ['stopping', 200, 503, 503],
     ['down', 200, undefined, undefined],
-  ])('%s: %s, %s, %s', (belief, ready, certain, doubt) => {
+  ])('in state %s is %s if ready, %s if certainly not ready, and %s if uncertain', (belief, ready, certain, doubt) => {
     expect([undefined, CERTAIN, DOUBT].map((why) => statusFor(belief, why))).toEqual([ready, certain, doubt]);
   });
 });
 
-describe('the room on a volume', () => {
-  it('is known once somebody has asked', async () => {
+describe('the disk usage of a volume', () => {
+  it('is available after the first read has triggered a measurement', async () => {
     const gauge = new RoomGauge('/');
     expect(gauge.read()).toBeUndefined();
     await until(() => gauge.read() !== undefined);
@@ -153,7 +169,7 @@ describe('the room on a volume', () => {
     expect(available).toBeGreaterThanOrEqual(0);
   });
 
-  it('of one that is not there is never known, and nobody is held up', async () => {
+  it('stays unknown for a missing path, without blocking', async () => {
     const gauge = new RoomGauge('/nowhere');
     gauge.read();
     await new Promise((resolve) => setTimeout(resolve, 20));
@@ -212,13 +228,13 @@ describe('the metrics', () => {
   it.each([
     ['role', {}, 'server_role{role="master"} 1'],
     ['role of a replica', { info: REPLICA }, 'server_role{role="replica"} 1'],
-    ['role of one that is gone', { infoAt: 0 }, 'server_role{role="master"} 0'],
+    ['role of a server that is down', { infoAt: 0 }, 'server_role{role="master"} 0'],
     ['epoch', {}, 'config_epoch 4'],
     ['fence', { memory: { durable: { ...newMemory().durable, fenced: true } } }, 'fenced 1'],
     ['decisions', {}, 'decisions_total{decision="demote"} 2'],
-    ['last hand-over', { memory: { handOver: { lastMs: 120 } } }, 'last_hand_over_seconds 0.12'],
+    ['duration of the last switchover', { memory: { handOver: { lastMs: 120 } } }, 'last_hand_over_seconds 0.12'],
     [
-      'Sentinels that agree',
+      'number of Sentinels that agree',
       {
         named: [
           [ME, 4],
@@ -229,7 +245,7 @@ describe('the metrics', () => {
       'sentinels_agreeing 2',
     ],
     [
-      'Sentinels that name two',
+      'disagreement of the Sentinels',
       {
         named: [
           [ME, 4],
@@ -239,20 +255,20 @@ describe('the metrics', () => {
       },
       'sentinels_agreeing 0',
     ],
-    ['replicas in step', { info: WITH_REPLICAS }, 'replicas_in_step 1'],
+    ['replicas in sync', { info: WITH_REPLICAS }, 'replicas_in_step 1'],
     ['lag of a replica', { info: WITH_REPLICAS }, 'replica_lag_seconds{ordinal="2"} 60'],
-    ['bytes that a replica lacks', { info: WITH_REPLICAS }, 'replica_behind_bytes{ordinal="0"} 11'],
-  ] as [string, Knowledge, string][])('tell the %s', (_, input, line) => {
+    ['lag of a replica in bytes', { info: WITH_REPLICAS }, 'replica_behind_bytes{ordinal="0"} 11'],
+  ] as [string, Knowledge, string][])('report the %s', (_, input, line) => {
     expect(text(input)).toContain(`\nredis_sentinel_agent_${line}\n`);
   });
 
   it.each([
-    ['a server of a pod without one', { parts: 'sentinel' }, 'server_'],
-    ['the offset of a server that is gone', { infoAt: 0 }, 'server_offset_bytes'],
-    ['replicas of a replica', { info: REPLICA }, 'replica'],
-    ['a volume that there is not', {}, 'volume'],
-    ['a failover that there was not', {}, 'last_failover'],
-  ] as [string, Knowledge, string][])('do not tell %s', (_, input, word) => {
+    ['server metrics in a pod without a server', { parts: 'sentinel' }, 'server_'],
+    ['the offset of a server that is down', { infoAt: 0 }, 'server_offset_bytes'],
+    ['replica metrics on a replica', { info: REPLICA }, 'replica'],
+    ['volume metrics without a volume', {}, 'volume'],
+    ['the last failover if there was none', {}, 'last_failover'],
+  ] as [string, Knowledge, string][])('omit %s', (_, input, word) => {
     expect(text(input)).not.toContain(`\nredis_sentinel_agent_${word}`);
   });
 
@@ -285,13 +301,13 @@ describe('the metrics', () => {
     expect(served).toEqual(families(page, /^\| `(\w+)` \| (gauge|counter) \| /gm));
   });
 
-  it('tell the room on the volume', () => {
+  it('report the size and free space of the volume', () => {
     const lines = text({}, { room: { size: 100, available: 40 } });
     expect(lines).toContain('\nredis_sentinel_agent_volume_size_bytes 100\n');
     expect(lines).toContain('\nredis_sentinel_agent_volume_available_bytes 40\n');
   });
 
-  it('tell how many failovers there were, and of the last one when and why; a hand-over is none', () => {
+  it('count failovers but not switchovers, and report the time and reason of the last failover', () => {
     const counters = new Counters();
     expect(text({}, { counters })).toContain('\nredis_sentinel_agent_failovers_total 0\n');
     counters.count(event('proclaimed', { epoch: 3 }));
@@ -302,7 +318,7 @@ describe('the metrics', () => {
     expect(Math.abs(Number(at) - Date.now() / 1000)).toBeLessThan(60);
   });
 
-  it('tell since when the server is master, and begin again when it was none meanwhile', () => {
+  it('report since when the server has been master, and only while it is', () => {
     const counters = new Counters();
     const since = () => /^\S+master_since_timestamp_seconds (\S+)/m.exec(text({}, { counters }))?.[1];
     counters.role('replica');
@@ -313,7 +329,7 @@ describe('the metrics', () => {
     expect(since()).toBeUndefined();
   });
 
-  it('of an agent that has not begun tell that it is there, and what it waits for', () => {
+  it('of an agent that is still starting report its build and what it is waiting for', () => {
     const waiting = new Map([['agent', { reason: 'no Secret', since: NOW - 1500 }]]);
     const lines = metricsBefore(waiting, NOW);
     expect(lines).toContain('redis_sentinel_agent_build_info{');
@@ -321,7 +337,7 @@ describe('the metrics', () => {
   });
 });
 
-describe('the port', () => {
+describe('the HTTP server', () => {
   async function serving(pages: Partial<Pages> = {}) {
     const host = freshAddress();
     const all: Pages = {
@@ -344,7 +360,7 @@ describe('the port', () => {
     return { host, held, get };
   }
 
-  it('answers probes with a reason', async () => {
+  it('responds to probes with a reason', async () => {
     const { get } = await serving({
       readyz: (of) => (of === 'redis' ? undefined : { reason: `${of} is not ready`, certain: true }),
     });
@@ -357,14 +373,14 @@ describe('the port', () => {
     ['/readyz', 400, "'of' must be one of redis, sentinel, master, replica, got ''"],
     ['/readyz?of=all', 400, "got 'all'"],
     ['/nothing', 404, '/status'],
-  ])('answers %s with %i', async (path, status, text) => {
+  ])('responds to %s with %i', async (path, status, text) => {
     const { get } = await serving();
     expect(await get(path)).toMatchObject({ status, text: expect.stringContaining(text) });
   });
 
   const believing = (state: string) => ({ headers: { 'X-Haproxy-Server-State': state } });
 
-  it('tells whom a proxy asks for, and takes nobody else for one', async () => {
+  it('reports which role a proxy checks, and ignores requests without the HAProxy header', async () => {
     const asked: string[] = [];
     const { get } = await serving({
       readyz: () => ({ reason: 'not', certain: false }),
@@ -379,7 +395,7 @@ describe('the port', () => {
     expect(asked).toEqual(['master', 'replica']);
   });
 
-  it('keeps HAProxy waiting while it is right, and answers when it no longer is', async () => {
+  it('holds an HAProxy check until the state differs from the one in its header', async () => {
     let why: NotReady | undefined;
     const { get, held } = await serving({ readyz: () => why });
     const answer = get('/readyz?of=master', believing('UP; name=master/cache-0'));
@@ -395,27 +411,24 @@ describe('the port', () => {
   it.each([
     ['/readyz?of=master', 503],
     ['/readyz?of=master&unsure=404', 404],
-  ])(
-    'answers HAProxy that it does not know, or as if it knew that it is not, as it likes: %s',
-    async (path, status) => {
-      const { get } = await serving({ readyz: () => ({ reason: 'starting', certain: false }) });
-      expect(await get(path, believing('UP'))).toMatchObject({ status, text: 'starting\n' });
-    },
-  );
+  ])('responds to HAProxy with 503 if uncertain, or with 404 on request: %s', async (path, status) => {
+    const { get } = await serving({ readyz: () => ({ reason: 'starting', certain: false }) });
+    expect(await get(path, believing('UP'))).toMatchObject({ status, text: 'starting\n' });
+  });
 
   it.each([
     ['UP', undefined, 200],
     ['DOWN', { reason: 'the server is a replica', certain: true }, 503],
-  ])('answers HAProxy in any case after a quarter of a second: %s', async (state, why, status) => {
+  ])('responds to a held HAProxy check after 0.25 s at the latest: %s', async (state, why, status) => {
     const { get, held } = await serving({ readyz: () => why });
     const asked = performance.now();
     expect(await get('/readyz?of=master', believing(state))).toMatchObject({ status });
-    // A timer may be a millisecond early.
+    // Timers can fire slightly early.
     expect(performance.now() - asked).toBeGreaterThan(HOLD_MS - 5);
     expect(held.size).toBe(0);
   });
 
-  it('keeps one waiting for longer who would not notice that the agent is gone', async () => {
+  it('holds a check with unsure=404 for longer', async () => {
     let why: NotReady | undefined;
     const { get, held } = await serving({ readyz: () => why });
     const answer = get('/readyz?of=master&unsure=404', believing('UP'));
@@ -427,8 +440,8 @@ describe('the port', () => {
     expect(await answer).toMatchObject({ status: 404 });
   });
 
-  // It may become wrong in the very moment in which the time is up, before its connection has closed.
-  it('answers once', () => {
+  // The state can change just as the hold expires, before the connection has closed.
+  it('responds to a held check only once', () => {
     vi.useFakeTimers();
     onTestFinished(() => void vi.useRealTimers());
     const held = new Held();
@@ -445,7 +458,7 @@ describe('the port', () => {
     expect(held.size).toBe(0);
   });
 
-  it('forgets who no longer waits', async () => {
+  it('drops a held check when the client disconnects', async () => {
     const { get, held } = await serving();
     const leaving = new AbortController();
     const answer = get('/readyz?of=master', { ...believing('UP'), signal: leaving.signal }).catch(() => 'left');
@@ -455,7 +468,7 @@ describe('the port', () => {
     await until(() => held.size === 0);
   });
 
-  it('tells all that it knows as JSON', async () => {
+  it('serves its status as JSON', async () => {
     const { get } = await serving({
       status: () => ({ version: 1, waiting: {}, servers: new Map([['a', -Infinity]]) }),
     });
@@ -464,12 +477,12 @@ describe('the port', () => {
     expect(type).toBe('application/json');
   });
 
-  it('takes nothing but GET', async () => {
+  it('accepts only GET', async () => {
     const { get } = await serving();
     expect(await get('/livez', { method: 'POST', body: 'x'.repeat(100_000) })).toMatchObject({ status: 405 });
   });
 
-  it('gives up who sends without end, or nothing at all', async () => {
+  it('closes connections with oversized or incomplete headers', async () => {
     const { host } = await serving();
     const ended = (text: string) =>
       new Promise<string>((resolve) => {

@@ -12,7 +12,7 @@ import { knowing } from '../../../support/agent/knowledge.js';
 const ORDER = { id: 'A', nonce: 'id-1', order: 'promote', offset: 1 };
 const CHANGING = { used: 'old', accepted: 'new' };
 
-/** The real endpoint and driver. In place of the decisions, every order with the current nonce is accepted. */
+/** The real endpoint and driver. The decisions are stubbed: every command with the current nonce is accepted. */
 async function endpoint(passwords: InForce = CHANGING) {
   let ids = 0;
   const held = new Held();
@@ -41,25 +41,29 @@ it.each<[string, InForce, string, number]>([
   ["another user's password", CHANGING, derivedPassword('old', 'exporter'), 401],
   ['no password', CHANGING, '', 401],
   ['no password, with auth: none', {}, '', 200],
-])('an order that is signed with %s is checked', async (_, passwords, key, status) => {
+])('checks a command that is signed with %s', async (_, passwords, key, status) => {
   const { post } = await endpoint(passwords);
   expect(await post(ORDER, key)).toBe(status);
 });
 
 it.each<[string, unknown, number]>([
-  ['no JSON', '{', 400],
+  ['not JSON', '{', 400],
   ['null', null, 400],
-  ['an unknown order', { ...ORDER, order: 'flush' }, 400],
-  ['a fractional offset', { ...ORDER, offset: 0.5 }, 400],
-  ['a host with a line break', { ...ORDER, order: 'attach', host: 'a\r\nb', port: 1, source: '' }, 400],
+  ['of an unknown kind', { ...ORDER, order: 'flush' }, 400],
+  ['invalid because of a fractional offset', { ...ORDER, offset: 0.5 }, 400],
+  [
+    'invalid because of a line break in the host',
+    { ...ORDER, order: 'attach', host: 'a\r\nb', port: 1, source: '' },
+    400,
+  ],
   ['too large', { ...ORDER, padding: 'x'.repeat(9000) }, 413],
-])('an order that is %s does not reach the decisions', async (_, order, status) => {
+])('a command that is %s does not reach the decisions', async (_, order, status) => {
   const { post, driver } = await endpoint();
   expect(await post(order)).toBe(status);
   expect(driver.status?.nonce).toBe(ORDER.nonce);
 });
 
-it('a replayed order is refused, and does not invalidate the current nonce', async () => {
+it('a replayed command is rejected, and does not invalidate the current nonce', async () => {
   const { post, driver } = await endpoint();
   expect(await post(ORDER)).toBe(200);
   const nonce = driver.status?.nonce;

@@ -10,10 +10,10 @@ import { testContext } from '../../../support/agent/test-context.js';
 import { until } from '../../../support/agent/wait.js';
 
 it.each<[string, string | undefined, string, boolean | undefined]>([
-  ['nothing of one that does not run', undefined, 'noted', undefined],
-  ['what was noted of the one that runs', 'noted', 'noted', false],
-  ['that one of which nothing was noted was told to be patient, or was about to be', 'new', 'noted', true],
-])('an agent that is restarted knows of its Sentinel %s', (_, runs, noted, patient) => {
+  ['is not restored for a Sentinel that is not running', undefined, 'noted', undefined],
+  ['is restored from the saved state of the running Sentinel', 'noted', 'noted', false],
+  ['is assumed for a running Sentinel without saved state', 'new', 'noted', true],
+])('after an agent restart, the long startup down-after flag %s', (_, runs, noted, patient) => {
   const context = testContext(['127.0.0.1']);
   const { runDir, dataDir } = context.settings;
   mkdirSync(runDir, { recursive: true });
@@ -37,30 +37,27 @@ it.each([
   ['SIGBUS', 135, true],
   ['SIGFPE', 136, true],
   ['SIGSEGV', 139, true],
-  ['SIGKILL, which somebody sent', 137, false],
-  ['SIGTERM, which somebody sent', 143, false],
-])(
-  'a server that ended with %s while it loaded its file: %i, is that the file’s fault? %s',
-  async (_, status, isBlamed) => {
-    const context = testContext(['127.0.0.1']);
-    const { runDir, dataDir } = context.settings;
-    const folder = join(dataDir, 'redis/appendonlydir');
-    mkdirSync(folder, { recursive: true });
-    writeFileSync(join(folder, 'appendonly.aof.manifest'), 'file appendonly.aof.1.incr.aof seq 1 type i\n');
-    writeFileSync(join(folder, 'appendonly.aof.1.incr.aof'), 'some commands');
-    const server = { token: 'before', loaded: false, data: { there: true, firstStart: false, position: UNTOLD } };
-    writeFileSync(join(runDir, 'agent.json'), JSON.stringify({ server }));
-    writeFileSync(pidFilePath(runDir), '7\n');
-    writeFileSync(join(runDir, 'redis.ended'), `before ${status}\n`);
-    writeFileSync(join(runDir, 'redis.waiting'), 'now\nRedis server v=7.0.15\n');
-    const lifecycle = new Lifecycle(
-      context,
-      new VolumeFacts(dataDir),
-      new Waiting(() => context.clock.realNow()),
-      () => false,
-    );
-    lifecycle.look(context.clock.now());
-    await until(() => lifecycle.data.there, 'the volume was not looked at');
-    expect(lifecycle.data.fault?.includes(`status ${status}`) ?? false).toBe(isBlamed);
-  },
-);
+  ['an external SIGKILL', 137, false],
+  ['an external SIGTERM', 143, false],
+])('a server exits with %s (%i) while loading; the file counts as damaged: %s', async (_, status, isBlamed) => {
+  const context = testContext(['127.0.0.1']);
+  const { runDir, dataDir } = context.settings;
+  const folder = join(dataDir, 'redis/appendonlydir');
+  mkdirSync(folder, { recursive: true });
+  writeFileSync(join(folder, 'appendonly.aof.manifest'), 'file appendonly.aof.1.incr.aof seq 1 type i\n');
+  writeFileSync(join(folder, 'appendonly.aof.1.incr.aof'), 'some commands');
+  const server = { token: 'before', loaded: false, data: { there: true, firstStart: false, position: UNTOLD } };
+  writeFileSync(join(runDir, 'agent.json'), JSON.stringify({ server }));
+  writeFileSync(pidFilePath(runDir), '7\n');
+  writeFileSync(join(runDir, 'redis.ended'), `before ${status}\n`);
+  writeFileSync(join(runDir, 'redis.waiting'), 'now\nRedis server v=7.0.15\n');
+  const lifecycle = new Lifecycle(
+    context,
+    new VolumeFacts(dataDir),
+    new Waiting(() => context.clock.realNow()),
+    () => false,
+  );
+  lifecycle.look(context.clock.now());
+  await until(() => lifecycle.data.there, 'the volume was not looked at');
+  expect(lifecycle.data.fault?.includes(`status ${status}`) ?? false).toBe(isBlamed);
+});

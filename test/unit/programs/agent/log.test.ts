@@ -2,7 +2,7 @@ import { expect, it } from 'vitest';
 import { lineOf } from '../../../../src/programs/agent/events.js';
 import { Waiting } from '../../../../src/programs/agent/report/log.js';
 
-it('says a reason once, and again every 30 s while it lasts', () => {
+it('logs a reason once, and again every 30 s while it lasts', () => {
   let now = 0;
   const lines: string[] = [];
   const waiting = new Waiting(
@@ -24,7 +24,7 @@ it('does not flood the log with two reasons that alternate', () => {
   expect(lines).toEqual(['error one', 'error two']);
 });
 
-it('tells since when something waits, whatever for', () => {
+it('keeps the start time of a wait when its reason changes', () => {
   let now = 100;
   const waiting = new Waiting(
     () => now,
@@ -38,7 +38,7 @@ it('tells since when something waits, whatever for', () => {
   expect(waiting.reasons.size).toBe(0);
 });
 
-it('tells of a volume at fault, whatever the decisions have the server wait for', () => {
+it('reports a volume error in preference to the reason from the decisions', () => {
   const waiting = new Waiting(
     () => 0,
     () => {},

@@ -14,7 +14,7 @@ const NAMES = [0, 1, 2].map((place) => `cache-${place}.shop.svc.cluster.local`);
 const PORTS = { REDIS_PLAIN_PORT: '1', REDIS_TLS_PORT: '2', SENTINEL_PLAIN_PORT: '3', SENTINEL_TLS_PORT: '4' };
 const TLS = { TLS_DIR: '/tls', TLS_CLIENTS: 'none', ...PORTS };
 
-/** What an agent of that stage calls the members, and makes of what it is told. */
+/** Returns the planned server addresses and the name mapping of an agent in one stage of the transition to TLS. */
 function agentIn(stage: 'none' | 'accept' | 'prefer' | 'only') {
   const transition = stage === 'accept' || stage === 'prefer' ? { TLS_TRANSITION: stage } : {};
   const hosts = NAMES.map((name) => `${name}.`).join(' ');
@@ -30,37 +30,37 @@ describe.each([
   ['accept', ADDRESSES],
   ['prefer', NAMES],
   ['only', NAMES],
-] as const)('an agent in the stage %s', (stage, plan) => {
+] as const)('an agent in TLS stage %s', (stage, plan) => {
   const agent = agentIn(stage);
 
-  it('knows the members in one form, and takes the other for it', () => {
+  it('maps both names and addresses to one canonical form', () => {
     expect(agent.plan).toEqual(plan);
     for (const told of [ADDRESSES, NAMES, NAMES.map((name) => `${name}.`)]) {
       expect(told.map(agent.memberNames.canonical)).toEqual(plan);
     }
   });
 
-  it('leaves what is no member as it was told', () => {
+  it('leaves a non-member unchanged', () => {
     expect(agent.memberNames.canonical('10.9.9.9')).toBe('10.9.9.9');
     expect(agent.memberNames.canonical('')).toBe('');
   });
 
-  it('says names to whoever says names', () => {
+  it('uses names with a peer that uses names', () => {
     expect(plan.map((member) => agent.memberNames.like(NAMES[2], member))).toEqual(NAMES);
   });
 
-  it('says its own form to whoever says addresses, or has said nothing', () => {
+  it('uses its canonical form with a peer that uses addresses or has not replied', () => {
     for (const told of [ADDRESSES[2], undefined])
       expect(plan.map((member) => agent.memberNames.like(told, member))).toEqual(plan);
   });
 
   it.each([
     ['the address that the Sentinel was started with', ADDRESSES[1], ADDRESSES],
-    ['the name that it was started with', NAMES[1], NAMES],
-    ['a name that it heard later', NAMES[1], ADDRESSES],
-    ['an address that it heard later', ADDRESSES[1], NAMES],
-    ['an address of before, of another cluster', '10.7.7.2', ['10.7.7.1', '10.7.7.2', '10.7.7.3']],
-  ])('remembers the master by %s', (_, monitored, places) => {
+    ['the name that the Sentinel was started with', NAMES[1], NAMES],
+    ['a name that the Sentinel learned later', NAMES[1], ADDRESSES],
+    ['an address that the Sentinel learned later', ADDRESSES[1], NAMES],
+    ['an old address from another cluster', '10.7.7.2', ['10.7.7.1', '10.7.7.2', '10.7.7.3']],
+  ])('recognizes the saved master by %s', (_, monitored, places) => {
     const dataDir = temporary();
     mkdirSync(join(dataDir, 'sentinel'));
     writeFileSync(join(dataDir, 'sentinel/sentinel.conf'), `sentinel monitor mymaster ${monitored} 6379 2\n`);

@@ -7,13 +7,13 @@ import { testContext } from '../../../support/agent/test-context.js';
 
 const GIB = 2 ** 30;
 
-it('asks the server’s container for its memory limit, and says once that it is lower than planned', () => {
+it('reads the memory limit of the server container, and logs once that it is lower than planned', () => {
   const context = testContext(['10.0.0.1']);
   const asked: string[] = [];
   const redis = { runs: 'token', order: (what: string, token: string) => asked.push(`${what} ${token}`) };
   const limit = new MemoryLimit(context, GIB, redis as unknown as Container);
   const now = context.clock.now();
-  /** The file as the launcher writes it, then a look a minute later. */
+  /** Writes the container's reply, runs the check at that minute, and returns the status. */
   const answers = (text: string, minute: number) => {
     writeFileSync(join(context.settings.runDir, 'redis.limit'), text);
     limit.tick(now + minute * 60_000);

@@ -24,7 +24,7 @@ function located(resolve: (name: string) => Promise<string>, runDir = temporary(
 
 const NOT_FOUND = new Error('ENOTFOUND');
 
-it('waits until all names resolve, says which do not, and keeps what it found', async () => {
+it('waits until all names resolve, logs those that do not, and saves the addresses', async () => {
   let asked = 0;
   const { result, said, runDir } = located(async (name) => {
     if (name === 'b.' && asked++ < 2) throw NOT_FOUND;
@@ -57,7 +57,7 @@ it('hands a new ClusterIP to the next agent, which still recognises the former o
   expect(['10.0.0.1', '10.0.1.1', '10.0.0.2'].filter(isFormer)).toEqual(['10.0.0.1']);
 });
 
-it('does not take addresses that it kept for another number of pods', async () => {
+it('ignores addresses that were saved for a different number of pods', async () => {
   const runDir = temporary();
   writeFileSync(join(runDir, 'located'), '10.0.0.9\n10.0.0.9\n');
   let rounds = 0;
@@ -68,10 +68,10 @@ it('does not take addresses that it kept for another number of pods', async () =
   expect((await result).servers).toEqual(['10.0.0.1', '10.0.0.1']);
 });
 
-it('writes the names with their addresses as the engine’s containers need them, into the very file that they have', () => {
+it('updates the hosts file in place, so that the mounts of the engine containers see the change', () => {
   const runDir = temporary();
   const hosts = join(runDir, 'hosts');
-  // What a kubelet makes where a container asks for a file that is not there.
+  // The kubelet creates a directory for a subPath mount whose file does not exist yet.
   mkdirSync(hosts);
   const settings = { servers: ['a.shop.', '10.0.0.9'], sentinels: ['a.shop.', 'b.shop'], runDir };
   writeHosts(settings, { servers: ['10.0.0.1', '10.0.0.9'], sentinels: ['10.0.0.1', '10.0.0.2'] });

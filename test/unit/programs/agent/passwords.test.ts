@@ -10,29 +10,29 @@ function secretOf(content: string | Buffer) {
   return readSecret(path);
 }
 
-describe("the Secret's file", () => {
-  it.each(['simple', ` it's "quoted" \\n # $HOME `, 'pässwörd→'])('holds the password %s', (password) => {
+describe('the password file of the Secret', () => {
+  it.each(['simple', ` it's "quoted" \\n # $HOME `, 'pässwörd→'])('can contain the password %s', (password) => {
     expect(secretOf(password)).toEqual({ value: password });
   });
 
   it.each([
     ['nothing', '', "the Secret's value is empty"],
     ['two lines', 'one\ntwo', 'holds a line break'],
-    ['a line break at its end', 'secret\n', "a trailing one comes from 'echo'"],
+    ['a trailing newline', 'secret\n', "a trailing one comes from 'echo'"],
     ['a control character', 'a\u007fb', 'control character'],
-    ['bytes that are no text', Buffer.from([0x61, 0xff]), 'not UTF-8'],
-  ])('with %s holds no password', (_, content, fault) => {
+    ['invalid UTF-8', Buffer.from([0x61, 0xff]), 'not UTF-8'],
+  ])('is rejected if it contains %s', (_, content, fault) => {
     expect(secretOf(content).value).toBeUndefined();
     expect(secretOf(content).fault).toContain(fault);
   });
 
-  it('may not be there yet', () => {
+  it('is reported as missing if it does not exist', () => {
     expect(readSecret('/nowhere/password')).toMatchObject({ missing: true });
   });
 });
 
-describe('the passwords in force', () => {
-  it('are those of the Secret at first, and then those of the pod, whatever the Secret holds', () => {
+describe('the active passwords', () => {
+  it('come from the Secret at first, and then from the saved state of the pod', () => {
     const runDir = temporary();
     expect(Passwords.load(runDir, { fault: 'missing' })).toBeUndefined();
     expect(Passwords.load(runDir, { value: 'first' })?.used).toBe('first');
@@ -40,7 +40,7 @@ describe('the passwords in force', () => {
     expect(Passwords.load(runDir, { fault: 'missing' })?.used).toBe('first');
   });
 
-  it('are two while the password is changed, kept for the next agent and for nobody else to read', () => {
+  it('include both values during a rotation, in a private file that survives an agent restart', () => {
     const runDir = temporary();
     Passwords.load(runDir, { value: 'old' })?.putInForce('new', 'old');
     expect(Passwords.load(runDir, { value: 'x' })).toMatchObject({ used: 'new', accepted: 'old' });
@@ -48,7 +48,7 @@ describe('the passwords in force', () => {
     expect(statSync(join(runDir, 'passwords')).mode & 0o777).toBe(0o600);
   });
 
-  it('stay as they were where they cannot be written down', () => {
+  it('stay unchanged if they cannot be saved', () => {
     const runDir = join(temporary(), 'run');
     mkdirSync(runDir);
     const passwords = Passwords.load(runDir, { value: 'old' }) as Passwords;
@@ -57,7 +57,7 @@ describe('the passwords in force', () => {
     expect(passwords.used).toBe('old');
   });
 
-  it('are blotted out of what a server quotes', () => {
+  it('are redacted in server error messages', () => {
     const passwords = Passwords.load(temporary(), { value: 's3cret' });
     expect(passwords?.redacted("ERR unknown command 'AUTH', with args beginning with: 's3cret'")).not.toContain(
       's3cret',

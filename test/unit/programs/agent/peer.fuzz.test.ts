@@ -10,7 +10,7 @@ import { serverQuestions } from '../../../../src/programs/agent/observe/servers.
 import { SAME_NAMES } from '../../../../src/programs/agent/tls/member-names.js';
 import { FakeServer } from '../../redis/server.js';
 
-/** What an agent makes of a server that answers INFO in that way, and what it then knows of it. */
+/** Polls a fake server that responds to INFO with `answer`, and returns the observed state after the first result. */
 async function contactWith(answer: (socket: Socket) => string | undefined): Promise<ServerState> {
   const server = await FakeServer.start(([command], socket) => (command === 'INFO' ? answer(socket) : '+OK\r\n'));
   onTestFinished(() => server.stop());
@@ -43,21 +43,17 @@ function endless(socket: Socket, head: string, chunk: string): undefined {
 }
 
 it.each<[string, (socket: Socket) => string | undefined, Contact]>([
-  ['a line that does not end', (socket) => endless(socket, '+', 'x'.repeat(10_000)), 'busy'],
-  ['a text beyond all bounds', () => '$9999999999\r\n', 'busy'],
-  [
-    'answers that nobody asked for, without end',
-    (socket) => endless(socket, '', `$4000000\r\n${'x'.repeat(4_000_000)}`),
-    'busy',
-  ],
+  ['an endless line', (socket) => endless(socket, '+', 'x'.repeat(10_000)), 'busy'],
+  ['an oversized bulk string', () => '$9999999999\r\n', 'busy'],
+  ['endless unsolicited replies', (socket) => endless(socket, '', `$4000000\r\n${'x'.repeat(4_000_000)}`), 'busy'],
   ['another protocol', () => 'HTTP/1.1 200 OK\r\n\r\n', 'busy'],
-  ['half an answer, and the end', (socket) => void socket.end('$100\r\nrole:mas'), 'busy'],
-  ['an answer of another kind', () => ':1\r\n', 'busy'],
-  ['nothing that it was asked for', () => '$3\r\nabc\r\n', 'busy'],
-  ['a refusal', () => '-NOPERM this user has no permissions\r\n', 'denied'],
-  ['half an answer, and nothing more', () => '$100\r\nrole:mas', 'silent'],
+  ['half a reply and a disconnect', (socket) => void socket.end('$100\r\nrole:mas'), 'busy'],
+  ['a reply of the wrong type', () => ':1\r\n', 'busy'],
+  ['unrelated content', () => '$3\r\nabc\r\n', 'busy'],
+  ['a permission error', () => '-NOPERM this user has no permissions\r\n', 'denied'],
+  ['half a reply and then nothing', () => '$100\r\nrole:mas', 'silent'],
 ])(
-  'whoever answers with %s lives, and is believed nothing',
+  'a peer that responds with %s does not count as down, and its reply is discarded',
   async (_, answer, contact) => {
     const seen = await contactWith(answer);
     expect(seen).toMatchObject({ contact });
@@ -66,12 +62,12 @@ it.each<[string, (socket: Socket) => string | undefined, Contact]>([
   20_000,
 );
 
-it('whatever is answered, it is one of the kinds that decisions know', async () => {
+it('any reply maps to a contact state that the decisions handle', async () => {
   await fc.assert(
     fc.asyncProperty(
       fc.oneof(fc.string({ maxLength: 60 }), fc.constantFrom('*2\r\n', '$-1\r\n', '>1\r\n+x\r\n')),
       async (text) => {
-        // Ended, so that half an answer need not be waited for.
+        // Close the connection, so that an incomplete reply does not wait for the timeout.
         const { contact } = await contactWith((socket) => void socket.end(text));
         expect(['busy', 'denied', 'refused', 'answered']).toContain(contact);
       },

@@ -17,17 +17,17 @@ const OF = {
   'Valkey 9.1.2': snapshot('VALKEY080', field('valkey-ver', '9.1.2')),
 };
 
-describe('a snapshot', () => {
-  it.each(Object.entries(OF))('tells that %s wrote it', (writer, bytes) => {
+describe('an RDB header', () => {
+  it.each(Object.entries(OF))('identifies %s as the writer', (writer, bytes) => {
     expect(readRdbHeader(bytes)?.writer).toBe(writer);
   });
 
-  it('tells it behind other fields, and small numbers', () => {
+  it('identifies the writer after other fields with integer values', () => {
     const bits = Buffer.concat([Buffer.from([0xfa, 10]), Buffer.from('redis-bits'), Buffer.from([0xc0, 64])]);
     expect(readRdbHeader(snapshot('REDIS0010', bits, field('redis-ver', '7.0.15')))?.writer).toBe('Redis 7.0.15');
   });
 
-  it('need not tell, and may be none at all', () => {
+  it('may have no writer, and is undefined for other content', () => {
     expect(readRdbHeader(snapshot('REDIS0009'))).toEqual({ magic: 'REDIS', version: 9, writer: undefined });
     expect(readRdbHeader(Buffer.from('*2\r\n$6\r\nSELECT\r\n'))).toBeUndefined();
     expect(readRdbHeader(Buffer.alloc(0))).toBeUndefined();
@@ -40,7 +40,7 @@ describe.each([
   ['Redis server v=7.2.4 sha=0', ['Redis 7.0.15', 'Redis 7.2.4', 'Valkey 8.1.1']],
   ['Redis server v=8.0.2 sha=0', ['Redis 7.0.15', 'Redis 7.2.4', 'Redis 8.0.2', 'Valkey 8.1.1']],
   ['Redis server v=8.6.3 sha=0', ['Redis 7.0.15', 'Redis 7.2.4', 'Redis 8.0.2', 'Redis 8.6.3', 'Valkey 8.1.1']],
-  // Of what comes after it nothing is known yet.
+  // Nothing is known yet about the formats of later versions.
   [
     'Redis server v=8.10.0 sha=0',
     ['Redis 7.0.15', 'Redis 7.2.4', 'Redis 8.0.2', 'Redis 8.6.3', 'Redis 8.8.0', 'Valkey 8.1.1'],
@@ -48,7 +48,7 @@ describe.each([
   ['Valkey server v=8.1.1 sha=0', ['Redis 7.0.15', 'Redis 7.2.4', 'Valkey 8.1.1']],
   ['Valkey server v=9.1.2 sha=0', ['Redis 7.0.15', 'Redis 7.2.4', 'Valkey 8.1.1', 'Valkey 9.1.2']],
 ])('%s', (line, reads) => {
-  it.each(Object.entries(OF))('reads what %s wrote, or says why not', (writer, bytes) => {
+  it.each(Object.entries(OF))('can read a file from %s, or the reason is reported', (writer, bytes) => {
     const version = parseEngineVersion(line);
     const header = readRdbHeader(bytes);
     const why = version && header && whyUnreadable('base.rdb', header, version);
@@ -58,6 +58,6 @@ describe.each([
   });
 });
 
-it('assumes that an engine of which nothing is known reads all', () => {
+it('returns no version for an unknown engine', () => {
   expect(parseEngineVersion('KeyDB server v=6.3.4')).toBeUndefined();
 });

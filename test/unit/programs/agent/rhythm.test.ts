@@ -1,24 +1,24 @@
 import { describe, expect, it } from 'vitest';
 import { isDue, Rhythm } from '../../../../src/programs/agent/drive/rhythm.js';
 
-describe('what is due', () => {
+describe('a periodic task', () => {
   it.each([
-    ['once a second, done up to 250 ms early', 1000, 750, 749],
-    ['less often, no earlier', 10_000, 9750, 9749],
-    ['more often, a quarter of its time', 100, 75, 74],
+    ['with a period of 1 s is due up to 250 ms early', 1000, 750, 749],
+    ['with a longer period is also due at most 250 ms early', 10_000, 9750, 9749],
+    ['with a shorter period is due up to a quarter of the period early', 100, 75, 74],
   ])('%s', (_, period, first, before) => {
     expect(isDue(period, period, first)).toBe(true);
     expect(isDue(period, period, before)).toBe(false);
   });
 
-  it('is not early where it is wanted at once', () => {
+  it('with period 0 is never due early', () => {
     expect(isDue(3, 0, 2)).toBe(false);
     expect(isDue(3, 0, 3)).toBe(true);
   });
 });
 
-describe('rhythms', () => {
-  it('need no wake-up of their own beside the questions to a master', () => {
+describe('periodic timers', () => {
+  it('share the wake-ups of the polls of a master', () => {
     const starts = [130, 460, 610, 910];
     const slow = starts.map((start) => ({ start, rhythm: new Rhythm(1000), done: 0 }));
     const questions = new Rhythm(250);
@@ -35,7 +35,7 @@ describe('rhythms', () => {
     for (const { done } of slow) expect(done).toBeGreaterThanOrEqual(19);
   });
 
-  it('can be hurried', () => {
+  it('can be made due immediately', () => {
     const rhythm = new Rhythm(1000);
     expect(rhythm.isUp(0)).toBe(true);
     expect(rhythm.isUp(500)).toBe(false);

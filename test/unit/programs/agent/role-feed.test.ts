@@ -14,12 +14,12 @@ it.each<[Role, NotReady | undefined, NotReady | undefined]>([
   ['none', CERTAINLY, CERTAINLY],
   ['none', CERTAINLY, PERHAPS],
   ['unsure', PERHAPS, PERHAPS],
-])('a server is %s by what speaks against a master, and against a replica', (role, master, replica) => {
+])('the role %s is derived from the master and replica readiness checks', (role, master, replica) => {
   expect(roleOf((of) => (of === 'master' ? master : replica))).toBe(role);
 });
 
-describe('whoever listens to an agent', () => {
-  it('is told what the server is at once, and when that changes, and nothing else', async () => {
+describe('a client of the role feed', () => {
+  it('receives the role on connecting and on each change, and nothing else', async () => {
     const { feed, say, listener } = await serving('replica');
     const early = await listener();
     await vi.waitFor(() => expect(early.heard()).toBe('replica\n'));

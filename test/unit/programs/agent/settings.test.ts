@@ -4,7 +4,7 @@ import { readSettings } from '../../../../src/programs/agent/config/agent-settin
 import { planOf } from '../../../../src/programs/agent/observe/plan.js';
 import { environment } from '../../../support/agent/environment.js';
 
-/** Each value is another than that of `environment()`. */
+/** A policy whose durations all differ, so that swapped variables are detected. */
 const POLICY: Policy = {
   downAfter: 1500,
   failoverTimeout: 20_000,
@@ -20,12 +20,12 @@ const POLICY: Policy = {
 };
 
 describe('the environment', () => {
-  it('carries what the agents decide by', () => {
+  it('carries the complete policy', () => {
     const variables = Object.entries(policyVariables(POLICY)).map(([name, value]) => [name, `${value}`]);
     expect(pickPolicy(readSettings(environment(Object.fromEntries(variables))))).toEqual(POLICY);
   });
 
-  it('is read with all times in ms', () => {
+  it('is read with all durations in milliseconds', () => {
     expect(readSettings(environment())).toMatchObject({
       ordinal: 1,
       hasServer: true,
@@ -88,11 +88,11 @@ describe('the environment', () => {
     ['SENTINEL_DEBUG', 'TILT-PERIOD', 'SENTINEL_DEBUG must be names and numbers'],
     ['RUN_DIR', 'run', "RUN_DIR must be an absolute path, got 'run'"],
     ['MASTER_NAME', 'my master', 'MASTER_NAME must be letters, digits, dots, dashes and underscores'],
-  ])('with %s=%s says what is allowed', (name, value, message) => {
+  ])('with %s=%s is rejected with the allowed values', (name, value, message) => {
     expect(() => readSettings(environment({ [name]: value }))).toThrow(message);
   });
 
-  it('is told all of its faults at once', () => {
+  it('has all of its errors reported at once', () => {
     const faulty = environment({ QUORUM: 'x', GRACE: undefined });
     expect(() => readSettings(faulty)).toThrow(/^environment: GRACE must .* not set; QUORUM must .*'x'$/);
   });
@@ -101,15 +101,15 @@ describe('the environment', () => {
 describe('the plan', () => {
   const addresses = { servers: ['10.0.0.1', '10.0.0.2', '10.0.0.3'], sentinels: ['10.1.0.1', '10.1.0.2', '10.1.0.3'] };
 
-  it('of a pod with both asks its own Sentinel first', () => {
+  it('of a pod with a server and a Sentinel uses the local Sentinel as the nearest', () => {
     const { me, nearest, sentinelIds, electorId } = planOf(readSettings(environment()), addresses);
     expect({ me, nearest }).toEqual({ me: '10.0.0.2', nearest: '10.1.0.2' });
-    // sha1 of shop/cache/0: a Sentinel that had another id after an update would be one voter more.
+    // This is the SHA-1 of shop/cache/0. A Sentinel whose ID changed in an update would count as an additional voter.
     expect(sentinelIds[0]).toBe('0f022ec5b845279205629e4d2eb3f2c885fa5e65');
     expect(sentinelIds).not.toContain(electorId);
   });
 
-  it('of a server alone asks the Sentinel of its ordinal', () => {
+  it('of a server-only pod chooses the nearest Sentinel by ordinal', () => {
     const settings = readSettings(
       environment({ PARTS: 'server', POD_NAME: 'cache-4', SERVERS: '1.1.1.1 1.1.1.2 1.1.1.3 1.1.1.4 1.1.1.5' }),
     );
@@ -121,7 +121,7 @@ describe('the plan', () => {
     });
   });
 
-  it('of a Sentinel alone is about that Sentinel', () => {
+  it('of a Sentinel-only pod uses the address of that Sentinel', () => {
     const settings = readSettings(environment({ PARTS: 'sentinel' }));
     expect(planOf(settings, addresses)).toMatchObject({ me: '10.1.0.2', nearest: '10.1.0.2', hasServer: false });
   });

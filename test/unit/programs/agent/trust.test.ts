@@ -16,7 +16,7 @@ const OWN = 'cache-0.shop.svc.cluster.local';
 const OTHER = 'cache-1.shop.svc.cluster.local';
 
 it.skipIf(!hasOpenssl())(
-  'a certificate of an authority that was exchanged is accepted of the server in the own pod, which must load the next one, and of no other',
+  'a certificate from a replaced CA is accepted only from the local server, which still has to load the new one',
   async () => {
     const names = [`DNS:${OWN}`, `DNS:${OTHER}`];
     const before = new Authority('before').issue({ names });

@@ -13,7 +13,10 @@ import { nameOf, type Part, partNamed } from '../../../../src/programs/backup/ar
 const NOON = Date.parse('2026-12-22T12:00:00Z') / 1000;
 const [A, B] = ['a'.repeat(40), 'b'.repeat(40)];
 
-/** `0-10 100-200 a`: seconds after noon, offsets, the replication ID; `!` where what came before is missing. */
+/**
+ * Parses segments from the form `BEGIN-END FROM-TO ID`: seconds after noon, offsets, and one character of the
+ * replication ID. A trailing `!` marks the first segment of a stream.
+ */
 function parts(...texts: string[]): Part[] {
   return texts.map((text) => {
     const [, begin, end, from, to, history = '', first] = /^(\d+)-(\d+) (\d+)-(\d+) (\w)(!?)$/.exec(text) ?? [];
@@ -30,22 +33,22 @@ function parts(...texts: string[]): Part[] {
 
 const base = (replicationId: string, offset: number): Base => ({ replicationId, offset });
 
-describe('from when to when any second can be restored', () => {
+describe('the point-in-time recovery window', () => {
   test.each<{ name: string; parts: Part[]; bases: Base[]; spans: [string, string][] }>([
     {
-      name: 'from the end of the part in which a dump was taken',
+      name: 'starts at the end of the segment in which a dump was taken',
       parts: parts('0-5 100-200 a!', '5-10 200-300 a', '10-15 300-400 a'),
       bases: [base(A, 250)],
       spans: [['12:00:10', '12:00:14']],
     },
     {
-      name: 'beyond a failover, after which the same offsets have another ID',
+      name: 'continues across a failover that changes the replication ID',
       parts: parts('0-5 100-200 a!', '5-10 200-300 b', '10-15 300-400 b'),
       bases: [base(A, 100)],
       spans: [['12:00:05', '12:00:14']],
     },
     {
-      name: 'up to a gap, and again from the next dump on',
+      name: 'ends at a gap, and resumes with the next dump',
       parts: parts('0-5 100-200 a!', '5-10 200-300 a', '20-25 500-600 a!', '25-30 600-700 a', '30-35 700-800 a'),
       bases: [base(A, 600), base(A, 150)],
       spans: [
@@ -54,19 +57,19 @@ describe('from when to when any second can be restored', () => {
       ],
     },
     {
-      name: 'not beyond what begins by chance where another one ended',
+      name: 'does not continue into a new stream that happens to start at the same offset',
       parts: parts('0-5 100-200 a!', '5-10 200-300 a', '20-25 300-400 b!'),
       bases: [base(A, 150)],
       spans: [['12:00:05', '12:00:09']],
     },
     {
-      name: 'past what a pod still wrote that had been given up',
+      name: 'ignores segments that a replaced pod still wrote',
       parts: parts('0-5 100-200 a!', '5-9 200-290 a', '7-12 200-310 b', '9-14 290-350 a', '12-17 310-400 b'),
       bases: [base(A, 150)],
       spans: [['12:00:05', '12:00:16']],
     },
     {
-      name: 'never without a dump',
+      name: 'does not exist without a dump',
       parts: parts('0-5 100-200 a!', '5-10 200-300 a'),
       bases: [base(B, 150)],
       spans: [],
@@ -77,7 +80,7 @@ describe('from when to when any second can be restored', () => {
   });
 });
 
-test('a moment is restored from the newest dump before it, and the parts from there on', () => {
+test('a point in time is restored from the latest dump before it and the following segments', () => {
   const all = parts('0-5 100-200 a!', '5-10 200-300 a', '10-15 300-400 a', '15-20 400-500 a');
   const bases = [base(A, 350), base(A, 150)];
   expect(planFor(NOON + 12, all, bases)).toEqual({ base: bases[1], parts: all.slice(0, 3) });
@@ -85,14 +88,14 @@ test('a moment is restored from the newest dump before it, and the parts from th
   for (const second of [4, 20]) expect(planFor(NOON + second, all, bases)).toBeUndefined();
 });
 
-test('a part that is missing is named, and what comes after it waits for the next dump', () => {
+test('a missing segment is reported, and later segments need a newer dump', () => {
   const all = parts('0-5 100-200 a!', '10-15 300-400 a');
   expect(missingIn(all)).toEqual([`the segment before ${nameOf(all[1] as Part)} is missing`]);
   expect(windowStart(all[1] as Part, all, [base(A, 150)])).toBeUndefined();
   expect(windowStart(all[1] as Part, all, [base(A, 350)])).toBe(NOON + 15);
 });
 
-test('the name of a part says all of it, and no other name is taken for one', () => {
+test('a segment name encodes all fields, and other file names are not parsed as segments', () => {
   for (const part of parts('0-5 100-200 a!', '7-7 200-300 b')) expect(partNamed(nameOf(part))).toEqual(part);
   expect(nameOf(parts('3-8 1-2 a')[0] as Part)).toBe(`2026-12-22T12-00-03Z_5s_1-2_${A}.aof.gz`);
   for (const name of ['2026-12-22T12-00-03Z.rdb', `2026-12-22T12-00-03Z_5s_1-2_${A}.aof.gz.tmp`]) {
@@ -100,7 +103,7 @@ test('the name of a part says all of it, and no other name is taken for one', ()
   }
 });
 
-test('a fortnight of parts is no burden', () => {
+test('handles two weeks of segments', () => {
   const all = Array.from({ length: 14 * 17_280 }, (_, index): Part => {
     const [begin, from] = [NOON + 5 * index, 100 * index];
     return { begin, end: begin + 5, from, to: from + 100, replicationId: A as string, isFirst: index === 0 };

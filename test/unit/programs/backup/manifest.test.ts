@@ -25,7 +25,7 @@ function read(manifest: string) {
   return readIncarnation(new MemoryStore(files), { namespace: 'shop', id: 'aaaa' });
 }
 
-test('a valid manifest is a backup, without its unknown fields', async () => {
+test('a valid manifest is read without its unknown fields', async () => {
   expect((await read(JSON.stringify({ ...MANIFEST, tested: { time: 'forged' }, file: '../x' }))).backups).toEqual([
     MANIFEST,
   ]);

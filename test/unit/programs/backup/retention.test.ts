@@ -45,7 +45,11 @@ test.each<[string, Partial<Backup>[], number[]]>([
   ['the one before a collapse, even after the data has grown back', [{}, {}, { keys: 0 }, {}, {}], [2, 3, 5]],
   ['the one before a collapse in bytes only', [{}, { bytes: 100 }, { bytes: 100 }, { bytes: 100 }], [1, 2, 4]],
   ['the full one after a second flush', [{}, { keys: 10 }, { keys: 10 }, { keys: 0 }, { keys: 0 }], [1, 2, 3, 4, 5]],
-  ['only the last collapse of data that comes and goes', [{}, { keys: 0 }, {}, { keys: 0 }, {}, {}], [3, 4, 6]],
+  [
+    'only the last collapse of data that repeatedly shrinks and grows',
+    [{}, { keys: 0 }, {}, { keys: 0 }, {}, {}],
+    [3, 4, 6],
+  ],
 ])('keep: 1 also keeps %s', (_, history, expected) => {
   expect(days(kept({ last: 1 }, daily(...history)))).toEqual(expected);
 });

@@ -42,7 +42,7 @@ test('a standby that loses its volumes during a network outage no longer reports
   expect(bridge.status.lagSeconds).toBeUndefined();
 });
 
-test('a follow that another command replaces during the dump does not give up the data', async () => {
+test('a follow that another command replaces during the dump does not discard the data', async () => {
   const peer = siteStatus('west', { role: 'active', term: 2 });
   const { bridge, save } = startBridge({ site: siteStatus('east', { role: 'fenced', term: 2 }), peer });
   const dump = deferred<string>();

@@ -9,7 +9,7 @@ import { afterAll, beforeAll, expect, test } from 'vitest';
 import { Auth } from '../../../../src/index.js';
 import { type PlainObject, synth } from '../../constructs/synth.js';
 
-/** What the Kubernetes API double was asked. */
+/** A request that the fake API server received. */
 interface Call {
   readonly url?: string;
   readonly method?: string;
@@ -21,7 +21,7 @@ let folder: string;
 const calls: Call[] = [];
 let answer = { status: 201, body: '{}' };
 
-/** A Kubernetes API that answers as told. */
+/** A fake Kubernetes API server that responds with `answer`. */
 const api = createServer((request, response) => {
   let text = '';
   request.on('data', (chunk) => {
@@ -59,7 +59,7 @@ afterAll(() => {
   rmSync(folder, { recursive: true });
 });
 
-test('creates the Secret with a random password of the asked length', async () => {
+test('creates the Secret with a random password of the requested length', async () => {
   answer = { status: 201, body: '{}' };
   const passwords = [];
   for (let run = 0; run < 2; run++) {
@@ -85,7 +85,7 @@ test('creates the Secret with a random password of the asked length', async () =
   expect(passwords[0]).not.toBe(passwords[1]);
 });
 
-test('is content with a Secret that exists, and asks for nothing more', async () => {
+test('succeeds without further requests if the Secret already exists', async () => {
   answer = { status: 409, body: '{"reason":"AlreadyExists"}' };
   const before = calls.length;
   expect(await runJob()).toMatchObject({ code: 0, output: expect.stringContaining('stays as it is') });
@@ -100,13 +100,13 @@ test("fails with the API's reason when it is refused, and never prints the passw
   expect(output).not.toContain(calls.at(-1)?.body.stringData.password);
 });
 
-test('fails when nobody answers', async () => {
+test('fails if the API server refuses the connection', async () => {
   const { code, output } = await runJob({ KUBERNETES_SERVICE_PORT: '1' });
   expect(code).toBe(1);
   expect(output).toMatch(/ECONNREFUSED/);
 });
 
-/** Runs the Job's program with the Job's own environment, as far as it comes from the manifest. */
+/** Runs the program with the environment of the synthesized Job, against the fake API server. */
 function runJob(overrides: Record<string, string> = {}): Promise<{ code: number | null; output: string }> {
   const job = synth({ auth: Auth.generated({ length: 32 }), namespace: 'caches' }).one('Job');
   const [container] = job.spec.template.spec.containers;

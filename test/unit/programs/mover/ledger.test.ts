@@ -4,7 +4,7 @@ import type { IncarnationStatus } from '../../../../src/contract/receiving.js';
 import type { KnownOwnership } from '../../../../src/programs/mover/decide/ownership.js';
 import { type Agents, Ledger } from '../../../../src/programs/mover/ledger.js';
 
-test('the promotion does not collide with an earlier order that the head is still executing', async () => {
+test('the promotion does not collide with an earlier command that the head is still executing', async () => {
   const status: IncarnationStatus = { version: 1, id: 'id', phase: 'receiving', nonce: '' };
   const busy = new Set<number>();
   const agents: Agents = {

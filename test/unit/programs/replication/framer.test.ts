@@ -24,7 +24,7 @@ describe('the command framer', () => {
     }
   });
 
-  it('passes a large command on in pieces', () => {
+  it('emits a large command in several frames', () => {
     const bytes = encodeCommands([['SET', 'key', Buffer.alloc(3 * MAX_FRAME_BYTES), 'NX'], ['PING']]);
     const frames = framesOf(bytes, 65_536);
     expect(frames[0]?.args.map(String)).toEqual(['SET', 'key']);
@@ -47,7 +47,7 @@ describe('the command framer', () => {
 });
 
 describe('silencePublish', () => {
-  it("changes a message's channel, and no length", () => {
+  it('changes the channel of a message without changing any length', () => {
     const frames = framesOf(
       encodeCommands([
         ['publish', '__sentinel__:hello', 'text'],

@@ -24,11 +24,11 @@ const FULL: Required<Address> = {
   story: 'killed',
 };
 
-describe('an address', () => {
+describe('the URL fragment of the simulator', () => {
   it.each([
-    ['all that there is', FULL],
+    ['all fields', FULL],
     ['the defaults', DEFAULT_ADDRESS],
-  ] as const)('holds %s', (_, address) => {
+  ] as const)('round-trips %s', (_, address) => {
     const { address: read, problems } = readAddress(`#${writeAddress(address)}`);
     expect(problems).toEqual([]);
     expect(read).toEqual(address);
@@ -42,7 +42,7 @@ describe('an address', () => {
     ['faults=master-killed', "'faults' must be FAULT@MS with commas between them, got 'master-killed'"],
     ['yaml=%', "'yaml' is not percent-encoded, got '%'"],
     ['faults=%@9000', "'faults' is not percent-encoded, got '%@9000'"],
-  ])('with %s is told what is wrong, and the rest of it counts', (hash, problem) => {
+  ])('with %s reports the error and keeps the other fields', (hash, problem) => {
     const { address, problems } = readAddress(`#zones=2&${hash}`);
     expect(address.zones).toBe(2);
     expect(problems).toHaveLength(1);

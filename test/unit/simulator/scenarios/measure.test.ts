@@ -21,7 +21,7 @@ it('gives the same result and the same events for the same seed', () => {
 });
 
 it.each(CATALOGUE.map(({ name }) => name))(
-  '%s loses no confirmed write in strict, and all becomes healthy',
+  '%s loses no confirmed write in strict, and the topology recovers',
   (fault) => {
     const { lostConfirmed, healthy, gap } = measure({ shape: strict, fault, load: CONFIRMED }, 1);
     expect({ lostConfirmed, healthy: Number.isFinite(healthy), writes: Number.isFinite(gap) }).toEqual({
@@ -32,51 +32,51 @@ it.each(CATALOGUE.map(({ name }) => name))(
   },
 );
 
-describe('a master that is cut off with a client', () => {
+describe('a master that is isolated together with a client', () => {
   const fault = 'node of the master isolated';
 
-  it('loses in default what it took until the last answer of its replicas was maxLag old', () => {
+  it('in default loses the writes that it accepts until maxLag expires', () => {
     for (const { lost } of seeds(byDefault, fault)) {
       expect(lost).toBeGreaterThan(50);
       expect(lost).toBeLessThan(300);
     }
   });
 
-  it('loses less in strict, where its agent pauses it', () => {
+  it('in strict loses fewer writes, because its agent pauses them', () => {
     const [inDefault, inStrict] = [byDefault, strict].map((of) => seeds(of, fault).map(({ lost }) => lost));
     expect(Math.max(...(inStrict as number[]))).toBeLessThan(Math.min(...(inDefault as number[])));
   });
 
-  it('loses in cache all that the client writes until it is back', () => {
+  it('in cache loses all writes until the partition heals', () => {
     for (const { lost } of seeds(cache, fault)) expect(lost).toBeGreaterThan(1000);
   });
 
-  it('loses nothing that was confirmed, in none of the profiles', () => {
+  it('loses no confirmed write in any profile', () => {
     for (const of of [strict, byDefault, cache]) {
       for (const { lostConfirmed } of seeds(of, fault, CONFIRMED)) expect(lostConfirmed).toBe(0);
     }
   });
 });
 
-describe('a zone', () => {
-  it('may be lost where there are three', () => {
+describe('the loss of a zone', () => {
+  it('causes only a short outage with three zones', () => {
     for (const { gap } of seeds(byDefault, 'zone of the master lost')) expect(gap).toBeLessThan(6000);
   });
 
-  it('takes the majority with it where there are two', () => {
+  it('causes a long outage with two zones, because the majority is lost', () => {
     const two = shape('profile: default', { zones: 2 });
     for (const { gap } of seeds(two, 'zone of the master lost')) expect(gap).toBeGreaterThan(20_000);
   });
 });
 
 describe('the names of the faults', () => {
-  it('are those of the faults on the cluster, but for what only a simulator can do', () => {
+  it('match those of the cluster fault suite, except for simulator-only faults', () => {
     const known = new Set(ON_CLUSTER.map(({ name }) => name));
     const own = CATALOGUE.map(({ name }) => name).filter((name) => !known.has(name));
     expect(own.sort()).toEqual(['slow disk', 'zone of the master lost']);
   });
 
-  it('are found by what people call them too', () => {
+  it('can also be looked up by alias', () => {
     expect(findFault('Node lost')?.name).toBe('node of the master crashes');
     expect(findFault('master cut off with a client')?.name).toBe('node of the master isolated');
     expect(findFault('all stopped and started')?.name).toBe('all pods deleted at once');
@@ -84,7 +84,7 @@ describe('the names of the faults', () => {
   });
 });
 
-describe('why', () => {
+describe('the explanation of a result', () => {
   const told = (of: typeof strict, fault: string) => {
     const { result, notes } = runAgain({ shape: of, fault, load: UNCONFIRMED }, 1);
     return why(of, result, notes);
@@ -117,7 +117,7 @@ describe('why', () => {
       'all pods deleted at once',
       /^Nobody else was promoted; redis-\d came back as master [\d.]+ s after the fault\.$/,
     ],
-  ] as const)('is told of %#', (of, fault, sentence) => {
+  ] as const)('matches the expected sentence in case %#', (of, fault, sentence) => {
     expect(told(of, fault)).toMatch(sentence);
   });
 });

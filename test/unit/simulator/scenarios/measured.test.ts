@@ -15,25 +15,25 @@ const run = (fault: string, writeOutage: number) => ({
   healthyAfter: { healed: 1000 },
 });
 
-describe('what was measured on the cluster', () => {
-  it('is the record of the fault suite (npm run docs)', () => {
+describe('the cluster measurements', () => {
+  it('match the record of the fault suite (npm run docs)', () => {
     const report = readFileSync(new URL('../../../../bench/records/report.json', import.meta.url), 'utf8');
     expect(extract(JSON.parse(report))).toEqual(committed);
   });
 
-  it('is the median of all runs', () => {
+  it('are the median of all runs', () => {
     const runs = [run('agent hangs', 100), run('agent hangs', 300), run('agent hangs', 200)];
     expect(extract(runs)).toMatchObject({
       'agent hangs': { strict: { runs: 3, gap: 200, ofTopology: 180, maxGap: 300, healthy: 1000 } },
     });
   });
 
-  it('leaves out runs with TLS, which is not simulated', () => {
+  it('exclude runs with TLS, which is not simulated', () => {
     const runs = [run('agent hangs', 100), { ...run('agent hangs', 300), secured: true }];
     expect(extract(runs)).toMatchObject({ 'agent hangs': { strict: { runs: 1, gap: 100 } } });
   });
 
-  it('is told only beside a topology such as it was measured on', () => {
+  it('are shown only for a topology like the one that was measured', () => {
     expect(measuredOf(shape('profile: strict'), 'master killed')?.runs).toBeGreaterThan(0);
     expect(measuredOf(shape('profile: strict\nservers: 5'), 'master killed')).toBeUndefined();
     expect(measuredOf(shape('failover: { detectNodeLoss: true }'), 'master killed')).toBeUndefined();

@@ -21,7 +21,7 @@ function eventsOf(
   return lines;
 }
 
-it('comes to the same events however often one looks', () => {
+it('produces the same events for any step size', () => {
   const often = eventsOf(7);
   expect(often.length).toBeGreaterThan(40);
   expect(eventsOf(20_000)).toEqual(often);
@@ -39,7 +39,7 @@ it.each([
   ['power-off:0', /FAULT +takes the power of node 1/],
   ['zone-off:1', /FAULT +takes the power of node 2/],
   ['rolling-restart', /FAULT +deletes pod 2/],
-])('does %s', (act, told) => {
+])('injects the fault %s', (act, told) => {
   expect(eventsOf(20_000, [{ at: 9000, act }]).join('\n')).toMatch(told);
 });
 
@@ -47,6 +47,6 @@ it.each([
   ['explode:0', /^there is no fault 'explode:0'; there are master-killed, /],
   ['cut:0', "'cut' needs two numbers behind it, as in cut:0:1, got 'cut:0'"],
   ['kill-server:x', "'kill-server' needs a number behind it, as in kill-server:0, got 'kill-server:x'"],
-])('refuses %s', (act, message) => {
+])('rejects %s', (act, message) => {
   expect(() => readAct(act)).toThrow(message);
 });

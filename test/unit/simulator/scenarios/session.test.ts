@@ -12,7 +12,7 @@ import { shape, UNCONFIRMED } from './support.js';
 const KILLED = { ...DEFAULT_ADDRESS, acts: [{ at: 9000, act: 'kill-server:0' }], time: 12_000 };
 
 describe('a session', () => {
-  it('goes back to what was, and comes to the same events again', () => {
+  it('rewinds, and then produces the same events again', () => {
     const session = new Session(KILLED);
     const { lines } = session;
     session.seek(8000);
@@ -21,7 +21,7 @@ describe('a session', () => {
     expect(session.lines).toEqual(lines);
   });
 
-  it('comes to the same, whether something was done then or stands in the address', () => {
+  it('produces the same events for an interactive fault as for one in the URL', () => {
     const session = new Session({ ...DEFAULT_ADDRESS, time: 9000 });
     session.act('kill-server:0');
     session.seek(12_000);
@@ -29,7 +29,7 @@ describe('a session', () => {
     expect(session.lines).toEqual(new Session(KILLED).lines);
   });
 
-  it('steps to what happens next, and back', () => {
+  it('steps forward to the next event, and back', () => {
     const session = new Session({ ...KILLED, time: 8500 });
     const before = session.notes.length;
     session.stepForward(5000);
@@ -41,7 +41,7 @@ describe('a session', () => {
     expect(session.now).toBe(9000);
   });
 
-  it('shows a run of the command, event by event', () => {
+  it('reproduces a run of the CLI, event by event', () => {
     const strict = shape('name: strict\nprofile: strict');
     const { notes } = runAgain({ shape: strict, fault: 'node lost', load: UNCONFIRMED }, 4);
     const { address } = readAddress(addressOfRun({ profile: 'strict' }, 'node lost', 4));
@@ -49,7 +49,7 @@ describe('a session', () => {
     expect(new Session({ ...address, time: last }).notes).toEqual(notes);
   });
 
-  it('shows a schedule of npm run simulate, event by event', () => {
+  it('reproduces a schedule of npm run simulate, event by event', () => {
     const lines: string[] = [];
     const { virtualMs } = runSeed(42, { severity: 'many', listener: (at, note) => lines.push(line(at, note)) });
     expect(
@@ -57,7 +57,7 @@ describe('a session', () => {
     ).toEqual(lines);
   });
 
-  it('takes a topology as its file has it, and refuses it with the same words', () => {
+  it('accepts the YAML of a topology file, and reports the same validation errors', () => {
     expect(new Session({ ...DEFAULT_ADDRESS, yaml: 'servers: 5\nfailover: { downAfter: 1s }' }).description).toMatch(
       /5 servers.*downAfter 1 s/,
     );
@@ -67,26 +67,26 @@ describe('a session', () => {
   });
 });
 
-describe('what is seen', () => {
+describe('the view', () => {
   const partsAt = (time: number) => {
     const { play } = new Session({ ...KILLED, time });
     return viewOf(play).nodes.flatMap(({ pods }) => pods);
   };
 
-  it('is told in words: who is master, who follows, what each Sentinel names', () => {
+  it('describes the master, the replicas and the Sentinels in text', () => {
     const [first, second] = partsAt(8900);
     expect(first?.server?.text).toMatch(/^master, offset \d+, 2 replicas in step$/);
     expect(second?.server?.text).toMatch(/^replica, follows redis-0, offset \d+$/);
     expect(second?.sentinel?.text).toBe('names redis-0 in epoch 1');
   });
 
-  it('is another master after the failover', () => {
+  it('shows another master after the failover', () => {
     const [first, ...others] = partsAt(9300);
     expect(first?.server).toMatchObject({ role: 'none', health: 'broken' });
     expect(others.filter(({ server }) => server?.role === 'master')).toHaveLength(1);
   });
 
-  it('has a ledger that knows what is lost', () => {
+  it('has a ledger that counts the lost writes', () => {
     const { play } = new Session({
       ...(STORIES.find(({ name }) => name === 'default') as (typeof STORIES)[0]).address,
       time: 45_000,
@@ -105,7 +105,7 @@ describe('the stories', () => {
     return ledgerOf(new Session({ ...story.address, time: 45_000 }).play, 9000);
   };
 
-  it('are true: a partition loses less in strict than in default, and a hand-over nothing', () => {
+  it('are accurate: a partition loses fewer writes in strict than in default, and a switchover loses none', () => {
     const [strict, byDefault, handOver] = ['strict', 'default', 'hand-over'].map(
       (name) => lossOf(name).losses?.acknowledged,
     );
@@ -113,11 +113,11 @@ describe('the stories', () => {
     expect(handOver).toBe(0);
   });
 
-  it('are true: without the third zone nobody writes until it is back', () => {
+  it('are accurate: with two zones, writes stop until the lost zone is back', () => {
     expect(lossOf('zones').gap).toBeGreaterThan(20_000);
   });
 
-  it.each(STORIES)('$title is told from the first moment on', (story) => {
+  it.each(STORIES)('$title has a narration from its start', (story) => {
     expect(toldAt(story, story.address.time)).not.toBe('');
   });
 });

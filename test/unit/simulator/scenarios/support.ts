@@ -3,7 +3,7 @@ import type { Room } from '../../../../src/simulator/scenarios/places.js';
 import { type Shape, shapeOf } from '../../../../src/simulator/scenarios/shape.js';
 import { parseTopology } from '../../../../src/topology-file/load.js';
 
-/** Of a topology file with that text. */
+/** Returns the simulated settings for the YAML of a topology file. */
 export function shape(text: string, room: Room = {}): Shape {
   const { settings } = Topology.resolve(parseTopology('cache.yaml', text).props);
   if (!settings) throw new Error(`unhealthy: ${text}`);

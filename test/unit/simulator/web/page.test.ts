@@ -10,14 +10,14 @@ const KILLED = writeAddress({ ...DEFAULT_ADDRESS, acts: [{ at: 9000, act: 'maste
 
 describe.skipIf(!hasChromium)('the page, in Chromium', () => {
   const open = browserOfFile();
-  /** What the page's program exposes for this test alone is what it shows: the list of what happened. */
+  /** Returns the events that the page lists, newest first. */
   const eventsOf = (page: Page) => page.locator('.events li').allTextContents();
 
   it.each([
     ['a failover', KILLED],
     ['a partition', writeAddress({ ...(STORIES[1] as (typeof STORIES)[0]).address, time: 20_000 })],
     [
-      'a topology of its own',
+      'a custom topology',
       writeAddress({
         ...DEFAULT_ADDRESS,
         yaml: 'profile: cache\nservers: 5',
@@ -26,8 +26,8 @@ describe.skipIf(!hasChromium)('the page, in Chromium', () => {
         acts: [{ at: 9000, act: 'zone-lost' }],
       }),
     ],
-    ['a schedule of the test run', 'test=many&seed=42&t=30000'],
-  ])('comes to the same events as Node: %s', { tags: 'long' }, async (_, hash) => {
+    ['a schedule from the test suite', 'test=many&seed=42&t=30000'],
+  ])('produces the same events as Node.js: %s', { tags: 'long' }, async (_, hash) => {
     const { page, errors } = await open(hash);
     const session = new Session(readAddress(hash).address);
     const expected = session.notes
@@ -39,14 +39,14 @@ describe.skipIf(!hasChromium)('the page, in Chromium', () => {
     expect(errors).toEqual([]);
   });
 
-  it('asks nothing of the network', async () => {
+  it('makes no network requests', async () => {
     const { page, requests } = await open(KILLED);
     await page.getByRole('button', { name: 'Run (space)' }).click();
     await page.waitForTimeout(300);
     expect(requests).toEqual([]);
   });
 
-  it('is played by keyboard alone: a pod is chosen, its server killed, and another becomes master', {
+  it('works with the keyboard only: select a pod, kill its server and watch the failover', {
     tags: 'long',
   }, async () => {
     const { page } = await open();
@@ -65,14 +65,14 @@ describe.skipIf(!hasChromium)('the page, in Chromium', () => {
     expect(page.url()).toMatch(/faults=kill-server:0@8000/);
   });
 
-  it('goes back in time', { tags: 'long' }, async () => {
+  it('rewinds to the beginning', { tags: 'long' }, async () => {
     const { page } = await open(KILLED);
     await page.getByRole('button', { name: 'To the beginning' }).click();
     expect(await page.locator('.clock').textContent()).toBe('8.000 s');
     expect(await page.getByRole('status').textContent()).toBe('redis-0 is master; all is healthy');
   });
 
-  it('takes a topology that is pasted, and refuses it with the words of validate', async () => {
+  it('accepts a pasted topology, and shows the same errors as validate', async () => {
     const { page } = await open();
     const text = page.getByLabel('Your own topology');
     await text.fill('servers: 4\n');
@@ -86,14 +86,14 @@ describe.skipIf(!hasChromium)('the page, in Chromium', () => {
     expect(await page.getByRole('button', { name: /^pod \d runs$/ }).count()).toBe(5);
   });
 
-  it('says what of an address it does not understand', { tags: 'long' }, async () => {
+  it('reports invalid parameters in the URL', { tags: 'long' }, async () => {
     const { page } = await open('seed=x&profile=cache');
     expect(await page.getByRole('alert').textContent()).toBe(
       "'seed' must be a whole number from 0 to 999999999, got 'x'",
     );
   });
 
-  it('tells a story, and the ledger shows what default loses in a partition', { tags: 'long' }, async () => {
+  it('plays a story, and the ledger shows the writes that default loses in a partition', { tags: 'long' }, async () => {
     const { page } = await open(writeAddress({ ...(STORIES[1] as (typeof STORIES)[0]).address, time: 45_000 }));
     const value = (name: string) =>
       page
@@ -108,14 +108,14 @@ describe.skipIf(!hasChromium)('the page, in Chromium', () => {
   const LOOKS = [
     ['light', { colorScheme: 'light', viewport: { width: 1280, height: 900 } }],
     ['dark', { colorScheme: 'dark', viewport: { width: 1280, height: 900 } }],
-    ['of a telephone', { colorScheme: 'light', viewport: { width: 360, height: 740 } }],
+    ['phone', { colorScheme: 'light', viewport: { width: 360, height: 740 } }],
     [
-      'of a telephone, dark and without motion',
+      'phone, dark, reduced motion',
       { colorScheme: 'dark', viewport: { width: 360, height: 740 }, reducedMotion: 'reduce' },
     ],
   ] as const;
 
-  it.each(LOOKS)('has nothing that axe objects to, in the look %s', { tags: 'long' }, async (_, look) => {
+  it.each(LOOKS)('has no axe accessibility violations: %s', { tags: 'long' }, async (_, look) => {
     const { page } = await open(
       writeAddress({ ...DEFAULT_ADDRESS, acts: [{ at: 9000, act: 'partition' }], time: 14_000 }),
       look,
@@ -128,12 +128,12 @@ describe.skipIf(!hasChromium)('the page, in Chromium', () => {
     expect(violations).toEqual([]);
   });
 
-  it('fits into 360 pixels, but for what scrolls by itself', { tags: 'long' }, async () => {
+  it('fits a width of 360 pixels, except for elements with their own scrollbar', { tags: 'long' }, async () => {
     const { page } = await open(KILLED, { viewport: { width: 360, height: 740 } });
     expect(await page.evaluate(() => document.documentElement.scrollWidth)).toBeLessThanOrEqual(360);
   });
 
-  it('computes and draws a frame of 5 servers and 5 Sentinels in less than a thirtieth of a second', {
+  it('renders 5 servers and 5 Sentinels at 30 frames per second or more', {
     tags: 'long',
   }, async () => {
     const { page } = await open(

@@ -4,23 +4,26 @@ import { type Browser, chromium, type Page } from 'playwright-core';
 import { afterAll, beforeAll, onTestFinished } from 'vitest';
 import { CHROMIUM } from '../../../support/chromium.js';
 
-/** Without it the tests of the page are skipped, by name. */
+/** Whether Chromium is installed. The browser tests are skipped without it. */
 export const hasChromium = CHROMIUM !== undefined;
 
 const INDEX = join(import.meta.dirname, '../../../../build/web/index.html');
 
 interface Opened {
   readonly page: Page;
-  /** What the page asked for, beyond its own files; and what it complained of. */
+  /** The URLs that the page requested, other than its own files. */
   readonly requests: string[];
   readonly errors: string[];
 }
 
-/** One Chromium for a file of tests; each test gets a page of its own, which ends with it: one that plays takes a processor. */
+/**
+ * Launches one browser for the test file, and returns a function that opens the built page with a URL fragment. Each
+ * page is closed when its test ends, because a running simulation occupies a CPU.
+ */
 export function browserOfFile(): (hash?: string, options?: Parameters<Browser['newPage']>[0]) => Promise<Opened> {
   let browser: Browser | undefined;
   beforeAll(async () => {
-    // Without a sandbox, since tests also run as root in a container; the page is our own.
+    // The sandbox is off because tests also run as root in containers. Only the project's own page is loaded.
     if (hasChromium) browser = await chromium.launch({ executablePath: CHROMIUM, args: ['--no-sandbox'] });
   });
   afterAll(() => browser?.close());

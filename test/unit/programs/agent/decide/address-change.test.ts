@@ -64,7 +64,7 @@ describe('the repair', () => {
     ['restarts an outdated Sentinel', outdated, ['restart-sentinel']],
     ['first waits for the replicas', { ...outdated, ...unsettled }, []],
     ['first waits for a failover', { ...outdated, isChangingMaster: true }, []],
-    ['does not wait for ever', { ...outdated, master: undefined }, ['restart-sentinel'], LONG_AGO],
+    ['does not wait forever', { ...outdated, master: undefined }, ['restart-sentinel'], LONG_AGO],
     ['restarts a Sentinel that lists a former address', ghost, ['restart-sentinel']],
     ['does not restart it while it would learn that address again', { ...ghost, ...unsettled }, [], LONG_AGO],
     ['does not restart a Sentinel twice in a row', outdated, [], { restartedAt: 55_000 }],

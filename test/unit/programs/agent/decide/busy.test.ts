@@ -4,7 +4,7 @@ import type { BusyMemory } from '../../../../../src/programs/agent/decide/memory
 import { counter, Scene, type SceneProps } from './known.js';
 import { Play, playAgent } from './play.js';
 
-/** A master whose script runs from now on. */
+/** Creates a scenario in which the local server replies BUSY. */
 function busy(props: SceneProps = {}, seenAsMaster = true): Play<BusyMemory> {
   const scene = new Scene(props);
   scene.says(scene.plan.me, 'busy');
@@ -14,7 +14,7 @@ function busy(props: SceneProps = {}, seenAsMaster = true): Play<BusyMemory> {
   return new Play<BusyMemory>(scene, {}, (known, memory) => decideBusy(known, memory, seenAsMaster, next));
 }
 
-/** What is done, and when, in seconds. */
+/** Lists the issued commands, each with its time in seconds. */
 function done(scenario: Play<BusyMemory>): string[] {
   return scenario.given.map(({ at, order }) => {
     const detail = order.do === 'set-down-after' ? ` of ${order.of} ${order.ms}` : '';
@@ -34,11 +34,11 @@ describe('a master that runs a long script', () => {
       { strict: false },
       ['0 set-down-after of all 23000', '10 set-down-after of own 3000', '13 set-down-after of all 3000'],
     ],
-  ])('is given 10 s; then its Sentinel ends the script, and last it is replaced: %s', (_, props, expected) => {
+  ])('gets 10 s, then its Sentinel kills the script, and finally it is replaced: %s', (_, props, expected) => {
     expect(done(busy(props).run(19_000))).toEqual(expected);
   });
 
-  it('is ended after max-lag in strict where a Sentinel was not told to wait, and only there', () => {
+  it('is killed after max-lag, only in strict, if down-after could not be raised on a Sentinel', () => {
     for (const strict of [true, false]) {
       const scenario = busy({ strict });
       scenario.onOrder = ({ do: kind }) => kind === 'set-down-after';
@@ -47,7 +47,7 @@ describe('a master that runs a long script', () => {
     }
   });
 
-  it('has its Sentinels told again the next time', () => {
+  it('has down-after raised again for the next long script', () => {
     const scenario = busy().run(3000);
     scenario.scene.says('s0', { role: 'master' }).runsScript = false;
     scenario.run(3000);
@@ -57,13 +57,15 @@ describe('a master that runs a long script', () => {
     expect(done(scenario)).toEqual(['0 set-down-after of all 23000', '6 set-down-after of all 23000']);
   });
 
-  it('is no matter where it has not answered as master', () => {
+  it('is ignored if it has never replied as master', () => {
     expect(done(busy({}, false).run(20_000))).toEqual([]);
   });
 });
 
-describe('a Sentinel that was told to wait', () => {
-  /** @param heardMs how long ago the master answered its PING, so many ms later */
+describe('a Sentinel with a raised down-after', () => {
+  /**
+   * Returns the down-after changes of a replica's agent. `heardMs` gives the age of the master's last reply over time.
+   */
   const waiting = (heardMs: (later: number) => number) => {
     const scene = new Scene({ me: 's1' });
     const { now: began } = scene;
@@ -78,12 +80,12 @@ describe('a Sentinel that was told to wait', () => {
     return scenario.run(5000).orders('set-down-after');
   };
 
-  it('is told once that it need not any more, when it hears a master again, whoever told it to wait', () => {
+  it('is reset once when the master replies again, regardless of which agent raised it', () => {
     const own = waiting((later) => later % 500).filter((order) => order.do === 'set-down-after' && order.of === 'own');
     expect(own).toEqual([{ do: 'set-down-after', ms: 3000, of: 'own' }]);
   });
 
-  it('waits while it does not, be it that it heard the master just before', () => {
+  it('is not reset while the master is silent, even if the last reply was recent', () => {
     expect(waiting((later) => 50 + later)).not.toContainEqual(expect.objectContaining({ of: 'own' }));
   });
 });
@@ -93,6 +95,6 @@ it.each([
   [{ strict: false, maxLag: 3000, downAfter: 3000 }, 2000],
   [{ strict: false, maxLag: 0, downAfter: 1000 }, 500],
   [{ strict: false, maxLag: 0, downAfter: 500 }, 250],
-])('says BUSY before anybody loses patience: %j after %i ms', (plan, expected) => {
+])('the BUSY reply starts before any timeout expires: %j after %i ms', (plan, expected) => {
   expect(busyReplyMs(plan)).toBe(expected);
 });

@@ -22,7 +22,10 @@ function play(scene: Scene, durable: Partial<Durable> = {}): Play<Standing> {
   });
 }
 
-/** All were stopped and started; s1 and s2 have started as replicas of s0, which then came to its end for good. */
+/**
+ * Creates a scene in which the master s0 is down, and the replicas s1 (local) and s2 have never synced since they
+ * started.
+ */
 function abandoned(props: SceneProps = {}): Scene {
   return new Scene({ me: 's1', ...props })
     .says('s0', 'refused')
@@ -32,7 +35,7 @@ function abandoned(props: SceneProps = {}): Scene {
     .advance(10);
 }
 
-/** The same, when both stand for election. */
+/** Creates a scenario in which s1 and s2 are both candidates. */
 function standing(
   mine: Position = POSITION,
   scenario: Position | undefined = POSITION,
@@ -42,8 +45,8 @@ function standing(
   return play(scene, { candidate: { position: mine } });
 }
 
-describe('a replica that was never let in', () => {
-  it('stands for election after the time that a waiting server has, too', () => {
+describe('a replica that has never synced', () => {
+  it('becomes a candidate after the same delay as a server that waits to start', () => {
     const scenario = play(abandoned());
     scenario.until(() => scenario.memory.durable.candidate !== undefined, 60_000);
     expect(scenario.at).toBeGreaterThanOrEqual(WAIT_MS);
@@ -53,28 +56,28 @@ describe('a replica that was never let in', () => {
   });
 
   it.each<[string, (scene: Scene) => void]>([
-    ['its master is there', (scene) => scene.says('s0', { role: 'master' })],
-    ['its master loads, for an hour', (scene) => scene.says('s0', { role: 'master', loading: true })],
+    ['its master is up', (scene) => scene.says('s0', { role: 'master' })],
+    ['its master is loading', (scene) => scene.says('s0', { role: 'master', loading: true })],
     ['its master is busy', (scene) => scene.says('s0', 'busy')],
-    ['its master refuses the password', (scene) => scene.says('s0', 'denied')],
-    ['its master’s certificate is not accepted', (scene) => scene.says('s0', 'untrusted')],
-    ['another is master', (scene) => scene.says('s2', { role: 'master' })],
-    ['another may be promoted', (scene) => scene.says('s2', { priority: 100 })],
-    ['another does not say what it is', (scene) => scene.says('s2', 'denied')],
-    ['a copy is on its way', (scene) => scene.says('s1', { syncing: true })],
-    ['it is let in', (scene) => scene.says('s1', { linkUp: true })],
-    ['it is gone', (scene) => scene.says('s1', 'refused')],
-  ])('waits for ever as long as %s', (_, change) => {
+    ['its master rejects the password', (scene) => scene.says('s0', 'denied')],
+    ['the certificate of its master is not trusted', (scene) => scene.says('s0', 'untrusted')],
+    ['another server is master', (scene) => scene.says('s2', { role: 'master' })],
+    ['another replica is eligible for promotion', (scene) => scene.says('s2', { priority: 100 })],
+    ['the role of another server is unknown', (scene) => scene.says('s2', 'denied')],
+    ['a full sync is in progress', (scene) => scene.says('s1', { syncing: true })],
+    ['its replication link is up', (scene) => scene.says('s1', { linkUp: true })],
+    ['it is down', (scene) => scene.says('s1', 'refused')],
+  ])('does not become a candidate while %s', (_, change) => {
     const scene = abandoned();
     change(scene);
     expect(play(scene).run(120_000).orders()).toEqual([]);
   });
 
-  it('that was linked once does not: a Sentinel may promote it', () => {
+  it('does not become a candidate if it was linked before, because Sentinel can promote it', () => {
     expect(play(abandoned(), { linked: true }).run(120_000).orders()).toEqual([]);
   });
 
-  it('begins again with the time when its master was back', () => {
+  it('restarts the delay if its master returns briefly', () => {
     const scene = abandoned();
     const scenario = play(scene).run(29_000);
     scene.says('s0', { role: 'master' });
@@ -87,9 +90,9 @@ describe('a replica that was never let in', () => {
   });
 
   it.each<[string, (scene: Scene) => void]>([
-    ['on a person’s order at once', () => {}],
-    ['on a person’s order, though one does not say what it is', (scene) => scene.says('s2', 'denied')],
-  ])('stands for election %s', (_, change) => {
+    ['immediately on manual promotion', () => {}],
+    ['on manual promotion, even if the role of another server is unknown', (scene) => scene.says('s2', 'denied')],
+  ])('becomes a candidate %s', (_, change) => {
     const scene = abandoned();
     change(scene);
     scene.promoteOrdered = true;
@@ -99,26 +102,22 @@ describe('a replica that was never let in', () => {
     expect(scenario.said[0]).toBe('candidate master=s0 position=5/1000/50 reason=ordered-by-a-person');
   });
 
-  it('does not, on a person’s order, where its master lives and is busy', () => {
+  it('does not become a candidate on manual promotion if its master is alive but busy', () => {
     const scene = abandoned().says('s0', 'busy');
     scene.promoteOrdered = true;
     expect(play(scene).run(60_000).orders()).toEqual([]);
   });
 
   it.each<[string, SceneProps, Position]>([
-    ['has none that counts where its file is of before a full copy', {}, UNTOLD],
-    [
-      'says what such a file tells where not everything confirmed must be found',
-      { whenAbandoned: 'promote' },
-      POSITION,
-    ],
+    ['publishes an unknown position if its file predates a full sync', {}, UNTOLD],
+    ['publishes the position of an outdated file if whenAbandoned is promote', { whenAbandoned: 'promote' }, POSITION],
   ])('%s', (_, props, position) => {
     const scene = abandoned(props);
     scene.data = { ...scene.data, outdated: true };
     expect(play(scene).run(40_000).orders()).toEqual([{ do: 'show-position', position }]);
   });
 
-  it('has no position where its file is damaged, or is not there', () => {
+  it('publishes position zero if its file is damaged or missing', () => {
     for (const data of [
       { ...abandoned().data, fault: 'cut short' },
       { there: false, firstStart: false, position: POSITION },
@@ -131,7 +130,7 @@ describe('a replica that was never let in', () => {
 });
 
 describe('a candidate', () => {
-  it('is elected after 10 s where it is the most up-to-date one, promotes itself, and all are told', () => {
+  it('that is the most up to date is elected after 10 s, promotes itself and announces the result', () => {
     const scenario = standing();
     scenario.until(() => scenario.orders('announce').length > 0, 60_000);
     expect(scenario.at).toBeGreaterThanOrEqual(STAND_FOR_MS);
@@ -147,10 +146,10 @@ describe('a candidate', () => {
   });
 
   it.each<[string, Position, Position]>([
-    ['in a newer epoch', { epoch: 4, offset: 9000, bytes: 900 }, { epoch: 5, offset: 10, bytes: 0 }],
-    ['at a later mark', { epoch: 5, offset: 1000, bytes: 900 }, { epoch: 5, offset: 1001, bytes: 0 }],
-    ['by some bytes', { epoch: 5, offset: 1000, bytes: 50 }, { epoch: 5, offset: 1000, bytes: 51 }],
-  ])('leaves it to one that is more up to date: %s', (_, mine, other) => {
+    ['a newer epoch', { epoch: 4, offset: 9000, bytes: 900 }, { epoch: 5, offset: 10, bytes: 0 }],
+    ['a later mark', { epoch: 5, offset: 1000, bytes: 900 }, { epoch: 5, offset: 1001, bytes: 0 }],
+    ['more bytes after the mark', { epoch: 5, offset: 1000, bytes: 50 }, { epoch: 5, offset: 1000, bytes: 51 }],
+  ])('yields to a more up-to-date candidate: %s', (_, mine, other) => {
     const scenario = standing(mine, other, { whenAbandoned: 'promote' }).run(60_000);
     expect(scenario.orders()).toEqual([]);
     expect(scenario.why).toBe('s2 is the most up-to-date one');
@@ -158,20 +157,24 @@ describe('a candidate', () => {
     expect(winner.orders('follow')[0]).toMatchObject({ server: 's1' });
   });
 
-  it('of several that came as far is the one of the lowest ordinal, for all who ask', () => {
+  it('wins a tie if it has the lowest ordinal, and all agents agree on that', () => {
     expect(standing(POSITION, POSITION, { me: 's1' }).run(60_000).orders('ask-votes')).toHaveLength(1);
     const other = abandoned({ me: 's2' }).shows('s1', POSITION).shows('s2', POSITION);
     expect(play(other, { candidate: { position: POSITION } }).run(60_000).why).toBe('s1 is the most up-to-date one');
   });
 
   it.each<[string, (scenario: Play<Standing>) => void, string]>([
-    ['fewer candidates than a majority', ({ scene }) => scene.shows('s2', undefined), '1 of 3 servers are up'],
-    ['the other is gone', ({ scene }) => scene.says('s2', 'refused'), '1 of 3 servers are up'],
-    ['the other does not answer', ({ scene }) => scene.says('s2', 'silent'), '1 of 3 servers are up'],
-    ['no majority of the Sentinels', ({ scene }) => scene.sentinelsSay('silent', ['q0', 'q2']), '1 Sentinels answer'],
-    ['one is master', ({ scene }) => scene.says('s0', { role: 'master' }), 's0 is master'],
-    ['it loads', ({ scene }) => scene.says('s1', { loading: true }), 'reads its file'],
-  ])('waits where there is %s', (_, change, why) => {
+    ['the candidates are not a majority', ({ scene }) => scene.shows('s2', undefined), '1 of 3 servers are up'],
+    ['the other candidate is down', ({ scene }) => scene.says('s2', 'refused'), '1 of 3 servers are up'],
+    ['the other candidate does not reply', ({ scene }) => scene.says('s2', 'silent'), '1 of 3 servers are up'],
+    [
+      'no majority of Sentinels replies',
+      ({ scene }) => scene.sentinelsSay('silent', ['q0', 'q2']),
+      '1 Sentinels answer',
+    ],
+    ['a master exists', ({ scene }) => scene.says('s0', { role: 'master' }), 's0 is master'],
+    ['it is still loading', ({ scene }) => scene.says('s1', { loading: true }), 'reads its file'],
+  ])('waits if %s', (_, change, why) => {
     const scenario = standing();
     change(scenario);
     scenario.run(60_000);
@@ -180,11 +183,11 @@ describe('a candidate', () => {
   });
 
   it.each<[string, Position, Position, number, boolean]>([
-    ['all know exactly, in the newest reign', POSITION, POSITION, EPOCH, true],
-    ['one does not know its position', POSITION, NOTHING, EPOCH, false],
-    ['the Sentinels know of a newer reign', POSITION, POSITION, EPOCH + 1, false],
-    ['one is of an older reign, and knows it', POSITION, { ...POSITION, epoch: 4 }, EPOCH, true],
-  ])('in strict goes on only where it is certain: %s', (_, mine, other, epoch, promotes) => {
+    ['all positions are known and in the latest epoch', POSITION, POSITION, EPOCH, true],
+    ['one position is unknown', POSITION, NOTHING, EPOCH, false],
+    ['the Sentinels report a newer epoch', POSITION, POSITION, EPOCH + 1, false],
+    ['one position is known and in an older epoch', POSITION, { ...POSITION, epoch: 4 }, EPOCH, true],
+  ])('in strict is promoted only if it certainly has the latest data: %s', (_, mine, other, epoch, promotes) => {
     const scenario = standing(mine, other);
     scenario.scene.sentinelsSay({ epoch });
     scenario.run(60_000);
@@ -195,7 +198,7 @@ describe('a candidate', () => {
     expect(lax.run(60_000).orders('announce')).toHaveLength(1);
   });
 
-  it('is promoted on a person’s order at once, alone and uncertain', () => {
+  it('is promoted immediately on manual promotion, even if it is alone and its position is unknown', () => {
     const scenario = standing(NOTHING, undefined);
     scenario.scene.promoteOrdered = true;
     scenario.until(() => scenario.orders('announce').length > 0, 30_000);
@@ -203,13 +206,13 @@ describe('a candidate', () => {
     expect(scenario.said[0]).toContain('candidate-chosen reason=ordered');
   });
 
-  it('is not promoted on a person’s order while another is master', () => {
+  it('is not promoted manually while another server is master', () => {
     const scenario = standing();
     scenario.scene.says('s0', { role: 'master' }).promoteOrdered = true;
     expect(scenario.run(30_000).orders()).toEqual([]);
   });
 
-  it('waits for the answer of one that the Sentinels name now: that it does not stand any more is no such answer', () => {
+  it('waits for INFO from the server that the Sentinels now report, even if that server has withdrawn its candidacy', () => {
     const further = { ...POSITION, bytes: POSITION.bytes + 1 };
     const standingNow = standing(POSITION, further, { whenAbandoned: 'promote' });
     standingNow.scene.shows('s0', NOTHING).says('s0', NEVER_LET_IN);
@@ -228,7 +231,7 @@ describe('a candidate', () => {
     expect(decideCandidacy(scene.advance(10).known(), scenario.memory, counter()).why).toBe('s2 is master');
   });
 
-  it('stands down when its master is back, and has let it in', () => {
+  it('withdraws when its master is back and the replication link is up', () => {
     const scenario = standing().run(5000);
     scenario.scene.says('s0', { role: 'master' }).says('s1', { linkUp: true });
     scenario.run(20_000);
@@ -236,13 +239,13 @@ describe('a candidate', () => {
     expect(scenario.memory.candidacy).toEqual({});
   });
 
-  it('does not count on a candidate that has just ended', () => {
+  it('does not count a candidate that has just exited', () => {
     const scenario = standing().run(STAND_FOR_MS - 1000);
     scenario.scene.says('s2', 'refused');
     expect(scenario.run(2000).orders()).toEqual([]);
   });
 
-  it('tries again where the election came to nothing', () => {
+  it('retries after a failed election', () => {
     const scenario = standing();
     scenario.votes = () => undefined;
     scenario.run(20_000);
@@ -250,7 +253,7 @@ describe('a candidate', () => {
     expect(scenario.said.filter((line) => line.startsWith('switch-lost'))).toHaveLength(1);
   });
 
-  it('asks for little while it waits for a person for days', () => {
+  it('sends few requests while it waits for an operator', () => {
     const scenario = standing(POSITION, NOTHING).run(5000);
     for (const kind in scenario.scene.asked) scenario.scene.asked[kind] = 0;
     scenario.run(60_000);
@@ -259,8 +262,8 @@ describe('a candidate', () => {
   });
 });
 
-describe('the whole agent', () => {
-  it('goes on without a master that came to its end for good just after a full outage', () => {
+describe('candidacy in the complete agent', () => {
+  it('promotes a replica if the master fails permanently just after a full outage', () => {
     const scene = abandoned();
     const scenario = playAgent(scene).run(5000);
     scene.shows('s2', POSITION);
@@ -270,7 +273,7 @@ describe('the whole agent', () => {
     expect(scenario.memory.durable).toMatchObject({ seenAsMaster: true, candidate: undefined });
   });
 
-  it('of a server that was started as a candidate stands at once, and does not wait once more', () => {
+  it('does not wait a second time if the server was started as a candidate', () => {
     const scene = abandoned();
     scene.serverIs('waiting').forget();
     scene.shows('s2', POSITION);
@@ -284,7 +287,7 @@ describe('the whole agent', () => {
     expect(scenario.at).toBeLessThan(WAIT_MS + STAND_FOR_MS + 5000);
   });
 
-  it('of an old master that was demoted, and whose new master is gone before it let it in, stands too', () => {
+  it('makes a demoted master a candidate if the new master fails before the first sync', () => {
     const scene = new Scene({ me: 's1' }).says('s1', { role: 'master' }).sentinelsSay({ master: 's1' }).askAll();
     const scenario = playAgent(scene, { linked: true }).run(2000);
     scene.says('s2', NEVER_LET_IN).says('s0', 'refused').sentinelsSay({ master: 's0', epoch: 6 });
@@ -293,7 +296,7 @@ describe('the whole agent', () => {
     expect(scenario.orders('show-position')).toHaveLength(1);
   });
 
-  it('says what it waits for while it waits for a person, once in 30 s', () => {
+  it('logs every 30 s why it is waiting for an operator', () => {
     const scene = abandoned().shows('s1', POSITION).shows('s2', NOTHING);
     const scenario = playAgent(scene, { candidate: { position: POSITION } }).run(95_000);
     const lines = scenario.said.filter((line) => line.includes('bring the last master back'));

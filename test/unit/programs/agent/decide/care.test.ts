@@ -20,7 +20,7 @@ function replicaOf(what: Partial<ServerInfo> = {}, props: SceneProps = {}) {
   return new Scene({ me: 's1', ...props }).says('s1', what).askAll();
 }
 
-/** Others bring news all the time, so it decides often. */
+/** Makes the agent decide at every step of the scene. */
 function withNews(scene: Scene): Scene {
   scene.goesOn = () => scene.driver.changed();
   return scene;
@@ -37,35 +37,39 @@ const COPIES: Partial<ServerInfo> = { linkUp: false, syncing: true, loading: tru
 
 describe('a replica', () => {
   it.each<[string, Partial<ServerInfo>, number[]]>([
-    ['in step, with priority 0, may be promoted', { priority: 0 }, [100]],
-    ['in step, with its priority, keeps it', {}, []],
-    ['that has its first copy on the way keeps 0', { priority: 0, syncing: true }, []],
-    ['that loads a copy keeps 0', { priority: 0, loading: true }, []],
-    ['that was never let in keeps 0', NEVER_LET_IN, []],
-    ['whose master is away keeps its priority', ORPHAN, []],
+    ['gets its priority once it is in sync', { priority: 0 }, [100]],
+    ['keeps its priority while it is in sync', {}, []],
+    ['keeps priority 0 during its first full sync', { priority: 0, syncing: true }, []],
+    ['keeps priority 0 while it loads a full sync', { priority: 0, loading: true }, []],
+    ['keeps priority 0 if it has never synced', NEVER_LET_IN, []],
+    ['keeps its priority while its master is down', ORPHAN, []],
   ])('%s', (_, what, priorities) => {
     const scenario = play(replicaOf(what)).run(5000);
     expect(scenario.orders('set-priority')).toEqual(priorities.map((value) => ({ do: 'set-priority', value })));
   });
 
-  it('is given its priority again after a second when nothing came of it, and not with each look', () => {
+  it('has a failed priority change retried after a second, not on every decision', () => {
     const scenario = play(withNews(replicaOf({ priority: 0 })));
     scenario.onOrder = () => true;
     scenario.run(3500);
-    // A driver that is awake asks a quarter of a second early: at 0, 0.75, 1.5, 2.25 and 3 s.
+    // A driver that is awake polls 0.25 s early: at 0, 0.75, 1.5, 2.25 and 3 s.
     expect(scenario.orders('set-priority')).toHaveLength(5);
     expect(scenario.said.length).toBe(scenario.orders('set-priority').length);
   });
 
   it.each([
-    ['in step once a second', {}, 1000],
-    ['not in step every 0.2 s, since its master has one heir less', { linkUp: false, heardMs: Infinity }, 200],
-    ['that copies every 0.2 s', { syncing: true, linkUp: false }, 200],
-  ])('is looked at: %s', (_, what, own) => {
+    ['every second if it is in sync', {}, 1000],
+    [
+      'every 0.2 s if it is not in sync, because its master has one failover target less',
+      { linkUp: false, heardMs: Infinity },
+      200,
+    ],
+    ['every 0.2 s during a full sync', { syncing: true, linkUp: false }, 200],
+  ])('is polled %s', (_, what, own) => {
     expect(play(replicaOf(what)).run(10).needs).toEqual({ own, nearest: 1000 });
   });
 
-  it('is looked at at once when its Sentinel names it, and not again and again while it is none', () => {
+  it('is polled immediately, but not repeatedly, when its Sentinel reports it as master', () => {
     const scene = replicaOf();
     const scenario = play(scene);
     scene.sentinelsSay({ master: 's1', epoch: EPOCH + 1 }).ask('view', scenario.scene.plan.nearest);
@@ -75,7 +79,7 @@ describe('a replica', () => {
     expect((scene.asked.info ?? 0) - looks).toBeLessThanOrEqual(2);
   });
 
-  it('holds a full copy once it is in step, and not before', () => {
+  it('has its data marked complete only once it is in sync', () => {
     const scene = replicaOf(NEVER_LET_IN);
     const scenario = play(scene).run(2000);
     expect(scenario.orders()).toEqual([]);
@@ -85,7 +89,7 @@ describe('a replica', () => {
     expect(scenario.memory.durable.linked).toBe(true);
   });
 
-  it('has a file of before while it copies everything, and until that is written', () => {
+  it('has its file marked outdated from the start of a full sync until the AOF rewrite ends', () => {
     const scene = replicaOf(COPIES);
     const scenario = play(scene).run(2000);
     expect(scenario.orders()).toEqual([OUTDATED]);
@@ -100,10 +104,10 @@ describe('a replica', () => {
   });
 
   it.each<[string, Partial<Durable>, Partial<ServerInfo>]>([
-    ['and has just started', {}, NEVER_LET_IN],
-    ['and its link was down', { linked: true }, ORPHAN],
-    ['and was master before', { linked: true, seenAsMaster: true }, IN_STEP],
-  ])('that is being rewritten as it comes into step has a file of before: %s', (_, durable, before) => {
+    ['it has just started', {}, NEVER_LET_IN],
+    ['its link was down', { linked: true }, ORPHAN],
+    ['it was master before', { linked: true, seenAsMaster: true }, IN_STEP],
+  ])('has its file marked outdated if an AOF rewrite is running when it gets in sync: %s', (_, durable, before) => {
     const scene = replicaOf(before);
     const scenario = play(scene, durable);
     if (durable.seenAsMaster !== true) scenario.run(1000);
@@ -113,9 +117,9 @@ describe('a replica', () => {
   });
 
   it.each<[string, Partial<Durable>]>([
-    ['that its agent has watched', {}],
-    ['that its agent, restarted, has not', { linked: true }],
-  ])('in step that rewrites its file has one that holds everything: one %s', (_, durable) => {
+    ['the agent saw the rewrite start', {}],
+    ['the agent restarted during the rewrite', { linked: true }],
+  ])('keeps a complete file during an AOF rewrite that starts while it is in sync: %s', (_, durable) => {
     const scene = replicaOf(durable.linked ? { rewriting: true } : {});
     const scenario = play(scene, durable).run(2000);
     scene.says('s1', { rewriting: true });
@@ -125,12 +129,12 @@ describe('a replica', () => {
     expect(scenario.orders('set-fact')).toEqual(COMPLETE);
   });
 
-  it('of a topology without persistence has no file that could be of before', () => {
+  it('never has its file marked outdated without persistence', () => {
     const scene = replicaOf(COPIES, { persistent: false });
     expect(play(scene).run(2000).orders('set-fact')).toEqual([]);
   });
 
-  it('that stood for election stands no more when its master has let it in', () => {
+  it('withdraws its candidacy once its replication link is up', () => {
     const scene = replicaOf(NEVER_LET_IN);
     const scenario = play(scene, { candidate: { position: POSITION } }).run(2000);
     expect(scenario.memory.durable.candidate).toEqual({ position: POSITION });
@@ -140,12 +144,12 @@ describe('a replica', () => {
     expect(scenario.memory.durable.candidate).toBeUndefined();
   });
 
-  it('that was master is no master any more', () => {
+  it('that was master before is no longer recorded as master', () => {
     const scenario = play(replicaOf(ORPHAN), { seenAsMaster: true }).run(10);
     expect(scenario.memory.durable).toMatchObject({ seenAsMaster: false, linked: false });
   });
 
-  it('in step needs no promotion by a person', () => {
+  it('drops a manual promotion request only if it is in sync', () => {
     const scene = replicaOf();
     scene.promoteOrdered = true;
     expect(play(scene).run(10).orders('forget-promote')).toHaveLength(1);
@@ -155,14 +159,14 @@ describe('a replica', () => {
 });
 
 describe('a master', () => {
-  it('carries priority 0, and has no facts left of before', () => {
+  it('gets priority 0, and its incomplete, outdated and first-start flags are cleared', () => {
     const scenario = play(new Scene()).run(5000);
     expect(scenario.orders().slice(0, 4)).toEqual([...FACTS, { do: 'set-priority', value: 0 }]);
     expect(scenario.orders('set-priority')).toHaveLength(1);
     expect(scenario.memory.durable.seenAsMaster).toBe(true);
   });
 
-  it('that was promoted with a file of before has one until that is written', () => {
+  it('that was promoted with an outdated file keeps that flag until the AOF rewrite ends', () => {
     const scene = replicaOf(COPIES);
     const scenario = play(scene).run(1000);
     scene.says('s1', { role: 'master', priority: -1, rewriting: true, loading: false, syncing: false });
@@ -173,7 +177,7 @@ describe('a master', () => {
     expect(scenario.orders('set-fact')).toEqual([OUTDATED, FACTS.at(-1), ...COMPLETE]);
   });
 
-  it('forgets that it was linked, stood for election, or was to be promoted by a person', () => {
+  it('clears its linked flag, its candidacy and any manual promotion request', () => {
     const scene = new Scene();
     scene.promoteOrdered = true;
     const scenario = play(scene, { linked: true, candidate: { position: POSITION } }).run(10);
@@ -182,7 +186,7 @@ describe('a master', () => {
     expect(scenario.orders('forget-promote')).toHaveLength(1);
   });
 
-  it('asks the Sentinels often until none of them knows the reign before it', () => {
+  it('polls the Sentinels quickly until none reports the previous master', () => {
     const scene = new Scene();
     const [nearest = '', ...others] = scene.plan.sentinels;
     scene
@@ -194,7 +198,7 @@ describe('a master', () => {
     expect(play(scene).run(10).needs.sentinels).toBe(1000);
   });
 
-  it('that was a replica is no first start, and its file holds everything as before', () => {
+  it('that was an in-sync replica clears the first-start flag and keeps a complete file', () => {
     const scene = replicaOf();
     const scenario = play(scene).run(1500);
     scene.says('s1', { role: 'master' });
@@ -204,7 +208,7 @@ describe('a master', () => {
   });
 });
 
-describe('the mark', () => {
+describe('the position mark', () => {
   const SLACK = 1;
 
   it('is written once a second while there are writes', () => {
@@ -220,8 +224,8 @@ describe('the mark', () => {
     expect(scenario.orders('mark').at(-1)).toMatchObject({ epoch: 5, offset: 5000 * 19 });
   });
 
-  // The driver asks up to a quarter of a second before it is due, with whatever else it asks then.
-  it('is written with each look while there are writes, though the looks come early', () => {
+  // The driver polls up to 0.25 s early, to batch its requests.
+  it('is written on every poll while there are writes, even if the polls come early', () => {
     const scene = withNews(new Scene());
     const scenario = play(scene);
     for (let look = 0; look < 20; look++) {
@@ -231,8 +235,9 @@ describe('the mark', () => {
     expect(scenario.orders('mark').length).toBeGreaterThanOrEqual(20 - SLACK);
   });
 
-  // Writes are no news, so an answer is decided on only at the next look. The one asked along with a mark is too old by then.
-  it('is written with every second look where nothing else is going on', () => {
+  // New writes do not trigger a decision, so a reply is evaluated only at the next poll. By then, the reply that was
+  // requested together with a mark is too old.
+  it('is written on every second poll if nothing else triggers a decision', () => {
     const scene = new Scene();
     scene.goesOn = () => scene.says('s0', { changes: scene.now });
     const marks = play(scene)
@@ -241,7 +246,7 @@ describe('the mark', () => {
     expect(marks.map(({ at }) => Math.round(at / 1000))).toEqual([0, 2, 4, 6]);
   });
 
-  it('is not taken for a write, however often it decides', () => {
+  it('does not count as a write itself, however often the agent decides', () => {
     const scene = new Scene();
     const scenario = play(scene);
     for (let look = 0; look < 90; look++) {
@@ -251,14 +256,14 @@ describe('the mark', () => {
     expect(scenario.orders('mark')).toHaveLength(1);
   });
 
-  it('is written again when nothing came of it', () => {
+  it('is written again after a failed attempt', () => {
     const scenario = play(withNews(new Scene()));
     scenario.onOrder = (order) => order.do === 'mark';
     scenario.run(5500);
     expect(scenario.orders('mark').length).toBeGreaterThanOrEqual(5);
   });
 
-  it('begins a new reign at once', () => {
+  it('is written immediately in a new epoch', () => {
     const scene = new Scene();
     const scenario = play(scene).run(1500);
     scene.sentinelsSay({ epoch: 6 });
@@ -266,12 +271,12 @@ describe('the mark', () => {
     expect(scenario.orders('mark')).toMatchObject([{ epoch: 5 }, { epoch: 6 }]);
   });
 
-  it('counts the first reign, before any election, as 1', () => {
+  it('uses epoch 1 before the first election', () => {
     const scenario = play(new Scene().sentinelsSay({ epoch: 0 }).askAll()).run(100);
     expect(scenario.orders('mark')).toMatchObject([{ epoch: 1 }]);
   });
 
-  it('comes soon after a replica has copied everything, which copied no mark', () => {
+  it('is written soon after the full sync of a replica, whose new file contains no mark', () => {
     const scene = new Scene().says('s0', { replicas: [] }).askAll();
     const scenario = play(scene).run(3000);
     expect(scenario.orders('mark')).toHaveLength(1);
@@ -284,13 +289,13 @@ describe('the mark', () => {
   });
 
   it.each<[string, (scene: Scene) => void, SceneProps?, boolean?]>([
-    ['only one Sentinel names it', (scene) => scene.sentinelsSay('silent', ['q1', 'q2'])],
-    ['the newest epoch names another', (scene) => scene.sentinelsSay({ master: 's1', epoch: 6 }, ['q1'])],
-    ['the Sentinels name two', (scene) => scene.sentinelsSay({ master: 's1' }, ['q1'])],
-    ['it loads', (scene) => scene.says('s0', { loading: true })],
-    ['nothing is kept on disk', () => {}, { persistent: false }],
-    ['writes are paused, by a fence or a hand-over', () => {}, {}, false],
-  ])('is not written where %s', (_, change, props = {}, undisturbed = true) => {
+    ['only one Sentinel reports this server as master', (scene) => scene.sentinelsSay('silent', ['q1', 'q2'])],
+    ['the latest epoch has another master', (scene) => scene.sentinelsSay({ master: 's1', epoch: 6 }, ['q1'])],
+    ['the Sentinels report two masters', (scene) => scene.sentinelsSay({ master: 's1' }, ['q1'])],
+    ['the server is loading', (scene) => scene.says('s0', { loading: true })],
+    ['persistence is off', () => {}, { persistent: false }],
+    ['writes are paused by a fence or a switchover', () => {}, {}, false],
+  ])('is not written if %s', (_, change, props = {}, undisturbed = true) => {
     const scene = new Scene(props);
     change(scene);
     scene.forget();
@@ -298,12 +303,12 @@ describe('the mark', () => {
   });
 });
 
-describe('anything else', () => {
+describe('a server without a known role', () => {
   it.each<[string, (scene: Scene) => void]>([
-    ['a server that does not listen', (scene) => scene.says('s0', 'refused')],
-    ['one that waits to start', (scene) => scene.serverIs('waiting')],
-    ['one of which nothing is known yet', (scene) => scene.says('s0', 'silent')],
-  ])('is left alone, and looked at every 0.2 s: %s', (_, change) => {
+    ['it is not listening', (scene) => scene.says('s0', 'refused')],
+    ['it is waiting to start', (scene) => scene.serverIs('waiting')],
+    ['it has not replied yet', (scene) => scene.says('s0', 'silent')],
+  ])('gets no commands and is polled every 0.2 s: %s', (_, change) => {
     const scene = new Scene();
     change(scene);
     const scenario = play(scene.forget()).run(2000);
@@ -311,7 +316,7 @@ describe('anything else', () => {
     expect(scenario.needs).toEqual({ own: 200 });
   });
 
-  it('has its facts set again when it is back', () => {
+  it('has its priority set again when it is back', () => {
     const scene = new Scene();
     const scenario = play(scene).run(1500);
     scene.says('s0', 'refused');

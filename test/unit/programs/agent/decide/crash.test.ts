@@ -12,7 +12,7 @@ function play(scene: Scene, isHandedOver = false): Play<CrashMemory> {
   });
 }
 
-/** The server of s0 has ended; its replicas have read all that it sent. */
+/** Creates a scene in which the local master s0 refuses connections and its replicas have lost their link. */
 function crashed(props: SceneProps = {}, offsets: Readonly<Record<string, number>> = {}): Scene {
   const scene = new Scene(props);
   for (const address of scene.plan.servers) {
@@ -27,8 +27,8 @@ function promotions(scenario: { orders(kind: 'follow'): readonly object[] }): ob
 
 const PROMOTE_S1 = { do: 'follow', server: 's1' };
 
-describe('a server that has died, and is named master', () => {
-  it('has the replica that read most promoted, and all are told', () => {
+describe('a crashed server that Sentinel still reports as master', () => {
+  it('is replaced by the replica with the highest offset, and the result is announced', () => {
     const scenario = play(crashed({}, { s2: 1001 })).run(3000);
     expect(scenario.orders().map((order) => order.do)).toEqual(['ask-votes', 'follow', 'announce', 'follow', 'follow']);
     expect(scenario.orders('follow')).toMatchObject([
@@ -43,7 +43,7 @@ describe('a server that has died, and is named master', () => {
     expect(scenario.memory.lastMs).toBeLessThan(300);
   });
 
-  it('is noticed, and replaced, within 0.3 s', () => {
+  it('is detected and replaced within 0.3 s', () => {
     const scene = crashed();
     scene.latency = 5;
     const scenario = playAgent(scene, { seenAsMaster: true });
@@ -52,28 +52,28 @@ describe('a server that has died, and is named master', () => {
   });
 
   it.each<[string, (scene: Scene) => void]>([
-    ['it is there after all', (scene) => scene.says('s0', { role: 'master' })],
-    ['it does not answer: that is not refused', (scene) => scene.says('s0', 'silent').forget()],
+    ['it is running after all', (scene) => scene.says('s0', { role: 'master' })],
+    ['it times out instead of refusing connections', (scene) => scene.says('s0', 'silent').forget()],
     ['it is busy', (scene) => scene.says('s0', 'busy')],
-    ['another is named', (scene) => scene.sentinelsSay({ master: 's1', epoch: 6 })],
-    ['its Sentinel does not answer', (scene) => scene.sentinelsSay('silent').forget()],
-    ['none may be promoted', (scene) => scene.says('s1', { priority: 0 }).says('s2', { priority: 0 })],
-    ['none is there', (scene) => scene.says('s1', 'refused').says('s2', 'refused')],
-    ['one is master already: it may have taken writes', (scene) => scene.says('s2', { role: 'master' })],
-    ['one is silent, and nobody considers it down', (scene) => scene.says('s1', 'silent')],
-    ['one still reads', (scene) => scene.says('s1', { linkUp: true })],
-    ['no majority of the Sentinels is there', (scene) => scene.sentinelsSay('refused', ['q1', 'q2'])],
-  ])('stays as it is where %s', (_, change) => {
+    ['Sentinel reports another master', (scene) => scene.sentinelsSay({ master: 's1', epoch: 6 })],
+    ['its Sentinel does not reply', (scene) => scene.sentinelsSay('silent').forget()],
+    ['no replica is eligible for promotion', (scene) => scene.says('s1', { priority: 0 }).says('s2', { priority: 0 })],
+    ['no replica is up', (scene) => scene.says('s1', 'refused').says('s2', 'refused')],
+    ['another server is already master and may have accepted writes', (scene) => scene.says('s2', { role: 'master' })],
+    ['a replica does not reply but is not marked down', (scene) => scene.says('s1', 'silent')],
+    ['a replica is still receiving the replication stream', (scene) => scene.says('s1', { linkUp: true })],
+    ['no majority of Sentinels is up', (scene) => scene.sentinelsSay('refused', ['q1', 'q2'])],
+  ])('is not replaced if %s', (_, change) => {
     const scene = crashed();
     change(scene);
     expect(promotions(play(scene).run(20_000))).toEqual([]);
   });
 
-  it('is left to a hand-over that has an heir promoted already', () => {
+  it('is left to a switchover that has already promoted a replica', () => {
     expect(play(crashed(), true).run(5000).orders()).toEqual([]);
   });
 
-  it('does not go by what was known before its end', () => {
+  it('is replaced based on offsets that were read after the crash', () => {
     const scene = crashed({}, { s1: 2000 });
     scene.says('s0', { role: 'master' }).askAll().advance(50);
     scene
@@ -84,14 +84,14 @@ describe('a server that has died, and is named master', () => {
     expect(promotions(scenario)).toMatchObject([{ server: 's2' }]);
   });
 
-  it('asks its Sentinel again, whom it names', () => {
+  it('is not replaced if a fresh query shows that its Sentinel has moved on', () => {
     const scene = crashed().sentinelsSay({ master: 's1', epoch: 6 });
     const scenario = play(scene).run(1000);
     expect(scenario.orders()).toEqual([]);
     expect(scenario.said).toEqual([]);
   });
 
-  it('waits until the link of each replica is down, as before that its offset is not final', () => {
+  it('is not replaced until every replication link is down, because only then are the offsets final', () => {
     const scene = crashed().says('s2', { linkUp: true, offset: 990 });
     const scenario = play(scene).run(300);
     expect(scenario.orders()).toEqual([]);
@@ -100,7 +100,7 @@ describe('a server that has died, and is named master', () => {
     expect(promotions(scenario)).toMatchObject([{ server: 's2' }]);
   });
 
-  it('waits for a silent replica until its Sentinel considers that down', () => {
+  it('is not replaced until its Sentinel marks an unresponsive replica as down', () => {
     const scene = crashed().says('s1', 'silent');
     const scenario = play(scene).run(2000);
     expect(scenario.orders()).toEqual([]);
@@ -109,7 +109,7 @@ describe('a server that has died, and is named master', () => {
     expect(promotions(scenario)).toMatchObject([{ server: 's2' }]);
   });
 
-  it('prefers of two that have the same the one that was not slow', () => {
+  it('is replaced by the more responsive of two replicas with equal offsets', () => {
     const scene = crashed().says('s1', 'silent');
     const scenario = play(scene).run(800);
     scene.says('s1', ORPHAN);
@@ -120,7 +120,7 @@ describe('a server that has died, and is named master', () => {
   it.each([
     { later: 4900, promotes: true },
     { later: 5100, promotes: false },
-  ])('is left to the others after down-after and 2 s: $later ms', ({ later, promotes }) => {
+  ])('is left to the Sentinels after down-after plus 2 s: $later ms', ({ later, promotes }) => {
     const scene = crashed().says('s1', { linkUp: true });
     const scenario = play(scene).run(later);
     scene.says('s1', ORPHAN);
@@ -128,7 +128,7 @@ describe('a server that has died, and is named master', () => {
     expect(promotions(scenario).length > 0).toBe(promotes);
   });
 
-  it('tries again after an election that came to nothing, and says so once', () => {
+  it('has a failed election retried, and the failure is logged once', () => {
     const scene = crashed();
     const scenario = play(scene);
     scenario.votes = () => undefined;
@@ -138,10 +138,10 @@ describe('a server that has died, and is named master', () => {
   });
 });
 
-describe('one crash, one promotion', () => {
+describe('one crash causes one promotion', () => {
   it.each([
-    ['in step with the clock', 0],
-    ['where each question takes 0.2 s', 200],
+    ['without latency', 0],
+    ['when each request takes 0.2 s', 200],
   ])('%s', (_, latency) => {
     const scene = crashed({ strict: false });
     scene.latency = latency;
@@ -150,7 +150,7 @@ describe('one crash, one promotion', () => {
     expect(scenario.orders('ask-votes')).toHaveLength(1);
   });
 
-  it('also where no Sentinel hears of it at first: they are told again, and no other is promoted', () => {
+  it('when the first announcements reach no Sentinel and have to be repeated', () => {
     const scenario = play(crashed());
     let deaf = true;
     scenario.onOrder = (order) => order.do === 'announce' && deaf;
@@ -163,7 +163,7 @@ describe('one crash, one promotion', () => {
     expect(scenario.memory.promoted).toBeUndefined();
   });
 
-  it('also where only one of three has heard of it: it goes on telling', () => {
+  it('when the announcement reaches only one of three Sentinels and has to be repeated', () => {
     const scene = crashed();
     const scenario = play(scene);
     scenario.onOrder = (order) => {
@@ -176,7 +176,7 @@ describe('one crash, one promotion', () => {
     expect(promotions(scenario)).toHaveLength(1);
   });
 
-  it('is told by the Sentinels’ protocol only, from the second time on: servers do as they are told', () => {
+  it('and only the announcement to the Sentinels is repeated, not the REPLICAOF commands', () => {
     const scenario = play(crashed());
     scenario.onOrder = (order) => order.do === 'announce';
     scenario.run(3000);
@@ -185,7 +185,7 @@ describe('one crash, one promotion', () => {
 });
 
 describe('the promotion', () => {
-  it('counts as done when the heir says that it is master, though no result came', () => {
+  it('counts as successful if the replica reports the master role, even without a reply to the command', () => {
     const scene = crashed();
     const scenario = play(scene);
     scenario.onOrder = (order) => {
@@ -197,7 +197,7 @@ describe('the promotion', () => {
     expect(scenario.orders('announce')).toMatchObject([{ master: 's1' }]);
   });
 
-  it.each(['refused', 'failed'] as const)('that is %s tells nobody anything', (result) => {
+  it.each(['refused', 'failed'] as const)('is not announced if its result is %s', (result) => {
     const scene = crashed();
     const scenario = play(scene);
     scenario.onOrder = (order) => {
@@ -216,8 +216,8 @@ describe('the promotion', () => {
 
   it.each([
     { what: 'counting the votes and', during: 'ask-votes' },
-    { what: 'promoting the heir and', during: 'follow' },
-  ])('tells nobody anything where this agent did not run for 30 s between $what telling all', ({ during }) => {
+    { what: 'promoting the replica and', during: 'follow' },
+  ])('is not announced if the agent stalls for 30 s between $what the announcement', ({ during }) => {
     const scene = crashed();
     const scenario = play(scene);
     let stalled = false;
@@ -225,7 +225,7 @@ describe('the promotion', () => {
       if (order.do !== during || stalled) return false;
       stalled = true;
       scene.stall(30_000);
-      // Meanwhile the others have elected s2, which takes writes.
+      // Meanwhile, the Sentinels have promoted another replica.
       scene.says('s2', { role: 'master', offset: 5000 }).sentinelsSay({ master: 's2', epoch: 7 });
       return false;
     };
@@ -237,7 +237,7 @@ describe('the promotion', () => {
     );
   });
 
-  it('is told of after a second election, where this agent did not run but nobody else was elected', () => {
+  it('is announced after a second election if the agent stalled and no other agent was elected', () => {
     const scene = crashed();
     const scenario = play(scene);
     scenario.onOrder = (order) => {
@@ -250,7 +250,7 @@ describe('the promotion', () => {
     expect(promotions(scenario)).toMatchObject([PROMOTE_S1, PROMOTE_S1]);
   });
 
-  it('that comes late is made good: that heir, and no other, is told of', () => {
+  it('is announced for the same replica if it takes effect late', () => {
     const scene = crashed();
     const scenario = play(scene);
     let late = true;

@@ -6,7 +6,7 @@ import { Play, playAgent } from './play.js';
 
 const DOWN = { do: 'set-priority', value: 0 };
 const UP = { do: 'set-priority', value: 100 };
-/** The link of one that is cut off stays up for repl-timeout; it just hears nothing. */
+/** The INFO of an isolated replica. Its link stays up until repl-timeout, but no data arrives. */
 const SILENCE = { heardMs: 4000 };
 
 function play(scene: Scene, durable: Partial<Durable> = {}): Play<CutOff> {
@@ -20,7 +20,7 @@ function play(scene: Scene, durable: Partial<Durable> = {}): Play<CutOff> {
   });
 }
 
-/** s1 reaches nobody but its own Sentinel. */
+/** Creates a scene in which s1 reaches only its local Sentinel. */
 function cutOff(what: object = SILENCE): Scene {
   return new Scene({ me: 's1' })
     .says('s0', 'silent')
@@ -30,20 +30,20 @@ function cutOff(what: object = SILENCE): Scene {
     .advance(3000);
 }
 
-/** The cut has ended, and the master is gone. */
+/** Makes s2 and its Sentinel reachable again, with the given offset for s2. */
 function back(scene: Scene, s2: number): Scene {
   return scene.says('s2', { offset: s2, ...SILENCE }).sentinelsSay({}, ['q2']);
 }
 
 describe('a replica', () => {
   it.each<[string, Scene]>([
-    ['hears its master', new Scene({ me: 's1' })],
-    ['lost its master, and reaches the other replica', cutOff().says('s2', ORPHAN)],
-    ['lost its master, and reaches a Sentinel beside its own', cutOff().sentinelsSay({}, ['q2'])],
-    ['reaches only others that refuse its password', cutOff().says('s0', 'denied').says('s2', 'denied')],
-    ['has priority 0 already', cutOff({ ...SILENCE, priority: 0 })],
-    ['is none: it is master', cutOff({ role: 'master' })],
-  ])('that %s is left alone', (_, scene) => {
+    ['receives data from its master', new Scene({ me: 's1' })],
+    ['lost its master but reaches the other replica', cutOff().says('s2', ORPHAN)],
+    ['lost its master but reaches a remote Sentinel', cutOff().sentinelsSay({}, ['q2'])],
+    ['reaches only servers that reject its password', cutOff().says('s0', 'denied').says('s2', 'denied')],
+    ['already has priority 0', cutOff({ ...SILENCE, priority: 0 })],
+    ['has become master', cutOff({ role: 'master' })],
+  ])('that %s keeps its priority', (_, scene) => {
     const scenario = play(scene).run(10_000);
     expect(scenario.orders()).toEqual([]);
     expect(scenario.memory.durable.cutOff ?? false).toBe(false);
@@ -52,7 +52,7 @@ describe('a replica', () => {
   it.each([
     ['whose link is still up', SILENCE],
     ['whose link is down', ORPHAN],
-  ])('%s and that reaches nobody must not be promoted after 2 s, once', (_, what) => {
+  ])('%s and that reaches no other member gets priority 0 once, after 2 s', (_, what) => {
     const scenario = play(cutOff(what)).run(1900);
     expect(scenario.orders()).toEqual([]);
     scenario.run(10_000);
@@ -61,7 +61,7 @@ describe('a replica', () => {
     expect(scenario.memory.durable.cutOff).toBe(true);
   });
 
-  it('that has no link to a strict master that answers must not be promoted after 2 s, until it is the best that is left', () => {
+  it('in strict gets priority 0 after 2 s without a link to a reachable master, until it is the best remaining replica', () => {
     const scene = new Scene({ me: 's1', strict: true }).says('s1', ORPHAN);
     const scenario = play(scene).run(1900);
     expect(scenario.orders()).toEqual([]);
@@ -70,7 +70,7 @@ describe('a replica', () => {
     expect(scenario.run(5000).orders()).toEqual([DOWN, UP]);
   });
 
-  it('whose cut ends within 2 s keeps its priority', () => {
+  it('whose partition heals within 2 s keeps its priority', () => {
     const scene = cutOff();
     const scenario = play(scene).run(1500);
     scene.says('s1', { heardMs: 0 });
@@ -78,10 +78,10 @@ describe('a replica', () => {
   });
 });
 
-describe('a replica that was cut off', () => {
+describe('a replica that was isolated', () => {
   const wasCutOff = { cutOff: true };
 
-  it('waits as long as it reaches no majority of the Sentinels', () => {
+  it('keeps priority 0 while it reaches no majority of Sentinels', () => {
     expect(
       play(cutOff({ ...SILENCE, priority: 0 }), wasCutOff)
         .run(60_000)
@@ -89,10 +89,10 @@ describe('a replica that was cut off', () => {
     ).toEqual([]);
   });
 
-  it('is left to the rule of those in step once it hears its master', () => {
+  it('gets its priority back like any in-sync replica once it receives data from its master', () => {
     const scene = cutOff({ ...SILENCE, priority: 0 });
     const scenario = playAgent(scene.askAll(), { linked: true, ...wasCutOff }).run(5000);
-    // Its link looks as if it were in step.
+    // The link is reported as up, but no data arrives yet.
     expect(scenario.orders('set-priority')).toEqual([]);
     scene.says('s0', { role: 'master' }).says('s2', {}).says('s1', { heardMs: 0 }).sentinelsSay({}, ['q0', 'q2']);
     scenario.run(2000);
@@ -101,23 +101,23 @@ describe('a replica that was cut off', () => {
   });
 
   it.each([
-    ['the other is more up to date', 1, [], undefined],
-    ['none is more up to date', 0, [UP], 'priority value=100 reason=most-up-to-date'],
-  ])('and meets the others without a master: %s', (_, ahead, orders, line) => {
+    ['the other replica is more up to date', 1, [], undefined],
+    ['no replica is more up to date', 0, [UP], 'priority value=100 reason=most-up-to-date'],
+  ])('compares offsets when it rejoins and there is no master: %s', (_, ahead, orders, line) => {
     const scene = back(cutOff({ ...SILENCE, priority: 0 }), OFFSET + ahead);
     const scenario = play(scene, wasCutOff).run(30_000);
     expect(scenario.orders()).toEqual(orders);
     expect(scenario.said[0]).toBe(line);
   });
 
-  it('is still known for one by the next agent, which has asked nobody yet', () => {
+  it('is still treated as such after an agent restart', () => {
     const scene = back(cutOff({ ...ORPHAN, priority: 0 }), OFFSET);
     scene.forget();
     const scenario = playAgent(scene, { linked: true, ...wasCutOff }).run(5000);
     expect(scenario.orders('set-priority')).toEqual([UP]);
   });
 
-  it('is no longer one as a server that has been started since', () => {
+  it('is no longer treated as such after a server restart', () => {
     const scene = cutOff({ ...SILENCE, priority: 0 });
     const scenario = play(scene, wasCutOff).run(100);
     scene.serverIs('waiting');
@@ -126,9 +126,9 @@ describe('a replica that was cut off', () => {
   });
 
   it.each([
-    ['taken out', SILENCE, undefined, DOWN],
-    ['let in', { ...SILENCE, priority: 0 }, OFFSET, UP],
-  ])('is %s again every half second until that has come about', (_, what, s2, order) => {
+    ['set to 0', SILENCE, undefined, DOWN],
+    ['restored', { ...SILENCE, priority: 0 }, OFFSET, UP],
+  ])('has its priority %s again every 0.5 s until the change takes effect', (_, what, s2, order) => {
     const scene = s2 === undefined ? cutOff(what) : back(cutOff(what), s2);
     const scenario = play(scene, wasCutOff);
     scenario.onOrder = () => scenario.orders().length < 3;
@@ -136,14 +136,14 @@ describe('a replica that was cut off', () => {
     expect(scenario.orders()).toEqual([order, order, order]);
   });
 
-  it('waits for one that is master already', () => {
+  it('keeps priority 0 if another server is already master', () => {
     const scene = cutOff({ ...SILENCE, priority: 0 })
       .says('s2', { role: 'master' })
       .sentinelsSay({}, ['q2']);
     expect(play(scene, wasCutOff).run(30_000).orders()).toEqual([]);
   });
 
-  it('may be promoted after 5 s where only Sentinels are back: there is no better one', () => {
+  it('becomes eligible after 5 s if only Sentinels are reachable, because there is no better replica', () => {
     const scenario = play(cutOff({ ...SILENCE, priority: 0 }).sentinelsSay({}, ['q2']), wasCutOff).run(4900);
     expect(scenario.orders()).toEqual([]);
     scenario.run(1000);

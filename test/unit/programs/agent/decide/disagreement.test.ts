@@ -12,7 +12,10 @@ function play(scene: Scene, undisturbed = true): Play<DisagreementMemory> {
   });
 }
 
-/** The agent of s0, which is master; these Sentinels name s1 in the epoch in which the others name s0. */
+/**
+ * Creates a scene in which the Sentinels in `astray` report s1 and the others report the real master s0, in the same
+ * epoch.
+ */
 function torn(astray: readonly string[], props: SceneProps = {}): Scene {
   return new Scene(props).sentinelsSay({ master: 's1' }, astray).askAll();
 }
@@ -22,14 +25,14 @@ const SETTLES = [
   { do: 'announce', master: 's0', epoch: EPOCH + 1 },
 ];
 
-describe('a master that is named together with another, in one epoch', () => {
+describe('a master when the Sentinels report two masters in one epoch', () => {
   it.each<[string, readonly string[], SceneProps]>([
-    ['by one of three', ['q2'], {}],
-    ['by two of three', ['q1', 'q2'], {}],
-    ['by its own Sentinel', ['q0'], {}],
-    ['by one of three, in default', ['q2'], { strict: false }],
-    ['by two of five', ['q3', 'q4'], { servers: 5, sentinels: 5 }],
-  ])('is elected again after 10 s, and tells all: the other is named %s', (_, astray, props) => {
+    ['by one of three Sentinels', ['q2'], {}],
+    ['by two of three Sentinels', ['q1', 'q2'], {}],
+    ['by the local Sentinel', ['q0'], {}],
+    ['by one of three Sentinels, in default', ['q2'], { strict: false }],
+    ['by two of five Sentinels', ['q3', 'q4'], { servers: 5, sentinels: 5 }],
+  ])('is re-elected and announced after 10 s if the other server is reported %s', (_, astray, props) => {
     const scene = torn(astray, props);
     const scenario = play(scene);
     expect(scenario.run(9000).orders()).toEqual([]);
@@ -40,12 +43,12 @@ describe('a master that is named together with another, in one epoch', () => {
     for (const sentinel of scene.plan.sentinels) expect(scene.viewOf(sentinel)).toMatchObject({ master: 's0' });
   });
 
-  it('is elected by two that are tied, while the third is gone', () => {
+  it('is re-elected if two Sentinels disagree and the third is down', () => {
     const scenario = play(torn(['q1']).sentinelsSay('refused', ['q2'])).run(20_000);
     expect(scenario.orders()).toMatchObject(SETTLES);
   });
 
-  it('tells them again, until a majority names it', () => {
+  it('repeats the announcement until a majority reports it', () => {
     const scene = torn(['q2']);
     const scenario = play(scene);
     scenario.onOrder = ({ do: kind }) => kind === 'announce' && scenario.orders('announce').length < 3;
@@ -54,7 +57,7 @@ describe('a master that is named together with another, in one epoch', () => {
     expect(scenario.orders('announce')).toHaveLength(3);
   });
 
-  it('tries again after as long where it is outvoted', () => {
+  it('retries after another 10 s if it loses the election', () => {
     const scenario = play(torn(['q2']));
     scenario.votes = (_, epoch) => ({ leader: 'id-q1', epoch });
     scenario.run(40_000);
@@ -65,23 +68,23 @@ describe('a master that is named together with another, in one epoch', () => {
     for (const order of scenario.orders('ask-votes')) expect(order).not.toHaveProperty('old', expect.anything());
   });
 
-  it('leaves it to a person where another is master, and says so once', () => {
+  it('logs once and waits for an operator if the other server is also master', () => {
     const scenario = play(torn(['q2']).says('s1', { role: 'master' })).run(60_000);
     expect(scenario.orders()).toEqual([]);
     expect(scenario.said).toEqual(['sentinels-disagree named=s0,s1 reason=s1-may-be-master']);
   });
 
   it.each<[string, (scene: Scene) => Scene]>([
-    ['does not answer', (scene) => scene.says('s1', 'silent')],
-    ['is gone', (scene) => scene.says('s1', 'refused')],
-    ['follows another', (scene) => scene.says('s1', { role: 'replica', master: 's2' })],
-  ])('leaves it to a person where no majority names it, and the other %s', (_, change) => {
+    ['does not reply', (scene) => scene.says('s1', 'silent')],
+    ['is down', (scene) => scene.says('s1', 'refused')],
+    ['follows another master', (scene) => scene.says('s1', { role: 'replica', master: 's2' })],
+  ])('waits for an operator if it has no majority and the other server %s', (_, change) => {
     const scenario = play(change(torn(['q1', 'q2']))).run(30_000);
     expect(scenario.orders()).toEqual([]);
     expect(scenario.said).toHaveLength(1);
   });
 
-  it('does not wait for the other to answer where a majority names it', () => {
+  it('does not wait for a reply from the other server if it has a majority', () => {
     expect(
       play(torn(['q2']).says('s1', 'silent'))
         .run(30_000)
@@ -90,24 +93,27 @@ describe('a master that is named together with another, in one epoch', () => {
   });
 });
 
-describe('nothing is done', () => {
+describe('no re-election starts', () => {
   it.each<[string, () => Scene]>([
-    ['where all name it', () => new Scene()],
-    ['by a replica', () => torn(['q2'], { me: 's2' })],
+    ['if all Sentinels agree', () => new Scene()],
+    ['on a replica', () => torn(['q2'], { me: 's2' })],
     [
-      'where the other is named in an older epoch',
+      'if the other master is reported in an older epoch',
       () => torn([]).sentinelsSay({ master: 's1', epoch: 4 }, ['q2']).askAll(),
     ],
     [
-      'where the other is named in a newer epoch',
+      'if the other master is reported in a newer epoch',
       () => torn([]).sentinelsSay({ master: 's1', epoch: 6 }, ['q2']).askAll(),
     ],
-    ['where one is at a failover', () => torn(['q2']).sentinelsSay({ failoverInProgress: true }, ['q1']).askAll()],
+    [
+      'if a Sentinel is running a failover',
+      () => torn(['q2']).sentinelsSay({ failoverInProgress: true }, ['q1']).askAll(),
+    ],
   ])('%s', (_, scene) => {
     expect(play(scene()).run(30_000).orders()).toEqual([]);
   });
 
-  it('in a hand-over', () => {
+  it('during a switchover', () => {
     expect(
       play(torn(['q2']), false)
         .run(30_000)
@@ -115,7 +121,7 @@ describe('nothing is done', () => {
     ).toEqual([]);
   });
 
-  it('where it ends by itself within 10 s, and comes again', () => {
+  it('if each disagreement ends within 10 s', () => {
     const scene = torn(['q2']);
     const scenario = play(scene);
     for (let round = 0; round < 3; round++) {
@@ -128,7 +134,7 @@ describe('nothing is done', () => {
   });
 });
 
-it('the whole agent settles it, and goes on', () => {
+it('the complete agent resolves a disagreement without reconfiguring any server', () => {
   const scene = torn(['q2']);
   const scenario = playAgent(scene).run(20_000);
   expect(scenario.orders().filter(({ do: kind }) => kind === 'ask-votes' || kind === 'announce')).toMatchObject(

@@ -2,15 +2,15 @@ import { describe, expect, it } from 'vitest';
 import { MINE, NOBODY, outcomeOf, play } from './electing.js';
 import { Scene } from './known.js';
 
-describe('one that is outvoted', () => {
-  it('by a Sentinel in a later epoch, looks again and asks in the epoch after that', () => {
+describe('an outvoted agent', () => {
+  it('retries in the epoch after the later epoch that a Sentinel has voted in', () => {
     const scenario = play(new Scene());
     scenario.votes = (_, epoch) => (epoch < 10 ? { leader: 'id-q1', epoch: 9 } : MINE(epoch));
     expect(outcomeOf(scenario)).toEqual({ outcome: 'elected', epoch: 10 });
     expect(scenario.orders('ask-votes')).toMatchObject([{ epoch: 6 }, { epoch: 10 }]);
   });
 
-  it('by a Sentinel that asks for votes itself, is elected in the next epoch', () => {
+  it('wins the next epoch against a Sentinel that is also requesting votes', () => {
     const scene = new Scene();
     const scenario = play(scene);
     scenario.votes = (sentinel, epoch) => {
@@ -21,7 +21,7 @@ describe('one that is outvoted', () => {
     expect(scenario.at).toBeLessThan(200);
   });
 
-  it('by a majority for a Sentinel that is at a failover, leaves it to that before it says that it is elected', () => {
+  it('yields to a Sentinel that has a majority and is running a failover, even before it reports being elected', () => {
     const scene = new Scene();
     const scenario = play(scene);
     scenario.votes = (_, epoch) => {
@@ -32,7 +32,7 @@ describe('one that is outvoted', () => {
     expect(scenario.orders('ask-votes')).toHaveLength(1);
   });
 
-  it('by a majority for a Sentinel, hears first whether that is at a failover', () => {
+  it('first checks whether a Sentinel that has a majority is running a failover', () => {
     const scene = new Scene().forget();
     const scenario = play(scene);
     scenario.votes = (sentinel, epoch) => (sentinel === 'q1' ? undefined : { leader: 'id-q1', epoch });
@@ -47,13 +47,13 @@ describe('one that is outvoted', () => {
     expect(scenario.orders('ask-votes')).toHaveLength(1);
   });
 
-  it('by a majority for a Sentinel that has given its failover up, asks in the next epoch', () => {
+  it('retries in the next epoch if the Sentinel that has a majority has aborted its failover', () => {
     const scenario = play(new Scene());
     scenario.votes = (_, epoch) => (epoch === 6 ? { leader: 'id-q1', epoch } : MINE(epoch));
     expect(outcomeOf(scenario)).toEqual({ outcome: 'elected', epoch: 7 });
   });
 
-  it('in a tie with a Sentinel, does not wait for the vote of one that has been silent', () => {
+  it('does not wait for an unresponsive Sentinel to break a tie', () => {
     const scene = new Scene().sentinelsSay('silent', ['q0']).askAll().advance(1000);
     const scenario = play(scene);
     scenario.votes = (sentinel, epoch) => (epoch === 6 && sentinel === 'q2' ? { leader: 'id-q2', epoch } : MINE(epoch));
@@ -61,7 +61,7 @@ describe('one that is outvoted', () => {
     expect(scenario.at).toBeLessThan(400);
   });
 
-  it('by one that answers first, hears the others out, to know the newest epoch', () => {
+  it('waits for the remaining votes after the first, to learn the latest epoch', () => {
     const scene = new Scene().sentinelsSay('silent', ['q0']).askAll().advance(1000);
     const scenario = play(scene);
     scenario.votes = (sentinel, epoch) => {
@@ -74,7 +74,7 @@ describe('one that is outvoted', () => {
     expect(outcomeOf(scenario)).toEqual({ outcome: 'elected', epoch: 7 });
   });
 
-  it('so far, waits for the vote of one that may only be slow', () => {
+  it('waits for the deciding vote of a Sentinel that may only be slow', () => {
     const scenario = play(new Scene());
     scenario.votes = (sentinel, epoch) =>
       sentinel === 'q0' ? undefined : sentinel === 'q1' ? { leader: 'id-q1', epoch } : MINE(epoch);
@@ -82,7 +82,7 @@ describe('one that is outvoted', () => {
     expect(scenario.orders('ask-votes')).toHaveLength(1);
   });
 
-  it('by another agent, waits until that has told all', () => {
+  it('waits for the announcement of another agent that has won', () => {
     const scene = new Scene();
     const scenario = play(scene);
     scenario.votes = (sentinel, epoch) => (sentinel === 'q0' ? MINE(epoch) : { leader: 'agent-1', epoch });
@@ -93,14 +93,14 @@ describe('one that is outvoted', () => {
     expect(scenario.orders('ask-votes')).toHaveLength(1);
   });
 
-  it('by another agent of which nothing more is heard, asks again after a second', () => {
+  it('retries after a second if the winning agent announces nothing', () => {
     const scenario = play(new Scene());
     scenario.votes = (_, epoch) => (epoch === 6 ? { leader: 'agent-1', epoch } : MINE(epoch));
     expect(outcomeOf(scenario)).toEqual({ outcome: 'elected', epoch: 7 });
     expect(scenario.at).toBeGreaterThanOrEqual(1000);
   });
 
-  it('tries again at another time than the agent with which it shares the votes', () => {
+  it('retries after a delay that differs for each agent', () => {
     const times = ['s0', 's1', 's2'].map((me) => {
       const scenario = play(new Scene({ me }));
       scenario.votes = (_, epoch) => ({ leader: epoch === 6 ? 'agent-9' : scenario.scene.plan.electorId, epoch });
@@ -110,13 +110,13 @@ describe('one that is outvoted', () => {
     expect(new Set(times).size).toBe(3);
   });
 
-  it('by Sentinels that know of a later epoch than they say, tries the next ones', () => {
+  it('tries the following epochs if the Sentinels are in a later epoch than they report', () => {
     const scenario = play(new Scene());
     scenario.votes = (_, epoch) => (epoch < 9 ? { leader: 'agent-1', epoch: 4 } : MINE(epoch));
     expect(outcomeOf(scenario)).toEqual({ outcome: 'elected', epoch: 9 });
   });
 
-  it('gives up after five times', () => {
+  it('gives up after five attempts', () => {
     const scenario = play(new Scene());
     scenario.votes = (_, epoch) => ({ leader: 'id-q1', epoch });
     expect(outcomeOf(scenario)).toEqual({ outcome: 'lost', why: 'outvoted 5 times' });
@@ -125,7 +125,7 @@ describe('one that is outvoted', () => {
     ]);
   });
 
-  it('by Sentinels that name another by now, is told so', () => {
+  it('loses if the Sentinels report another master by then', () => {
     const scene = new Scene();
     const scenario = play(scene);
     scenario.votes = () => {

@@ -3,46 +3,50 @@ import { MINE, outcomeOf, play } from './electing.js';
 import { Scene, type SceneProps } from './known.js';
 
 describe('an election by an agent', () => {
-  it('asks all Sentinels in the epoch after the one that they name, and is elected by a majority', () => {
+  it('requests votes from all Sentinels in the next epoch, and is won with a majority', () => {
     const scenario = play(new Scene());
     expect(outcomeOf(scenario)).toEqual({ outcome: 'elected', epoch: 6 });
     expect(scenario.orders()).toEqual([{ do: 'ask-votes', old: 's0', epoch: 6, number: 1 }]);
     expect(scenario.at).toBeLessThan(100);
   });
 
-  it('never asks in epoch 1, which is the first start’s', () => {
+  it('never uses epoch 1, which is reserved for the first start', () => {
     const scenario = play(new Scene().sentinelsSay({ epoch: 0 }).forget());
     expect(outcomeOf(scenario)).toEqual({ outcome: 'elected', epoch: 2 });
   });
 
   it.each<[string, (scene: Scene) => void, object]>([
     [
-      'fewer than a majority answers',
+      'no majority of Sentinels replies',
       (scene) => scene.sentinelsSay('silent', ['q1', 'q2']),
       { why: '1 Sentinels answer' },
     ],
     [
-      'fewer than a majority is there',
+      'no majority of Sentinels is up',
       (scene) => scene.sentinelsSay('refused', ['q1', 'q2']),
       { why: '1 Sentinels answer' },
     ],
-    ['they name another', (scene) => scene.sentinelsSay({ master: 's1', epoch: 6 }), { why: 'the Sentinels name s1' }],
     [
-      'one of them names another in a newer epoch',
+      'the Sentinels report another master',
+      (scene) => scene.sentinelsSay({ master: 's1', epoch: 6 }),
+      { why: 'the Sentinels name s1' },
+    ],
+    [
+      'one Sentinel reports another master in a newer epoch',
       (scene) => scene.sentinelsSay({ master: 's1', epoch: 6 }, ['q2']),
       { why: 'the Sentinels name s1' },
     ],
     [
-      'they name two in one epoch',
+      'the Sentinels report two masters in one epoch',
       (scene) => scene.sentinelsSay({ master: 's1' }, ['q2']),
       { why: 'the Sentinels name two masters' },
     ],
     [
-      'one was elected for a failover of its own',
+      'a Sentinel was elected for its own failover',
       (scene) => scene.sentinelsSay({ failoverInProgress: true, elected: true }, ['q2']),
       { why: 'a Sentinel was elected for a failover', again: 200 },
     ],
-  ])('is lost, and nobody is asked, where %s', (_, change, lost) => {
+  ])('is lost without requesting votes if %s', (_, change, lost) => {
     const scene = new Scene();
     change(scene);
     const scenario = play(scene.forget());
@@ -51,13 +55,13 @@ describe('an election by an agent', () => {
     expect(scenario.at).toBeLessThan(1100);
   });
 
-  it('does not go by what they said before it began', () => {
+  it('ignores Sentinel replies from before it began', () => {
     const scene = new Scene();
     scene.sentinelsSay({ master: 's1', epoch: 6 }).advance(10);
     expect(outcomeOf(play(scene))).toEqual({ outcome: 'lost', why: 'the Sentinels name s1' });
   });
 
-  it('waits 0.15 s for one that does not answer, and not at all for one that is known to be silent or gone', () => {
+  it('waits 0.15 s for a slow Sentinel, and not at all for one that is known to be unavailable', () => {
     const slow = new Scene();
     slow.sentinelsSay('silent', ['q2']).advance(10);
     const scenario = play(slow);
@@ -86,7 +90,7 @@ describe('an election by an agent', () => {
     expect(outcomeOf(scenario)?.outcome).toBe(elected ? 'elected' : 'lost');
   });
 
-  it('does not count the vote for another epoch, nor the answer to an earlier question', () => {
+  it('does not count votes for another epoch, or replies to an earlier request', () => {
     const scene = new Scene();
     const scenario = play(scene);
     scenario.votes = (_, epoch) => MINE(epoch - 1);
@@ -99,7 +103,7 @@ describe('an election by an agent', () => {
 });
 
 describe('an election with a majority of the votes', () => {
-  it('is lost where a Sentinel was elected for its own failover before', () => {
+  it('is lost if a Sentinel was already elected for its own failover', () => {
     const scene = new Scene();
     const scenario = play(scene);
     scenario.votes = (_, epoch) => {
@@ -109,7 +113,7 @@ describe('an election with a majority of the votes', () => {
     expect(outcomeOf(scenario)).toEqual({ outcome: 'lost', why: 'a Sentinel was elected before', again: 200 });
   });
 
-  it('is won where a Sentinel only asks for votes itself: those are given to this agent by now', () => {
+  it('is won if a Sentinel is requesting votes but has not been elected', () => {
     const scene = new Scene();
     const scenario = play(scene);
     scenario.votes = (_, epoch) => {
@@ -119,7 +123,7 @@ describe('an election with a majority of the votes', () => {
     expect(outcomeOf(scenario)).toEqual({ outcome: 'elected', epoch: 6 });
   });
 
-  it('needs with each vote the answer of that Sentinel that it was not elected, and waits 1 s for it', () => {
+  it('counts a vote only if that Sentinel confirms within 1 s that it was not elected itself', () => {
     const scene = new Scene();
     const scenario = play(scene);
     scenario.votes = (_, epoch) => {
@@ -131,8 +135,8 @@ describe('an election with a majority of the votes', () => {
   });
 });
 
-describe('votes that are slow', () => {
-  it('are waited for as long as a disk may take, up to 1 s', () => {
+describe('slow votes', () => {
+  it('are awaited for up to 1 s, to allow for a slow disk', () => {
     const scenario = play(new Scene());
     scenario.votes = () => undefined;
     scenario.run(900);
@@ -140,7 +144,7 @@ describe('votes that are slow', () => {
     expect(outcomeOf(scenario)).toEqual({ outcome: 'elected', epoch: 6 });
   });
 
-  it('that do not come at all lose the election after 1 s, or when all have been asked in vain', () => {
+  it('lose the election if none arrives within 1 s, or as soon as all requests have failed', () => {
     const scenario = play(new Scene());
     scenario.votes = () => undefined;
     expect(outcomeOf(scenario)).toEqual({ outcome: 'lost', why: '0 of 3 Sentinels vote' });
@@ -158,12 +162,12 @@ describe('votes that are slow', () => {
   it.each<[string, SceneProps, number, boolean]>([
     ['0.9 s', {}, 900, true],
     ['1.1 s', {}, 1100, false],
-    ['half of a short down-after', { downAfter: 1000 }, 600, false],
-  ])('are good for nothing where this agent did not run for %s since it asked: it asks again', (_, props, ms, good) => {
+    ['more than half of a short down-after', { downAfter: 1000 }, 600, false],
+  ])('are requested again if the agent stalls for too long after the request: %s', (_, props, ms, good) => {
     const scene = new Scene(props);
     const scenario = play(scene);
     scenario.votes = (sentinel, epoch) => {
-      // A vote counts only with the Sentinel's view, so that is asked before the agent stalls.
+      // A vote counts only together with the Sentinel's state, so request that before the stall.
       scene.ask('view', sentinel);
       if (epoch === 6) scene.ahead = ms;
       return MINE(epoch);
@@ -171,7 +175,7 @@ describe('votes that are slow', () => {
     expect(outcomeOf(scenario)).toEqual({ outcome: 'elected', epoch: good ? 6 : 7 });
   });
 
-  it('lose the election where this agent stalled before it had asked for the views that go with them', () => {
+  it('lose the election if the agent stalled before it requested the matching Sentinel state', () => {
     const scene = new Scene();
     const scenario = play(scene);
     scenario.votes = (_sentinel, epoch) => {

@@ -14,7 +14,10 @@ function play(scene: Scene, durable: Partial<Durable> = {}, undisturbed = true):
   return new Play(scene, memory, (known, before) => decideFence(known, before, undisturbed));
 }
 
-/** What the master tells of its replicas, to the second: those that do not report look older and older. */
+/**
+ * Makes the master report a replica lag in whole seconds, as INFO does. `atSecond` returns the second of the last
+ * acknowledgement.
+ */
 function replicasReport(scene: Scene, atSecond: () => number): void {
   scene.goesOn = () => {
     const lagMs = 1000 * (secondOf(scene) - atSecond());
@@ -29,7 +32,7 @@ function secondOf(scene: Scene): number {
   return Math.floor(scene.now / 1000);
 }
 
-/** The node of the master reaches nobody, and nobody reaches it. */
+/** Isolates the master from its replicas and from all remote Sentinels. */
 function cutOff(scene: Scene): void {
   scene.confirms = 0;
   scene.sentinelsSay('silent', scene.plan.sentinels.slice(1));
@@ -47,7 +50,7 @@ describe('the fence of a strict master', () => {
   it.each([
     [['q0', 'q1'], []],
     [['q0', 'q1', 'q2'], ['fenced answering=3 of=3 reason=all-sentinels-consider-it-down']],
-  ])('whose replicas confirm, while %j consider it down', (sentinels, said) => {
+  ])('with confirming replicas, applies only if all Sentinels mark the master as down: %j', (sentinels, said) => {
     const scene = new Scene();
     const scenario = play(scene).run(6000);
     scene.sentinelsSay({ subjectivelyDown: true }, sentinels);
@@ -56,10 +59,10 @@ describe('the fence of a strict master', () => {
   });
 
   it.each<[string, (scene: Scene) => void, boolean]>([
-    ['enough replicas confirm, and a majority of the Sentinels answers', () => {}, false],
-    ['enough replicas confirm, and no Sentinel answers', (scene) => scene.sentinelsSay('silent'), false],
+    ['enough replicas confirm and a majority of Sentinels replies', () => {}, false],
+    ['enough replicas confirm and no Sentinel replies', (scene) => scene.sentinelsSay('silent'), false],
     [
-      'too few replicas confirm, and a majority of the Sentinels answers',
+      'too few replicas confirm and a majority of Sentinels replies',
       (scene) => {
         scene.confirms = 0;
         scene.sentinelsSay('silent', ['q2']);
@@ -67,23 +70,23 @@ describe('the fence of a strict master', () => {
       false,
     ],
     [
-      'too few replicas confirm, and all Sentinels refuse the password: they can be reached',
+      'too few replicas confirm and all Sentinels are reachable but reject the password',
       (scene) => {
         scene.confirms = 0;
         scene.sentinelsSay('denied');
       },
       false,
     ],
-    ['too few replicas confirm, and no majority of the Sentinels answers', cutOff, true],
+    ['too few replicas confirm and no majority of Sentinels replies', cutOff, true],
     [
-      'too few replicas confirm, and the Sentinels are not there',
+      'too few replicas confirm and the remote Sentinels are down',
       (scene) => {
         cutOff(scene);
         scene.sentinelsSay('refused', ['q1', 'q2']);
       },
       true,
     ],
-  ])('where %s', (_, change, fenced) => {
+  ])('is decided correctly when %s', (_, change, fenced) => {
     const scene = new Scene();
     const scenario = play(scene).run(2000);
     change(scene);
@@ -96,9 +99,9 @@ describe('the fence of a strict master', () => {
   });
 
   it.each<[string, SceneProps, number]>([
-    ['one of two confirms, one must', {}, 1],
-    ['two of four confirm, two must', { servers: 5, minReplicas: 2 }, 2],
-  ])('is not for a master of which %s', (_, props, confirms) => {
+    ['one of two replicas confirms and one is required', {}, 1],
+    ['two of four replicas confirm and two are required', { servers: 5, minReplicas: 2 }, 2],
+  ])('does not apply if %s', (_, props, confirms) => {
     const scene = new Scene(props);
     cutOff(scene);
     scene.confirms = confirms;
@@ -107,7 +110,7 @@ describe('the fence of a strict master', () => {
     expect(play(scene).run(3000).orders('pause').length).toBeGreaterThan(0);
   });
 
-  it('pauses writes within 0.8 s of the cut, whenever that comes', () => {
+  it('pauses writes within 0.8 s of a partition, at any point in the polling interval', () => {
     for (let phase = 0; phase < 500; phase += 50) {
       const scene = new Scene();
       const scenario = play(scene).run(2000 + phase);
@@ -118,7 +121,7 @@ describe('the fence of a strict master', () => {
     }
   });
 
-  it('goes by what the server says of its replicas where the question for confirmations cannot be put any more', () => {
+  it('falls back to the replica lag in INFO if the confirmation request gets no reply', () => {
     const scene = new Scene();
     const scenario = play(scene).run(2000);
     scene.confirms = undefined;
@@ -131,7 +134,7 @@ describe('the fence of a strict master', () => {
     expect(scenario.memory.durable.fenced).toBe(true);
   });
 
-  it('asks twice before it does so: one answer too few that is followed by enough pauses nothing', () => {
+  it('checks twice, so a single failed confirmation does not pause writes', () => {
     const scene = new Scene();
     const scenario = play(scene).run(2000);
     cutOff(scene);
@@ -141,7 +144,7 @@ describe('the fence of a strict master', () => {
     expect(scenario.orders()).toEqual([]);
   });
 
-  it('waits half a second for the second answer, and takes none for none that confirms', () => {
+  it('waits 0.5 s for the second confirmation, and counts a missing reply as a failure', () => {
     const scene = new Scene();
     const scenario = play(scene).run(2000);
     cutOff(scene);
@@ -153,7 +156,7 @@ describe('the fence of a strict master', () => {
     expect(scenario.orders('pause').length).toBeGreaterThan(0);
   });
 
-  it('is not for a server that is late with its answers, while a majority of the Sentinels answers', () => {
+  it('does not apply to a slow server while a majority of Sentinels replies', () => {
     const scene = new Scene();
     const scenario = play(scene).run(2000);
     scene.confirms = undefined;
@@ -161,7 +164,7 @@ describe('the fence of a strict master', () => {
     expect(scenario.orders()).toEqual([]);
   });
 
-  it('does not fence on answers of before: a majority that does not answer has 0.25 s for it', () => {
+  it('polls the Sentinels again before fencing, and gives them 0.25 s to reply', () => {
     const scene = new Scene();
     const scenario = play(scene).run(2000);
     cutOff(scene);
@@ -174,7 +177,7 @@ describe('the fence of a strict master', () => {
     expect(scenario.orders('pause').length).toBeGreaterThan(0);
   });
 
-  it('asks little where a replica is busy for long: four times a second', () => {
+  it('polls each Sentinel at most four times a second while the replicas are busy', () => {
     const scene = new Scene();
     scene.confirms = 0;
     const scenario = play(scene).run(2000);
@@ -188,7 +191,7 @@ describe('the fence of a strict master', () => {
     expect(scene.asked.confirmed).toBeLessThanOrEqual(10 * (BUSY_REPLICA_MS / 1000));
   });
 
-  it('is found by a master that has been reassured for long', () => {
+  it('still applies quickly after a long time without confirmations in which the Sentinels replied', () => {
     const scene = new Scene();
     scene.confirms = 0;
     const scenario = play(scene).run(5000);
@@ -200,8 +203,8 @@ describe('the fence of a strict master', () => {
 
   it.each<[string, SceneProps]>([
     ['that is not strict', { strict: false }],
-    ['without a replica that must confirm', { minReplicas: 0 }],
-  ])('is none in a topology %s, and asks for nothing', (_, props) => {
+    ['that requires no confirming replica', { minReplicas: 0 }],
+  ])('is disabled and sends no requests in a topology %s', (_, props) => {
     const scene = new Scene(props);
     cutOff(scene);
     const scenario = play(scene).run(5000);
@@ -209,7 +212,7 @@ describe('the fence of a strict master', () => {
     expect(scenario.needs).toEqual({});
   });
 
-  it('is none for a replica, a server that is gone, or during a hand-over', () => {
+  it('does not apply to a replica, to a stopped server, or during a switchover', () => {
     for (const scenario of [
       play(new Scene({ me: 's1' })),
       play(new Scene().says('s0', 'refused').askAll()),
@@ -221,7 +224,7 @@ describe('the fence of a strict master', () => {
   });
 });
 
-describe('writes that are paused', () => {
+describe('paused writes', () => {
   function fenced(): Play<Fenced> {
     const scene = new Scene();
     const scenario = play(scene).run(2000);
@@ -232,7 +235,7 @@ describe('writes that are paused', () => {
     return scenario;
   }
 
-  it('stay so while it is cut off, renewed every second, and until the others have replaced it', () => {
+  it('stay paused during the partition, with the pause renewed every second', () => {
     const scenario = fenced().run(10_000);
     expect(scenario.orders().length).toBeGreaterThanOrEqual(9);
     expect(scenario.orders().length).toBeLessThanOrEqual(10);
@@ -241,12 +244,12 @@ describe('writes that are paused', () => {
     expect(scenario.said).toEqual([]);
   });
 
-  it('are not lifted by what replicas reported before the cut, though that is less than a second or two ago', () => {
+  it('are not resumed by replica acknowledgements from just before the partition', () => {
     const scenario = fenced().run(2500);
     expect(scenario.orders('unpause')).toEqual([]);
   });
 
-  it('are lifted when a majority of the Sentinels answers', () => {
+  it('resume when a majority of Sentinels replies', () => {
     const scenario = fenced().run(1500);
     scenario.scene.sentinelsSay({}, ['q1']);
     scenario.run(1500);
@@ -257,19 +260,19 @@ describe('writes that are paused', () => {
 
   it.each<[string, (scene: Scene) => void]>([
     [
-      'have not heard it since: they may consider it down a moment later',
+      'has had no recent reply from the master and may soon mark it down',
       (scene) => scene.sentinelsSay({ heardMs: 2500 }, ['q1']),
     ],
     [
-      'consider it down: they may have voted for another',
+      'marks the master down and may have voted for another',
       (scene) => scene.sentinelsSay({ subjectivelyDown: true }, ['q1']),
     ],
-    ['answer, and one is at a failover', (scene) => scene.sentinelsSay({ failoverInProgress: true }, ['q1'])],
+    ['is running a failover', (scene) => scene.sentinelsSay({ failoverInProgress: true }, ['q1'])],
     [
-      'answer, and one names another in a newer epoch',
+      'reports another master in a newer epoch',
       (scene) => scene.sentinelsSay({ master: 's1', epoch: EPOCH + 1 }, ['q1']),
     ],
-  ])('are not lifted while the Sentinels %s', (_, change) => {
+  ])('stay paused while a Sentinel %s', (_, change) => {
     const scenario = fenced().run(1500);
     scenario.scene.sentinelsSay({}, ['q1']);
     change(scenario.scene);
@@ -281,7 +284,7 @@ describe('writes that are paused', () => {
     expect(scenario.orders('unpause')).toHaveLength(1);
   });
 
-  it('are lifted when enough replicas have reported for 5 s, though no other Sentinel is back', () => {
+  it('resume when enough replicas have acknowledged for 5 s, even without a remote Sentinel', () => {
     const scenario = fenced().run(1500);
     replicasReport(scenario.scene, () => secondOf(scenario.scene));
     const began = scenario.at;
@@ -293,10 +296,13 @@ describe('writes that are paused', () => {
   });
 
   it.each<[string, (scene: Scene) => void]>([
-    ['considers it down', (scene) => scene.sentinelsSay({ subjectivelyDown: true }, ['q0'])],
-    ['is at a failover', (scene) => scene.sentinelsSay({ failoverInProgress: true }, ['q0'])],
-    ['names another in a newer epoch', (scene) => scene.sentinelsSay({ master: 's1', epoch: EPOCH + 1 }, ['q0'])],
-  ])('are not lifted by replicas alone while the only Sentinel that answers %s', (_, change) => {
+    ['marks the master down', (scene) => scene.sentinelsSay({ subjectivelyDown: true }, ['q0'])],
+    ['is running a failover', (scene) => scene.sentinelsSay({ failoverInProgress: true }, ['q0'])],
+    [
+      'reports another master in a newer epoch',
+      (scene) => scene.sentinelsSay({ master: 's1', epoch: EPOCH + 1 }, ['q0']),
+    ],
+  ])('stay paused despite replica acknowledgements while the only reachable Sentinel %s', (_, change) => {
     const scenario = fenced().run(1500);
     replicasReport(scenario.scene, () => secondOf(scenario.scene));
     change(scenario.scene);
@@ -304,7 +310,7 @@ describe('writes that are paused', () => {
     expect(scenario.orders('unpause')).toEqual([]);
   });
 
-  it('are paused again within 0.6 s, where the cut comes back just after its end', () => {
+  it('are paused again within 0.6 s if the partition returns just after it healed', () => {
     const scenario = fenced().run(1500);
     const { scene } = scenario;
     scene.sentinelsSay({}, ['q1']);
@@ -315,7 +321,7 @@ describe('writes that are paused', () => {
     expect(scenario.at - lifted).toBeLessThanOrEqual(600);
   });
 
-  it('go on being paused by an agent that was restarted', () => {
+  it('stay paused after an agent restart', () => {
     const scene = new Scene();
     cutOff(scene);
     const scenario = play(scene, { fenced: true }).run(2000);
@@ -323,7 +329,7 @@ describe('writes that are paused', () => {
     expect(scenario.orders('unpause')).toEqual([]);
   });
 
-  it('are lifted once when the server is no longer master', () => {
+  it('are unpaused once when the server is no longer master', () => {
     const scenario = fenced();
     scenario.scene.says('s0', { role: 'replica', master: 's1' });
     scenario.run(5000);
@@ -331,7 +337,7 @@ describe('writes that are paused', () => {
     expect(scenario.said).toEqual(['fence-lifted']);
   });
 
-  it('are left to a hand-over, which pauses them for longer', () => {
+  it('are taken over by a switchover, which pauses them for longer', () => {
     const scene = new Scene();
     const scenario = playAgent(scene, { seenAsMaster: true }).run(2000);
     cutOff(scene);

@@ -19,10 +19,10 @@ function masterAfter(change: Change, props: SceneProps = {}, scene = new Scene(p
   return { scene, play, orders };
 }
 
-describe('when Sentinels name a non-member', () => {
+describe('when Sentinels report a non-member as master', () => {
   it.each<[string, Change, SceneProps]>([
-    ['all name it', (scene) => scene.sentinelsSay(FORGED), {}],
-    ['one names it', (scene) => scene.sentinelsSay(FORGED, ['q2']), {}],
+    ['all Sentinels report it', (scene) => scene.sentinelsSay(FORGED), {}],
+    ['one Sentinel reports it', (scene) => scene.sentinelsSay(FORGED, ['q2']), {}],
     ['the profile is default', (scene) => scene.sentinelsSay(FORGED), { strict: false }],
     ['a replica is down', (scene) => scene.sentinelsSay(FORGED).says('s2', 'refused'), {}],
     ['a replica is silent', (scene) => scene.sentinelsSay(FORGED).says('s2', 'silent'), {}],

@@ -2,14 +2,14 @@ import { describe, expect, it } from 'vitest';
 import { play, promotions, untilOver } from './handing-over.js';
 import { Scene } from './known.js';
 
-describe('without an election', () => {
+describe('a switchover that cannot win its election', () => {
   it.each<[string, (scene: Scene) => void]>([
-    ['no majority answers', (scene) => scene.sentinelsSay('silent', ['q1', 'q2'])],
+    ['no majority replies', (scene) => scene.sentinelsSay('silent', ['q1', 'q2'])],
     [
       'a Sentinel was elected for a failover',
       (scene) => scene.sentinelsSay({ failoverInProgress: true, elected: true }, ['q1']),
     ],
-  ])('a Sentinel is asked for its failover, with writes paused: %s', (_, change) => {
+  ])('requests a Sentinel failover while writes are paused: %s', (_, change) => {
     const scene = new Scene();
     change(scene);
     const scenario = play(scene);
@@ -30,7 +30,7 @@ describe('without an election', () => {
     expect(scenario.said).toContainEqual(expect.stringMatching(/^handed-over to=s1 by=sentinel writesPausedMs=/));
   });
 
-  it('a Sentinel is asked again every 2 s, for 15 s; then the pod may stop, with writes paused', () => {
+  it('repeats the request every 2 s for 15 s, and then lets the pod stop with writes paused', () => {
     const scenario = play(new Scene());
     scenario.votes = () => undefined;
     untilOver(scenario);
@@ -41,7 +41,7 @@ describe('without an election', () => {
     expect(scenario.said.at(-1)).toContain('hand-over-failed reason=the-Sentinels-did-not-agree');
   });
 
-  it('no Sentinel is asked where they have named another by then: it would be replaced once more', () => {
+  it('requests no failover if the Sentinels already report another master', () => {
     const scene = new Scene().says('s2', { role: 'master' }).sentinelsSay({ master: 's2', epoch: 6 });
     const scenario = untilOver(play(scene));
     expect(scenario.orders('ask-failover')).toEqual([]);
@@ -49,16 +49,16 @@ describe('without an election', () => {
   });
 });
 
-describe('where the Sentinels name another who is not master yet', () => {
-  it('no Sentinel is asked for a failover, and the pod may stop in the end', () => {
+describe('when the Sentinels report another server that is not master yet', () => {
+  it('no failover is requested, and the pod eventually stops', () => {
     const scenario = untilOver(play(new Scene().sentinelsSay({ master: 's2', epoch: 6 })));
     expect(scenario.orders('ask-failover')).toEqual([]);
     expect(scenario.said.at(-1)).toContain('hand-over-failed');
   });
 });
 
-describe('an agent that did not run for a while after the promotion', () => {
-  it('tells all of an heir that turns out to be master, and has nobody else promoted', () => {
+describe('an agent that stalls after the promotion', () => {
+  it('announces the target if it has become master, and requests no second promotion', () => {
     const scene = new Scene();
     const scenario = play(scene);
     scenario.onOrder = (order) => {
@@ -72,12 +72,12 @@ describe('an agent that did not run for a while after the promotion', () => {
   });
 
   it.each<[string, (scene: Scene) => void, number]>([
-    ['a Sentinel knows of a newer configuration', (scene) => scene.sentinelsSay({ epoch: 6 }, ['q2']), 1500],
-    ['a Sentinel is at a failover', (scene) => scene.sentinelsSay({ failoverInProgress: true }, ['q2']), 1500],
-    ['another is master too', (scene) => scene.says('s2', { role: 'master' }), 1500],
-    ['no majority answers', (scene) => scene.sentinelsSay('silent', ['q1', 'q2']), 1500],
-    ['the pause may be over', () => {}, 60_000],
-  ])('tells nobody of an heir that is master where %s', (_, change, stall) => {
+    ['a Sentinel reports a newer epoch', (scene) => scene.sentinelsSay({ epoch: 6 }, ['q2']), 1500],
+    ['a Sentinel is running a failover', (scene) => scene.sentinelsSay({ failoverInProgress: true }, ['q2']), 1500],
+    ['another server is also master', (scene) => scene.says('s2', { role: 'master' }), 1500],
+    ['no majority replies', (scene) => scene.sentinelsSay('silent', ['q1', 'q2']), 1500],
+    ['the write pause may have expired', () => {}, 60_000],
+  ])('does not announce the promoted target if %s', (_, change, stall) => {
     const scene = new Scene();
     const scenario = play(scene);
     scenario.onOrder = (order) => {

@@ -7,7 +7,7 @@ import { counter, ORPHAN, Scene } from './known.js';
 import { type Play, playAgent } from './play.js';
 
 describe('a planned stop of the master', () => {
-  it('goes step by step: votes, pause, promotion, then all are told', () => {
+  it('requests votes, pauses writes, promotes a replica and announces it, in that order', () => {
     const scenario = untilOver(play(new Scene()));
     expect(scenario.orders()).toMatchObject([
       { do: 'ask-votes', old: 's0', epoch: 6 },
@@ -24,7 +24,7 @@ describe('a planned stop of the master', () => {
     expect(scenario.said).toHaveLength(2);
   });
 
-  it('where proxies lead here, stays a paused master until they know, and drops its clients once more', () => {
+  it('behind proxies stays a paused master until they have switched, and disconnects its clients twice', () => {
     const scene = new Scene();
     scene.isProxied = true;
     const scenario = untilOver(play(scene));
@@ -40,12 +40,12 @@ describe('a planned stop of the master', () => {
       { do: 'release-hook' },
     ]);
     const [first, last] = scenario.given.filter(({ order }) => order.do === 'drop-clients');
-    // A proxy asks every 0.1 s.
+    // A proxy checks every 0.1 s.
     expect((last?.at ?? 0) - (first?.at ?? 0)).toBeGreaterThanOrEqual(150);
     expect((last?.at ?? 0) - (first?.at ?? 0)).toBeLessThan(200);
   });
 
-  it('pauses writes for less than 0.1 s, where each answer takes 2 ms', () => {
+  it('pauses writes for at most 0.1 s if each reply takes 2 ms', () => {
     const scene = new Scene();
     scene.latency = 2;
     const scenario = untilOver(play(scene));
@@ -53,7 +53,7 @@ describe('a planned stop of the master', () => {
     expect(scenario.at).toBeLessThan(300);
   });
 
-  it('sends no order to a replica that is not a member, because the login would reveal the password', () => {
+  it('sends no command to a replica that is not a member, because the login would reveal the password', () => {
     const scene = new Scene();
     const replicas = ['s1', 's2', 's3'].map((address) => ({ address, offset: 1000, lagMs: 0, online: true }));
     const scenario = untilOver(play(scene.says('s0', { replicas }).askAll()));
@@ -65,12 +65,12 @@ describe('a planned stop of the master', () => {
     { grace: 60_000, ms: 50_000 },
     { grace: 30_000, ms: 20_000 },
     { grace: 15_000, ms: 10_000 },
-  ])('pauses for what the shutdown leaves of the grace period: of $grace ms $ms', ({ grace, ms }) => {
+  ])('pauses writes for the grace period minus the shutdown time: $grace ms gives $ms ms', ({ grace, ms }) => {
     const scenario = untilOver(play(new Scene({ grace })));
     expect(scenario.orders('pause')).toMatchObject([{ ms }]);
   });
 
-  it('is asked for once: the hook is released once, and another stop begins again', () => {
+  it('releases the preStop hook once, and resets for the next stop', () => {
     const scenario = untilOver(play(new Scene()));
     scenario.run(5000);
     expect(scenario.orders('release-hook')).toHaveLength(1);
@@ -79,38 +79,38 @@ describe('a planned stop of the master', () => {
     expect(scenario.memory).toEqual({ lastMs: expect.any(Number) });
   });
 
-  it('of which nobody has spoken does nothing, and asks for nothing', () => {
+  it('does nothing and sends no requests unless it was requested', () => {
     const scene = new Scene();
     const { orders, needs } = decideHandOver(scene.known(), {}, counter());
     expect({ orders, needs }).toEqual({ orders: [], needs: {} });
   });
 });
 
-describe('where there is nothing to hand over the pod may stop', () => {
+describe('the pod stops without a switchover', () => {
   it.each<[string, (scene: Scene) => void, string | undefined, number]>([
-    ['a replica, without a word', (scene) => scene.says('s0', { role: 'replica', master: 's1' }), undefined, 100],
-    ['a server that is gone, without a word', (scene) => scene.says('s0', 'refused').askAll(), undefined, 100],
-    ['a server that says nothing for 2 s', (scene) => scene.says('s0', 'silent'), 'hand-over-impossible', 2200],
-    ['a server without a replica', (scene) => scene.says('s1', 'refused').says('s2', 'refused'), 'no-heir', 200],
     [
-      'one whose replicas must not be promoted',
+      'on a replica, without a log line',
+      (scene) => scene.says('s0', { role: 'replica', master: 's1' }),
+      undefined,
+      100,
+    ],
+    ['if the server is down, without a log line', (scene) => scene.says('s0', 'refused').askAll(), undefined, 100],
+    ['if the server does not reply for 2 s', (scene) => scene.says('s0', 'silent'), 'hand-over-impossible', 2200],
+    ['if no replica is up', (scene) => scene.says('s1', 'refused').says('s2', 'refused'), 'no-heir', 200],
+    [
+      'if no replica is eligible for promotion',
       (scene) => scene.says('s1', { priority: 0 }).says('s2', { priority: 0 }),
       'no-heir',
       200,
     ],
+    ['if no replica is in sync', (scene) => scene.says('s1', ORPHAN).says('s2', { syncing: true }), 'no-heir', 200],
     [
-      'one whose replicas are not in step',
-      (scene) => scene.says('s1', ORPHAN).says('s2', { syncing: true }),
-      'no-heir',
-      200,
-    ],
-    [
-      'one whose replicas follow another: their offsets are another history’s',
+      'if the replicas follow another master, so that their offsets are not comparable',
       (scene) => scene.says('s1', { master: 's2' }).says('s2', { master: 's9' }),
       'no-heir',
       200,
     ],
-    ['one whose replicas do not answer', (scene) => scene.says('s1', 'silent').says('s2', 'silent'), 'no-heir', 1500],
+    ['if no replica replies', (scene) => scene.says('s1', 'silent').says('s2', 'silent'), 'no-heir', 1500],
   ])('%s', (_, change, line, within) => {
     const scene = new Scene();
     change(scene);
@@ -123,15 +123,15 @@ describe('where there is nothing to hand over the pod may stop', () => {
   });
 });
 
-describe('the heir', () => {
+describe('the switchover target', () => {
   it.each<[string, (scene: Scene) => void, string]>([
-    ['is the lowest ordinal: the last to be replaced in an update', () => {}, 's1'],
-    ['is one that may be promoted', (scene) => scene.says('s1', { priority: 0 }), 's2'],
-    ['is one that is in step', (scene) => scene.says('s1', { syncing: true }), 's2'],
-    ['is one that answers', (scene) => scene.says('s1', 'silent'), 's2'],
-    ['is one that is there', (scene) => scene.says('s1', 'refused'), 's2'],
-    ['is one that says what it is', (scene) => scene.says('s1', 'denied'), 's2'],
-    ['is one that has everything', (scene) => scene.says('s1', { offset: 999 }), 's2'],
+    ['is the lowest ordinal, which a rolling update replaces last', () => {}, 's1'],
+    ['must be eligible for promotion', (scene) => scene.says('s1', { priority: 0 }), 's2'],
+    ['must be in sync', (scene) => scene.says('s1', { syncing: true }), 's2'],
+    ['must reply', (scene) => scene.says('s1', 'silent'), 's2'],
+    ['must be up', (scene) => scene.says('s1', 'refused'), 's2'],
+    ['must accept the password', (scene) => scene.says('s1', 'denied'), 's2'],
+    ['must have caught up', (scene) => scene.says('s1', { offset: 999 }), 's2'],
   ])('%s', (_, change, heir) => {
     const scene = new Scene();
     change(scene);
@@ -140,7 +140,7 @@ describe('the heir', () => {
     expect(scenario.said.at(-1)).toContain(`handed-over to=${heir}`);
   });
 
-  it('of the lowest ordinal is preferred for 0.15 s, while it catches up', () => {
+  it('with the lowest ordinal gets 0.15 s to catch up', () => {
     const scene = new Scene().says('s1', { offset: 900 });
     const scenario = play(scene);
     scenario.until(() => scenario.memory.phase === 'catch-up', 5000).run(100);
@@ -148,7 +148,7 @@ describe('the heir', () => {
     expect(promotions(untilOver(scenario))).toEqual(['s1']);
   });
 
-  it('was asked now: what it said an hour ago does not keep it from being one', () => {
+  it('is chosen from fresh replies, not from a timeout an hour ago', () => {
     const scene = new Scene({ servers: 2 }).says('s1', 'silent').forget();
     scene.ask('info', 's1');
     scene.advance(3_600_000);
@@ -159,11 +159,11 @@ describe('the heir', () => {
     expect(promotions(untilOver(scenario))).toEqual(['s1']);
   });
 
-  it('is found where the own server answers sooner than the others, all the time', () => {
+  it('is found even if the local server always replies before the replicas', () => {
     const scene = new Scene();
     const scenario = play(scene);
     scenario.until(() => scenario.memory.phase === 'catch-up', 5000);
-    // Its own answers are always the newer ones.
+    // The local server's reply is always newer than those of the replicas.
     scene.goesOn = () => {
       const { latency } = scene;
       scene.latency = 0;
@@ -178,7 +178,7 @@ describe('the heir', () => {
     expect(scenario.memory.lastMs).toBeLessThan(500);
   });
 
-  it('that stands still for 5 s is none: writes stay paused, and the pod may stop', () => {
+  it('is abandoned after 5 s without progress, and the pod stops with writes paused', () => {
     const scene = new Scene().says('s1', { offset: 999 }).says('s2', { offset: 998 });
     const scenario = untilOver(play(scene));
     expect(promotions(scenario)).toEqual([]);
@@ -189,8 +189,8 @@ describe('the heir', () => {
   });
 });
 
-describe('when something fails on the way', () => {
-  /** Results of orders of that kind; nothing: none comes. */
+describe('failures during a switchover', () => {
+  /** Creates a scenario in which the first command of this kind has no effect and returns `result`. */
   function withResult(kind: Order['do'], result?: 'refused' | 'failed'): Play<HandOverMemory> {
     const scene = new Scene();
     const scenario = play(scene);
@@ -206,16 +206,16 @@ describe('when something fails on the way', () => {
 
   it.each([
     ['refused', 'refused', 'pause-was-refused'],
-    ['not answered', 'failed', 'pause-was-not-confirmed'],
+    ['not acknowledged', 'failed', 'pause-was-not-confirmed'],
     ['lost without a result', undefined, 'pause-was-not-confirmed'],
-  ] as const)('a pause that is %s: nobody is promoted, and the pod may stop', (_, result, reason) => {
+  ] as const)('if the pause is %s, no replica is promoted and the pod stops', (_, result, reason) => {
     const scenario = untilOver(withResult('pause', result));
     expect(promotions(scenario)).toEqual([]);
     expect(scenario.at).toBeLessThan(3000);
     expect(scenario.said.at(-1)).toContain(`hand-over-impossible reason=${reason}`);
   });
 
-  it('a promotion that was lost is made by a Sentinel', () => {
+  it('a failed promotion falls back to a Sentinel failover', () => {
     for (const result of ['refused', 'failed', undefined] as const) {
       const scenario = withResult('follow', result).run(4000);
       expect(scenario.orders('ask-failover').length).toBeGreaterThan(0);
@@ -223,7 +223,7 @@ describe('when something fails on the way', () => {
     }
   });
 
-  it('a promotion whose answer was lost counts when the heir says that it is master', () => {
+  it('a promotion whose reply was lost succeeds if the target reports the master role', () => {
     const scene = new Scene();
     const scenario = play(scene);
     scenario.onOrder = (order) => {
@@ -234,7 +234,7 @@ describe('when something fails on the way', () => {
     expect(untilOver(scenario).said.at(-1)).toContain('handed-over to=s1');
   });
 
-  it('the Sentinels are told again, where they did not hear of it', () => {
+  it('the announcement is repeated if the Sentinels missed it', () => {
     const scene = new Scene();
     const scenario = play(scene);
     let deaf = true;
@@ -247,7 +247,7 @@ describe('when something fails on the way', () => {
     expect(scenario.said.at(-1)).toContain('handed-over to=s1');
   });
 
-  it('Sentinels that do not agree in 15 s: the pod may stop, and it is said', () => {
+  it('if the Sentinels do not agree within 15 s, that is logged and the pod stops', () => {
     const scenario = play(new Scene());
     scenario.onOrder = (order) => order.do === 'announce';
     untilOver(scenario);
@@ -257,7 +257,7 @@ describe('when something fails on the way', () => {
   });
 
   it.each([['elect'], ['pause'], ['catch-up']] as const)(
-    'the server’s end in phase %s ends it: the crash takes over',
+    'a server exit in phase %s aborts the switchover in favor of crash handling',
     (phase) => {
       const scene = new Scene().says('s1', { offset: 999 }).says('s2', { offset: 999 });
       const scenario = play(scene);
@@ -273,7 +273,7 @@ describe('when something fails on the way', () => {
   );
 
   it.each([['promote'], ['agree']] as const)(
-    'the server’s end in phase %s does not keep the heir from being told of',
+    'a server exit in phase %s does not prevent the announcement of the target',
     (phase) => {
       const scene = new Scene();
       const scenario = playAgent(scene, { seenAsMaster: true }).run(2000);
@@ -289,7 +289,7 @@ describe('when something fails on the way', () => {
       if (phase === 'promote') scene.says('s1', ORPHAN);
       scenario.run(500);
       hold = false;
-      // What it was told is done at last.
+      // The delayed promotion now takes effect.
       scene.says('s1', { role: 'master' });
       scenario.run(5000);
       expect(scenario.orders('ask-votes')).toHaveLength(1);
@@ -300,8 +300,8 @@ describe('when something fails on the way', () => {
   );
 });
 
-describe('an agent that did not run for a while', () => {
-  it('between counting the votes and the next step leaves it to a Sentinel', () => {
+describe('an agent that stalls', () => {
+  it('after counting the votes falls back to a Sentinel failover', () => {
     const scene = new Scene();
     const scenario = play(scene);
     scenario.onOrder = (order) => {
@@ -313,7 +313,7 @@ describe('an agent that did not run for a while', () => {
     expect(promotions(scenario)).toEqual([]);
   });
 
-  it('promotes nobody once the pause may be over', () => {
+  it('promotes no replica once the write pause may have expired', () => {
     const scene = new Scene({ grace: 20_000 }).says('s1', { offset: 999 }).says('s2', { offset: 999 });
     const scenario = play(scene);
     scenario.until(() => scenario.memory.phase === 'catch-up', 5000);
@@ -325,8 +325,8 @@ describe('an agent that did not run for a while', () => {
   });
 });
 
-describe('beside other decisions', () => {
-  it('the agent of a master hands over once, and then follows', () => {
+describe('a switchover in the complete agent', () => {
+  it('runs once, and leaves the old master as a replica', () => {
     const scene = new Scene();
     const scenario = playAgent(scene, { seenAsMaster: true }).run(2000);
     scene.handOverAsked = scene.now;
@@ -348,7 +348,7 @@ describe('beside other decisions', () => {
     expect(scenario.orders('mark')).toHaveLength(marks);
   });
 
-  it('a server that is killed before anything was decided is replaced by the crash', () => {
+  it('is replaced by crash handling if the server is killed before the promotion', () => {
     const scene = new Scene();
     const scenario = playAgent(scene, { seenAsMaster: true }).run(2000);
     scene.says('s1', { offset: 999 }).says('s2', { offset: 999 });

@@ -17,7 +17,7 @@ export function isReleased(scenario: { orders(kind: 'release-hook'): readonly Or
   return scenario.orders('release-hook').length > 0;
 }
 
-/** Until the hook may return. */
+/** Runs until the preStop hook is released. */
 export function untilOver(scenario: Play<HandOverMemory>, ms = 60_000): Play<HandOverMemory> {
   return scenario.until(() => isReleased(scenario), ms);
 }

@@ -6,7 +6,7 @@ import { Play, playAgent } from './play.js';
 
 const LIMIT = 2000;
 
-/** As `care` and `fence` do: INFO once a second, PUBLISH and WAIT four times. */
+/** Runs only the hang decision, with the polling that the rest of the agent requests. */
 function play(scene: Scene, seenAsMaster = true): Play<HangMemory> {
   return new Play<HangMemory>(scene, {}, (known, memory) => {
     const step = decideHang(known, memory, seenAsMaster);
@@ -27,7 +27,7 @@ function pauseWrites(scene: Scene): void {
   scene.confirms = undefined;
 }
 
-/** How long after its hang it was ended; undefined where it was not. */
+/** Hangs the server, and returns the milliseconds until it is killed. Undefined if it is not killed within `ms`. */
 function endedAfter(scenario: Play<HangMemory>, ms: number): number | undefined {
   scenario.run(3000);
   hang(scenario.scene);
@@ -36,19 +36,19 @@ function endedAfter(scenario: Play<HangMemory>, ms: number): number | undefined 
   return scenario.orders('end-server').length > 0 ? scenario.at - began : undefined;
 }
 
-describe('a server that does not answer', () => {
+describe('an unresponsive server', () => {
   it.each<[string, SceneProps, boolean, number]>([
-    ['a strict master after max-lag', {}, true, LIMIT],
-    ['a strict one that has not answered as master after 60 s', {}, false, DEAD_MS],
-    ['one that is not strict after 60 s', { strict: false }, true, DEAD_MS],
-    ['a strict replica after 60 s', { me: 's1' }, false, DEAD_MS],
-  ])('is ended: %s', (_, props, seenAsMaster, limit) => {
+    ['a strict master, after max-lag', {}, true, LIMIT],
+    ['a strict server that has never replied as master, after 60 s', {}, false, DEAD_MS],
+    ['a master that is not strict, after 60 s', { strict: false }, true, DEAD_MS],
+    ['a strict replica, after 60 s', { me: 's1' }, false, DEAD_MS],
+  ])('is killed: %s', (_, props, seenAsMaster, limit) => {
     const after = endedAfter(play(new Scene(props), seenAsMaster), 100_000) as number;
     expect(after).toBeGreaterThanOrEqual(limit - 50);
     expect(after).toBeLessThanOrEqual(limit + 1100);
   });
 
-  it('keeps the agent no busier once its connection has been given up than before', () => {
+  it('does not make the agent decide more often after its connection has timed out', () => {
     const scenario = play(new Scene({ me: 's1' }), false).run(3000);
     hang(scenario.scene);
     const decisionsIn = (ms: number) => {
@@ -62,7 +62,7 @@ describe('a server that does not answer', () => {
     expect(decisionsIn(3000)).toBeLessThan(2 * before);
   });
 
-  it('is ended within max-lag and what the next question of 0.25 s takes, whenever it began', () => {
+  it('is killed within max-lag plus one 0.25 s poll, whenever the hang begins', () => {
     for (let phase = 0; phase < 1000; phase += 90) {
       const scene = new Scene();
       const scenario = play(scene);
@@ -76,7 +76,7 @@ describe('a server that does not answer', () => {
   it.each([
     { silence: LIMIT - 60, ended: false },
     { silence: LIMIT + 20, ended: true },
-  ])('in strict is ended after $silence ms without an answer: $ended', ({ silence, ended }) => {
+  ])('in strict is killed after $silence ms without a reply: $ended', ({ silence, ended }) => {
     const scene = new Scene();
     scene.says('s0', 'silent').ask('info', 's0');
     const { memory } = decideHang(scene.advance(silence - 60).known(), {}, true);
@@ -84,7 +84,7 @@ describe('a server that does not answer', () => {
     expect(orders).toEqual(ended ? [{ do: 'end-server' }] : []);
   });
 
-  it('is ended once, and again after 5 s where nothing came of it', () => {
+  it('is killed once, and again after 5 s if that had no effect', () => {
     const scenario = play(new Scene());
     endedAfter(scenario, 10_000);
     scenario.run(4800);
@@ -93,7 +93,7 @@ describe('a server that does not answer', () => {
     expect(scenario.orders('end-server')).toHaveLength(2);
   });
 
-  it('says why, with both times', () => {
+  it('is logged with the time without a reply and the timeout', () => {
     const scenario = play(new Scene());
     endedAfter(scenario, 10_000);
     expect(scenario.said).toEqual([
@@ -102,16 +102,16 @@ describe('a server that does not answer', () => {
   });
 });
 
-describe('nobody is ended', () => {
+describe('a server is not killed', () => {
   it.each<[string, (scene: Scene) => void]>([
-    ['whose disk is slow: each answer takes 0.7 s, but comes', (scene) => slow(scene, 700)],
-    ['on a busy node: each answer takes 1.9 s, but comes', (scene) => slow(scene, 1900)],
-    ['who runs a long script', (scene) => scene.says('s0', 'busy')],
-    ['who refuses the password', (scene) => scene.says('s0', 'denied')],
-    ['whose certificate is not accepted', (scene) => scene.says('s0', 'untrusted')],
-    ['who is gone', (scene) => scene.says('s0', 'refused')],
-    ['who loads', (scene) => scene.says('s0', { loading: true })],
-    ['whose writes are paused, so that PUBLISH waits', (scene) => pauseWrites(scene)],
+    ['if its disk is slow and each reply takes 0.7 s', (scene) => slow(scene, 700)],
+    ['if its node is busy and each reply takes 1.9 s', (scene) => slow(scene, 1900)],
+    ['if it runs a long script', (scene) => scene.says('s0', 'busy')],
+    ['if it rejects the password', (scene) => scene.says('s0', 'denied')],
+    ['if its certificate is not trusted', (scene) => scene.says('s0', 'untrusted')],
+    ['if it refuses connections', (scene) => scene.says('s0', 'refused')],
+    ['if it is loading', (scene) => scene.says('s0', { loading: true })],
+    ['if PUBLISH blocks because writes are paused', (scene) => pauseWrites(scene)],
   ])('%s', (_, change) => {
     const scene = new Scene();
     const scenario = play(scene).run(3000);
@@ -120,7 +120,7 @@ describe('nobody is ended', () => {
     expect(scenario.orders()).toEqual([]);
   });
 
-  it('whose writes are paused, and who then takes 0.6 s for an answer', () => {
+  it('if its writes are paused and its replies then take 0.6 s', () => {
     const scene = new Scene();
     const scenario = play(scene).run(3000);
     scene.confirms = undefined;
@@ -130,32 +130,32 @@ describe('nobody is ended', () => {
     expect(scenario.orders()).toEqual([]);
   });
 
-  it('whose disk is so slow that PUBLISH takes longer than max-lag, while other answers come', () => {
+  it('if a slow disk delays PUBLISH beyond max-lag while other replies arrive', () => {
     const scene = new Scene();
     const scenario = play(scene).run(3000);
     scene.latency = 1500;
     scenario.run(240);
-    // Asked just after INFO, and not answered yet when that is.
+    // PUBLISH is sent just after INFO, and is still pending when the INFO reply arrives.
     scene.confirms = undefined;
     scenario.run(30_000);
     expect(scenario.orders()).toEqual([]);
   });
 
-  it('because this agent did not run: that time is no silence', () => {
+  it('because of time in which the agent itself was stalled', () => {
     const scene = new Scene();
     const scenario = play(scene).run(3000);
     for (let turn = 0; turn < 20; turn++) scenario.run(300).scene.stall(5000);
     expect(scenario.orders()).toEqual([]);
   });
 
-  it('just after this agent did not run: what came meanwhile is not read yet, and who stood still too is about to answer', () => {
+  it('just after an agent stall, when its reply may be unread or about to arrive', () => {
     for (let ms = LIMIT - 200; ms < LIMIT + 100; ms += 10) {
       const scene = new Scene();
       const scenario = play(scene).run(3000);
       hang(scene);
       scenario.run(ms);
       const already = scenario.orders().length;
-      // The clock leaves out what goes beyond the wake-up that is due and 50 ms.
+      // The agent's clock excludes only the part of a stall that is more than 50 ms past the next scheduled wake-up.
       scene.stall(1000).advance(90);
       scenario.run(10);
       scene.says('s0', {});
@@ -165,7 +165,7 @@ describe('nobody is ended', () => {
     }
   });
 
-  it('who waits to start, whatever it owed before', () => {
+  it('while it waits to start, even if an earlier request got no reply', () => {
     const scene = new Scene();
     hang(scene);
     scene.ask('info', 's0');
@@ -175,8 +175,8 @@ describe('nobody is ended', () => {
   });
 });
 
-describe('a pause of writes does not make the agent ask all the time', () => {
-  it('once a second is enough', () => {
+describe('while writes are paused', () => {
+  it('the agent polls INFO only a few times a second', () => {
     const scene = new Scene();
     const scenario = play(scene).run(3000);
     scene.confirms = undefined;
@@ -187,8 +187,8 @@ describe('a pause of writes does not make the agent ask all the time', () => {
   });
 });
 
-describe('the whole agent', () => {
-  it('ends a strict master that hangs, and has a replica promoted as soon as it is dead', () => {
+describe('hang detection in the complete agent', () => {
+  it('kills a hung strict master, and promotes a replica as soon as it has exited', () => {
     const scene = new Scene();
     const scenario = playAgent(scene, { seenAsMaster: true }).run(3000);
     hang(scene);
@@ -203,7 +203,7 @@ describe('the whole agent', () => {
     expect(scenario.at - began).toBeLessThan(3000);
   });
 
-  it('reads the time that a hung server has had on the connection that stands', () => {
+  it('detects a hang on an established connection', () => {
     const scene = new Scene();
     const scenario = playAgent(scene, { seenAsMaster: true }).run(3000);
     scene.says('s0', 'silent');

@@ -5,7 +5,9 @@ import { decideHeldConnections } from '../../../../../src/programs/agent/decide/
 import type { HeldConnectionsMemory } from '../../../../../src/programs/agent/decide/memory.js';
 import { Scene, type SceneProps } from './known.js';
 
-/** When held connections were closed, ms after the first decision, in so many ms, looked at every 100 ms. */
+/**
+ * Runs the decision for `ms` in one switchover phase, and returns the times at which it closes Sentinel connections.
+ */
 function freedIn(ms: number, phase: HandOverMemory['phase'], props: SceneProps = {}, change?: (scene: Scene) => void) {
   const scene = new Scene(props);
   scene.askAll();
@@ -24,21 +26,21 @@ function freedIn(ms: number, phase: HandOverMemory['phase'], props: SceneProps =
   return freed;
 }
 
-describe('connections of Sentinels that are held', () => {
+describe('blocked Sentinel connections', () => {
   const TIMES = [500, 1000, 1500, 2000];
   it.each<[string, HandOverMemory['phase'], SceneProps, number[]]>([
-    ['no hand-over is asked for', undefined, {}, []],
-    ['the hand-over has not paused writes yet', 'elect', {}, []],
-    ['writes are paused until an heir has them all', 'catch-up', {}, TIMES],
-    ['a Sentinel is asked for its failover', 'by-sentinel', {}, TIMES],
-    ['the master stops, and waits for its replicas', 'over', {}, TIMES],
-    ['an heir is promoted', 'promote', {}, []],
-    ['this server is a replica that stops', 'over', { me: 's1' }, []],
-  ])('where %s', (_, phase, props, times) => {
+    ['no switchover is requested', undefined, {}, []],
+    ['the switchover has not paused writes yet', 'elect', {}, []],
+    ['writes are paused while the target catches up', 'catch-up', {}, TIMES],
+    ['a Sentinel failover is requested', 'by-sentinel', {}, TIMES],
+    ['the master is stopping and waits for its replicas', 'over', {}, TIMES],
+    ['the target is being promoted', 'promote', {}, []],
+    ['a replica is stopping', 'over', { me: 's1' }, []],
+  ])('are closed only when needed: %s', (_, phase, props, times) => {
     expect(freedIn(2000, phase, props)).toEqual(times);
   });
 
-  it('are closed while the master is fenced: those Sentinels that reach it are to see that it lives', () => {
+  it('are closed while the master is fenced, so that reachable Sentinels do not mark it down', () => {
     const scene = new Scene();
     scene.askAll();
     const { memory } = decideHeldConnections(scene.known(), {}, {}, true);
@@ -46,7 +48,7 @@ describe('connections of Sentinels that are held', () => {
     expect(decideHeldConnections(scene.known(), memory, {}, true).orders).toEqual([{ do: 'free-sentinels' }]);
   });
 
-  it('are closed until the server has ended, though the hand-over is long over', () => {
+  it('are closed until the server exits, even long after the switchover', () => {
     const scene = new Scene();
     scene.askAll();
     let { memory } = decideHeldConnections(scene.known(), {}, { phase: 'over' }, false);
@@ -60,7 +62,7 @@ describe('connections of Sentinels that are held', () => {
     expect(decideHeldConnections(scene.known(), memory, {}, false).orders).toEqual([]);
   });
 
-  it('are left alone where the server has ended', () => {
+  it('are not closed after the server has exited', () => {
     expect(
       freedIn(2000, 'over', {}, (scene) => {
         scene.server = { state: 'waiting', since: scene.now };

@@ -13,7 +13,10 @@ import type { Question } from './line.js';
 import { WorldWire } from './wire.js';
 import type { World } from './world.js';
 
-/** From news to the decision on it, ms. Without it, what was asked just before a decision would seem to be asked after it. */
+/**
+ * The delay between a change and the decision on it, in milliseconds. Without it, a request sent just before a decision
+ * would have the same timestamp and count as sent after it.
+ */
 const SOON_MS = 1;
 
 interface Timer {
@@ -21,15 +24,15 @@ interface Timer {
   readonly run: () => void;
 }
 
-/** Takes the decisions, and gets what comes of them. */
+/** The test's side of the driver: it makes the decisions, and receives the commands and log events. */
 export interface Player extends Pick<Host, 'carryOut' | 'say'> {
   readonly decide: Decide;
 }
 
-/** Without a player the driver takes answers and gives up questions, and asks for nothing. */
+/** The decision that is used while no player is attached. */
 const decideNothing: Decide = (_, memory) => ({ memory, orders: [], needs: {}, say: [], why: {}, again: Infinity });
 
-/** One life of an agent in a world: the agent's own driver, in the world's time. */
+/** Runs the production driver against a scripted `World`, on simulated time. */
 export class WorldHost implements Host {
   readonly clock: Clock;
   readonly wire: WorldWire;
@@ -51,12 +54,12 @@ export class WorldHost implements Host {
     this.driver.pass();
   }
 
-  /** When the next thing happens to the agent. */
+  /** The time of the next timer or network event. */
   get dueAt(): number {
     return Math.min(this.wire.dueAt, ...[...this.timers.values()].map(({ at }) => at));
   }
 
-  /** Lets all happen that is due now. */
+  /** Delivers the replies and runs the timers that are due. */
   settle(): void {
     this.takeIn();
     for (const [name, { at, run }] of this.timers) {
@@ -94,7 +97,7 @@ export class WorldHost implements Host {
 
   private takeIn(): void {
     this.wire.deliver();
-    // In a pod the kernel tells of a file that has changed.
+    // In a pod, a file watcher wakes the driver.
     if (this.haveFilesChanged()) this.driver.changed();
   }
 
@@ -111,7 +114,7 @@ export class WorldHost implements Host {
   }
 }
 
-/** A test says when the agent stalls (`World.stall`), so this clock need not find that out. */
+/** A clock whose agent time is the world's time, and whose real time also includes the scripted stalls. */
 class WorldClock extends Clock {
   constructor(private readonly world: World) {
     super(() => world.now + world.ahead);

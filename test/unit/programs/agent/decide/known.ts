@@ -8,19 +8,19 @@ import { type SceneProps, World } from './world.js';
 
 export { EPOCH, follower, type Mute, master, NEVER_LET_IN, OFFSET, ORPHAN, replica, type SceneProps } from './world.js';
 
-/** What goes on by itself takes a step at least so often, ms. */
+/** The interval at which `goesOn` is called, in milliseconds. */
 const TICK_MS = 10;
 
 const KINDS = ['info', 'position', 'view', 'replicas', 'confirm'] as const;
 type Kind = (typeof KINDS)[number];
 
 /**
- * A world, and an agent's driver in it, which has just asked everybody. What is said of servers and Sentinels becomes known
- * only when they are asked: by the test (`ask`, `askAll`), or by the driver as a decision needs it (play.ts).
+ * A scripted `World` with the production driver observing it. A test changes the world, and the agent sees a change
+ * only after the driver has polled for it, as in a pod. A new scene has already polled every member once.
  */
 export class Scene extends World {
   host = new WorldHost(this);
-  /** What goes on by itself as time goes by. */
+  /** Called at every time step, to update state that changes over time. */
   goesOn?: () => void;
 
   constructor(props: SceneProps = {}) {
@@ -36,27 +36,27 @@ export class Scene extends World {
     return this.driver.results;
   }
 
-  /** The agent has just begun: it has asked nobody. */
+  /** Discards all observed state, as an agent restart does. */
   forget(): this {
     this.host = new WorldHost(this);
     return this;
   }
 
-  /** A Sentinel's vote reaches the agent. */
+  /** Delivers a Sentinel's vote to the agent. */
   vote(sentinel: Address, vote: Vote): void {
     const seen = this.driver.peers.sentinels.get(sentinel);
     if (seen) seen.vote = vote;
     this.driver.changed();
   }
 
-  /** Asks now, whatever is known, unless that question is open. */
+  /** Sends one request now, regardless of the polling schedule. */
   ask(kind: Kind, address: Address): void {
     const { all, servers, sentinels } = this.driver.peers;
     const seen = servers.get(address) ?? sentinels.get(address);
     for (const peer of all) if (peer.seen === seen) this.askNow(peer, kind);
   }
 
-  /** Everybody is asked now, and those that answer have. */
+  /** Sends every request to every member, and delivers the replies immediately. */
   askAll(): this {
     const { latency } = this;
     this.latency = 0;
@@ -66,7 +66,7 @@ export class Scene extends World {
     return this;
   }
 
-  /** Time goes by in which nothing is decided. */
+  /** Advances the time by `ms`, and processes the events that become due. */
   advance(ms: number): this {
     const end = this.now + ms;
     this.host.settle();
@@ -77,16 +77,16 @@ export class Scene extends World {
     return this;
   }
 
-  /** Moves on to the next moment at which something happens, `end` at the latest. */
+  /** Advances the time to the next event or tick, but not beyond `end`. */
   moveOn(end: number): void {
     const tick = this.goesOn ? this.now - (this.now % TICK_MS) + TICK_MS : Infinity;
     this.now = Math.max(this.now, Math.min(end, tick, this.host.dueAt));
     this.goesOn?.();
   }
 
-  /** What a decision would be given now, as a copy that stays as it is. */
+  /** Returns a copy of the agent's current observed state. */
   known(): Known {
-    // During a play, what is known is up to date.
+    // While a scenario is running, the observed state is already up to date.
     if (!this.host.player) this.driver.pass();
     return structuredClone(this.driver.known);
   }
@@ -97,7 +97,7 @@ export class Scene extends World {
   }
 }
 
-/** Numbers for orders, from 1 on. */
+/** Returns a generator of command numbers, starting at 1. */
 export function counter(): () => number {
   let last = 0;
   return () => ++last;

@@ -13,7 +13,7 @@ function play(props: SceneProps = {}, mayWrite = () => true): Play<LeaseMemory> 
 }
 
 describe('the lease of a master', () => {
-  it('is renewed well before it runs out, as long as the replicas confirm', () => {
+  it('is renewed well before it expires while the replicas confirm', () => {
     const scenario = play().run(5000);
     const at = scenario.given.map((given) => given.at);
     const gaps = at.slice(1).map((time, index) => time - (at[index] as number));
@@ -21,7 +21,7 @@ describe('the lease of a master', () => {
     expect(Math.max(...gaps)).toBeLessThan(LEASE_MS / 2);
   });
 
-  it('is not renewed while too few confirm', () => {
+  it('is not renewed while too few replicas confirm', () => {
     const scenario = play().run(1000);
     scenario.scene.confirms = 0;
     scenario.run(300);
@@ -30,8 +30,8 @@ describe('the lease of a master', () => {
   });
 
   it.each([
-    ['is shorter by the time that the answer took', { now: 200, realNow: 200 }, [LEASE_MS - 200]],
-    ['is not renewed by an answer from before a stall of the agent', { now: 1, realNow: 300 }, []],
+    ['is shortened by the latency of the confirmation', { now: 200, realNow: 200 }, [LEASE_MS - 200]],
+    ['is not renewed by a confirmation from before an agent stall', { now: 1, realNow: 300 }, []],
   ])('%s', (_, later, expected) => {
     const { scene, memory } = play().run(1100);
     const asked = scene.known();
@@ -41,7 +41,7 @@ describe('the lease of a master', () => {
     expect(orders).toMatchObject(expected.map((ms) => ({ do: 'hold-lease', ms })));
   });
 
-  it('has run out after the whole pod stood still, though the server begins it only now', () => {
+  it('counts as expired after the whole pod stalled, even if the server only starts it now', () => {
     const { scene, memory } = play().run(1100);
     const known = scene.known();
     const step = decideLease({ ...known, realNow: known.realNow + LEASE_MS }, memory, {}, true, counter());
@@ -49,13 +49,13 @@ describe('the lease of a master', () => {
   });
 
   it.each<[string, SceneProps]>([
-    ['where the topology has no such detection', { detectNodeLoss: false }],
+    ['without detectNodeLoss', { detectNodeLoss: false }],
     ['by a replica', { me: 's1' }],
   ])('is not held %s', (_, props) => {
     expect(play(props).run(3000).orders()).toEqual([]);
   });
 
-  it('ends when writes are paused already, and its refusal when the server follows another', () => {
+  it('ends when writes are already paused, and stops rejecting writes when the server becomes a replica', () => {
     let mayWrite = true;
     const scenario = play({}, () => mayWrite).run(1000);
     mayWrite = false;
@@ -68,20 +68,20 @@ describe('the lease of a master', () => {
     expect(scenario.orders('end-lease').at(-1)).toEqual({ do: 'end-lease', mayWrite: true });
   });
 
-  it('that ran out leaves no refusal behind when the server follows another', () => {
+  it('that has expired stops rejecting writes when the server becomes a replica', () => {
     let mayWrite = true;
     const scenario = play({}, () => mayWrite).run(1000);
     const held = scenario.orders('hold-lease').at(-1);
     scenario.scene.results.set(held?.do === 'hold-lease' ? held.number : 0, 'done');
     scenario.until(() => scenario.why === 'the lease ran out', 20);
-    // The fence is up.
+    // The fence is now up.
     mayWrite = false;
     expect(scenario.run(500).orders('end-lease')).toEqual([]);
     scenario.scene.says('s0', { role: 'replica', master: 's1' });
     expect(scenario.run(2000).orders('end-lease')).toEqual([{ do: 'end-lease', mayWrite: true }]);
   });
 
-  it('that ran out puts the fence up, which is lifted as any other', () => {
+  it('that has expired raises the fence, which is then lifted as usual', () => {
     const scenario = playAgent(new Scene({ detectNodeLoss: true })).run(2000);
     const held = scenario.orders('hold-lease').at(-1);
     scenario.scene.results.set(held?.do === 'hold-lease' ? held.number : 0, 'done');
@@ -89,7 +89,7 @@ describe('the lease of a master', () => {
     expect(scenario.orders('unpause')).toHaveLength(1);
     expect(scenario.said.slice(-2)).toEqual(['fenced reason=lease-ran-out', 'fence-lifted']);
     expect(scenario.orders('end-lease')).toEqual([{ do: 'end-lease', mayWrite: true }]);
-    // And then it is held again.
+    // A new lease is held afterwards.
     expect(scenario.orders().at(-1)?.do).toBe('hold-lease');
   });
 });

@@ -2,15 +2,15 @@ import type { Address } from '../../../../../src/programs/agent/decide/known.js'
 import type { End, Line, LineEvents } from '../../../../../src/programs/agent/drive/line.js';
 import type { World } from './world.js';
 
-/** As in a pod (src/programs/agent/observe/link.ts), ms. */
+/** The connect timeout in milliseconds, the same as in a pod. */
 const CONNECT_MS = 1000;
 
 export interface Question {
-  /** What it is counted as, in `World.asked`. */
+  /** The name under which `World.asked` counts this request. */
   readonly kind: string;
-  /** How long its answer takes, ms. */
+  /** Returns the latency of the reply, in milliseconds. */
   takes(): number;
-  /** Notes what the world says now. */
+  /** Stores the reply in the observed state. */
   answer(askedAt: number): End;
 }
 
@@ -20,7 +20,9 @@ interface Open {
   readonly done: (end: End) => void;
 }
 
-/** A connection to one server or Sentinel of a world. On one that stands, only the driver gives up a question. */
+/**
+ * A simulated connection to a server or Sentinel in a `World`. It replies, times out or fails as the test has scripted.
+ */
 export class WorldLine implements Line<Question> {
   standingSince: number | undefined;
   private open: Open[] = [];
@@ -31,7 +33,7 @@ export class WorldLine implements Line<Question> {
     private readonly events: LineEvents,
   ) {}
 
-  /** When something happens on it, unless the world changes before. */
+  /** The time of the next reply, timeout or disconnection. */
   get dueAt(): number {
     if (this.isStanding && this.world.muteOf(this.address) === 'refused') return this.world.now;
     return this.open.reduce((at, open) => Math.min(at, this.answeredAt(open)), this.timesOutAt);
@@ -56,7 +58,7 @@ export class WorldLine implements Line<Question> {
     this.close('silent');
   }
 
-  /** Lets the one thing happen that is due. */
+  /** Processes the event that is due at `dueAt`. */
   deliver(): void {
     const mute = this.world.muteOf(this.address);
     const due = this.open.find((open) => this.answeredAt(open) <= this.world.now);

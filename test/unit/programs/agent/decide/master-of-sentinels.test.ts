@@ -22,12 +22,12 @@ const ORDERS = [
   [2, 1, 0],
 ];
 
-/** Everything that one of them can say, of two masters and two epochs. */
+/** Every combination of two masters, two epochs and the failover flag. */
 const VIEWS: readonly Said[] = ['a', 'b'].flatMap((master) =>
   [1, 2].flatMap((epoch) => [false, true].map((failoverInProgress) => ({ master, epoch, failoverInProgress }))),
 );
 
-test('what the Sentinels say together does not depend on their order', () => {
+test('masterOfSentinels does not depend on the order of the Sentinels', () => {
   for (const first of VIEWS) {
     for (const second of VIEWS) {
       for (const third of VIEWS) {

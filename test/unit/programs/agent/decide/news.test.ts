@@ -7,34 +7,34 @@ const REPORTS = { ...follower, address: 's1' };
 const MASTER: ServerInfo = { ...master(), replicas: [REPORTS] };
 const REPLICA = replica();
 
-describe('what a server says of itself is news', () => {
+describe('change detection in the INFO of a server', () => {
   it.each<[string, ServerInfo, Partial<ServerInfo>, boolean]>([
-    ['nothing but more data', MASTER, { offset: 2000, changes: 8 }, false],
-    ['a replica that confirmed a second ago', MASTER, { replicas: [{ ...REPORTS, offset: 9, lagMs: 1000 }] }, false],
-    ['a replica that does not report', MASTER, { replicas: [{ ...REPORTS, lagMs: 2000 }] }, true],
-    ['a replica that receives a copy', MASTER, { replicas: [{ ...REPORTS, online: false }] }, true],
-    ['another replica', MASTER, { replicas: [{ ...REPORTS, address: 's2' }] }, true],
-    ['one replica fewer', MASTER, { replicas: [] }, true],
-    ['another role', MASTER, { ...REPLICA }, true],
-    ['a load', MASTER, { loading: true }, true],
-    ['a second without word of the master', REPLICA, { heardMs: 1000 }, false],
-    ['two seconds without word of the master', REPLICA, { heardMs: 2000 }, true],
-    ['a link that is down', REPLICA, { linkUp: false }, true],
-    ['a full copy', REPLICA, { syncing: true }, true],
-    ['a file that is being rewritten', REPLICA, { rewriting: true }, true],
-    ['another master', REPLICA, { master: 's2' }, true],
-    ['another priority', REPLICA, { priority: 0 }, true],
+    ['ignores a higher offset', MASTER, { offset: 2000, changes: 8 }, false],
+    ['ignores a replica lag of 1 s', MASTER, { replicas: [{ ...REPORTS, offset: 9, lagMs: 1000 }] }, false],
+    ['detects a replica lag of 2 s', MASTER, { replicas: [{ ...REPORTS, lagMs: 2000 }] }, true],
+    ['detects a replica in a full sync', MASTER, { replicas: [{ ...REPORTS, online: false }] }, true],
+    ['detects a different replica', MASTER, { replicas: [{ ...REPORTS, address: 's2' }] }, true],
+    ['detects a missing replica', MASTER, { replicas: [] }, true],
+    ['detects a role change', MASTER, { ...REPLICA }, true],
+    ['detects loading', MASTER, { loading: true }, true],
+    ['ignores 1 s without data from the master', REPLICA, { heardMs: 1000 }, false],
+    ['detects 2 s without data from the master', REPLICA, { heardMs: 2000 }, true],
+    ['detects a link that is down', REPLICA, { linkUp: false }, true],
+    ['detects a full sync', REPLICA, { syncing: true }, true],
+    ['detects an AOF rewrite', REPLICA, { rewriting: true }, true],
+    ['detects a different master', REPLICA, { master: 's2' }, true],
+    ['detects a different priority', REPLICA, { priority: 0 }, true],
   ])('%s', (_, before, change, isNews) => {
     expect(saysTheSame({ ...before, ...change }, before)).toBe(!isNews);
     if (isNews) expect(saysTheSame(before, { ...before, ...change })).toBe(false);
   });
 
-  it('as long as its link to the master is down, though it says the same', () => {
+  it('treats every reply as a change while the replication link is down', () => {
     const down = { ...REPLICA, linkUp: false };
     expect(saysTheSame(down, down)).toBe(false);
   });
 
-  it('the first time', () => {
+  it('treats the first reply as a change', () => {
     expect(saysTheSame(MASTER, undefined)).toBe(false);
   });
 });
@@ -51,36 +51,36 @@ const VIEW: MasterView = {
   hasLinkedReplica: true,
 };
 
-describe('what a Sentinel says is news', () => {
+describe('change detection in the reply of a Sentinel', () => {
   it.each<[string, Partial<MasterView>]>([
-    ['another master', { master: 's1' }],
-    ['a newer epoch', { epoch: 6 }],
-    ['considers it down', { subjectivelyDown: true }],
-    ['so do the others', { objectivelyDown: true }],
-    ['a failover', { failoverInProgress: true }],
-    ['an election', { elected: true }],
-    ['has not met it', { met: false }],
-    ['no replica is linked', { hasLinkedReplica: false }],
+    ['detects a different master', { master: 's1' }],
+    ['detects a newer epoch', { epoch: 6 }],
+    ['detects s_down', { subjectivelyDown: true }],
+    ['detects o_down', { objectivelyDown: true }],
+    ['detects a failover', { failoverInProgress: true }],
+    ['detects a won election', { elected: true }],
+    ['detects that it has not reached the master', { met: false }],
+    ['detects that no replica is linked', { hasLinkedReplica: false }],
   ])('%s', (_, change) => {
     expect(namesTheSame({ ...VIEW, ...change }, VIEW)).toBe(false);
   });
 
-  it('unless it says the same', () => {
+  it('ignores an identical reply, but not the first reply', () => {
     expect(namesTheSame({ ...VIEW }, VIEW)).toBe(true);
     expect(namesTheSame(VIEW, undefined)).toBe(false);
   });
 });
 
-describe('nothing is going on', () => {
+describe('idle detection', () => {
   it.each([
     [
-      'all is looked at once a second, and confirmations four times',
+      'idle if state is polled once a second and confirmations four times a second',
       { own: 1000, nearest: 1000, confirmed: 250 },
       1000,
       true,
     ],
-    ['something is looked at more often', { own: 1000, sentinels: 200 }, 1000, false],
-    ['a decision waits for a time', { own: 1000 }, 50, false],
+    ['not idle if anything is polled more often', { own: 1000, sentinels: 200 }, 1000, false],
+    ['not idle if a decision is waiting on a timer', { own: 1000 }, 50, false],
   ])('%s: %o', (_, needs, again, atEase) => {
     expect(isAtEase(needs, again)).toBe(atEase);
   });

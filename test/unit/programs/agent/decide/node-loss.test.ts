@@ -4,7 +4,10 @@ import { decideNodeLoss } from '../../../../../src/programs/agent/decide/node-lo
 import { counter, Scene, type SceneProps } from './known.js';
 import { Play } from './play.js';
 
-/** s1's agent, which hears every 0.25 s that the lease of s0 is renewed, until `goOn` says no. */
+/**
+ * Runs the node loss decision of a replica. The master renews its lease while `heard.goesOn` is true, and its host
+ * responds to probes while `heard.machineAnswers` is true.
+ */
 function play(props: SceneProps = {}) {
   const next = counter();
   let renewedAt = 0;
@@ -28,8 +31,8 @@ function play(props: SceneProps = {}) {
 
 const LOST = { do: 'set-down-after', ms: 400, of: 'own' };
 
-describe('a replica whose master falls silent', () => {
-  it('says after a second that its node is lost, where not even its machine answers', () => {
+describe('a replica whose master stops renewing its lease', () => {
+  it('reports a lost node after 1 s if the host does not respond to probes either', () => {
     const { scenario, heard } = play();
     scenario.run(5000);
     expect(scenario.orders()).toEqual([]);
@@ -40,7 +43,7 @@ describe('a replica whose master falls silent', () => {
     expect(scenario.said[0]).toMatch(/^node-lost master=s0 silentMs=\d+ attempts=1\d$/);
   });
 
-  it('takes it back when the master is heard of again', () => {
+  it('restores down-after when the renewals resume', () => {
     const { scenario, heard } = play();
     scenario.run(5000);
     heard.goesOn = false;
@@ -49,7 +52,7 @@ describe('a replica whose master falls silent', () => {
     expect(scenario.run(2000).orders('set-down-after')).toEqual([LOST, { do: 'set-down-after', ms: 3000, of: 'own' }]);
   });
 
-  it('leaves it to down-after where its machine answers: it is busy', () => {
+  it('keeps the normal down-after if the host responds, because the master is only busy', () => {
     const { scenario, heard } = play();
     scenario.run(5000);
     heard.goesOn = false;
@@ -57,7 +60,7 @@ describe('a replica whose master falls silent', () => {
     expect(scenario.run(10_000).orders('set-down-after')).toEqual([]);
   });
 
-  it('leaves it to down-after where its machine falls silent only later: its agent has ended, and nobody holds a lease', () => {
+  it('keeps the normal down-after if the host fails only later, because no lease was held by then', () => {
     const { scenario, heard } = play();
     scenario.run(5000);
     heard.goesOn = false;
@@ -67,7 +70,7 @@ describe('a replica whose master falls silent', () => {
     expect(scenario.run(10_000).orders('set-down-after')).toEqual([]);
   });
 
-  it('leaves it to down-after where the network answers in place of the machine', () => {
+  it('keeps the normal down-after if the probe is rejected by the network instead of the host', () => {
     const { scenario, scene, heard } = play();
     scenario.run(5000);
     heard.goesOn = false;
@@ -79,7 +82,7 @@ describe('a replica whose master falls silent', () => {
     expect(scenario.why).toBe('the network answers in place of its machine');
   });
 
-  it('puts back the down-after that an agent before it has lowered', () => {
+  it('restores a down-after that a previous agent lowered', () => {
     const { scenario, scene } = play();
     scene.sentinelsSay({ downAfter: LOST.ms });
     scenario.onOrder = (order) => {
@@ -89,7 +92,7 @@ describe('a replica whose master falls silent', () => {
     expect(scenario.run(5000).orders()).toEqual([{ do: 'set-down-after', ms: 3000, of: 'own' }]);
   });
 
-  it('does not forget that its machine answers, where nobody holds a lease for minutes', () => {
+  it('remembers that the host responded, even after minutes without a lease', () => {
     const { scenario, scene, heard } = play();
     scenario.run(5000);
     heard.goesOn = false;
@@ -99,14 +102,14 @@ describe('a replica whose master falls silent', () => {
     };
     for (let minute = 0; minute < 10; minute++) {
       scenario.run(30_000);
-      // As the driver does with results.
+      // The driver discards old results.
       scene.results.map.clear();
     }
     expect(scenario.said).toEqual([]);
     expect(scenario.run(30_000).orders('set-down-after')).toEqual([]);
   });
 
-  it('leaves it to down-after where the lease was not held for long, or nobody holds any', () => {
+  it('keeps the normal down-after if the lease was held only briefly or never', () => {
     const short = play();
     short.scenario.run(2000);
     short.heard.goesOn = false;
@@ -115,7 +118,7 @@ describe('a replica whose master falls silent', () => {
     for (const { scenario } of [short, none]) expect(scenario.run(10_000).orders()).toEqual([]);
   });
 
-  it('begins again with another master, whose lease it has yet to hear of', () => {
+  it('starts over with a new master, until it has seen that lease renewed', () => {
     const { scenario, scene, heard } = play();
     scenario.run(5000);
     scene.says('s1', { master: 's2' });

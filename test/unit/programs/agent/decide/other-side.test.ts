@@ -8,14 +8,14 @@ const AWAY = { do: 'end-sentinel' };
 const DROP = { do: 'drop-clients' };
 
 function play(scene: Scene): Play<OtherSideMemory> {
-  // So that it has seen its replicas.
+  // Run for a second first, so that the agent has seen the replicas.
   return new Play<OtherSideMemory>(scene, {}, (known, memory) => {
     const step = decideOtherSide(known, memory);
     return { ...step, needs: { own: 500, ...step.needs } };
   }).run(1000);
 }
 
-/** As the master says it of replicas whose confirmations do not come. */
+/** Makes the master report this lag for all of its replicas. */
 function silent(scene: Scene, seconds: number): Scene {
   const { replicas = [] } = scene.infoOf('s0') ?? {};
   return scene.says('s0', { replicas: replicas.map((one) => ({ ...one, lagMs: seconds * 1000 })) });
@@ -25,8 +25,8 @@ function cutOff(scene: Scene): Scene {
   return silent(scene, 4).sentinelsSay('silent', scene.plan.sentinels.slice(1));
 }
 
-describe('a master that is cut off', () => {
-  it('sends its clients to the other side: its Sentinel goes at once, and they are dropped every 2 s for 10 s', () => {
+describe('an isolated master', () => {
+  it('redirects its clients by stopping its Sentinel and disconnecting them every 2 s for 10 s', () => {
     const scenario = play(new Scene());
     cutOff(scenario.scene);
     scenario.run(60_000);
@@ -36,7 +36,7 @@ describe('a master that is cut off', () => {
     expect(last - first).toBeLessThan(10_000);
   });
 
-  it('does so once in ten minutes: whoever reaches only this side reads on', () => {
+  it('redirects at most every ten minutes, so that clients that reach only this side can still read', () => {
     const scenario = play(new Scene());
     cutOff(scenario.scene);
     scenario.run(590_000);
@@ -46,29 +46,29 @@ describe('a master that is cut off', () => {
   });
 
   it.each<[string, SceneProps, (scene: Scene) => Scene]>([
-    ['its replicas were heard of 3 s ago', {}, (scene) => silent(cutOff(scene), 3)],
-    ['only replicas are silent', {}, (scene) => silent(scene, 60)],
-    ['a majority of the Sentinels answers', {}, (scene) => cutOff(scene).sentinelsSay({}, ['q1'])],
+    ['its replicas acknowledged 3 s ago', {}, (scene) => silent(cutOff(scene), 3)],
+    ['only the replicas are unreachable', {}, (scene) => silent(scene, 60)],
+    ['a majority of Sentinels replies', {}, (scene) => cutOff(scene).sentinelsSay({}, ['q1'])],
     [
-      'nobody listens at the others, so nobody is cut off',
+      'a remote Sentinel refuses connections, which rules out a partition',
       {},
       (scene) => cutOff(scene).sentinelsSay('refused', ['q1']),
     ],
-    ['it refuses no writes', { minReplicas: 0, strict: false }, cutOff],
-    ['it is a replica by now', {}, (scene) => cutOff(scene).says('s0', { role: 'replica' })],
-  ])('not where %s', (_, props, change) => {
+    ['it is not configured to reject writes', { minReplicas: 0, strict: false }, cutOff],
+    ['it has become a replica', {}, (scene) => cutOff(scene).says('s0', { role: 'replica' })],
+  ])('does not redirect its clients if %s', (_, props, change) => {
     const scenario = play(new Scene(props));
     change(scenario.scene);
     expect(scenario.run(30_000).orders()).toEqual([]);
   });
 
-  it('not while all start, and it has yet to hear of a replica', () => {
+  it('does not redirect its clients during startup, before any replica has acknowledged', () => {
     expect(play(cutOff(new Scene()).forget()).run(30_000).orders()).toEqual([]);
   });
 });
 
-describe('its Sentinel', () => {
-  /** Its container waits again a second after it has ended. */
+describe('the Sentinel of an isolated master', () => {
+  /** Isolates a master, and runs until its agent has stopped the Sentinel. */
   function ended() {
     const scenario = playAgent(new Scene({ strict: false })).run(1000);
     scenario.onOrder = (order) => {
@@ -82,13 +82,13 @@ describe('its Sentinel', () => {
     return scenario.until(() => scenario.orders('end-sentinel').length > 0, 5000);
   }
 
-  it('stays away for 10 s', () => {
+  it('stays stopped for 10 s', () => {
     const scenario = ended();
     expect(scenario.run(9500).orders('start-sentinel')).toEqual([]);
     expect(scenario.run(1500).orders('start-sentinel')).toHaveLength(1);
   });
 
-  it('starts at once when the others are back', () => {
+  it('starts immediately when the other Sentinels are reachable again', () => {
     const scenario = ended().run(2000);
     scenario.scene.sentinelsSay({}, ['q1', 'q2']);
     expect(scenario.run(1500).orders('start-sentinel')).toHaveLength(1);

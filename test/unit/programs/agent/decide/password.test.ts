@@ -24,7 +24,7 @@ function known(changes: Partial<PasswordKnown> = {}): PasswordKnown {
   };
 }
 
-/** While both are accepted, and all parts of the pod know it. */
+/** The state of a pod that uses the old password, and whose server and Sentinel also accept the new one. */
 const accepting = (changes: Partial<PasswordKnown> = {}) =>
   known({
     secret: { value: NEW },
@@ -52,15 +52,15 @@ const PUT = { do: 'put-in-force', used: NEW, accepted: OLD };
 
 describe('a pod', () => {
   it.each([
-    ['whose Secret holds the one in use', known(), []],
-    ['whose Secret cannot be used', known({ secret: { fault: 'it is empty' } }), []],
+    ['does nothing if its Secret holds the current password', known(), []],
+    ['does nothing if its Secret is invalid', known({ secret: { fault: 'it is empty' } }), []],
     [
-      'whose Secret holds an unknown one accepts it too',
+      'also accepts a new password from its Secret',
       known({ secret: { value: NEW } }),
       [{ do: 'put-in-force', used: OLD, accepted: NEW }],
     ],
     [
-      'that accepts both tells its parts, and asks all',
+      'that accepts both passwords configures its server and Sentinel, and surveys all members',
       accepting({ told: new Map() }),
       [
         { do: 'tell', part: 'server', step: 'accept' },
@@ -69,7 +69,7 @@ describe('a pod', () => {
       ],
     ],
     [
-      'tells again a part that did not run',
+      'retries for a process that was not running',
       accepting({ told: new Map([['sentinel', 'accept']]) }),
       [
         { do: 'tell', part: 'server', step: 'accept' },
@@ -77,28 +77,28 @@ describe('a pod', () => {
       ],
     ],
     [
-      'waits while one refuses the new one',
+      'waits while a member rejects the new password',
       accepting({ survey: survey({ refusers: ['10.0.0.2'] }) }),
       [{ do: 'survey', password: NEW }],
     ],
     [
-      'waits for one that does not answer',
+      'waits for a member that does not reply',
       accepting({ survey: survey({ unanswered: ['10.0.0.2'] }) }),
       [{ do: 'survey', password: NEW }],
     ],
-    ['uses the new one when all take it', accepting({ survey: survey() }), [PUT]],
+    ['uses the new password when all members accept it', accepting({ survey: survey() }), [PUT]],
     [
-      'uses it at once where the master insists, whoever else refuses it',
+      'uses the new password immediately if the master requires it, even if other members reject it',
       accepting({ ordinal: 2, survey: survey({ refusers: ['10.0.0.2'], masterInsists: true }) }),
       [PUT],
     ],
     [
-      'goes by no survey of another password',
+      'ignores a survey of another password',
       accepting({ survey: survey({ password: OLD }) }),
       [{ do: 'survey', password: NEW }],
     ],
     [
-      'that uses the new one tells its parts',
+      'that uses the new password configures its server and Sentinel',
       known({ secret: { value: NEW }, used: NEW, accepted: OLD }),
       [
         { do: 'tell', part: 'server', step: 'use' },
@@ -113,7 +113,7 @@ describe('a pod', () => {
     expect(decided).toEqual(orders);
   });
 
-  it('leaves the old one in use where the Secret is changed back before anything came of it', () => {
+  it('keeps the old password if the Secret is reverted before the new one is used', () => {
     const back = accepting({ secret: { value: OLD } });
     expect(decidePassword(back, memory({ step: 'accept' }), true).orders).toEqual([]);
   });
@@ -124,7 +124,7 @@ describe('a pod', () => {
     expect(decidePassword(back, refused, false).orders).toEqual([{ do: 'reconnect-sentinel' }]);
   });
 
-  it('goes by each survey once', () => {
+  it('counts each survey once', () => {
     const asked = accepting({ ordinal: 1, survey: survey() });
     const once = decidePassword(asked, memory(), false).memory;
     expect(once.turn).toBe(1);
@@ -135,7 +135,7 @@ describe('a pod', () => {
     [0, 1],
     [1, 3],
     [2, 5],
-  ])('of ordinal %i uses the new one after %i surveys in which all take it', (ordinal, expected) => {
+  ])('with ordinal %i uses the new password after %i successful surveys', (ordinal, expected) => {
     let state = memory();
     let surveys = 0;
     for (let put = false; !put; surveys++) {
@@ -146,7 +146,7 @@ describe('a pod', () => {
     expect(surveys).toBe(expected);
   });
 
-  it('begins its turn again when one refuses again', () => {
+  it('resets its count of surveys when a member rejects the password again', () => {
     const before = memory({ turn: 4 });
     const step = decidePassword(accepting({ ordinal: 2, survey: survey({ refusers: ['10.0.0.3'] }) }), before, false);
     expect(step.memory.turn).toBe(0);
@@ -155,7 +155,7 @@ describe('a pod', () => {
   it.each([
     [12_999, false],
     [13_000, true],
-  ])('waits for a silent one for down-after and 10 s (%i ms)', (waited, uses) => {
+  ])('waits down-after plus 10 s for an unresponsive member (%i ms)', (waited, uses) => {
     const silent = survey({ unanswered: ['10.0.0.3'], askedAt: 99_999 });
     const before = memory({ unansweredSince: 100_000 - waited });
     const step = decidePassword(accepting({ survey: silent }), before, false);
@@ -164,7 +164,7 @@ describe('a pod', () => {
 });
 
 describe('the log', () => {
-  it('says a fault of the Secret once, and the same fault again after another value', () => {
+  it('reports an invalid Secret once, and again if it was valid in between', () => {
     const faulty = known({ secret: { fault: 'it is empty' } });
     const once = decidePassword(faulty, memory(), true);
     expect(once.say?.map(lineOf)).toEqual(['password-ignored reason=it is empty; the one of before stays in force']);
@@ -173,7 +173,7 @@ describe('the log', () => {
     expect(decidePassword(faulty, well.memory, true).say).toHaveLength(1);
   });
 
-  it('says once that all parts accept, and once that all parts use it', () => {
+  it('reports once that all processes accept the password, and once that all use it', () => {
     const accepted = decidePassword(accepting(), memory(), true);
     expect(accepted.say?.map(lineOf)).toEqual(['password-changed acceptedBy=server,sentinel']);
     expect(decidePassword(accepting(), accepted.memory, true).say).toEqual([]);
@@ -191,7 +191,7 @@ describe('the log', () => {
     ]);
   });
 
-  it('holds no password', () => {
+  it('contains no password', () => {
     const inputs = [accepting({ survey: survey() }), known({ secret: { value: NEW } }), accepting({ told: new Map() })];
     for (const input of inputs) {
       const { say = [], why } = decidePassword(input, memory(), true);
@@ -200,10 +200,10 @@ describe('the log', () => {
   });
 });
 
-describe('a Sentinel that may have been refused', () => {
+describe('a Sentinel whose password may have been rejected', () => {
   const own = (changes: Partial<Survey> = {}) => known({ survey: survey({ password: OLD, ...changes }) });
 
-  it('has all asked at the fifth look, then at every tenth', () => {
+  it('triggers a survey at the fifth poll, and then at every tenth', () => {
     let state = memory();
     const asked: number[] = [];
     for (let look = 1; look <= 26; look++) {
@@ -214,7 +214,7 @@ describe('a Sentinel that may have been refused', () => {
     expect(asked).toEqual([5, 15, 25]);
   });
 
-  it('has all asked at every look while one refuses', () => {
+  it('triggers a survey at every poll while a member rejects the password', () => {
     const refused = decidePassword(own({ refusers: ['10.0.0.2'] }), memory(), true);
     expect(decidePassword(own({ refusers: ['10.0.0.2'] }), refused.memory, true).orders).toEqual([
       { do: 'survey', password: OLD },
@@ -222,24 +222,29 @@ describe('a Sentinel that may have been refused', () => {
   });
 
   it.each([
-    ['one that refused takes it now', { refusedBy: ['10.0.0.2'] }, own(), true],
-    ['the same still refuse', { refusedBy: ['10.0.0.2'] }, own({ refusers: ['10.0.0.2'] }), false],
-    ['it considers someone down, who may have just started', {}, own({ seesDown: true }), false],
-    ['it has done so for 4 s', { seesDownSince: 95_000 }, own({ seesDown: true }), false],
-    ['it has done so for 5 s, whom nobody refuses', { seesDownSince: 94_000 }, own({ seesDown: true }), true],
+    ['a member that rejected the password now accepts it', { refusedBy: ['10.0.0.2'] }, own(), true],
+    ['the same members still reject it', { refusedBy: ['10.0.0.2'] }, own({ refusers: ['10.0.0.2'] }), false],
+    ['it has just marked a member down, which may be starting', {}, own({ seesDown: true }), false],
+    ['it has marked a member down for 4 s', { seesDownSince: 95_000 }, own({ seesDown: true }), false],
     [
-      'someone is down and does not answer',
+      'it has marked a member down for 5 s although all accept the password',
+      { seesDownSince: 94_000 },
+      own({ seesDown: true }),
+      true,
+    ],
+    [
+      'a member is down and does not reply',
       { seesDownSince: 94_000 },
       own({ seesDown: true, unanswered: ['10.0.0.3'] }),
       false,
     ],
-    ['all is well', {}, own(), false],
-  ])('reconnects or not where %s', (_, changes, input, reconnects) => {
+    ['all members are healthy', {}, own(), false],
+  ])('is reconnected only if needed: %s', (_, changes, input, reconnects) => {
     const { orders } = decidePassword(input, memory(changes), false);
     expect(orders).toEqual(reconnects ? [{ do: 'reconnect-sentinel' }] : []);
   });
 
-  it('is settled when all was well for long enough, and nobody is asked any more', () => {
+  it('needs no more surveys once all members have been healthy for long enough', () => {
     const early = decidePassword(own(), memory({ looks: 5 }), false).memory;
     expect(early.settled).toBe(false);
     const late = decidePassword(own(), memory({ looks: 15 }), false).memory;
@@ -247,7 +252,7 @@ describe('a Sentinel that may have been refused', () => {
     expect(decidePassword(known(), { ...late, looks: 24 }, true).orders).toEqual([]);
   });
 
-  it('is no matter of a pod without one', () => {
+  it('triggers no survey in a pod without a Sentinel', () => {
     const alone = known({ parts: ['server'] });
     expect(decidePassword(alone, memory({ looks: 4 }), true).orders).toEqual([]);
   });

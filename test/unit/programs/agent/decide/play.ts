@@ -9,7 +9,7 @@ import type { Scene } from './known.js';
 const UP = { subjectivelyDown: false, objectivelyDown: false, failoverInProgress: false };
 
 export interface Given {
-  /** ms since the beginning of the play. */
+  /** Milliseconds since the start of the scenario. */
   readonly at: number;
   readonly order: Order;
 }
@@ -17,8 +17,8 @@ export interface Given {
 type Stepped<M> = Omit<Step<M>, 'why'> & { readonly why: unknown };
 
 /**
- * Has the driver of a scene run one decision, or all of them. What is ordered is carried out as if all worked; `onOrder` may do
- * otherwise.
+ * Runs a decision function in a `Scene` through the production driver. It records the commands and log lines, and by
+ * default applies each command to the scene as a healthy topology would.
  */
 export class Play<M> {
   readonly given: Given[] = [];
@@ -26,12 +26,15 @@ export class Play<M> {
   decisions = 0;
   needs: Needs = {};
   why: unknown;
-  /** @returns true where nothing else is to come of the order */
+  /** Called for each command. Return true to suppress the command's default effect. */
   onOrder: (order: Order) => boolean | undefined = () => undefined;
-  /** What a Sentinel answers to one who asks for its vote. @default - it votes for whoever asks first in an epoch */
+  /**
+   * Returns a Sentinel's vote, or undefined for no reply.
+   * @default - every reachable Sentinel votes for this agent
+   */
   votes?: (sentinel: string, epoch: number) => Omit<Vote, 'order'> | undefined;
   private readonly began: number;
-  /** The last one that this play took. */
+  /** The latest decision that this scenario made. */
   private decision?: Decision;
   private readonly player: Player = {
     decide: (known, memory) => this.decide(known, memory),
@@ -54,23 +57,23 @@ export class Play<M> {
     return this.scene.now - this.began;
   }
 
-  /** Orders of a kind, or all. */
+  /** Returns the commands issued so far, optionally of one kind only. */
   orders(kind?: Order['do']): Order[] {
     return this.given.map(({ order }) => order).filter((order) => kind === undefined || order.do === kind);
   }
 
-  /** Plays so long. */
+  /** Runs for `ms` milliseconds. */
   run(ms: number): this {
     return this.until(() => false, ms);
   }
 
-  /** Plays until that is so, or for so long. */
+  /** Runs until the condition holds, but for at most `ms` milliseconds. */
   until(isSo: () => boolean, ms: number): this {
     const { scene } = this;
     const { host, driver } = scene;
     const end = scene.now + ms;
     host.player = this.player;
-    // The play begins, or the driver has gone on without it.
+    // Trigger a decision if the scenario is just starting, or if the driver has run without it.
     if (driver.decision !== this.decision) driver.changed();
     while (!isSo() && scene.now < end) {
       host.settle();
@@ -80,7 +83,10 @@ export class Play<M> {
     return this;
   }
 
-  /** A single decision has a memory of its own kind, so the play keeps it and the driver's stays as it is. */
+  /**
+   * Adapts the step under test to the driver. The step's memory is kept here, and the driver's memory is returned
+   * unchanged.
+   */
   private decide(known: Known, driversMemory: Memory): Decision {
     const { memory, orders, needs, say = [], why, again = Infinity } = this.step(known, this.memory);
     this.memory = memory;
@@ -154,7 +160,7 @@ function infoAfter({ server, master }: Extract<Order, { do: 'follow' }>): Parame
   return { role: 'replica', master, linkUp: true, heardMs: 0, linkDownMs: 0 };
 }
 
-/** The whole agent. */
+/** Runs the complete agent, with all decisions. */
 export function playAgent(scene: Scene, durable: Partial<Durable> = {}): Play<Memory> {
   return new Play<Memory>(scene, newMemory(durable), decide);
 }

@@ -7,7 +7,7 @@ import { Play, playAgent } from './play.js';
 
 const BY_Q2 = { leader: 'id-q2', epoch: 6 };
 
-/** A Sentinel has just promoted s1, in the place of s0; the elected one says so. */
+/** Creates a scene in which Sentinel q2 is running a failover and has just promoted the local server s1. */
 function promoted(props: SceneProps = {}, flags = 'slave,promoted'): Scene {
   return new Scene({ me: 's1', ...props })
     .says('s1', { role: 'master' })
@@ -38,7 +38,7 @@ function play(scene: Scene, vote: (sentinel: string) => Omit<Vote, 'order'> | un
 }
 
 describe('a server that a Sentinel has just promoted', () => {
-  it('tells all at once, in the epoch of the one that was elected', () => {
+  it('is announced immediately, in the epoch of the elected Sentinel', () => {
     const scenario = play(promoted()).run(2000);
     expect(scenario.orders()).toMatchObject([
       { do: 'ask-given-votes', old: 's0' },
@@ -49,30 +49,34 @@ describe('a server that a Sentinel has just promoted', () => {
     expect(scenario.said).toEqual(['proclaimed epoch=6 elected=2 oldMaster=s0']);
   });
 
-  it('does so within 0.2 s', () => {
+  it('is announced within 0.2 s', () => {
     const scenario = play(promoted());
     scenario.until(() => scenario.orders('announce').length > 0, 5000);
     expect(scenario.at).toBeLessThan(200);
   });
 
   it.each<[string, Scene, ((sentinel: string) => Omit<Vote, 'order'> | undefined)?]>([
-    ['no majority has voted for one', promoted(), (q) => ({ leader: `id-${q}`, epoch: 6 })],
-    ['only one of three has voted', promoted(), (q) => (q === 'q2' ? BY_Q2 : { leader: '*', epoch: 0 })],
-    ['two of five have voted', promoted({ sentinels: 5 }), (q) => (q <= 'q1' ? BY_Q2 : { leader: '*', epoch: 0 })],
+    ['no Sentinel has a majority', promoted(), (q) => ({ leader: `id-${q}`, epoch: 6 })],
+    ['only one of three Sentinels has voted', promoted(), (q) => (q === 'q2' ? BY_Q2 : { leader: '*', epoch: 0 })],
     [
-      'they have voted in two epochs',
+      'only two of five Sentinels have voted',
+      promoted({ sentinels: 5 }),
+      (q) => (q <= 'q1' ? BY_Q2 : { leader: '*', epoch: 0 }),
+    ],
+    [
+      'the votes are in different epochs',
       promoted(),
       (q) => ({ leader: 'id-q2', epoch: q === 'q0' ? 6 : q === 'q1' ? 7 : 8 }),
     ],
-    ['votes were forgotten since', promoted(), () => ({ leader: '*', epoch: 6 })],
-    ['the elected one promotes another', promoted({}, 'slave'), () => BY_Q2],
-    ['the elected one is not there', promoted().sentinelsSay('silent', ['q2']), () => BY_Q2],
-    ['it is no master', promoted().says('s1', { role: 'replica' }).askAll()],
-  ])('says nothing where %s', (_, scene, vote) => {
+    ['the Sentinels have lost their votes', promoted(), () => ({ leader: '*', epoch: 6 })],
+    ['the elected Sentinel is not promoting this server', promoted({}, 'slave'), () => BY_Q2],
+    ['the elected Sentinel does not reply', promoted().sentinelsSay('silent', ['q2']), () => BY_Q2],
+    ['it is not master', promoted().says('s1', { role: 'replica' }).askAll()],
+  ])('is not announced if %s', (_, scene, vote) => {
     expect(play(scene, vote).run(10_000).orders('announce')).toEqual([]);
   });
 
-  it('says nothing where its own agent promoted it', () => {
+  it('is not announced again if its own agent promoted it', () => {
     expect(
       play(promoted(), () => BY_Q2, true)
         .run(5000)
@@ -80,7 +84,7 @@ describe('a server that a Sentinel has just promoted', () => {
     ).toEqual([]);
   });
 
-  it('leaves it to the Sentinels after 3 s', () => {
+  it('is left to the Sentinels after 3 s', () => {
     const scene = promoted({}, 'slave');
     const scenario = play(scene).run(3100);
     scene.flag('q2', 's1', 'slave,promoted');
@@ -89,14 +93,14 @@ describe('a server that a Sentinel has just promoted', () => {
     expect(scenario.needs).toEqual({});
   });
 
-  it('does not go by what the elected Sentinel said before', () => {
+  it('is not announced on the basis of an old reply from the elected Sentinel', () => {
     const scene = promoted().flag('q2', 's1', 'slave');
     expect(play(scene).run(5000).orders('announce')).toEqual([]);
   });
 });
 
-describe('the whole agent', () => {
-  it('of a replica notices its promotion, and proclaims it once', () => {
+describe('the complete agent', () => {
+  it('detects the promotion of its replica, and announces it once', () => {
     const scene = new Scene({ me: 's1' });
     const scenario = playAgent(scene, { linked: true }).run(2000);
     scenario.onOrder = (order) => {
@@ -109,7 +113,7 @@ describe('the whole agent', () => {
     expect(scenario.orders('announce')).toMatchObject([{ master: 's1', epoch: 6 }]);
   });
 
-  it('does not take its own promotion for a Sentinel’s', () => {
+  it('does not mistake its own promotion for one by a Sentinel', () => {
     const scene = new Scene({ me: 's1' });
     const scenario = playAgent(scene, { linked: true }).run(2000);
     scene.says('s0', 'silent').says('s1', { heardMs: 3000 }).says('s2', { heardMs: 3000 });
@@ -119,7 +123,7 @@ describe('the whole agent', () => {
     expect(scenario.orders('announce')).toHaveLength(1);
   });
 
-  it('of a master that has just begun proclaims nothing', () => {
+  it('announces nothing if its server is already master when it starts', () => {
     const scenario = playAgent(promoted()).run(5000);
     expect(scenario.orders('ask-given-votes')).toEqual([]);
   });
@@ -128,7 +132,7 @@ describe('the whole agent', () => {
 describe('a server that an agent has just promoted', () => {
   const BY_AGENT = { leader: 'id-of-an-agent', epoch: 6 };
 
-  it('leaves it to that agent to tell all', () => {
+  it('is announced by that agent', () => {
     const scene = promoted();
     const scenario = play(scene, () => BY_AGENT).run(300);
     scene.sentinelsSay({ master: 's1', epoch: 6 });
@@ -136,7 +140,7 @@ describe('a server that an agent has just promoted', () => {
     expect(scenario.orders('announce')).toEqual([]);
   });
 
-  it('tells all itself after half a second, where that agent is gone with the old master', () => {
+  it('is announced by its own agent after 0.5 s if that agent was lost with the old master', () => {
     const scenario = play(promoted(), () => BY_AGENT).run(450);
     expect(scenario.orders('announce')).toEqual([]);
     scenario.run(2000);
@@ -144,13 +148,13 @@ describe('a server that an agent has just promoted', () => {
     expect(scenario.said).toEqual(['proclaimed epoch=6 elected=agent oldMaster=s0']);
   });
 
-  it('says nothing while the old master answers as one: a person has promoted it, long after that election', () => {
+  it('is not announced while the old master is still master, because the promotion was manual and the votes are old', () => {
     const scene = promoted().says('s0', { role: 'master' });
     const scenario = play(scene, () => BY_AGENT).run(20_000);
     expect(scenario.orders('announce')).toEqual([]);
   });
 
-  it('says nothing where the Sentinels know of a newer epoch', () => {
+  it('is not announced if the Sentinels report a newer epoch', () => {
     const scene = promoted().sentinelsSay({ master: 's2', epoch: 7 });
     const scenario = play(scene, () => BY_AGENT).run(5000);
     expect(scenario.orders('announce')).toEqual([]);

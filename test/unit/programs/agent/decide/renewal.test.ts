@@ -13,7 +13,10 @@ const NEW = 'b'.repeat(16);
 
 type Look = Pick<RenewalKnown, 'server' | 'sentinels'> & Partial<Pick<RenewalKnown, 'tellsAddresses'>>;
 
-/** What is done after each look, one word each; the looks follow each other as the agent takes them. */
+/**
+ * Runs the decision once for each observation, and returns its commands each time, or 'waits' or 'settled' if there are
+ * none.
+ */
 function done(looks: readonly Look[], own: number | 'none' = 0, hasServer = true): string[] {
   let memory: RenewalMemory = newRenewalMemory();
   return looks.map((look, count) => {
@@ -37,8 +40,9 @@ function done(looks: readonly Look[], own: number | 'none' = 0, hasServer = true
 }
 
 /**
- * `n` runs with the new one, `o` with the old one, `x` with one that is not accepted, `?` does not tell, `-` is away, and `!` sees
- * somebody down, with the old one.
+ * Builds the Sentinels' state from one character each: `n` new certificate, `o` old certificate, `?` unknown
+ * certificate, `x` untrusted, `-` down, `!` old certificate and unhealthy. The Sentinel at index `shaken` is unhealthy
+ * too.
  */
 function sentinels(ids: string, shaken?: number): SentinelCertificate[] {
   return [...ids].map((id, place) => ({
@@ -52,85 +56,100 @@ function sentinels(ids: string, shaken?: number): SentinelCertificate[] {
 
 const three = (look: Look, times = 3) => Array<Look>(times).fill(look);
 
-describe('with a certificate that is new to the pod', () => {
+describe('after a certificate renewal', () => {
   it.each<[string, number | 'none', Look, string[]]>([
     [
-      'all of it that runs with it already is left alone',
+      'nothing is done if the server and Sentinel already use the new certificate',
       0,
       { server: NEW, sentinels: sentinels('noo') },
       ['settled', 'settled', 'settled'],
     ],
-    ['a server loads it while it runs', 0, { server: OLD, sentinels: sentinels('noo') }, ['load', 'load', 'load']],
     [
-      'a server that does not tell is asked again',
+      'a server loads the certificate without a restart',
+      0,
+      { server: OLD, sentinels: sentinels('noo') },
+      ['load', 'load', 'load'],
+    ],
+    [
+      'a server whose certificate is unknown is polled again',
       0,
       { server: undefined, sentinels: sentinels('noo') },
       ['waits', 'waits', 'waits'],
     ],
     [
-      'the first Sentinel is ended once all were healthy for 10 s',
+      'the first Sentinel restarts once all have been healthy for 10 s',
       0,
       { server: NEW, sentinels: sentinels('ooo') },
       ['waits', 'waits', 'end-sentinel'],
     ],
     [
-      'server and Sentinel each have their own',
+      'the server and the Sentinel are updated independently',
       0,
       { server: OLD, sentinels: sentinels('ooo') },
       ['load', 'load', 'end-sentinel load'],
     ],
     [
-      'the second one waits for the first',
+      'the second Sentinel waits for the first',
       1,
       { server: NEW, sentinels: sentinels('ooo') },
       ['waits', 'waits', 'waits'],
     ],
     [
-      'the second one waits for the first that does not tell',
+      'the second Sentinel waits if the certificate of the first is unknown',
       1,
       { server: NEW, sentinels: sentinels('?oo') },
       ['waits', 'waits', 'waits'],
     ],
     [
-      'the second one follows the first',
+      'the second Sentinel restarts after the first',
       1,
       { server: NEW, sentinels: sentinels('noo') },
       ['waits', 'waits', 'end-sentinel'],
     ],
-    ['the last one waits for the second', 2, { server: NEW, sentinels: sentinels('noo') }, ['waits', 'waits', 'waits']],
-    ['the last one is the last', 2, { server: NEW, sentinels: sentinels('nno') }, ['waits', 'waits', 'end-sentinel']],
     [
-      'none is ended while another is not healthy',
+      'the last Sentinel waits for the second',
+      2,
+      { server: NEW, sentinels: sentinels('noo') },
+      ['waits', 'waits', 'waits'],
+    ],
+    [
+      'the last Sentinel restarts after all others',
+      2,
+      { server: NEW, sentinels: sentinels('nno') },
+      ['waits', 'waits', 'end-sentinel'],
+    ],
+    [
+      'no Sentinel restarts while another is unhealthy',
       0,
       { server: NEW, sentinels: sentinels('ooo', 2) },
       ['waits', 'waits', 'waits'],
     ],
     [
-      'one that is not healthy itself is ended likewise: it may reach nobody with the one of before',
+      'an unhealthy Sentinel restarts too, because the old certificate may be the cause',
       0,
       { server: NEW, sentinels: sentinels('ooo', 0) },
       ['waits', 'waits', 'end-sentinel'],
     ],
     [
-      'the second one does not wait for the last, whose certificate is not accepted',
+      'the second Sentinel does not wait for the last, whose certificate is not trusted',
       1,
       { server: NEW, sentinels: sentinels('nox') },
       ['waits', 'waits', 'end-sentinel'],
     ],
     [
-      'the last one waits for the second, whose certificate is not accepted',
+      'the last Sentinel waits for the second, whose certificate is not trusted',
       2,
       { server: NEW, sentinels: sentinels('nxo') },
       ['waits', 'waits', 'waits'],
     ],
     [
-      'a pod without a Sentinel has only its server',
+      'a pod without a Sentinel updates only its server',
       'none',
       { server: NEW, sentinels: sentinels('ooo') },
       ['settled', 'settled', 'settled'],
     ],
     [
-      'one whose file tells nothing is left alone',
+      'a Sentinel whose certificate is unknown is not restarted',
       0,
       { server: NEW, sentinels: sentinels('?oo') },
       ['waits', 'waits', 'waits'],
@@ -140,24 +159,30 @@ describe('with a certificate that is new to the pod', () => {
   });
 
   it.each<[string, number, string, boolean, number | undefined]>([
-    ['waits for one that is away', 0, 'o--', false, undefined],
+    ['waits for Sentinels that are down', 0, 'o--', false, undefined],
     [
-      'does not wait for it for long, where nobody accepts its own certificate: that one may wait for it',
+      'with an untrusted certificate waits only briefly for one that is down, which may be waiting for it',
       0,
       'o-x',
       true,
       6,
     ],
-    ['nor for its turn', 2, 'n-o', true, 6],
-    ['nor for a failover that never ends, as nobody is let in to vote', 0, 'o!!', true, 6],
-    ['but has its turn after others that are not accepted', 2, 'x-o', true, undefined],
+    ['with an untrusted certificate waits only briefly for its turn', 2, 'n-o', true, 6],
+    ['with an untrusted certificate waits only briefly for a failover that cannot get votes', 0, 'o!!', true, 6],
+    [
+      'with an untrusted certificate still waits for earlier Sentinels that are untrusted too',
+      2,
+      'x-o',
+      true,
+      undefined,
+    ],
   ])('a Sentinel %s', (_, own, ids, isUnaccepted, endsAfter) => {
     const all = sentinels(ids).map((one, place) => (place === own ? { ...one, untrusted: isUnaccepted } : one));
     const orders = done(three({ server: NEW, sentinels: all }, 12), own);
     expect(orders.indexOf('end-sentinel')).toBe(endsAfter ?? -1);
   });
 
-  it('a pod of Sentinels alone has no server to load it', () => {
+  it('a Sentinel-only pod loads nothing into a server', () => {
     expect(done(three({ server: undefined, sentinels: sentinels('nno') }), 0, false)).toEqual([
       'settled',
       'settled',
@@ -165,7 +190,7 @@ describe('with a certificate that is new to the pod', () => {
     ]);
   });
 
-  it('a Sentinel that was ended is not ended again while its container starts', () => {
+  it('a Sentinel is not killed again while its container restarts', () => {
     const looks = [
       ...three({ server: NEW, sentinels: sentinels('ooo') }),
       ...three({ server: NEW, sentinels: sentinels('ooo') }, 8),
@@ -173,7 +198,7 @@ describe('with a certificate that is new to the pod', () => {
     expect(done(looks).filter((order) => order === 'end-sentinel')).toHaveLength(1);
   });
 
-  it('a moment in which one is not healthy begins the 10 s again', () => {
+  it('a briefly unhealthy Sentinel resets the 10 s wait', () => {
     const healthy = { server: NEW, sentinels: sentinels('ooo') };
     const shaken = { server: NEW, sentinels: sentinels('ooo', 1) };
     expect(done([healthy, healthy, shaken, healthy, healthy, healthy])).toEqual([
@@ -186,7 +211,7 @@ describe('with a certificate that is new to the pod', () => {
     ]);
   });
 
-  it('nothing is done on what was looked at before', () => {
+  it('the agent acts only on fresh observations', () => {
     const first = decideRenewal(
       {
         now: 1,
@@ -216,9 +241,10 @@ describe('with a certificate that is new to the pod', () => {
 });
 
 /**
- * Three Sentinels with the certificate of before, whose agents take their looks `apart` ms after one another, until all is over.
+ * Simulates a renewal with three agents whose polls are `apart` milliseconds apart. A Sentinel restart takes 2.5 s, and
+ * the Sentinel is back (`isBack`) a second after that. `seen` returns what an agent observes of a Sentinel.
  *
- * @param seen how one of them is seen by an agent: whether it has been up for a second at least, and is the agent's own
+ * Returns the final certificate IDs, and the highest number of Sentinels that were down at once.
  */
 function playMesh(
   apart: number,
@@ -251,15 +277,15 @@ function playMesh(
 
 const EACH_IN_ITS_TURN = { ids: [NEW, NEW, NEW], maxDown: 1 };
 
-it('however the agents’ looks fall, never are two Sentinels down at a time', () => {
+it('two Sentinels are never down at once, however the polls of the agents are offset', () => {
   for (let offset = 0; offset < 12; offset++) {
     expect(playMesh(offset * 400, (id, isBack) => ({ id, healthy: isBack }))).toEqual(EACH_IN_ITS_TURN);
   }
 });
 
-it('an authority that is exchanged at a stroke leaves no Sentinel with the old one, and never are two down at a time', () => {
+it('an abrupt CA replacement updates every Sentinel, and two are never down at once', () => {
   const played = playMesh(1200, (id, isBack, isOwn) => ({
-    // The file of its own pod tells which certificate its Sentinel has, whatever is accepted.
+    // An agent cannot connect to a Sentinel with the old CA, but can read the local Sentinel's file.
     id: id === NEW || isOwn ? id : undefined,
     healthy: id === NEW && isBack,
     untrusted: id !== NEW,
@@ -267,7 +293,7 @@ it('an authority that is exchanged at a stroke leaves no Sentinel with the old o
   expect(played).toEqual(EACH_IN_ITS_TURN);
 });
 
-describe('a Sentinel that runs with the certificate, and tells addresses where names are to be told', () => {
+describe('a Sentinel with the current certificate that announces IP addresses instead of host names', () => {
   const tells = (over: Partial<Look> = {}) => ({
     server: NEW,
     sentinels: sentinels('nnn'),
@@ -275,16 +301,16 @@ describe('a Sentinel that runs with the certificate, and tells addresses where n
     ...over,
   });
   it.each<[string, number, readonly Look[], string]>([
-    ['is ended once all were healthy for 10 s', 0, three(tells(), 3), 'end-sentinel'],
-    ['has its turn by its ordinal', 1, three(tells(), 4), 'waits'],
-    ['has it 10 s later than the one before', 1, three(tells(), 5), 'end-sentinel'],
-    ['waits while another sees somebody down', 0, three(tells({ sentinels: sentinels('nnn', 2) }), 9), 'waits'],
-    ['is left alone when it tells names again', 0, [tells(), tells({ tellsAddresses: false })], 'settled'],
+    ['restarts once all have been healthy for 10 s', 0, three(tells(), 3), 'end-sentinel'],
+    ['waits for its turn by ordinal', 1, three(tells(), 4), 'waits'],
+    ['restarts 10 s after the previous ordinal', 1, three(tells(), 5), 'end-sentinel'],
+    ['waits while another Sentinel is unhealthy', 0, three(tells({ sentinels: sentinels('nnn', 2) }), 9), 'waits'],
+    ['is not restarted if it announces host names again', 0, [tells(), tells({ tellsAddresses: false })], 'settled'],
   ])('%s', (_, own, looks, last) => {
     expect(done(looks, own).at(-1)).toBe(last);
   });
 
-  it('is found out also after the certificate was settled', () => {
+  it('is also detected after the certificate renewal has completed', () => {
     const settled = tells({ tellsAddresses: false });
     expect(done([settled, settled, ...three(tells(), 4)])).toContain('end-sentinel');
   });

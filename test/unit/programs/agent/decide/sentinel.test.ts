@@ -12,7 +12,7 @@ function play(scene: Scene, patient = false, hadDataSigned = false): Play<Watche
   return new Play(scene, { sentinel: { ...sentinel, hadDataSigned }, durable }, decideSentinel);
 }
 
-/** The Sentinel of q0 waits to start, without a file. */
+/** Creates a scene in which the local Sentinel waits to start and has no state file. */
 function waiting(props: SceneProps = {}): Scene {
   const scene = new Scene(props).sentinelsSay('refused', ['q0']);
   scene.sentinel = { state: 'waiting', since: scene.now - 1000 };
@@ -21,7 +21,7 @@ function waiting(props: SceneProps = {}): Scene {
 }
 
 describe('a Sentinel that waits to start', () => {
-  it('starts with what its file remembers, at once', () => {
+  it('starts immediately with the state in its file', () => {
     const scene = waiting();
     scene.sentinelState = { master: 's2', configEpoch: 7, leaderEpoch: 8, currentEpoch: 9, hadData: true };
     const scenario = play(scene).run(500);
@@ -31,7 +31,7 @@ describe('a Sentinel that waits to start', () => {
     expect(scenario.said).toEqual(['remembered master=s2 epoch=7', 'start-sentinel master=s2 epoch=7']);
   });
 
-  it('adopts the newest of what the others know', () => {
+  it('adopts the latest state of the other Sentinels', () => {
     const scene = waiting().sentinelsSay({ master: 's1', epoch: 6 }, ['q1']);
     scene.sentinelsSay({ master: 's2', epoch: 7 }, ['q2']);
     const scenario = play(scene).run(500);
@@ -41,26 +41,26 @@ describe('a Sentinel that waits to start', () => {
     expect(scenario.said[0]).toBe('adopted master=s2 epoch=7 answering=2');
   });
 
-  it('starts with server 0 in epoch 0 where no other is there: the first start of all', () => {
+  it('starts with server 0 in epoch 0 on the first start, when no other Sentinel is up', () => {
     const scenario = play(waiting().sentinelsSay('refused')).run(500);
     expect(scenario.orders()).toEqual([
       { do: 'start-sentinel', master: 's0', configEpoch: 0, leaderEpoch: 0, currentEpoch: 1 },
     ]);
   });
 
-  it('does not believe in epoch 0 where there was once a replica in step', () => {
+  it('starts in epoch 1 instead of 0 if a replica was ever in sync', () => {
     const scene = waiting();
     scene.sentinelState = { ...NO_FILE, master: 's0', hadData: true };
     expect(play(scene).run(500).orders()).toMatchObject([{ configEpoch: 1, currentEpoch: 1 }]);
   });
 
   it.each<[string, (scene: Scene) => void]>([
-    ['one is silent', (scene) => scene.sentinelsSay('silent', ['q2'])],
-    ['one refuses the password', (scene) => scene.sentinelsSay('denied', ['q2'])],
-    ['one sees someone down', (scene) => scene.sentinelsSay({ subjectivelyDown: true }, ['q2'])],
-    ['one sees someone objectively down', (scene) => scene.sentinelsSay({ objectivelyDown: true }, ['q2'])],
-    ['one is at a failover', (scene) => scene.sentinelsSay({ failoverInProgress: true }, ['q2'])],
-  ])('waits as long as an election may run where %s: a vote of its own may be forgotten', (_, change) => {
+    ['a peer does not reply', (scene) => scene.sentinelsSay('silent', ['q2'])],
+    ['a peer rejects the password', (scene) => scene.sentinelsSay('denied', ['q2'])],
+    ['a peer reports s_down', (scene) => scene.sentinelsSay({ subjectivelyDown: true }, ['q2'])],
+    ['a peer reports o_down', (scene) => scene.sentinelsSay({ objectivelyDown: true }, ['q2'])],
+    ['a peer is running a failover', (scene) => scene.sentinelsSay({ failoverInProgress: true }, ['q2'])],
+  ])('waits for the duration of an election if %s, because it may have lost its own vote', (_, change) => {
     const scene = waiting();
     change(scene);
     const scenario = play(scene);
@@ -71,18 +71,18 @@ describe('a Sentinel that waits to start', () => {
     expect(scenario.said[0]).toBe('holding-back seconds=11 reason=a-vote-may-be-forgotten');
   });
 
-  it('waits for a shorter election where failover-timeout is shorter', () => {
+  it('waits less if failover-timeout is shorter', () => {
     const scene = waiting({ failoverTimeout: 4000 }).sentinelsSay('silent', ['q2']);
     const scenario = play(scene);
     scenario.until(() => scenario.orders().length > 0, 60_000);
     expect(scenario.at).toBeLessThan(8000);
   });
 
-  // At a first start each pod's network is as new as the others': a packet to one that is not yet let through is lost.
+  // On a first start, a peer's pod network may not be ready yet, and packets to it are dropped.
   it.each<[string, Parameters<Scene['sentinelsSay']>[0], object]>([
-    ['it answers, and sees nobody down', { master: 's1', epoch: 6 }, { master: 's1', configEpoch: 6 }],
-    ['nobody listens there yet', 'refused', { master: 's0', configEpoch: 5 }],
-  ])('waits for a silent one no longer than until %s', (_, becomes, started) => {
+    ['it replies and reports the master as up', { master: 's1', epoch: 6 }, { master: 's1', configEpoch: 6 }],
+    ['it refuses connections', 'refused', { master: 's0', configEpoch: 5 }],
+  ])('stops waiting for an unresponsive peer as soon as %s', (_, becomes, started) => {
     const scene = waiting().sentinelsSay('silent', ['q2']);
     const scenario = play(scene).run(4000);
     expect(scenario.orders()).toEqual([]);
@@ -91,7 +91,7 @@ describe('a Sentinel that waits to start', () => {
     expect(scenario.orders()).toMatchObject([started]);
   });
 
-  it('waits on where one that was silent answers, and sees someone down', () => {
+  it('keeps waiting if an unresponsive peer replies and reports the master as down', () => {
     const scene = waiting().sentinelsSay('silent', ['q2']);
     const scenario = play(scene).run(4000);
     scene.sentinelsSay({ subjectivelyDown: true }, ['q2']);
@@ -101,7 +101,7 @@ describe('a Sentinel that waits to start', () => {
     expect(scenario.at).toBeGreaterThanOrEqual(11_000);
   });
 
-  it('goes by what was decided meanwhile', () => {
+  it('adopts the result of a failover that completed while it waited', () => {
     const scene = waiting().sentinelsSay({ failoverInProgress: true }, ['q2']);
     const scenario = play(scene).run(5000);
     scene.sentinelsSay({ master: 's1', epoch: 6, failoverInProgress: false });
@@ -110,7 +110,7 @@ describe('a Sentinel that waits to start', () => {
     expect(scenario.orders()).toMatchObject([{ master: 's1', configEpoch: 6 }]);
   });
 
-  it('keeps what it adopted where nobody answers any more', () => {
+  it('keeps the adopted state if no peer replies any more', () => {
     const scene = waiting().sentinelsSay({ master: 's1', epoch: 6, subjectivelyDown: true }, ['q2']);
     scene.sentinelsSay('refused', ['q1']);
     const scenario = play(scene).run(5000);
@@ -119,34 +119,34 @@ describe('a Sentinel that waits to start', () => {
     expect(scenario.orders()).toMatchObject([{ master: 's1', configEpoch: 6 }]);
   });
 
-  it('waits as long as all others that are there refuse the password', () => {
+  it('waits as long as all running peers reject the password', () => {
     const scene = waiting().sentinelsSay('denied', ['q1']).sentinelsSay('refused', ['q2']);
     const scenario = play(scene).run(60_000);
     expect(scenario.orders()).toEqual([]);
     expect(scenario.why).toContain('refuse');
   });
 
-  it('does not go by what was known of the others before', () => {
+  it('ignores old replies of its peers', () => {
     const scene = waiting().askAll().advance(10);
     scene.sentinelsSay({ master: 's1', epoch: 6 }, ['q1', 'q2']);
     expect(play(scene).run(500).orders()).toMatchObject([{ master: 's1', configEpoch: 6 }]);
   });
 
-  it('is ordered to start once, and again when nothing came of it in 5 s', () => {
+  it('is started once, and again after 5 s if that had no effect', () => {
     const scenario = play(waiting()).run(4900);
     expect(scenario.orders('start-sentinel')).toHaveLength(1);
     scenario.run(1000);
     expect(scenario.orders('start-sentinel')).toHaveLength(2);
   });
 
-  it('says for what it waits, in a pod without a server too', () => {
+  it('logs why it is waiting, also in a pod without a server', () => {
     const scene = waiting({ hasServer: false, me: 'q0' }).sentinelsSay('silent', ['q2']);
     const scenario = playAgent(scene).run(8000);
     expect(scenario.said).toContainEqual(expect.stringContaining('waiting holds back'));
   });
 });
 
-describe('a Sentinel that runs', () => {
+describe('a running Sentinel', () => {
   function started(met: boolean, hadData: boolean, plan: SceneProps = {}): Scene {
     const scene = new Scene(plan).sentinelsSay({ met, hasLinkedReplica: hadData });
     scene.sentinelState = { ...scene.sentinelState, hadData };
@@ -157,7 +157,7 @@ describe('a Sentinel that runs', () => {
   const PATIENT = { do: 'set-down-after', ms: 60_000, of: 'own' };
   const DEFAULT = { do: 'set-down-after', ms: 3000, of: 'own' };
 
-  it('is patient with a master that it has not met, for ever where there was no data', () => {
+  it('keeps a long down-after until it reaches the master, if there was never any data', () => {
     const scenario = play(started(false, false).sentinelsSay({ epoch: 1 }), true).run(120_000);
     expect(scenario.orders()).toEqual([PATIENT]);
     expect(scenario.memory.durable.patient).toBe(true);
@@ -165,8 +165,8 @@ describe('a Sentinel that runs', () => {
 
   it.each([
     { what: 'there was data', hadData: true, epoch: 1 },
-    { what: 'there was a failover, of which its own volume knows nothing', hadData: false, epoch: 2 },
-  ])('is patient for 10 s where $what', ({ hadData, epoch }) => {
+    { what: 'there was a failover that its volume has no record of', hadData: false, epoch: 2 },
+  ])('keeps a long down-after for only 10 s if $what', ({ hadData, epoch }) => {
     const scenario = play(started(false, hadData).sentinelsSay({ epoch }), true);
     scenario.until(() => scenario.orders().length > 1, 60_000);
     expect(scenario.orders()).toEqual([PATIENT, DEFAULT]);
@@ -176,7 +176,7 @@ describe('a Sentinel that runs', () => {
     expect(scenario.orders()).toHaveLength(2);
   });
 
-  it('is as usual once it has met the master', () => {
+  it('gets the normal down-after once it has reached the master', () => {
     const scene = started(false, false);
     const scenario = play(scene, true).run(20_000);
     scene.sentinelsSay({ met: true });
@@ -185,7 +185,7 @@ describe('a Sentinel that runs', () => {
     expect(scenario.memory.durable.patient).toBe(false);
   });
 
-  it('makes its links again where its master answers this agent, each time after twice as long, and is patient until it has met it', () => {
+  it('is reconnected with exponential backoff and keeps a long down-after while only the agent reaches the master', () => {
     const scene = started(false, true, { me: 's1', nearest: 'q1' });
     const scenario = play(scene, true).run(20_000);
     expect(scenario.orders('reconnect-sentinel')).toHaveLength(2);
@@ -196,7 +196,7 @@ describe('a Sentinel that runs', () => {
     expect(scenario.orders('reconnect-sentinel')).toHaveLength(2);
   });
 
-  it('is as usual 10 s later where its master answers this agent no more', () => {
+  it('gets the normal down-after when the agent no longer reaches the master either', () => {
     const scene = started(false, true, { me: 's1', nearest: 'q1' });
     const scenario = play(scene, true).run(20_000);
     scene.says('s0', 'silent');
@@ -204,12 +204,12 @@ describe('a Sentinel that runs', () => {
     expect(scenario.orders('set-down-after')).toEqual([PATIENT, DEFAULT]);
   });
 
-  it('is told so again by an agent that was restarted meanwhile', () => {
+  it('gets its down-after set again after an agent restart', () => {
     const scenario = play(started(true, true), true).run(2000);
     expect(scenario.orders()).toEqual([PATIENT, DEFAULT]);
   });
 
-  it('notes the first replica in step, once', () => {
+  it('records once that a replica has been in sync', () => {
     const scene = started(true, false);
     const scenario = play(scene).run(5000);
     expect(scenario.orders()).toEqual([]);
@@ -220,13 +220,13 @@ describe('a Sentinel that runs', () => {
     expect(scenario.needs).toEqual({ nearest: 1000 });
   });
 
-  it('is not taken for one that answers because one before it did', () => {
+  it('is not considered responsive because of replies from before its restart', () => {
     const scene = new Scene().advance(10).sentinelsSay('silent', ['q0']);
     scene.sentinel = { state: 'running', since: scene.now };
     expect(play(scene, true).run(2000).orders()).toEqual([]);
   });
 
-  it('is patient again when it was restarted', () => {
+  it('gets the long down-after again after a restart', () => {
     const scene = started(true, true);
     const scenario = play(scene).run(1000);
     scene.sentinel = { state: 'waiting', since: scene.now };
@@ -240,7 +240,7 @@ describe('a Sentinel that runs', () => {
     { silence: 59_000, ended: 0 },
     { silence: 61_500, ended: 1 },
     { silence: 70_000, ended: 2 },
-  ])('that answers nothing for $silence ms is ended $ended times', ({ silence, ended }) => {
+  ])('that does not reply for $silence ms is killed $ended times', ({ silence, ended }) => {
     const scene = started(true, true);
     const scenario = play(scene).run(5000);
     scene.sentinelsSay('silent', ['q0']);
@@ -249,7 +249,7 @@ describe('a Sentinel that runs', () => {
     expect(scenario.said).toHaveLength(ended);
   });
 
-  it('has the time of its own start, whatever was open before', () => {
+  it('gets a new reply timeout after a restart', () => {
     const scene = started(true, true).sentinelsSay('silent', ['q0']);
     const scenario = play(scene).run(50_000);
     scene.sentinel = { state: 'running', since: scene.now };
@@ -257,7 +257,7 @@ describe('a Sentinel that runs', () => {
     expect(scenario.orders('end-sentinel')).toEqual([]);
   });
 
-  it('is no matter of a pod without one', () => {
+  it('is not managed in a pod without a Sentinel', () => {
     expect(
       play(new Scene({ hasSentinel: false }), true)
         .run(5000)
@@ -266,8 +266,8 @@ describe('a Sentinel that runs', () => {
   });
 });
 
-describe('a Sentinel that hangs', () => {
-  it('is ended after 60 s without an answer, not before, and not twice at once', () => {
+describe('a hung Sentinel', () => {
+  it('is killed once, after 60 s without a reply', () => {
     const scene = new Scene();
     const scenario = play(scene, false, true).run(2000);
     scene.sentinelsSay('silent', ['q0']);
@@ -278,7 +278,7 @@ describe('a Sentinel that hangs', () => {
     expect(scenario.said).toEqual(['ended-sentinel limitMs=60000 reason=it-hangs']);
   });
 
-  it('is left alone where it is not there: its container starts it', () => {
+  it('is not killed if it refuses connections, because its container restarts it', () => {
     const scene = new Scene();
     const scenario = play(scene, false, true).run(2000);
     scene.sentinelsSay('refused', ['q0']);

@@ -4,7 +4,10 @@ import { decideSpinning } from '../../../../../src/programs/agent/decide/spinnin
 import { lineOf } from '../../../../../src/programs/agent/events.js';
 import { Scene, type SceneProps } from './known.js';
 
-/** When links were made again, s after the first look; each look finds that share of a processor. */
+/**
+ * Runs the decision once a second with the Sentinel CPU usage from `percent`, and returns the seconds at which it
+ * reconnects the Sentinel.
+ */
 function looksAt(percent: (second: number) => number, seconds: number, props: SceneProps = {}): number[] {
   const scene = new Scene(props);
   const reconnects: number[] = [];
@@ -17,7 +20,7 @@ function looksAt(percent: (second: number) => number, seconds: number, props: Sc
       looked = scene.now;
       scene.cpu = { at: scene.now, percent: percent(second) };
     }
-    // It decides several times for each look.
+    // Repeated decisions on one sample must not count it again.
     for (let again = 0; again < 3; again++) {
       const step = decideSpinning(scene.known(), memory);
       memory = step.memory;
@@ -39,22 +42,19 @@ describe('a Sentinel', () => {
     { percent: 24.9, reconnects: [] },
     { percent: 25, reconnects: [1, 3, 7, 15, 23] },
     { percent: 100, reconnects: [1, 3, 7, 15, 23] },
-  ])(
-    'that takes $percent % of a processor for 25 s makes its links again at $reconnects',
-    ({ percent, reconnects }) => {
-      expect(looksAt(() => percent, 25)).toEqual(reconnects);
-    },
-  );
+  ])('that uses $percent % of a CPU for 25 s is reconnected at seconds $reconnects', ({ percent, reconnects }) => {
+    expect(looksAt(() => percent, 25)).toEqual(reconnects);
+  });
 
-  it('is looked at once a second again when that has helped', () => {
+  it('has its backoff reset once a reconnect has helped', () => {
     expect(looksAt((second) => (second % 10 < 2 ? 90 : 2), 19)).toEqual([1, 11]);
   });
 
-  it('that is busy at a single look, as when it starts, keeps its links', () => {
+  it('that is busy in a single sample, as at startup, is not reconnected', () => {
     expect(looksAt((second) => (second % 5 === 0 ? 90 : 2), 20)).toEqual([]);
   });
 
-  it('that does not run, or is not in this pod, is not looked at', () => {
+  it('is ignored if it is not running or not in this pod', () => {
     expect(looksAt(() => 90, 10, { hasSentinel: false })).toEqual([]);
     const scene = new Scene();
     scene.cpu = { at: scene.now, percent: 90 };

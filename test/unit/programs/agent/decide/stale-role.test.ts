@@ -8,7 +8,7 @@ it.each([
   [true, 'slave,s_down', 0],
   [true, 'slave,reported_master', 0],
   [false, 'slave,s_down,reported_master', 0],
-])('fenced: %s; a Sentinel to which a server is %s is ended %i times', (isFenced, flags, times) => {
+])('fenced: %s; a Sentinel that flags a server as %s is killed %i times', (isFenced, flags, times) => {
   const scene = new Scene();
   scene.flag(scene.plan.nearest, 's1', flags);
   const play = new Play<StaleRoleMemory>(scene, {}, (known, memory) => decideStaleRole(known, memory, isFenced));

@@ -13,7 +13,7 @@ const DOWN = ['s_down', 'sentinel', 'disconnected'];
 
 type Look = Pick<StaleVotesKnown, 'isCalm' | 'others'>;
 
-/** At which looks it is ended; they follow each other as the agent takes them. */
+/** Runs the decision once for each observation, and returns the indexes at which it kills the Sentinel at `place`. */
 function ended(place: number, looks: readonly Look[]): number[] {
   let memory: StaleVotesMemory = {};
   return looks.flatMap((look, count) => {
@@ -32,30 +32,35 @@ function ended(place: number, looks: readonly Look[]): number[] {
 const looks = (look: Look, times: number) => Array<Look>(times).fill(look);
 const calm = { isCalm: true, others: [COUNTED, UP] };
 
-describe('a Sentinel that considers its master up', () => {
+describe('stale master_down votes in a Sentinel', () => {
   it.each<[string, number, Look, number[]]>([
-    ['and counts nobody, is left alone', 0, { isCalm: true, others: [UP, UP] }, []],
-    ['and counts another, is ended after 30 s', 0, calm, [3]],
-    ['is ended 30 s later where it is the second', 1, calm, [6]],
-    ['is ended a minute later where it is the third', 2, calm, [9]],
-    ['counts another while the third is down, and waits', 0, { isCalm: true, others: [COUNTED, DOWN] }, []],
-    ['counts one that is down', 0, { isCalm: true, others: [[...COUNTED, 's_down'], UP] }, []],
-    ['considers it down itself, or is at a failover', 0, { ...calm, isCalm: false }, []],
+    ['cause no restart if there are none', 0, { isCalm: true, others: [UP, UP] }, []],
+    ['cause a restart of the first Sentinel after 30 s', 0, calm, [3]],
+    ['cause a restart of the second Sentinel 30 s later', 1, calm, [6]],
+    ['cause a restart of the third Sentinel 60 s later', 2, calm, [9]],
+    ['cause no restart while another Sentinel is down', 0, { isCalm: true, others: [COUNTED, DOWN] }, []],
+    ['cause no restart if the voter is down', 0, { isCalm: true, others: [[...COUNTED, 's_down'], UP] }, []],
+    [
+      'cause no restart if the Sentinel marks the master down itself or runs a failover',
+      0,
+      { ...calm, isCalm: false },
+      [],
+    ],
   ])('%s', (_, place, look, at) => {
     expect(ended(place, looks(look, 10)).slice(0, 1)).toEqual(at);
   });
 
-  it('begins to count again when it was not calm meanwhile, as Redis forgets by itself', () => {
+  it('are timed again after the master was down, because Redis then clears them itself', () => {
     const all = [...looks(calm, 3), { ...calm, isCalm: false }, ...looks(calm, 3), { isCalm: true, others: [UP, UP] }];
     expect(ended(0, all)).toEqual([]);
   });
 
-  it('is ended once, and not again while its container starts', () => {
+  it('cause only one restart while the container starts', () => {
     expect(ended(0, looks(calm, 12))).toEqual([3]);
   });
 });
 
-it('never are two down at a time, and in the end none counts a vote that is over', () => {
+it('two Sentinels are never down at once, and eventually none has stale votes', () => {
   const counting = [true, true, true];
   const backAt = [0, 0, 0];
   const memories: StaleVotesMemory[] = [{}, {}, {}];

@@ -8,7 +8,7 @@ import { Play, playAgent } from './play.js';
 
 const NO_DATA = { there: false, firstStart: false, position: { epoch: 0, offset: 0, bytes: 0 } };
 const DURABLE = { seenAsMaster: true, linked: true, fenced: true, patient: false };
-/** A replica that has just started, and one that may be promoted. */
+/** A replica that has just started and is not eligible for promotion yet. */
 const STARTED = { role: 'replica', priority: 0 } as const;
 const PROMOTABLE = { role: 'replica', priority: 100 } as const;
 
@@ -28,7 +28,9 @@ interface Case extends SceneProps {
   readonly ordered?: boolean;
 }
 
-/** The server of `me` waits to start; nobody else listens, where nothing else is said. */
+/**
+ * Creates a scene in which the local server waits to start. The other servers are down unless the case says otherwise.
+ */
 function sceneOf({ named = 's0', epoch, s0, s1, s2, ...rest }: Case) {
   const { empty, damaged, foreign, outdated, firstStart, ordered, ...props } = rest;
   const scene = new Scene(props);
@@ -57,57 +59,81 @@ function startOf(orders: readonly Order[]) {
   return orders.find((order) => order.do === 'start-server');
 }
 
-describe('the guard, within a moment', () => {
+describe('the start guard', () => {
   it.each<[string, Case, string]>([
-    ['name another, which answers as master', { me: 's1', s0: { role: 'master' } }, 'replica of s0'],
-    ['name another, which is master and loads', { me: 's1', s0: { role: 'master', loading: true } }, 'replica of s0'],
+    ['report another server, which is master', { me: 's1', s0: { role: 'master' } }, 'replica of s0'],
     [
-      'name another master, and an old one has yet to hear of it',
+      'report another server, which is master and loading',
+      { me: 's1', s0: { role: 'master', loading: true } },
+      'replica of s0',
+    ],
+    [
+      'report another master while the old master is not demoted yet',
       { me: 's1', named: 's2', s0: { role: 'master' }, s2: { role: 'master' } },
       'replica of s2',
     ],
-    ['name another, and a third is master', { me: 's1', s2: { role: 'master' } }, 'a failover is under way'],
-    ['name another, and a third may be promoted', { me: 's1', s2: PROMOTABLE }, 'a failover is under way'],
-    ['name another, which is a replica', { me: 's1', s0: STARTED }, 'after 30 s'],
-    ['name another, and one refuses the password', { me: 's1', s2: 'denied' }, 'refuse this pod'],
-    ['name another, which is away', { me: 's1' }, 'after 30 s'],
-    ['name it, and another is master', { s1: { role: 'master' } }, 'another server is master: s1'],
-    ['name it, and one may be promoted', { s2: PROMOTABLE }, 'not listening'],
-    ['name it, and one does not answer', { s1: 'silent' }, 'no answer from s1'],
-    ['name it, and one refuses the password', { s1: 'denied' }, 'refuse this pod'],
-    ['name it, and one does not take the certificate', { s1: 'untrusted' }, 'certificate'],
-    ['name it, and one is busy', { s1: 'busy' }, 'too busy'],
-    ['name it, and it has data', {}, 'master'],
-    ['name it, it has data, and replicas have just started', { s1: STARTED, s2: STARTED }, 'master'],
-    ['name it, and it is empty', { empty: true }, 'lost its data'],
-    ['name it, and its file is damaged', { damaged: true }, 'lost its data'],
-    ['name it, and its file is of a newer engine', { foreign: true }, 'written by Redis 8'],
-    ['name it, which is not the first, in epoch 0', { me: 's1', named: 's1', epoch: 0, empty: true }, 'lost its data'],
-    ['name it in epoch 1, and it never began', { epoch: 1, empty: true }, 'lost its data'],
-    ['name it, it is empty, and a person says so', { empty: true, ordered: true }, 'master'],
+    ['report another server while a third is master', { me: 's1', s2: { role: 'master' } }, 'a failover is under way'],
     [
-      'name it, a person says so, and one may be promoted',
+      'report another server while a third is eligible for promotion',
+      { me: 's1', s2: PROMOTABLE },
+      'a failover is under way',
+    ],
+    ['report another server, which is a replica', { me: 's1', s0: STARTED }, 'after 30 s'],
+    ['report another server, and a server rejects the password', { me: 's1', s2: 'denied' }, 'refuse this pod'],
+    ['report another server, which is down', { me: 's1' }, 'after 30 s'],
+    ['report this server while another is master', { s1: { role: 'master' } }, 'another server is master: s1'],
+    ['report this server while a replica is eligible for promotion', { s2: PROMOTABLE }, 'not listening'],
+    ['report this server, and another does not reply', { s1: 'silent' }, 'no answer from s1'],
+    ['report this server, and another rejects the password', { s1: 'denied' }, 'refuse this pod'],
+    ['report this server, and another has a certificate error', { s1: 'untrusted' }, 'certificate'],
+    ['report this server, and another is busy', { s1: 'busy' }, 'too busy'],
+    ['report this server, which has data', {}, 'master'],
+    ['report this server, which has data, and the replicas have just started', { s1: STARTED, s2: STARTED }, 'master'],
+    ['report this server, which is empty', { empty: true }, 'lost its data'],
+    ['report this server, whose file is damaged', { damaged: true }, 'lost its data'],
+    ['report this server, whose file is from a newer engine', { foreign: true }, 'written by Redis 8'],
+    [
+      'report this server in epoch 0, and it is empty and not server 0',
+      { me: 's1', named: 's1', epoch: 0, empty: true },
+      'lost its data',
+    ],
+    [
+      'report this server in epoch 1, and it is empty without a first-start flag',
+      { epoch: 1, empty: true },
+      'lost its data',
+    ],
+    ['report this server, which is empty and manually promoted', { empty: true, ordered: true }, 'master'],
+    [
+      'report this server, which is manually promoted while a replica is eligible',
       { empty: true, ordered: true, s1: PROMOTABLE },
       'not listen',
     ],
-    ['name it, it is empty, and may start so', { empty: true, whenEmpty: 'start' }, 'it starts empty after 30 s'],
-    ['name another, which is away, and a person says so', { me: 's1', ordered: true }, 'candidate'],
     [
-      'name another, a person says so, and one refuses the password',
+      'report this server, which is empty and allowed to start empty',
+      { empty: true, whenEmpty: 'start' },
+      'it starts empty after 30 s',
+    ],
+    [
+      'report another server that is down, and this server is manually promoted',
+      { me: 's1', ordered: true },
+      'candidate',
+    ],
+    [
+      'report another server, this server is manually promoted, and a third rejects the password',
       { me: 's1', ordered: true, s2: 'denied' },
       'candidate',
     ],
     [
-      'name another, a person says so, and one may be promoted',
+      'report another server, and this server is manually promoted while a third is eligible',
       { me: 's1', ordered: true, s2: PROMOTABLE },
       'failover',
     ],
     [
-      'name another, which is master, and its file is foreign',
+      'report another master, and the local file is from an incompatible engine',
       { me: 's1', foreign: true, s0: { role: 'master' } },
       'by Redis 8',
     ],
-  ])('where the Sentinels %s', (_, props, expected) => {
+  ])('decides whether to start when the Sentinels %s', (_, props, expected) => {
     const scene = sceneOf(props);
     const scenario = play(scene).run(1500);
     const start = startOf(scenario.orders());
@@ -124,7 +150,7 @@ describe('the guard, within a moment', () => {
     { answer: 2, of: 3, starts: true },
     { answer: 2, of: 5, starts: false },
     { answer: 3, of: 5, starts: true },
-  ])('starts only where a majority of the Sentinels answers: $answer of $of', ({ answer, of, starts }) => {
+  ])('starts only if a majority of Sentinels replies: $answer of $of', ({ answer, of, starts }) => {
     const scene = sceneOf({ sentinels: of });
     scene.sentinelsSay('silent', scene.plan.sentinels.slice(answer));
     const scenario = play(scene).run(60_000);
@@ -132,19 +158,19 @@ describe('the guard, within a moment', () => {
     if (!starts) expect(scenario.why).toContain(`${answer} of ${of} Sentinels answer`);
   });
 
-  it('waits where the Sentinels name two masters in one epoch', () => {
+  it('waits if the Sentinels report two masters in one epoch', () => {
     const scene = sceneOf({}).sentinelsSay({ master: 's1' }, ['q1', 'q2']);
     expect(play(scene).run(60_000).why).toBe('the Sentinels name two masters in epoch 5');
   });
 
-  it('goes by the newest epoch, although only one Sentinel knows of it', () => {
+  it('follows the latest epoch, even if only one Sentinel reports it', () => {
     const scene = sceneOf({ s1: { role: 'master' } })
       .sentinelsSay({ master: 's1', epoch: 6 }, ['q2'])
       .askAll();
     expect(startOf(play(scene).run(1500).orders())).toMatchObject({ as: 'replica', master: 's1' });
   });
 
-  it('does not go by what was answered before the server came to its end', () => {
+  it('ignores replies from before the server exited', () => {
     const scene = sceneOf({}).askAll().advance(10);
     scene.serverIs('waiting');
     const { memory, orders, needs } = decideStart(scene.known(), { start: {}, durable: DURABLE }, counter());
@@ -153,7 +179,7 @@ describe('the guard, within a moment', () => {
     expect(memory.start.startedAt).toBeUndefined();
   });
 
-  it('does not take for silent now who was silent an hour ago, and has not been asked since', () => {
+  it('does not treat a server as unresponsive because of a timeout an hour ago', () => {
     const scene = sceneOf({ me: 's1', ordered: true, s2: 'silent' });
     scene.ask('info', 's2');
     scene.advance(3_600_000);
@@ -168,25 +194,35 @@ describe('the guard, within a moment', () => {
   it.each([
     { answersIn: 900, starts: true },
     { answersIn: 1600, starts: false },
-  ])('on a busy node takes answers that come after $answersIn ms: $starts', ({ answersIn, starts }) => {
+  ])('on a busy node accepts replies that take $answersIn ms: $starts', ({ answersIn, starts }) => {
     const scene = sceneOf({ me: 's1', s0: { role: 'master' } });
     scene.latency = answersIn;
     expect(startOf(play(scene).run(20_000).orders()) !== undefined).toBe(starts);
   });
 });
 
-describe('the guard, as time goes by', () => {
+describe('the delays of the start guard', () => {
   it.each([
-    { what: 'a silent server is waited for 5 s', props: { s1: 'silent' as const }, at: 6000, as: 'master' },
-    { what: 'an abandoned topology for 30 s', props: { me: 's1' }, at: 30_000, as: 'candidate' },
-    { what: 'an empty master for 30 s', props: { empty: true, whenEmpty: 'start' as const }, at: 30_000, as: 'master' },
+    { what: 'waits 5 s for an unresponsive server', props: { s1: 'silent' as const }, at: 6000, as: 'master' },
+    { what: 'waits 30 s before it starts a candidate', props: { me: 's1' }, at: 30_000, as: 'candidate' },
     {
-      what: 'the others, where its file is of before a full copy, for 20 s more than they need',
+      what: 'waits 30 s before it starts an empty master',
+      props: { empty: true, whenEmpty: 'start' as const },
+      at: 30_000,
+      as: 'master',
+    },
+    {
+      what: 'waits 20 s longer than the candidates if its file predates a full sync',
       props: { outdated: true, whenAbandoned: 'promote' as const },
       at: 50_000,
       as: 'master',
     },
-    { what: 'or for as long as is said', props: { me: 's1', whenAbandonedAfter: 5000 }, at: 5000, as: 'candidate' },
+    {
+      what: 'waits for the configured whenAbandonedAfter',
+      props: { me: 's1', whenAbandonedAfter: 5000 },
+      at: 5000,
+      as: 'candidate',
+    },
   ])('$what', ({ props, at, as }) => {
     const scenario = play(sceneOf(props));
     scenario.until(() => startOf(scenario.orders()) !== undefined, 120_000);
@@ -195,18 +231,18 @@ describe('the guard, as time goes by', () => {
     expect(scenario.at).toBeLessThan(at + 500);
   });
 
-  it('waits for ever with an empty master, where nobody may start without data', () => {
+  it('never starts an empty master unless whenEmpty allows it', () => {
     const scenario = play(sceneOf({ empty: true })).run(600_000);
     expect(scenario.orders()).toEqual([]);
   });
 
-  it('waits for ever with a file of before a full copy, where all that was confirmed must be found again', () => {
+  it('never starts a master whose file predates a full sync if no confirmed write may be lost', () => {
     const scenario = play(sceneOf({ outdated: true })).run(600_000);
     expect(scenario.orders()).toEqual([]);
     expect(scenario.why).toContain('promote (see the runbook)');
   });
 
-  it('does not take a topology with such a file for one that begins', () => {
+  it('does not treat an outdated file in epoch 0 as a first start', () => {
     expect(
       play(sceneOf({ outdated: true, epoch: 0 }))
         .run(60_000)
@@ -214,7 +250,7 @@ describe('the guard, as time goes by', () => {
     ).toEqual([]);
   });
 
-  it('begins again with the time when the Sentinels are away, or someone may be promoted', () => {
+  it('restarts the delay when the Sentinels are unreachable or a replica is eligible for promotion', () => {
     const scene = sceneOf({ me: 's1' });
     const scenario = play(scene).run(28_000);
     scene.sentinelsSay('silent');
@@ -228,7 +264,7 @@ describe('the guard, as time goes by', () => {
     expect(startOf(scenario.orders())).toMatchObject({ as: 'candidate' });
   });
 
-  it('does not count the time before for one who is silent again', () => {
+  it('restarts the delay for a server that replied in between', () => {
     const scene = sceneOf({ s1: 'silent' });
     const scenario = play(scene).run(4000);
     scene.says('s1', 'denied');
@@ -238,7 +274,7 @@ describe('the guard, as time goes by', () => {
     expect(scenario.orders()).toEqual([]);
   });
 
-  it('orders a start once, and again when nothing came of it in 5 s', () => {
+  it('starts the server once, and again after 5 s if that had no effect', () => {
     const scenario = play(sceneOf({}));
     scenario.onOrder = () => true;
     scenario.run(4900);
@@ -247,27 +283,27 @@ describe('the guard, as time goes by', () => {
     expect(scenario.orders('start-server')).toHaveLength(2);
   });
 
-  it('orders the start of a container that came after the last order at once', () => {
+  it('starts a restarted container without waiting for the retry delay', () => {
     const scene = sceneOf({});
     const scenario = play(scene);
     scenario.onOrder = () => true;
     scenario.run(1000);
-    // It began and ended between two looks.
+    // The server started and exited between two polls.
     scene.serverIs('waiting');
     scenario.run(1500);
     expect(scenario.orders('start-server')).toHaveLength(2);
   });
 });
 
-describe('what goes with a start', () => {
+describe('a server start', () => {
   it.each<[string, Case, Order[]]>([
     [
-      'a replica with data',
+      'sets the flags for a replica with data',
       { me: 's1', s0: { role: 'master' } },
       [{ do: 'set-fact', fact: 'first-start', holds: false }],
     ],
     [
-      'a replica without',
+      'sets the flags for a replica without data',
       { me: 's1', empty: true, s0: { role: 'master' } },
       [
         { do: 'set-fact', fact: 'incomplete', holds: true },
@@ -275,19 +311,19 @@ describe('what goes with a start', () => {
       ],
     ],
     [
-      'a replica that a person wanted to promote',
+      'drops a manual promotion request for a replica',
       { me: 's1', ordered: true, s0: { role: 'master' } },
       [{ do: 'set-fact', fact: 'first-start', holds: false }, { do: 'forget-promote' }],
     ],
-    ['a master', {}, [{ do: 'set-fact', fact: 'incomplete', holds: false }]],
+    ['sets the flags for a master', {}, [{ do: 'set-fact', fact: 'incomplete', holds: false }]],
     [
-      'a master on a person’s order',
+      'consumes the manual promotion request of a master',
       { empty: true, ordered: true },
       [{ do: 'set-fact', fact: 'incomplete', holds: false }, { do: 'forget-promote' }],
     ],
-    ['a candidate with data', { me: 's1', ordered: true }, []],
+    ['sets no flags for a candidate with data', { me: 's1', ordered: true }, []],
     [
-      'a candidate without data, whose file will hold none',
+      'marks a candidate without data as incomplete',
       { me: 's1', ordered: true, empty: true },
       [{ do: 'set-fact', fact: 'incomplete', holds: true }],
     ],
@@ -298,34 +334,30 @@ describe('what goes with a start', () => {
   });
 
   it.each<[string, Case, object]>([
-    ['its file, where it can be read', { me: 's1', s0: { role: 'master' } }, { as: 'replica', setAside: false }],
+    ['its file if that is readable', { me: 's1', s0: { role: 'master' } }, { as: 'replica', setAside: false }],
     [
-      'nothing damaged: it is put aside',
+      'a damaged file set aside',
       { me: 's1', damaged: true, s0: { role: 'master' } },
       { as: 'replica', setAside: true },
     ],
     [
-      'nothing damaged, though it never held a full copy',
+      'a damaged file set aside, even if it never held a full sync',
       { me: 's1', empty: true, damaged: true, s0: { role: 'master' } },
       { as: 'replica', setAside: true },
     ],
     [
-      'the position that its file tells',
+      'the position from its file',
       { me: 's1', ordered: true },
       { as: 'candidate', master: 's0', position: { epoch: 5, offset: 1000, bytes: 50 } },
     ],
     [
-      'a position that proves nothing, where its file is of before a full copy',
+      'an unknown position if its file predates a full sync',
       { me: 's1', ordered: true, outdated: true },
       { as: 'candidate', position: { epoch: 0, offset: 0, bytes: 1 }, setAside: false },
     ],
+    ['an outdated file on manual promotion', { ordered: true, outdated: true }, { as: 'master', setAside: false }],
     [
-      'its data, whatever may be missing, on a person’s order',
-      { ordered: true, outdated: true },
-      { as: 'master', setAside: false },
-    ],
-    [
-      'an empty position, where the file is damaged',
+      'position zero if the file is damaged',
       { me: 's1', ordered: true, damaged: true },
       { as: 'candidate', position: { epoch: 0, offset: 0, bytes: 0 }, setAside: true },
     ],
@@ -341,23 +373,23 @@ describe('what goes with a start', () => {
       { me: 's1', ordered: true },
       { linked: false, candidate: { position: { epoch: 5, offset: 1000, bytes: 50 } } },
     ],
-  ])('forgets what was true of the server before: %s', (_, props, expected) => {
+  ])('resets the state of the previous server process: %s', (_, props, expected) => {
     expect(play(sceneOf(props)).run(1500).memory.durable).toMatchObject(expected);
   });
 
-  it('says in one line what a damaged file comes to', () => {
+  it('logs in one line that a damaged file was set aside', () => {
     const scenario = play(sceneOf({ me: 's1', damaged: true, s0: { role: 'master' } })).run(1500);
     expect(scenario.said).toEqual(['start-replica master=s0 epoch=5 putAside=damaged-file (base.rdb is cut short)']);
   });
 });
 
-describe('the first start of all', () => {
+describe('the first start of a topology', () => {
   let scene: Scene;
   beforeEach(() => {
     scene = sceneOf({ epoch: 0, empty: true });
   });
 
-  it('is noted by all Sentinels, on disk, before there is a master', () => {
+  it('is saved to disk by all Sentinels before the master starts', () => {
     const scenario = play(scene).run(2500);
     expect(scenario.orders().map((order) => order.do)).toEqual([
       'set-fact',
@@ -377,7 +409,7 @@ describe('the first start of all', () => {
     expect(scenario.at).toBeLessThan(1000);
   });
 
-  it('waits as long as no majority has noted it, and tells them again', () => {
+  it('repeats the announcement until a majority has recorded it', () => {
     const scenario = play(scene);
     scenario.onOrder = (order) => {
       if (order.do === 'announce') scene.results.set(order.number, 'done');
@@ -391,7 +423,7 @@ describe('the first start of all', () => {
     expect(startOf(scenario.orders())).toMatchObject({ as: 'master' });
   });
 
-  it('is not noted where one of three has done so', () => {
+  it('does not proceed if only one of three Sentinels has recorded it', () => {
     const scenario = play(scene);
     scenario.onOrder = (order) => {
       if (order.do !== 'announce') return false;
@@ -403,7 +435,7 @@ describe('the first start of all', () => {
     expect(startOf(scenario.orders())).toBeUndefined();
   });
 
-  it('goes on where an order has no end', () => {
+  it('proceeds if a command never returns a result', () => {
     const scenario = play(scene);
     scenario.onOrder = (order) => {
       if (order.do === 'announce') scene.sentinelsSay({ epoch: 1 });
@@ -413,35 +445,35 @@ describe('the first start of all', () => {
     expect(startOf(scenario.orders())).toMatchObject({ as: 'master' });
   });
 
-  it('of a server that had said so before, and ended before it had a file', () => {
+  it('resumes if the server exited after the announcement but before it wrote a file', () => {
     const scenario = play(sceneOf({ epoch: 1, empty: true, firstStart: true })).run(2500);
     expect(scenario.orders('start-server')).toMatchObject([{ as: 'master' }]);
     expect(scenario.orders('announce')).toEqual([]);
   });
 
-  it('goes on without a volume too, once it was noted', () => {
+  it('also completes without a volume', () => {
     const scenario = play(sceneOf({ epoch: 0, empty: true, persistent: false, whenEmpty: 'start' }));
     scenario.until(() => startOf(scenario.orders()) !== undefined, 10_000);
     expect(scenario.at).toBeLessThan(1000);
   });
 
   it.each([
-    ['without a volume nothing remembers it', { epoch: 1, empty: true, firstStart: true, persistent: false }],
-    ['there was an election since', { epoch: 2, empty: true, firstStart: true }],
-  ])('is not believed: %s', (_, props) => {
+    ['there is no volume to store the flag', { epoch: 1, empty: true, firstStart: true, persistent: false }],
+    ['there has been an election since', { epoch: 2, empty: true, firstStart: true }],
+  ])('is not resumed if %s', (_, props) => {
     expect(play(sceneOf(props)).run(20_000).orders()).toEqual([]);
   });
 });
 
-describe('a pod that is recreated', () => {
-  it('of a replica: starts as one within a second', () => {
+describe('a recreated pod', () => {
+  it('of a replica starts as a replica within a second', () => {
     const scene = sceneOf({ me: 's1', s0: { role: 'master' }, s2: PROMOTABLE });
     const scenario = playAgent(scene);
     scenario.until(() => startOf(scenario.orders()) !== undefined, 5000);
     expect(scenario.at).toBeLessThan(1000);
   });
 
-  it('of the master, without a hand-over: has a replica promoted at once, and starts as its replica', () => {
+  it('of the master, without a switchover, promotes a replica immediately and starts as its replica', () => {
     const scene = sceneOf({ s1: { ...ORPHAN, offset: 1000 }, s2: { ...ORPHAN, offset: 900 } });
     const scenario = playAgent(scene).run(3000);
     expect(scenario.orders('follow')[0]).toMatchObject({ server: 's1' });
@@ -449,7 +481,7 @@ describe('a pod that is recreated', () => {
     expect(scenario.at).toBeLessThan(5000);
   });
 
-  it('after a full outage: the last master starts, and the others as its replicas', () => {
+  it('after a full outage starts as master if it was the last master, and otherwise as its replica', () => {
     const masters = playAgent(sceneOf({ me: 's0' })).run(5000);
     expect(masters.orders('start-server')).toMatchObject([{ as: 'master' }]);
     const scene = sceneOf({ me: 's2' });
@@ -460,7 +492,7 @@ describe('a pod that is recreated', () => {
     expect(replicas.orders('start-server')).toMatchObject([{ as: 'replica', master: 's0' }]);
   });
 
-  it('says what it waits for after a second, and again every 30 s', () => {
+  it('logs why it is waiting after a second, and then every 30 s', () => {
     const scenario = playAgent(sceneOf({ empty: true }), {} as Partial<Memory['durable']>);
     scenario.run(900);
     expect(scenario.said).toEqual([]);
@@ -469,7 +501,7 @@ describe('a pod that is recreated', () => {
     expect(waits).toHaveLength(3);
   });
 
-  it('says something of reasons that take turns, too', () => {
+  it('logs that it is waiting even if the reason keeps alternating', () => {
     const scene = sceneOf({ me: 's1', whenAbandonedAfter: 600_000 });
     const scenario = playAgent(scene);
     for (let turn = 0; turn < 80; turn++) {

@@ -5,7 +5,7 @@ import { decideStuck } from '../../../../../src/programs/agent/decide/stuck.js';
 import { NEVER_LET_IN, ORPHAN, Scene } from './known.js';
 import { Play } from './play.js';
 
-/** 2 × failover-timeout + down-after */
+/** The link downtime after which down-after is raised: 2 × failover-timeout + down-after, in milliseconds. */
 const LIMIT = 23_000;
 
 function play(scene: Scene, raised: StuckMemory['raised'] = 'no', candidate = false): Play<StuckMemory> {
@@ -15,7 +15,7 @@ function play(scene: Scene, raised: StuckMemory['raised'] = 'no', candidate = fa
   });
 }
 
-/** s1 follows s0, which has been away for so long. */
+/** Creates a scene in which the master is down and the local replica's link has been down for `linkDownMs`. */
 function orphan(linkDownMs: number, objectivelyDown = true): Scene {
   return new Scene({ me: 's1' })
     .says('s0', 'refused')
@@ -24,23 +24,23 @@ function orphan(linkDownMs: number, objectivelyDown = true): Scene {
     .askAll();
 }
 
-describe('a replica that no Sentinel promotes', () => {
+describe('down-after, when no Sentinel promotes a disconnected replica', () => {
   it.each<[string, Scene, number[]]>([
-    ['whose link has been down for less than 23 s waits', orphan(LIMIT - 1), []],
-    ['for 23 s has the bar lifted: above a tenth of that', orphan(LIMIT), [5300]],
-    ['for an hour: the same', orphan(3_600_000), [363_000]],
-    ['whose master is not objectively down waits', orphan(LIMIT, false), []],
-    ['that was never let in waits: nobody is to promote it', orphan(0).says('s1', NEVER_LET_IN).askAll(), []],
+    ['is not raised while the link has been down for less than 23 s', orphan(LIMIT - 1), []],
+    ['is raised after 23 s by a tenth of the link downtime', orphan(LIMIT), [5300]],
+    ['is raised after an hour by a tenth of the link downtime', orphan(3_600_000), [363_000]],
+    ['is not raised unless the master is objectively down', orphan(LIMIT, false), []],
+    ['is not raised for a replica that has never synced', orphan(0).says('s1', NEVER_LET_IN).askAll(), []],
   ])('%s', (_, scene, raised) => {
     const scenario = play(scene).run(2000);
     expect(scenario.orders()).toEqual(raised.map((ms) => ({ do: 'set-down-after', ms, of: 'all' })));
   });
 
-  it('is left to the election where it stands for it', () => {
+  it('is not raised for a candidate', () => {
     expect(play(orphan(60_000), 'no', true).run(5000).orders()).toEqual([]);
   });
 
-  it('raises it once, and again after as long: a Sentinel that was restarted knows nothing of it', () => {
+  it('is raised again after another 23 s, because a restarted Sentinel loses the setting', () => {
     const scenario = play(orphan(LIMIT)).run(LIMIT - 500);
     expect(scenario.orders()).toHaveLength(1);
     scenario.run(1500);
@@ -49,7 +49,7 @@ describe('a replica that no Sentinel promotes', () => {
     expect(scenario.said[0]).toBe('unstick linkDownMs=23000 downAfterMs=5300 limitMs=23000 reason=no-failover');
   });
 
-  it('asks the nearest Sentinel itself, and does not go by what that said before', () => {
+  it('is raised only after a fresh reply from the nearest Sentinel', () => {
     const scene = orphan(LIMIT).sentinelsSay('silent').advance(3000);
     expect(play(scene).run(5000).orders()).toEqual([]);
     scene.sentinelsSay({ objectivelyDown: true });
@@ -57,7 +57,7 @@ describe('a replica that no Sentinel promotes', () => {
   });
 
   it.each([3000, busyDownAfter({ downAfter: 3000 })])(
-    'is none for a new agent whose Sentinel says %i ms',
+    'is not reset by a new agent whose Sentinel reports %i ms',
     (downAfter) => {
       const scene = new Scene().sentinelsSay({ downAfter }).askAll();
       expect(play(scene, 'unknown').run(20_000).orders()).toEqual([]);
@@ -65,9 +65,9 @@ describe('a replica that no Sentinel promotes', () => {
   );
 
   it.each<[string, Scene]>([
-    ['its link is up', new Scene({ me: 's1' })],
-    ['it is master', new Scene()],
-  ])('puts it back, once, when a master is there: %s', (_, scene) => {
+    ['the replication link is up', new Scene({ me: 's1' })],
+    ['the local server is master', new Scene()],
+  ])('is reset once when there is a master again: %s', (_, scene) => {
     for (const raised of ['yes', 'unknown'] as const) {
       const scenario = play(scene, raised).run(20_000);
       expect(scenario.orders()).toEqual([{ do: 'set-down-after', ms: 3000, of: 'all' }]);
@@ -78,7 +78,7 @@ describe('a replica that no Sentinel promotes', () => {
   it.each([
     { raised: 'unknown' as const, at: 10_000 },
     { raised: 'yes' as const, at: 0 },
-  ])('puts back what is $raised after $at ms: Sentinels that have just begun are patient', ({ raised, at }) => {
+  ])('with raised=$raised is reset after $at ms, because new Sentinels start with a long value', ({ raised, at }) => {
     const scene = new Scene();
     scene.server = { state: 'running', since: scene.now };
     const scenario = play(scene, raised);
@@ -87,7 +87,7 @@ describe('a replica that no Sentinel promotes', () => {
     expect(scenario.at).toBeLessThan(at + 1500);
   });
 
-  it('stays raised while the server is away', () => {
+  it('stays raised while the server is down', () => {
     expect(play(new Scene().says('s0', 'refused').askAll(), 'yes').run(5000).orders()).toEqual([]);
   });
 });

@@ -5,7 +5,7 @@ import { decideTakeover } from '../../../../../src/programs/agent/decide/takeove
 import { counter, type Mute, OFFSET, ORPHAN, Scene, type SceneProps } from './known.js';
 import { Play, playAgent } from './play.js';
 
-/** Its own INFO once a second, as `care` has it. */
+/** Runs only the takeover decision, with the local server polled once a second. */
 function play(scene: Scene): Play<TakeoverMemory> {
   const next = counter();
   return new Play<TakeoverMemory>(scene, {}, (known, memory) => {
@@ -17,11 +17,14 @@ function play(scene: Scene): Play<TakeoverMemory> {
 interface Case extends SceneProps {
   readonly s1?: Partial<ServerInfo> | Mute;
   readonly s2?: Partial<ServerInfo> | Mute;
-  /** How many Sentinels consider the master down. @default all but its own */
+  /** How many Sentinels mark the master as down, starting with q1. @default 2 */
   readonly down?: number;
 }
 
-/** The node of s0 is gone: its replicas' links stay up, and say nothing. The agent is s1's. */
+/**
+ * Creates a scene in which the node of the master s0 and its Sentinel is lost. The replicas have received nothing for 3
+ * s.
+ */
 function lost({ s1 = {}, s2 = {}, down = 2, ...props }: Case = {}): Scene {
   const scene = new Scene({ me: 's1', ...props }).says('s0', 'silent');
   for (const [address, what] of [
@@ -36,7 +39,7 @@ function lost({ s1 = {}, s2 = {}, down = 2, ...props }: Case = {}): Scene {
   return scene.askAll().advance(1000);
 }
 
-/** It is elected, these leave the old master, and it promotes the heir. */
+/** The expected commands of a takeover in which the replicas in `left` detach and `heir` is promoted. */
 function takesOver(left: readonly string[] = ['s1', 's2'], heir = 's1') {
   return [
     { do: 'ask-votes', old: 's0', epoch: 6 },
@@ -48,14 +51,14 @@ function takesOver(left: readonly string[] = ['s1', 's2'], heir = 's1') {
 }
 const TAKES_OVER = takesOver();
 
-describe('a replica whose master is considered down by a majority', () => {
-  it('is elected where it is the most up-to-date one, and promotes itself', () => {
+describe('a replica whose master a majority of Sentinels marks down', () => {
+  it('is elected and promotes itself if it is the most up to date', () => {
     const scenario = play(lost({ s1: { offset: 1001 } })).run(3000);
     expect(scenario.orders()).toMatchObject(TAKES_OVER);
     expect(scenario.said).toEqual(['switched to=s1 epoch=6 offset=1001 reason=master-down oldMaster=s0']);
   });
 
-  it('does so within 0.4 s, though each question takes 5 ms', () => {
+  it('takes over within 0.4 s if each request takes 5 ms', () => {
     const scene = lost();
     scene.latency = 5;
     const scenario = play(scene);
@@ -64,15 +67,15 @@ describe('a replica whose master is considered down by a majority', () => {
   });
 
   it.each<[string, Case]>([
-    ['was heard of within 2 s', { s1: { heardMs: 1000 } }],
-    ['is considered down by one of three only', { down: 1 }],
-    ['is considered down by none', { down: 0 }],
-    ['is considered down by two of five only', { sentinels: 5, down: 2 }],
-  ])('waits as long as its master %s', (_, props) => {
+    ['has sent data within the last 2 s', { s1: { heardMs: 1000 } }],
+    ['is marked down by only one of three Sentinels', { down: 1 }],
+    ['is marked down by no Sentinel', { down: 0 }],
+    ['is marked down by only two of five Sentinels', { sentinels: 5, down: 2 }],
+  ])('waits while its master %s', (_, props) => {
     expect(play(lost(props)).run(20_000).orders()).toEqual([]);
   });
 
-  it('takes over where three of five consider it down', () => {
+  it('takes over if three of five Sentinels mark the master down', () => {
     expect(
       play(lost({ sentinels: 5, down: 3 }))
         .run(3000)
@@ -81,25 +84,25 @@ describe('a replica whose master is considered down by a majority', () => {
   });
 
   it.each<[string, Case]>([
-    ['it must not be promoted', { s1: { priority: 0 } }],
-    ['another is silent, and may be more up to date', { s2: 'silent' }],
-    ['another is master already: it may have taken writes', { s2: { role: 'master' } }],
-    ['its own server does not answer', { s1: 'silent' }],
-    ['it is master itself', { s1: { role: 'master' } }],
-  ])('leaves it to others where %s', (_, props) => {
+    ['it is not eligible for promotion', { s1: { priority: 0 } }],
+    ['another replica does not reply and may be more up to date', { s2: 'silent' }],
+    ['another server is already master and may have accepted writes', { s2: { role: 'master' } }],
+    ['the local server does not reply', { s1: 'silent' }],
+    ['it is already master', { s1: { role: 'master' } }],
+  ])('does not take over if %s', (_, props) => {
     expect(play(lost(props)).run(20_000).orders()).toEqual([]);
   });
 
   it.each<[string, Case, string]>([
-    ['another is more up to date', { s2: { offset: 1001 } }, 's2'],
-    ['another has the same, and comes first', { me: 's2' }, 's1'],
-  ])('leaves it to the other agent for a second where %s, and then does it for that one', (_, props, heir) => {
+    ['another replica is more up to date', { s2: { offset: 1001 } }, 's2'],
+    ['another replica has the same offset and a lower ordinal', { me: 's2' }, 's1'],
+  ])('gives the other agent a second if %s, and then promotes that replica itself', (_, props, heir) => {
     const scenario = play(lost(props)).run(900);
     expect(scenario.orders()).toEqual([]);
     expect(scenario.run(3000).orders()).toMatchObject(takesOver(['s1', 's2'], heir));
   });
 
-  it('promotes the most up-to-date one when all had left the old master, which was heard of again meanwhile', () => {
+  it('compares offsets again after all replicas have detached, because the old master may have sent more', () => {
     const scene = lost();
     const scenario = play(scene);
     scenario.onOrder = (order) => {
@@ -110,7 +113,7 @@ describe('a replica whose master is considered down by a majority', () => {
     expect(scenario.run(3000).orders()).toMatchObject(takesOver(['s1', 's2'], 's2'));
   });
 
-  it('promotes nobody while one does not say that it has left the old master', () => {
+  it('promotes no replica until all confirm that they have detached from the old master', () => {
     const scenario = play(lost());
     scenario.onOrder = (order) => order.do === 'follow' && order.server === 's2';
     scenario.run(3000);
@@ -118,7 +121,7 @@ describe('a replica whose master is considered down by a majority', () => {
     expect(scenario.said[0]).toBe('switch-lost to=s1 reason=a-replica-does-not-say-that-it-has-left-the-old-master');
   });
 
-  it('promotes nobody where another was promoted since the votes, without any', () => {
+  it('announces nothing if another replica became master after the vote', () => {
     const scene = lost();
     const scenario = play(scene);
     scenario.onOrder = (order) => {
@@ -130,7 +133,7 @@ describe('a replica whose master is considered down by a majority', () => {
     expect(scenario.orders('announce')).toEqual([]);
   });
 
-  it('announces the one that another agent promoted during the election, and does not demote it', () => {
+  it('announces a replica that another agent promoted during the election, and does not demote it', () => {
     const scene = lost();
     scene.latency = 120;
     const scenario = play(scene);
@@ -139,13 +142,13 @@ describe('a replica whose master is considered down by a majority', () => {
     expect(scenario.run(3000).orders()).toMatchObject(takesOver([], 's2'));
   });
 
-  it('leaves a strict master that answers, where the other replica is further and may not be promoted', () => {
+  it('does not replace a reachable strict master if the other replica is ahead but not eligible', () => {
     const scene = lost({ s2: { priority: 0, offset: OFFSET + 500 } }).says('s0', { role: 'master' });
     expect(scene.plan.strict).toBe(true);
     expect(play(scene).run(20_000).orders()).toEqual([]);
   });
 
-  it('does not wait for another that is gone, and for 3 s for one that is considered down', () => {
+  it('does not wait for a replica that refuses connections, and waits 3 s for one that is marked down', () => {
     expect(
       play(lost({ s2: 'refused' }))
         .run(3000)
@@ -157,7 +160,7 @@ describe('a replica whose master is considered down by a majority', () => {
     expect(scenario.run(1000).orders()).toMatchObject(takesOver(['s1']));
   });
 
-  it('is not deceived by its own Sentinel, which was cut off with it and considers the other down', () => {
+  it('does not trust the down flag of a local Sentinel that was isolated together with it', () => {
     const scene = lost({ s2: 'silent' }).flag('q1', 's2', 'slave,s_down');
     const scenario = play(scene).run(1500);
     scene.says('s2', { ...ORPHAN, offset: OFFSET + 500 });
@@ -166,7 +169,7 @@ describe('a replica whose master is considered down by a majority', () => {
     expect(scenario.run(3000).orders()).toMatchObject(takesOver(['s1', 's2'], 's2'));
   });
 
-  it('takes over when its link is down, and not only when it is silent', () => {
+  it('also takes over if its link is down instead of idle', () => {
     expect(
       play(lost({ s1: ORPHAN }))
         .run(3000)
@@ -174,7 +177,7 @@ describe('a replica whose master is considered down by a majority', () => {
     ).toMatchObject(TAKES_OVER);
   });
 
-  it('leaves it to a Sentinel that was elected for a failover, and takes over when that came to nothing', () => {
+  it('yields to a Sentinel that was elected for a failover, and takes over if that fails', () => {
     const scene = lost().sentinelsSay({ failoverInProgress: true, elected: true }, ['q2']);
     const scenario = play(scene).run(5000);
     expect(scenario.orders()).toEqual([]);
@@ -184,7 +187,7 @@ describe('a replica whose master is considered down by a majority', () => {
     expect(scenario.orders()).toMatchObject(TAKES_OVER);
   });
 
-  it('does not count what Sentinels said of another master, nor what they said long ago', () => {
+  it('ignores Sentinel replies that are old or concern another master', () => {
     const other = play(lost().sentinelsSay({ master: 's2' })).run(5000);
     const before = play(lost().askAll().sentinelsSay('silent').advance(1010)).run(5000);
     for (const scenario of [other, before]) {
@@ -193,22 +196,22 @@ describe('a replica whose master is considered down by a majority', () => {
     }
   });
 
-  it('asks the others for their positions only then, and goes by that', () => {
+  it('uses offsets that it reads after the master is marked down', () => {
     const scene = lost({ s2: { offset: 1001 } }).askAll();
     scene.says('s2', { offset: 900 });
     expect(play(scene).run(3000).orders()).toMatchObject(TAKES_OVER);
   });
 
-  it('is not kept from it for ever by one that was master for a moment', () => {
+  it('is not blocked forever by a server that was briefly master', () => {
     const scene = lost({ s2: { role: 'master' } });
     const scenario = play(scene).run(3000);
-    // It is gone in a way that only its Sentinel tells.
+    // The other server stops replying, and only the Sentinel's flag shows that it is down.
     scene.says('s2', 'silent').flag('q1', 's2', 'slave,s_down');
     scenario.run(5000);
     expect(scenario.orders()).toMatchObject(takesOver(['s1']));
   });
 
-  it('tries again a second after an election that came to nothing, and says so once', () => {
+  it('retries a second after a failed election, and logs the failure once', () => {
     const scenario = play(lost());
     scenario.votes = () => undefined;
     scenario.run(10_000);
@@ -217,7 +220,7 @@ describe('a replica whose master is considered down by a majority', () => {
     expect(scenario.said).toEqual(['switch-lost to=s1 reason=0-of-3-Sentinels-vote']);
   });
 
-  it('tries again at once when the failover that it met in its election was given up', () => {
+  it('retries immediately when the Sentinel failover that blocked its election is aborted', () => {
     const scene = lost();
     scene.latency = 30;
     const scenario = play(scene);
@@ -231,7 +234,7 @@ describe('a replica whose master is considered down by a majority', () => {
     expect(scenario.at - lostAt).toBeLessThan(800);
   });
 
-  it('goes on telling the Sentinels where none of them hears of it, for 10 s', () => {
+  it('repeats the announcement for 10 s if no Sentinel receives it', () => {
     const scenario = play(lost());
     scenario.onOrder = (order) => order.do === 'announce';
     scenario.run(30_000);
@@ -240,7 +243,7 @@ describe('a replica whose master is considered down by a majority', () => {
     expect(scenario.orders('ask-votes')).toHaveLength(1);
   });
 
-  it('tells nobody anything where this agent did not run for 30 s since the votes', () => {
+  it('announces nothing if the agent stalled for 30 s after the vote', () => {
     const scene = lost();
     const scenario = play(scene);
     scenario.onOrder = (order) => {
@@ -255,21 +258,21 @@ describe('a replica whose master is considered down by a majority', () => {
   });
 });
 
-describe('whoever is in step', () => {
+describe('the takeover decision', () => {
   it.each([
-    ['which hears of its master', {}],
-    ['which is the master', { me: 's0' }],
-  ])('asks nobody for this: %s', (_, props) => {
+    ['a replica that receives data from its master', {}],
+    ['the master', { me: 's0' }],
+  ])('sends no additional requests on %s', (_, props) => {
     expect(play(new Scene({ me: 's1', ...props })).run(1500).needs).toEqual({ own: 1000 });
   });
 
-  it('nor does one that must not be promoted', () => {
+  it('sends no additional requests on a replica that is not eligible for promotion', () => {
     expect(play(lost({ s1: { priority: 0 } })).run(1500).needs).toEqual({ own: 1000 });
   });
 });
 
 describe('two agents after one crash', () => {
-  /** Both of them, each with its own view, the votes shared. */
+  /** Runs two agents in turns. They share the Sentinels' votes and see the effects of each other's commands. */
   function together(first: Scene, second: Scene) {
     const votes = new Map<string, { leader: string; epoch: number }>();
     const plays = [first, second].map((scene) => {
@@ -301,7 +304,7 @@ describe('two agents after one crash', () => {
     return plays;
   }
 
-  it('promote one: each thinks that its own server is the most up-to-date one', () => {
+  it('promote only one replica, even if each sees its own as the most up to date', () => {
     const first = lost({ s1: { offset: 1002 }, s2: { offset: 1001 } });
     const second = lost({ me: 's2', s1: { offset: 1001 }, s2: { offset: 1002 } });
     const promoted = together(first, second).flatMap((scenario) =>

@@ -12,20 +12,32 @@ function named(...said: Said[]) {
   return { votes, master, answered, epoch };
 }
 
-describe('whom the Sentinels name', () => {
+describe('the master according to the Sentinels', () => {
   it.each<[string, Said[], object]>([
-    ['all the same', [{}, {}, {}], { master: 's0', votes: 3, answered: 3, epoch: 5 }],
-    ['the newest epoch wins', [{}, {}, { master: 's1', epoch: 6 }], { master: 's1', votes: 1, answered: 3, epoch: 6 }],
-    ['whoever does not answer does not count', [{}, 'silent', 'denied'], { master: 's0', votes: 1, answered: 1 }],
-    ['nobody answers', ['refused', 'silent', 'busy'], { master: undefined, votes: 0, answered: 0, epoch: -1 }],
-    ['two in one epoch are no answer', [{}, { master: 's1' }, {}], { master: undefined, answered: 3, epoch: 5 }],
+    ['is the server that all report', [{}, {}, {}], { master: 's0', votes: 3, answered: 3, epoch: 5 }],
     [
-      'two in an older epoch do not matter',
+      'is the server in the latest epoch',
+      [{}, {}, { master: 's1', epoch: 6 }],
+      { master: 's1', votes: 1, answered: 3, epoch: 6 },
+    ],
+    ['ignores Sentinels that do not reply', [{}, 'silent', 'denied'], { master: 's0', votes: 1, answered: 1 }],
+    [
+      'is undefined if none replies',
+      ['refused', 'silent', 'busy'],
+      { master: undefined, votes: 0, answered: 0, epoch: -1 },
+    ],
+    [
+      'is undefined if two are reported in one epoch',
+      [{}, { master: 's1' }, {}],
+      { master: undefined, answered: 3, epoch: 5 },
+    ],
+    [
+      'ignores a disagreement in an older epoch',
       [{}, { master: 's1' }, { master: 's2', epoch: 6 }],
       { master: 's2', votes: 1 },
     ],
     [
-      'one at a failover has the new epoch before the new master',
+      'ignores a Sentinel in a failover that reports the new epoch with the old master',
       [
         { master: 's0', epoch: 6, failoverInProgress: true },
         { master: 's1', epoch: 6 },
@@ -34,7 +46,7 @@ describe('whom the Sentinels name', () => {
       { master: 's1', votes: 2 },
     ],
     [
-      'in whatever order they are asked',
+      'ignores that Sentinel in any position',
       [
         { master: 's1', epoch: 6 },
         { master: 's0', epoch: 6, failoverInProgress: true },
@@ -43,12 +55,12 @@ describe('whom the Sentinels name', () => {
       { master: 's1', votes: 2 },
     ],
     [
-      'one at a failover counts where it names the same',
+      'counts a Sentinel in a failover that agrees with the others',
       [{ failoverInProgress: true }, {}, {}],
       { master: 's0', votes: 3 },
     ],
     [
-      'alone, one at a failover is believed',
+      'follows a Sentinel in a failover if no other reports its epoch',
       [{ master: 's0', epoch: 6, failoverInProgress: true }, {}, {}],
       { master: 's0', votes: 1, epoch: 6 },
     ],
@@ -56,14 +68,14 @@ describe('whom the Sentinels name', () => {
     expect(named(...said)).toMatchObject(expected);
   });
 
-  it('is what they said since then, and not before', () => {
+  it('uses only replies since the given time', () => {
     const scene = new Scene();
     scene.advance(10);
     expect(masterOfSentinels(scene.known(), scene.now).answered).toBe(0);
     expect(masterOfSentinels(scene.known(), scene.now - 10).answered).toBe(3);
   });
 
-  it('can be asked for without one of them', () => {
+  it('can exclude one Sentinel', () => {
     expect(masterOfSentinels(new Scene().known(), 0, 'q0').answered).toBe(2);
   });
 });
@@ -80,21 +92,25 @@ describe('a majority', () => {
   });
 });
 
-describe('silence', () => {
+describe('isSilent', () => {
   const seen = { contact: 'answered', askedAt: 0, infoAt: 0, positionAt: 0 } as const;
 
   it.each([
-    { what: 'no question is open', scenario: seen, silent: false },
-    { what: 'a question is open for less than the patience', scenario: { ...seen, pendingSince: 1001 }, silent: false },
-    { what: 'a question is open for as long', scenario: { ...seen, pendingSince: 1000 }, silent: true },
-    { what: 'the last question was in vain', scenario: { ...seen, contact: 'silent' as const }, silent: true },
+    { what: 'no request is pending', scenario: seen, silent: false },
     {
-      what: 'the last question was in vain, and it is just being asked again',
+      what: 'a request has been pending for less than the timeout',
+      scenario: { ...seen, pendingSince: 1001 },
+      silent: false,
+    },
+    { what: 'a request has been pending for the timeout', scenario: { ...seen, pendingSince: 1000 }, silent: true },
+    { what: 'the last request timed out', scenario: { ...seen, contact: 'silent' as const }, silent: true },
+    {
+      what: 'the last request timed out and has just been repeated',
       scenario: { ...seen, contact: 'silent' as const, pendingSince: 1990 },
       silent: true,
     },
-    { what: 'nothing is known', scenario: undefined, silent: false },
-  ])('is it where $what: $silent', ({ scenario, silent }) => {
+    { what: 'there is no observation', scenario: undefined, silent: false },
+  ])('when $what: $silent', ({ scenario, silent }) => {
     expect(isSilent(scenario, 2000, 1000)).toBe(silent);
   });
 });

@@ -6,21 +6,21 @@ import type { Confirmed, Purpose, Wire } from '../../../../../src/programs/agent
 import { type Question, WorldLine } from './line.js';
 import type { World } from './world.js';
 
-/** How long WAIT waits where too few replicas confirm, ms. */
+/** How long WAIT blocks if too few replicas confirm, in milliseconds. */
 const WAIT_MS = 100;
 
-/** The driver's way to the servers and Sentinels of a world. */
+/** A `Wire` that takes its replies from a scripted `World` instead of sockets. */
 export class WorldWire implements Wire<Question> {
   private readonly lines: WorldLine[] = [];
 
   constructor(private readonly world: World) {}
 
-  /** When the next answer comes, or a connection ends. */
+  /** The time of the next event on any connection. */
   get dueAt(): number {
     return this.lines.reduce((at, line) => Math.min(at, line.dueAt), Infinity);
   }
 
-  /** All answers come that are due. */
+  /** Processes all events that are due. */
   deliver(): void {
     for (const line of this.lines) while (line.dueAt <= this.world.now) line.deliver();
   }

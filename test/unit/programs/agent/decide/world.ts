@@ -11,18 +11,21 @@ import type {
   ServerInfo,
 } from '../../../../../src/programs/agent/decide/known.js';
 
-/** How one does not answer. */
+/** The ways in which a member can fail to reply normally. */
 export type Mute = Exclude<Contact, 'answered' | 'unknown'>;
-/** When a scene begins: long after the agent's start. */
+/** The start time in milliseconds. It leaves room for timestamps in the past. */
 const BEGIN = 1_000_000;
-/** The server and the Sentinel have run for so long, ms. */
+/** How long the server and the Sentinel have been running at the start, in milliseconds. */
 const RAN_FOR_MS = 600_000;
 
 export const EPOCH = 5;
 export const OFFSET = 1000;
 
 export interface SceneProps extends Partial<Omit<Plan, 'servers' | 'sentinels'>> {
-  /** Which server's agent it is. @default 's0' */
+  /**
+   * The address of the agent's server.
+   * @default 's0'
+   */
   readonly me?: Address;
   /** @default 3 */
   readonly servers?: number;
@@ -31,12 +34,12 @@ export interface SceneProps extends Partial<Omit<Plan, 'servers' | 'sentinels'>>
 }
 
 /**
- * A topology as it is, whatever an agent knows of it. All is well at first: s0 is master in epoch 5, and all others are in
- * step. Strict, unless said otherwise.
+ * The scripted state of a topology and of one agent's pod. The servers are s0, s1 and so on, and the Sentinels q0, q1
+ * and so on. Initially the topology is healthy and strict, and s0 is master.
  */
 export class World {
   now = BEGIN;
-  /** By how much real time is ahead: the time in which the agent did not run. */
+  /** How far real time is ahead of the agent's time because of stalls, in milliseconds. */
   ahead = 0;
   readonly plan: Plan;
   server: EngineProcess = { state: 'running', since: BEGIN - RAN_FOR_MS };
@@ -49,18 +52,18 @@ export class World {
     currentEpoch: EPOCH,
     hadData: true,
   };
-  /** The own server answers BUSY. */
+  /** Whether the local server replies BUSY because of a script. */
   runsScript = false;
   handOverAsked?: number;
   promoteOrdered = false;
   switchover?: Known['switchover'];
   isProxied = false;
   cpu?: Known['sentinelCpu'];
-  /** How many replicas confirm; nothing: the question stays open. */
+  /** How many replicas confirm a write. Undefined means that WAIT gets no reply. */
   confirms: number | undefined;
-  /** How long an answer takes, ms. */
+  /** The latency of each reply, in milliseconds. */
   latency = 0;
-  /** How often each kind of question was asked. */
+  /** The number of requests sent so far, by kind. */
   readonly asked: Record<string, number> = {};
   private readonly infos = new Map<Address, ServerInfo | Mute>();
   private readonly positions = new Map<Address, Position>();
@@ -79,7 +82,10 @@ export class World {
     this.says('s0', { replicas: servers.slice(1).map((address) => ({ ...follower, address })) });
   }
 
-  /** What a server is from now on, or how it does not say so. Nothing is known of it before it is asked. */
+  /**
+   * Sets how a server replies from now on: with changed INFO fields, or with a failure. A role change resets the other
+   * fields to that role's defaults.
+   */
   says(address: Address, what: Partial<ServerInfo> | Mute): this {
     if (typeof what === 'string') {
       this.infos.set(address, what);
@@ -92,7 +98,7 @@ export class World {
     return this;
   }
 
-  /** What it would say; undefined where it does not answer. */
+  /** Returns a server's INFO, or undefined if the server does not reply normally. */
   infoOf(address: Address): ServerInfo | undefined {
     const info = this.infos.get(address);
     return typeof info === 'object' ? info : undefined;
@@ -104,7 +110,7 @@ export class World {
     return this;
   }
 
-  /** What Sentinels say from now on; without addresses, all of them. */
+  /** Sets how the given Sentinels (by default all) reply from now on. */
   sentinelsSay(what: Partial<MasterView> | Mute, addresses: readonly Address[] = this.plan.sentinels): this {
     for (const address of addresses) {
       const before = this.views.get(address);
@@ -119,7 +125,7 @@ export class World {
     return typeof said === 'object' ? said : undefined;
   }
 
-  /** The flags that a Sentinel holds of a server. */
+  /** Sets the flags that a Sentinel reports for a replica. */
   flag(sentinel: Address, server: Address, flags: string): this {
     this.flags.get(sentinel)?.set(server, flags);
     return this;
@@ -133,20 +139,20 @@ export class World {
     return this.positions.get(address);
   }
 
-  /** How a server or a Sentinel fails to answer; undefined where it answers. */
+  /** Returns how a server or Sentinel fails, or undefined if it replies normally. */
   muteOf(address: Address): Mute | undefined {
     const said = this.infos.get(address) ?? this.views.get(address);
     return typeof said === 'string' ? said : undefined;
   }
 
-  /** The own container is in that state from now on. */
+  /** Sets the state of the local server process. Unless it is running, it refuses connections. */
   serverIs(state: EngineProcess['state'], at = this.now): this {
     this.server = { state, since: at };
     if (state !== 'running') this.says(this.plan.me, 'refused');
     return this;
   }
 
-  /** The agent does not run for so long. */
+  /** Simulates an agent stall: real time advances, but the agent's time does not. */
   stall(ms: number): this {
     this.ahead += ms;
     return this;
@@ -208,9 +214,9 @@ export function replica(): ServerInfo {
   return { ...master(), role: 'replica', priority: 100, master: 's0', linkUp: true };
 }
 
-/** A replica whose master has just died. */
+/** The INFO of a replica that has just lost its master. */
 export const ORPHAN: Partial<ServerInfo> = { role: 'replica', linkUp: false, heardMs: Infinity, linkDownMs: 0 };
-/** A replica that was never let in. */
+/** The INFO of a replica that has never synced since it started. */
 export const NEVER_LET_IN: Partial<ServerInfo> = { ...ORPHAN, priority: 0, linkDownMs: Infinity };
 
 function view(): MasterView {

@@ -98,7 +98,7 @@ describe.each(['from', 'to'] as const)('a migration %s an external Redis', (dire
     expect(await recover(world, direction)).toBe('source');
   });
 
-  test('a commit that only one agent has stored is not undone while that agent is away', async () => {
+  test('a commit that only one agent has stored is not undone while that agent is down', async () => {
     const world = new World(direction);
     await cutOver(world, (step) => {
       if (step === 'resolve') throw new Killed();

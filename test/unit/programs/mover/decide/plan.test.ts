@@ -20,7 +20,7 @@ const three = (phase: Phase, migration?: WriterRecord) => [0, 1, 2].map(() => ag
 test.each([
   ['a new topology', three('receiving'), FROM, 'external'],
   ['migrateFrom on a topology that is in use', three('active'), FROM, 'independent'],
-  ['a promotion by hand', three('active', record({ epoch: 0, writer: 'external' })), FROM, 'independent'],
+  ['a manual promotion', three('active', record({ epoch: 0, writer: 'external' })), FROM, 'independent'],
   [
     'a promotion whose mover died',
     three('active', record({ epoch: 0, writer: 'external', isPending: true })),
@@ -65,8 +65,13 @@ test.each([
   ['a marker without a cutover', { epoch: 0 }, { checkpoint }, { action: 'resume', shouldFence: false }],
   ['a marker after a cutover', {}, { checkpoint }, { action: 'resume', shouldFence: true }],
   ['an empty server after a cutover', {}, { hasData: false }, { action: 'refuse' }],
-  ['an order to discard', {}, { isDiscarded: true }, { action: 'copy', shouldFence: true }],
-  ['an order to discard the topology', { writer: 'external' }, { isDiscarded: true }, { action: 'refuse' }],
+  ['a discard request', {}, { isDiscarded: true }, { action: 'copy', shouldFence: true }],
+  [
+    'a request to discard the data of the topology',
+    { writer: 'external' },
+    { isDiscarded: true },
+    { action: 'refuse' },
+  ],
 ] as const)('the plan for %s', (_, fields, observed, expected) => {
   expect(planSync({ record: record(fields), hasData: true, isDiscarded: false, ...observed })).toMatchObject(expected);
 });

@@ -45,7 +45,7 @@ it.each<[string, Scene['known']]>([
     'a Sentinel epoch',
     { ...WAITING, sentinelState: { configEpoch: 1, leaderEpoch: 0, currentEpoch: 1, hadData: false } },
   ],
-])('a volume with %s and no record is active, whatever the file says', (_, known) => {
+])('a volume with %s and no record is active, regardless of the topology file', (_, known) => {
   expect(ordersAfter({ known })).toEqual(['save active']);
 });
 
@@ -53,7 +53,7 @@ describe('a receiving member', () => {
   const FOREIGN = { phase: 'active', id: 'Z' } as const;
   it.each<[string, Scene, string[]]>([
     ['starts no Sentinel', {}, []],
-    ['stays so without the key in the file', { mayReceive: false }, []],
+    ['keeps receiving if the key is removed from the topology file', { mayReceive: false }, []],
     [
       'kills a Sentinel that was started too early',
       { known: { sentinel: { state: 'running', since: 0 } } },
@@ -71,7 +71,7 @@ describe('a receiving member', () => {
       ['save receiving B old complete'],
     ],
     ['keeps its ID while a peer may be promoted', { peers: [PROPOSED] }, []],
-    ['demotes a master that nobody promoted', { servers: { 1: { role: 'master' } } }, [`follow ${HEAD}`]],
+    ['demotes a master that was not promoted by an agent', { servers: { 1: { role: 'master' } } }, [`follow ${HEAD}`]],
     ['returns from another server to the head', { servers: { 1: { master: THIRD } } }, [`follow ${HEAD}`]],
     [
       'leaves a master alone while a peer does not reply',
@@ -86,7 +86,7 @@ describe('a receiving member', () => {
     [29_000, { linkUp: false }, []],
     [30_000, { linkUp: false }, [`follow ${HEAD}`]],
     [30_000, { linkUp: false, syncing: true }, []],
-  ])('that is the head, after %i ms with %j, orders %j', (afterMs, info, orders) => {
+  ])('that is the head, after %i ms with %j, issues %j', (afterMs, info, orders) => {
     const scene = { record: RECEIVING, servers: { 0: info } };
     expect(ordersAfter(scene, { ...scene, afterMs })).toEqual(orders);
   });
@@ -97,16 +97,16 @@ describe('the ID of an active server', () => {
   const master = (scene: Scene): Scene => ({ record: NO_ID, servers: { 0: { role: 'master' } }, ...scene });
   it.each<[string, Scene[], string[]]>([
     [
-      'is that of its master',
+      'is copied from its master',
       [{ ordinal: 1, record: ACTIVE, peers: [{ ...ACTIVE, id: 'C' }] }],
       ['save active C old complete'],
     ],
     [
-      'is not that of another replica',
+      'is not copied from another replica',
       [{ ordinal: 1, record: ACTIVE, peers: [undefined, { ...ACTIVE, id: 'C' }] }],
       [],
     ],
-    ['stays that of a master', [master({ record: ACTIVE, peers: [{ ...ACTIVE, id: 'C' }] })], []],
+    ['is kept by a master', [master({ record: ACTIVE, peers: [{ ...ACTIVE, id: 'C' }] })], []],
     ['is adopted by a master without one', [master({ peers: [undefined, ACTIVE] })], ['save active A']],
     ['is created if no server has one', [master({})], ['save active B']],
     ['is not created while a peer may have one', [master({ peers: [] })], []],

@@ -20,11 +20,11 @@ const LOADING = { ...RECEIVING, load: { source: 'old', state: 'loading' } } as c
 const DETACHED = { 0: { master: HEAD, linkUp: false } };
 const DETACH = `follow ${HEAD}`;
 
-describe("a feeder's order", () => {
+describe('a command from the feeder', () => {
   it.each<[string, Scene, string]>([
     ['to an active topology', { record: ACTIVE, order: { ...ATTACH, discard: true } }, 'The topology is active'],
     ['during the promotion', { record: PROMOTING, order: ATTACH }, 'The topology is promoting'],
-    ['to another server than the head', { ordinal: 1, order: ATTACH }, 'Only the agent of server 0'],
+    ['to a server other than the head', { ordinal: 1, order: ATTACH }, 'Only the agent of server 0'],
     ['while a peer is active', { peers: [{ phase: 'active' }], order: ATTACH }, `The member at ${SECOND} is active`],
     ['for another incarnation', { order: { ...ATTACH, id: 'Z' } }, 'another incarnation'],
     ['with a stale nonce', { order: PROMOTE, hasCurrentNonce: false }, 'The nonce is stale'],
@@ -40,7 +40,7 @@ describe("a feeder's order", () => {
       'is loading its files',
     ],
     [
-      'that calls a load complete without a link',
+      'to record a complete load without a link',
       { record: LOADING, order: RECORD_COMPLETE, servers: DETACHED },
       'no link',
     ],
@@ -72,7 +72,7 @@ describe("a feeder's order", () => {
       { record: ACTIVE, order: { ...PROMOTE, offset: 1 } },
       'The topology is active',
     ],
-  ])('is refused %s', (_, scene, refusal) => {
+  ])('is rejected %s', (_, scene, refusal) => {
     const orders = ordersAfter({ record: COMPLETE, afterMs: 2000, ...scene });
     expect(orders.filter((order) => !order.startsWith('start Sentinel'))).toEqual([expect.stringContaining(refusal)]);
   });
@@ -88,7 +88,7 @@ describe("a feeder's order", () => {
     ],
     ['record writes the load', { record: LOADING, order: RECORD_COMPLETE }, ['save receiving A old complete']],
     ['record is not confirmed before it is durable', { order: RECORD_COMPLETE, isSaving: true }, []],
-    ['record is confirmed then, however late', { order: RECORD_COMPLETE, afterMs: 9000 }, ['accepted']],
+    ['record is confirmed once it is durable, however late', { order: RECORD_COMPLETE, afterMs: 9000 }, ['accepted']],
     ['promote waits for a replica to catch up', { order: PROMOTE, servers: { 2: { offset: 1 } } }, []],
     ['promote first detaches the head', { order: PROMOTE }, [DETACH]],
     ['promote is not confirmed before it is final', { record: PROMOTING, order: PROMOTE }, []],
@@ -122,13 +122,13 @@ describe('a head that has recorded the promotion', () => {
   const synced = { record: COMPLETE };
   it.each<[string, Scene, string[]]>([
     ['waits for a majority of the servers', { peers: [COMPLETE, COMPLETE], sentinels: [{}, {}] }, []],
-    ['waits for a majority of the Sentinels', { sentinels: [{}] }, [SENTINEL]],
+    ['waits for a majority of Sentinels', { sentinels: [{}] }, [SENTINEL]],
     ['becomes master', { sentinels: [{}, {}] }, ['follow no one', SENTINEL]],
     ['is active once it is master', { servers: { 0: { role: 'master' } } }, [ACTIVATE, SENTINEL]],
-    ['is active as a master that is cut off', { peers: [], servers: { 0: { role: 'master' } } }, [ACTIVATE]],
+    ['is active as an isolated master', { peers: [], servers: { 0: { role: 'master' } } }, [ACTIVATE]],
     ['never starts its server itself', { known: WAITING }, [ACTIVATE, SENTINEL]],
-    ['gives way to a failover', { sentinels: [{}, { failoverInProgress: true }] }, ['end-server', SENTINEL]],
-    ['gives way to a new master', { sentinels: [{}, {}, { master: SECOND }] }, ['end-server', SENTINEL]],
+    ['yields to a failover', { sentinels: [{}, { failoverInProgress: true }] }, ['end-server', SENTINEL]],
+    ['yields to a new master', { sentinels: [{}, {}, { master: SECOND }] }, ['end-server', SENTINEL]],
   ])('%s', (_, scene, orders) => {
     expect(ordersAfter(synced, { record: PROMOTING, peers: [ACTIVE], servers: DETACHED, ...scene })).toEqual(orders);
   });
@@ -140,7 +140,7 @@ describe('a head that has recorded the promotion', () => {
     expect(ordersAfter(synced, scene, down)).toEqual(['end-server']);
   });
 
-  it('gives way to a replica if it does not hold the load', () => {
+  it('yields to a replica if it does not have the loaded data', () => {
     const scene = { record: PROMOTING, peers: [ACTIVE], servers: DETACHED, sentinels: [{}, {}] };
     expect(ordersAfter(scene)).toEqual(['end-server', SENTINEL]);
   });
@@ -151,7 +151,7 @@ it.each<[string, Scene, string[]]>([
   ['first detaches from a feeder that is gone', { servers: { 0: { linkUp: false } } }, [DETACH]],
   ['is dropped while a feeder is connected', { servers: { 0: { syncing: true } } }, ['forget-promote']],
   ['is dropped on another server', { ordinal: 1, servers: { 1: { linkUp: false } } }, ['forget-promote']],
-  ['does not outlive the phase', { record: PROMOTING, servers: DETACHED }, ['forget-promote']],
-])("a person's promote %s", (_, scene, orders) => {
+  ['is dropped when the receiving phase ends', { record: PROMOTING, servers: DETACHED }, ['forget-promote']],
+])('a manual promotion %s', (_, scene, orders) => {
   expect(ordersAfter({ record: COMPLETE, known: { promoteOrdered: true }, ...scene })).toEqual(orders);
 });

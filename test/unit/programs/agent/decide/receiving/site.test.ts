@@ -39,7 +39,7 @@ test.each<[string, Scene, string]>([
   ['attaching an active site', { record: ACTIVE, order: ATTACH }, 'The topology is active'],
   ['attaching a standby', { record: STANDBY, order: ATTACH }, 'follow-feeder'],
   [
-    'attaching it to other data',
+    'attaching a standby to another source',
     { record: STANDBY, order: { ...ATTACH, source: 'Y', discard: true } },
     'only accepts data',
   ],
@@ -52,15 +52,19 @@ test.each<[string, Scene, string]>([
     'save promoting A',
   ],
   ['a promotion of another server', { record: STANDBY, order: PROMOTE, ordinal: 1 }, 'Only the agent of server 0'],
-])('the order for %s', (_, scene, expected) => {
+])('handles the command for %s', (_, scene, expected) => {
   expect(orders(scene)).toContain(expected);
 });
 
 test.each<[string, Scene, string | undefined]>([
   ['an active member copies a demotion', { record: ACTIVE, peers: [DEMOTED, ACTIVE] }, 'save receiving A'],
-  ['but not without standbyOf', { record: ACTIVE, peers: [DEMOTED, DEMOTED], isSite: false }, undefined],
   [
-    'nor from a foreign volume',
+    'a member without standbyOf does not copy a demotion',
+    { record: ACTIVE, peers: [DEMOTED, DEMOTED], isSite: false },
+    undefined,
+  ],
+  [
+    'a member does not copy a demotion from a foreign volume',
     { record: ACTIVE, peers: [{ ...DEMOTED, id: 'Z', site: { ...site('demoted', 9), pair: 'Q' } }] },
     undefined,
   ],
@@ -71,7 +75,7 @@ test.each<[string, Scene, string | undefined]>([
     'save active A',
   ],
   [
-    'an empty volume does not believe an outdated member',
+    'an empty volume does not copy an outdated member',
     { record: { phase: 'new' }, peers: [ACTIVE, DEMOTED], known: WAITING },
     undefined,
   ],
