@@ -9,9 +9,8 @@ import { startSentinels } from '../../support/agent/sentinel.js';
 import { testContext } from '../../support/agent/test-context.js';
 import { sleep, until } from '../../support/agent/wait.js';
 
-// The agent ends with the process of this file. What an idle one costs is what its decisions cost: beside them it only asks a few
-// questions and reads the answers.
-it('an idle agent does not decide at each answer, and decides at once when something happens', async () => {
+// Decisions account for most of an idle agent's CPU usage. The agent stops when this file's process exits.
+it('an idle agent does not run a decision for every reply, but reacts promptly to a change', async () => {
   const server = await startServer();
   const host = freshAddress();
   const follow = ['--replicaof', server.host, String(PORT), '--masterauth', PASSWORD, '--replica-announce-ip', host];
@@ -37,8 +36,8 @@ it('an idle agent does not decide at each answer, and decides at once when somet
     const [, calls] = /cmdstat_wait:calls=(\d+)/.exec(String(await server.redis('INFO', 'commandstats'))) ?? [];
     return Number(calls);
   };
-  // One that decides at each answer never decides less often than answers come, of which these are but a part. On a slow machine some are news, as when a replica
-  // reports late: then another four seconds tell.
+  // An agent that decided on every reply would make at least as many decisions as there are WAIT replies. On a slow
+  // machine, some replies do report a change, such as a late replica, so the measurement is retried.
   const isIdle = async () => {
     const before = await answers();
     decisions = 0;

@@ -9,7 +9,7 @@ import { canReplaceUuid, PodFolders, type PodFoldersOptions, until } from '../..
 
 const SHELLS: ShellKind[] = ['system', 'busybox'];
 
-/** A server that runs, on order. */
+/** Starts a launcher and orders it to start its server. */
 async function started(options: PodFoldersOptions) {
   const pod = new PodFolders(options);
   pod.configure();
@@ -23,13 +23,13 @@ async function started(options: PodFoldersOptions) {
   return { pod, launcher, token, server: await launcher.server() };
 }
 
-/** Pipes and files that a process holds open. */
+/** Returns the paths of a process's open files. */
 function open(pid: number): string[] {
   return readdirSync(`/proc/${pid}/fd`).map((fd) => readlinkSync(`/proc/${pid}/fd/${fd}`));
 }
 
-describe.each(SHELLS)('the launcher, in the shell of kind %s', (shell) => {
-  it('waits for an order under a token of its own, says the version, and starts no process meanwhile', async () => {
+describe.each(SHELLS)('the launcher in the %s shell', (shell) => {
+  it('publishes a new token and the engine version, and spawns no process while it waits for an order', async () => {
     const pod = new PodFolders({ shell });
     pod.write('redis.running', 'of an earlier life');
     const launcher = pod.launch();
@@ -42,7 +42,7 @@ describe.each(SHELLS)('the launcher, in the shell of kind %s', (shell) => {
     expect(launcher.processes).toEqual(waiting);
   });
 
-  it('starts the server on order, and not on one for an earlier life', async () => {
+  it('starts the server only on a start order with the current token', async () => {
     const pod = new PodFolders({ shell });
     pod.configure();
     const launcher = pod.launch();
@@ -65,7 +65,7 @@ describe.each(SHELLS)('the launcher, in the shell of kind %s', (shell) => {
   it.skipIf(!canReplaceUuid()).each([
     { runtime: 'gVisor', uuid: undefined },
     { runtime: 'Sysbox', uuid: '6f1c7a52-0b7e-4d3f-9d43-2f9c0f0f8a11\n' },
-  ])('has a token for each life where the kernel gives none, as in $runtime', async ({ uuid }) => {
+  ])('creates a new token for each start without a fresh kernel UUID, as in $runtime', async ({ uuid }) => {
     const pod = new PodFolders({ shell, uuid: { text: uuid } });
     pod.write('redis.conf', 'no-such-directive yes\n');
     const tokens = new Set<string>();
@@ -80,7 +80,7 @@ describe.each(SHELLS)('the launcher, in the shell of kind %s', (shell) => {
     expect(tokens.size).toBe(3);
   });
 
-  it('passes SIGTERM on, and ends with the server and its status', async () => {
+  it("forwards SIGTERM and exits with the server's exit code", async () => {
     const { pod, launcher, token } = await started({ shell });
     launcher.terminate();
     expect(await launcher.exit).toBe(0);
@@ -108,7 +108,7 @@ describe.each(SHELLS)('the launcher, in the shell of kind %s', (shell) => {
     },
   );
 
-  it('kills a server on order that was told to stop and does not', async () => {
+  it('obeys a kill order while the server is not responding to SIGTERM', async () => {
     const { pod, launcher, token, server } = await started({ shell });
     process.kill(server, 'SIGSTOP');
     launcher.terminate();
@@ -117,11 +117,11 @@ describe.each(SHELLS)('the launcher, in the shell of kind %s', (shell) => {
     expect(await launcher.exit).toBe(137);
   });
 
-  it('says how much memory its container may take, when it is asked, and goes on to wait', async () => {
+  it("reports the container's memory limit on request, and keeps accepting orders", async () => {
     const { pod, launcher, token } = await started({ shell });
     pod.order(`limit ${token}`);
     await until(() => pod.file('redis.limit') !== undefined, 'not told');
-    // A machine's own cgroup has no such file; a container's has.
+    // This file exists in a container, but not in a host's root cgroup.
     const path = '/sys/fs/cgroup/memory.max';
     const limit = existsSync(path) ? readFileSync(path, 'utf8') : '';
     await until(() => pod.file('redis.limit') === limit, 'told otherwise');
@@ -129,7 +129,7 @@ describe.each(SHELLS)('the launcher, in the shell of kind %s', (shell) => {
     expect(await launcher.exit).toBe(137);
   });
 
-  it('ends with the status of a server that ends by itself, and waits again in its next life', async () => {
+  it('exits with the code of a server that fails, and waits with a new token after a restart', async () => {
     const pod = new PodFolders({ shell });
     pod.write('redis.conf', 'no-such-directive yes\n');
     const launcher = pod.launch();
@@ -141,7 +141,7 @@ describe.each(SHELLS)('the launcher, in the shell of kind %s', (shell) => {
     expect(await pod.token()).not.toBe(token);
   });
 
-  it('tells a server again that refuses to stop', async () => {
+  it('repeats SIGTERM if the server refuses to stop', async () => {
     const fake = 'trap "trap \'exit 7\' TERM; echo refused" TERM\n: >"$RUN_DIR/up"\nwhile :; do sleep 0.1; done';
     const { pod, launcher } = await started({ shell, fake: `[ "$1" = --version ] && exit 0\n${fake}` });
     await until(() => pod.file('up') !== undefined, 'not up');
@@ -153,7 +153,7 @@ describe.each(SHELLS)('the launcher, in the shell of kind %s', (shell) => {
     );
   });
 
-  it('ends at once on SIGTERM while it waits, and leaves nothing behind', async () => {
+  it('exits immediately on SIGTERM while waiting, and leaves no process behind', async () => {
     const pod = new PodFolders({ shell });
     const launcher = pod.launch();
     await pod.token();
@@ -164,7 +164,7 @@ describe.each(SHELLS)('the launcher, in the shell of kind %s', (shell) => {
     expect(pod.file('redis.ended')).toBeUndefined();
   });
 
-  it('starts a Sentinel with the file of its own, beside a server in the same pod', async () => {
+  it('starts a Sentinel with its own config file, independently of the server in the same pod', async () => {
     const pod = new PodFolders({ shell, fake: '[ "$1" = --version ] || { echo "args $*"; sleep 100; }' });
     const [redis, sentinel] = [pod.launch('redis'), pod.launch('sentinel')];
     pod.order(`start ${await pod.token('sentinel')}`, 'sentinel');
@@ -177,7 +177,7 @@ describe.each(SHELLS)('the launcher, in the shell of kind %s', (shell) => {
     expect(redis.waits).toBe(true);
   });
 
-  it('holds the preStop hook until the agent has handed over', async () => {
+  it('blocks the preStop hook until the agent has finished the switchover', async () => {
     const pod = new PodFolders({ shell });
     pod.write('redis.running', 'token\n');
     pod.write('hand-over.done', 'of an earlier one');
@@ -197,7 +197,7 @@ describe.each(SHELLS)('the launcher, in the shell of kind %s', (shell) => {
       prepare: (pod: PodFolders) => pod.write('redis.running'),
       grace: 36,
     },
-  ])('does not hold the preStop hook longer when $when', async ({ prepare, grace }) => {
+  ])('releases the preStop hook when $when', async ({ prepare, grace }) => {
     const pod = new PodFolders({ shell, grace });
     prepare(pod);
     const before = performance.now();
@@ -207,14 +207,14 @@ describe.each(SHELLS)('the launcher, in the shell of kind %s', (shell) => {
   });
 });
 
-it.skipIf(!hasEngine('valkey'))('starts Valkey as it does Redis', async () => {
+it.skipIf(!hasEngine('valkey'))('starts and stops Valkey', async () => {
   const { pod, launcher } = await started({ engine: 'valkey' });
   launcher.terminate();
   expect(await launcher.exit).toBe(0);
   expect(pod.file('redis.ended')).toMatch(/ 0\n$/);
 });
 
-test('all shell in pods is 60 lines at most, for it decides nothing', () => {
+test('the shell scripts in the pods total at most 60 lines', () => {
   const folder = join(import.meta.dirname, '../../../src/constructs/agent/scripts');
   const lines = readdirSync(folder).flatMap((name) => readFileSync(join(folder, name), 'utf8').trimEnd().split('\n'));
   expect(lines.length).toBeLessThanOrEqual(60);

@@ -18,7 +18,7 @@ import { sleep, until } from '../../support/agent/wait.js';
 const NOBODY = '127.0.0.99';
 const START: Order = { do: 'start-server', as: 'master' };
 
-/** An actor with real servers, and engines that only note what they are told. */
+/** Creates an Actor that talks to real servers. Orders to start or kill an engine are only recorded. */
 function acting(hosts: readonly string[], askEveryMs = 20) {
   const context = testContext(hosts);
   const { wire, peers, results } = asking(context, { own: askEveryMs });
@@ -40,8 +40,8 @@ function acting(hosts: readonly string[], askEveryMs = 20) {
   return { context, actor, ended, begun, seen };
 }
 
-describe('orders to the own server', () => {
-  it('set what they say', async () => {
+describe('orders to the local server', () => {
+  it('set the replica priority and the published position', async () => {
     const server = await startServer();
     const { actor } = acting([server.host]);
     const has = (setting: string, value: string) =>
@@ -57,7 +57,7 @@ describe('orders to the own server', () => {
     await has('cluster-announce-hostname', '');
   });
 
-  /** A master with a replica that is in step, and its actor. */
+  /** Starts a master with a replica that is in sync, and an Actor for the master. */
   async function replicated() {
     const server = await startServer({}, '--repl-diskless-sync-delay', '0');
     const replica = await startServer({}, '--replicaof', server.host, '6379', '--masterauth', PASSWORD);
@@ -65,7 +65,7 @@ describe('orders to the own server', () => {
     return { server, ...acting([server.host, replica.host]) };
   }
 
-  it('renew a lease on connections that stand, and no write is refused in between', async () => {
+  it('renew a lease over existing connections without rejecting any write', async () => {
     const { server, actor } = await replicated();
     const client = Connection.open({ host: server.host, port: 6379, password: PASSWORD });
     onTestFinished(() => client.close());
@@ -85,7 +85,7 @@ describe('orders to the own server', () => {
     expect((await connections()) - before).toBeLessThan(12);
   });
 
-  it('let no earlier term of a lease allow the writes that the last one refuses', async () => {
+  it('do not let an earlier lease period re-enable writes after the latest one has expired', async () => {
     const { server, actor, ended } = await replicated();
     actor.carryOut({ do: 'hold-lease', ms: 1500, refuseMs: 60_000, number: 1 });
     await sleep(300);
@@ -95,7 +95,7 @@ describe('orders to the own server', () => {
     await expect(server.redis('SET', 'key', 'value')).rejects.toThrow('NOREPLICAS');
   });
 
-  it('have a master refuse writes by itself, unless its lease is renewed in time', async () => {
+  it('make a master reject writes unless its lease is renewed in time', async () => {
     const { server, actor, ended } = await replicated();
     const write = async () => String(await server.redis('SET', 'key', 'value').catch((error: Error) => error.message));
     const hold = (number: number) => actor.carryOut({ do: 'hold-lease', ms: 700, refuseMs: 1000, number });
@@ -104,10 +104,11 @@ describe('orders to the own server', () => {
       await sleep(250);
       expect(await write()).toBe('OK');
     }
-    // As where its agent hangs.
+    // The renewals stop, as they would if the agent hung.
     expect(await ended(8)).toBe('done');
     expect(await write()).toContain('NOREPLICAS');
-    // Nobody comes: by then something else refuses them, where it must.
+    // Writes resume after `refuseMs` without any order. If they must still be rejected, another safeguard applies by
+    // then.
     await until(async () => (await write()) === 'OK', 'it takes writes again');
     hold(9);
     await sleep(100);
@@ -116,7 +117,7 @@ describe('orders to the own server', () => {
     expect(await write()).toBe('OK');
   });
 
-  it('hold no lease of a master that has no room for another client', async () => {
+  it('leave no lease on a master that has reached maxclients', async () => {
     const { server, actor } = await replicated();
     const client = Connection.open({ host: server.host, port: 6379, password: PASSWORD });
     onTestFinished(() => client.close());
@@ -125,21 +126,21 @@ describe('orders to the own server', () => {
     hold(1);
     await sleep(300);
     await client.send(['CONFIG', 'SET', 'maxclients', '1'], 1000);
-    // The first of them still finds a spare connection.
+    // The first renewal can still use a spare connection. The second needs a new one.
     hold(2);
     hold(3);
     await sleep(1500);
     expect(await client.send(['SET', 'key', 'value'], 1000)).toMatchObject({ reply: 'OK' });
   });
 
-  it('find out whether a machine answers, though nobody may listen', async () => {
+  it('detect that a host is reachable even if its port is closed', async () => {
     const server = await startServer({});
     const { actor, ended } = acting([server.host]);
     actor.carryOut({ do: 'probe', machine: NOBODY, number: 1 });
     expect(await ended(1)).toBe('done');
   });
 
-  it('pause writes, and lift the pause although a mark waits', async () => {
+  it('pause writes, and unpause them while a mark is blocked', async () => {
     const server = await startServer();
     const { actor, ended } = acting([server.host]);
     const waiting = async () =>
@@ -152,7 +153,7 @@ describe('orders to the own server', () => {
     await until(async () => (await waiting()) === 0, 'the mark is written');
   });
 
-  it('ask at once what the server is, when it was told to be something else', async () => {
+  it("poll the server's role immediately after changing it", async () => {
     const server = await startServer();
     const { actor, seen } = acting([server.host], 60_000);
     await until(() => seen()?.info?.role === 'master', 'master');
@@ -162,10 +163,10 @@ describe('orders to the own server', () => {
   });
 });
 
-describe.each(['redis', 'valkey'])('the mark in a server of %s', (engine) => {
+describe.each(['redis', 'valkey'])('the position mark on %s', (engine) => {
   const AOF = ['--appendonly', 'yes', '--appendfsync', 'always'];
 
-  /** A server with its own agent's actor. */
+  /** Starts a server with an AOF, and returns helpers that write marks. */
   async function marking() {
     const server = await startServer({ engine }, ...AOF);
     const { actor } = acting([server.host]);
@@ -187,17 +188,17 @@ describe.each(['redis', 'valkey'])('the mark in a server of %s', (engine) => {
     return files && readPosition(folder, files, 'own');
   }
 
-  it.skipIf(!hasEngine(engine))('is written into its file, and never into its data', async () => {
+  it.skipIf(!hasEngine(engine))('is written to the AOF and leaves no key behind', async () => {
     const { server, mark, told } = await marking();
     await mark(3, 100);
     await mark(3, 200);
-    // A connection that was just closed is opened again.
+    // The mark must also work on a new connection.
     await server.redis('CLIENT', 'KILL', 'TYPE', 'normal', 'SKIPME', 'yes');
     await mark(4, 300);
     expect(await told('keyspace')).not.toContain('db');
   });
 
-  it.skipIf(!hasEngine(engine))('counts as so many changes as the agent takes for its own', async () => {
+  it.skipIf(!hasEngine(engine))('adds exactly MARK_CHANGES to the count of unsaved changes', async () => {
     const { mark, told } = await marking();
     await mark(3, 100);
     const changes = async () => Number(/rdb_changes_since_last_save:(\d+)/.exec(await told('persistence'))?.[1]);
@@ -206,7 +207,7 @@ describe.each(['redis', 'valkey'])('the mark in a server of %s', (engine) => {
     expect((await changes()) - before).toBe(MARK_CHANGES);
   });
 
-  it.skipIf(!hasEngine(engine))('is refused as a whole where memory is full', async () => {
+  it.skipIf(!hasEngine(engine))('is rejected atomically when maxmemory is reached', async () => {
     const { server, order, mark, told } = await marking();
     await mark(3, 100);
     await server.redis('CONFIG', 'SET', 'maxmemory', '1000');
@@ -220,10 +221,10 @@ describe.each(['redis', 'valkey'])('the mark in a server of %s', (engine) => {
 
 describe('the result of an order', () => {
   it.each([
-    ['is done where the server carried it out', async (other: EngineServer) => other.host, 'done'],
-    ['is refused where nobody listens: it was certainly not carried out', async () => NOBODY, 'refused'],
+    ['is "done" if the server executed it', async (other: EngineServer) => other.host, 'done'],
+    ['is "refused" if the port is closed, because it was certainly not executed', async () => NOBODY, 'refused'],
     [
-      'is failed where no answer comes: it may be carried out yet',
+      'is "failed" if there is no reply, because it may still be executed',
       async (other: EngineServer) => {
         other.process.kill('SIGSTOP');
         return other.host;
@@ -231,7 +232,7 @@ describe('the result of an order', () => {
       'failed',
     ],
     [
-      'is refused where the password is',
+      'is "refused" if the password is rejected',
       async (other: EngineServer) => {
         await other.redis('CONFIG', 'SET', 'requirepass', 'another');
         return other.host;
@@ -245,7 +246,7 @@ describe('the result of an order', () => {
     expect(await ended(3)).toBe(result);
   });
 
-  it('is a refusal for a non-member, to which the agent does not connect', async () => {
+  it('is "refused" for a non-member, to which the agent does not connect', async () => {
     const [own, stranger] = [await startServer(), await startServer()];
     const { actor, ended } = acting([own.host]);
     actor.carryOut({ do: 'follow', server: stranger.host, master: own.host, number: 3 });
@@ -254,8 +255,8 @@ describe('the result of an order', () => {
   });
 });
 
-describe('orders that go through files', () => {
-  it('are carried out one after the other: the fact is there before the server starts', async () => {
+describe('file-based orders', () => {
+  it('run in sequence, so a marker file exists before the server starts', async () => {
     const server = await startServer();
     const { actor, context, begun } = acting([server.host]);
     const fact = join(context.settings.dataDir, 'redis.incomplete');
@@ -273,12 +274,12 @@ describe('orders that go through files', () => {
     await until(() => !existsSync(fact), 'the fact is gone');
   });
 
-  it('start nothing where a fact cannot be written, until it can', async () => {
+  it('do not start the server until the marker file can be written', async () => {
     const server = await startServer();
     const { actor, context, begun } = acting([server.host]);
     const { dataDir } = context.settings;
     const blocker = join(dataDir, 'redis.incomplete');
-    // A folder in the file's place: the same refusal for root, whom a read-only mode does not stop.
+    // A directory at the file's path makes the write fail, even for root.
     mkdirSync(blocker);
     actor.carryOut({ do: 'set-fact', fact: 'incomplete', holds: true });
     actor.carryOut(START);
@@ -291,7 +292,7 @@ describe('orders that go through files', () => {
     await until(() => begun.length > 0, 'started');
   });
 
-  it('release the hook, and forget what a person ordered', async () => {
+  it('release the preStop hook and clear a manual promotion request', async () => {
     const server = await startServer();
     const { actor, context } = acting([server.host]);
     const { runDir } = context.settings;

@@ -8,7 +8,7 @@ import { PASSWORD, temporary } from '../../support/agent/engine.js';
 import { makePods, type Pod, type PodsOptions } from '../../support/agent/pod.js';
 import { sleep, until } from '../../support/agent/wait.js';
 
-/** A topology of three pods, of which the first is master and the others are in step. */
+/** Starts three pods, and waits until the first is master and the others are in sync. */
 async function topology(options: PodsOptions = {}): Promise<[Pod, Pod, Pod]> {
   const pods = makePods(options) as [Pod, Pod, Pod];
   for (const pod of pods) pod.start();
@@ -26,7 +26,7 @@ const page = async (pod: Pod, path: string) => (await fetch(`http://${pod.addres
 const metric = async (pod: Pod, name: string) =>
   Number(new RegExp(`^redis_sentinel_agent_${name} (\\S+)$`, 'm').exec(await page(pod, '/metrics'))?.[1]);
 
-/** Runs a sub-command as a person does in the agent's container. */
+/** Runs a subcommand of the agent, as `kubectl exec` would. */
 function subCommand(pod: Pod, word: string) {
   return spawnSync(process.execPath, [join(pod.env.CONFIG_DIR as string, 'agent.cjs'), word], {
     env: pod.env,
@@ -39,7 +39,7 @@ function promoted(pod: Pod) {
   return { status, stderr };
 }
 
-it('keeps its password to itself: not in its log, its pages, its notes, nor on any command line', async () => {
+it('does not leak the password in logs, HTTP pages, its state file, command lines or the environment', async () => {
   const pods = await topology();
   const [master] = pods;
   master.secret('another-password');
@@ -75,13 +75,13 @@ it('tests new connections to every member, and to the master that each Sentinel 
   expect(tests.filter(({ problem }) => problem)).toMatchObject([{ service: stopped.address, port: 6379 }]);
 });
 
-it('knows by how much the clock of its server is ahead of the others', async () => {
+it('reports the clock offset between its server and the others', async () => {
   const [master] = await topology();
   await until(async () => Number.isFinite(await metric(master, 'server_clock_ahead_seconds')), 'it has compared them');
   expect(Math.abs(await metric(master, 'server_clock_ahead_seconds'))).toBeLessThan(0.3);
 });
 
-it('does not end a healthy master for the time in which it did not run itself', { tags: 'long' }, async () => {
+it('does not kill a healthy master after the agent itself has stalled', { tags: 'long' }, async () => {
   const [master] = await topology();
   process.kill(master.agent.pid, 'SIGSTOP');
   await sleep(5000);
@@ -93,7 +93,7 @@ it('does not end a healthy master for the time in which it did not run itself', 
   expect(await master.role()).toBe('master');
 });
 
-it('ends a strict master that hangs, and one that only stands still for a moment goes on', {
+it('kills a strict master that hangs, but tolerates a brief stall', {
   tags: 'long',
   timeout: 90_000,
 }, async () => {
@@ -110,7 +110,7 @@ it('ends a strict master that hangs, and one that only stands still for a moment
   expect(existsSync(`/proc/${pid}`)).toBe(false);
 });
 
-it('knows what an agent before it knew of the server that runs, and nothing of one that runs no more', async () => {
+it('keeps its state across an agent restart, and resets it when the server restarts', async () => {
   const [master] = await topology();
   await until(() => remembered(master).durable?.seenAsMaster === true, 'noted');
   const { server } = remembered(master);
@@ -129,10 +129,10 @@ it('knows what an agent before it knew of the server that runs, and nothing of o
   expect(remembered(master).durable?.seenAsMaster).toBe(false);
 }, 90_000);
 
-it('puts a file aside that its server could not load, and only then', async () => {
+it('moves aside an AOF that the server could not load, and resyncs from the master', async () => {
   const [, replica] = await topology();
   const folder = join(replica.dataDir, 'redis', 'appendonlydir');
-  // After its first copy it rewrites its file.
+  // Wait for the AOF rewrite that follows the full sync.
   await until(
     async () => (await replica.info()).get('aof_rewrite_in_progress') === '0' && readdirSync(folder).length === 3,
     'one file',
@@ -153,7 +153,7 @@ it('puts a file aside that its server could not load, and only then', async () =
   expect(replica.log()).toMatch(/data-unreadable its files could not be loaded \(status 1/);
 }, 120_000);
 
-it('is told by a person to promote only where that helps', async () => {
+it('accepts a manual promotion only if the server can be promoted', async () => {
   const [master, replica] = await topology();
   expect(promoted(replica)).toMatchObject({
     status: 1,
@@ -178,7 +178,7 @@ it('is told by a person to promote only where that helps', async () => {
   });
 });
 
-it('stops at once when it is told to, and leaves what runs alone', async () => {
+it('exits promptly on SIGTERM and leaves the server running', async () => {
   const [master] = await topology();
   const pid = master.pid('redis');
   const before = performance.now();
@@ -187,7 +187,7 @@ it('stops at once when it is told to, and leaves what runs alone', async () => {
   expect(existsSync(`/proc/${pid}`)).toBe(true);
 });
 
-it('says in one line what it does not understand', () => {
+it('reports an invalid setting in one log line', () => {
   const [pod] = makePods({ count: 1, env: { QUORUM: 'two' } }) as [Pod];
   expect(promoted(pod)).toMatchObject({
     status: 1,
@@ -195,7 +195,7 @@ it('says in one line what it does not understand', () => {
   });
 });
 
-it('tells by a sub-command what it tells at /status, and says so where it is not there', async () => {
+it('the status subcommand prints /status, and fails if the agent is down', async () => {
   const [pod] = await topology();
   const { status, stdout } = subCommand(pod, 'status');
   expect(status).toBe(0);

@@ -13,7 +13,7 @@ import { hasEngine, PORT, startServer, temporary } from '../../support/agent/eng
 const SENTINEL_PORT = 26379;
 const AWKWARD = String.raw` it's "quoted" # \a\\ $HOME pässwörd→`;
 
-/** A file with a space in its path. */
+/** Writes a config file, by default in a folder with a space in its name. */
 function written(text: string, dir = join(temporary(), 'a folder')) {
   mkdirSync(dir, { recursive: true });
   writeFileSync(join(dir, 'file.conf'), text);
@@ -23,43 +23,46 @@ function written(text: string, dir = join(temporary(), 'a folder')) {
 describe.each(['redis', 'valkey'])('with %s', (engine) => {
   const options = { engine, skip: !hasEngine(engine) };
 
-  it.skipIf(options.skip)('a server takes its configuration, with awkward passwords and a position', async () => {
-    const me = freshAddress();
-    const dir = join(temporary(), 'a "folder"');
-    mkdirSync(dir);
-    const passwords = { used: AWKWARD, accepted: 'other' };
-    const position = { epoch: 4, offset: 4711, bytes: 23 };
-    const text = redisConf({
-      busyReplyMs: 1500,
-      common: 'databases 16\n',
-      bind: me,
-      port: PORT,
-      dir,
-      pidFile: join(dir, 'redis.pid'),
-      me,
-      admission: admission(passwords),
-      login: { password: AWKWARD },
-      position,
-      master: '127.0.0.99',
-    });
-    const { config } = written(text);
-    const server = await startServer({ engine, host: me, config, password: AWKWARD });
-    for (const password of [AWKWARD, 'other']) {
-      expect(await ask({ host: me, port: PORT, password }, ['PING'])).toEqual({ kind: 'reply', reply: 'PONG' });
-    }
-    expect((await ask({ host: me, port: PORT, password: 'wrong' }, ['PING'])).kind).toBe('denied');
-    expect(await server.redis('CONFIG', 'GET', 'masterauth')).toEqual(['masterauth', AWKWARD]);
-    expect(await server.redis('CONFIG', 'GET', 'dir')).toEqual(['dir', dir]);
-    expect(await server.redis('CONFIG', 'GET', 'replica-priority')).toEqual(['replica-priority', '0']);
-    expect(await server.redis('ROLE')).toContain('127.0.0.99');
-    const [, shown] = (await server.redis('CONFIG', 'GET', 'cluster-announce-hostname')) as string[];
-    expect(parsePosition(shown as string)).toEqual(position);
-    // It survives its own restart with what the two passwords admit to.
-    expect(String(await server.redis('ACL', 'LIST'))).toContain('~* &* +@all');
-  });
+  it.skipIf(options.skip)(
+    'a server accepts the rendered config, with special characters in passwords and a position',
+    async () => {
+      const me = freshAddress();
+      const dir = join(temporary(), 'a "folder"');
+      mkdirSync(dir);
+      const passwords = { used: AWKWARD, accepted: 'other' };
+      const position = { epoch: 4, offset: 4711, bytes: 23 };
+      const text = redisConf({
+        busyReplyMs: 1500,
+        common: 'databases 16\n',
+        bind: me,
+        port: PORT,
+        dir,
+        pidFile: join(dir, 'redis.pid'),
+        me,
+        admission: admission(passwords),
+        login: { password: AWKWARD },
+        position,
+        master: '127.0.0.99',
+      });
+      const { config } = written(text);
+      const server = await startServer({ engine, host: me, config, password: AWKWARD });
+      for (const password of [AWKWARD, 'other']) {
+        expect(await ask({ host: me, port: PORT, password }, ['PING'])).toEqual({ kind: 'reply', reply: 'PONG' });
+      }
+      expect((await ask({ host: me, port: PORT, password: 'wrong' }, ['PING'])).kind).toBe('denied');
+      expect(await server.redis('CONFIG', 'GET', 'masterauth')).toEqual(['masterauth', AWKWARD]);
+      expect(await server.redis('CONFIG', 'GET', 'dir')).toEqual(['dir', dir]);
+      expect(await server.redis('CONFIG', 'GET', 'replica-priority')).toEqual(['replica-priority', '0']);
+      expect(await server.redis('ROLE')).toContain('127.0.0.99');
+      const [, shown] = (await server.redis('CONFIG', 'GET', 'cluster-announce-hostname')) as string[];
+      expect(parsePosition(shown as string)).toEqual(position);
+      // The default user must keep all its permissions.
+      expect(String(await server.redis('ACL', 'LIST'))).toContain('~* &* +@all');
+    },
+  );
 
   it.skipIf(options.skip)(
-    'a Sentinel takes its configuration, knows all others at once, and is read again',
+    'a Sentinel accepts the rendered config, starts with all its peers, and writes a file that can be parsed',
     async () => {
       const [me = '', second = '', third = ''] = [freshAddress(), freshAddress(), freshAddress()];
       const dir = temporary();
@@ -110,8 +113,8 @@ describe.each(['redis', 'valkey'])('with %s', (engine) => {
   );
 });
 
-describe('what a Sentinel’s file remembers', () => {
-  it('is nothing without a file, or of another master', () => {
+describe('the state in sentinel.conf', () => {
+  it('is empty if the file is missing or monitors another master name', () => {
     const nothing = { master: undefined, configEpoch: 0, leaderEpoch: 0, currentEpoch: 0 };
     expect(readSentinelConf(undefined, 'mymaster')).toEqual(nothing);
     expect(
@@ -120,7 +123,7 @@ describe('what a Sentinel’s file remembers', () => {
   });
 });
 
-it('a position is of digits and dots alone', () => {
+it('a position must be three numbers separated by dots', () => {
   expect(parsePosition('position.1.2.3')).toEqual({ epoch: 1, offset: 2, bytes: 3 });
   for (const text of ['', 'position.1.2', 'position.1.2.x', 'cache-0.example', 'position.1.2.3.4']) {
     expect(parsePosition(text)).toBeUndefined();
@@ -129,7 +132,7 @@ it('a position is of digits and dots alone', () => {
 
 const TLS_CONFIG = { dir: '/run/tls.0123456789abcdef', clients: 'optional' } as const;
 
-/** Both configurations with that TLS, line by line. */
+/** Returns the lines of the rendered server and Sentinel configs. */
 function rendered(tls?: TlsConfig): string[][] {
   const server = {
     busyReplyMs: 1500,
@@ -164,7 +167,7 @@ function rendered(tls?: TlsConfig): string[][] {
   return [redisConf({ ...server, tls }), sentinelConf({ ...sentinel, tls })].map((text) => text.split('\n'));
 }
 
-it('with TLS nothing listens without it, whatever else is rendered', () => {
+it('with TLS, the plaintext port is disabled', () => {
   for (const [index, lines] of rendered(TLS_CONFIG).entries()) {
     expect(lines.filter((line) => line.startsWith('port '))).toEqual(['port 0']);
     expect(lines).toContain(`tls-port ${[PORT, SENTINEL_PORT][index]}`);
@@ -179,13 +182,18 @@ it('with TLS nothing listens without it, whatever else is rendered', () => {
 it.each([
   ['accept', 'no'],
   ['prefer', 'yes'],
-] as const)('in the stage %s the engines listen twice, and announce their usual ports', (stage, replication) => {
-  const transition = { stage, redis: { plain: 1, tls: 2 }, sentinel: { plain: 3, tls: 4 } };
-  const [server = [], sentinel = []] = rendered({ ...TLS_CONFIG, transition });
-  expect(server).toEqual(expect.arrayContaining(['port 1', 'tls-port 2', `replica-announce-port ${PORT}`]));
-  expect(sentinel).toEqual(expect.arrayContaining(['port 3', 'tls-port 4', `sentinel announce-port ${SENTINEL_PORT}`]));
-  for (const lines of [server, sentinel]) {
-    expect(lines).toContain(`tls-replication ${replication}`);
-    expect(lines.filter((line) => /^(tls-)?port /.test(line))).toHaveLength(2);
-  }
-});
+] as const)(
+  'in the TLS transition stage %s, the engines listen on two ports and announce their usual port',
+  (stage, replication) => {
+    const transition = { stage, redis: { plain: 1, tls: 2 }, sentinel: { plain: 3, tls: 4 } };
+    const [server = [], sentinel = []] = rendered({ ...TLS_CONFIG, transition });
+    expect(server).toEqual(expect.arrayContaining(['port 1', 'tls-port 2', `replica-announce-port ${PORT}`]));
+    expect(sentinel).toEqual(
+      expect.arrayContaining(['port 3', 'tls-port 4', `sentinel announce-port ${SENTINEL_PORT}`]),
+    );
+    for (const lines of [server, sentinel]) {
+      expect(lines).toContain(`tls-replication ${replication}`);
+      expect(lines.filter((line) => /^(tls-)?port /.test(line))).toHaveLength(2);
+    }
+  },
+);

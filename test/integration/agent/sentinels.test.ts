@@ -10,7 +10,7 @@ import { startSentinels } from '../../support/agent/sentinel.js';
 import { testContext } from '../../support/agent/test-context.js';
 import { sleep, until } from '../../support/agent/wait.js';
 
-/** An agent's knowledge of real Sentinels, and its orders to them; itself it is in the pod of the first. */
+/** Starts a master and its Sentinels, and polls them as the agent of the first Sentinel does. */
 async function topology({ count = 3, engine = 'redis', needs = {} as Needs } = {}) {
   const master = await startServer({ engine });
   const processes = await startSentinels(master.host, count, { engine });
@@ -25,7 +25,7 @@ async function topology({ count = 3, engine = 'redis', needs = {} as Needs } = {
 const fields = async (sentinel: EngineServer) => fieldsOf(await sentinel.redis('SENTINEL', 'MASTER', 'mymaster'));
 
 describe('a Sentinel', () => {
-  it('says whom it names, and that it has met it', async () => {
+  it('reports its master and that it has contacted it', async () => {
     const { seen, master } = await topology({ needs: { sentinels: 50 } });
     await until(() => seen(2).view?.met === true, 'it has met the master');
     expect(seen(2).view).toMatchObject({
@@ -36,7 +36,7 @@ describe('a Sentinel', () => {
     });
   });
 
-  it('tells of replicas, and the own one whether any is linked', async () => {
+  it('reports its replicas, and the local Sentinel also reports whether one is connected', async () => {
     const { seen, master } = await topology({ needs: { nearest: 50, allReplicas: 50 } });
     const replica = freshAddress();
     const link = [
@@ -53,16 +53,16 @@ describe('a Sentinel', () => {
     expect(seen(1).view?.hasLinkedReplica).toBeUndefined();
   }, 40_000);
 
-  it('tells that it asks for votes, and that it was elected', async () => {
+  it('reports a failover in progress, before and after it is elected leader', async () => {
     const { seen, master, processes } = await topology({ needs: { sentinels: 3 } });
     const [own, ...others] = processes as [EngineServer, ...EngineServer[]];
     const follow = ['--replicaof', `${master.host} 6379`, '--masterauth', PASSWORD];
-    // It never becomes master, so whoever is elected stays at its failover.
+    // This replica cannot be promoted, so the failover stays in progress.
     await startServer({ host: freshAddress() }, ...follow, '--rename-command', 'SLAVEOF', '');
     const counted = async () =>
       (await fields(own)).get('num-slaves') === '1' && (await fields(own)).get('num-other-sentinels') === '2';
     await until(counted, 'all are known', 25_000);
-    // It alone considers the master down, and nobody votes while the others stand still.
+    // The local Sentinel can declare the master down by itself, but needs the others' votes.
     for (const [name, value] of Object.entries({ quorum: '1', 'down-after-milliseconds': '500' })) {
       await own.redis('SENTINEL', 'SET', 'mymaster', name, value);
     }
@@ -76,13 +76,13 @@ describe('a Sentinel', () => {
     expect(failover()).toMatchObject({ elected: true });
   }, 60_000);
 
-  it('tells how much of a processor it takes', async () => {
+  it('reports its CPU usage', async () => {
     const { sentinels } = await topology({ count: 1, needs: { cpu: 100 } });
-    // A share of one tick in a short time is much.
+    // Over a short interval, a single clock tick is a high percentage, so retry.
     await until(() => (sentinels.cpu?.percent ?? 100) < 25, 'the share of one that idles');
   });
 
-  it('is set up again with each connection, since its DEBUG settings live in memory only', async () => {
+  it('is reconfigured on every connection, because its DEBUG settings are not persisted', async () => {
     const { processes, seen, context } = await topology({ needs: { nearest: 50 } });
     const [own] = processes as [EngineServer];
     const tilt = async () => fieldsOf(await own.redis('SENTINEL', 'DEBUG')).get('TILT-PERIOD');
@@ -94,7 +94,7 @@ describe('a Sentinel', () => {
     expect(context.said).toEqual([]);
   });
 
-  it('tells of what happens at once, on a subscription that survives its restart', async () => {
+  it('publishes events to a subscription that reconnects after a restart', async () => {
     const { processes, context, master } = await topology();
     let told = 0;
     const events = sentinelEvents(context, () => told++);
@@ -112,50 +112,50 @@ describe('a Sentinel', () => {
   });
 });
 
-describe.each(['redis', 'valkey'])('of %s', (engine) => {
+describe.each(['redis', 'valkey'])('with %s', (engine) => {
   const skip = !hasEngine(engine);
 
+  it.skipIf(skip)('Sentinels vote once per epoch, and return that vote to later queries', async () => {
+    const { orders, results, seen, processes, context, master } = await topology({ engine });
+    orders.askGivenVotes(master.host, 1);
+    await until(() => results.map.has(1), 'all have answered');
+    expect([0, 1, 2].map((place) => seen(place).vote?.leader)).toEqual(['*', '*', '*']);
+    orders.askVotes(master.host, 2, 2);
+    await until(() => results.map.has(2), 'all have voted');
+    expect(results.map.get(2)).toBe('done');
+    for (const place of [0, 1, 2]) {
+      expect(seen(place).vote).toEqual({ order: 2, leader: context.plan.electorId, epoch: 2 });
+    }
+    orders.askGivenVotes(master.host, 3);
+    await until(() => results.map.has(3), 'all have answered');
+    expect(seen(1).vote).toEqual({ order: 3, leader: context.plan.electorId, epoch: 2 });
+    // Another candidate in the same epoch is told the vote that was already cast.
+    const another = processes[2] as EngineServer;
+    const request = ['SENTINEL', 'IS-MASTER-DOWN-BY-ADDR', master.host, '6379', '2', 'f'.repeat(40)];
+    expect(await another.redis(...request)).toContain(context.plan.electorId);
+  });
+
   it.skipIf(skip)(
-    'Sentinels give a vote in an epoch once, and say so to whoever asks without wanting one',
+    'all Sentinels adopt a master that is announced on behalf of a peer, and flush their config',
     async () => {
-      const { orders, results, seen, processes, context, master } = await topology({ engine });
-      orders.askGivenVotes(master.host, 1);
-      await until(() => results.map.has(1), 'all have answered');
-      expect([0, 1, 2].map((place) => seen(place).vote?.leader)).toEqual(['*', '*', '*']);
-      orders.askVotes(master.host, 2, 2);
-      await until(() => results.map.has(2), 'all have voted');
-      expect(results.map.get(2)).toBe('done');
-      for (const place of [0, 1, 2]) {
-        expect(seen(place).vote).toEqual({ order: 2, leader: context.plan.electorId, epoch: 2 });
+      const { orders, results, processes } = await topology({ engine });
+      const heir = await startServer({ engine });
+      orders.announce(heir.host, 2, 1);
+      await until(() => results.map.has(1), 'all were told');
+      expect(results.map.get(1)).toBe('done');
+      for (const sentinel of processes) {
+        const known = await fields(sentinel);
+        expect({ ip: known.get('ip'), epoch: known.get('config-epoch') }).toEqual({ ip: heir.host, epoch: '2' });
+        expect(known.get('num-other-sentinels')).toBe('2');
       }
-      orders.askGivenVotes(master.host, 3);
-      await until(() => results.map.has(3), 'all have answered');
-      expect(seen(1).vote).toEqual({ order: 3, leader: context.plan.electorId, epoch: 2 });
-      // Another that asks in the same epoch is told for whom the vote was.
-      const another = processes[2] as EngineServer;
-      const request = ['SENTINEL', 'IS-MASTER-DOWN-BY-ADDR', master.host, '6379', '2', 'f'.repeat(40)];
-      expect(await another.redis(...request)).toContain(context.plan.electorId);
+      orders.flush(2);
+      await until(() => results.map.get(2) === 'done', 'all have written');
     },
   );
-
-  it.skipIf(skip)('all Sentinels take what they are told in the name of another, and keep it on disk', async () => {
-    const { orders, results, processes } = await topology({ engine });
-    const heir = await startServer({ engine });
-    orders.announce(heir.host, 2, 1);
-    await until(() => results.map.has(1), 'all were told');
-    expect(results.map.get(1)).toBe('done');
-    for (const sentinel of processes) {
-      const known = await fields(sentinel);
-      expect({ ip: known.get('ip'), epoch: known.get('config-epoch') }).toEqual({ ip: heir.host, epoch: '2' });
-      expect(known.get('num-other-sentinels')).toBe('2');
-    }
-    orders.flush(2);
-    await until(() => results.map.get(2) === 'done', 'all have written');
-  });
 });
 
 describe('orders to Sentinels', () => {
-  it('do not wait for one that hangs, and say that not all were told', async () => {
+  it('are not blocked by a hung Sentinel, and report the failure', async () => {
     const { orders, results, processes, seen, master } = await topology({ needs: { sentinels: 50 } });
     await until(() => seen(2).contact === 'answered', 'connected');
     processes[2]?.process.kill('SIGSTOP');
@@ -167,7 +167,7 @@ describe('orders to Sentinels', () => {
     expect(seen(2).vote).toBeUndefined();
   });
 
-  it('set down-after of the own one, or of all', async () => {
+  it('set down-after on the local Sentinel or on all Sentinels', async () => {
     const { orders, processes, seen } = await topology({ needs: { sentinels: 50 } });
     await until(() => [0, 1, 2].every((place) => seen(place).contact === 'answered'), 'connected');
     const limits = async () =>
@@ -180,7 +180,7 @@ describe('orders to Sentinels', () => {
     await until(async () => (await limits()).every((limit) => limit === '5000'), 'all');
   });
 
-  it('have the own one make its links again', async () => {
+  it('make the local Sentinel reconnect to the master', async () => {
     const { orders, processes, master } = await topology();
     const links = async () => {
       const list = String(await master.redis('CLIENT', 'LIST')).split('\n');

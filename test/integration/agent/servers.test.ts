@@ -12,7 +12,7 @@ import { sleep, until } from '../../support/agent/wait.js';
 
 type Mutable<T> = { -readonly [K in keyof T]: T[K] };
 
-/** Asks again and again, as the agent's driver does. */
+/** Polls the servers as an agent with these needs does. */
 function watched(context: TestContext, needs: Needs) {
   const { peers, told, now } = asking(context, needs);
   return { peers, told, now, seen: (address = context.plan.me) => known(peers.servers, address) };
@@ -20,8 +20,8 @@ function watched(context: TestContext, needs: Needs) {
 
 const NOBODY = '127.0.0.99';
 
-describe('the own server', () => {
-  it('answers what it is, and how many replicas confirm', async () => {
+describe('the local server', () => {
+  it('reports its role and the number of replicas that confirm writes', async () => {
     const server = await startServer();
     const { seen, peers } = watched(testContext([server.host]), { own: 100, confirmed: 50 });
     await until(() => peers.confirmed !== undefined, 'a round of WAIT');
@@ -30,10 +30,10 @@ describe('the own server', () => {
     expect(seen().infoAt).toBe(seen().askedAt);
   });
 
-  it('is not taken to be confirmed by what its former life was told, when its container restarts', async () => {
+  it('loses its earlier replica confirmation when its container restarts', async () => {
     const server = await startServer();
     const { peers } = watched(testContext([server.host]), { own: 100, confirmed: 60_000 });
-    // One object, whose content changes, as its container has it.
+    // The same object is changed in place, as in the agent.
     const container: Mutable<EngineProcess> = { state: 'running', since: 0 };
     peers.ownDoes(container);
     await until(() => peers.confirmed !== undefined, 'a round of WAIT');
@@ -45,11 +45,11 @@ describe('the own server', () => {
     expect(peers.confirmed).toBeUndefined();
   });
 
-  // Four answers a second of each idle master; to decide on each of them again is what its agent would mostly do.
+  // An idle master replies four times per second. Deciding on each reply would be most of the agent's work.
   it.each([
-    ['as many replicas confirm as before', '0', true],
+    ['the number of confirming replicas is unchanged', '0', true],
     ['too few replicas confirm', '1', false],
-  ])('wakes its agent only for news: %s', async (_, minReplicas, asleep) => {
+  ])('wakes the agent only if it may need to act: %s', async (_, minReplicas, asleep) => {
     const server = await startServer();
     const context = testContext([server.host], { MIN_REPLICAS: minReplicas });
     const { peers, told } = watched(context, { confirmed: 150, own: 60_000 });
@@ -61,8 +61,8 @@ describe('the own server', () => {
     expect(told.repeats - repeats > 2).toBe(asleep);
   });
 
-  // Someone listens on the channel, so PUBLISH would answer 1; nobody confirms, so WAIT answers 0.
-  it('has the server keep the answer to PUBLISH: the one answer of a round is that of WAIT', async () => {
+  // The channel has a subscriber, so PUBLISH would return 1. There is no replica, so WAIT returns 0.
+  it('sends only the WAIT reply in a confirmation round, not the PUBLISH reply', async () => {
     const server = await startServer();
     const listener = Connection.open({ host: server.host, port: PORT, password: PASSWORD });
     onTestFinished(() => listener.close());
@@ -78,13 +78,13 @@ describe('the own server', () => {
       rounds++;
     }
     expect([...counts]).toEqual([0]);
-    // SUBSCRIBE, CLIENT and PUBLISH were carried out, and the agent woke up for WAIT alone.
+    // PUBLISH was executed, although its reply was suppressed.
     expect(String(await server.redis('INFO', 'commandstats'))).toMatch(/cmdstat_publish:calls=[5-9]/);
   });
 
-  it('that is killed is refused without being asked, and answers again soon after its return', async () => {
+  it('is marked refused without polling when killed, and is reconnected soon after it restarts', async () => {
     const server = await startServer();
-    // So seldom asked, only its end can tell.
+    // With this interval, only the closed connection can reveal the kill.
     const { seen } = watched(testContext([server.host]), { own: 60_000 });
     await until(() => seen().contact === 'answered', 'an answer');
     await server.kill();
@@ -93,7 +93,7 @@ describe('the own server', () => {
     await until(() => seen().contact === 'answered', 'an answer of the next one');
   });
 
-  it('that is stopped owes an answer since it was asked, and is given up with the silence going on', async () => {
+  it('is pending from the first unanswered request when stopped, and stays pending after the timeout', async () => {
     const server = await startServer();
     const { seen, now } = watched(testContext([server.host]), { own: 50 });
     await until(() => seen().contact === 'answered', 'an answer');
@@ -111,9 +111,9 @@ describe('the own server', () => {
     expect(seen().pendingSince ?? Infinity).toBeGreaterThan(stoppedAt + 1000);
   });
 
-  it('that cannot be connected to owes nothing before 5 s', async () => {
+  it('is not pending during the first 5 s of a connection attempt', async () => {
     const host = freshAddress();
-    // Takes connections, and says nothing.
+    // Accepts connections, but never replies.
     const listener = createServer().listen(PORT, host);
     onTestFinished(() => void listener.close());
     const { seen, now } = watched(testContext([host]), { own: 50 });
@@ -125,7 +125,7 @@ describe('the own server', () => {
     expect(seen().pendingSince).toBeGreaterThan(begun + 4900);
   }, 20_000);
 
-  it('that takes connections and closes them lives: it is never refused, for that has a successor chosen', async () => {
+  it('is busy, not refused, if it accepts and closes connections, so that no failover starts', async () => {
     const host = freshAddress();
     const listener = createServer((socket) => socket.destroy()).listen(PORT, host);
     onTestFinished(() => void listener.close());
@@ -141,13 +141,13 @@ describe('the own server', () => {
   it.each([
     ['the second', { password: 'new', accepted: PASSWORD }, 'answered'],
     ['neither', { password: 'new', accepted: 'newer' }, 'denied'],
-  ])('that takes %s password of the pod is %#', async (_, passwords, contact) => {
+  ])('is classified correctly if it accepts %s password of the pod (case %#)', async (_, passwords, contact) => {
     const server = await startServer();
     const { seen } = watched(testContext([server.host], {}, passwords), { own: 50, confirmed: 50 });
     await until(() => seen().contact === contact, contact);
   });
 
-  it('with no room for clients goes on answering on the connections that stand', async () => {
+  it('keeps replying on existing connections at maxclients', async () => {
     const server = await startServer({}, '--maxclients', '10');
     const { seen, now } = watched(testContext([server.host]), { own: 50, confirmed: 50 });
     await until(() => seen().contact === 'answered', 'an answer');
@@ -161,7 +161,7 @@ describe('the own server', () => {
     expect(seen().contact).toBe('answered');
   });
 
-  it('with no room from the beginning lives, and does not say', async () => {
+  it('is busy if it has reached maxclients before the agent connects', async () => {
     const server = await startServer({}, '--maxclients', '1');
     const socket = connect(PORT, server.host);
     onTestFinished(() => void socket.destroy());
@@ -170,7 +170,7 @@ describe('the own server', () => {
     await until(() => seen().contact === 'busy', 'busy');
   });
 
-  it('whose writes are paused answers what it is while PUBLISH waits', async () => {
+  it('keeps replying to INFO while a write pause blocks PUBLISH', async () => {
     const server = await startServer();
     const { seen, peers, now } = watched(testContext([server.host]), { own: 50, confirmed: 50 });
     await until(() => peers.confirmed !== undefined, 'a round of WAIT');
@@ -186,7 +186,7 @@ describe('the own server', () => {
     await until(() => peers.confirmPendingSince === undefined, 'PUBLISH is answered');
   });
 
-  it('keeps its connections when all normal clients are dropped', async () => {
+  it('stays reachable when all normal clients are killed', async () => {
     const server = await startServer();
     const { seen, peers } = watched(testContext([server.host]), { own: 20, confirmed: 20 });
     await until(() => peers.confirmed !== undefined, 'a round of WAIT');
@@ -200,7 +200,7 @@ describe('the own server', () => {
 });
 
 describe('another server', () => {
-  it('is not connected to before it is asked', async () => {
+  it('gets no connection until it is polled', async () => {
     const [own, other] = [await startServer(), await startServer()];
     const { seen } = watched(testContext([own.host, other.host]), { own: 50 });
     await until(() => seen().contact === 'answered', 'an answer');
@@ -208,7 +208,7 @@ describe('another server', () => {
     expect(seen(other.host)).toMatchObject({ contact: 'unknown', askedAt: -Infinity, pendingSince: undefined });
   });
 
-  it('that is not there is refused, and asked again and again', async () => {
+  it('is marked refused if it is down, and is polled repeatedly', async () => {
     const own = await startServer();
     const { seen } = watched(testContext([own.host, NOBODY]), { servers: 100 });
     await until(() => seen(NOBODY).contact === 'refused', 'refused');
@@ -216,7 +216,7 @@ describe('another server', () => {
     await until(() => seen(NOBODY).askedAt > askedAt, 'asked again');
   });
 
-  it('that hangs owes an answer from the connecting on', async () => {
+  it('is pending from the connection attempt if it hangs', async () => {
     const own = await startServer();
     const hung = await startServer();
     hung.process.kill('SIGSTOP');
@@ -230,7 +230,7 @@ describe('another server', () => {
     await until(() => seen(hung.host).pendingSince === undefined, 'owes nothing');
   });
 
-  it('shows its position', async () => {
+  it('publishes its position', async () => {
     const own = await startServer();
     const candidate = await startServer({}, '--cluster-announce-hostname', 'position.4.4711.23');
     const { seen } = watched(testContext([own.host, candidate.host]), { positions: 50 });

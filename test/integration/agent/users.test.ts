@@ -12,13 +12,13 @@ const LOGIN = { user: 'shop', password: 'shop’s "own"' };
 
 describe.each(['redis', 'valkey'] as const)('with %s', (engine) => {
   it.skipIf(!hasEngine(engine))(
-    'transactions outlive a crash although nobody can log in as the default user',
+    'transactions survive a crash even if login as the default user is disabled',
     async () => {
       const host = freshAddress();
       const dir = temporary();
       const config = join(dir, 'server.conf');
       const rights: RightsProps = { users: [{ name: 'shop' }], defaultUser: 'closed', engine };
-      // As the agent renders it.
+      // The agent adds the password in the same way.
       const users = serverUsers(rights).replace('user shop ', `user shop on #${hashOf(LOGIN.password)} `);
       writeFileSync(config, `bind ${host}\nport ${PORT}\ndir ${dir}\nappendonly yes\nappendfsync always\n${users}`);
 
@@ -27,7 +27,7 @@ describe.each(['redis', 'valkey'] as const)('with %s', (engine) => {
         let connection = Connection.open({ host, port: PORT, ...LOGIN });
         await until(async () => {
           if (connection.state === 'closed') connection = Connection.open({ host, port: PORT, ...LOGIN });
-          // It lets its users in while it still reads its file.
+          // A server accepts the login while it is still loading, so also wait for PING.
           return (await connection.ready).kind === 'reply' && (await connection.send(['PING'], 2000)).kind === 'reply';
         }, `${engine} has read its file, and lets its user in`);
         const outcomes = await Promise.all(commands.map((command) => connection.send(command, 2000)));

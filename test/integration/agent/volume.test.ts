@@ -21,12 +21,12 @@ import { encode } from '../../../src/redis/connection.js';
 import { hasEngine, type ServerOptions, startServer, temporary } from '../../support/agent/engine.js';
 import { until } from '../../support/agent/wait.js';
 
-/** As the launcher tells it. */
+/** Returns the output of `--version`. */
 const versionOf = (engine: 'redis' | 'valkey') => execFileSync(`${engine}-server`, ['--version'], { encoding: 'utf8' });
 const VERSION = versionOf('redis');
 const AOF = ['--appendonly', 'yes', '--appendfsync', 'always', '--auto-aof-rewrite-percentage', '0'];
 
-/** A volume with what a real server wrote, which has been killed. */
+/** Creates a volume with a real server's AOF: a base file, a mark and one later write. */
 async function written({ engine = 'redis', values = 1000 } = {}) {
   const dataDir = temporary();
   const dir = join(dataDir, 'redis');
@@ -38,10 +38,10 @@ async function written({ engine = 'redis', values = 1000 } = {}) {
     async () => String(await server.redis('INFO', 'persistence')).includes('aof_rewrite_in_progress:0'),
     'rewritten',
   );
-  // A rewrite that has yet to begin leaves three files too.
+  // There are also three files before the rewrite has started, so check the name of the base file.
   const rewritten = (names: readonly string[]) => names.length === 3 && names.some((name) => name.includes('.2.base.'));
   await until(() => rewritten(readdirSync(join(dir, 'appendonlydir'))), 'the files before are gone');
-  // Replicated as the transaction that the agent sends.
+  // Sets and deletes the mark atomically, as the agent does.
   await server.redis('EVAL', "redis.call('SET', KEYS[1], ARGV[1]) redis.call('DEL', KEYS[1])", '1', MARK_KEY, '3/4711');
   await server.redis('SET', 'after', 'mark');
   await server.kill();
@@ -60,10 +60,10 @@ function overwrite(path: string, at: number, bytes: Buffer): void {
   writeSync(file, bytes, 0, bytes.length, at);
 }
 
-/** Whether a real server reads what is there, and with which status it ends if not. */
+/** Starts a real server on a folder. Returns its exit code, or `loads` if it loads the data. */
 async function statusOfStart(dir: string, options: ServerOptions = {}): Promise<number | null | 'loads'> {
   const server = await startServer({ ...options, dir, atOnce: true }, ...AOF);
-  // Not async_loading, which is 0 while it loads.
+  // Anchor the pattern, because `async_loading` is 0 during a load.
   const loads = async () => /^loading:0/m.test(String(await server.redis('INFO', 'persistence').catch(() => '')));
   let status: number | null | 'loads' | undefined;
   void server.ended().then((code) => {
@@ -78,7 +78,7 @@ async function statusOfStart(dir: string, options: ServerOptions = {}): Promise<
 }
 
 describe('a volume', () => {
-  it('that is new holds nothing, and its folder is made', async () => {
+  it('has no data when it is new', async () => {
     const volume = new Volume(temporary(), true);
     await volume.makeRoom();
     expect((await volume.look(VERSION, undefined)).data).toEqual({
@@ -88,7 +88,7 @@ describe('a volume', () => {
     });
   });
 
-  it('with the file of a real server tells its position', async () => {
+  it("reports the position in a real server's AOF", async () => {
     const { volume } = await written();
     const { data } = await volume.look(VERSION, undefined);
     expect(data).toMatchObject({ there: true, position: { epoch: 3, offset: 4711 } });
@@ -97,7 +97,7 @@ describe('a volume', () => {
     expect(data.position.bytes).toBe(after.length);
   });
 
-  it('that was never filled holds no whole copy', async () => {
+  it('has no usable data if its first sync is incomplete', async () => {
     const { volume, dataDir } = await written();
     writeFileSync(join(dataDir, 'redis.incomplete'), '');
     writeFileSync(join(dataDir, 'redis.first-start'), '');
@@ -112,7 +112,7 @@ describe('a volume', () => {
     expect(data).toMatchObject({ there: false, fault: expect.stringContaining('could not be loaded') });
   });
 
-  it('tells whether its file is the one of before a full copy, or was written since', async () => {
+  it('distinguishes an AOF from before a full sync from one that was rewritten afterwards', async () => {
     const { volume, dataDir, base } = await written();
     const facts = new VolumeFacts(dataDir);
     const data = async () => (await volume.look(VERSION, undefined)).data;
@@ -120,7 +120,7 @@ describe('a volume', () => {
     expect(readFileSync(join(dataDir, 'redis.outdated'), 'utf8')).toBe(basename(base));
     expect(await data()).toMatchObject({ there: true, outdated: true, position: { epoch: 3, offset: 4711 } });
 
-    // A first copy: what was there before it was no data, and what was written after it is.
+    // During a first full sync, only an AOF that was written after the sync counts as data.
     await facts.write('incomplete', true);
     expect(await data()).toMatchObject({ there: false });
     const server = await startServer({ dir: join(dataDir, 'redis') }, ...AOF);
@@ -130,7 +130,7 @@ describe('a volume', () => {
     expect(await data()).toMatchObject({ there: true });
     expect((await data()).outdated).toBeUndefined();
 
-    // A second one is noted for the file that is there then.
+    // A second full sync marks the current AOF as outdated.
     await facts.write('outdated', true);
     expect(await data()).toMatchObject({ there: false, outdated: true });
     await volume.setAside();
@@ -139,14 +139,14 @@ describe('a volume', () => {
     expect(existsSync(join(dataDir, 'redis.outdated'))).toBe(false);
   });
 
-  it('of a topology without persistence holds nothing, and its snapshot is removed', async () => {
+  it('has no data if persistence is off, and its snapshot is deleted', async () => {
     const { dataDir, dir } = await written();
     writeFileSync(join(dir, 'dump.rdb'), 'REDIS0010');
     expect((await new Volume(dataDir, false).look(VERSION, undefined)).data.there).toBe(false);
     expect(existsSync(join(dir, 'dump.rdb'))).toBe(false);
   });
 
-  it('that cannot be written says why', async () => {
+  it('reports the cause if it is not writable', async () => {
     const blocker = join(temporary(), 'file');
     writeFileSync(blocker, '');
     await expect(new Volume(blocker, true).makeRoom()).rejects.toThrow(
@@ -154,7 +154,7 @@ describe('a volume', () => {
     );
   });
 
-  it('loses the leftovers of a rewrite and of a full copy, and nothing else', async () => {
+  it('is cleaned of the temporary files of a rewrite or a full sync, and of nothing else', async () => {
     const { volume, dir, folder } = await written();
     const leftovers = [
       'temp-1234.rdb',
@@ -176,8 +176,8 @@ describe('a volume', () => {
   });
 });
 
-describe('leftovers', () => {
-  it('are what a real server leaves behind that is killed while it rewrites its file', async () => {
+describe('temporary files', () => {
+  it('are removed after a real server was killed during an AOF rewrite', async () => {
     const dataDir = temporary();
     const dir = join(dataDir, 'redis');
     mkdirSync(dir);
@@ -186,7 +186,7 @@ describe('leftovers', () => {
     await server.redis('BGREWRITEAOF');
     const left = () => readdirSync(dir).filter((name) => name.startsWith('temp-'));
     await until(() => left().length > 0, 'it rewrites');
-    // The child is of its process group, and ends with the container.
+    // The forked child survives its parent here. In a container, both would be killed.
     const children = readFileSync(`/proc/${server.process.pid}/task/${server.process.pid}/children`, 'utf8')
       .trim()
       .split(' ');
@@ -201,12 +201,12 @@ describe('leftovers', () => {
 describe('a damaged file', () => {
   it.each([
     [
-      'whose base is cut in half',
+      'whose base is truncated by half',
       ({ base }: Written) => truncateSync(base, Math.floor(statSync(base).size / 2)),
       /base\.rdb is cut short/,
       1,
     ],
-    // A server takes it for what it is, and goes on with what was appended: nearly all data would be gone without a word.
+    // A server accepts an empty base and loads only the incremental file, silently losing almost all data.
     ['whose base is empty', ({ base }: Written) => truncateSync(base, 0), /base\.rdb is empty/, 'loads'],
     [
       'whose manifest is empty',
@@ -215,7 +215,7 @@ describe('a damaged file', () => {
       1,
     ],
     ['whose base is missing', ({ base }: Written) => rmSync(base), /base\.rdb is missing/, 1],
-  ])('%s is found before a server is started on it', async (_, damage, fault, server) => {
+  ])('%s is detected before the server starts', async (_, damage, fault, server) => {
     const files = await written();
     damage(files);
     expect((await files.volume.look(VERSION, undefined)).data).toMatchObject({
@@ -227,11 +227,14 @@ describe('a damaged file', () => {
 
   it.each([
     [
-      'in the middle of its base',
+      'with corruption in the base file',
       ({ base }: Written) => overwrite(base, Math.floor(statSync(base).size / 2), Buffer.alloc(2000, 0xee)),
     ],
-    ['in the middle of what was appended', ({ increment }: Written) => overwrite(increment, 5, Buffer.from('broken'))],
-  ])('%s is known once a server could not read it, until something changes', async (_, damage) => {
+    [
+      'with corruption in the incremental file',
+      ({ increment }: Written) => overwrite(increment, 5, Buffer.from('broken')),
+    ],
+  ])('%s is reported after a failed load, until the files change', async (_, damage) => {
     const { volume, dir, ...files } = await written();
     damage(files);
     expect((await volume.look(VERSION, undefined)).data.fault).toBeUndefined();
@@ -245,14 +248,14 @@ describe('a damaged file', () => {
     expect((await volume.look(VERSION, { status: 1, fingerprint })).data.fault).toBeUndefined();
   });
 
-  it('whose tail is cut is none: the server cuts it to the last whole command, and goes on', async () => {
+  it('is not reported if only its last command is truncated, because the server loads it', async () => {
     const { volume, dir, increment } = await written();
     truncateSync(increment, statSync(increment).size - 3);
     expect((await volume.look(VERSION, undefined)).data.fault).toBeUndefined();
     expect(await statusOfStart(dir)).toBe('loads');
   });
 
-  it('is put aside, in the place of one that was put aside before', async () => {
+  it('is moved aside, replacing an earlier damaged copy', async () => {
     const { volume, dir } = await written();
     mkdirSync(join(dir, 'appendonlydir.damaged'));
     writeFileSync(join(dir, 'appendonlydir.damaged', 'older'), '');
@@ -267,24 +270,21 @@ describe('a damaged file', () => {
 type Written = ReturnType<typeof filesIn>;
 
 describe.skipIf(!hasEngine('valkey'))('a file of another engine', () => {
-  // Which of them reads which depends on their versions: with Redis 7.0 and Valkey 8 the one refuses and the other reads.
+  // The result depends on the versions. With Redis 7.0 and Valkey 8, only one direction works.
   it.each([
     ['valkey', 'redis'],
     ['redis', 'valkey'],
-  ] as const)(
-    'that %s wrote is read by %s, or named with both versions where a real server does not read it',
-    async (writer, reader) => {
-      const { volume, dir } = await written({ engine: writer });
-      const { data } = await volume.look(versionOf(reader), undefined);
-      const status = await statusOfStart(dir, { engine: reader });
-      if (status === 'loads') {
-        expect(data.there).toBe(true);
-        expect(data.fault).toBeUndefined();
-        return;
-      }
-      expect(status).toBe(1);
-      expect(data).toMatchObject({ there: true, foreign: true });
-      expect(data.fault).toMatch(/base\.rdb was written by \S+ \S+ \(format \d+\), which \S+ \S+ cannot read/);
-    },
-  );
+  ] as const)('written by %s is loaded by %s, or else reported with both versions', async (writer, reader) => {
+    const { volume, dir } = await written({ engine: writer });
+    const { data } = await volume.look(versionOf(reader), undefined);
+    const status = await statusOfStart(dir, { engine: reader });
+    if (status === 'loads') {
+      expect(data.there).toBe(true);
+      expect(data.fault).toBeUndefined();
+      return;
+    }
+    expect(status).toBe(1);
+    expect(data).toMatchObject({ there: true, foreign: true });
+    expect(data.fault).toMatch(/base\.rdb was written by \S+ \S+ \(format \d+\), which \S+ \S+ cannot read/);
+  });
 });

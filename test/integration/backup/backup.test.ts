@@ -61,7 +61,7 @@ describe.skipIf(!hasRclone)('backups in an S3 bucket (rclone)', () => {
     expect([keys, await target.ask('DBSIZE')]).toEqual(Array(2).fill(await source.ask('DBSIZE')));
   });
 
-  test("row 30: namesakes neither prune nor restore each other's backups", async () => {
+  test("row 30: topologies with the same name neither prune nor restore each other's backups", async () => {
     const [{ store, source, days }, staging] = await Promise.all([setUp(), server()]);
     await staging.ask('SET', 'staging', '1');
     await job(source, store, day(1));

@@ -21,7 +21,7 @@ import { realStore } from './store.js';
 const [FIRST, SECOND] = [1, 2].map((day) => new Date(`2026-12-0${day}T03:00:00Z`)) as [Date, Date];
 const NEWEST = SECOND.toISOString();
 
-/** Another server of the same files, with what is wrong with it. @returns the folder of the backups there */
+/** Serves the same folder through a second S3 server, with a file size limit or extra flags. */
 async function served(real: RealStore, { limit = 'unlimited', more = '' }): Promise<Store> {
   const port = await freePort();
   const serve = `ulimit -f ${limit}; exec "$1" serve s3 --auth-key key,secret --addr 127.0.0.1:${port} ${more} "$2"`;
@@ -31,7 +31,7 @@ async function served(real: RealStore, { limit = 'unlimited', more = '' }): Prom
   return store;
 }
 
-/** Of which a dump takes two seconds. */
+/** Starts a server whose dump takes two seconds. */
 async function slowServer() {
   const one = await server(undefined, { config: ['--rdb-key-save-delay', '10000'] });
   await one.ask('EVAL', "for i = 1, 200 do redis.call('SET', i, i) end", '0');
@@ -44,8 +44,8 @@ const dumping = (source: PlainServer) =>
 const completeIn = async (store: Store) =>
   (await readIncarnations(store)).flatMap(({ backups }) => backups.map(({ time }) => time));
 
-describe.skipIf(!hasRclone)('there is no false backup, and the next run makes up for it, where (rclone)', () => {
-  test('the store goes away in the middle', async () => {
+describe.skipIf(!hasRclone)('a failed run lists no backup, and the next run succeeds (rclone)', () => {
+  test('the remote becomes unreachable during the upload', async () => {
     const [{ real, store }, source] = await Promise.all([realStore(), slowServer()]);
     const taking = backUp(source, store, { now: FIRST });
     const refused = expect(taking).rejects.toThrow('The remote is unreachable');
@@ -57,7 +57,7 @@ describe.skipIf(!hasRclone)('there is no false backup, and the next run makes up
     expect(await completeIn(store)).toEqual([NEWEST]);
   });
 
-  test('the replica dies in the middle', async () => {
+  test('the replica dies during the dump', async () => {
     const [{ store }, source] = await Promise.all([realStore(), slowServer()]);
     const taking = backUp(source, store, { now: FIRST });
     const refused = expect(taking).rejects.toThrow('closed the replication link');
@@ -70,7 +70,7 @@ describe.skipIf(!hasRclone)('there is no false backup, and the next run makes up
     expect(await completeIn(store)).toEqual([NEWEST]);
   });
 
-  test('the replica falls silent in the middle, as when its node dies', {
+  test('the replica hangs during the dump, as when its node fails', {
     tags: 'long',
     timeout: 120_000,
   }, async () => {
@@ -90,7 +90,7 @@ describe.skipIf(!hasRclone)('there is no false backup, and the next run makes up
     expect(await completeIn(store)).toEqual([NEWEST]);
   });
 
-  test('the store is full', async () => {
+  test('the remote is full', async () => {
     const [{ real, store }, source] = await Promise.all([realStore(), server()]);
     await source.ask('SET', 'key', randomBytes(200_000).toString('base64'));
     const full = await served(real, { limit: '100' });
@@ -100,7 +100,7 @@ describe.skipIf(!hasRclone)('there is no false backup, and the next run makes up
     expect(await completeIn(store)).toEqual([NEWEST]);
   });
 
-  test('the credentials are wrong: no server forks for it', async () => {
+  test('the credentials are wrong, and no server forks', async () => {
     const [{ real }, source] = await Promise.all([realStore(), server()]);
     const locked = new RcloneStore(real.socket, 's3,secret_access_key=wrong:bucket/cache');
     await expect(backUp(source, locked)).rejects.toThrow('Access was denied');
@@ -123,17 +123,20 @@ test.skipIf(!hasRclone)('a backup succeeds with a warning if old ones cannot be 
   expect(await completeIn(store)).toHaveLength(2);
 });
 
-test.skipIf(!hasRclone)('a backup outlasts more writes than a server holds for a replica (rclone)', async () => {
-  const [{ store }, source] = await Promise.all([realStore(), slowServer()]);
-  await source.ask('CONFIG', 'SET', 'client-output-buffer-limit', 'replica 1mb 0 0');
-  const writing = dumping(source).then(() =>
-    source.ask('EVAL', "for i = 1, 200 do redis.call('SET', i, string.rep('x', 100000)) end", '0'),
-  );
-  const [manifest] = await Promise.all([backUp(source, store), writing]);
-  expect(manifest.keys).toBe(200);
-});
+test.skipIf(!hasRclone)(
+  'a backup succeeds although the writes exceed the replica output buffer limit (rclone)',
+  async () => {
+    const [{ store }, source] = await Promise.all([realStore(), slowServer()]);
+    await source.ask('CONFIG', 'SET', 'client-output-buffer-limit', 'replica 1mb 0 0');
+    const writing = dumping(source).then(() =>
+      source.ask('EVAL', "for i = 1, 200 do redis.call('SET', i, string.rep('x', 100000)) end", '0'),
+    );
+    const [manifest] = await Promise.all([backUp(source, store), writing]);
+    expect(manifest.keys).toBe(200);
+  },
+);
 
-// As the services themselves say it.
+// The messages are quoted from rclone and the storage services.
 test.each([
   ['didn\'t find section in config file ("s4")', 'no remote of this name'],
   ['write /backups/redis/cache/x.rdb: no space left on device', 'The storage is full'],
@@ -143,7 +146,7 @@ test.each([
   ['ssh: handshake failed: ssh: unable to authenticate', 'Access was denied'],
   ['StatusCode: 404, api error NoSuchBucket: The specified bucket does not exist', 'The bucket does not exist'],
   ['dial tcp: lookup minio.storage on 10.96.0.10:53: no such host', 'The remote is unreachable'],
-])('%s: the remedy is named', (said, remedy) => {
+])('explains the rclone error: %s', (said, remedy) => {
   expect(withRemedy(said)).toContain(remedy);
   expect(withRemedy(said)).toContain(said);
 });

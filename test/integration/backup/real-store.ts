@@ -8,7 +8,7 @@ import { own } from '../../support/own-processes.js';
 
 export const RCLONE = process.env.RCLONE ?? 'rclone';
 
-/** It must serve S3, which it does since 1.65. */
+/** Whether an rclone that supports `serve s3` (1.65 or later) is installed. */
 export const hasRclone =
   spawnSync(RCLONE, ['help', 'flags'], { encoding: 'utf8' }).status === 0 &&
   spawnSync(RCLONE, ['serve', 's3', '--help']).status === 0;
@@ -21,7 +21,7 @@ export function startSidecar(socket: string, configDir: string): ChildProcess {
   return own(spawn('/bin/sh', [SIDECAR_SCRIPT, socket, configDir], { stdio: 'ignore', env }));
 }
 
-/** A store that speaks S3, and the rclone that a pod would have beside its program. */
+/** An S3 server on a temporary folder, and the rclone sidecar that accesses it. */
 export class RealStore {
   static async start(): Promise<RealStore> {
     const folder = mkdtempSync(join(tmpdir(), 'store-'));
@@ -39,7 +39,7 @@ export class RealStore {
       beside.kill('SIGKILL');
       rmSync(folder, { recursive: true, force: true });
     });
-    // Any answer: without credentials it is a refusal.
+    // Any reply shows that the server is up, even the rejection of this unauthenticated request.
     const answers = () => fetch(`http://127.0.0.1:${s3}`).then(Boolean, () => false);
     while (!(await answers())) await sleep(20);
     return store;
@@ -50,7 +50,7 @@ export class RealStore {
   private constructor(
     /** The socket of the rclone sidecar. */
     readonly socket: string,
-    /** Where its files are. */
+    /** The bucket's local folder. */
     readonly folder: string,
     private readonly serve: () => ChildProcess,
     private readonly remove: () => void,
@@ -58,7 +58,7 @@ export class RealStore {
     this.server = serve();
   }
 
-  /** Nobody answers until `comeBack()`. */
+  /** Kills the S3 server. */
   goAway(): void {
     this.server.kill('SIGKILL');
   }

@@ -2,9 +2,9 @@ import { onTestFinished, vi } from 'vitest';
 import { RcloneStore } from '../../../src/programs/backup/rclone-store.js';
 import { RealStore } from './real-store.js';
 
-/** A new one, until the test ends, and the folder of a topology's backups in it. */
+/** Starts an S3 bucket and an rclone sidecar, and stops both when the test finishes. */
 export async function realStore(): Promise<{ real: RealStore; store: RcloneStore }> {
-  // It repeats what fails for minutes otherwise.
+  // By default, rclone retries a failed request for minutes.
   vi.stubEnv('RCLONE_LOW_LEVEL_RETRIES', '1');
   const real = await RealStore.start();
   vi.unstubAllEnvs();

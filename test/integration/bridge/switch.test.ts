@@ -38,7 +38,10 @@ it('a planned switch and the switch back lose no write and need no full sync', {
   await switchAndBack(east, west);
 });
 
-it('so do those of durable Valkey sites whose master is not server 0', { tags: 'long', timeout: 240_000 }, async () => {
+it('a switch and the switch back also work for durable Valkey sites whose master is not server 0', {
+  tags: 'long',
+  timeout: 240_000,
+}, async () => {
   const [east, west] = await startSites({ profile: Profile.DURABLE, engine: Engine.valkey() });
   await east.rehearsal.replacePod('cache-0');
   expect(await east.rehearsal.healthy()).not.toBe('cache-0');

@@ -18,7 +18,7 @@ const MESH: Scenario = {
   steps: [],
 };
 
-/** Of a reply that is a flat list of names and values. */
+/** Returns a field's value from a flat list of names and values. */
 function valueIn(reply: unknown, name: string): string {
   if (!Array.isArray(reply)) return '';
   const index = reply.indexOf(name);
@@ -26,7 +26,7 @@ function valueIn(reply: unknown, name: string): string {
 }
 
 describe('a Sentinel that reconfigures the replicas', () => {
-  it('names the old master in SENTINEL MASTER, already in the new epoch, and the new one by GET-MASTER-ADDR-BY-NAME', async () => {
+  it('returns the old master with the new epoch in SENTINEL MASTER, but the new master in GET-MASTER-ADDR-BY-NAME', async () => {
     const found: { master: string; epoch: string; address: string }[] = [];
     await playReal(MESH, async (engines) => {
       engines.kill(0);
@@ -49,7 +49,7 @@ describe('a Sentinel that reconfigures the replicas', () => {
     expect(found.every(({ epoch }) => Number(epoch) > 1)).toBe(true);
   });
 
-  it('and so does its model', () => {
+  it('behaves the same in the simulator', () => {
     const scenario: Scenario = {
       servers: 3,
       sentinels: 3,
@@ -72,8 +72,8 @@ describe('a Sentinel that reconfigures the replicas', () => {
   });
 });
 
-describe('a replica that ends between a full copy and the end of the rewrite of its file', () => {
-  it('has the file of before the copy', async () => {
+describe('a replica that is killed after a full sync, before its AOF rewrite has finished', () => {
+  it('restarts with the data from before the sync', async () => {
     const scenario: Scenario = { servers: 1, sentinels: 0, lasts: 0, steps: [] };
     const engines = await Engines.start(scenario);
     try {
@@ -85,7 +85,7 @@ describe('a replica that ends between a full copy and the end of the rewrite of 
       await sleep(1500);
       engines.kill(1);
       await engines.until(async () => (await engines.ask('server 1', ['PING'], 500)) !== 'PONG');
-      // Each key of the rewrite takes 20 ms.
+      // The delay makes the AOF rewrite take four seconds.
       engines.startServerIn(1, dir, 0, ['--rdb-key-save-delay', '20000']);
       await engines.until(async () => {
         const info = await engines.info(1);
@@ -103,7 +103,7 @@ describe('a replica that ends between a full copy and the end of the rewrite of 
     }
   });
 
-  it('and so has its model', () => {
+  it('behaves the same in the simulator', () => {
     const scenario: Scenario = {
       servers: 2,
       sentinels: 0,

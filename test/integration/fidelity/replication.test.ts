@@ -7,7 +7,7 @@ import type { Scenario, Seen, Stage } from './support/stage.js';
 
 const alone = { sentinels: 0 };
 
-/** One write every 100 ms. */
+/** Returns steps that write every 100 ms. */
 function writes(from: number, to: number, server = 0): Scenario['steps'] {
   const steps: { at: number; act: (stage: Stage) => void }[] = [];
   for (let at = from; at < to; at += 100) steps.push({ at, act: (stage) => stage.write(server) });
@@ -23,7 +23,7 @@ const firstOf =
   (seen: readonly Seen[]) =>
     seen.find((event) => event.what === what && event.at >= after)?.at;
 
-/** `sync_full` and `sync_partial_ok` of a server. */
+/** Returns the numbers of full syncs and partial resyncs that a server has served. */
 async function syncs(scenario: Scenario, server: number): Promise<{ real: number[]; model: number[] }> {
   const real: number[] = [];
   await playReal(scenario, async (engines) => {
@@ -34,8 +34,8 @@ async function syncs(scenario: Scenario, server: number): Promise<{ real: number
   return { real, model: [feed?.copies ?? -1, feed?.continued ?? -1] };
 }
 
-describe('a replicated server and its model', () => {
-  it('stop confirming at once and refuse writes after max-lag when the only replica hangs, and go on when it does', async () => {
+describe('real and simulated servers', () => {
+  it('stop confirming when the only replica hangs, reject writes after max-lag, and recover when it resumes', async () => {
     const scenario: Scenario = {
       ...alone,
       servers: 2,
@@ -52,7 +52,7 @@ describe('a replicated server and its model', () => {
     expectWithin('the first write that is confirmed again', firstOf('OK 1', 5000), real, models);
   });
 
-  it('hold writes back for as long as they are paused, and carry them out then', async () => {
+  it('block writes during a pause and execute them afterwards', async () => {
     const scenario: Scenario = {
       ...alone,
       servers: 2,
@@ -64,7 +64,7 @@ describe('a replicated server and its model', () => {
     expectWithin('the first answer', firstOf('OK 1'), real, models);
   });
 
-  it('let the other replicas go on where they were when one of them is promoted', async () => {
+  it('give the other replicas a partial resync after a promotion', async () => {
     const scenario: Scenario = {
       ...alone,
       servers: 3,
@@ -79,7 +79,7 @@ describe('a replicated server and its model', () => {
     expect(model).toEqual(real);
   });
 
-  it('let an old master go on that has written nothing since', async () => {
+  it('give a partial resync to a former master that has not diverged', async () => {
     const scenario: Scenario = {
       ...alone,
       servers: 2,
@@ -94,7 +94,7 @@ describe('a replicated server and its model', () => {
     expect(model).toEqual(real);
   });
 
-  it('copy everything to an old master that has written more than its successor', async () => {
+  it('give a full sync to a former master that has diverged', async () => {
     const scenario: Scenario = {
       ...alone,
       servers: 3,

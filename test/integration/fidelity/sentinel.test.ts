@@ -6,8 +6,8 @@ import { byAll, course, first, leader, type Scenario, TIMES } from './support/st
 
 const mesh = { servers: 3, sentinels: 3 };
 
-describe('a Sentinel and its model', () => {
-  it('go through the same failover, in the same times, when the master is killed', async () => {
+describe('real and simulated Sentinels', () => {
+  it('run the same failover with the same timing when the master is killed', async () => {
     const scenario: Scenario = { ...mesh, lasts: 5000, steps: [{ at: 500, act: (stage) => stage.kill(0) }] };
     const real = await playReal(scenario);
     const models = playModels(scenario);
@@ -20,12 +20,12 @@ describe('a Sentinel and its model', () => {
     expectWithin('the last +switch-master', (events) => byAll(events, '+switch-master'), real, models);
   });
 
-  it('notice a master that hangs later than one that is dead, and both see it again when it goes on', async () => {
+  it('mark a hung master as down, and as up when it resumes, with the same timing', async () => {
     const scenario: Scenario = {
       ...mesh,
       lasts: 4000,
       steps: [
-        // Nobody can be elected, so the master stays.
+        // Having voted, the Sentinels start no failover.
         { at: 0, act: (stage) => stage.askVotes(2) },
         { at: 500, act: (stage) => stage.stop(0) },
         { at: 3000, act: (stage) => stage.goOn(0) },
@@ -38,7 +38,7 @@ describe('a Sentinel and its model', () => {
     expectWithin('the last -sdown', (events) => byAll(events, '-sdown'), real, models);
   });
 
-  it('leave a failover alone for twice failover-timeout after a vote for someone who is no Sentinel', async () => {
+  it('start no failover for twice failover-timeout after voting for an unknown ID', async () => {
     const scenario: Scenario = {
       ...mesh,
       lasts: 2 * TIMES.failoverTimeout + 5000,
@@ -55,7 +55,7 @@ describe('a Sentinel and its model', () => {
     expectWithin('the first +switch-master', (events) => first(events, '+switch-master'), real, models);
   });
 
-  it('take a newer configuration over at once from a hello message', async () => {
+  it('adopt a newer configuration from a hello message immediately', async () => {
     const scenario: Scenario = {
       ...mesh,
       lasts: 3000,
@@ -72,7 +72,7 @@ describe('a Sentinel and its model', () => {
     expect(models.every((events) => first(events, '+try-failover') === undefined)).toBe(true);
   });
 
-  it('consider a master down whose writes are paused for longer than down-after, as their own PUBLISH waits there', async () => {
+  it('mark a master as down if a write pause blocks their PUBLISH for longer than down-after', async () => {
     const scenario: Scenario = {
       ...mesh,
       lasts: 7000,
@@ -87,7 +87,7 @@ describe('a Sentinel and its model', () => {
     expectWithin('the last -sdown', (events) => byAll(events, '-sdown'), real, models);
   });
 
-  it('go into TILT after a stop of more than two seconds, and out of it after tilt-period', async () => {
+  it('enter TILT after a stall of more than two seconds, and leave it after tilt-period', async () => {
     const scenario: Scenario = {
       ...mesh,
       lasts: 3500 + TIMES.tiltPeriod,

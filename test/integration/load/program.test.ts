@@ -15,7 +15,10 @@ import { healthyRehearsal } from '../topology/support/rehearsed.js';
 
 const execute = promisify(execFile);
 
-/** The load program as in a pod: writers and readers, and a client that clings to the master. */
+/**
+ * Starts load clients, some of them pinned to the current master. Returns a function that stops them and evaluates
+ * their history.
+ */
 async function loadOf(rehearsal: Rehearsal, master: string) {
   const { sites } = rehearsal;
   const folder = mkdtempSync(join(tmpdir(), 'load-'));
@@ -62,7 +65,7 @@ async function loadOf(rehearsal: Rehearsal, master: string) {
   };
 }
 
-it('the load program sees a failover, and that the old master takes no more writes', async () => {
+it('the load program records a failover without split brain', async () => {
   const { rehearsal, master } = await healthyRehearsal({ profile: Profile.STRICT });
   const finish = await loadOf(rehearsal, master);
   const from = Date.now();
@@ -72,7 +75,7 @@ it('the load program sees a failover, and that the old master takes no more writ
   const found = await finish({ from, to: Date.now() });
   expect(found.lostConfirmed).toEqual([]);
   expect(found.lost.length).toBeLessThan(3);
-  // More than the time between two writes.
+  // The outage must be longer than the normal interval between two writes.
   expect(found.writeOutage.ms).toBeGreaterThan(15);
   expect(found.writeOutage.ms).toBeLessThan(4500);
   expect(found.readOutage.ms).toBeGreaterThan(15);
@@ -81,7 +84,10 @@ it('the load program sees a failover, and that the old master takes no more writ
   expect(found.reigns.map(({ server }) => server)).toEqual([master, heir]);
 });
 
-/** The master hangs until another is there, and goes on for a second. @param demoted whether its agent demotes it meanwhile */
+/**
+ * Stops the master until another server is promoted, and then resumes it. Unless `demoted` is set, its agent is stopped
+ * too.
+ */
 async function hang(rehearsal: Rehearsal, master: string, demoted: boolean) {
   const finish = await loadOf(rehearsal, master);
   const from = Date.now();
@@ -96,24 +102,25 @@ async function hang(rehearsal: Rehearsal, master: string, demoted: boolean) {
   return finish({ from, to: Date.now() });
 }
 
-it('the load program sees two masters where one that hung goes on to accept writes', async () => {
+it('the load program detects split brain when a hung master resumes and accepts writes', async () => {
   const { rehearsal, master } = await healthyRehearsal({ profile: Profile.CACHE });
-  // Its agent demotes it at once: whether a client writes before that is a matter of chance.
+  // A running agent would demote the master immediately, and the result would depend on a race.
   const found = await hang(rehearsal, master, false);
   expect(found.twoMasters.writes).toBeGreaterThan(0);
   expect(found.staleReads).toEqual([]);
 });
 
-it('the load program sees that in strict one that hung takes no more than what had been sent to it meanwhile', async () => {
+it('the load program shows that a hung strict master accepts at most the write that was in flight', async () => {
   const { rehearsal, master } = await healthyRehearsal({ profile: Profile.STRICT });
   const found = await hang(rehearsal, master, true);
-  // Before it looks for its replicas, a server answers what is in its sockets; the one clinging writer waits for an answer.
+  // A resumed server processes its pending requests before it checks its replicas. The pinned writer has at most one
+  // pending.
   expect(found.twoMasters.ms).toBe(0);
   expect(found.twoMasters.writes).toBeLessThanOrEqual(1);
   expect(found.lostConfirmed).toEqual([]);
 });
 
-describe('what every server says is printed by the load program', () => {
+describe('the load program prints the state of every server', () => {
   const folder = mkdtempSync(join(tmpdir(), 'load-'));
   const password = join(folder, 'password');
   writeFileSync(password, 'x');
@@ -131,11 +138,11 @@ describe('what every server says is printed by the load program', () => {
     );
   };
 
-  it('once by `observe`, also where its standard input holds the program itself', async () => {
+  it('once with `observe`, even if the program itself is read from stdin', async () => {
     expect(await answersOf('-', await loadProgram(), 'observe')).toEqual([unreachable]);
   });
 
-  it('for each line of its input by `watch`', async () => {
+  it('once per input line with `watch`', async () => {
     const program = join(folder, 'load.cjs');
     writeFileSync(program, await loadProgram());
     expect(await answersOf(program, '\n\n', 'watch')).toEqual([unreachable, unreachable]);

@@ -9,8 +9,8 @@ import { topologyOf } from '../../e2e/faults/topologies.js';
 import { endsWithTest } from '../../support/ends-with.js';
 import { ALL, fill, kept } from '../topology/support/data.js';
 
-// What the fault suite does on a cluster to be sure that it finds lost writes, without one: each protection switched off,
-// and its fault. Where nothing is lost then, the suite would prove nothing either.
+// Each test disables one safeguard and injects the fault that it protects against, as the fault suite does on a
+// cluster. If no data were lost here, the suite's results would prove nothing.
 
 async function healthyWithout(sabotage: Sabotage) {
   const manifest = await sabotaged(topologyOf('default', 'redis'), sabotage);
@@ -22,7 +22,7 @@ async function healthyWithout(sabotage: Sabotage) {
   return { rehearsal, master };
 }
 
-it('without the guard, all is lost when all pods stop and the master comes back empty', async () => {
+it('without the guard, all data is lost when all pods crash and the master restarts empty', async () => {
   const { rehearsal, master } = await healthyWithout(NO_GUARD);
   await Promise.all(rehearsal.servers.map((server) => rehearsal.crashPod(server)));
   rehearsal.loseVolume(master);
@@ -31,9 +31,9 @@ it('without the guard, all is lost when all pods stop and the master comes back 
   expect(await kept(rehearsal, ...rehearsal.servers)).toBe(0);
 });
 
-it('without the priority rule, all is lost when the master dies while its only replica synchronises', async () => {
+it("without the priority rule, all data is lost when the master dies during its only replica's full sync", async () => {
   const { rehearsal, master } = await healthyWithout(NO_PRIORITY_RULE);
-  // 2000 keys, at each of which the master sleeps 4 ms while it makes the copy: 8 s.
+  // Slow the dump down to eight seconds, so that the master dies during the full sync.
   await rehearsal.view.redis(master, 'EVAL', "for i = 1, 2000 do redis.call('SET', 'f:' .. i, i) end", '0');
   await rehearsal.view.redis(master, 'CONFIG', 'SET', 'rdb-key-save-delay', '4000');
   const [fresh, other] = rehearsal.servers.filter((server) => server !== master) as [string, string];
@@ -52,7 +52,7 @@ it('without the priority rule, all is lost when the master dies while its only r
   expect(await kept(rehearsal, ...rehearsal.servers)).toBe(0);
 });
 
-it('with the plain FAILOVER of Sentinel in its place, a hand-over loses acknowledged writes', async () => {
+it('a switchover with plain SENTINEL FAILOVER loses acknowledged writes', async () => {
   const { rehearsal, master } = await healthyWithout(NO_HAND_OVER);
   const writer = rehearsal.writer();
   await sleep(1000);
@@ -61,7 +61,7 @@ it('with the plain FAILOVER of Sentinel in its place, a hand-over loses acknowle
   expect((await writer.report()).lost).toBeGreaterThan(0);
 });
 
-it('with all of them, the same hand-over loses none', async () => {
+it('with all safeguards, the same switchover loses no write', async () => {
   const rehearsal = await Rehearsal.create(topologyOf('default', 'redis').objects as KubeObject[]);
   endsWithTest(rehearsal);
   rehearsal.start();

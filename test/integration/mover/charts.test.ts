@@ -81,10 +81,10 @@ test("lists the addresses of clients, but not the servers' own address", async (
   expect(await clientAddresses(plainSide('source', source))).toEqual(['127.0.0.9']);
 });
 
-test('one name that leads to several Sentinels finds the master although one of them is silent', async () => {
+test('finds the master through a Service for several Sentinels, even if one of them hangs', async () => {
   const chart = await startChart('redis-ha');
   let turn = 0;
-  // As a Service does it.
+  // Acts as a Service whose first connection goes to a hung Sentinel.
   const service = createServer((client) => {
     client.on('error', () => {});
     if (turn++ === 0) return;
@@ -102,7 +102,7 @@ test('one name that leads to several Sentinels finds the master although one of 
   expect(turn).toBeGreaterThan(1);
 });
 
-/** How many others that Sentinel has met. */
+/** Returns how many other Sentinels a Sentinel has discovered. */
 async function peersOf(sentinel: Endpoint): Promise<number> {
   const outcome = await ask(sentinel, ['SENTINEL', 'SENTINELS', 'mymaster']);
   return outcome.kind === 'reply' && isList(outcome.reply) ? outcome.reply.length : 0;

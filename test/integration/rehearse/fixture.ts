@@ -2,19 +2,25 @@ import type { KubeObject } from '../../../src/cli/shared/kubernetes.js';
 import { selector } from '../../../src/contract/labels.js';
 
 export interface Fixture {
-  /** Files of the ConfigMap, by name; `main.sh` is the `redis` container's, `side.sh` the sidecar's. */
+  /** The ConfigMap's files. `main.sh` runs in the container, and the optional `side.sh` in a sidecar. */
   readonly scripts: Record<string, string>;
-  /** @default true - a volume that outlives the pod; else an emptyDir */
+  /**
+   * Whether the data volume is a PVC instead of an emptyDir.
+   * @default true
+   */
   readonly claim?: boolean;
   readonly preStop?: boolean;
   readonly graceSeconds?: number;
-  /** @default - `probe.sh ready` */
+  /**
+   * The readiness probe.
+   * @default - `probe.sh ready`
+   */
   readonly readiness?: object;
   readonly env?: object[];
   readonly objects?: KubeObject[];
 }
 
-/** Notes its own end when it is asked for it, and lives until then. */
+/** A script that logs its start and its termination to the file `story`. */
 export const LIVES = `
 trap 'echo "$POD_NAME ends" >>"$DATA_DIR/story"; exit 0' TERM
 echo "$POD_NAME starts" >>"$DATA_DIR/story"
@@ -22,7 +28,7 @@ echo "$POD_NAME starts" >>"$DATA_DIR/story"
 while :; do sleep 0.05; done
 `;
 
-/** A manifest of the shape this project makes, with scripts of the test's own: two pods, one container and one sidecar. */
+/** Returns a minimal StatefulSet of two pods that run the fixture's scripts instead of Redis. */
 export function manifest(fixture: Fixture): KubeObject[] {
   const { scripts, claim = true, graceSeconds = 5, env = [], objects = [] } = fixture;
   const { readiness = { exec: { command: ['/bin/sh', '/etc/toy/config/probe.sh', 'ready'] } } } = fixture;

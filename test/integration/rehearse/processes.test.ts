@@ -8,14 +8,14 @@ const found = (pid: number, parent: number, program: string): ProcessInfo => ({
   program,
 });
 
-it('a server comes before its child that writes a copy, also where the child got a lower number', () => {
+it('sorts a server before its forked child, even if the child has a lower PID', () => {
   const leader = found(32_714, 1, 'sh');
   const server = found(32_716, 32_714, 'redis-server');
   const copying = found(530, 32_716, 'redis-server');
   expect(parentsFirst([copying, leader, server])).toEqual([leader, server, copying]);
 });
 
-it('what has lost its parent comes before what it began itself', () => {
+it('sorts an orphaned process before its children', () => {
   const orphan = found(700, 1, 'sh');
   const child = found(20, 700, 'sleep');
   expect(parentsFirst([child, orphan])).toEqual([orphan, child]);

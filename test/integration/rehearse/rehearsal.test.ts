@@ -31,7 +31,7 @@ const saying = (text: string, container = 'redis') =>
     timeoutMs: 5000,
   });
 
-test('a container that ends is started again, at once and then after a pause', async () => {
+test('a container that exits is restarted, first immediately and then with a back-off', async () => {
   await start({ scripts: { 'main.sh': 'date +%s%N >>"$DATA_DIR/starts"' } }, { backoffMs: [0, 1500] });
   await appears(file('data', 'starts'));
   await rehearsal.until(() => lines('starts').length >= 4, 'no fourth start', { timeoutMs: 20_000 });
@@ -39,11 +39,11 @@ test('a container that ends is started again, at once and then after a pause', a
   const pauses = starts.slice(1).map((at, index) => at - (starts[index] ?? 0));
   expect(pauses[1]).toBeGreaterThanOrEqual(1500);
   expect(pauses[2]).toBeGreaterThanOrEqual(1500);
-  // Without a pause there is what starting a process takes, on a machine as busy as it was for the others.
+  // Compare the delays with each other, because an absolute upper limit would fail on a busy machine.
   expect(pauses[0]).toBeLessThan(Math.min(pauses[1] ?? 0, pauses[2] ?? 0));
 });
 
-test('what a container leaves running ends with its first process, even in a group of its own', async () => {
+test("a container's processes are killed when its main process exits, even in another process group", async () => {
   await start({ scripts: { 'main.sh': 'timeout 100 sleep 100 & while [ ! -e "$RUN_DIR/go" ]; do sleep 0.05; done' } });
   const container = rehearsal.container('toy-0', 'redis');
   const sleepers = () =>
@@ -52,12 +52,12 @@ test('what a container leaves running ends with its first process, even in a gro
   const [first] = sleepers();
   writeFileSync(file('run', 'go'), '');
   await rehearsal.until(() => container.restarts > 0, 'no restart', { timeoutMs: 5000 });
-  // A process to which SIGKILL has been sent is there until the kernel comes to it.
+  // A process does not disappear immediately after SIGKILL.
   const isGone = () => sleepers().every(({ pid }) => pid !== first?.pid);
   await rehearsal.until(isGone, 'it goes on', { timeoutMs: 5000 });
 });
 
-test('a deleted pod runs its hook, then ends its container, then the sidecar; its successor has the same data', async () => {
+test('a deleted pod runs preStop, stops its container and then its sidecar, and its replacement keeps the data', async () => {
   await start({
     scripts: {
       'main.sh': LIVES,
@@ -74,7 +74,7 @@ test('a deleted pod runs its hook, then ends its container, then the sidecar; it
   expect(lines('story', 'toy-1')).toHaveLength(2);
 });
 
-test('a shell without a trap does not notice SIGTERM, as PID 1 would not, and is killed when the grace is over', async () => {
+test('a shell without a trap ignores SIGTERM, like PID 1, and is killed after the grace period', async () => {
   await start({ scripts: { 'main.sh': ': >"$RUN_DIR/here"; while :; do sleep 0.05; done' }, graceSeconds: 2 });
   await appears(file('run', 'here'));
   const before = performance.now();
@@ -83,7 +83,7 @@ test('a shell without a trap does not notice SIGTERM, as PID 1 would not, and is
   expect(rehearsal.log('toy-0', 'redis')).toContain('SIGTERM dropped');
 });
 
-test('a hook that hangs is ended with the grace period', async () => {
+test('a hook that hangs is killed after the grace period', async () => {
   await start({ scripts: { 'main.sh': LIVES, 'hook.sh': 'sleep 100' }, preStop: true, graceSeconds: 1 });
   await appears(file('run', 'here'));
   const before = performance.now();
@@ -92,7 +92,7 @@ test('a hook that hangs is ended with the grace period', async () => {
   expect(processesInside(join(rehearsal.folder, 'toy-0'))).toEqual([]);
 });
 
-test('a crash leaves no time to end, and nothing starts before it is told to', async () => {
+test('a crashed pod gets no graceful shutdown, and stays down until it is started', async () => {
   await start({ scripts: { 'main.sh': LIVES, 'side.sh': LIVES } });
   await appears(file('run', 'here'));
   writeFileSync(file('run', 'old'), '');
@@ -108,7 +108,7 @@ test.for([
   { claim: true, lose: false, kept: true },
   { claim: true, lose: true, kept: false },
   { claim: false, lose: false, kept: false },
-])('claim $claim, volume lost $lose: data kept $kept', async ({ claim, lose, kept }) => {
+])('PVC $claim, volume lost $lose: data kept $kept', async ({ claim, lose, kept }) => {
   await start({ scripts: { 'main.sh': 'exec sleep 100' }, claim });
   writeFileSync(file('data', 'old'), '');
   await rehearsal.crashPod('toy-0');
@@ -132,7 +132,7 @@ test('a held container does not start before it is released', async () => {
   expect(rehearsal.container('toy-0', 'redis').running).toBe(true);
 });
 
-test('a frozen pod stands still until it is thawed', async () => {
+test('a frozen pod makes no progress until it is thawed', async () => {
   await start({ scripts: { 'main.sh': 'while :; do echo tick; sleep 0.02; done' } });
   await saying('tick');
   rehearsal.freeze('toy-0');
@@ -143,7 +143,7 @@ test('a frozen pod stands still until it is thawed', async () => {
   await rehearsal.until(() => rehearsal.log('toy-0', 'redis').length > frozen, 'still frozen', { timeoutMs: 5000 });
 });
 
-test('a pod is ready when its probe says so', async () => {
+test('a pod is ready when its exec probe succeeds', async () => {
   await start({ scripts: { 'main.sh': 'exec sleep 100', 'probe.sh': '[ "$1" = ready ] && [ -e "$DATA_DIR/ready" ]' } });
   expect(await rehearsal.ready('toy-0')).toBe(false);
   writeFileSync(file('data', 'ready'), '');
@@ -153,7 +153,7 @@ test('a pod is ready when its probe says so', async () => {
 });
 
 test.each([{ port: 8379 }, { port: 'answers' }])(
-  'a pod is ready when it says so by HTTP, on port $port',
+  'a pod is ready when its HTTP probe succeeds on port $port',
   async ({ port }) => {
     await start({
       scripts: { 'main.sh': 'exec sleep 100' },
@@ -181,7 +181,7 @@ test.each([{ port: 8379 }, { port: 'answers' }])(
   },
 );
 
-test('scripts see what the manifest gives them, mapped to this machine, and nothing of the environment around', async () => {
+test("scripts get the manifest's environment with local addresses, and none of the host's variables", async () => {
   process.env.LEAK = 'yes';
   await start({
     scripts: { 'main.sh': 'env; cat "$PASSWORD_FILE"; exec sleep 100' },
@@ -207,18 +207,18 @@ test('scripts see what the manifest gives them, mapped to this machine, and noth
   expect(log).not.toContain('LEAK');
 });
 
-test('the shell and every tool are BusyBox’s when that is asked for', async () => {
+test('uses BusyBox for the shell and tools on request', async () => {
   await start({ scripts: { 'main.sh': 'sed --help 2>&1 | head -n 1; exec sleep 100' } }, { shell: 'busybox' });
   await saying('BusyBox');
 });
 
-test('a Service that the manifest lacks is named', async () => {
+test('reports a Service that is missing from the manifest', async () => {
   const missing = create({ scripts: { 'main.sh': '' }, env: [{ name: 'PEERS', value: 'toy-7.x.svc.cluster.local.' }] });
   await expect(missing).rejects.toThrow("names a Service 'toy-7' that leads to no pod");
 });
 
-test('an engine that is not on this machine is named, with what to do', async () => {
-  // Other tests make their folders meanwhile.
+test('reports an engine that is not installed, with the fix', async () => {
+  // Use a private temporary folder to detect leftovers.
   const own = mkdtempSync(join(tmpdir(), 'alone-'));
   vi.stubEnv('TMPDIR', own);
   onTestFinished(() => {
@@ -238,7 +238,7 @@ test('closing leaves no process and no folder', async () => {
   expect(existsSync(folder)).toBe(false);
 });
 
-test('closing in the midst of a replacement leaves no successor', async () => {
+test('closing during a pod replacement starts no new pod', async () => {
   await start({ scripts: { 'main.sh': LIVES, 'hook.sh': ': >"$DATA_DIR/hook"; sleep 100' }, preStop: true });
   await appears(file('run', 'here'));
   const replaced = rehearsal.replacePod('toy-0');
@@ -259,12 +259,12 @@ test('two rehearsals have different addresses', async () => {
   await other.close();
 });
 
-test('the remains of a rehearsal that was killed itself are swept away by the next', async () => {
+test('the sweep removes the processes and folder of a rehearsal that was killed', async () => {
   const folder = mkdtempSync(join(tmpdir(), FOLDER_PREFIX));
   const gone = Number(execFileSync('sh', ['-c', 'echo $$'], { encoding: 'utf8' }));
   const orphan = spawn('sleep', ['100'], { cwd: folder, detached: true, stdio: 'ignore' });
   expect(processesInside(folder).map(({ pid }) => pid)).toEqual([orphan.pid]);
-  // Only now: from here on the rehearsal of any other test may sweep it too.
+  // Write the owner last. From then on, the sweep of a parallel test can remove the folder too.
   writeFileSync(join(folder, 'owner'), `${gone} ${readlinkSync('/proc/self/ns/pid')}`);
   sweep();
   await expect.poll(() => orphan.signalCode, { timeout: 20_000 }).toBe('SIGKILL');
@@ -276,7 +276,7 @@ function service(name: string) {
   return { apiVersion: 'v1', kind: 'Service', metadata: { name }, spec };
 }
 
-test('modules are loaded from where this machine has them, and left out with a note where it does not', async () => {
+test('loads modules from the local module path, and skips missing ones with a note', async () => {
   const folder = mkdtempSync(join(tmpdir(), 'modules-'));
   onTestFinished(() => rmSync(folder, { recursive: true }));
   writeFileSync(join(folder, 'here.so'), '');

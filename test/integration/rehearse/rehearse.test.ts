@@ -5,7 +5,7 @@ import type { KubeObject } from '../../../src/cli/shared/kubernetes.js';
 import { RECEIVING } from '../../support/feeder-client.js';
 import { healthyRehearsal, objectsOf } from '../topology/support/rehearsed.js';
 
-test('tells the story of a crash and of a hand-over, each verified, and ends with 0', async () => {
+test('reports a crash and a switchover, verifies each, and exits with 0', async () => {
   const lines: string[] = [];
   const events: RehearsalEvent[] = [];
   const options = { print: (line: string) => lines.push(line), event: (event: RehearsalEvent) => events.push(event) };
@@ -23,7 +23,7 @@ test('tells the story of a crash and of a hand-over, each verified, and ends wit
   expect(events.map(({ at }) => at)).toEqual(events.map(({ at }) => at).sort((a, b) => a - b));
 });
 
-test('ends with 1 when the verification does, says what it found, and keeps the logs', async () => {
+test('exits with 1 if the verification fails, prints the failure, and keeps the logs', async () => {
   const lines: string[] = [];
   const objects = objectsOf().map((object) =>
     object.kind === 'Job' ? expecting(object, 'EXPECTED_QUORUM', '3') : object,
@@ -47,7 +47,7 @@ test('a write that is acknowledged and then gone is counted as lost', async () =
   expect(lostWrites.map((ack) => ack.key)).toEqual([key]);
 });
 
-test('a server that is killed is the engine’s own process, and a Sentinel is one too', async () => {
+test('killServer kills the real server or Sentinel process', async () => {
   const { rehearsal, master } = await healthyRehearsal();
   rehearsal.killServer(master);
   expect(await rehearsal.masterOtherThan(master)).not.toBe(master);
@@ -57,7 +57,7 @@ test('a server that is killed is the engine’s own process, and a Sentinel is o
 });
 
 test.each(['system', 'busybox'] as const)(
-  'an agent that is killed disturbs nothing that runs (shell: %s)',
+  'killing an agent does not affect its server or Sentinel (shell: %s)',
   { tags: 'long' },
   async (shell) => {
     const { rehearsal, master } = await healthyRehearsal({}, { shell });

@@ -5,7 +5,7 @@ import { restarts, said, timesSaid } from './support/agent.js';
 import { healthyRehearsal } from './support/rehearsed.js';
 import { acknowledged, epochOf, reigns } from './support/reigns.js';
 
-it('disturbs nothing that runs while the agents are away, and a restarted one finds its way back', async () => {
+it('the topology keeps running while the agents are down, and restarted agents resume their work', async () => {
   const { rehearsal, master } = await healthyRehearsal({ profile: Profile.STRICT });
   const epoch = await epochOf(rehearsal, master);
   const writer = rehearsal.writer({ confirm: true });
@@ -28,7 +28,7 @@ it('disturbs nothing that runs while the agents are away, and a restarted one fi
   expect(await writer.report()).toMatchObject({ lostConfirmed: 0 });
 });
 
-it('replaces a killed master whose agent is gone or hangs after down-after, and loses nothing confirmed', async () => {
+it('Sentinel replaces a killed master whose agent is down or hung, and no confirmed write is lost', async () => {
   const { rehearsal, master: first } = await healthyRehearsal({ profile: Profile.STRICT });
   const writer = rehearsal.writer({ confirm: true });
   await acknowledged(rehearsal, writer, 100);
@@ -36,7 +36,7 @@ it('replaces a killed master whose agent is gone or hangs after down-after, and 
   rehearsal.killServer(first);
   const second = await rehearsal.masterOtherThan(first);
   await acknowledged(rehearsal, writer, 100);
-  // Nobody starts the server without its agent.
+  // Only the agent can start the server again.
   expect(await rehearsal.view.role(first)).toBe('down');
   rehearsal.container(first, 'agent').start();
   expect(await rehearsal.healthy()).toBe(second);

@@ -23,7 +23,7 @@ const WATCHED: RedisSentinelProps = {
   metrics: { monitor: { kind: 'PodMonitor', interval: Duration.seconds(30) }, rules: true },
 };
 
-/** The alert fires while that is so, and no more once it is over. */
+/** Waits for an alert to fire, removes its cause with `end`, and waits for it to resolve. */
 async function firesFor(prometheus: RehearsedPrometheus, rehearsal: Rehearsal, alert: string, end: () => unknown) {
   await prometheus.fire(alert);
   await end();
@@ -32,10 +32,10 @@ async function firesFor(prometheus: RehearsedPrometheus, rehearsal: Rehearsal, a
 }
 
 describe.runIf(PROMETHEUS)(
-  'a real Prometheus fires the alert, and no other before it, where',
+  'a real Prometheus fires no alert while healthy, and the right alert when',
   { timeout: 150_000 },
   () => {
-    it.skipIf(!hasHaproxy)('the proxies know no master', async () => {
+    it.skipIf(!hasHaproxy)('the proxies have no master', async () => {
       const props = { ...WATCHED, access: { master: true } };
       const { rehearsal, master } = await healthyRehearsal(props);
       const objects = objectsOf(props);
@@ -47,22 +47,22 @@ describe.runIf(PROMETHEUS)(
       await rehearsal.until(async () => (await prometheus.query('up == 1')).length === 4, 'not all are read');
       expect(await prometheus.firing('1m')).toEqual([]);
 
-      // The proxy reaches no agent; the servers go on.
+      // The proxy reaches no agent, but the servers keep running.
       for (const pod of rehearsal.pods) rehearsal.signalAgent(pod, 'SIGSTOP');
       await firesFor(prometheus, rehearsal, 'ProxyWithoutMaster', () => {
         for (const pod of rehearsal.pods) rehearsal.signalAgent(pod, 'SIGCONT');
       });
     });
 
-    it('the Sentinels disagree, and the agent of the master does not settle it', async () => {
+    it("the Sentinels disagree while the master's agent is stopped", async () => {
       const { rehearsal, master } = await healthyRehearsal(WATCHED);
       const prometheus = await reading(rehearsal, WATCHED, 3);
       const { sites, view } = rehearsal;
       const [other = '', wrong = ''] = rehearsal.servers.filter((pod) => pod !== master);
-      // It would settle that.
+      // The agent would repair the disagreement.
       rehearsal.signalAgent(master, 'SIGSTOP');
       await leadAstray(rehearsal, wrong, master, other);
-      // As the runbook says.
+      // Repair the Sentinel as the runbook describes.
       await firesFor(prometheus, rehearsal, 'SentinelsDisagree', async () => {
         await view.sentinel(wrong, 'SENTINEL', 'REMOVE', 'mymaster');
         await view.sentinel(
@@ -108,7 +108,7 @@ describe.runIf(PROMETHEUS)(
         async () => /^rdb_last_bgsave_status:err/m.test(String(await rehearsal.view.redis(pod, 'INFO', 'persistence'))),
         `the snapshot of ${pod} fails`,
       );
-      // It goes on to follow its master: what is written is in its append-only file.
+      // The replica keeps replicating and appending to its AOF although snapshots fail.
       await rehearsal.view.redis(master, 'SET', 'written', 'after the snapshot had failed');
       await firesFor(prometheus, rehearsal, 'SnapshotsFail', async () => {
         rmSync(snapshot, { recursive: true });
@@ -117,7 +117,7 @@ describe.runIf(PROMETHEUS)(
       await rehearsal.healthy();
     });
 
-    it.skipIf(!canMount())('a volume fills (needs the right to mount)', async () => {
+    it.skipIf(!canMount())('a volume fills up (needs permission to mount)', async () => {
       const rehearsal = await rehearsed(WATCHED);
       const [pod = ''] = rehearsal.servers;
       mountSmall(onVolume(rehearsal, pod), '64m');
@@ -129,7 +129,7 @@ describe.runIf(PROMETHEUS)(
       await firesFor(prometheus, rehearsal, 'VolumeFilling', () => rmSync(fill));
     });
 
-    it.skipIf(!hasOpenssl())('the certificate ends soon, and where the one in the Secret is not valid', async () => {
+    it.skipIf(!hasOpenssl())('the certificate expires soon, or the certificate in the Secret is invalid', async () => {
       const props = { ...WATCHED, tls: Tls.fromSecret() };
       const { rehearsal } = await healthyRehearsal(props);
       const prometheus = await reading(rehearsal, props, 3);
@@ -149,7 +149,7 @@ describe.runIf(PROMETHEUS)(
   },
 );
 
-/** Once all that is read has been read, and nothing fires. */
+/** Starts Prometheus, waits until all targets are up, and expects no alert. */
 async function reading(rehearsal: Rehearsal, props: RedisSentinelProps, targets: number) {
   const prometheus = new RehearsedPrometheus(rehearsal, objectsOf(props) as PlainObject[]);
   const all = async () => (await prometheus.query('up == 1')).length === targets;

@@ -23,12 +23,12 @@ const PROPS: RedisSentinelProps = {
   },
 };
 
-/** What there is nothing to tell of where all is well: nobody waits, and who handed over is gone. */
+/** Metrics that an agent exports only while it waits or after a switchover. */
 const NOT_TOLD = ['redis_sentinel_agent_waiting_seconds', 'redis_sentinel_agent_last_hand_over_seconds'];
 
 /**
- * 41 MiB of keys at once, which are more than 90 % of 83 MiB together with a backlog of 32 MiB; then 1.4 MiB a second, which are
- * more in a minute than that backlog holds.
+ * Writes 41 MiB, which with the 32 MiB backlog exceeds 90% of maxmemory (83 MiB). Then writes 1.4 MiB/s, which overruns
+ * the backlog within a minute. Returns a function that stops the writes.
  */
 function writeMuch(rehearsal: Rehearsal, master: string): () => Promise<void> {
   const value = 'x'.repeat(96_000);
@@ -41,7 +41,10 @@ function writeMuch(rehearsal: Rehearsal, master: string): () => Promise<void> {
 
 const KEYS = 450;
 
-/** An agent that runs for a sixth of the time. Each stop outlasts its sleep of up to a second, in which it would notice none. */
+/**
+ * Stops an agent for five sixths of the time. Each stop is longer than the agent's sleep of up to 1 s, so that the
+ * agent detects it. Returns a function that ends the stalls.
+ */
 function stall(rehearsal: Rehearsal, pod: string): () => Promise<void> {
   return keep(async () => {
     rehearsal.signalAgent(pod, 'SIGSTOP');
@@ -52,7 +55,7 @@ function stall(rehearsal: Rehearsal, pod: string): () => Promise<void> {
 }
 
 it.runIf(PROMETHEUS)(
-  'a real Prometheus fires each alert for its fault and none in a hand-over, and knows what the dashboard asks for',
+  "a real Prometheus fires each alert for its fault and none for a switchover, and has the dashboard's metrics",
   async () => {
     const { rehearsal, master: first } = await healthyRehearsal(PROPS);
     const prometheus = new RehearsedPrometheus(rehearsal, objectsOf(PROPS) as PlainObject[]);
@@ -61,7 +64,7 @@ it.runIf(PROMETHEUS)(
       everyMs: 200,
     });
 
-    // Somebody reads, or there is nothing to tell of hits.
+    // Generate reads, so that the dashboard's queries have data.
     keep(async () => {
       await Promise.all(rehearsal.servers.map((pod) => rehearsal.view.redis(pod, 'GET', 'a').catch(() => {})));
       await sleep(200);
@@ -88,7 +91,8 @@ it.runIf(PROMETHEUS)(
       }),
     ).toEqual([]);
 
-    // What takes longest, at once: one agent runs now and then, another not at all; a Sentinel hangs; much is written.
+    // Inject the slowest faults together: one agent stalls, another agent and its Sentinel hang, and the write rate is
+    // high.
     const endStalls = stall(rehearsal, stalled);
     const endWrites = writeMuch(rehearsal, master);
     rehearsal.signalAgent(away, 'SIGSTOP');
@@ -101,13 +105,13 @@ it.runIf(PROMETHEUS)(
     rehearsal.signalAgent(away, 'SIGCONT');
     await rehearsal.healthy();
 
-    // The master is cut off.
+    // Isolate the master.
     for (const pod of [stalled, away]) rehearsal.freeze(pod);
     await prometheus.fire('Fenced', 'WritesRefused', 'NoSentinelMajority');
     for (const pod of [stalled, away]) rehearsal.thaw(pod);
     master = await rehearsal.healthy();
 
-    // Nobody elects any more: a person makes a second master, then the first one dies.
+    // Create a second master while the Sentinels are stopped and cannot demote it.
     const [second = ''] = rehearsal.servers.filter((pod) => pod !== master);
     for (const pod of rehearsal.sentinels) rehearsal.killServer(pod, 'SIGSTOP', 'sentinel');
     await rehearsal.view.redis(second, 'REPLICAOF', 'NO', 'ONE');

@@ -9,7 +9,7 @@ import { restarts, timesSaid } from './support/agent.js';
 import { healthyRehearsal } from './support/rehearsed.js';
 import { epochOf } from './support/reigns.js';
 
-/** Runs for so many seconds, by the server's own clock, after the writes that it is given. */
+/** A Lua script that runs for ARGV[1] seconds. */
 const SPIN =
   "local began = redis.call('TIME') repeat local now = redis.call('TIME') until now[1] - began[1] >= tonumber(ARGV[1])";
 const WRITES = `redis.call('SET', 'written', 'yes') ${SPIN} return 'done'`;
@@ -21,22 +21,22 @@ function run(rehearsal: Rehearsal, pod: string, script: string, seconds: number)
   return ask({ ...server, ...login }, ['EVAL', script, '0', String(seconds)], 60_000);
 }
 
-it('neither ends nor replaces a strict master that runs a long script', async () => {
+it('neither kills nor fails over a strict master that runs a long script', async () => {
   const { rehearsal, master } = await healthyRehearsal({ profile: Profile.STRICT });
   const epoch = await epochOf(rehearsal, master);
   const watchful = async () => {
     const views = await Promise.all(rehearsal.pods.map((pod) => rehearsal.view.sentinelView(pod)));
     return views.every(({ view }) => view?.downAfterMs === 3000);
   };
-  // Sentinels that have just started are more patient.
+  // A Sentinel starts with a longer down-after.
   await rehearsal.until(watchful, 'a Sentinel stays patient after its start');
-  // Longer than down-after, within which a Sentinel wants another answer than BUSY.
+  // The script runs for longer than down-after, and Sentinel does not accept BUSY as a valid reply.
   expect(await run(rehearsal, master, WRITES, 6)).toEqual({ kind: 'reply', reply: 'done' });
   expect(timesSaid(rehearsal, master, 'busy downAfterMs=')).toBe(1);
   expect(await rehearsal.view.redis(master, 'GET', 'written')).toBe('yes');
   await rehearsal.until(watchful, 'a Sentinel goes on waiting after the script');
 
-  // One that does not end, and has written nothing.
+  // A script that has not written is stopped with SCRIPT KILL.
   const endless = await run(rehearsal, master, SPIN, 1000);
   expect(endless).toMatchObject({ kind: 'error', message: expect.stringContaining('SCRIPT KILL') });
   await sleep(2000);

@@ -6,7 +6,7 @@ import { SOON, stoppedWithOneBehind } from './support/all-stopped.js';
 import { ALL, kept } from './support/data.js';
 import { healthyRehearsal } from './support/rehearsed.js';
 
-it('promotes in strict, when the last master does not return, the one that is ahead by less than a second', async () => {
+it('strict promotes the most up-to-date server if the last master does not return, even with a lead below 1 s', async () => {
   const [ahead, behind] = ['cache-2', 'cache-1'];
   const { rehearsal, master } = await healthyRehearsal({ profile: Profile.STRICT }, SOON);
   expect(master).toBe('cache-0');

@@ -1,4 +1,4 @@
-// What only a real server can show: that it speaks as the parser and the connection expect it to.
+// Tests the RESP client against real servers.
 
 import { type ChildProcess, spawn } from 'node:child_process';
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
@@ -42,7 +42,7 @@ describe.each(ENGINES)('$engine', ({ engine, host }) => {
     }
   }
 
-  test.runIf(there)('answers nine thousand commands that are sent together, each with its own', async () => {
+  test.runIf(there)('matches the replies to 9,000 pipelined commands', async () => {
     await using(async (connection) => {
       const numbers = Array.from({ length: 9_000 }, (_, i) => `${i} €`);
       const outcomes = await Promise.all(numbers.map((text) => connection.send(['ECHO', text])));
@@ -50,7 +50,7 @@ describe.each(ENGINES)('$engine', ({ engine, host }) => {
     });
   });
 
-  test.runIf(there)('gives back a large value as it was', async () => {
+  test.runIf(there)('returns a large value unchanged', async () => {
     await using(async (connection) => {
       const value = 'ö\r\n'.repeat(2_000_000);
       await connection.send(['SET', 'large', value]);
@@ -59,12 +59,12 @@ describe.each(ENGINES)('$engine', ({ engine, host }) => {
     });
   });
 
-  test.runIf(there)('denies a wrong password, and whoever gives none', async () => {
+  test.runIf(there)('reports a wrong or missing password as denied', async () => {
     expect(await ask({ ...endpoint, password: 'wrong' }, ['PING'], 10_000)).toMatchObject({ kind: 'denied' });
     expect(await ask({ ...endpoint, password: undefined }, ['PING'], 10_000)).toMatchObject({ kind: 'denied' });
   });
 
-  test.runIf(there)('is heard when it has no room for one more, which is not the same as being away', async () => {
+  test.runIf(there)('reports a server at maxclients as busy, not as down', async () => {
     await using(async (connection) => {
       await connection.send(['CONFIG', 'SET', 'maxclients', '1']);
       const outcomes = await Promise.all(Array.from({ length: 20 }, () => ask(endpoint, ['PING'], 10_000)));
@@ -88,7 +88,7 @@ describe.each(ENGINES)('$engine', ({ engine, host }) => {
     expect(pushes).toEqual([['message', 'two', 'hello']]);
   });
 
-  test.runIf(there)('tells of itself the same in RESP2 and RESP3, in a form that is understood', async () => {
+  test.runIf(there)('returns the same parseable INFO in RESP2 and RESP3', async () => {
     const infoIn = (protocol: string) =>
       using((connection) => connection.send(['INFO', 'replication']), { setup: [['HELLO', protocol]] });
     const [second, third] = await Promise.all(['2', '3'].map(infoIn));
@@ -97,7 +97,7 @@ describe.each(ENGINES)('$engine', ({ engine, host }) => {
     expect(serverInfo(text)).toMatchObject({ role: 'master', replicas: [] });
   });
 
-  test.runIf(there)('is silent while it is stopped, and answers late what it was asked', async () => {
+  test.runIf(there)('times out while the server is stopped, and discards the late reply', async () => {
     await using(async (connection) => {
       await connection.ready;
       server.kill('SIGSTOP');
@@ -110,7 +110,7 @@ describe.each(ENGINES)('$engine', ({ engine, host }) => {
     });
   });
 
-  test.runIf(there)('closes its connections when it is killed, which is known at once', async () => {
+  test.runIf(there)('detects a killed server immediately from the closed connection', async () => {
     await using(async (connection) => {
       await connection.ready;
       server.kill('SIGKILL');

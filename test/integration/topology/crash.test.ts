@@ -7,7 +7,7 @@ import { healthyRehearsal } from './support/rehearsed.js';
 import { acknowledged, epochOf, reigns } from './support/reigns.js';
 
 // What the two shells may do differently is tried in test/integration/agent/launcher.test.ts; the other tests of this folder use the system's.
-it('replaces a killed master at once, and hands over before a planned stop, under full load in the busybox shell', async () => {
+it('fails over immediately after a kill and switches over before a planned stop, under full load (BusyBox)', async () => {
   const { rehearsal, master: first } = await healthyRehearsal({ profile: Profile.STRICT }, { shell: 'busybox' });
   const writer = rehearsal.writer({ perSecond: 0, confirm: true });
   await acknowledged(rehearsal, writer, 500);
@@ -16,7 +16,7 @@ it('replaces a killed master at once, and hands over before a planned stop, unde
   rehearsal.killServer(first);
   const second = await rehearsal.masterOtherThan(first);
   expect(await rehearsal.healthy()).toBe(second);
-  // By the agent of its pod, and not after down-after by the Sentinels: one promotion.
+  // The master's agent runs a single failover, without waiting for the Sentinels' down-after.
   await said(rehearsal, 'reason=server-gone', [first]);
   expect(timesSaid(rehearsal, first, 'reason=server-gone')).toBe(1);
   expect(await epochOf(rehearsal, second)).toBe(epoch + 1);
@@ -34,12 +34,12 @@ it('replaces a killed master at once, and hands over before a planned stop, unde
   await acknowledged(rehearsal, writer, 500);
   const report = await writer.report();
   expect(report).toMatchObject({ lostConfirmed: 0 });
-  // What the planned stop acknowledged is kept without any confirmation.
+  // The switchover must not lose any write, even an unconfirmed one.
   expect(report.lostWrites.filter(({ server }) => server === second)).toEqual([]);
   expect(reigns(writer.acks)).toEqual([first, second, third]);
 });
 
-it('never lets a master that came back empty wipe its replicas', async () => {
+it('never lets a master that restarts empty wipe its replicas', async () => {
   const { rehearsal, master } = await healthyRehearsal();
   await fill(rehearsal, master);
   await rehearsal.crashPod(master);
@@ -49,7 +49,7 @@ it('never lets a master that came back empty wipe its replicas', async () => {
   expect(await rehearsal.healthy()).toBe(heir);
   expect(await kept(rehearsal, ...rehearsal.servers)).toBe(ALL);
 
-  // Nor is a replica promoted that was never filled: the last master comes back instead.
+  // A replica that has never synced is not promoted either. The last master returns instead.
   const [fresh, other] = rehearsal.servers.filter((pod) => pod !== heir) as [string, string];
   await rehearsal.crashPod(other);
   await rehearsal.crashPod(fresh);
@@ -62,7 +62,7 @@ it('never lets a master that came back empty wipe its replicas', async () => {
   expect(await kept(rehearsal, ...rehearsal.servers)).toBe(ALL);
 });
 
-it('never lets a master without persistence wipe its replicas, and starts a cache again when all of its pods were lost', {
+it('never lets a master without persistence wipe its replicas, and restarts a cache empty after all pods are lost', {
   tags: 'long',
   timeout: 120_000,
 }, async () => {

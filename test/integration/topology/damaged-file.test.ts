@@ -10,26 +10,26 @@ import { healthyRehearsal } from './support/rehearsed.js';
 import { acknowledged } from './support/reigns.js';
 import { appendOnlyFile, cut, onVolume, overwriteMiddle, setRdbVersion } from './support/volume.js';
 
-/** A topology whose servers all have a base with something in it, and more in the file after it. */
+/** Starts a topology in which every server has data in both its base and its incremental AOF file. */
 async function withBases(environment = {}): Promise<{ rehearsal: Rehearsal; master: string }> {
   const { rehearsal, master } = await healthyRehearsal({ profile: Profile.STRICT }, environment);
   await populate(rehearsal, master, 5000);
   for (const pod of rehearsal.servers) await rewrite(rehearsal, pod);
   await fill(rehearsal, master);
-  await sleep(500); // until it is in the file, which a replica writes after it has confirmed
+  await sleep(500); // A replica acknowledges a write before it is in the AOF.
   return { rehearsal, master };
 }
 
 const PUT_ASIDE = 'putAside=damaged-file';
 const LEFTOVERS = ['temp-4711.rdb', 'temp-rewriteaof-4711.aof', 'appendonlydir/temp-rewriteaof-bg-4711.aof'];
 
-it('copies from the master where a replica’s or an old master’s append-only file is damaged, and keeps what there was', async () => {
+it('resyncs a replica or former master whose AOF is damaged, and keeps the damaged files', async () => {
   const { rehearsal, master: first } = await withBases();
   const replica = rehearsal.servers.find((pod) => pod !== first) as string;
 
   await rehearsal.crashPod(replica);
   overwriteMiddle(appendOnlyFile(rehearsal, replica, 'incr'));
-  // What a SIGKILL in the midst of a rewrite, and of a full copy, leaves behind.
+  // A SIGKILL during an AOF rewrite or a full sync leaves these files behind.
   for (const name of LEFTOVERS) writeFileSync(onVolume(rehearsal, replica, 'redis', name), 'x'.repeat(1000));
   rehearsal.start([replica]);
   expect(await rehearsal.healthy()).toBe(first);
@@ -46,7 +46,7 @@ it('copies from the master where a replica’s or an old master’s append-only 
   expect(timesSaid(rehearsal, first, PUT_ASIDE)).toBe(1);
   expect(await kept(rehearsal, first)).toBe(ALL);
 
-  // What a loss of power leaves behind: the server reads it up to the last whole command (aof-load-truncated).
+  // A power loss can truncate the last command. The server loads everything before it (aof-load-truncated).
   const last = rehearsal.servers.find((pod) => pod !== first && pod !== second) as string;
   await rehearsal.crashPod(last);
   cut(appendOnlyFile(rehearsal, last, 'incr'), (size) => size - 7);
@@ -58,7 +58,7 @@ it('copies from the master where a replica’s or an old master’s append-only 
   for (const pod of rehearsal.servers) expect(rehearsal.container(pod, 'redis').restarts).toBeLessThanOrEqual(1);
 }, 120_000);
 
-it('copies from the master where a replica crashes while it loads its file', { tags: 'long' }, async () => {
+it('resyncs a replica that crashes while loading its AOF', { tags: 'long' }, async () => {
   const { rehearsal, master } = await healthyRehearsal();
   await fill(rehearsal, master);
   const replica = rehearsal.servers.find((pod) => pod !== master) as string;
@@ -70,11 +70,11 @@ it('copies from the master where a replica crashes while it loads its file', { t
   expect(await kept(rehearsal, replica)).toBe(ALL);
 });
 
-it('takes a last master with a damaged file for one that has lost its data, after a full outage', {
+it('treats a last master with a damaged AOF as having lost its data after a full outage', {
   tags: 'long',
 }, async () => {
   const { rehearsal, master } = await withBases(SOON);
-  await sleep(1500); // for a mark after the last write
+  await sleep(1500); // Wait for a mark after the last write.
   await crashAll(rehearsal);
   cut(appendOnlyFile(rehearsal, master, 'base'), (size) => Math.floor(size / 2));
   rehearsal.start();
@@ -84,7 +84,7 @@ it('takes a last master with a damaged file for one that has lost its data, afte
   expect(await kept(rehearsal, ...rehearsal.servers)).toBe(ALL);
 });
 
-it('waits with one line where the file is of a newer format than the engine reads, and does not disturb the others', {
+it('waits and logs once if the RDB format is too new for the engine, without affecting the other servers', {
   tags: 'long',
 }, async () => {
   const { rehearsal, master } = await withBases();
@@ -102,7 +102,7 @@ it('waits with one line where the file is of a newer format than the engine read
   expect(existsSync(base)).toBe(true);
   await acknowledged(rehearsal, writer, 100);
   expect(await writer.report()).toMatchObject({ lost: 0 });
-  // The way back: the engine that wrote it.
+  // Simulate a rollback to the engine that wrote the file.
   await rehearsal.deletePod(replica);
   setRdbVersion(base, version);
   rehearsal.start([replica]);

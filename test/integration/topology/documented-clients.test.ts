@@ -8,10 +8,10 @@ import { Application, SECRET } from './support/application.js';
 import { SAYS_NOTHING, saysNothing } from './support/impostor.js';
 import { healthyRehearsal } from './support/rehearsed.js';
 
-/** How a master goes: its connections break, or stand and tell nothing. */
+/** The faults that each snippet must survive. */
 const FAULTS = [
   { fault: 'hangs', signal: 'SIGSTOP' },
-  { fault: 'is killed, as a user', signal: 'SIGKILL', user: 'counter' },
+  { fault: 'is killed, with an ACL user', signal: 'SIGKILL', user: 'counter' },
 ] as const;
 
 describe.each(['ioredis', 'redis'] as const)('the snippet of docs/clients.md for %s', (name) => {
@@ -38,7 +38,7 @@ describe.skipIf(!hasOpenssl()).each(['ioredis', 'redis'] as const)(
   },
 );
 
-/** With a user that may count, and nothing else. */
+/** Starts a topology with one ACL user for the application. */
 function withUser(name: string) {
   const auth = Auth.fromSecret(undefined, { users: [{ name, keys: ['count'] }] });
   return healthyRehearsal({ auth, verification: true }, { secret: SECRET });

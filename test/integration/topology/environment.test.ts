@@ -10,7 +10,7 @@ const withPassword = (password: string) => ({
   allowInsecureAuth: true,
 });
 
-it('works with a password of quotes, spaces, backslashes, what a shell would expand, and more than ASCII', async () => {
+it('works with a password that contains quotes, spaces, backslashes, shell syntax and non-ASCII characters', async () => {
   const password = ` a # it's "quoted" \\n\\\\ $(id) \`id\` $HOME * ; & | <> pässwörd→\\ `;
   const rehearsal = await rehearsed(withPassword(password));
   rehearsal.start();
@@ -29,8 +29,8 @@ it.each([
     { environment: { SERVERS: 'no-such-service.invalid. 127.0.0.1 127.0.0.1' } },
     'names do not resolve: no-such-service.invalid.',
   ],
-  ['an environment that makes no sense', { environment: { QUORUM: 'two' } }, 'QUORUM must be a whole number'],
-])('starts nothing with %s, and says so', async (_, environment, words) => {
+  ['an invalid environment variable', { environment: { QUORUM: 'two' } }, 'QUORUM must be a whole number'],
+])('starts no server with %s, and logs the reason', async (_, environment, words) => {
   const rehearsal = await rehearsed({}, environment);
   rehearsal.start();
   await said(rehearsal, words);
@@ -38,9 +38,9 @@ it.each([
   expect(rehearsal.log('cache-0', 'agent')).not.toContain('start-master');
 });
 
-it('starts nothing on a volume that cannot be written, and says so', async () => {
+it('starts no server on a volume that is not writable, and logs the reason', async () => {
   const blocker = await rehearsed();
-  // A file where a folder should be: the same refusal for root, whom a read-only mode does not stop.
+  // A file in place of the folder makes writes fail, even for root.
   const path = join(blocker.folder, 'volume-blocker');
   writeFileSync(path, '');
   const rehearsal = await rehearsed({}, { environment: { DATA_DIR: path } });

@@ -23,7 +23,7 @@ async function change(rehearsal: Rehearsal): Promise<void> {
   await said(rehearsal, 'password-used towards=all by=server,sentinel');
 }
 
-it('an exporter’s file holds the password that its pod uses, before and after a change', async () => {
+it("the exporter's password file has the pod's current password, before and after a rotation", async () => {
   const { rehearsal } = await startWithOld(METRICS);
   expect(rehearsal.notes).toContain('the exporters are left out');
   for (const [password, becomes] of [
@@ -41,13 +41,13 @@ it('an exporter’s file holds the password that its pod uses, before and after 
 }, 90_000);
 
 it.skipIf(!canExport)(
-  'redis_exporter reads it, and again after a change',
+  'redis_exporter reads the password file, and reloads it after a rotation',
   async () => {
     const { rehearsal, master } = await startWithOld(METRICS);
     const exporter = new RehearsedExporter(rehearsal, objectsOf(METRICS), master);
     const pages = [undefined, exporter.sentinelPage()];
     for (const page of pages) await rehearsal.until(() => exporter.isUp(page), `${page ?? 'its server'} is not up`);
-    // The old one is accepted until the pods are rolled, so an answer does not tell which of them was sent.
+    // The old password works until the pods are restarted, so a successful scrape does not prove a reload.
     const timesRead = () => exporter.log.split('Loaded 2 entries').length - 1;
     const before = timesRead();
     await change(rehearsal);
@@ -58,7 +58,7 @@ it.skipIf(!canExport)(
 );
 
 it.skipIf(!canExport || !hasOpenssl())(
-  'redis_exporter does all of its work with TLS, as a user that may do nothing else, and after another certificate',
+  'redis_exporter works with TLS and a least-privilege user, also after a certificate renewal',
   async () => {
     const props = { ...METRICS, tls: Tls.fromSecret(undefined, { clients: 'required' as const }) };
     const { rehearsal, master } = await startWithUsers(props);
@@ -91,7 +91,7 @@ it.skipIf(!canExport || !hasOpenssl())(
     for (const pod of rehearsal.pods) rehearsal.refreshSecret(pod);
     await said(rehearsal, 'certificate-in-use', rehearsal.pods, 90_000);
     await allUp();
-    // Whatever it asks that its user may not do is refused, and listed.
+    // Any command that the exporter's user may not run would appear in the ACL log.
     expect(await refusedIn(rehearsal)).toEqual([]);
   },
   180_000,

@@ -7,7 +7,9 @@ import { populate } from './support/data.js';
 import { healthyRehearsal } from './support/rehearsed.js';
 import { acknowledged, reigns } from './support/reigns.js';
 
-/** Cuts the master off as a partition does: the others' processes get no time, so no packet is answered or refused. */
+/**
+ * Isolates the master by freezing all other pods. As in a partition, requests to them are neither answered nor refused.
+ */
 function cutOff(rehearsal: Rehearsal, master: string): void {
   for (const pod of rehearsal.servers.filter((name) => name !== master)) rehearsal.freeze(pod);
 }
@@ -16,9 +18,9 @@ function reconnect(rehearsal: Rehearsal, master: string): void {
   for (const pod of rehearsal.servers.filter((name) => name !== master)) rehearsal.thaw(pod);
 }
 
-// WAIT counts what replicas confirmed long ago (on Redis 8, and in older ones where nobody writes): an idle master never seemed
-// to be cut off.
-it('pauses the writes of a strict master that is cut off, be it idle or busy, and lifts it after', async () => {
+// Regression test: an idle master never appeared isolated, because WAIT counts old acknowledgements (on Redis 8, and on
+// older versions if there are no writes).
+it('fences an isolated strict master, idle or busy, and lifts the fence when the partition heals', async () => {
   const { rehearsal, master } = await healthyRehearsal({ profile: Profile.STRICT });
   const until = (line: string, times: number) =>
     rehearsal.until(() => timesSaid(rehearsal, master, line) >= times, `no ${line}`);
@@ -32,8 +34,8 @@ it('pauses the writes of a strict master that is cut off, be it idle or busy, an
   await acknowledged(rehearsal, writer, 200);
   cutOff(rehearsal, master);
   await until('fenced answering=', 2);
-  // Another is elected after down-after, 3 s, at the earliest; by then the writes stand still.
-  // What was acknowledged before may be heard a moment later, on a busy machine.
+  // Writes must stop before a failover is possible, which is after down-after (3 s). On a busy machine, replies from
+  // before the fence can arrive a little later.
   await sleep(200);
   const silent = writer.acks.length;
   await sleep(500);
@@ -45,7 +47,7 @@ it('pauses the writes of a strict master that is cut off, be it idle or busy, an
   expect(await writer.report()).toMatchObject({ lost: 0 });
 });
 
-it('does not pause the writes of a strict master under load, while it forks, and while a replica copies everything', {
+it('does not fence a strict master under load, during a fork, or during a full sync', {
   tags: 'long',
 }, async () => {
   const { rehearsal, master } = await healthyRehearsal({ profile: Profile.STRICT });
@@ -66,8 +68,9 @@ it('does not pause the writes of a strict master under load, while it forks, and
   expect(timesSaid(rehearsal, master, 'ended-server')).toBe(0);
 });
 
-// Who reaches the other side finds its master there: test/simulation/scenarios. Here there is no other side that answers.
-it('sends the clients of a master that is cut off away for some seconds, and lets them back in to read', {
+// Here the other side of the partition is frozen. test/simulation/scenarios checks that clients find the new master
+// there.
+it('turns clients away from an isolated master for a few seconds, and then allows reads again', {
   tags: 'long',
 }, async () => {
   const { rehearsal, master } = await healthyRehearsal();

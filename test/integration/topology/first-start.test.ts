@@ -5,7 +5,7 @@ import { asked, said, timesSaid } from './support/agent.js';
 import { rehearsed } from './support/rehearsed.js';
 import { onVolume } from './support/volume.js';
 
-it('starts in any order with the first server as master, once a majority of the Sentinels holds that on disk', async () => {
+it('makes the first server master in any start order, once a majority of the Sentinels has persisted that', async () => {
   const rehearsal = await rehearsed();
   rehearsal.container('cache-2', 'sentinel').hold();
   rehearsal.start(['cache-2', 'cache-1']);
@@ -21,7 +21,7 @@ it('starts in any order with the first server as master, once a majority of the 
   expect((await rehearsal.view.sentinelView('cache-2')).configEpoch).toBe(1);
 });
 
-it('starts no server while a majority of the Sentinels is away, nor without the first server, and says what it waits for', {
+it('starts no server without a Sentinel majority or without the first server, and logs what it waits for', {
   tags: 'long',
 }, async () => {
   const rehearsal = await rehearsed();
@@ -30,7 +30,7 @@ it('starts no server while a majority of the Sentinels is away, nor without the 
   rehearsal.start(['cache-1', 'cache-2']);
   await said(rehearsal, 'waiting 0 of 3 Sentinels answer, 2 must', ['cache-1', 'cache-2']);
   expect(await roles()).toEqual(['down', 'down']);
-  // A server that waits is alive: nobody is to end it for that.
+  // A waiting pod must pass its liveness probe, or the kubelet would kill it.
   expect(await asked(rehearsal, 'cache-1', '/livez')).toBe(200);
   expect(await asked(rehearsal, 'cache-1', '/readyz?of=redis')).toBe(503);
   for (const pod of ['cache-1', 'cache-2']) rehearsal.container(pod, 'sentinel').release();
@@ -40,7 +40,7 @@ it('starts no server while a majority of the Sentinels is away, nor without the 
   expect(await rehearsal.healthy()).toBe('cache-0');
 });
 
-it('runs with Sentinels in pods of their own, and two servers', { tags: 'long' }, async () => {
+it('runs with separate Sentinel pods and two servers', { tags: 'long' }, async () => {
   const rehearsal = await rehearsed({
     servers: 2,
     sentinels: Sentinels.separate({ count: 3 }),

@@ -12,7 +12,7 @@ it('moves the master at most twice in a rolling restart, and loses nothing', asy
   const { rehearsal } = await healthyRehearsal({ profile: Profile.STRICT });
   const writer = rehearsal.writer();
   await acknowledged(rehearsal, writer, 100);
-  // As a StatefulSet does: from the highest ordinal down, each when the one before is ready.
+  // A StatefulSet replaces its pods in reverse order.
   for (const pod of [...rehearsal.servers].reverse()) {
     await rehearsal.replacePod(pod);
     await rehearsal.healthy();
@@ -22,10 +22,10 @@ it('moves the master at most twice in a rolling restart, and loses nothing', asy
   expect(reigns(writer.acks).length).toBeLessThanOrEqual(3);
 }, 120_000);
 
-it('hands over although the server takes no further client', { tags: 'long' }, async () => {
+it('switches over even if the master has reached maxclients', { tags: 'long' }, async () => {
   const rehearsal = await rehearsed();
   rehearsal.start();
-  // Clients of the pod's own, the replicas' and the Sentinels' connections; the rest is filled up.
+  // The limit leaves room for the agent, the replicas and the Sentinels. The test fills the remaining slots.
   for (const pod of rehearsal.servers) addToConfiguration(rehearsal, pod, 'maxclients 60');
   const master = await rehearsal.healthy();
   await fill(rehearsal, master);
@@ -42,20 +42,21 @@ it('hands over although the server takes no further client', { tags: 'long' }, a
   expect(await kept(rehearsal, heir)).toBe(ALL);
 });
 
-it('stops a replica as soon as it can that is just writing its first append-only file, and hands nothing over', {
+it('stops a replica as soon as it has written its initial AOF, without a switchover', {
   tags: 'long',
 }, async () => {
   const { rehearsal, master } = await healthyRehearsal();
   await fill(rehearsal, master);
   const replica = rehearsal.servers.find((pod) => pod !== master) ?? '';
-  // As after a full synchronisation, but 3 s long: 30 ms for each of the 100 keys. Redis refuses a SIGTERM meanwhile.
+  // Start an initial AOF write, as after a full sync, that takes 3 s (100 keys at 30 ms). Redis refuses SIGTERM during
+  // it.
   await rehearsal.view.redis(replica, 'CONFIG', 'SET', 'rdb-key-save-delay', '30000');
   await rehearsal.view.redis(replica, 'CONFIG', 'SET', 'appendonly', 'no');
   await rehearsal.view.redis(replica, 'CONFIG', 'SET', 'appendonly', 'yes');
   const started = performance.now();
   await rehearsal.deletePod(replica);
   expect(rehearsal.log(replica, 'redis')).toContain("Writing initial AOF, can't exit");
-  // Not the 60 s that the pod has to stop.
+  // The pod must not need its whole grace period of 60 s.
   expect(performance.now() - started).toBeLessThan(30_000);
   expect(await rehearsal.view.role(master)).toBe('master');
   expect(timesSaid(rehearsal, replica, 'hand-over from=')).toBe(0);
@@ -64,25 +65,26 @@ it('stops a replica as soon as it can that is just writing its first append-only
   expect(await kept(rehearsal, ...rehearsal.servers)).toBe(ALL);
 });
 
-it('waits for replicas that lag, however often it is told to stop, and says so where there is no heir', {
+it('waits for lagging replicas despite repeated SIGTERMs, and logs that no replica can take over', {
   tags: 'long',
 }, async () => {
   const { rehearsal, master } = await healthyRehearsal();
   const replicas = rehearsal.servers.filter((pod) => pod !== master);
   for (const pod of replicas) rehearsal.killServer(pod, 'SIGSTOP');
-  // Far more than the sockets hold: what the replicas have of it, they have from a master that lives.
+  // The value is much larger than the socket buffers, so the replicas can receive it only while the master is running.
   const size = 32_000_000;
   const script = "redis.call('SET', 'late', string.rep('x', ARGV[1]))";
-  // A busy machine may take its time.
+  // The request can time out on a busy machine.
   await rehearsal.view.redis(master, 'EVAL', script, '0', String(size)).catch(() => undefined);
   await rehearsal.until(async () => (await rehearsal.view.redis(master, 'STRLEN', 'late')) === size, 'not written');
-  // A slow machine's server does nothing else for more than 3 s while it makes such a value.
+  // Count only later events. On a slow machine, creating the value blocks the server for more than 3 s.
   const consideredDown = () =>
     rehearsal.servers.map((pod) => rehearsal.log(pod, 'sentinel').split('+sdown master').length - 1);
   const before = consideredDown();
   const gone = rehearsal.deletePod(master);
   await rehearsal.until(() => timesSaid(rehearsal, master, 'no-heir') > 0, 'it hands over');
-  // It is told again each second; and Sentinels would consider it down after 3 s, for its paused writes hold their PUBLISH.
+  // The launcher repeats SIGTERM every second. Meanwhile, the Sentinels could mark the master as down after 3 s,
+  // because the write pause blocks their PUBLISH.
   await sleep(7000);
   expect(consideredDown()).toEqual(before);
   for (const pod of replicas) rehearsal.killServer(pod, 'SIGCONT');
@@ -90,7 +92,7 @@ it('waits for replicas that lag, however often it is told to stop, and says so w
   for (const pod of replicas) expect(await rehearsal.view.redis(pod, 'STRLEN', 'late')).toBe(size);
 });
 
-/** A client that only takes a place. */
+/** Opens an idle connection that occupies a client slot. */
 function filler(host: string, port: number): Promise<Socket> {
   return new Promise((resolve) => {
     const socket = connect(port, host);

@@ -6,7 +6,7 @@ import { ALL, fill, kept } from './support/data.js';
 import { healthyRehearsal, rehearsed } from './support/rehearsed.js';
 import { acknowledged, epochOf, reigns } from './support/reigns.js';
 
-it('ends a strict master that hangs before another is elected, but not one that stalls for less than max-lag', async () => {
+it('kills a hung strict master before the failover, but not one that stalls for less than max-lag', async () => {
   const { rehearsal, master } = await healthyRehearsal({ profile: Profile.STRICT });
   for (let round = 0; round < 2; round++) {
     rehearsal.killServer(master, 'SIGSTOP');
@@ -23,7 +23,7 @@ it('ends a strict master that hangs before another is elected, but not one that 
   rehearsal.killServer(master, 'SIGSTOP');
   const heir = await rehearsal.masterOtherThan(master);
   expect(await rehearsal.healthy()).toBe(heir);
-  // What is dead does not go on, and its agent replaces it at once: before the Sentinels have found it down.
+  // A killed master cannot resume, so its agent fails over before the Sentinels have marked it as down.
   expect(timesSaid(rehearsal, master, 'ended-server')).toBe(1);
   expect(timesSaid(rehearsal, master, 'reason=server-gone')).toBe(1);
   expect(await epochOf(rehearsal, heir)).toBe(epoch + 1);
@@ -32,22 +32,22 @@ it('ends a strict master that hangs before another is elected, but not one that 
   expect(reigns(writer.acks)).toEqual([master, heir]);
 });
 
-// Sentinels that considered the master down while the servers were still starting began a failover that found no replica, and
-// then no other for twice failover-timeout, 20 s.
-it('leaves a hanging master to the Sentinels where the topology is not strict, also soon after a slow start, and demotes it', {
+// Regression test: while the servers were still starting, the Sentinels began a failover that found no replica. They
+// then started no other for twice failover-timeout (20 s).
+it('leaves a hung non-strict master to Sentinel, even soon after a slow start, and demotes it when it resumes', {
   tags: 'long',
 }, async () => {
   const rehearsal = await rehearsed({ profile: Profile.CACHE });
   for (const server of rehearsal.servers) rehearsal.container(server, 'redis').hold();
   rehearsal.start();
-  // Longer than down-after (1 s in this profile), shorter than an image takes to pull.
+  // The delay is longer than down-after (1 s in this profile), but shorter than an image pull.
   await sleep(4000);
   for (const server of rehearsal.servers) rehearsal.container(server, 'redis').release();
   const master = await rehearsal.healthy();
   await fill(rehearsal, master);
   const stopped = rehearsal.killServer(master, 'SIGSTOP');
   const heir = await rehearsal.masterOtherThan(master);
-  // Far less than the 20 s; 2 s on an idle machine.
+  // The limit is well below the 20 s back-off. On an idle machine, the failover takes 2 s.
   expect(performance.now() - stopped).toBeLessThan(12_000);
   rehearsal.killServer(master, 'SIGCONT');
   await rehearsal.until(async () => (await rehearsal.view.role(master)) === 'replica', 'the old master stays master');

@@ -7,9 +7,9 @@ import { ALL, fill, kept, populate, rewrite } from './support/data.js';
 import { healthyRehearsal } from './support/rehearsed.js';
 import { addToConfiguration } from './support/volume.js';
 
-it('goes on without a last master that lost its volume in a full outage, with what a majority certainly has', async () => {
+it('promotes an up-to-date server if the last master has lost its volume in a full outage', async () => {
   const { rehearsal, master } = await moved(Profile.STRICT, SOON);
-  await sleep(2500); // for a mark in the file of the one that has just copied everything
+  await sleep(2500); // Wait for a mark in the AOF of the replica that has just resynced.
   await crashAll(rehearsal);
   rehearsal.loseVolume(master);
   rehearsal.start();
@@ -18,17 +18,19 @@ it('goes on without a last master that lost its volume in a full outage, with wh
   expect(await kept(rehearsal, ...rehearsal.servers)).toBe(ALL);
 });
 
-// The others had started as its replicas: they held all data at priority 0, and never stood for election.
-it('goes on after the stated time without a last master that ended for good while it was loading', async () => {
+// Regression test: the others had started as its replicas. They had all the data, but kept priority 0 and never became
+// candidates.
+it('promotes another server after the timeout if the last master dies permanently while loading', async () => {
   const { rehearsal, master } = await healthyRehearsal({ profile: Profile.STRICT }, SOON);
   await populate(rehearsal, master, 5000);
   await rewrite(rehearsal, master);
   await fill(rehearsal, master);
   const replicas = rehearsal.servers.filter((pod) => pod !== master);
-  await sleep(1500); // for a mark after the last write
+  await sleep(1500); // Wait for a mark after the last write.
   await crashAll(rehearsal);
   rehearsal.start();
-  // 10 ms for each of 5000 keys: well longer than the rest takes to start. Every few of them it answers in between.
+  // Loading 5,000 keys at 10 ms each takes much longer than the other pods' startup. The server handles requests every
+  // few keys.
   addToConfiguration(rehearsal, master, 'key-load-delay 10000');
   addToConfiguration(rehearsal, master, 'loading-process-events-interval-bytes 1024');
   await rehearsal.until(

@@ -15,7 +15,10 @@ import { healthyRehearsal } from './support/rehearsed.js';
 import { tell } from './support/users.js';
 import { onVolume } from './support/volume.js';
 
-/** Redis 8's own is not packaged; this is an older one, of Debian's package redis-redisearch. */
+/**
+ * The path of an older RediSearch from Debian's package redis-redisearch, if installed. The module of Redis 8 is not
+ * packaged.
+ */
 const MODULE = new Modules().find(modulePath('redisearch'));
 
 const INDEX = 'shop:index';
@@ -25,7 +28,7 @@ const auth = Auth.fromSecret(undefined, {
   users: [{ name: 'shop', keys: ['shop:*'], commands: ['+ft.create', '+ft.add', '+ft.search', '+ping'] }],
 });
 
-/** The documents that a server finds. */
+/** Returns the documents that a search on a pod finds. */
 async function found(rehearsal: Rehearsal, pod: string): Promise<string[]> {
   const search = ['FT.SEARCH', INDEX, 'hello', 'NOCONTENT', 'LIMIT', '0', '100000'];
   const outcome = await tell(rehearsal, 'server', pod, SHOP, search);
@@ -33,14 +36,14 @@ async function found(rehearsal: Rehearsal, pod: string): Promise<string[]> {
   return outcome.reply.slice(1).map(String);
 }
 
-/** Those that a server does not find. */
+/** Returns the given documents that a search on a pod does not find. */
 async function lacking(rehearsal: Rehearsal, pod: string, documents: readonly string[]): Promise<string[]> {
   const there = new Set(await found(rehearsal, pod));
   return documents.filter((document) => !there.has(document));
 }
 
 it.skipIf(!MODULE)(
-  'a real redisearch: its index is on all servers, and outlives a crash, a hand-over and a restart of all',
+  'a RediSearch index is replicated, and survives a crash, a switchover and a full restart',
   async () => {
     const { rehearsal, master } = await healthyRehearsal(
       { modules: ['redisearch'], auth, verification: {} },
@@ -50,7 +53,7 @@ it.skipIf(!MODULE)(
     for (const pod of rehearsal.servers) {
       expect(JSON.stringify(await rehearsal.view.redis(pod, 'MODULE', 'LIST'))).toContain(`"path","${MODULE}"`);
     }
-    // Whoever may run these commands may run no others of the module, nor use another's index.
+    // The user can neither run the module's other commands nor use an index outside its key pattern.
     const asShop = (pod: string, ...command: string[]) => tell(rehearsal, 'server', pod, SHOP, command);
     expect(await asShop(master, 'FT.CREATE', INDEX, 'SCHEMA', 'title', 'TEXT')).toMatchObject({ reply: 'OK' });
     expect(await asShop(master, 'FT.DROP', INDEX)).toMatchObject({ kind: 'denied' });
@@ -84,7 +87,8 @@ it.skipIf(!MODULE)(
     await stop();
     const second = await rehearsal.healthy();
 
-    // One that started from its file and was handed what came after, one that was promoted, and one that only copied.
+    // Check all three servers: the one that restarted from its AOF and caught up, the promoted one, and the one that
+    // only replicated.
     const everywhere = async () => {
       for (const pod of rehearsal.servers) {
         const isThere = async () => (await lacking(rehearsal, pod, confirmed)).length === 0;
@@ -107,7 +111,7 @@ it.skipIf(!MODULE)(
   120_000,
 );
 
-it('does not blame the files where a server ends for a module or a user’s command that it does not have, and says where to look', async () => {
+it('keeps the data files and points to the log if a server exits because of a missing module or an unknown ACL command', async () => {
   const { rehearsal, master } = await healthyRehearsal();
   await fill(rehearsal, master);
   const [one = '', other = ''] = rehearsal.servers.filter((pod) => pod !== master);
@@ -143,7 +147,7 @@ it('does not blame the files where a server ends for a module or a user’s comm
   }
 });
 
-/** What `/status` says of a server that ends again and again. */
+/** Returns the agent's reason for not starting its server, from `/status`. */
 async function waitsFor({ sites }: Rehearsal, pod: string): Promise<unknown> {
   const answer = await fetch(`http://${sites.addressOf(pod)}:${sites.agentPort}/status`);
   return ((await answer.json()) as { waiting: Record<string, unknown> }).waiting.start;

@@ -7,7 +7,7 @@ import { crashAll } from './support/all-stopped.js';
 import { ALL, fill, kept } from './support/data.js';
 import { healthyRehearsal } from './support/rehearsed.js';
 
-/** How servers and Sentinels answer one who gives that password, or none. */
+/** Returns the distinct outcomes of a login with this password, for servers and for Sentinels. */
 async function answers({ sites }: Rehearsal, password?: string): Promise<{ servers: string[]; sentinels: string[] }> {
   const to = (pods: readonly string[], port: number) =>
     Promise.all(
@@ -43,7 +43,7 @@ const TOPOLOGIES: Record<string, { props: RedisSentinelProps; without: object; s
 };
 
 describe.each(Object.entries(TOPOLOGIES))('%s', (_, { props, without, said }) => {
-  it('works, fails over, and is verified for what it is', async () => {
+  it('starts, switches over, and passes the verification with its authentication settings', async () => {
     const { rehearsal, master } = await healthyRehearsal(props);
     expect(await answers(rehearsal)).toEqual(without);
     await rehearsal.replacePod(master);
@@ -55,7 +55,7 @@ describe.each(Object.entries(TOPOLOGIES))('%s', (_, { props, without, said }) =>
   });
 });
 
-it('snapshots alone: a full outage keeps what a snapshot holds', async () => {
+it('with snapshots only, the last snapshot survives a full outage', async () => {
   const { rehearsal, master } = await healthyRehearsal({
     persistence: Persistence.of({ snapshots: { save: ['3600 1'] } }),
   });
@@ -67,7 +67,7 @@ it('snapshots alone: a full outage keeps what a snapshot holds', async () => {
   expect(await kept(rehearsal, ...rehearsal.servers)).toBe(ALL);
 });
 
-it('the passwords of servers and of Sentinels are each changed while everything runs', async () => {
+it('the server and Sentinel passwords can both be rotated without downtime', async () => {
   const { rehearsal } = await healthyRehearsal({
     auth: Auth.fromSecret(undefined, { sentinels: SentinelAuth.fromSecret('others') }),
   });

@@ -15,13 +15,13 @@ import { hasHaproxy } from './support/proxy.js';
 import { healthyRehearsal, objectsOf } from './support/rehearsed.js';
 import { RehearsedSidecar } from './support/sidecar.js';
 
-/** The oldest with which the snippet holds. */
+/** The go-redis version under test. */
 const GO_REDIS = 'v9.17.3';
 const goFolder = mkdtempSync(join(tmpdir(), 'go-client-'));
 afterAll(() => rmSync(goFolder, { recursive: true, force: true }));
 const goRedis = await GoRedis.of(GO_REDIS, goFolder);
 
-/** The first time it takes as long as a compiler takes for all packages. */
+/** The timeout for downloading and compiling a client, in milliseconds. */
 const COMPILED_WITHIN_MS = 900_000;
 
 const OPEN_SENTINELS = { auth: Auth.fromSecret(undefined, { sentinels: SentinelAuth.none() }) };
@@ -31,7 +31,7 @@ interface Client {
   readonly isThere: boolean;
   readonly counting: (hasTls: boolean) => Promise<Counting>;
   readonly hasTls: boolean;
-  /** What the topology must have for it. */
+  /** The topology settings that this client requires. */
   readonly props?: RedisSentinelProps;
 }
 
@@ -43,13 +43,13 @@ const CLIENTS: readonly Client[] = [
     counting: async (hasTls) => (goRedis as GoRedis).counting(hasTls),
     hasTls: true,
   },
-  // Debian's is one of the versions that send Sentinels no password.
+  // Debian's version of Predis sends no password to Sentinels.
   { client: 'predis', isThere: hasPredis, counting: async () => inPhp(), hasTls: false, props: OPEN_SENTINELS },
 ];
 
 describe.skipIf(CELERY === undefined)('the snippet of docs/clients.md for Celery', () => {
   it.skipIf(!hasHaproxy)(
-    'with a proxy in its pod carries out tasks after the first master was killed',
+    'runs tasks through a sidecar proxy after the master is killed',
     async () => {
       const { rehearsal, master } = await healthyRehearsal();
       const sidecar = await RehearsedSidecar.of(objectsOf(), rehearsal);
@@ -60,13 +60,13 @@ describe.skipIf(CELERY === undefined)('the snippet of docs/clients.md for Celery
     180_000,
   );
 
-  it('carries out tasks after the first master was killed', async () => {
+  it('runs tasks after the master is killed', async () => {
     const { rehearsal, master } = await healthyRehearsal();
     await Application.of(rehearsal, inCelery(false)).goesOn(rehearsal, master, 'SIGKILL');
   }, 180_000);
 
   it.skipIf(!hasOpenssl())(
-    'with the options for TLS does so too',
+    'with the options for TLS runs tasks after the master is killed',
     async () => {
       const { rehearsal, master } = await healthyRehearsal({ tls: Tls.fromSecret() });
       await Application.of(rehearsal, inCelery(true)).goesOn(rehearsal, master, 'SIGKILL');

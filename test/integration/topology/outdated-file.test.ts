@@ -9,16 +9,16 @@ import { ALL, fill, kept } from './support/data.js';
 import { healthyRehearsal } from './support/rehearsed.js';
 import { addToConfiguration, onVolume } from './support/volume.js';
 
-it('a replica that ends before it has written the full copy it took does not count in strict; with the last master nothing is lost', async () => {
+it('strict does not count a replica that crashed before persisting a full sync, and loses nothing when the master returns', async () => {
   const { rehearsal, master } = await healthyRehearsal({ profile: Profile.STRICT }, SOON);
   const [copied, healthy] = rehearsal.servers.filter((pod) => pod !== master) as [string, string];
   const noted = () => existsSync(onVolume(rehearsal, copied, 'redis.outdated'));
   await rehearsal.until(() => !noted(), 'the first copy is not written');
   await fill(rehearsal, master);
-  // Long enough for marks.
+  // Wait for position marks.
   await sleep(3000);
 
-  // It takes a full copy whenever it starts; each of a hundred keys takes 0.2 s to be written.
+  // A restarted replica always needs a full sync. Writing it to the AOF then takes 0.2 s for each of the 100 keys.
   await rehearsal.crashPod(copied);
   rehearsal.start([copied]);
   addToConfiguration(rehearsal, copied, 'rdb-key-save-delay 200000');

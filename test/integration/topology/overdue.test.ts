@@ -8,12 +8,11 @@ import { ALL, fill, kept } from './support/data.js';
 import { healthyRehearsal } from './support/rehearsed.js';
 import { epochOf } from './support/reigns.js';
 
-/** A run id that no Sentinel has. */
+/** A run ID that belongs to no Sentinel. */
 const NOBODY = 'f'.repeat(40);
 
 /**
- * What a failover that came to nothing leaves behind: every Sentinel has voted in one, and begins none of its own for twice
- * failover-timeout, 20 s.
+ * Makes all Sentinels vote for a leader that does not exist. They then start no failover for twice failover-timeout.
  */
 async function failoverInVain(rehearsal: Rehearsal, master: string): Promise<void> {
   const epoch = (await epochOf(rehearsal, master)) + 1;
@@ -24,7 +23,7 @@ async function failoverInVain(rehearsal: Rehearsal, master: string): Promise<voi
   }
 }
 
-it('replaces a master that hangs or is gone, agent and all, soon after a failover in vain', async () => {
+it('replaces a master whose whole pod hangs or crashes soon after a failed failover attempt', async () => {
   const { rehearsal, master: first } = await healthyRehearsal();
   await fill(rehearsal, first);
   await failoverInVain(rehearsal, first);
@@ -34,7 +33,7 @@ it('replaces a master that hangs or is gone, agent and all, soon after a failove
   expect(performance.now() - frozen).toBeLessThan(15_000);
   await said(rehearsal, 'reason=master-down', [second]);
   expect(timesSaid(rehearsal, second, 'reason=master-down')).toBe(1);
-  // Sentinel itself demotes it some ten seconds after it goes on; the agents do it before.
+  // The agents demote the resumed master before Sentinel does, which would take about ten seconds.
   rehearsal.thaw(first);
   expect(await rehearsal.healthy()).toBe(second);
   for (const pod of rehearsal.sentinels) expect(rehearsal.log(pod, 'sentinel')).not.toContain('+convert-to-slave');
@@ -50,9 +49,9 @@ it('replaces a master that hangs or is gone, agent and all, soon after a failove
   expect(await kept(rehearsal, ...rehearsal.servers)).toBe(ALL);
 });
 
-// A Sentinel only watches for the tilt period after a stall. When that is longer than ten times down-after, each replica's link
-// has been down for too long by then for a Sentinel to promote it.
-it('fails over although every Sentinel stalled just before the master died, and saw its death too late', async () => {
+// After a stall, a Sentinel takes no action for the TILT period. If that exceeds ten times down-after, every replica
+// has been disconnected for too long for Sentinel to promote it.
+it('fails over even if all Sentinels entered TILT just before the master died', async () => {
   const { rehearsal, master } = await healthyRehearsal(
     {
       failover: { downAfter: Duration.seconds(2), failoverTimeout: Duration.seconds(5) },

@@ -4,7 +4,7 @@ import { said } from './support/agent.js';
 import { accepting, NEW, OLD, roll, startWithOld } from './support/passwords.js';
 import { acknowledged, epochOf, reigns } from './support/reigns.js';
 
-it('is changed by a roll of the pods: no write is lost, and both are accepted until then', async () => {
+it('a password rotation loses no write, and both passwords work until the rolling restart', async () => {
   const { rehearsal, master } = await startWithOld({ profile: Profile.STRICT });
   const before = rehearsal.writer({ password: OLD });
   const epoch = await epochOf(rehearsal, master);
@@ -12,7 +12,7 @@ it('is changed by a roll of the pods: no write is lost, and both are accepted un
   for (const pod of rehearsal.servers) {
     rehearsal.refreshSecret(pod);
     await said(rehearsal, 'password-changed acceptedBy=server,sentinel', [pod]);
-    // All the time with what the pod's own processes know.
+    // The pod stays ready, and the old password still works everywhere.
     expect(await rehearsal.ready(pod)).toBe(true);
     expect(await accepting(rehearsal, OLD)).toBe(6);
   }
@@ -31,7 +31,7 @@ it('is changed by a roll of the pods: no write is lost, and both are accepted un
   expect(await rehearsal.verify()).toMatchObject({ code: 0 });
 }, 150_000);
 
-it('lets a pod that was rolled too early wait for the others, and go on by itself', {
+it('a pod that restarts too early in a rotation waits for the others, and then starts by itself', {
   tags: 'long',
   timeout: 120_000,
 }, async () => {

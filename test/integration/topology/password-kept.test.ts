@@ -6,7 +6,7 @@ import { said, timesSaid } from './support/agent.js';
 import { accepting, NEW, OLD, roll, startWithOld } from './support/passwords.js';
 import { acknowledged } from './support/reigns.js';
 
-it('replaces a master that crashes, or hands over, while only one pod has the new password', async () => {
+it('fails over and switches over while only one pod has the new password', async () => {
   const { rehearsal, master } = await startWithOld({ profile: Profile.STRICT });
   const writer = rehearsal.writer({ password: OLD });
   await acknowledged(rehearsal, writer, 100);
@@ -15,21 +15,21 @@ it('replaces a master that crashes, or hands over, while only one pod has the ne
   await said(rehearsal, 'password-changed', [master]);
   rehearsal.killServer(master);
   const second = await rehearsal.masterOtherThan(master);
-  // Containers that start again begin with what their pod knows.
+  // Restarted containers get the passwords that their pod already has.
   for (const pod of rehearsal.sentinels) rehearsal.killServer(pod, 'SIGKILL', 'sentinel');
   expect(await rehearsal.healthy()).toBe(second);
   expect([await accepting(rehearsal, OLD), await accepting(rehearsal, NEW)]).toEqual([6, 2]);
 
   await rehearsal.replacePod(second);
   expect(timesSaid(rehearsal, second, 'handed-over')).toBe(1);
-  // The successor has never heard of the old one.
+  // The replacement pod has only the new password.
   for (const pod of rehearsal.servers) rehearsal.refreshSecret(pod);
   const third = await rehearsal.healthy();
   expect(third).not.toBe(second);
   expect(await writer.report()).toMatchObject({ lost: 0 });
 }, 120_000);
 
-it('ignores a new password that cannot be one, and leaves everything as it was when it is changed back', async () => {
+it('ignores an invalid new password, and supports rotating back to the old one', async () => {
   const { rehearsal, master } = await startWithOld();
   const bringToAll = (password: string) => {
     rehearsal.changePassword(password);
@@ -54,7 +54,7 @@ it('ignores a new password that cannot be one, and leaves everything as it was w
   expect(await accepting(rehearsal, OLD)).toBe(6);
 }, 120_000);
 
-it('changes it in pods of Sentinels alone too', async () => {
+it('rotates the password in separate Sentinel pods too', async () => {
   const { rehearsal, master } = await startWithOld({
     servers: 2,
     sentinels: Sentinels.separate({ count: 3 }),

@@ -5,7 +5,7 @@ import { healthyRehearsal } from './support/rehearsed.js';
 
 const HEALTHY = { live: 200, redis: 200, sentinel: 200 };
 
-it('tells by HTTP whether a pod is alive and ready, with what its own processes know', async () => {
+it("the liveness and readiness probes reflect the state of the pod's own processes", async () => {
   const { rehearsal, master } = await healthyRehearsal();
   const [refusing, hanging] = rehearsal.servers.filter((pod) => pod !== master) as [string, string];
   const tells = async (pod: string) => {
@@ -22,18 +22,18 @@ it('tells by HTTP whether a pod is alive and ready, with what its own processes 
   for (const pod of rehearsal.servers) await until(pod, HEALTHY);
   expect([await asked(rehearsal, master, '/metrics'), await asked(rehearsal, master, '/status')]).toEqual([200, 200]);
 
-  // The Secret has another password by now.
+  // A password rotation does not affect the probes.
   rehearsal.changePassword('another');
   rehearsal.refreshSecret(refusing);
   expect(await tells(refusing)).toEqual(HEALTHY);
 
-  // It refuses its pod's password: noticed with the next connection.
+  // A server that rejects its agent's password is not ready.
   await rehearsal.view.redis(hanging, 'CONFIG', 'SET', 'requirepass', 'set by hand');
   const { addressOf, redisPort: port } = rehearsal.sites;
   await ask({ host: addressOf(hanging), port, password: 'set by hand' }, ['CLIENT', 'KILL', 'TYPE', 'normal']);
   await until(hanging, { ...HEALTHY, redis: 503 });
 
-  // It is busy with a script for longer than any client waits, and then hangs.
+  // The server first runs a script for longer than any client waits. Afterwards, a server hangs.
   await rehearsal.view.redis(master, 'CONFIG', 'SET', 'busy-reply-threshold', '50');
   const script = rehearsal.view.redis(master, 'EVAL', 'while true do end', '0').catch(() => undefined);
   await rehearsal.until(async () => {

@@ -7,19 +7,22 @@ import { healthyRehearsal, objectsOf, rehearsed } from './support/rehearsed.js';
 
 const PROPS = { access: { master: true, read: true }, profile: Profile.STRICT };
 /**
- * By how much a plain client may learn later of a new master than one that asks Sentinel, ms: half the time in which agents that
- * do not answer are believed, which is what it would take were their answers not read. It was at most 60 on a quiet machine, and 427 on
- * a busy one.
+ * How much longer the outage may be through the proxy than for a Sentinel client, in milliseconds. It is half the time
+ * for which the proxy trusts an unresponsive agent, which is the delay if the agents' replies were ignored. The
+ * measured maximum was 60 ms on an idle machine and 427 ms on a busy one.
  */
 const LATER_MS = 1500;
 
-/** Attempts to connect that a client needs where there is a server, on a machine that may be busy; without one it makes 100 a second. */
+/**
+ * The connection attempts that a client may need if a server is available, allowing for a busy machine. Without a
+ * server, it makes 100 per second.
+ */
 const AT_ONCE = 2;
 
-/** Less than a test may take, so that it says what was waited for in vain. */
+/** A timeout below the test's own, so that a failure names the condition that was not met. */
 const SOON = { timeoutMs: 20_000 };
 
-/** A whole topology with a proxy that has found out whose turn it is. */
+/** Starts a topology and a proxy, and waits until the proxy has detected all roles. */
 async function proxied() {
   const { rehearsal, master } = await healthyRehearsal(PROPS);
   const proxy = await RehearsedProxy.of(objectsOf(PROPS), rehearsal);
@@ -37,8 +40,8 @@ async function proxied() {
   return { rehearsal, master, proxy, client };
 }
 
-describe.skipIf(!hasHaproxy)('a client that knows nothing of Sentinel', () => {
-  it('is led to the new master as soon as one that asks Sentinel is: after a crash and before a planned stop', {
+describe.skipIf(!hasHaproxy)('a client without Sentinel support', () => {
+  it('reaches the new master about as fast as a Sentinel client, after a crash and after a planned stop', {
     tags: 'long',
   }, async () => {
     const { rehearsal, proxy, client } = await proxied();
@@ -56,8 +59,8 @@ describe.skipIf(!hasHaproxy)('a client that knows nothing of Sentinel', () => {
       const next = await rehearsal.masterOtherThan(master);
       expect(await rehearsal.healthy()).toBe(next);
       await rehearsal.until(async () => (await proxy.states('master'))[master] !== 'UP', 'the old master has its role');
-      // A connection that was made in the tenth of a second before the proxy knew; or to the new master, before a replica followed
-      // it: strict takes no write until then, whoever asks.
+      // A client can reach the old master in the 0.1 s before the proxy updates. It can also reach the new master
+      // before a replica has connected, and strict rejects all writes until then.
       for (const error of plain.errors) expect(error).toMatch(/^(READONLY|NOREPLICAS) /);
       plain.errors.clear();
       const count = plain.acks.length;
@@ -71,7 +74,7 @@ describe.skipIf(!hasHaproxy)('a client that knows nothing of Sentinel', () => {
     expect(plain.connections).toBeGreaterThan(2);
   });
 
-  it('is led to the master however long its agent is away, and loses it to a master that is fenced', {
+  it('stays routed to the master while its agent is down, and is disconnected from a fenced master', {
     tags: 'long',
   }, async () => {
     const { rehearsal, master, proxy, client } = await proxied();
@@ -87,7 +90,8 @@ describe.skipIf(!hasHaproxy)('a client that knows nothing of Sentinel', () => {
     await rehearsal.until(() => rehearsal.container(master, 'agent').restarts === 1, 'the agent is not back');
     await rehearsal.until(async () => (await proxy.checks('master', master)).passing, 'the agent is not heard again');
     await writesOn('while the agent is restarted');
-    // Unless the restart took longer than a proxy waits: then it connects twice, or an attempt more on a busy machine.
+    // The client reconnects only if the restart outlasted the proxy's timeout. It then reconnects twice, and may need
+    // an extra attempt on a busy machine.
     const { downs } = await proxy.checks('master', master);
     expect(plain.connections).toBeLessThanOrEqual(1 + 2 * AT_ONCE * downs);
     const before = plain.connections;
@@ -96,7 +100,7 @@ describe.skipIf(!hasHaproxy)('a client that knows nothing of Sentinel', () => {
     await rehearsal.until(async () => (await state(master)) === 'DOWN', 'a silent agent is believed for ever');
     expect(await state(`${master}-last`)).toBe('UP');
     await writesOn('while the agent is away');
-    // Cut off from what was believed, and led to what was believed last: the same server.
+    // The proxy disconnects the client, and routes it to the last known master, which is the same server.
     const cutOff = plain.connections;
     expect(cutOff - before).toBeLessThanOrEqual(AT_ONCE);
     await sleep(3000);
@@ -117,11 +121,11 @@ describe.skipIf(!hasHaproxy)('a client that knows nothing of Sentinel', () => {
     await plain.stop();
   });
 
-  it('is led away from a master whose agent was away when it died, once another has its role', {
+  it("is rerouted after a failover even if the old master's agent was already down", {
     tags: 'long',
   }, async () => {
     const { rehearsal, master, proxy, client } = await proxied();
-    // It has no time limit of its own that would help.
+    // The client's own timeout is too long to help.
     const plain = client({ patienceMs: 120_000 });
     await rehearsal.until(() => plain.acks.length > 100, 'nothing is written');
     const states = () => proxy.states('master');
@@ -132,14 +136,15 @@ describe.skipIf(!hasHaproxy)('a client that knows nothing of Sentinel', () => {
     rehearsal.freeze(master);
     const heir = await rehearsal.masterOtherThan(master);
     await rehearsal.until(async () => (await states())[heir] === 'UP', 'the heir is not known', SOON);
-    // Until then it waits for the frozen one on a connection that is open.
+    // Until now, the client was waiting on an open connection to the frozen server.
     const count = plain.acks.length;
     await rehearsal.until(() => plain.acks.length > count + 100, 'it still waits for the one that was master', SOON);
     expect((await states())[`${master}-last`], 'it was not cut off from that one because of its silence').toBe('UP');
 
     await plain.stop();
 
-    // Two are the last master now, and one of them answers. New connections lead to each in turn, so this client needs a limit.
+    // Two servers now count as the last master, and only one responds. New connections alternate between them, so this
+    // client needs a timeout.
     const next = client();
     await rehearsal.until(
       async () => (await states())[`${heir}-last`] === 'UP',
@@ -156,7 +161,7 @@ describe.skipIf(!hasHaproxy)('a client that knows nothing of Sentinel', () => {
     await next.stop();
   });
 
-  it('reads from replicas, and from the master where there is none', { tags: 'long' }, async () => {
+  it('reads from replicas, or from the master if no replica is available', { tags: 'long' }, async () => {
     const { rehearsal, master, proxy } = await proxied();
     const roleRead = () => proxy.ask(['ROLE'], 6380, rehearsal.sites.password);
     expect(await roleRead()).toMatchObject({
@@ -164,7 +169,7 @@ describe.skipIf(!hasHaproxy)('a client that knows nothing of Sentinel', () => {
       reply: ['slave', expect.anything(), 6379, 'connected', expect.anything()],
     });
     const replicas = rehearsal.servers.filter((pod) => pod !== master);
-    // Their Sentinels go on: without a majority of these, the master would be fenced.
+    // Keep their Sentinels running. Without a Sentinel majority, the master would be fenced.
     for (const pod of replicas) rehearsal.killServer(pod, 'SIGSTOP');
     await rehearsal.until(async () => {
       const outcome = await roleRead();
@@ -180,7 +185,7 @@ describe.skipIf(!hasHaproxy)('a client that knows nothing of Sentinel', () => {
 });
 
 describe.skipIf(!hasHaproxy)('a proxy', () => {
-  it('starts without any server, says that it leads nowhere, and finds nothing to warn of in its configuration', async () => {
+  it('starts without servers or configuration warnings, and fails its startup probe', async () => {
     const rehearsal = await rehearsed(PROPS);
     const proxy = await RehearsedProxy.of(objectsOf(PROPS), rehearsal);
     expect(proxy.check()).not.toMatch(/WARNING|ALERT/);
@@ -191,7 +196,7 @@ describe.skipIf(!hasHaproxy)('a proxy', () => {
     expect(await proxy.ask(['PING'], 6379)).toMatchObject({ kind: 'refused' });
   });
 
-  it('starts where no name can be resolved', async () => {
+  it('starts even if no hostname resolves', async () => {
     const rehearsal = await rehearsed(PROPS);
     const proxy = await RehearsedProxy.of(objectsOf(PROPS), rehearsal, false);
     proxy.start();
@@ -199,7 +204,7 @@ describe.skipIf(!hasHaproxy)('a proxy', () => {
     expect((await proxy.get('/startedz')).status).toBe(503);
   });
 
-  it('that stops softly takes nobody new, and ends with its last client', async () => {
+  it('rejects new clients during a graceful stop, and exits after its last client', async () => {
     const { rehearsal, proxy, client } = await proxied();
     const plain = client();
     await rehearsal.until(() => plain.acks.length > 10, 'nothing is written');

@@ -40,7 +40,7 @@ it('elects another server if the head loses its volume in the middle of the prom
   expect(await incarnationOf(rehearsal, master)).toMatchObject({ phase: 'active', id, promotedOffset: offset });
 });
 
-it('is promoted by a person after the head lost its data, without volumes, a password or Sentinels in its pods', {
+it('can be promoted manually after the head lost its data, with no volumes, no password and separate Sentinels', {
   timeout: TIMEOUT_MS,
 }, async () => {
   const props = { profile: Profile.CACHE, auth: Auth.none(), sentinels: Sentinels.separate({ count: 3 }) };

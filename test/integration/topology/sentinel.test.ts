@@ -7,7 +7,7 @@ import { healthyRehearsal } from './support/rehearsed.js';
 import { epochOf } from './support/reigns.js';
 import { onVolume } from './support/volume.js';
 
-it('stays the same voter over restarts, with the master and the epoch of before, and learns them where its volume is lost', {
+it('a Sentinel keeps its ID, master and epoch across restarts, and recovers them after losing its volume', {
   tags: 'long',
 }, async () => {
   const { rehearsal, master: first } = await healthyRehearsal();
@@ -16,8 +16,8 @@ it('stays the same voter over restarts, with the master and the epoch of before,
   const identities = () => Promise.all(sentinels.map((pod) => view.sentinel(pod, 'SENTINEL', 'MYID')));
   const before = await identities();
 
-  // One that missed the very first failover knows that there was data, but no epoch: what it says of the master must not weigh
-  // as much as an election.
+  // A Sentinel that misses the very first failover has a record that there was data, but no epoch. Its view of the
+  // master must not count as much as an election.
   await rehearsal.until(() => existsSync(onVolume(rehearsal, first, 'sentinel/had-data')), 'not noted');
   await rehearsal.container(first, 'sentinel').terminate(1000);
   rehearsal.killServer(first);
@@ -41,7 +41,7 @@ it('stays the same voter over restarts, with the master and the epoch of before,
   expect(timesSaid(rehearsal, master, `remembered master=${rehearsal.sites.addressOf(master)}`)).toBeGreaterThan(1);
 
   const other = rehearsal.servers.find((pod) => pod !== master) ?? '';
-  // At the very first start one may have adopted what others had already begun with.
+  // The agent may already have adopted the others' master at the very first start.
   const adopted = timesSaid(rehearsal, other, 'adopted master=');
   await rehearsal.crashPod(other);
   rehearsal.loseVolume(other);
@@ -50,13 +50,13 @@ it('stays the same voter over restarts, with the master and the epoch of before,
   expect(await epochOf(rehearsal, other)).toBe(epoch);
   expect(timesSaid(rehearsal, other, 'adopted master=')).toBe(adopted + 1);
 
-  // Without ghosts among the voters, a failover still succeeds.
+  // No stale Sentinel counts as a voter, so a failover still succeeds.
   await rehearsal.crashPod(master);
   const heir = await rehearsal.masterOtherThan(master);
   expect(await kept(rehearsal, heir)).toBe(ALL);
 });
 
-it('that names a replica in the epoch of all others names their master again, and no server notices', {
+it('a Sentinel that reports the wrong master in the current epoch is corrected without affecting any server', {
   tags: 'long',
 }, async () => {
   const { rehearsal, master } = await healthyRehearsal();
@@ -78,7 +78,7 @@ it('that names a replica in the epoch of all others names their master again, an
   }
 });
 
-it('has the poll periods and the tilt period that the topology names', async () => {
+it('a Sentinel has the configured poll and TILT periods', async () => {
   const { rehearsal } = await healthyRehearsal();
   const reply = await rehearsal.view.sentinel('cache-1', 'SENTINEL', 'DEBUG');
   const words = (Array.isArray(reply) ? reply.flat() : []).map(String);
@@ -91,20 +91,20 @@ it('has the poll periods and the tilt period that the topology names', async () 
   ]);
 });
 
-it('tells all Sentinels of a promotion by one of them, and of none that a person made', {
+it('a promotion by Sentinel is announced to all Sentinels, but a manual REPLICAOF NO ONE is not', {
   tags: 'long',
   timeout: 120_000,
 }, async () => {
   const { rehearsal, master: first } = await healthyRehearsal();
   const replica = rehearsal.servers.find((pod) => pod !== first) as string;
   await rehearsal.view.redis(replica, 'REPLICAOF', 'NO', 'ONE');
-  // Its Sentinels make it a replica again.
+  // The Sentinels make it a replica again.
   expect(await rehearsal.healthy()).toBe(first);
   const proclaimed = () => rehearsal.servers.filter((pod) => timesSaid(rehearsal, pod, 'proclaimed epoch=') > 0);
   expect(proclaimed()).toEqual([]);
 
-  // The agents would be first: they are stopped until a Sentinel has promoted a replica. It notices by itself with an INFO that
-  // comes within 0 to 1 s, and now and then is first.
+  // Stop the agents until a Sentinel has promoted a replica, or they would fail over first. Sentinel detects the
+  // promotion with its next INFO, within 1 s, and sometimes does so before the agent, so retry.
   let master = first;
   for (let round = 0; round < 5 && proclaimed().length === 0; round++) {
     const others = rehearsal.servers.filter((pod) => pod !== master);

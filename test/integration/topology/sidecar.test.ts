@@ -8,9 +8,12 @@ import { hasHaproxy } from './support/proxy.js';
 import { healthyRehearsal, objectsOf, rehearsed } from './support/rehearsed.js';
 import { RehearsedSidecar, type SidecarChanges } from './support/sidecar.js';
 
-/** By how much a plain client may learn later of a new master than one that asks Sentinel, ms, on a machine that may be busy. */
+/**
+ * How much longer the outage may be through the proxy than for a Sentinel client, in milliseconds. It allows for a busy
+ * machine.
+ */
 const LATER_MS = 1000;
-/** It would wait for longer than any test. */
+/** Client options with a timeout that is never reached. */
 const PATIENT = { patienceMs: 120_000 };
 
 async function withSidecar(props = {}, changes?: SidecarChanges) {
@@ -21,8 +24,8 @@ async function withSidecar(props = {}, changes?: SidecarChanges) {
   return { rehearsal, master, sidecar, client };
 }
 
-describe.skipIf(!hasHaproxy)('a client without any time limit, with a proxy in its own pod', () => {
-  it('is led to the new master as soon as one that asks Sentinel is, whatever became of the last one', {
+describe.skipIf(!hasHaproxy)('a client without timeouts, behind a sidecar proxy', () => {
+  it('reaches the new master about as fast as a Sentinel client, whether the old one is killed, deleted or frozen', {
     tags: 'long',
   }, async () => {
     const { rehearsal, client } = await withSidecar();
@@ -44,7 +47,7 @@ describe.skipIf(!hasHaproxy)('a client without any time limit, with a proxy in i
       await sleep(500);
       const { gapMs } = await writer.report();
       expect(plain.longestGap(begun), fault).toBeLessThan(gapMs + LATER_MS);
-      // It waits in the proxy for the next master, and is not refused again and again.
+      // The proxy holds the connection until there is a new master, instead of refusing it repeatedly.
       expect(plain.connections - connections, fault).toBeLessThan(8);
       await over;
       end(master);
@@ -52,7 +55,7 @@ describe.skipIf(!hasHaproxy)('a client without any time limit, with a proxy in i
     await plain.stop();
   });
 
-  it('notices nothing when the agent of the master, or the pod of a replica, is gone', { tags: 'long' }, async () => {
+  it("stays connected when the master's agent restarts or a replica's pod freezes", { tags: 'long' }, async () => {
     const { rehearsal, master, client } = await withSidecar();
     const plain = client();
     const writes = async () => {
@@ -74,19 +77,19 @@ describe.skipIf(!hasHaproxy)('a client without any time limit, with a proxy in i
 });
 
 describe.skipIf(!hasHaproxy)("a proxy in an application's pod", () => {
-  it('leads readers to replicas, and to the master while there is none', { tags: 'long' }, async () => {
+  it('routes reads to replicas, or to the master if no replica is available', { tags: 'long' }, async () => {
     const { rehearsal, master, sidecar } = await withSidecar();
     const isRead = (role: string) => async () => (await sidecar.role('read', rehearsal.sites.password)) === role;
     await rehearsal.until(isRead('slave'), 'readers are not led to a replica');
     const replicas = rehearsal.servers.filter((pod) => pod !== master);
-    // Their Sentinels go on: without a majority of these, the master would be fenced.
+    // Keep their Sentinels running. Without a Sentinel majority, the master would be fenced.
     for (const pod of replicas) rehearsal.killServer(pod, 'SIGSTOP');
     await rehearsal.until(isRead('master'), 'readers are not led to the master');
     for (const pod of replicas) rehearsal.killServer(pod, 'SIGCONT');
     await rehearsal.until(isRead('slave'), 'readers are not led to the replicas again');
   });
 
-  it('takes a client that the dead server has refused to the next master, in whatever order it hears of both', async () => {
+  it('retries a refused connection on the new master, even if the role updates arrive late', async () => {
     const rehearsal = await rehearsed();
     const [last, next] = await Promise.all(
       rehearsal.servers.map((server, ordinal) =>
@@ -105,18 +108,18 @@ describe.skipIf(!hasHaproxy)("a proxy in an application's pod", () => {
     next?.says('master');
     const [before, at] = [count(), performance.now()];
     await rehearsal.until(() => count() > before, 'it waits for the dead server');
-    // Five attempts at the dead one would take 0.8 s.
+    // Five attempts to reach the dead server would take 0.8 s.
     expect(performance.now() - at).toBeLessThan(LATER_MS);
     await plain.stop();
   });
 
-  it('has nothing to warn of in its configuration', async () => {
+  it('has no configuration warnings', async () => {
     const rehearsal = await rehearsed();
     expect((await RehearsedSidecar.of(objectsOf(), rehearsal)).check()).not.toMatch(/WARNING|ALERT/);
   });
 
   it.skipIf(!hasOpenssl())(
-    'speaks TLS for a client that does not, and to nobody of another name (needs openssl)',
+    'adds TLS for a plaintext client, and rejects a certificate with the wrong hostname (needs openssl)',
     async () => {
       const props = { tls: Tls.fromSecret() };
       const { rehearsal, sidecar } = await withSidecar(props);

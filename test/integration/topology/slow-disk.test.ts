@@ -7,12 +7,12 @@ import { restarts, timesSaid } from './support/agent.js';
 import { healthyRehearsal } from './support/rehearsed.js';
 import { acknowledged, epochOf, reigns } from './support/reigns.js';
 
-/** Ubuntu lets only root trace a process that is not its own child. */
+/** Whether strace is installed and may attach to another process. */
 const mayTrace = spawnSync('sh', ['-c', 'sleep 0.2 & exec strace -qq -o /dev/null -p $!']).status === 0;
 
 /**
- * Every fdatasync of that process takes 0.5 s more, as on a disk that is overloaded. Two of them may come before an answer, which
- * may take 2 s.
+ * Delays every fdatasync of a process by 0.5 s, like an overloaded disk. A reply can wait for two of them, and the
+ * limit is 2 s.
  */
 function slowDown(pid: string): ChildProcess {
   const inject = ['-e', 'trace=fdatasync', '-e', 'inject=fdatasync:delay_exit=500000'];
@@ -23,7 +23,7 @@ function slowDown(pid: string): ChildProcess {
   return strace;
 }
 
-it.skipIf(!mayTrace)('ends no strict master whose disk is slow: it answers, late', async () => {
+it.skipIf(!mayTrace)('does not kill a strict master that replies slowly because of a slow disk', async () => {
   const { rehearsal, master } = await healthyRehearsal({ profile: Profile.STRICT });
   const epoch = await epochOf(rehearsal, master);
   for (const pod of rehearsal.servers) {
@@ -33,7 +33,7 @@ it.skipIf(!mayTrace)('ends no strict master whose disk is slow: it answers, late
   await acknowledged(rehearsal, writer, 1);
   const before = performance.now();
   await sleep(15_000);
-  // Slow, but it goes on: some answers in each third of the time.
+  // Writes must be acknowledged in each five-second window.
   for (const third of [0, 1, 2])
     expect(writer.acks.find(({ at }) => at > before + third * 5000)?.at).toBeLessThan(before + (third + 1) * 5000);
   await writer.stop();

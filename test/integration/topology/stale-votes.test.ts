@@ -9,10 +9,12 @@ import { hasEngine } from '../../support/agent/engine.js';
 import { timesSaid } from './support/agent.js';
 import { healthyRehearsal } from './support/rehearsed.js';
 
-/** Longer than the last of three Sentinels waits for its turn. */
+/** How long stale votes may take to be cleared, in milliseconds. */
 const FORGOTTEN_MS = 400_000;
 
-/** Whether the engine itself forgets them: 8.0.1 does, 9.1.2 does not; nothing is known of 9.0. */
+/**
+ * Whether the installed Sentinel expires stale votes by itself. Valkey 8.0.1 does, 9.1.2 does not, and 9.0 is untested.
+ */
 function forgets(): boolean {
   const version = versionIn(execFileSync('valkey-server', ['--version'], { encoding: 'utf8' })) as string;
   return !isAtLeast(version, '9.0.0');
@@ -26,7 +28,7 @@ async function votesCounted({ sentinels, view }: Rehearsal): Promise<string[]> {
 }
 
 it.skipIf(!hasEngine('valkey'))(
-  'no Sentinel goes on counting votes of a failover that is over, nor is one ended for those that it forgets',
+  'stale down votes are cleared after a failover, and a Sentinel is restarted only if they do not expire',
   async () => {
     const { rehearsal, master } = await healthyRehearsal({ engine: Engine.valkey(), profile: Profile.CACHE });
     rehearsal.killServer(master, 'SIGSTOP');

@@ -6,7 +6,7 @@ import type { Observation } from '../../../src/cli/status/observe.js';
 import { parseAgentStatus } from '../../../src/contract/agent-status.js';
 import { healthyRehearsal } from './support/rehearsed.js';
 
-/** The same that `status` judges in a cluster, with what real agents say. */
+/** Evaluates the agents' `/status` pages as `cdkrs status` does. */
 async function judged(rehearsal: Rehearsal): Promise<Judgement> {
   const { sites, servers } = rehearsal;
   const pods = servers.map(async (name): Promise<Observation['pods'][number]> => {
@@ -23,7 +23,7 @@ async function judged(rehearsal: Rehearsal): Promise<Judgement> {
   });
 }
 
-it('judges a topology by what its agents say: healthy, unhealthy while a replica hangs', async () => {
+it('derives the status from the agents: healthy, or unhealthy while a replica hangs', async () => {
   const { rehearsal, master } = await healthyRehearsal();
   const until = async (expected: Partial<Judgement>) => {
     let last: Judgement | undefined;

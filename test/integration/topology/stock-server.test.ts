@@ -11,14 +11,14 @@ import { appendOnlyFile, onVolume } from './support/volume.js';
 
 const ENGINES = { redis: Engine.redis(), valkey: Engine.valkey() } as const;
 
-/** Two topologies' lives, and some ten servers, ms. */
+/** The test timeout, in milliseconds. */
 const TIMEOUT = 120_000;
 
-describe.each(['redis', 'valkey'] as const)('a %s server as it comes', (engine) => {
+describe.each(['redis', 'valkey'] as const)('a stock %s server', (engine) => {
   const skipped = !hasEngine(engine);
 
   it.skipIf(skipped)(
-    'takes a topology’s dump, its append-only files, and its replication',
+    "can load a topology's RDB and AOF files, and replicate from it",
     { timeout: TIMEOUT },
     async () => {
       const { rehearsal, master } = await healthyRehearsal({ engine: ENGINES[engine], profile: Profile.STRICT });
@@ -33,15 +33,15 @@ describe.each(['redis', 'valkey'] as const)('a %s server as it comes', (engine) 
       );
       expect(await holds(outside)).toBe(ALL);
       expect(await outside.redis('INFO', 'replication')).toContain('master_link_status:up');
-      // What it cannot carry out it tells its master, and counts.
+      // A replica counts the replicated commands that it cannot execute.
       expect(await outside.redis('INFO', 'errorstats')).not.toContain('errorstat_ERR');
     },
   );
 });
 
 /**
- * Nothing but where it listens, who may log in, and the master's password is against its defaults. It follows a replica: Sentinels
- * would take one that follows the master for the topology's own.
+ * Starts a server with default settings, except for its address and passwords. It replicates from a replica, because
+ * the Sentinels would treat a replica of the master as a member of the topology.
  */
 async function replicaOutside(rehearsal: Rehearsal, replica: string): Promise<EngineServer> {
   const { addressOf, redisPort, password } = rehearsal.sites;
@@ -52,16 +52,16 @@ async function replicaOutside(rehearsal: Rehearsal, replica: string): Promise<En
   return server;
 }
 
-/** Loads a dump and the append-only files of that server, each on a server of its own. */
+/** Expects a stock server to load all data from a pod's RDB file, and from its AOF. */
 async function takesFiles(rehearsal: Rehearsal, master: string, pod: string): Promise<void> {
-  // Its child that copied for a replica may still be about.
+  // The child process of a full sync may still be running.
   await rehearsal.until(
     async () => (await rehearsal.view.info(pod, 'persistence')).rdb_bgsave_in_progress === '0',
     `${pod} does not end its copy`,
   );
   await rehearsal.view.redis(pod, 'SAVE');
   await rewrite(rehearsal, pod);
-  // So that there is something after the base. Without any write the next mark takes 10 s.
+  // Write something to the incremental file. Without writes, the next mark would take 10 s.
   await fill(rehearsal, master);
   await marked(rehearsal, pod);
   for (const [name, ...args] of [['dump.rdb'], ['appendonlydir', '--appendonly', 'yes']] as const) {
@@ -78,7 +78,7 @@ async function holds(server: EngineServer): Promise<number> {
   return Number(await server.redis('EXISTS', ...KEYS));
 }
 
-/** Waits until the file of that server has a mark. */
+/** Waits until a pod's AOF contains a position mark. */
 async function marked(rehearsal: Rehearsal, pod: string): Promise<void> {
   const hasMark = () => readFileSync(appendOnlyFile(rehearsal, pod, 'incr'), 'latin1').includes('agent:mark');
   await rehearsal.until(hasMark, `no mark reaches ${pod}`);

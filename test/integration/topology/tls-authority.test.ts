@@ -10,7 +10,7 @@ import { epochOf } from './support/reigns.js';
 import { refusesOthers, renew } from './support/tls-renewal.js';
 
 it.skipIf(!hasOpenssl())(
-  'another authority comes in three steps under load: no write is lost, no server is restarted, and at the end the old one is not trusted',
+  'a three-step CA rotation under load loses no write, restarts no server, and removes the old CA',
   async () => {
     const { rehearsal, master } = await healthyRehearsal(
       {
@@ -36,7 +36,7 @@ it.skipIf(!hasOpenssl())(
     expect(restarts('sentinel'), 'once in each step').toEqual([3, 3, 3]);
     const { lost, gapMs } = await writer.report();
     expect(lost).toBe(0);
-    // What it takes beyond nothing is the machine's: nobody was replaced.
+    // There was no failover, so any gap is caused by the machine's load.
     expect(gapMs).toBeLessThan(10_000);
     expect(await epochOf(rehearsal, master)).toBe(epoch);
     expect((await rehearsal.verify())?.output).toContain('ok    certificates');

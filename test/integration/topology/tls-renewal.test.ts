@@ -9,7 +9,7 @@ import { epochOf } from './support/reigns.js';
 import { refusesOthers, renew } from './support/tls-renewal.js';
 
 it.skipIf(!hasOpenssl())(
-  'mutual TLS lets nobody in without it, or without a certificate of its own, survives a crash, and takes a renewed one under load',
+  'mutual TLS rejects clients without TLS or a certificate, survives a crash, and supports renewal under load',
   async () => {
     const tls = Tls.fromSecret(undefined, { clients: 'required' });
     const { rehearsal, master } = await healthyRehearsal({ tls }, { agent: await hurriedAgent() });
@@ -29,7 +29,7 @@ it.skipIf(!hasOpenssl())(
     expect(restarts('redis'), 'the killed one alone').toEqual(rehearsal.pods.map((pod) => (pod === master ? 1 : 0)));
     const { lost, gapMs } = await writer.report();
     expect(lost).toBe(0);
-    // What it takes beyond nothing is the machine's: nobody was replaced.
+    // There was no failover, so any gap is caused by the machine's load.
     expect(gapMs).toBeLessThan(10_000);
     expect(await rehearsal.healthy()).toBe(heir);
     expect(await epochOf(rehearsal, heir)).toBe(epoch);

@@ -5,9 +5,9 @@ import { ALL, fill, kept } from './support/data.js';
 import { healthyRehearsal } from './support/rehearsed.js';
 
 it.skipIf(!hasOpenssl())(
-  'with TLS, replicas that leave a silent master do not connect to themselves, which could block them for 5 s',
+  'with TLS, replicas that detach from a hung master do not connect to themselves, which could block them for 5 s',
   async () => {
-    // In any other profile the Sentinels may be quicker than the agents.
+    // In other profiles, the Sentinels may fail over before the agents do.
     const { rehearsal, master } = await healthyRehearsal({ profile: Profile.STRICT, tls: Tls.fromSecret() });
     await fill(rehearsal, master);
     rehearsal.freeze(master);

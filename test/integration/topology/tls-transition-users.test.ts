@@ -13,7 +13,7 @@ import { SECRET, SHOP, USERS } from './support/users.js';
 import { refusedIn } from './support/users-promises.js';
 
 it.skipIf(!hasOpenssl() || !hasEngine('valkey'))(
-  'TLS is turned on with users, with Sentinels in pods of their own, on Valkey',
+  'TLS can be enabled on Valkey with ACL users and separate Sentinel pods',
   async () => {
     const props = {
       engine: Engine.valkey(),

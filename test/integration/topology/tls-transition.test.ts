@@ -14,7 +14,7 @@ import { healthyRehearsal } from './support/rehearsed.js';
 import { acknowledged } from './support/reigns.js';
 import { enter, hangs } from './support/tls-transition.js';
 
-/** Of servers and Sentinels, how many let somebody in, without TLS and with it. */
+/** Counts the servers and Sentinels that accept plaintext connections, and those that accept TLS. */
 async function admitting({ sites }: Rehearsal): Promise<{ plain: number; tls: number }> {
   const { password } = sites;
   const doors = sites.servers.flatMap((pod) =>
@@ -27,7 +27,7 @@ async function admitting({ sites }: Rehearsal): Promise<{ plain: number; tls: nu
   return { plain: await count(undefined), tls: await count(sites.tls ?? {}) };
 }
 
-/** In which form the Sentinels tell clients of servers. */
+/** Returns whether the Sentinels report IP addresses, hostnames or both. */
 async function forms({ view, sites }: Rehearsal): Promise<string[]> {
   const told = await Promise.all(
     sites.sentinels.map(async (pod) => {
@@ -41,7 +41,7 @@ async function forms({ view, sites }: Rehearsal): Promise<string[]> {
 }
 
 it.skipIf(!hasOpenssl())(
-  'TLS is turned on under load, in the steps of the documentation, and off again: nothing is lost',
+  'enabling and disabling TLS under load with the documented steps loses no write',
   async () => {
     const { rehearsal } = await healthyRehearsal({}, { named: true });
     expect([await admitting(rehearsal), await forms(rehearsal)]).toEqual([{ plain: 6, tls: 0 }, ['address']]);
@@ -82,7 +82,7 @@ it.skipIf(!hasOpenssl())(
 );
 
 it.skipIf(!hasOpenssl()).each(['accept', 'prefer'] as const)(
-  'in the stage %s a killed master is replaced at once, and agents that are restarted lead to their servers again',
+  'in the stage %s, a killed master is replaced immediately, and restarted agents forward connections again',
   async (transition) => {
     const tls = Tls.fromSecret(undefined, { transition });
     const { rehearsal, master: first } = await healthyRehearsal({ tls, profile: Profile.STRICT }, { named: true });
@@ -93,7 +93,7 @@ it.skipIf(!hasOpenssl()).each(['accept', 'prefer'] as const)(
     rehearsal.killServer(first);
     const second = await rehearsal.masterOtherThan(first);
     expect(await rehearsal.healthy()).toBe(second);
-    // By the agent of its pod, which knows of the death at once, and not after down-after by the Sentinels.
+    // The master's agent detects the kill immediately, and does not wait for the Sentinels' down-after.
     await said(rehearsal, 'reason=server-gone', [first]);
     expect(timesSaid(rehearsal, first, 'reason=server-gone')).toBe(1);
     await go();
@@ -111,7 +111,7 @@ it.skipIf(!hasOpenssl()).each(['accept', 'prefer'] as const)(
 );
 
 it.skipIf(!hasOpenssl())(
-  'a Sentinel that knows the master by its address, where names are to be told, is restarted, and no other',
+  'only a Sentinel that returns an IP address instead of a hostname is restarted',
   async () => {
     const tls = Tls.fromSecret(undefined, { transition: 'prefer' });
     const { rehearsal, master } = await healthyRehearsal({ tls }, { named: true, agent: await hurriedAgent() });

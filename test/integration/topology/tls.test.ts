@@ -12,10 +12,10 @@ function logs(rehearsal: Rehearsal): string {
 }
 
 describe.skipIf(!hasOpenssl())('a topology with TLS (needs openssl)', () => {
-  it('ends and replaces nobody whose certificate is no longer accepted, and takes no invalid certificate', async () => {
+  it('rejects an invalid certificate without killing a server or failing over', async () => {
     const { rehearsal, master } = await healthyRehearsal({ tls: Tls.fromSecret() });
     const [pod = ''] = rehearsal.servers.filter((one) => one !== master);
-    // A new agent reads a certificate of an authority that signed none of the others'.
+    // Give one pod a certificate of another topology.
     const stranger = await healthyStranger();
     for (const file of ['tls.crt', 'tls.key', 'ca.crt']) {
       cpSync(join(stranger, file), join(rehearsal.folder, pod, 'volumes/tls', file), { force: true });
@@ -35,7 +35,7 @@ describe.skipIf(!hasOpenssl())('a topology with TLS (needs openssl)', () => {
     expect(logs(rehearsal)).not.toMatch(/ended-server|switched |demote/);
   });
 
-  it('has the data of before, and the last master, when it was stopped without TLS and is started with it', async () => {
+  it('keeps its data when it is stopped without TLS and started with TLS', async () => {
     const { rehearsal: plain, master } = await healthyRehearsal();
     await plain.view.redis(master, 'SET', 'before', 'kept');
     for (const pod of plain.pods) await plain.deletePod(pod);
@@ -50,7 +50,7 @@ describe.skipIf(!hasOpenssl())('a topology with TLS (needs openssl)', () => {
   });
 });
 
-/** A folder with the certificate of another topology. */
+/** Returns the folder with another topology's TLS files. */
 async function healthyStranger(): Promise<string> {
   const other = await rehearsed({ tls: Tls.fromSecret() });
   other.start([other.servers[0] as string]);

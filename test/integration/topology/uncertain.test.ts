@@ -7,14 +7,14 @@ import { SOON, stoppedWithOneBehind } from './support/all-stopped.js';
 import { ALL, kept } from './support/data.js';
 import { healthyRehearsal } from './support/rehearsed.js';
 
-it('waits for a person in strict where a majority does not know its exact position', async () => {
+it('strict waits for a manual promotion unless a majority of the servers has an exact position', async () => {
   const { rehearsal, master } = await healthyRehearsal({ profile: Profile.STRICT }, SOON);
   const [ahead, rest] = rehearsal.servers.filter((pod) => pod !== master) as [string, string];
   await stoppedWithOneBehind(rehearsal, master, ahead, rest);
   rehearsal.loseVolume(rest);
   rehearsal.start([rest, ahead]);
   await said(rehearsal, 'is not certain (1 of 3 servers know', [ahead]);
-  // As long again as it takes where it is certain.
+  // Wait well beyond the time that a promotion takes if the position is certain.
   await sleep(12_000);
   expect(await Promise.all([rest, ahead].map((pod) => rehearsal.view.role(pod)))).toEqual(['replica', 'replica']);
   expect(await promote(rehearsal, ahead)).toMatchObject({ code: 0 });

@@ -18,7 +18,7 @@ const present = readdirSync(FOLDER)
   .map((document) => document.toJS() as KubeObject);
 
 it.for(earlierReleases<KubeObject>('production'))(
-  'an update from $name and the way back lose no write',
+  'an upgrade from $name and its rollback lose no write',
   { timeout: 240_000 },
   async ({ objects: earlier }, { skip }) => {
     skip(earlier.length === 0, 'git does not know that release');
@@ -30,22 +30,22 @@ it.for(earlierReleases<KubeObject>('production'))(
     const become = async (objects: KubeObject[]) => {
       await acknowledged(rehearsal, writer, 50);
       rehearsal.apply(objects);
-      // Agents of both versions run side by side until the last pod is replaced.
+      // Agents of both versions run together until the last pod is replaced.
       await roll(rehearsal);
       const verified = await rehearsal.verify();
       expect(verified?.code, verified?.output).toBe(0);
       await acknowledged(rehearsal, writer, 50);
     };
 
-    // The first server is the master, and replaced last.
+    // The first server is the master, and is replaced last.
     await become(present);
     expect(reigns(writer.acks)).toEqual(['production-0', expect.any(String)]);
     await become(earlier);
-    // Now one of the others was it, and may have handed over to the first.
+    // This time another server was master, and it may have switched over to the first.
     expect(reigns(writer.acks).length).toBeLessThanOrEqual(4);
     const { lost, gapMs } = await writer.report();
     expect(lost).toBe(0);
-    // Each was a hand-over: a master that is only found to be gone is missed for longer.
+    // Every change of master must be a switchover. A failover would cause a longer gap.
     expect(gapMs).toBeLessThan(3000);
   },
 );

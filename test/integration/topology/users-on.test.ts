@@ -10,7 +10,7 @@ import { admitting, loginOf, SECRET, SHOP, TOPOLOGY } from './support/users.js';
 
 const KEY = { apiVersion: 'v1', kind: 'Secret', metadata: { name: 'cache-auth' }, stringData: SECRET };
 
-it('users are turned on under load, in the steps of the documentation, and nothing is lost', async () => {
+it('enabling ACL users under load with the documented steps loses no write', async () => {
   const { rehearsal } = await healthyRehearsal({}, { secret: SECRET });
   const step = async (defaultUser?: DefaultUser) => {
     const users = [{ name: 'shop', keys: ['shop:*'] }];

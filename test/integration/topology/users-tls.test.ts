@@ -9,7 +9,7 @@ import { SHOP, startWithUsers } from './support/users.js';
 import { forget, refusedIn } from './support/users-promises.js';
 
 it.skipIf(!hasOpenssl())(
-  'with TLS too each user may do all of its work: crash, hand-over, another certificate, verification with a drill',
+  "with TLS, the users' permissions suffice for a failover, a switchover, a certificate renewal and a drill",
   async () => {
     const { rehearsal, master } = await startWithUsers({ tls: Tls.fromSecret() }, { agent: await hurriedAgent() });
     await forget(rehearsal);

@@ -1,9 +1,10 @@
-// What fails between readiness and the checks: the fault is made at the moment at which the program says it is ready.
+// Tests faults that occur after the readiness check. The verification runs in this process, so a fault can follow a
+// specific check.
 import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest';
 import { LiveTopology } from './live-topology.js';
 import { verifyLive } from './verify-live.js';
 
-// A check of something that hangs takes this long, and there are many.
+// Shorter timeouts keep the tests with hung servers fast.
 vi.mock('../../../src/contract/verification-limits.js', async (original) => ({
   ...(await original<object>()),
   OPERATION_TIMEOUT_MS: 800,
@@ -19,8 +20,8 @@ afterEach(() => live.stop());
 
 const verifyWith = (when: string, fault: () => void, stop?: AbortSignal) => verifyLive(live, when, fault, stop);
 
-describe('once the topology was ready,', () => {
-  test('a replica that hangs is unhealthy, and the keys are deleted all the same', async () => {
+describe('after the readiness check,', () => {
+  test('a hung replica is unhealthy, and the test keys are still deleted', async () => {
     const replica = live.servers[2];
     const { verdict, of } = await verifyWith('readiness', () => replica?.freeze());
     replica?.thaw();
@@ -37,7 +38,7 @@ describe('once the topology was ready,', () => {
     expect(live.master.ask('DBSIZE')).toBe('0');
   });
 
-  test('a Sentinel that is gone is unhealthy', async () => {
+  test('a dead Sentinel is unhealthy', async () => {
     const { verdict, of } = await verifyWith('readiness', () => void live.sentinels[1]?.kill());
     expect(verdict).toBe('unhealthy');
     expect(of('sentinels')).toMatchObject({
@@ -47,7 +48,7 @@ describe('once the topology was ready,', () => {
     });
   });
 
-  test('a master that hangs tells nothing, and does not hang the verification', async () => {
+  test('a hung master gives the verdict unknown, and does not block the verification', async () => {
     const started = Date.now();
     const { verdict, of } = await verifyWith('ping', () => live.master.freeze());
     live.master.thaw();
@@ -58,7 +59,7 @@ describe('once the topology was ready,', () => {
     expect(Date.now() - started).toBeLessThan(25_000);
   });
 
-  test('no Sentinel at all tells nothing', async () => {
+  test('the checks are unknown if all Sentinels are down', async () => {
     const kill = () => live.sentinels.forEach((one) => void one.kill());
     const { of } = await verifyWith('ping', kill);
     for (const name of [
@@ -74,14 +75,14 @@ describe('once the topology was ready,', () => {
     }
   });
 
-  test('a lost connection to the master is no reason to leave keys behind', async () => {
+  test('the test keys are deleted even if the connection to the master is lost', async () => {
     const lost = () => live.master.ask('CLIENT', 'KILL', 'TYPE', 'normal', 'SKIPME', 'yes');
     const { verdict } = await verifyWith('set-get', lost);
     expect(verdict).toBe('unknown');
     expect(live.master.ask('DBSIZE')).toBe('0');
   });
 
-  test('an end from outside leaves the other checks untold, and no keys', async () => {
+  test('an abort marks the remaining checks as unknown and leaves no keys', async () => {
     const stop = new AbortController();
     const { checks } = await verifyWith('set-get', () => stop.abort(new Error('ended')), stop.signal);
     expect(checks.slice(4).map(({ verdict, found }) => [verdict, found])).toEqual(Array(10).fill(['unknown', 'ended']));

@@ -1,4 +1,4 @@
-// The cache client's checks against a client that answers as told: real servers do not give these answers.
+// Tests the checks with replies that a real server cannot easily be made to send.
 import { describe, expect, test } from 'vitest';
 import { delThenGet, getMissing, ping, setThenGet } from '../../../src/programs/verify/check-contract.js';
 import { replicatedWrite } from '../../../src/programs/verify/check-replication.js';
@@ -8,7 +8,7 @@ import { Keys } from '../../../src/programs/verify/keys.js';
 import type { Survey } from '../../../src/programs/verify/survey.js';
 import { LiveTopology, until } from './live-topology.js';
 
-/** Answers a command with the next of its answers, and with the last one from then on. */
+/** Creates a context whose client returns the given replies to each command in order, and then repeats the last one. */
 function context(answers: Record<string, unknown[]>, more: Partial<Context> = {}): Context {
   const left = structuredClone(answers);
   const call = async (command: string) => {
@@ -23,22 +23,22 @@ const HEALTHY = { SET: ['OK'], GET: [VALUE], TTL: [-1] };
 
 describe("a cache client's check", () => {
   const UNHEALTHY: [string, Check['run'], Record<string, unknown[]>, string][] = [
-    ['PING has another answer', ping, { PING: ['PONG', 'LOADING'] }, 'PING answered "LOADING"'],
+    ['PING returns an unexpected reply', ping, { PING: ['PONG', 'LOADING'] }, 'PING answered "LOADING"'],
     ['a missing key has a value', getMissing, { GET: [''] }, 'GET of a key that was never set answered ""'],
-    ['SET has another answer', setThenGet, { ...HEALTHY, SET: [null] }, 'SET answered null'],
+    ['SET returns an unexpected reply', setThenGet, { ...HEALTHY, SET: [null] }, 'SET answered null'],
     [
-      'another value comes back',
+      'GET returns a different value',
       setThenGet,
       { ...HEALTHY, GET: ['other'] },
       'GET of the key just set answered "other"',
     ],
     [
-      'the key has got an expiry',
+      'the key has an unexpected TTL',
       setThenGet,
       { ...HEALTHY, TTL: [3600] },
       'TTL of a key set without expiry answered 3600',
     ],
-    ['the key was gone before', delThenGet, { DEL: [0], GET: [null] }, 'DEL of the key set before answered 0'],
+    ['the key is missing before DEL', delThenGet, { DEL: [0], GET: [null] }, 'DEL of the key set before answered 0'],
     ['a deleted key has a value', delThenGet, { DEL: [1], GET: [VALUE] }, 'GET of the key just deleted answered'],
   ];
   test.each(UNHEALTHY)('is unhealthy when %s', async (_, check, answers, found) => {
@@ -47,7 +47,7 @@ describe("a cache client's check", () => {
     expect((error as Unhealthy).found).toContain(found);
   });
 
-  test('is healthy with the right answers', async () => {
+  test('is healthy with the expected replies', async () => {
     const answers = [{ PING: ['PONG'] }, { GET: [null] }, HEALTHY, { DEL: [1], GET: [null] }] as const;
     for (const [i, check] of [ping, getMissing, setThenGet, delThenGet].entries()) {
       await expect(check(context(answers[i] as Record<string, unknown[]>))).resolves.toEqual(expect.any(String));

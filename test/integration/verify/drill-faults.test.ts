@@ -1,4 +1,4 @@
-// What a drill finds, and that it leaves a topology as it should be whatever comes of it.
+// Tests drills that fail, on real servers and Sentinels.
 import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest';
 import { ask } from '../../../src/redis/connection.js';
 import { LiveTopology, PASSWORD, until } from './live-topology.js';
@@ -22,8 +22,8 @@ beforeEach(async () => {
 });
 
 /**
- * Waits until a write reaches every replica at once. After a full copy a master sends on its writes with the replica's next
- * report only, up to a second later: longer than an operation may take here.
+ * Waits until writes reach every replica promptly. After a full sync, a master streams writes only from the replica's
+ * next acknowledgement. That can take a second, which exceeds the operation timeout here.
  */
 async function streaming(): Promise<void> {
   const everywhere = (value: string) => live.servers.every((one) => one.ask('GET', 'streaming') === value);
@@ -37,11 +37,11 @@ afterEach(() => live.stop());
 const masters = () => live.servers.filter((one) => one.running && one.ask('ROLE').startsWith('master'));
 
 describe('a switchover', () => {
-  test('is unhealthy when the topology is not healthy again in the limit; the keys are gone, and writes go on', {
+  test('is unhealthy if the topology does not recover in time, but deletes its keys and leaves writes enabled', {
     tags: 'long',
   }, async () => {
     const fault = async () => {
-      // Without a process for each question: it is healthy again within a few seconds, and then it is too late.
+      // Poll without spawning redis-cli, because the kill must happen in the few seconds before the topology recovers.
       const replicas = live.servers.slice(1);
       const isMaster = async ({ address }: (typeof replicas)[0]) =>
         JSON.stringify(await ask({ ...address, password: PASSWORD }, ['ROLE'])).includes('"master"');
@@ -67,7 +67,7 @@ describe('a switchover', () => {
     expect(master?.ask('SET', 'key', 'value')).toBe('OK');
   });
 
-  test('is unhealthy when a replica does not catch up; the master stays, and its writes are paused no more', {
+  test('is unhealthy if a replica does not catch up, and leaves the master in place and unpaused', {
     tags: 'long',
   }, async () => {
     const replica = live.servers[2];
@@ -80,14 +80,14 @@ describe('a switchover', () => {
       ),
       figures: { to: null, lost: 0 },
     });
-    // Each attempt gives up after 1.5 s, and ends the pause of 5 s.
+    // Each attempt gives up after 1.5 s, and lifts its pause of 5 s early.
     expect(of('drill')?.figures?.outageMs).toBeLessThan(3000);
     expect(masters()).toEqual([live.master]);
     expect(live.master.ask('DBSIZE')).toBe('0');
     expect(live.master.ask('SET', 'key', 'value')).toBe('OK');
   });
 
-  test('that is ended from outside leaves no key and no pause, and ends with 2', { tags: 'long' }, async () => {
+  test('exits with 2 on SIGTERM, and leaves no keys and no write pause', { tags: 'long' }, async () => {
     let end = () => {};
     const told = (line: string) => {
       if (line.includes('writers at work')) end();
@@ -96,7 +96,7 @@ describe('a switchover', () => {
     const { code, lines } = await runProgram(settings, {}, (kill) => (end = () => kill('SIGTERM')), told);
     expect(code, lines.join('\n')).toBe(2);
     expect(lines.at(-1)).toContain('unknown: the verification was ended from outside (SIGTERM)');
-    // It had begun, so the switch was brought to its end.
+    // A switchover that has started is completed.
     const [master, ...others] = masters();
     expect(others).toEqual([]);
     expect(master?.ask('DBSIZE')).toBe('0');
@@ -105,7 +105,7 @@ describe('a switchover', () => {
 });
 
 describe('an observed failover', () => {
-  test('is unhealthy when confirmed writes are lost in it, as by a FAILOVER that does not pause them', async () => {
+  test('is unhealthy if it loses confirmed writes, as a plain SENTINEL FAILOVER does', async () => {
     const failover = () => void live.sentinels[0]?.ask('SENTINEL', 'FAILOVER', 'mymaster');
     const { of, said } = await verifyLive(live, 'drill', failover, NEVER, { ...OBSERVE, limitSeconds: 40 });
     const drill = of('drill');
@@ -118,7 +118,7 @@ describe('an observed failover', () => {
     expect(masters().map((one) => one.ask('DBSIZE'))).toEqual(['0']);
   });
 
-  test('that never comes tells nothing', { tags: 'long' }, async () => {
+  test('is unknown if no failover happens', { tags: 'long' }, async () => {
     const { verdict, of } = await verifyLive(live, 'none', () => {}, NEVER, OBSERVE);
     expect(verdict).toBe('unknown');
     expect(of('drill')?.found).toMatch(
@@ -127,7 +127,7 @@ describe('an observed failover', () => {
     expect(live.master.ask('DBSIZE')).toBe('0');
   });
 
-  test('is unhealthy when the outage does not end in the limit', { tags: 'long' }, async () => {
+  test("is unhealthy if the outage outlasts the drill's limit", { tags: 'long' }, async () => {
     const { verdict, of, said } = await verifyLive(live, 'drill', () => live.master.freeze(), NEVER, OBSERVE);
     live.master.thaw();
     expect(verdict).toBe('unhealthy');

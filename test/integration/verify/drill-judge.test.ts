@@ -1,4 +1,4 @@
-// What is made of a drill's history, without servers: histories of every kind, also such as must not be.
+// Tests the drill's measurements and verdict with fixed histories.
 import { describe, expect, test } from 'vitest';
 import { judge, describe as line, measure, type Story } from '../../../src/programs/verify/drill-judge.js';
 import type { Ack, History } from '../../../src/programs/verify/load.js';
@@ -16,7 +16,7 @@ const SWITCHOVER = { mode: 'switchover', limitSeconds: 60, writers: 2 } as const
 const OBSERVE = { ...SWITCHOVER, mode: 'observe' } as const;
 
 const ack = (at: number, confirmed = true): Ack => ({ key: `k${at}`, value: `${at}`, at, confirmed });
-/** Not in their order, as several writers give them; 600 ms without one. */
+/** The acknowledgements are out of order, as with several writers. The longest gap is 600 ms. */
 const ACKS = [
   ack(1500),
   ack(1100),
@@ -35,8 +35,8 @@ function found(changes: Record<string, string | null> = {}): Map<string, string 
   return new Map([...ACKS.map(({ key, value }): [string, string | null] => [key, value]), ...Object.entries(changes)]);
 }
 
-describe('the figures', () => {
-  test('are the longest time without an acknowledgement, and what became of the writes', () => {
+describe("the drill's measurements", () => {
+  test('include the longest gap between acknowledgements and the outcome of every write', () => {
     expect(measure(STORY, history(), found(), 2)).toEqual({
       from: 'a:1',
       to: 'b:1',
@@ -53,7 +53,7 @@ describe('the figures', () => {
     });
   });
 
-  test('count a write as lost that is gone, and one that has another value', () => {
+  test('count a missing or changed value as a lost write', () => {
     const figures = measure(STORY, history(), found({ k1500: null, k3300: 'other' }), 2);
     expect(figures).toMatchObject({ lost: 2, lostConfirmed: 1 });
     expect(line(figures)).toBe(
@@ -61,17 +61,17 @@ describe('the figures', () => {
     );
   });
 
-  test('count a write as lost that was not read back', () => {
+  test('count a write as lost if it was not read back', () => {
     expect(measure(STORY, history(), new Map(), 2).lost).toBe(10);
   });
 
-  test('are bounded by the end of the load, where an outage lasted until then, and by its beginning', () => {
+  test('include outages at the start and at the end of the load', () => {
     expect(measure({ ...STORY, ended: 9000 }, history(), found(), 2).outageMs).toBe(4100);
     expect(measure({ ...STORY, began: 0 }, history(), found(), 2).outageMs).toBe(1100);
     expect(measure(STORY, history([]), found(), 2).outageMs).toBe(4000);
   });
 
-  test('count the time until all was healthy from the outage, where nobody ordered it', () => {
+  test('measure the recovery time from the start of the outage if no switchover was ordered', () => {
     expect(measure({ ...STORY, orderedAt: undefined }, history(), found(), 2).healthyMs).toBe(4500 - 2010);
     expect(
       measure({ ...STORY, healthyAt: undefined, to: undefined, pausedMs: undefined }, history(), found(), 2),
@@ -83,35 +83,35 @@ describe('the figures', () => {
   });
 });
 
-describe('the judgement', () => {
+describe("the drill's verdict", () => {
   const faults = (story: Story, drill: typeof SWITCHOVER | typeof OBSERVE, changes = {}, acks = ACKS) =>
     judge(story, history(acks), found(changes), drill).map((fault) => fault.found);
 
-  test('of a switch without loss is healthy', () => {
+  test('is healthy if no write is lost', () => {
     expect(faults(STORY, SWITCHOVER)).toEqual([]);
     expect(faults(STORY, OBSERVE)).toEqual([]);
   });
 
-  test('of an unconfirmed write that is lost is unhealthy in a switchover only', () => {
+  test('is unhealthy for a lost unconfirmed write only in a switchover', () => {
     expect(faults(STORY, SWITCHOVER, { k3300: null })).toEqual([
       '1 acknowledged writes lost, 0 of them confirmed by WAIT',
     ]);
     expect(faults(STORY, OBSERVE, { k3300: null })).toEqual([]);
   });
 
-  test('of a confirmed write that is lost is unhealthy always', () => {
+  test('is always unhealthy for a lost confirmed write', () => {
     const lost = ['1 acknowledged writes lost, 1 of them confirmed by WAIT'];
     expect(faults(STORY, SWITCHOVER, { k1500: null })).toEqual(lost);
     expect(faults(STORY, OBSERVE, { k1500: null })).toEqual(lost);
   });
 
-  test('of an outage that is still there at the end is unhealthy, whatever else there is', () => {
+  test('is unhealthy if the outage lasts until the end', () => {
     const story = { ...STORY, to: undefined, healthyAt: undefined, ended: 9000 };
     expect(faults(story, OBSERVE)).toEqual(['no write acknowledged in the last 4.1 s']);
     expect(faults({ ...STORY, ended: 6000 }, OBSERVE, {}, [])).toEqual(['no write acknowledged in the last 5.0 s']);
   });
 
-  test('of a topology that is not healthy again is unhealthy, once the master has moved', () => {
+  test('is unhealthy if the master has moved but the topology has not recovered', () => {
     expect(faults({ ...STORY, healthyAt: undefined }, OBSERVE)).toEqual(['the topology not healthy again within 60 s']);
     expect(faults({ ...STORY, healthyAt: undefined, to: undefined }, OBSERVE)).toEqual([]);
   });

@@ -1,4 +1,4 @@
-// When a drill does nothing: a failover is tried only where everything is there.
+// Tests that a drill changes nothing unless the topology is healthy.
 import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest';
 import { LiveTopology, until } from './live-topology.js';
 import { runProgram } from './run-program.js';
@@ -19,7 +19,7 @@ beforeEach(async () => {
 });
 afterEach(() => live.stop());
 
-/** The drill's line, with the fault made once that check is done; nothing must have been written or moved. */
+/** Injects a fault after a check, and expects the drill to be refused without changing anything. */
 async function refused(after: string, fault: () => void) {
   const { verdict, of, said } = await verifyLive(live, after, fault, NEVER, DRILL);
   expect(of('drill')).toMatchObject({ verdict: 'unknown', found: expect.stringMatching(/^refused, nothing was done/) });
@@ -30,20 +30,20 @@ async function refused(after: string, fault: () => void) {
 }
 
 describe('a drill is refused when', () => {
-  test('a replica is gone since the checks', async () => {
+  test('a replica has died since the checks', async () => {
     const { verdict, found } = await refused('write-safety', () => void live.servers[2]?.kill());
     expect(verdict).toBe('unknown');
     expect(found).toContain('1 of 2 replicas linked');
     expect(found).toContain('; bring back every server and Sentinel');
   });
 
-  test('a Sentinel is gone since the checks', async () => {
+  test('a Sentinel has died since the checks', async () => {
     const { verdict, found } = await refused('write-safety', () => void live.sentinels[1]?.kill());
     expect(verdict).toBe('unknown');
     expect(found).toMatch(/Sentinel 127\.17\.\d+\.2:26379: .*ECONN/);
   });
 
-  test('a replica may not be promoted', async () => {
+  test('a replica has priority 0', async () => {
     for (const one of live.sentinels) {
       await until(() => one.ask('SENTINEL', 'DEBUG', 'INFO-PERIOD', '300') === 'OK', 'the Sentinel answers');
     }
@@ -56,7 +56,7 @@ describe('a drill is refused when', () => {
     expect(found).toMatch(/may not promote 127\.17\.\d+\.2:6379 \(priority 0\)/);
   });
 
-  test('a check found something wrong, which is what the exit code then tells', async () => {
+  test('a check has failed, which then determines the verdict', async () => {
     await until(
       () => live.sentinels[2]?.ask('SENTINEL', 'SET', 'mymaster', 'quorum', '1') === 'OK',
       'the Sentinel answers',
@@ -66,7 +66,7 @@ describe('a drill is refused when', () => {
     expect(found).toContain('quorum not healthy; fix what is said there');
   });
 
-  test('the topology is not ready: the program ends with 2', async () => {
+  test('the topology is not ready, with exit code 2', async () => {
     await live.servers[2]?.kill();
     const { code, lines } = await runProgram({ ...live.settings, drill: DRILL }, { READY_TIMEOUT: '2' });
     expect(code).toBe(2);
@@ -74,7 +74,7 @@ describe('a drill is refused when', () => {
   });
 });
 
-test('a replica that goes at the last moment keeps the master where it is', async () => {
+test('the master is not moved if a replica dies just before the switchover', async () => {
   const { verdict, of } = await verifyLive(live, 'drill', () => void live.servers[1]?.kill(), NEVER, DRILL);
   expect(verdict).toBe('unknown');
   expect(of('drill')?.found).toMatch(

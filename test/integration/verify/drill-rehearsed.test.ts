@@ -1,5 +1,5 @@
 // @module-tag long
-// Drills in topologies that have the agents of their pods, which look on, and do their part.
+// Tests drills on a rehearsed topology, with its agents and its verification Job.
 
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -29,7 +29,7 @@ async function verdict(rehearsal: Rehearsal) {
   return { code, output, figures: report.checks.at(-1)?.figures };
 }
 
-/** What the verification has said so far. */
+/** Returns the verification's log so far. */
 function logOf({ folder }: Rehearsal): string {
   const files = readdirSync(folder, { recursive: true, encoding: 'utf8' });
   const log = files.find((file) => file.endsWith('logs/verify.log'));
@@ -39,7 +39,7 @@ function logOf({ folder }: Rehearsal): string {
 test.each([
   ['strict', Profile.STRICT],
   ['cache', Profile.CACHE],
-])('a switchover in the %s profile loses nothing, and all is healthy again', async (_, profile) => {
+])('a switchover in the %s profile loses no write, and the topology recovers', async (_, profile) => {
   const { rehearsal, master } = await rehearsed({ profile }, Drill.switchover());
   const { code, output, figures } = await verdict(rehearsal);
   expect(code, output).toBe(0);
@@ -58,13 +58,13 @@ test('a switchover logs in to the Sentinels with their own password', async () =
 test('an observed crash of the master is measured, and loses no confirmed write', async () => {
   const { rehearsal, master } = await rehearsed({ profile: Profile.STRICT }, Drill.observe());
   const verification = verdict(rehearsal);
-  // The checks take a second or two; the drill then waits for minutes.
+  // The checks take a second or two. The drill then waits for minutes.
   const waits = () => logOf(rehearsal).includes('now make the master fail');
   await rehearsal.until(waits, 'the drill does not wait for the failover');
   rehearsal.killServer(master);
   const { code, output, figures } = await verification;
   expect(code, output).toBe(0);
   expect(figures).toMatchObject({ lostConfirmed: 0, pausedMs: null });
-  // More than the time between two writes.
+  // The outage must be longer than the normal interval between two writes.
   expect(figures?.outageMs).toBeGreaterThan(15);
 });

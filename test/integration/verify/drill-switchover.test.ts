@@ -1,4 +1,4 @@
-// The drill that moves the master itself, against real servers and Sentinels.
+// Runs the bundled program's switchover drill on real servers and Sentinels.
 
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import type { DrillFigures } from '../../../src/contract/verification.js';
@@ -17,14 +17,14 @@ describe('a switchover of a healthy topology', () => {
   });
   afterAll(() => live?.stop());
 
-  test('ends with 0, and says in one line from where to where, for how long, and that nothing was lost', () => {
+  test('exits with 0, and prints the old and new master, the outage and the lost writes in one line', () => {
     expect(outcome.code, outcome.lines.join('\n')).toBe(0);
     expect(outcome.lines.at(-1)).toMatch(
       /^ok {4}drill {10}from 127\.17\.40\.1:6379 to 127\.17\.40\.[23]:6379, no write acknowledged for \d+ ms, healthy after \d\.\d s, \d+ writes acknowledged, 0 lost, \d+ confirmed by WAIT, 0 of them lost$/,
     );
   });
 
-  test('reports its figures', () => {
+  test('reports its measurements', () => {
     const figures = outcome.report.checks.at(-1)?.figures as DrillFigures;
     expect(figures).toEqual({
       from: live.master.id,
@@ -41,13 +41,13 @@ describe('a switchover of a healthy topology', () => {
       unanswered: expect.any(Number),
     });
     expect(outcome.report.mode).toBe('switchover');
-    // Two seconds of load at least, of 200 writes a second.
+    // The load runs for at least two seconds, at 200 writes per second.
     expect(figures.acknowledged).toBeGreaterThan(200);
     expect(figures.confirmed).toBeGreaterThan(200);
     expect(figures.outageMs).toBeGreaterThan(100);
   });
 
-  test('leaves one master that writes, whom all name and the others follow, and no key', () => {
+  test('leaves one writable master that all Sentinels and replicas agree on, and no keys', () => {
     const to = outcome.report.checks.at(-1)?.figures?.to as string;
     const [host] = to.split(':') as [string];
     for (const sentinel of live.sentinels) {
@@ -63,7 +63,7 @@ describe('a switchover of a healthy topology', () => {
   });
 });
 
-test('two servers and three Sentinels have one replica, which is enough: both stay up', async () => {
+test('a switchover works with two servers and three Sentinels', async () => {
   const live = await LiveTopology.start(41, 2, 30_000, 3);
   try {
     const { code, lines, report } = await runProgram(drilled(live));

@@ -1,5 +1,4 @@
-// Faults made on a real topology, each with the exit code and the line that it leads to. Those that can be taken back
-// are, so that one topology serves all; the last ones cannot.
+// Runs the bundled program against one shared topology. Each test undoes its fault, except in the last group.
 import { afterAll, afterEach, beforeAll, describe, expect, test } from 'vitest';
 import { LiveTopology, PASSWORD, until } from './live-topology.js';
 import { type Outcome, runProgram } from './run-program.js';
@@ -16,7 +15,7 @@ afterAll(() => live?.stop());
 const server = (i: number) => live.servers[i] as (typeof live.servers)[number];
 const sentinel = (i: number) => live.sentinels[i] as (typeof live.sentinels)[number];
 
-/** The names of the checks that did not find what they should. */
+/** Returns the names of the checks that are not healthy. */
 function failed({ report }: Outcome): string[] {
   return report.checks.filter(({ verdict }) => verdict !== 'healthy').map(({ name }) => name);
 }
@@ -25,12 +24,12 @@ function line({ lines }: Outcome, name: string): string {
   return lines.find((one) => one.split(/\s+/)[1] === name && !one.startsWith('wait')) ?? '';
 }
 
-describe('the program ends with 1 when', () => {
+describe('the program exits with 1 when', () => {
   afterEach(() => {
     expect(server(0).ask('DBSIZE')).toBe('0');
   });
 
-  test('a server lets in without a password', async () => {
+  test('a server accepts clients without a password', async () => {
     server(1).ask('CONFIG', 'SET', 'requirepass', '');
     const outcome = await runProgram(live.settings);
     server(1).ask('CONFIG', 'SET', 'requirepass', PASSWORD);
@@ -42,7 +41,7 @@ describe('the program ends with 1 when', () => {
     expect(line(outcome, 'wrong-password')).toContain("127.17.2.2:6379 replied 'ERR AUTH <password> called without");
   });
 
-  test('a Sentinel lets in without a password', async () => {
+  test('a Sentinel accepts clients without a password', async () => {
     sentinel(2).ask('ACL', 'SETUSER', 'default', 'nopass');
     const outcome = await runProgram(live.settings);
     sentinel(2).ask('ACL', 'SETUSER', 'default', 'resetpass', `>${PASSWORD}`);
@@ -51,7 +50,7 @@ describe('the program ends with 1 when', () => {
     expect(line(outcome, 'no-password')).toContain('127.17.2.3:26379 accepts clients without a password');
   });
 
-  test('a Sentinel has another quorum', async () => {
+  test('a Sentinel has the wrong quorum', async () => {
     sentinel(2).ask('SENTINEL', 'SET', 'mymaster', 'quorum', '1');
     const outcome = await runProgram(live.settings);
     sentinel(2).ask('SENTINEL', 'SET', 'mymaster', 'quorum', '2');
@@ -62,7 +61,7 @@ describe('the program ends with 1 when', () => {
     );
   });
 
-  test('a replica takes writes, and leaves none of its own there', async () => {
+  test('a replica accepts writes, and removes its test key there', async () => {
     server(2).ask('CONFIG', 'SET', 'replica-read-only', 'no');
     const outcome = await runProgram(live.settings);
     const keys = server(2).ask('DBSIZE');
@@ -73,7 +72,7 @@ describe('the program ends with 1 when', () => {
     expect(keys).toBe('0');
   });
 
-  test('a server has another min-replicas-to-write', async () => {
+  test('a server has the wrong min-replicas-to-write', async () => {
     server(1).ask('CONFIG', 'SET', 'min-replicas-to-write', '0');
     const outcome = await runProgram(live.settings);
     server(1).ask('CONFIG', 'SET', 'min-replicas-to-write', '1');
@@ -84,7 +83,7 @@ describe('the program ends with 1 when', () => {
     );
   });
 
-  test('a server has another min-replicas-max-lag, but not where no replica needs to acknowledge', async () => {
+  test('a server has the wrong min-replicas-max-lag, unless min-replicas-to-write is 0', async () => {
     server(1).ask('CONFIG', 'SET', 'min-replicas-max-lag', '9');
     const outcome = await runProgram(live.settings);
     for (const one of live.servers) one.ask('CONFIG', 'SET', 'min-replicas-to-write', '0');
@@ -96,7 +95,7 @@ describe('the program ends with 1 when', () => {
     expect([outcome.code, unused.code]).toEqual([1, 0]);
   });
 
-  test('the master refuses writes, with its own words', async () => {
+  test('the master rejects writes, and quotes its error', async () => {
     server(0).ask('CONFIG', 'SET', 'min-replicas-to-write', '5');
     const outcome = await runProgram(live.settings);
     server(0).ask('CONFIG', 'SET', 'min-replicas-to-write', '1');
@@ -106,8 +105,8 @@ describe('the program ends with 1 when', () => {
   });
 });
 
-describe('the program ends with 2 when', () => {
-  test('a replica is not linked', async () => {
+describe('the program exits with 2 when', () => {
+  test('a replica is not connected', async () => {
     server(2).ask('CONFIG', 'SET', 'masterauth', 'wrong');
     server(2).ask('CLIENT', 'KILL', 'TYPE', 'master');
     const outcome = await runProgram(live.settings, SHORT);
@@ -120,13 +119,13 @@ describe('the program ends with 2 when', () => {
     await until(() => server(0).ask('INFO', 'replication').includes('connected_slaves:2'), 'the replica is back');
   });
 
-  test('the password is another one', async () => {
+  test('the password is wrong', async () => {
     const outcome = await runProgram({ ...live.settings, password: 'wrong' }, SHORT);
     expect(outcome.code).toBe(2);
     expect(line(outcome, 'readiness')).toContain('Sentinel 127.17.2.1:26379: WRONGPASS');
   });
 
-  test('the Sentinels know another name', async () => {
+  test('the Sentinels monitor a different master name', async () => {
     const outcome = await runProgram({ ...live.settings, masterName: 'other' }, SHORT);
     expect(outcome.code).toBe(2);
     expect(line(outcome, 'readiness')).toContain("Sentinel 127.17.2.1:26379: knows no master 'other'");
@@ -148,10 +147,11 @@ describe('the program ends with 2 when', () => {
     expect(line(outcome, 'readiness')).toContain('Sentinel 127.17.2.2:26379: no answer within 3 s');
   });
 
-  test('it is ended while it waits, at once', async () => {
+  test('it receives SIGTERM while waiting, without delay', async () => {
     let end = () => {};
     let endedAt = Number.NaN;
-    // By its first line it waits for the fourth server; before that it would not have been ready for the signal.
+    // Send the signal after the first log line. By then the program handles signals, and is waiting for the fourth
+    // server.
     const told = () => {
       if (!Number.isNaN(endedAt)) return;
       endedAt = performance.now();
@@ -164,7 +164,7 @@ describe('the program ends with 2 when', () => {
     expect(line(outcome, 'readiness')).toContain('SIGTERM');
   });
 
-  test('the environment is not usable, with what to fix', async () => {
+  test('an environment variable is invalid, and names it', async () => {
     const outcome = await runProgram(live.settings, { EXPECTED_QUORUM: 'two' });
     expect(outcome.code).toBe(2);
     expect(line(outcome, 'environment')).toBe(
@@ -174,8 +174,8 @@ describe('the program ends with 2 when', () => {
   });
 });
 
-describe('for good,', () => {
-  test('a ghost among the Sentinels leads to 1', async () => {
+describe('with a permanent fault,', () => {
+  test('a stale Sentinel entry gives exit code 1', async () => {
     const id = 'f'.repeat(40);
     const hello = `127.17.2.99,26379,${id},0,mymaster,127.17.2.1,6379,0`;
     server(0).ask('PUBLISH', '__sentinel__:hello', hello);
@@ -189,7 +189,7 @@ describe('for good,', () => {
     );
   });
 
-  test('a server more than expected leads to 1', async () => {
+  test('an unexpected extra server gives exit code 1', async () => {
     const outcome = await runProgram({ ...live.settings, servers: 2 });
     expect(outcome.code).toBe(1);
     expect(line(outcome, 'servers')).toContain(
@@ -197,7 +197,7 @@ describe('for good,', () => {
     );
   });
 
-  test('Sentinels that do not agree lead to 1', async () => {
+  test('Sentinels that disagree give exit code 1', async () => {
     const settings = live.settings;
     const other = live.addServer({ alone: true });
     sentinel(2).ask('SENTINEL', 'REMOVE', 'mymaster');
@@ -211,7 +211,7 @@ describe('for good,', () => {
     expect(outcome.lines.join('\n')).toContain('the Sentinels to agree on one of the masters');
   });
 
-  test('a replica that is gone leads to 2', async () => {
+  test('a dead replica gives exit code 2', async () => {
     await sentinel(2).kill();
     const settings = { ...live.settings, servers: 3, sentinels: live.settings.sentinels.slice(0, 2) };
     await server(2).kill();
@@ -220,7 +220,7 @@ describe('for good,', () => {
     expect(line(outcome, 'readiness')).toContain('1 of 2 replicas linked to master 127.17.2.1:6379');
   });
 
-  test('no Sentinel leads to 2', async () => {
+  test('the loss of all Sentinels gives exit code 2', async () => {
     await Promise.all(live.sentinels.map((one) => one.kill()));
     const outcome = await runProgram(live.settings, SHORT);
     expect(outcome.code).toBe(2);

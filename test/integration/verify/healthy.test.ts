@@ -27,7 +27,7 @@ describe('on a healthy topology, the program', () => {
   let startOfNodeMs: number;
   beforeAll(async () => {
     live = await LiveTopology.start(1);
-    // The first run waits for the servers to start, the second is the one to look at.
+    // The first run waits for the servers to start. The tests examine the second.
     expect((await runProgram(live.settings)).code).toBe(0);
     const began = performance.now();
     spawnSync(process.execPath, ['-e', '0']);
@@ -36,11 +36,11 @@ describe('on a healthy topology, the program', () => {
   });
   afterAll(() => live.stop());
 
-  test('ends with 0', () => {
+  test('exits with 0', () => {
     expect(outcome.code).toBe(0);
   });
 
-  test('takes less than 2 seconds, or as long as twelve starts of node where the machine is busy', () => {
+  test('takes less than 2 seconds, or 12 times the startup time of Node.js on a busy machine', () => {
     expect(outcome.report.milliseconds).toBeLessThan(Math.max(2000, 12 * startOfNodeMs));
   });
 
@@ -49,7 +49,7 @@ describe('on a healthy topology, the program', () => {
     expect(outcome.lines[1]).toMatch(/^ok {4}ping {11}PONG in \d+ ms/);
   });
 
-  test('ends with a report of stable keys', () => {
+  test('prints a final report with stable keys', () => {
     const expected: Required<Report> = {
       report: 'redis-sentinel-verification',
       version: 1,
@@ -75,15 +75,15 @@ describe('on a healthy topology, the program', () => {
     expect(live.servers.map((server) => server.ask('DBSIZE'))).toEqual(['0', '0', '0']);
   });
 
-  test('says nothing of the password', () => {
+  test('does not print the password', () => {
     expect(JSON.stringify(outcome)).not.toContain(live.settings.password);
   });
 
-  test('goes on to work after a switch of the master', async () => {
+  test('still passes after a failover', async () => {
     const [, second] = live.servers;
     for (const server of live.servers) server.ask('CONFIG', 'SET', 'replica-priority', server === second ? '1' : '100');
     live.sentinels[0]?.ask('SENTINEL', 'DEBUG', 'INFO-PERIOD', '1000');
-    // Sentinel learns a priority from its next INFO.
+    // Let the Sentinel read the new priorities.
     await new Promise((resolve) => setTimeout(resolve, 2500));
     expect(live.sentinels[0]?.ask('SENTINEL', 'FAILOVER', 'mymaster')).toBe('OK');
     const { code, report, lines } = await runProgram(live.settings);

@@ -1,5 +1,4 @@
-// A topology of real servers and Sentinels for these tests, each on a loopback address of its own. Ends only processes
-// that it started, by their id.
+// Real servers and Sentinels on loopback addresses, without agents, so that injected faults are not repaired.
 import { type ChildProcess, execFileSync, spawn } from 'node:child_process';
 import { mkdtempSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -15,7 +14,7 @@ const MASTER_NAME = 'mymaster';
 const REDIS_PORT = 6379;
 const SENTINEL_PORT = 26379;
 
-/** A server or a Sentinel. */
+/** A server or Sentinel process. */
 class Daemon {
   private process: ChildProcess | undefined;
 
@@ -36,7 +35,7 @@ class Daemon {
     return this;
   }
 
-  /** redis-cli's answer; the password goes through the environment. */
+  /** Runs a command with redis-cli, and returns the output. */
   ask(...args: string[]): string {
     const { host, port } = this.address;
     const env = { ...process.env, REDISCLI_AUTH: PASSWORD };
@@ -72,9 +71,9 @@ export class LiveTopology {
   readonly sentinels: Daemon[] = [];
 
   /**
-   * @param net third number of the loopback addresses: test files run side by side
-   * @param downAfter ms; long, so that faults stay as they are made and no failover fixes them
-   * @param sentinels how many; as many as servers where it is not said
+   * Starts the processes without waiting for them.
+   * @param net the third byte of their addresses, which must be unique among parallel tests
+   * @param downAfter in milliseconds. The default is long enough to prevent failovers.
    */
   static async start(net: number, count = 3, downAfter = 30_000, sentinels = count): Promise<LiveTopology> {
     const topology = new LiveTopology(net, downAfter);
@@ -88,7 +87,7 @@ export class LiveTopology {
     private readonly downAfter: number,
   ) {}
 
-  /** The one the topology was started with. */
+  /** The initial master. */
   get master(): Daemon {
     return this.servers[0] as Daemon;
   }
@@ -110,7 +109,7 @@ export class LiveTopology {
     };
   }
 
-  /** Follows the first server, unless it is the first or is to be a master of its own. */
+  /** Starts a replica of the first server, or an independent master if `alone` is set. */
   addServer({ alone = false } = {}): Daemon {
     const follows = alone ? undefined : this.servers[0];
     const address = { host: `127.17.${this.net}.${this.servers.length + 1}`, port: REDIS_PORT };
@@ -162,13 +161,13 @@ export class LiveTopology {
   }
 }
 
-/** Waits for a condition, 15 s at most. */
+/** Polls a condition for up to 15 seconds. */
 export async function until(condition: () => boolean | Promise<boolean>, what: string): Promise<void> {
   for (const deadline = Date.now() + 15_000; Date.now() < deadline; await sleep(100)) {
     try {
       if (await condition()) return;
     } catch {
-      // Nobody answers yet.
+      // The process may not be listening yet.
     }
   }
   throw new Error(`not within 15 s: ${what}`);

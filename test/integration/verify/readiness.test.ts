@@ -11,13 +11,13 @@ vi.mock('../../../src/contract/verification-limits.js', async (original) => ({
 const NOBODY = {
   masterName: 'mymaster',
   servers: 3,
-  // Nothing listens there.
+  // Nothing listens on this address.
   sentinels: [{ host: '127.17.9.9', port: 26379 }],
   password: 'x',
   readyTimeoutSeconds: 1,
 } as unknown as ProgramSettings;
 
-test('what is waited for is said at once and then at intervals, not at each look', async () => {
+test('the reason for waiting is logged immediately and then at intervals, not on every poll', async () => {
   const said: string[] = [];
   const wait = waitUntilReady(NOBODY, (text) => said.push(text), new AbortController().signal);
   await expect(wait).rejects.toThrow(
@@ -28,7 +28,7 @@ test('what is waited for is said at once and then at intervals, not at each look
   expect(said[0]).toMatch(/^\d\.\d s: Sentinel 127\.17\.9\.9:26379: connect ECONNREFUSED/);
 });
 
-test('a wait that is stopped ends at once', async () => {
+test('an aborted wait returns immediately', async () => {
   const stop = new AbortController();
   const wait = waitUntilReady({ ...NOBODY, readyTimeoutSeconds: 50 }, () => {}, stop.signal);
   setTimeout(() => stop.abort(new Error('stopped')), 100);

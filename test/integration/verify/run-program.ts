@@ -15,7 +15,7 @@ export interface Outcome {
   readonly report: Report;
 }
 
-/** The environment that the Job gives the program. */
+/** Returns the environment variables that the Job would set. */
 function environment(settings: ProgramSettings, passwordFile: string): Record<string, string> {
   return {
     TOPOLOGY: settings.topology,
@@ -36,12 +36,12 @@ function environment(settings: ProgramSettings, passwordFile: string): Record<st
   };
 }
 
-/** Runs the bundled program, byte for byte as the Job does, with only this environment. */
+/** Runs the bundled verification program as a child process. */
 export async function runProgram(
   settings: ProgramSettings,
   overrides: Record<string, string | undefined> = {},
   during?: (kill: (signal: NodeJS.Signals) => void) => void,
-  /** Told each line as it comes. */
+  /** Called with each log message. */
   told: (line: string) => void = () => {},
 ): Promise<Outcome> {
   const folder = mkdtempSync(join(tmpdir(), 'verify-'));

@@ -11,14 +11,14 @@ const ANSWERS: Record<string, Reply> = {
   CKQUORUM: 'OK 2 usable Sentinels',
 };
 
-/** A Sentinel that answers so, with these changes. */
+/** Returns a fake Sentinel with some replies overridden. */
 function sentinel(changes: Record<string, Outcome> = {}) {
   const send = async ([, question = '']: readonly string[]): Promise<Outcome> =>
     changes[question] ?? { kind: 'reply', reply: ANSWERS[question] ?? null };
   return { address: '10.0.0.3:26379', send };
 }
 
-test("a Sentinel's answers are its view of this master", async () => {
+test("parses a Sentinel's replies into its view of the master", async () => {
   expect(await viewSentinel(sentinel(), 'mymaster')).toMatchObject({
     id: 'first',
     named: '10.0.0.1:6379',
@@ -30,20 +30,27 @@ test("a Sentinel's answers are its view of this master", async () => {
   });
 });
 
-test('that the quorum cannot be reached is an answer too', async () => {
+test('treats a NOQUORUM error as a valid reply', async () => {
   const message = 'NOQUORUM 1 usable Sentinels';
   const view = await viewSentinel(sentinel({ CKQUORUM: { kind: 'error', message } }), 'mymaster');
   expect(view.checkedQuorum).toBe(message);
 });
 
 test.each<[name: string, changes: Record<string, Outcome>, message: string]>([
-  ['knows no such master', { 'GET-MASTER-ADDR-BY-NAME': { kind: 'reply', reply: null } }, "knows no master 'mymaster'"],
+  [
+    'does not monitor the master',
+    { 'GET-MASTER-ADDR-BY-NAME': { kind: 'reply', reply: null } },
+    "knows no master 'mymaster'",
+  ],
   ['refuses the password', { MYID: { kind: 'denied', message: 'WRONGPASS no' } }, 'WRONGPASS no'],
-  ['is silent', { REPLICAS: { kind: 'silent', afterMs: 3000 } }, '10.0.0.3:26379: no answer within 3 s'],
-])('one that %s has no view', async (_, changes, message) => {
+  ['does not reply', { REPLICAS: { kind: 'silent', afterMs: 3000 } }, '10.0.0.3:26379: no answer within 3 s'],
+])('fails for a Sentinel that %s', async (_, changes, message) => {
   await expect(viewSentinel(sentinel(changes), 'mymaster')).rejects.toThrow(message);
 });
 
-test.each(['s_down', 'o_down', 'disconnected', 'failover_in_progress'])('%s is told from harmless flags', (flag) => {
-  expect(downFlags({ flags: [flag, 'slave', 'promoted'] })).toBe(flag);
-});
+test.each(['s_down', 'o_down', 'disconnected', 'failover_in_progress'])(
+  'distinguishes %s from harmless flags',
+  (flag) => {
+    expect(downFlags({ flags: [flag, 'slave', 'promoted'] })).toBe(flag);
+  },
+);

@@ -24,7 +24,7 @@ function problems(change: Record<string, string | undefined>): readonly string[]
 }
 
 describe('the environment', () => {
-  test('is taken as it is meant', () => {
+  test('is parsed into settings, with defaults', () => {
     expect(readSettings(HEALTHY)).toMatchObject({
       mode: 'verify',
       readyTimeoutSeconds: 300,
@@ -68,7 +68,7 @@ describe('the environment', () => {
   test.each([
     ['switchover', 60],
     ['observe', 300],
-  ] as const)('may ask for the drill %s, which has defaults', (mode, limitSeconds) => {
+  ] as const)('can select the drill %s, with default or custom options', (mode, limitSeconds) => {
     expect(readSettings(HEALTHY).drill).toBeUndefined();
     expect(readSettings({ ...HEALTHY, MODE: mode }).drill).toEqual({ mode, limitSeconds, writers: 4 });
     expect(readSettings({ ...HEALTHY, MODE: mode, DRILL_LIMIT: '90', DRILL_WRITERS: '2' }).drill).toEqual({

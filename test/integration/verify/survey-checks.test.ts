@@ -1,4 +1,4 @@
-// The checks that judge what a survey saw, and the wait for it: each fault alone, in a survey that is otherwise healthy.
+// Tests the checks and the readiness wait with constructed surveys.
 import { describe, expect, test } from 'vitest';
 import { quorum, sentinelMesh, sentinelsAgree } from '../../../src/programs/verify/check-sentinels.js';
 import { serverRoles } from '../../../src/programs/verify/check-servers.js';
@@ -46,7 +46,9 @@ const SERVERS: ServerView[] = [
   REPLICA,
 ];
 
-/** A survey with these changes to the third Sentinel and to servers; a text is a failure to answer. */
+/**
+ * Returns a healthy survey with changes to the last Sentinel and to the servers. A string stands for a failed request.
+ */
 function survey(
   sentinel: Partial<SentinelAnswers> | string = {},
   ...servers: (Partial<ServerView> | string)[]
@@ -76,80 +78,90 @@ describe('a survey', () => {
     ['sentinel-mesh', sentinelMesh],
     ['quorum', quorum],
     ['servers', serverRoles],
-  ])('is healthy to %s when all is as the topology says', async (_, check) => {
+  ])('passes the %s check if it matches the topology', async (_, check) => {
     await expect(run(check, survey())).resolves.toEqual(expect.any(String));
   });
 
   const UNHEALTHY: [string, Run, Survey, string][] = [
-    ['one Sentinel is silent', sentinelsAgree, survey('closed'), 'no reply from s2:26379 (closed)'],
-    ['one names another master', sentinelsAgree, survey({ named: 's1:6379' }), 's2:26379 reports s1:6379'],
+    ['a Sentinel does not reply', sentinelsAgree, survey('closed'), 'no reply from s2:26379 (closed)'],
+    ['a Sentinel reports a different master', sentinelsAgree, survey({ named: 's1:6379' }), 's2:26379 reports s1:6379'],
     [
-      'one knows a ghost',
+      'a Sentinel lists a stale Sentinel',
       sentinelMesh,
       survey({ otherSentinels: [OTHER_0, OTHER_1, { id: 'x', host: 'x', port: 1, flags: ['sentinel'] }] }),
       's2:26379 sees the stale Sentinel x:1 (id x)',
     ],
     [
-      'one sees another down',
+      'a Sentinel marks another as down',
       sentinelMesh,
       survey({ otherSentinels: [OTHER_0, { ...OTHER_1, flags: ['s_down', 'sentinel'] }] }),
       's2:26379 sees s1:26379 s_down',
     ],
     [
-      'one does not know another',
+      'a Sentinel has not discovered another',
       sentinelMesh,
       survey({ otherSentinels: [OTHER_0] }),
       's2:26379 sees no entry for s1:26379',
     ],
     [
-      'two addresses are one Sentinel',
+      'two addresses belong to the same Sentinel',
       sentinelMesh,
       survey({ id: 'sentinel1' }),
       '3 addresses belong to only 2 different Sentinels',
     ],
-    ['one has another quorum', quorum, survey({ quorum: 3 }), 'quorum 3 on s2:26379'],
+    ['a Sentinel has the wrong quorum', quorum, survey({ quorum: 3 }), 'quorum 3 on s2:26379'],
     [
-      'one cannot reach the quorum',
+      'a Sentinel cannot reach the quorum',
       quorum,
       survey({ checkedQuorum: 'NOQUORUM 1 usable' }),
       "CKQUORUM on s2:26379 replied 'NOQUORUM 1 usable'",
     ],
     [
-      'the master that the Sentinels know is a replica',
+      "the Sentinels' master is a replica",
       serverRoles,
       survey({}, { role: 'replica' }),
       `${MASTER} is the Sentinels' master, but its ROLE is replica`,
     ],
     ['a replica is missing', serverRoles, survey({}, { online: ['s1:6379'] }), `1 replicas linked to ${MASTER}`],
-    ['a replica is too many', serverRoles, survey({}, { online: ['a', 'b', 'c'] }), `3 replicas linked to ${MASTER}`],
     [
-      'a replica is silent',
+      'there is an extra replica',
+      serverRoles,
+      survey({}, { online: ['a', 'b', 'c'] }),
+      `3 replicas linked to ${MASTER}`,
+    ],
+    [
+      'a replica does not reply',
       serverRoles,
       survey({}, {}, 'connect ETIMEDOUT'),
       's1:6379 does not reply (connect ETIMEDOUT)',
     ],
     ['a replica is a master', serverRoles, survey({}, {}, { role: 'master' }), 's1:6379 is a second master'],
     [
-      'a replica follows another',
+      'a replica replicates from another replica',
       serverRoles,
       survey({}, {}, { follows: 's2:6379' }),
       's1:6379 replicates from s2:6379',
     ],
-    ['a replica is not linked', serverRoles, survey({}, {}, { link: 'connect' }), "the link of s1:6379 is 'connect'"],
     [
-      'one lists too few replicas',
+      'a replica is not connected',
+      serverRoles,
+      survey({}, {}, { link: 'connect' }),
+      "the link of s1:6379 is 'connect'",
+    ],
+    [
+      'a Sentinel lists too few replicas',
       serverRoles,
       survey({ replicas: [REPLICA_1] }),
       'Sentinel s2:26379 lists 1 replicas',
     ],
     [
-      'one lists a ghost',
+      'a Sentinel lists a stale replica',
       serverRoles,
       survey({ replicas: [REPLICA_1, REPLICA_2, REPLICA_2] }),
       'Sentinel s2:26379 lists 3 replicas',
     ],
     [
-      'one sees a replica down',
+      'a Sentinel marks a replica as down',
       serverRoles,
       survey({ replicas: [REPLICA_1, { ...REPLICA_2, flags: ['s_down', 'slave', 'disconnected'] }] }),
       'sees s2:6379 s_down,disconnected',
@@ -165,16 +177,16 @@ describe('a survey', () => {
   });
 
   test.each<[string, Run, Survey]>([
-    ['the master is silent', serverRoles, survey({}, 'no answer within 3 s')],
-    ['no Sentinel answers, to sentinels', sentinelsAgree, SILENT],
-    ['no Sentinel answers, to servers', serverRoles, SILENT],
-  ])('cannot tell when %s', async (_, check, seen) => {
+    ['the master does not reply', serverRoles, survey({}, 'no answer within 3 s')],
+    ['no Sentinel replies (sentinels check)', sentinelsAgree, SILENT],
+    ['no Sentinel replies (servers check)', serverRoles, SILENT],
+  ])('is unknown when %s', async (_, check, seen) => {
     await expect(run(check, seen)).rejects.toBeInstanceOf(Unknown);
   });
 });
 
 describe('the wait for readiness', () => {
-  test('ends when all is there and settled', () => {
+  test('finishes when all members are present and settled', () => {
     expect([missing(survey(), SETTINGS), unsettled(survey(), SETTINGS)]).toEqual([[], []]);
   });
 
@@ -182,75 +194,87 @@ describe('the wait for readiness', () => {
     ['a Sentinel', survey('connect ECONNREFUSED'), 'Sentinel s2:26379: connect ECONNREFUSED'],
     ['the master', survey({}, 'no answer within 3 s'), `master ${MASTER}: no answer within 3 s`],
     [
-      'the master, for the named one is a replica',
+      'a master (the Sentinels report a replica)',
       survey({}, { role: 'replica' }),
       `${MASTER}, that the Sentinels name as the master, is a replica`,
     ],
     ['a replica', survey({}, { online: ['s2:6379'] }), `1 of 2 replicas linked to master ${MASTER} (linked: s2:6379)`],
   ];
-  test.each(MISSING)('says that %s is missing', (_, seen, text) => {
+  test.each(MISSING)('reports that %s is missing', (_, seen, text) => {
     expect(missing(seen, SETTINGS)).toEqual([text]);
   });
 
   const UNSETTLED: [string, Survey, string][] = [
-    ['to agree', survey({ named: 's1:6379' }), `the Sentinels to agree on one of the masters ${MASTER}, s1:6379`],
     [
-      'to see the master up',
+      'until the Sentinels agree',
+      survey({ named: 's1:6379' }),
+      `the Sentinels to agree on one of the masters ${MASTER}, s1:6379`,
+    ],
+    [
+      'until the Sentinels mark the master as up',
       survey({ master: { ...up('master', 0, 6379), flags: ['s_down', 'master'] } }),
       'Sentinel s2:26379: sees the master as s_down',
     ],
-    ['to know each other', survey({ otherSentinels: [OTHER_0] }), 'Sentinel s2:26379: sees 1 of 2 other Sentinels'],
     [
-      'to see each other up',
+      'until the Sentinels have discovered each other',
+      survey({ otherSentinels: [OTHER_0] }),
+      'Sentinel s2:26379: sees 1 of 2 other Sentinels',
+    ],
+    [
+      'until the Sentinels mark each other as up',
       survey({ otherSentinels: [OTHER_0, { ...OTHER_1, flags: ['s_down', 'sentinel'] }] }),
       'Sentinel s2:26379: sees 1 of 2 other Sentinels',
     ],
-    ['to know the replicas', survey({ replicas: [REPLICA_1] }), 'Sentinel s2:26379: sees 1 of 2 replicas'],
     [
-      'for replicas to be connected',
+      'until the Sentinels have discovered the replicas',
+      survey({ replicas: [REPLICA_1] }),
+      'Sentinel s2:26379: sees 1 of 2 replicas',
+    ],
+    [
+      'until the replicas are connected',
       survey({}, {}, { link: 'sync' }),
       '1 of 2 replicas say that they are connected to the master',
     ],
     [
-      'for replicas to follow it',
+      'until the replicas replicate from the master',
       survey({}, {}, { follows: 'x:1' }),
       '1 of 2 replicas say that they are connected to the master',
     ],
     [
-      'for replicas to acknowledge',
+      'until enough replicas acknowledge writes',
       survey({}, { goodReplicas: 0 }),
       '0 of the 1 replicas that a write needs acknowledge in time',
     ],
   ];
-  test.each(UNSETTLED)('goes on %s', (_, seen, text) => {
+  test.each(UNSETTLED)('continues %s', (_, seen, text) => {
     expect(unsettled(seen, SETTINGS)).toEqual([text]);
     expect(missing(seen, SETTINGS)).toEqual([]);
   });
 
-  test('leaves it to the checks that Sentinels contradict each other, whatever the masters they name are like', () => {
+  test('reports nothing as missing if the Sentinels disagree, and leaves that to the checks', () => {
     expect(missing(survey({ named: 's1:6379' }, { online: [] }, 'closed'), SETTINGS)).toEqual([]);
   });
 
-  test('does not go on for a ghost, which does not go away', () => {
+  test('does not wait for a stale entry to disappear', () => {
     const ghost = { ...REPLICA_1, id: 'x', host: 'x', port: 1, flags: ['s_down'] };
     expect(unsettled(survey({ otherSentinels: [OTHER_0, OTHER_1, ghost] }), SETTINGS)).toEqual([]);
     expect(unsettled(survey({ replicas: [REPLICA_1, REPLICA_2, ghost] }), SETTINGS)).toEqual([]);
   });
 });
 
-describe('the one look of all checks', () => {
+describe('the survey that all checks share', () => {
   const { signal } = new AbortController();
-  // A Sentinel that makes its links again, as its agent has one do that spins.
+  // A Sentinel that is reconnecting, as its agent orders when it spins on the CPU.
   const reconnecting = survey({ otherSentinels: [{ ...OTHER_0, flags: ['sentinel', 'disconnected'] }, OTHER_1] });
 
-  test('is taken again where a Sentinel is just making its links again', async () => {
+  test('is repeated while a Sentinel is reconnecting', async () => {
     const looks = [reconnecting, reconnecting, survey()];
     const seen = await settledSurvey(SETTINGS, signal, async () => looks.shift() as Survey);
     expect(looks).toEqual([]);
     await expect(run(sentinelMesh, seen)).resolves.toContain('others as up');
   });
 
-  test('is taken once where all is well', async () => {
+  test('is taken only once if the topology is healthy', async () => {
     let looks = 0;
     await settledSurvey(SETTINGS, signal, async () => {
       looks++;
@@ -259,7 +283,7 @@ describe('the one look of all checks', () => {
     expect(looks).toBe(1);
   });
 
-  test('is judged as it is after two seconds', async () => {
+  test('is used after two seconds even if it has not settled', async () => {
     const began = performance.now();
     const seen = await settledSurvey(SETTINGS, signal, async () => reconnecting);
     expect(performance.now() - began).toBeGreaterThanOrEqual(1900);

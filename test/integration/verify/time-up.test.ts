@@ -5,11 +5,12 @@ import { verifyLive } from './verify-live.js';
 vi.mock('../../../src/contract/verification-limits.js', async (original) => ({
   ...(await original<object>()),
   OPERATION_TIMEOUT_MS: 2000,
-  // One command hangs to its end, the second does not; what is before them has the rest.
+  // The first hung command reaches its own timeout, and the second reaches this deadline. The remaining time is for the
+  // earlier checks.
   CHECKS_TIMEOUT_MS: 3500,
 }));
 
-test('the checks end when their time is up, however many hang', async () => {
+test('the checks stop at their overall deadline, however many of them hang', async () => {
   const live = await LiveTopology.start(4);
   try {
     const { verdict, of } = await verifyLive(live, 'ping', () => live.master.freeze());

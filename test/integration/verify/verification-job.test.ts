@@ -35,7 +35,7 @@ function synth(props: Partial<VerificationJobProps> = {}) {
 const NAME = /^cache-verify-[0-9a-f]{8}$/;
 
 describe('the verification Job', () => {
-  test('has a ConfigMap that cannot be changed, mounted where the command is', () => {
+  test('runs its program from an immutable ConfigMap', () => {
     const { configMap, container, pod } = synth();
     expect(configMap.immutable).toBe(true);
     expect(configMap.metadata.name).toMatch(NAME);
@@ -53,20 +53,20 @@ describe('the verification Job', () => {
     ['a label of the pod', { labels: { team: 'other' } }],
     ['a client label', { clientLabels: {} }],
     ['the TTL', { ttl: Duration.hours(1) }],
-    ['the time to become ready', { readyTimeout: Duration.minutes(1) }],
+    ['the readiness timeout', { readyTimeout: Duration.minutes(1) }],
     ['the drill', { drill: Drill.switchover() }],
   ];
-  test.each(CHANGES)('gets another name when %s changes, as its template cannot be changed', (_, change) => {
+  test.each(CHANGES)('gets a new name when %s changes, because a Job template is immutable', (_, change) => {
     expect(synth(change).job.metadata.name).not.toBe(synth().job.metadata.name);
     expect(synth(change).job.metadata.name).toMatch(NAME);
   });
 
-  test('is the same each time', () => {
+  test('is deterministic', () => {
     expect(synth().job).toEqual(synth().job);
     expect(synth().construct.jobName).toBe(synth().job.metadata.name);
   });
 
-  test('runs once and ends in a bounded time that is longer than the wait for readiness', () => {
+  test('runs once, with a deadline that is longer than the readiness timeout', () => {
     const { job, pod } = synth({ readyTimeout: Duration.minutes(10) });
     expect(job.spec.backoffLimit).toBe(0);
     expect(pod.spec.restartPolicy).toBe('Never');
@@ -75,14 +75,14 @@ describe('the verification Job', () => {
     expect(synth({ ttl: Duration.hours(1) }).job.spec.ttlSecondsAfterFinished).toBe(3600);
   });
 
-  test('has longer for a drill: its limit, and what comes before and after it', () => {
+  test("extends its deadline by a drill's limit plus a margin", () => {
     const deadline = (drill?: Drill) => synth({ drill }).job.spec.activeDeadlineSeconds;
     const limit = Duration.minutes(4);
     expect(deadline(Drill.observe({ limit })) - deadline()).toBeGreaterThan(240 + 60);
     expect(deadline(Drill.observe({ limit })) - deadline(Drill.observe({ limit: Duration.minutes(3) }))).toBe(60);
   });
 
-  test('keeps to the restricted Pod Security standard', () => {
+  test('meets the restricted Pod Security Standard', () => {
     const { pod, container } = synth();
     expect(pod.spec).toMatchObject({ automountServiceAccountToken: false, enableServiceLinks: false });
     expect(pod.spec.securityContext).toMatchObject({
@@ -97,7 +97,7 @@ describe('the verification Job', () => {
     });
   });
 
-  test('reads the password from a file that only its group may read, and has it nowhere else', () => {
+  test('gets the password only as a file that is not world-readable', () => {
     const { pod } = synth();
     const volume = pod.spec.volumes.find((one: { secret?: object }) => one.secret);
     expect(volume.secret).toEqual({
@@ -109,12 +109,12 @@ describe('the verification Job', () => {
     expect(JSON.stringify(pod)).not.toMatch(/secretKeyRef|envFrom/);
   });
 
-  test('gives the program an environment that the program takes', () => {
+  test('sets environment variables that the program can parse', () => {
     const { container } = synth({ maxLagSeconds: 2, minReplicasToWrite: 1 });
     const env = Object.fromEntries(
       container.env.map(({ name, value }: { name: string; value: string }) => [name, value]),
     );
-    // The file is there only in the pod.
+    // That file exists only in the pod.
     expect(env.PASSWORD_FILE).toBe('/etc/redis-sentinel/auth/password');
     expect(readSettings({ ...env, PASSWORD_FILE: import.meta.filename })).toMatchObject({
       topology: 'cache',
@@ -128,7 +128,7 @@ describe('the verification Job', () => {
     });
   });
 
-  test('tells the program of a drill, and nothing of one where there is none', () => {
+  test('sets the drill variables only if there is a drill', () => {
     const env = (drill?: Drill) =>
       Object.fromEntries(
         synth({ drill }).container.env.map(({ name, value }: Record<string, string>) => [name, value]),
@@ -140,7 +140,7 @@ describe('the verification Job', () => {
     expect(Object.keys(env()).filter((name) => name.startsWith('DRILL'))).toEqual([]);
   });
 
-  test('has the labels that the NetworkPolicy lets through, on its pod only', () => {
+  test('has the NetworkPolicy client labels on its pod only', () => {
     const { pod, job } = synth();
     const client = 'redis-sentinel.cdk8s.io/client-cache';
     expect(pod.metadata.labels).toMatchObject({
@@ -152,7 +152,7 @@ describe('the verification Job', () => {
     expect(job.metadata.labels[client]).toBeUndefined();
   });
 
-  test('is a hook of Argo CD, or replaced by Flux, or neither', () => {
+  test('has Argo CD or Flux annotations only on request', () => {
     expect(synth().job.metadata.annotations).toBeUndefined();
     expect(synth({ hook: VerificationHook.argoPostSync() }).job.metadata.annotations).toEqual({
       'argocd.argoproj.io/hook': 'PostSync',
@@ -169,7 +169,7 @@ describe('the verification Job', () => {
     expect([job.metadata.namespace, configMap.metadata.namespace]).toEqual(['caches', 'caches']);
   });
 
-  test('refuses props that cannot work', () => {
+  test('rejects invalid props', () => {
     expect(() => synth({ sentinels: 5 })).toThrow("'sentinelAddresses' must name each of the 5 Sentinels");
     expect(() => synth({ readyTimeout: Duration.millis(0) })).toThrow(
       "'readyTimeout' must be whole seconds, at least 1",
@@ -187,11 +187,11 @@ describe('the verification Job', () => {
     ],
     [{ drill: Drill.observe({ writers: 2.5 }) }, 'got 2.5'],
     [{ drill: Drill.observe(), hook }, "'drill' must not be observe together with 'hook'"],
-  ])('refuses a drill that cannot work (%#)', (props, message) => {
+  ])('rejects an invalid drill (%#)', (props, message) => {
     expect(() => synth(props)).toThrow(new RegExp(message));
   });
 
-  test('takes a drill at its bounds, and a switchover at each deployment', () => {
+  test('accepts the boundary values of a drill, and a switchover as a deployment hook', () => {
     expect(() => synth({ drill: Drill.switchover({ limit: Duration.seconds(10), writers: 1 }), hook })).not.toThrow();
     expect(() => synth({ drill: Drill.observe({ limit: Duration.minutes(10), writers: 8 }) })).not.toThrow();
   });

@@ -5,8 +5,8 @@ import { verify } from '../../../src/programs/verify/verification.js';
 import type { LiveTopology } from './live-topology.js';
 
 /**
- * Verifies in this process, and makes the fault, once, when the check of that name has been reported; that of the drill itself
- * when its writers are at work.
+ * Runs the verification in this process, and injects a fault after the check named `when`. For `drill`, the fault is
+ * injected once the writers are running.
  */
 export async function verifyLive(
   live: LiveTopology,

@@ -3,9 +3,9 @@ import { playModel } from './model.js';
 import type { Played } from './real.js';
 import type { Scenario, Seen } from './stage.js';
 
-/** The model's scenario is played with so many seeds: what a real one may do lies within what they do. */
+/** The number of simulated runs that each real run is compared with. */
 const SEEDS = 100;
-/** Beyond that, and beyond three times what the machine itself was late, ms. */
+/** How far a real timing may lie outside the simulated range, in milliseconds. */
 export const TOLERANCE_MS = 250;
 
 export type Measure = (seen: readonly Seen[]) => number | undefined;
@@ -14,7 +14,10 @@ export function playModels(scenario: Scenario): Seen[][] {
   return Array.from({ length: SEEDS }, (_, index) => playModel(index + 1, scenario).seen);
 }
 
-/** It happens in all models, and in reality at a time that lies within theirs. */
+/**
+ * Expects a real timing to lie within the range of the simulated ones, plus a tolerance that grows with the machine's
+ * load.
+ */
 export function expectWithin(
   name: string,
   measure: Measure,

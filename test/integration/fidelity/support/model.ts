@@ -6,13 +6,13 @@ import { World } from '../../../../src/simulator/model/world.js';
 import { EVENTS, type Scenario, type Seen, type Stage, TIMES } from './stage.js';
 
 /**
- * Until all are in step, and all Sentinels have had their first INFO, ms; then up to a second more, since Redis counts lag in
- * whole seconds of the clock, and a real scenario begins at any moment of one.
+ * How long the replicas and Sentinels get to settle before a scenario, in milliseconds. Up to one second is added at
+ * random, because Redis counts lag in whole seconds and a real scenario can start at any point in a second.
  */
 const SETTLED_MS = 5000;
 const WAIT_MS = 200;
 
-/** Plays a scenario with the models of the simulation, without agents. */
+/** Runs a scenario on the simulator's servers and Sentinels, without agents. */
 export function playModel(
   seed: number,
   scenario: Scenario,
@@ -34,7 +34,8 @@ export function playModel(
   const together = world.random.between(0, 2200);
   for (const sentinel of scenario.sentinels > 0 ? world.sentinels : []) {
     const volume = world.pods[sentinel.host]?.volume;
-    // Its hello messages, every two seconds, may fall at any time; those of real ones that were started together, at the same.
+    // Hello messages are sent every two seconds. They can have any phase, but coincide for Sentinels that start
+    // together.
     const after = isTogether ? together + world.random.between(0, 100) : world.random.between(0, 2200);
     if (volume) world.events.after(after, () => sentinel.start(volume, state));
   }

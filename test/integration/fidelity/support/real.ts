@@ -21,11 +21,11 @@ const SENTINEL_HOST = 100;
 
 export interface Played {
   readonly seen: Seen[];
-  /** How late this machine woke a timer while it was played, ms: no time can be compared more exactly. */
+  /** The longest delay of a timer in this process during the run, in milliseconds. It indicates the machine's load. */
   readonly lateMs: number;
 }
 
-/** Plays a scenario with real engines, started directly. */
+/** Runs a scenario on real servers and Sentinels. */
 export async function playReal(scenario: Scenario, after?: (engines: Engines) => Promise<void>): Promise<Played> {
   const engines = await Engines.start(scenario);
   try {
@@ -60,7 +60,7 @@ class Lateness {
   }
 }
 
-/** Real servers and Sentinels on loopback addresses. */
+/** Real server and Sentinel processes, without agents. */
 export class Engines implements Stage {
   private readonly folder = mkdtempSync(join(tmpdir(), 'fidelity-'));
   private readonly processes = new Map<string, ChildProcess>();
@@ -94,7 +94,7 @@ export class Engines implements Stage {
     });
     for (let sentinel = 0; sentinel < sentinels; sentinel++) this.startSentinel(sentinel);
     for (let sentinel = 0; sentinel < sentinels; sentinel++) await this.meet(sentinel);
-    // Their first INFO of every replica.
+    // Let every Sentinel poll INFO from every server.
     await sleep(2 * TIMES.infoPeriod);
   }
 
@@ -163,7 +163,7 @@ export class Engines implements Stage {
     await subscription.send(['SUBSCRIBE', ...EVENTS]);
   }
 
-  /** Only what is about the master, and what has no subject. */
+  /** Records a Sentinel event. Down events count only for the master. */
   private heard(sentinel: number, event: string, text: string): void {
     if (event.endsWith('down') && !text.startsWith('master ')) return;
     this.tell(`sentinel-${sentinel}`, event);
@@ -260,7 +260,7 @@ export class Engines implements Stage {
   }
 
   write(server: number): void {
-    // On a connection of its own: a WAIT holds up what comes after it.
+    // Each write has its own connection, so a blocked write does not delay the next one.
     const connection = Connection.open({ host: this.address(server), port: SERVER_PORT });
     const written = connection.send(['SET', 'key', 'value'], ANSWER_MS);
     const confirmed = connection.send(['WAIT', '1', `${WAIT_MS}`], ANSWER_MS);

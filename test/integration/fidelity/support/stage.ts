@@ -1,33 +1,33 @@
-/** What is done to a master (server 0), its replicas and their Sentinels: by real engines, and by their models. */
+/** The actions of a scenario. Both the real engines and the simulator implement them. */
 export interface Stage {
   /** SIGKILL */
   kill(server: number): void;
-  /** SIGSTOP and SIGCONT */
+  /** Sends SIGSTOP. `goOn` sends SIGCONT. */
   stop(server: number): void;
   goOn(server: number): void;
-  /** REPLICAOF; without a master, NO ONE */
+  /** Sends REPLICAOF, or REPLICAOF NO ONE if `master` is omitted. */
   follow(server: number, master?: number): void;
   /** CLIENT PAUSE … WRITE */
   pause(server: number, ms: number): void;
-  /** Asks all Sentinels to vote for someone who is no Sentinel. */
+  /** Asks every Sentinel to vote for an ID that belongs to no Sentinel. */
   askVotes(epoch: number): void;
-  /** Tells all Sentinels that this server is master in that epoch. */
+  /** Sends every Sentinel a hello message that names this master and epoch. */
   announce(master: number, epoch: number): void;
   stopSentinel(sentinel: number): void;
   goOnSentinel(sentinel: number): void;
-  /** One write, with WAIT 1 for up to 200 ms behind it: `OK n`, or the first word of the error. */
+  /** Sends SET and WAIT. The result is recorded as `OK <confirming replicas>`, or as the error code. */
   write(server: number): void;
 }
 
-/** What was seen: an event of a Sentinel about the master, or the answer to a write. */
+/** An event of a Sentinel, or a reply to a client. */
 export interface Seen {
-  /** ms since the first step */
+  /** Milliseconds since the scenario started. */
   readonly at: number;
   readonly who: string;
   readonly what: string;
 }
 
-/** A scenario: what is done when, in ms. */
+/** A topology, timed actions and a duration. Times are in milliseconds. */
 export interface Scenario {
   readonly servers: number;
   readonly sentinels: number;
@@ -35,7 +35,9 @@ export interface Scenario {
   readonly lasts: number;
 }
 
-/** As sentinel.conf, redis.conf and SENTINEL DEBUG set them, ms; shorter than in the product where the test would only wait. */
+/**
+ * The timings of the real and the simulated engines, in milliseconds. Some are shorter than in production to save time.
+ */
 export const TIMES = {
   downAfter: 1000,
   failoverTimeout: 3000,
@@ -46,7 +48,7 @@ export const TIMES = {
   maxLag: 2000,
 } as const;
 
-/** Events that both tell of. */
+/** The Sentinel events that are compared. */
 export const EVENTS = [
   '+sdown',
   '-sdown',
@@ -62,26 +64,26 @@ export const EVENTS = [
   '-tilt',
 ] as const;
 
-/** When that was first seen, by anybody or by one; undefined where never. */
+/** Returns the time of an event's first occurrence, optionally at one Sentinel. */
 export function first(seen: readonly Seen[], what: string, who?: string): number | undefined {
   return seen.find((event) => event.what === what && (who === undefined || event.who === who))?.at;
 }
 
-/** When it was last seen for the first time by somebody: by then all have seen it. */
+/** Returns the time at which the last Sentinel first reported an event, among those that reported it. */
 export function byAll(seen: readonly Seen[], what: string): number | undefined {
   const times = new Map<string, number>();
   for (const event of seen) if (event.what === what && !times.has(event.who)) times.set(event.who, event.at);
   return times.size === 0 ? undefined : Math.max(...times.values());
 }
 
-/** What one Sentinel has gone through, each step once. */
+/** Returns a Sentinel's distinct events in order. */
 export function course(seen: readonly Seen[], who: string): string[] {
   const result: string[] = [];
   for (const event of seen) if (event.who === who && !result.includes(event.what)) result.push(event.what);
   return result;
 }
 
-/** Who was elected. */
+/** Returns the elected Sentinel. */
 export function leader(seen: readonly Seen[]): string {
   return seen.find(({ what }) => what === '+elected-leader')?.who ?? 'nobody';
 }

@@ -2,17 +2,17 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { onTestFinished } from 'vitest';
 import type { Reply } from '../../../../src/redis/outcome.js';
 
-/** Counts on whichever side takes it, as an application does that knows both. */
+/** A client that keeps writing, and switches to the other side whenever a write fails. */
 export class Application {
   acknowledged = 0;
   longestGapMs = 0;
   private isOver = false;
   private readonly work: Promise<void>;
 
-  /** Of the list that it writes. */
+  /** The list that this client appends to. */
   readonly key: string;
 
-  /** @param index of several that write at the same time */
+  /** @param index distinguishes the keys of clients that run at the same time */
   constructor(
     private readonly sides: readonly { ask(...command: string[]): Promise<Reply> }[],
     index = 0,

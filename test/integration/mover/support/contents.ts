@@ -1,6 +1,6 @@
 import type { PlainServer } from './plain-server.js';
 
-/** Values of every kind, small ones and such as are written in other forms, some of them with a time to live. */
+/** Writes every core data type, in both compact and large encodings. */
 export async function fillWithAll(server: PlainServer): Promise<void> {
   const many = Array.from({ length: 2000 }, (_, index) => `element ${index} ${'x'.repeat(index % 70)}`);
   const ask = (...command: string[]) => server.ask(...command);
@@ -22,7 +22,7 @@ export async function fillWithAll(server: PlainServer): Promise<void> {
   await ask('XDEL', 'stream', '7-0');
 }
 
-/** All of it as commands answer, so that servers of different versions can be compared. */
+/** Returns the type, expiry time and value of every key, in a form that can be compared across engines. */
 export async function contents(server: PlainServer): Promise<Record<string, unknown>> {
   const found: Record<string, unknown> = {};
   for (const key of (await server.ask('KEYS', '*')) as string[]) {
@@ -46,13 +46,13 @@ async function valueIn(server: PlainServer, key: string, type: string): Promise<
       return flat.flatMap((field, index) => (index % 2 ? [] : [`${field}=${flat[index + 1]}`])).toSorted();
     }
     case 'zset': {
-      // Versions write the same number with more or fewer digits.
+      // Engine versions format the same score differently.
       const flat = (await server.ask('ZRANGE', key, '0', '-1', 'WITHSCORES')) as string[];
       return flat.map((text, index) => (index % 2 ? Number(text) : text));
     }
     default: {
       const pending = await server.ask('XPENDING', key, 'group', '-', '+', '100');
-      // When it was last delivered, in ms, goes on.
+      // Omit the idle time, which keeps changing.
       const owned = (pending as [string, string, number, number][]).map(([id, who, , times]) => [id, who, times]);
       return [await server.ask('XRANGE', key, '-', '+'), owned];
     }

@@ -3,7 +3,7 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { onTestFinished } from 'vitest';
 import type { Endpoint } from '../../../../src/redis/endpoint.js';
 
-/** The way to a server, which breaks at a chosen command. It lasts until the test is over. */
+/** A TCP proxy to a server that can delay or cut its connections. */
 export class Link {
   private readonly sockets = new Set<Socket>();
   private readonly listener = createServer({ noDelay: true }, (client) => this.accept(client));
@@ -30,8 +30,8 @@ export class Link {
   }
 
   /**
-   * Resolves when that command was sent, and the link is cut.
-   * @param arrives whether the server still carries it out; its answer is lost in any case
+   * Cuts the link when a matching command is sent, and resolves then. If `arrives` is true, the server executes the
+   * command and only the reply is lost.
    */
   cutAt(command: RegExp, arrives = true): Promise<void> {
     return new Promise((sprung) => {

@@ -10,21 +10,21 @@ import { own } from '../../../support/own-processes.js';
 import { removeFolder } from '../../../support/remove-folder.js';
 import { PlainServer, type Program } from './plain-server.js';
 
-/** What tells a chart's servers and Sentinels from plain ones. */
+/** The settings of a Helm chart that affect a migration. */
 export interface ChartLayout {
-  /** Of the servers' configuration. */
+  /** The servers' command-line arguments. */
   readonly servers: readonly string[];
-  /** Lines of the Sentinels' configuration. */
+  /** Additional lines for sentinel.conf. */
   readonly sentinels: readonly string[];
-  /** Whether the Sentinels want the servers' password. */
+  /** Whether the Sentinels require the password too. */
   readonly sentinelPassword: boolean;
-  /** By which servers and Sentinels know each other. */
+  /** The master's address, as an IP address or a hostname. */
   readonly host: string;
 }
 
 const WITHOUT_FLUSH = ['--rename-command', 'FLUSHDB', '', '--rename-command', 'FLUSHALL', ''];
 
-/** As the charts make them by default. */
+/** The layouts of the redis-ha and Bitnami charts. */
 export const CHARTS: Readonly<Record<string, ChartLayout>> = {
   'redis-ha': {
     servers: [...WITHOUT_FLUSH, '--min-replicas-to-write', '1', '--min-replicas-max-lag', '5', '--save', '900', '1'],
@@ -46,7 +46,7 @@ export const CHARTS: Readonly<Record<string, ChartLayout>> = {
 
 export const CHART_PASSWORD = 'old';
 
-/** Three servers and three Sentinels, as a chart runs them. */
+/** Three servers and three Sentinels, configured like a Helm chart. */
 export class OldChart {
   readonly sentinels: Endpoint[] = [];
   private readonly folder = mkdtempSync(join(tmpdir(), 'old-chart-'));
@@ -70,7 +70,7 @@ export class OldChart {
     readonly master: PlainServer,
   ) {}
 
-  /** As the first Sentinel counts them: it must never learn of another server. */
+  /** Returns how many replicas the first Sentinel has discovered. */
   async replicasThatAreKnown(): Promise<number> {
     const outcome = await ask(this.sentinels[0] as Endpoint, ['SENTINEL', 'REPLICAS', 'mymaster'], 2000);
     return outcome.kind === 'reply' && Array.isArray(outcome.reply) ? outcome.reply.length : 0;

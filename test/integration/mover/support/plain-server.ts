@@ -11,14 +11,14 @@ import { freePort } from '../../../support/free-port.js';
 import { own } from '../../../support/own-processes.js';
 import { removeFolder } from '../../../support/remove-folder.js';
 
-/** A server program of this machine. */
+/** An installed Redis or Valkey executable. */
 export interface Program {
   readonly path: string;
-  /** `redis 7.0.15` */
+  /** The engine and version, such as `redis 7.0.15`. */
   readonly name: string;
 }
 
-/** Those that are installed, and those that ENGINES names, with `:` between them. */
+/** The engines on the PATH, and those listed in the ENGINES environment variable. */
 export const PROGRAMS: readonly Program[] = [
   'redis-server',
   'valkey-server',
@@ -38,7 +38,7 @@ export interface ServerChoices {
   readonly startTimeoutMs?: number;
 }
 
-/** A server as anybody runs it, with nothing of ours. It ends with the process that started it. */
+/** A standalone server process on a free port, without an agent or a Sentinel. */
 export class PlainServer {
   private process?: ReturnType<typeof spawn>;
 
@@ -63,7 +63,7 @@ export class PlainServer {
     const { password, config = [], startTimeoutMs = 20_000 } = this.choices;
     const secret = password === undefined ? [] : ['--requirepass', password, '--masterauth', password];
     const common = ['--port', `${this.port}`, '--dir', this.folder, '--save', '', '--bind', '127.0.0.1'];
-    // By default a master waits 5 s for further replicas before it copies.
+    // By default, a master waits five seconds for more replicas before a full sync.
     common.push('--repl-diskless-sync-delay', '0');
     this.process = own(spawn(this.program.path, [...common, ...secret, ...config], { stdio: 'ignore' }));
     const until = performance.now() + startTimeoutMs;
@@ -79,12 +79,12 @@ export class PlainServer {
     return outcome.reply;
   }
 
-  /** For what `ask()` cannot say: bytes that are no text, and other databases. `r` is `redis.call`. */
+  /** Runs a Lua script in which `r` stands for `redis.call`. Use it for binary data and other databases. */
   lua(script: string): Promise<Reply> {
     return this.ask('EVAL', `local r = redis.call ${script}`, '0');
   }
 
-  /** @param signal SIGKILL: at once, and nothing is written any more */
+  /** Stops the process and keeps its files, so that it can be started again. */
   async end(signal: NodeJS.Signals = 'SIGKILL'): Promise<void> {
     const { process } = this;
     if (!process || process.exitCode !== null || process.signalCode !== null) return;

@@ -4,10 +4,10 @@ import type { Profile } from '../../../../src/constructs/topology/profile.js';
 import { fill } from './data.js';
 import { healthyRehearsal } from './rehearsed.js';
 
-/** All that are left answer as candidates, long before the master is missed for good. */
+/** Shortens the wait for a missing last master to five seconds. */
 export const SOON = { environment: { WHEN_ABANDONED_AFTER: '5' } };
 
-/** A topology whose master is not the first server, with data. */
+/** Starts a topology with data, and fails over once. */
 export async function moved(
   profile: Profile,
   testContext?: { readonly environment: Readonly<Record<string, string>> },
@@ -24,8 +24,8 @@ export async function crashAll(rehearsal: Rehearsal): Promise<void> {
 }
 
 /**
- * All pods stop; one replica was behind by a few writes, and by less than the agents look around in. The master does not come
- * back.
+ * Crashes all pods just after a few writes that have reached `ahead` but not `behind`. The lag is shorter than the
+ * agents' poll interval.
  */
 export async function stoppedWithOneBehind(
   rehearsal: Rehearsal,
@@ -34,10 +34,10 @@ export async function stoppedWithOneBehind(
   behind: string,
 ): Promise<void> {
   await fill(rehearsal, master);
-  // Long enough for marks.
+  // Wait for position marks.
   await sleep(3000);
   rehearsal.killServer(behind, 'SIGSTOP');
-  // The same command again and again: no other trace than the number of bytes.
+  // The commands are identical, so only the byte count distinguishes the positions.
   for (let time = 0; time < 3; time++) await rehearsal.view.redis(master, 'INCR', 'counter');
   await rehearsal.until(async () => (await rehearsal.view.redis(ahead, 'GET', 'counter')) === '3', 'replica lags');
   await crashAll(rehearsal);

@@ -9,17 +9,17 @@ import { type Counting, environmentOf, type Told } from '../../../e2e/clients/co
 import { root } from '../../../repository/docs/support/pages.js';
 import { own } from '../../../support/own-processes.js';
 
-/** The content of each Secret key, where the topology has users. */
+/** The Secret of a topology with the ACL user `counter`. */
 export const SECRET: Readonly<Record<string, string>> = { password: 'a', counter: 'b', verification: 'c' };
 
-/** A program that runs with the environment that `bind()` gives. */
+/** A client process that keeps incrementing a counter with a documented snippet. */
 export class Application {
-  /** The numbers that were written. */
+  /** The acknowledged counter values. */
   readonly written: number[] = [];
-  /** All else that it said. */
+  /** The process's error output. */
   readonly failed: string[] = [];
 
-  /** A client of a rehearsal. @param user its name, where the topology has users */
+  /** Starts the client against a rehearsal, optionally as an ACL user. */
   static of({ sites }: Rehearsal, counting: Counting, user?: string): Application {
     const password = (user === undefined ? sites.password : SECRET[user]) ?? '';
     const sentinels = sites.sentinels.map((pod) => `${sites.addressOf(pod)}:${sites.sentinelPort}`);
@@ -27,11 +27,11 @@ export class Application {
     return Application.start({ sentinels, masterName: sites.masterName, password, user, authorities }, counting);
   }
 
-  /** It ends with the test. */
+  /** Starts the client, and kills it when the test finishes. */
   static start(told: Told, counting: Counting): Application {
     const application = new Application();
     mkdirSync(join(root, 'build'), { recursive: true });
-    // Inside the repository, where the packages for Node are found.
+    // The folder is inside the repository so that Node.js finds the client libraries.
     const folder = mkdtempSync(join(root, 'build', 'client-'));
     const write = (name: string, text: string) => {
       writeFileSync(join(folder, name), text);
@@ -58,7 +58,7 @@ export class Application {
     return application;
   }
 
-  /** It writes now, and goes on with the next master once the first one has gone: those writes are there. */
+  /** Sends a signal to the master, and expects the client's later writes to be on the new master. */
   async survives(rehearsal: Rehearsal, master: string, signal: NodeJS.Signals): Promise<void> {
     const { next, before } = await this.goesOn(rehearsal, master, signal);
     const { sites } = rehearsal;
@@ -67,7 +67,10 @@ export class Application {
     expect(kept.kind === 'reply' ? Number(kept.reply) : this.failed.slice(-5).join('\n')).toBeGreaterThan(before);
   }
 
-  /** The same, whatever it is that it counts. @returns the next master's pod, and the last number before it */
+  /**
+   * Sends a signal to the master, and waits until the client writes again. Returns the new master and the last value
+   * before that.
+   */
   async goesOn(rehearsal: Rehearsal, master: string, signal: NodeJS.Signals) {
     const { written, failed } = this;
     const hint = () => failed.slice(-5).join('\n');
@@ -86,7 +89,7 @@ export class Application {
   }
 }
 
-/** The server that is master once the others have a new one. */
+/** Waits until another server is master, and returns it. */
 async function nextMaster(rehearsal: Rehearsal, old: string): Promise<string> {
   const others = rehearsal.servers.filter((pod) => pod !== old);
   let next: string | undefined;

@@ -1,13 +1,13 @@
 import type { Rehearsal } from '../../../../src/cli/rehearse/rehearsal.js';
 
 /**
- * Has the Sentinel of that pod name a replica in an epoch in which all others name the master: then none accepts another's view.
- * All are told at the same time, each in the name of another, since none takes a message from itself.
+ * Makes the Sentinel in `pod` report `replica` as master, and the others `master`. All get the same new epoch, so none
+ * accepts another's view. Each hello message names another Sentinel as its sender, because a Sentinel ignores its own.
  */
 export async function leadAstray(rehearsal: Rehearsal, pod: string, master: string, replica: string): Promise<void> {
   const { sites, view, sentinels } = rehearsal;
   const ids = await Promise.all(sentinels.map((name) => view.sentinel(name, 'SENTINEL', 'MYID')));
-  // Newer than that of each: just after a start, not all have been told of the first.
+  // Exceed every Sentinel's epoch. Just after a start, some have not received the first one yet.
   const known = await Promise.all(sentinels.map((name) => view.sentinelView(name)));
   const epoch = Math.max(...known.map(({ configEpoch }) => configEpoch)) + 1;
   await Promise.all(

@@ -2,18 +2,19 @@ import type { Rehearsal } from '../../../../src/cli/rehearse/rehearsal.js';
 
 export const KEYS = Array.from({ length: 100 }, (_, index) => `kept:${index}`);
 
-/** Writes 100 keys to the master, and waits until every replica has them. */
+/** Writes the test keys, and waits until all replicas have them. */
 export async function fill(rehearsal: Rehearsal, master: string): Promise<void> {
   await rehearsal.view.redis(master, 'MSET', ...KEYS.flatMap((key) => [key, key]));
   const replicas = rehearsal.servers.length - 1;
   const reached = await rehearsal.view.redis(master, 'WAIT', String(replicas), '5000');
-  // MIN_REPLICAS and the link state are not enough: WAIT on this connection counts only writes of this connection.
+  // Fall back to polling, because WAIT counts only the writes of its own connection. MIN_REPLICAS and the link state
+  // are no proof either.
   if (Number(reached) < replicas) {
     await rehearsal.until(async () => (await kept(rehearsal, ...rehearsal.servers)) === KEYS.length, 'replicas lag');
   }
 }
 
-/** How many of the 100 keys are there, on the server that has the fewest. */
+/** Returns the lowest number of intact test keys on any of these servers. */
 export async function kept(rehearsal: Rehearsal, ...servers: string[]): Promise<number> {
   const counts = await Promise.all(
     servers.map(async (server) => {
@@ -24,10 +25,10 @@ export async function kept(rehearsal: Rehearsal, ...servers: string[]): Promise<
   return Math.min(...counts);
 }
 
-/** All of them. */
+/** The number of test keys. */
 export const ALL = KEYS.length;
 
-/** Some 200 bytes under each of so many keys, made by the server itself. */
+/** Writes filler keys of 200 bytes, in batches of 5,000. */
 export async function populate(rehearsal: Rehearsal, master: string, keys: number): Promise<void> {
   const script =
     "for i = 1, tonumber(ARGV[1]) do redis.call('SET', 'filling:' .. i .. ':' .. ARGV[2], string.rep('x', 200)) end";
@@ -37,7 +38,7 @@ export async function populate(rehearsal: Rehearsal, master: string, keys: numbe
   }
 }
 
-/** Has a server rewrite its append-only file: all that it has is in the base then. */
+/** Rewrites a server's AOF, and waits until the rewrite has finished. */
 export async function rewrite(rehearsal: Rehearsal, server: string): Promise<void> {
   await rehearsal.view.redis(server, 'BGREWRITEAOF');
   await rehearsal.until(async () => {

@@ -8,16 +8,16 @@ import type { PlainObject } from '../../../unit/constructs/synth.js';
 import { EXPORTER } from './prometheus.js';
 
 /**
- * Debian 12's (1.45) reads its file only once, and knows no user in it: with that one the tests that need both are skipped. The
- * cluster's tests have a newer one.
+ * Whether the installed redis_exporter is new enough. Debian 12's (1.45) reads its password file only once and supports
+ * no user in it. The cluster tests use a newer one.
  */
 export const canExport =
   EXPORTER !== undefined &&
   spawnSync(EXPORTER, ['--help'], { encoding: 'utf8' }).stderr.includes('-disable-exporting-key-values');
 
-/** redis_exporter beside the server of a rehearsed pod, started as the pod's own container would be. */
+/** A real redis_exporter for a rehearsed pod, started with the manifest's flags. */
 export class RehearsedExporter {
-  /** What it has said. */
+  /** The exporter's stderr. */
   log = '';
   private readonly address: string;
 
@@ -32,12 +32,12 @@ export class RehearsedExporter {
     onTestFinished(() => void child.kill('SIGKILL'));
   }
 
-  /** Where it tells of the Sentinel of its pod. */
+  /** Returns the path that scrapes the pod's Sentinel. */
   sentinelPage(scheme: 'redis' | 'rediss' = 'redis'): string {
     return `/scrape?target=${scheme}://${this.address}:${SENTINEL_PORT}`;
   }
 
-  /** All that it tells; nothing where it does not answer. */
+  /** Returns a metrics page, or an empty string if the exporter is unreachable. */
   async read(path = '/metrics'): Promise<string> {
     const answer = await fetch(`http://${this.address}:${EXPORTER_PORT}${path}`).catch(() => undefined);
     return (await answer?.text()) ?? '';
@@ -47,7 +47,7 @@ export class RehearsedExporter {
     return /^redis_up 1$/m.test(await this.read(path));
   }
 
-  /** Of the container, with the rehearsal's address and folders in the place of the pod's. */
+  /** Returns the manifest's flags, with the rehearsal's addresses and paths. */
   private flags(rehearsal: Rehearsal, objects: readonly PlainObject[], pod: string): string[] {
     const set = objects.find(({ kind, metadata }) => kind === 'StatefulSet' && pod.startsWith(metadata.name));
     const containers: PlainObject[] = set?.spec.template.spec.containers ?? [];

@@ -3,7 +3,7 @@ import { createServer, type Server, type Socket } from 'node:net';
 import { onTestFinished } from 'vitest';
 import type { Role } from '../../../../src/programs/agent/report/role-feed.js';
 
-/** A pod's address at which something answers as a server would, and says what a test has its agent say. */
+/** A fake server and agent whose role changes and failures the test controls. */
 export class FakePod {
   static async at(address: string, role: Role): Promise<FakePod> {
     const pod = new FakePod(role);
@@ -38,7 +38,7 @@ export class FakePod {
     for (const listener of this.listeners) listener.write(`${role}\n`);
   }
 
-  /** Its port refuses from now on. */
+  /** Stops the server. The agent keeps running. */
   kill(): void {
     this.server.close();
     for (const client of this.clients) client.destroy();

@@ -3,9 +3,9 @@ import { changedAgent } from '../../../support/changed-agent.js';
 const source = 'decide/renewal.ts';
 
 /**
- * An agent for which the renewal of a certificate takes a tenth of the time: its looks, and how long all Sentinels must have
- * been healthy before the next one is restarted. What these periods are good for is tried in test/unit/programs/agent/decide/renewal.test.ts; a
- * renewal takes its real time in test/e2e/cluster/encrypted.test.ts.
+ * Builds an agent that renews certificates ten times faster: it polls more often, and waits less between Sentinel
+ * restarts. test/unit/programs/agent/decide/renewal.test.ts tests these intervals, and
+ * test/e2e/cluster/encrypted.test.ts uses the real ones.
  */
 export function hurriedAgent(): Promise<string> {
   made ??= changedAgent(

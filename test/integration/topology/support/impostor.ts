@@ -6,9 +6,11 @@ import { Authority, type CertificateFiles } from '../../../../src/cli/rehearse/c
 import type { Counting } from '../../../e2e/clients/counting.js';
 import { Application } from './application.js';
 
-export const SAYS_NOTHING = 'says nothing to who has the certificate of another';
+export const SAYS_NOTHING = 'sends nothing to a server whose certificate has the wrong hostname';
 
-/** A client that has been told that a Sentinel is where somebody with another's certificate is: it sends nothing, and says why. */
+/**
+ * Expects a client to reject a trusted certificate for another hostname before it sends any data, such as its password.
+ */
 export async function saysNothing(counting: Counting): Promise<void> {
   const authority = new Authority();
   const { port, heard, met } = await impostor(authority.issue({ names: ['DNS:another.example'] }));
@@ -21,7 +23,7 @@ export async function saysNothing(counting: Counting): Promise<void> {
   expect(heard()).toBe(0);
 }
 
-/** Somebody who listens with a certificate, and counts what it is told. */
+/** Starts a TLS server that counts its connections and received bytes. */
 async function impostor({ certificate: cert, key }: CertificateFiles) {
   let bytes = 0;
   let connections = 0;

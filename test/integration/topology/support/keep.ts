@@ -1,7 +1,7 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import { onTestFinished } from 'vitest';
 
-/** Does something again and again, until the test ends or the returned function is called. */
+/** Repeats an action, ignoring errors, until the returned function is called or the test finishes. */
 export function keep(doing: () => Promise<unknown>): () => Promise<void> {
   let isOver = false;
   const going = (async () => {

@@ -4,15 +4,15 @@ import { onTestFinished } from 'vitest';
 
 const PORT = 5353;
 const HEADER_BYTES = 12;
-/** Type and class of a question. */
+/** The type and class that follow the name in a DNS question. */
 const TAIL_BYTES = 4;
 const TYPE_A = 1;
 const NO_ERROR = 0x8180;
 const TTL_S = 30;
 
-/** A DNS server for a test: it knows IPv4 addresses of some names, and that all others have none. */
+/** A minimal DNS server for A records. It stands in for the cluster's DNS. */
 export class Names {
-  /** @param host where it listens, at port 5353, until the test is over */
+  /** Listens on port 5353 of `host` until the test finishes. The names in `addresses` end with a dot. */
   static async serve(host: string, addresses: Readonly<Record<string, string>>): Promise<Names> {
     const socket = createSocket('udp4');
     socket.on('message', (question, { port, address }) => socket.send(answer(question, addresses), port, address));
@@ -22,7 +22,7 @@ export class Names {
     return new Names(`${host}:${PORT}`);
   }
 
-  /** @param address with its port */
+  /** @param address the server's `host:port` */
   private constructor(readonly address: string) {}
 }
 
@@ -35,9 +35,9 @@ function answer(question: Buffer, addresses: Readonly<Record<string, string>>): 
   }
   const end = at + 1 + TAIL_BYTES;
   const found = question.readUInt16BE(at + 1) === TYPE_A ? addresses[`${labels.join('.')}.`] : undefined;
-  // Flags, and how many questions, answers, authorities and further records there are.
+  // The flags, and the counts of questions, answers, authority records and additional records.
   const header = [NO_ERROR, 1, found ? 1 : 0, 0, 0].flatMap((word) => [word >> 8, word & 0xff]);
-  // The name is that of the question, which begins behind the header.
+  // A pointer to the question's name, then type, class, TTL, length and address.
   const record = found
     ? [0xc0, HEADER_BYTES, 0, TYPE_A, 0, 1, 0, 0, 0, TTL_S, 0, 4, ...found.split('.').map(Number)]
     : [];

@@ -10,7 +10,7 @@ export const NEW = String.raw` "new" >it's\' #b\\n → `;
 export const startWithOld = (props: RedisSentinelProps = {}, testContext = {}) =>
   healthyRehearsal({ ...props, auth: Auth.literal(OLD), allowInsecureAuth: true }, testContext);
 
-/** How many of all servers and Sentinels let a client in with that password. */
+/** Counts the servers and Sentinels that accept a password. */
 export async function accepting({ sites }: Rehearsal, password: string): Promise<number> {
   const endpoints = [
     ...sites.servers.map((pod) => ({ host: sites.addressOf(pod), port: sites.redisPort })),
@@ -20,7 +20,7 @@ export async function accepting({ sites }: Rehearsal, password: string): Promise
   return outcomes.filter(({ kind }) => kind === 'reply').length;
 }
 
-/** As a StatefulSet does: from the highest ordinal down, each when the one before is ready. */
+/** Replaces the pods in reverse order, like a StatefulSet, and waits for a healthy topology after each. */
 export async function roll(rehearsal: Rehearsal, pods = rehearsal.servers): Promise<void> {
   for (const pod of [...pods].reverse()) {
     await rehearsal.replacePod(pod);

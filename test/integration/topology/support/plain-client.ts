@@ -3,19 +3,22 @@ import { Connection } from '../../../../src/redis/connection.js';
 import type { Outcome } from '../../../../src/redis/outcome.js';
 
 const PORT = 6379;
-/** Between two attempts to connect, ms. */
+/** The delay before reconnecting, in milliseconds. */
 const AGAIN_MS = 5;
 
 export interface PlainClientProps {
-  /** For how long it waits for an answer, ms. @default 5000 */
+  /**
+   * How long to wait for a reply before reconnecting, in milliseconds.
+   * @default 5000
+   */
   readonly patienceMs?: number;
 }
 
-/** A client that knows one address and nothing of Sentinel: it writes as fast as it is answered, and connects again. */
+/** A client without Sentinel support. It writes to one address, and reconnects when the connection fails. */
 export class PlainClient {
-  /** When each write was acknowledged, in ms of `performance.now()`. */
+  /** The time of each acknowledged write, from `performance.now()`. */
   readonly acks: number[] = [];
-  /** What it was told in the place of an acknowledgement, each once. */
+  /** The distinct errors, except for refused or closed connections. */
   readonly errors = new Set<string>();
   connections = 0;
   private stopped = false;
@@ -29,14 +32,14 @@ export class PlainClient {
     this.done = this.run();
   }
 
-  /** Ends it. @returns the longest time without an acknowledgement, ms */
+  /** Stops writing, and returns the longest gap between acknowledgements in milliseconds. */
   async stop(): Promise<number> {
     this.stopped = true;
     await this.done;
     return this.longestGap();
   }
 
-  /** Since a moment. */
+  /** Returns the longest gap between acknowledgements, in milliseconds. */
   longestGap(since = 0): number {
     const acks = this.acks.filter((at) => at >= since);
     return Math.max(0, ...acks.map((at, index) => at - (acks[index - 1] ?? at)));
@@ -53,7 +56,7 @@ export class PlainClient {
     }
   }
 
-  /** @returns whether the connection is of further use */
+  /** Records an outcome, and returns whether the connection is still usable. */
   private note(outcome: Outcome): boolean {
     if (outcome.kind === 'reply') this.acks.push(performance.now());
     else if (outcome.kind !== 'refused') this.errors.add(('message' in outcome && outcome.message) || outcome.kind);

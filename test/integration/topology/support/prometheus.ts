@@ -14,12 +14,12 @@ import type { PlainObject } from '../../../unit/constructs/synth.js';
 import type { RehearsedProxy } from './proxy.js';
 
 export const PROMETHEUS = programOf('prometheus');
-/** Ours, or Debian's. */
+/** The path of redis_exporter, if it is installed. */
 export const EXPORTER = programOf('redis_exporter') ?? programOf('prometheus-redis-exporter');
 
 /**
- * All times of the rules, and the interval of scrapes, are a fortieth here: 30 s between scrapes are 0.75 s, and an alert that
- * waits for 2 min waits for 3 s, which are four scrapes as before.
+ * The factor by which the scrape interval and all durations in the rules are shortened. An interval of 30 s becomes
+ * 0.75 s, and `for: 2m` becomes 3 s, which is still four scrapes.
  */
 const SPEED = 40;
 const INTERVAL_MS = 30_000 / SPEED;
@@ -30,8 +30,8 @@ export interface Sample {
 }
 
 /**
- * Prometheus with the rules of a manifest, which reads the agents and exporters of a rehearsal as its PodMonitor says, and a
- * proxy where one is given.
+ * A real Prometheus that scrapes a rehearsal as the PodMonitors specify, and evaluates the manifest's rules at a higher
+ * speed.
  */
 export class RehearsedPrometheus {
   private readonly folder = mkdtempSync(join(tmpdir(), 'redis-sentinel-prometheus-'));
@@ -71,7 +71,10 @@ export class RehearsedPrometheus {
     });
   }
 
-  /** @throws Error with Prometheus' own words where the expression is none */
+  /**
+   * Runs an instant query.
+   * @throws if Prometheus is unreachable or rejects the query
+   */
   async query(expr: string): Promise<Sample[]> {
     const answer = await fetch(`http://${this.address}/api/v1/query?query=${encodeURIComponent(expr)}`);
     const { status, error, data } = (await answer.json()) as PlainObject;
@@ -79,14 +82,14 @@ export class RehearsedPrometheus {
     return data.result;
   }
 
-  /** Names of the alerts that fire now, or have within a time such as `2m`, without `RedisSentinel`. */
+  /** Returns the alerts that are firing, or that fired within a duration such as `1m`, without their common prefix. */
   async firing(within?: string): Promise<string[]> {
     const alerts = 'ALERTS{alertstate="firing"}';
     const samples = await this.query(within === undefined ? alerts : `count_over_time(${alerts}[${within}])`);
     return [...new Set(samples.map(({ metric }) => metric.alertname?.replace('RedisSentinel', '') ?? ''))].sort();
   }
 
-  /** Waits until these fire, whatever else does. */
+  /** Waits until all of these alerts are firing. */
   async fire(...alerts: string[]): Promise<void> {
     let now: string[] = [];
     const fire = async () => {
@@ -104,7 +107,7 @@ export class RehearsedPrometheus {
     return EXPORTER !== undefined && this.endpoints().some(({ port }) => port === 'exporter');
   }
 
-  /** What the PodMonitors say, for pods that have an address of this machine in the place of an IP. */
+  /** Converts the PodMonitors' endpoints into scrape configs, as the Prometheus Operator does. */
   private jobs(): object[] {
     return this.endpoints()
       .filter(({ path, port }) => path === '/metrics' && this.targets(port).length > 0)
@@ -168,7 +171,7 @@ function hastened({ name, rules }: RuleGroup): RuleGroup {
   };
 }
 
-/** `1m30s` as `2250ms`. */
+/** Divides a Prometheus duration by SPEED. */
 function fortieth(span: string): string {
   const [, minutes = '0', seconds = '0'] = /^(?:(\d+)m)?(?:(\d+)s)?$/.exec(span) ?? [];
   return `${Math.round(((Number(minutes) * 60 + Number(seconds)) * 1000) / SPEED)}ms`;

@@ -12,21 +12,21 @@ import type { PlainObject } from '../../../unit/constructs/synth.js';
 import { Names } from './names.js';
 
 const CONFIG = 'haproxy.cfg';
-/** The nameservers of the machine. */
+/** The HAProxy directive that selects the cluster's DNS server. */
 const CLUSTER_DNS = 'parse-resolv-conf';
 
-/** Where distributions put it is not on everybody's PATH. */
+/** HAProxy is often installed in a folder that is not on a user's PATH. */
 export const HAPROXY_PATH = `${process.env.PATH}:/usr/sbin:/usr/local/sbin`;
 
 export const hasHaproxy = spawnSync('haproxy', ['-v'], { env: { PATH: HAPROXY_PATH } }).status === 0;
 
-/** One of a topology's proxies on this machine: the manifest's configuration, with a DNS that knows loopback addresses. */
+/** A real HAProxy in front of a rehearsal, with the manifest's configuration. */
 export class RehearsedProxy {
   private child?: ChildProcess;
   private readonly folder = mkdtempSync(join(tmpdir(), 'proxy-'));
   output = '';
 
-  /** @param address where it listens */
+  /** @param hosts the servers' hostnames, as environment variables */
   private constructor(
     objects: readonly KubeObject[],
     private readonly hosts: Readonly<Record<string, string>>,
@@ -41,9 +41,8 @@ export class RehearsedProxy {
   }
 
   /**
-   * A proxy of a rehearsal, on an address that no pod of it has; not started. It knows the servers by name, as in a cluster.
-   *
-   * @param known whether these names have addresses
+   * Creates a proxy with its own address and DNS server.
+   * @param known whether the servers' hostnames resolve
    */
   static async of(
     objects: readonly KubeObject[],
@@ -58,7 +57,7 @@ export class RehearsedProxy {
     return new RehearsedProxy(objects, hosts, names, address);
   }
 
-  /** Fails where HAProxy finds fault with the configuration. @returns its warnings */
+  /** Validates the configuration with `haproxy -c`, and returns the output. */
   check(): string {
     return execFileSync('haproxy', ['-c', '-f', this.file], { env: this.environment, encoding: 'utf8', stdio: 'pipe' });
   }
@@ -77,18 +76,17 @@ export class RehearsedProxy {
     this.child?.kill(signal);
   }
 
-  /** Whether its process is there. */
   get running(): boolean {
     return this.child !== undefined && this.child.exitCode === null && this.child.signalCode === null;
   }
 
-  /** A page of its status port. */
+  /** Fetches a page from the status port. */
   async get(path: string): Promise<{ status: number; text: string }> {
     const response = await fetch(`http://${this.address}:8404${path}`);
     return { status: response.status, text: await response.text() };
   }
 
-  /** One command on a connection of its own. */
+  /** Sends one command through the proxy on a new connection. */
   async ask(command: readonly string[], port: number, password?: string): Promise<Outcome> {
     const connection = Connection.open({ host: this.address, port, password });
     const outcome = await connection.send(command, 5000);
@@ -96,7 +94,7 @@ export class RehearsedProxy {
     return outcome;
   }
 
-  /** State of each server of a backend, as its metrics have it. */
+  /** Returns the state of each server in a backend, such as `UP` or `DOWN`. */
   async states(backend: string): Promise<Record<string, string>> {
     const { text } = await this.get('/metrics?scope=server');
     const lines = text.matchAll(/^haproxy_server_status\{proxy="(\w+)",server="([\w-]+)",state="(\w+)"\} 1$/gm);
@@ -105,7 +103,7 @@ export class RehearsedProxy {
     );
   }
 
-  /** What its checks of a server came to: whether the last one passed, and how often they took the server down. */
+  /** Returns whether a server's last health check passed, and how often the server has been marked down. */
   async checks(backend: string, server: string): Promise<{ passing: boolean; downs: number }> {
     const { text } = await this.get('/metrics?scope=server');
     const value = (metric: string, more = '') =>

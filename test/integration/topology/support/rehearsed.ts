@@ -8,15 +8,15 @@ import { withFile } from '../../../support/changed-agent.js';
 import { endsWithTest } from '../../../support/ends-with.js';
 
 export interface AgentContext extends RehearsalOptions {
-  /** Variables of every container, against the manifest. */
+  /** Overrides for environment variables that the manifest sets. */
   readonly environment?: Readonly<Record<string, string>>;
-  /** The content of the topology's Secret, against the manifest. */
+  /** The data of the Secret `cache-auth`. */
   readonly secret?: Readonly<Record<string, string>>;
-  /** The agent's program, against the manifest. */
+  /** Code that replaces `agent.cjs`. */
   readonly agent?: string;
 }
 
-/** The objects of a topology named `cache`, with its verification Job. */
+/** Synthesizes a topology named `cache`, with a verification Job. */
 export function objectsOf(props: RedisSentinelProps = {}): KubeObject[] {
   const chart = new Chart(new App(), 'test');
   const cache = new RedisSentinel(chart, 'cache', { name: 'cache', ...props });
@@ -24,7 +24,7 @@ export function objectsOf(props: RedisSentinelProps = {}): KubeObject[] {
   return chart.toJson();
 }
 
-/** A rehearsal for one test, not started; it ends with the test, and shows its logs where the test has failed. */
+/** Creates a rehearsal without starting it. It is closed when the test finishes. */
 export async function rehearsed(props?: RedisSentinelProps, testContext: AgentContext = {}): Promise<Rehearsal> {
   const { environment = {}, secret, agent, ...options } = testContext;
   const objects = objectsOf(props).map((object) => withEnvironment(object, environment));
@@ -34,7 +34,7 @@ export async function rehearsed(props?: RedisSentinelProps, testContext: AgentCo
   return rehearsal;
 }
 
-/** The same, started, and waited for until it is healthy; with the master's pod. */
+/** Starts a rehearsal, and waits until it is healthy. */
 export async function healthyRehearsal(props?: RedisSentinelProps, testContext?: AgentContext) {
   const rehearsal = await rehearsed(props, testContext);
   rehearsal.start();

@@ -2,8 +2,8 @@ import type { Rehearsal } from '../../../../src/cli/rehearse/rehearsal.js';
 import type { Ack } from '../../../../src/cli/rehearse/writer.js';
 
 /**
- * The servers that acknowledged writes, in the order of the answers: one that stands there twice has acknowledged after
- * another did, as two masters at once would.
+ * Returns the sequence of masters that acknowledged the writes. A server appears again only if another one acknowledged
+ * a write in between.
  */
 export function reigns(acks: readonly Ack[]): string[] {
   const servers = acks.map(({ server }) => server);
@@ -11,8 +11,8 @@ export function reigns(acks: readonly Ack[]): string[] {
 }
 
 /**
- * The configuration epoch, as the Sentinel of that pod says: each promotion, by whomever, takes one. The first start is epoch
- * 1, and a Sentinel may be the last to hear of it.
+ * Returns the config epoch of a pod's Sentinel, which every promotion increments. Waits until that Sentinel has
+ * received epoch 1, the first start.
  */
 export async function epochOf(rehearsal: Rehearsal, pod: string): Promise<number> {
   let epoch = 0;
@@ -23,7 +23,7 @@ export async function epochOf(rehearsal: Rehearsal, pod: string): Promise<number
   return epoch;
 }
 
-/** Waits until so many more writes have been acknowledged. */
+/** Waits for this many additional acknowledged writes. */
 export async function acknowledged(
   rehearsal: Rehearsal,
   writer: { readonly acks: readonly Ack[]; readonly lastError: string },

@@ -14,15 +14,21 @@ import { HAPROXY_PATH } from './proxy.js';
 
 const PORTS = { master: 6379, read: 6380 } as const;
 
-/** What a test has otherwise than a pod would. */
+/** Overrides for a rehearsed sidecar proxy. */
 export interface SidecarChanges {
-  /** The last number of its address: no pod has one from 250 on. @default 251 */
+  /**
+   * The last byte of the proxy's address. No pod uses 250 or above.
+   * @default 251
+   */
   readonly host?: number;
-  /** The name that the servers' certificates must hold. @default - that of each server */
+  /**
+   * The hostname that the servers' certificates must match.
+   * @default - each server's own hostname
+   */
   readonly verified?: string;
 }
 
-/** The proxy of an application's pod on this machine: the manifest's configuration, with a DNS that knows loopback addresses. */
+/** A real HAProxy with the manifest's sidecar configuration, connected to a rehearsal. */
 export class RehearsedSidecar {
   private child?: ChildProcess;
   private readonly folder = mkdtempSync(join(tmpdir(), 'sidecar-'));
@@ -30,7 +36,7 @@ export class RehearsedSidecar {
 
   private constructor(
     objects: readonly KubeObject[],
-    /** Where it listens. */
+    /** The address that replaces 127.0.0.1. */
     readonly address: string,
     change: (text: string) => string,
   ) {
@@ -44,7 +50,7 @@ export class RehearsedSidecar {
     onTestFinished(() => this.close());
   }
 
-  /** On an address that no pod has; not started. */
+  /** Creates the proxy without starting it. */
   static async of(
     objects: readonly KubeObject[],
     { sites, servers }: Rehearsal,
@@ -54,12 +60,13 @@ export class RehearsedSidecar {
     const hosts = servers.map((server) => [`${server}.caches.svc.cluster.local.`, sites.addressOf(server)]);
     const names = await Names.serve(address, Object.fromEntries(hosts));
     const sidecar = new RehearsedSidecar(objects, address, (text) => {
-      // All proxies of a machine would share one loopback address, and ask its resolver for names of a cluster.
+      // Give each proxy its own address and DNS server. Otherwise they would share 127.0.0.1 and query the machine's
+      // resolver.
       const here = text
         .replaceAll('127.0.0.1', address)
         .replace('parse-resolv-conf', `nameserver cluster ${names.address}`)
         .replaceAll('init-addr libc,none', 'init-addr none');
-      // The certificate of a rehearsal holds other names than one of a cluster.
+      // A rehearsal's certificate has different hostnames than a cluster's.
       return here.replace(/verifyhost "([\w-]+)[^"]*" sni "[^"]*"/g, (_, server: string) => {
         const name = verified ?? (servers.includes(server) ? nameOf(sites.addressOf(server)) : server);
         return `verifyhost ${name} sni str(${name})`;
@@ -72,7 +79,7 @@ export class RehearsedSidecar {
     return sidecar;
   }
 
-  /** Fails where HAProxy finds fault with the configuration. @returns its warnings */
+  /** Validates the configuration with `haproxy -c`, and returns the output. */
   check(): string {
     return execFileSync('haproxy', ['-c', '-f', this.file], { env: this.environment, encoding: 'utf8', stdio: 'pipe' });
   }
@@ -87,7 +94,7 @@ export class RehearsedSidecar {
     this.child = child;
   }
 
-  /** What the server that a client is led to says of itself. @returns undefined where it is led to none */
+  /** Returns the role of the server behind one of the proxy's ports, or undefined if the request fails. */
   async role(port: 'master' | 'read', password?: string): Promise<string | undefined> {
     const connection = Connection.open({ host: this.address, port: PORTS[port], password });
     const outcome = await connection.send(['ROLE'], 5000);

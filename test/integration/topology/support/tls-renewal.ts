@@ -2,7 +2,7 @@ import { expect } from 'vitest';
 import type { Rehearsal } from '../../../../src/cli/rehearse/rehearsal.js';
 import { ask } from '../../../../src/redis/connection.js';
 
-/** Neither without TLS, nor without a certificate of one's own. */
+/** Expects a pod's server and Sentinel to require TLS and a client certificate. */
 export async function refusesOthers({ sites }: Rehearsal, pod: string): Promise<void> {
   const { password, tls } = sites;
   for (const port of [sites.redisPort, sites.sentinelPort]) {
@@ -15,7 +15,10 @@ export async function refusesOthers({ sites }: Rehearsal, pod: string): Promise<
   }
 }
 
-/** Until all of every pod uses it. @param change @default - the same authority issues another one */
+/**
+ * Updates the TLS Secret, and waits until every pod uses the new certificate.
+ * @param change updates the Secret. @default - the same CA issues a new certificate
+ */
 export async function renew(rehearsal: Rehearsal, change = () => rehearsal.renewCertificate()): Promise<void> {
   const renewals = (pod: string) => [...rehearsal.log(pod, 'agent').matchAll(/certificate-renewed id=(\w+)/g)];
   const before = new Map(rehearsal.pods.map((pod) => [pod, renewals(pod).length]));
@@ -32,6 +35,6 @@ export async function renew(rehearsal: Rehearsal, change = () => rehearsal.renew
     () => `not in use by ${missing().join(' ')}`,
     { timeoutMs: 90_000 },
   );
-  // The last Sentinel has been ended with these words, and is to come back with it.
+  // The last Sentinel has only just been stopped, so wait for its restart.
   await rehearsal.healthy();
 }

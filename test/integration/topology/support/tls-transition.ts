@@ -15,7 +15,7 @@ function tlsIn(stage: Stage): Tls | undefined {
   return stage === 'none' ? undefined : Tls.fromSecret(undefined, { transition });
 }
 
-/** One pod after the other gets what that stage says; then all is healthy, and the verification content. */
+/** Applies a TLS stage with a rolling restart, and expects the verification to pass. */
 export async function enter(rehearsal: Rehearsal, stage: Stage, props: RedisSentinelProps = {}): Promise<void> {
   const objects = withFile(objectsOf({ ...props, tls: tlsIn(stage) }), 'agent.cjs', await hurriedAgent());
   rehearsal.apply(props.auth ? withSecret(objects, SECRET) : objects);
@@ -25,7 +25,7 @@ export async function enter(rehearsal: Rehearsal, stage: Stage, props: RedisSent
   expect(verified?.code, `${stage}: ${verified?.output}`).toBe(0);
 }
 
-/** No server was ended for anything but the roll, and none was lost sight of. */
+/** Returns the agents' log lines about killed servers and listener errors. */
 export function hangs(rehearsal: Rehearsal): string[] {
   return rehearsal.pods.flatMap((pod) => rehearsal.log(pod, 'agent').match(/^.*(ended-server|error door).*$/gm) ?? []);
 }

@@ -15,10 +15,10 @@ import { REFUSED_BY_SENTINELS, REFUSED_BY_SERVERS } from './users-refused.js';
 
 const asShop = (password = SHOP) => ({ user: 'shop', password, keys: 'shop:' });
 
-/** What users may do, on that engine. */
+/** Defines the test of the users' permissions for an engine. */
 export function rights(engine: Engine, skip = false): void {
   it.skipIf(skip)(
-    'each user may do its work and no more; crashes, hangs, hand-overs and a drill end as without users',
+    'each user has only the permissions it needs, and failovers, switchovers and a drill still work',
     async () => {
       const { rehearsal, master } = await startWithUsers({ engine, profile: Profile.STRICT });
       expect(await refusals(rehearsal, master)).toEqual([]);
@@ -42,11 +42,12 @@ export function rights(engine: Engine, skip = false): void {
       const third = await rehearsal.healthy();
       expect(third).not.toBe(second);
       await acknowledged(rehearsal, writer, 50);
-      // Without its agent a Sentinel alone promotes, as `sentinel` and nobody else.
+      // Stop the agent too, so that Sentinel runs the failover with only the permissions of the `sentinel` user.
       rehearsal.signalAgent(third, 'SIGSTOP');
       rehearsal.killServer(third, 'SIGSTOP');
       const heir = await rehearsal.masterOtherThan(third);
-      // A pod that thaws sooner may confirm writes that are lost (docs/simulation.md): this test is about the users.
+      // If the old master resumed earlier, it could confirm writes that are then lost (docs/simulation.md). This test
+      // is only about users.
       const other = rehearsal.servers.find((pod) => pod !== third && pod !== heir) ?? '';
       const follows = async () => (await rehearsal.view.info(other)).master_host === rehearsal.sites.addressOf(heir);
       await rehearsal.until(follows, 'the other replica does not follow the new master');
@@ -62,9 +63,9 @@ export function rights(engine: Engine, skip = false): void {
   );
 }
 
-/** How their passwords change, which no engine does another way. */
+/** Defines the test of password rotation with ACL users. */
 export function passwords(): void {
-  it('all passwords are changed under load: nothing is refused to a client that stays connected, and nothing lost', async () => {
+  it('rotating all passwords under load causes no error for a connected client and loses no write', async () => {
     const { rehearsal, master } = await startWithUsers({ profile: Profile.STRICT });
     const old = asShop();
     const fresh = asShop('another one of shop’s');
@@ -109,14 +110,14 @@ export function passwords(): void {
   }, 150_000);
 }
 
-/** What was carried out that must not be. */
+/** Tries all forbidden commands, and returns those that were not denied. */
 async function refusals(rehearsal: Rehearsal, pod: string): Promise<string[]> {
   const allowed: string[] = [];
   for (const [part, tried] of [['server', REFUSED_BY_SERVERS] as const, ['sentinel', REFUSED_BY_SENTINELS] as const]) {
     for (const { who, commands } of tried) {
       const outcomes = commands.map(async (command) => {
         const outcome = await tell(rehearsal, part, pod, loginOf(who), command.split(' '));
-        // DEBUG and MODULE are switched off for all, and say so before they look at the user.
+        // DEBUG and MODULE are disabled for all users, and that check comes before the ACL.
         const isOff = outcome.kind === 'error' && / command not allowed/.test(outcome.message);
         if (outcome.kind !== 'denied' && !isOff) allowed.push(`${part}: ${who}: ${command}: ${outcome.kind}`);
       });
@@ -126,7 +127,9 @@ async function refusals(rehearsal: Rehearsal, pod: string): Promise<string[]> {
   return allowed;
 }
 
-/** Not in the logs, /status, the environment; and in files only for who needs them. */
+/**
+ * Expects that no config file, log or container spec contains a user's password, and that the config files are private.
+ */
 function noPasswordLiesAbout(rehearsal: Rehearsal): void {
   const secrets = [
     ...Object.values(SECRET),
@@ -146,12 +149,12 @@ function noPasswordLiesAbout(rehearsal: Rehearsal): void {
 }
 
 /**
- * The verification tries a wrong password; and ioredis tells its name and version, which is not asked for, and takes no for an
- * answer. (The rights are those of Redis 7.0 too, which does not know that command.)
+ * Expected denials. The verification tries a wrong password, and its client sends the optional CLIENT SETINFO. That
+ * command is not granted, because the ACL must also work on Redis 7.0, which lacks it.
  */
 const EXPECTED = ['default auth AUTH', 'verification command client|setinfo'];
 
-/** What was refused since `forget` that must not be, by the servers' and Sentinels' own account: who, what, and why. */
+/** Returns the unexpected entries in the ACL logs of all servers and Sentinels. */
 export async function refusedIn(rehearsal: Rehearsal): Promise<string[]> {
   const { view } = rehearsal;
   const lists = await Promise.all([

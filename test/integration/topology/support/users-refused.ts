@@ -2,11 +2,11 @@ import type { Who } from './users.js';
 
 interface Tried {
   readonly who: Who;
-  /** Each refused to that user, and carried out by nobody. */
+  /** Commands whose arguments are separated by spaces. */
   readonly commands: readonly string[];
 }
 
-/** Of a server: what whoever has that user's password must not be able to do. */
+/** The commands that a server must deny, for each user. */
 export const REFUSED_BY_SERVERS: readonly Tried[] = [
   { who: 'nobody', commands: ['PING', 'GET shop:a', 'INFO', 'PSYNC ? -1', 'ACL WHOAMI'] },
   { who: 'default', commands: ['PING', 'GET shop:a', 'CONFIG GET dir'] },
@@ -82,7 +82,7 @@ export const REFUSED_BY_SERVERS: readonly Tried[] = [
   },
 ];
 
-/** The same of a Sentinel. */
+/** The commands that a Sentinel must deny, for each user. */
 export const REFUSED_BY_SENTINELS: readonly Tried[] = [
   { who: 'nobody', commands: ['PING', 'SENTINEL MASTERS', 'INFO'] },
   { who: 'default', commands: ['PING', 'SENTINEL MASTERS'] },

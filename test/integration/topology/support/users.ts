@@ -19,7 +19,7 @@ export const USERS: readonly ApplicationUser[] = [
 
 export const SECRET = { password: TOPOLOGY, shop: SHOP, report: 'report’s own', verification: VERIFICATION };
 
-/** A topology with users, healthy; the rehearsal has one of its own beside them. */
+/** Starts a topology with ACL users, whose verification includes a switchover drill. */
 export const startWithUsers = (props: RedisSentinelProps = {}, testContext: AgentContext = {}) =>
   healthyRehearsal(
     { auth: Auth.fromSecret(undefined, { users: USERS }), verification: { drill: Drill.switchover() }, ...props },
@@ -28,7 +28,7 @@ export const startWithUsers = (props: RedisSentinelProps = {}, testContext: Agen
 
 export type Who = OwnUser | 'shop' | 'report' | 'verification' | 'default' | 'nobody';
 
-/** A login as that user, with the password that it has at the beginning. */
+/** Returns a user's credentials. `nobody` has none, and `default` uses the topology's password. */
 export function loginOf(who: Who): { user?: string; password?: string } {
   if (who === 'nobody') return {};
   if (who === 'default') return { password: TOPOLOGY };
@@ -36,7 +36,7 @@ export function loginOf(who: Who): { user?: string; password?: string } {
   return { user: who, password: derivedPassword(TOPOLOGY, who) };
 }
 
-/** One command to the server, or the Sentinel, of that pod. */
+/** Sends one command to a pod's server or Sentinel with these credentials. */
 export function tell(
   { sites }: Rehearsal,
   part: 'server' | 'sentinel',
@@ -48,7 +48,7 @@ export function tell(
   return ask({ host: sites.addressOf(pod), port, ...login }, command);
 }
 
-/** How many of all servers and Sentinels let a client in with that login. */
+/** Counts the servers and Sentinels that accept these credentials. */
 export async function admitting(rehearsal: Rehearsal, login: { user?: string; password?: string }): Promise<number> {
   const all = [
     ...rehearsal.servers.map((pod) => tell(rehearsal, 'server', pod, login, ['PING'])),

@@ -15,12 +15,12 @@ import { join } from 'node:path';
 import { onTestFinished } from 'vitest';
 import type { Rehearsal } from '../../../../src/cli/rehearse/rehearsal.js';
 
-/** A path on the pod's data volume. */
+/** Returns the local path of a file on a pod's data volume. */
 export function onVolume(rehearsal: Rehearsal, pod: string, ...path: string[]): string {
   return join(rehearsal.folder, pod, 'volumes/data', ...path);
 }
 
-/** The newest append-only file of that kind. */
+/** Returns the path of a pod's newest base or incremental AOF file. */
 export function appendOnlyFile(rehearsal: Rehearsal, pod: string, kind: 'base' | 'incr'): string {
   const folder = onVolume(rehearsal, pod, 'redis/appendonlydir');
   const number = (name: string) => Number(/\.(\d+)\./.exec(name)?.[1]);
@@ -31,7 +31,7 @@ export function appendOnlyFile(rehearsal: Rehearsal, pod: string, kind: 'base' |
   return join(folder, newest);
 }
 
-/** As a bad sector does: a piece in the middle is not what was written. Wherever it begins, no command goes on like this. */
+/** Corrupts 64 bytes in the middle of a file. */
 export function overwriteMiddle(path: string): void {
   const bytes = readFileSync(path);
   if (bytes.length < 200) throw new Error(`${path} has no middle: ${bytes.length} bytes`);
@@ -39,13 +39,13 @@ export function overwriteMiddle(path: string): void {
   writeFileSync(path, bytes);
 }
 
-/** As a file system does that has lost its end. */
+/** Truncates a file to the size that `keep` returns. */
 export function cut(path: string, keep: (size: number) => number): void {
   const { length } = readFileSync(path);
   truncateSync(path, keep(length));
 }
 
-/** The number of the format in the first bytes of an RDB file: `REDIS0010`; returns what was there. */
+/** Overwrites the four-digit format version of an RDB file, and returns the previous one. */
 export function setRdbVersion(path: string, version: string): string {
   const bytes = readFileSync(path);
   const before = bytes.toString('latin1', 5, 9);
@@ -54,14 +54,14 @@ export function setRdbVersion(path: string, version: string): string {
   return before;
 }
 
-/** Adds a line to the configuration that the pod has just been given; only right after it was started. */
+/** Appends a line to a pod's redis.conf. Call it immediately after starting the pod. */
 export function addToConfiguration(rehearsal: Rehearsal, pod: string, line: string): void {
   const path = join(rehearsal.folder, pod, 'volumes/config/redis.conf');
   if (!existsSync(path)) throw new Error(`${path} is not there`);
   appendFileSync(path, `\n${line}\n`);
 }
 
-/** May file systems be mounted here? As root of a machine; not in most containers. */
+/** Whether this process may mount a tmpfs. */
 export function canMount(): boolean {
   const folder = mkdtempSync(join(tmpdir(), 'mount-'));
   const mounted = spawnSync('mount', ['-t', 'tmpfs', '-o', 'size=64k', 'tmpfs', folder]).status === 0;
@@ -70,10 +70,10 @@ export function canMount(): boolean {
   return mounted;
 }
 
-/** An empty file system of that size, such as `64m`, in the place of the folder, until the test ends. */
+/** Mounts a tmpfs of this size on a folder until the test finishes. */
 export function mountSmall(folder: string, size: string): void {
   mkdirSync(folder, { recursive: true });
   execFileSync('mount', ['-t', 'tmpfs', '-o', `size=${size}`, 'tmpfs', folder]);
-  // Lazily: what still has files open there ends after it.
+  // Unmount lazily, because the server may still have files open.
   onTestFinished(() => void execFileSync('umount', ['--lazy', folder]));
 }
