@@ -17,18 +17,21 @@ const execute = promisify(execFile);
 
 export const BULLMQ = '5.81.6';
 
-/** What is installed for these tests alone; it may be deleted. */
+/** The folder in which other versions of the clients are installed and cached. */
 export const CACHE = join(root, 'node_modules', '.cache', 'clients');
 
-/** The topology that the suite deploys. */
+/** The name of the topology and of its fixture. */
 export const TOPOLOGY = 'clients';
 
-/** A client of docs/clients.md in one version; `undefined` where it is not to be had on this machine. */
+/** One version of a client in docs/clients.md. `counting` returns undefined if it is not available on this machine. */
 export interface DocumentedClient {
   readonly name: string;
-  /** Part of the short form, which runs with the cluster tests. */
+  /** Whether the regular cluster tests include this client. */
   readonly isShort?: boolean;
-  /** How much longer than the others it may take, ms. @default 0 */
+  /**
+   * Additional outage that is allowed for this client, in milliseconds.
+   * @default 0
+   */
   readonly extra?: number;
   readonly counting: () => Promise<Counting | undefined>;
 }
@@ -39,7 +42,7 @@ const node = (name: 'ioredis' | 'redis', version?: string) => async (): Promise<
   return folder === undefined ? undefined : inNode(name, false, folder);
 };
 
-/** A package of npm in a folder of its own. */
+/** Installs an npm package into the cache. Returns the folder, or undefined if the installation fails. */
 export async function installed(name: string, version: string): Promise<string | undefined> {
   const folder = join(CACHE, `${name}-${version}`);
   mkdirSync(folder, { recursive: true });
@@ -54,13 +57,13 @@ const go = (version: string) => async () =>
 const yes = () => true;
 const no = () => false;
 
-/** Folders with other versions than the distribution's, as `PYTHON_CLIENTS=/opt/redis-py-8:/opt/redis-py-6`. */
+/** Returns the folders with other client versions, such as `PYTHON_CLIENTS=/opt/redis-py-8:/opt/redis-py-6`. */
 const others = (variable: string) => (process.env[variable] ?? '').split(':').filter((path) => path !== '');
 
 const versionOf = (module: string) =>
   JSON.parse(readFileSync(join(root, 'node_modules', module, 'package.json'), 'utf8')).version as string;
 
-/** Asks the Python at hand, since the folder of a checkout need not tell. */
+/** Returns a Python module's version, optionally with `path` as PYTHONPATH. */
 async function pythonVersion(python: string, module: string, path?: string): Promise<string> {
   const env = { ...process.env, ...(path !== undefined && { PYTHONPATH: path }) };
   const { stdout } = await execute(python, ['-c', `import ${module}; print(${module}.__version__)`], { env });
@@ -82,12 +85,12 @@ async function celery(path?: string): Promise<DocumentedClient[]> {
   ];
 }
 
-/** A folder with Celery has the redis-py that goes with it, and is there for Celery alone. */
+/** Whether a folder contains Celery. Such a folder has a matching redis-py, and is used only for Celery. */
 const hasCelery = (path?: string) => path !== undefined && existsSync(join(path, 'celery'));
 
 async function redisRb(path?: string): Promise<DocumentedClient[]> {
   const version = rubyVersion(path);
-  // The snippet is for version 5 and newer.
+  // The snippet requires version 5 or later.
   return version === undefined || version < '5'
     ? []
     : [{ name: `redis-rb ${version}`, counting: async () => inRuby(path) }];
@@ -95,7 +98,7 @@ async function redisRb(path?: string): Promise<DocumentedClient[]> {
 
 function predis(path?: string): DocumentedClient[] {
   const version = predisVersion(path);
-  // Version 1 sends Sentinels no password.
+  // Version 1 sends no password to Sentinels.
   if (version === undefined || version < '2') return [];
   return [
     { name: `predis ${version}`, counting: async () => inPhp(path) },
@@ -103,7 +106,7 @@ function predis(path?: string): DocumentedClient[] {
   ];
 }
 
-/** In the order of docs/clients.md. */
+/** Returns the clients to test. */
 export async function catalogue(): Promise<readonly DocumentedClient[]> {
   return [
     { name: `ioredis ${versionOf('ioredis')}`, isShort: true, counting: node('ioredis') },
@@ -115,7 +118,7 @@ export async function catalogue(): Promise<readonly DocumentedClient[]> {
         return folder === undefined ? undefined : inBullMq(folder);
       },
     },
-    // It pauses for a second after each search in vain, whatever its options.
+    // It waits for one second after each failed master lookup, whatever its options.
     { name: `node-redis ${versionOf('redis')}`, isShort: true, extra: 1500, counting: node('redis') },
     {
       name: `node-redis ${versionOf('redis')}, by a proxy in its pod`,

@@ -6,15 +6,15 @@ import { root } from '../../repository/docs/support/pages.js';
 import { own } from '../../support/own-processes.js';
 import { type Counting, environmentOf, type Told } from './counting.js';
 
-/** A process with one client, and when its writes succeeded. */
+/** A running client program, with the times of its successes and failures. */
 export class ClientProcess {
-  /** In ms of `performance.now()`. */
+  /** The times of successful writes, from `performance.now()`. */
   readonly successes: number[] = [];
-  /** All else that it said, with the time. */
+  /** The program's errors and unexpected output. */
   readonly failures: { readonly at: number; readonly text: string }[] = [];
-  /** Has it all that it needs, and waits? */
+  /** Whether the program has loaded its packages. */
   isLoaded = false;
-  /** When it was told to begin. */
+  /** The time of the call to `begin()`. */
   began = Number.POSITIVE_INFINITY;
   private readonly child: ChildProcess;
   private readonly folder: string;
@@ -61,7 +61,10 @@ export class ClientProcess {
     return this.child.pid;
   }
 
-  /** The longest time without a success since a moment, ms; one that lasts still counts until now. */
+  /**
+   * Returns the longest time without a successful write since `since`, in milliseconds. It includes a gap that is still
+   * open.
+   */
   longestGap(since: number): number {
     const from = Math.max(since, this.began);
     const before = this.successes.findLast((at) => at <= from) ?? from;
@@ -69,7 +72,7 @@ export class ClientProcess {
     return Math.max(...marks.slice(1).map((at, index) => at - (marks[index] as number)));
   }
 
-  /** Has it had a success since then? */
+  /** Whether a write has succeeded after this time. */
   isBack(since: number): boolean {
     return (this.successes.at(-1) ?? 0) > since;
   }

@@ -1,50 +1,52 @@
 import { BLOCKS, read } from '../../repository/docs/support/pages.js';
 
 /**
- * A program around a snippet of docs/clients.md. It loads what it needs, prints `loaded`, waits for a line on its standard input, and
- * only then runs the snippet; then it sets the key `count` to 1, 2, 3, … for ever, and prints `ok N` for what was written, any other line for the
- * rest.
+ * A program that wraps a snippet of docs/clients.md. It prints `loaded` once its packages are loaded, and waits for a
+ * line on stdin. It then keeps writing a counter, and prints `ok N` or `failed N …` for each attempt.
  */
 export interface Counting {
-  /** Files of its folder. */
+  /** The contents of its files, by name. */
   readonly files: Readonly<Record<string, string>>;
-  /** Run in that folder. */
+  /** The command, which runs in the folder with the files. */
   readonly command: readonly [string, ...string[]];
   readonly environment?: Readonly<Record<string, string>>;
-  /** Where its folder is made, so that it finds its packages. @default - in the repository */
+  /**
+   * The folder in which the working folder is created. Node.js resolves packages from there.
+   * @default - in the repository
+   */
   readonly parent?: string;
 }
 
-/** What `bind()` tells an application. */
+/** The connection settings that a client is given. */
 export interface Told {
-  /** `host:port` of each. */
+  /** Addresses as `host:port`. */
   readonly sentinels: readonly string[];
   readonly masterName: string;
   readonly password: string;
-  /** Its name, where there are users. */
+  /** The ACL user, if any. */
   readonly user?: string;
-  /** Whom it trusts, where there is TLS, in PEM. */
+  /** The trusted CA certificates. Setting them enables TLS. */
   readonly authorities?: string;
 }
 
-/** Between two writes, ms. */
+/** The delay between two writes, in milliseconds. */
 export const PAUSE_MS = 50;
 
-/** The snippet of docs/clients.md in that language. */
+/** Returns the first matching code block of docs/clients.md. */
 export function snippetOf(language: string, isIt: (text: string) => boolean): string {
   const block = BLOCKS.find((one) => one.page === 'docs/clients.md' && one.language === language && isIt(one.text));
   if (!block) throw new Error(`docs/clients.md has no such snippet in ${language}`);
   return block.text;
 }
 
-/** Of the table of docs/clients.md: what the snippet of that client is given for servers, and for Sentinels. */
+/** Returns a client's TLS options for servers and for Sentinels, from the table in docs/clients.md. */
 export function tlsWords(client: string): readonly [servers: string, sentinels: string] {
   const row = new RegExp(`^\\| ${client} \\| \`([^|]+)\` \\| (.+) \\|$`, 'm').exec(read('docs/clients.md'));
   if (!row) throw new Error(`docs/clients.md has no row about TLS for ${client}`);
   return [row[1] as string, row[2] as string];
 }
 
-/** The environment that `bind()` gives, its files written by `write`, which returns their paths. */
+/** Returns the environment variables that the snippets read. `write` creates a file and returns its path. */
 export function environmentOf(told: Told, write: (name: string, text: string) => string): Record<string, string> {
   const { user, authorities } = told;
   return {

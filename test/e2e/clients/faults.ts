@@ -4,29 +4,35 @@ import { nodeOf } from '../cluster/support/faults.js';
 import type { NodeAgents } from '../cluster/support/node-agents.js';
 import type { Pod } from '../cluster/support/objects.js';
 
-/** What a fault is done with. */
+/** The topology and pods that a fault acts on. */
 export interface Scene {
   readonly deployment: Deployment;
   readonly agents: NodeAgents;
   readonly master: Pod;
-  /** The pod that the fault strikes. */
+  /** The pod that the fault targets. */
   readonly victim: Pod;
 }
 
-/** Something that clients have to live through. */
+/** A fault that clients must recover from. */
 export interface ClientFault {
   readonly name: string;
-  /** @default master */
+  /**
+   * The role of the targeted pod.
+   * @default master
+   */
   readonly strikes?: 'replica';
-  /** Needs power over nodes (FAULTS), and so a moment's patience. */
+  /** Whether the fault affects a whole node, which requires FAULTS. */
   readonly isOfNode?: boolean;
-  /** Within how many ms each client must be back in the short form. @default - not part of it */
+  /**
+   * The longest outage that the regular cluster tests accept, in milliseconds.
+   * @default - those tests skip this fault
+   */
   readonly bound?: (downAfter: number) => number;
   inject(scene: Scene): Promise<unknown>;
   undo?(scene: Scene): Promise<unknown>;
 }
 
-/** Of a pod, by container: the programs that make it up. A Sentinel is the engine's server too. */
+/** Returns the containers of a server pod, each with the name of its process. */
 const programsOf = ({ manifest }: Deployment) => {
   const server = `${manifest.setting('ENGINE')}-server`;
   return [
@@ -39,7 +45,7 @@ const programsOf = ({ manifest }: Deployment) => {
 const signalAll = ({ agents, deployment, victim }: Scene, signal: 'STOP' | 'CONT') =>
   Promise.all(programsOf(deployment).map(([container, program]) => agents.signal(victim, container, program, signal)));
 
-/** As when a proxy on the way, or the server itself, closes what is idle: every client must connect again. */
+/** Closes all normal client connections on the master, so that all clients reconnect at once. */
 const closeConnections = ({ deployment, master }: Scene) =>
   deployment.script(master.metadata.name, 'redis', 'cli CLIENT KILL TYPE normal\n', []);
 
@@ -48,7 +54,7 @@ const server = (signal: 'KILL' | 'STOP' | 'CONT') => (scene: Scene) => {
   return scene.agents.signal(scene.victim, container, program, signal);
 };
 
-/** In the order of the table. */
+/** The faults that clients are tested with. */
 export const FAULTS: readonly ClientFault[] = [
   { name: 'server killed', bound: () => 1000, inject: server('KILL') },
   {
@@ -57,14 +63,14 @@ export const FAULTS: readonly ClientFault[] = [
   },
   {
     name: 'rolling restart',
-    // Until its last pod is back: the master's may be that one, and the next fault would strike in the midst of it.
+    // Wait for the last pod, which may be the master's. Otherwise the next fault could overlap with the restart.
     inject: async ({ deployment: { kubectl, manifest } }) => {
       await kubectl.run(['rollout', 'restart', `statefulset/${manifest.name}`]);
       await kubectl.run(['rollout', 'status', `statefulset/${manifest.name}`, '--timeout=180s'], { timeout: 190_000 });
     },
   },
   { name: 'all come back at once', inject: closeConnections },
-  // What hangs for long is ended by its agent; then there is nothing to be undone.
+  // The agent may have killed the hung server, so `undo` can fail.
   {
     name: 'server hangs',
     bound: (downAfter) => downAfter + 3000,

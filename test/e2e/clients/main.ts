@@ -1,11 +1,16 @@
-// test:clients [--clients go,ioredis] [--faults node] [--processes 4] [--together 1] [--times 1] [--seconds 300] [--keep] [--node-loss] [--load]
-//   Each client of docs/clients.md, as the page has it, in several processes, against each fault, on the cluster that the
-//   environment names; prints the longest time without a success. --together: how many clients run at the same time; on a small
-//   machine their processes are soon what holds everybody up. --keep: puts it into the record, from which `npm run docs` writes the
-//   page's table. --times: how often each fault is tried. --node-loss: with `failover.detectNodeLoss`, and so not for the record.
-//   --load: other clients write some 2,000 times a second meanwhile. --clients, --faults: regular expressions, with commas.
-//   --seconds: no fault begins later than that, for a cluster that others wait for. CLUSTER_NETWORK: a network
-//   namespace in which pods' and Services' addresses are reached.
+// Runs each client snippet of docs/clients.md in several processes against each fault, and prints the longest outages.
+// CLUSTER_NETWORK must be a network namespace that can reach the cluster's pods and Services.
+//
+// npm run test:clients -- [OPTIONS]
+//   --clients LIST  Comma-separated regular expressions that select clients, such as go,ioredis.
+//   --faults LIST   Comma-separated regular expressions that select faults.
+//   --processes N   Processes per client before the fault. The same number starts during it.
+//   --together N    Clients that run at the same time. Too many overload a small machine.
+//   --times N       Repetitions of each fault.
+//   --seconds N     Start no fault after this time, for example on a shared cluster.
+//   --keep          Save the results in the record, from which `npm run docs` generates the table.
+//   --node-loss     Enable `failover.detectNodeLoss`. The results cannot be saved in the record.
+//   --load          Add a background load of about 2,000 writes per second.
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { parseArgs } from 'node:util';
@@ -57,7 +62,7 @@ export async function main(args: readonly string[]): Promise<number> {
     await deployment.ready(180);
     await deployment.client.start();
     const within = await networkOf(deployment);
-    // A client's row is complete before the next one begins: where time runs out, whole rows are missing.
+    // Finish each client's row before the next one, so that running out of time drops whole rows.
     const faults = FAULTS.filter(({ name }) => isChosen(name, values.faults));
     const trials = groupsOf([...countings], Number(values.together)).flatMap((group) =>
       faults.flatMap((fault) => Array.from({ length: Number(values.times) }, () => ({ fault, group }))),
@@ -91,7 +96,7 @@ function groupsOf<Item>(items: readonly Item[], size: number): Item[][] {
   return Array.from({ length: count }, (_, group) => items.slice(group * size, (group + 1) * size));
 }
 
-/** In the place of what was measured of the same before, in the order of the table. */
+/** Merges outcomes into the record, replacing earlier ones for the same client and fault. */
 function keep(found: readonly ClientOutcome[]): void {
   const kept = JSON.parse(readFileSync(RECORD, 'utf8')) as ClientOutcome[];
   const isNew = (one: ClientOutcome) => found.some(({ client, fault }) => client === one.client && fault === one.fault);

@@ -1,20 +1,20 @@
 import { markdownTable, median } from '../cluster/support/figures.js';
 
-/** One client and one fault: the longest time without a success of each process, ms. */
+/** The result of one fault for one client library. Times are in milliseconds. */
 export interface ClientOutcome {
   readonly client: string;
   readonly fault: string;
-  /** Of those that ran when it came. */
+  /** The longest outage of each process that was already running. */
   readonly running: readonly number[];
-  /** Of those that began a second after it, from then on. */
+  /** The longest outage of each process that started during the fault. */
   readonly starting: readonly number[];
-  /** How many of both had not come back when they were no longer watched. */
+  /** The number of processes that had not recovered by the end. */
   readonly lost: number;
 }
 
 const seconds = (ms: number) => (ms / 1000).toFixed(1);
 
-/** Median and worst of the processes, in seconds. */
+/** Formats the median and maximum outage of running processes, and the maximum of starting ones, in seconds. */
 function cellOf(outcome: ClientOutcome | undefined): string {
   if (!outcome) return '';
   const { running, starting, lost } = outcome;
@@ -23,7 +23,7 @@ function cellOf(outcome: ClientOutcome | undefined): string {
   return `${ran}${began}${lost > 0 ? ` (${lost} not back)` : ''}`;
 }
 
-/** A row for each client, a column for each fault. */
+/** Returns a Markdown table with a row per client and a column per fault. */
 export function clientTable(outcomes: readonly ClientOutcome[]): string {
   const faults = [...new Set(outcomes.map(({ fault }) => fault))];
   const clients = [...new Set(outcomes.map(({ client }) => client))];

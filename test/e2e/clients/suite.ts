@@ -12,20 +12,20 @@ import type { Counting, Told } from './counting.js';
 import type { ClientFault } from './faults.js';
 import type { ClientOutcome } from './record.js';
 
-/** A process that begins during the outage does so after that time, ms. */
+/** How long after the fault the second half of the processes starts. */
 const LATE_MS = 1000;
-/** For how long the processes write before the fault, ms. */
+/** How long the clients write before the fault. */
 const BEFORE_MS = 3000;
-/** So long after the fault it is no longer waited for those that have not come back, ms. */
+/** How long to wait for all clients to recover. */
 const PATIENCE_MS = 40_000;
-/** Whoever had a success within this time is back, ms. */
+/** A client has recovered if its last success is at most this old. */
 const RECENTLY_MS = 500;
-/** A client may come back and lose its connection again: with it, all are watched for so long at least, ms. */
+/** The minimum observation time after a fault, because a client can recover and then lose its connection again. */
 const MIN_WATCHED_MS = 8000;
-/** Together some 2,000 writes a second. */
+/** The optional background load, about 2,000 writes per second. */
 const LOAD = { writers: 6, pause: 1, wait: 0 };
 
-/** Where the clients run: a network in which pods' and Services' addresses are reached (CLUSTER_NETWORK), with the DNS of a pod. */
+/** Returns a command prefix that runs a local program in the cluster's network, with a pod's DNS configuration. */
 export async function networkOf({ client }: Deployment): Promise<readonly string[]> {
   const network = process.env.CLUSTER_NETWORK;
   if (!network)
@@ -40,14 +40,17 @@ export interface TrialProps {
   readonly deployment: Deployment;
   readonly agents: NodeAgents;
   readonly countings: ReadonlyMap<string, Counting>;
-  /** Of each client, both of those that run and of those that begin later. */
+  /** The number of processes per client that run before the fault. The same number starts during it. */
   readonly processes: number;
   readonly within: readonly string[];
-  /** Other clients write as fast as they can meanwhile. @default false */
+  /**
+   * Whether background load runs during the trial.
+   * @default false
+   */
   readonly isLoaded?: boolean;
 }
 
-/** One fault for all clients at the same time. */
+/** Injects a fault while the clients write, and measures their outages. */
 export async function tryFault(fault: ClientFault, props: TrialProps): Promise<ClientOutcome[]> {
   const { deployment, agents, countings, processes, within } = props;
   await agents.ready();
@@ -56,7 +59,7 @@ export async function tryFault(fault: ClientFault, props: TrialProps): Promise<C
   const master = await deployment.pod(before.master);
   const victim = fault.strikes === 'replica' ? pods.find(({ metadata }) => metadata.name !== before.master) : master;
   if (!victim) throw new Error('there is no replica');
-  // Whoever looks at the servers must outlive the fault.
+  // The observing pod must not be on the node that fails.
   if (fault.isOfNode) await deployment.client.start(nodeOf(victim));
   const all = [...countings].flatMap(([client, counting]) =>
     Array.from({ length: 2 * processes }, (_, index) => ({
@@ -112,7 +115,10 @@ export async function tryFault(fault: ClientFault, props: TrialProps): Promise<C
   }
 }
 
-/** As the ConfigMap says it; another Sentinel comes first for each process, so that the dead one is the first of some. */
+/**
+ * Returns the connection settings for one process. The Sentinel list is rotated by `index`, so that each Sentinel is
+ * the first for some process.
+ */
 function toldOf({ manifest, kubectl }: Deployment, index: number): Told {
   const sentinels = manifest.serverNames.map((name) => `${name}.${kubectl.namespace}.svc.cluster.local:26379`);
   const first = index % sentinels.length;

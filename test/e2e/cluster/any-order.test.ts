@@ -5,7 +5,7 @@ import { shuffled } from './support/random.js';
 import { RenderedTopology } from './support/rendered-topology.js';
 import { START_LIMIT, startTimed } from './support/start.js';
 
-/** Another order can be tried with SEED=n. */
+/** Set SEED to try another order. */
 const seed = Number(process.env.SEED ?? 1);
 const manifest = RenderedTopology.of('production');
 let production: Deployment;
@@ -16,8 +16,8 @@ beforeAll(async () => {
 
 afterAll(() => production?.delete());
 
-describe('dist/production in another order', () => {
-  it(`is up and verified within ${START_LIMIT} s when its Services come last and all else shuffled (seed ${seed})`, () =>
+describe('dist/production applied in a different order', () => {
+  it(`is up and verified within ${START_LIMIT} s with its objects shuffled and its Services last (seed ${seed})`, () =>
     investigated([production], async () => {
       const services = manifest.objects.filter((object) => object.kind === 'Service');
       const others = manifest.objects.filter((object) => object.kind !== 'Service');

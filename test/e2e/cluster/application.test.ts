@@ -17,12 +17,12 @@ beforeAll(async () => {
 afterAll(() => application?.delete());
 
 describe('dist/application', () => {
-  it("lets the application's own container reach every server and Sentinel with what bind() gave it", () =>
+  it("lets the application's container reach every server and Sentinel with the settings from bind()", () =>
     investigated([application], async () => {
       await application.apply();
       await application.ready(120);
       const pod = await clientPod();
-      // Neither addresses of Sentinels nor a password: the program takes them from the variables of bind().
+      // The program must get the Sentinel addresses and the password from the variables that bind() sets.
       const servers = manifest.serverNames.map((name) => `${name}:6379`).join(',');
       const answer = await application.kubectl.exec(pod, 'app', ['node', '-', 'observe', '--servers', servers], {
         stdin: await loadProgram(),
@@ -34,7 +34,7 @@ describe('dist/application', () => {
     }));
 });
 
-/** Name of the pod that `bind()` labelled. */
+/** Waits for the application's pod to be ready, and returns its name. */
 function clientPod(): Promise<string> {
   return until('the pod of the application', 60, async () => {
     const pods = await application.kubectl.list<Pod>('pods', `redis-sentinel.cdk8s.io/client-${manifest.name}=true`);

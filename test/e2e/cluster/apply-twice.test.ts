@@ -10,15 +10,15 @@ import type { KubeObject } from './support/objects.js';
 import { RenderedTopology } from './support/rendered-topology.js';
 import { Pending, sleep, until } from './support/wait.js';
 
-// What a GitOps tool does all day: it applies what is there already. Pods are not allowed in these namespaces, so that
-// nothing but the second apply could change an object.
+// GitOps tools constantly reapply unchanged manifests. These namespaces allow no pods, so only the second apply can
+// change an object.
 
 const TOPOLOGIES = readdirSync(manifests);
 
-/** A hundred objects, on a machine that has other work too. */
+/** A longer timeout for applying many objects. */
 const PATIENT = { timeout: 180_000 };
 
-/** Folders with all topologies, by form. */
+/** The synthesized output for each format. */
 const folders: Record<'kustomize' | 'helm', string> = { kustomize: '', helm: '' };
 const custom = new CustomKinds();
 
@@ -33,7 +33,7 @@ beforeAll(async () => {
 
 afterAll(() => custom.remove());
 
-/** Helm merges in the same way whatever the topology; these two have objects of each kind but a Secret. */
+/** Helm merges every topology in the same way. These two include every kind except Secret. */
 const BY_HELM = ['cache', 'observed'];
 
 type Apply = (kubectl: Kubectl) => Promise<unknown>;
@@ -57,7 +57,7 @@ const WAYS: readonly { readonly how: string; readonly apply: Apply; readonly hel
   },
 ];
 
-describe('applied a second time', () => {
+describe('applying the manifests a second time', () => {
   it.each(WAYS.filter(({ helm }) => !helm || hasHelm))('$how: changes nothing', async ({ how, apply }) => {
     await withoutPods(`twice-${how.replace(/\W+/g, '-').toLowerCase()}`, async (kubectl) => {
       await apply(kubectl);
@@ -68,10 +68,10 @@ describe('applied a second time', () => {
     });
   });
 
-  // Reported by name where it is not to be had, and not at all where it is.
-  if (!hasHelm) it('by helm: there is none here', ({ skip }) => skip());
+  // Report a skipped test only if Helm is missing.
+  if (!hasHelm) it('with Helm (not installed)', ({ skip }) => skip());
 
-  it('server-side after client-side, by the command of the docs: no object is another, and none is applied again', async () => {
+  it('the documented move from client-side to server-side apply changes no spec, and a further apply changes nothing', async () => {
     await withoutPods('twice-mixed', async (kubectl) => {
       const production = ['-f', join(manifests, 'production')];
       await kubectl.run(['apply', ...production]);
@@ -86,7 +86,7 @@ describe('applied a second time', () => {
   });
 });
 
-it('the command of the docs removes old ConfigMaps and Jobs, and nothing else', async () => {
+it('the documented prune command removes only old ConfigMaps and Jobs', async () => {
   await withoutPods('prune', async (kubectl) => {
     const folder = mkdtempSync(join(resultsFolder(), 'before-'));
     const text = readFileSync(join(root, 'charts/production.yaml'), 'utf8');
@@ -131,7 +131,9 @@ describe('an overlay of the Kustomize base', () => {
   );
 });
 
-/** Of the command of the page that has this option: its options, without the file. */
+/**
+ * Returns the options of the `kubectl apply` command in docs/gitops.md that has this option, without `-f` and its path.
+ */
 function theWordsOf(option: string): string[] {
   const lines = readFileSync(join(root, 'docs/gitops.md'), 'utf8').split('\n');
   const line = lines.find((each) => each.startsWith('kubectl apply ') && each.includes(option)) ?? '';
@@ -141,7 +143,7 @@ function theWordsOf(option: string): string[] {
   return words.filter((_, i) => i !== file && i !== file + 1);
 }
 
-/** In a namespace of its own, which is gone afterwards. */
+/** Runs `work` in a temporary namespace whose quota allows no pods. */
 async function withoutPods(purpose: string, work: (kubectl: Kubectl) => Promise<void>): Promise<void> {
   const kubectl = new Kubectl(namespaceOf(purpose));
   await kubectl.run(['create', 'namespace', kubectl.namespace]);
@@ -159,7 +161,7 @@ const versions = (kubectl: Kubectl) => read(kubectl, ({ metadata }) => `${metada
 const generations = (kubectl: Kubectl) =>
   read(kubectl, ({ metadata }) => `${metadata.uid} ${metadata.generation ?? 'none'}`);
 
-/** Of all objects of all topologies. */
+/** Returns a value for each of the topologies' objects, by kind and name. */
 async function read(kubectl: Kubectl, what: (object: KubeObject) => string): Promise<ByObject> {
   const kinds = [...new Set(TOPOLOGIES.flatMap((name) => RenderedTopology.of(name).objects).map(resourceOf))];
   const text = await kubectl.run(['get', kinds.join(','), '-l', 'app.kubernetes.io/instance', '-o', 'yaml']);
@@ -173,7 +175,7 @@ function resourceOf({ kind, apiVersion = '' }: KubeObject): string {
   return [kind, ...(apiVersion.includes('/') ? [apiVersion.replace(/(.*)\/(.*)/, '$2.$1')] : [])].join('.');
 }
 
-/** The versions once no controller writes a status any more. */
+/** Waits until no resource version changes for two seconds, and returns the versions. */
 async function settled(kubectl: Kubectl): Promise<ByObject> {
   return until(`objects of ${kubectl.namespace} settled`, 60, async () => {
     const before = await versions(kubectl);

@@ -114,37 +114,41 @@ it('row 40: a FLUSHALL is undone under the old address in three commands', () =>
     await statusShows(/^cache: healthy.*\nlast good backup: .* 2000 keys/, 0);
   }));
 
-it("row 30: a namesake in another namespace neither prunes nor restores production's backups", long, async () => {
-  const file = fileWith('keep: 1, timeout: 40s');
-  const staging = await Deployment.create(rendered(file), 'backup-staging');
-  const other = new Shell(staging.kubectl.namespace, { 'rclone.conf': store });
-  await investigated([staging], async () => {
-    const production = async () =>
-      (await catalog()).incarnations.filter(({ namespace }) => namespace !== staging.kubectl.namespace);
-    const before = (await production()).map(({ backups }) => backups);
-    await other.must(documented('Set up backups')[0]);
-    await staging.apply();
-    await staging.ready(120);
-    await staging.hurryKubelets();
-    for (const _ of [1, 2]) await other.must('cdkrs backup cache');
-    expect((await production()).map(({ backups }) => backups)).toEqual(before);
-    const { running, incarnations } = await catalog(other);
-    expect(incarnations.find(({ id }) => id === running)?.backups).toHaveLength(1);
-    expect((await shell.run('cdkrs restore cache')).text).toContain('Several incarnations');
-    expect((await other.run('cdkrs restore cache')).text).toContain(`restore incarnation ${running}`);
+it(
+  "row 30: a topology of the same name in another namespace neither prunes nor restores production's backups",
+  long,
+  async () => {
+    const file = fileWith('keep: 1, timeout: 40s');
+    const staging = await Deployment.create(rendered(file), 'backup-staging');
+    const other = new Shell(staging.kubectl.namespace, { 'rclone.conf': store });
+    await investigated([staging], async () => {
+      const production = async () =>
+        (await catalog()).incarnations.filter(({ namespace }) => namespace !== staging.kubectl.namespace);
+      const before = (await production()).map(({ backups }) => backups);
+      await other.must(documented('Set up backups')[0]);
+      await staging.apply();
+      await staging.ready(120);
+      await staging.hurryKubelets();
+      for (const _ of [1, 2]) await other.must('cdkrs backup cache');
+      expect((await production()).map(({ backups }) => backups)).toEqual(before);
+      const { running, incarnations } = await catalog(other);
+      expect(incarnations.find(({ id }) => id === running)?.backups).toHaveLength(1);
+      expect((await shell.run('cdkrs restore cache')).text).toContain('Several incarnations');
+      expect((await other.run('cdkrs restore cache')).text).toContain(`restore incarnation ${running}`);
 
-    // Row 35: a Job that is stuck on an image shows in `status`, and its deadline frees the schedule.
-    const patch = (op: string, path: string, value: string) =>
-      other.must(`kubectl patch cronjob cache-backup --type=json -p '${JSON.stringify([{ op, path, value }])}'`);
-    const image = '/spec/jobTemplate/spec/template/spec/containers/0/image';
-    const good = await other.must("kubectl get cronjob cache-backup -o jsonpath='{..containers[0].image}'");
-    await patch('replace', image, 'registry.invalid/missing:1');
-    await patch('replace', '/spec/schedule', '* * * * *');
-    await statusShows(/^cache: degraded.*Backups are failing: .*(ErrImage|ImagePull)/s, 1, other);
-    await patch('replace', image, good);
-    await statusShows(/^cache: healthy.*\nlast good backup: 0 min ago/, 0, other);
-  }).finally(() => staging.delete());
-});
+      // Row 35: a Job that is stuck on an image shows in `status`, and its deadline frees the schedule.
+      const patch = (op: string, path: string, value: string) =>
+        other.must(`kubectl patch cronjob cache-backup --type=json -p '${JSON.stringify([{ op, path, value }])}'`);
+      const image = '/spec/jobTemplate/spec/template/spec/containers/0/image';
+      const good = await other.must("kubectl get cronjob cache-backup -o jsonpath='{..containers[0].image}'");
+      await patch('replace', image, 'registry.invalid/missing:1');
+      await patch('replace', '/spec/schedule', '* * * * *');
+      await statusShows(/^cache: degraded.*Backups are failing: .*(ErrImage|ImagePull)/s, 1, other);
+      await patch('replace', image, good);
+      await statusShows(/^cache: healthy.*\nlast good backup: 0 min ago/, 0, other);
+    }).finally(() => staging.delete());
+  },
+);
 
 it('rows 31 and 36: a lost cluster that was recreated empty is restored in four commands', () =>
   investigated([deployment], async () => {
@@ -203,7 +207,7 @@ it('row 37: a second topology restores a point in time with the same password', 
   }),
 );
 
-it('a backup and the archive outlast a bucket outage of ten minutes', long, () =>
+it('a backup and the archive survive a bucket outage of ten minutes', long, () =>
   investigated([deployment], async () => {
     const { kubectl } = deployment;
     await shell.must('kubectl label pod store --overwrite store=away');

@@ -9,9 +9,12 @@ import { type ChartProps, OldChart } from './support/old-chart.js';
 import { sleep } from './support/wait.js';
 
 interface Case extends ChartProps {
-  /** Leads applications to the chart's master, or to its Sentinels. */
+  /** The chart's Service that the cutover switches. */
   readonly service: string;
-  /** How applications find the master. @default - they ask the Sentinels */
+  /**
+   * How the applications connect.
+   * @default - through the Sentinels
+   */
   readonly load?: LoadProps;
 }
 
@@ -30,50 +33,47 @@ const CHARTS: readonly Case[] = [
     sentinels: 'shop-redis',
     master: 'shop-redis-node-0',
     service: 'shop-redis',
-    // Reads no file of the chart's Redis 8.
+    // Valkey cannot load the RDB files of the chart's Redis 8.
     more: 'engine: valkey',
   },
 ];
 
-/** Together they write 2,000 times a second, or 200 times: an outage is then known to some 10 ms. */
+/** In total, 2,000 writes per second with CLUSTER_LONG and 200 otherwise. That measures an outage to about 10 ms. */
 const RATE: LoadProps = hasTime ? { writers: 6, pause: 1 } : { rate: 50 };
-/** Before and after each cut. */
+/** How long the load runs before and after each cutover. */
 const WRITING_MS = hasTime ? 20_000 : 1000;
 
 const running = new Map<string, OldChart>();
 
-// Together, since they mostly wait; but with 2 GB in each of six servers, one at a time.
+// Start the charts in parallel, because they mostly wait. With 2 GB in each of six servers, each test starts its own.
 beforeAll(async () => {
   if (hasTime) return;
   await Promise.all(CHARTS.map(async (chart) => running.set(chart.name, await OldChart.start(chart))));
 });
 
-it.each(CHARTS)(
-  'takes the place of what the chart $name runs, and gives it back, while applications write',
-  async (chart) => {
-    const { name, service, load: props } = chart;
-    const { topology, client, cutover } = running.get(name) ?? (await OldChart.start(chart));
-    onTestFinished(() => topology.delete());
-    await investigated([topology], async () => {
-      const load = await Load.start(client, name, { ...RATE, wait: 0, ...props });
-      const cuts: FaultWindow[] = [];
-      const paused: number[] = [];
-      for (const direction of [[], ['--back']]) {
-        await cutover.inStep(60, ...direction);
-        await sleep(WRITING_MS);
-        const from = Date.now();
-        paused.push(await cutover.run(...direction, '--switch-service', service));
-        await sleep(WRITING_MS);
-        cuts.push(load.clock.there(direction[0] ?? 'there', from, Date.now()));
-      }
-      const { acknowledged, lost, outages } = check(await load.stop(), cuts);
-      const longest = Math.round(
-        Math.max(...outages.flatMap(({ perWriter }) => [...perWriter.values()].map(({ ms }) => ms))),
-      );
-      record({ kind: 'mover', from: name, paused, longest, acknowledged, counted: acknowledged - lost.length });
-      expect(lost).toEqual([]);
-      expect(Math.max(...paused)).toBeLessThanOrEqual(within(500));
-      expect(longest).toBeLessThanOrEqual(within(1500));
-    });
-  },
-);
+it.each(CHARTS)('migrates from the $name chart and rolls back while applications write', async (chart) => {
+  const { name, service, load: props } = chart;
+  const { topology, client, cutover } = running.get(name) ?? (await OldChart.start(chart));
+  onTestFinished(() => topology.delete());
+  await investigated([topology], async () => {
+    const load = await Load.start(client, name, { ...RATE, wait: 0, ...props });
+    const cuts: FaultWindow[] = [];
+    const paused: number[] = [];
+    for (const direction of [[], ['--back']]) {
+      await cutover.inStep(60, ...direction);
+      await sleep(WRITING_MS);
+      const from = Date.now();
+      paused.push(await cutover.run(...direction, '--switch-service', service));
+      await sleep(WRITING_MS);
+      cuts.push(load.clock.there(direction[0] ?? 'there', from, Date.now()));
+    }
+    const { acknowledged, lost, outages } = check(await load.stop(), cuts);
+    const longest = Math.round(
+      Math.max(...outages.flatMap(({ perWriter }) => [...perWriter.values()].map(({ ms }) => ms))),
+    );
+    record({ kind: 'mover', from: name, paused, longest, acknowledged, counted: acknowledged - lost.length });
+    expect(lost).toEqual([]);
+    expect(Math.max(...paused)).toBeLessThanOrEqual(within(500));
+    expect(longest).toBeLessThanOrEqual(within(1500));
+  });
+});

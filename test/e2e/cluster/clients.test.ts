@@ -10,16 +10,19 @@ import { powerOverNodes, within } from './support/environment.js';
 import { NodeAgents } from './support/node-agents.js';
 import { synthesised } from './support/synth.js';
 
-/** Of each client: half of them run when the fault comes, the others begin a second later. */
+/** The number of processes per client that run before the fault. The same number starts during it. */
 const PROCESSES = 2;
 
-/** All of them at once share the processors with the servers: one client at a time is back within its bound. */
+/**
+ * Extra time, because all clients run at once and compete with the servers for CPU. A single client meets its limit
+ * without it.
+ */
 const TOGETHER_MS = 1000;
 
 const short = (await catalogue()).filter(({ isShort }) => isShort);
 
 describe.skipIf(!process.env.CLUSTER_NETWORK)(
-  'the clients of docs/clients.md, with the snippets of the page (CLUSTER_NETWORK)',
+  'the client snippets of docs/clients.md (CLUSTER_NETWORK)',
   { sequential: true },
   () => {
     const countings = new Map<string, Counting>();
@@ -27,7 +30,7 @@ describe.skipIf(!process.env.CLUSTER_NETWORK)(
     let network: readonly string[];
 
     beforeAll(async () => {
-      // Go's compiler is done before anything is measured.
+      // Compile the Go client before measuring anything.
       for (const { name, counting } of short) {
         const found = await counting();
         if (found) countings.set(name, found);
@@ -45,7 +48,7 @@ describe.skipIf(!process.env.CLUSTER_NETWORK)(
     for (const fault of FAULTS) {
       const { name, isOfNode, bound } = fault;
       if (!bound) continue;
-      it.skipIf(isOfNode && !powerOverNodes)(`are back soon: ${name}${isOfNode ? ' (FAULTS)' : ''}`, () =>
+      it.skipIf(isOfNode && !powerOverNodes)(`recover in time: ${name}${isOfNode ? ' (FAULTS)' : ''}`, () =>
         investigated([deployment], async () => {
           const props = { deployment, agents: new NodeAgents(), countings, processes: PROCESSES, within: network };
           const outcomes = await tryFault(fault, props);

@@ -7,37 +7,37 @@ import { NodeAgents } from './support/node-agents.js';
 import type { KubeObject, StatefulSet } from './support/objects.js';
 import { Pending, until } from './support/wait.js';
 
-/** As OpenShift's admission gives it to the pods of a namespace. */
+/** A UID like those that OpenShift assigns. */
 const ANY_USER = 1_000_650_000;
 
-/** `redis-cli` in the first server's container, without a password but what is in `args`. */
+/** Runs redis-cli without a password in the first server's pod. */
 const cli = ({ kubectl, manifest }: Deployment, ...args: string[]) =>
   kubectl.exec(manifest.serverNames[0] as string, 'redis', ['redis-cli', ...args]);
 
 describe('a topology', { sequential: true }, () => {
-  it('without a password lets in whoever is let through to it, and nobody else', async () => {
+  it('without a password accepts the clients that its NetworkPolicy allows, and no others', async () => {
     const topology = await startedFixture('no-password');
     expect(await cli(topology, 'PING')).toBe('PONG\n');
     await topology.client.start();
     await topology.healthy(30);
     const { kubectl, manifest } = topology;
     const { name } = topology.client;
-    // Without the client label the network is closed to it.
+    // Without the client label, the NetworkPolicy blocks the pod.
     await kubectl.run(['label', 'pod', name, `redis-sentinel.cdk8s.io/client-${manifest.name}-`]);
     const connect = `require('net').connect(6379,'${manifest.serverNames[0]}').setTimeout(2000,()=>process.exit(7)).on('connect',()=>process.exit(0)).on('error',()=>process.exit(8))`;
-    // A policy takes effect within a second.
+    // A NetworkPolicy takes effect within a second.
     await new Promise((resolve) => setTimeout(resolve, 2000));
     const { stderr, code } = await kubectl.attempt(['exec', name, '-c', 'load', '--', 'node', '-e', connect]);
     expect(code, stderr).toBe(7);
   });
 
-  it('whose Sentinels want no password answers to those who have none, and its servers do not', async () => {
+  it('with passwordless Sentinels still requires a password on its servers', async () => {
     const topology = await startedFixture('open-sentinels');
     expect(await cli(topology, '-p', '26379', 'SENTINEL', 'GET-MASTER-ADDR-BY-NAME', 'mymaster')).toContain('6379');
     expect(await cli(topology, 'PING')).toContain('NOAUTH');
   });
 
-  it('with snapshots alone has its data after a full outage', async () => {
+  it('with snapshots only keeps its data through a full outage', async () => {
     const topology = await startedFixture('snapshots');
     await topology.client.start();
     const { master } = await topology.healthy(30);
@@ -55,7 +55,7 @@ describe('a topology', { sequential: true }, () => {
     expect(await inMaster('GET', 'kept')).toBe('yes\n');
   });
 
-  it('without a fixed user runs as the one that the platform chooses', async () => {
+  it('without a fixed user runs with the UID that the platform assigns', async () => {
     const chosen = (object: KubeObject): KubeObject => {
       const { spec } = object as StatefulSet;
       const pod = spec?.template?.spec as { readonly securityContext?: object } | undefined;
@@ -94,7 +94,7 @@ describe('a topology', { sequential: true }, () => {
     expect(await kubectl.run(['get', 'events', '--field-selector=reason=Evicted'])).toBe('');
   });
 
-  it('with limits of all containers starts under a ResourceQuota, in a namespace that is closed both ways', async () => {
+  it('with limits on all containers starts under a ResourceQuota and a default-deny NetworkPolicy', async () => {
     const quota = {
       apiVersion: 'v1',
       kind: 'ResourceQuota',
@@ -108,7 +108,7 @@ describe('a topology', { sequential: true }, () => {
       spec: { podSelector: {}, policyTypes: ['Ingress', 'Egress'] },
     };
     const topology = await startedFixture('quota', [quota, closed]);
-    // A failover in it too: everything that it takes is let through.
+    // The policies must also allow all traffic that a failover needs.
     const [master] = (await topology.pods()).filter(
       ({ metadata }) => metadata.name === topology.manifest.serverNames[0],
     );

@@ -16,7 +16,7 @@ import { synthesised } from './support/synth.js';
 import { sleep } from './support/wait.js';
 
 interface Scene {
-  /** The side that is being left, and its master. */
+  /** The side that accepts writes before the cutover. */
   readonly from: Deployment;
   readonly master: Pod;
   readonly mover: Pod;
@@ -25,7 +25,10 @@ interface Scene {
 interface CutFault {
   readonly name: string;
   inject(scene: Scene, cut: RunningCut): unknown;
-  /** What brings the master's node back. @default - the fault leaves nodes alone */
+  /**
+   * The node action that undoes the fault.
+   * @default - the fault does not affect a node
+   */
   readonly repair?: 'start' | 'heal';
 }
 
@@ -42,16 +45,19 @@ const FAULTS: readonly CutFault[] = [
 ];
 
 const SLOW_CUT = readFileSync(join(import.meta.dirname, 'support', 'slow-cut.cjs'), 'utf8');
-/** Less than a cut waits for the last writes: without a fault it would succeed. */
+/**
+ * The delay that is added to the cutover. It is shorter than the wait for the last writes, so the cutover would succeed
+ * without a fault.
+ */
 const SLOWED_MS = 1200;
-/** Without an acknowledged write, the pause before the fault included. */
+/** The longest acceptable write outage. */
 const LIMIT_MS = 5000;
-/** A node stays away for longer than that. */
+/** How long the load continues after the fault. */
 const OBSERVED_MS = 12_000;
-/** The Service by which the application finds the Sentinels of the side that takes writes. */
+/** The Service through which the applications reach the Sentinels. The cutover switches it. */
 const SERVICE = 'application';
 
-describe.runIf(hasTime)('a fault in the midst of a cut, while applications write', () => {
+describe.runIf(hasTime)('a fault during a cutover under write load', () => {
   let source: Deployment;
   let target: Deployment;
   let client: ClientPod;
@@ -71,12 +77,12 @@ describe.runIf(hasTime)('a fault in the midst of a cut, while applications write
 
   afterAll(() => source?.delete());
 
-  it.for(FAULTS)('$name: nothing confirmed is lost, and one side takes writes again', async (fault, { skip }) => {
+  it.for(FAULTS)('$name: no confirmed write is lost, and one side accepts writes again', async (fault, { skip }) => {
     skip(fault.repair !== undefined && !powerOverNodes);
     await investigated([source], async () => {
       const { kubectl } = source;
       const cutover = new Cutover(kubectl, target.manifest.name);
-      // Each cut leads away from where the one before has left the application.
+      // Each cutover starts from the side on which the previous one left the application.
       const { selector = {} } = (await kubectl.get<Service>('service', SERVICE)).spec;
       const isBack = Object.values(selector).includes(target.manifest.name);
       hasMoved ||= isBack;
@@ -122,7 +128,7 @@ describe.runIf(hasTime)('a fault in the midst of a cut, while applications write
     return pods.find(({ metadata }) => !metadata.deletionTimestamp) as Pod;
   }
 
-  /** The application and the mover are to outlive that node. */
+  /** Moves the client and the mover off a node. */
   async function vacate(node: string): Promise<void> {
     if (nodeOf(await client.pod()) === node) await startClient(node);
     if (nodeOf(await moverPod()) !== node) return;

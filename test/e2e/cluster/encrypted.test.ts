@@ -19,7 +19,7 @@ afterAll(() => encrypted?.delete());
 const outages = (report: { outages: readonly { ms: number }[] }) => report.outages.map((outage) => outage.ms);
 
 describe('a topology with TLS', { sequential: true }, () => {
-  it('is up and verified, by names', () =>
+  it('starts and passes the verification with hostnames', () =>
     investigated([encrypted], async () => {
       await encrypted.apply();
       await encrypted.ready(START_LIMIT);
@@ -28,7 +28,7 @@ describe('a topology with TLS', { sequential: true }, () => {
       await encrypted.healthy(30);
     }));
 
-  it('loses no confirmed write, no other but those in flight, and is back within 0.6 s when its master is killed', () =>
+  it('recovers from a killed master within 0.6 s, and loses only unconfirmed in-flight writes', () =>
     investigated([encrypted], async () => {
       const limit = within(600);
       const { report, lostEach } = await underLoad(encrypted, SIGKILL, { times: TIMES, limit });
@@ -37,7 +37,7 @@ describe('a topology with TLS', { sequential: true }, () => {
       expect(median(outages(report))).toBeLessThanOrEqual(limit);
     }));
 
-  it('hands over within 0.3 s and loses no write when the pod of its master is deleted', () =>
+  it("switches over within 0.3 s and loses no write when the master's pod is deleted", () =>
     investigated([encrypted], async () => {
       const limit = within(300);
       const { report } = await underLoad(encrypted, POD_DELETED, { times: TIMES, limit });
@@ -45,7 +45,7 @@ describe('a topology with TLS', { sequential: true }, () => {
       expect(median(outages(report))).toBeLessThanOrEqual(limit);
     }));
 
-  it('takes a renewed certificate, and no client notices', { tags: 'long' }, () =>
+  it('loads a renewed certificate without interrupting clients', { tags: 'long' }, () =>
     investigated([encrypted], async () => {
       const limit = within(100);
       const { report } = await underLoad(encrypted, RENEWED, { limit });

@@ -8,7 +8,7 @@ import { synthesised } from './support/synth.js';
 
 interface Case {
   readonly name: string;
-  /** A file of dist/, or of fixtures/, which is synthesised first. */
+  /** Returns the manifest. It is a function because some fixtures must be synthesized first. */
   readonly manifest: () => Promise<RenderedTopology>;
   readonly faults: readonly MasterFault[];
 }
@@ -37,7 +37,7 @@ afterAll(async () => {
 });
 
 describe.each(cases)('$name', { sequential: true }, ({ name, faults }) => {
-  it('comes up and passes its verification', () => {
+  it('starts and passes its verification', () => {
     const deployment = deploymentOf(name);
     return investigated([deployment], async () => {
       await startTimed(deployment, 'in the order of the file');

@@ -17,7 +17,7 @@ it.skipIf(!hasHelm)(
     const chart = join(folder, 'production');
     const words = ['synth', 'charts/production.yaml', '--format', 'helm', '-o', folder];
     await execute(process.execPath, [join(root, 'build/main.js'), ...words], { cwd: root });
-    // For its namespace, its Secret and its images.
+    // Only the namespace, Secret and images are used. Helm installs the objects.
     const production = await Deployment.create(RenderedTopology.of('production'), 'helm');
     deployment = production;
     const { namespace } = production.kubectl;

@@ -13,10 +13,10 @@ import { oldRedis } from './support/old-redis.js';
 import { synthesised } from './support/synth.js';
 import { sleep } from './support/wait.js';
 
-/** Before and after the cut. */
+/** How long the load runs before and after the cutover. */
 const WRITING_MS = 20_000;
 
-it.runIf(hasTime)('is left for a stock Redis with 2 GB, while applications write 2,000 times a second', async () => {
+it.runIf(hasTime)('a topology with 2 GB migrates to a stock Redis at 2,000 writes per second', async () => {
   const manifest = await synthesised('leaving.yaml');
   const topology = await Deployment.create(manifest, 'leaving');
   onTestFinished(() => topology.delete());
@@ -40,7 +40,7 @@ it.runIf(hasTime)('is left for a stock Redis with 2 GB, while applications write
     const from = Date.now();
     await kubectl.apply([leadingTo({ app: 'old-redis' })]);
     await sleep(WRITING_MS);
-    // How soon the application is led elsewhere is for a person to say.
+    // The outage has no limit here, because it depends on when the operator switches the Service.
     const led = load.clock.there('led', from, Date.now());
     const { acknowledged, lost, outages } = check(await load.stop(), [led]);
     const longest = Math.round(outages[0]?.ms ?? Number.NaN);
@@ -57,7 +57,7 @@ it.runIf(hasTime)('is left for a stock Redis with 2 GB, while applications write
   });
 });
 
-/** The name that the application knows. */
+/** Returns the application's Service with this selector. */
 function leadingTo(selector: Service['spec']['selector']): KubeObject {
   const spec = { selector, ports: [{ name: 'redis', port: 6379, targetPort: 6379 }] };
   return { apiVersion: 'v1', kind: 'Service', metadata: { name: 'application' }, spec } as unknown as KubeObject;

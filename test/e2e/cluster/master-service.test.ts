@@ -18,9 +18,12 @@ import { RenderedTopology } from './support/rendered-topology.js';
 import { startTimed } from './support/start.js';
 import { Pending, until } from './support/wait.js';
 
-// The cluster has no operator that would read them.
+// The cluster has no Prometheus Operator.
 const manifest = RenderedTopology.of('observed').without('PodMonitor', 'PrometheusRule');
-/** What a client pays that knows no Sentinel, ms: an agent says who is master, and a proxy hears of it. */
+/**
+ * The extra outage that is allowed without Sentinel support, in milliseconds. The proxy must first get the new role
+ * from an agent.
+ */
 const PROXY_MS = 300;
 let observed: Deployment;
 
@@ -32,16 +35,16 @@ afterAll(() => observed?.delete());
 
 const proxies = async (): Promise<Pod[]> => observed.kubectl.list<Pod>('pods', 'app.kubernetes.io/component=proxy');
 
-/** Under the load of clients that know nothing but the Service. */
+/** Injects a fault while clients write through the master Service. */
 const throughService = (fault: MasterFault, limit: number) =>
   underLoad(observed, fault, { limit, patience: 180, load: { plain: `${manifest.name}-master:6379` } });
 
-/** Writes that a server refused since it was a replica. */
+/** Counts the writes that a replica rejected with READONLY. */
 function refusals(history: readonly HistoryEntry[]): number {
   return history.filter((entry) => entry.kind === 'write' && entry.error?.includes('READONLY')).length;
 }
 
-/** So that no proxy is on the node of this pod. */
+/** Moves all proxies off this pod's node. */
 async function moveProxies(from: Pod): Promise<void> {
   const node = nodeOf(from);
   await observed.kubectl.run(['cordon', node]);
@@ -62,8 +65,8 @@ const bothReady = () =>
     return ready.length === 2 ? true : new Pending(`${ready.length} of 2`);
   });
 
-describe('a client of the Service that leads to the master', { sequential: true }, () => {
-  it('finds it once the topology is up and verified', () =>
+describe('a client of the master Service', { sequential: true }, () => {
+  it('has a master and two ready proxies once the topology is verified', () =>
     investigated([observed], async () => {
       await startTimed(observed, 'in the order of the file');
       await bothReady();
@@ -75,7 +78,7 @@ describe('a client of the Service that leads to the master', { sequential: true 
     { fault: SIGKILL, limit: within(600 + PROXY_MS) },
     { fault: POD_DELETED, limit: within(300 + PROXY_MS) },
   ]) {
-    it(`is back soon after a Sentinel's client would be, loses nothing, and is never led to a replica: ${fault.name}`, () =>
+    it(`recovers about as fast as a Sentinel client, loses no confirmed write, and never reaches a replica: ${fault.name}`, () =>
       investigated([observed], async () => {
         const { report, lostEach, masters, history } = await throughService(fault, limit);
         expect(masters[1]).not.toBe(masters[0]);
@@ -86,7 +89,7 @@ describe('a client of the Service that leads to the master', { sequential: true 
       }));
   }
 
-  it('writes on while the agent of the master is gone, twice, and back after ten seconds', { tags: 'long' }, () =>
+  it("keeps writing while the master's agent is killed twice and backs off for ten seconds", { tags: 'long' }, () =>
     investigated([observed], async () => {
       const { report, masters, history } = await throughService(AGENT_GONE, within(PROXY_MS));
       expect(masters[1]).toBe(masters[0]);
@@ -96,9 +99,9 @@ describe('a client of the Service that leads to the master', { sequential: true 
     }),
   );
 
-  it.skipIf(!powerOverNodes)('is back when the node of the master loses power (FAULTS)', { tags: 'long' }, () =>
+  it.skipIf(!powerOverNodes)("recovers when the master's node loses power (FAULTS)", { tags: 'long' }, () =>
     investigated([observed], async () => {
-      // A client whose proxy vanishes with the node waits for its own time limit besides.
+      // If a client's proxy were lost with the node, the client would also wait for its own timeout.
       const { master } = await observed.healthy(60);
       const pod = await observed.pod(master);
       await moveProxies(pod);

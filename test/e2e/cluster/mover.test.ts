@@ -15,10 +15,10 @@ import { synthesised } from './support/synth.js';
 import { Pending, until } from './support/wait.js';
 
 const SECRET = { name: 'redis', key: 'password' };
-/** For as long as the application writes, s. */
+/** How long the application writes. */
 const SECONDS = 75;
 
-it('takes the place of another Redis, and gives it back, while an application writes that knows only a Service', async () => {
+it('migrates from a standalone Redis and rolls back while an application writes through a Service', async () => {
   const manifest = await synthesised('mover.yaml');
   const topology = await Deployment.create(manifest, 'mover');
   onTestFinished(() => topology.delete());

@@ -4,7 +4,7 @@ import { startedFixture } from './support/fixture.js';
 import { NodeAgents } from './support/node-agents.js';
 import { OtherDns } from './support/other-dns.js';
 
-it('a topology that may ask the cluster’s DNS alone finds it on another port', async (test) => {
+it('a topology whose egress is limited to the cluster DNS reaches it on a non-standard port', async (test) => {
   const dns = new OtherDns();
   const obstacle = await dns.obstacle();
   test.skip(obstacle !== undefined, obstacle);

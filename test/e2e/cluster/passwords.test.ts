@@ -10,7 +10,7 @@ interface BadSecret {
   readonly what: string;
   readonly purpose: string;
   readonly secret: Readonly<Record<string, string>>;
-  /** What the log of an agent (or, where its pod cannot start, an event of it) says. */
+  /** The expected message in the pod's logs or events. */
   readonly says: RegExp;
 }
 
@@ -34,7 +34,7 @@ const awkward = String.raw`a "quoted" 'pass' #word \ with\n $HOME and %s`;
 const deployments = new Map<string, Deployment>();
 const deploymentOf = (purpose: string): Deployment => deployments.get(purpose) as Deployment;
 
-// All at once: each mostly waits.
+// Deploy all of them at once, because they mostly wait.
 beforeAll(async () => {
   for (const { purpose, secret } of [...bad, { purpose: 'password-awkward', secret: { password: awkward } }]) {
     const deployment = await Deployment.create(manifest, purpose, { secret });
@@ -48,7 +48,7 @@ afterAll(async () => {
 });
 
 describe('a topology', () => {
-  it.each(bad)('whose password $what says so and starts no server', ({ purpose, says }) => {
+  it.each(bad)('whose password $what reports the error and starts no server', ({ purpose, says }) => {
     const deployment = deploymentOf(purpose);
     return investigated([deployment], async () => {
       for (const name of manifest.serverNames) {
@@ -64,7 +64,7 @@ describe('a topology', () => {
     });
   });
 
-  it('takes a password with quotes, spaces, # and backslashes', () => {
+  it('accepts a password with quotes, spaces, # and backslashes', () => {
     const deployment = deploymentOf('password-awkward');
     return investigated([deployment], async () => {
       await deployment.ready(120);
@@ -75,7 +75,7 @@ describe('a topology', () => {
   });
 });
 
-/** What a server's container and its sidecars logged, this time and the last, and the events of its pod. */
+/** Returns a pod's events and the current and previous logs of all its containers. */
 async function words({ kubectl }: Deployment, pod: string): Promise<string> {
   const logs = ['logs', pod, '--all-containers', '--tail=-1'];
   const said = await Promise.all([

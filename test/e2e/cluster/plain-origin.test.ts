@@ -29,7 +29,7 @@ it.runIf(hasTime).each([
   onTestFinished(() => topology.delete());
   const { kubectl, client } = topology;
   const image = IMAGES.redis.replace(/[^:]+$/, version);
-  // Other versions may stand in for the images.
+  // The cluster may substitute other versions for the images.
   const versionIn = async (pod: string, name: string) =>
     `${name} ${/v=(\S+)/.exec(await kubectl.exec(pod, 'redis', [`${name}-server`, '--version']))?.[1]}`;
   await investigated([topology], async () => {

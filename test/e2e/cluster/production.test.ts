@@ -33,15 +33,15 @@ afterAll(() => production?.delete());
 
 const outages = (report: { outages: readonly { ms: number }[] }) => report.outages.map((outage) => outage.ms);
 
-/** Pods that a hand-over has replaced. */
+/** The pods that earlier tests have replaced. */
 const recreated = new Set<string>();
 
 const ASK = readFileSync(join(root, 'test/e2e/faults/scripts/ask-sentinel.sh'), 'utf8');
-/** In ms. A Sentinel that goes on spinning looks at itself again after 2, 4 and 8 s. */
+/** In milliseconds. A Sentinel whose CPU usage stays high is checked again after 2, 4 and 8 s. */
 const NOTICED = 10_000;
 const LOOK = 5000;
 
-/** Seconds of a processor that the Sentinel of a pod has used. */
+/** Returns the CPU time that a pod's Sentinel has used, in seconds. */
 async function used(pod: string): Promise<number> {
   const info = await production.script(pod, 'sentinel', ASK, ['INFO', 'cpu']);
   const seconds = [...info.matchAll(/^used_cpu_(?:sys|user):([\d.]+)/gm)].map(([, value]) => Number(value));
@@ -49,7 +49,7 @@ async function used(pod: string): Promise<number> {
 }
 
 describe('dist/production', { sequential: true }, () => {
-  it(`is up and verified within ${START_LIMIT} s of its application to an empty namespace`, () =>
+  it(`is up and verified within ${START_LIMIT} s of being applied to an empty namespace`, () =>
     investigated([production], async () => {
       const { podsReady, verified } = await startTimed(production, 'in the order of the file');
       await production.client.start();
@@ -58,7 +58,7 @@ describe('dist/production', { sequential: true }, () => {
       expect(verified).toBeLessThanOrEqual(START_LIMIT);
     }));
 
-  it('loses no confirmed write, no other but those in flight, and is back within 0.6 s when its master is killed', () =>
+  it('recovers from a killed master within 0.6 s, and loses only unconfirmed in-flight writes', () =>
     investigated([production], async () => {
       const limit = within(600);
       const { report, lostEach } = await underLoad(production, SIGKILL, { times: TIMES, limit });
@@ -68,7 +68,7 @@ describe('dist/production', { sequential: true }, () => {
       expect(median(outages(report))).toBeLessThanOrEqual(limit);
     }));
 
-  it('hands over within 0.3 s and loses no write when the pod of its master is deleted, with a sidecar too', () =>
+  it("switches over within 0.3 s and loses no write when the master's pod is deleted, also for sidecar clients", () =>
     investigated([production], async () => {
       const limit = within(300);
       const fault = new MetBySidecar(POD_DELETED, 10);
@@ -79,9 +79,9 @@ describe('dist/production', { sequential: true }, () => {
       for (const pod of masters.slice(0, -1)) recreated.add(pod);
     }));
 
-  // While a pod was away, connections to its Service were rejected, and one that came about all the same kept a Sentinel
-  // at 100 % of a processor for as long as it lived.
-  it('has no Sentinel that spins after each of its pods was replaced', { tags: 'long' }, () =>
+  // Regression test: while a pod was down, its Service rejected connections. One connection that was established anyway
+  // kept a Sentinel at 100% CPU until it exited.
+  it('has no Sentinel with high CPU usage after every pod has been replaced', { tags: 'long' }, () =>
     investigated([production], async () => {
       for (const pod of manifest.serverNames.filter((name) => !recreated.has(name))) {
         await production.kubectl.run(['delete', 'pod', pod], { timeout: 90_000 });
@@ -97,7 +97,7 @@ describe('dist/production', { sequential: true }, () => {
   );
 
   it.skipIf(!powerOverNodes)(
-    'is back within down-after + 1.5 s with every confirmed write when the node of its master loses power (FAULTS)',
+    "recovers within down-after + 1.5 s with every confirmed write when the master's node loses power (FAULTS)",
     () =>
       investigated([production], async () => {
         const limit = within(manifest.downAfter + 1500);
@@ -116,18 +116,18 @@ describe('dist/production', { sequential: true }, () => {
         expect(report.lostConfirmed).toEqual([]);
         expect(outages(report)[0]).toBeLessThanOrEqual(limit);
         expect(fault.longest[0]).toBeLessThanOrEqual(within(manifest.downAfter + 1200));
-        // The node was still away when `status` was asked.
+        // The node was still down when `status` ran.
         expect(told).toHaveLength(1);
         expect(told[0]?.text).toContain(master);
-        // Not healthy, or not to be told: that depends on whether Kubernetes has noticed by then that the node is away.
+        // The result is unhealthy or unknown, depending on whether Kubernetes has detected the node's failure yet.
         expect([1, 2]).toContain(told[0]?.code);
         expect(told[0]?.ms).toBeLessThanOrEqual(8000);
       }),
   );
 
-  it('comes back with its last master and every acknowledged write when all its pods are deleted at once', () =>
+  it('restores its last master and every acknowledged write when all its pods are deleted at once', () =>
     investigated([production], async () => {
-      // The first server is the one that a topology without a memory would choose.
+      // A topology without state would choose the first server, so the master must be another one.
       const first = manifest.serverNames[0] as string;
       const { master } = await production.healthy(60);
       if (master === first) await production.kubectl.run(['delete', 'pod', first], { timeout: 90_000 });

@@ -10,12 +10,12 @@ import { BARE, CHANGES } from '../../unit/constructs/every-key.js';
 import { hasTime, namespaceOf } from './support/environment.js';
 import { Kubectl } from './support/kubectl.js';
 
-// What `diff` says that Kubernetes refuses is what an API server refuses, and nothing else. Pods are not allowed in the namespaces.
+// Checks that `diff` predicts exactly the edits that a real API server rejects. The namespaces allow no pods.
 
-/** On a machine that has other work too. */
+/** A longer timeout for applying many objects. */
 const PATIENT = { timeout: 180_000 };
 
-/** Namespaces with a topology in them, by its file: to delete one and apply the next takes longer. */
+/** One namespace for each original topology file, which is faster than deleting and applying it again. */
 const places = new Map<string, Promise<Kubectl>>();
 
 afterAll(async () => {
@@ -32,7 +32,7 @@ function placeOf(text: string): Promise<Kubectl> {
 async function apply(text: string, kubectl: Kubectl): Promise<Kubectl> {
   await kubectl.run(['create', 'namespace', kubectl.namespace]);
   await kubectl.run(['create', 'quota', 'no-pods', '--hard=pods=0']);
-  // Programs are never edited, but are another ConfigMap; and they are most of it.
+  // Skip the programs, which are most of the size. A changed program is a new ConfigMap, not an edit.
   const objects = objectsOf(text)
     .filter(isBuiltIn)
     .filter(({ data }) => !Object.keys(data ?? {}).some((file) => file.includes('.cjs')));
@@ -40,13 +40,14 @@ async function apply(text: string, kubectl: Kubectl): Promise<Kubectl> {
   return kubectl;
 }
 
-/** `Kind name` of each object that what is there cannot become. */
+/** Returns the objects that the API server rejects in a dry run, as `Kind name`. */
 async function refusedBy(before: string, after: readonly KubeObject[]): Promise<string[]> {
   if (after.length === 0) return [];
   const kubectl = await placeOf(before);
   const words = ['apply', '--dry-run=server', '--validate=false', '-f', '-'];
   const { code, stderr } = await kubectl.attempt(words, { stdin: inPlace(after), ...PATIENT });
-  // Of one it says `The StatefulSet "cache" is invalid: …`, of several `…: StatefulSet.apps "cache" is invalid: …`.
+  // kubectl prints `The StatefulSet "cache" is invalid: …` for one object, and `…: StatefulSet.apps "cache" is invalid:
+  // …` for several.
   const refused = [...stderr.matchAll(/(?:^The |: )(\w+)[\w.]* "([^"]+)" is invalid: /gm)];
   if (code !== 0 && refused.length === 0) throw new Error(stderr);
   return refused.map(([, kind, name]) => `${kind} ${name}`).sort();
@@ -56,11 +57,11 @@ function inPlace(objects: readonly KubeObject[]): string {
   return JSON.stringify({ apiVersion: 'v1', kind: 'List', items: objects.map(withoutNamespace) });
 }
 
-/** Of Kubernetes itself: the others know no field that is fixed. */
+/** Whether Kubernetes serves the object's kind without a CRD. */
 const isBuiltIn = ({ apiVersion }: KubeObject) =>
   !/\./.test(apiVersion.split('/', 1)[0] ?? '') || apiVersion.includes('.k8s.io/');
 
-/** Those that are there already, and differ: no other can be refused. */
+/** Returns the built-in objects that exist in both versions and differ. */
 function edited(before: readonly KubeObject[], after: readonly KubeObject[]): KubeObject[] {
   return after.filter(isBuiltIn).filter((object) => {
     const other = before.find(({ kind, metadata }) => kind === object.kind && metadata.name === object.metadata.name);
@@ -68,14 +69,14 @@ function edited(before: readonly KubeObject[], after: readonly KubeObject[]): Ku
   });
 }
 
-/** Each key of a topology file: what the topology is after the edit, by what it was. */
+/** The edited topology files, grouped by their original. */
 const EDITS = new Map<string, string[]>();
 for (const change of Object.values({ ...CHANGES, ...BARE })) {
   const [before, after] = typeof change === 'string' ? ['', change] : change;
   EDITS.set(before, [...(EDITS.get(before) ?? []), after]);
 }
 
-describe.skipIf(!hasTime)('of all edits of a topology, those are refused of which diff says so (CLUSTER_LONG)', () => {
+describe.skipIf(!hasTime)('the API server rejects exactly the edits that diff predicts (CLUSTER_LONG)', () => {
   it.each([...EDITS])('%j', async (before, edits) => {
     const old = objectsOf(before);
     const [announced, others] = [new Map<string, KubeObject>(), new Map<string, KubeObject>()];
@@ -86,7 +87,7 @@ describe.skipIf(!hasTime)('of all edits of a topology, those are refused of whic
       for (const object of edited(old, now))
         (kinds.includes(object.kind) ? announced : others).set(textOf(object), object);
     }
-    // All at once: nothing of it is kept, so that each object is compared with the same one.
+    // A dry run changes nothing, so all edits can be sent at once and are compared with the same original.
     expect(await refusedBy(before, [...others.values()])).toEqual([]);
     const names = [...announced.values()].map(({ kind, metadata }) => `${kind} ${metadata.name}`);
     expect(await refusedBy(before, [...announced.values()])).toEqual(names.sort());
@@ -98,7 +99,7 @@ const withSpec = (change: (spec: StatefulSetSpec) => object) => (object: KubeObj
   spec: { ...(object.spec as StatefulSetSpec), ...change(object.spec as StatefulSetSpec) },
 });
 
-/** Pods must have the labels of the selector. */
+/** Changes the selector, and the pod labels to match it. */
 const otherSelector = withSpec(({ selector, template }) => {
   const labels = { ...template.metadata?.labels, more: 'yes' };
   return {
@@ -111,7 +112,7 @@ const OF_A_BALANCER =
   'auth: { generated: {} }\naccess: { master: { type: LoadBalancer, loadBalancerClass: example.com/a } }\nverification: true';
 const OF_A_LITERAL = 'allowInsecureAuth: true\nauth: { literal: a-password }';
 
-/** How an object of a topology gets another value of each field. */
+/** An edit for each immutable field. */
 const OTHER: Readonly<Record<string, (object: KubeObject) => object>> = {
   'StatefulSet spec.serviceName': withSpec(() => ({ serviceName: 'other' })),
   'StatefulSet spec.podManagementPolicy': withSpec(() => ({ podManagementPolicy: 'OrderedReady' })),
@@ -128,8 +129,8 @@ const OTHER: Readonly<Record<string, (object: KubeObject) => object>> = {
   'RoleBinding roleRef': (object) => ({ ...object, roleRef: { ...(object.roleRef as object), name: 'other' } }),
 };
 
-describe('Kubernetes refuses', () => {
-  it.each(FIXED.map(({ kind, field }) => `${kind} ${field}`))('another %s', async (field) => {
+describe('Kubernetes rejects', () => {
+  it.each(FIXED.map(({ kind, field }) => `${kind} ${field}`))('a change of %s', async (field) => {
     const kind = field.split(' ')[0];
     const text = kind === 'Secret' ? OF_A_LITERAL : OF_A_BALANCER;
     const before = objectsOf(text).find(

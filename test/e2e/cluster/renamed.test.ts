@@ -9,24 +9,21 @@ import { provideImages } from './support/images.js';
 import { expectSeamlessCut } from './support/loaded-cut.js';
 import { synthesised } from './support/synth.js';
 
-it.runIf(hasTime)(
-  'a topology gets another name, with 2 GB and while applications write 2,000 times a second',
-  async () => {
-    const [first, second] = await Promise.all([synthesised('first.yaml'), synthesised('second.yaml')]);
-    const topology = await Deployment.create(first, 'renamed');
-    onTestFinished(() => topology.delete());
-    const { kubectl, client } = topology;
-    const cutover = new Cutover(kubectl, second.name);
-    await investigated([topology], async () => {
-      await topology.apply();
-      await client.start();
-      const { master } = await topology.healthy(120);
-      await fill(kubectl, master);
-      await provideImages(second.images);
-      await kubectl.apply(second.objects);
-      const labels = Object.entries(clientLabels(second.name)).map((label) => label.join('='));
-      await kubectl.run(['label', 'pod', client.name, ...labels]);
-      await expectSeamlessCut('another name', cutover, client, 'cache-master');
-    });
-  },
-);
+it.runIf(hasTime)('a topology with 2 GB is renamed at 2,000 writes per second', async () => {
+  const [first, second] = await Promise.all([synthesised('first.yaml'), synthesised('second.yaml')]);
+  const topology = await Deployment.create(first, 'renamed');
+  onTestFinished(() => topology.delete());
+  const { kubectl, client } = topology;
+  const cutover = new Cutover(kubectl, second.name);
+  await investigated([topology], async () => {
+    await topology.apply();
+    await client.start();
+    const { master } = await topology.healthy(120);
+    await fill(kubectl, master);
+    await provideImages(second.images);
+    await kubectl.apply(second.objects);
+    const labels = Object.entries(clientLabels(second.name)).map((label) => label.join('='));
+    await kubectl.run(['label', 'pod', client.name, ...labels]);
+    await expectSeamlessCut('another name', cutover, client, 'cache-master');
+  });
+});

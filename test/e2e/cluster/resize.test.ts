@@ -19,7 +19,9 @@ const topology = (memory: string, size: string) =>
 const BEFORE = topology('256Mi', '1Gi');
 const AFTER = topology('512Mi', '2Gi');
 
-/** Three pods, each with its hand-over, and ready for 15 s before the next one; s. */
+/**
+ * The timeout for replacing three pods, in seconds. Each may switch over, and must be ready for 15 s before the next.
+ */
 const ROLLED_WITHIN = 300;
 
 const rendered = (text: string) => RenderedTopology.from(objectsOf(text) as unknown as KubeObject[], 'cache');
@@ -37,7 +39,7 @@ interface Answer {
   readonly error?: { readonly message: string };
 }
 
-/** The command, as a user runs it. */
+/** Runs `cdkrs resize`, and returns its JSON output. */
 function resize(file: string, ...words: string[]): Answer {
   const call = [
     join(root, 'build/main.js'),
@@ -69,7 +71,7 @@ it('memory and volumes grow under load, and no write is lost', () =>
 
     const pods = await uids();
     const answer = resize(file);
-    // Where the volumes of this cluster cannot grow, each server gets a new one.
+    // If the cluster cannot expand volumes, each server gets a new one.
     const canGrow = answer.error === undefined;
     if (!canGrow) expect(answer.error?.message).toContain('--new-volumes');
     const [done] = (canGrow ? answer : resize(file, '--new-volumes')).topologies ?? [];
@@ -88,7 +90,7 @@ it('memory and volumes grow under load, and no write is lost', () =>
     await deployment.healthy(60);
     const window = load.clock.there('volumes and memory grow', from, Date.now());
     const { lost, lostConfirmed, acknowledged, confirmed, unknown, outages } = check(await load.stop(), [window]);
-    // Beside other tests; what a hand-over takes by itself is measured in production.test.ts.
+    // The limit allows for parallel tests. production.test.ts measures a switchover by itself.
     const limit = within(1000);
     record({
       kind: 'fault',
@@ -106,7 +108,7 @@ it('memory and volumes grow under load, and no write is lost', () =>
     expect(lost).toEqual([]);
     expect(Math.max(...outages.map(({ ms }) => ms))).toBeLessThanOrEqual(limit);
 
-    // As large as the file says, and nothing is left to do.
+    // The PVCs have the requested size, and another resize has nothing to do.
     const claims = await kubectl.list<KubeObject & { spec: { resources: { requests: { storage: string } } } }>('pvc');
     expect(claims.map(({ spec }) => spec.resources.requests.storage)).toEqual(['2Gi', '2Gi', '2Gi']);
     expect(resize(file)).toMatchObject({ topologies: [{ steps: [], byHand: [] }] });

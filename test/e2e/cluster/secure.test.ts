@@ -15,7 +15,7 @@ import { Pending, until } from './support/wait.js';
 const INTRUDER = readFileSync(join(import.meta.dirname, 'support/intruder.cjs'), 'utf8');
 const APPLICATION = 'an-application';
 
-it('dist/secure is up and verified, by names and as a user', async () => {
+it('dist/secure starts and passes the verification with hostnames and an ACL user', async () => {
   const secret = { password: 'the-topology', shop: APPLICATION, verification: 'the-job' };
   const withUsers = await Deployment.create(RenderedTopology.of('secure'), 'secure', { secret });
   onTestFinished(() => withUsers.delete());
@@ -28,7 +28,9 @@ it('dist/secure is up and verified, by names and as a user', async () => {
   });
 });
 
-/** What the exporters tell, through the API server: they ask over TLS, as a user of their own. */
+/**
+ * Expects each exporter to serve server and Sentinel metrics. The exporters connect with TLS and their own ACL user.
+ */
 async function tellsOf({ kubectl, manifest }: Deployment): Promise<void> {
   for (const pod of manifest.serverNames) {
     const read = (page: string) =>
@@ -44,7 +46,7 @@ async function tellsOf({ kubectl, manifest }: Deployment): Promise<void> {
   }
 }
 
-/** From a pod of the same namespace: without TLS, without trust, without a password, as an application, and without the label. */
+/** Expects that access is denied without TLS, a password, the required permissions or the client label. */
 async function refusesWhoMayNot(topology: Deployment): Promise<void> {
   const { kubectl, client, manifest } = topology;
   const server = manifest.serverNames[0] as string;
@@ -71,7 +73,7 @@ async function refusesWhoMayNot(topology: Deployment): Promise<void> {
     expect([state, login], `${port}`).toEqual(['open', '+OK']);
     expect(answers).toHaveLength(commands.length);
     for (const [index, answer] of answers.entries()) {
-      // What a script is not let do is an error of the script; some are closed to everybody.
+      // A denial inside a script is a script error, and some commands are disabled for all users.
       expect(answer, commands[index]).toMatch(
         /^-(NOPERM|ERR .*(?:NOPERM|ACL|permissions)|ERR (?:DEBUG|MODULE) command not allowed)/,
       );

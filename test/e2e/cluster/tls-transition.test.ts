@@ -14,7 +14,9 @@ import { Pending, until } from './support/wait.js';
 
 type Stage = 'none' | TlsTransition | 'only';
 
-/** Three pods, each with its hand-over, and ready for 15 s before the next one; s. */
+/**
+ * The timeout for replacing three pods, in seconds. Each may switch over, and must be ready for 15 s before the next.
+ */
 const ROLLED_WITHIN = 300;
 
 function manifestIn(stage: Stage): RenderedTopology {
@@ -32,48 +34,46 @@ function manifestIn(stage: Stage): RenderedTopology {
 let deployment: Deployment;
 
 beforeAll(async () => {
-  // With it the Secret of the certificate is made, which the first step needs.
+  // This stage creates the TLS Secret, which the first step needs.
   deployment = await Deployment.create(manifestIn('only'), 'tls-transition');
 });
 
 afterAll(() => deployment?.delete());
 
-// Three rolling updates take five minutes. Their steps are rehearsed each time, there and back, in
-// test/integration/topology/tls-transition.test.ts.
-it.skipIf(!hasTime)(
-  'TLS is turned on in three updates under load, with clients of both kinds, and no write is lost (CLUSTER_LONG)',
-  () =>
-    investigated([deployment], async () => {
-      const { kubectl, client: secure } = deployment;
-      const plain = new ClientPod(kubectl, { ...secure.props, name: 'plain', tls: undefined });
-      const enter = async (stage: Stage) => {
-        await deployment.become(manifestIn(stage));
-        await kubectl.run(['rollout', 'status', 'statefulset/cache', `--timeout=${ROLLED_WITHIN}s`], {
-          timeout: ROLLED_WITHIN * 1000,
-        });
-        await deployment.ready(START_LIMIT);
-        await deployment.verify();
-      };
-      /** What that client wrote while it was wanted: all of it must be there. */
-      const judged = async (load: Load) => expect(check(await load.stop(), []).lost).toEqual([]);
-
-      await deployment.become(manifestIn('none'));
+// Three rolling updates take five minutes. test/integration/topology/tls-transition.test.ts rehearses the same steps in
+// both directions.
+it.skipIf(!hasTime)('enabling TLS in three updates loses no write of plaintext or TLS clients (CLUSTER_LONG)', () =>
+  investigated([deployment], async () => {
+    const { kubectl, client: secure } = deployment;
+    const plain = new ClientPod(kubectl, { ...secure.props, name: 'plain', tls: undefined });
+    const enter = async (stage: Stage) => {
+      await deployment.become(manifestIn(stage));
+      await kubectl.run(['rollout', 'status', 'statefulset/cache', `--timeout=${ROLLED_WITHIN}s`], {
+        timeout: ROLLED_WITHIN * 1000,
+      });
       await deployment.ready(START_LIMIT);
-      await deployment.verified(START_LIMIT);
-      await plain.start();
-      await secure.start();
-      const before = await Load.start(plain, 'before');
-      await enter('accept');
-      await enter('prefer');
-      await tellsNames(deployment);
-      const encrypted = await Load.start(secure, 'encrypted');
-      await judged(before);
-      await enter('only');
-      await judged(encrypted);
-    }),
+      await deployment.verify();
+    };
+    /** Stops a load, and expects that no acknowledged write is lost. */
+    const judged = async (load: Load) => expect(check(await load.stop(), []).lost).toEqual([]);
+
+    await deployment.become(manifestIn('none'));
+    await deployment.ready(START_LIMIT);
+    await deployment.verified(START_LIMIT);
+    await plain.start();
+    await secure.start();
+    const before = await Load.start(plain, 'before');
+    await enter('accept');
+    await enter('prefer');
+    await tellsNames(deployment);
+    const encrypted = await Load.start(secure, 'encrypted');
+    await judged(before);
+    await enter('only');
+    await judged(encrypted);
+  }),
 );
 
-/** Until clients that verify names can follow every Sentinel. */
+/** Waits until all Sentinels report the master by its hostname. */
 async function tellsNames({ kubectl, client, manifest }: Deployment): Promise<void> {
   const named = `.${kubectl.namespace}.svc.cluster.local`;
   await until('all Sentinels tell names', 180, async () => {

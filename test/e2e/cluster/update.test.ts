@@ -11,9 +11,11 @@ import type { KubeObject } from './support/objects.js';
 import { RenderedTopology } from './support/rendered-topology.js';
 import { START_LIMIT } from './support/start.js';
 
-/** Three pods, each with its hand-over, and ready for 15 s before the next one; s. */
+/**
+ * The timeout for replacing three pods, in seconds. Each may switch over, and must be ready for 15 s before the next.
+ */
 const ROLLED_WITHIN = 300;
-/** One write after the other, with 1 ms in between: together some 2,000 a second. */
+/** About 2,000 writes per second. */
 const LOAD = { writers: 10, pause: 1 };
 
 const present = RenderedTopology.of('production');
@@ -21,7 +23,7 @@ const releases = earlierReleases<KubeObject>('production').map((release, age) =>
 
 // Twice a rolling update takes four minutes. It is rehearsed each time, there and back, in test/integration/topology/upgrade.test.ts.
 it.skipIf(!hasTime).for(releases)(
-  'an update from $name and the way back lose no write at 2,000 a second (CLUSTER_LONG)',
+  'an upgrade from $name and its rollback lose no write at 2,000 writes per second (CLUSTER_LONG)',
   async ({ name, objects, age }, { skip, onTestFinished }) => {
     skip(objects.length === 0, 'git does not know that release');
     const before = RenderedTopology.from(objects, `production of ${name}`);

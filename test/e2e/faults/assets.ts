@@ -15,7 +15,7 @@ import pause from './scripts/pause.sh';
 import poorNetwork from './scripts/poor-network.sh';
 import putAside from './scripts/put-aside.sh';
 
-/** Scripts that run in the topology's own containers. */
+/** Scripts that run in a pod of the topology. */
 export const IN_POD = {
   'ask.sh': ask,
   'ask-sentinel.sh': askSentinel,
@@ -29,17 +29,17 @@ export const IN_POD = {
   'put-aside.sh': putAside,
 };
 
-/** Scripts that run on a node, with power over its processes; their first argument is a container's id. */
+/** Scripts that run in a node agent, with a container ID as their first argument. */
 export const ON_NODE = {
   'kill-at-hand-over.sh': killAtHandOver,
   'pause.sh': pause,
   'poor-network.sh': poorNetwork,
 };
 
-/** Scripts of pods that a fault makes. */
+/** Scripts that run in a separate pod. */
 export const IN_OTHER_POD = { 'busy.sh': busy };
 
-/** Programs that run in a client's pod. */
+/** Programs that run in the client pod. */
 export const IN_CLIENT = {
   'crowd.cjs': readFileSync(join(import.meta.dirname, 'scripts/crowd.cjs'), 'utf8'),
   'deaf-client.cjs': readFileSync(join(import.meta.dirname, 'scripts/deaf-client.cjs'), 'utf8'),

@@ -12,7 +12,7 @@ const topologies = profiles.flatMap((profile) => engines.map((engine) => ({ prof
 
 describe.each(topologies)('the topology $profile on $engine', { sequential: true }, ({ profile, engine }) => {
   const faults = faultsFor(factsOf(topologyOf(profile, engine), profile));
-  /** The topology that most faults share. */
+  /** The healthy topology that the previous fault left behind. */
   let shared: Stage | undefined;
 
   afterAll(() => shared?.delete());
@@ -24,7 +24,7 @@ describe.each(topologies)('the topology $profile on $engine', { sequential: true
       await investigated([stage.deployment], async () => {
         const outcome = await tryFault(stage, fault, order);
         keep(outcome);
-        // A topology that a fault has broken would break every test after it.
+        // Reuse only a healthy topology. A broken one would fail all later tests.
         if (outcome.healthyAfter && !fault.shape) shared = stage;
         expect(outcome.broken).toEqual([]);
       });
@@ -33,7 +33,7 @@ describe.each(topologies)('the topology $profile on $engine', { sequential: true
     }
   };
 
-  describe.skipIf(times === 0)('keeps its promises, each fault by itself', () => {
+  describe.skipIf(times === 0)('meets its guarantees for each fault separately', () => {
     for (const fault of faults) {
       for (let time = 1; time <= times; time++) {
         const name = times > 1 ? `${fault.name}, ${time} of ${times}` : fault.name;
@@ -42,7 +42,7 @@ describe.each(topologies)('the topology $profile on $engine', { sequential: true
     }
   });
 
-  describe.skipIf(count === 0)(`keeps its promises, faults in random order ${seed}`, () => {
+  describe.skipIf(count === 0)(`meets its guarantees for faults in random order ${seed}`, () => {
     for (const [turn, fault] of randomOrder(faults.filter(possible), count, seed).entries()) {
       it(`${turn + 1}: ${fault.name}`, () => keepsItsPromises(fault, { seed, turn }));
     }

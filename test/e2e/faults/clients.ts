@@ -3,11 +3,11 @@ import type { Deployment } from '../cluster/support/deployment.js';
 import type { KubeObject } from '../cluster/support/objects.js';
 import { pause } from './choice.js';
 
-/** A client pod on each node, so that there is one beside every server, and one that a fault of any node spares. */
+/** One client pod on each node, so that a trial can choose on which side of a fault its clients run. */
 export class Clients {
   static async start({ client, kubectl }: Deployment): Promise<Clients> {
     const nodes = (await kubectl.list<KubeObject>('nodes')).map((node) => node.metadata.name);
-    // Who writes without a pause to speak of needs more, or is itself what is measured; two topologies have room on two processors.
+    // Fast writers need more CPU, or the trial would measure the clients. Two topologies still fit on two CPUs.
     const cpu = process.env.FAULT_CLIENT_CPU ?? (pause === undefined ? undefined : '600m');
     const props = (node: string) => ({ ...client.props, name: `load-${node}`, node, cpu });
     const pods = new Map(nodes.map((node) => [node, new ClientPod(kubectl, props(node))]));
@@ -17,7 +17,7 @@ export class Clients {
 
   private constructor(private readonly pods: ReadonlyMap<string, ClientPod>) {}
 
-  /** Until all of them are there again, be it that a node has just come back. */
+  /** Waits until all client pods are ready. */
   async ready(): Promise<void> {
     await Promise.all([...this.pods.values()].map((pod) => pod.ready()));
   }
@@ -28,7 +28,7 @@ export class Clients {
     return found;
   }
 
-  /** Any one. */
+  /** Any one of the client pods. */
   get first(): ClientPod {
     return [...this.pods.values()][0] as ClientPod;
   }

@@ -9,7 +9,7 @@ import type { Facts } from './facts.js';
 import type { Stage } from './stage.js';
 import { type Shape, topologyOf } from './topologies.js';
 
-/** In ms: 1 GB is written in a minute or two. */
+/** The timeout of a script in a pod, in milliseconds. Writing 1 GB takes a minute or two. */
 const SCRIPT_LIMIT = 300_000;
 
 type Part = 'redis' | 'sentinel' | 'agent';
@@ -23,15 +23,27 @@ interface Pauses {
 }
 
 interface PoorNetwork {
-  /** Of a hundred packets. @default 0 */
+  /**
+   * The packet loss, in percent.
+   * @default 0
+   */
   readonly loss?: number;
-  /** Of each packet, ms. @default 0 */
+  /**
+   * The added delay, in milliseconds.
+   * @default 0
+   */
   readonly delay?: number;
-  /** Up to so many ms more or less. @default 0 */
+  /**
+   * The maximum deviation from the delay, in milliseconds.
+   * @default 0
+   */
   readonly jitter?: number;
 }
 
-/** A whole topology just before a fault, and what can be done to it. The last replica's node is left alone by all faults. */
+/**
+ * The actions that faults can take on a topology. `master` and `replicas` are the roles from before the fault. Node
+ * faults never affect the last replica's node.
+ */
 export class ClusterTarget {
   static async of({ deployment, agents, facts, shape }: Stage, master: string): Promise<ClusterTarget> {
     const servers = new Set(deployment.manifest.serverNames);
@@ -59,17 +71,17 @@ export class ClusterTarget {
     return [this.master, ...this.replicas];
   }
 
-  /** The replica that a fault may hit. */
+  /** The replica that faults target. */
   get replica(): Pod {
     return this.replicas[0] as Pod;
   }
 
-  /** The replica beside which the clients are. */
+  /** The other replica, on whose node the clients run. */
   get bystander(): Pod {
     return this.replicas.at(-1) as Pod;
   }
 
-  /** A signal to the program of a container. */
+  /** Sends a signal to one of the programs in each pod. */
   async signal(signal: 'KILL' | 'STOP' | 'CONT', part: Part, ...pods: readonly Pod[]): Promise<void> {
     const program = this.programOf(part);
     await Promise.all(pods.map(async (pod) => this.agents.signal(await this.fresh(pod), part, program, signal)));
@@ -79,17 +91,19 @@ export class ClusterTarget {
     await this.kubectl(['delete', 'pod', ...names(pods)], 120_000);
   }
 
-  /** Without grace: a kubelet leaves two seconds to a pod all the same, and they are enough to hand over. */
+  /**
+   * Deletes pods with a grace period of zero. The kubelet still allows two seconds, which is enough for a switchover.
+   */
   async deleteByForce(...pods: readonly Pod[]): Promise<void> {
     await this.kubectl(['delete', 'pod', ...names(pods), '--force', '--grace-period=0'], 120_000);
   }
 
-  /** As by a power cut: nothing is handed over. The pods are recreated. */
+  /** Kills the pods' servers and deletes the pods, without a switchover. */
   async crash(...pods: readonly Pod[]): Promise<void> {
     await crash(this.deployment, this.agents, await Promise.all(pods.map((pod) => this.fresh(pod))));
   }
 
-  /** The volumes go with the pods that hold them; where there is none, the data goes with the pod anyway. */
+  /** Deletes a pod's PVC. Kubernetes removes it once the pod is gone. */
   async markVolumeForDeletion(pod: Pod): Promise<void> {
     if (!this.facts.persistent) return;
     await this.kubectl(['delete', 'pvc', `data-${pod.metadata.name}`, '--wait=false']);
@@ -104,12 +118,12 @@ export class ClusterTarget {
     return nodeFault(verb, nodeOf(pod));
   }
 
-  /** Until the servers and Sentinels that can be asked agree on another master. */
+  /** Waits until another server is master, and the Sentinels agree. */
   replaced(seconds?: number): Promise<void> {
     return replaced(this.master, this.deployment, seconds);
   }
 
-  /** A pod's node takes no pod any more, and the pod is gone: it does not come back before `readmit`. */
+  /** Cordons a pod's node and deletes the pod, which then cannot start until `readmit()`. */
   async banish(pod: Pod): Promise<void> {
     this.banished = nodeOf(await this.fresh(pod));
     await this.kubectl(['cordon', this.banished]);
@@ -120,12 +134,12 @@ export class ClusterTarget {
     if (this.banished) await this.kubectl(['uncordon', this.banished]);
   }
 
-  /** The Redis server of a pod gets a twentieth of a processor, for so many seconds. */
+  /** Lets a server run for only 5% of the time. */
   starve(pod: Pod, seconds: number): Promise<void> {
     return this.pause('redis', { times: seconds, pause: 0.95, between: 0.05 }, pod);
   }
 
-  /** Stops the program of a container again and again, and returns at once. */
+  /** Starts to stop and resume a program in each pod repeatedly. */
   async pause(part: Part, pauses: Pauses, ...pods: readonly Pod[]): Promise<void> {
     const args = [this.programOf(part), ...[pauses.times, pauses.pause, pauses.between].map(String)];
     await Promise.all(
@@ -133,7 +147,7 @@ export class ClusterTarget {
     );
   }
 
-  /** What all pods send to other nodes is lost or late, for so many seconds. Returns at once. */
+  /** Adds packet loss and delay to the pods' traffic to other nodes for this many seconds. Returns immediately. */
   async poorNetwork({ loss = 0, delay = 0, jitter = 0 }: PoorNetwork, seconds: number): Promise<void> {
     const args = [loss, delay, jitter, seconds].map(String);
     await Promise.all(
@@ -143,7 +157,7 @@ export class ClusterTarget {
     );
   }
 
-  /** Runs a script in a container of the engine. */
+  /** Runs a script in a container, and returns its output. */
   inPod(
     pod: Pod,
     part: 'redis' | 'sentinel',
@@ -153,7 +167,7 @@ export class ClusterTarget {
     return this.deployment.script(pod.metadata.name, part, IN_POD[script], args, SCRIPT_LIMIT);
   }
 
-  /** The replica again and again, until it satisfies `condition`, by its own INFO replication. */
+  /** Waits until a server's `INFO replication` meets a condition. */
   async untilInfo(pod: Pod, what: string, seconds: number, condition: (info: string) => boolean): Promise<void> {
     const look = async () => {
       const info = await this.inPod(pod, 'redis', 'ask.sh', 'INFO', 'replication');
@@ -162,7 +176,7 @@ export class ClusterTarget {
     await until(`${pod.metadata.name}: ${what}`, seconds, look, 50);
   }
 
-  /** Until that container of every pod has said it since then. @param since RFC 3339 */
+  /** Waits until a container in every pod has logged a match since this RFC 3339 time. */
   async said(part: Part, what: RegExp, since: string, seconds: number): Promise<void> {
     await until(`every ${part} saying ${what}`, seconds, async () => {
       for (const pod of this.pods.map(({ metadata }) => metadata.name)) {
@@ -173,7 +187,7 @@ export class ClusterTarget {
     });
   }
 
-  /** Until that container of a new pod has said it. */
+  /** Waits until a container of one pod logs a match. */
   async saidBy(pod: Pod, part: Part, what: RegExp, seconds: number, intervalMs: number): Promise<void> {
     const { name } = pod.metadata;
     const look = async () => {
@@ -183,7 +197,10 @@ export class ClusterTarget {
     await until(`${name}, ${part}, saying ${what}`, seconds, look, intervalMs);
   }
 
-  /** @throws when that container of a pod has said it since the fault */
+  /**
+   * Checks the logs of a container in every pod since the trial started.
+   * @throws if a line matches
+   */
   async unsaid(part: Part, what: RegExp): Promise<void> {
     for (const pod of names(this.pods)) {
       const log = await this.kubectl(['logs', pod, '-c', part, `--since-time=${this.since}`]);
@@ -192,13 +209,13 @@ export class ClusterTarget {
     }
   }
 
-  /** SIGKILL to the master's agent, so many seconds after its pod's hook has asked for a hand-over. */
+  /** Arranges for the master's agent to be killed this many seconds after its next switchover starts. */
   async killAgentAtHandOver(seconds: number): Promise<void> {
     const args = ['node', String(seconds)];
     await this.agents.execute(await this.fresh(this.master), 'agent', ON_NODE['kill-at-hand-over.sh'], args);
   }
 
-  /** A pod beside the master that has asked for a processor, and takes all it can get, for so many seconds. */
+  /** Runs a pod with busy loops on the master's node for this many seconds. */
   async busy(loopsPerProcessor: number, seconds: number): Promise<void> {
     const node = nodeOf(this.master);
     const { status } = await this.deployment.kubectl.get<Node>('node', node);
@@ -208,7 +225,7 @@ export class ClusterTarget {
     await this.kubectl(['delete', 'pod', BUSY, '--wait=false']);
   }
 
-  /** A client of the master that does not read what it has asked for; the server has to disconnect it in that time. */
+  /** Requests a key repeatedly without reading the replies, and expects the master to close the connection. */
   async deafClient(key: string, times: number, seconds: number): Promise<void> {
     const { client, kubectl } = this.deployment;
     const { passwordFile, authorityFile } = client;
@@ -219,7 +236,7 @@ export class ClusterTarget {
       throw new Error(`the client that does not read is ${answer.trim()} after ${seconds} s`);
   }
 
-  /** So many clients of the master, for so many seconds. @returns how many of them are connected in the end */
+  /** Runs many clients that follow the master. Returns how many are connected at the end. */
   async crowd(clients: number, seconds: number): Promise<number> {
     const { client, kubectl } = this.deployment;
     const { passwordFile, authorityFile } = client;
@@ -229,17 +246,17 @@ export class ClusterTarget {
     return Number(await kubectl.exec(client.name, 'load', ['node', '-', ...args], options));
   }
 
-  /** Applies the manifest of the same topology with so many servers. */
+  /** Applies the manifest for this number of servers. */
   async becomes(servers: number): Promise<void> {
     const { profile, engine } = this.facts;
     await this.deployment.become(topologyOf(profile, engine, { ...this.shape, servers }));
   }
 
-  /** Kills the Sentinels of all pods, and waits until all answer again. */
+  /** Kills all Sentinels, and waits until the restarted ones reply. */
   async restartSentinels(seconds: number): Promise<void> {
     const before = await Promise.all(this.pods.map((pod) => this.fresh(pod)));
     await this.signal('KILL', 'sentinel', ...before);
-    // A kubelet tells of the new container some time after it has started it.
+    // The kubelet reports a new container some time after starting it.
     await until('new containers of all Sentinels', seconds, async () => {
       const now = await Promise.all(this.pods.map((pod) => this.fresh(pod)));
       const old = now.filter((pod, index) => containerOf(pod) === containerOf(before[index] as Pod));
@@ -260,7 +277,7 @@ export class ClusterTarget {
     return this.deployment.kubectl.run(args, { timeout });
   }
 
-  /** Lets a fault last. */
+  /** Waits while the fault is in effect. */
   async lasts(seconds: number): Promise<void> {
     await sleep(seconds * 1000);
   }
@@ -269,7 +286,7 @@ export class ClusterTarget {
     return part === 'agent' ? 'node' : `${this.facts.engine}-server`;
   }
 
-  /** A container that restarted since has another id. */
+  /** Fetches the pod again, because its containers may have been restarted. */
   private fresh(pod: Pod): Promise<Pod> {
     return this.deployment.pod(pod.metadata.name);
   }
@@ -286,7 +303,7 @@ function busyPod(nodeName: string, image: string, loops: number, seconds: number
     name: BUSY,
     image,
     command: ['sh', '-c', IN_OTHER_POD['busy.sh'], 'busy.sh', String(loops), String(seconds)],
-    // As much as the servers' pod and a half: without a request it would have next to nothing of a processor that others want.
+    // This is 1.5 times a server pod's request. Without a request, the pod would get almost no CPU under contention.
     resources: { requests: { cpu: '500m' } },
     securityContext: { allowPrivilegeEscalation: false, capabilities: { drop: ['ALL'] } },
   };

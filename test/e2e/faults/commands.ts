@@ -1,7 +1,7 @@
-// What can be done with the results of a run, without a cluster:
-//   check HISTORY…         judges histories again; exit status 1 where a confirmed write was lost
-//   pages                  writes what docs/ and the README show of bench/records (`npm run docs`)
-//   plot HISTORY FILE.svg  draws one failover
+// Commands that process the results of a run, without a cluster:
+//   check HISTORY…         Evaluates histories again. Exits with 1 if a confirmed write was lost.
+//   pages                  Generates the tables in docs/ and the README from bench/records (`npm run docs`).
+//   plot HISTORY FILE.svg  Draws a chart of one failover.
 import { mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { parseHistory } from '../../support/load/history.js';
 import { judge } from '../../support/load/judge.js';

@@ -2,16 +2,16 @@ import type { EngineKind } from '../../../src/contract/engine/engine.js';
 
 export type ProfileName = 'strict' | 'durable' | 'default' | 'cache';
 
-/** What is promised depends on these, read from the rendered manifest. */
+/** The settings of a topology that its guarantees depend on. */
 export interface Facts {
   readonly profile: ProfileName;
   readonly engine: EngineKind;
   readonly image: string;
-  /** In ms. */
+  /** In milliseconds. */
   readonly downAfter: number;
-  /** How old a replica's last answer may be for the master to accept writes, in ms; 0: it needs none. */
+  /** `min-replicas-max-lag` in milliseconds, or 0 if writes require no replica. */
   readonly maxLag: number;
   readonly persistent: boolean;
-  /** How long the servers wait for the last master before they choose another, in ms. */
+  /** How long the servers wait for a missing last master, in milliseconds. */
   readonly abandonedAfter: number;
 }

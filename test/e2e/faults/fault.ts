@@ -3,61 +3,75 @@ import type { Facts } from './facts.js';
 import type { Shape } from './topologies.js';
 
 /**
- * Which acknowledged writes a fault may cost.
- * - `none`: not one
- * - `in-flight`: of the writes that were under way at the moment of a crash, all but one: a server answers several
- *   clients before it sends their writes to its replicas
- * - `cut-off`: those that a master which is cut off acknowledged within max-lag + 2 s; none is promised where the profile
- *   lets a master without replicas go on
- * - `any`: the profile keeps nothing through this
+ * The acknowledged writes that a fault may lose:
+ * - `none`: no write.
+ * - `in-flight`: all but one of the writes in progress during a crash. A server replies to several clients before it
+ *   replicates their writes.
+ * - `cut-off`: the writes that an isolated master acknowledges within max-lag + 2 s. This applies only if the profile
+ *   requires a replica for writes.
+ * - `any`: no limit.
  */
 export type Loss = 'none' | 'in-flight' | 'cut-off' | 'any';
 
-/** What must hold in every single run. */
+/** The guarantees that must hold for a fault. */
 export interface Promises {
   readonly lost: Loss;
-  /** Writes that a replica had confirmed are never lost, unless the profile keeps nothing. */
+  /** Whether writes that a replica has confirmed with WAIT may be lost. */
   readonly lostConfirmed: 'none' | 'any';
-  /** The longest time without an acknowledged write, and without an answered read, of clients that ask Sentinel; ms. */
+  /** The longest acceptable time without a successful write or read for Sentinel clients, in milliseconds. */
   readonly outage: number;
-  /** The median of that over all runs of the fault; ms. @default - the same */
+  /**
+   * The target for the median outage, in milliseconds. Missing it is reported, but fails no test.
+   * @default - `outage`
+   */
   readonly goal?: number;
   /**
-   * Whether two servers may accept writes at the same time.
-   * - `at-resumption`: a server that hung answers what was sent to it meanwhile before it learns that it has no replicas
-   *   any more; that is a matter of milliseconds, and of at most one write of each client
+   * When split brain is tolerated:
+   * - `never`: not at all.
+   * - `at-resumption`: a hung master executes its pending requests before it detects that it has no replicas. This
+   *   lasts milliseconds, and affects at most one write per client.
+   * - `while-cut-off`: for as long as the old master is isolated.
    */
   readonly twoMasters: 'never' | 'at-resumption' | 'while-cut-off';
-  /** Whether the server that was master has to be it all the time, since nothing has happened to it. */
+  /** Set if the fault must not cause a failover. */
   readonly master?: 'stays';
-  /** A client that clings to the old master's connection is disconnected, so that it looks for the new one. */
+  /** Set if clients that stay connected to the old master must be disconnected. */
   readonly clingingClients?: 'disconnected';
-  /** From the last thing done to it until nothing is wrong any more, in seconds. */
+  /** The limit for becoming healthy after the fault has been healed, in seconds. */
   readonly healthy: number;
 }
 
-/** What a fault needs besides a kubeconfig: nothing, pods with power over their node, or a command with power over nodes. */
+/** What a fault requires besides kubectl: nothing, the node agents, or the FAULTS command. */
 export type Needs = 'nothing' | 'agents' | 'nodes';
 
 export interface CatalogueFault {
-  /** Short, unique, and fit for a file's name with its spaces replaced. */
+  /** The name under which the results are recorded. */
   readonly name: string;
-  /** One sentence for people. */
+  /** A description of the fault. */
   readonly does: string;
   readonly needs: Needs;
-  /** A pod beside the master writes to it by its address, whoever is master. @default - true */
+  /**
+   * Whether a client on the master's node keeps writing to that server during the fault.
+   * @default - true
+   */
   readonly pinned?: boolean;
-  /** What is promised; undefined where the profile promises nothing and the fault is not tried. */
+  /** Returns the guarantees for a topology, or undefined if the fault does not apply to it. */
   promises(facts: Facts): Promises | undefined;
-  /** Wants a topology of its own. @default - the one that all other faults share */
+  /**
+   * The settings of a separate topology for this fault.
+   * @default - the topology that the other faults share
+   */
   readonly shape?: Shape;
-  /** Before the load begins. */
+  /** Runs before the load starts. */
   prepare?(target: ClusterTarget): Promise<void>;
   inject(target: ClusterTarget): Promise<void>;
-  /** Takes the cause away, as time or the cloud would; nothing is done to the topology itself. */
+  /** Removes the cause of the fault, without repairing the topology itself. It runs even if `inject` fails. */
   heal?(target: ClusterTarget): Promise<void>;
-  /** When it is healthy again: what must be true beside the promises. @throws what is not, which is a broken promise */
+  /**
+   * Runs additional checks once the topology is healthy again.
+   * @throws if a check fails
+   */
   inspect?(target: ClusterTarget): Promise<void>;
-  /** When all is measured: takes away what `prepare` set up. */
+  /** Undoes `prepare` after the trial. */
   tidy?(target: ClusterTarget): Promise<void>;
 }

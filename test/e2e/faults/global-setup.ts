@@ -4,7 +4,7 @@ import { deleteLeftovers } from '../cluster/support/global-setup.js';
 import { NodeAgents } from '../cluster/support/node-agents.js';
 import { summarise } from './results.js';
 
-/** Once a run, before the first and after the last test file. */
+/** Starts the node agents. The returned teardown cleans up and prints the report. */
 export default async function setup(): Promise<() => Promise<void>> {
   console.log(`faults: run ${runId()}, results in ${resultsFolder()}`);
   const agents = new NodeAgents();

@@ -1,4 +1,7 @@
-/** A number that the environment gives. @throws where it is none */
+/**
+ * Reads a number from an environment variable.
+ * @throws if it is not a non-negative integer
+ */
 export function numbered(variable: string, otherwise: number): number {
   const number = Number(process.env[variable] ?? otherwise);
   if (!Number.isInteger(number) || number < 0) {

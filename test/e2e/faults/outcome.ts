@@ -2,19 +2,19 @@ import type { Judgement } from '../../support/load/judge.js';
 import type { Facts } from './facts.js';
 import type { Promises } from './fault.js';
 
-/** One fault, once. Times in ms. Everything in it but the promises can be had again from the history. */
+/** The recorded result of one trial. Times are in milliseconds. */
 export interface Outcome {
   readonly topology: Pick<Facts, 'profile' | 'engine' | 'image'>;
-  /** Between two writes of a writer; absent where it wrote 50 times a second. */
+  /** The writers' delay after each write. Undefined at the default rate. */
   readonly pause?: number;
-  /** With TLS and users; absent where without. */
+  /** Set if the topology had TLS and ACL users. */
   readonly secured?: true;
   readonly fault: string;
   readonly promises: Promises;
-  /** Place in a random order, and its seed; absent where each fault was tried by itself. */
+  /** The seed and position, if the trial was part of a random sequence. */
   readonly order?: { readonly seed: number; readonly turn: number };
   readonly writeOutage: number;
-  /** See `Judgement`. */
+  /** The part of the write outage in which the clients were idle. */
   readonly clientsIdle: number;
   readonly readOutage: number;
   readonly acknowledged: number;
@@ -28,7 +28,7 @@ export interface Outcome {
   readonly masters: readonly string[];
   readonly healthyAfter?: Judgement['healthyAfter'];
   readonly broken: readonly string[];
-  /** File name of the history. */
+  /** The name of the history file. */
   readonly history: string;
 }
 

@@ -3,25 +3,22 @@ import { type Figure, markdownTable, median, tableOf } from '../cluster/support/
 import type { Outcome } from './outcome.js';
 import { daysOf, faultTable, filled, grouped, groups, seriesOf, sumOf, total } from './report.js';
 
-/** The page that tells how it was measured, and leads to the others. */
+/** The overview page of the measurements. */
 const INDEX = 'docs/measurements.md';
 /** The page with the client libraries' recovery times. */
 const CLIENTS = 'docs/measurements/clients.md';
 /** Holds one page for each profile, the page of client libraries, and nothing else. */
 export const FOLDER = 'docs/measurements';
 
-/**
- * A trial with more failures at once than anything is promised for. Of those that there are, only this is known: their
- * histories were not kept.
- */
+/** A trial with more simultaneous failures than the guarantees cover. The histories of these trials were not kept. */
 export interface Beyond {
   readonly profile: string;
   readonly engine: string;
   readonly fault: string;
-  /** That came together. */
+  /** The number of simultaneous failures. */
   readonly failures: number;
   readonly lostConfirmed: number;
-  /** It was not later than on this day. */
+  /** The latest date on which the trial can have run. */
   readonly by: string;
 }
 
@@ -30,11 +27,14 @@ export interface Measurements {
   readonly outcomes: readonly Outcome[];
   readonly figures: readonly Figure[];
   readonly beyond: readonly Beyond[];
-  /** Of `npm run test:clients`. */
+  /** The results of the client libraries. */
   readonly clients: readonly ClientOutcome[];
 }
 
-/** Each page that shows something of the record, as it must be, by its path: whatever profiles there are. */
+/**
+ * Returns the text of every page that shows measurements, by path.
+ * @param read returns a page's current text
+ */
 export function pagesOf(
   { outcomes, figures, beyond, clients }: Measurements,
   read: (page: string) => string,
@@ -92,7 +92,7 @@ function beyondInShort(beyond: readonly Beyond[]): string {
   return `The other ${beyond.length} had ${failures} failures at once, which no guarantee covers, and lost ${lost} confirmed writes.`;
 }
 
-/** Apart from the others: their promises cannot be judged, but they were run. */
+/** Returns the table of the trials that exceed the guarantees, if there are any. */
 function beyondTable(beyond: readonly Beyond[]): string[] {
   if (beyond.length === 0) return [];
   const rows = beyond.map(({ profile, engine, fault, failures, lostConfirmed, by }) => [
@@ -115,7 +115,7 @@ const HEAD = [
   'promises kept',
 ];
 
-/** A row for each table of the profiles' pages. */
+/** Returns a table with one row per profile and series. */
 function overview(outcomes: readonly Outcome[]): string {
   const series = groups(outcomes, (outcome) => `${outcome.topology.profile}, ${seriesOf(outcome)}`);
   return [...markdownTable(HEAD, [...series.values()].map(overviewRow)), '', total(outcomes)].join('\n');
@@ -167,7 +167,7 @@ function pageOf(profile: string, outcomes: readonly Outcome[]): string {
   ].join('\n');
 }
 
-/** Of a heading of these pages, as GitHub makes it. */
+/** Returns the anchor of a Markdown heading. */
 function anchorOf(heading: string): string {
   return heading
     .toLowerCase()

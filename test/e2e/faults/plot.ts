@@ -1,10 +1,10 @@
 import type { FaultEntry, HistoryEntry, WriteEntry } from '../../support/load/history.js';
 import { judge } from '../../support/load/judge.js';
 
-/** What of the history is shown: so many ms before the fault and after the end of the outage. */
+/** The time that is shown before and after the outage, in milliseconds. */
 const BEFORE = 2000;
 const AFTER = 4000;
-/** Writes are counted in steps of so many ms. */
+/** The width of a bar, in milliseconds. */
 const STEP = 100;
 
 const WIDTH = 760;
@@ -13,13 +13,13 @@ const LEFT = 56;
 const RIGHT = 16;
 const TOP = 48;
 const BOTTOM = 44;
-/** Colours that are told apart in print and by colour-blind people (Okabe and Ito). */
+/** A colour-blind-safe palette. */
 const COLOURS = ['#0072b2', '#d55e00', '#009e73', '#cc79a7', '#e69f00'];
 
-/** One failover as an SVG: acknowledged writes a second by the server that acknowledged them, the fault, and the gap. */
+/** Returns an SVG chart of the acknowledged writes per second for each server, around the outage. */
 export function plot(history: readonly HistoryEntry[]): string {
   const { window, writeOutage, reigns, fault } = judge(history);
-  // A fault is ordered up to a second before it happens; a gap begins with the last write that was answered.
+  // A fault can take effect up to a second after it is ordered, so start from the last acknowledged write.
   const zero = writeOutage.ms > STEP ? writeOutage.from : window.from;
   const [begin, end] = [zero - BEFORE, Math.max(writeOutage.to, zero) + AFTER];
   const names = (history.find((entry) => entry.kind === 'fault') as FaultEntry).servers;

@@ -1,7 +1,7 @@
 import { markdownTable, median } from '../cluster/support/figures.js';
 import type { Outcome } from './outcome.js';
 
-/** The parts of a text that come out of a run: of the fault suite (`times`: its outages in short), and of the cluster tests. */
+/** The name of a generated section of a page, between `<!-- NAME:begin -->` and `<!-- NAME:end -->`. */
 export type Part = 'faults' | 'times' | 'cluster' | 'clients';
 
 const HEAD = [
@@ -22,38 +22,38 @@ const HEAD = [
   'day',
 ];
 
-/** A table for each topology and load, and the sum of all. */
+/** Returns a Markdown report with one table per profile and series. */
 export function table(outcomes: readonly Outcome[]): string {
   const topologies = groups(outcomes, (outcome) => `${outcome.topology.profile}, ${seriesOf(outcome)}`);
   const parts = [...topologies].flatMap(([topology, own]) => [`**${topology}**`, '', ...faultTable(own), '']);
   return [...parts, total(outcomes), ''].join('\n');
 }
 
-/** A row for each fault. */
+/** Returns a table with one row per fault. */
 export function faultTable(outcomes: readonly Outcome[]): string[] {
   return markdownTable(HEAD, [...groups(outcomes, ({ fault }) => fault)].map(row));
 }
 
-/** What the runs of one table have in common beside the profile: the engine, TLS, and the load. */
+/** Returns the title of a trial's series: its image, security settings and load. */
 export function seriesOf({ topology: { image }, pause, secured }: Outcome): string {
   const security = secured ? ['TLS and users'] : [];
   const load = pause === undefined ? [] : [`writers that pause ${pause} ms`];
   return [image.replace(/^.*\//, ''), ...security, ...load].join(', ');
 }
 
-/** The day of a run, `2026-11-25`: the name of its history ends in its time. Empty where it does not. */
+/** Returns a trial's date, from the base-36 timestamp in the name of its history file. */
 function dayOf({ history }: Outcome): string {
   const time = Number.parseInt(/-([0-9a-z]{8})\.jsonl$/.exec(history)?.[1] ?? '', 36);
   return Number.isNaN(time) ? '' : new Date(time).toISOString().slice(0, 10);
 }
 
-/** The first and the last day of some runs, or the only one. */
+/** Returns the date or date range of these trials. */
 export function daysOf(outcomes: readonly Outcome[]): string {
   const days = outcomes.map(dayOf).sort();
   return [...new Set([days.at(0), days.at(-1)])].join(' to ');
 }
 
-/** The same text with these figures between the marks of that part. */
+/** Replaces a generated section of a page. */
 export function filled(text: string, part: Part, figures: string): string {
   const [begin, end] = [`<!-- ${part}:begin -->`, `<!-- ${part}:end -->`];
   const from = text.indexOf(begin);
@@ -103,7 +103,7 @@ export function sumOf(outcomes: readonly Outcome[], value: (outcome: Outcome) =>
   return outcomes.reduce((sum, outcome) => sum + value(outcome), 0);
 }
 
-/** 1234567 as 1,234,567. */
+/** Formats a number with thousands separators. */
 export function grouped(count: number): string {
   return count.toLocaleString('en');
 }

@@ -6,12 +6,12 @@ import { table } from './report.js';
 
 const file = () => join(resultsFolder(), 'outcomes.jsonl');
 
-/** Kept before anything is asserted: an outcome that breaks a promise is the one to see. */
+/** Saves an outcome. Call it before any assertion, so that an outcome that violates a guarantee is kept too. */
 export function keep(outcome: Outcome): void {
   appendFileSync(file(), `${JSON.stringify(outcome)}\n`);
 }
 
-/** Writes what this run kept as `report.json` and `report.md`; gives the latter. */
+/** Writes all outcomes of the run as JSON and Markdown, and returns the Markdown. */
 export function summarise(): string {
   const lines = existsSync(file()) ? readFileSync(file(), 'utf8').split('\n') : [];
   const outcomes = lines.filter((line) => line !== '').map((line) => JSON.parse(line) as Outcome);

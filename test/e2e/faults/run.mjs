@@ -1,5 +1,5 @@
-// `npm run test:faults`: the fault suite, on the cluster that the environment names (test/e2e/faults/choice.ts lists the rest).
-// `npm run test:faults -- check|pages|plot …`: what can be done with the results of a run, see commands.ts.
+// `npm run test:faults` runs the fault suite. See choice.ts for its environment variables.
+// `npm run test:faults -- check|pages|plot …` processes the results of a run. See commands.ts.
 import { spawnSync } from 'node:child_process';
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';

@@ -3,18 +3,18 @@ import type { KubeObject } from '../cluster/support/objects.js';
 import { RenderedTopology } from '../cluster/support/rendered-topology.js';
 import plainHandover from './scripts/plain-handover.sh';
 
-/** One protection of the topology, switched off where it is. */
+/** A change that disables one safeguard. */
 export interface Sabotage {
   readonly name: string;
-  /** The file of the ConfigMap that is replaced. */
+  /** The file to change in the topology's ConfigMaps. */
   readonly file: 'agent.cjs' | 'hand-over.sh';
-  /** Its new content, or a change of the agent's source. */
+  /** The file's new content, or a change to the agent's source. */
   readonly to: string | AgentChange;
 }
 
 const GUARD = 'function asMasterOfSentinels(context: StartContext): Step<StartMemory> {\n';
 
-/** The master that the Sentinels know starts at once, whatever it holds and whoever else may hold more. */
+/** Starts the server that the Sentinels report as master without checking that it still has its data. */
 export const NO_GUARD: Sabotage = {
   name: 'the guard',
   file: 'agent.cjs',
@@ -25,17 +25,20 @@ export const NO_GUARD: Sabotage = {
   },
 };
 
-/** A replica may be promoted before it holds anything. */
+/** Makes a replica eligible for promotion before its first sync. */
 export const NO_PRIORITY_RULE: Sabotage = {
   name: 'the priority rule',
   file: 'agent.cjs',
   to: { source: 'render/redis-conf.ts', from: "'replica-priority 0'", to: "'replica-priority 100'" },
 };
 
-/** Sentinel's plain FAILOVER in the place of the hand-over: the old master goes on to acknowledge writes meanwhile. */
+/** Replaces the switchover with a plain SENTINEL FAILOVER, which does not pause writes. */
 export const NO_HAND_OVER: Sabotage = { name: 'the hand-over', file: 'hand-over.sh', to: plainHandover };
 
-/** @throws when the topology or its source is no longer as the sabotage knows it: it would then prove nothing */
+/**
+ * Returns the manifest with a safeguard disabled.
+ * @throws if the file or the source text to change is not found
+ */
 export async function sabotaged(manifest: RenderedTopology, sabotage: Sabotage): Promise<RenderedTopology> {
   const { name, file, to } = sabotage;
   try {

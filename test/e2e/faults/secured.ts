@@ -2,7 +2,7 @@ import { Auth } from '../../../src/constructs/auth/auth.js';
 import { Tls } from '../../../src/constructs/tls/tls.js';
 import type { RedisSentinelProps } from '../../../src/constructs/topology/props.js';
 
-/** FAULT_SECURED=yes: with TLS on every connection, and users for all but the load, which logs in as Redis' default user. */
+/** Whether the topologies use TLS and ACL users. The load still logs in as the default user. */
 export const isSecured = process.env.FAULT_SECURED === 'yes';
 
 export const securedProps: Pick<RedisSentinelProps, 'auth' | 'tls'> = isSecured

@@ -7,12 +7,12 @@ import { Clients } from './clients.js';
 import type { Facts, ProfileName } from './facts.js';
 import { factsOf, type Shape, topologyOf } from './topologies.js';
 
-/** How long a new topology may take to be healthy, in s. */
+/** The timeout for a new topology to become healthy, in seconds. */
 const START = 150;
 
-/** A running topology with clients beside its servers. Faults are tried on it one after the other. */
+/** A deployed topology with a client pod on every node, ready for faults. */
 export class Stage {
-  /** @param change what is done to the manifest first */
+  /** Deploys a topology, and waits until it is healthy. */
   static async build(
     profile: ProfileName,
     engine: EngineKind,
@@ -42,7 +42,7 @@ export class Stage {
     readonly clients: Clients,
     readonly facts: Facts,
     readonly shape: Shape,
-    /** Host names of the servers, by the addresses that they announce. */
+    /** The servers' names, by ClusterIP. */
     readonly servers: Readonly<Record<string, string>>,
   ) {}
 

@@ -12,7 +12,7 @@ interface Case {
   readonly fault: string;
 }
 
-/** Each protection, with the fault that it is there for. */
+/** Each safeguard, with a fault that loses writes without it. */
 const cases: readonly Case[] = [
   { sabotage: NO_GUARD, profile: 'default', fault: 'all pods deleted and the volume of the master lost' },
   { sabotage: NO_PRIORITY_RULE, profile: 'default', fault: 'master killed while its only replica synchronises' },
@@ -22,10 +22,10 @@ const cases: readonly Case[] = [
 const chosen = cases.filter(({ fault }) => isChosen(fault));
 
 describe.skipIf(!testOfSuite || chosen.length === 0)(
-  'the suite finds lost writes where there are any',
+  'the fault suite detects lost writes',
   { sequential: true },
   () => {
-    it.each(chosen)('with $sabotage.name switched off: $fault', async ({ sabotage, profile, fault }) => {
+    it.each(chosen)('with $sabotage.name disabled: $fault', async ({ sabotage, profile, fault }) => {
       const stage = await Stage.build(profile, 'redis', {}, (manifest) => sabotaged(manifest, sabotage));
       try {
         const outcome = await tryFault(stage, faultNamed(fault));

@@ -27,26 +27,38 @@ const EXTERNAL_ACCESS = {
   network: Network.clients({ from: [{ ipBlock: { cidr: '0.0.0.0/0' } }] }),
 };
 
-/** How a topology differs from the default one. */
+/** Overrides for the topology under test. */
 export interface Shape {
-  /** With an even number the Sentinels have pods of their own. @default 3 */
+  /**
+   * The number of servers. An even number gets three separate Sentinels.
+   * @default 3
+   */
   readonly servers?: number;
-  /** @default required */
+  /**
+   * How the pods are spread.
+   * @default required
+   */
   readonly spread?: Spread;
-  /** Of each server, GiB. @default 2 */
+  /**
+   * The memory of each server, in GiB.
+   * @default 2
+   */
   readonly memory?: number;
-  /** The data is on a volume in memory that is soon full, and says so as a full disk does. It outlives the containers. */
+  /** Replaces the PVC with a small memory-backed emptyDir that a test can fill. */
   readonly volume?: 'small';
   /** Whether clients outside the cluster can connect through node ports. @default false */
   readonly external?: boolean;
 }
 
-/** In MiB: room for the data of a load; and what fills it counts as memory of the Sentinel, which has 128. */
+/**
+ * The size of the small volume, in MiB. It must hold a load's data, and the filler counts against the Sentinel's 128
+ * MiB of memory.
+ */
 export const SMALL_VOLUME = 24;
 
-/** A topology of each profile and engine, with everything else as users get it by default. */
+/** Synthesizes the topology under test. */
 export function topologyOf(profile: ProfileName, engine: EngineKind, shape: Shape = {}): RenderedTopology {
-  // Room for the fault with 1 GB of data: 65 % of this.
+  // The fault with 1 GB of data must fit in 65% of this memory.
   const { memory = 2, servers = 3 } = shape;
   const chart = new Chart(new App(), 'faults');
   new RedisSentinel(chart, 'cache', {
@@ -54,7 +66,7 @@ export function topologyOf(profile: ProfileName, engine: EngineKind, shape: Shap
     profile: PROFILES[profile],
     servers,
     sentinels: servers % 2 === 0 ? Sentinels.separate({ count: 3 }) : undefined,
-    // Nobody would take writes while the second one is away.
+    // With two servers, the master would otherwise reject writes whenever the replica is down.
     writeSafety: servers === 2 ? { minReplicasToWrite: 0 } : undefined,
     spread: shape.spread ?? Spread.REQUIRED,
     engine: engine === 'redis' ? Engine.redis() : Engine.valkey(),

@@ -14,15 +14,15 @@ import { isSecured } from './secured.js';
 import type { Stage } from './stage.js';
 import { brokenPromises } from './verdict.js';
 
-/** Number of the first client that clings to the master of before the fault. */
+/** The number of the writer that is pinned to the old master. */
 const PINNED = 100;
 const READERS = 2;
-/** Load before the fault and after the recovery, in ms. */
+/** How long the load runs before the fault and after the recovery, in milliseconds. */
 const LEAD = 1000;
-/** Beyond what is promised, in s: how late it was is worth knowing. */
+/** How long to keep waiting for recovery beyond the guaranteed time, in seconds. */
 const PATIENCE = 60;
 
-/** Tries one fault on a whole topology under load, keeps the history, and judges it. */
+/** Injects a fault under load, saves the history, and checks it against the guarantees. */
 export async function tryFault(stage: Stage, fault: CatalogueFault, order?: Outcome['order']): Promise<Outcome> {
   const { deployment, facts } = stage;
   const promises = fault.promises(facts);
@@ -31,7 +31,7 @@ export async function tryFault(stage: Stage, fault: CatalogueFault, order?: Outc
   const slug = fault.name.replaceAll(' ', '-');
   const run = Date.now().toString(36);
   deployment.client = stage.clients.on(nodeOf(target.bystander));
-  // Of two servers one may be away, and nobody left to confirm: a writer that waits for it measures its own time limit.
+  // With two servers, there may be no replica to confirm a write, and WAIT would only measure its own timeout.
   const wait = stage.shape.servers === 2 ? 0 : undefined;
   const load = await Load.start(deployment.client, slug, { writers, readers: READERS, run, pause, wait });
   const pinned = fault.pinned === false ? undefined : await startPinned(stage, target, slug, run);
@@ -84,8 +84,8 @@ export async function prepared(stage: Stage, fault: CatalogueFault): Promise<Clu
 }
 
 /**
- * A kubelet lets a container that has died again and again wait ever longer (10 s, 20 s … 5 min). In a row of faults that
- * time would be a former fault's, so a pod that comes near to it is replaced first.
+ * Replaces pods whose containers have restarted at least twice, so that the kubelet's back-off does not distort the
+ * next trial.
  */
 async function withoutBackOff({ deployment }: Stage): Promise<void> {
   for (const pod of await deployment.pods()) {
@@ -100,7 +100,7 @@ export async function targetOf(stage: Stage): Promise<ClusterTarget> {
   return ClusterTarget.of(stage, (await stage.deployment.healthy(90)).master);
 }
 
-/** A plain client beside the master that neither waits for replicas nor ever asks a Sentinel. */
+/** Starts a writer and a reader on the master's node that keep using that server. */
 function startPinned(stage: Stage, { master }: ClusterTarget, slug: string, run: string): Promise<Load> {
   const address = Object.entries(stage.servers).find(([, host]) => host === master.metadata.name)?.[0];
   return Load.start(stage.clients.on(nodeOf(master)), `${slug}-pinned`, {
@@ -120,11 +120,11 @@ interface Times {
   readonly healed: number;
   readonly to: number;
   readonly healthy: boolean;
-  /** What went wrong beside the load. */
+  /** The first error of the trial. */
   readonly problem?: string;
 }
 
-/** From the fault until nothing is wrong any more. However it goes, its cause is taken away, and the load is read back. */
+/** Injects and heals a fault, and waits for recovery. Errors are returned, so that the history is still evaluated. */
 async function suffered(
   { deployment }: Stage,
   target: ClusterTarget,

@@ -3,25 +3,28 @@ import type { Judgement } from '../../support/load/judge.js';
 import type { TwoMasters } from '../../support/load/masters.js';
 import type { Promises } from './fault.js';
 
-/** What the measure of a promise depends on. */
+/** The trial's parameters that the limits depend on. */
 export interface Measure {
-  /** Clients that write at once. */
+  /** The number of writers, including the pinned one. */
   readonly writers: number;
-  /** In ms; 0 where a master without replicas goes on. */
+  /** `min-replicas-max-lag` in milliseconds, or 0 if writes require no replica. */
   readonly maxLag: number;
-  /** How many times as long as promised an outage or a recovery may take. @default 1 */
+  /**
+   * The factor by which time limits are extended on a slow cluster.
+   * @default 1
+   */
   readonly slack?: number;
 }
 
 /**
- * How much longer than max-lag a master that is cut off may go on, in ms: it counts whole seconds since a replica's last
- * answer, and does so once a second (`refreshGoodSlavesCount` in Redis' and Valkey's replication.c). Seen: 1281.
+ * How long an isolated master can accept writes beyond max-lag, in milliseconds. It counts lag in whole seconds, and
+ * checks once a second (`refreshGoodSlavesCount` in replication.c of Redis and Valkey). 1,281 ms has been observed.
  */
 const LAG_GRANULARITY = 2000;
-/** In ms: a round of the server's event loop or two. */
+/** How long a resumed master may take to execute its pending writes, in milliseconds. */
 const RESUMPTION = 50;
 
-/** Every promise that a run has broken, a sentence each. */
+/** Returns a message for each violated guarantee. */
 export function brokenPromises(found: Judgement, promises: Promises, measure: Measure): string[] {
   const broken: string[] = [];
   const { lost, lostConfirmed, twoMasters, healthyAfter, staleReads } = found;

@@ -1,8 +1,8 @@
 import { type Counting, PAUSE_MS, snippetOf } from '../counting.js';
 
-/** From a queue to its worker and back, in one process. @param parent where the package is installed */
+/** Returns the BullMQ snippet as a program. A write succeeds when a worker has completed the job. */
 export function inBullMq(parent: string): Counting {
-  // Each process has a queue of its own, or its jobs would be done by the workers of others.
+  // Each process needs its own queue, or other processes' workers would run its jobs.
   const snippet = snippetOf('js', (text) => text.includes(" from 'bullmq';"));
   const client = `${snippet.replaceAll("'shop'", "'shop-' + process.pid")}
 for (let n = 1; ; n++) {

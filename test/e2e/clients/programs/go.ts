@@ -6,7 +6,7 @@ import { type Counting, PAUSE_MS, snippetOf, tlsWords } from '../counting.js';
 
 const MODULE = 'github.com/redis/go-redis/v9';
 
-/** Packages of Go that a program may need, by the name that it calls them. */
+/** The packages that a program may use. Only the used ones are imported, because Go rejects unused imports. */
 const PACKAGES = [
   'context',
   'crypto/tls',
@@ -32,9 +32,9 @@ const COUNTING = `
 	}
 `;
 
-/** Programs with one version of go-redis. */
+/** A Go module with one version of go-redis. */
 export class GoRedis {
-  /** @returns undefined where Go or the module is not to be had. @param folder for the sources and programs of this version */
+  /** Creates the module in `folder`. Returns undefined if Go or that version is not available. */
   static async of(version: string, folder: string): Promise<GoRedis | undefined> {
     mkdirSync(folder, { recursive: true });
     const found = new GoRedis(folder);
@@ -47,7 +47,7 @@ export class GoRedis {
 
   private constructor(private readonly folder: string) {}
 
-  /** The first time it takes as long as a compiler takes for all packages; where this machine has made it before, a moment. */
+  /** Compiles the snippet into a program. This is slow unless Go's build cache is warm. */
   async counting(hasTls: boolean, loop = COUNTING): Promise<Counting> {
     const name = hasTls ? 'with-tls' : 'plain';
     writeFileSync(join(this.folder, `${name}.go`), programOf(hasTls, loop));
@@ -55,7 +55,7 @@ export class GoRedis {
     return { files: {}, command: [join(this.folder, name)] };
   }
 
-  /** With the processor time that is left over: its neighbours measure theirs. */
+  /** Runs Go at the lowest priority, so that it does not disturb other tests. */
   private go(...words: string[]) {
     return promisify(execFile)('nice', ['-n', '19', 'go', ...words], { cwd: this.folder });
   }

@@ -1,6 +1,6 @@
 import { type Counting, PAUSE_MS, snippetOf, tlsWords } from '../counting.js';
 
-/** What an application adds to the snippet. */
+/** The write loop that follows the snippet. */
 const COUNTING = `
 for (let n = 1; ; n++) {
   await redis.set('count', String(n)).then(() => console.log('ok', n), (error) => console.log('failed', n, error.message));
@@ -8,7 +8,7 @@ for (let n = 1; ; n++) {
 }
 `;
 
-/** Loads the package before it is told to begin. */
+/** Returns an entry point that loads the package, and waits for stdin before it runs the snippet. */
 const mainOf = (name: string) => `
 import '${name}';
 import { once } from 'node:events';
@@ -19,7 +19,7 @@ await import('./client.mjs');
 
 const CA = 'const ca = readFileSync(process.env.REDIS_CA_FILE);\n';
 
-/** What the table of docs/clients.md says about TLS, put into the snippet. */
+/** Functions that add the documented TLS options to each snippet. */
 const WITH_TLS = {
   ioredis: (snippet: string) => {
     const [servers, sentinels] = tlsWords('ioredis').map((words) => words.replaceAll('`', ''));
@@ -31,7 +31,10 @@ const WITH_TLS = {
   },
 };
 
-/** The snippet for `ioredis`, or for `redis`. @param parent where another version of the package is installed */
+/**
+ * Returns the ioredis or node-redis snippet as a program.
+ * @param parent a folder with another version of the package
+ */
 export function inNode(name: 'ioredis' | 'redis', hasTls: boolean, parent?: string, loop = COUNTING): Counting {
   const plain = snippetOf('js', (text) => text.includes(` from '${name}';`));
   const snippet = hasTls ? WITH_TLS[name](plain).replace('const redis =', `${CA}const redis =`) : plain;
@@ -40,7 +43,7 @@ export function inNode(name: 'ioredis' | 'redis', hasTls: boolean, parent?: stri
   return programOf(snippet, name, parent, loop);
 }
 
-/** The snippet of node-redis for a pod with a proxy. */
+/** Returns the node-redis snippet that does not use Sentinel as a program. */
 export const inPlainNodeRedis = (): Counting =>
   programOf(
     snippetOf('js', (text) => text.includes('{ createClient }')),

@@ -5,7 +5,10 @@ const PREDIS = 'Predis/Autoloader.php';
 
 const within = (path?: string) => (path === undefined ? [] : ['-d', `include_path=.:${path}`]);
 
-/** Undefined where there is none. @param path the folder that holds `Predis`. @default - the distribution's */
+/**
+ * Returns the version of Predis, or undefined if it is not installed.
+ * @param path its folder. @default - the distribution's
+ */
 export function predisVersion(path?: string): string | undefined {
   const program = `require '${PREDIS}'; Predis\\Autoloader::register(); echo Predis\\Client::VERSION;`;
   const { status, stdout } = spawnSync('php', [...within(path), '-r', program]);
@@ -14,21 +17,21 @@ export function predisVersion(path?: string): string | undefined {
 
 export const hasPredis = predisVersion() !== undefined;
 
-/** @param path likewise */
+/** Returns the Predis snippet as a program. */
 export const inPhp = (path?: string): Counting =>
   asLaravel(
     snippetOf('php', (text) => text.includes("'client' => 'predis'")),
     path,
   );
 
-/** The snippet for a pod with a proxy. */
+/** Returns the Predis snippet that does not use Sentinel as a program. */
 export const inPlainPhp = (path?: string): Counting =>
   asLaravel(
     snippetOf('php', (text) => text.includes("env('REDIS_HOST')")),
     path,
   );
 
-/** What Laravel does with its configuration: the part `default` is taken apart into servers and options. */
+/** Wraps a Laravel configuration in a program that passes it to Predis as Laravel does. */
 function asLaravel(snippet: string, path?: string): Counting {
   const counting = `<?php
 require '${PREDIS}';

@@ -1,6 +1,6 @@
 import { type Counting, PAUSE_MS } from '../counting.js';
 
-/** A client that knows one host and nothing of Sentinel: ioredis, with these options beside the password. */
+/** Returns an ioredis client that connects to one address without Sentinel. */
 const plain = (options: string): Counting => ({
   files: {
     'main.mjs': `
@@ -22,11 +22,11 @@ for (let n = 1; ; n++) {
   command: [process.execPath, 'main.mjs'],
 });
 
-/** By the name of a Service in the Sentinels' domain, with the time limits that such clients are given. */
+/** Returns a client of a Service in the Sentinels' namespace, with timeouts. */
 export const plainOf = (service: string): Counting =>
   plain(
     `host: '${service}' + /^[^.:]+([^:]*)/.exec(process.env.REDIS_SENTINELS)[1], connectTimeout: 500, socketTimeout: 3000, retryStrategy: () => 100`,
   );
 
-/** Through the proxy of its pod, with the client's own defaults: no time limit for a command. */
+/** A client of the sidecar proxy with the library's defaults, which include no command timeout. */
 export const PATIENT = plain('host: process.env.REDIS_HOST, port: process.env.REDIS_PORT');

@@ -9,8 +9,9 @@ import type { Counting } from '../counting.js';
 const RUN = readFileSync(join(import.meta.dirname, 'proxied.sh'), 'utf8');
 
 /**
- * The client with a proxy beside it, as `bind(…, { sidecar: true })` gives one to a pod, with the topology's own configuration.
- * @param topology a file of test/e2e/cluster/fixtures, without `.yaml`
+ * Runs a client behind a sidecar proxy, like `bind(…, { sidecar: true })`. Returns undefined if HAProxy is not
+ * installed.
+ * @param topology the name of a file in test/e2e/cluster/fixtures, without `.yaml`
  */
 export function proxied(counting: Counting, topology: string): Counting | undefined {
   if (spawnSync('haproxy', ['-v']).status !== 0) return undefined;

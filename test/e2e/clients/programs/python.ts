@@ -1,7 +1,7 @@
 import { spawnSync } from 'node:child_process';
 import { type Counting, PAUSE_MS, snippetOf, tlsWords } from '../counting.js';
 
-/** The Python that has the package; Debian's is another than that of who manages his own. */
+/** Returns the first Python that can import these modules. The one on the PATH may not be Debian's. */
 const pythonWith = (module: string) =>
   ['python3', '/usr/bin/python3'].find((python) => spawnSync(python, ['-c', `import ${module}`]).status === 0);
 export const PYTHON = pythonWith('redis.sentinel');
@@ -21,7 +21,7 @@ while True:
 
 const COUNTING = count('cache.set("count", n); print("ok", n, flush=True)');
 
-/** Loads the packages before it is told to begin. */
+/** Returns an entry point that imports the modules, and waits for stdin before it runs the snippet. */
 const mainOf = (modules: string) => `
 import sys
 import ${modules}
@@ -30,7 +30,10 @@ sys.stdin.readline()
 import client
 `;
 
-/** @param path where another version of the package is. @default - Debian's */
+/**
+ * Returns the redis-py snippet as a program.
+ * @param path the folder of another version. @default - Debian's
+ */
 export function inPython(hasTls: boolean, path?: string, loop = COUNTING): Counting {
   const snippet = snippetOf('python', (text) => text.includes('from redis.sentinel import Sentinel'));
   const [words] = tlsWords('redis-py');
@@ -49,7 +52,7 @@ export function inPython(hasTls: boolean, path?: string, loop = COUNTING): Count
   };
 }
 
-/** Through broker and backend: a task that a worker carries out, and whose result comes back. @param path likewise */
+/** Returns the Celery snippet as a program. A write succeeds when a worker has returned a task's result. */
 export function inCelery(hasTls: boolean, path?: string): Counting {
   const plain = snippetOf('python', (text) => text.includes('import SentinelBackend'));
   const [toServers, toSentinels] = tlsWords('Celery');
@@ -62,7 +65,7 @@ export function inCelery(hasTls: boolean, path?: string): Counting {
   return withWorker(snippet, path);
 }
 
-/** The same through the proxy of its pod. */
+/** Returns the Celery snippet that does not use Sentinel as a program. */
 export const inPlainCelery = (path?: string): Counting =>
   withWorker(
     snippetOf('python', (text) => text.includes('import Celery') && !text.includes('Sentinel')),

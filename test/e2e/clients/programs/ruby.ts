@@ -3,13 +3,16 @@ import { type Counting, PAUSE_MS, snippetOf } from '../counting.js';
 
 const within = (path?: string) => (path === undefined ? [] : ['-I', path]);
 
-/** Of redis-rb; undefined where there is none. @param path where it is, with what it needs. @default - the distribution's */
+/**
+ * Returns the version of redis-rb, or undefined if it is not installed.
+ * @param path its folder. @default - the distribution's
+ */
 export function rubyVersion(path?: string): string | undefined {
   const { status, stdout } = spawnSync('ruby', [...within(path), '-e', 'require "redis"; print Redis::VERSION']);
   return status === 0 ? String(stdout) : undefined;
 }
 
-/** @param path likewise */
+/** Returns the redis-rb snippet as a program. */
 export function inRuby(path?: string): Counting {
   const snippet = snippetOf('ruby', (text) => text.includes('Redis.new'));
   const counting = `

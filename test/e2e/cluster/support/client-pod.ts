@@ -18,39 +18,53 @@ const TLS = '/tls';
 const GENEROUS_LIMITS = { cpu: '4', memory: '4Gi' };
 
 export interface ClientPodProps {
-  /** @default load */
+  /**
+   * The pod's name.
+   * @default load
+   */
   readonly name?: string;
-  /** The node on which it has to run. @default - any */
+  /**
+   * The node that the pod must run on.
+   * @default - any
+   */
   readonly node?: string;
-  /** What it requests. @default 500m - ample for 200 operations a second */
+  /**
+   * The CPU request.
+   * @default 500m - enough for 200 operations per second
+   */
   readonly cpu?: string;
   readonly topology: string;
-  /** Undefined: nothing asks for a password. */
+  /** The Secret with the password, if any. */
   readonly secret?: { readonly name: string; readonly key: string };
-  /** Secret with the certificate. @default - there is no TLS */
+  /**
+   * The name of the Secret with the CA certificate.
+   * @default - no TLS
+   */
   readonly tls?: string;
-  /** `host:port` of each, as a pod of this namespace finds them. */
+  /** Addresses as `host:port`, like `servers`. */
   readonly sentinels: readonly string[];
   readonly servers: readonly string[];
   /** The Sentinels' own ports, behind the front of a `durable` topology. @default - `sentinels` */
   readonly observedSentinels?: readonly string[];
   readonly masterName: string;
-  /** A proxy in the pod, as it is printed for charts. @default - none */
+  /**
+   * The sidecar proxy to add to the pod.
+   * @default - none
+   */
   readonly sidecar?: PrintedSidecar;
 }
 
 let bundled: Promise<string> | undefined;
 
-/** The load program in one file, for Node 20 and newer. */
+/** Returns the bundled load program, which is built only once. */
 export function loadProgram(): Promise<string> {
   bundled ??= bundle();
   return bundled;
 }
 
 /**
- * A pod as an application's: with the topology's client label, its Secret mounted, a request for processor time, and the
- * load program. Whatever speaks Redis in a test does it from here, since the cluster's addresses need not be reachable from
- * where the tests run.
+ * A pod like an application's, with the client label, the Secret and the load program. Tests send all Redis commands
+ * from it, because the test runner may not reach the cluster's addresses.
  */
 export class ClientPod {
   private observer?: Dialogue;
@@ -64,7 +78,10 @@ export class ClientPod {
     return this.props.name ?? NAME;
   }
 
-  /** @param avoid a node on which the pod shall not run, for it is about to die */
+  /**
+   * Creates or replaces the pod, and waits until it is ready.
+   * @param avoid a node that the pod must not run on
+   */
   async start(avoid?: string): Promise<void> {
     await provideImages([NODE_IMAGE, ...(this.props.sidecar?.extraInitContainers ?? []).map(({ image }) => image)]);
     await this.kubectl.run(['delete', 'pod,configmap', this.name, '--ignore-not-found']);
@@ -82,19 +99,19 @@ export class ClientPod {
     return this.kubectl.get<Pod>('pod', this.name);
   }
 
-  /** Runs the load program with these arguments. */
+  /** Runs the load program, and returns its output. */
   run(args: readonly string[], timeout?: number): Promise<string> {
     return this.kubectl.exec(this.name, NAME, ['node', PROGRAM, ...args], { timeout });
   }
 
-  /** What every server and Sentinel says, as it is seen from this pod. */
+  /** Returns the current state that each server and Sentinel reports. */
   async observe(): Promise<Observation> {
     const access = this.accessThrough(this.props.observedSentinels ?? this.props.sentinels);
     this.observer ??= this.kubectl.dialogue(this.name, NAME, ['node', PROGRAM, 'watch', ...access]);
     return JSON.parse(await this.observer.ask()) as Observation;
   }
 
-  /** The arguments by which the load program finds the topology. */
+  /** The load program's options for connecting to the topology. */
   get access(): string[] {
     return this.accessThrough(this.props.sentinels);
   }
@@ -114,13 +131,13 @@ export class ClientPod {
     ];
   }
 
-  /** Empty where there is none. */
+  /** The password's path in the pod, or an empty string. */
   get passwordFile(): string {
     const { secret } = this.props;
     return secret ? `${PASSWORD}/${secret.key}` : '';
   }
 
-  /** Empty where there is no TLS. */
+  /** The CA certificate's path in the pod, or an empty string. */
   get authorityFile(): string {
     return this.props.tls === undefined ? '' : `${TLS}/ca.crt`;
   }
@@ -164,7 +181,7 @@ function objects(
     metadata: { name, labels: clientLabels(topology) },
     spec: {
       ...(expressions.length > 0 && { affinity: { nodeAffinity: elsewhere } }),
-      // As docs/clients.md advises.
+      // docs/clients.md recommends this setting.
       ...(tls && { dnsConfig: { options: [{ name: 'ndots', value: '1' }] } }),
       terminationGracePeriodSeconds: 0,
       automountServiceAccountToken: false,
@@ -180,7 +197,8 @@ function objects(
           name: NAME,
           image: NODE_IMAGE,
           command: ['sleep', '86400'],
-          // Without it the pod has a hundredth of what its node's other pods are given, and is measured in their stead.
+          // Without a CPU request, the pod would get a hundredth of the other pods' share, and the test would measure
+          // the client.
           resources: { requests: { cpu, memory: '128Mi' }, limits: GENEROUS_LIMITS },
           securityContext: { allowPrivilegeEscalation: false, capabilities: { drop: ['ALL'] } },
           volumeMounts: [

@@ -1,7 +1,7 @@
 import { Kubectl } from './kubectl.js';
 import type { KubeObject } from './objects.js';
 
-/** Kinds of other projects that objects are of (such as `PodMonitor`), in place of those that a cluster lacks. */
+/** Installs placeholder CRDs for custom kinds that the cluster lacks, and removes them afterwards. */
 export class CustomKinds {
   private readonly kubectl = new Kubectl('default');
   private made: string[] = [];
@@ -28,13 +28,13 @@ export class CustomKinds {
   }
 }
 
-/** Groups of Kubernetes itself have no dot, or end in its domain. */
+/** Whether the object's kind requires a CRD. */
 function isCustom({ apiVersion = '' }: KubeObject): boolean {
   const [group = '', version] = apiVersion.split('/');
   return version !== undefined && group.includes('.') && !group.endsWith('.k8s.io');
 }
 
-/** It takes everything. */
+/** Returns a CRD that accepts any content. */
 function definitionOf(apiVersion: string, kind: string): KubeObject {
   const [group, name] = apiVersion.split('/');
   const singular = kind.toLowerCase();

@@ -5,15 +5,15 @@ import { execute, root } from './environment.js';
 import type { Kubectl } from './kubectl.js';
 import { Pending, until } from './wait.js';
 
-/** The command while it runs. */
+/** A cutover in progress. */
 export interface RunningCut {
-  /** Leads a process group, as in a terminal. */
+  /** The CLI process, which leads its own process group. */
   readonly child: ChildProcess;
-  /** All that it has printed, once it has ended. */
+  /** Resolves to the command's output when it exits. */
   readonly said: Promise<string>;
 }
 
-/** The command that moves the writes, as a person calls it. */
+/** Runs `cdkrs cutover` for one topology. */
 export class Cutover {
   constructor(
     private readonly kubectl: Kubectl,
@@ -28,14 +28,14 @@ export class Cutover {
     });
   }
 
-  /** @returns for how long nobody could write, in ms */
+  /** Runs a cutover, and returns how long writes were paused, in milliseconds. */
   async run(...options: string[]): Promise<number> {
     const said = await this.order(...options);
     console.log(said);
     return Number(/Writes were paused for (\d+) ms/.exec(said)?.[1]);
   }
 
-  /** @returns as soon as writes wait at the old side */
+  /** Starts a cutover, and resolves once writes are paused. */
   begin(...options: string[]): Promise<RunningCut> {
     const child = own(spawn(process.execPath, this.words(options), { cwd: root, detached: true }));
     let text = '';

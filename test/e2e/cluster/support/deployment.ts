@@ -15,24 +15,27 @@ const POD_NAME = 'statefulset.kubernetes.io/pod-name';
 
 const CLI = readFileSync(join(import.meta.dirname, 'cli.sh'), 'utf8');
 
-/** A pod is given a node within a second where there is one for it, ms. */
+/** How long a pod may stay unscheduled before it is recreated. Scheduling normally takes less than a second. */
 const FORGOTTEN_MS = 30_000;
 
-/** To which a test scales a topology. */
+/** The largest number of servers that a test scales to. */
 const MAX_SERVERS = 5;
 
-/** The topology's, unless a test says otherwise. */
+/** The default password of test topologies. */
 export const PASSWORD = 'a-plain-password';
 
 /** The `access.external.host` of test topologies. The certificate includes it. */
 export const EXTERNAL_HOST = 'redis.external.test';
 
 export interface DeploymentProps {
-  /** What the Secret holds, by key. @default - a plain password, and another for each user */
+  /**
+   * The data of the password Secret.
+   * @default - PASSWORD, and a different password for each user
+   */
   readonly secret?: Readonly<Record<string, string>>;
 }
 
-/** A manifest in a namespace of its own, on which Pod Security `restricted` is enforced. */
+/** A topology under test, in its own namespace with the restricted Pod Security Standard. */
 export class Deployment {
   static async create(manifest: RenderedTopology, purpose: string, props: DeploymentProps = {}): Promise<Deployment> {
     const deployment = new Deployment(manifest, new Kubectl(namespaceOf(purpose)));
@@ -55,10 +58,10 @@ export class Deployment {
     return deployment;
   }
 
-  /** Of the certificate, where there is TLS; kept, so that it can be renewed. */
+  /** The CA that issues the topology's certificate. Undefined without TLS. */
   private readonly authority: Authority | undefined;
 
-  /** Whoever asks the servers, and writes to them; one that the fault at hand leaves alone. */
+  /** The pod that observes and writes to the servers. It must be one that the current fault does not affect. */
   client: ClientPod;
 
   private constructor(
@@ -79,13 +82,13 @@ export class Deployment {
     return this.applied;
   }
 
-  /** Another topology in the same namespace, with the same Secret and the same client pod. */
+  /** Returns a second topology in the same namespace, without applying it. */
   async beside(manifest: RenderedTopology): Promise<Deployment> {
     await provideImages(manifest.images);
     return new Deployment(manifest, this.kubectl);
   }
 
-  /** Applies another manifest of the same topology, as of another size. */
+  /** Applies a new version of the manifest. */
   async become(manifest: RenderedTopology): Promise<void> {
     this.applied = manifest;
     this.client = new ClientPod(this.kubectl, { ...this.client.props, ...endpoints(manifest) });
@@ -93,8 +96,8 @@ export class Deployment {
   }
 
   /**
-   * Does not wait until it is gone: the next test has a namespace of its own. Its pods are killed, since a hand-over
-   * among servers that all stop would take processor time from that test.
+   * Deletes the namespace without waiting. The pods are force-deleted, because their switchovers would take CPU time
+   * from the next test.
    */
   async delete(): Promise<void> {
     await this.kubectl.attempt(['delete', 'statefulset', '--all', '--cascade=orphan']);
@@ -118,12 +121,12 @@ export class Deployment {
     await this.apply([{ apiVersion: 'networking.k8s.io/v1', kind: 'NetworkPolicy', metadata, spec } as KubeObject]);
   }
 
-  /** Makes the Secret with the certificate, or renews it; nothing where there is no TLS. */
+  /** Issues a new certificate and writes it to the TLS Secret. Does nothing without TLS. */
   async issueCertificate(): Promise<void> {
     const { tls, name } = this.manifest;
     if (tls === undefined || !this.authority) return;
     const services = this.manifest.ofKind<Service>('Service').map(({ metadata }) => metadata.name);
-    // Servers that come when a test scales it are named before, as a person would do.
+    // Include the servers that a test may add later, as an operator would.
     const later = Array.from({ length: MAX_SERVERS }, (_, ordinal) => `${name}-${ordinal}`);
     const names = [
       ...new Set([...services, ...later]),
@@ -131,21 +134,24 @@ export class Deployment {
       EXTERNAL_HOST,
       `*.${this.kubectl.namespace}.svc.cluster.local`,
     ].map((one) => `DNS:${one}`);
-    // An exporter asks the server of its own pod by that address.
+    // An exporter connects to its pod's server at this address.
     const stringData = contentOf(this.authority.issue({ names: [...names, 'IP:127.0.0.1'] }));
     const secret = { apiVersion: 'v1', kind: 'Secret', metadata: { name: tls }, stringData };
     await this.kubectl.apply([secret as KubeObject]);
   }
 
-  /** A kubelet brings a changed Secret to a pod within a minute or two, and at once where the pod is changed too. */
+  /**
+   * Annotates the pods, so that their kubelets refresh the mounted Secrets immediately instead of within a minute or
+   * two.
+   */
   async hurryKubelets(): Promise<void> {
     const pods = (await this.pods()).map(({ metadata }) => metadata.name);
     await this.kubectl.run(['annotate', 'pod', ...pods, '--overwrite', `redis-sentinel.cdk8s.io/hurry=${Date.now()}`]);
   }
 
   /**
-   * Runs a script in a container of the engine, with the environment that its own scripts have and the `cli` of cli.sh. The
-   * password goes by standard input: a container of the engine is not given it.
+   * Runs a shell script, which can call `cli` from cli.sh, in an engine's container. The password is sent on stdin,
+   * because that container does not have it.
    */
   async script(
     pod: string,
@@ -158,7 +164,7 @@ export class Deployment {
     return this.kubectl.exec(pod, part, ['sh', '-s', '--', ...args], { stdin, timeout });
   }
 
-  /** As the Secret has it now; empty where there is none. */
+  /** Returns the current password from the Secret, or an empty string. */
   private async password(): Promise<string> {
     const { secret } = this.manifest;
     if (!secret) return '';
@@ -170,13 +176,13 @@ export class Deployment {
     return this.kubectl.get<Pod>('pod', name);
   }
 
-  /** The pods of servers and Sentinels. */
+  /** Returns the server and Sentinel pods. */
   async pods(): Promise<Pod[]> {
     const pods = await this.kubectl.list<Pod>('pods', `app.kubernetes.io/instance=${this.manifest.name}`);
     return pods.filter((pod) => /^(server|sentinel)$/.test(pod.metadata.labels?.['app.kubernetes.io/component'] ?? ''));
   }
 
-  /** Until every pod that the StatefulSets ask for is ready. */
+  /** Waits until all server and Sentinel pods are ready. */
   async ready(seconds: number): Promise<void> {
     const forgottenAt = Date.now() + FORGOTTEN_MS;
     let isRecreated = false;
@@ -190,8 +196,9 @@ export class Deployment {
   }
 
   /**
-   * kube-scheduler 1.34 may forget a pod whose volume is bound in the very moment in which it looks: it logs `PostFilter … not found`,
-   * and looks again only after five minutes. A pod that has no node has not begun yet, so another one in its place changes nothing.
+   * Recreates unscheduled pods. If a volume is bound during a scheduling attempt, kube-scheduler 1.34 can log
+   * `PostFilter … not found` and retry only after five minutes. Such a pod has not started, so replacing it is
+   * harmless.
    */
   private async recreateForgotten(): Promise<void> {
     for (const { metadata, spec } of await this.pods()) {
@@ -201,7 +208,7 @@ export class Deployment {
     }
   }
 
-  /** Until the verification Job is complete; fails as soon as it failed, with what it said. */
+  /** Waits for the verification Job to complete, and throws its log if it fails. */
   async verified(seconds: number): Promise<void> {
     const name = this.manifest.verification.metadata.name;
     await until(`verification Job of ${this.kubectl.namespace}`, seconds, async () => {
@@ -215,7 +222,7 @@ export class Deployment {
     });
   }
 
-  /** Runs the verification Job once more: a Job cannot be started twice, so it is recreated. */
+  /** Runs the verification Job again, and waits for it to pass. */
   async verify(seconds = 60): Promise<void> {
     const job = this.manifest.verification;
     await this.kubectl.run(['delete', 'job', job.metadata.name, '--ignore-not-found']);
@@ -224,9 +231,10 @@ export class Deployment {
   }
 
   /**
-   * Until nothing is wrong any more: all pods ready; one master by ROLE, the others its linked replicas; all Sentinels of
-   * one mind, knowing all of them and no one else. The pods come last: to look at them starts a `kubectl` each time, whose
-   * processor time the servers lack on a small machine.
+   * Waits until there is one master with connected replicas, the Sentinels agree and list exactly the members, and all
+   * pods are ready. The pods are checked last, because each kubectl call takes CPU time from the servers on a small
+   * machine.
+   * @param master the server that must be master
    */
   async healthy(seconds: number, master?: string): Promise<{ readonly master: string }> {
     const expected = { ...(await this.expectation()), master };
@@ -251,7 +259,7 @@ export class Deployment {
     );
   }
 
-  /** Services get their addresses from the cluster, so what is right is known only there. */
+  /** Returns the addresses that the members must announce, and the quorum. */
   private async expectation(): Promise<Expectation> {
     const services = new Map((await this.kubectl.list<Service>('services')).map((s) => [s.metadata.name, s]));
     const announced = (host: string) =>
@@ -274,7 +282,7 @@ const endpoints = (manifest: RenderedTopology) => ({
   servers: hosts(manifest, 6379).map((host) => `${host}:6379`),
 });
 
-/** The Services that stand for one pod each and offer this port: a host name in their namespace. */
+/** Returns the names of the per-pod Services that have this port. */
 function hosts(manifest: RenderedTopology, port: number): string[] {
   return manifest
     .ofKind<Service>('Service')

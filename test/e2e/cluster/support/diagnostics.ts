@@ -6,7 +6,7 @@ import { resultsFolder, root } from './environment.js';
 import type { Kubectl } from './kubectl.js';
 import { containersOf, type Pod } from './objects.js';
 
-/** Runs part of a test; where it fails, saves what there is to know, and names the folder in the failure. */
+/** Runs part of a test. If it fails, saves the pods, events and logs, and adds their location to the error. */
 export async function investigated<T>(deployments: readonly Deployment[], part: () => Promise<T>): Promise<T> {
   try {
     return await part();
@@ -43,10 +43,7 @@ async function collect(deployment: Deployment): Promise<string> {
 
 const ASK = readFileSync(join(root, 'test/e2e/faults/scripts/ask.sh'), 'utf8');
 
-/**
- * Of each server, what has held it up for 100 ms or more since it started: commands, forks, the disk. Of each agent, what it
- * knows and does, and its counts.
- */
+/** Saves each agent's status and metrics, and each server's latency events of 100 ms or more. */
 async function saveStatus(deployment: Deployment, folder: string, save: Save): Promise<void> {
   const { kubectl } = deployment;
   const pods = await kubectl.list<Pod>('pods').catch(() => []);

@@ -1,12 +1,12 @@
 import { type ChildProcessWithoutNullStreams, spawn } from 'node:child_process';
 import { createInterface } from 'node:readline';
 
-/** In ms: longer than an observer is patient with servers that do not answer. */
+/** The default reply timeout, in milliseconds. */
 const PATIENCE = 20_000;
 
 /**
- * A program that answers each line with a line. It is started when it is first asked something, and again when it has
- * ended meanwhile: to start one for each question would take the processor from the servers that are watched.
+ * A process that replies to each input line with one output line. It is started on demand and kept running, because a
+ * process per request would take CPU time from the servers under test.
  */
 export class Dialogue {
   private child?: ChildProcessWithoutNullStreams;
@@ -18,7 +18,10 @@ export class Dialogue {
     private readonly args: readonly string[],
   ) {}
 
-  /** One question at a time. @throws when the program ends or is silent for `timeout` ms; it is killed then */
+  /**
+   * Sends a line and returns the reply. Concurrent calls are queued.
+   * @throws if the process exits, or does not reply within `timeout` milliseconds and is killed
+   */
   ask(question = '', timeout = PATIENCE): Promise<string> {
     const answer = this.previous.then(() => this.exchange(question, timeout));
     this.previous = answer.catch(() => {});
@@ -50,7 +53,7 @@ export class Dialogue {
       said = `${said}${chunk}`.slice(-2000);
     });
     createInterface(child.stdout).on('line', (line) => mine() && this.settle?.(undefined, line));
-    // It may end before it has read the question; its exit code tells.
+    // The process may exit before it reads the request. Its exit code reports that.
     child.stdin.on('error', () => {});
     const ended = (how: string) => {
       if (!mine()) return;
@@ -59,7 +62,7 @@ export class Dialogue {
     };
     child.on('error', (error) => ended(error.message));
     child.on('close', (code, signal) => ended(`ended with ${code ?? signal}`));
-    // A question keeps this process alive through its time-out; a program that waits for one does not.
+    // An idle child must not keep this process alive. A pending request does, through its timer.
     child.unref();
     for (const stream of [child.stdin, child.stdout, child.stderr]) (stream as { unref?(): void }).unref?.();
     return child;

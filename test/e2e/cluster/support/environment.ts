@@ -1,16 +1,17 @@
-// What a run is told about its cluster, all through environment variables:
-//   KUBECONFIG  the cluster, as for kubectl
-//   KUBECTL     the command to use (default: kubectl from PATH)
-//   FAULTS      a command with the sub-commands `crash N`, `start N`, `isolate N`, `heal N`, N being the number at the end
-//               of a node's name. Without it the tests that need power over nodes are skipped.
-//   IMAGES      a command `IMAGES KIND NAME` that lets the nodes run the image NAME as a stand-in of that kind (redis,
-//               redis-alpine, valkey, valkey-alpine, node, haproxy, exporter, rclone). Not needed where nodes can pull images.
-//   MANIFESTS   folder of the rendered topologies (default: dist/)
-//   HELM        the command to use (default: helm from PATH)
-//   CLUSTER_SLACK  how many times as long a start or an outage may take as promised (default: 1), for a machine that is slow, or
-//               has other things to do; what may be lost knows no slack
-//   CLUSTER_LONG   `yes`: also what takes too long for each time
-//   RESULTS     folder for histories, logs and figures (default: one in the system's temporary folder)
+// The environment variables that configure the cluster tests:
+//   KUBECONFIG     The cluster, as for kubectl.
+//   KUBECTL        The kubectl executable (default: from PATH).
+//   HELM           The Helm executable (default: from PATH).
+//   FAULTS         A command with the subcommands `crash N`, `start N`, `isolate N` and `heal N`, where N is the
+//                  number at the end of a node's name. Without it, tests with node faults are skipped.
+//   IMAGES         A command `IMAGES KIND NAME` that gives the nodes a stand-in for the image NAME. KIND is redis,
+//                  redis-alpine, valkey, valkey-alpine, node, haproxy, exporter or rclone. It is not needed if the
+//                  nodes can pull images.
+//   MANIFESTS      The folder of the synthesized topologies (default: dist/).
+//   CLUSTER_SLACK  A factor for the limits on startup times and outages, for a slow or busy machine (default: 1).
+//                  It does not relax the limits on lost writes.
+//   CLUSTER_LONG   `yes` enables the long tests.
+//   RESULTS        The folder for histories, logs and measurements (default: a temporary folder).
 import { execFile } from 'node:child_process';
 import { mkdirSync, mkdtempSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -19,30 +20,30 @@ import { promisify } from 'node:util';
 
 export const root = join(import.meta.dirname, '../../../..');
 
-/** Where the rendered topologies are. */
+/** The folder of the manifests under test. */
 export const manifests = resolve(root, process.env.MANIFESTS ?? 'dist');
 
-/** Can the tests crash and isolate nodes? */
+/** Whether the tests can crash and isolate nodes. */
 export const powerOverNodes = Boolean(process.env.FAULTS);
 
-/** Is there time for what takes too long for each time? */
+/** Whether the long tests are enabled. */
 export const hasTime = process.env.CLUSTER_LONG === 'yes';
 
-/** Made once, by the run's global set-up, and handed down to the test files in the environment. */
+/** Returns the folder for measurements and logs. Worker processes inherit it through RESULTS. */
 export function resultsFolder(): string {
   process.env.RESULTS ??= mkdtempSync(join(tmpdir(), 'redis-sentinel-cluster-'));
   mkdirSync(process.env.RESULTS, { recursive: true });
   return process.env.RESULTS;
 }
 
-/** How many times as long as promised things may take on this machine. */
+/** The factor by which time limits are extended on a slow cluster. */
 const SLACK = Number(process.env.CLUSTER_SLACK ?? 1);
 if (!(SLACK >= 1)) throw new Error(`CLUSTER_SLACK must be a number of at least 1, got '${process.env.CLUSTER_SLACK}'`);
 
-/** A limit for this machine, in the unit of the promised one. */
+/** Scales a time limit by CLUSTER_SLACK. */
 export const within = (promised: number): number => promised * SLACK;
 
-/** One word that tells this run's namespaces from another's. */
+/** Returns the ID that this run's namespaces share. */
 export function runId(): string {
   process.env.CLUSTER_RUN ??= Date.now().toString(36).slice(-5);
   return process.env.CLUSTER_RUN;
@@ -50,7 +51,7 @@ export function runId(): string {
 
 export const namespaceOf = (purpose: string): string => `sentinel-${runId()}-${purpose}`;
 
-/** The command line in a variable may hold arguments (`sudo faults`); they are parted at spaces. */
+/** Splits the command in an environment variable into words. Returns undefined if it is not set. */
 export function commandOf(variable: 'FAULTS' | 'IMAGES'): readonly [string, ...string[]] | undefined {
   const [program, ...args] = (process.env[variable] ?? '').split(' ').filter((word) => word !== '');
   return program ? [program, ...args] : undefined;
@@ -58,15 +59,15 @@ export function commandOf(variable: 'FAULTS' | 'IMAGES'): readonly [string, ...s
 
 export const execute = promisify(execFile);
 
-/** The command of Helm. */
+/** The Helm executable. */
 export const HELM = process.env.HELM ?? 'helm';
-/** Where there is none, what needs it is skipped, by name. */
+/** Whether Helm is installed. */
 export const hasHelm = await execute(HELM, ['version']).then(
   () => true,
   () => false,
 );
 
-/** `FAULTS crash 2` and the like. */
+/** Runs the FAULTS command for a node. */
 export async function nodeFault(verb: 'crash' | 'start' | 'isolate' | 'heal', node: string): Promise<void> {
   const number = /\d+$/.exec(node)?.[0];
   const command = commandOf('FAULTS');

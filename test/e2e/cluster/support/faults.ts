@@ -9,11 +9,14 @@ import { NodeAgents } from './node-agents.js';
 import type { Pod } from './objects.js';
 import { Pending, sleep, until } from './wait.js';
 
-/** Something that happens to the master, and how it is undone. */
+/** A fault that is injected into the master under load. */
 export interface MasterFault {
   readonly name: string;
   inject(master: Pod, deployment: Deployment): Promise<void>;
-  /** What a person or the cloud does after it, so that the topology can become healthy. @default - nothing need be done */
+  /**
+   * Undoes the fault, so that the topology can recover.
+   * @default - no repair is needed
+   */
   repair?(master: Pod, deployment: Deployment): Promise<void>;
 }
 
@@ -24,10 +27,10 @@ export const SIGKILL: MasterFault = {
   inject: (master, { manifest }) => agents.signal(master, 'redis', `${manifest.setting('ENGINE')}-server`, 'KILL'),
 };
 
-/** A kubelet waits for 10 s before it starts a container for the second time. It tells times to the second. */
+/** The kubelet waits 10 s before a container's second restart, but reports times only in whole seconds. */
 const MIN_BACK_OFF_MS = 8000;
 
-/** So that the kubelet waits before it starts it again: the master serves on meanwhile. */
+/** Kills the agent twice, so that the kubelet delays its second restart. */
 export const AGENT_GONE: MasterFault = {
   name: 'agent killed twice',
   inject: async (master, { kubectl }) => {
@@ -45,7 +48,7 @@ export const AGENT_GONE: MasterFault = {
     await back(before);
     await agents.signal(await kubectl.get<Pod>('pod', master.metadata.name), 'agent', 'node', 'KILL');
     await back(before + 1);
-    // Not by the state in between: a kubelet does not always tell of it.
+    // Check the timestamps, because the kubelet does not always report the waiting state.
     const agent = await state();
     const ended = Date.parse(agent?.lastState?.terminated?.finishedAt ?? '');
     const waited = Date.parse(agent?.state?.running?.startedAt ?? '') - ended;
@@ -60,7 +63,7 @@ export const POD_DELETED: MasterFault = {
   },
 };
 
-/** Until the servers that are left have a master that the Sentinels that are left agree on. */
+/** Waits until another server is master, and all reachable Sentinels agree. */
 export async function replaced(old: Pod, deployment: Deployment, seconds = 60): Promise<void> {
   const name = old.metadata.name;
   await until(`another master than ${name}`, seconds, async () => {
@@ -71,7 +74,7 @@ export async function replaced(old: Pod, deployment: Deployment, seconds = 60): 
   });
 }
 
-/** The master's node loses power, and comes back when another server has taken over. */
+/** Cuts the power of the master's node until another server is master. */
 export const NODE_CRASH: MasterFault = {
   name: 'node crash',
   inject: async (master, deployment) => {
@@ -81,15 +84,15 @@ export const NODE_CRASH: MasterFault = {
   repair: (master) => nodeFault('start', nodeOf(master)),
 };
 
-/** Everything at once, without a chance to hand over. */
+/** A full outage without a graceful shutdown. */
 export const ALL_PODS_DELETED: MasterFault = {
   name: 'all pods deleted at once',
   inject: async (_, deployment) => crash(deployment, agents, await deployment.pods()),
 };
 
 /**
- * Pods end as by a power cut, and are recreated. Even a deletion without grace leaves two seconds to a pod, in which its agent
- * would hand over: so it is stopped, and the server killed, before the pod is deleted.
+ * Simulates a power loss of pods, which are then recreated. Even a forced deletion gives a pod two seconds, enough for
+ * a switchover, so the agent is stopped and the server killed first.
  */
 export async function crash({ kubectl, manifest }: Deployment, by: NodeAgents, pods: readonly Pod[]): Promise<void> {
   const all = (container: string, program: string, signal: 'STOP' | 'KILL') =>
@@ -105,39 +108,48 @@ export function nodeOf(pod: Pod): string {
   return pod.spec.nodeName;
 }
 
-/** How often a fault is injected whose outage has a bound; the figures of the documentation are of three. */
+/** How often a fault with an outage limit is repeated. The documented measurements use three. */
 export const TIMES = hasTime ? 3 : 1;
 
 export interface SeriesProps {
-  /** @default 1 */
+  /**
+   * How often the fault is injected.
+   * @default 1
+   */
   readonly times?: number;
-  /** Bound of the outage in ms, for the table; the test asserts it. */
+  /** The outage limit to show in the results, in milliseconds. */
   readonly limit?: number;
-  /** How long the topology may take to be healthy again, in seconds. @default 120 */
+  /**
+   * How long the topology may take to become healthy after each fault, in seconds.
+   * @default 120
+   */
   readonly patience?: number;
-  /** Of the load that goes on meanwhile. */
+  /** Options for the load. */
   readonly load?: LoadProps;
 }
 
 /**
- * Writes that one SIGKILL may lose although the client had its OK; none that a replica confirmed.
+ * The number of acknowledged but unconfirmed writes that one SIGKILL can lose.
  *
- * Redis takes up all commands that have arrived, and then answers them before it sends them to its replicas, all but the
- * first (seen with strace: of four SETs, three replies, the replicas' copy, the fourth reply). A kill between two of these
- * system calls loses up to all but one of the writes that were under way. Whoever cannot afford it uses WAIT.
+ * Redis executes all pending commands, and sends all replies but one before it sends the writes to its replicas. For
+ * four SETs, strace showed three replies, the replication stream, and then the fourth reply. A kill between these
+ * system calls loses up to all but one of the in-flight writes. Clients that cannot accept this must use WAIT.
  */
 export const LOST_IN_FLIGHT = WRITERS - 1;
 
 export interface Series {
   readonly report: Report;
-  /** Writes lost by each of the faults. */
+  /** The number of lost writes for each repetition. */
   readonly lostEach: readonly number[];
-  /** Who was master at first, and after each fault. */
+  /** The initial master, and the master after each repetition. */
   readonly masters: readonly string[];
   readonly history: readonly HistoryEntry[];
 }
 
-/** Injects a fault into the master again and again under one load, each time until all is healthy and verified again. */
+/**
+ * Injects a fault under load, waits for recovery, and runs the verification. Then checks for lost writes and records
+ * the results.
+ */
 export async function underLoad(deployment: Deployment, fault: MasterFault, props: SeriesProps = {}): Promise<Series> {
   const { times = 1, patience = 120 } = props;
   let { master } = await deployment.healthy(60);
@@ -157,7 +169,7 @@ export async function underLoad(deployment: Deployment, fault: MasterFault, prop
       await sleep(500);
     }
   } catch (error) {
-    // The history is worth having all the more, but what went wrong first is what is told.
+    // Try to save the history, but report the original error.
     await load.stop().catch(() => undefined);
     throw error;
   }
@@ -168,7 +180,7 @@ export async function underLoad(deployment: Deployment, fault: MasterFault, prop
   return { report, lostEach, masters, history };
 }
 
-/** For the table of what was measured. */
+/** Records the results of a series of faults. */
 export function recordSeries(
   { manifest }: Deployment,
   fault: Pick<MasterFault, 'name'>,

@@ -2,7 +2,7 @@ import { appendFileSync, existsSync, readFileSync, writeFileSync } from 'node:fs
 import { join } from 'node:path';
 import { resultsFolder } from './environment.js';
 
-/** A topology's start: seconds from `kubectl apply`. */
+/** The startup times of a topology, in seconds. */
 export interface StartFigure {
   readonly kind: 'start';
   readonly topology: string;
@@ -12,7 +12,7 @@ export interface StartFigure {
   readonly limit: number;
 }
 
-/** One kind of fault, one or several times under one load. Outages in ms. */
+/** The results of a series of faults. Times are in milliseconds. */
 export interface FaultFigure {
   readonly kind: 'fault';
   readonly topology: string;
@@ -23,12 +23,12 @@ export interface FaultFigure {
   readonly confirmed: number;
   readonly unknown: number;
   readonly lost: number;
-  /** The same, by the fault that came first after each acknowledgement. */
+  /** The number of lost writes for each repetition. */
   readonly lostEach: readonly number[];
   readonly lostConfirmed: number;
 }
 
-/** The longest time that each client of a pod with a proxy in it was without an answer, in ms. */
+/** The longest outage in milliseconds, and the number of connections, of each client behind a sidecar proxy. */
 export interface SidecarFigure {
   readonly kind: 'sidecar';
   readonly fault: string;
@@ -36,15 +36,15 @@ export interface SidecarFigure {
   readonly connections: readonly number[];
 }
 
-/** A cut and the way back: for how long the servers took no writes, and the longest outage of a client. In ms. */
+/** The results of a migration: the write pause of each cutover and the longest client outage, in milliseconds. */
 export interface MoverFigure {
   readonly kind: 'mover';
-  /** Whose place was taken. */
+  /** The migration's source. */
   readonly from: string;
   readonly paused: readonly number[];
   readonly longest: number;
   readonly acknowledged: number;
-  /** What was there in the end. */
+  /** The number of writes found afterwards. */
   readonly counted: number;
 }
 
@@ -52,12 +52,12 @@ export type Figure = StartFigure | FaultFigure | SidecarFigure | MoverFigure;
 
 const file = () => join(resultsFolder(), 'figures.jsonl');
 
-/** Recorded before anything is asserted: a figure that misses its bound is the one to see. */
+/** Saves a result. Call it before any assertion, so that a result that misses its limit is kept too. */
 export function record(figure: Figure): void {
   appendFileSync(file(), `${JSON.stringify(figure)}\n`);
 }
 
-/** Writes what this run recorded as JSON and as a table; gives the table. */
+/** Writes all results of the run as JSON and Markdown, and returns the Markdown. */
 export function summarise(): string {
   const lines = existsSync(file()) ? readFileSync(file(), 'utf8').split('\n') : [];
   const figures = lines.filter((line) => line !== '').map((line) => JSON.parse(line) as Figure);
@@ -67,7 +67,7 @@ export function summarise(): string {
   return table;
 }
 
-/** One table of the starts, and one of the faults. */
+/** Returns a Markdown table for each kind of result. */
 export function tableOf(figures: readonly Figure[]): string {
   return [
     ...markdownTable(
@@ -130,7 +130,7 @@ function faultRow(f: FaultFigure): string[] {
   ];
 }
 
-/** A Markdown table, its columns aligned. */
+/** Returns the lines of an aligned Markdown table. */
 export function markdownTable(head: readonly string[], rows: readonly (readonly string[])[]): string[] {
   const widths = head.map((title, i) => Math.max(title.length, ...rows.map((row) => row[i]?.length ?? 0)));
   const line = (cells: readonly string[]) => `| ${cells.map((cell, i) => cell.padEnd(widths[i] ?? 0)).join(' | ')} |`;

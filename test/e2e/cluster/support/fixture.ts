@@ -6,8 +6,9 @@ import { startTimed } from './start.js';
 import { synthesised } from './synth.js';
 
 /**
- * The topology of test/e2e/cluster/fixtures, changed by `change`, in a namespace of its own where the objects `others` come
- * first: verified, and healthy. It goes with the test.
+ * Deploys and verifies a fixture, and deletes it when the test finishes.
+ * @param others objects to create first
+ * @param change modifies each object of the manifest
  */
 export async function startedFixture(
   name: string,

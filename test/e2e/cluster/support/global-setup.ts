@@ -5,9 +5,9 @@ import { Kubectl } from './kubectl.js';
 import { NodeAgents } from './node-agents.js';
 import type { KubeObject } from './objects.js';
 
-/** Once a run, before the first and after the last test file. */
+/** Starts the node agents. The returned teardown cleans up and prints the results. */
 export default async function setup(): Promise<() => Promise<void>> {
-  // Both are handed down to the test files in the environment.
+  // The test files inherit both values through the environment.
   console.log(`cluster tests: run ${runId()}, results in ${resultsFolder()}`);
   const agents = new NodeAgents();
   await agents.start(NODE_IMAGE);
@@ -18,7 +18,7 @@ export default async function setup(): Promise<() => Promise<void>> {
   };
 }
 
-/** Namespaces of this run that a broken set-up left behind. */
+/** Deletes this run's remaining namespaces. */
 export async function deleteLeftovers(): Promise<void> {
   const kubectl = new Kubectl('default');
   const names = (await kubectl.list<KubeObject>('namespaces'))

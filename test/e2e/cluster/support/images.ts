@@ -2,7 +2,9 @@ import { commandOf, execute } from './environment.js';
 
 const provided = new Map<string, Promise<unknown>>();
 
-/** Lets the cluster's nodes run these images, where a stand-in is needed (IMAGES). Each is asked for once a run. */
+/**
+ * Runs the IMAGES command once for each image, to make it available in the cluster. Does nothing if IMAGES is not set.
+ */
 export async function provideImages(images: Iterable<string>): Promise<void> {
   const command = commandOf('IMAGES');
   if (!command) return;
@@ -17,7 +19,7 @@ export async function provideImages(images: Iterable<string>): Promise<void> {
   }
 }
 
-/** `docker.io/library/redis:8.2.2-alpine` is of the kind `redis-alpine`. Node's images are all of one kind, and so are the exporter's. */
+/** Returns the kind of an image for the IMAGES command, such as `redis` or `redis-alpine`. */
 export function kindOf(image: string): string {
   const [, name, tag = ''] = /^(?:.*\/)?([^/:@]+)(?::([^@/]+))?(?:@.*)?$/.exec(image) ?? [];
   if (!name) throw new Error(`an image must be named like 'registry/name:tag', got '${image}'`);

@@ -4,11 +4,14 @@ import type { KubeObject } from './objects.js';
 
 export interface RunOptions {
   readonly stdin?: string;
-  /** In ms. @default 60 s: no request of a test may hang for ever */
+  /**
+   * The timeout in milliseconds.
+   * @default 60 s
+   */
   readonly timeout?: number;
 }
 
-/** `kubectl` in one namespace. Every failure names the command and what it said. */
+/** Runs kubectl in one namespace. */
 export class Kubectl {
   constructor(readonly namespace: string) {}
 
@@ -19,7 +22,7 @@ export class Kubectl {
     return stdout;
   }
 
-  /** Like `run`, but a failure is a result. */
+  /** Runs kubectl, and returns its exit code instead of throwing. */
   attempt(
     args: readonly string[],
     { stdin, timeout = 60_000 }: RunOptions = {},
@@ -31,7 +34,7 @@ export class Kubectl {
       child.stdout.on('data', (chunk: Buffer) => stdout.push(chunk));
       child.stderr.on('data', (chunk: Buffer) => stderr.push(chunk));
       child.on('error', reject);
-      // kubectl may end before it has read everything; its exit code tells.
+      // kubectl may exit before it has read all input. Its exit code reports that.
       child.stdin.on('error', () => {});
       child.on('close', (code, signal) => {
         const said = Buffer.concat(stderr).toString();
@@ -55,23 +58,23 @@ export class Kubectl {
     return this.run(['apply', '-f', '-'], { stdin: listOf(objects) });
   }
 
-  /** For what is too large for the annotation in which `apply` keeps a copy. */
+  /** Creates objects. Unlike `apply`, this does not copy their content into an annotation. */
   create(objects: readonly KubeObject[]): Promise<string> {
     return this.run(['create', '-f', '-'], { stdin: listOf(objects) });
   }
 
-  /** Runs a command in a container; standard input is what `options.stdin` holds. */
+  /** Runs a command in a container, and returns its stdout. */
   exec(pod: string, container: string, command: readonly string[], options: RunOptions = {}): Promise<string> {
     const interactive = options.stdin === undefined ? [] : ['-i'];
     return this.run(['exec', ...interactive, pod, '-c', container, '--', ...command], options);
   }
 
-  /** A program in a container that answers each line of its standard input with a line. */
+  /** Returns a line-based session with a command in a container. */
   dialogue(pod: string, container: string, command: readonly string[]): Dialogue {
     return new Dialogue(this.program, this.inNamespace(['exec', '-i', pod, '-c', container, '--', ...command]));
   }
 
-  /** Everything a container has written since its last start. */
+  /** Returns a container's complete log. */
   logs(pod: string, container: string): Promise<string> {
     return this.run(['logs', pod, '-c', container, '--tail=-1']);
   }

@@ -6,34 +6,63 @@ import type { ClientPod } from './client-pod.js';
 import { resultsFolder } from './environment.js';
 
 export interface LoadProps {
-  /** @default 4 */
+  /**
+   * The number of writers.
+   * @default 4
+   */
   readonly writers?: number;
-  /** Operations a second of each writer. @default 50, so that an outage is known to about 5 ms */
+  /**
+   * Writes per second for each writer.
+   * @default 50, which measures an outage to about 5 ms
+   */
   readonly rate?: number;
-  /** Of each writer between two operations, in ms, in place of a rate: 1 ms makes some 500 of them a second. */
+  /**
+   * A fixed delay between a writer's operations, in milliseconds, instead of `rate`. 1 ms gives about 500 per second.
+   */
   readonly pause?: number;
-  /** Replicas that confirm each write (`WAIT`). @default 1 */
+  /**
+   * The number of replicas that WAIT requests for each write.
+   * @default 1
+   */
   readonly wait?: number;
-  /** Clients that read the writers' registers. @default 0 */
+  /**
+   * The number of readers.
+   * @default 0
+   */
   readonly readers?: number;
-  /** Whose registers: of the writers from 0 to this. @default - of all writers of this load, where there are readers */
+  /**
+   * The number of writers whose keys the readers read.
+   * @default - all writers of this load
+   */
   readonly watched?: number;
-  /** `host:port` of the one server to speak to. @default - the master, by asking Sentinel */
+  /**
+   * The `host:port` of a server that the clients keep using whatever its role.
+   * @default - the master that Sentinel reports
+   */
   readonly pinned?: string;
-  /** That its certificate must hold, where there is TLS. @default - its host */
+  /**
+   * The hostname that the pinned server's certificate must match.
+   * @default - its host
+   */
   readonly pinnedName?: string;
-  /** `host:port` of the Service that leads to the master, for a client that knows no Sentinel. */
+  /** The `host:port` of a Service that the clients use instead of Sentinel. */
   readonly plain?: string;
-  /** What the keys begin with; two loads that are judged together have the same. @default - another one each time */
+  /**
+   * The run ID in the keys. Loads that read each other's writes must share it.
+   * @default - a new ID
+   */
   readonly run?: string;
-  /** Number of the first writer and reader. @default 0 */
+  /**
+   * The number of the first writer.
+   * @default 0
+   */
   readonly first?: number;
 }
 
-/** Clients that write at once. */
+/** The default number of writers. */
 export const WRITERS = 4;
 
-/** Writers in the client pod, from `start` to `stop`. */
+/** A load program that runs in a client pod. */
 export class Load {
   static async start(client: ClientPod, name: string, props: LoadProps = {}): Promise<Load> {
     const {
@@ -83,13 +112,13 @@ export class Load {
     readonly clock: Clock,
   ) {}
 
-  /** Ends the load; gives the complete history. */
+  /** Stops the load, and returns its history as text. */
   async collect(): Promise<string> {
     await this.client.run(['stop', '--history', this.history], 150_000);
     return this.client.read(this.history);
   }
 
-  /** Ends the load, and copies the complete history into the results folder. */
+  /** Stops the load, saves its history in the results folder, and parses it. */
   async stop(): Promise<HistoryEntry[]> {
     const text = await this.collect();
     const folder = join(resultsFolder(), 'histories');
@@ -99,7 +128,7 @@ export class Load {
   }
 }
 
-/** How far the pod's clock is ahead of ours, in ms: somewhere between these two, since asking takes time. */
+/** The lower and upper bound of the offset between the client pod's clock and the local one. */
 export class Clock {
   static async read(client: ClientPod): Promise<Clock> {
     const before = Date.now();
@@ -112,7 +141,7 @@ export class Clock {
     private readonly max: number,
   ) {}
 
-  /** A time span of ours on the pod's clock: never shorter than it was. */
+  /** Converts a local time range to the pod's clock, widened by the uncertainty. */
   there(name: string, from: number, to: number): FaultWindow {
     return { name, from: from + this.min, to: to + this.max };
   }

@@ -8,10 +8,10 @@ import { FILLING_SECONDS } from './filling.js';
 import { Load } from './load.js';
 import { sleep } from './wait.js';
 
-/** Before and after the cut. */
+/** How long the load runs before and after the cutover. */
 const WRITING_MS = 20_000;
 
-/** Waits for the copy, and cuts over while an application that knows only that Service writes 2,000 times a second. */
+/** Runs a cutover while clients write through a Service. Expects no lost write and only a short pause. */
 export async function expectSeamlessCut(
   name: string,
   cutover: Cutover,

@@ -10,8 +10,8 @@ const SCRIPT = readFileSync(join(import.meta.dirname, 'signal.sh'), 'utf8');
 const labels = { app: 'node-agent' };
 
 /**
- * A privileged pod on each node that sends signals to other pods' processes. Works on any cluster that admits privileged
- * pods; a container's process 1 ignores a SIGKILL from within its own container.
+ * A privileged pod on each node, which can signal the processes of other pods. A container's PID 1 ignores SIGKILL and
+ * SIGSTOP from inside the container.
  */
 export class NodeAgents {
   private readonly kubectl = new Kubectl(namespaceOf('agents'));
@@ -29,7 +29,7 @@ export class NodeAgents {
     await this.ready();
   }
 
-  /** Until there is one on each node, be it that a node has just come back. */
+  /** Waits until every node has a ready node agent. */
   async ready(): Promise<void> {
     await until('agents on all nodes', 60, async () => {
       const [pods, nodes] = await Promise.all([this.pods(), this.kubectl.list<KubeObject>('nodes')]);
@@ -42,15 +42,12 @@ export class NodeAgents {
     await this.kubectl.run(['delete', 'namespace', this.kubectl.namespace, '--ignore-not-found', '--wait=false']);
   }
 
-  /** Sends a signal to the processes named `program` of a pod's container. */
+  /** Sends a signal to a program in a container. */
   async signal(pod: Pod, container: string, program: string, signal: 'KILL' | 'STOP' | 'CONT'): Promise<void> {
     await this.execute(pod, container, SCRIPT, [program, signal]);
   }
 
-  /**
-   * Runs a script as root on the pod's node, with all processes of the node in sight. Its first argument is the id of the
-   * container.
-   */
+  /** Runs a script on a pod's node. Its first argument is the container's ID. */
   async execute(pod: Pod, container: string, script: string, args: readonly string[]): Promise<string> {
     const statuses = [...(pod.status.containerStatuses ?? []), ...(pod.status.initContainerStatuses ?? [])];
     const id = statuses.find((status) => status.name === container)?.containerID?.replace(/^.*:\/\//, '');

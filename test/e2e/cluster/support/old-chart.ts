@@ -15,19 +15,22 @@ import { Pending, until } from './wait.js';
 const FIXTURES = 'test/e2e/cluster/fixtures/charts';
 
 export interface ChartProps {
-  /** Of its values and objects in fixtures/charts. */
+  /** The name of the chart's fixture. */
   readonly name: string;
-  /** Where its password is. */
+  /** The Secret with the password. */
   readonly secret: { readonly name: string; readonly key: string };
-  /** The Service by which applications find its Sentinels. */
+  /** The Service of the chart's Sentinels. */
   readonly sentinels: string;
-  /** The pod that is master at first. */
+  /** The pod of the chart's initial master. */
   readonly master: string;
-  /** A line for the topology's file, beside what `convert` makes. @default - none */
+  /**
+   * YAML to append to the converted topology file.
+   * @default - none
+   */
   readonly more?: string;
 }
 
-/** What another chart runs, a topology that follows it, and a pod for applications. Where there is time, with 2 GB. */
+/** A deployment that imitates a Helm chart, and the topology that replaces it. */
 export class OldChart {
   static async start({ name, secret, sentinels, master, more = '' }: ChartProps): Promise<OldChart> {
     const manifest = await converted(name, more);
@@ -45,7 +48,7 @@ export class OldChart {
     await investigated([topology], async () => {
       await provideImages(text.match(/(?<=image: ).+/g) ?? []);
       await kubectl.apply(parseAllDocuments(text).map((document) => document.toJS() as KubeObject));
-      // The data are to be there before the mover is.
+      // Load the data before the mover starts.
       await topology.apply(
         manifest.objects.filter(({ metadata }) => !hasTime || metadata.name !== `${manifest.name}-mover`),
       );
@@ -75,12 +78,12 @@ export class OldChart {
   }
 }
 
-/** Values or objects, with room for the data. */
+/** Raises the memory and volume sizes for CLUSTER_LONG. */
 function sized(text: string): string {
   return hasTime ? text.replace('memory: 256Mi', 'memory: 4Gi').replace(/(size|storage): 1Gi/, '$1: 12Gi') : text;
 }
 
-/** The topology that a person gets who does what docs/migration.md says. */
+/** Converts the chart's values with `cdkrs convert`, and synthesizes the result. */
 async function converted(name: string, more: string): Promise<RenderedTopology> {
   const folder = mkdtempSync(join(resultsFolder(), 'convert-'));
   const file = join(folder, 'cache.yaml');

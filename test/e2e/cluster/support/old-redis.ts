@@ -9,7 +9,7 @@ const PROGRAM = readFileSync(join(import.meta.dirname, 'patient.cjs'), 'utf8');
 const SECURE = { allowPrivilegeEscalation: false, capabilities: { drop: ['ALL'] } };
 const POD = (user: number) => ({ runAsNonRoot: true, runAsUser: user, seccompProfile: { type: 'RuntimeDefault' } });
 
-/** One Redis with a password, as people run it before they need more, behind a Service for applications and one of its own. */
+/** Returns a standalone Redis with two Services: `redis-master` for applications, and `redis-old` for the mover. */
 export function oldRedis(
   secret: { readonly name: string; readonly key: string },
   image: string = IMAGES.redis,
@@ -52,7 +52,7 @@ export function oldRedis(
   ] as unknown as KubeObject[];
 }
 
-/** Clients that know the name `redis-master`, and nothing else; the topology's NetworkPolicy lets them in. */
+/** Returns a Job that writes through the Service `redis-master` for this many seconds. */
 export function applicationOf(
   topology: string,
   secret: { readonly name: string; readonly key: string },

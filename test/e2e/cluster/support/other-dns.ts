@@ -16,14 +16,17 @@ interface Slice extends KubeObject {
 }
 
 /**
- * The cluster's DNS as OpenShift has it: its Service has port 53, and the pods behind it listen on 5353. The pod that stands
- * there passes everything on to the DNS of before.
+ * Imitates OpenShift's DNS, whose Service has port 53 while its pods listen on 5353. It temporarily points `kube-dns`
+ * at a pod that forwards to the original DNS server.
  */
 export class OtherDns {
   private readonly kubectl = new Kubectl('kube-system');
   private before?: Slice;
 
-  /** Undefined where this can be done; else why not: a DNS that runs in pods has its endpoints from a controller. */
+  /**
+   * Returns the reason why the DNS cannot be redirected, if any. A controller manages the endpoints of a DNS that runs
+   * in pods.
+   */
   async obstacle(): Promise<string | undefined> {
     const service = await this.kubectl.get<KubeObject & { spec: { selector?: object } }>('service', 'kube-dns');
     return service.spec.selector ? 'the endpoints of this cluster’s kube-dns are not ours to change' : undefined;
@@ -44,7 +47,7 @@ export class OtherDns {
     await this.lead([podIP], PORT);
   }
 
-  /** Whether anybody has asked it. */
+  /** Whether the forwarder has received a query. */
   async wasAsked(): Promise<boolean> {
     return (await this.kubectl.logs(NAME, 'dns')).includes('asked');
   }

@@ -4,14 +4,14 @@ import { sidecarText } from '../../../../src/cli/client/sidecar.js';
 import { loadTopology } from '../../../../src/topology-file/load.js';
 import { root } from './environment.js';
 
-/** What `client --format sidecar` prints for the values of a chart. */
+/** The sidecar's additions to an application's pod, as the CLI prints them. */
 export interface PrintedSidecar {
   readonly podLabels: Readonly<Record<string, string>>;
   readonly extraInitContainers: readonly { readonly name: string; readonly image: string }[];
   readonly extraVolumes: readonly object[];
 }
 
-/** @param topology the name of a file of charts/ */
+/** Returns the sidecar of a topology in `charts/`. */
 export function printedSidecar(topology: string): PrintedSidecar {
   const [values] = parseAllDocuments(sidecarText(loadTopology(join(root, 'charts', `${topology}.yaml`)).settings));
   return values?.toJS() as PrintedSidecar;

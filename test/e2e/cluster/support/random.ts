@@ -1,4 +1,4 @@
-/** The same order for the same seed, so that a failing order can be tried again. */
+/** Returns a shuffled copy. The same seed gives the same order. */
 export function shuffled<T>(items: readonly T[], seed: number): T[] {
   const result = [...items];
   const random = mulberry32(seed);
@@ -9,7 +9,7 @@ export function shuffled<T>(items: readonly T[], seed: number): T[] {
   return result;
 }
 
-/** Tommy Ettinger's mulberry32: a small generator, good enough to shuffle a dozen objects. */
+/** Tommy Ettinger's mulberry32, a small seeded random number generator. */
 function mulberry32(seed: number): () => number {
   let state = seed;
   return () => {

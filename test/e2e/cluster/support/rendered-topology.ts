@@ -7,19 +7,19 @@ import { type Container, containersOf, type Job, type KubeObject, type PodSpec, 
 const SERVER = 'redis';
 const AGENT = 'agent';
 
-/** A rendered topology, and the facts about it that the tests need, read from what is rendered and nowhere else. */
+/** The objects of a synthesized topology. Tests read the expected settings from it. */
 export class RenderedTopology {
-  /** A topology of dist/, by its name. */
+  /** Reads a topology from the manifests under test. */
   static of(topology: string): RenderedTopology {
     return RenderedTopology.read(join(manifests, topology));
   }
 
-  /** Objects made by a test. @param name what errors call them */
+  /** Wraps objects in memory. `name` appears in error messages. */
   static from(objects: readonly KubeObject[], name: string): RenderedTopology {
     return new RenderedTopology(name, objects);
   }
 
-  /** @param path the folder that `synth` wrote for it */
+  /** Reads all YAML files in a folder. */
   static read(path: string): RenderedTopology {
     const texts = readdirSync(path).map((file) => readFileSync(join(path, file), 'utf8'));
     const documents = texts.flatMap((text) => parseAllDocuments(text));
@@ -35,18 +35,18 @@ export class RenderedTopology {
     readonly path: string,
     objects: readonly KubeObject[],
   ) {
-    // The namespace is the test's choice: a topology learns its own when its pods start.
+    // The test chooses the namespace. A topology detects its namespace when its pods start.
     this.objects = objects
       .filter((object) => object.kind !== 'Namespace')
       .map((object) => ({ ...object, metadata: { ...object.metadata, namespace: undefined } }));
   }
 
-  /** The same with each object changed. */
+  /** Returns a copy with `change` applied to each object. */
   with(change: (object: KubeObject) => KubeObject): RenderedTopology {
     return new RenderedTopology(this.path, this.objects.map(change));
   }
 
-  /** The same without the objects of these kinds, which the cluster does not know. */
+  /** Returns a copy without these kinds, for example those whose CRDs the cluster lacks. */
   without(...kinds: readonly string[]): RenderedTopology {
     return new RenderedTopology(
       this.path,
@@ -58,7 +58,7 @@ export class RenderedTopology {
     return this.objects.filter((object) => object.kind === kind) as T[];
   }
 
-  /** The StatefulSet of the Redis servers. */
+  /** The servers' StatefulSet. */
   get servers(): StatefulSet {
     return this.the(
       this.ofKind<StatefulSet>('StatefulSet').filter((set) =>
@@ -84,7 +84,7 @@ export class RenderedTopology {
     );
   }
 
-  /** A variable of the agent's container beside the servers, as rendered. */
+  /** Returns an environment variable of the agent container. */
   setting(name: string): string {
     const value = this.containerOf(AGENT).env?.find((variable) => variable.name === name)?.value;
     if (value === undefined) throw new Error(`${this.path}: container '${AGENT}' has no variable ${name}`);
@@ -99,7 +99,7 @@ export class RenderedTopology {
     return this.containerOf(SERVER).image ?? '';
   }
 
-  /** The Secret that the servers mount, and the key of the password in it; undefined where there is no password. */
+  /** The Secret and key of the topology's password. Undefined if there is no password. */
   get secret(): { readonly name: string; readonly key: string } | undefined {
     if (this.setting('PASSWORD_FILE') === 'none') return undefined;
     const volumes = (this.servers.spec.template.spec.volumes ?? []).filter(({ name }) => name !== 'tls');
@@ -110,7 +110,7 @@ export class RenderedTopology {
     return { name, key: 'password' };
   }
 
-  /** All keys that the servers mount of that Secret: the password's, and those of users. */
+  /** The Secret's keys for the topology's password and for the users' passwords. */
   get passwordKeys(): string[] {
     const { secret } = this;
     const sources = (this.servers.spec.template.spec.volumes ?? []).flatMap(
@@ -122,7 +122,7 @@ export class RenderedTopology {
     return secret ? [secret.key, ...ofUsers.map(({ key }) => key)] : [];
   }
 
-  /** Name of the Secret with the certificate, where there is TLS. */
+  /** The name of the TLS Secret. Undefined without TLS. */
   get tls(): string | undefined {
     return this.servers.spec.template.spec.volumes?.find(({ name }) => name === 'tls')?.secret?.secretName;
   }

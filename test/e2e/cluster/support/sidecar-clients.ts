@@ -3,13 +3,16 @@ import { type MasterFault, nodeOf } from './faults.js';
 import { record } from './figures.js';
 import { type Patient, SidecarJob } from './sidecar-job.js';
 
-/** A fault that is met, besides the load, by clients without any time limit that have a proxy in their Job's pod. */
+/** Wraps a fault, and also measures its effect on clients behind a sidecar proxy. */
 export class MetBySidecar implements MasterFault {
-  /** The longest time that one of them was without an answer, for each injection; ms. */
+  /** The longest client outage of each repetition, in milliseconds. */
   readonly longest: number[] = [];
   private job?: SidecarJob;
 
-  /** @param seconds for which they write @param elsewhere on another node than the master */
+  /**
+   * @param seconds how long the clients write
+   * @param elsewhere whether they must avoid the master's node
+   */
   constructor(
     private readonly fault: MasterFault,
     private readonly seconds: number,

@@ -9,19 +9,22 @@ import { Pending, until } from './wait.js';
 
 const PROGRAM = readFileSync(join(import.meta.dirname, 'patient.cjs'), 'utf8');
 
-/** What one of the clients in the pod went through. */
+/** The results of one client of patient.cjs. */
 export interface Patient {
-  /** Without an answer, ms. */
+  /** The longest outage, in milliseconds. */
   readonly longest: number;
   readonly connections: number;
-  /** Acknowledged. */
+  /** The number of acknowledged writes. */
   readonly writes: number;
   readonly errors: readonly string[];
 }
 
-/** A Job of clients that know one address and no time limit, with what `client --format sidecar` prints for the topology. */
+/** A Job whose clients write through the sidecar proxy that the CLI prints. */
 export class SidecarJob {
-  /** Runs once all of them write. @param avoid a node that is about to die */
+  /**
+   * Starts the Job, and waits until its clients write.
+   * @param avoid a node that it must not run on
+   */
   static async start(deployment: Deployment, name: string, seconds: number, avoid?: string): Promise<SidecarJob> {
     const { manifest, kubectl } = deployment;
     const printed = printedSidecar(manifest.name);
@@ -40,7 +43,7 @@ export class SidecarJob {
     private readonly name: string,
   ) {}
 
-  /** Waits until the Job is complete: its proxy must not keep the pod. */
+  /** Waits for the Job to complete, and returns its clients' results. */
   async end(seconds = 60): Promise<Patient[]> {
     const { kubectl } = this.deployment;
     await until(`the Job ${this.name}`, seconds, async () => {

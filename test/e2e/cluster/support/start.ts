@@ -3,7 +3,9 @@ import { within } from './environment.js';
 import { record } from './figures.js';
 import type { KubeObject } from './objects.js';
 
-/** Seconds from `kubectl apply` to ready pods and a complete verification Job, images being on the nodes. */
+/**
+ * The limit from `kubectl apply` to a ready and verified topology, in seconds, if the images are already on the nodes.
+ */
 export const START_LIMIT = within(25);
 
 export interface StartTimes {
@@ -11,7 +13,10 @@ export interface StartTimes {
   readonly verified: number;
 }
 
-/** Applies the manifest (or its objects in another order, one by one) and measures how long it takes. */
+/**
+ * Applies a topology and records its startup times.
+ * @param order objects to apply one by one, instead of all at once
+ */
 export async function startTimed(
   deployment: Deployment,
   how: string,
@@ -21,7 +26,7 @@ export async function startTimed(
   const seconds = () => (Date.now() - began) / 1000;
   if (order) for (const object of order) await deployment.apply([object]);
   else await deployment.apply();
-  // Longer than the limit: how late it was is worth knowing.
+  // Wait beyond the limit, so that a slow start is still measured.
   const [podsReady, verified] = await Promise.all([
     deployment.ready(120).then(seconds),
     deployment.verified(120).then(seconds),

@@ -3,10 +3,10 @@ import { join } from 'node:path';
 import { root } from './environment.js';
 import type { Kubectl } from './kubectl.js';
 
-/** What `cdk8s-redis-sentinel status` comes to, as a user runs it. */
+/** The output, exit code and duration of `cdkrs status`. */
 export interface Told {
   readonly text: string;
-  /** 0 healthy, 1 not, 2 unknown. */
+  /** 0 for healthy, 1 for not healthy, 2 for unknown. */
   readonly code: number | null;
   readonly ms: number;
 }

@@ -3,12 +3,12 @@ import { join } from 'node:path';
 import { execute, resultsFolder, root } from './environment.js';
 import { RenderedTopology } from './rendered-topology.js';
 
-/** A topology of fixtures/, made a manifest by the command that users run. */
+/** Synthesizes a topology file from the fixtures with the built CLI. */
 export async function synthesised(fixture: string): Promise<RenderedTopology> {
   const out = mkdtempSync(join(resultsFolder(), 'synth-'));
   const topology = join('test/e2e/cluster/fixtures', fixture);
   await execute(process.execPath, [join('build', 'main.js'), 'synth', topology, '-o', out], { cwd: root });
-  // Named after the file, or as it says itself.
+  // The folder has the topology's name, which can differ from the file's.
   const [name = ''] = readdirSync(out);
   return RenderedTopology.read(join(out, name));
 }

@@ -1,4 +1,4 @@
-/** Looks again and again until `look` returns something, or says what was missing when the time was over. */
+/** Polls until `look` returns something other than Pending. The timeout error includes the last pending reason. */
 export async function until<T>(
   what: string,
   seconds: number,
@@ -14,7 +14,7 @@ export async function until<T>(
       missing = found.missing;
     } catch (error) {
       if (error instanceof Hopeless) throw error;
-      // A node that just died makes requests fail; what is looked for may still come.
+      // Requests can fail just after a node has died, so keep polling.
       missing = (error as Error).message;
     }
     if (Date.now() > deadline) throw new Error(`${what}: not in ${seconds} s; last seen: ${missing}`);
@@ -22,10 +22,10 @@ export async function until<T>(
   }
 }
 
-/** It will never come: there is no use in waiting on. */
+/** An error that makes `until` fail immediately instead of retrying. */
 export class Hopeless extends Error {}
 
-/** Not yet, and what is still missing. */
+/** The reason why a condition is not yet met. */
 export class Pending {
   constructor(readonly missing: string) {}
 }

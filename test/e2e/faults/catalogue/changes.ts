@@ -4,9 +4,9 @@ import type { ClusterTarget } from '../cluster-target.js';
 import type { CatalogueFault, Promises } from '../fault.js';
 import { handedOver } from './promises.js';
 
-/** Longest time until the kubelets have put a changed Secret into the pods, in s: their period is a minute. */
+/** The timeout for a changed Secret to reach all pods. The kubelets sync once a minute. */
 const SECRET_SECONDS = 150;
-/** A set of five pods, each of which must be ready for 15 s before the next is replaced. */
+/** The timeout for replacing five pods, each of which must be ready for 15 s before the next. */
 const ROLL_SECONDS = 300;
 
 async function rolled(target: ClusterTarget): Promise<void> {
@@ -38,9 +38,10 @@ export const CHANGES: readonly CatalogueFault[] = [
     name: 'scaled from 3 to 5 and back',
     does: 'the manifest for five servers is applied, and when that is healthy the one for three again',
     needs: 'nothing',
-    // Five pods on three nodes.
+    // Five pods must fit on three nodes.
     shape: { spread: Spread.PREFERRED },
-    // A strict master of five wants two replicas, and on the way back one of the two that are left is being replaced.
+    // With five servers, a strict master requires two replicas. During the scale-down, one of the remaining two is
+    // being replaced.
     promises: ({ profile }) => (profile === 'strict' ? { ...planned(), outage: 10_000, goal: undefined } : planned()),
     async inject(target) {
       await target.becomes(5);

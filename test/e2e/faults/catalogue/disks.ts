@@ -5,15 +5,15 @@ import type { CatalogueFault, Promises } from '../fault.js';
 import { SMALL_VOLUME } from '../topologies.js';
 import { silent, undisturbed } from './promises.js';
 
-/** How long a volume stays full, in s. */
+/** How long the volume stays full. */
 const FULL_SECONDS = 12;
 
-// The servers' own container may be down, and must not be needed to make room.
+// Use the Sentinel's container, because the server's may be down when the space must be freed.
 const fill = (target: ClusterTarget, pod: Pod) =>
   target.inPod(pod, 'sentinel', 'fill-disk.sh', String(2 * SMALL_VOLUME * 2 ** 20));
 const free = (target: ClusterTarget, pod: Pod) => target.inPod(pod, 'sentinel', 'free-disk.sh');
 
-/** Without persistence nothing is written to a disk. A server that ended again and again waits for its kubelet. */
+/** Restricts a fault to persistent topologies. Recovery may take 90 s, because of the kubelet's back-off. */
 const whilePersistent =
   (promises: (facts: Facts) => Promises) =>
   (facts: Facts): Promises | undefined =>

@@ -4,18 +4,18 @@ import type { CatalogueFault, Promises } from '../fault.js';
 import { numbered } from '../numbered.js';
 import { cutOff, undisturbed } from './promises.js';
 
-/** How long what only disturbs goes on. */
+/** How long each disturbance lasts. */
 export const DISTURBANCE_SECONDS = numbered('FAULT_SECONDS', 60);
 
-/** On a poor network no time is promised: a master is fenced again and again, and clients give their connections up. */
+/** A poor network has no outage limit, because the master is fenced repeatedly and clients drop their connections. */
 const AS_LONG_AS_IT_LASTS = DISTURBANCE_SECONDS * 1000;
-/** Less than the 0.9 s after which a master may count as lost with its node. */
+/** In seconds. A pause is shorter than the 0.9 s after which the master's node can be considered lost. */
 const AGENT_PAUSE = { pause: 0.7, between: 2.3 };
 const NODE_PAUSE_SECONDS = 1;
 /** 4 GB. */
 const LARGE = { keys: 400_000, bytes: 10_000 };
 
-/** Slower, but nobody is ended or replaced. */
+/** Expects no failover and no lost write, but allows this outage in milliseconds. */
 const slowed = (outage: number) => (): Promises => ({ ...undisturbed(), outage });
 
 const lossy = (name: string, loss: number): CatalogueFault => ({
@@ -36,7 +36,7 @@ async function rewrite(target: ClusterTarget, pod: Pod): Promise<void> {
   });
 }
 
-/** What looks like a failure for a moment, and is none. */
+/** Faults that slow the topology down without breaking any member. */
 export const DISTURBANCES: readonly CatalogueFault[] = [
   lossy('one packet in 20 lost', 5),
   lossy('one packet in 5 lost', 20),
@@ -67,7 +67,7 @@ export const DISTURBANCES: readonly CatalogueFault[] = [
     name: 'node of the master pauses',
     does: "the master's node is silent and its programs stand still for a second, as while a virtual machine is moved",
     needs: 'nodes',
-    // As a master that is cut off, whether it is replaced in that second or not.
+    // The guarantees of an isolated master apply, whether or not it is replaced in that second.
     promises: (facts) => ({ ...cutOff(facts), clingingClients: undefined }),
     async inject(target) {
       const parts = ['redis', 'sentinel', 'agent'] as const;

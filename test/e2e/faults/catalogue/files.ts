@@ -5,13 +5,13 @@ import type { Facts } from '../facts.js';
 import type { CatalogueFault, Promises } from '../fault.js';
 import { killed, undisturbed } from './promises.js';
 
-/** 2 MB, so that an append-only file has a middle. */
+/** 2 MB of data, so that the middle of the AOF can be damaged. */
 const KEYS = 20_000;
 const BYTES = 100;
-/** So long a server sleeps at each key while it rewrites its file, in µs: 8 s for those keys. */
+/** The delay per key in microseconds, which makes a rewrite take eight seconds. */
 const KEY_DELAY = 400;
 
-/** Without persistence there are no files. A server that ended twice waits for its kubelet. */
+/** Restricts a fault to persistent topologies. Recovery may take 90 s, because of the kubelet's back-off. */
 const whilePersistent =
   (promises: (facts: Facts) => Promises) =>
   (facts: Facts): Promises | undefined =>
@@ -26,13 +26,13 @@ async function killDamaged(target: ClusterTarget, pod: Pod): Promise<void> {
   await target.signal('KILL', 'redis', pod);
 }
 
-/** What could not be read is kept, once. */
+/** Expects exactly one damaged copy on the pod's volume. */
 async function isPutAside(target: ClusterTarget, pod: Pod): Promise<void> {
   const kept = await target.inPod(pod, 'redis', 'put-aside.sh');
   if (kept.trim().split('\n').length !== 1 || kept.trim() === '') throw new Error(`put aside is not one: [${kept}]`);
 }
 
-/** A rewrite of the append-only file that is slow, and under way. */
+/** Starts a slow AOF rewrite, and waits for its temporary file. */
 async function rewriting(target: ClusterTarget, pod: Pod): Promise<void> {
   await target.inPod(pod, 'redis', 'ask.sh', 'CONFIG', 'SET', 'rdb-key-save-delay', String(KEY_DELAY));
   await target.inPod(pod, 'redis', 'ask.sh', 'BGREWRITEAOF');

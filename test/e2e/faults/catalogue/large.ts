@@ -1,12 +1,12 @@
 import type { CatalogueFault } from '../fault.js';
 import { killed, undisturbed } from './promises.js';
 
-/** It takes a server 2 s and more to free such a set, if it does nothing else meanwhile. At 8.4 million its table is doubled. */
+/** Freeing such a set synchronously takes a server at least 2 s. Its hash table doubles at 8.4 million members. */
 const MEMBERS = 10_000_000;
-/** In ms; the writers' own pauses and the noise of a shared machine included. */
+/** The longest acceptable outage while the key expires, in milliseconds. */
 const UNNOTICED = 500;
 
-/** More than applications usually have of a small server. */
+/** The number of connected clients. */
 const CLIENTS = 1500;
 const SECONDS = 25;
 
@@ -44,7 +44,7 @@ export const LARGE: readonly CatalogueFault[] = [
     async inject(target) {
       await target.inPod(target.master, 'redis', 'fill-set.sh', 'large', String(MEMBERS));
       await target.inPod(target.master, 'redis', 'ask.sh', 'PEXPIRE', 'large', '1');
-      // The next master would hold the same key.
+      // A new master would have the same key.
       await target.lasts(15);
     },
     inspect: (target) => target.unsaid('agent', /ended-server/),

@@ -6,7 +6,7 @@ import { killed } from './promises.js';
 
 type Policy = KubeObject & { readonly spec: Required<NetworkPolicySpec> };
 
-/** The topology's own NetworkPolicy, with or without the rule that lets its pods ask for names. */
+/** Applies the topology's NetworkPolicies, with the DNS egress rule only if `names` is true. */
 async function policy(target: ClusterTarget, names: boolean): Promise<void> {
   const own = target.deployment.manifest.ofKind<Policy>('NetworkPolicy');
   const objects = own.map((object) => ({
@@ -27,7 +27,7 @@ export const NAMES: readonly CatalogueFault[] = [
     promises: killed,
     async inject(target) {
       await policy(target, false);
-      // Policies are enforced within a second.
+      // A NetworkPolicy takes effect within a second.
       await target.lasts(2);
       await target.signal('KILL', 'redis', target.master);
       await target.replaced();

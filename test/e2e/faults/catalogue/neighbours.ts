@@ -4,15 +4,15 @@ import { handedOver, undisturbed } from './promises.js';
 
 const LOOPS_PER_PROCESSOR = 4;
 
-/** A value that a client asks for again and again, and how often: 2 GB, as much as the server's container may have. */
+/** The client requests this value TIMES times. That makes 2 GB, the memory limit of the server's container. */
 const LARGE_VALUE = 10_000_000;
 const TIMES = 200;
 const DEAF_SECONDS = 20;
 
-/** The load's own clients wait for a processor too. */
+/** Expects no failover and no lost write, but allows slow replies. */
 const busy = (): Promises => ({ ...undisturbed(), outage: 5000 });
 
-/** What other programs do to the servers: those on the node, and the clients. */
+/** Faults that are caused by other pods or by clients. */
 export const NEIGHBOURS: readonly CatalogueFault[] = [
   {
     name: 'node of the master busy',
@@ -40,7 +40,7 @@ export const NEIGHBOURS: readonly CatalogueFault[] = [
     name: 'maxclients reached then pod of the master deleted',
     does: 'the master accepts no connection any more, not even from its own pod; then kubectl delete pod',
     needs: 'nothing',
-    // Nobody who was connected notices.
+    // Clients that are already connected are not affected.
     promises: handedOver,
     async inject(target) {
       await target.inPod(target.master, 'redis', 'ask.sh', 'CONFIG', 'SET', 'maxclients', '1');

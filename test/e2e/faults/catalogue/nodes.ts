@@ -9,9 +9,9 @@ export const NODES: readonly CatalogueFault[] = [
     name: 'node of the master crashes',
     does: "the master's node loses power, and comes back when another server is master",
     needs: 'nodes',
-    // The client beside the master dies with it.
+    // A pinned client would die with the master's node.
     pinned: false,
-    // The node's own start is part of it.
+    // The recovery time includes the node's boot.
     promises: (facts) => ({ ...silent(facts), goal: facts.downAfter + 1500, healthy: 120 }),
     async inject(target) {
       await target.node('crash', target.master);

@@ -2,7 +2,7 @@ import type { ClusterTarget } from '../cluster-target.js';
 import type { CatalogueFault } from '../fault.js';
 import { fullOutage, handedOver, silent, undisturbed } from './promises.js';
 
-/** The first server is the one that a topology without a memory would choose. */
+/** Switches over if the first server is master. */
 async function masterIsNotFirst(target: ClusterTarget): Promise<void> {
   if (target.master.metadata.name === target.deployment.manifest.serverNames[0]) await target.delete(target.master);
 }
@@ -33,7 +33,7 @@ export const PODS: readonly CatalogueFault[] = [
     name: 'rolling restart',
     does: 'kubectl rollout restart, until it is over',
     needs: 'nothing',
-    // minReadySeconds is 15 s for each of the pods.
+    // Each pod adds 15 s of minReadySeconds.
     promises: () => ({ ...handedOver(), healthy: 60 }),
     async inject(target) {
       const set = `statefulset/${target.deployment.manifest.name}`;

@@ -2,22 +2,26 @@ import type { Facts } from '../facts.js';
 import type { Promises } from '../fault.js';
 
 /**
- * Longest times of single runs, in ms. Sentinel alone takes down-after + 1.2 s (its INFO poll confirms the promotion once a
- * second); clients add a connection's time-out of 0.5 s where a silent node is among those they ask.
+ * The time that a single trial may take beyond down-after, in milliseconds. Sentinel by itself needs 1.2 s, because it
+ * confirms a promotion by polling INFO once a second. Clients add a connection timeout of 0.5 s if they query an
+ * unresponsive node.
  */
 const KILL = 1200;
 const HANG = 2000;
-/** No outage, but for the noise of a shared machine. */
+/** The longest acceptable outage without a change of master, in milliseconds. */
 const UNDISTURBED = 1000;
-/** Restarted pods: a probe's period, the start of three containers, a synchronisation. */
+/** The default limit for becoming healthy after a fault, in seconds. */
 const HEALTHY = 60;
 
 const kept = { lostConfirmed: 'none', twoMasters: 'never', healthy: HEALTHY } as const;
 
-/** The master goes on: a replica, a Sentinel or an agent has the fault. */
+/** The guarantees for a fault that does not affect the master. */
 export const undisturbed = (): Promises => ({ ...kept, lost: 'none', outage: UNDISTURBED, master: 'stays' });
 
-/** The master's process is gone, and its port refuses: the agent does not wait for down-after. */
+/**
+ * The guarantees when the master's process is killed. Its port refuses connections, so the agent does not wait for
+ * down-after.
+ */
 export const killed = ({ downAfter }: Facts): Promises => ({
   ...kept,
   lost: 'in-flight',
@@ -25,7 +29,7 @@ export const killed = ({ downAfter }: Facts): Promises => ({
   goal: 1200,
 });
 
-/** The master does not answer, and nothing tells why. */
+/** The guarantees when the master stops responding. */
 export const silent = ({ downAfter }: Facts): Promises => ({
   ...kept,
   lost: 'in-flight',
@@ -34,8 +38,8 @@ export const silent = ({ downAfter }: Facts): Promises => ({
 });
 
 /**
- * In `strict` it is ended before another can be elected, and replaced at once. Elsewhere it goes on when another is master,
- * and without min-replicas nothing tells it so before its agent does.
+ * The guarantees when the master hangs. In `strict`, it is killed and replaced before Sentinel can fail over. In other
+ * profiles it resumes after the failover, and without min-replicas it accepts writes until its agent demotes it.
  */
 export const hung = (facts: Facts): Promises =>
   facts.profile === 'strict'
@@ -47,10 +51,10 @@ export const hung = (facts: Facts): Promises =>
         lost: facts.maxLag > 0 ? 'in-flight' : 'any',
       };
 
-/** Planned: writes stand still while the heir takes over. */
+/** The guarantees for a planned switchover. */
 export const handedOver = (): Promises => ({ ...kept, lost: 'none', outage: 1000, goal: 500 });
 
-/** The master is cut off together with a client that goes on writing to it. */
+/** The guarantees when a partition isolates the master with some clients. */
 export const cutOff = (facts: Facts): Promises => ({
   ...silent(facts),
   lost: facts.maxLag > 0 ? 'cut-off' : 'any',
@@ -59,9 +63,11 @@ export const cutOff = (facts: Facts): Promises => ({
   twoMasters: facts.profile === 'strict' ? 'never' : 'while-cut-off',
 });
 
-/** A replica short, the master is lost too: what is left may have to wait for one of them. */
+/**
+ * The guarantees when the master fails while a replica is down. The remaining server may have to wait for one of them.
+ */
 export const twoAtOnce = (facts: Facts): Promises => ({ ...killed(facts), outage: 30_000, goal: undefined });
 
-/** Nothing is left running; what is on the volumes has to come back. */
+/** The guarantees when all pods stop. There are none without persistence. */
 export const fullOutage = (facts: Facts): Promises | undefined =>
   facts.persistent ? { ...kept, lost: 'in-flight', outage: 90_000, healthy: 120 } : undefined;

@@ -1,9 +1,9 @@
 import type { CatalogueFault } from '../fault.js';
 import { hung, killed, twoAtOnce, undisturbed } from './promises.js';
 
-/** Longer than every time limit of the topology. */
+/** How long a server stays stopped. */
 const HANG_SECONDS = 30;
-/** Longest outage while the only replica of a new master is starved, in ms. */
+/** The longest acceptable outage while the new master's only replica is starved of CPU, in milliseconds. */
 const STARVED = 15_000;
 /** 1 GB. */
 const LARGE = { keys: 100_000, bytes: 10_000 };
@@ -49,7 +49,7 @@ export const SERVERS: readonly CatalogueFault[] = [
     name: 'master of 1 GB killed',
     does: 'SIGKILL to a master that holds 1 GB in 100,000 keys',
     needs: 'agents',
-    // It comes back with its own data, or with a copy of the new master's: 1 GB to be read and to be written.
+    // The old master must read and write 1 GB, from its own files or from a full sync.
     promises: (facts) => ({ ...killed(facts), healthy: 180 }),
     async prepare(target) {
       await target.inPod(target.master, 'redis', 'fill.sh', String(LARGE.keys), String(LARGE.bytes));
@@ -63,8 +63,8 @@ export const SERVERS: readonly CatalogueFault[] = [
     name: 'replica starved then master killed',
     does: 'a replica gets a twentieth of a processor and falls behind; after 10 s the master is killed',
     needs: 'agents',
-    // It need not be chosen for what it lacks to be missed: that is seen as lost writes. A new master that needs a replica
-    // has the starved one, or the dead master, which its kubelet may restart after 10 s only.
+    // If the lagging replica is promoted, that shows as lost writes. A new master that requires a replica has only the
+    // starved one, or the killed master, which the kubelet may restart only after 10 s.
     promises: (facts) => ({ ...killed(facts), ...(facts.maxLag > 0 && { outage: STARVED }), goal: undefined }),
     async inject(target) {
       await target.starve(target.replica, 20);

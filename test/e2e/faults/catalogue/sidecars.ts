@@ -2,9 +2,9 @@ import type { CatalogueFault, Promises } from '../fault.js';
 import { killed, silent, undisturbed } from './promises.js';
 
 const HANG_SECONDS = 30;
-/** A stall of more than 2 s makes a Sentinel distrust its own clock (TILT). */
+/** A stall of more than 2 s puts a Sentinel into TILT mode. */
 const TILT_SECONDS = 3;
-/** A hand-over, which takes a tenth of a second, is in its midst so long after it was asked for. */
+/** The time from the request to the middle of a switchover, which takes about 0.1 s. */
 const MIDST_SECONDS = 0.04;
 
 const part = (name: 'sentinel' | 'agent'): readonly CatalogueFault[] => [
@@ -29,8 +29,8 @@ const part = (name: 'sentinel' | 'agent'): readonly CatalogueFault[] => [
 ];
 
 /**
- * Kubernetes does not restart a container of a pod that stops. Writes may be paused for as long as the hook waits in vain for
- * an agent that is no more; what is lost is availability, not data.
+ * Kubernetes does not restart containers in a terminating pod. Writes can stay paused while the preStop hook waits for
+ * the dead agent, which costs availability but no data.
  */
 const halfHandedOver = (): Promises => ({ ...undisturbed(), master: undefined, outage: 40_000, healthy: 90 });
 
@@ -63,7 +63,7 @@ export const SIDECARS: readonly CatalogueFault[] = [
     name: 'Sentinels restarted twice then master killed',
     does: 'all Sentinels killed, and again when they are back; then the master',
     needs: 'agents',
-    // An election may have to wait until the last of the Sentinels is over its kubelet's back-off of 10 s.
+    // The election may have to wait for the last Sentinel's restart back-off of 10 s.
     promises: (facts) => ({ ...killed(facts), outage: 30_000 }),
     async inject(target) {
       for (let round = 0; round < 2; round++) {
@@ -76,7 +76,7 @@ export const SIDECARS: readonly CatalogueFault[] = [
     name: 'Sentinels stall then master killed',
     does: 'all Sentinels stopped for 3 s, so that they enter TILT, just before the master is killed',
     needs: 'agents',
-    // TILT lasts 5 s (3 s in the cache profile), and what a Sentinel saw before it does not count.
+    // TILT lasts 5 s (3 s in the cache profile), and a Sentinel discards its earlier observations.
     promises: (facts) => ({ ...silent(facts), outage: facts.downAfter + 10_000 }),
     async inject(target) {
       await target.signal('STOP', 'sentinel', ...target.pods);
@@ -90,7 +90,7 @@ export const SIDECARS: readonly CatalogueFault[] = [
     name: 'Sentinels crash when elected',
     does: 'SENTINEL SIMULATE-FAILURE crash-after-election on every Sentinel, then the master is killed: each that is elected dies',
     needs: 'agents',
-    // Up to two leaders die, each after an election; the next one is due after twice failover-timeout (10 s).
+    // Up to two leaders crash after their election. Each retry waits for twice failover-timeout (10 s).
     promises: (facts) => ({ ...killed(facts), outage: 60_000, goal: undefined, healthy: 90 }),
     async inject(target) {
       const order = ['SENTINEL', 'SIMULATE-FAILURE', 'crash-after-election'];

@@ -4,17 +4,17 @@ import type { Facts } from '../facts.js';
 import type { CatalogueFault, Promises } from '../fault.js';
 import { cutOff, fullOutage, killed, twoAtOnce } from './promises.js';
 
-/** So long the server that makes the copy for a new replica sleeps at each key, in µs; with KEYS of them it takes 8 s. */
+/** The delay per key in microseconds, which makes a full sync take eight seconds. */
 const KEY_DELAY = 400;
 const KEYS = 20_000;
 
-/** A synchronisation that lasts long enough for something to happen in it. */
+/** Fills the master, and slows down its dumps. */
 async function slowSynchronisation(target: ClusterTarget): Promise<void> {
   await target.inPod(target.master, 'redis', 'fill.sh', String(KEYS), '200');
   await target.inPod(target.master, 'redis', 'ask.sh', 'CONFIG', 'SET', 'rdb-key-save-delay', String(KEY_DELAY));
 }
 
-/** A replica comes back without its data, and is in the midst of its first synchronisation. */
+/** Deletes a replica's volume, and waits until its full sync is in progress. */
 async function synchronising(target: ClusterTarget): Promise<void> {
   await target.loseVolume(target.replica);
   const name = target.replica.metadata.name;
@@ -30,8 +30,9 @@ async function synchronising(target: ClusterTarget): Promise<void> {
 }
 
 /**
- * After a time that the profile says, a majority of the other servers goes on. Pods that are deleted at once do not end at
- * once: in one trial the master outlived its replicas by long enough for 7 writes, and those were on its own volume only.
+ * The guarantees when the last master does not return. After the profile's timeout, a majority of the other servers
+ * continues. Pods that are deleted together do not stop together: in one trial, the master outlived its replicas by 7
+ * writes, which only its volume had.
  */
 function withoutMaster(facts: Facts): Promises | undefined {
   const promised = fullOutage(facts);
@@ -39,9 +40,9 @@ function withoutMaster(facts: Facts): Promises | undefined {
   return promised && { ...promised, lost, outage: promised.outage + facts.abandonedAfter, healthy: 240 };
 }
 
-/** 500 MB: some seconds to be loaded. */
+/** 500 MB, so that loading takes some time. */
 const LARGE = { keys: 50_000, bytes: 10_000 };
-/** Beyond the time that the profile says, in s: the start of the pods, and 10 s for those that start later. */
+/** The time allowed beyond the profile's timeout: the pods' startup, and 10 s for those that start late. */
 const ELECTION_SECONDS = 60;
 
 export const VOLUMES: readonly CatalogueFault[] = [
@@ -96,13 +97,13 @@ export const VOLUMES: readonly CatalogueFault[] = [
     name: 'master killed while its only replica synchronises',
     does: 'the same while the other replica hangs: the empty one is the only one that could be promoted',
     needs: 'agents',
-    // The master itself has to come back: without persistence it has nothing to come back with.
+    // The master itself must return, and without persistence it would have no data.
     promises: (facts) => (facts.persistent ? { ...twoAtOnce(facts), outage: 60_000 } : undefined),
     prepare: slowSynchronisation,
     async inject(target) {
       await synchronising(target);
-      // Not before: what only the replica confirms whose volume is lost would be on the master alone, and the kubelet may hold that
-      // back for longer than the other one hangs.
+      // Stop it only now. Writes that only the replica with the lost volume confirmed would exist only on the master,
+      // whose restart the kubelet may delay until after the other replica resumes.
       await target.signal('STOP', 'redis', target.bystander);
       await target.signal('KILL', 'redis', target.master);
       await target.lasts(12);
