@@ -10,7 +10,7 @@ export interface Measure {
   /** `min-replicas-max-lag` in milliseconds, or 0 if writes require no replica. */
   readonly maxLag: number;
   /**
-   * The factor by which time limits are extended on a slow cluster.
+   * The factor for the limits on outage and recovery time on a slow cluster.
    * @default 1
    */
   readonly slack?: number;

@@ -129,7 +129,7 @@ describe.each(['redis', 'valkey'])('with %s', (engine) => {
     orders.askGivenVotes(master.host, 3);
     await until(() => results.map.has(3), 'all have answered');
     expect(seen(1).vote).toEqual({ order: 3, leader: context.plan.electorId, epoch: 2 });
-    // Another candidate in the same epoch is told the vote that was already cast.
+    // Another candidate in the same epoch receives the earlier vote as its reply.
     const another = processes[2] as EngineServer;
     const request = ['SENTINEL', 'IS-MASTER-DOWN-BY-ADDR', master.host, '6379', '2', 'f'.repeat(40)];
     expect(await another.redis(...request)).toContain(context.plan.electorId);

@@ -39,7 +39,7 @@ function php(install: string, connect: string): WaitProgram {
 
 const GO_REDIS = 'github.com/redis/go-redis/v9';
 
-/** By the client's name in the table of docs/clients.md. */
+/** The programs, by the client's name in the table of docs/clients.md. */
 export const WAIT_PROGRAMS: Readonly<Record<string, WaitProgram>> = {
   ioredis: node('ioredis', 'new client.Redis({ port, autoResendUnfulfilledCommands: false })', '[1][1]'),
   'node-redis': node('redis', 'await client.createClient({ socket: { port } }).connect()', '[1]'),

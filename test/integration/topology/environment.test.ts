@@ -40,7 +40,7 @@ it.each([
 
 it('starts no server on a volume that is not writable, and logs the reason', async () => {
   const blocker = await rehearsed();
-  // A file in place of the folder makes writes fail, even for root.
+  // A file instead of a folder makes writes fail, even for root.
   const path = join(blocker.folder, 'volume-blocker');
   writeFileSync(path, '');
   const rehearsal = await rehearsed({}, { environment: { DATA_DIR: path } });

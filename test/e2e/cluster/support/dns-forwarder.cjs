@@ -1,4 +1,4 @@
-// node -e THIS PORT UPSTREAM: passes questions of DNS on, and says so when the first one comes.
+// node -e THIS PORT UPSTREAM: forwards DNS queries, and logs the first one.
 const dgram = require('node:dgram');
 const net = require('node:net');
 

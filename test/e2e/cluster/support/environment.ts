@@ -36,11 +36,11 @@ export function resultsFolder(): string {
   return process.env.RESULTS;
 }
 
-/** The factor by which time limits are extended on a slow cluster. */
+/** The factor for the limits on startup times and outages on a slow cluster. */
 const SLACK = Number(process.env.CLUSTER_SLACK ?? 1);
 if (!(SLACK >= 1)) throw new Error(`CLUSTER_SLACK must be a number of at least 1, got '${process.env.CLUSTER_SLACK}'`);
 
-/** Scales a time limit by CLUSTER_SLACK. */
+/** Scales a guaranteed duration by CLUSTER_SLACK. */
 export const within = (promised: number): number => promised * SLACK;
 
 /** Returns the ID that this run's namespaces share. */

@@ -1,5 +1,5 @@
-// node - HOST PORT CA_FILE|none|plain TEXT: connects as somebody who may not, sends the text, and prints what came of it: a word
-// for the connection, then what was answered. CA_FILE: with TLS, trusting it; `none`: with TLS, trusting what the image does.
+// node - HOST PORT CA_FILE|none|plain TEXT: connects as an unauthorized client, sends the text, and prints the
+// connection's state and the replies. With `none`, it uses TLS with the image's default CAs.
 const [host, port, trust, text = ''] = process.argv.slice(2);
 const { connect: plain } = require('node:net');
 const { connect: secure } = require('node:tls');
@@ -14,7 +14,7 @@ const ca = trust === 'none' || trust === 'plain' ? undefined : readFileSync(trus
 const socket = trust === 'plain' ? plain(port, host) : secure({ host, port, ca, servername: host });
 socket.on(trust === 'plain' ? 'connect' : 'secureConnect', () => {
   socket.write(text);
-  // Whoever is to be refused is refused at once.
+  // A rejection arrives immediately.
   setTimeout(() => end('open'), 1000);
 });
 socket.on('data', (chunk) => {

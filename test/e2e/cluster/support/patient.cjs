@@ -1,13 +1,13 @@
-// node -e PROGRAM SECONDS [CLIENTS]: clients as simple as they come. Each writes to REDIS_HOST:REDIS_PORT every few ms, knows no time
-// limit at all, and connects again when its connection has ended. Says `writing` once all of them do; at the end, as JSON, the
-// longest time that each was without an answer, in ms, how often it connected, and how many of its writes were acknowledged.
+// node -e PROGRAM SECONDS [CLIENTS]: runs minimal clients without timeouts. Each writes to REDIS_HOST:REDIS_PORT every
+// few milliseconds, and reconnects when its connection closes. Prints `writing` once all of them write. At the end,
+// prints JSON with the longest outage in milliseconds, the connections and the acknowledged writes of each.
 const { connect } = require('node:net');
 const { readFileSync } = require('node:fs');
 
 const [seconds, clients = 4] = process.argv.slice(1).map(Number);
 const { REDIS_HOST: host, REDIS_PORT: port, REDIS_PASSWORD_FILE: file } = process.env;
 const password = readFileSync(file, 'utf8').trimEnd();
-// Kubernetes makes one dollar sign of two in a command.
+// Kubernetes replaces two dollar signs in a command with one.
 const DOLLAR = '$';
 const command = (...words) =>
   `*${words.length}\r\n${words.map((word) => `${DOLLAR}${word.length}\r\n${word}\r\n`).join('')}`;
@@ -44,7 +44,7 @@ function client(self) {
     socket.on('close', () => setTimeout(open, AGAIN_MS));
   };
   open();
-  // Whoever has not come back by then has waited until then.
+  // An outage that is still open counts until now.
   return () => {
     self.longest = Math.max(self.longest, performance.now() - (last ?? 0));
   };

@@ -1,7 +1,7 @@
 // node -e "$(cat slow-cut.cjs)" FROM TO MS PASSWORD_FILE
 //
-// A cut takes some 30 ms, and no fault is injected as fast. This waits until one begins at the master FROM, and pauses the
-// writes of the master TO for so long: the cut stands still meanwhile, and then goes on.
+// A cutover takes about 30 ms, which is too short to inject a fault. This program waits until one starts on the master
+// FROM, and then stalls it by pausing writes on the master TO for MS milliseconds.
 const { readFileSync } = require('node:fs');
 const { connect } = require('node:net');
 

@@ -1,5 +1,5 @@
-// crowd.cjs SERVERS PORT PASSWORD_FILE CA_FILE CLIENTS SECONDS: so many clients of the master, for so long. Those whose connection ends
-// come back as soon as there is a master, all at once. Prints how many of them are connected in the end.
+// crowd.cjs SERVERS PORT PASSWORD_FILE CA_FILE CLIENTS SECONDS: keeps CLIENTS connections to the master. Disconnected
+// clients all reconnect as soon as there is a master. Prints how many are connected at the end.
 const { readFileSync } = require('node:fs');
 const net = require('node:net');
 const tls = require('node:tls');
@@ -21,7 +21,7 @@ function connect(host) {
 
 let master;
 const connected = new Set();
-/** Those that are to come once there is a master. */
+/** The clients that are waiting for a master. */
 const waiting = [];
 
 function look(host) {

@@ -1,5 +1,5 @@
-// deaf-client.cjs HOST PORT PASSWORD_FILE CA_FILE KEY TIMES SECONDS: asks for the key's value so often, on one connection, and does
-// not read the answers, for so long. Over TLS where CA_FILE is not empty. Prints whether the server has closed the connection.
+// deaf-client.cjs HOST PORT PASSWORD_FILE CA_FILE KEY TIMES SECONDS: requests a key TIMES times on one connection, and
+// reads no reply for SECONDS. Uses TLS if CA_FILE is not empty. Prints whether the server closed the connection.
 const { readFileSync } = require('node:fs');
 const net = require('node:net');
 const tls = require('node:tls');
@@ -9,7 +9,7 @@ const command = (...words) =>
   `*${words.length}\r\n${words.map((word) => `$${Buffer.byteLength(word)}\r\n${word}\r\n`).join('')}`;
 const password = readFileSync(passwordFile, 'utf8').replace(/\n$/, '');
 
-// Without a listener for `data` nothing is read, beyond what fits into the sockets.
+// Without a `data` listener, only the socket buffers are filled.
 const socket = caFile
   ? tls.connect({ host, port: Number(port), servername: host, ca: readFileSync(caFile) })
   : net.connect(Number(port), host);
@@ -20,7 +20,7 @@ for (const event of ['error', 'end', 'close']) {
     closed = true;
   });
 }
-// An end lies behind what was sent before it, some megabytes at the most.
+// The close arrives only after the buffered replies, which are a few megabytes at most.
 const after = Number(seconds) * 1000;
 setTimeout(() => socket.resume(), after);
 setTimeout(() => {
