@@ -82,9 +82,12 @@ export const STRIKES: Readonly<Record<Exclude<Kind, Change>, Strike>> = {
   },
   'lose-packets': impair((chance) => ({ loss: 0.05 + 0.15 * chance, delay: 0 })),
   'delay-packets': impair((chance) => ({ loss: 0, delay: 50 + 100 * chance })),
-  'forge-hello'({ world, victims }, host, { chance }) {
+  'forge-hello'(schedule, host, { chance }) {
+    const { world, victims } = schedule;
     victims.spareUntil = world.events.now + REPAIR_MS;
-    const { server } = world.pods[host] ?? {};
+    const { server, agent } = schedule.pod(host);
+    // Only the master's agent repairs the Sentinels. While it hangs, they fail over from the forged master to a replica.
+    if (agent?.stopped) schedule.disturb(host, REPAIR_MS);
     if (server) world.hostileClient?.forgeHello(server, chance < 0.5);
   },
   'announce-replica'(schedule, host, { lasts }) {
