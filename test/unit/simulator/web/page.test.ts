@@ -133,27 +133,23 @@ describe.skipIf(!hasChromium)('the page, in Chromium', () => {
     expect(await page.evaluate(() => document.documentElement.scrollWidth)).toBeLessThanOrEqual(360);
   });
 
-  it('renders 5 servers and 5 Sentinels at 30 frames per second or more', {
+  it('needs at most 1/30 s of CPU time for a frame with 5 servers and 5 Sentinels', {
     tags: 'long',
   }, async () => {
     const { page } = await open(
       writeAddress({ ...DEFAULT_ADDRESS, yaml: 'servers: 5', acts: [{ at: 9000, act: 'partition' }], time: 9500 }),
     );
     await page.getByRole('button', { name: 'Run (space)' }).click();
-    const frames = await page.evaluate(
-      () =>
-        new Promise<number[]>((resolve) => {
-          const times: number[] = [];
-          const frame = (now: number) => {
-            times.push(now);
-            if (times.length < 60) requestAnimationFrame(frame);
-            else resolve(times);
-          };
-          requestAnimationFrame(frame);
-        }),
-    );
-    const between = frames.slice(1).map((time, index) => time - (frames[index] as number));
-    between.sort((one, other) => one - other);
-    expect(between[Math.floor(between.length / 2)]).toBeLessThan(34);
+    // Unlike the time between frames, the main thread's CPU time does not depend on the tests that run beside this one.
+    const devTools = await page.context().newCDPSession(page);
+    await devTools.send('Performance.enable', { timeDomain: 'threadTicks' });
+    const frames = 60;
+    await page.evaluate(async (count) => {
+      for (let frame = 0; frame < count; frame++) await new Promise(requestAnimationFrame);
+    }, frames);
+    const { metrics } = await devTools.send('Performance.getMetrics');
+    const seconds = metrics.find(({ name }) => name === 'TaskDuration')?.value ?? Number.NaN;
+    expect(seconds).toBeGreaterThan(0);
+    expect(seconds / frames).toBeLessThan(1 / 30);
   });
 });
