@@ -1,7 +1,5 @@
-import { parseLogLine } from '../../contract/log.js';
 import type { MigrationSide, MoverCommand, MoverEvent } from '../../contract/mover.js';
-import { Names } from '../../contract/names.js';
-import { MOVER_PROGRAM } from '../../contract/paths.js';
+import { FeederPod } from '../shared/feeder-pod.js';
 import type { Kubectl } from '../shared/kubectl.js';
 import { containersOf, type Workload } from '../shared/kubernetes.js';
 
@@ -14,22 +12,16 @@ export class MoverPod {
   readonly externalHosts: readonly string[];
 
   static async find(kubectl: Kubectl, topology: string): Promise<MoverPod> {
-    const text = await kubectl.run([
-      'get',
-      'deployment',
-      new Names(topology).mover,
-      '-o',
-      'json',
-      '--ignore-not-found',
-    ]);
-    if (text.trim() !== '') return new MoverPod(kubectl, topology, JSON.parse(text));
+    const pod = new FeederPod(kubectl, topology, 'mover');
+    const deployment = await pod.deployment();
+    if (deployment) return new MoverPod(pod, topology, deployment);
     throw new Error(
       `The topology ${topology} has no mover in this namespace. Add 'migrateFrom' or 'migrateTo', and apply it.`,
     );
   }
 
   private constructor(
-    private readonly kubectl: Kubectl,
+    private readonly pod: FeederPod,
     readonly topology: string,
     { metadata, spec }: Workload,
   ) {
@@ -59,19 +51,10 @@ export class MoverPod {
 
   /** Runs a command in the mover's container. Throws if the command fails. */
   async send(command: MoverCommand, onEvent: (event: MoverEvent) => void): Promise<void> {
-    let failure: string | undefined;
-    const onLine = (line: string) => {
-      const event = parseLogLine<MoverEvent>(line);
-      if (event?.event === 'failed') failure = event.message;
-      else if (event && event.event !== 'done') onEvent(event);
-    };
-    const deployment = `deployment/${new Names(this.topology).mover}`;
-    const args = ['exec', deployment, '-c', 'mover', '--', 'node', MOVER_PROGRAM, JSON.stringify(command)];
     const isCutover = command.command === 'cutover';
     // A comparison takes as long as the data needs, and a cutover may first wait for the copy to catch up.
     const timeout = command.command === 'check' ? Number.POSITIVE_INFINITY : isCutover ? 180_000 : undefined;
     const undisturbed = isCutover || command.command === 'disconnect-clients';
-    const { code, stderr } = await this.kubectl.attempt(args, { onLine, timeout, undisturbed });
-    if (code !== 0) throw new Error(failure ?? `The connection to the mover was lost. ${stderr.trim()}`.trim());
+    await this.pod.send(command, onEvent, { timeout, undisturbed });
   }
 }

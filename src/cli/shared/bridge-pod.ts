@@ -1,8 +1,7 @@
-import { checkVersion, parseLogLine } from '../../contract/log.js';
-import { Names } from '../../contract/names.js';
-import { BRIDGE_PROGRAM } from '../../contract/paths.js';
+import { checkVersion } from '../../contract/log.js';
 import { type BridgeCommand, type BridgeEvent, type BridgeStatus, SITE_STATUS_VERSION } from '../../contract/site.js';
 import { contextOf } from './confirm.js';
+import { FeederPod } from './feeder-pod.js';
 import type { Kubectl, RunOptions } from './kubectl.js';
 
 /** A site's bridge, as the commands use it. */
@@ -14,18 +13,20 @@ export interface SiteBridge {
 
 /** The bridge of a topology in a cluster. */
 export class BridgePod implements SiteBridge {
+  private readonly pod: FeederPod;
+
   constructor(
     private readonly kubectl: Kubectl,
     private readonly topology: string,
-  ) {}
+  ) {
+    this.pod = new FeederPod(kubectl, topology, 'bridge');
+  }
 
   /** Names the site for people, by its context and namespace. */
   async describe(): Promise<string> {
     const { kubectl, topology } = this;
-    const query = ['get', 'deployment', new Names(topology).bridge, '--ignore-not-found', '-o', 'json'];
-    const [context, found] = await Promise.all([contextOf(kubectl), kubectl.run(query)]);
-    if (found.trim() !== '')
-      return `${topology} (context ${context}, namespace ${JSON.parse(found).metadata.namespace})`;
+    const [context, found] = await Promise.all([contextOf(kubectl), this.pod.deployment()]);
+    if (found) return `${topology} (context ${context}, namespace ${found.metadata.namespace})`;
     throw new Error(
       `The topology ${topology} has no bridge in the context ${context}. Check the namespace, or add 'standbyOf'.`,
     );
@@ -42,16 +43,7 @@ export class BridgePod implements SiteBridge {
   }
 
   async send(command: BridgeCommand, onEvent: (event: BridgeEvent) => void, options: RunOptions = {}): Promise<void> {
-    let failure: string | undefined;
-    const onLine = (line: string) => {
-      const event = parseLogLine<BridgeEvent>(line);
-      if (event?.event === 'failed') failure = event.message;
-      else if (event && event.event !== 'done') onEvent(event);
-    };
-    const deployment = `deployment/${new Names(this.topology).bridge}`;
-    const args = ['exec', deployment, '-c', 'bridge', '--', 'node', BRIDGE_PROGRAM, JSON.stringify(command)];
-    const { code, stderr } = await this.kubectl.attempt(args, { timeout: 60_000, ...options, onLine });
-    if (code !== 0) throw new Error(failure ?? `The bridge does not reply. ${stderr.trim()}`.trim());
+    await this.pod.send(command, onEvent, { timeout: 60_000, ...options });
   }
 }
 

@@ -1,0 +1,53 @@
+import { type LogEvent, parseLogLine } from '../../contract/log.js';
+import { Names } from '../../contract/names.js';
+import { BRIDGE_PROGRAM, MOVER_PROGRAM } from '../../contract/paths.js';
+import type { Kubectl, RunOptions } from './kubectl.js';
+import type { Workload } from './kubernetes.js';
+
+const PROGRAMS = { mover: MOVER_PROGRAM, bridge: BRIDGE_PROGRAM };
+
+/** The pod of a topology's mover or bridge, which accepts commands through `kubectl exec`. */
+export class FeederPod {
+  private readonly name: string;
+
+  constructor(
+    private readonly kubectl: Kubectl,
+    topology: string,
+    private readonly component: keyof typeof PROGRAMS,
+  ) {
+    this.name = new Names(topology)[component];
+  }
+
+  /** Returns the pod's Deployment, or undefined if there is none. */
+  async deployment(): Promise<Workload | undefined> {
+    const text = await this.kubectl.run(['get', 'deployment', this.name, '-o', 'json', '--ignore-not-found']);
+    return text.trim() === '' ? undefined : JSON.parse(text);
+  }
+
+  /** Runs a command in the pod's container. Throws if the command fails. */
+  async send<Event extends LogEvent>(
+    command: object,
+    onEvent: (event: Event) => void,
+    options: RunOptions,
+  ): Promise<void> {
+    const { name, component } = this;
+    let failure: string | undefined;
+    const onLine = (line: string) => {
+      const event = parseLogLine<Event>(line);
+      if (event?.event === 'failed') failure = event.message;
+      else if (event && event.event !== 'done') onEvent(event);
+    };
+    const args = [
+      'exec',
+      `deployment/${name}`,
+      '-c',
+      component,
+      '--',
+      'node',
+      PROGRAMS[component],
+      JSON.stringify(command),
+    ];
+    const { code, stderr } = await this.kubectl.attempt(args, { ...options, onLine });
+    if (code !== 0) throw new Error(failure ?? `The connection to the ${component} was lost. ${stderr.trim()}`.trim());
+  }
+}
