@@ -2,6 +2,7 @@ import { createHash, randomBytes, timingSafeEqual } from 'node:crypto';
 import { EventEmitter, once } from 'node:events';
 import { type AddressInfo, createServer, type Server, type Socket } from 'node:net';
 import { createServer as createTlsServer, type TlsOptions } from 'node:tls';
+import { limitConnections } from '../runtime/connection-limit.js';
 import { CommandFramer, type Frame } from './framer.js';
 import { ReplicaLink } from './replica-link.js';
 
@@ -33,6 +34,8 @@ export function newReplicationId(): string {
 export class FeedServer {
   private readonly server: Server;
   private readonly sockets = new Set<Socket>();
+  /** The connections that have logged in, by remote address and port. A TLS socket does not expose its TCP socket. */
+  private readonly loggedIn = new Set<string>();
   private readonly events = new EventEmitter();
   /** The newest replica that has sent PSYNC and has not been accepted yet. */
   private waiting?: ReplicaLink;
@@ -49,7 +52,7 @@ export class FeedServer {
     this.server = tls
       ? createTlsServer({ ...tls, handshakeTimeout: HANDSHAKE_TIMEOUT_MS }, serve)
       : createServer(serve);
-    this.server.maxConnections = MAX_CONNECTIONS;
+    limitConnections(this.server, MAX_CONNECTIONS, (socket) => this.loggedIn.has(remoteOf(socket)));
   }
 
   get port(): number {
@@ -72,6 +75,7 @@ export class FeedServer {
 
   private serve(socket: Socket): void {
     const framer = new CommandFramer();
+    const remote = remoteOf(socket);
     let isLoggedIn = this.password === undefined;
     let link: ReplicaLink | undefined;
     const handshakeTimer = setTimeout(() => link ?? socket.destroy(), HANDSHAKE_TIMEOUT_MS).unref();
@@ -102,12 +106,14 @@ export class FeedServer {
     socket.on('close', () => {
       clearTimeout(handshakeTimer);
       this.sockets.delete(socket);
+      this.loggedIn.delete(remote);
       if (this.waiting === link) this.waiting = undefined;
     });
     socket.on('data', (chunk: Buffer) => {
       try {
         if (!link && socket.bytesRead - answeredBytes > MAX_HANDSHAKE_BYTES) socket.destroy();
         else for (const frame of framer.push(chunk)) handle(frame);
+        if (isLoggedIn) this.loggedIn.add(remote);
       } catch {
         // The peer does not speak the protocol.
         socket.destroy();
@@ -139,4 +145,8 @@ export class FeedServer {
     const digest = (text: string) => createHash('sha256').update(text).digest();
     return password === undefined || timingSafeEqual(digest(offered), digest(password));
   }
+}
+
+function remoteOf({ remoteAddress, remotePort }: Socket): string {
+  return `${remoteAddress} ${remotePort}`;
 }

@@ -1,6 +1,6 @@
 import { once } from 'node:events';
 import { type ClientRequest, createServer, type IncomingMessage, type Server, type ServerResponse } from 'node:http';
-import type { Socket } from 'node:net';
+import { limitConnections } from './connection-limit.js';
 
 export interface HttpReply {
   readonly status: number;
@@ -50,7 +50,8 @@ export async function serveHttp(options: HttpServerOptions): Promise<Server> {
     const reply = route(options, { path, query: new URLSearchParams(query), request, response });
     if (reply) sendReply(response, reply);
   });
-  limitConnections(server);
+  // A POST from this pod has no timeout, and is never interrupted.
+  limitConnections(server, MAX_CONNECTIONS, (socket) => socket.timeout === 0);
   server.headersTimeout = REQUEST_TIMEOUT_MS;
   server.requestTimeout = REQUEST_TIMEOUT_MS;
   server.timeout = REQUEST_TIMEOUT_MS;
@@ -58,27 +59,6 @@ export async function serveHttp(options: HttpServerOptions): Promise<Server> {
   // A failed accept(), for example with EMFILE, must not stop the program.
   server.on('error', () => {});
   return server;
-}
-
-/**
- * At the limit, closes the oldest connection of the client that has the most. Refusing the new connection instead would
- * let one client with idle connections fail the liveness probe.
- */
-function limitConnections(server: Server): void {
-  const addresses = new Map<Socket, string | undefined>();
-  server.on('connection', (socket: Socket) => {
-    addresses.set(socket, socket.remoteAddress);
-    socket.once('close', () => addresses.delete(socket));
-    if (addresses.size <= MAX_CONNECTIONS) return;
-    const byClient = new Map<string | undefined, Socket[]>();
-    for (const [open, address] of addresses) {
-      // A POST from this pod has no timeout, and is never interrupted.
-      if (open.timeout !== 0) byClient.set(address, [...(byClient.get(address) ?? []), open]);
-    }
-    const [oldest = socket] = [...byClient.values()].sort((a, b) => b.length - a.length)[0] ?? [];
-    addresses.delete(oldest);
-    oldest.destroy();
-  });
 }
 
 function route({ get, signedPost = {}, post }: HttpServerOptions, exchange: HttpExchange): HttpReply | undefined {

@@ -1,0 +1,22 @@
+import type { Server, Socket } from 'node:net';
+
+/**
+ * At the limit, closes the oldest connection of the client that has the most. Refusing the new connection instead would
+ * let one client with idle connections lock out all others.
+ * @param isProtected returns true for a TCP connection that must stay open
+ */
+export function limitConnections(server: Server, limit: number, isProtected: (socket: Socket) => boolean): void {
+  const addresses = new Map<Socket, string | undefined>();
+  server.on('connection', (socket: Socket) => {
+    addresses.set(socket, socket.remoteAddress);
+    socket.once('close', () => addresses.delete(socket));
+    if (addresses.size <= limit) return;
+    const byClient = new Map<string | undefined, Socket[]>();
+    for (const [open, address] of addresses) {
+      if (!isProtected(open)) byClient.set(address, [...(byClient.get(address) ?? []), open]);
+    }
+    const [oldest = socket] = [...byClient.values()].sort((a, b) => b.length - a.length)[0] ?? [];
+    addresses.delete(oldest);
+    oldest.destroy();
+  });
+}
