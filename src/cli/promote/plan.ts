@@ -9,11 +9,15 @@ export type SwitchStep =
 /** Writes are paused until the standby has caught up, so it must be close before the switch starts. */
 const MAX_LAG_SECONDS = 3;
 
+const SAME_SITE =
+  'The site to promote and the site to demote are the same site, or copies of the same volumes. Check --context and --from-context.';
+
 /**
  * Plans a switch from the state of both sites, so a repeated command continues an interrupted one.
  *
  * | source    | target                                   | step                                                      |
  * |-----------|------------------------------------------|-----------------------------------------------------------|
+ * |           | the same site                            | refuse                                                    |
  * |           | not connected to the source              | wait                                                      |
  * | active    | active                                   | refuse                                                    |
  * | blocked   | active                                   | refuse                                                    |
@@ -25,6 +29,7 @@ const MAX_LAG_SECONDS = 3;
  */
 export function planSwitch(target: BridgeStatus, source: BridgeStatus): SwitchStep {
   const [to, from] = [target.site, source.site];
+  if (to && to.id === from?.id) return { do: 'refuse', reason: SAME_SITE };
   if (!to || !target.peer) return wait(`The site to promote is not ready. ${target.text}`);
   if (!from || !source.peer) return wait(`The site to demote is not ready. ${source.text}`);
   if (target.peer.id !== from.id || source.peer.id !== to.id) {

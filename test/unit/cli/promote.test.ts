@@ -27,6 +27,11 @@ test('a switch does not demote the active site if the standby has fallen behind 
   expect(send).not.toHaveBeenCalled();
 });
 
+test('a switch is refused at once if both contexts lead to the same site', () => {
+  const status = bridge('following', west, east);
+  expect(planSwitch(status, status)).toEqual({ do: 'refuse', reason: expect.stringContaining('same site') });
+});
+
 test('a forced promotion warns that the lag does not cover a restart of server 0', () => {
   const restarted = siteStatus('west', { position: undefined });
   expect(describeLoss(bridge('disconnected', restarted))).toContain('more may be missing');
