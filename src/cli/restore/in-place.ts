@@ -123,7 +123,7 @@ async function currentIncarnation({ names, kubectl, signal }: BackupJobs): Promi
   }
   if (allPods.some(({ metadata }) => metadata.labels?.[COMPONENT] === 'bridge')) {
     throw new Error(
-      "The bridge would overwrite the restored data. Remove 'standbyOf' and the bridge's Deployment first.",
+      "The bridge would overwrite the restored data. Set 'standbyOf: none' and delete the bridge's Deployment first.",
     );
   }
   const members = sets.reduce((sum, { replicas }) => sum + replicas, 0);

@@ -38,6 +38,8 @@ export interface AgentFacts extends Policy, Pick<FailoverSettings, 'tiltPeriod' 
   readonly mayReceive: boolean;
   /** The topology has `standbyOf`, so its bridge may demote it. @default false */
   readonly isSite?: boolean;
+  /** The topology has `standbyOf: none`. @default false */
+  readonly isFormerSite?: boolean;
   /** The `restore` command can make the topology wait in the same way, by creating a ConfigMap. @default false */
   readonly mayRecover?: boolean;
   /** The memory limit of a server. */
@@ -111,6 +113,7 @@ export function agentEnvironment(facts: AgentFacts, parts: Parts): EnvVar[] {
       PERSISTENT: facts.persistent,
       ...(facts.mayReceive && { RECEIVE: 'yes' }),
       ...(facts.isSite && { STANDBY: 'yes' }),
+      ...(facts.isFormerSite && { STANDBY: 'no' }),
       MEMORY_MIB: facts.memory.toMebibytes({ rounding: SizeRoundingBehavior.FLOOR }),
       ...passwordFiles(facts.auth),
       ...(facts.tls && tlsVariables(facts.tls)),

@@ -14,7 +14,7 @@ import type { ProfileSettings } from './props/profile.js';
 import type { RedisSettings } from './props/redis.js';
 import type { ResourceSettings } from './props/resources.js';
 import type { SafetySettings } from './props/safety.js';
-import type { StandbyProps } from './props/standby.js';
+import type { StandbySettings } from './props/standby.js';
 import type { TlsSettings } from './props/tls.js';
 import type { VerificationSettings } from './props/verification.js';
 
@@ -35,7 +35,7 @@ export interface TopologySettings
     MetricsSettings,
     AccessSettings,
     ExternalSettings,
-    StandbyProps,
+    StandbySettings,
     BackupSettings,
     PodSettings,
     VerificationSettings {}

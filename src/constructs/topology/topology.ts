@@ -16,7 +16,7 @@ import { resolveProfile } from './props/profile.js';
 import { redisRules, resolveRedis } from './props/redis.js';
 import { resolveResources, resourceRules } from './props/resources.js';
 import { durableRules, resolveSafety, strictRules, writeSafetyRules } from './props/safety.js';
-import { standbyRules } from './props/standby.js';
+import { resolveStandby, standbyRules } from './props/standby.js';
 import { tlsRules } from './props/tls.js';
 import { resolveVerification, verificationRules } from './props/verification.js';
 import type { NamedProps } from './props.js';
@@ -82,7 +82,7 @@ function settle(props: NamedProps): TopologySettings {
     ...resolveMetrics(props),
     ...resolveAccess(props),
     ...resolveExternal(props),
-    standbyOf: props.standbyOf,
+    ...resolveStandby(props),
     ...resolveBackup(props, { name: props.name, memory: resources.memory }),
     ...resolvePods(props),
     ...resolveVerification(props),

@@ -38,6 +38,7 @@ function recordPath(dataDir: string): string {
 export class PodIncarnation implements IncarnationHost {
   readonly mayReceive: boolean;
   readonly isSite: boolean;
+  readonly isFormerSite: boolean;
   readonly stored?: IncarnationRecord;
 
   /** @param enqueue runs a job after the earlier writes to the volume, and before a server that is started later */
@@ -47,6 +48,7 @@ export class PodIncarnation implements IncarnationHost {
   ) {
     this.mayReceive = context.settings.mayReceive;
     this.isSite = context.settings.isSite;
+    this.isFormerSite = context.settings.isFormerSite;
     this.stored = readIncarnation(context.settings.dataDir);
   }
 

@@ -234,6 +234,7 @@ export const BARE: Readonly<Record<string, string | readonly [without: string, g
   'engine: valkey': 'engine: valkey',
   'sentinels: with-servers': ['sentinels: { separate: { count: 3 } }', 'sentinels: with-servers'],
   'auth: none': 'auth: none',
+  'standbyOf: none': 'standbyOf: none',
   'auth.sentinels: none': 'auth: { secret: {}, sentinels: none }',
   'persistence: none': 'persistence: none',
   'network: open': 'network: open',

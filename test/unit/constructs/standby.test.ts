@@ -34,3 +34,10 @@ test('the other site may only connect to the bridge', () => {
   const rules = policies.flatMap(({ spec }) => spec.ingress ?? []).filter((rule) => rule.from?.[0].ipBlock);
   expect(rules).toEqual([{ from, ports: [{ protocol: 'TCP', port: BRIDGE_PORT }] }]);
 });
+
+test('standbyOf: none only adds a variable for the agents', () => {
+  const objects = synth({ standbyOf: 'none', restore: { from: 's3:bucket/cache' } });
+  const [{ env }] = objects.one('StatefulSet', 'cache').spec.template.spec.initContainers;
+  expect(env).toContainEqual({ name: 'STANDBY', value: 'no' });
+  expect(objects.all('Deployment')).toEqual([]);
+});

@@ -1,6 +1,6 @@
 import type { ServiceOptions } from '../../access/services.js';
 import type { NetworkPeer } from '../../kube/objects.js';
-import { type EntriesOf, mapping } from '../../schema/mappings.js';
+import { type EntriesOf, either, mapping } from '../../schema/mappings.js';
 import { required } from '../../schema/value-kind.js';
 import { text } from '../../schema/values.js';
 import type { TopologySettings } from '../settings.js';
@@ -36,22 +36,35 @@ export interface StandbyProps {
   /**
    * The other site of an active-standby pair. Set it on both sites, each with the address of the other. A new topology starts
    * as a read-only standby, and a running one stays active. Only `cdkrs promote` changes the roles, so the files stay the same.
+   * To keep a site without the other one, set `none`. If the key is only removed, the servers of an active site do not start.
    * @default - no second site
    */
-  readonly standbyOf?: OtherSite;
+  readonly standbyOf?: OtherSite | 'none';
 }
 
+export interface StandbySettings {
+  readonly standbyOf?: OtherSite;
+  /** The topology has `standbyOf: none`. */
+  readonly isFormerSite: boolean;
+}
+
+export function resolveStandby({ standbyOf }: StandbyProps): StandbySettings {
+  return standbyOf === 'none' ? { isFormerSite: true } : { standbyOf, isFormerSite: false };
+}
+
+const otherSite = mapping<OtherSite>(
+  {
+    server: required(text('cache.west.example.com:8390')),
+    password: passwordKey,
+    tls: mapping<OtherSiteTls>({ ...tlsEntries, serverName: text('cache-bridge') }, 'tls: { name: cache-tls }'),
+    service: mapping<ServiceOptions>(serviceKeys, 'service: { type: LoadBalancer }'),
+    from: peers,
+  },
+  'standbyOf: { server: cache.west.example.com:8390 }',
+);
+
 export const standbyKeys: EntriesOf<StandbyProps> = {
-  standbyOf: mapping<OtherSite>(
-    {
-      server: required(text('cache.west.example.com:8390')),
-      password: passwordKey,
-      tls: mapping<OtherSiteTls>({ ...tlsEntries, serverName: text('cache-bridge') }, 'tls: { name: cache-tls }'),
-      service: mapping<ServiceOptions>(serviceKeys, 'service: { type: LoadBalancer }'),
-      from: peers,
-    },
-    'standbyOf: { server: cache.west.example.com:8390 }',
-  ),
+  standbyOf: { ...either<OtherSite | 'none'>({ none: 'none' }, otherSite), example: otherSite.example },
 };
 
 export function* standbyRules(settings: TopologySettings): Generator<Violation> {

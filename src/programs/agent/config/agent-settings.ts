@@ -42,6 +42,8 @@ export interface AgentSettings extends Policy {
   readonly mayReceive: boolean;
   /** The topology file has `standbyOf`. */
   readonly isSite: boolean;
+  /** The topology file has `standbyOf: none`. */
+  readonly isFormerSite: boolean;
   /** The planned memory of the server's container, in bytes. */
   readonly memory: number;
   /**
@@ -133,6 +135,7 @@ function agentSettings(read: EnvironmentReader): AgentSettings {
     persistent: persistent !== 'no',
     snapshots: persistent === 'snapshots',
     isSite: read.has('STANDBY') && read.oneOf('STANDBY', ['yes', 'no']) === 'yes',
+    isFormerSite: read.optional('STANDBY') === 'no',
     mayReceive: read.has('RECEIVE') && read.oneOf('RECEIVE', ['yes', 'no']) === 'yes',
     memory: read.number('MEMORY_MIB', 1) * 2 ** 20,
     passwordFile: read.passwordFile('PASSWORD_FILE'),

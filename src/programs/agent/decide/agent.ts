@@ -20,7 +20,7 @@ import { decideOtherSide } from './other-side.js';
 import { decideProclamation } from './proclamation.js';
 import { withPromotedSentinel } from './receiving/promotion.js';
 import { decideReceiving } from './receiving/receiving.js';
-import { awaitsBridge, waitForBridge } from './receiving/site.js';
+import { holdStart } from './receiving/site.js';
 import { type Decision, Round } from './round.js';
 import { decideSentinel } from './sentinel.js';
 import { decideSpinning } from './spinning.js';
@@ -73,10 +73,7 @@ export function decide(known: Known, memory: Memory): Decision {
   const undisturbed = !isHandingOver(handOver) && !durable.fenced;
   const followed = memory.care.role === 'replica' ? memory.care.followed : undefined;
   const starting = { start: memory.start, durable };
-  const started = round.take(
-    'start',
-    awaitsBridge(known) ? waitForBridge(starting) : decideStart(known, starting, nextNumber),
-  );
+  const started = round.take('start', holdStart(known, starting) ?? decideStart(known, starting, nextNumber));
   const { start } = started;
   durable = started.durable;
   const cared = round.take('care', decideCare(known, { care: memory.care, durable }, undisturbed));

@@ -159,6 +159,8 @@ export interface ObservedIncarnation {
   readonly mayReceive: boolean;
   /** The topology file has `standbyOf`, so a bridge may demote the topology. */
   readonly isSite?: boolean;
+  /** The topology file has `standbyOf: none`, so a server may start although no bridge can fence it. */
+  readonly isFormerSite?: boolean;
   /** When the bridge last allowed the server to start. */
   readonly startAllowedAt?: number;
   /** The record on this pod's volume. Undefined if the volume has none. */

@@ -18,6 +18,8 @@ export interface IncarnationHost {
   readonly mayReceive: boolean;
   /** @default false */
   readonly isSite?: boolean;
+  /** @default false */
+  readonly isFormerSite?: boolean;
   /** The record that was on the volume when the agent started. */
   readonly stored?: IncarnationRecord;
   randomId(): string;
@@ -52,9 +54,17 @@ export class IncarnationDriver {
     private readonly now: () => number,
     private readonly changed: () => void,
   ) {
-    const { mayReceive, isSite, stored: record } = host;
+    const { mayReceive, isSite, isFormerSite, stored: record } = host;
     this.nonce = host.randomId();
-    this.observed = { mayReceive, isSite, record, isSaving: false, unusedId: host.randomId(), peers: this.peers };
+    this.observed = {
+      mayReceive,
+      isSite,
+      isFormerSite,
+      record,
+      isSaving: false,
+      unusedId: host.randomId(),
+      peers: this.peers,
+    };
   }
 
   /** Only reports what is durable. Undefined until the volume has a record. */

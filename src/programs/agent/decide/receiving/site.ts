@@ -9,6 +9,8 @@ import { isHead, isPastReceiving, newestSite, type ReceivingKnown, WATCH_PEERS }
 /** After a full outage, the bridge's pod gets this long to start and to reach the other site. */
 const BRIDGE_TIMEOUT_MS = 30_000;
 const REPLY_MAX_AGE_MS = 1500;
+const LACKS_STANDBY_OF =
+  "this volume belongs to a site, but the topology has no 'standbyOf'. Add it again, or set 'standbyOf: none' if the other site is gone for good";
 
 /**
  * Spreads the newest site record, and with it the phase, to all members of a site.
@@ -51,19 +53,17 @@ export function withoutOutdatedPeers(known: ReceivingKnown): ReceivingKnown {
 }
 
 /**
- * Whether the server must wait for the bridge before it starts. The other site may have been promoted while all servers of
- * this site were down.
+ * Keeps the server of an active site from starting while the other site may have been promoted.
+ * @returns undefined if the usual start decision applies
  */
-export function awaitsBridge(known: Known): boolean {
+export function holdStart<Memory>(known: Known, memory: Memory): Step<Memory> | undefined {
   const { incarnation, server, now } = known;
-  if (!incarnation?.isSite || !incarnation.record?.site || server.state !== 'waiting') return false;
+  if (!incarnation?.record?.site || incarnation.isFormerSite || server.state !== 'waiting') return undefined;
+  // A GitOps tool may have applied a file from before `standbyOf`, which has no bridge that could fence this site.
+  if (!incarnation.isSite) return { ...idle(memory, LACKS_STANDBY_OF), again: 1000 };
   const { startAllowedAt = Number.NEGATIVE_INFINITY } = incarnation;
-  if (startAllowedAt >= server.since || now - server.since >= BRIDGE_TIMEOUT_MS) return false;
-  return !others(known).some((address) => freshInfo(known.servers.get(address), now - REPLY_MAX_AGE_MS));
-}
-
-/** The step of a server that waits for the bridge. */
-export function waitForBridge<Memory>(memory: Memory): Step<Memory> {
+  if (startAllowedAt >= server.since || now - server.since >= BRIDGE_TIMEOUT_MS) return undefined;
+  if (others(known).some((address) => freshInfo(known.servers.get(address), now - REPLY_MAX_AGE_MS))) return undefined;
   const why = `all servers are down, so the bridge gets ${BRIDGE_TIMEOUT_MS / 1000} s to check the term of the other site`;
   return { ...idle(memory, why, { servers: 200 }), again: 100 };
 }

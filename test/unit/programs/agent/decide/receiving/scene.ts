@@ -21,6 +21,7 @@ export interface Scene {
   readonly peers?: readonly (IncarnationRecord | undefined)[];
   readonly mayReceive?: boolean;
   readonly isSite?: boolean;
+  readonly isFormerSite?: boolean;
   readonly startAllowedAt?: number;
   readonly isSaving?: boolean;
   readonly order?: Partial<ReceiveOrder>;
@@ -65,6 +66,7 @@ function knownOf(scene: Scene): Known {
     incarnation: {
       mayReceive: scene.mayReceive ?? true,
       isSite: scene.isSite,
+      isFormerSite: scene.isFormerSite,
       startAllowedAt: scene.startAllowedAt,
       record,
       isSaving: scene.isSaving ?? false,

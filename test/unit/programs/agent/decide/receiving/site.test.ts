@@ -119,7 +119,7 @@ test('after a full outage, the master of an active site waits for the bridge, or
   };
   const reason = (scene: Scene) => whyAfter({ record: ACTIVE, isSite: true, known, ...scene }).start;
   expect(reason({})).toContain('the bridge gets 30 s');
-  for (const scene of [{ startAllowedAt: NOW }, { afterMs: 30_000 }, { isSite: false }])
+  for (const scene of [{ startAllowedAt: NOW }, { afterMs: 30_000 }, { isSite: false, isFormerSite: true }])
     expect(reason(scene)).not.toContain('bridge');
 });
 
@@ -132,4 +132,13 @@ test('a head without an offset is not promoted while another server of the site 
   });
   expect(orders(scene(1))).toContain('end-server');
   expect(orders(scene(OFFSET))).toContain('follow no one');
+});
+
+test('a server of an active site does not start from a file that lacks standbyOf', () => {
+  const scene = { record: ACTIVE, ordinal: 1, isSite: false, afterMs: 3_600_000, known: WAITING };
+  const running = { ...scene, servers: { 0: { role: 'master' } }, sentinels: [{}, {}, {}] } as const;
+  expect(orders(running)).not.toContain('start replica');
+  expect(whyAfter(running).start).toContain("'standbyOf: none'");
+  expect(orders({ ...running, isFormerSite: true })).toContain('start replica');
+  expect(orders({ ...running, record: { phase: 'active', id: 'A' } })).toContain('start replica');
 });
