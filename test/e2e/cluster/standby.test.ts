@@ -128,18 +128,23 @@ it('the standby needs no full sync after 10 failovers, nor after the link was cu
   onBothSites(async () => {
     const { deployment } = active;
     const before = await standby.fullSyncs();
-    const stop = active.write();
+    const stream = async () => (await active.status()).site?.position?.replicationId;
     for (let failover = 0; failover < 10; failover++) {
       const { master } = await deployment.healthy(90);
+      // A writer stops after 10 minutes, so each step has its own.
+      const stopWriting = active.write();
       await standby.until('following');
+      const oldStream = await stream();
       // The server exits without a reply. Deleting its pod afterwards avoids the kubelet's growing restart delay.
       await active.ask(master, 'SHUTDOWN', 'NOSAVE', 'NOW').catch(() => {});
-      await until('another master', 30, async () =>
-        (await active.status()).site?.hasMaster ? true : new Pending('none'),
+      await until('another master', 60, async () =>
+        [undefined, oldStream].includes(await stream()) ? new Pending('none') : true,
       );
       await deployment.kubectl.run(['delete', 'pod', master], { timeout: 90_000 });
+      expect((await deployment.healthy(90)).master).not.toBe(master);
+      await stopWriting();
     }
-    await deployment.healthy(90);
+    const stop = active.write();
     await standby.until('following');
     await toggleLinks();
     await sleep(60_000);
@@ -152,5 +157,9 @@ it('the standby needs no full sync after 10 failovers, nor after the link was cu
     );
     expect(lagSeconds).toBeGreaterThanOrEqual(60);
     expect(await standby.fullSyncs()).toBe(before);
-    await expect.poll(async () => (await standby.status()).site?.keys).toBe((await active.status()).site?.keys);
+    // A bridge's status is up to half a second old, so both sites are read again until they agree.
+    await until('the same number of keys on both sites', 30, async () => {
+      const keys = await Promise.all([active, standby].map(async (site) => (await site.status()).site?.keys));
+      return keys[0] && keys[0] === keys[1] ? true : new Pending(keys.join(' and '));
+    });
   }));
