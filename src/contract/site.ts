@@ -41,6 +41,15 @@ export interface SitePosition {
   readonly previous?: Omit<SitePosition, 'previous'>;
 }
 
+/** The last heartbeat of one replication stream: the start of its replication ID, and the time in seconds since 1970. */
+export type SiteHeartbeat = readonly [stream: string, second: number];
+
+/** The function library that holds a site's heartbeats. It is replicated and persisted with the data, but is not a key. */
+export const HEARTBEAT_LIBRARY = 'redis_sentinel_heartbeat';
+
+/** The first line of that library's code. */
+export const HEARTBEAT_HEADER = `#!lua name=${HEARTBEAT_LIBRARY}\n`;
+
 export const SITE_STATUS_VERSION = 1;
 
 /** The command that returns a {@link SiteStatus} as JSON on a bridge's port. It changes nothing. */
@@ -65,6 +74,8 @@ export interface SiteStatus {
   readonly position?: SitePosition;
   /** The position that all servers have reached. */
   readonly commonPosition?: SitePosition;
+  /** The heartbeats in the site's newest data, oldest first. Empty if no server reports any. */
+  readonly heartbeats: readonly SiteHeartbeat[];
   /** What a standby of this site needs. Undefined if no server replies. */
   readonly needs?: {
     readonly engine: { readonly name: string; readonly family: 'redis' | 'valkey'; readonly version: string };
@@ -121,7 +132,7 @@ export type BridgeCommand = SiteRequest | { readonly command: 'status' };
 /** An event in a bridge's log, or in the output of a command. That output ends with `done` or `failed`. */
 export type BridgeEvent = LogEvent &
   (
-    | { readonly event: 'state' | 'full-sync' | 'accepted' | 'progress' | 'done' | 'failed' }
+    | { readonly event: 'state' | 'full-sync' | 'heartbeat-failed' | 'accepted' | 'progress' | 'done' | 'failed' }
     | { readonly event: 'status'; readonly status: BridgeStatus }
   );
 

@@ -56,6 +56,7 @@ export class Bridge {
   private site?: SiteStatus;
   private peer?: SiteStatus;
   private peerFailure = 'It has not replied yet.';
+  private heartbeatFailure?: string;
   private lag: LagMemory = { pending: [] };
   private open?: OpenRequest;
   private isStopped = false;
@@ -79,7 +80,11 @@ export class Bridge {
 
   /** Runs until `stop()` is called. */
   async run(): Promise<void> {
-    await Promise.all([this.repeat('step', () => this.step()), this.repeat('poll', () => this.pollPeer())]);
+    await Promise.all([
+      this.repeat('step', () => this.step()),
+      this.repeat('poll', () => this.pollPeer()),
+      this.repeat('heartbeat', () => this.beat()),
+    ]);
     for (const part of [this.peerServer, this.peerConnection, this.local]) part.close();
     this.replication.stop();
   }
@@ -111,7 +116,15 @@ export class Bridge {
   }
 
   private wake(): void {
-    for (const name of ['step', 'poll']) this.wakeUps.emit(name);
+    for (const name of ['step', 'poll', 'heartbeat']) this.wakeUps.emit(name);
+  }
+
+  private async beat(): Promise<void> {
+    await this.local.beat().catch(({ message }: Error) => {
+      if (message !== this.heartbeatFailure)
+        this.log({ event: 'heartbeat-failed', message: `A heartbeat was not written: ${message}` });
+      this.heartbeatFailure = message;
+    });
   }
 
   private async pollPeer(): Promise<void> {

@@ -9,11 +9,13 @@ import { infoIn, query, queryInfo, totalKeys } from '../replication/query.js';
 import { ReceivingTopology, type ReceivingTopologyOptions } from '../replication/receiving-topology.js';
 import { retry } from '../runtime/retry.js';
 import type { SiteChange } from './decide/routine.js';
+import { readHeartbeats, writeHeartbeat } from './heartbeat.js';
 import { PolledConnection } from './polled.js';
 import { positionOf, recordOf, type SiteReplies, summarize } from './summary.js';
 
 /** A pod that is down delays each observation by this time. */
 const REPLY_TIMEOUT_MS = 1000;
+const HEARTBEAT_INTERVAL_MS = 1000;
 const DUMP_POLL_MS = 100;
 /** A server runs one background save or rewrite at a time. */
 const DUMP_START_TIMEOUT_MS = 60_000;
@@ -27,10 +29,16 @@ export interface ObservedSite extends SiteReplies {
 export class LocalSite {
   readonly topology: ReceivingTopology;
   private readonly connections: readonly PolledConnection[];
+  /** A master that has paused its writes blocks the connection of a heartbeat, which must not delay an observation. */
+  private readonly heartbeatConnections: readonly PolledConnection[];
+  private master = -1;
+  private nextHeartbeatAt = 0;
 
   constructor(private readonly options: ReceivingTopologyOptions) {
     this.topology = new ReceivingTopology(options);
-    this.connections = options.agents.map((_, at) => new PolledConnection(() => this.server(at), REPLY_TIMEOUT_MS));
+    const connect = (_: unknown, ordinal: number) => new PolledConnection(() => this.server(ordinal), REPLY_TIMEOUT_MS);
+    this.connections = options.agents.map(connect);
+    this.heartbeatConnections = options.agents.map(connect);
   }
 
   server(ordinal: number): Endpoint {
@@ -41,13 +49,31 @@ export class LocalSite {
   async observe(): Promise<ObservedSite> {
     const { connections, topology } = this;
     const orNothing = <T>(reply: Promise<T>) => within(REPLY_TIMEOUT_MS, reply).catch(() => undefined);
-    const [agents, infos] = await Promise.all([
+    const observeServer = async (connection: PolledConnection) => {
+      const info = await orNothing(connection.ask('INFO').then(infoIn));
+      const heartbeats = info?.get('loading') === '0' ? await orNothing(readHeartbeats(connection)) : undefined;
+      return { info, heartbeats: heartbeats ?? [] };
+    };
+    const [agents, servers] = await Promise.all([
       Promise.all(connections.map((_, ordinal) => orNothing(topology.status(ordinal)))),
-      Promise.all(connections.map((connection) => orNothing(connection.ask('INFO').then(infoIn)))),
+      Promise.all(connections.map(observeServer)),
     ]);
-    const status = summarize({ agents, infos });
+    const infos = servers.map(({ info }) => info);
+    const status = summarize(
+      { agents, infos },
+      servers.map(({ heartbeats }) => heartbeats),
+    );
+    this.master = status?.record.role === 'active' ? masterIn(infos) : -1;
     if (!status) throw new Error("This site's agents have not reported its incarnation ID yet.");
     return { agents, infos, status };
+  }
+
+  /** Writes a heartbeat if one is due, and if the last observation has found an active site with a master. */
+  async beat(): Promise<void> {
+    const connection = this.heartbeatConnections[this.master];
+    if (!connection || performance.now() < this.nextHeartbeatAt) return;
+    this.nextHeartbeatAt = performance.now() + HEARTBEAT_INTERVAL_MS;
+    await writeHeartbeat(connection);
   }
 
   /**
@@ -58,8 +84,7 @@ export class LocalSite {
     const { version, role } = status.record;
     const isCurrent = (ordinal: number) => agents[ordinal] && recordOf(agents[ordinal]).version === version;
     // The master's agent comes first, because it is the one that stops the writes.
-    const master = infos.findIndex((info) => info?.get('role') === 'master');
-    const ordinal = (role === 'active' ? [master, ...agents.keys()] : [HEAD_ORDINAL]).find(isCurrent);
+    const ordinal = (role === 'active' ? [masterIn(infos), ...agents.keys()] : [HEAD_ORDINAL]).find(isCurrent);
     if (ordinal === undefined) throw new Error('The agent of server 0 is not ready.');
     const site = { ...change, version: version + 1 };
     await this.topology.order(ordinal, agents[ordinal] as IncarnationStatus, { order: 'site', site });
@@ -87,8 +112,13 @@ export class LocalSite {
   }
 
   close(): void {
-    for (const connection of this.connections) connection.close();
+    for (const connection of [...this.connections, ...this.heartbeatConnections]) connection.close();
   }
+}
+
+/** Returns the ordinal of the first master, or -1. */
+function masterIn(infos: SiteReplies['infos']): number {
+  return infos.findIndex((info) => info?.get('role') === 'master');
 }
 
 /** After a restart the offsets are lost, and the number of keys is the only hint. */

@@ -13,12 +13,12 @@ export class PolledConnection {
   ) {}
 
   /** @throws Error - if there is no reply in time, or the reply is an error */
-  async ask(command: string): Promise<string> {
+  async ask(...command: string[]): Promise<string> {
     if (!this.connection || this.connection.state === 'closed') {
       this.connection = Connection.open({ ...this.endpoint(), connectTimeoutMs: this.timeoutMs });
     }
     const { connection } = this;
-    const outcome = await connection.send([command], this.timeoutMs);
+    const outcome = await connection.send(command, this.timeoutMs);
     if (outcome.kind === 'reply') return String(outcome.reply);
     connection.close();
     throw new Error(`${connection.endpoint.host}:${connection.endpoint.port}: ${describe(outcome)}`);

@@ -1,9 +1,16 @@
 import { HEAD_ORDINAL, type IncarnationStatus } from '../../contract/receiving.js';
-import { SITE_STATUS_VERSION, type SitePosition, type SiteRecord, type SiteStatus } from '../../contract/site.js';
+import {
+  SITE_STATUS_VERSION,
+  type SiteHeartbeat,
+  type SitePosition,
+  type SiteRecord,
+  type SiteStatus,
+} from '../../contract/site.js';
 import type { Info } from '../../redis/info.js';
 import { engineOf } from '../replication/engine.js';
 import { dataMemory } from '../replication/preflight.js';
 import { keyCounts, totalKeys } from '../replication/query.js';
+import { lastSecond } from './heartbeat.js';
 
 /** The replies of a site's agents and servers, by ordinal. Undefined stands for no reply. */
 export interface SiteReplies {
@@ -11,8 +18,14 @@ export interface SiteReplies {
   readonly infos: readonly (Info | undefined)[];
 }
 
-/** @returns undefined unless an agent reports its phase and incarnation ID */
-export function summarize({ agents, infos }: SiteReplies): SiteStatus | undefined {
+/**
+ * @param heartbeats the heartbeats in each server's data, by ordinal
+ * @returns undefined unless an agent reports its phase and incarnation ID
+ */
+export function summarize(
+  { agents, infos }: SiteReplies,
+  heartbeats: readonly SiteHeartbeat[][],
+): SiteStatus | undefined {
   const replies = infos.filter((info) => info !== undefined);
   const masters = replies.filter((info) => info.get('role') === 'master');
   const [master] = masters.length === 1 ? masters : [];
@@ -28,6 +41,7 @@ export function summarize({ agents, infos }: SiteReplies): SiteStatus | undefine
     isActive(record) ? agent?.phase === 'active' : agent?.phase === 'receiving' && !needsSentinel(record, agent);
   const isLoaded = (info?: Info) => info?.get('loading') === '0';
   const end = { active: positionOf(master), standby: positions[HEAD_ORDINAL], demoted: sorted.at(-1) };
+  const newest = heartbeats.toSorted((a, b) => lastSecond(a) - lastSecond(b)).at(-1);
   return {
     version: SITE_STATUS_VERSION,
     id,
@@ -39,6 +53,7 @@ export function summarize({ agents, infos }: SiteReplies): SiteStatus | undefine
     keys: Math.max(0, ...(master ? [master] : replies).map(totalKeys)),
     position: end[record.role === 'fenced' ? 'demoted' : record.role],
     commonPosition: sorted.length === infos.length ? sorted[0] : undefined,
+    heartbeats: (master ? heartbeats[infos.indexOf(master)] : newest) ?? [],
     needs: lead && needsOf(lead),
   };
 }

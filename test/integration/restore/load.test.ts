@@ -1,8 +1,10 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import { gzipSync } from 'node:zlib';
-import { describe, expect, it } from 'vitest';
+import { describe, expect, it, onTestFinished } from 'vitest';
 import { BadBackup } from '../../../src/programs/backup/restore/bad-backup.js';
 import { loadIntoScratchServer } from '../../../src/programs/backup/restore/scratch-server.js';
+import { readHeartbeats, writeHeartbeat } from '../../../src/programs/bridge/heartbeat.js';
+import { PolledConnection } from '../../../src/programs/bridge/polled.js';
 import { encodeCommands } from '../../../src/programs/replication/resp.js';
 import { differences } from '../../support/compare-servers.js';
 import {
@@ -135,6 +137,20 @@ describe('an archive segment', () => {
       `contains ${name}, which no server replicates`,
     );
     expect(await server.ask('INFO', 'commandstats')).not.toMatch(/cmdstat_(acl|eval|migrate)/);
+  });
+
+  it("may contain a site's heartbeats without allowFunctions", async () => {
+    const source = await startServer();
+    const connection = new PolledConnection(() => source.endpoint, 10_000);
+    onTestFinished(() => connection.close());
+    const backup = await backupWithWrites(source, async () => {
+      await writeHeartbeat(connection);
+      await source.ask('SET', 'key', '1');
+    });
+    expect(await readHeartbeats(connection)).toHaveLength(1);
+    const target = await startServer();
+    await loadIntoScratchServer(backup, target.endpoint, false);
+    expect([await target.ask('GET', 'key'), await target.ask('FUNCTION', 'LIST')]).toEqual(['1', []]);
   });
 
   it('is refused if it is damaged, or ends inside a transaction', async () => {

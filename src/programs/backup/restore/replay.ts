@@ -1,5 +1,6 @@
 import { pipeline } from 'node:stream/promises';
 import { createGunzip, type Gunzip } from 'node:zlib';
+import { HEARTBEAT_HEADER } from '../../../contract/site.js';
 import type { CommandTable } from '../../replication/command-table.js';
 import { ANNOTATION, CommandFramer, type Frame } from '../../replication/framer.js';
 import { Malformed } from '../../replication/rdb/malformed.js';
@@ -119,6 +120,8 @@ export class Replay {
         `The segment ${nameOf(part)} contains ${name}, which no server replicates. The bucket may have been tampered with. Restore to an earlier time.`,
       );
     }
+    // The heartbeats of a site are not application code, so they need no permission and are left out.
+    if (String(frame.args[3]).startsWith(HEARTBEAT_HEADER)) return false;
     if (this.options.allowFunctions) return true;
     throw new BadBackup(
       `The segment ${nameOf(part)} contains FUNCTION ${subcommand}, which runs code. If your applications load functions, set restore.allowFunctions. Otherwise restore to an earlier time.`,

@@ -1,5 +1,5 @@
 import { type SiteRequest, type SiteStatus, whyNotPromotable } from '../../../contract/site.js';
-import { fenced, following, riskOfFollowing, type SiteChange } from './routine.js';
+import { fenced, following, outranks, riskOfFollowing, type SiteChange } from './routine.js';
 
 /** The next step of a person's request. After `save`, the request is decided again. */
 export type RequestStep =
@@ -70,12 +70,12 @@ function demote(site: SiteStatus, peer: SiteStatus, now: number): RequestStep {
 }
 
 function follow(site: SiteStatus, peer: SiteStatus, skipDump = false): RequestStep {
-  const { role, term, pair, follows } = site.record;
+  const { role, follows } = site.record;
   if (peer.record.role !== 'active') return refuse('The other site is not active.');
   if (!peer.hasMaster) return wait('Waiting for a master in the other site.');
   if (role === 'active') {
-    const isWinner = pair === peer.record.pair && term > peer.record.term;
-    return isWinner ? refuse('This site has the higher term.') : save('Stopping writes.', fenced(site, peer));
+    if (outranks(site, peer)) return refuse("The other site is about to be fenced. Check it with 'cdkrs status'.");
+    return save('Stopping writes.', fenced(site, peer));
   }
   const isFollowing = role === 'standby' && follows === peer.id && !riskOfFollowing(site, peer);
   if (isFollowing) return finish("This site is the standby. 'cdkrs status' shows when it is in sync.");

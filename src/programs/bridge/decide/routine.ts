@@ -1,4 +1,5 @@
 import { type BridgeState, includesPosition, type SiteRecord, type SiteStatus } from '../../../contract/site.js';
+import { lastSecond } from '../heartbeat.js';
 
 /** The next version of a site's record. */
 export type SiteChange = Omit<SiteRecord, 'version'>;
@@ -11,19 +12,22 @@ export interface RoutineStep {
   readonly action?: 'replicate' | 'allow-start';
 }
 
-/** Applications refill a site that has restarted empty at once, so a test for zero keys would not protect the standby. */
-const MIN_SHARE_OF_KEYS = 0.5;
+/**
+ * A failover or a crash can lose the last 2 s of writes (`appendfsync everysec`), and heartbeats are up to 1.5 s apart.
+ * The standby gives up such writes too.
+ */
+const MAX_LOST_SECONDS = 5;
 
 const HOW_TO_DECIDE =
   "To replace this site's data, run 'cdkrs follow'. To make this site the active one, run 'cdkrs promote --force'.";
 
 /**
- * Decides from the status of both sites. It never promotes, and waits for a person if the other site seems to have lost data.
+ * Decides from the status of both sites. It never promotes, and waits for a person if the other site has lost data.
  *
  * | this site | the other site                                            | result                          |
  * |-----------|-----------------------------------------------------------|---------------------------------|
  * | active, without a record |                                            | records term 1                  |
- * | active    | active in the same pair, with a higher term               | `fenced`                        |
+ * | active    | active, and outranks this site                            | `fenced`                        |
  * | active    | active otherwise                                          | reports split brain             |
  * | active, all servers down | read-only                                  | lets the servers start          |
  * | read-only | unreachable, read-only, or without a master               | waits                           |
@@ -38,12 +42,12 @@ export function decideRoutine(site: SiteStatus, peer: SiteStatus | undefined): R
 }
 
 function whileActive(site: SiteStatus, peer: SiteStatus | undefined): RoutineStep {
-  const { version, term, pair } = site.record;
+  const { version, term } = site.record;
   const active = { state: 'active', text: `This site is active in term ${term}.` } as const;
   if (version === 0) return { ...active, save: { role: 'active', term: 1, pair: site.id } };
   if (peer?.record.role !== 'active') return peer && site.servers === 0 ? { ...active, action: 'allow-start' } : active;
-  if (peer.record.pair === pair && peer.record.term > term) {
-    return { state: 'blocked', text: 'The other site has a higher term.', save: fenced(site, peer) };
+  if (outranks(peer, site)) {
+    return { state: 'blocked', text: 'The other site takes precedence.', save: fenced(site, peer) };
   }
   const text = `Both sites accept writes. Run 'cdkrs follow' on the site whose data is to be replaced.`;
   return { state: 'split-brain', text };
@@ -57,7 +61,8 @@ function whileReadOnly(site: SiteStatus, peer: SiteStatus | undefined): RoutineS
   }
   if (!peer.position || !peer.record.pair) return { state: 'syncing', text: 'The other site has no master.' };
   const risk = riskOfFollowing(site, peer);
-  if (risk && site.keys === 0) return { state: 'syncing', text: 'Waiting for all servers of this site.' };
+  const isUnknown = site.keys === 0 || (site.heartbeats.length === 0 && !site.isSettled);
+  if (risk && isUnknown) return { state: 'syncing', text: 'Waiting for all servers of this site.' };
   if (risk) return { state: 'blocked', text: `${risk} ${HOW_TO_DECIDE}` };
   const step = { state: 'syncing', text: `This site is the standby in term ${peer.record.term}.` } as const;
   const isRecorded = role === 'standby' && follows === peer.id && term >= peer.record.term;
@@ -73,12 +78,26 @@ export function riskOfFollowing(site: SiteStatus, peer: SiteStatus): string | un
   if (role === 'demoted' && peer.record.isForced) return 'The other site was promoted without the last writes.';
   // The other site's status is older than this site's, so a standby that receives writes is often ahead of it.
   const isAhead = includesPosition(site.position, peer.position);
-  // After a person's `follow`, the record has no time of a sync, so any amount of data is accepted.
-  if (!isAhead && syncedAt !== undefined && peer.keys < site.keys * MIN_SHARE_OF_KEYS) {
-    return `The other site may have lost data. It has ${peer.keys} keys, and this site has ${site.keys}.`;
-  }
+  // After a person's `follow`, the record has no time of a sync, so any data is accepted.
+  const loss = isAhead || syncedAt === undefined ? undefined : describeRollback(site, peer);
+  if (loss) return `${loss} It has ${peer.keys} keys, and this site has ${site.keys}.`;
   if (follows === peer.id) return undefined;
   return `The other site has lost its data, or is another topology. This site keeps its ${site.keys} keys.`;
+}
+
+/** Finds the last heartbeat that the data of both sites has. Returns undefined if this site's data ends soon after it. */
+function describeRollback(site: SiteStatus, peer: SiteStatus): string | undefined {
+  const ofPeer = new Map(peer.heartbeats);
+  const shared = Math.max(0, ...site.heartbeats.map(([stream, second]) => Math.min(second, ofPeer.get(stream) ?? 0)));
+  if (shared === 0) return 'The other site may have lost data, because the sites share no heartbeat.';
+  const lost = lastSecond(site.heartbeats) - shared;
+  return lost > MAX_LOST_SECONDS ? `The other site lacks the last ${lost} s of this site's data.` : undefined;
+}
+
+/** Whether `other` must stop accepting writes for `site`. If the terms are equal, both bridges choose the same site by its ID. */
+export function outranks(site: SiteStatus, other: SiteStatus): boolean {
+  if (site.record.pair !== other.record.pair) return false;
+  return site.record.term === other.record.term ? site.id > other.id : site.record.term > other.record.term;
 }
 
 /** The record of a site that replicates from `peer`. */

@@ -9,6 +9,15 @@ import { at, type SiteChanges, siteStatus } from './status.js';
 const east = (changes?: SiteChanges) => siteStatus('east', changes);
 const west = (changes?: SiteChanges) => siteStatus('west', changes);
 const RESTARTED = { position: at(0, 'new') };
+/** The active site has started the stream `new` from data that ends with the heartbeat of this second. */
+const restartedFrom = (second: number): SiteChanges => ({
+  ...RESTARTED,
+  heartbeats: [
+    ['stream', second],
+    ['new', 2000],
+  ],
+});
+const EMPTIED = { ...RESTARTED, heartbeats: [] };
 const DEMOTED = { role: 'demoted', term: 2, follows: 'west', syncedAt: 1 } as const;
 const PROMOTED = { role: 'active', term: 2, follows: undefined } as const;
 const NEW = {
@@ -28,26 +37,52 @@ test.each<[string, SiteStatus, SiteStatus | undefined, string]>([
   ['an active site that meets a higher term', east(), west(PROMOTED), 'blocked: save fenced 2'],
   ['a higher term of another pair', east(), west({ ...PROMOTED, pair: 'Q' }), 'split-brain'],
   ['a higher term of a standby', east(), west({ term: 5 }), 'active'],
-  ['two active sites in one term', east(), west({ role: 'active' }), 'split-brain'],
+  ['equal terms, on the site with the lower ID', east(), west({ role: 'active' }), 'blocked: save fenced 1'],
+  ['equal terms, on the site with the higher ID', west({ role: 'active' }), east(), 'split-brain'],
   ['a full outage', east({ servers: 0 }), west(), 'active: allow-start'],
   ['a full outage without a link', east({ servers: 0 }), undefined, 'active'],
   ['a standby', west(), east(), 'syncing: replicate'],
   ['a standby without a link', west(), undefined, 'disconnected'],
   ['a new standby', west(NEW), east(), 'syncing: save standby 1'],
   ['a new standby with a server down', west({ ...NEW, isSettled: false }), east(), 'syncing'],
-  ['the active site has restarted with its data', west(), east(RESTARTED), 'syncing: replicate'],
-  ['the active site has restarted empty', west(), east({ ...RESTARTED, keys: 0 }), 'blocked'],
+  ['the active site has restarted with its data', west(), east(restartedFrom(1000)), 'syncing: replicate'],
+  [
+    'a standby that is loading its files',
+    west({ position: undefined, heartbeats: [], isSettled: false }),
+    east(),
+    'syncing',
+  ],
+  ['the active site has restarted empty', west(), east({ ...EMPTIED, keys: 0 }), 'blocked'],
   ['the active site has restarted empty and accepted writes', west(), east({ ...RESTARTED, id: 'other' }), 'blocked'],
   [
-    'the active site has restarted with an old, empty dump and accepted a write',
+    'the active site has restarted from an empty dump, and been refilled',
     west(),
-    east({ ...RESTARTED, keys: 1 }),
+    east({ ...EMPTIED, keys: 99 }),
+    'blocked',
+  ],
+  ['the active site was restored from old snapshots', west(), east(restartedFrom(900)), 'blocked'],
+  [
+    'the active site was restored while the standby restarted',
+    west({ position: undefined }),
+    east(restartedFrom(900)),
     'blocked',
   ],
   [
-    'the active site has restarted with half of the keys',
+    'the active site was restored to an earlier stream',
+    west({
+      heartbeats: [
+        ['stream', 900],
+        ['next', 1000],
+      ],
+    }),
+    east(restartedFrom(900)),
+    'blocked',
+  ],
+  ['a crash or a failover has lost the last 2 s', west(), east(restartedFrom(998)), 'syncing: replicate'],
+  [
+    'the active site has deleted most keys, and then restarted',
     west(),
-    east({ ...RESTARTED, keys: 5 }),
+    east({ ...restartedFrom(1500), keys: 1 }),
     'syncing: replicate',
   ],
   [
@@ -91,12 +126,14 @@ test.each<[SiteRequest['command'], string, SiteStatus, SiteStatus | undefined, s
   ['force-promote', 'an empty site', west(NEW), east(), 'refuse'],
   ['force-promote', 'a repetition', west(PROMOTED), undefined, 'finish'],
   ['follow', 'a fenced site', east({ role: 'fenced', term: 2 }), west(PROMOTED), 'dump, standby 2'],
+  ['follow', 'a peer on old snapshots', west(), east(restartedFrom(900)), 'dump, standby 1'],
   ['follow', 'a server down', east({ role: 'fenced', term: 2, isSettled: false }), west(PROMOTED), 'wait'],
   ['follow', 'split brain', east(), west({ role: 'active' }), 'fenced 1'],
+  ['follow', 'the winner of equal terms', west({ role: 'active' }), east(), 'refuse'],
   ['follow', 'the site with the higher term', west(PROMOTED), east(), 'refuse'],
   ['follow', 'a peer that is still being promoted', east(), west({ ...PROMOTED, hasMaster: false }), 'wait'],
   ['follow', 'a read-only peer', east(), west(), 'refuse'],
-  ['follow', 'a repetition', west({ syncedAt: undefined }), east({ ...RESTARTED, keys: 0 }), 'finish'],
+  ['follow', 'a repetition', west({ syncedAt: undefined }), east({ ...EMPTIED, keys: 0 }), 'finish'],
 ])('%s with %s', (command, _, site, peer, expected) => {
   const step = decideRequest({ command }, site, peer, 1);
   const saved = step.do === 'save' && `${step.needsDump ? 'dump, ' : ''}${step.record.role} ${step.record.term}`;

@@ -25,6 +25,7 @@ export function siteStatus(id: 'east' | 'west', changes: SiteChanges = {}): Site
     isSettled: true,
     isLinked: true,
     keys: 10,
+    heartbeats: [['stream', 1000]],
     position,
     commonPosition: position,
     ...status,

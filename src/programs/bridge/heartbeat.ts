@@ -1,0 +1,34 @@
+// The bridge of the active site writes a heartbeat into the data every second. Replication IDs do not survive a restart,
+// so only the heartbeats distinguish a site that has restarted from one that was restored from old files.
+import { HEARTBEAT_HEADER, HEARTBEAT_LIBRARY, type SiteHeartbeat } from '../../contract/site.js';
+import { infoIn } from '../replication/query.js';
+import type { PolledConnection } from './polled.js';
+
+/** Each failover or restart of the master begins a stream. A standby that has missed more of them waits for a person. */
+const MAX_STREAMS = 16;
+const STREAM_ID_LENGTH = 8;
+
+export async function readHeartbeats(server: PolledConnection): Promise<SiteHeartbeat[]> {
+  const library = await server.ask('FUNCTION', 'LIST', 'LIBRARYNAME', HEARTBEAT_LIBRARY, 'WITHCODE');
+  return [...library.matchAll(/^-- (\w+) (\d+)$/gm)].map(([, stream = '', second]) => [stream, Number(second)]);
+}
+
+/** All commands use one connection, so a master that restarts in between cannot get the heartbeats of newer data. */
+export async function writeHeartbeat(master: PolledConnection): Promise<void> {
+  const stream = infoIn(await master.ask('INFO', 'replication'))
+    .get('master_replid')
+    ?.slice(0, STREAM_ID_LENGTH);
+  const before = await readHeartbeats(master);
+  // The time keeps rising if the clock is set back.
+  const second = Math.max(Math.floor(Date.now() / 1000), lastSecond(before) + 1);
+  const heartbeats = [...before.filter(([id]) => id !== stream), [stream, second]].slice(-MAX_STREAMS);
+  const comments = heartbeats.map((heartbeat) => `-- ${heartbeat.join(' ')}\n`).join('');
+  // A library must register a function.
+  const code = `${HEARTBEAT_HEADER}${comments}redis.register_function('${HEARTBEAT_LIBRARY}', function() end)`;
+  await master.ask('FUNCTION', 'LOAD', 'REPLACE', code);
+}
+
+/** The time of the newest heartbeat, or 0 if there is none. */
+export function lastSecond(heartbeats: readonly SiteHeartbeat[]): number {
+  return heartbeats.at(-1)?.[1] ?? 0;
+}
