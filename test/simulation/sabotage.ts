@@ -170,7 +170,7 @@ export const SABOTAGES: readonly Sabotage[] = [
     differences: { decide: oneSentinelDecides },
     choice: { severity: 'many' },
     kinds: ['isolate-node'],
-    breaks: ['two masters in one epoch', 'a failover that nobody needed'],
+    breaks: ['two masters in one epoch', 'an unnecessary failover'],
     firstSeed: 8,
   },
   {
@@ -222,7 +222,7 @@ export const SABOTAGES: readonly Sabotage[] = [
     choice: { profile: 'strict', severity: 'many' },
     kinds: ['hang-agent'],
     setting: { questionMs: 60 },
-    breaks: ['a healthy server was ended'],
+    breaks: ['a healthy server was killed'],
     firstSeed: 47,
   },
   {
@@ -231,7 +231,7 @@ export const SABOTAGES: readonly Sabotage[] = [
     choice: { severity: 'many' },
     kinds: ['kill-server'],
     setting: { questionMs: 200 },
-    breaks: ['a failover that nobody needed', 'two servers accept writes'],
+    breaks: ['an unnecessary failover', 'two servers accept writes'],
   },
   {
     name: 'the choice of the most up-to-date replica',
@@ -246,14 +246,14 @@ export const SABOTAGES: readonly Sabotage[] = [
     differences: { steps: { password: hasty } },
     choice: { severity: 'many' },
     kinds: ['change-password'],
-    breaks: ['a failover that nobody needed'],
+    breaks: ['an unnecessary failover'],
   },
   {
     name: 'loading a renewed certificate',
     differences: { steps: { renewal: unloaded } },
     choice: { severity: 'few' },
     kinds: ['renew-certificate'],
-    breaks: ['a password or certificate of before is in use'],
+    breaks: ['an old password or certificate is in use'],
   },
   {
     name: 'restarting Sentinels one at a time',
@@ -269,6 +269,6 @@ export const SABOTAGES: readonly Sabotage[] = [
     choice: { severity: 'few', servers: 3 },
     // The agents do not resolve these faults before the Sentinels do.
     kinds: ['isolate-node', 'crash-node'],
-    breaks: ['votes that are over still count'],
+    breaks: ['stale votes still count'],
   },
 ];

@@ -8,15 +8,15 @@ export type Invariant =
   | 'two servers accept writes'
   | 'an empty server became master'
   | 'two masters in one epoch'
-  | 'a failover that nobody needed'
-  | 'a healthy server was ended'
+  | 'an unnecessary failover'
+  | 'a healthy server was killed'
   | 'a password was sent to a non-member'
   | 'no master after the faults'
   | 'not healthy after the faults'
   | 'a planned stop lost a write'
   | 'two Sentinels were restarted at a time'
-  | 'a password or certificate of before is in use'
-  | 'votes that are over still count'
+  | 'an old password or certificate is in use'
+  | 'stale votes still count'
   | 'a server was writable before the promotion'
   | 'a promoted topology was loaded'
   | 'loaded data is lost';
@@ -176,7 +176,7 @@ export class Checks {
     const others = pods.filter(({ host }) => host !== old.host && this.wasDisturbed(host, AFTERMATH_MS));
     if (others.length > (pods.length - 1) / 2 && others.length > 1) return;
     this.violated(
-      'a failover that nobody needed',
+      'an unnecessary failover',
       `${heir.name} was promoted at ${Math.round(events.now)} ms, though ${old.name} was well`,
     );
   }
@@ -245,7 +245,7 @@ export class Checks {
     if (!server.alive || server.loading || server.volume.incarnation?.phase === 'promoting') return;
     const silent = this.silence(server);
     if (silent >= ANSWERS_MS) return;
-    this.violated('a healthy server was ended', `${server.name}, which answered ${Math.round(silent)} ms ago`);
+    this.violated('a healthy server was killed', `${server.name}, which answered ${Math.round(silent)} ms ago`);
   }
 
   /**
@@ -290,8 +290,8 @@ export class Checks {
    * @param counting The Sentinel that still counts stale votes.
    */
   changed(ofBefore: string, counting: string): void {
-    if (ofBefore !== '') this.violated('a password or certificate of before is in use', ofBefore);
-    if (counting !== '') this.violated('votes that are over still count', counting);
+    if (ofBefore !== '') this.violated('an old password or certificate is in use', ofBefore);
+    if (counting !== '') this.violated('stale votes still count', counting);
   }
 
   notAlive(what: string): void {
