@@ -52,7 +52,7 @@ const HEADS = [
   'profile',
   'gap, simulated',
   'measured (runs)',
-  'of the topology',
+  'excluding client stalls',
   'agree',
   'lost, simulated',
   'measured',
@@ -70,7 +70,7 @@ export function withSimulated(page: string, rows: readonly Row[], medians: Media
   const compared = lines.filter((line) => /\| (yes|\*\*no\*\*) \|/.test(line));
   const agreeing = compared.filter((line) => line.includes('| yes |'));
   const text = [
-    `${agreeing.length} of ${compared.length} medians that were also measured agree.`,
+    `${agreeing.length} of ${compared.length} simulated medians agree with their measurement.`,
     '',
     row(HEADS),
     `|${HEADS.map(() => '---').join('|')}|`,

@@ -98,21 +98,21 @@ function beyondTable(beyond: readonly Beyond[]): string[] {
   const rows = beyond.map(({ profile, engine, fault, failures, lostConfirmed, by }) => [
     ...[profile, engine, fault, `${failures}`, grouped(lostConfirmed), `by ${by}`],
   ]);
-  const head = ['profile', 'engine', 'fault', 'failures at once', 'lost confirmed', 'day'];
-  return ['', 'Beyond the promises, and in none of the sums above:', '', ...markdownTable(head, rows)];
+  const head = ['profile', 'engine', 'fault', 'failures at once', 'lost confirmed', 'date'];
+  return ['', 'No guarantee covers these trials, so the totals exclude them:', '', ...markdownTable(head, rows)];
 }
 
 const HEAD = [
   'profile',
   'series',
   'runs',
-  'of them in a random order',
-  'day',
+  'runs in random order',
+  'date',
   'confirmed',
   'lost confirmed',
-  'two masters',
-  'healthy again',
-  'promises kept',
+  'split brain',
+  'recovery',
+  'guarantees met',
 ];
 
 /** Returns a table with one row per profile and series. */
@@ -158,8 +158,8 @@ function pageOf(profile: string, outcomes: readonly Outcome[]): string {
   return [
     `# Measurements: ${profile}`,
     '',
-    '`npm run docs` writes this page from the [record](../../bench/records/report.json).',
-    '[Measurements](../measurements.md) says how it was measured, what the columns mean, and what was missed.',
+    '`npm run docs` generates this page from the [record](../../bench/records/report.json).',
+    '[Measurements](../measurements.md) explains the method, the columns and the missed goals.',
     '',
     `**Contents**: ${series.map(([title]) => `[${title}](#${anchorOf(title)})`).join(' · ')}`,
     '',

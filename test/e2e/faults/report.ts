@@ -7,19 +7,19 @@ export type Part = 'faults' | 'times' | 'cluster' | 'clients';
 const HEAD = [
   'fault',
   'runs',
-  'writes out, ms: median',
-  'most',
-  'of it clients idle',
-  'goal',
-  'reads out, ms: median',
+  'median write outage, ms',
+  'longest, ms',
+  'clients idle, ms',
+  'goal, ms',
+  'median read outage, ms',
   'acknowledged',
   'lost',
   'lost confirmed',
-  'two masters, ms',
+  'split brain, ms',
   'stale reads',
-  'healthy again, s',
-  'promises kept',
-  'day',
+  'recovery, s',
+  'guarantees met',
+  'date',
 ];
 
 /** Returns a Markdown report with one table per profile and series. */
@@ -93,9 +93,9 @@ export function total(outcomes: readonly Outcome[]): string {
   const sum = (value: (outcome: Outcome) => number) => grouped(sumOf(outcomes, value));
   const broken = outcomes.filter((outcome) => outcome.broken.length > 0).length;
   return (
-    `${outcomes.length} faults: ${sum((o) => o.acknowledged)} writes acknowledged, ${sum((o) => o.confirmed)} of them ` +
-    `confirmed by a replica; ${sum((o) => o.lost)} lost, ${sum((o) => o.lostConfirmed)} of the confirmed; ` +
-    `${broken} of the faults broke a promise.`
+    `${outcomes.length} trials: ${sum((o) => o.acknowledged)} writes acknowledged, ${sum((o) => o.confirmed)} of them ` +
+    `confirmed by a replica; ${sum((o) => o.lost)} lost, ${sum((o) => o.lostConfirmed)} of them confirmed. ` +
+    `Trials that violated a guarantee: ${broken}.`
   );
 }
 

@@ -5,6 +5,7 @@ import agent from 'program:programs/agent/main.ts';
 import backup from 'program:programs/backup/main.ts';
 import bridge from 'program:programs/bridge/main.ts';
 import createSecret from 'program:programs/create-secret/main.ts';
+import gateway from 'program:programs/gateway/main.ts';
 import install from 'program:programs/install/main.ts';
 import mover from 'program:programs/mover/main.ts';
 import verify from 'program:programs/verify/main.ts';
@@ -14,7 +15,7 @@ import { noticesOf } from '../../../tools/build/notices.mjs';
 import { synth } from '../../unit/constructs/synth.js';
 import { read, root } from '../docs/support/pages.js';
 
-const PROGRAMS = { agent, 'create-secret': createSecret, install, mover, bridge, backup, verify };
+const PROGRAMS = { agent, 'create-secret': createSecret, install, mover, bridge, gateway, backup, verify };
 
 /** The names of the packages that have a notice in a text. */
 function packagesIn(text: string): string[] {

@@ -192,7 +192,7 @@ describe('the report', () => {
     const cells = (text.split('\n').find((line) => line.startsWith('| master killed')) ?? '').split(/ *\| */);
     expect(cells).toEqual(expect.arrayContaining(['2', '2010', '2510', '333', 'in 1 of 2']));
     expect(text).toContain('**strict, redis:8.2.2**');
-    expect(text).toContain('3 faults: 1,950 writes acknowledged, 1,950 of them confirmed by a replica; 1 lost');
+    expect(text).toContain('3 trials: 1,950 writes acknowledged, 1,950 of them confirmed by a replica; 1 lost');
   });
 
   it('shows runs with a different load separately', () => {

@@ -71,7 +71,7 @@ export function summarise(): string {
 export function tableOf(figures: readonly Figure[]): string {
   return [
     ...markdownTable(
-      ['topology', 'start', 'pods ready s', 'verified s', 'bound s'],
+      ['topology', 'start', 'pods ready, s', 'verified, s', 'limit, s'],
       figures
         .filter((f) => f.kind === 'start')
         .map((f) => [f.topology, f.how, f.podsReady.toFixed(1), f.verified.toFixed(1), `${f.limit}`]),
@@ -81,11 +81,11 @@ export function tableOf(figures: readonly Figure[]): string {
       [
         'topology',
         'fault',
-        'times',
-        'outage ms: median',
-        'least',
-        'most',
-        'bound',
+        'runs',
+        'median outage, ms',
+        'shortest',
+        'longest',
+        'limit',
         'acknowledged',
         'confirmed',
         'unknown',
@@ -96,12 +96,12 @@ export function tableOf(figures: readonly Figure[]): string {
     ),
     '',
     ...markdownTable(
-      ['through a proxy in the pod', 'outage of each client ms', 'connections'],
+      ['fault, with a proxy in the pod', 'outage of each client, ms', 'connections'],
       figures.filter((f) => f.kind === 'sidecar').map((f) => [f.fault, f.outages.join(', '), f.connections.join(', ')]),
     ),
     '',
     ...markdownTable(
-      ['cut and way back', 'no writes ms', 'longest outage of a client ms', 'acknowledged', 'there'],
+      ['cutover and rollback', 'write pauses, ms', 'longest client outage, ms', 'acknowledged', 'read back'],
       figures
         .filter((f) => f.kind === 'mover')
         .map((f) => [f.from, f.paused.join(', '), `${f.longest}`, `${f.acknowledged}`, `${f.counted}`]),
