@@ -11,7 +11,7 @@ export interface BindOptions {
    */
   readonly container?: string;
   /**
-   * The prefix of the environment variables. Change it if an application uses several topologies.
+   * The prefix of the environment variables. A container that uses several topologies needs one prefix for each.
    * @default REDIS
    */
   readonly prefix?: string;

@@ -8,6 +8,9 @@ import type { Sidecar, SidecarVolume } from './sidecar.js';
 import { SidecarConfigMap } from './sidecar-config-map.js';
 import { sidecarEnvironment, sidecarUrl } from './sidecar-environment.js';
 
+/** The topology behind each prefix of a container's environment variables. */
+const boundPrefixes = new WeakMap<BindableContainer, ReadonlyMap<string, ClientAccess>>();
+
 /**
  * Gives an application's containers the settings that they need to find the master and log in.
  *
@@ -29,16 +32,31 @@ export class ClientAccess {
   bind(target: BindableContainer | BindableWorkload, options: BindOptions = {}): void {
     if (isWorkload(target)) {
       this.demandSameNamespace(target, options);
+      const container = containerOf(target, options.container);
+      this.checkPrefix(container, options);
       for (const [key, value] of Object.entries(clientLabels(this.facts.topology))) {
         target.podMetadata.addLabel(key, value);
       }
-      const container = containerOf(target, options.container);
       if (options.sidecar) this.addSidecar(target, options);
       this.bindContainer(container, options);
     } else {
       if (options.sidecar) throw new Error(NO_WORKLOAD);
+      this.checkPrefix(target, options);
       this.bindContainer(target, options);
     }
+  }
+
+  /** cdk8s-plus silently replaces a variable, so the application would connect to the topology that was bound last. */
+  private checkPrefix(container: BindableContainer, { prefix = 'REDIS' }: BindOptions): void {
+    const bound = boundPrefixes.get(container)?.get(prefix);
+    if (bound === undefined) return;
+    const fix =
+      bound === this
+        ? 'Call bind() only once for each container.'
+        : `Pass another 'prefix' for '${this.facts.topology}', such as { prefix: 'SESSIONS' }.`;
+    throw new Error(
+      `The container '${container.name}' is already bound to the topology '${bound.facts.topology}' with the prefix ${prefix}. ${fix}`,
+    );
   }
 
   /** Adds the proxy sidecar, unless the workload already has it. */
@@ -79,6 +97,7 @@ export class ClientAccess {
     for (const secret of secrets) this.bindSecret(container, options, secret);
     // The URL comes last, because Kubernetes expands only references to variables that are defined earlier.
     if (options.sidecar) container.env.addVariable(...sidecarUrl(this.facts, options));
+    boundPrefixes.set(container, new Map(boundPrefixes.get(container)).set(options.prefix ?? 'REDIS', this));
   }
 
   /** Mounts a Secret or its copy. With `passwordInEnvironment`, it also sets a variable to the password. */

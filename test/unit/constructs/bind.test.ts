@@ -109,6 +109,19 @@ describe('bind', () => {
     expect(Object.keys(metadata.labels)).toContain('redis-sentinel.cdk8s.io/client-sessions');
   });
 
+  test('rejects a prefix that the container already uses, and leaves the workload unchanged', () => {
+    const { chart, cache } = setup();
+    const sessions = new RedisSentinel(chart, 'sessions', { name: 'sessions' });
+    const shop = deployment(chart);
+    cache.bind(shop);
+    const before = manifest(chart, 'Deployment');
+    const taken = "The container 'main' is already bound to the topology 'cache' with the prefix REDIS.";
+    expect(() => sessions.bind(shop, { sidecar: true })).toThrow(`${taken} Pass another 'prefix'`);
+    expect(() => sessions.bind(shop.containers[0] as Container, { prefix: 'REDIS' })).toThrow(taken);
+    expect(() => cache.bind(shop)).toThrow(`${taken} Call bind() only once`);
+    expect(manifest(chart, 'Deployment')).toEqual(before);
+  });
+
   test('sets the password variable from the Secret on request', () => {
     const { chart, cache } = setup();
     const shop = deployment(chart);
