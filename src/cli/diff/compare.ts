@@ -98,7 +98,7 @@ function gone(topology: TopologyManifest): Finding {
     kind: 'danger',
     field: 'metadata.name',
     what: `The topology '${topology.name}' is removed. Pruning (Argo CD, Flux) deletes its servers${hasVolumes ? ', and leaves their volumes' : ' with their data'}`,
-    instead: `If you only renamed it, set \`name: ${topology.name}\` in its file`,
+    instead: `If you only renamed or moved it, set \`name: ${topology.name}\` in its file or its props`,
   };
 }
 

@@ -63,6 +63,7 @@ function withPlaceholders({ topology, change, findings, objects }: Comparison): 
 
 /** Lists IDs by folder, as `prod/*`, `prod/* except shop` or `prod/shop, prod/mail`, whichever is shorter. */
 function membersText(members: readonly string[], all: readonly string[]): string {
+  if (members.length === all.length) return 'all';
   const folders = [...new Set(members.map((id) => posix.dirname(id)))];
   const parts = folders.map((folder) => {
     const siblings = all.filter((id) => posix.dirname(id) === folder);

@@ -31,6 +31,11 @@ export function belowCharts(folder: string): string | undefined {
 /** The topology files in a folder, in byte order. Within charts/, subfolders are searched too. */
 export function findSources(folder = CHARTS): string[] {
   if (!isFolder(folder)) {
+    if (existsSync('cdk8s.yaml')) {
+      throw new Error(
+        `This folder is a cdk8s app. Run 'cdk8s synth', then pass its output folder, for example: cdk8s-redis-sentinel validate ${DIST}`,
+      );
+    }
     const [file = 'topology.yaml'] = readdirSync('.').filter((name) => /\.ya?ml$/.test(name));
     throw new Error(`The folder ${folder}/ does not exist. Pass the topology files, for example: synth ${file}`);
   }

@@ -107,6 +107,15 @@ describe('the output of a cdk8s app', () => {
     expect(run(['client', 'dist'], { cwd }).stderr).toContain('Use one of: dist:caches/search, dist:caches/shop.');
   });
 
+  test('is summarized by diff in words if all topologies have the same change', () => {
+    const cwd = folderWith();
+    const app = new App({ outdir: join(cwd, 'dist') });
+    const chart = new Chart(app, 'app');
+    for (const id of ['A', 'B', 'C', 'D']) new RedisSentinel(chart, id);
+    app.synth();
+    expect(run(['diff', 'dist', 'dist'], { cwd }).stdout).toBe('4 topologies: no change\nall\n');
+  });
+
   test('is valid only together with its programs', () => {
     const cwd = appFolder();
     const stdout = "dist: 'search' is valid\ndist: 'shop' is valid\n";

@@ -142,6 +142,12 @@ test.each<[string, string[], RegExp]>([
   expect(Object.keys(contents(cwd))).toEqual(['charts/one.yaml']);
 });
 
+test('suggests the output folder in a cdk8s app, and not cdk8s.yaml as a topology file', () => {
+  const { status, stderr } = run(['validate'], { cwd: folderWith({ 'cdk8s.yaml': 'app: node main.js\n' }) });
+  expect(stderr).toContain("This folder is a cdk8s app. Run 'cdk8s synth', then pass its output folder");
+  expect(status).toBe(1);
+});
+
 test('reports a missing or empty charts/ folder', () => {
   expect(run(['synth'], { cwd: folderWith() }).stderr).toMatch(
     /^error: The folder charts\/ does not exist\. Pass the topology files/,
