@@ -19,9 +19,14 @@ export class TopologyValidationError extends Error {
     /** The validation rules that the props violate. There is at least one. */
     readonly violations: readonly Violation[],
   ) {
-    super(
-      `The topology at ${constructPath} is invalid:${violations.map(({ message }) => `\n  - ${message}`).join('')}`,
-    );
+    super(`The topology at ${constructPath} is invalid:${violations.map(lineOf).join('')}`);
     this.name = 'TopologyValidationError';
   }
+}
+
+/** Props have no line numbers, so the path is added to a message that names only the innermost prop. */
+function lineOf({ path, message }: Violation): string {
+  const dotted = path.join('.');
+  const isNamed = path.length < 2 || message.includes(`'${path[0]}.`) || message.startsWith(`'${path[0]}'`);
+  return `\n  - ${isNamed ? '' : `${dotted}: `}${message}`;
 }

@@ -44,6 +44,13 @@ describe('the default name', () => {
   });
 });
 
+test('a validation error gives the path of a nested prop, unless the message has it', () => {
+  const auth = Auth.generated({ users: [{ name: 'shop' }, { name: 'mail', keys: ['~mail:*'] }] });
+  const create = () => new RedisSentinel(chartOf(), 'Cache', { auth, servers: 4 });
+  expect(create).toThrow("\n  - auth.users.1.keys.0: 'keys' must");
+  expect(create).toThrow("\n  - 'servers' must");
+});
+
 test('Cron, Secrets and claims give the same objects as strings', () => {
   const other = chartOf();
   const secret = (name: string) => oldest.Secret.fromSecretName(other, name, name);
