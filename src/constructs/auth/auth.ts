@@ -141,7 +141,7 @@ export class Auth {
   }
 
   /**
-   * Reads the password from an existing Secret.
+   * Reads the password from an existing Secret, which must be in the topology's namespace.
    * @param secret The Secret or its name. The default is `<name>-auth`.
    */
   static fromSecret(secret?: NameOrResource, props: SecretAuthOptions = {}): Auth {

@@ -81,7 +81,8 @@ export type TlsSource =
  */
 export class Tls {
   /**
-   * Reads the certificate from an existing Secret.
+   * Reads the certificate from an existing Secret in the topology's namespace. The Secret also needs the key `ca.crt`,
+   * which a `TlsSecret` of cdk8s-plus does not have.
    * @param secret The Secret or its name. The default is `<name>-tls`.
    */
   static fromSecret(secret?: NameOrResource, props: TlsSecretOptions = {}): Tls {

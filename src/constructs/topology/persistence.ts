@@ -73,6 +73,8 @@ export interface PersistenceOptions extends VolumeOptions {
 /**
  * The storage of the servers' data: an append-only file (AOF), RDB snapshots, both, or nothing.
  *
+ * The StatefulSet creates one PVC for each server, so you can choose a `storageClass` but cannot pass an existing claim.
+ *
  * @example
  * new RedisSentinel(chart, 'Cache', { persistence: Persistence.appendOnly({ size: Size.gibibytes(20) }) });
  */

@@ -36,6 +36,9 @@ import { TopologyValidationError } from './validation-error.js';
  * replica. Replication is asynchronous, and `profile` determines which writes a failure can lose. No failover is
  * possible while a majority of the Sentinels is down.
  *
+ * Without `auth`, you must create the Secret `<name>-auth` yourself. The master has no fixed host or URL, so connect
+ * applications with `bind()`, or set `access.master` and use `masterAddress`.
+ *
  * @example
  * const cache = new RedisSentinel(chart, 'Cache', {
  *   name: 'cache',
@@ -119,7 +122,9 @@ export class RedisSentinel extends Construct {
     addServiceAccount(context);
     this.mounts = addMounts(context);
     this.configMapNames = this.mounts.configMapNames;
-    this.password = this.mounts.secrets.servers;
+    // The mount's `optional` flag is left out. In a `secretKeyRef`, it would let an application start without a password.
+    const { servers } = this.mounts.secrets;
+    this.password = servers && { name: servers.name, key: servers.key };
 
     this.sentinelService = addMemberServices(context);
     new ClientConfig(this, 'ClientConfig', { ...context.part, facts });
@@ -156,11 +161,12 @@ export class RedisSentinel extends Construct {
    *
    * The container gets the environment variables `REDIS_SENTINELS`, `REDIS_MASTER_NAME` and `REDIS_PASSWORD_FILE`, and
    * mounts the password. A workload's pods also get the client labels. If you pass only a container, add `clientLabels`
-   * to its pod yourself.
+   * to its pod yourself. You do not need `connections.allowTo()` unless the workload's own egress is restricted: it
+   * blocks all other egress of the workload, including DNS.
    *
    * @param target A workload or a container from cdk8s-plus.
-   * @throws `Error` if the container or the user does not exist, or if the workload is in another namespace and
-   * `options` names no copy of the Secrets.
+   * @throws `Error` if the container or the user does not exist, if the container already uses the prefix, or if the
+   * workload is in another namespace and `options` names no copy of the Secrets.
    *
    * @example
    * cache.bind(deployment, { prefix: 'CACHE', sidecar: true });

@@ -102,7 +102,7 @@ describe('a topology that sets every prop', () => {
 
   test('takes the password from the given key of the given Secret', () => {
     expect(manifest.all('Secret')).toEqual([]);
-    expect(manifest.cache.password).toEqual({ name: 'vault-password', key: 'redis', optional: true });
+    expect(manifest.cache.password).toEqual({ name: 'vault-password', key: 'redis' });
   });
 
   test('admits clients from the given namespaces', () => {

@@ -269,7 +269,7 @@ describe('profiles', () => {
 describe('the password', () => {
   test('defaults to an existing Secret named after the topology', () => {
     const { cache, all } = synth();
-    expect(cache.password).toEqual({ name: 'cache-auth', key: 'password', optional: true });
+    expect(cache.password).toEqual({ name: 'cache-auth', key: 'password' });
     expect(all('Secret')).toEqual([]);
   });
 

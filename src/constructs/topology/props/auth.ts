@@ -24,6 +24,8 @@ export interface AuthProps {
   /**
    * The source of the password. `none` is allowed only on a closed network, or with `allowInsecureAuth`.
    * @default - the key `password` of the Secret `<name>-auth`, which must exist
+   * @example
+   * Auth.fromSecret(secret, { key: 'password', users: [{ name: 'shop' }] })
    */
   readonly auth?: Auth;
   /**

@@ -42,11 +42,15 @@ export interface BackupStoreOptions {
 
 /** The schedule, destination and retention of backups. */
 export interface BackupOptions extends BackupStoreOptions {
-  /** The backup schedule, as a cron expression in UTC. `0 3 * * *` is every night at 03:00. */
+  /**
+   * The backup schedule, as a cron expression in UTC. `0 3 * * *` is every night at 03:00.
+   * @example
+   * Cron.schedule({ minute: '0', hour: '3' }) // Without a minute, it runs every minute of that hour.
+   */
   readonly schedule: string | Cron;
   /**
-   * The destination, as an rclone path such as `s3:bucket/redis`. Each incarnation of the topology writes to its own
-   * subfolder, `<name>/<namespace>_<ID>`.
+   * The destination, as an rclone path such as `s3:bucket/redis`, or as a folder on the PVC if `claim` is set. Each
+   * incarnation (installation) of the topology writes to its own subfolder, `<name>/<namespace>_<ID>`.
    */
   readonly to: string;
   /** The number of most recent backups to keep. @default 14 */

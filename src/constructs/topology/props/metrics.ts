@@ -45,6 +45,8 @@ export interface MetricsProps {
   /**
    * The Prometheus exporter, monitor, alerts and Grafana dashboard. The agents always serve their own metrics.
    * @default - only the agents' metrics, without a monitor
+   * @example
+   * { exporter: true, monitor: true }
    */
   readonly metrics?: MetricsOptions;
 }

@@ -16,6 +16,8 @@ export interface NetworkProps {
    * The NetworkPolicy that controls which clients may connect. `open` allows all clients, and `none` creates no
    * NetworkPolicy.
    * @default - only pods with the client label in the topology's namespace may connect
+   * @example
+   * Network.clients({ namespaces: ['shop'] })
    */
   readonly network?: Network;
 }

@@ -25,6 +25,8 @@ export interface PersistenceProps {
   /**
    * The way each server stores its data on a volume, or `none` for no volumes.
    * @default - an append-only file; `none` with the cache profile
+   * @example
+   * Persistence.appendOnly({ size: Size.gibibytes(20), storageClass: 'fast' })
    */
   readonly persistence?: Persistence;
 }

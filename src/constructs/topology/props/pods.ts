@@ -13,7 +13,7 @@ import { annotationRules, labelRules } from './naming.js';
 /** The props for pod scheduling and customization. */
 export interface PodProps {
   /**
-   * Scheduling, security and metadata settings for the pods of servers, Sentinels and Jobs.
+   * Node selector, affinity, tolerations, security and metadata of the pods of servers, Sentinels, proxies and Jobs.
    * @default - each setting's default
    */
   readonly pod?: PodOptions;

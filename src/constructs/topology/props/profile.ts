@@ -8,6 +8,8 @@ export interface ProfileProps {
    * A preset that trades consistency against speed and availability: `default`, `strict`, `durable` (safest) or `cache`
    * (fastest). Other settings override its values.
    * @default Profile.DEFAULT
+   * @example
+   * Profile.STRICT
    */
   readonly profile?: Profile;
 }

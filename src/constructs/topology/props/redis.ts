@@ -32,6 +32,8 @@ export interface RedisProps {
    * The Redis `maxmemory` limit, as a percentage of `memory` or as a size. It covers data, the replication backlog and
    * client buffers.
    * @default Maxmemory.percent(65)
+   * @example
+   * Maxmemory.of(Size.mebibytes(256))
    * @see https://redis.io/docs/latest/develop/reference/eviction/
    */
   readonly maxmemory?: Maxmemory;

@@ -18,7 +18,12 @@ import { secretKeyRules, secretNameRules } from './secret.js';
 
 /** The TLS props of a topology. */
 export interface TlsProps {
-  /** Encrypts all connections to and between the servers and Sentinels with TLS. @default - no encryption */
+  /**
+   * Encrypts all connections to and between the servers and Sentinels with TLS.
+   * @default - no encryption
+   * @example
+   * Tls.certManager({ issuer: { name: 'internal-ca' } })
+   */
   readonly tls?: Tls;
 }
 
