@@ -82,4 +82,12 @@ describe('blocked Sentinel connections', () => {
     ];
     expect(heldSentinels(`${list.join('\n')}\n`)).toEqual(['3', '4']);
   });
+
+  it('are not confused with clients whose name or library name imitates other fields', () => {
+    const list = [
+      'id=3 fd=10 name=name=sentinel-a-cmd flags=b lib-name=',
+      'id=4 fd=11 name=sentinel-a-cmd flags=N lib-name=flags=b',
+    ];
+    expect(heldSentinels(list.join('\n'))).toEqual([]);
+  });
 });
