@@ -24,7 +24,7 @@ export interface ApplicationUser {
   /**
    * ACL rules for commands and categories, applied in order. Commands that no rule allows are denied. Clients need INFO
    * and ROLE to check a server's role.
-   * @default ['+@all', '-@admin', '-@dangerous', '-function', '+info', '+role']
+   * @default ['+@all', '-@admin', '-@dangerous', '-function', '-script|debug', '+info', '+role']
    */
   readonly commands?: readonly string[];
   /**

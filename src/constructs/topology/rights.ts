@@ -27,8 +27,19 @@ export interface RightsProps {
   readonly holdsReplies?: boolean;
 }
 
-/** An application's default commands. Function libraries are shared, so replacing one would run code as another user. */
-const DEFAULT_COMMANDS: readonly string[] = ['+@all', '-@admin', '-@dangerous', '-function', '+info', '+role'];
+/**
+ * An application's default commands. Function libraries are shared, so replacing one would run code as another user.
+ * `SCRIPT DEBUG` is not in `@dangerous`, but it blocks the server or forks it once for each connection.
+ */
+const DEFAULT_COMMANDS: readonly string[] = [
+  '+@all',
+  '-@admin',
+  '-@dangerous',
+  '-function',
+  '-script|debug',
+  '+info',
+  '+role',
+];
 
 /** The pattern of the keys that the verification Job writes. */
 const VERIFICATION_KEYS = 'redis-sentinel:verification:*';

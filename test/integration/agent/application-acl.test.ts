@@ -47,6 +47,13 @@ describe.each(INSTALLED)('a listed user on $kind', (engine) => {
       expect(ask(...as('reader'), 'SORT', 'list', 'BY', 'weight:*')).toBe('a');
     }));
 
+  it('can run scripts, but not the Lua debugger, which blocks or forks the server', () =>
+    withServer(engine, config, async ({ ask }) => {
+      for (const mode of ['SYNC', 'YES']) expect(ask(...as('shop'), 'SCRIPT', 'DEBUG', mode)).toMatch(DENIED);
+      const sha = ask(...as('shop'), 'SCRIPT', 'LOAD', 'return 1');
+      expect(ask(...as('shop'), 'EVALSHA', sha, '0')).toBe('1');
+    }));
+
   it("can call another user's function, but cannot replace or delete it", () =>
     withServer(engine, config, async ({ ask }) => {
       const library = (result: number) =>

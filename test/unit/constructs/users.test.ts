@@ -35,7 +35,7 @@ describe('ACL permissions', () => {
 
   it('of applications are as configured, and exclude dangerous commands by default', () => {
     const { shop, report } = rights(withUsers().config, 'users.acl');
-    const defaults = ['-@all', '+@all', '-@admin', '-@dangerous', '-function', '+info', '+role'];
+    const defaults = ['-@all', '+@all', '-@admin', '-@dangerous', '-function', '-script|debug', '+info', '+role'];
     expect(shop).toEqual(['~shop:*', '&shop:*', ...defaults]);
     expect(report?.slice(0, 2)).toEqual(['%R~*', '~[^r]*']);
     expect(report?.join(' ')).toContain(` &* ${defaults.join(' ')} -publish (+publish `);
