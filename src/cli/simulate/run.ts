@@ -47,7 +47,9 @@ export async function runSimulation(call: Call): Promise<void> {
   const { rowsAsData, shapeOf, simulate, tableText, timelineText } = simulator;
   const [operand] = call.operands;
   if (operand === undefined)
-    throw new UsageError('simulate needs a topology: a file, or strict, durable, default or cache');
+    throw new UsageError(
+      'simulate needs a topology. Pass a file, or one of the profiles strict, durable, default and cache.',
+    );
   const first = await topologyOf(operand, clusterOf(call));
   const compared = await Promise.all(list(call.value('--compare')).map((name) => topologyOf(name)));
   const job = readJob(call, [first, ...compared], shapeOf);
@@ -62,7 +64,9 @@ export async function runSimulation(call: Call): Promise<void> {
     const [shape, ...others] = job.shapes;
     const [fault, ...more] = job.faults;
     if (!shape || !fault || others.length + more.length > 0) {
-      throw new UsageError('--explain tells one run: name one topology and one --fault, as in --fault master-killed');
+      throw new UsageError(
+        '--explain prints a single run. Pass one topology and one fault, such as --fault master-killed.',
+      );
     }
     const text = timelineText({ shape, fault, load: job.load }, seed);
     if (call.json) printJson({ seed, fault, lines: text.split('\n') });
@@ -118,7 +122,7 @@ function readJob(
   const pointless = without ? faults.filter(({ persistent }) => persistent) : [];
   if (pointless[0] && !given.includes('all')) {
     throw new UsageError(
-      `--fault '${pointless[0].name}' needs an append-only file, and ${without?.name} has none: choose another fault, or another topology`,
+      `--fault '${pointless[0].name}' needs an append-only file, and ${without?.name} has none. Choose another fault or topology.`,
     );
   }
   return {
@@ -134,7 +138,7 @@ async function topologyOf(name: string, cluster?: KubectlProps): Promise<Simulat
   if (PROFILES.includes(name)) return { settings: parseTopology(`${name}.yaml`, `profile: ${name}\n`).settings };
   if (existsSync(name) || !isName(pathOf(name))) return resolveTopology(name);
   throw new UsageError(
-    `there is no profile '${name}'${suggest(name, PROFILES)}; give a file, or ${PROFILES.join(', ')}`,
+    `there is no profile '${name}'${suggest(name, PROFILES) || '.'} Pass a file, or one of: ${PROFILES.join(', ')}.`,
   );
 }
 
@@ -143,7 +147,7 @@ function faultsNamed(name: string): readonly NamedFault[] {
   const fault = findFault(name);
   if (fault) return [fault];
   const names = CATALOGUE.map((one) => one.name).join(', ');
-  throw new UsageError(`there is no fault '${name}'${suggest(name, FAULT_NAMES)}; there are ${names}`);
+  throw new UsageError(`there is no fault '${name}'${suggest(name, FAULT_NAMES) || '.'} Use one of: ${names}.`);
 }
 
 function listFaults(json: boolean): void {
@@ -170,16 +174,14 @@ function readSeeds(value: string | undefined): Job['seeds'] {
   if (value === undefined) return DEFAULT_SEEDS;
   const range = parseSeeds(value);
   if (range) return range;
-  throw new UsageError(
-    `--seeds must be a number of seeds, or A..B, whole numbers of which the second is not less, got '${value}'`,
-  );
+  throw new UsageError(`--seeds must be a number of seeds, or a range such as 1..100, got '${value}'`);
 }
 
 function readRate(value: string | undefined): number {
   if (value === undefined) return DEFAULT_RATE;
   const rate = Number(/^(\d+)(?:\/s)?$/.exec(value)?.[1]);
   if (rate >= 1 && rate <= MAX_RATE) return rate;
-  throw new UsageError(`--load must be writes a second, from 1/s to ${MAX_RATE}/s, got '${value}'`);
+  throw new UsageError(`--load must be a write rate from 1/s to ${MAX_RATE}/s, got '${value}'`);
 }
 
 function atLeastOne(call: Call, name: '--nodes' | '--zones' | '--explain'): number | undefined {

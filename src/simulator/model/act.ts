@@ -155,7 +155,7 @@ function follow(agent: Agent, order: Extract<Order, { do: 'follow' }>): void {
   if (!server || (order.master !== undefined && !master)) {
     world.checks.violated(
       'a password was sent to a non-member',
-      `${agent.name} has ${order.server} follow ${order.master}`,
+      `${agent.name} makes ${order.server} replicate from ${order.master}`,
     );
     return;
   }

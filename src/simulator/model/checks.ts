@@ -177,7 +177,7 @@ export class Checks {
     if (others.length > (pods.length - 1) / 2 && others.length > 1) return;
     this.violated(
       'an unnecessary failover',
-      `${heir.name} was promoted at ${Math.round(events.now)} ms, though ${old.name} was well`,
+      `${heir.name} was promoted at ${Math.round(events.now)} ms, although ${old.name} was healthy`,
     );
   }
 
@@ -189,7 +189,7 @@ export class Checks {
     }
     if (!this.world.setting.policy.strict || this.stoodStill) return;
     if (this.thawedAt.get(server.host) === this.now) return;
-    this.violated('two servers accept writes', `${server.name} accepted one, after its successor had`);
+    this.violated('two servers accept writes', `${server.name} accepted a write after the new master had accepted one`);
   }
 
   /** Handles a lost volume. If fewer than a quorum of Sentinels still have their state, epochs may be reused. */
@@ -207,7 +207,7 @@ export class Checks {
     else if (known !== master) {
       this.violated(
         'two masters in one epoch',
-        `${sentinel.name} names ${master.name} in epoch ${configEpoch}, others ${known.name}`,
+        `${sentinel.name} reports ${master.name} in epoch ${configEpoch}, and others report ${known.name}`,
       );
     }
   }
@@ -245,7 +245,7 @@ export class Checks {
     if (!server.alive || server.loading || server.volume.incarnation?.phase === 'promoting') return;
     const silent = this.silence(server);
     if (silent >= ANSWERS_MS) return;
-    this.violated('a healthy server was killed', `${server.name}, which answered ${Math.round(silent)} ms ago`);
+    this.violated('a healthy server was killed', `${server.name}, which replied ${Math.round(silent)} ms ago`);
   }
 
   /**

@@ -45,7 +45,7 @@ export class FaultInjector {
   /** @throws if the topology has no such pod */
   pod(host: number): Pod {
     const pod = this.world.pods[host];
-    if (!pod) throw new Error(`there is no pod ${host}; there are ${this.world.pods.length}, from 0`);
+    if (!pod) throw new Error(`there is no pod ${host}: the ${this.world.pods.length} pods are numbered from 0`);
     return pod;
   }
 
@@ -105,7 +105,7 @@ export class FaultInjector {
   crash(host: number, options: RestartOptions = {}): void {
     const pod = this.pod(host);
     if (pod.state === 'gone') return;
-    this.log(`ends pod ${pod.name} at once${options.volumeLost ? ', and takes its volume' : ''}`);
+    this.log(`force-deletes pod ${pod.name}${options.volumeLost ? ' and its volume' : ''}`);
     pod.endAtOnce();
     this.recreate(pod, options);
   }
@@ -138,9 +138,7 @@ export class FaultInjector {
     const disk = this.world.disks[host];
     if (!disk) return;
     disk.slowness = ms;
-    this.log(
-      ms > 0 ? `makes each fsync of pod ${this.pod(host).name} take ${ms} ms more` : 'makes the disk quick again',
-    );
+    this.log(ms > 0 ? `delays each fsync of pod ${this.pod(host).name} by ${ms} ms` : 'restores the speed of the disk');
   }
 
   fillDisk(host: number): void {
@@ -154,7 +152,7 @@ export class FaultInjector {
     const disk = this.world.disks[host];
     if (!disk?.full) return;
     disk.full = false;
-    this.log(`makes room on the disk of pod ${this.pod(host).name}`);
+    this.log(`frees space on the disk of pod ${this.pod(host).name}`);
   }
 
   /** Registers a fault that stays active until `release(key)` undoes it. */

@@ -110,7 +110,7 @@ export function whatIsOfBefore(world: World, lost: ReadonlySet<number>): string 
       if (process.passwords.used !== password) return `${process.name} uses ${process.passwords.used}`;
       // Sentinels are not restarted for a new certificate while a pod is missing.
       if (process === sentinel && lost.size > 0) continue;
-      if (process.certificate.id !== certificate.id) return `${process.name} shows ${process.certificate.id}`;
+      if (process.certificate.id !== certificate.id) return `${process.name} presents ${process.certificate.id}`;
     }
   }
   return '';

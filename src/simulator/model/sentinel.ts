@@ -308,7 +308,7 @@ export class Sentinel extends Process {
   }
 
   protected ended(): void {
-    this.world.note(() => [this.name, 'has ended']);
+    this.world.note(() => [this.name, 'has exited']);
   }
 }
 

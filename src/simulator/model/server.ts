@@ -222,14 +222,14 @@ export class Server extends Process {
     }
     if (this.role === 'replica' && this.link.master === master) return true;
     if (master === this.world.hostileClient?.server)
-      this.world.checks.violated('a password was sent to a non-member', `${this.name} follows ${master.name}`);
+      this.world.checks.violated('a password was sent to a non-member', `${this.name} replicates from ${master.name}`);
     const wasMaster = this.role === 'master';
     if (wasMaster) this.world.reignEnds(this);
     this.feed.breakWaits();
     this.lease.end();
     this.role = 'replica';
     this.link.follow(master, wasMaster);
-    this.world.note(() => [this.name, `follows ${master.name}`]);
+    this.world.note(() => [this.name, `replicates from ${master.name}`]);
     return true;
   }
 
@@ -297,7 +297,10 @@ export class Server extends Process {
         this.backlogFrom = offset;
         this.previous = undefined;
         this.file.rewrite();
-        this.world.note(() => [this.name, `has a copy of ${this.link.master?.name}: ${depthOf(this.place)} entries`]);
+        this.world.note(() => [
+          this.name,
+          `has completed a full sync from ${this.link.master?.name}: ${depthOf(this.place)} entries`,
+        ]);
         done();
       }),
     );
@@ -314,7 +317,7 @@ export class Server extends Process {
     this.feed.forget();
     this.link.forget();
     this.position = undefined;
-    this.world.note(() => [this.name, 'has ended']);
+    this.world.note(() => [this.name, 'has exited']);
   }
 
   /** Handles the exit of another server, which closes any replication connection to it. */

@@ -235,7 +235,7 @@ export class World {
 
   linkUp(server: Server): void {
     server.filled = true;
-    this.note(() => [server.name, `is in step with ${server.link.master?.name}`]);
+    this.note(() => [server.name, `is in sync with ${server.link.master?.name}`]);
   }
 
   clientsDropped(server: Server): void {
@@ -265,7 +265,7 @@ export class World {
   promoting(server: Server, by: string, epoch?: number): void {
     this.note(() => [
       by,
-      `has ${server.name} promoted${epoch === undefined ? '' : ` in epoch ${epoch}`}`,
+      `promotes ${server.name}${epoch === undefined ? '' : ` in epoch ${epoch}`}`,
       { name: 'promotion-ordered', fields: { server: server.name } },
     ]);
   }

@@ -17,13 +17,15 @@ export function whatIsBroken(world: World, victims: Victims): string {
     if (!victims.isHealthy(pod.host)) return `pod-${pod.name} is not healthy`;
     const { server, sentinel } = pod;
     if (server && server !== master && server.link.master !== master)
-      return `${server.name} follows ${server.link.master?.name}`;
-    if (server && pod.volume.incarnation?.id !== master.volume.incarnation?.id) return `pod-${pod.name} has another ID`;
+      return `${server.name} replicates from ${server.link.master?.name}`;
+    if (server && pod.volume.incarnation?.id !== master.volume.incarnation?.id)
+      return `pod-${pod.name} has a different incarnation ID`;
     if (sentinel?.life === 0) return `${sentinel.name} has not started`;
-    if (sentinel && sentinel.master.target !== master) return `${sentinel.name} names ${sentinel.master.address}`;
+    if (sentinel && sentinel.master.target !== master)
+      return `${sentinel.name} reports ${sentinel.master.address} as master`;
     if (sentinel && sentinel.downAfter !== world.engine.downAfter)
       return `${sentinel.name} has down-after ${sentinel.downAfter}`;
-    if (sentinel?.failoverInProgress) return `${sentinel.name} is at a failover`;
+    if (sentinel?.failoverInProgress) return `${sentinel.name} is in a failover`;
   }
   return '';
 }

@@ -66,7 +66,7 @@ function explainSeed(seed: number, choice: Choice): number {
   const [first] = outcome.violations;
   if (!first) return 0;
   const { faults } = shrink(seed, first.invariant, choice);
-  print(['', 'The same with fewer faults:', ...explained(seed, faults, choice).lines]);
+  print(['', 'The same violation with fewer faults:', ...explained(seed, faults, choice).lines]);
   return 1;
 }
 

@@ -77,7 +77,7 @@ export class Schedule extends FaultInjector {
     }
     const host = this.victims.of(fault);
     if (host === undefined) return;
-    const duration = lasts === Number.POSITIVE_INFINITY ? 'for good' : `for ${lasts} ms`;
+    const duration = lasts === Number.POSITIVE_INFINITY ? 'permanently' : `for ${lasts} ms`;
     this.record(kind, `${kind} ${duration}: ${this.pod(host).name}`);
     STRIKES[kind](this, host, fault);
   }

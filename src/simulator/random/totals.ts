@@ -60,10 +60,10 @@ export function summary(totals: Totals, tookMs: number): string {
   const virtualSeconds = totals.virtualMs / 1000;
   return [
     `${totals.schedules} schedules, ${(virtualSeconds / 3600).toFixed(1)} virtual hours in ${(tookMs / 1000).toFixed(1)} s`,
-    `${Math.round(virtualSeconds / (tookMs / 1000))} virtual seconds a second`,
+    `${Math.round(virtualSeconds / (tookMs / 1000))} virtual seconds per second`,
     `faults: ${faults.join(', ') || 'none'}`,
     `${totals.failovers} failovers, ${totals.acknowledged} writes acknowledged, ${totals.confirmed} confirmed, ${totals.lost} lost`,
-    `a master again after ${(totals.masterAfterMs / 1000).toFixed(1)} s and all healthy after ${(totals.healthyAfterMs / 1000).toFixed(1)} s at the longest`,
+    `at most ${(totals.masterAfterMs / 1000).toFixed(1)} s to a new master and ${(totals.healthyAfterMs / 1000).toFixed(1)} s to full health`,
     `${totals.failures.length} violations`,
   ].join('; ');
 }

@@ -54,11 +54,11 @@ export function readAct(act: string): Pick<NamedFault, 'prepare' | 'strike'> {
   const on = rest.map(Number);
   if (!action) {
     const known = [...CATALOGUE.map(actOf), ...Object.keys(ACTIONS)].join(', ');
-    throw new Error(`there is no fault '${act}'; there are ${known}`);
+    throw new Error(`there is no fault '${act}'. Use one of: ${known}`);
   }
   if (on.length !== action.takes || on.some((number) => !Number.isInteger(number) || number < 0)) {
     throw new Error(
-      `'${name}' needs ${action.takes === 1 ? 'a number' : 'two numbers'} behind it, as in ${name}:0${action.takes > 1 ? ':1' : ''}, got '${act}'`,
+      `'${name}' must be followed by ${action.takes === 1 ? 'a number' : 'two numbers'}, as in ${name}:0${action.takes > 1 ? ':1' : ''}, got '${act}'`,
     );
   }
   return { strike: (target) => action.run(target, on) };

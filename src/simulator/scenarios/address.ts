@@ -111,7 +111,7 @@ function readActs(text: string, problems: string[]): Act[] {
     if (text === undefined) return [];
     const [, act = '', at = ''] = /^(.+)@(\d{1,9})$/.exec(text) ?? [];
     if (act === '' || Number(at) > LONGEST_MS) {
-      problems.push(`'faults' must be FAULT@MS with commas between them, got '${text}'`);
+      problems.push(`'faults' must be a comma-separated list of FAULT@MS, got '${text}'`);
       return [];
     }
     try {

@@ -53,7 +53,7 @@ export class FaultTarget extends FaultInjector {
   }
 
   resume(part: Part, host: number): void {
-    if (this.release(`${part} ${host}`)) this.log(`lets ${this.describe(part, host)} go on`);
+    if (this.release(`${part} ${host}`)) this.log(`resumes ${this.describe(part, host)}`);
   }
 
   isHanging(part: Part, host: number): boolean {
@@ -64,7 +64,7 @@ export class FaultTarget extends FaultInjector {
     for (const node of nodes) {
       if (this.powerless.has(node)) continue;
       this.powerless.add(node);
-      this.log(`takes the power of node ${node + 1}`);
+      this.log(`powers off node ${node + 1}`);
       this.partition(`power ${node}`, node);
       for (const host of podsOnNode(this.places, node)) this.cutPower(host);
     }
@@ -73,7 +73,7 @@ export class FaultTarget extends FaultInjector {
   powerOn(...nodes: readonly number[]): void {
     for (const node of nodes) {
       if (!this.powerless.delete(node)) continue;
-      this.log(`gives node ${node + 1} its power back`);
+      this.log(`powers on node ${node + 1}`);
       this.after(this.random.between(...BOOT_MS), () => {
         this.release(`power ${node}`);
         for (const host of podsOnNode(this.places, node)) if (this.pod(host).state === 'gone') this.pod(host).create();
@@ -87,13 +87,13 @@ export class FaultTarget extends FaultInjector {
 
   /** Cuts a node off from all others. Its own pods still reach one another. */
   isolateNode(node: number): void {
-    this.log(`cuts off node ${node + 1}`, { name: 'node-isolated' });
+    this.log(`isolates node ${node + 1}`, { name: 'node-isolated' });
     this.partition(`node ${node}`, node);
   }
 
   joinNode(node: number): void {
     this.release(`node ${node}`);
-    this.log(`joins node ${node + 1} again`);
+    this.log(`reconnects node ${node + 1}`);
   }
 
   isIsolated(node: number): boolean {
@@ -120,7 +120,7 @@ export class FaultTarget extends FaultInjector {
 
   healLink(one: number, other: number): void {
     if (!this.release(linkKey(one, other))) return;
-    this.log(`heals the link between pods ${this.pod(one).name} and ${this.pod(other).name}`);
+    this.log(`restores the link between pods ${this.pod(one).name} and ${this.pod(other).name}`);
   }
 
   isCut(one: number, other: number): boolean {

@@ -10,10 +10,10 @@ export function time(ms: number): string {
 export function figuresText({ gap, acknowledged, lost, lostConfirmed, refused, healthy }: Result): string {
   return [
     `longest gap without acknowledged writes ${time(gap)}`,
-    `${acknowledged} acknowledged, ${lost} of them lost, ${lostConfirmed} of the confirmed`,
+    `${acknowledged} acknowledged, ${lost} of them lost, ${lostConfirmed} confirmed writes lost`,
     `${refused} refused`,
     healthy === Number.POSITIVE_INFINITY
-      ? 'not healthy while one watched'
+      ? 'did not recover during the run'
       : `healthy ${time(healthy)} after the end of the fault`,
   ].join('; ');
 }

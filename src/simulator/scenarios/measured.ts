@@ -41,7 +41,7 @@ export function measuredOf(shape: Shape, fault: string, medians: Medians = CARRI
 /** Returns the cluster measurement for a fault and profile, and throws if there is none. */
 export function recorded(fault: string, profile: Profile, medians: Medians = CARRIED): Measured {
   const measured = medians[fault]?.[profile];
-  if (!measured) throw new Error(`the record of the cluster has no '${fault}' with the profile ${profile}`);
+  if (!measured) throw new Error(`the cluster measurements have no '${fault}' with the profile ${profile}`);
   return measured;
 }
 

@@ -33,7 +33,7 @@ export class Session {
     if (address.test === undefined) this.shape = shapeOfAddress(address);
     this.description = this.shape
       ? describeShape(this.shape)
-      : `seed ${address.seed} of npm run simulate, ${address.test === 'drawn' ? 'as drawn' : address.test} faults`;
+      : `seed ${address.seed} of npm run simulate, ${address.test === 'drawn' ? 'random' : address.test} faults`;
     this.play = this.begin();
     this.play.runTo(address.time);
   }

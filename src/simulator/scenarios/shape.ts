@@ -34,7 +34,7 @@ export function shapeOf(settings: TopologySettings, room: Room = {}): Shape {
   const needed = Math.max(servers, separateSentinels);
   if (room.nodes !== undefined && room.nodes < needed && settings.spread.nodes === 'required') {
     throw new Error(
-      `--nodes must be at least ${needed}, since 'spread' is required and no two pods of a set share a node, got ${room.nodes}: give ${needed}, or 'spread: preferred'`,
+      `--nodes must be at least ${needed}, got ${room.nodes}. Raise it, or set 'spread: preferred'. With 'spread: required', the pods of a StatefulSet cannot share a node.`,
     );
   }
   return {
@@ -58,7 +58,7 @@ export function describeShape(shape: Shape): string {
   return [
     profile,
     `${servers} servers`,
-    separateSentinels > 0 ? `${separateSentinels} separate Sentinels` : 'a Sentinel with each',
+    separateSentinels > 0 ? `${separateSentinels} separate Sentinels` : 'each with a Sentinel',
     `${places.nodes} nodes in ${places.zones} ${places.zones === 1 ? 'zone' : 'zones'}`,
     `downAfter ${downAfter / 1000} s`,
     minReplicas > 0 ? `writes need ${minReplicas} of the replicas within ${maxLag / 1000} s` : 'writes need no replica',

@@ -20,78 +20,78 @@ const CUT_OFF = 'node-of-the-master-isolated';
 
 export const STORIES: readonly Story[] = [
   story('killed', 'The master is killed', { acts: [{ at: 9000, act: 'master-killed' }] }, [
-    { at: 8500, text: 'Three servers with a Sentinel each. In half a second the kernel kills the master.' },
+    { at: 8500, text: 'Three servers, each with a Sentinel. In half a second, the kernel kills the master.' },
     {
       at: 9000,
-      text: 'Its own agent sees at once that nothing listens any more. It need not wait for downAfter: it asks the Sentinels for their votes and promotes a replica within milliseconds.',
+      text: "The master's agent detects the crash immediately, so it does not wait for downAfter. It requests the Sentinels' votes and promotes a replica within milliseconds.",
     },
     {
       at: 9600,
-      text: 'The dead server starts again as a replica, copies what it lacks, and may be promoted from then on.',
+      text: 'The killed server restarts as a replica. Once it is in sync, it can be promoted again.',
     },
   ]),
   story(
     'default',
-    'A partition in default: writes are lost',
+    'A partition with the default profile: writes are lost',
     { profile: 'default', acts: [{ at: 9000, act: CUT_OFF }] },
     [
       {
         at: 8500,
-        text: 'A client on the node of the master writes 50 times a second. In half a second the node is cut off.',
+        text: "A client on the master's node writes 50 times per second. In half a second, the node is isolated.",
       },
       {
         at: 9000,
-        text: 'The cut-off master cannot know whether its replicas are dead. It goes on taking writes until their last answer is 3 s old (maxLag).',
+        text: 'The isolated master cannot distinguish a partition from failed replicas. It accepts writes until their last acknowledgement is 3 s old (maxLag).',
       },
       {
         at: 12_500,
-        text: 'Now it refuses. Meanwhile the other side has waited for downAfter and promotes another server, which never saw those writes.',
+        text: 'The old master now refuses writes. The other side has waited for downAfter and promotes a replica, which never received those writes.',
       },
       {
         at: 39_000,
-        text: 'The cut is healed. The old master follows the new one, and throws away what it took alone: see "lost" in the ledger.',
+        text: 'The partition heals. The old master becomes a replica and discards the writes that it accepted while isolated. They are counted as "lost".',
       },
     ],
   ),
   story(
     'strict',
-    'The same in strict: the master is paused',
+    'A partition with the strict profile: the master is fenced',
     { profile: 'strict', acts: [{ at: 9000, act: CUT_OFF }] },
     [
-      { at: 8500, text: 'The same partition, with the profile strict.' },
+      { at: 8500, text: 'The same partition, with the strict profile.' },
       {
         at: 9000,
-        text: 'The agent beside the master asks twice a second whether its replicas confirm, and whether a majority of the Sentinels answers.',
+        text: "Twice per second, the master's agent checks that the replicas confirm writes, and that a majority of the Sentinels replies.",
       },
       {
         at: 10_000,
-        text: 'Neither does. So it pauses the writes within about a second: fewer are acknowledged, and so fewer can be lost. That is the price: the cut-off client gets no answers.',
+        text: 'Both checks fail, so the agent pauses writes within about a second. Fewer writes are acknowledged, so fewer can be lost. In exchange, the isolated client gets no replies.',
       },
       {
         at: 12_800,
-        text: 'Another server is promoted. At no time did two servers accept writes, and nothing that WAIT confirmed is lost.',
+        text: 'A replica is promoted. Two servers never accepted writes at the same time, and no write that WAIT confirmed is lost.',
       },
-      { at: 39_000, text: 'The cut is healed, and the old master follows the new one.' },
+      { at: 39_000, text: 'The partition heals, and the old master becomes a replica.' },
     ],
   ),
   story('hand-over', 'A pod is deleted: nothing is lost', { acts: [{ at: 9000, act: 'pod-of-the-master-deleted' }] }, [
-    { at: 8500, text: 'In half a second the pod of the master is deleted, as a drain or a rolling update does.' },
+    { at: 8500, text: "In half a second, the master's pod is deleted, as in a node drain or a rolling update." },
     {
       at: 9000,
-      text: 'Its agent pauses the writes, waits until a replica has them all, has it promoted and lets the clients go: writes stand still for some milliseconds, and none is lost.',
+      text: 'The agent pauses writes, waits for a replica to catch up, promotes it and disconnects the clients. Writes stall for a few milliseconds, and none is lost.',
     },
     { at: 11_000, text: 'The pod comes back as a replica.' },
   ]),
   story('zones', 'Two zones are too few', { zones: 2, acts: [{ at: 9000, act: 'zone-of-the-master-lost' }] }, [
     {
       at: 8500,
-      text: 'Three servers in two zones. In half a second zone a loses its power, and with it two of the three.',
+      text: 'Three servers in two zones. In half a second, zone a loses power, which takes down two of the three servers.',
     },
     {
       at: 9000,
-      text: 'One server and one Sentinel are left. That is no majority, so nobody may elect: on the other side there might be one that goes on. Writes stand still.',
+      text: 'One server and one Sentinel are left. Without a majority there is no election, because the other side might still have a master. Writes are unavailable.',
     },
-    { at: 29_000, text: 'The zone comes back, and with it the majority. Try the same with three zones.' },
+    { at: 29_000, text: 'The zone comes back, which restores the majority. Try the same fault with three zones.' },
   ]),
 ];
 

@@ -7,11 +7,11 @@ import { describeShape } from './shape.js';
 
 const HEADS = ['median', 'p99', 'worst (seed)', 'lost', 'confirmed', 'refused', 'healthy'];
 const MEANING = [
-  'median, p99, worst: the longest time without an acknowledged write. lost: acknowledged writes lost, median and most of a',
-  'seed. confirmed: those of them that WAIT had confirmed, of all seeds. refused: writes answered with an error, median. healthy:',
-  'from the end of the fault until all is healthy, median.',
-  'on a cluster: medians of what was measured for the same fault and profile, and ! where its gap and the simulated one are',
-  'further apart than 25 % and 0.3 s. What the model leaves out, and why they differ: docs/simulated-and-measured.md',
+  'median, p99, worst: the longest time without an acknowledged write. lost: acknowledged writes lost per run (median, maximum).',
+  'confirmed: lost writes that WAIT had confirmed (total of all runs). refused: writes that got an error reply (median).',
+  'healthy: the time from the end of the fault to full recovery (median).',
+  'on a cluster: the medians measured for the same fault and profile. ! marks a measured gap that differs from the simulated',
+  'gap by more than 25 % and 0.3 s. For the limits of the model, see docs/simulated-and-measured.md',
 ];
 
 /**
@@ -35,7 +35,7 @@ export function tableText({ shapes, faults, seeds, load }: Job, rows: readonly R
     `${label.padEnd(first)}  ${row.map((cell, column) => cell.padStart(widths[column] as number)).join('  ')}`.trimEnd();
   const lines = [
     ...shapes.map((shape) => `${shape.name}: ${describeShape(shape)}`),
-    `seeds ${seeds.first} to ${seeds.last} of each fault; ${load.rate} writes a second, ${load.confirmed ? 'each' : 'every other one'} confirmed by WAIT`,
+    `seeds ${seeds.first} to ${seeds.last} of each fault; ${load.rate} writes per second, ${load.confirmed ? 'each' : 'every other one'} confirmed by WAIT`,
     '',
     lineOf('', HEADS),
   ];
@@ -59,7 +59,7 @@ function cellsOf({ summary: { gap, lost, lostConfirmed, refused, healthy, notHea
     lost.max === 0 ? '0' : `${lost.median}, ${lost.max}`,
     String(lostConfirmed),
     String(refused.median),
-    notHealthy === seeds ? 'never' : `${time(healthy.median)}${notHealthy > 0 ? ` (not in ${notHealthy})` : ''}`,
+    notHealthy === seeds ? 'never' : `${time(healthy.median)}${notHealthy > 0 ? ` (never in ${notHealthy} runs)` : ''}`,
   ];
 }
 

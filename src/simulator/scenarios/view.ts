@@ -57,7 +57,7 @@ export function viewOf(play: Play): View {
     return {
       node,
       zone: places.zoneOf[node] as number,
-      text: isPowerless ? 'without power' : isCutOff ? 'cut off' : 'up',
+      text: isPowerless ? 'powered off' : isCutOff ? 'isolated' : 'up',
       health: isPowerless || isCutOff ? 'broken' : 'well',
       pods: podsOnNode(places, node).map((host) => podOf(world.pods[host] as Pod)),
     };
@@ -68,7 +68,7 @@ export function viewOf(play: Play): View {
 function clientsOf({ world, places }: Play): PartView[] {
   return world.writers.map(({ host, writesTo, stopped }, index) => {
     const where = host === world.clientHost ? '' : ` (on node ${(places.nodeOf[host] as number) + 1})`;
-    const text = stopped ? 'is gone' : writesTo ? `writes to ${writesTo.name}` : 'seeks a master';
+    const text = stopped ? 'is gone' : writesTo ? `writes to ${writesTo.name}` : 'is looking for the master';
     return { name: `client ${index + 1}${where}`, text, health: writesTo ? 'well' : 'busy' };
   });
 }
@@ -94,8 +94,8 @@ function serverOf(server: Server, { serverContainer, agent }: Pod): ServerView {
   return { name: server.name, role: 'none', inStep: false, ...notRunning(serverContainer, agent?.why.start) };
 }
 
-function notRunning({ state }: Container, reason = 'for its agent'): Omit<PartView, 'name'> {
-  return state === 'waiting' ? { text: `waits: ${reason}`, health: 'busy' } : { text: 'is down', health: 'broken' };
+function notRunning({ state }: Container, reason = 'not started by its agent yet'): Omit<PartView, 'name'> {
+  return state === 'waiting' ? { text: `waiting: ${reason}`, health: 'busy' } : { text: 'is down', health: 'broken' };
 }
 
 function diskText({ disk }: Server): string {
@@ -106,11 +106,11 @@ function diskText({ disk }: Server): string {
 function masterOf(server: Server): ServerView {
   const online = server.feed.slots.filter((slot) => slot.state === 'online').length;
   const view = (state: string, health: Health): ServerView => {
-    const text = `master, ${state}, ${online} ${online === 1 ? 'replica' : 'replicas'} in step${diskText(server)}`;
+    const text = `master, ${state}, ${online} ${online === 1 ? 'replica' : 'replicas'} in sync${diskText(server)}`;
     return { name: server.name, role: 'master', inStep: true, text, health };
   };
   if (server.stopped) return view('hangs', 'broken');
-  if (server.loading) return view('loads its file', 'busy');
+  if (server.loading) return view('loading data', 'busy');
   return server.isPaused ? view('writes are paused', 'busy') : view(`offset ${server.offset}`, 'well');
 }
 
@@ -119,12 +119,12 @@ function replicaOf(server: Server): ServerView {
   const follows = link.master?.ordinal;
   const master = link.master?.name ?? 'nobody';
   const state = {
-    none: 'follows nobody',
-    idle: `seeks ${master}`,
-    connecting: `connects to ${master}`,
-    copying: `waits for a copy of ${master}`,
-    loading: `loads a copy of ${master}`,
-    up: `follows ${master}, offset ${server.offset}`,
+    none: 'has no master',
+    idle: `waiting to connect to ${master}`,
+    connecting: `connecting to ${master}`,
+    copying: `waiting for a full sync from ${master}`,
+    loading: `loading a full sync from ${master}`,
+    up: `replicating from ${master}, offset ${server.offset}`,
   }[link.state];
   const inStep = link.state === 'up' && !isStopped;
   return {
@@ -143,16 +143,16 @@ function sentinelOf(sentinel: Sentinel, { sentinelContainer, agent }: Pod): Part
   if (sentinel.stopped) return { name, text: 'hangs', health: 'broken' };
   const { master, configEpoch, objectivelyDown, tiltSince } = sentinel;
   const down = objectivelyDown
-    ? ', which most consider down'
+    ? ', which a quorum considers down'
     : master.subjectivelyDown
       ? ', which it considers down'
       : '';
-  const tilt = tiltSince === undefined ? '' : '; distrusts its clock (TILT)';
-  const failover = sentinel.failoverInProgress ? '; is at a failover' : '';
+  const tilt = tiltSince === undefined ? '' : '; in TILT mode';
+  const failover = sentinel.failoverInProgress ? '; failover in progress' : '';
   const named = `redis-${(master.target as Server).ordinal}`;
   return {
     name,
-    text: `names ${named} in epoch ${configEpoch}${down}${failover}${tilt}`,
+    text: `reports ${named} in epoch ${configEpoch}${down}${failover}${tilt}`,
     health: down !== '' || tilt !== '' ? 'busy' : 'well',
   };
 }

@@ -47,32 +47,32 @@ function howReplaced(shape: Shape, notes: readonly TimedNote[], { server, by, at
   const took = seconds(at - began);
   const before = notes.filter((one) => one.at <= at);
   const paused = eventsIn(notes, 'handed-over').find(({ who }) => who === by)?.fields.writesPausedMs;
-  if (paused !== undefined) return `${by} handed over to ${server}: writes were paused for ${paused} ms.`;
+  if (paused !== undefined) return `${by} switched over to ${server}: writes were paused for ${paused} ms.`;
   const [ended] = eventsIn(before, 'ended-server');
   if (ended)
-    return `${ended.who} ended its server, which had not answered for ${seconds(ended.fields.silentMs ?? 0)}, before any other could be elected, and had ${server} promoted ${took} after the fault.`;
+    return `${ended.who} killed its server, which had not replied for ${seconds(ended.fields.silentMs ?? 0)}, before a new master could be elected. ${server} was promoted ${took} after the fault.`;
   const switched = eventsIn(notes, 'switched').find((one) => one.at >= at && one.who === by);
   if (switched?.fields.reason === 'server-gone')
-    return `${by} saw its own server end and had ${server} promoted at once, ${took} after the fault.`;
+    return `${by} detected that its server had exited, and promoted ${server} immediately, ${took} after the fault.`;
   if (eventsIn(before, 'node-lost').length > 0)
-    return `The master's lease ran out and its machine answered nothing, so nobody waited for downAfter: ${by} had ${server} promoted ${took} after the fault.`;
+    return `The master's lease expired and its node did not respond, so the failover did not wait for downAfter: ${by} promoted ${server} ${took} after the fault.`;
   if (eventsIn(before, 'considered-down').length > 0)
-    return `Nothing told why the master was silent, so the Sentinels considered it down only after downAfter (${shape.downAfter / 1000} s); ${by} then had ${server} promoted, ${took} after the fault.`;
-  return `${by} had ${server} promoted ${took} after the fault.`;
+    return `The master stopped replying for an unknown reason, so the Sentinels considered it down only after downAfter (${shape.downAfter / 1000} s). ${by} then promoted ${server}, ${took} after the fault.`;
+  return `${by} promoted ${server} ${took} after the fault.`;
 }
 
 function howItStayed(shape: Shape, result: Result, notes: readonly TimedNote[], began: number): string {
   if (result.gap === Number.POSITIVE_INFINITY) {
     const waiting = eventsIn(notes, 'waiting').at(-1);
-    return `No server takes writes any more${waiting ? `: ${waiting.who} is ${waiting.what}` : ''}.`;
+    return `No server accepts writes any more${waiting ? `: ${waiting.who} is ${waiting.what}` : ''}.`;
   }
   const [back] = eventsIn(notes, 'started-as-master');
   if (back)
-    return `Nobody else was promoted; ${back.who} came back as master ${seconds(back.at - began)} after the fault.`;
+    return `No replica was promoted. ${back.who} came back as master ${seconds(back.at - began)} after the fault.`;
   if (result.refused > 0)
-    return `The master stayed, but refused writes while fewer than ${shape.minReplicas} of its replicas confirmed.`;
-  if (result.gap > WAITED_MS) return 'The master stayed, and writes waited until it answered again.';
-  return 'The master stayed, and nothing that a write waits for was broken.';
+    return `There was no failover, but the master refused writes while fewer than ${shape.minReplicas} of its replicas were in sync.`;
+  if (result.gap > WAITED_MS) return 'There was no failover. Writes stalled until the master replied again.';
+  return 'There was no failover, and the fault did not interrupt writes.';
 }
 
 /** A gap of more than this many milliseconds is too long to be caused by a slow disk. */
@@ -88,8 +88,10 @@ function howItWentOn(
   if (gap === Number.POSITIVE_INFINITY || gap - promotedAfter < NOTICEABLE_MS) return [];
   const more = seconds(gap - promotedAfter);
   if (minReplicas > 0 && refused > 0)
-    return [`It refused writes for ${more} more, until ${minReplicas} of the others followed it.`];
-  return [`Clients found it ${more} later${separateSentinels > 0 ? ', from the separate Sentinels' : ''}.`];
+    return [`The new master refused writes for another ${more}, until ${minReplicas} of the replicas had connected.`];
+  return [
+    `Clients found the new master ${more} later${separateSentinels > 0 ? ', through the separate Sentinels' : ''}.`,
+  ];
 }
 
 function whyLost(
@@ -101,14 +103,14 @@ function whyLost(
   const cut = eventsIn(notes, 'node-isolated').length > 0;
   const fenced = eventsIn(notes, 'fenced').length > 0;
   const count = `${lost} acknowledged ${lost === 1 ? 'write was' : 'writes were'} lost${lostConfirmed > 0 ? `, ${lostConfirmed} of them confirmed` : ''}`;
-  if (fenced) return [`${count}: those that the cut-off master took before its agent paused it.`];
+  if (fenced) return [`${count}: the isolated master accepted writes until its agent paused them.`];
   if (cut && minReplicas > 0)
     return [
-      `${count}: the cut-off master went on until its replicas' last answer was ${maxLag / 1000} s old (maxLag).`,
+      `${count}: the isolated master accepted writes until its replicas' last acknowledgement was ${maxLag / 1000} s old (maxLag).`,
     ];
-  if (cut) return [`${count}: the cut-off master went on taking writes, as it needs no replica.`];
-  if (fsync === 'none') return [`${count}: nothing is kept on a volume.`];
-  return [`${count}: no replica had them yet.`];
+  if (cut) return [`${count}: the isolated master kept accepting writes, because it requires no replica.`];
+  if (fsync === 'none') return [`${count}: persistence is off.`];
+  return [`${count}: no replica had received them yet.`];
 }
 
 function seconds(ms: number): string {

@@ -219,7 +219,7 @@ export class App {
           {},
           this.writes.ledger,
           this.faultButtons.root,
-          section('reasons', 'Why its agent does what it does', this.reasons),
+          section('reasons', "The agent's current decisions", this.reasons),
         ),
       ),
       this.settings.root,
@@ -248,7 +248,7 @@ export class App {
     this.showReasons();
     const story = findStory(session.address.story);
     setText(this.told, story ? toldAt(story, session.now) : 'Choose a story, or break something yourself.');
-    const status = `${view.master ?? 'nobody'} is master; ${view.broken === '' ? 'all is healthy' : `not healthy: ${view.broken}`}`;
+    const status = `${view.master ?? 'No server'} is master; ${view.broken === '' ? 'the topology is healthy' : `not healthy: ${view.broken}`}`;
     setText(this.status, status);
     if (now - this.addressAt > ADDRESS_MS) {
       this.addressAt = now;

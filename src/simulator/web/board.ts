@@ -108,7 +108,7 @@ export class Board {
     show(sentinel, pod.sentinel);
     show(agent, pod.agent);
     const words = said.get(`agent-${pod.name.slice('pod '.length)}`);
-    setText(last, words === undefined ? 'has decided nothing yet' : `last: ${words}`);
+    setText(last, words === undefined ? 'no events yet' : `last: ${words}`);
   }
 
   /**

@@ -32,15 +32,15 @@ export class FaultButtons {
     explain();
     this.root.append(
       this.title,
-      this.group('Its processes', this.ofProcesses()),
-      this.group('The pod and its disk', this.ofPod()),
-      this.group('Its node and zone', this.ofPlace()),
+      this.group('Processes', this.ofProcesses()),
+      this.group('Pod and disk', this.ofPod()),
+      this.group('Node and zone', this.ofPlace()),
       row(
         h('label', { for: 'other' }, 'Link to'),
         this.other,
         this.button({
           key: 'l',
-          text: () => (this.isCut() ? 'Heal the link' : 'Cut the link'),
+          text: () => (this.isCut() ? 'Restore the link' : 'Cut the link'),
           act: () =>
             this.other.value === ''
               ? undefined
@@ -52,7 +52,7 @@ export class FaultButtons {
         this.button({ key: 'x', text: () => 'Stop everything', act: () => 'all-pods-deleted-at-once' }),
         this.button({ key: 'r', text: () => 'Rolling restart', act: () => 'rolling-restart' }),
       ),
-      h('h3', {}, 'A fault of the catalogue'),
+      h('h3', {}, 'Predefined faults'),
       row(
         h('label', { for: 'fault' }, 'Fault'),
         this.fault,
@@ -109,7 +109,7 @@ export class FaultButtons {
         { key: kill, text: () => `Kill the ${title}`, act: () => ifRunning('kill') },
         {
           key: hang,
-          text: () => (isHanging() ? `Let the ${title} go on` : `Hang the ${title}`),
+          text: () => (isHanging() ? `Resume the ${title}` : `Hang the ${title}`),
           act: () => (isHanging() ? `go-on-${name}:${this.selected()}` : ifRunning('hang')),
         },
       ];
@@ -126,15 +126,15 @@ export class FaultButtons {
     const running = (act: string) => (this.pod?.state === 'running' ? `${act}:${this.selected()}` : undefined);
     return [
       { key: 'd', text: () => 'Delete the pod', act: () => running('delete-pod') },
-      { key: 'v', text: () => 'Lose its volume', act: () => running('lose-volume') },
+      { key: 'v', text: () => 'Delete the volume', act: () => running('lose-volume') },
       {
         key: 's',
-        text: () => (disk()?.slowness ? 'Make its disk quick' : 'Slow its disk'),
+        text: () => (disk()?.slowness ? 'Restore the disk speed' : 'Slow down the disk'),
         act: () => `${disk()?.slowness ? 'quick' : 'slow'}-disk:${this.selected()}`,
       },
       {
         key: 'f',
-        text: () => (disk()?.full ? 'Make room on its disk' : 'Fill its disk'),
+        text: () => (disk()?.full ? 'Free disk space' : 'Fill the disk'),
         act: () => `${disk()?.full ? 'free' : 'fill'}-disk:${this.selected()}`,
       },
     ];
@@ -151,17 +151,17 @@ export class FaultButtons {
     return [
       {
         key: 'i',
-        text: () => `${target().isIsolated(node()) ? 'Join' : 'Cut off'} node ${node() + 1}`,
+        text: () => `${target().isIsolated(node()) ? 'Reconnect' : 'Isolate'} node ${node() + 1}`,
         act: () => `${target().isIsolated(node()) ? 'join' : 'isolate'}-node:${node()}`,
       },
       {
         key: 'p',
-        text: () => `${target().isPowerless(node()) ? 'Power for' : 'No power for'} node ${node() + 1}`,
+        text: () => `${target().isPowerless(node()) ? 'Power on' : 'Power off'} node ${node() + 1}`,
         act: () => `power-${target().isPowerless(node()) ? 'on' : 'off'}:${node()}`,
       },
       {
         key: 'z',
-        text: () => `${isZoneOff() ? 'Power for' : 'No power for'} zone ${zoneName(zone())}`,
+        text: () => `${isZoneOff() ? 'Power on' : 'Power off'} zone ${zoneName(zone())}`,
         act: () => `zone-${isZoneOff() ? 'on' : 'off'}:${zone()}`,
       },
     ];

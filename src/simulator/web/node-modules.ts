@@ -34,5 +34,5 @@ export function isIP(text: string): 0 | 4 | 6 {
 
 /** Replaces the Node.js functions that the page must never call. */
 export function absent(): never {
-  throw new Error('a page has nothing of Node');
+  throw new Error('Node.js modules are not available in the browser');
 }

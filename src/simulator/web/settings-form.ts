@@ -26,23 +26,23 @@ export class SettingsForm {
     const labelled = (text: string, field: HTMLElement) => [h('label', { for: field.id }, text), field];
     this.root = section(
       'settings',
-      'Another topology, another seed',
+      'Topology and seed',
       row(
         ...labelled('Profile', this.profile),
         ...labelled('Seed', this.seed),
         ...labelled('Zones', this.zones),
         ...labelled('Nodes', this.nodes),
-        ...labelled('Writes a second', this.rate),
+        ...labelled('Writes per second', this.rate),
         this.confirmed,
-        h('label', { for: 'confirmed' }, 'each is confirmed by WAIT'),
+        h('label', { for: 'confirmed' }, 'Confirm each write with WAIT'),
       ),
-      h('p', {}, h('label', { for: 'yaml' }, 'Your own topology, as its file has it (in the place of the profile):')),
+      h('p', {}, h('label', { for: 'yaml' }, 'Your own topology file (replaces the profile):')),
       this.yaml,
       h('p', {}, h('button', { type: 'button', class: 'main', onclick: () => this.apply() }, 'Start again')),
       h(
         'p',
         { class: 'quiet' },
-        'The address holds the whole run: send it to a colleague, who will see the same events. Keys: 1 to 9 choose a pod, space runs and pauses, comma and full stop step.',
+        'The URL contains the whole run, so anyone who opens it sees the same events. Keys: 1 to 9 select a pod, space runs or pauses, and comma and period step back and forward.',
       ),
     );
   }

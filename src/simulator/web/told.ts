@@ -11,9 +11,9 @@ export class Told {
   private readonly list = h('ol', {
     class: 'events',
     tabindex: 0,
-    'aria-label': 'What happened, the latest first',
+    'aria-label': 'Events, newest first',
   });
-  readonly root = section('events', 'What happened', this.list);
+  readonly root = section('events', 'Events', this.list);
   private shown = 0;
 
   /** Clears the log before a replay. */

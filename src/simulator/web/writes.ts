@@ -31,7 +31,7 @@ export class Writes {
       this.values.set(fact, value);
       list.append(h('div', {}, h('dt', {}, fact), value));
     }
-    this.ledger = section('ledger', 'What clients were told', list, this.measured);
+    this.ledger = section('ledger', 'Write results', list, this.measured);
   }
 
   show(session: Session): void {
@@ -54,7 +54,7 @@ export class Writes {
     const marks = notes.flatMap(({ at, note: [who, what] }) => (who === 'FAULT' ? [{ at, text: what }] : []));
     const from = Math.max(0, now - CHART_MS);
     const series = seriesOf(play.world, from, from + CHART_MS, CHART_SLOT_MS, marks.slice(-MARKS));
-    const title = `Acknowledged writes of each server, from ${(from / 1000).toFixed(1)} s on`;
+    const title = `Acknowledged writes per server, starting at ${(from / 1000).toFixed(1)} s`;
     this.picture.innerHTML = chartSvg(series, CHART_WIDTH, title);
   }
 }
@@ -64,5 +64,5 @@ function beside({ measured }: Session): string {
   if (!measured) return 'Nothing comparable was measured on a cluster.';
   const { fault, measured: one } = measured;
   const gap = (one.gap / 1000).toFixed(2);
-  return `On a cluster, ${fault}: longest gap ${gap} s, ${one.lost} lost, ${one.lostConfirmed} of the confirmed (medians of ${one.runs} runs).`;
+  return `On a cluster, ${fault}: longest gap ${gap} s, ${one.lost} writes lost, ${one.lostConfirmed} confirmed writes lost (medians of ${one.runs} runs).`;
 }

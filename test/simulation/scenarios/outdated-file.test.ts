@@ -6,7 +6,7 @@ const SEEDS = Array.from({ length: share(20) }, (_, index) => index + 1);
 /** Timings with an AOF rewrite that takes much longer than the full sync, in milliseconds. */
 const SLOW_TO_WRITE = { copyMs: 200, loadMs: 100, rewriteMs: 10_000, waitShare: 1 };
 
-const copies = (text: string) => / redis-\d +has a copy of /.test(text);
+const copies = (text: string) => / redis-\d +has completed a full sync from /.test(text);
 
 function healthy(seed: number, profile: 'strict' | 'default'): SimulatedTopology {
   const topology = SimulatedTopology.healthy(seed, { profile }, SLOW_TO_WRITE);

@@ -9,7 +9,7 @@ it('prints the result of a fault with an explanation', () => {
   expect(stdout).toMatch(/^strict: strict, 3 servers, /);
   expect(stdout).toMatch(/^master killed +0\.\d\d s .* 0 +0 +\d+ +\d\.\d\d s$/m);
   expect(stdout).toMatch(/^ +on a cluster, \d+ runs +(! )?0\.\d\d s /m);
-  expect(stdout).toMatch(/agent-0 saw its own server end/);
+  expect(stdout).toMatch(/agent-0 detected that its server had exited/);
 });
 
 it('compares a file with a profile, as JSON', { tags: 'long' }, () => {
@@ -52,26 +52,23 @@ it('--list prints the faults', () => {
 
 describe('rejects', () => {
   it.each([
-    [[], 'simulate needs a topology: a file, or strict, durable, default or cache'],
+    [[], 'simulate needs a topology. Pass a file, or one of the profiles strict, durable, default and cache.'],
     [
       ['strikt'],
-      "there is no profile 'strikt', did you mean 'strict'?; give a file, or strict, durable, default, cache",
+      "there is no profile 'strikt', did you mean 'strict'? Pass a file, or one of: strict, durable, default, cache",
     ],
     [
       ['strict', '--fault', 'master kiled'],
-      "there is no fault 'master kiled', did you mean 'master killed'?; there are",
+      "there is no fault 'master kiled', did you mean 'master killed'? Use one of:",
     ],
-    [
-      ['strict', '--seeds', '5..1'],
-      "--seeds must be a number of seeds, or A..B, whole numbers of which the second is not less, got '5..1'",
-    ],
-    [['strict', '--load', '0'], "--load must be writes a second, from 1/s to 2000/s, got '0'"],
+    [['strict', '--seeds', '5..1'], "--seeds must be a number of seeds, or a range such as 1..100, got '5..1'"],
+    [['strict', '--load', '0'], "--load must be a write rate from 1/s to 2000/s, got '0'"],
     [['strict', '--zones', '0'], "--zones must be a whole number of at least 1, got '0'"],
     [
       ['cache', '--fault', 'disk of the master full'],
       "--fault 'disk of the master full' needs an append-only file, and cache has none",
     ],
-    [['strict', '--explain', '1'], '--explain tells one run: name one topology and one --fault'],
+    [['strict', '--explain', '1'], '--explain prints a single run. Pass one topology and one fault'],
   ])('%j', (words, message) => {
     const { status, stderr } = run(['simulate', ...words]);
     expect(status).toBe(64);

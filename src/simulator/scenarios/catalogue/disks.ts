@@ -10,7 +10,7 @@ const SLOW_FOR_MS = 10_000;
 export const DISKS: readonly NamedFault[] = [
   {
     name: 'disk of the master full',
-    does: 'the volume of the master is filled to the last byte, and has room again 12 s after another is master',
+    does: "the master's volume is filled completely, and is freed 12 s after another server becomes master",
     persistent: true,
     strike(target) {
       const { master } = target;
@@ -20,7 +20,7 @@ export const DISKS: readonly NamedFault[] = [
   },
   {
     name: 'disk of a replica full',
-    does: 'the volume of a replica is filled to the last byte for 12 s',
+    does: "a replica's volume is filled completely for 12 s",
     persistent: true,
     strike(target) {
       const { replica } = target;
@@ -30,7 +30,7 @@ export const DISKS: readonly NamedFault[] = [
   },
   {
     name: 'slow disk',
-    does: `each fsync of the master's volume takes ${SLOW_MS} ms more, for ${SLOW_FOR_MS / 1000} s`,
+    does: `each fsync on the master's volume is delayed by ${SLOW_MS} ms, for ${SLOW_FOR_MS / 1000} s`,
     strike(target) {
       const { master } = target;
       target.slowDisk(master, SLOW_MS);

@@ -41,7 +41,7 @@ export const NODES: readonly NamedFault[] = [
   {
     name: 'node of the master pauses',
     also: ['node pauses'],
-    does: "the master's node is silent and its programs stand still for a second, as while a virtual machine is moved",
+    does: "the master's node freezes for a second, as in the live migration of a virtual machine",
     strike(target) {
       const { master } = target;
       for (const part of ['server', 'sentinel', 'agent'] as const) target.hang(part, master, PAUSE_MS);

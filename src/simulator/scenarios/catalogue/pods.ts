@@ -12,7 +12,7 @@ export const PODS: readonly NamedFault[] = [
   {
     name: 'pod of the master deleted',
     also: ['master deleted', 'hand-over'],
-    does: 'kubectl delete pod, as an eviction does',
+    does: 'kubectl delete pod, as in an eviction',
     strike: (target) => target.delete(target.master),
   },
   {
@@ -22,7 +22,7 @@ export const PODS: readonly NamedFault[] = [
   },
   {
     name: 'rolling restart',
-    does: 'kubectl rollout restart, until it is over',
+    does: 'kubectl rollout restart, until the rollout is complete',
     strike(target) {
       const roll = (ordinal: number) => {
         if (ordinal < 0) return;

@@ -30,7 +30,7 @@ export const SIDECARS: readonly NamedFault[] = [
   },
   {
     name: 'agent hangs then master killed',
-    does: "SIGSTOP to the master's agent, then SIGKILL to the master: only down-after is left",
+    does: "SIGSTOP to the master's agent, then SIGKILL to the master, so the failover has to wait for down-after",
     strike(target) {
       const { master } = target;
       target.hang('agent', master);
@@ -40,7 +40,7 @@ export const SIDECARS: readonly NamedFault[] = [
   },
   {
     name: 'Sentinels restarted twice then master killed',
-    does: 'all Sentinels killed, and again when they are back; then the master',
+    does: 'all Sentinels are killed, and killed again once they are back; then the master is killed',
     strike(target) {
       const round = (left: number) => {
         if (left === 0) {

@@ -30,12 +30,12 @@ export const VOLUMES: readonly NamedFault[] = [
   },
   {
     name: 'volume of the master lost',
-    does: 'the master killed and its pod deleted, and its volume with it',
+    does: 'the master is killed, and its pod and volume are deleted',
     strike: (target) => target.crash(target.master, { volumeLost: true }),
   },
   {
     name: 'master of 1 GB killed',
-    does: 'SIGKILL to a master that holds 1 GB: a copy and a load take some seconds',
+    does: 'SIGKILL to a master that holds 1 GB, so a full sync and loading take several seconds',
     strike(target) {
       const { master } = target;
       target.world.growth = LARGE;
@@ -46,7 +46,7 @@ export const VOLUMES: readonly NamedFault[] = [
   },
   {
     name: 'master killed while a replica synchronises',
-    does: "a replica's volume is lost; the master is killed in the midst of that replica's first synchronisation",
+    does: "a replica's volume is lost, and the master is killed during that replica's full sync",
     strike(target) {
       const { replica } = target;
       slowCopies(target);
@@ -59,7 +59,7 @@ export const VOLUMES: readonly NamedFault[] = [
   },
   {
     name: 'master killed while its only replica synchronises',
-    does: 'the same while the other replica hangs: the empty one is the only one that could be promoted',
+    does: "the master is killed during an empty replica's full sync, while the other replica hangs",
     strike(target) {
       const { master, replica, replicas } = target;
       slowCopies(target);

@@ -94,28 +94,32 @@ describe('the explanation of a result', () => {
     [
       strict,
       'master killed',
-      /^agent-0 saw its own server end and had redis-\d promoted at once, \d+ ms after the fault\.$/,
+      /^agent-0 detected that its server had exited, and promoted redis-\d immediately, \d+ ms after the fault\.$/,
     ],
-    [shape('failover: { detectNodeLoss: true }'), 'node lost', /^The master's lease ran out .* 1\.\d+ s after/],
-    [strict, 'node pauses', /^The master stayed, and writes waited/],
+    [shape('failover: { detectNodeLoss: true }'), 'node lost', /^The master's lease expired .* 1\.\d+ s after/],
+    [strict, 'node pauses', /^There was no failover\. Writes stalled/],
     [
       strict,
       'master hangs',
-      /^agent-0 ended its server, which had not answered for 2\.\d+ s, before any other could be elected/,
+      /^agent-0 killed its server, which had not replied for 2\.\d+ s, before a new master could be elected/,
     ],
-    [strict, 'pod of the master deleted', /^agent-0 handed over to redis-\d: writes were paused for \d+ ms\.$/],
+    [strict, 'pod of the master deleted', /^agent-0 switched over to redis-\d: writes were paused for \d+ ms\.$/],
     [
       strict,
       'node of the master isolated',
-      /only after downAfter \(3 s\).* those that the cut-off master took before its agent paused it\.$/,
+      /only after downAfter \(3 s\).* the isolated master accepted writes until its agent paused them\.$/,
     ],
-    [byDefault, 'node of the master isolated', /went on until its replicas' last answer was 3 s old \(maxLag\)\.$/],
-    [cache, 'node of the master isolated', /went on taking writes, as it needs no replica\.$/],
-    [byDefault, 'replica killed', /^The master stayed, and nothing that a write waits for was broken\.$/],
+    [
+      byDefault,
+      'node of the master isolated',
+      /accepted writes until its replicas' last acknowledgement was 3 s old \(maxLag\)\.$/,
+    ],
+    [cache, 'node of the master isolated', /kept accepting writes, because it requires no replica\.$/],
+    [byDefault, 'replica killed', /^There was no failover, and the fault did not interrupt writes\.$/],
     [
       byDefault,
       'all pods deleted at once',
-      /^Nobody else was promoted; redis-\d came back as master [\d.]+ s after the fault\.$/,
+      /^No replica was promoted\. redis-\d came back as master [\d.]+ s after the fault\.$/,
     ],
   ] as const)('matches the expected sentence in case %#', (of, fault, sentence) => {
     expect(told(of, fault)).toMatch(sentence);

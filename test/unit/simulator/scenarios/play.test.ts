@@ -31,22 +31,22 @@ it.each([
   ['kill-server:0', /FAULT +kills the server of pod 0/],
   ['hang-agent:1', /FAULT +stops the agent of pod 1/],
   ['delete-pod:2', /FAULT +deletes pod 2/],
-  ['lose-volume:2', /FAULT +ends pod 2 at once, and takes its volume/],
-  ['slow-disk:0', /FAULT +makes each fsync of pod 0 take 300 ms more/],
+  ['lose-volume:2', /FAULT +force-deletes pod 2 and its volume/],
+  ['slow-disk:0', /FAULT +delays each fsync of pod 0 by 300 ms/],
   ['fill-disk:0', /FAULT +fills the disk of pod 0/],
   ['cut:0:1', /FAULT +cuts the link between pods 0 and 1/],
-  ['isolate-node:0', /FAULT +cuts off node 1/],
-  ['power-off:0', /FAULT +takes the power of node 1/],
-  ['zone-off:1', /FAULT +takes the power of node 2/],
+  ['isolate-node:0', /FAULT +isolates node 1/],
+  ['power-off:0', /FAULT +powers off node 1/],
+  ['zone-off:1', /FAULT +powers off node 2/],
   ['rolling-restart', /FAULT +deletes pod 2/],
 ])('injects the fault %s', (act, told) => {
   expect(eventsOf(20_000, [{ at: 9000, act }]).join('\n')).toMatch(told);
 });
 
 it.each([
-  ['explode:0', /^there is no fault 'explode:0'; there are master-killed, /],
-  ['cut:0', "'cut' needs two numbers behind it, as in cut:0:1, got 'cut:0'"],
-  ['kill-server:x', "'kill-server' needs a number behind it, as in kill-server:0, got 'kill-server:x'"],
+  ['explode:0', /^there is no fault 'explode:0'\. Use one of: master-killed, /],
+  ['cut:0', "'cut' must be followed by two numbers, as in cut:0:1, got 'cut:0'"],
+  ['kill-server:x', "'kill-server' must be followed by a number, as in kill-server:0, got 'kill-server:x'"],
 ])('rejects %s', (act, message) => {
   expect(() => readAct(act)).toThrow(message);
 });

@@ -75,9 +75,9 @@ describe('the view', () => {
 
   it('describes the master, the replicas and the Sentinels in text', () => {
     const [first, second] = partsAt(8900);
-    expect(first?.server?.text).toMatch(/^master, offset \d+, 2 replicas in step$/);
-    expect(second?.server?.text).toMatch(/^replica, follows redis-0, offset \d+$/);
-    expect(second?.sentinel?.text).toBe('names redis-0 in epoch 1');
+    expect(first?.server?.text).toMatch(/^master, offset \d+, 2 replicas in sync$/);
+    expect(second?.server?.text).toMatch(/^replica, replicating from redis-0, offset \d+$/);
+    expect(second?.sentinel?.text).toBe('reports redis-0 in epoch 1');
   });
 
   it('shows another master after the failover', () => {

@@ -33,7 +33,7 @@ describe('the simulated settings of a topology', () => {
 
   it('can be described in one line', () => {
     expect(describeShape(shape('profile: strict'))).toBe(
-      'strict, 3 servers, a Sentinel with each, 3 nodes in 3 zones, downAfter 3 s, writes need 1 of the replicas within 2 s, fsync always',
+      'strict, 3 servers, each with a Sentinel, 3 nodes in 3 zones, downAfter 3 s, writes need 1 of the replicas within 2 s, fsync always',
     );
   });
 });
@@ -53,7 +53,7 @@ describe('pod placement', () => {
 
   it('fails with too few nodes if the spread is required', () => {
     expect(() => shape('servers: 5', { nodes: 3 })).toThrow(
-      "--nodes must be at least 5, since 'spread' is required and no two pods of a set share a node, got 3: give 5, or 'spread: preferred'",
+      "--nodes must be at least 5, got 3. Raise it, or set 'spread: preferred'. With 'spread: required', the pods of a StatefulSet cannot share a node.",
     );
     expect(shape('servers: 5\nspread: preferred', { nodes: 3 }).places.nodeOf).toEqual([0, 1, 2, 0, 1]);
   });

@@ -51,7 +51,7 @@ describe.skipIf(!hasChromium)('the page, in Chromium', () => {
   }, async () => {
     const { page } = await open();
     const status = page.getByRole('status');
-    await expect.poll(() => status.textContent()).toBe('redis-0 is master; all is healthy');
+    await expect.poll(() => status.textContent()).toBe('redis-0 is master; the topology is healthy');
     await page.keyboard.press('1');
     await page.keyboard.press('k');
     for (let step = 0; step < 40 && !/redis-[12] is master/.test((await status.textContent()) ?? ''); step++) {
@@ -61,7 +61,7 @@ describe.skipIf(!hasChromium)('the page, in Chromium', () => {
     await page.keyboard.press('Space');
     await expect
       .poll(() => status.textContent(), { timeout: 20_000 })
-      .toMatch(/^redis-[12] is master; all is healthy$/);
+      .toMatch(/^redis-[12] is master; the topology is healthy$/);
     expect(page.url()).toMatch(/faults=kill-server:0@8000/);
   });
 
@@ -69,7 +69,7 @@ describe.skipIf(!hasChromium)('the page, in Chromium', () => {
     const { page } = await open(KILLED);
     await page.getByRole('button', { name: 'To the beginning' }).click();
     expect(await page.locator('.clock').textContent()).toBe('8.000 s');
-    expect(await page.getByRole('status').textContent()).toBe('redis-0 is master; all is healthy');
+    expect(await page.getByRole('status').textContent()).toBe('redis-0 is master; the topology is healthy');
   });
 
   it('accepts a pasted topology, and shows the same errors as validate', async () => {
@@ -102,7 +102,7 @@ describe.skipIf(!hasChromium)('the page, in Chromium', () => {
         .textContent();
     expect(Number(await value('lost'))).toBeGreaterThan(50);
     expect(await value('lost, though confirmed')).toBe('0');
-    expect(await page.locator('.told').textContent()).toMatch(/throws away what it took alone/);
+    expect(await page.locator('.told').textContent()).toMatch(/discards the writes that it accepted while isolated/);
   });
 
   const LOOKS = [
