@@ -45,9 +45,9 @@ export async function claimAddresses(hosts: readonly number[], ports: readonly n
     }
   }
   throw new Error(
-    `no free block of loopback addresses after ${TRIES} tries (the last: ${refusal}). The rehearsal needs Linux, ` +
-      `where all of 127.0.0.0/8 is local, and ports ${ports.join(' and ')} not taken by a server that listens on ` +
-      'every address (0.0.0.0); stop such a server, or bind it to 127.0.0.1',
+    `No free block of loopback addresses was found in ${TRIES} tries (last error: ${refusal}). ` +
+      `Stop any server that listens on 0.0.0.0 on ports ${ports.join(' and ')}, or bind it to 127.0.0.1. ` +
+      'A rehearsal also needs Linux, which treats all of 127.0.0.0/8 as local.',
   );
 }
 

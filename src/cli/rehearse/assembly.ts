@@ -82,7 +82,7 @@ export class Assembly {
    * @throws if there is no CA
    */
   renewCertificate(by = this.authority, trusted: readonly Authority[] | undefined = by && [by], days?: number): void {
-    if (!by || !trusted) throw new Error('there is no certificate of the rehearsal’s own to be renewed');
+    if (!by || !trusted) throw new Error('the rehearsal has generated no certificate that it could renew');
     const addresses = [...this.hosts.keys()].map(this.addressOf);
     const names = addresses.flatMap((address) => [`IP:${address}`, `DNS:${nameOf(address)}`]);
     const externalHost = this.applied.declared('EXTERNAL_HOST', '');
@@ -214,13 +214,11 @@ function tlsOf(pods: Iterable<Pod>): Sites['tls'] {
 function notesOn(manifest: RehearsedManifest): string[] {
   return [
     ...manifest.missingSecrets.map(
-      (secret) => `Secret '${secret}' is not in the manifest: a random password stands in for it`,
+      (secret) => `Secret '${secret}' is not in the manifest, so a random password is used`,
     ),
     ...(manifest.missingCertificate === undefined
       ? []
-      : [
-          `Secret '${manifest.missingCertificate}' is not in the manifest: a certificate made for this run stands in for it`,
-        ]),
-    ...(manifest.hasExporters ? ['the exporters are left out'] : []),
+      : [`Secret '${manifest.missingCertificate}' is not in the manifest, so a temporary certificate is used`]),
+    ...(manifest.hasExporters ? ['the exporters are not run'] : []),
   ];
 }

@@ -40,7 +40,7 @@ export function gatherBinaries(folder: string, engine: EngineName, shell: ShellK
 
 function linkBusybox(folder: string): void {
   const busybox = findInPath('busybox', IMAGE_PATH);
-  if (!busybox) throw new Error("'busybox' is not on this machine; on Debian: apt-get install busybox");
+  if (!busybox) throw new Error("'busybox' is not installed. On Debian, run: apt-get install busybox");
   for (const applet of execFileSync(busybox, ['--list'], { encoding: 'utf8' }).split('\n')) {
     if (applet && applet !== 'busybox') symlinkSync(realpathSync(busybox), join(folder, applet));
   }
@@ -55,6 +55,6 @@ export function findInPath(program: string, searchPath: string): string | undefi
 }
 
 function missing(engine: EngineName, searchPath: string): string {
-  const way = engine === 'redis' ? "run 'sh tools/prerequisites.sh', which installs it" : 'install Valkey';
-  return `the manifest's engine is ${engine}, but '${engine}-server' is not in ${searchPath}; ${way}`;
+  const way = engine === 'redis' ? "Install it with 'sh tools/prerequisites.sh'" : 'Install Valkey';
+  return `The manifest's engine is ${engine}, but '${engine}-server' is not in ${searchPath}. ${way}.`;
 }

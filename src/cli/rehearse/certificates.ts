@@ -104,8 +104,8 @@ function run(words: readonly string[], cwd: string): void {
     const { code, stderr } = error as NodeJS.ErrnoException & { stderr?: string };
     if (code === 'ENOENT') {
       throw new Error(
-        "the topology has TLS and its certificate is not in the manifest; a rehearsal makes one by the command 'openssl' (1.1.1 " +
-          'or newer), which is not on this machine: install it (Debian: apt-get install openssl), or put the Secret into the manifest',
+        "'openssl' (1.1.1 or newer) is not installed. Install it (Debian: apt-get install openssl), or add the certificate's " +
+          'Secret to the manifest. The topology uses TLS, so the rehearsal has to generate a certificate.',
       );
     }
     throw new Error(`openssl ${words[0]} failed: ${stderr ?? (error as Error).message}`);

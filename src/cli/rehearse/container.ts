@@ -84,9 +84,9 @@ export class Container {
     if (leader === undefined) return;
     const stopped = sessionMembers(leader).filter(({ pid }) => pid === leader);
     if (handlesTerm(leader)) signalAll(stopped, 'SIGTERM');
-    else this.note('SIGTERM dropped: the first process has no handler for it, so the kernel keeps it from PID 1');
+    else this.note('SIGTERM dropped: the kernel does not deliver it to PID 1 unless that process has a handler');
     await within(graceMs, this.exited);
-    if (this.running) this.note(`SIGKILL: still there ${graceMs} ms after SIGTERM`);
+    if (this.running) this.note(`SIGKILL: still running ${graceMs} ms after SIGTERM`);
     await this.kill();
   }
 
@@ -138,7 +138,7 @@ export class Container {
   private ended(code: number): void {
     for (const session of [this.leader, ...this.executing]) if (session !== undefined) killSession(session);
     this.leader = undefined;
-    this.note(`ended with code ${code}`);
+    this.note(`exited with code ${code}`);
     if (!this.wanted || this.held) return;
     if (Date.now() - this.startedAt > FORGIVEN_AFTER_MS) this.failures = 0;
     const pause = this.backoffMs[Math.min(this.failures, this.backoffMs.length - 1)] ?? 0;

@@ -55,8 +55,8 @@ function valueOfVariable(variable: EnvVar, container: ContainerSpec, { plan, man
   const value = fields[field];
   if (value !== undefined) return value;
   throw new Error(
-    `'${variable.name}' of container '${container.name}' in pod '${plan.name}' comes from where a rehearsal cannot ` +
-      `look (${JSON.stringify(variable.valueFrom)}); it knows a fieldRef to ${Object.keys(fields).join(', ')}`,
+    `'${variable.name}' of container '${container.name}' in pod '${plan.name}' has a source that a rehearsal does not ` +
+      `support (${JSON.stringify(variable.valueFrom)}). Use a fieldRef to one of: ${Object.keys(fields).join(', ')}`,
   );
 }
 
@@ -70,7 +70,7 @@ function toAddresses(value: string, { manifest, hostOf }: PodContext): string {
   const named = value.replace(SERVICE_NAME, (name, service: string) => {
     const [pod] = manifest.podsBehind(service);
     if (pod) return hostOf(pod.name);
-    throw new Error(`'${name}' names a Service '${service}' that leads to no pod of the manifest`);
+    throw new Error(`'${name}' refers to the Service '${service}', which selects no pod of the manifest`);
   });
   return named.replace(SHORT_NAME, (name) => {
     const [pod] = manifest.podsBehind(name);

@@ -30,8 +30,8 @@ export class Modules {
       const file = this.find(module);
       const name = basename(module);
       return file === undefined
-        ? `THE MODULE ${name} IS NOT ON THIS MACHINE: the servers run without it, which proves nothing about it`
-        : `module ${name} is this machine's: ${file}`;
+        ? `THE MODULE ${name} IS NOT ON THIS MACHINE: the servers run without it, so it is not tested`
+        : `module ${name} is loaded from the local file ${file}`;
     });
   }
 }

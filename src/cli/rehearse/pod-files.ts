@@ -103,14 +103,14 @@ export class PodFiles {
       return [...files, [REHEARSAL_USER, this.secret.standIn]];
     }
     throw new Error(
-      `volume '${volume.name}' of pod '${this.plan.name}' is of a kind that a rehearsal cannot provide; it knows ` +
-        'configMap, secret, projected, emptyDir and the claims of a StatefulSet',
+      `volume '${volume.name}' of pod '${this.plan.name}' has a type that a rehearsal does not support. Use ` +
+        "configMap, secret, projected, emptyDir or a StatefulSet's volumeClaimTemplates",
     );
   }
 
   private configFiles(volume: string, { name = '', items }: ConfigMapProjection): MountedFile[] {
     const content = this.manifest.content('ConfigMap', name);
-    if (!content) throw new Error(`volume '${volume}' is ConfigMap '${name}', which the manifest does not hold`);
+    if (!content) throw new Error(`volume '${volume}' refers to ConfigMap '${name}', which is not in the manifest`);
     return select(content, items, `ConfigMap '${name}'`).map(([file, text]) => {
       if (USER_FILES.includes(file)) return [file, `${text}user ${REHEARSAL_USER} ~* &* +@all\n`];
       return [file, file === SERVER_CONFIGURATION ? this.modules.here(String(text)) : text];

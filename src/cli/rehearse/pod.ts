@@ -42,7 +42,10 @@ export class Pod {
     const build = (spec: ContainerSpec) => new Container(this.planOf(spec), settings.backoffMs);
     const early = plan.spec.initContainers ?? [];
     const once = early.find(({ restartPolicy }) => restartPolicy !== 'Always');
-    if (once) throw new Error(`init container '${once.name}' of pod '${plan.name}' is no sidecar: cannot be rehearsed`);
+    if (once)
+      throw new Error(
+        `init container '${once.name}' of pod '${plan.name}' cannot be rehearsed, because it is not a sidecar`,
+      );
     this.sidecars = early.map(build);
     this.mains = plan.spec.containers.map(build);
     this.containers = [...this.sidecars, ...this.mains];
@@ -60,12 +63,12 @@ export class Pod {
     const found = this.containers.find(({ plan }) => plan.title === `${this.name}/${name}`);
     if (found) return found;
     const names = this.containers.map(({ plan }) => plan.title.split('/')[1]).join(', ');
-    throw new Error(`pod '${this.name}' has no container '${name}'; it has ${names}`);
+    throw new Error(`pod '${this.name}' has no container '${name}'. Use one of: ${names}`);
   }
 
   /** Prepares the volumes and starts all containers, without waiting for startup probes. */
   start(): void {
-    if (this.running) throw new Error(`pod '${this.name}' runs already`);
+    if (this.running) throw new Error(`pod '${this.name}' is already running`);
     this.files.prepare();
     for (const container of this.containers) container.start();
   }
@@ -94,7 +97,7 @@ export class Pod {
 
   /** Deletes the data in the pod's PVCs. The pod must be stopped. */
   loseVolume(): void {
-    if (this.running) throw new Error(`pod '${this.name}' runs: crash or delete it before its volume is lost`);
+    if (this.running) throw new Error(`pod '${this.name}' is running. Crash or delete it before you remove its volume`);
     this.files.loseClaims();
   }
 

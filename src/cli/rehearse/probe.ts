@@ -44,5 +44,5 @@ function numberOf(port: string | number, { name, ports = [] }: ContainerSpec): n
   if (typeof port === 'number') return port;
   const found = ports.find((each) => each.name === port);
   if (found) return found.containerPort;
-  throw new Error(`a probe of container '${name}' names port '${port}', which the container does not have`);
+  throw new Error(`a probe of container '${name}' refers to port '${port}', which the container does not have`);
 }

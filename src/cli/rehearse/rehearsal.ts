@@ -106,7 +106,7 @@ export class Rehearsal {
 
   /** Starts the given pods, or all pods, without waiting for them to become ready. */
   start(pods: readonly string[] = this.pods): void {
-    if (this.closed) throw new Error(`the rehearsal of '${this.topology}' is closed: make another`);
+    if (this.closed) throw new Error(`the rehearsal of '${this.topology}' is closed. Create a new one`);
     for (const name of pods) this.pod(name).start();
   }
 
@@ -167,7 +167,7 @@ export class Rehearsal {
    */
   get authority(): Authority {
     const { authority } = this.assembly;
-    if (!authority) throw new Error('there is no certificate of the rehearsal’s own');
+    if (!authority) throw new Error('the rehearsal has generated no certificate');
     return authority;
   }
 
@@ -195,7 +195,7 @@ export class Rehearsal {
   killServer(pod: string, signal: NodeJS.Signals = 'SIGKILL', container = 'redis'): number {
     const { processes } = this.container(pod, container);
     const program = processes.find((found) => SERVER_PROGRAM.test(found.program));
-    if (!program) throw new Error(`no Redis runs in ${pod}/${container}; ${describe(processes)}`);
+    if (!program) throw new Error(`no Redis process is running in ${pod}/${container}; ${describe(processes)}`);
     signalAll([program], signal);
     return performance.now();
   }
@@ -241,7 +241,7 @@ export class Rehearsal {
       master = others.find((_, index) => roles[index] === 'master');
       return master !== undefined;
     };
-    await this.until(found, `no other server became master in place of ${pod}`, { timeoutMs });
+    await this.until(found, `no other server replaced ${pod} as master`, { timeoutMs });
     return master ?? '';
   }
 
@@ -312,7 +312,7 @@ export class Rehearsal {
   private pod(name: string): Pod {
     const found = this.assembly.pods.get(name);
     if (found) return found;
-    throw new Error(`there is no pod '${name}'; there are ${this.pods.join(', ')}`);
+    throw new Error(`there is no pod '${name}'. Use one of: ${this.pods.join(', ')}`);
   }
 }
 

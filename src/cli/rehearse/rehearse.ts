@@ -92,7 +92,7 @@ class Story {
 
   private introduce(): void {
     const { topology, servers, sentinels, engine, version, sites, notes } = this.rehearsal;
-    const own = sentinels[0] === servers[0] ? 'each with a Sentinel' : `${sentinels.length} Sentinels of their own`;
+    const own = sentinels[0] === servers[0] ? 'each with a Sentinel' : `${sentinels.length} separate Sentinels`;
     this.print(`${topology}: ${servers.length} servers, ${own}, on ${engine} ${version}; no Kubernetes`);
     this.print(`  addresses ${[...new Set([...servers, ...sentinels])].map((pod) => sites.addressOf(pod)).join(' ')}`);
     for (const note of notes) this.print(`  note: ${note}`);
@@ -123,10 +123,10 @@ class Story {
     this.say('promoted', `${heir}, ${inSeconds(afterMs)} after the delete began`, { master: heir, afterMs });
     await this.resumed(writer, moment, heir);
     await replaced;
-    this.say('replaced', `pod ${master} ended, and its successor started`);
+    this.say('replaced', `pod ${master} was terminated, and its replacement has started`);
     await this.healthy();
     const lost = await this.account(writer);
-    if (lost > 0) throw new Error(`the planned hand-over lost ${lost} acknowledged writes; it must lose none`);
+    if (lost > 0) throw new Error(`the planned switchover lost ${lost} acknowledged writes, but must lose none`);
   }
 
   private async write(): Promise<Writer> {
@@ -178,7 +178,7 @@ class Story {
     const events = parseLog<VerificationEvent>(result.output);
     if (result.code !== 0) {
       const text = events.map(({ message }) => message).join('\n') || result.output;
-      throw new Error(`the verification ended with code ${result.code}:\n${text}`);
+      throw new Error(`the verification exited with code ${result.code}:\n${text}`);
     }
     this.say('verified', `${events.filter(({ event }) => event === 'check').length} checks, all passed`);
   }

@@ -130,7 +130,7 @@ export class View {
     const master = await this.master();
     if (!master) {
       const roles = await Promise.all(servers.map(async (pod) => `${pod} ${await this.role(pod)}`));
-      return [`there is not exactly one master: ${roles.join(', ')}`];
+      return [`expected exactly one master, found: ${roles.join(', ')}`];
     }
     const others = servers.filter((pod) => pod !== master);
     const found = await Promise.all([
@@ -146,12 +146,12 @@ export class View {
   private async sentinelFault(pod: string, master: string): Promise<string[]> {
     const { servers, sentinels } = this.sites;
     const { master: named = 'nobody', view } = await this.sentinelView(pod);
-    if (!view) return [`the Sentinel of ${pod} does not answer`];
+    if (!view) return [`the Sentinel of ${pod} does not reply`];
     const flags = view.master.flags.join(',');
     const wrong = view.otherSentinelCount !== sentinels.length - 1 || view.replicaCount !== servers.length - 1;
     if (named !== master || flags !== 'master' || wrong) {
       const known = `${view.otherSentinelCount} other Sentinels and ${view.replicaCount} replicas`;
-      return [`the Sentinel of ${pod} names ${named} (${flags}), and knows ${known}`];
+      return [`the Sentinel of ${pod} reports ${named} as master (${flags}), and lists ${known}`];
     }
     const unfit = (await this.replicasSeenBy(pod)).filter(
       (one) => one.flags.join(',') !== 'slave' || one.priority === 0,
@@ -165,7 +165,7 @@ export class View {
     const info = await this.info(pod, 'replication').catch(() => ({}) as Record<string, string>);
     if (this.sites.podAt(info.master_host ?? '') === master && info.master_link_status === 'up') return [];
     return [
-      `${pod} is no linked replica of ${master}: link ${info.master_link_status ?? 'unknown'}, of ${info.master_host}`,
+      `${pod} is not a connected replica of ${master}: its link to ${info.master_host} is ${info.master_link_status ?? 'unknown'}`,
     ];
   }
 

@@ -147,7 +147,7 @@ export class Writer {
 
   private async readBack(): Promise<Ack[]> {
     const master = await this.view.master();
-    if (!master) throw new Error('the writes cannot be read back: there is not exactly one master');
+    if (!master) throw new Error('the writes cannot be read back, because there is no single master');
     const lost: Ack[] = [];
     for (let start = 0; start < this.acks.length; start += 1000) {
       const acks = this.acks.slice(start, start + 1000);

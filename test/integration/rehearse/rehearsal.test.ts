@@ -119,7 +119,7 @@ test.for([
 
 test('a volume in use cannot be lost', async () => {
   await start({ scripts: { 'main.sh': 'exec sleep 100' } });
-  expect(() => rehearsal.loseVolume('toy-0')).toThrow(/runs: crash or delete it/);
+  expect(() => rehearsal.loseVolume('toy-0')).toThrow(/is running\. Crash or delete it/);
 });
 
 test('a held container does not start before it is released', async () => {
@@ -214,7 +214,7 @@ test('uses BusyBox for the shell and tools on request', async () => {
 
 test('reports a Service that is missing from the manifest', async () => {
   const missing = create({ scripts: { 'main.sh': '' }, env: [{ name: 'PEERS', value: 'toy-7.x.svc.cluster.local.' }] });
-  await expect(missing).rejects.toThrow("names a Service 'toy-7' that leads to no pod");
+  await expect(missing).rejects.toThrow("refers to the Service 'toy-7', which selects no pod");
 });
 
 test('reports an engine that is not installed, with the fix', async () => {
@@ -226,7 +226,7 @@ test('reports an engine that is not installed, with the fix', async () => {
     rmSync(own, { recursive: true });
   });
   const missing = create({ scripts: { 'main.sh': '' } }, { searchPath: '/nowhere' });
-  await expect(missing).rejects.toThrow(/'redis-server' is not in \/nowhere; run/);
+  await expect(missing).rejects.toThrow(/'redis-server' is not in \/nowhere\. Install it with/);
   expect(readdirSync(own)).toEqual([]);
 });
 
@@ -286,6 +286,6 @@ test('loads modules from the local module path, and skips missing ones with a no
   expect(readFileSync(file('config', 'redis.conf'), 'utf8')).toBe(
     `appendonly yes\nloadmodule ${folder}/here.so WORD 1\nloglevel notice\n`,
   );
-  expect(rehearsal.notes).toContain(`module here.so is this machine's: ${folder}/here.so`);
+  expect(rehearsal.notes).toContain(`module here.so is loaded from the local file ${folder}/here.so`);
   expect(rehearsal.notes.join()).toContain('THE MODULE none.so IS NOT ON THIS MACHINE');
 });

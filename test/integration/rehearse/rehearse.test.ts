@@ -30,7 +30,7 @@ test('exits with 1 if the verification fails, prints the failure, and keeps the 
   );
   expect(await rehearse(objects, { print: (line) => lines.push(line) })).toBe(1);
   const text = lines.join('\n');
-  expect(text).toMatch(/FAILED: the verification ended with code 1:\n(.*\n)*FAIL .*quorum/);
+  expect(text).toMatch(/FAILED: the verification exited with code 1:\n(.*\n)*FAIL .*quorum/);
   const folder = /are in (\S+)$/.exec(text)?.[1] ?? '';
   expect(existsSync(folder)).toBe(true);
   rmSync(folder, { recursive: true });

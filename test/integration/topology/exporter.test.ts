@@ -25,7 +25,7 @@ async function change(rehearsal: Rehearsal): Promise<void> {
 
 it("the exporter's password file has the pod's current password, before and after a rotation", async () => {
   const { rehearsal } = await startWithOld(METRICS);
-  expect(rehearsal.notes).toContain('the exporters are left out');
+  expect(rehearsal.notes).toContain('the exporters are not run');
   for (const [password, becomes] of [
     [OLD, async () => {}],
     [NEW, change],
