@@ -22,7 +22,7 @@ export function verificationOf(props: NamedProps): Verification {
   const verification = props.verification || true;
   if (props.auth?.users && !props.verification) {
     throw new Error(
-      `the topology '${props.name}' has users and no verification, so no user for it: write verification: true, and apply`,
+      `The topology '${props.name}' has auth.users but no verification, so the Job has no user. Set 'verification: true', and apply the manifests.`,
     );
   }
   const { objects } = topologyManifest({ name: props.name, file: '', props: { ...props, verification } });

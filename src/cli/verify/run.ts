@@ -84,8 +84,8 @@ async function lastVerification(topology: string, kubectl: Kubectl): Promise<Ver
   const [job] = [...items].sort((a, b) => created(b).localeCompare(created(a)));
   if (job) return { job, needs: [] };
   throw new Error(
-    `there is no verification Job of '${topology}' in this namespace that could be run again; ` +
-      "name the topology's file instead, or another namespace with --namespace",
+    `There is no verification Job of '${topology}' in this namespace to run again. ` +
+      "Pass the topology's file instead, or choose another namespace with --namespace.",
   );
 }
 

@@ -71,13 +71,13 @@ function* drillFaults(drill: Drill, hook: VerificationHook | undefined): Generat
   if (!Number.isInteger(limit) || limit < min || limit > max) {
     yield {
       path: [...path, 'limit'],
-      message: `'limit' must be whole seconds from ${min} to ${max} s, got ${limit} s: give it within these bounds, or leave it out for ${DRILL_LIMIT_SECONDS[drill.mode]} s. A topology needs several seconds to recover, and a longer drill would write too many keys.`,
+      message: `'limit' must be whole seconds from ${min} to ${max} s, got ${limit} s. Choose a value in this range, or remove it to use ${DRILL_LIMIT_SECONDS[drill.mode]} s. A topology needs several seconds to recover, and a longer drill would write too many keys.`,
     };
   }
   if (!Number.isInteger(drill.writers) || drill.writers < 1 || drill.writers > DRILL_WRITERS.max) {
     yield {
       path: [...path, 'writers'],
-      message: `'writers' must be a whole number from 1 to ${DRILL_WRITERS.max}, because each connects to the master and every Sentinel, got ${drill.writers}: leave it out to use ${DRILL_WRITERS.default}.`,
+      message: `'writers' must be a whole number from 1 to ${DRILL_WRITERS.max}, got ${drill.writers}. Remove it to use ${DRILL_WRITERS.default}. Each writer connects to the master and every Sentinel.`,
     };
   }
   if (drill.mode === 'observe' && hook !== undefined) {

@@ -18,7 +18,7 @@ export async function ping({ client }: Context): Promise<string> {
 /** Checks that `GET` of a missing key returns null. */
 export async function getMissing({ client, keys }: Context): Promise<string> {
   expect('GET of a key that was never set', await client.call('GET', keys.name('missing')), null);
-  return 'a key that is not there is empty';
+  return 'a missing key returns null';
 }
 
 /** Checks that a written value can be read back and has no expiry. */
@@ -27,20 +27,20 @@ export async function setThenGet({ client, keys }: Context): Promise<string> {
   expect('SET', await client.call('SET', key, VALUE), 'OK');
   expect('GET of the key just set', await client.call('GET', key), VALUE);
   expect('TTL of a key set without expiry', await client.call('TTL', key), -1);
-  return 'the value comes back, without expiry';
+  return 'GET returns the value, and the key has no TTL';
 }
 
 export async function delThenGet({ client, keys }: Context): Promise<string> {
   const key = keys.toWrite(PURPOSE);
   expect('DEL of the key set before', await client.call('DEL', key), 1);
   expect('GET of the key just deleted', await client.call('GET', key), null);
-  return 'a deleted key is empty';
+  return 'a deleted key returns null';
 }
 
 function expect(command: string, reply: unknown, expected: string | number | null): void {
   if (reply === expected) return;
   throw new Unhealthy(
-    `${command} answered ${JSON.stringify(reply)}`,
+    `${command} returned ${JSON.stringify(reply)}`,
     JSON.stringify(expected),
     'check for a renamed command, or for another client that writes the same keys',
   );

@@ -72,19 +72,17 @@ export function judge(
   if (lostConfirmed.length > 0 || ((drill.mode === 'switchover' || drill.isLossless) && lost.length > 0)) {
     faults.push({
       found: `${lost.length} acknowledged writes lost, ${lostConfirmed.length} of them confirmed by WAIT`,
-      fix:
-        'look in the logs of Sentinels and agents for two masters at once, or a FAILOVER that did not pause writes; where ' +
-        'memory is full, an evicted key looks lost too',
+      fix: 'check the logs of the Sentinels and agents for a split brain, or for a FAILOVER that did not pause writes. If memory is full, evicted keys also count as lost',
     });
   }
   const silentMs = story.ended - acks.reduce((last, { at }) => Math.max(last, at), story.began);
   if (silentMs > OPEN_OUTAGE_MS) {
     const fix =
-      "look who is master and what it answers to a SET; if it only took longer, give the drill a longer 'limit'";
+      "find the master and check its reply to a SET. If the failover was only slow, raise the drill's 'limit'";
     faults.push({ found: `no write acknowledged in the last ${seconds(silentMs)}`, fix });
   } else if (story.to !== undefined && story.healthyAt === undefined) {
-    const fix = "run the verification, which says more; if it only took longer, give the drill a longer 'limit'";
-    faults.push({ found: `the topology not healthy again within ${drill.limitSeconds} s`, fix });
+    const fix = "run the verification for details. If the recovery was only slow, raise the drill's 'limit'";
+    faults.push({ found: `the topology did not recover within ${drill.limitSeconds} s`, fix });
   }
   return faults;
 }
@@ -93,7 +91,7 @@ export function judge(
 export function describe(figures: DrillFigures): string {
   const { from, to, outageMs, healthyMs, acknowledged, lost, confirmed, lostConfirmed } = figures;
   return [
-    to === null ? `master ${from} stayed` : `from ${from} to ${to}`,
+    to === null ? `${from} is still master` : `from ${from} to ${to}`,
     `no write acknowledged for ${outageMs} ms`,
     ...(healthyMs === null ? [] : [`healthy after ${seconds(healthyMs)}`]),
     `${acknowledged} writes acknowledged, ${lost} lost`,

@@ -25,7 +25,7 @@ export function health(settings: ProgramSettings): Lack {
     if (lacking.length > 0) return lacking;
     const barred = survey.sentinels.flatMap(({ address, view }) => {
       const replicas = view?.replicas.filter(({ priority }) => priority === 0) ?? [];
-      return replicas.map((replica) => `Sentinel ${address}: may not promote ${formatAddress(replica)} (priority 0)`);
+      return replicas.map((replica) => `Sentinel ${address}: cannot promote ${formatAddress(replica)} (priority 0)`);
     });
     const alone = settings.servers < 2 ? ['a replica to switch to'] : [];
     return [...unsettled(survey, settings), ...barred, ...alone];
@@ -36,7 +36,7 @@ export function health(settings: ProgramSettings): Lack {
 export function moved(from: string): Lack {
   return (survey) => {
     const others = survey.sentinels.filter(({ view }) => view !== undefined && view.named !== from);
-    return others.length > survey.sentinels.length / 2 ? [] : [`another master: the Sentinels name ${from}`];
+    return others.length > survey.sentinels.length / 2 ? [] : [`a new master: the Sentinels still report ${from}`];
   };
 }
 
@@ -51,7 +51,7 @@ export async function waitFor(
 ): Promise<Survey | string> {
   // Allow time for one survey even if the timeout has already expired, so that the message is specific.
   const deadline = Date.now() + Math.max(milliseconds, LAST_LOOK_MS);
-  let lacking = ['the first answers'];
+  let lacking = ['the first replies'];
   for (;;) {
     const survey = await within(deadline - Date.now(), takeSurvey(settings), stop);
     if (survey !== undefined) lacking = lack(survey);
@@ -70,7 +70,7 @@ export async function flowing(load: Load, stop: AbortSignal): Promise<void> {
   while (!load.flowing) {
     if (Date.now() > deadline) {
       const seconds = DRILL_STEPS_MS.flowing / 1000;
-      throw new Unknown(`not each writer had a write acknowledged within ${seconds} s: ${load.lastError}`);
+      throw new Unknown(`some writers had no write acknowledged within ${seconds} s: ${load.lastError}`);
     }
     await sleep(20, undefined, { signal: stop });
   }

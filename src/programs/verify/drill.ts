@@ -46,7 +46,7 @@ export async function runDrill(stage: Stage, checks: readonly CheckReport[]): Pr
   } finally {
     await load.stop();
     await deleteKeys(stage.settings, keys.toDelete).catch((error) => {
-      stage.say(`keys may be left, and go by themselves within half an hour: ${messageOf(error)}`);
+      stage.say(`the drill's keys could not be deleted, and expire within 30 minutes: ${messageOf(error)}`);
     });
     process.off('unhandledRejection', ignore);
   }
@@ -54,14 +54,14 @@ export async function runDrill(stage: Stage, checks: readonly CheckReport[]): Pr
 
 async function mustBeHealthy({ settings, stop }: Stage, checks: readonly CheckReport[]): Promise<Survey> {
   const doubtful = checks.filter(({ verdict }) => verdict !== 'healthy').map(({ name }) => name);
-  if (doubtful.length > 0) throw refusal(`${listed(doubtful)} not healthy`, 'fix what is said there');
+  if (doubtful.length > 0) throw refusal(`${listed(doubtful)} not healthy`, 'Fix these checks first');
   const survey = await waitFor(settings, DRILL_STEPS_MS.promotable, health(settings), stop);
   if (typeof survey !== 'string') return survey;
-  throw refusal(survey, 'bring back every server and Sentinel, and see that each replica may be promoted');
+  throw refusal(survey, 'Bring back every server and Sentinel, and check that each replica can be promoted');
 }
 
 function refusal(why: string, fix: string): Unknown {
-  return new Unknown(`refused, nothing was done, for a failover wants all its redundancy: ${why}; ${fix}`);
+  return new Unknown(`the drill was refused, because a failover needs full redundancy: ${why}. ${fix}`);
 }
 
 /**
@@ -80,17 +80,19 @@ async function underLoad(
   const until = async (lack: ReturnType<typeof moved>): Promise<Survey> => {
     const seen = await waitFor(settings, deadline - performance.now(), lack, stop);
     if (typeof seen !== 'string') return seen;
-    throw new Unknown(`after ${drill.limitSeconds} s (the drill's limit) still missing: ${seen}`);
+    throw new Unknown(`the drill's limit of ${drill.limitSeconds} s has expired; still waiting for: ${seen}`);
   };
   load.start();
   try {
     await flowing(load, stop);
     await sleep(DRILL_STEPS_MS.steady, undefined, { signal: stop });
     if (drill.mode === 'switchover') {
-      say(`${drill.writers} writers at work; switching the master, ${from}`);
+      say(`${drill.writers} writers are running; switching over from the master ${from}`);
       story = { ...story, ...(await switchOver(settings, survey, deadline, stop)) };
     } else {
-      say(`${drill.writers} writers at work; now make the master fail, ${from}: ${drill.limitSeconds} s for all of it`);
+      say(
+        `${drill.writers} writers are running; now make the master fail: ${from}. The drill times out in ${drill.limitSeconds} s`,
+      );
     }
     const hasMoved = moved(from);
     story = { ...story, to: mastersOf(await until(hasMoved)).find((master) => master !== from) };
@@ -120,14 +122,14 @@ async function conclude({ settings, drill, measured }: Stage, story: Story, load
     measured(figures);
     line = describe(figures);
   } catch (error) {
-    untold.push(`no master to read the writes from: ${messageOf(error)}`);
+    untold.push(`no master to read the writes back from: ${messageOf(error)}`);
   }
   const faults = judge(story, load, found, drill);
   if (failure instanceof Unhealthy) faults.unshift(failure);
   if (faults.length > 0) {
     throw new Unhealthy(
       [...faults.map((fault) => fault.found), ...untold, line].join('; '),
-      `no ${drill.mode === 'switchover' ? '' : 'confirmed '}write lost, and healthy again in time`,
+      `no ${drill.mode === 'switchover' ? '' : 'confirmed '}write lost, and recovery within the limit`,
       [...new Set(faults.map((fault) => fault.fix))].join('; '),
     );
   }

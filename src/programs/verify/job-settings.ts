@@ -139,7 +139,7 @@ function readTls(read: EnvironmentReader): ProgramSettings['tls'] {
 function readPassword(read: EnvironmentReader, name: string): string | undefined {
   const file = read.passwordFile(name);
   const password = readMounted(read, name, file);
-  if (password === '') read.problems.push(`password file '${file}' is empty: put the password into the Secret's key`);
+  if (password === '') read.problems.push(`password file '${file}' is empty. Put the password into the Secret's key`);
   return password;
 }
 
@@ -147,7 +147,7 @@ function readMounted(read: EnvironmentReader, name: string, file: string | undef
   try {
     return file ? readPasswordFile(file) : undefined;
   } catch (error) {
-    read.problems.push(`'${file}' (${name}) cannot be read: ${messageOf(error)}: mount the Secret there`);
+    read.problems.push(`'${file}' (${name}) cannot be read: ${messageOf(error)}. Mount the Secret at that path`);
     return undefined;
   }
 }

@@ -37,7 +37,7 @@ const listener = {
   },
 };
 
-process.once('SIGTERM', () => stop.abort(new Error('the verification was ended from outside (SIGTERM)')));
+process.once('SIGTERM', () => stop.abort(new Error('the verification was terminated by SIGTERM')));
 
 void main().then((code) => process.exit(code));
 

@@ -23,7 +23,7 @@ function missingServers(survey: Survey, master: string, replicas: number): strin
   const server = survey.servers.find(({ address }) => address === master);
   if (server?.view === undefined) return [`master ${master}: ${server?.failure ?? 'not an address'}`];
   if (server.view.role !== 'master')
-    return [`${master}, that the Sentinels name as the master, is a ${server.view.role}`];
+    return [`the Sentinels report ${master} as master, but it is a ${server.view.role}`];
   const { online } = server.view;
   if (online.length >= replicas) return [];
   return [`${online.length} of ${replicas} replicas linked to master ${master} (linked: ${listed(online)})`];
@@ -47,10 +47,10 @@ export function unsettled(survey: Survey, settings: ProgramSettings): string[] {
       unsettledView(view, settings).map((text) => `Sentinel ${address}: ${text}`),
     ),
     ...(linked.length < settings.servers - 1
-      ? [`${linked.length} of ${settings.servers - 1} replicas say that they are connected to the master`]
+      ? [`${linked.length} of ${settings.servers - 1} replicas report that they are connected to the master`]
       : []),
     ...(good !== undefined && good < settings.minReplicas
-      ? [`${good} of the ${settings.minReplicas} replicas that a write needs acknowledge in time`]
+      ? [`${good} replicas are within the lag limit, and writes need ${settings.minReplicas}`]
       : []),
   ];
 }
@@ -87,7 +87,7 @@ export async function waitUntilReady(
   let survey: Survey | undefined;
   for (;;) {
     survey = (await within(deadline - Date.now(), takeSurvey(settings), stop)) ?? survey;
-    const lacking = survey === undefined ? ['the first answers'] : missing(survey, settings);
+    const lacking = survey === undefined ? ['the first replies'] : missing(survey, settings);
     const waitingFor = survey === undefined || lacking.length > 0 ? lacking : unsettled(survey, settings);
     if (survey !== undefined && waitingFor.length === 0) return survey;
 

@@ -94,7 +94,7 @@ export function mastersOf({ sentinels }: Pick<Survey, 'sentinels'>): string[] {
  */
 export function knownServers(survey: Survey): Address[] {
   const addresses = serverAddresses(survey);
-  if (addresses.length === 0) throw new Unknown('no Sentinel names the servers any more');
+  if (addresses.length === 0) throw new Unknown('no Sentinel reports the servers any more');
   return addresses;
 }
 
@@ -125,7 +125,7 @@ export async function viewSentinel(
     ask('CKQUORUM', masterName),
   ]);
   const named = namedAddress(replyIn(address, sentinel.address));
-  if (named === undefined) throw new Error(`knows no master '${masterName}'`);
+  if (named === undefined) throw new Error(`does not monitor a master '${masterName}'`);
   if ('kind' in whole) throw failure(whole, sentinel.address);
   return {
     ...whole,

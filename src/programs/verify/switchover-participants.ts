@@ -33,7 +33,7 @@ export class Participants {
   async everyoneAnswers(): Promise<void> {
     const everyone = [...this.settings.sentinels, this.master, ...this.replicas];
     await Promise.all(everyone.map((address) => this.ask(address, 'PING'))).catch((error) => {
-      throw new Unknown(`refused, the master was not moved: ${messageOf(error)}`);
+      throw new Unknown(`the switchover was refused, and the master was not moved: ${messageOf(error)}`);
     });
   }
 
@@ -62,7 +62,8 @@ export class Participants {
         const linked = infos[i]?.get('master_link_status') === 'up';
         return !(linked && Number(infos[i]?.get('slave_repl_offset')) >= target);
       });
-      if (!inTime()) return `no time left for a switch; behind were ${behind.map(formatAddress).join(', ') || 'none'}`;
+      if (!inTime())
+        return `the switchover timed out; lagging replicas: ${behind.map(formatAddress).join(', ') || 'none'}`;
       if (behind.length === 0) return undefined;
       await sleep(10);
     }

@@ -58,7 +58,7 @@ export async function switchOver(
     failures.push(`Sentinel ${formatAddress(sentinel)}: ${outcome}`);
   }
   throw new Unhealthy(
-    `no switch of the master in ${failures.length} attempts (${failures.join('; ')}); writes go on as before`,
+    `no switchover in ${failures.length} attempts (${failures.join('; ')}); the old master still accepts writes`,
     'a Sentinel that promotes a replica with all writes',
     'check the logs of this Sentinel and of the replicas for a broken link, priority 0 or a recent failover',
   );

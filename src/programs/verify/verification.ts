@@ -104,7 +104,7 @@ function runCheck(check: Check, context: Context, end: AbortSignal): Promise<Che
     const found = await within(CHECKS_TIMEOUT_MS, check.run(context), end).catch((error) => {
       if (!(error instanceof DOMException && error.name === 'TimeoutError')) throw error;
     });
-    if (found === undefined) throw new Unknown(`the time for all checks was up (${CHECKS_TIMEOUT_MS / 1000} s)`);
+    if (found === undefined) throw new Unknown(`the checks timed out after ${CHECKS_TIMEOUT_MS / 1000} s`);
     return found;
   });
 }
@@ -137,7 +137,7 @@ async function cleanUp({ client, keys, settings }: Context): Promise<CheckReport
         await withConnection(new ApplicationConnection(settings), (second) => second.call('DEL', ...left));
         return 'deleted over a second connection';
       } catch (error) {
-        throw new Unknown(`keys may be left, delete them with DEL ${left.join(' ')}: ${messageOf(error)}`);
+        throw new Unknown(`test keys may be left. Delete them with DEL ${left.join(' ')}: ${messageOf(error)}`);
       }
     });
     return report.verdict === 'healthy' ? undefined : report;

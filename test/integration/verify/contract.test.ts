@@ -23,23 +23,23 @@ const HEALTHY = { SET: ['OK'], GET: [VALUE], TTL: [-1] };
 
 describe("a cache client's check", () => {
   const UNHEALTHY: [string, Check['run'], Record<string, unknown[]>, string][] = [
-    ['PING returns an unexpected reply', ping, { PING: ['PONG', 'LOADING'] }, 'PING answered "LOADING"'],
-    ['a missing key has a value', getMissing, { GET: [''] }, 'GET of a key that was never set answered ""'],
-    ['SET returns an unexpected reply', setThenGet, { ...HEALTHY, SET: [null] }, 'SET answered null'],
+    ['PING returns an unexpected reply', ping, { PING: ['PONG', 'LOADING'] }, 'PING returned "LOADING"'],
+    ['a missing key has a value', getMissing, { GET: [''] }, 'GET of a key that was never set returned ""'],
+    ['SET returns an unexpected reply', setThenGet, { ...HEALTHY, SET: [null] }, 'SET returned null'],
     [
       'GET returns a different value',
       setThenGet,
       { ...HEALTHY, GET: ['other'] },
-      'GET of the key just set answered "other"',
+      'GET of the key just set returned "other"',
     ],
     [
       'the key has an unexpected TTL',
       setThenGet,
       { ...HEALTHY, TTL: [3600] },
-      'TTL of a key set without expiry answered 3600',
+      'TTL of a key set without expiry returned 3600',
     ],
-    ['the key is missing before DEL', delThenGet, { DEL: [0], GET: [null] }, 'DEL of the key set before answered 0'],
-    ['a deleted key has a value', delThenGet, { DEL: [1], GET: [VALUE] }, 'GET of the key just deleted answered'],
+    ['the key is missing before DEL', delThenGet, { DEL: [0], GET: [null] }, 'DEL of the key set before returned 0'],
+    ['a deleted key has a value', delThenGet, { DEL: [1], GET: [VALUE] }, 'GET of the key just deleted returned'],
   ];
   test.each(UNHEALTHY)('is unhealthy when %s', async (_, check, answers, found) => {
     const error = await check(context(answers)).catch((thrown: unknown) => thrown);

@@ -57,7 +57,7 @@ describe('a switchover', () => {
     expect(of('drill')).toMatchObject({
       verdict: 'unhealthy',
       found: expect.stringMatching(
-        /^the topology not healthy again within 10 s; after 10 s \(the drill's limit\) still missing: .*; from 127\.\S+ to 127\.\S+, no/,
+        /^the topology did not recover within 10 s; the drill's limit of 10 s has expired; still waiting for: .*; from 127\.\S+ to 127\.\S+, no/,
       ),
       fix: expect.stringContaining('run the verification'),
       figures: { lost: 0, healthyMs: null },
@@ -76,7 +76,7 @@ describe('a switchover', () => {
     expect(of('drill')).toMatchObject({
       verdict: 'unhealthy',
       found: expect.stringMatching(
-        /^no switch of the master in 3 attempts \(Sentinel \S+: no time left for a switch; behind were 127\.17\.\d+\.3:6379; /,
+        /^no switchover in 3 attempts \(Sentinel \S+: the switchover timed out; lagging replicas: 127\.17\.\d+\.3:6379; /,
       ),
       figures: { to: null, lost: 0 },
     });
@@ -90,12 +90,12 @@ describe('a switchover', () => {
   test('exits with 2 on SIGTERM, and leaves no keys and no write pause', { tags: 'long' }, async () => {
     let end = () => {};
     const told = (line: string) => {
-      if (line.includes('writers at work')) end();
+      if (line.includes('writers are running')) end();
     };
     const settings = { ...live.settings, drill: { ...SWITCHOVER, limitSeconds: 60 } };
     const { code, lines } = await runProgram(settings, {}, (kill) => (end = () => kill('SIGTERM')), told);
     expect(code, lines.join('\n')).toBe(2);
-    expect(lines.at(-1)).toContain('unknown: the verification was ended from outside (SIGTERM)');
+    expect(lines.at(-1)).toContain('unknown: the verification was terminated by SIGTERM');
     // A switchover that has started is completed.
     const [master, ...others] = masters();
     expect(others).toEqual([]);
@@ -112,7 +112,7 @@ describe('an observed failover', () => {
     expect(drill, said.join('\n')).toMatchObject({
       verdict: 'unhealthy',
       found: expect.stringMatching(/^\d+ acknowledged writes lost, [1-9]\d* of them confirmed by WAIT; from /),
-      expected: 'no confirmed write lost, and healthy again in time',
+      expected: 'no confirmed write lost, and recovery within the limit',
     });
     expect(drill?.figures?.lost).toBeGreaterThanOrEqual(drill?.figures?.lostConfirmed as number);
     expect(masters().map((one) => one.ask('DBSIZE'))).toEqual(['0']);
@@ -122,7 +122,7 @@ describe('an observed failover', () => {
     const { verdict, of } = await verifyLive(live, 'none', () => {}, NEVER, OBSERVE);
     expect(verdict).toBe('unknown');
     expect(of('drill')?.found).toMatch(
-      /^after 10 s \(the drill's limit\) still missing: another master: the Sentinels name 127\.\S+; master \S+ stayed/,
+      /^the drill's limit of 10 s has expired; still waiting for: a new master: the Sentinels still report 127\.\S+; \S+ is still master/,
     );
     expect(live.master.ask('DBSIZE')).toBe('0');
   });
@@ -132,9 +132,9 @@ describe('an observed failover', () => {
     live.master.thaw();
     expect(verdict).toBe('unhealthy');
     expect(of('drill')?.found).toMatch(
-      /^no write acknowledged in the last [789]\.\d s; .*no master to read the writes from/,
+      /^no write acknowledged in the last [789]\.\d s; .*no master to read the writes back from/,
     );
-    expect(said.at(-1)).toMatch(/^keys may be left, and go by themselves within half an hour/);
+    expect(said.at(-1)).toMatch(/^the drill's keys could not be deleted, and expire within 30 minutes/);
     const expiry = Number(live.master.ask('TTL', live.master.ask('RANDOMKEY')));
     expect(expiry).toBeGreaterThan(0);
     expect(expiry).toBeLessThanOrEqual(1800);

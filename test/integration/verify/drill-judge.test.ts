@@ -112,7 +112,7 @@ describe("the drill's verdict", () => {
   });
 
   test('is unhealthy if the master has moved but the topology has not recovered', () => {
-    expect(faults({ ...STORY, healthyAt: undefined }, OBSERVE)).toEqual(['the topology not healthy again within 60 s']);
+    expect(faults({ ...STORY, healthyAt: undefined }, OBSERVE)).toEqual(['the topology did not recover within 60 s']);
     expect(faults({ ...STORY, healthyAt: undefined, to: undefined }, OBSERVE)).toEqual([]);
   });
 });

@@ -22,8 +22,8 @@ afterEach(() => live.stop());
 /** Injects a fault after a check, and expects the drill to be refused without changing anything. */
 async function refused(after: string, fault: () => void) {
   const { verdict, of, said } = await verifyLive(live, after, fault, NEVER, DRILL);
-  expect(of('drill')).toMatchObject({ verdict: 'unknown', found: expect.stringMatching(/^refused, nothing was done/) });
-  expect(said.filter((text) => text.includes('at work'))).toEqual([]);
+  expect(of('drill')).toMatchObject({ verdict: 'unknown', found: expect.stringMatching(/^the drill was refused/) });
+  expect(said.filter((text) => text.includes('writers are running'))).toEqual([]);
   expect(live.master.ask('ROLE')).toMatch(/^master/);
   expect(live.master.ask('DBSIZE')).toBe('0');
   return { verdict, found: of('drill')?.found ?? '' };
@@ -34,7 +34,7 @@ describe('a drill is refused when', () => {
     const { verdict, found } = await refused('write-safety', () => void live.servers[2]?.kill());
     expect(verdict).toBe('unknown');
     expect(found).toContain('1 of 2 replicas linked');
-    expect(found).toContain('; bring back every server and Sentinel');
+    expect(found).toContain('. Bring back every server and Sentinel');
   });
 
   test('a Sentinel has died since the checks', async () => {
@@ -53,7 +53,7 @@ describe('a drill is refused when', () => {
     await until(known, 'the Sentinels know its priority');
     const { verdict, found } = await refused('none', () => {});
     expect(verdict).toBe('unknown');
-    expect(found).toMatch(/may not promote 127\.17\.\d+\.2:6379 \(priority 0\)/);
+    expect(found).toMatch(/cannot promote 127\.17\.\d+\.2:6379 \(priority 0\)/);
   });
 
   test('a check has failed, which then determines the verdict', async () => {
@@ -63,14 +63,14 @@ describe('a drill is refused when', () => {
     );
     const { verdict, found } = await refused('none', () => {});
     expect(verdict).toBe('unhealthy');
-    expect(found).toContain('quorum not healthy; fix what is said there');
+    expect(found).toContain('quorum not healthy. Fix these checks first');
   });
 
   test('the topology is not ready, with exit code 2', async () => {
     await live.servers[2]?.kill();
     const { code, lines } = await runProgram({ ...live.settings, drill: DRILL }, { READY_TIMEOUT: '2' });
     expect(code).toBe(2);
-    expect(lines.at(-1)).toMatch(/^\? {5}drill {10}unknown: refused, nothing was done, .*: readiness not healthy/);
+    expect(lines.at(-1)).toMatch(/^\? {5}drill {10}unknown: the drill was refused, .*: readiness not healthy/);
   });
 });
 
@@ -78,7 +78,7 @@ test('the master is not moved if a replica dies just before the switchover', asy
   const { verdict, of } = await verifyLive(live, 'drill', () => void live.servers[1]?.kill(), NEVER, DRILL);
   expect(verdict).toBe('unknown');
   expect(of('drill')?.found).toMatch(
-    /^refused, the master was not moved: 127\.17\.\d+\.2:6379: .*ECONN.*; master 127\.\S+ stayed/,
+    /^the switchover was refused, and the master was not moved: 127\.17\.\d+\.2:6379: .*ECONN.*; 127\.\S+ is still master/,
   );
   expect(live.master.ask('ROLE')).toMatch(/^master/);
   expect(live.master.ask('DBSIZE')).toBe('0');

@@ -128,7 +128,7 @@ describe('the program exits with 2 when', () => {
   test('the Sentinels monitor a different master name', async () => {
     const outcome = await runProgram({ ...live.settings, masterName: 'other' }, SHORT);
     expect(outcome.code).toBe(2);
-    expect(line(outcome, 'readiness')).toContain("Sentinel 127.17.2.1:26379: knows no master 'other'");
+    expect(line(outcome, 'readiness')).toContain("Sentinel 127.17.2.1:26379: does not monitor a master 'other'");
   });
 
   test('the master hangs', async () => {

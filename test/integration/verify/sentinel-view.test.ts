@@ -40,7 +40,7 @@ test.each<[name: string, changes: Record<string, Outcome>, message: string]>([
   [
     'does not monitor the master',
     { 'GET-MASTER-ADDR-BY-NAME': { kind: 'reply', reply: null } },
-    "knows no master 'mymaster'",
+    "does not monitor a master 'mymaster'",
   ],
   ['refuses the password', { MYID: { kind: 'denied', message: 'WRONGPASS no' } }, 'WRONGPASS no'],
   ['does not reply', { REPLICAS: { kind: 'silent', afterMs: 3000 } }, '10.0.0.3:26379: no answer within 3 s'],

@@ -196,7 +196,7 @@ describe('the wait for readiness', () => {
     [
       'a master (the Sentinels report a replica)',
       survey({}, { role: 'replica' }),
-      `${MASTER}, that the Sentinels name as the master, is a replica`,
+      `the Sentinels report ${MASTER} as master, but it is a replica`,
     ],
     ['a replica', survey({}, { online: ['s2:6379'] }), `1 of 2 replicas linked to master ${MASTER} (linked: s2:6379)`],
   ];
@@ -233,17 +233,17 @@ describe('the wait for readiness', () => {
     [
       'until the replicas are connected',
       survey({}, {}, { link: 'sync' }),
-      '1 of 2 replicas say that they are connected to the master',
+      '1 of 2 replicas report that they are connected to the master',
     ],
     [
       'until the replicas replicate from the master',
       survey({}, {}, { follows: 'x:1' }),
-      '1 of 2 replicas say that they are connected to the master',
+      '1 of 2 replicas report that they are connected to the master',
     ],
     [
       'until enough replicas acknowledge writes',
       survey({}, { goodReplicas: 0 }),
-      '0 of the 1 replicas that a write needs acknowledge in time',
+      '0 replicas are within the lag limit, and writes need 1',
     ],
   ];
   test.each(UNSETTLED)('continues %s', (_, seen, text) => {

@@ -179,12 +179,9 @@ describe('the verification Job', () => {
   const hook = VerificationHook.argoPostSync();
   test.each<[Partial<VerificationJobProps>, string]>([
     [{ drill: Drill.switchover({ limit: Duration.seconds(9) }) }, "'limit' must be whole seconds from 10 to 600 s"],
-    [{ drill: Drill.switchover({ limit: Duration.minutes(11) }) }, 'got 660 s: give it within these bounds'],
-    [{ drill: Drill.observe({ limit: Duration.millis(10_500) }) }, 'got 10.5 s: .*, or leave it out for 300 s'],
-    [
-      { drill: Drill.switchover({ writers: 0 }) },
-      "'writers' must be a whole number from 1 to 8, .*, got 0: leave it out",
-    ],
+    [{ drill: Drill.switchover({ limit: Duration.minutes(11) }) }, 'got 660 s. Choose a value in this range'],
+    [{ drill: Drill.observe({ limit: Duration.millis(10_500) }) }, 'got 10.5 s. .*, or remove it to use 300 s'],
+    [{ drill: Drill.switchover({ writers: 0 }) }, "'writers' must be a whole number from 1 to 8, got 0. Remove it"],
     [{ drill: Drill.observe({ writers: 2.5 }) }, 'got 2.5'],
     [{ drill: Drill.observe(), hook }, "'drill' must not be observe together with 'hook'"],
   ])('rejects an invalid drill (%#)', (props, message) => {

@@ -25,7 +25,7 @@ export async function verifyLive(
   const listener = {
     waiting: (text: string, name?: string) => {
       said.push(text);
-      if (name === when && text.includes('writers at work')) make();
+      if (name === when && text.includes('writers are running')) make();
     },
     checked: (check: CheckReport) => {
       checks.push(check);

@@ -325,7 +325,7 @@ describe('verify', () => {
   test('fails if there is no Job to rerun', async () => {
     const { status, stderr } = await new StandIn({ 'get jobs -l': { out: '{"items":[]}' } }).run('verify', 'cache');
     expect(status).toBe(2);
-    expect(stderr).toMatch(/^error: there is no verification Job of 'cache' .* name the topology's file instead/);
+    expect(stderr).toMatch(/^error: There is no verification Job of 'cache' .* Pass the topology's file instead/);
   });
 
   test('reports unknown health if the Job finishes without a report', async () => {
