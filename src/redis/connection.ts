@@ -133,7 +133,7 @@ export class Connection {
     const [oldest] = this.pending;
     if (oldest && this.pending.length >= (this.options.maxPending ?? MAX_PENDING)) {
       const afterMs = performance.now() - oldest.sentAt;
-      return Promise.resolve({ kind: 'silent', afterMs, message: `${this.pending.length} commands without an answer` });
+      return Promise.resolve({ kind: 'silent', afterMs, message: `${this.pending.length} commands without a reply` });
     }
     if (unanswered) this.outbox += encode(SKIP_REPLY) + encode(unanswered);
     return new Promise((settle) => this.enqueue(args, settle, timeoutMs));
@@ -141,7 +141,7 @@ export class Connection {
 
   /** Closes the connection. Pending commands finish as `refused`. */
   close(): void {
-    this.finish({ kind: 'refused', message: 'the connection was closed here' });
+    this.finish({ kind: 'refused', message: 'the connection was closed locally' });
   }
 
   /** Starts the connect timeout, authenticates, and queues the setup commands. */
@@ -227,7 +227,7 @@ export class Connection {
     if (asked) conclude(asked, outcome);
     // A server can send an error without a command, for example when it has reached `maxclients`.
     else if (outcome.kind !== 'reply') this.end(outcome);
-    else this.end({ kind: 'refused', message: 'malformed reply: nothing was asked' });
+    else this.end({ kind: 'refused', message: 'malformed reply: no command was pending' });
   }
 
   /** How long the oldest command has waited, or else the age of the connection, in milliseconds. */

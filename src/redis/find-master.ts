@@ -36,14 +36,14 @@ export async function findMaster(
   const sentinels = whereabouts.sentinels();
   const index = turn % sentinels.length;
   const sentinel = sentinels[index];
-  if (!sentinel) return { kind: 'refused', message: 'there is no Sentinel to ask' };
+  if (!sentinel) return { kind: 'refused', message: 'there is no Sentinel to query' };
   const question = ['SENTINEL', 'GET-MASTER-ADDR-BY-NAME', masterName];
   const answer = await (askSentinel?.(index, question, SENTINEL_TIMEOUT_MS) ??
     ask(sentinel, question, SENTINEL_TIMEOUT_MS));
   const who = `Sentinel ${sentinel.host}:${sentinel.port}`;
   if (answer.kind !== 'reply') return { ...answer, message: `${who}: ${describe(answer)}` };
   const named = namedAddress(answer.reply);
-  if (!named) return { kind: 'error', message: `${who} knows no master '${masterName}'` };
+  if (!named) return { kind: 'error', message: `${who} does not monitor a master '${masterName}'` };
   return connectToMaster(whereabouts.server(named.host, named.port));
 }
 

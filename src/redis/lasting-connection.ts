@@ -54,7 +54,7 @@ export class LastingConnection {
     const lasting = new LastingConnection(find, options);
     const move = (host: string) => {
       const { current } = lasting;
-      if (current && current.endpoint.host !== host) lasting.leave(`a Sentinel names ${host}`);
+      if (current && current.endpoint.host !== host) lasting.leave(`a Sentinel reports ${host} as master`);
     };
     watch.on('change', move);
     lasting.tidy = () => watch.off('change', move);

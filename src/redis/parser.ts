@@ -127,7 +127,7 @@ export class Parser {
     if (!whole && this.held < length + 2) return next;
     const [bytes, from] = whole ? [chunk, start] : [this.buffer, 0];
     if (bytes[from + length] !== CR || bytes[from + length + 1] !== LF)
-      throw new Malformed('a bulk string is longer than it said');
+      throw new Malformed('a bulk string is longer than its declared length');
     const text = bytes.toString(this.encoding, from, from + length);
     this.release();
     this.bulk = undefined;
@@ -142,7 +142,7 @@ export class Parser {
     if (value !== undefined) this.add(value);
     else if (BULKS.includes(type)) this.startBulk(type, lengthOf(text));
     else if (list) this.startList(list.kind, list.per * lengthOf(text));
-    else throw new Malformed(`${JSON.stringify((type + text).slice(0, 40))} is no answer of Redis`);
+    else throw new Malformed(`${JSON.stringify((type + text).slice(0, 40))} is not a Redis reply`);
   }
 
   private startBulk(type: string, length: number): void {
@@ -156,9 +156,9 @@ export class Parser {
 
   private startList(kind: Open['kind'], length: number): void {
     // Each element takes at least three bytes, so an oversized list can be rejected by its header.
-    if (3 * length > this.limits.replyBytes) throw new Malformed(`a list of ${length}`);
+    if (3 * length > this.limits.replyBytes) throw new Malformed(`a list of ${length} elements`);
     if (this.open.length >= this.limits.depth) throw new Malformed(`lists nested more than ${this.limits.depth} deep`);
-    if (kind === 'push' && this.open.length > 0) throw new Malformed('a push inside of a reply');
+    if (kind === 'push' && this.open.length > 0) throw new Malformed('a push message inside a reply');
     if (length < 0) {
       this.add(null);
     } else {
@@ -229,7 +229,7 @@ export class Parser {
 
 /** An integer that is too large for a JavaScript number stays a string. */
 function integer(text: string): Reply {
-  if (!/^[+-]?\d{1,20}$/.test(text)) throw new Malformed(`'${text.slice(0, 40)}' is no whole number`);
+  if (!/^[+-]?\d{1,20}$/.test(text)) throw new Malformed(`'${text.slice(0, 40)}' is not an integer`);
   const value = Number(text);
   return Number.isSafeInteger(value) ? value : text;
 }
@@ -241,6 +241,6 @@ function double(text: string): number {
 
 /** A length of -1 means null. */
 function lengthOf(text: string): number {
-  if (!/^(-1|\d{1,15})$/.test(text)) throw new Malformed(`'${text.slice(0, 40)}' is no length`);
+  if (!/^(-1|\d{1,15})$/.test(text)) throw new Malformed(`'${text.slice(0, 40)}' is not a length`);
   return Number(text);
 }

@@ -37,7 +37,7 @@ export class MasterWatch extends EventEmitter<{ change: [host: string] }> {
    */
   readonly ask: AskSentinel = async (index, question, timeoutMs) => {
     const sentinel = this.whereabouts.sentinels()[index];
-    if (this.closed || !sentinel) return { kind: 'refused', message: 'the Sentinels are no longer asked' };
+    if (this.closed || !sentinel) return { kind: 'refused', message: 'the connections to the Sentinels are closed' };
     let connection = this.asked.get(index);
     if (!connection || connection.state === 'closed') {
       connection = Connection.open({ ...sentinel, connectTimeoutMs: timeoutMs });

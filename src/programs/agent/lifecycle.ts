@@ -125,7 +125,7 @@ export class Lifecycle {
     remove(join(settings.runDir, 'hand-over.asked'));
     const status = this.endedEarly();
     if (status !== undefined) {
-      const why = `the server ended with status ${status} before it was ready; the log of the redis container says why`;
+      const why = `the server exited with status ${status} before it was ready. See the log of the redis container`;
       this.waiting.because(START, why, 'error');
     }
     await this.untilItWorks('server', async () => {

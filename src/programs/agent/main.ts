@@ -39,7 +39,7 @@ const STUCK_MS = 30_000;
  * The readiness result during a TLS transition while the listener is closed, as it briefly is after the engine or the
  * agent starts.
  */
-const CLOSED = { reason: 'nobody is led to it yet', certain: false };
+const CLOSED = { reason: 'the pod does not accept clients yet', certain: false };
 
 const USAGE = 'usage: agent.cjs [promote [--incomplete] | status | connect [SERVICE:PORT...] | switchover | cli-login]';
 
@@ -195,7 +195,7 @@ async function awaitCertificate(settings: AgentSettings, waiting: Waiting): Prom
           event(
             'error',
             {},
-            `certificate: it does not hold ${local}, so the exporter of this pod cannot ask its server`,
+            `certificate: it does not include ${local}, so the exporter of this pod cannot connect to its server`,
           ),
         );
       return new Trust({ tls, runDir, local }, value);
@@ -266,7 +266,7 @@ function pages(
       if (!agent) return { version: AGENT_STATUS_VERSION, waiting: waiting.all() };
       const { known, memory, decision } = agent;
       const { why, needs, waiting: server } = decision ?? {};
-      const password = agent.passwordChanges.map((change) => change.status.text).join('; ') || 'there is none';
+      const password = agent.passwordChanges.map((change) => change.status.text).join('; ') || 'no password';
       return {
         version: AGENT_STATUS_VERSION,
         canTestConnections: true,

@@ -35,10 +35,11 @@ export async function promote(settings: AgentSettings, acceptsIncomplete = false
   const isReceiving = record?.phase === 'receiving' || record?.phase === 'promoting';
   if (isReceiving) await checkReceiving(settings, acceptsIncomplete);
   const addresses = readKept(settings);
-  if (!addresses) throw new Error("the pod's agent has not found its addresses yet (see its log); nothing was done");
+  if (!addresses)
+    throw new Error("The pod's agent has not resolved the members' addresses yet, so nothing was done. See its log.");
   const file = settings.passwordFile;
   const passwords = file === undefined ? Passwords.none() : Passwords.load(keptDir, readSecret(file));
-  if (!passwords) throw new Error('there is no password yet; nothing was done');
+  if (!passwords) throw new Error("The pod has no password yet, so nothing was done. See the agent's log.");
   const reach = reachOf(settings, addresses);
   for (const host of announced(settings, addresses).servers) {
     const passwordsToTry = passwords.accepted === undefined ? [passwords.used] : [passwords.used, passwords.accepted];
@@ -51,7 +52,9 @@ export async function promote(settings: AgentSettings, acceptsIncomplete = false
       );
       const isMaster = outcome.kind === 'reply' && serverInfo(String(outcome.reply))?.role === 'master';
       if (isMaster) {
-        throw new Error(`${host} is master: nothing to promote; to move the master, run 'cdkrs switchover'`);
+        throw new Error(
+          `${host} is master, so there is nothing to promote. To move the master, run 'cdkrs switchover'.`,
+        );
       }
       if (outcome.kind !== 'denied') break;
     }
@@ -59,11 +62,11 @@ export async function promote(settings: AgentSettings, acceptsIncomplete = false
   const isWaiting = existsSync(join(runDir, 'redis.waiting'));
   if (!isReceiving && !isWaiting && !new StateFile(runDir).read().durable?.candidate) {
     throw new Error(
-      'the server of this pod is not waiting to start, and no candidate (see the log of the agent); nothing was done',
+      "The server of this pod is neither waiting to start nor a candidate, so nothing was done. See the agent's log.",
     );
   }
   writePrivate(join(runDir, 'promote'), '');
-  return event('promote', { pod: podName }, ": ordered; follow the log of this pod's agent");
+  return event('promote', { pod: podName }, ": requested. Follow the log of this pod's agent");
 }
 
 /** @throws Error if a promotion by hand would lose data that the person has not agreed to lose */
@@ -96,7 +99,7 @@ function reachOf(settings: AgentSettings, addresses: Addresses): Reach {
   const plain: Reach = (host, port) => ({ host, port });
   if (!tls) return plain;
   const { value, fault } = readCertificate(tls.dir, demandsOf(settings, tls));
-  if (!value) throw new Error(`tls: ${fault}; nothing was done`);
+  if (!value) throw new Error(`tls: ${fault}. Nothing was done.`);
   const reach = reachAll(settings, new Trust({ tls, runDir, local }, value), addresses);
   return reach ?? plain;
 }

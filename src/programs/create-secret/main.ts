@@ -56,7 +56,10 @@ async function main(): Promise<void> {
   if (status === 201) {
     log({ event: 'created', message: `created the Secret '${name}' in namespace '${namespace}'` });
   } else if (status === 409) {
-    log({ event: 'exists', message: `the Secret '${name}' exists in namespace '${namespace}', and stays as it is` });
+    log({
+      event: 'exists',
+      message: `the Secret '${name}' exists in namespace '${namespace}', and was left unchanged`,
+    });
   } else {
     throw new Error(`the Kubernetes API refused to create the Secret '${name}' (HTTP ${status}): ${reason(body)}`);
   }
@@ -72,7 +75,7 @@ function reason(body: string): string {
   try {
     return String(JSON.parse(body).reason ?? 'no reason given');
   } catch {
-    return 'its answer is not JSON';
+    return 'the response is not JSON';
   }
 }
 

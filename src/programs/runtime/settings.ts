@@ -43,7 +43,7 @@ export class EnvironmentReader {
     return this.environment[name];
   }
 
-  text(name: string, pattern = /^[^\r\n]+$/, allowed = 'not empty, and of one line'): string {
+  text(name: string, pattern = /^[^\r\n]+$/, allowed = 'a single non-empty line'): string {
     return this.checked(name, (value) => pattern.test(value), allowed);
   }
 
@@ -74,7 +74,7 @@ export class EnvironmentReader {
   /** Reads host names or IP addresses, separated by spaces. */
   hosts(name: string): string[] {
     const allHosts = (value: string) => wordsIn(value).length > 0 && wordsIn(value).every(isHost);
-    const list = wordsIn(this.checked(name, allHosts, 'host names or addresses with spaces between them'));
+    const list = wordsIn(this.checked(name, allHosts, 'host names or addresses, separated by spaces'));
     if (list.length > MAX_MEMBERS)
       this.problems.push(`${name} must name at most ${MAX_MEMBERS} hosts, got ${list.length}`);
     return list;

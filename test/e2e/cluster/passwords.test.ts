@@ -19,14 +19,14 @@ const bad: readonly BadSecret[] = [
     what: 'lacks the key',
     purpose: 'password-missing',
     secret: { passwort: 'x' },
-    says: /the key that the topology names|non-existent secret key/,
+    says: /add the key that is set in auth|non-existent secret key/,
   },
   { what: 'is empty', purpose: 'password-empty', secret: { password: '' }, says: /the Secret's value is empty/ },
   {
     what: 'has two lines',
     purpose: 'password-lines',
     secret: { password: 'one\ntwo' },
-    says: /the Secret's value holds a line break/,
+    says: /the Secret's value contains a line break/,
   },
 ];
 const awkward = String.raw`a "quoted" 'pass' #word \ with\n $HOME and %s`;

@@ -284,7 +284,7 @@ describe('file-based orders', () => {
     actor.carryOut({ do: 'set-fact', fact: 'incomplete', holds: true });
     actor.carryOut(START);
     await until(() => context.said.length === 2, 'said');
-    expect(context.said[1]).toContain('incomplete cannot be written; nothing was started');
+    expect(context.said[1]).toContain('incomplete cannot be written, so the server was not started');
     expect(begun).toEqual([]);
     rmdirSync(blocker);
     actor.carryOut({ do: 'set-fact', fact: 'incomplete', holds: true });

@@ -150,20 +150,20 @@ it('moves aside an AOF that the server could not load, and resyncs from the mast
     throw new Error(`${error.message}; it said:\n${replica.log()}\nand its server:\n${replica.redis.log()}`);
   });
   expect(readFileSync(join(`${folder}.damaged`, increment.split('/').at(-1) as string), 'utf8')).toContain('broken');
-  expect(replica.log()).toMatch(/data-unreadable its files could not be loaded \(status 1/);
+  expect(replica.log()).toMatch(/data-unreadable the data files could not be loaded \(exit status 1/);
 }, 120_000);
 
 it('accepts a manual promotion only if the server can be promoted', async () => {
   const [master, replica] = await topology();
   expect(promoted(replica)).toMatchObject({
     status: 1,
-    stderr: expect.stringContaining(`${master.address} is master: nothing to promote`),
+    stderr: expect.stringContaining(`${master.address} is master, so there is nothing to promote`),
   });
   for (const pod of [master, replica]) await pod.agent.kill();
   await master.redis.kill();
   expect(promoted(replica)).toMatchObject({
     status: 1,
-    stderr: expect.stringContaining('not waiting to start, and no candidate'),
+    stderr: expect.stringContaining('neither waiting to start nor a candidate'),
   });
   writeFileSync(join(replica.runDir, 'redis.waiting'), 'token\nversion\n');
   expect(promoted(replica)).toMatchObject({
@@ -174,7 +174,7 @@ it('accepts a manual promotion only if the server can be promoted', async () => 
   rmSync(join(replica.runDir, 'located'));
   expect(promoted(replica)).toMatchObject({
     status: 1,
-    stderr: expect.stringContaining('has not found its addresses yet'),
+    stderr: expect.stringContaining("has not resolved the members' addresses yet"),
   });
 });
 

@@ -203,7 +203,7 @@ describe('a damaged file', () => {
     [
       'whose base is truncated by half',
       ({ base }: Written) => truncateSync(base, Math.floor(statSync(base).size / 2)),
-      /base\.rdb is cut short/,
+      /base\.rdb is truncated/,
       1,
     ],
     // A server accepts an empty base and loads only the incremental file, silently losing almost all data.
@@ -211,7 +211,7 @@ describe('a damaged file', () => {
     [
       'whose manifest is empty',
       ({ manifest }: Written) => truncateSync(manifest, 0),
-      /no manifest that can be read/,
+      /manifest of the append-only files is missing or unreadable/,
       1,
     ],
     ['whose base is missing', ({ base }: Written) => rmSync(base), /base\.rdb is missing/, 1],
@@ -241,7 +241,7 @@ describe('a damaged file', () => {
     const status = await statusOfStart(dir);
     expect(status).toBe(1);
     const after = await volume.look(VERSION, { status: 1 });
-    expect(after.data.fault).toMatch(/could not be loaded \(status 1/);
+    expect(after.data.fault).toMatch(/could not be loaded \(exit status 1/);
     const { fingerprint } = after;
     expect((await volume.look(VERSION, { status: 1, fingerprint })).data.fault).toBeDefined();
     truncateSync(files.increment, statSync(files.increment).size - 1);

@@ -21,9 +21,9 @@ it('works with a password that contains quotes, spaces, backslashes, shell synta
 
 it.each([
   ['a password that is empty', { secret: { password: '' } }, "the Secret's value is empty"],
-  ['a password of two lines', { secret: { password: 'one\ntwo' } }, 'holds a line break'],
-  ['a password that ends in a line break', { secret: { password: 'secret\n' } }, "a trailing one comes from 'echo'"],
-  ['a Secret that lacks its key', { secret: {} }, "waiting the Secret's password is not there"],
+  ['a password of two lines', { secret: { password: 'one\ntwo' } }, 'contains a line break'],
+  ['a password that ends in a line break', { secret: { password: 'secret\n' } }, "'echo' adds a line break"],
+  ['a Secret that lacks its key', { secret: {} }, "waiting the Secret's password is missing"],
   [
     'a Service that does not resolve',
     { environment: { SERVERS: 'no-such-service.invalid. 127.0.0.1 127.0.0.1' } },

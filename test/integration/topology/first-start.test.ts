@@ -9,7 +9,7 @@ it('makes the first server master in any start order, once a majority of the Sen
   const rehearsal = await rehearsed();
   rehearsal.container('cache-2', 'sentinel').hold();
   rehearsal.start(['cache-2', 'cache-1']);
-  await said(rehearsal, 'waiting 1 of 3 Sentinels answer, 2 must', ['cache-1', 'cache-2']);
+  await said(rehearsal, 'waiting 1 of 3 Sentinels reply, and 2 are required', ['cache-1', 'cache-2']);
   rehearsal.start(['cache-0']);
   await rehearsal.until(async () => (await rehearsal.view.role('cache-0')) === 'master', 'no master');
   const noted = ['cache-0', 'cache-1'].map((pod) =>
@@ -28,7 +28,7 @@ it('starts no server without a Sentinel majority or without the first server, an
   const roles = () => Promise.all(['cache-1', 'cache-2'].map((pod) => rehearsal.view.role(pod)));
   for (const pod of ['cache-1', 'cache-2']) rehearsal.container(pod, 'sentinel').hold();
   rehearsal.start(['cache-1', 'cache-2']);
-  await said(rehearsal, 'waiting 0 of 3 Sentinels answer, 2 must', ['cache-1', 'cache-2']);
+  await said(rehearsal, 'waiting 0 of 3 Sentinels reply, and 2 are required', ['cache-1', 'cache-2']);
   expect(await roles()).toEqual(['down', 'down']);
   // A waiting pod must pass its liveness probe, or the kubelet would kill it.
   expect(await asked(rehearsal, 'cache-1', '/livez')).toBe(200);

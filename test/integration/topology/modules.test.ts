@@ -49,7 +49,7 @@ it.skipIf(!MODULE)(
       { modules: ['redisearch'], auth, verification: {} },
       { secret: SECRET },
     );
-    expect(rehearsal.notes).toContain(`module redisearch.so is this machine's: ${MODULE}`);
+    expect(rehearsal.notes).toContain(`module redisearch.so is loaded from the local file ${MODULE}`);
     for (const pod of rehearsal.servers) {
       expect(JSON.stringify(await rehearsal.view.redis(pod, 'MODULE', 'LIST'))).toContain(`"path","${MODULE}"`);
     }
@@ -135,7 +135,7 @@ it('keeps the data files and points to the log if a server exits because of a mi
     expect(existsSync(`${folder}.damaged`)).toBe(false);
     expect(timesSaid(rehearsal, pod, 'put-aside files=')).toBe(1);
     expect(container.output()).toContain(says);
-    await said(rehearsal, 'error the server ended with status 1 before it was ready; the log of the redis', [pod]);
+    await said(rehearsal, 'error the server exited with status 1 before it was ready. See the log of the redis', [pod]);
     expect(await waitsFor(rehearsal, pod)).toMatchObject({ reason: expect.stringContaining('status 1') });
   }
 

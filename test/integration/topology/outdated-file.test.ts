@@ -29,7 +29,7 @@ it('strict does not count a replica that crashed before persisting a full sync, 
 
   await crashAll(rehearsal);
   rehearsal.start([copied, healthy]);
-  await said(rehearsal, 'is not certain (1 of 3 servers know', [healthy]);
+  await said(rehearsal, 'which server has every confirmed write (1 of 3 servers have', [healthy]);
   await said(rehearsal, 'position=0/0/1 ', [copied]);
   rehearsal.start([master]);
   expect(await rehearsal.healthy()).toBe(master);

@@ -38,7 +38,7 @@ it('ignores an invalid new password, and supports rotating back to the old one',
   bringToAll('');
   await said(rehearsal, "password-ignored reason=the Secret's value is empty");
   bringToAll('secret\n');
-  await said(rehearsal, "a trailing one comes from 'echo'");
+  await said(rehearsal, "'echo' adds a line break");
   rehearsal.killServer(master);
   rehearsal.killServer(master, 'SIGKILL', 'sentinel');
   await said(rehearsal, 'start-replica', [master]);

@@ -21,14 +21,17 @@ describe.skipIf(!hasOpenssl())('a topology with TLS (needs openssl)', () => {
       cpSync(join(stranger, file), join(rehearsal.folder, pod, 'volumes/tls', file), { force: true });
     }
     await rehearsal.until(
-      () => /certificate-ignored .*does not hold the name/.test(rehearsal.log(pod, 'agent')),
+      () => /certificate-ignored .*does not include this pod's host name/.test(rehearsal.log(pod, 'agent')),
       'was taken',
       {
         timeoutMs: 30_000,
       },
     );
     rehearsal.signalAgent(pod, 'SIGKILL');
-    await rehearsal.until(() => /error tls: .*does not hold the name/.test(rehearsal.log(pod, 'agent')), 'was taken');
+    await rehearsal.until(
+      () => /error tls: .*does not include this pod's host name/.test(rehearsal.log(pod, 'agent')),
+      'was taken',
+    );
     await new Promise((resolve) => setTimeout(resolve, 8000));
     expect(await rehearsal.view.master()).toBe(master);
     expect(rehearsal.pods.map((each) => rehearsal.container(each, 'redis').restarts)).toEqual([0, 0, 0]);

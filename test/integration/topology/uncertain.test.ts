@@ -13,7 +13,7 @@ it('strict waits for a manual promotion unless a majority of the servers has an 
   await stoppedWithOneBehind(rehearsal, master, ahead, rest);
   rehearsal.loseVolume(rest);
   rehearsal.start([rest, ahead]);
-  await said(rehearsal, 'is not certain (1 of 3 servers know', [ahead]);
+  await said(rehearsal, 'which server has every confirmed write (1 of 3 servers have', [ahead]);
   // Wait well beyond the time that a promotion takes if the position is certain.
   await sleep(12_000);
   expect(await Promise.all([rest, ahead].map((pod) => rehearsal.view.role(pod)))).toEqual(['replica', 'replica']);

@@ -207,7 +207,7 @@ describe('timeouts', () => {
     const { endpoint } = await serve(() => undefined);
     const connection = open(endpoint, { maxPending: 3 });
     for (let i = 0; i < 3; i++) void connection.send(['HANG']);
-    expect(await connection.send(['HANG'])).toMatchObject({ kind: 'silent', message: '3 commands without an answer' });
+    expect(await connection.send(['HANG'])).toMatchObject({ kind: 'silent', message: '3 commands without a reply' });
   });
 });
 

@@ -87,7 +87,7 @@ export class Actor {
   /** Starts the server, unless a fact could not be written to disk and so might be lost. */
   private async startServer(order: Extract<Order, { do: 'start-server' }>): Promise<void> {
     if (this.unwritten.size > 0)
-      throw new Error(`${[...this.unwritten].join(', ')} cannot be written; nothing was started`);
+      throw new Error(`${[...this.unwritten].join(', ')} cannot be written, so the server was not started`);
     await this.engines.startServer(order);
   }
 

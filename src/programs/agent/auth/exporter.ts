@@ -78,7 +78,7 @@ export class ExporterPasswords {
       if (done && written === this.written) this.owes = false;
     };
     const request = get({ host: this.settings.local, port, path: RELOAD, timeout: TIMEOUT_MS, agent: false });
-    request.once('timeout', () => request.destroy(new Error('no answer')));
+    request.once('timeout', () => request.destroy(new Error('no reply')));
     request.once('error', () => told(false));
     request.once('response', (response) => {
       response.resume();
@@ -92,7 +92,7 @@ function write(path: string, text: string, say: (event: AgentEvent) => void): bo
     replaceFile(path, text);
     return true;
   } catch {
-    say(event('error', {}, `volume: ${path} cannot be written; the exporter asks with the passwords of before`));
+    say(event('error', {}, `volume: ${path} cannot be written, so the exporter keeps using the previous passwords`));
     return false;
   }
 }

@@ -49,7 +49,7 @@ export class ListedChange {
     if (count === 0) return { state: 'missing', text: 'no password' };
     if (count === 1) return { state: 'stable', text: 'one password' };
     const isPending = this.parts().some((part) => this.owed[part].has(user));
-    return { state: 'rotating', text: isPending ? 'two passwords, not told yet' : 'two passwords' };
+    return { state: 'rotating', text: isPending ? 'two passwords, not applied yet' : 'two passwords' };
   }
 
   private look(): void {
@@ -66,7 +66,7 @@ export class ListedChange {
         event(
           'error',
           {},
-          `volume: the passwords in ${settings.keptDir} cannot be written; those of before stay in force`,
+          `volume: the passwords in ${settings.keptDir} cannot be written, so the previous passwords stay in use`,
         ),
       );
     }
@@ -78,7 +78,7 @@ export class ListedChange {
     this.faults.set(user, fault);
     if (fault === undefined) return;
     const rest =
-      this.listed.hashesOf(user).length === 0 ? 'nobody can log in as it' : 'the one of before stays in force';
+      this.listed.hashesOf(user).length === 0 ? 'the user cannot log in' : 'the previous password stays in use';
     this.context.say(event('user-password-ignored', { user, reason: fault }, `; ${rest}`));
   }
 

@@ -104,7 +104,7 @@ export class PasswordChange implements PasswordHost {
       return true;
     } catch {
       const { keptDir } = this.context.settings;
-      const text = `volume: the passwords in ${keptDir} cannot be written; the password of before stays in force`;
+      const text = `volume: the passwords in ${keptDir} cannot be written, so the previous password stays in use`;
       this.say(event('error', {}, text));
       return false;
     }

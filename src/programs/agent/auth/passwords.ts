@@ -16,23 +16,26 @@ export function readSecret(path: string): Secret {
   try {
     bytes = readFileSync(path);
   } catch {
-    return { missing: true, fault: `${path} cannot be read; give the Secret the key that the topology names` };
+    return { missing: true, fault: `${path} cannot be read. Add the key that is set in the topology to the Secret` };
   }
   const value = bytes.toString('utf8');
   if (!Buffer.from(value, 'utf8').equals(bytes))
-    return { fault: "the Secret's value is not UTF-8; clients would send another password" };
+    return {
+      fault:
+        "the Secret's value is not UTF-8. Use a UTF-8 password, because clients would otherwise send different bytes",
+    };
   if (bytes.some((byte) => byte < 0x20 || byte === 0x7f)) {
     return {
       fault:
-        "the Secret's value holds a line break or another control character (a trailing one comes from 'echo'; use 'printf %s' or --from-literal); clients would send another password",
+        "the Secret's value contains a line break or another control character. Create it with 'printf %s' or --from-literal, because 'echo' adds a line break",
     };
   }
-  return value === '' ? { fault: "the Secret's value is empty; it needs at least one character" } : { value };
+  return value === '' ? { fault: "the Secret's value is empty. Set a password of at least one character" } : { value };
 }
 
 /** The message that is logged while the agent waits for the Secret. */
 export const NO_SECRET =
-  "the Secret's password is not there: make the Secret, or give it the key that the topology names (auth, by default the key 'password'); the kubelet then mounts it within a minute or two";
+  "the Secret's password is missing. Create the Secret, or add the key that is set in auth ('password' by default). The kubelet mounts it within two minutes";
 
 /**
  * The password that this pod logs in with and, during a rotation, a second one that its server and Sentinel also

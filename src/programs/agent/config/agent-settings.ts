@@ -97,7 +97,7 @@ function agentSettings(read: EnvironmentReader): AgentSettings {
   const parts = read.oneOf('PARTS', ['server sentinel', 'server', 'sentinel']);
   const hasServer = parts.includes('server');
   const hasSentinel = parts.includes('sentinel');
-  const podName = read.text('POD_NAME', /^.*-\d+$/, 'a name that ends in the ordinal, as a StatefulSet gives it');
+  const podName = read.text('POD_NAME', /^.*-\d+$/, 'a StatefulSet pod name, which ends in the ordinal');
   const ordinal = Number(/\d+$/.exec(podName)?.[0] ?? 0);
   const servers = read.hosts('SERVERS');
   const sentinels = read.hosts('SENTINELS');
@@ -129,7 +129,11 @@ function agentSettings(read: EnvironmentReader): AgentSettings {
     sentinels,
     quorum: read.number('QUORUM', 1, MAX_MEMBERS),
     sentinelDebug: read
-      .text('SENTINEL_DEBUG', /^\s*([A-Z-]+ \d+\s*)+$/, "names and numbers, as 'TILT-PERIOD 5000 INFO-PERIOD 1000'")
+      .text(
+        'SENTINEL_DEBUG',
+        /^\s*([A-Z-]+ \d+\s*)+$/,
+        "pairs of a name and a number, such as 'TILT-PERIOD 5000 INFO-PERIOD 1000'",
+      )
       .trim()
       .split(/\s+/),
     persistent: persistent !== 'no',

@@ -49,7 +49,7 @@ export function decide(known: Known, memory: Memory): Decision {
   const sentinel = round.take(
     'sentinel',
     staysAway
-      ? idle(watched, 'stays away: the other side may have a master')
+      ? idle(watched, 'stays stopped, because the other side of the partition may have a master')
       : decideSentinel(withPromotedSentinel(known), watched),
   );
   durable = sentinel.durable;

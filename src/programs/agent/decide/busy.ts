@@ -62,7 +62,12 @@ export function decideBusy(
 ): Step<BusyMemory> {
   const { plan, now, busySince } = known;
   if (busySince === undefined || known.server.state !== 'running' || !seenAsMaster)
-    return { memory: memory.order === undefined ? memory : {}, orders: [], needs: {}, why: 'it runs no long script' };
+    return {
+      memory: memory.order === undefined ? memory : {},
+      orders: [],
+      needs: {},
+      why: 'no long script is running',
+    };
   const busy = now - busySince;
   const needs = { own: 100 };
   if (memory.order === undefined) {
@@ -73,7 +78,7 @@ export function decideBusy(
       memory: { order },
       orders: [patience],
       needs,
-      why: 'busy: the Sentinels are told to wait',
+      why: "a long script is running; raising the Sentinels' down-after",
       say,
       again: 50,
     };
@@ -89,19 +94,20 @@ export function decideBusy(
     again: 50,
   });
   if (plan.strict && busy >= (told ? LAST_MS : plan.maxLag)) {
-    if (memory.endedAt !== undefined && now - memory.endedAt < AGAIN_MS) return step([], 'it was ended');
+    if (memory.endedAt !== undefined && now - memory.endedAt < AGAIN_MS) return step([], 'the server was killed');
     const reason = told ? 'its-script-does-not-end' : 'it-runs-a-script-and-not-all-sentinels-wait';
     return {
-      ...step([{ do: 'end-server' }], 'busy for too long', [
+      ...step([{ do: 'end-server' }], 'a script has run for too long', [
         event('ended-server', { busyMs: Math.round(busy), reason }),
       ]),
       memory: { ...next, endedAt: now },
     };
   }
   const of = busy >= LAST_MS ? 'all' : busy >= SCRIPT_MS ? 'own' : undefined;
-  if (of === undefined || memory.leftTo === of) return step([], 'busy: the Sentinels wait');
+  if (of === undefined || memory.leftTo === of)
+    return step([], "a long script is running; the Sentinels' down-after is raised");
   return {
-    ...step([{ do: 'set-down-after', ms: plan.downAfter, of }], 'busy for too long', [
+    ...step([{ do: 'set-down-after', ms: plan.downAfter, of }], 'a script has run for too long', [
       event('busy-for-too-long', {
         leftTo: of === 'own' ? 'own-sentinel' : 'all-sentinels',
         busyMs: Math.round(busy),

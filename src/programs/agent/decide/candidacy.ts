@@ -55,9 +55,9 @@ export function decideCandidacy(known: Known, memory: Standing, nextNumber: () =
     const step = afterPromotion(known, candidacy, candidacy.promoted, nextNumber);
     return within(step, { candidacy: step.memory, durable });
   }
-  if (info?.role !== 'replica' || info.linkUp) return nothing(memory, 'no candidate');
+  if (info?.role !== 'replica' || info.linkUp) return nothing(memory, 'not a candidate');
   if (durable.candidate) return standForElection(known, memory, info, nextNumber);
-  if (durable.linked) return nothing(memory, 'was linked to its master');
+  if (durable.linked) return nothing(memory, 'has been connected to its master before');
   return waitForMaster(known, memory, info);
 }
 
@@ -76,14 +76,14 @@ function waitForMaster(known: Known, memory: Standing, info: ServerInfo): Step<S
   if (info.syncing || isThere || seen.master || mayBe) {
     // A master that is still loading counts as present, however long that takes, because it has the data.
     const candidacy: CandidacyMemory = {};
-    return { memory: { ...memory, candidacy }, orders: [], needs: { servers: 500 }, why: 'its master is there' };
+    return { memory: { ...memory, candidacy }, orders: [], needs: { servers: 500 }, why: 'its master is up' };
   }
   const waitingSince = memory.candidacy.waitingSince ?? now;
   const candidacy: CandidacyMemory = { waitingSince };
   const isOrdered = known.promoteOrdered && seen.unknown.length === 0;
   if (now - waitingSince < plan.whenAbandonedAfter && !isOrdered) {
     const after = plan.whenAbandonedAfter / 1000;
-    const why = `its master ${info.master} is away and never let it in; after ${after} s it stands for election`;
+    const why = `its master ${info.master} is down, and this replica has never connected to it. It becomes a candidate for promotion after ${after} s`;
     return { memory: { ...memory, candidacy }, orders: [], needs: { servers: 500 }, why, again: 500 };
   }
   const position = provenPosition(known);
@@ -94,7 +94,7 @@ function waitForMaster(known: Known, memory: Standing, info: ServerInfo): Step<S
     memory: { candidacy: {}, durable: { ...memory.durable, candidate: { position } } },
     orders: [{ do: 'show-position', position }],
     needs: {},
-    why: 'stands for election',
+    why: 'becoming a candidate for promotion',
     say: [event('candidate', { master: info.master, position: positionText(position), ...reason })],
   };
 }
@@ -113,31 +113,31 @@ function standForElection(known: Known, memory: Standing, info: ServerInfo, next
     why,
     again: 500,
   });
-  if (candidacy.notBefore !== undefined && now < candidacy.notBefore) return waits('an election came to nothing');
-  if (info.loading) return waits('reads its file');
+  if (candidacy.notBefore !== undefined && now < candidacy.notBefore) return waits('the last election failed');
+  if (info.loading) return waits('loading data from disk');
   const seen = peers(known, Math.max(known.server.since, now - FRESH_MS));
   if (seen.master) return waits(`${seen.master} is master`);
   // Another candidate may have been promoted since its role was last polled.
   if (named && named.master !== plan.me && !saidSince(known.servers.get(named.master), named.since))
-    return waits(`asking ${named.master}, which the Sentinels name`);
-  if (seen.unknown.length > 0) return waits(`asking ${seen.unknown.join(' ')}`);
+    return waits(`querying ${named.master}, which the Sentinels report as master`);
+  if (seen.unknown.length > 0) return waits(`querying ${seen.unknown.join(' ')}`);
   if (known.promoteOrdered)
     return promote(known, memory, standing, named?.master ?? info.master, info, nextNumber, 'ordered');
   const found = positions(known);
   const quorate = majority(plan.servers.length);
   if (found.count < quorate)
-    return waits(`${found.count} of ${plan.servers.length} servers are up as candidates, ${quorate} must`);
-  if (naming.answered < majority(plan.sentinels.length)) return waits(`${naming.answered} Sentinels answer`);
+    return waits(`${found.count} of ${plan.servers.length} servers are up as candidates, and ${quorate} are required`);
+  if (naming.answered < majority(plan.sentinels.length)) return waits(`only ${naming.answered} Sentinels reply`);
   const uncertain = found.exact < quorate || (found.position?.epoch ?? 0) < naming.epoch;
   if (plan.whenAbandoned === 'promote-if-certain' && uncertain) {
     return waits(
-      `who has every confirmed write is not certain (${found.exact} of ${plan.servers.length} servers know their exact ` +
-        `position, ${quorate} must; the newest in epoch ${found.position?.epoch ?? 0}, the Sentinels know of ${naming.epoch}): bring ` +
-        'the last master back, or give up what only others have: promote (see the runbook)',
+      `it is unknown which server has every confirmed write (${found.exact} of ${plan.servers.length} servers have an exact ` +
+        `position, and ${quorate} are required; the newest is from epoch ${found.position?.epoch ?? 0}, and the Sentinels are in epoch ${naming.epoch}). ` +
+        'Bring the last master back, or accept data loss and run promote (see the runbook)',
     );
   }
-  if (now - standingSince < STAND_FOR_MS) return waits('waits for those that start later');
-  if (found.best !== plan.me) return waits(`${found.best} is the most up-to-date one`);
+  if (now - standingSince < STAND_FOR_MS) return waits('waiting for more candidates to start');
+  if (found.best !== plan.me) return waits(`${found.best} is the most up-to-date candidate`);
   return promote(known, memory, standing, named?.master ?? info.master, info, nextNumber, 'most-up-to-date');
 }
 

@@ -57,7 +57,7 @@ export function decideCare(known: Known, memory: Cared, undisturbed: boolean): S
       memory: { care, durable: memory.durable },
       orders: [],
       needs: { own: CATCHING_UP_LOOK_MS },
-      why: 'no server to look after',
+      why: 'no server is running',
     };
   }
   return info.role === 'master' ? asMaster(known, memory, info, undisturbed) : asReplica(known, memory, info);
@@ -94,7 +94,7 @@ function asMaster(known: Known, { care, durable }: Cared, info: ServerInfo, undi
     if (mine && due) {
       orders.push({ do: 'mark', epoch, offset: info.offset, id: known.incarnation?.record?.id });
       mark = { epoch, changes: info.changes + MARK_CHANGES, replicas, at: known.now };
-      why = 'master, marked';
+      why = 'master, position mark written';
     }
   }
   // `linked` is cleared because, after a demotion, the server must first sync with its new master.
@@ -155,7 +155,7 @@ function asReplica(known: Known, { care, durable }: Cared, info: ServerInfo): St
         }
       : durable,
   };
-  return { memory, orders, needs, why: inStep ? 'replica in step' : 'replica not in step', say };
+  return { memory, orders, needs, why: inStep ? 'replica in sync' : 'replica not in sync', say };
 }
 
 /**

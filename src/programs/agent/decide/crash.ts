@@ -39,11 +39,11 @@ export function decideCrash(
   const { now, plan } = known;
   if (!serverIsGone(known)) {
     const over: CrashMemory = memory.goneAt === undefined ? memory : { slow: [], lastMs: memory.lastMs };
-    return { memory: over, orders: [], needs: {}, why: 'the server is there' };
+    return { memory: over, orders: [], needs: {}, why: 'the server is running' };
   }
   const goneAt = memory.goneAt ?? now;
   const going: CrashMemory = memory.goneAt === undefined ? { ...memory, goneAt } : memory;
-  if (isHandedOver) return { memory: going, orders: [], needs: {}, why: 'the hand-over goes on' };
+  if (isHandedOver) return { memory: going, orders: [], needs: {}, why: 'a switchover is in progress' };
   if (going.switching) return proceed(known, going, nextNumber);
   if (going.promoted) {
     const { promoted, orders } = tellAgain(known, going.promoted, nextNumber);
@@ -52,18 +52,18 @@ export function decideCrash(
   }
   const named = freshView(known.sentinels.get(plan.nearest), Math.max(goneAt, now - 500));
   const needs = { nearest: 100 };
-  if (!named) return { memory: going, orders: [], needs, why: 'asking the nearest Sentinel', again: 100 };
+  if (!named) return { memory: going, orders: [], needs, why: 'querying the nearest Sentinel', again: 100 };
   if (named.master !== plan.me)
     return {
       memory: { slow: [], goneAt, lastMs: memory.lastMs },
       orders: [],
       needs: {},
-      why: `${named.master} is named`,
+      why: `the nearest Sentinel reports ${named.master} as master`,
     };
   if (now - goneAt > plan.downAfter + 2000)
-    return { memory: going, orders: [], needs: {}, why: 'left to the Sentinels and the other agents' };
+    return { memory: going, orders: [], needs: {}, why: 'leaving the failover to the Sentinels and the other agents' };
   if (going.notBefore !== undefined && now < going.notBefore) {
-    return { memory: going, orders: [], needs, why: 'an election came to nothing', again: 100 };
+    return { memory: going, orders: [], needs, why: 'the last election failed', again: 100 };
   }
   const among = others(known);
   const lately = Math.max(goneAt, now - FRESH_MS);
@@ -79,7 +79,7 @@ export function decideCrash(
       memory: going,
       orders: [],
       needs: { ...needs, servers: 200 },
-      why: `${master} is master already`,
+      why: `${master} is already master`,
       again: 200,
     };
   }
@@ -98,7 +98,7 @@ export function decideCrash(
       memory: going,
       orders: [],
       needs: { ...needs, servers: 200 },
-      why: 'no replica may be promoted',
+      why: 'no replica is eligible for promotion',
       again: 200,
     };
   const switching = newSwitch(known, plan.me, heir.address, heir.offset, { after: ordered?.epoch });

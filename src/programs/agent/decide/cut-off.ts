@@ -39,12 +39,12 @@ export interface CutOff {
  * | Isolated, and for 5 s too few servers reply, none with a higher offset | Restore priority 100 |
  */
 export function decideCutOff(known: Known, { cutOff, durable }: CutOff): Step<CutOff> {
-  if (known.server.state !== 'running' || durable.candidate) return idle(end(durable), 'no replica that runs');
+  if (known.server.state !== 'running' || durable.candidate) return idle(end(durable), 'no replica is running');
   const info = runningInfo(known);
   // A restarted agent has no INFO yet. It must keep the durable isolated state until it has one.
-  if (!info) return idle({ cutOff: NOTHING, durable }, 'asking the own server');
-  if (info.role !== 'replica') return idle(end(durable), 'no replica');
-  if (hearsMaster(info)) return idle(end(durable), 'the master is heard of');
+  if (!info) return idle({ cutOff: NOTHING, durable }, 'querying the local server');
+  if (info.role !== 'replica') return idle(end(durable), 'not a replica');
+  if (hearsMaster(info)) return idle(end(durable), 'the master is reachable');
   const needs = { own: LOOK_MS, servers: LOOK_MS, sentinels: LOOK_MS };
   const step = durable.cutOff ? whileCutOff : whileConnected;
   return { ...step(known, { cutOff, durable }, info), needs };
@@ -58,11 +58,14 @@ function whileConnected(known: Known, { cutOff, durable }: CutOff, info: ServerI
   const isLeftOut =
     plan.strict && !info.linkUp && freshInfo(known.servers.get(info.master), now - 2 * LOOK_MS)?.role === 'master';
   if (!(isAlone || isLeftOut) || info.priority === 0)
-    return idle({ cutOff: NOTHING, durable }, 'the master is not heard of');
+    return idle({ cutOff: NOTHING, durable }, 'the master is unreachable');
   const aloneSince = cutOff.aloneSince ?? now;
   if (now - aloneSince < ALONE_MS)
     return {
-      ...idle({ cutOff: { aloneSince }, durable }, isAlone ? 'nobody answers' : 'no link to a master that answers'),
+      ...idle(
+        { cutOff: { aloneSince }, durable },
+        isAlone ? 'no other member replies' : 'the master replies, but the replication link is down',
+      ),
       again: LOOK_MS,
     };
   return toPriority(known, 0, NOTHING, { ...durable, cutOff: true }, 'cut-off');
@@ -77,14 +80,14 @@ function whileCutOff(known: Known, { cutOff, durable }: CutOff, info: ServerInfo
     info.priority > 0 && isSeen
       ? toPriority(known, 0, { backSince }, durable, 'cut-off')
       : { ...idle({ cutOff: { orderedAt, backSince }, durable }, why), again: LOOK_MS };
-  if (reached(known, 'sentinels') < majority(plan.sentinels.length)) return stayOut('cut off');
+  if (reached(known, 'sentinels') < majority(plan.sentinels.length)) return stayOut('isolated');
   const all = others(known).map((address) => freshInfo(known.servers.get(address), now - ALONE_MS));
   const isBetter = all.some((other) => other && (other.role === 'master' || other.offset > info.offset));
-  if (isBetter) return stayOut('was cut off, and another is more up to date');
+  if (isBetter) return stayOut('was isolated, and another server is more up to date');
   const backSince = cutOff.backSince ?? now;
   const isBest = all.filter((other) => other !== undefined).length + 1 >= majority(plan.servers.length);
   if (!isBest && now - backSince < BACK_MS)
-    return stayOut('was cut off, and waits for those that may be more up to date', backSince);
+    return stayOut('was isolated, and is waiting for servers that may be more up to date', backSince);
   const why = isBest ? 'most-up-to-date' : 'nobody-else';
   if (!isSeen) return { ...idle({ cutOff: { orderedAt, backSince }, durable }, why), again: LOOK_MS };
   return info.priority > 0 ? idle(end(durable), why) : toPriority(known, PRIORITY, { backSince }, durable, why);

@@ -63,24 +63,34 @@ function follow(
   const { plan, now } = known;
   const info = runningInfo(known);
   if (!info) return { memory: {}, orders: [], needs: {}, why: 'no server' };
-  if (!undisturbed) return { memory: {}, orders: [], needs: {}, why: 'a hand-over is at work' };
+  if (!undisturbed) return { memory: {}, orders: [], needs: {}, why: 'a switchover is in progress' };
   const wasMaster = info.role === 'master';
   const isRight = (named: Address | undefined) => named === undefined || named === plan.me || named === info.master;
   // A replica polls all Sentinels only if its nearest Sentinel reports a different master.
   if (!wasMaster && isRight(freshView(known.sentinels.get(plan.nearest), now - FRESH_MS)?.master))
-    return { memory: {}, orders: [], needs: {}, why: 'follows whom its Sentinel names' };
+    return { memory: {}, orders: [], needs: {}, why: 'the nearest Sentinel reports no other master' };
   const named = masterOfSentinels(known, now - FRESH_MS);
   const isQuorate = named.votes >= majority(plan.sentinels.length);
   if (!isQuorate || isRight(named.master)) {
     const needs = wasMaster ? {} : { sentinels: 200 };
-    return { memory: {}, orders: [], needs, why: 'nobody else is named by a majority' };
+    return { memory: {}, orders: [], needs, why: 'no majority of the Sentinels reports another master' };
   }
   const master = named.master as string;
   if (!plan.servers.includes(master) && (wasMaster || master !== followed))
-    return { memory: {}, orders: [], needs: {}, why: `${master} is named, but is not a member` };
+    return {
+      memory: {},
+      orders: [],
+      needs: {},
+      why: `the Sentinels report ${master} as master, but it is not a member`,
+    };
   const isOld = wasMaster && turned?.from === master && named.epoch <= turned.epoch;
   if (isOld && now - turned.at < plan.failoverTimeout)
-    return { memory: {}, orders: [], needs: { sentinels: 500 }, why: 'the Sentinels have yet to name this server' };
+    return {
+      memory: {},
+      orders: [],
+      needs: { sentinels: 500 },
+      why: 'the Sentinels do not report this server as master yet',
+    };
   return confirmAndFollow(known, memory, { info, master, epoch: named.epoch, followed });
 }
 
@@ -103,24 +113,30 @@ function confirmAndFollow(known: Known, memory: DemotionMemory, replacement: Rep
   const { orderedAt } = memory;
   const next: DemotionMemory = { since, master, orderedAt };
   if (orderedAt !== undefined && now - orderedAt < AGAIN_MS) {
-    return { memory: next, orders: [], needs: { own: 100 }, why: `told to follow ${master}`, again: 100 };
+    return { memory: next, orders: [], needs: { own: 100 }, why: `sent REPLICAOF ${master}`, again: 100 };
   }
   const needs = { own: 100, sentinels: 100, servers: 100 };
   const isBack = hasLeft(info, plan.me) && master === (followed ?? master);
   if (isBack && now - since < LEFT_FOR_MS)
-    return { memory: next, orders: [], needs, why: `has left ${master} for an election`, again: 100 };
+    return { memory: next, orders: [], needs, why: `detached from ${master} for an election`, again: 100 };
   const again = masterOfSentinels(known, since + TWICE_MS);
   const twice = again.votes >= majority(plan.sentinels.length) && again.master === master;
   const isMaster = freshInfo(known.servers.get(master), since)?.role === 'master';
   const isStill = freshInfo(own(known), since) === info;
   const hasEnded = plan.strict && wasMaster && now - since >= ENDED_MS;
   if (!twice || !isStill || !(isMaster || hasEnded || isBack))
-    return { memory: next, orders: [], needs, why: `${master} is named; asking again`, again: 50 };
+    return {
+      memory: next,
+      orders: [],
+      needs,
+      why: `the Sentinels report ${master} as master; checking again`,
+      again: 50,
+    };
   return {
     memory: { orderedAt: now },
     orders: [{ do: 'follow', server: plan.me, master }, ...(wasMaster ? [{ do: 'drop-clients' } as const] : [])],
     needs: { own: 0 },
-    why: wasMaster ? `replaced by ${master}` : `follows ${master}`,
+    why: wasMaster ? `replaced by ${master}` : `replicating from ${master}`,
     say: [event(wasMaster ? 'demote' : 'follow', { newMaster: master, epoch })],
   };
 }

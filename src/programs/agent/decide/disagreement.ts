@@ -48,11 +48,11 @@ export function decideDisagreement(
     why,
   });
   if (runningInfo(known)?.role !== 'master') return none('not master');
-  if (!undisturbed) return none('a switch is at work');
+  if (!undisturbed) return none('a failover or switchover is in progress');
   if (memory.told) {
     const { promoted, orders } = tellAgain(known, memory.told, nextNumber);
     const needs = { sentinels: promoted ? 200 : LOOK_MS };
-    return { memory: promoted ? { told: promoted } : NOTHING, orders, needs, why: 'was elected again', again: 200 };
+    return { memory: promoted ? { told: promoted } : NOTHING, orders, needs, why: 're-elected', again: 200 };
   }
   const named = namedTogether(known);
   const rivals = [...named.keys()].filter((address) => address !== plan.me);
@@ -60,7 +60,7 @@ export function decideDisagreement(
   if (votes === 0 || rivals.length === 0) return none('the Sentinels agree', { sentinels: LOOK_MS });
   const since = memory.since ?? now;
   const going: DisagreementMemory = { ...memory, since };
-  const both = `${rivals.join(' and ')} named beside ${plan.me} in one epoch`;
+  const both = `the Sentinels report ${rivals.join(' and ')} as well as ${plan.me} as master in the same epoch`;
   const waits = (why: string, next = going): Step<DisagreementMemory> => ({
     memory: next,
     orders: [],
@@ -74,7 +74,7 @@ export function decideDisagreement(
       const named = `${plan.me},${rivals.join(',')}`;
       const said = `${named} ${rival}`;
       return {
-        ...waits(`${rival} may be master too`, { ...going, said }),
+        ...waits(`${rival} may also be master`, { ...going, said }),
         say: memory.said === said ? [] : [event('sentinels-disagree', { named, reason: `${rival}-may-be-master` })],
       };
     }
@@ -91,7 +91,7 @@ export function decideDisagreement(
     memory: { told: newPromoted(known, plan.me, epoch) },
     orders: [{ do: 'announce', master: plan.me, epoch, number: nextNumber() }],
     needs: { sentinels: 100 },
-    why: 'was elected again',
+    why: 're-elected',
     say: [event('settled-disagreement', { epoch, named: `${plan.me},${rivals.join(',')}` })],
   };
 }

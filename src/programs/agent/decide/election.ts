@@ -115,7 +115,13 @@ function lookFirst(known: Known, election: Election, nextNumber: () => number): 
   });
   if (named.answered < quorate || (!settled && waited < VIEWS_MS)) {
     if (waited >= VOTES_MS) return { outcome: 'lost', why: `${named.answered} Sentinels answer` };
-    return { outcome: 'going', election, orders: [], needs: { sentinels: 0 }, why: 'asking whom the Sentinels name' };
+    return {
+      outcome: 'going',
+      election,
+      orders: [],
+      needs: { sentinels: 0 },
+      why: 'querying the Sentinels for the master',
+    };
   }
   if (named.master !== election.old && !election.isSettling)
     return { outcome: 'lost', why: `the Sentinels name ${named.master ?? 'two masters'}` };
@@ -128,7 +134,7 @@ function lookFirst(known: Known, election: Election, nextNumber: () => number): 
     election: { ...election, phase: 'votes', epoch, since: now, number },
     orders: [{ do: 'ask-votes', old: election.isSettling ? undefined : election.old, epoch, number }],
     needs: WITH_VOTES,
-    why: `asking for votes in epoch ${epoch}`,
+    why: `requesting votes in epoch ${epoch}`,
   };
 }
 
@@ -174,7 +180,7 @@ function countVotes(known: Known, election: Election): ElectionStep {
     attempt: election.attempt + 1,
     since: now + wait,
   };
-  const why = overslept ? 'this agent did not run for a while' : `outvoted in epoch ${election.epoch}`;
+  const why = overslept ? 'this agent was stalled' : `outvoted in epoch ${election.epoch}`;
   return { outcome: 'going', election: next, orders: [], needs: isRivalAgent ? {} : { sentinels: 0 }, why };
 }
 

@@ -70,7 +70,7 @@ export function decideFence(known: Known, memory: Fenced, undisturbed: boolean):
   const { fence, durable } = memory;
   // An aborted switchover fences the master in every topology.
   if (!durable.fenced && (!(plan.strict || plan.detectNodeLoss) || plan.minReplicas === 0))
-    return { memory, orders: [], needs: {}, why: 'no fence in this topology' };
+    return { memory, orders: [], needs: {}, why: 'fencing is off in this topology' };
   const info = runningInfo(known);
   if (!info) return { memory: cleared(memory), orders: [], needs: {}, why: 'no server' };
   if (info.role !== 'master') {
@@ -83,7 +83,7 @@ export function decideFence(known: Known, memory: Fenced, undisturbed: boolean):
       memory: durable.fenced ? lifted(memory) : cleared(memory),
       orders: [],
       needs: {},
-      why: 'a hand-over is at work',
+      why: 'a switchover is in progress',
     };
   }
   if (durable.fenced) return whileFenced(known, memory, info);
@@ -91,7 +91,7 @@ export function decideFence(known: Known, memory: Fenced, undisturbed: boolean):
   if (confirmed.replicas >= plan.minReplicas) return whileConfirmed(known, memory);
   const { reassuredAt } = fence;
   const needs = ASKED;
-  const answers = 'too few replicas confirm; a majority of the Sentinels answers';
+  const answers = 'too few replicas confirm writes, but a majority of the Sentinels replies';
   if (reassuredAt !== undefined && now - reassuredAt < CONFIRM_EVERY_MS) {
     return { memory, orders: [], needs, why: answers, again: CONFIRM_EVERY_MS - (now - reassuredAt) };
   }
@@ -112,7 +112,7 @@ export function decideFence(known: Known, memory: Fenced, undisturbed: boolean):
       memory: { fence: { doubtSince }, durable },
       orders: [],
       needs: { confirmed: 0, sentinels: now - doubtSince, own: CONFIRM_EVERY_MS },
-      why: 'too few replicas confirm; asking the Sentinels',
+      why: 'too few replicas confirm writes; querying the Sentinels',
       again: 50,
     };
   }
@@ -127,7 +127,7 @@ export function decideFence(known: Known, memory: Fenced, undisturbed: boolean):
  */
 function whileConfirmed(known: Known, memory: Fenced): Step<Fenced> {
   const { plan, now, sentinels, server } = known;
-  const going = { memory: cleared(memory), orders: [], needs: ASKED, why: 'replicas confirm' };
+  const going = { memory: cleared(memory), orders: [], needs: ASKED, why: 'enough replicas confirm writes' };
   const isAgainst = (view?: MasterView) => view?.master === plan.me && isDown(view);
   const isMet = now - server.since >= SENTINELS_COME_BACK_MS;
   if (!plan.strict || !isMet || !isAgainst(freshView(sentinels.get(plan.nearest), now - STALE_MS))) return going;
@@ -141,7 +141,7 @@ function raise({ plan, now }: Known, { durable }: Fenced, answering: number, rea
     memory: { fence: { fencedAt: now, pausedAt: now }, durable: { ...durable, fenced: true } },
     orders: [{ do: 'pause', ms: plan.downAfter + REPLACED_MS }],
     needs: PAUSED_NEEDS,
-    why: 'cut off: writes are paused',
+    why: 'isolated: writes are paused',
     say: [event('fenced', { answering, of: plan.sentinels.length, reason })],
     again: 200,
   };
@@ -182,13 +182,13 @@ function whileFenced(known: Known, memory: Fenced, info: ServerInfo): Step<Fence
   const isReassured = countReassuring(known, since) >= majority(plan.sentinels.length);
   const isAlone = heardSince !== undefined && now - heardSince >= SENTINELS_COME_BACK_MS && !isDoubted(known, since);
   const isConfirmed = memory.durable.switchoverEpoch === undefined;
-  if (isConfirmed && ((isSafe && isReassured) || isAlone)) return lift(memory, 'no longer cut off');
+  if (isConfirmed && ((isSafe && isReassured) || isAlone)) return lift(memory, 'no longer isolated');
   const due = pausedAt === undefined || now - pausedAt >= RENEW_MS;
   return {
     memory: { fence: { fencedAt, pausedAt: due ? now : pausedAt, heardSince }, durable: memory.durable },
     orders: due ? [{ do: 'pause', ms: plan.downAfter + REPLACED_MS }] : [],
     needs: PAUSED_NEEDS,
-    why: 'cut off: writes are paused',
+    why: 'isolated: writes are paused',
     again: 200,
   };
 }

@@ -30,7 +30,10 @@ export function noteFirstStart(context: StartContext, memory: StartMemory): Step
     const orders: Order[] = [{ do: 'announce', master: plan.me, epoch: 1, number }];
     if (named.epoch === 0) orders.unshift({ do: 'set-fact', fact: 'first-start', holds: true });
     return {
-      ...wait({ ...memory, noting: { phase: 'announce', number, since: now } }, 'the Sentinels note the first start'),
+      ...wait(
+        { ...memory, noting: { phase: 'announce', number, since: now } },
+        'recording the first start in the Sentinels',
+      ),
       orders,
     };
   };
@@ -44,13 +47,17 @@ export function noteFirstStart(context: StartContext, memory: StartMemory): Step
     return {
       ...wait(
         { ...memory, noting: { phase: 'flush', number, since: now } },
-        'the Sentinels write the first start to disk',
+        'waiting for the Sentinels to write the first start to disk',
       ),
       orders: [{ do: 'flush-sentinels', number }],
     };
   }
   if (noting.phase === 'flush' && (late || results.has(noting.number))) {
-    return wait({ ...memory, noting: { phase: 'look', number: 0, since: now } }, 'asks whether all have noted it', 0);
+    return wait(
+      { ...memory, noting: { phase: 'look', number: 0, since: now } },
+      'checking that the Sentinels have recorded the first start',
+      0,
+    );
   }
   if (noting.phase === 'look') {
     const after = masterOfSentinels(known, noting.since);
@@ -59,5 +66,5 @@ export function noteFirstStart(context: StartContext, memory: StartMemory): Step
     }
     if (after.answered >= quorate && now - noting.since >= 300) return announce();
   }
-  return wait(memory, `${named.votes} Sentinels have noted the first start, ${quorate} must`, 50);
+  return wait(memory, `${named.votes} Sentinels have recorded the first start, and ${quorate} are required`, 50);
 }

@@ -48,7 +48,7 @@ export function tellOfHeir(
     },
     orders: [...told, { do: 'drop-clients' }],
     needs: { sentinels: 0, servers: 0 },
-    why: 'telling all',
+    why: 'announcing the new master',
     again: 20,
   };
 }
@@ -56,20 +56,20 @@ export function tellOfHeir(
 export function agree(known: Known, memory: HandOverAgreeing, nextNumber: () => number): Step<HandOverMemory> {
   const { since, retiresAt, heir } = memory;
   if (retiresAt !== undefined) {
-    const why = 'waiting until the proxies know of the heir';
+    const why = 'waiting for the proxies to detect the new master';
     if (known.now < retiresAt) return { memory, orders: [], needs: {}, why, again: retiresAt - known.now };
     const retirement: Order = { do: 'follow', server: known.plan.me, master: heir };
     return {
       memory: { ...memory, retiresAt: undefined },
       orders: [retirement, { do: 'drop-clients' }],
       needs: { sentinels: 0, servers: 0 },
-      why: 'follows the heir',
+      why: 'replicating from the new master',
       again: 20,
     };
   }
   const master = switched(known, since);
   if (master) {
-    return over(memory, 'handed over', [
+    return over(memory, 'switchover complete', [
       event('handed-over', { to: master, epoch: memory.epoch, writesPausedMs: memory.lastMs }),
     ]);
   }
@@ -79,7 +79,7 @@ export function agree(known: Known, memory: HandOverAgreeing, nextNumber: () => 
       memory: { ...memory, promoted: told?.promoted },
       orders: told?.orders ?? [],
       needs: { sentinels: 50, servers: 50 },
-      why: 'waiting until the Sentinels name the heir',
+      why: 'waiting for the Sentinels to report the new master',
       again: 20,
     };
   }
@@ -87,7 +87,7 @@ export function agree(known: Known, memory: HandOverAgreeing, nextNumber: () => 
     event(
       'hand-over-unconfirmed',
       { reason: `the-Sentinels-do-not-name-${memory.heir}` },
-      ', which is master; writes to this server stay paused',
+      ', although it is the new master. Writes to this server stay paused',
     ),
   ]);
 }
@@ -103,7 +103,7 @@ export function askSentinel(
     memory: { ...memory, phase: 'by-sentinel', heir, since: known.now },
     orders: [],
     needs: { sentinels: 0, servers: 0 },
-    why: 'asking whom the Sentinels name',
+    why: 'querying the Sentinels for the master',
     say: [event('failover-wanted', { reason })],
     again: 20,
   };
@@ -115,7 +115,7 @@ export function bySentinel(known: Known, memory: HandOverBySentinel, nextNumber:
   const master = switched(known, since);
   if (master) {
     const lastMs = Math.round(known.realNow - memory.pausedAt);
-    const done = over({ lastMs }, 'handed over', [
+    const done = over({ lastMs }, 'switchover complete', [
       event('handed-over', { to: master, by: 'sentinel', writesPausedMs: lastMs }),
     ]);
     return { ...done, orders: [{ do: 'follow', server: plan.me, master }, { do: 'drop-clients' }, ...done.orders] };
@@ -125,7 +125,7 @@ export function bySentinel(known: Known, memory: HandOverBySentinel, nextNumber:
       event(
         'hand-over-failed',
         { reason: 'the-Sentinels-did-not-agree' },
-        '; writes stay paused, the shutdown waits for the replicas',
+        '; writes stay paused, and the shutdown waits for the replicas',
       ),
     ]);
   }
@@ -138,7 +138,7 @@ export function bySentinel(known: Known, memory: HandOverBySentinel, nextNumber:
     memory: ask ? { ...memory, askedFailoverAt: now } : memory,
     orders: ask ? [{ do: 'ask-failover' }] : [],
     needs: { sentinels: 100, servers: 100 },
-    why: 'waiting for the failover of a Sentinel',
+    why: 'waiting for a Sentinel to complete the failover',
     again: 100,
   };
 }

@@ -56,7 +56,12 @@ const PAUSE_LEFT_MS = 3000;
 export function decideHandOver(known: Known, memory: HandOverMemory, nextNumber: () => number): Step<HandOverMemory> {
   if (known.handOverAsked === undefined) {
     const { phase, lastMs } = memory;
-    return { memory: phase === undefined ? memory : { lastMs }, orders: [], needs: {}, why: 'nobody asked' };
+    return {
+      memory: phase === undefined ? memory : { lastMs },
+      orders: [],
+      needs: {},
+      why: 'no switchover was requested',
+    };
   }
   return stepHandOver(known, memory, nextNumber);
 }
@@ -69,7 +74,7 @@ export function stepHandOver(known: Known, memory: HandOverMemory, nextNumber: (
   if (!isPromoting(going) && going.phase !== 'by-sentinel' && serverIsGone(known)) {
     return over(
       going,
-      'the server is gone',
+      'the server has exited',
       going.phase === 'begin' ? [] : [event('hand-over-ended', { reason: 'server-gone' })],
     );
   }
@@ -107,9 +112,9 @@ function begin(known: Known, memory: HandOverBegun): Step<HandOverMemory> {
   const info = freshInfo(own(known), since);
   const needs: Needs = { own: 20, servers: 20, sentinels: 0 };
   if (!info) {
-    if (now - since < OWN_ANSWERS_MS) return { memory, orders: [], needs, why: 'asking the own server', again: 50 };
-    return over(memory, 'the server does not answer', [
-      event('hand-over-impossible', { reason: 'server-does-not-answer' }, '; it stops without'),
+    if (now - since < OWN_ANSWERS_MS) return { memory, orders: [], needs, why: 'querying the local server', again: 50 };
+    return over(memory, 'the server does not reply', [
+      event('hand-over-impossible', { reason: 'server-does-not-answer' }, '; stopping without a switchover'),
     ]);
   }
   if (info.role !== 'master') return over(memory, 'not master');
@@ -120,12 +125,12 @@ function begin(known: Known, memory: HandOverBegun): Step<HandOverMemory> {
     if (theirInfo) {
       if (isHeir(theirInfo, plan.me) && theirInfo.linkUp && !theirInfo.syncing) candidates.push(address);
     } else if (!isPassedOver(seen, now, since) && now - since < OWN_ANSWERS_MS) {
-      return { memory, orders: [], needs, why: `asking ${address}`, again: 50 };
+      return { memory, orders: [], needs, why: `querying ${address}`, again: 50 };
     }
   }
   if (candidates.length === 0) {
-    return over(memory, 'no heir', [
-      event('no-heir', {}, ': no replica is linked and may be promoted; stopping without a hand-over'),
+    return over(memory, 'no replica to promote', [
+      event('no-heir', {}, ': no replica is connected and eligible for promotion; stopping without a switchover'),
     ]);
   }
   return startElection(known, memory, candidates);
@@ -212,7 +217,7 @@ function awaitPause(known: Known, memory: HandOverPausing): Step<HandOverMemory>
   }
   const reason = result === 'refused' ? 'pause-was-refused' : 'pause-was-not-confirmed';
   return over(memory, 'writes cannot be paused', [
-    event('hand-over-impossible', { reason }, '; stopping without a hand-over'),
+    event('hand-over-impossible', { reason }, '; stopping without a switchover'),
   ]);
 }
 
@@ -226,13 +231,13 @@ function catchUp(known: Known, memory: HandOverCatchingUp, nextNumber: () => num
     memory,
     orders: [],
     needs: { own: 0, servers: 0 },
-    why: 'waiting for an heir that has everything',
+    why: 'waiting for a replica to catch up',
     again: 10,
   };
   if (!mine) {
     return waited < CATCH_UP_MS
       ? going
-      : over(memory, 'the server does not answer', [event('hand-over-failed', { reason: 'server-does-not-answer' })]);
+      : over(memory, 'the server does not reply', [event('hand-over-failed', { reason: 'server-does-not-answer' })]);
   }
   // Poll each replica directly, because the master's record of its offset is up to a second old.
   const ready = candidates.filter((address) => {
@@ -246,13 +251,15 @@ function catchUp(known: Known, memory: HandOverCatchingUp, nextNumber: () => num
       event(
         'hand-over-failed',
         { reason: 'no-replica-caught-up' },
-        '; writes stay paused, the shutdown waits for the replicas',
+        '; writes stay paused, and the shutdown waits for the replicas',
       ),
     ];
     return over(memory, 'no replica caught up', say);
   }
   if (known.realNow >= memory.pausedUntil - PAUSE_LEFT_MS) {
-    return over(memory, 'the pause is over', [event('hand-over-failed', { reason: 'the-pause-runs-out' })]);
+    return over(memory, 'the write pause is about to expire', [
+      event('hand-over-failed', { reason: 'the-pause-runs-out' }),
+    ]);
   }
   if (epoch === undefined || isOverslept(known, memory.election)) {
     return askSentinel(known, memory, heir, 'not-elected');

@@ -41,7 +41,7 @@ export function decideHang(known: Known, memory: HangMemory, seenAsMaster: boole
   const { plan, now } = known;
   const seen = own(known);
   if (known.server.state !== 'running' || !seen || seen.contact === 'refused') {
-    return { memory, orders: [], needs: {}, why: 'nothing listens' };
+    return { memory, orders: [], needs: {}, why: 'the server is not listening' };
   }
   // A pause of writes blocks the confirmation's PUBLISH but never INFO, so a later INFO reply proves that the server is
   // alive.
@@ -50,24 +50,24 @@ export function decideHang(known: Known, memory: HangMemory, seenAsMaster: boole
   const unanswered = confirmPendingSince !== undefined && confirmPendingSince > answeredAt;
   const confirmSilence = unanswered ? now - confirmPendingSince : 0;
   if (seen.pendingSince === undefined) {
-    return { memory, orders: [], needs: confirmSilence >= 150 ? { own: 100 } : {}, why: 'it answers' };
+    return { memory, orders: [], needs: confirmSilence >= 150 ? { own: 100 } : {}, why: 'the server replies' };
   }
   const infoSilence = now - seen.pendingSince;
   const silence = infoSilence >= OPEN_MS ? Math.max(infoSilence, confirmSilence) : infoSilence;
   const limit = plan.strict && seenAsMaster ? plan.maxLag : DEAD_MS;
-  const due = { orders: [], needs: {}, why: 'an answer is due', again: RAN_MS };
+  const due = { orders: [], needs: {}, why: "waiting for the server's reply", again: RAN_MS };
   if (silence < limit - 2 * RAN_MS) return { ...due, memory };
   const runs = runningSince(known, memory);
   const watching: HangMemory = { ...memory, runs };
   if (silence < limit || now - runs.since < RAN_MS) return { ...due, memory: watching };
   if (memory.endedAt !== undefined && now - memory.endedAt < AGAIN_MS) {
-    return { memory: watching, orders: [], needs: {}, why: 'it was ended', again: 200 };
+    return { memory: watching, orders: [], needs: {}, why: 'the server was killed', again: 200 };
   }
   return {
     memory: { endedAt: now },
     orders: [{ do: 'end-server' }],
     needs: {},
-    why: 'it hangs',
+    why: 'the server hangs',
     say: [event('ended-server', { silentMs: Math.round(silence), limitMs: limit, reason: 'it-hangs' })],
   };
 }

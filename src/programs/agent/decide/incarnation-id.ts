@@ -47,7 +47,7 @@ export function decideIncarnationId(known: Known, memory: IncarnationIdMemory): 
   const { checked } = memory;
   if (checked?.master === info.master && now - checked.at < RECHECK_MS) return idle(memory, 'the ID is current');
   const id = idOf(info.master);
-  if (id === undefined) return idle(NOTHING, 'asking the master', WATCH_PEERS);
+  if (id === undefined) return idle(NOTHING, 'querying the master', WATCH_PEERS);
   if (id !== record.id)
     return { ...save({ ...record, id, migration: undefined }, 'id-of-the-master'), memory: NOTHING };
   return idle({ checked: { master: info.master, at: now } }, 'the ID is current');

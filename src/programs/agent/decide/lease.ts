@@ -44,15 +44,15 @@ export function decideLease(
   nextNumber: () => number,
 ): Step<Leased> {
   const kept = (why: string): Step<Leased> => idle({ lease, hasRunOut: false }, why);
-  if (!known.plan.detectNodeLoss) return kept('no lease in this topology');
+  if (!known.plan.detectNodeLoss) return kept('leases are off in this topology');
   const isMaster = runningInfo(known)?.role === 'master';
   if (isOver(known, lease)) {
     const hasRunOut = isMaster && mayWrite;
     const say = hasRunOut ? [event('fenced', { reason: 'lease-ran-out' })] : [];
-    return { ...idle({ lease: { refuses: true }, hasRunOut }, 'the lease ran out'), say, again: 1 };
+    return { ...idle({ lease: { refuses: true }, hasRunOut }, 'the lease expired'), say, again: 1 };
   }
   if (!isMaster || !mayWrite) {
-    const why = 'no master that may write';
+    const why = 'not a writable master';
     const { number, refuses } = lease;
     if (number === undefined && (isMaster || !refuses)) return kept(why);
     const left = isMaster ? { refuses } : {};
@@ -93,13 +93,13 @@ function renew(known: Known, lease: LeaseMemory, fence: FenceMemory, nextNumber:
   const stalledMs = realNow - now;
   if (lease.stalledMs === undefined || stalledMs - lease.stalledMs > STALL_MS) {
     const memory = { lease: { ...lease, assuredAt: now - 1, stalledMs }, hasRunOut: false };
-    return idle(memory, 'earlier confirmations do not count', { confirmed: 0 });
+    return idle(memory, 'waiting for a new confirmation from the replicas', { confirmed: 0 });
   }
   const confirmedAt = confirmed && confirmed.replicas >= plan.minReplicas ? confirmed.askedAt : -Infinity;
   const assuredAt = Math.max(confirmedAt, fence.reassuredAt ?? -Infinity);
   const ms = Math.floor(LEASE_MS - (now - assuredAt));
   if (assuredAt <= (lease.assuredAt ?? -Infinity) || ms < CONFIRM_EVERY_MS)
-    return idle({ lease, hasRunOut: false }, 'asking whether the replicas confirm', needs);
+    return idle({ lease, hasRunOut: false }, 'checking that the replicas confirm writes', needs);
   const number = nextNumber();
   return {
     memory: { lease: { assuredAt, number, stalledMs, endsAt: realNow + ms }, hasRunOut: false },

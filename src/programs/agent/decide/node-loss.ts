@@ -46,7 +46,7 @@ const DOWN_AFTER_MS = 400;
  */
 export function decideNodeLoss(known: Known, memory: NodeLossMemory, nextNumber: () => number): Step<NodeLossMemory> {
   const { plan, now, lease } = known;
-  if (!plan.detectNodeLoss) return idle(memory, 'no detection in this topology');
+  if (!plan.detectNodeLoss) return idle(memory, 'node loss detection is off in this topology');
   const info = runningInfo(known);
   const master = info?.role === 'replica' && info.master !== plan.me ? info.master : undefined;
   const since = master === memory.master ? memory.since : now;
@@ -57,12 +57,12 @@ export function decideNodeLoss(known: Known, memory: NodeLossMemory, nextNumber:
       orders.push({ do: 'set-down-after', ms: plan.downAfter, of: 'own' });
       restoredAt = now;
     }
-    return { memory: { master, since, restoredAt }, orders, needs: WATCHING, why: 'the master is heard of' };
+    return { memory: { master, since, restoredAt }, orders, needs: WATCHING, why: 'the master is reachable' };
   }
-  if (isLost(memory)) return idle(memory, 'said that the node is lost', URGENT);
+  if (isLost(memory)) return idle(memory, "the master's node was reported as lost", URGENT);
   if (memory.answer) return idle(memory, memory.answer);
   const heldSince = Math.max(lease.steadySince, since ?? now);
-  if (lease.heardAt - heldSince < STEADY_MS) return idle(memory, 'no lease was held for long enough');
+  if (lease.heardAt - heldSince < STEADY_MS) return idle(memory, 'the master has not held its lease for long enough');
   return lookForMachine(known, memory, master, now - lease.heardAt, nextNumber);
 }
 
@@ -82,7 +82,8 @@ function lookForMachine(
   const { probes = [] } = memory;
   const result = probes.map(({ number }) => results.get(number)).find((ended) => ended !== undefined);
   if (result !== undefined) {
-    const answer = result === 'done' ? 'its machine answers' : 'the network answers in place of its machine';
+    const answer =
+      result === 'done' ? "the master's node responds" : "the network returned an error for the master's node";
     return idle({ ...memory, answer }, answer);
   }
   const unanswered = probes.filter(({ at }) => now - at >= ANSWERS_MS).length;
@@ -91,12 +92,12 @@ function lookForMachine(
       memory: { ...memory, saidAt: now },
       orders: [{ do: 'set-down-after', ms: DOWN_AFTER_MS, of: 'own' }],
       needs: URGENT,
-      why: 'the node is lost',
+      why: "the master's node is lost",
       say: [event('node-lost', { master, silentMs: Math.round(silent), attempts: probes.length })],
       again: PROBE_EVERY_MS,
     };
   }
-  const why = 'is its machine there?';
+  const why = "probing the master's node";
   const last = probes.at(-1)?.at ?? Number.NEGATIVE_INFINITY;
   if (now - last < PROBE_EVERY_MS) return { ...idle(memory, why), again: PROBE_EVERY_MS - (now - last) };
   const number = nextNumber();

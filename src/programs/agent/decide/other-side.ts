@@ -40,22 +40,23 @@ const LOOK_MS = 500;
 export function decideOtherSide(known: Known, memory: OtherSideMemory): Step<OtherSideMemory> {
   const { now, plan } = known;
   const info = runningInfo(known);
-  if (info?.role !== 'master' || plan.minReplicas === 0) return idle(NOTHING, 'no master that refuses writes');
+  if (info?.role !== 'master' || plan.minReplicas === 0)
+    return idle(NOTHING, 'not a master that needs replicas to accept writes');
   const limit = plan.downAfter + ELECTED_MS;
   const heard = info.replicas.filter(({ online, lagMs }) => online && lagMs < limit).length;
   if (heard >= plan.minReplicas) {
-    return idle(staying(memory, true), 'replicas are heard of');
+    return idle(staying(memory, true), 'enough replicas are connected');
   }
   // While the topology is starting, no other side exists yet.
-  if (!memory.hadReplicas) return idle(memory, 'no replica was heard of yet');
+  if (!memory.hadReplicas) return idle(memory, 'no replica has connected yet');
   const needs = { own: 1000, sentinels: LOOK_MS };
   const there = plan.sentinels.filter((address) => !isSilent(known.sentinels.get(address), now)).length;
   if (there >= majority(plan.sentinels.length))
-    return idle(staying(memory), 'a majority of the Sentinels is there', needs);
+    return idle(staying(memory), 'a majority of the Sentinels is reachable', needs);
   const { sentAt, droppedAt = Number.NEGATIVE_INFINITY } = memory;
   const isNew = sentAt === undefined || now - sentAt >= AGAIN_MS;
   if (!isNew && now - sentAt >= AWAY_MS)
-    return idle(staying(memory), 'cut off; clients were sent to the other side', needs);
+    return idle(staying(memory), 'isolated: clients were redirected to the other side of the partition', needs);
   const orders: Order[] = isNew && plan.hasSentinel ? [{ do: 'end-sentinel' }] : [];
   const drops = now - droppedAt >= DROP_EVERY_MS;
   if (drops) orders.push({ do: 'drop-clients' });
@@ -63,7 +64,7 @@ export function decideOtherSide(known: Known, memory: OtherSideMemory): Step<Oth
     memory: { hadReplicas: true, sentAt: isNew ? now : sentAt, droppedAt: drops ? now : droppedAt, isAway: true },
     orders,
     needs,
-    why: 'cut off: clients are sent to the other side',
+    why: 'isolated: redirecting clients to the other side of the partition',
     say: isNew
       ? [event('clients-sent-away', { seconds: AWAY_MS / 1000, reason: 'cut-off-and-others-may-have-a-master' })]
       : undefined,

@@ -128,7 +128,7 @@ export function newPasswordMemory(): PasswordMemory {
  */
 export function decidePassword(known: PasswordKnown, memory: PasswordMemory, look: boolean): PasswordStep {
   const { secret, used, accepted } = known;
-  if (secret.value === undefined) return ignore(memory, secret.fault ?? 'it cannot be read');
+  if (secret.value === undefined) return ignore(memory, secret.fault ?? 'the Secret cannot be read');
   const listening: PasswordMemory = memory.ignored === undefined ? memory : { ...memory, ignored: undefined };
   if (secret.value !== used && secret.value !== accepted)
     return putInForce(listening, used, secret.value, 'a new password');
@@ -138,7 +138,7 @@ export function decidePassword(known: PasswordKnown, memory: PasswordMemory, loo
 
 function ignore(memory: PasswordMemory, fault: string): PasswordStep {
   if (memory.ignored === fault) return idle(memory, 'the Secret cannot be used');
-  const say = [event('password-ignored', { reason: fault }, '; the one of before stays in force')];
+  const say = [event('password-ignored', { reason: fault }, '; the previous password stays in use')];
   return { memory: { ...memory, ignored: fault }, orders: [], say, why: 'the Secret cannot be used' };
 }
 
@@ -147,21 +147,33 @@ function accept(known: PasswordKnown, before: PasswordMemory, password: string, 
   const { survey, now, ordinal, downAfter } = known;
   if (look) orders.push({ do: 'survey', password });
   if (survey?.password !== password || survey.askedAt <= told.surveyedAt) {
-    return { memory: told, orders, say, why: 'both are accepted; asking all whether they take the new one' };
+    return {
+      memory: told,
+      orders,
+      say,
+      why: 'both passwords are accepted; checking that all members accept the new one',
+    };
   }
   const surveyed: PasswordMemory = { ...told, surveyedAt: survey.askedAt };
-  if (survey.masterInsists) return changeUse(known, surveyed, password, say, 'the master takes only the new one');
+  if (survey.masterInsists)
+    return changeUse(known, surveyed, password, say, 'the master accepts only the new password');
   const unansweredSince = survey.unanswered.length > 0 ? (told.unansweredSince ?? survey.askedAt) : undefined;
   const memory: PasswordMemory = { ...surveyed, unansweredSince };
   if (survey.refusers.length > 0) {
-    return { memory: { ...memory, turn: 0 }, orders, say, why: `not taken yet by ${survey.refusers.join(' ')}` };
+    return {
+      memory: { ...memory, turn: 0 },
+      orders,
+      say,
+      why: `the new password is not accepted yet by ${survey.refusers.join(' ')}`,
+    };
   }
   if (unansweredSince !== undefined && now - unansweredSince < downAfter + SILENT_MS) {
-    return { memory, orders, say, why: `no answer from ${survey.unanswered.join(' ')}` };
+    return { memory, orders, say, why: `no reply from ${survey.unanswered.join(' ')}` };
   }
   const turn = memory.turn + 1;
-  if (turn <= LOOKS_PER_TURN * ordinal) return { memory: { ...memory, turn }, orders, say, why: 'waits for its turn' };
-  return changeUse(known, memory, password, say, 'all take the new one');
+  if (turn <= LOOKS_PER_TURN * ordinal)
+    return { memory: { ...memory, turn }, orders, say, why: "waiting for this pod's turn" };
+  return changeUse(known, memory, password, say, 'all members accept the new password');
 }
 
 function use(known: PasswordKnown, before: PasswordMemory, look: boolean): PasswordStep {
@@ -175,7 +187,7 @@ function use(known: PasswordKnown, before: PasswordMemory, look: boolean): Passw
     return {
       ...told,
       isStable: known.accepted === undefined,
-      why: known.accepted === undefined ? 'one password' : 'uses the new one, accepts the old one too',
+      why: known.accepted === undefined ? 'one password' : 'using the new password, and still accepting the old one',
     };
   }
   return logInAgain(known, told, look);

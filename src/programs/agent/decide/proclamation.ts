@@ -48,13 +48,13 @@ export function decideProclamation(
       memory: { since: now, old: wasFollowing, number },
       orders: [{ do: 'ask-given-votes', old: wasFollowing, number }],
       needs: { allReplicas: 0 },
-      why: 'promoted; asking for the votes',
+      why: "promoted; querying the Sentinels' votes",
       again: 50,
     };
   }
   const { since, old, number } = memory as Required<ProclamationMemory>;
   if (now - since > LIMIT_MS)
-    return { memory: {}, orders: [], needs: {}, why: 'the Sentinels found the promotion out by themselves' };
+    return { memory: {}, orders: [], needs: {}, why: 'leaving the Sentinels to detect the promotion' };
   const counted = new Map<string, { votes: number; leader: string; epoch: number }>();
   for (const { vote } of known.sentinels.values()) {
     if (vote?.order !== number || vote.epoch <= 0 || vote.leader === '*') continue;
@@ -71,13 +71,13 @@ export function decideProclamation(
   const elector = ordinal < 0 ? undefined : known.sentinels.get(plan.sentinels[ordinal] ?? '');
   if (!elector) return byAgent(known, memory as Required<ProclamationMemory>, elected.epoch, nextNumber);
   if (elector.replicasAt < since)
-    return { memory, orders: [], needs: { allReplicas: 0 }, why: 'asking the elected Sentinel', again: 50 };
+    return { memory, orders: [], needs: { allReplicas: 0 }, why: 'querying the elected Sentinel', again: 50 };
   if (!(elector.replicas?.get(plan.me) ?? '').includes('promoted')) {
     return {
       memory,
       orders: [],
       needs: { allReplicas: 100 },
-      why: 'the elected Sentinel promotes another',
+      why: 'the elected Sentinel is promoting another replica',
       again: 100,
     };
   }
@@ -102,20 +102,20 @@ function byAgent(
   const wait = (why: string): Step<ProclamationMemory> => ({ memory, orders: [], needs, why, again: 100 });
   const named = masterOfSentinels(known, since);
   if (named.epoch >= epoch)
-    return { memory: {}, orders: [], needs: {}, why: 'the agent that promoted it has told all' };
+    return { memory: {}, orders: [], needs: {}, why: 'the promotion has already been announced' };
   if (now - since < AGENT_TELLS_MS || named.answered < majority(plan.sentinels.length))
     return wait('promoted by an agent');
   const seen = known.servers.get(old);
   // Sentinels remember their votes forever, so a manual promotion must not be mistaken for the result of an agent's old
   // election.
-  if (freshInfo(seen, since)?.role === 'master') return wait('the old master is there');
+  if (freshInfo(seen, since)?.role === 'master') return wait('the old master is still up');
   const isAway = isSilent(seen, now) || (seen?.contact === 'refused' && seen.askedAt >= since);
-  if (!freshInfo(seen, since) && !isAway) return wait(`asking ${old}`);
+  if (!freshInfo(seen, since) && !isAway) return wait(`querying ${old}`);
   return {
     memory: {},
     orders: tellAll(known, plan.me, epoch, nextNumber()),
     needs: { sentinels: 100 },
-    why: 'proclaimed, as the agent that promoted it is gone',
+    why: 'announced the promotion, because the promoting agent did not',
     say: [event('proclaimed', { epoch, elected: 'agent', oldMaster: old })],
   };
 }

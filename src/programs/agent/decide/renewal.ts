@@ -119,7 +119,7 @@ export function decideRenewal(known: RenewalKnown, memory: RenewalMemory): Renew
   const { current, lookedAt, now } = known;
   if (memory.settled === current && !known.tellsAddresses) return { memory, orders: [], why: 'in use' };
   if (lookedAt <= memory.lookedAt) {
-    return { memory, orders: [{ do: 'look' }], why: 'asking who uses it' };
+    return { memory, orders: [{ do: 'look' }], why: 'checking which processes use the certificate' };
   }
   const looked: RenewalMemory = { ...memory, lookedAt };
   const orders: RenewalOrder[] = [{ do: 'look' }];
@@ -129,7 +129,7 @@ export function decideRenewal(known: RenewalKnown, memory: RenewalMemory): Renew
   const own = known.own === undefined ? undefined : known.sentinels[known.own];
   const sentinelUses = own === undefined || (own.id === current && !known.tellsAddresses);
   if (sentinelUses) {
-    if (!serverUses) return { memory: looked, orders, say, why: 'the server loads it' };
+    if (!serverUses) return { memory: looked, orders, say, why: 'the server is loading the certificate' };
     return {
       memory: { settled: current, lookedAt },
       orders: [],
@@ -137,10 +137,10 @@ export function decideRenewal(known: RenewalKnown, memory: RenewalMemory): Renew
       why: 'in use',
     };
   }
-  if (own.id === undefined) return { memory: looked, orders, say, why: 'its Sentinel does not tell its certificate' };
+  if (own.id === undefined) return { memory: looked, orders, say, why: "the local Sentinel's certificate is unknown" };
   const { endedAt } = memory;
   if (endedAt !== undefined && now - endedAt < ENDED_MS)
-    return { memory: looked, orders, say, why: 'its Sentinel restarts' };
+    return { memory: looked, orders, say, why: 'the local Sentinel is restarting' };
   const notYet = whyNotYet(known, known.own as number);
   if (notYet !== undefined) return { memory: { ...looked, turnSince: undefined }, orders, say, why: notYet };
   const turnSince = memory.turnSince ?? lookedAt;
@@ -149,13 +149,13 @@ export function decideRenewal(known: RenewalKnown, memory: RenewalMemory): Renew
   const areHealthy = known.sentinels.every((one, place) => place === known.own || isHealthy(one));
   const steadyMs = areHealthy ? turnMs : SHAKEN_MS;
   if (lookedAt - turnSince < steadyMs)
-    return { memory: { ...looked, turnSince }, orders, say, why: 'its Sentinel is next' };
+    return { memory: { ...looked, turnSince }, orders, say, why: 'the local Sentinel restarts next' };
   const reason = own.id === current ? 'tells-addresses' : 'new-certificate';
   return {
     memory: { ...looked, turnSince: undefined, endedAt: now },
     orders: [{ do: 'end-sentinel' }, ...orders],
     say: [event('ended-sentinel', { reason, id: current })],
-    why: 'its Sentinel restarts',
+    why: 'the local Sentinel is restarting',
   };
 }
 
@@ -164,9 +164,9 @@ function whyNotYet({ sentinels, current }: RenewalKnown, own: number): string | 
   // With the old certificate the local Sentinel may reach no peer, which only its restart repairs.
   const isExcused = (place: number) => place === own && sentinels[place]?.id !== current;
   const shaken = sentinels.find((one, place) => !isHealthy(one) && !isExcused(place));
-  if (shaken && isAccepted) return `waits until ${shaken.address} answers, and sees nobody down`;
+  if (shaken && isAccepted) return `waiting until ${shaken.address} replies and reports no member as down`;
   const before = sentinels.slice(0, own).find(({ id, away }) => id !== current && (isAccepted || !away));
-  return before && `waits for its turn, after ${before.address}`;
+  return before && `waiting for its turn, after ${before.address}`;
 }
 
 /** An untrusted Sentinel counts as healthy, because only its own restart can repair it. */

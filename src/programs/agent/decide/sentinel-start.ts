@@ -21,7 +21,7 @@ export function startSentinel(known: Known, memory: Watched): Step<Watched> {
   const { now, sentinelState: state } = known;
   const { startedAt, adoptingSince = now } = memory.sentinel;
   if (startedAt !== undefined && startedAt >= known.sentinel.since && now - startedAt < SENTINEL_ORDER_MS) {
-    return { memory, orders: [], needs: {}, why: 'ordered to start', again: 100 };
+    return { memory, orders: [], needs: {}, why: 'start requested', again: 100 };
   }
   if (state.master !== undefined) {
     return start(known, memory, state.master, state, [
@@ -39,7 +39,7 @@ function adopt(known: Known, memory: Watched, adoptingSince: number): Step<Watch
   const lately = Math.max(adoptingSince, now - 2000);
   const others = surveyOthers(known, isDelayed ? lately : (heldUntil ?? adoptingSince));
   if (others.asking !== undefined) {
-    return isDelayed ? delay(memory) : wait(memory, `asking ${others.asking}`, { sentinels: 200 });
+    return isDelayed ? delay(memory) : wait(memory, `querying ${others.asking}`, { sentinels: 200 });
   }
   const named = masterOfSentinels(known, isDelayed ? lately : (heldUntil ?? lately), plan.nearest);
   const rejection = named.answered === 0 ? rejectionBy(others) : undefined;
@@ -64,7 +64,7 @@ function newest(adopted: Adopted, { master, epoch }: { master?: Address; epoch: 
 
 function rejectionBy({ denied, untrusted }: Others): string | undefined {
   if (denied > 0) return "the other Sentinels refuse this pod's password";
-  return untrusted > 0 ? "the other Sentinels' certificates are not accepted, or this pod's by them" : undefined;
+  return untrusted > 0 ? "this pod and the other Sentinels do not accept each other's certificates" : undefined;
 }
 
 function startAdopted(known: Known, memory: Watched, adopted: Adopted, answered: number): Step<Watched> {
@@ -88,7 +88,9 @@ function wait(memory: Watched, why: string, needs: Needs): Step<Watched> {
 }
 
 function delay(memory: Watched): Step<Watched> {
-  return wait(memory, 'holds back: a vote of its own may be forgotten', { sentinels: DELAYED_POLL_MS });
+  return wait(memory, 'delaying the start, because this Sentinel may have lost the record of a vote', {
+    sentinels: DELAYED_POLL_MS,
+  });
 }
 
 interface Others {
@@ -143,7 +145,7 @@ function start(known: Known, memory: Watched, master: Address, epochs: Epochs, s
     },
     orders: [{ do: 'start-sentinel', master, configEpoch, leaderEpoch, currentEpoch }],
     needs: {},
-    why: 'starts its Sentinel',
+    why: 'starting the local Sentinel',
     say: [...say, event('start-sentinel', { master, epoch: configEpoch })],
     again: 100,
   };

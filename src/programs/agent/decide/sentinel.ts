@@ -64,13 +64,13 @@ function end(known: Known, memory: Watched): Step<Watched> {
   const { now } = known;
   const { endedAt } = memory.sentinel;
   if (endedAt !== undefined && now - endedAt < SENTINEL_ORDER_MS) {
-    return { memory, orders: [], needs: { nearest: 1000 }, why: 'its Sentinel was ended', again: 1000 };
+    return { memory, orders: [], needs: { nearest: 1000 }, why: 'the local Sentinel was killed', again: 1000 };
   }
   return {
     memory: { ...memory, sentinel: { ...memory.sentinel, endedAt: now } },
     orders: [{ do: 'end-sentinel' }],
     needs: { nearest: 1000 },
-    why: 'its Sentinel hangs',
+    why: 'the local Sentinel hangs',
     say: [event('ended-sentinel', { limitMs: DEAD_MS, reason: 'it-hangs' })],
   };
 }
@@ -95,13 +95,13 @@ function watch(known: Known, memory: Watched): Step<Watched> {
   if (sentinel.state === 'running' && silence >= DEAD_MS) return end(known, memory);
   const view = freshView(seen, Math.max(sentinel.since, now - 2500));
   if (sentinel.state !== 'running' || !view)
-    return { memory, orders: [], needs: { nearest: 200 }, why: 'its Sentinel does not answer yet' };
+    return { memory, orders: [], needs: { nearest: 200 }, why: 'the local Sentinel does not reply yet' };
   const hadData = Boolean(sentinelState.hadData || memory.sentinel.hadDataSigned);
   const needs: Needs = hadData ? { nearest: memory.durable.patient ? 300 : 1000 } : { nearest: 300, replicas: 1000 };
   const draft: Draft = {
     sentinel: memory.sentinel,
     durable: memory.durable,
-    why: 'its Sentinel runs',
+    why: 'the local Sentinel is running',
     orders: [],
     needs,
     say: [],
@@ -122,7 +122,7 @@ function awaitFirstContact(known: Known, view: View, hadData: boolean, draft: Dr
   const { now, plan } = known;
   const { patientSince, answersSince } = draft.sentinel;
   const answers = !view.met && masterAnswers(known, view.master);
-  draft.why = 'its Sentinel has not met the master yet';
+  draft.why = 'the local Sentinel has not reached the master yet';
   if (!answers && answersSince !== undefined) draft.sentinel = { ...draft.sentinel, answersSince: undefined };
   if (patientSince === undefined) {
     draft.orders.push({ do: 'set-down-after', ms: PATIENT_DOWN_AFTER_MS, of: 'own' });
@@ -140,7 +140,7 @@ function awaitFirstContact(known: Known, view: View, hadData: boolean, draft: Dr
     draft.orders.push({ do: 'set-down-after', ms: plan.downAfter, of: 'own' });
   draft.durable = { ...draft.durable, patient: false };
   draft.sentinel = { ...draft.sentinel, patientSince: undefined, reconnectAfter: undefined };
-  draft.why = view.met ? 'its Sentinel has met the master' : 'its patience is over';
+  draft.why = view.met ? 'the local Sentinel has reached the master' : "the local Sentinel's grace period has expired";
 }
 
 /** Resets the Sentinel's links if it cannot reach a master that replies to this agent. */

@@ -29,25 +29,30 @@ export function decideSpinning(known: Known, memory: SpinningMemory): Step<Spinn
   const cpu = known.sentinelCpu;
   const needs = { cpu: memory.everyMs };
   if (!known.plan.hasSentinel || known.sentinel.state !== 'running')
-    return { memory, orders: [], needs: {}, why: 'no Sentinel runs' };
-  if (!cpu || cpu.at <= memory.seenAt) return { memory, orders: [], needs, why: 'looked at' };
+    return { memory, orders: [], needs: {}, why: 'no Sentinel is running' };
+  if (!cpu || cpu.at <= memory.seenAt) return { memory, orders: [], needs, why: 'no new CPU sample' };
   if (cpu.percent < SPINS_PERCENT) {
     return {
       memory: { everyMs: SPINNING_LOOK_MS, seenAt: cpu.at },
       orders: [],
       needs: { cpu: SPINNING_LOOK_MS },
-      why: 'does not spin',
+      why: 'CPU usage is normal',
     };
   }
   if (!memory.isBusy) {
-    return { memory: { ...memory, isBusy: true, seenAt: cpu.at }, orders: [], needs, why: 'busy: it may spin' };
+    return {
+      memory: { ...memory, isBusy: true, seenAt: cpu.at },
+      orders: [],
+      needs,
+      why: 'CPU usage is high; the Sentinel may be in a busy loop',
+    };
   }
   const everyMs = Math.min(LONGEST_LOOK_MS, memory.everyMs * 2);
   return {
     memory: { everyMs, seenAt: cpu.at, isBusy: true },
     orders: [{ do: 'reconnect-sentinel' }],
     needs: { cpu: everyMs },
-    why: 'it spins',
+    why: 'the Sentinel is in a busy loop',
     say: [event('sentinel-reconnects', { reason: 'spins', cpuPercent: Math.round(cpu.percent) })],
   };
 }

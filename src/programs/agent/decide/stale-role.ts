@@ -27,16 +27,16 @@ export interface StaleRoleMemory {
 export function decideStaleRole(known: Known, memory: StaleRoleMemory, isFenced: boolean): Step<StaleRoleMemory> {
   const { plan, now, sentinels } = known;
   if (!isFenced || !plan.hasSentinel) return idle(NOTHING, 'not fenced');
-  if (memory.hasEnded) return idle(memory, 'its Sentinel was ended');
+  if (memory.hasEnded) return idle(memory, 'the local Sentinel was killed');
   const { replicas = [], replicasAt = -Infinity } = sentinels.get(plan.nearest) ?? {};
   const [server] = [...replicas].find(([, flags]) => flags.includes('s_down') && flags.includes(REPORTED_MASTER)) ?? [];
   if (server === undefined || now - replicasAt > 2 * LOOK_MS)
-    return idle(memory, 'its Sentinel remembers no other master', { replicas: LOOK_MS });
+    return idle(memory, 'the local Sentinel has no stale record of another master', { replicas: LOOK_MS });
   return {
     memory: { hasEnded: true },
     orders: [{ do: 'end-sentinel' }],
     needs: {},
-    why: `its Sentinel would demote ${server}`,
+    why: `the local Sentinel would demote ${server}`,
     say: [event('ended-sentinel', { reason: 'remembers-another-master', server })],
   };
 }

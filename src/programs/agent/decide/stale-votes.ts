@@ -56,18 +56,18 @@ export function decideStaleVotes(known: StaleVotesKnown, memory: StaleVotesMemor
   const { now, place, isCalm, others } = known;
   const { endedAt } = memory;
   const idle = (why: string, since?: number): StaleVotesStep => ({ memory: { since, endedAt }, orders: [], why });
-  if (endedAt !== undefined && now - endedAt < ENDED_MS) return idle('its Sentinel restarts');
-  if (!isCalm) return idle('its Sentinel does not answer, considers the master down, or is at a failover');
-  if (!others.some((flags) => flags.includes('master_down'))) return idle('its Sentinel counts no stale vote');
+  if (endedAt !== undefined && now - endedAt < ENDED_MS) return idle('the local Sentinel is restarting');
+  if (!isCalm) return idle('the local Sentinel does not reply, considers the master down, or is in a failover');
+  if (!others.some((flags) => flags.includes('master_down'))) return idle('the local Sentinel counts no stale vote');
   const areHealthy = others.every((flags) => flags.every((flag) => flag === 'sentinel' || flag === 'master_down'));
-  if (!areHealthy) return idle('waits until the other Sentinels are up');
+  if (!areHealthy) return idle('waiting for the other Sentinels to be up');
   const since = memory.since ?? now;
   if (now - since < STALE_MS + place * TURN_MS)
-    return idle('its Sentinel counts a stale vote, and waits for its turn', since);
+    return idle('the local Sentinel counts a stale vote, and is waiting for its turn to restart', since);
   return {
     memory: { endedAt: now },
     orders: [{ do: 'end-sentinel' }],
     say: [event('ended-sentinel', { reason: 'counts-votes-that-are-over' })],
-    why: 'its Sentinel restarts',
+    why: 'the local Sentinel is restarting',
   };
 }

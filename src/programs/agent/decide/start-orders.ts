@@ -37,7 +37,7 @@ export function startMaster(
       { do: 'start-server', as: 'master', setAside: data.fault !== undefined },
     ],
     needs: {},
-    why: `starts as master: ${reason.reason}`,
+    why: `starting as master: ${reason.reason}`,
     say: [event('start-master', { epoch: named.epoch, ...reason, ...setAside(data.fault) })],
   };
 }
@@ -63,7 +63,7 @@ export function startCandidate({ known, named }: StartContext, master: string, r
       { do: 'start-server', as: 'candidate', master: followed, position, setAside: data.fault !== undefined },
     ],
     needs: {},
-    why: 'starts as a candidate',
+    why: 'starting as a candidate',
     say: [
       event('start-candidate', {
         master,

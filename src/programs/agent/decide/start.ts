@@ -70,7 +70,7 @@ function guard(known: Known, memory: StartMemory, nextNumber: () => number): Ste
   if (server.state !== 'waiting') return { memory: NOTHING, orders: [], needs: {}, why: `server ${server.state}` };
   const { startedAt } = memory;
   if (startedAt !== undefined && startedAt >= server.since && now - startedAt < ORDER_MS) {
-    return { memory, orders: [], needs: {}, why: 'ordered to start', again: 100 };
+    return { memory, orders: [], needs: {}, why: 'start requested', again: 100 };
   }
   const since = Math.max(server.since, now - FRESH_MS);
   const named = masterOfSentinels(known, since);
@@ -84,21 +84,21 @@ function guard(known: Known, memory: StartMemory, nextNumber: () => number): Ste
       (untrusted.length > 0 ? `; ${UNTRUSTED} ${untrusted.join(' ')}` : '');
     return wait(
       { ...memory, abandonedSince: undefined },
-      `${named.answered} of ${plan.sentinels.length} Sentinels answer, ${quorate} must${more}`,
+      `${named.answered} of ${plan.sentinels.length} Sentinels reply, and ${quorate} are required${more}`,
     );
   }
-  if (!named.master) return wait(memory, `the Sentinels name two masters in epoch ${named.epoch}`);
+  if (!named.master) return wait(memory, `the Sentinels report two masters in epoch ${named.epoch}`);
   return named.master === plan.me ? asMasterOfSentinels(step) : asAnother(step, named.master);
 }
 
 const NOTHING: StartMemory = {};
 const REFUSING =
-  "these refuse this pod's password, which has been changed; the kubelets bring it to all within a minute or two:";
-const UNTRUSTED = 'the certificate is not accepted by or of';
+  "the password has changed, and the kubelets need up to two minutes to update all pods. These members refuse this pod's password:";
+const UNTRUSTED = 'certificates are rejected between this pod and';
 const RESERVED: Partial<Record<Contact, string>> = {
   denied: REFUSING,
   untrusted: UNTRUSTED,
-  busy: 'alive, but too busy to say what they are:',
+  busy: 'these servers are up, but too busy to report their role:',
 };
 
 /** Explains why these servers do not report their role. */
@@ -123,16 +123,16 @@ function asMasterOfSentinels(context: StartContext): Step<StartMemory> {
   };
   const epoch = `(epoch ${named.epoch})`;
   if (seen.master) {
-    return wait(memory, `another server is master: ${seen.master}; the Sentinels have yet to agree on it ${epoch}`);
+    return wait(memory, `another server is master: ${seen.master}. The Sentinels do not agree on it yet ${epoch}`);
   }
   if (seen.promotable) {
-    return wait(memory, `not listening, so that a replica with the data is promoted: ${seen.promotable} ${epoch}`);
+    return wait(memory, `staying down so that a replica with the data is promoted: ${seen.promotable} ${epoch}`);
   }
   if (seen.reserved.length > 0) return wait(memory, reservedOnes(known, seen.reserved));
-  if (seen.unknown.length > 0) return wait(memory, `asking ${seen.unknown.join(' ')}`);
+  if (seen.unknown.length > 0) return wait(memory, `querying ${seen.unknown.join(' ')}`);
   if (silentSince !== undefined && now - silentSince < SILENT_FOR_MS) {
-    const limit = `for ${SILENT_FOR_MS / 1000} s at the most`;
-    return wait(memory, `no answer from ${seen.silent.join(' ')}, which may be promotable; ${limit}`);
+    const limit = `waiting up to ${SILENT_FOR_MS / 1000} s`;
+    return wait(memory, `no reply from ${seen.silent.join(' ')}, which may be eligible for promotion; ${limit}`);
   }
   if (data.there && data.foreign) return wait(memory, `${data.fault}`);
   if (isComplete) return startMaster(context, memory, { reason: 'no-other-has-the-data' });
@@ -147,13 +147,13 @@ function asMasterOfSentinels(context: StartContext): Step<StartMemory> {
     if (now - emptySince >= after) return startMaster(context, memory, { reason: 'nobody-has-data', afterMs: after });
     return wait(
       { ...memory, emptySince },
-      `this master has lost its data and no other server has any; it starts empty after ${after / 1000} s`,
+      `this master has lost its data, and no other server has any. It starts empty after ${after / 1000} s`,
     );
   }
   return wait(
     { ...memory, emptySince },
-    `this master has lost its data and no server that has any is up; a majority of the others goes on without it after ` +
-      `${plan.whenAbandonedAfter / 1000} s. If all have lost theirs: promote (see the runbook)`,
+    `this master has lost its data, and no server with data is up. A majority of the other servers can elect a new master after ` +
+      `${plan.whenAbandonedAfter / 1000} s. If all servers have lost their data, run promote (see the runbook)`,
   );
 }
 
@@ -163,17 +163,17 @@ function asMasterOfSentinels(context: StartContext): Step<StartMemory> {
  */
 function asOutdated(context: StartContext, memory: StartMemory, waited: number): Step<StartMemory> {
   const { plan } = context.known;
-  const file = "this master's file is of before the full copy that it had taken";
-  const others = `a majority of the others goes on without it after ${plan.whenAbandonedAfter / 1000} s`;
+  const file = "this master's data file is older than its last full sync";
+  const others = `A majority of the other servers can elect a new master after ${plan.whenAbandonedAfter / 1000} s`;
   if (plan.whenAbandoned === 'promote-if-certain') {
-    return wait(memory, `${file}; ${others}. If they cannot: promote (see the runbook)`);
+    return wait(memory, `${file}. ${others}. If they do not, run promote (see the runbook)`);
   }
   const after = plan.whenAbandonedAfter + OTHERS_ELECT_MS;
   if (waited >= after) {
     const loss = 'what-was-written-since-its-last-full-copy';
     return startMaster(context, memory, { reason: 'nobody-else-goes-on', afterMs: after, loss });
   }
-  return wait(memory, `${file}; ${others}, or it starts with that after ${after / 1000} s`);
+  return wait(memory, `${file}. ${others}. Otherwise this server starts from that file after ${after / 1000} s`);
 }
 
 function asAnother(context: StartContext, master: string): Step<StartMemory> {
@@ -199,20 +199,20 @@ function asAnother(context: StartContext, master: string): Step<StartMemory> {
       memory: { startedAt: now },
       orders,
       needs: {},
-      why: `starts as a replica of ${master}`,
+      why: `starting as a replica of ${master}`,
       say: [event('start-replica', { master, epoch: named.epoch, ...setAside(data.fault) })],
     };
   }
   if (seen.master || seen.promotable) {
     return wait(
       { ...memory, abandonedSince: undefined },
-      `master ${master} does not answer as master: a failover is under way (epoch ${named.epoch})`,
+      `${master} does not reply as master: a failover is in progress (epoch ${named.epoch})`,
     );
   }
   if (seen.reserved.length > 0 && !known.promoteOrdered) {
     return wait({ ...memory, abandonedSince: undefined }, reservedOnes(known, seen.reserved));
   }
-  if (seen.unknown.length > 0) return wait(memory, `asking ${seen.unknown.join(' ')}`);
+  if (seen.unknown.length > 0) return wait(memory, `querying ${seen.unknown.join(' ')}`);
   const abandonedSince = memory.abandonedSince ?? now;
   const after = plan.whenAbandonedAfter;
   if (known.promoteOrdered) return startCandidate(context, master, { reason: 'ordered-by-a-person' });
@@ -221,6 +221,6 @@ function asAnother(context: StartContext, master: string): Step<StartMemory> {
   }
   return wait(
     { ...memory, abandonedSince },
-    `the last master ${master} is not back and no server may be promoted; after ${after / 1000} s the most up-to-date one is`,
+    `the last master ${master} is not back, and no replica is eligible for promotion. The most up-to-date server can be promoted after ${after / 1000} s`,
   );
 }

@@ -27,26 +27,26 @@ export function decideStuck(known: Known, memory: StuckMemory, candidate: boolea
   if (masterIsThere) {
     // A newly started Sentinel has a raised down-after on purpose until it reaches the master (see sentinel.ts).
     const isEarly = memory.raised === 'unknown' && now - known.server.since < PATIENCE_ENDS_MS;
-    if (memory.raised === 'no' || isEarly) return { memory, orders: [], needs: {}, why: 'a master is there' };
+    if (memory.raised === 'no' || isEarly) return { memory, orders: [], needs: {}, why: 'a master is up' };
     const { downAfter } = freshView(known.sentinels.get(plan.nearest), now - 2000) ?? {};
     // Avoid an unnecessary order, which could undo a down-after that was raised for a long script.
     if (memory.raised === 'unknown' && (downAfter === plan.downAfter || downAfter === busyDownAfter(plan)))
-      return { memory: { raised: 'no' }, orders: [], needs: {}, why: 'a master is there' };
+      return { memory: { raised: 'no' }, orders: [], needs: {}, why: 'a master is up' };
     return {
       memory: { raised: 'no' },
       orders: [{ do: 'set-down-after', ms: plan.downAfter, of: 'all' }],
       needs: {},
-      why: 'a master is there',
+      why: 'a master is up',
     };
   }
   const limit = 2 * plan.failoverTimeout + plan.downAfter;
   // The downtime is infinite if the link was never up. Such a replica must not be promoted.
   const hasWaited = info.linkDownMs >= limit && info.linkDownMs < Number.POSITIVE_INFINITY;
-  if (candidate || !hasWaited) return { memory, orders: [], needs: {}, why: 'not for long enough' };
+  if (candidate || !hasWaited) return { memory, orders: [], needs: {}, why: 'the failover is not overdue' };
   const view = freshView(known.sentinels.get(plan.nearest), known.now - 2000);
   const isRaised = memory.raisedAt !== undefined && now - memory.raisedAt < limit;
   if (!view?.objectivelyDown || isRaised)
-    return { memory, orders: [], needs: { nearest: 1000 }, why: 'waits for the Sentinels' };
+    return { memory, orders: [], needs: { nearest: 1000 }, why: 'waiting for the Sentinels' };
   const ms = info.linkDownMs / 10 + plan.downAfter;
   const raised = Math.round(ms);
   return {

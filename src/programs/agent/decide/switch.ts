@@ -78,7 +78,7 @@ export function stepSwitch(known: Known, switching: Switch, nextNumber: () => nu
     // Never announce an election that may be outdated. If it was still valid, a new election promotes the same replica.
     const { old, epoch } = switching.election;
     const again: Switch = { ...switching, phase: 'elect', election: newElection(known, old, epoch) };
-    return going(again, 'this agent did not run for a while', { sentinels: 0 });
+    return going(again, 'this agent was stalled', { sentinels: 0 });
   }
   if (switching.phase === 'leave') return awaitLeaving(known, switching);
   if (switching.phase === 'choose') return choose(known, switching, nextNumber);
@@ -104,7 +104,7 @@ function leave(known: Known, switching: Switch, nextNumber: () => number): Switc
   const leaving = orders.map(({ number }) => number);
   return going(
     { ...switching, phase: 'leave', since: known.now, leaving },
-    'replicas leave the old master',
+    'detaching the replicas from the old master',
     {},
     orders,
   );
@@ -116,7 +116,7 @@ function awaitLeaving(known: Known, switching: Switch): SwitchStep {
   // A refusal is acceptable: that replica is loading, so it confirms no writes.
   if (ended.includes('failed') || now - switching.since >= LEAVE_MS)
     return { outcome: 'lost', why: 'a replica does not say that it has left the old master' };
-  if (ended.includes(undefined)) return going(switching, 'replicas leave the old master');
+  if (ended.includes(undefined)) return going(switching, 'detaching the replicas from the old master');
   return going({ ...switching, phase: 'choose', since: now }, 'comparing replication offsets', OFFSETS);
 }
 

@@ -51,13 +51,14 @@ export function decideTakeover(
   const info = runningInfo(known);
   if (memory.promoted && info) return afterPromotion(known, memory, memory.promoted, nextNumber);
   if (info?.role !== 'replica' || info.priority === 0) {
-    return { memory: NOTHING, orders: [], needs: {}, why: 'not a replica that may be promoted' };
+    return { memory: NOTHING, orders: [], needs: {}, why: 'not a replica that is eligible for promotion' };
   }
-  if (hearsMaster(info) && !isLost) return { memory: NOTHING, orders: [], needs: {}, why: 'the master is heard of' };
+  if (hearsMaster(info) && !isLost) return { memory: NOTHING, orders: [], needs: {}, why: 'the master is reachable' };
   const needs: Needs = { sentinels: 200, own: 500 };
   // A detached replica no longer shows its master, so use the one that the Sentinels report.
   const old = hasLeft(info, plan.me) ? masterOfSentinels(known, now - FRESH_MS).master : info.master;
-  if (old === undefined) return { memory: NOTHING, orders: [], needs, why: 'nobody is named', again: 100 };
+  if (old === undefined)
+    return { memory: NOTHING, orders: [], needs, why: 'the Sentinels report no master', again: 100 };
   const views = [...known.sentinels.values()].map((seen) => freshView(seen, now - FRESH_MS));
   if (views.some((view) => view?.elected))
     return { memory: NOTHING, orders: [], needs, why: 'a Sentinel was elected for a failover', again: 200 };
@@ -80,19 +81,19 @@ function replaceMaster(
   const downSince = memory.downSince ?? now;
   const going: TakeoverMemory = { ...memory, downSince };
   if (memory.notBefore !== undefined && now < memory.notBefore) {
-    return { memory: going, orders: [], needs, why: 'an election came to nothing', again: 100 };
+    return { memory: going, orders: [], needs, why: 'the last election failed', again: 100 };
   }
   const among = plan.servers.filter((address) => address !== old);
   const wanted: Needs = { ...needs, servers: 50, own: 50, replicas: 300 };
   const lately = Math.max(downSince, now - FRESH_MS);
   if (among.some((address) => freshInfo(known.servers.get(address), lately)?.role === 'master')) {
-    const why = 'another is master already';
+    const why = 'another server is already master';
     return { memory: going, orders: [], needs: { ...needs, servers: 200 }, why, again: 200 };
   }
   const heir = bestHeir(known, { among, since: downSince, linked: true, slow: [], downAfterMs: REACHED_AGAIN_MS });
   if (heir.kind === 'wait') return { memory: going, orders: [], needs: wanted, why: heir.why, again: 50 };
   if (heir.kind === 'none')
-    return { memory: going, orders: [], needs: wanted, why: 'none may be promoted', again: 200 };
+    return { memory: going, orders: [], needs: wanted, why: 'no replica is eligible for promotion', again: 200 };
   if (heir.address !== plan.me) {
     const leftSince = memory.leftSince ?? now;
     const why = `${heir.address} is more up to date`;
@@ -105,7 +106,7 @@ function replaceMaster(
   const answers = freshInfo(known.servers.get(old), lately)?.role === 'master';
   const promotable = followers.filter((address) => known.servers.get(address)?.info?.priority !== 0);
   if (plan.strict && answers && promotable.length < majority(plan.servers.length)) {
-    const why = 'the master answers this agent, and too few replicas do that may be promoted';
+    const why = 'the master still replies to this agent, and too few eligible replicas do';
     return { memory: going, orders: [], needs: { ...needs, servers: 200 }, why, again: 200 };
   }
   const switching = newSwitch(known, old, heir.address, heir.offset, { followers });

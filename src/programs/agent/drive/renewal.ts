@@ -29,7 +29,7 @@ export interface RenewalHost {
 
 /** Runs the certificate renewal decision at a fixed interval and executes its orders. */
 export class RenewalDriver {
-  why = 'not looked at yet';
+  why = 'not checked yet';
   private memory = newRenewalMemory();
   private readonly looks = new Rhythm(RENEWAL_LOOK_MS);
   private looking = false;

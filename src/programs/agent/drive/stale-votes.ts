@@ -23,7 +23,7 @@ export interface StaleVotesHost {
 /** Runs the decision about stale votes at a fixed interval and executes its orders. */
 export class StaleVotesDriver {
   /** The explanation of the last decision, for `/status`. */
-  why = 'not looked at yet';
+  why = 'not checked yet';
   private memory: StaleVotesMemory = {};
   private readonly looks = new Rhythm(STALE_VOTES_LOOK_MS);
 

@@ -41,58 +41,62 @@ export function metrics(input: MetricsInput): string {
     buildInfo(),
     ...(known.plan.hasServer ? ofServer(input) : []),
     ...ofIncarnation(known.incarnation?.record),
-    gauge('sentinels_answering', 'Sentinels that have told who is master within five seconds.', named.answered),
+    gauge(
+      'sentinels_answering',
+      'Number of Sentinels that have reported a master in the last five seconds.',
+      named.answered,
+    ),
     gauge(
       'sentinels_agreeing',
-      'Sentinels that name the same master, of the newest configuration.',
+      'Number of Sentinels that report the same master in the newest configuration epoch.',
       named.master === undefined ? 0 : named.votes,
     ),
-    gauge('config_epoch', 'The newest configuration epoch that a Sentinel tells.', Math.max(0, named.epoch)),
+    gauge('config_epoch', 'The newest configuration epoch that any Sentinel reports.', Math.max(0, named.epoch)),
     ...ofWaiting(waitingSamples(input)),
     gauge(
       'last_hand_over_seconds',
-      'For how long writes stood still in the last hand-over.',
+      'How long writes were paused in the last switchover.',
       seconds(memory.handOver.lastMs),
     ),
-    counter('failovers_total', 'Failovers that this agent carried out, or told to all.', counters.failovers),
+    counter('failovers_total', 'Number of failovers that this agent performed or announced.', counters.failovers),
     gauge(
       'last_failover_timestamp_seconds',
-      'When that was last, and why.',
+      'Unix time of the last failover that this agent performed or announced, by reason.',
       counters.lastFailover ? [[{ reason: counters.lastFailover.reason }, counters.lastFailover.at / 1000]] : [],
     ),
     gauge(
       'last_failover_seconds',
-      'From the end of the server to the promotion of another, last time.',
+      'Time from the last crash of this master to the promotion of a replica.',
       seconds(memory.crash.lastMs),
     ),
     counter(
       'setting_changes_total',
-      'Checks that found a guarded setting of the server or the Sentinel changed.',
+      'Number of checks that found a change to a guarded setting of the server or the Sentinel.',
       (counters.decisions.get('setting-restored') ?? 0) + (counters.decisions.get('setting-not-restored') ?? 0),
     ),
-    counter('stalls_total', 'How often the agent itself did not run when it was to.', clock.stalls),
+    counter('stalls_total', 'Number of times that the agent process was stalled.', clock.stalls),
     counter(
       'stalled_seconds_total',
-      'For how long it did not; that is left out of every silence.',
+      'Total time that the agent was stalled. This time does not count towards timeouts.',
       clock.stalledMs / 1000,
     ),
-    gauge('longest_stall_seconds', 'The longest of these times.', clock.longestStallMs / 1000),
+    gauge('longest_stall_seconds', 'Duration of the longest stall of the agent.', clock.longestStallMs / 1000),
     counter(
       'decisions_total',
-      'Events of the log that decisions came to, by their names.',
+      'Number of log events caused by decisions, by event name.',
       [...counters.decisions].map(([decision, count]): Sample => [{ decision }, count]),
     ),
     gauge(
       'certificate_expires_timestamp_seconds',
-      'When the certificate in force ends, in seconds since 1970.',
+      'Unix time at which the certificate in use expires.',
       certificate && Date.parse(certificate.expires) / 1000,
     ),
     gauge(
       'certificate_ignored',
-      'Whether the mounted certificate is not taken, as it is not valid.',
+      'Whether the mounted certificate is ignored because it is invalid.',
       certificate && flag(certificate.ignored !== undefined),
     ),
-    gauge('resident_memory_bytes', 'Memory of the agent.', process.memoryUsage.rss()),
+    gauge('resident_memory_bytes', 'Resident memory of the agent.', process.memoryUsage.rss()),
   ]);
 }
 
@@ -102,7 +106,9 @@ export function metricsBefore(waiting: ReadonlyMap<string, WaitingFor>, now: num
 }
 
 function buildInfo(): MetricFamily {
-  return gauge('build_info', 'The agent and the program that runs it.', [[{ node: process.version }, 1]]);
+  return gauge('build_info', 'Always 1. The label holds the Node.js version of the agent.', [
+    [{ node: process.version }, 1],
+  ]);
 }
 
 function ofIncarnation(record: IncarnationRecord | undefined): MetricFamily[] {
@@ -123,43 +129,47 @@ function ofIncarnation(record: IncarnationRecord | undefined): MetricFamily[] {
 function ofServer({ known, memory, counters, room, clockAheadMs, memoryLimit, now }: MetricsInput): MetricFamily[] {
   const info = freshInfo(own(known), now - FRESH_MS);
   return [
-    gauge('server_up', 'Whether the server of this pod answers.', flag(info !== undefined)),
-    gauge('server_role', 'The role of the server of this pod: 1 for the one that it has.', [
+    gauge('server_up', 'Whether the server of this pod replies.', flag(info !== undefined)),
+    gauge('server_role', 'The role of the server of this pod: 1 for the current role.', [
       [{ role: 'master' }, flag(info?.role === 'master')],
       [{ role: 'replica' }, flag(info?.role === 'replica')],
     ]),
     gauge(
       'server_master_since_timestamp_seconds',
-      'Since when the server of this pod is master, as far as this agent has seen.',
+      'Unix time at which this agent first observed the server of this pod as master.',
       seconds(counters.masterSince),
     ),
     gauge(
       'server_link_up',
-      'Whether the replica is linked to its master.',
+      'Whether the replica is connected to its master.',
       flag(info?.role === 'replica' && info.linkUp),
     ),
     gauge('server_offset_bytes', 'The replication offset of the server.', info?.offset),
     ...ofReplicas(known, info),
-    counter('server_silences_total', 'How often the server did not answer for half a second.', counters.silences),
+    counter(
+      'server_silences_total',
+      'Number of times that the server did not reply for half a second.',
+      counters.silences,
+    ),
     gauge(
       'server_longest_silence_seconds',
-      'The longest time for which it did not answer.',
+      'The longest time that the server did not reply.',
       counters.longestSilenceMs / 1000,
     ),
     counter(
       'server_clients_disconnected_total',
-      'Clients that the server has disconnected, or not let in, by the limit that it names as the reason.',
+      'Number of clients that the server has disconnected or rejected, by the limit that was exceeded.',
       Object.entries(known.clientsDisconnected ?? {}).map(([limit, { count }]): Sample => [{ limit }, count]),
     ),
-    gauge('fenced', 'Whether writes are paused since the master is cut off.', flag(memory.durable.fenced)),
+    gauge('fenced', 'Whether writes are paused because the master is isolated.', flag(memory.durable.fenced)),
     gauge(
       'server_clock_ahead_seconds',
-      'By how much the clock of the server is ahead of that of most servers.',
+      'How far the clock of this server is ahead of the majority of the servers.',
       seconds(clockAheadMs),
     ),
-    gauge('server_memory_limit_bytes', 'Memory that the container of the server may take.', memoryLimit),
-    gauge('volume_size_bytes', 'Size of the volume with the data.', room?.size),
-    gauge('volume_available_bytes', 'What is left on it.', room?.available),
+    gauge('server_memory_limit_bytes', 'Memory limit of the server container.', memoryLimit),
+    gauge('volume_size_bytes', 'Size of the data volume.', room?.size),
+    gauge('volume_available_bytes', 'Free space on the data volume.', room?.available),
   ];
 }
 
@@ -171,15 +181,15 @@ function ofReplicas({ plan }: Known, info: ServerInfo | undefined): MetricFamily
     replicas.map((each): Sample => [{ ordinal: String(plan.servers.indexOf(each.address)) }, value(each)]);
   const inStep = replicas.filter(({ online, lagMs }) => online && lagMs <= (plan.maxLag || DEFAULT_LAG_MS));
   return [
-    gauge('replicas_in_step', 'Replicas whose last acknowledgement is young enough to count.', inStep.length),
+    gauge('replicas_in_step', 'Number of connected replicas whose lag is within the limit.', inStep.length),
     gauge(
       'replica_lag_seconds',
-      'Since when a replica has not acknowledged.',
+      'Time since the last acknowledgement from each replica.',
       ofEach(({ lagMs }) => lagMs / 1000),
     ),
     gauge(
       'replica_behind_bytes',
-      'What a replica has not acknowledged of the replication stream.',
+      'Bytes of the replication stream that each replica has not acknowledged.',
       ofEach((each) => Math.max(0, offset - each.offset)),
     ),
   ];
@@ -189,10 +199,10 @@ function ofWaiting(samples: readonly Sample[]): MetricFamily[] {
   return [
     gauge(
       'waiting',
-      'What of this pod waits, and for what: 1 for each.',
+      '1 for each component of this pod that is waiting, with the reason as a label.',
       samples.map(([labels]) => [labels, 1]),
     ),
-    gauge('waiting_seconds', 'For how long it has waited, for this reason or one before it.', samples),
+    gauge('waiting_seconds', 'How long the component has been waiting. A change of reason does not reset it.', samples),
   ];
 }
 

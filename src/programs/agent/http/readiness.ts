@@ -35,7 +35,7 @@ function whileReceiving(of: ReadinessOf, known: Known): NotReady | undefined {
   if (of === 'sentinel' || (of === 'replica' && servesAsStandby(known))) return undefined;
   if (of !== 'redis') return certain('the topology is receiving data');
   const contact = servers.get(plan.me)?.contact ?? 'unknown';
-  return contact === 'answered' ? undefined : doubt(`the server does not answer (${contact})`);
+  return contact === 'answered' ? undefined : doubt(`the server does not reply (${contact})`);
 }
 
 /** A standby serves reads without a link too, because it is needed most when the other site is down. */
@@ -49,13 +49,13 @@ function servesAsStandby(known: Known): boolean {
 function redis({ plan, servers }: Known, now: number): string | undefined {
   if (!plan.hasServer) return 'there is no server in this pod';
   const seen = servers.get(plan.me);
-  if (!seen?.info || seen.contact !== 'answered') return `the server does not answer (${seen?.contact ?? 'unknown'})`;
+  if (!seen?.info || seen.contact !== 'answered') return `the server does not reply (${seen?.contact ?? 'unknown'})`;
   const { info, infoAt } = seen;
-  if (now - infoAt > FRESH_MS) return `the server has not answered for ${Math.round((now - infoAt) / 1000)} s`;
-  if (info.loading) return 'the server reads its file, or a copy from its master';
+  if (now - infoAt > FRESH_MS) return `the server has not replied for ${Math.round((now - infoAt) / 1000)} s`;
+  if (info.loading) return 'the server is loading data from disk or from a full sync';
   if (info.role === 'master') return undefined;
   if (!info.linkUp) return `the replica has no link to its master ${info.master}`;
-  return info.syncing ? 'the replica receives a full copy' : undefined;
+  return info.syncing ? 'the replica is receiving a full sync' : undefined;
 }
 
 /**
@@ -65,26 +65,26 @@ function redis({ plan, servers }: Known, now: number): string | undefined {
 function sentinel({ plan, sentinels }: Known, now: number): string | undefined {
   if (!plan.hasSentinel) return 'there is no Sentinel in this pod';
   const seen = sentinels.get(plan.nearest);
-  if (!seen?.view || seen.contact !== 'answered') return `the Sentinel does not answer (${seen?.contact ?? 'unknown'})`;
+  if (!seen?.view || seen.contact !== 'answered') return `the Sentinel does not reply (${seen?.contact ?? 'unknown'})`;
   if (now - seen.viewAt > FRESH_MS)
-    return `the Sentinel has not answered for ${Math.round((now - seen.viewAt) / 1000)} s`;
-  return seen.view.master === '' ? 'the Sentinel names no master' : undefined;
+    return `the Sentinel has not replied for ${Math.round((now - seen.viewAt) / 1000)} s`;
+  return seen.view.master === '' ? 'the Sentinel reports no master' : undefined;
 }
 
 /** Ready if the server is a master that accepts writes, and a majority of the Sentinels report it as the master. */
 function master(known: Known, memory: Memory, now: number): NotReady | undefined {
   const { plan } = known;
   if (known.servers.get(plan.me)?.info?.role !== 'master') return certain('the server is a replica');
-  if (memory.durable.fenced) return certain('the master is cut off: its writes are paused');
-  if (memory.handOver.phase !== undefined) return certain('a hand-over is at work');
+  if (memory.durable.fenced) return certain('the master is isolated, and its writes are paused');
+  if (memory.handOver.phase !== undefined) return certain('a switchover is in progress');
   const named = masterOfSentinels(known, now - FRESH_MS);
   const quorate = majority(plan.sentinels.length);
   if (named.answered < quorate)
-    return doubt(`${named.answered} of ${plan.sentinels.length} Sentinels answer, ${quorate} must`);
-  if (named.master === undefined) return doubt('the Sentinels name two masters');
-  if (named.master !== plan.me) return certain(`the Sentinels name ${named.master}`);
+    return doubt(`${named.answered} of ${plan.sentinels.length} Sentinels reply, and ${quorate} are required`);
+  if (named.master === undefined) return doubt('the Sentinels report two masters');
+  if (named.master !== plan.me) return certain(`the Sentinels report ${named.master} as master`);
   if (named.votes >= quorate) return undefined;
-  return doubt(`${named.votes} of ${plan.sentinels.length} Sentinels name this server`);
+  return doubt(`only ${named.votes} of ${plan.sentinels.length} Sentinels report this server as master`);
 }
 
 /**
@@ -96,7 +96,9 @@ function replica(known: Known, now: number): NotReady | undefined {
   const info = known.servers.get(plan.me)?.info;
   if (info?.role !== 'replica') return certain('the server is the master');
   const named = masterOfSentinels(known, now - FRESH_MS).master;
-  return named === info.master ? undefined : doubt(`the replica follows ${info.master}, the Sentinels name ${named}`);
+  return named === info.master
+    ? undefined
+    : doubt(`the replica replicates from ${info.master}, but the Sentinels report ${named} as master`);
 }
 
 function certain(reason: string): NotReady {

@@ -58,7 +58,7 @@ export async function locate(props: NamesProps): Promise<Addresses> {
     const missing = names.filter((name) => !found.has(name));
     if (missing.length === 0) break;
     props.waiting(
-      `names do not resolve: ${missing.join(' ')} (is the Service there, does DNS answer, does the NetworkPolicy let DNS through?)`,
+      `names do not resolve: ${missing.join(' ')} (check that the Service exists, that DNS works, and that the NetworkPolicies allow DNS)`,
     );
     await pause;
   }

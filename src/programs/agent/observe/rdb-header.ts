@@ -92,8 +92,8 @@ export function whyUnreadable(file: string, header: RdbHeader, version: EngineVe
   if (canRead(header, version)) return undefined;
   const writer = header.writer ?? 'another engine';
   return (
-    `${file} was written by ${writer} (format ${header.version}), which ${version.name} cannot read: ` +
-    `give this topology ${writer} or newer again, or an empty volume to this pod, which then copies from the master`
+    `${file} was written by ${writer} (format ${header.version}), which ${version.name} cannot read. ` +
+    `Go back to ${writer} or newer, or give this pod an empty volume so that it syncs from the master`
   );
 }
 

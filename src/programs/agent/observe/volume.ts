@@ -80,7 +80,7 @@ export class Volume {
     const there = isWritten || !(await exists(factPath(this.dataDir, 'incomplete')));
     const fault = files
       ? await faultOf(folder, files, version, isOf(failure, fingerprint) ? failure : undefined)
-      : { fault: 'its append-only files have no manifest that can be read' };
+      : { fault: 'the manifest of the append-only files is missing or unreadable' };
     const position = there && files && !fault ? await readPosition(folder, files, incarnationId) : NO_DATA;
     return { data: { there, firstStart, position, ...(outdated && { outdated }), ...fault }, fingerprint, removed };
   }
@@ -159,7 +159,7 @@ export async function assertRoom(dir: string): Promise<void> {
   } catch (error) {
     const { code } = error as NodeJS.ErrnoException;
     throw new Error(
-      `volume: ${dir} cannot be written by uid ${process.getuid?.()}: it is read-only, full, or lacks fsGroup (${code}); nothing was started`,
+      `volume: ${dir} cannot be written by uid ${process.getuid?.()} (${code}), so nothing was started. Check whether the volume is read-only or full, or the pod lacks fsGroup`,
     );
   } finally {
     await rm(room, { force: true }).catch(() => {});
@@ -180,7 +180,7 @@ async function faultOf(
 ): Promise<Damage> {
   const { base, increments, manifest } = files;
   for (const name of base === undefined ? increments : [base, ...increments]) {
-    if (!(await exists(join(folder, name)))) return { fault: `${name} is missing, which ${manifest} names` };
+    if (!(await exists(join(folder, name)))) return { fault: `${name} is missing, although ${manifest} lists it` };
   }
   const foreign = base && (await foreignFault(folder, base, versionLine));
   if (foreign) return { fault: foreign, foreign: true };
@@ -188,7 +188,7 @@ async function faultOf(
   if (cut) return { fault: cut };
   if (!failure) return undefined;
   return {
-    fault: `its files could not be loaded (status ${failure.status}; the log of the redis container says why)`,
+    fault: `the data files could not be loaded (exit status ${failure.status}; see the log of the redis container)`,
   };
 }
 
@@ -205,7 +205,7 @@ async function cutShort(folder: string, base: string): Promise<string | undefine
   const isSnapshot = readRdbHeader(await readAt(path, 0, HEADER_BYTES)) !== undefined;
   if (!isSnapshot) return undefined;
   const [first] = await readAt(path, Math.max(0, size - SNAPSHOT_TAIL), 1);
-  return first === SNAPSHOT_END ? undefined : `${base} is cut short`;
+  return first === SNAPSHOT_END ? undefined : `${base} is truncated`;
 }
 
 async function fingerprintOf(folder: string, names: readonly string[]): Promise<string> {

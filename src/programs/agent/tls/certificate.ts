@@ -34,7 +34,7 @@ export interface Demands {
   readonly now: number;
 }
 
-const MAKE_SECRET = 'make the Secret, or give it the keys that the topology names (tls)';
+const MAKE_SECRET = 'Create the Secret, or add the keys that are set in tls';
 /** The OIDs of the extended key usages `serverAuth` and `clientAuth`. */
 const SERVER_AUTH = '1.3.6.1.5.5.7.3.1';
 const CLIENT_AUTH = '1.3.6.1.5.5.7.3.2';
@@ -51,8 +51,8 @@ export function readCertificate(dir: string, demands: Demands): MountedCertifica
     } catch (error) {
       const { code } = error as NodeJS.ErrnoException;
       if (code !== 'ENOENT')
-        return { fault: `${join(dir, name)} cannot be read (${code}); its mode must let the pod's group read it` };
-      return { missing: true, fault: `${join(dir, name)} is not there; ${MAKE_SECRET}` };
+        return { fault: `${join(dir, name)} cannot be read (${code}). Make it readable for the pod's group` };
+      return { missing: true, fault: `${join(dir, name)} is missing. ${MAKE_SECRET}` };
     }
   }
   const { cert = '', key = '', ca = '' } = files;
@@ -70,7 +70,7 @@ function checked(files: Pick<Certificate, 'cert' | 'key' | 'ca'>, { host, asClie
   const [leaf] = chain as [X509Certificate];
   if (!leaf.checkPrivateKey(privateKeyIn(files.key))) {
     throw new Error(
-      `${TLS_FILES.key} is not the key of the certificate in ${TLS_FILES.cert}; take both from the same issue`,
+      `${TLS_FILES.key} does not match the certificate in ${TLS_FILES.cert}. Use the key that the certificate was issued for`,
     );
   }
   const path = pathToAuthority(chain, authorities);
@@ -83,7 +83,7 @@ function checked(files: Pick<Certificate, 'cert' | 'key' | 'ca'>, { host, asClie
 
 function certificatesIn(text: string, file: string): X509Certificate[] {
   const blocks = text.match(/-----BEGIN CERTIFICATE-----[\s\S]+?-----END CERTIFICATE-----/g) ?? [];
-  if (blocks.length === 0) throw new Error(`${file} holds no certificate in PEM (-----BEGIN CERTIFICATE-----)`);
+  if (blocks.length === 0) throw new Error(`${file} contains no PEM certificate (-----BEGIN CERTIFICATE-----)`);
   return blocks.map((block, place) => {
     try {
       return new X509Certificate(block);
@@ -94,12 +94,11 @@ function certificatesIn(text: string, file: string): X509Certificate[] {
 }
 
 function privateKeyIn(text: string): KeyObject {
-  if (text.includes('ENCRYPTED'))
-    throw new Error(`${TLS_FILES.key} has a passphrase, which nobody could give; store it without one`);
+  if (text.includes('ENCRYPTED')) throw new Error(`${TLS_FILES.key} has a passphrase. Store the key unencrypted`);
   try {
     return createPrivateKey(text);
   } catch {
-    throw new Error(`${TLS_FILES.key} holds no private key in PEM`);
+    throw new Error(`${TLS_FILES.key} contains no PEM private key`);
   }
 }
 
@@ -119,8 +118,8 @@ function pathToAuthority(
   }
   const { issuer } = path.at(-1) as X509Certificate;
   throw new Error(
-    `no authority in ${TLS_FILES.ca} has signed the certificate in ${TLS_FILES.cert}, whose issuer is ${oneLine(issuer)}; ` +
-      `put that authority into ${TLS_FILES.ca}, and those between behind the certificate`,
+    `no CA in ${TLS_FILES.ca} has signed the certificate in ${TLS_FILES.cert}, whose issuer is ${oneLine(issuer)}. ` +
+      `Add the root CA to ${TLS_FILES.ca}, and append any intermediate CAs to the certificate`,
   );
 }
 
@@ -134,9 +133,9 @@ function signed(authority: X509Certificate, one: X509Certificate): boolean {
 
 function checkTime({ validFrom, validTo, subject }: X509Certificate, now: number): void {
   const which = `the certificate ${oneLine(subject)}`;
-  if (now > Date.parse(validTo)) throw new Error(`${which} has expired, on ${day(validTo)}; renew it`);
+  if (now > Date.parse(validTo)) throw new Error(`${which} expired on ${day(validTo)}. Renew it`);
   if (now < Date.parse(validFrom)) {
-    throw new Error(`${which} is not valid before ${day(validFrom)}; wait, or correct the clock of the node`);
+    throw new Error(`${which} is not valid before ${day(validFrom)}. Wait, or correct the node's clock`);
   }
 }
 
@@ -153,18 +152,18 @@ function checkName(leaf: X509Certificate, host: string): void {
   if (holdsName(leaf, host)) return;
   const names = leaf.subjectAltName ?? 'none';
   const shown = names.length > 300 ? `${names.slice(0, 300)}…` : names;
-  throw new Error(`the certificate does not hold the name ${host}, by which this pod is reached; it holds ${shown}`);
+  throw new Error(`the certificate does not include this pod's host name ${host}. Its names are ${shown}`);
 }
 
 function checkUsage({ keyUsage }: X509Certificate, asClient: boolean): void {
   // Node.js returns the extended key usage here. A certificate without one is valid for any purpose.
   if (keyUsage === undefined || keyUsage.length === 0) return;
   if (!keyUsage.includes(SERVER_AUTH))
-    throw new Error('the certificate is none of a server (extendedKeyUsage serverAuth)');
+    throw new Error('the certificate is not valid for a server. Issue it with extendedKeyUsage serverAuth');
   if (asClient && !keyUsage.includes(CLIENT_AUTH)) {
     throw new Error(
-      'the certificate may not be used as a client (extendedKeyUsage clientAuth), as replicas and Sentinels must with ' +
-        "'tls.clients'; issue it with both usages, or leave 'clients' out",
+      "the certificate is not valid for a client. Issue it with extendedKeyUsage clientAuth as well, or remove 'tls.clients'. " +
+        'With that setting, replicas and Sentinels use it as their client certificate',
     );
   }
 }

@@ -100,7 +100,7 @@ export class Renewal implements RenewalHost {
     const { value, fault } = readCertificate(tls.dir, demandsOf(settings, tls));
     if (!value) {
       if (fault !== this.ignored)
-        say(event('certificate-ignored', { reason: fault }, '; the one of before stays in force'));
+        say(event('certificate-ignored', { reason: fault }, '; the previous certificate stays in use'));
       this.ignored = fault;
       return;
     }
@@ -133,7 +133,7 @@ export class Renewal implements RenewalHost {
     const files = Object.entries(certificateFiles(this.trust.config.dir)).flat();
     const logRefusal = (outcome: Outcome) => {
       if (outcome.kind !== 'error') return;
-      say(event('error', {}, `the server does not take the new certificate: ${outcome.message}`));
+      say(event('error', {}, `the server rejected the new certificate: ${outcome.message}`));
     };
     this.wire.servers.link(plan.me)?.ask(['CONFIG', 'SET', ...files], logRefusal, ASK_MS);
   }

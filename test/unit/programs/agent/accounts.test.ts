@@ -147,8 +147,8 @@ describe('passwords of application users', () => {
 
   it.each([
     ['nothing', '', "the Secret's value is empty"],
-    ['two lines', 'one\ntwo', 'holds a line break'],
-    ['a line with a trailing newline', 'secret\n', "a trailing one comes from 'echo'"],
+    ['two lines', 'one\ntwo', 'contains a line break'],
+    ['a line with a trailing newline', 'secret\n', "'echo' adds a line break"],
     ['a line with a carriage return', 'secret\r', 'control character'],
     ['a line with a tab', 'a\tb', 'control character'],
     ['a line with a NUL byte', 'a\0b', 'control character'],

@@ -31,10 +31,10 @@ describe('readiness', () => {
       { info: { ...REPLICA, linkUp: false } },
       /no link to its master 10.0.0.1/,
     ],
-    ['redis', 'a replica in a full sync', { info: { ...REPLICA, syncing: true } }, /full copy/],
-    ['redis', 'a server that is loading', { info: { loading: true } }, /reads its file/],
-    ['redis', 'a server that is down', { contact: 'refused' }, /does not answer \(refused\)/],
-    ['redis', 'a server whose last reply is old', { infoAt: NOW - 7000 }, /has not answered for 7 s/],
+    ['redis', 'a replica in a full sync', { info: { ...REPLICA, syncing: true } }, /full sync/],
+    ['redis', 'a server that is loading', { info: { loading: true } }, /is loading data/],
+    ['redis', 'a server that is down', { contact: 'refused' }, /does not reply \(refused\)/],
+    ['redis', 'a server whose last reply is old', { infoAt: NOW - 7000 }, /has not replied for 7 s/],
     ['redis', 'a pod without a server', { parts: 'sentinel' }, /no server in this pod/],
     ['sentinel', 'a Sentinel that reports a master', {}, undefined],
     ['sentinel', 'the only Sentinel that replies', { named: [undefined, [OTHER, 1], undefined] }, undefined],
@@ -42,18 +42,23 @@ describe('readiness', () => {
       'sentinel',
       'a Sentinel that does not reply',
       { named: [[ME, 4], undefined, [ME, 4]] },
-      /does not answer \(silent\)/,
+      /does not reply \(silent\)/,
     ],
-    ['sentinel', 'a Sentinel whose last reply is old', { viewAt: NOW - 6000 }, /has not answered for 6 s/],
+    ['sentinel', 'a Sentinel whose last reply is old', { viewAt: NOW - 6000 }, /has not replied for 6 s/],
     ['sentinel', 'a pod without a Sentinel', { parts: 'server' }, /no Sentinel in this pod/],
     ['master', 'a master that all Sentinels report', {}, undefined],
     ['master', 'a master that a majority reports', { named: [undefined, [ME, 4], [ME, 4]] }, undefined],
     ['replica', 'a replica in sync with the reported master', { info: REPLICA, named: ALL_OTHER }, undefined],
     ['replica', 'a master', {}, /is the master/],
     ['replica', 'a replica whose link is down', { info: { ...REPLICA, linkUp: false }, named: ALL_OTHER }, /no link/],
-    ['replica', 'a replica of the previous master', { info: REPLICA }, /follows 10.0.0.1, the Sentinels name 10.0.0.2/],
+    [
+      'replica',
+      'a replica of the previous master',
+      { info: REPLICA },
+      /from 10.0.0.1, but the Sentinels report 10.0.0.2/,
+    ],
     ['master', 'a replica', { info: REPLICA }, /is a replica/],
-    ['master', 'a master that is down', { contact: 'refused' }, /does not answer/],
+    ['master', 'a master that is down', { contact: 'refused' }, /does not reply/],
     [
       'master',
       'a master that has been replaced',
@@ -76,7 +81,7 @@ describe('readiness', () => {
           [ME, 4],
         ],
       },
-      /name two masters/,
+      /report two masters/,
     ],
     [
       'master',
@@ -88,20 +93,20 @@ describe('readiness', () => {
           [OTHER, 4],
         ],
       },
-      /1 of 3 Sentinels name this server/,
+      /1 of 3 Sentinels report this server/,
     ],
     [
       'master',
       'only a minority of Sentinels replies',
       { named: [undefined, [ME, 4], undefined] },
-      /1 of 3 Sentinels answer, 2 must/,
+      /1 of 3 Sentinels reply, and 2 are required/,
     ],
     ['master', 'a fenced master', { memory: FENCED }, /writes are paused/],
     [
       'master',
       'a master in a switchover',
       { memory: { handOver: { phase: 'begin', since: 0 } } },
-      /a hand-over is at work/,
+      /a switchover is in progress/,
     ],
   ])('for %s: %s', (of, _, input, reason) => {
     const { known, memory } = knowing(input);
@@ -402,9 +407,9 @@ describe('the HTTP server', () => {
     await until(() => held.size === 1);
     held.look();
     expect(held.size).toBe(1);
-    why = { reason: 'a hand-over is at work', certain: true };
+    why = { reason: 'a switchover is in progress', certain: true };
     held.look();
-    expect(await answer).toMatchObject({ status: 404, text: 'a hand-over is at work\n' });
+    expect(await answer).toMatchObject({ status: 404, text: 'a switchover is in progress\n' });
     expect(held.size).toBe(0);
   });
 

@@ -17,8 +17,8 @@ describe('the password file of the Secret', () => {
 
   it.each([
     ['nothing', '', "the Secret's value is empty"],
-    ['two lines', 'one\ntwo', 'holds a line break'],
-    ['a trailing newline', 'secret\n', "a trailing one comes from 'echo'"],
+    ['two lines', 'one\ntwo', 'contains a line break'],
+    ['a trailing newline', 'secret\n', "'echo' adds a line break"],
     ['a control character', 'a\u007fb', 'control character'],
     ['invalid UTF-8', Buffer.from([0x61, 0xff]), 'not UTF-8'],
   ])('is rejected if it contains %s', (_, content, fault) => {

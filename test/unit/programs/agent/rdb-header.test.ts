@@ -54,7 +54,9 @@ describe.each([
     const why = version && header && whyUnreadable('base.rdb', header, version);
     if (reads.includes(writer)) expect(why).toBeUndefined();
     else
-      expect(why).toMatch(new RegExp(`^base.rdb was written by ${writer} .* which ${version?.name} cannot read: give`));
+      expect(why).toMatch(
+        new RegExp(`^base.rdb was written by ${writer} .* which ${version?.name} cannot read. Go back`),
+      );
   });
 });
 

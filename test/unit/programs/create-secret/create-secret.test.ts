@@ -88,7 +88,7 @@ test('creates the Secret with a random password of the requested length', async 
 test('succeeds without further requests if the Secret already exists', async () => {
   answer = { status: 409, body: '{"reason":"AlreadyExists"}' };
   const before = calls.length;
-  expect(await runJob()).toMatchObject({ code: 0, output: expect.stringContaining('stays as it is') });
+  expect(await runJob()).toMatchObject({ code: 0, output: expect.stringContaining('was left unchanged') });
   expect(calls.length).toBe(before + 1);
 });
 

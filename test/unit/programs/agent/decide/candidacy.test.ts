@@ -152,7 +152,7 @@ describe('a candidate', () => {
   ])('yields to a more up-to-date candidate: %s', (_, mine, other) => {
     const scenario = standing(mine, other, { whenAbandoned: 'promote' }).run(60_000);
     expect(scenario.orders()).toEqual([]);
-    expect(scenario.why).toBe('s2 is the most up-to-date one');
+    expect(scenario.why).toBe('s2 is the most up-to-date candidate');
     const winner = standing(other, mine, { whenAbandoned: 'promote' }).run(60_000);
     expect(winner.orders('follow')[0]).toMatchObject({ server: 's1' });
   });
@@ -160,7 +160,9 @@ describe('a candidate', () => {
   it('wins a tie if it has the lowest ordinal, and all agents agree on that', () => {
     expect(standing(POSITION, POSITION, { me: 's1' }).run(60_000).orders('ask-votes')).toHaveLength(1);
     const other = abandoned({ me: 's2' }).shows('s1', POSITION).shows('s2', POSITION);
-    expect(play(other, { candidate: { position: POSITION } }).run(60_000).why).toBe('s1 is the most up-to-date one');
+    expect(play(other, { candidate: { position: POSITION } }).run(60_000).why).toBe(
+      's1 is the most up-to-date candidate',
+    );
   });
 
   it.each<[string, (scenario: Play<Standing>) => void, string]>([
@@ -170,10 +172,10 @@ describe('a candidate', () => {
     [
       'no majority of Sentinels replies',
       ({ scene }) => scene.sentinelsSay('silent', ['q0', 'q2']),
-      '1 Sentinels answer',
+      'only 1 Sentinels reply',
     ],
     ['a master exists', ({ scene }) => scene.says('s0', { role: 'master' }), 's0 is master'],
-    ['it is still loading', ({ scene }) => scene.says('s1', { loading: true }), 'reads its file'],
+    ['it is still loading', ({ scene }) => scene.says('s1', { loading: true }), 'loading data from disk'],
   ])('waits if %s', (_, change, why) => {
     const scenario = standing();
     change(scenario);
@@ -192,7 +194,7 @@ describe('a candidate', () => {
     scenario.scene.sentinelsSay({ epoch });
     scenario.run(60_000);
     expect(scenario.orders('announce').length > 0).toBe(promotes);
-    if (!promotes) expect(scenario.why).toContain('bring the last master back');
+    if (!promotes) expect(scenario.why).toContain('Bring the last master back');
     const lax = standing(mine, other, { whenAbandoned: 'promote' });
     lax.scene.sentinelsSay({ epoch });
     expect(lax.run(60_000).orders('announce')).toHaveLength(1);
@@ -226,7 +228,7 @@ describe('a candidate', () => {
     for (const server of scene.plan.servers) scene.ask('position', server);
     const scenario = decideCandidacy(scene.advance(10).known(), named.memory, counter());
     expect(scenario.orders).toEqual([]);
-    expect(scenario.why).toBe('asking s2, which the Sentinels name');
+    expect(scenario.why).toBe('querying s2, which the Sentinels report as master');
     scene.ask('info', 's2');
     expect(decideCandidacy(scene.advance(10).known(), scenario.memory, counter()).why).toBe('s2 is master');
   });
@@ -299,7 +301,7 @@ describe('candidacy in the complete agent', () => {
   it('logs every 30 s why it is waiting for an operator', () => {
     const scene = abandoned().shows('s1', POSITION).shows('s2', NOTHING);
     const scenario = playAgent(scene, { candidate: { position: POSITION } }).run(95_000);
-    const lines = scenario.said.filter((line) => line.includes('bring the last master back'));
+    const lines = scenario.said.filter((line) => line.includes('Bring the last master back'));
     expect(lines.length).toBeGreaterThanOrEqual(3);
     expect(lines.length).toBeLessThanOrEqual(4);
   });

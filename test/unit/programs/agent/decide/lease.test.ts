@@ -73,7 +73,7 @@ describe('the lease of a master', () => {
     const scenario = play({}, () => mayWrite).run(1000);
     const held = scenario.orders('hold-lease').at(-1);
     scenario.scene.results.set(held?.do === 'hold-lease' ? held.number : 0, 'done');
-    scenario.until(() => scenario.why === 'the lease ran out', 20);
+    scenario.until(() => scenario.why === 'the lease expired', 20);
     // The fence is now up.
     mayWrite = false;
     expect(scenario.run(500).orders('end-lease')).toEqual([]);

@@ -167,7 +167,7 @@ describe('the log', () => {
   it('reports an invalid Secret once, and again if it was valid in between', () => {
     const faulty = known({ secret: { fault: 'it is empty' } });
     const once = decidePassword(faulty, memory(), true);
-    expect(once.say?.map(lineOf)).toEqual(['password-ignored reason=it is empty; the one of before stays in force']);
+    expect(once.say?.map(lineOf)).toEqual(['password-ignored reason=it is empty; the previous password stays in use']);
     expect(decidePassword(faulty, once.memory, true).say).toBeUndefined();
     const well = decidePassword(known(), once.memory, true);
     expect(decidePassword(faulty, well.memory, true).say).toHaveLength(1);

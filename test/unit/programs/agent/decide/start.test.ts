@@ -72,7 +72,11 @@ describe('the start guard', () => {
       { me: 's1', named: 's2', s0: { role: 'master' }, s2: { role: 'master' } },
       'replica of s2',
     ],
-    ['report another server while a third is master', { me: 's1', s2: { role: 'master' } }, 'a failover is under way'],
+    [
+      'report another server while a third is master',
+      { me: 's1', s2: { role: 'master' } },
+      'a failover is in progress',
+    ],
     [
       'report another server while a third is eligible for promotion',
       { me: 's1', s2: PROMOTABLE },
@@ -82,8 +86,8 @@ describe('the start guard', () => {
     ['report another server, and a server rejects the password', { me: 's1', s2: 'denied' }, 'refuse this pod'],
     ['report another server, which is down', { me: 's1' }, 'after 30 s'],
     ['report this server while another is master', { s1: { role: 'master' } }, 'another server is master: s1'],
-    ['report this server while a replica is eligible for promotion', { s2: PROMOTABLE }, 'not listening'],
-    ['report this server, and another does not reply', { s1: 'silent' }, 'no answer from s1'],
+    ['report this server while a replica is eligible for promotion', { s2: PROMOTABLE }, 'staying down'],
+    ['report this server, and another does not reply', { s1: 'silent' }, 'no reply from s1'],
     ['report this server, and another rejects the password', { s1: 'denied' }, 'refuse this pod'],
     ['report this server, and another has a certificate error', { s1: 'untrusted' }, 'certificate'],
     ['report this server, and another is busy', { s1: 'busy' }, 'too busy'],
@@ -111,7 +115,7 @@ describe('the start guard', () => {
     [
       'report this server, which is empty and allowed to start empty',
       { empty: true, whenEmpty: 'start' },
-      'it starts empty after 30 s',
+      'It starts empty after 30 s',
     ],
     [
       'report another server that is down, and this server is manually promoted',
@@ -155,12 +159,12 @@ describe('the start guard', () => {
     scene.sentinelsSay('silent', scene.plan.sentinels.slice(answer));
     const scenario = play(scene).run(60_000);
     expect(startOf(scenario.orders()) !== undefined).toBe(starts);
-    if (!starts) expect(scenario.why).toContain(`${answer} of ${of} Sentinels answer`);
+    if (!starts) expect(scenario.why).toContain(`${answer} of ${of} Sentinels reply`);
   });
 
   it('waits if the Sentinels report two masters in one epoch', () => {
     const scene = sceneOf({}).sentinelsSay({ master: 's1' }, ['q1', 'q2']);
-    expect(play(scene).run(60_000).why).toBe('the Sentinels name two masters in epoch 5');
+    expect(play(scene).run(60_000).why).toBe('the Sentinels report two masters in epoch 5');
   });
 
   it('follows the latest epoch, even if only one Sentinel reports it', () => {

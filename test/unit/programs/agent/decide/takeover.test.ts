@@ -224,7 +224,7 @@ describe('a replica whose master a majority of Sentinels marks down', () => {
     const scene = lost();
     scene.latency = 30;
     const scenario = play(scene);
-    scenario.until(() => scenario.why === 'asking whom the Sentinels name', 5000);
+    scenario.until(() => scenario.why === 'querying the Sentinels for the master', 5000);
     scene.sentinelsSay({ failoverInProgress: true, elected: true }, ['q2']);
     scenario.until(() => scenario.said.length > 0, 2000);
     expect(scenario.said).toEqual(['switch-lost to=s1 reason=a-Sentinel-was-elected-for-a-failover']);
