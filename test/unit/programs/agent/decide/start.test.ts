@@ -80,7 +80,7 @@ describe('the start guard', () => {
     [
       'report another server while a third is eligible for promotion',
       { me: 's1', s2: PROMOTABLE },
-      'a failover is under way',
+      'a failover is in progress',
     ],
     ['report another server, which is a replica', { me: 's1', s0: STARTED }, 'after 30 s'],
     ['report another server, and a server rejects the password', { me: 's1', s2: 'denied' }, 'refuse this pod'],
@@ -110,7 +110,7 @@ describe('the start guard', () => {
     [
       'report this server, which is manually promoted while a replica is eligible',
       { empty: true, ordered: true, s1: PROMOTABLE },
-      'not listen',
+      'staying down',
     ],
     [
       'report this server, which is empty and allowed to start empty',
