@@ -69,7 +69,7 @@ describe('readiness', () => {
           [ME, 4],
         ],
       },
-      /name 10.0.0.1/,
+      /report 10.0.0.1 as master/,
     ],
     [
       'master',

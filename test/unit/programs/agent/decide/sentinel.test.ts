@@ -142,7 +142,7 @@ describe('a Sentinel that waits to start', () => {
   it('logs why it is waiting, also in a pod without a server', () => {
     const scene = waiting({ hasServer: false, me: 'q0' }).sentinelsSay('silent', ['q2']);
     const scenario = playAgent(scene).run(8000);
-    expect(scenario.said).toContainEqual(expect.stringContaining('waiting holds back'));
+    expect(scenario.said).toContainEqual(expect.stringContaining('waiting delaying the start'));
   });
 });
 
