@@ -10,7 +10,7 @@ import { viteAssets } from './tools/build/asset-plugins.mjs';
 type ProjectOptions = NonNullable<TestProjectInlineConfiguration['test']>;
 
 /** Tests that replace a module of the program with one that has shorter timeouts. They cannot share a worker. */
-const ISOLATED = 'test/integration/verify/{after-readiness,readiness,drill-faults,drill-refusal,time-up}.test.ts';
+const ISOLATED = 'test/integration/verify/{after-readiness,readiness,drill-faults,drill-refusal,timeout}.test.ts';
 
 /** Cluster tests that measure short outages, take a node or DNS down, or need all CPUs. */
 const EXCLUSIVE =
@@ -19,7 +19,7 @@ const EXCLUSIVE =
 /** The slowest files start first, so that no worker is left running one of them after the others have finished. */
 const SLOWEST = [
   'integration/topology/tls-transition',
-  'integration/topology/alerts-of-state',
+  'integration/topology/state-alerts',
   'integration/topology/other-clients',
   'integration/verify/faults',
   'integration/mover/invariants',
@@ -29,7 +29,7 @@ const SLOWEST = [
   'integration/topology/crash',
   'integration/topology/password-change',
   'integration/topology/tls-renewal',
-  'integration/backup/any-second',
+  'integration/backup/point-in-time',
   'integration/rehearse/rehearse',
   'integration/topology/tls-takeover',
   'integration/topology/environment',
@@ -69,7 +69,7 @@ function localSuite(): TestUserConfig {
     testTimeout: 60_000,
     hookTimeout: 60_000,
     tags: [longTag(isLong)],
-    setupFiles: ['test/support/ends-with-run.ts'],
+    setupFiles: ['test/support/run-cleanup.ts'],
     // Extra CA certificates triple Node's start-up time, and only long tests contact a registry.
     env: isLong ? {} : { NODE_EXTRA_CA_CERTS: '' },
     // Loading the library and cdk8s takes a second, so test files share workers. No test may leave global state changed.
@@ -78,7 +78,7 @@ function localSuite(): TestUserConfig {
   // Tests with real servers mostly wait, so four of them share a CPU. They run before the CPU-bound tests.
   const waiting = { ...common, maxWorkers: 4 * availableParallelism() };
   return {
-    globalSetup: 'test/support/whole-run.ts',
+    globalSetup: 'test/support/global-setup.ts',
     projects: [
       project('integration', 1, { ...waiting, include: ['test/integration/**/*.test.ts'], exclude: [ISOLATED] }),
       project('isolated', 1, { ...waiting, include: [ISOLATED], isolate: true }),

@@ -16,7 +16,7 @@ export {
   SentinelAuth,
 } from './constructs/auth/auth.js';
 export type { ApplicationUser, DefaultUser, UserSecret } from './constructs/auth/users.js';
-export type { BackupServiceAccountOptions } from './constructs/backup/choices.js';
+export type { BackupServiceAccountOptions } from './constructs/backup/resolved.js';
 export type {
   NodeAffinity,
   NodeSelector,
@@ -41,7 +41,7 @@ export type {
   PodTemplateHook,
   PodUser,
   Toleration,
-} from './constructs/kube/pod-choices.js';
+} from './constructs/kube/pod-options.js';
 export type { NamedResource, NameOrResource } from './constructs/kube/reference.js';
 export { Spread, type SpreadOptions } from './constructs/kube/spread.js';
 export type { TlsKeys } from './constructs/kube/tls-volume.js';
@@ -64,8 +64,8 @@ export {
   type OpenNetworkOptions,
 } from './constructs/network/network.js';
 export type { PeerSelector, PeerSelectorConfig } from './constructs/network/peer.js';
+export type { RedisModule } from './constructs/server/managed-directives.js';
 export { Maxmemory } from './constructs/server/maxmemory.js';
-export type { RedisModule } from './constructs/server/owned-directives.js';
 export type { DirectiveValue, MaxmemoryPolicy, RedisDirectives } from './constructs/server/redis-config.js';
 export {
   type CertManagerOptions,

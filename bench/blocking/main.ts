@@ -85,16 +85,16 @@ export async function main(): Promise<number> {
 async function row(ask: Ask, send: Send, { title, fill, command }: Case): Promise<string> {
   await build(ask, fill);
   await ask('CONFIG', 'RESETSTAT');
-  const before = await processorMs(ask);
+  const before = await cpuMs(ask);
   send(...command);
-  await sleep(ARRIVED_MS);
+  await sleep(DELIVERY_MS);
   // The server replies to INFO only after the measured command has finished.
   const name = (command[0] ?? '').toLowerCase();
   const stats = String(await ask('INFO', 'commandstats'));
   const lasted = Number(new RegExp(`^cmdstat_${name}:calls=1,usec=(\\d+)`, 'm').exec(stats)?.[1]) / 1000;
   // The elapsed time includes waiting for a CPU. The CPU time includes sending the reply, which happens in pieces and
   // does not block. The smaller value is more accurate.
-  const ms = Math.min(lasted, (await processorMs(ask)) - before);
+  const ms = Math.min(lasted, (await cpuMs(ask)) - before);
   await ask('FLUSHALL');
   const perMillion = (ms / ELEMENTS) * MILLION;
   const from = perMillion < 1 ? 'never' : `${(LIMIT_MS / perMillion).toPrecision(2)} million`;
@@ -102,7 +102,7 @@ async function row(ask: Ask, send: Send, { title, fill, command }: Case): Promis
 }
 
 /** Returns the CPU time that the server's main thread has used, in milliseconds. */
-async function processorMs(ask: Ask): Promise<number> {
+async function cpuMs(ask: Ask): Promise<number> {
   const info = parseInfo(String(await ask('INFO', 'cpu')));
   const of = (mode: string) => Number(info.get(`used_cpu_${mode}_main_thread`));
   return (of('user') + of('sys')) * 1000;
@@ -118,7 +118,7 @@ async function growth(ask: Ask): Promise<string> {
 }
 
 /** The time allowed for a command to reach the server, in milliseconds. */
-const ARRIVED_MS = 100;
+const DELIVERY_MS = 100;
 const STEP = 1000;
 
 async function build(ask: Ask, fill: string, took?: (ms: number) => void): Promise<void> {

@@ -9,7 +9,7 @@ import { Rehearsal } from '../../src/cli/rehearse/rehearsal.js';
 import { REDIS_PORT, RELAY_MASTER_PORT } from '../../src/contract/ports.js';
 import { Profile, RedisSentinel } from '../../src/index.js';
 import { markdownTable, median } from '../../test/e2e/cluster/support/figures.js';
-import { acknowledged } from '../../test/integration/topology/support/reigns.js';
+import { acknowledged } from '../../test/integration/topology/support/master-terms.js';
 import { runLoad, type Workload } from './load.js';
 
 const MAX_ADDED_LATENCY_MS = 0.3;

@@ -12,16 +12,16 @@ import { NodeAgents } from '../../test/e2e/cluster/support/node-agents.js';
 import type { Pod } from '../../test/e2e/cluster/support/objects.js';
 import { RenderedTopology } from '../../test/e2e/cluster/support/rendered-topology.js';
 import { Pending, sleep, until } from '../../test/e2e/cluster/support/wait.js';
+import { baselineCpuMs } from './baseline.js';
 import { soak } from './soak.js';
-import { askKubelets, costs, type Usage } from './usage.js';
-import { complaints, growth, tableOf } from './verdict.js';
-import { yardstick } from './yardstick.js';
+import { costs, queryKubelets, type Usage } from './usage.js';
+import { growth, limitViolations, tableOf } from './verdict.js';
 
 /**
  * The default time to wait before measuring, in seconds. V8 is still compiling hot code at first: a master's agent uses
  * a third more CPU in its second minute than later.
  */
-const SETTLE = '120';
+const SETTLE_SECONDS = '120';
 const MASTER_PORT = 6379;
 
 export async function main(args: readonly string[]): Promise<number> {
@@ -30,7 +30,7 @@ export async function main(args: readonly string[]): Promise<number> {
     options: {
       topology: { type: 'string', default: 'production' },
       namespace: { type: 'string' },
-      settle: { type: 'string', default: SETTLE },
+      settle: { type: 'string', default: SETTLE_SECONDS },
       seconds: { type: 'string', default: '60' },
       soak: { type: 'string' },
     },
@@ -76,15 +76,15 @@ async function measure(kubectl: Kubectl, manifest: RenderedTopology, { settle, s
   const nodes = [...new Set(pods.map(({ spec }) => spec.nodeName as string))];
   console.log(`idle for ${seconds} s: ${names.join(', ')}`);
   await sleep(settle * 1000);
-  const look = () =>
-    until('the kubelets have looked', 60, async () => allOf(await askKubelets(kubectl, nodes, names), pods));
-  const before = await look();
+  const sample = () =>
+    until('the kubelets have looked', 60, async () => allOf(await queryKubelets(kubectl, nodes, names), pods));
+  const before = await sample();
   await sleep(seconds * 1000);
-  const found = costs(before, await look());
+  const found = costs(before, await sample());
   console.log(tableOf(found, await rolesOf(kubectl, names)));
-  console.log(`a start of node takes ${yardstick().toFixed(0)} ms of a processor here`);
-  for (const sentence of complaints(found)) console.log(`ABOVE    ${sentence}`);
-  const broken = complaints(found, slackOf(process.env.IDLE_SLACK));
+  console.log(`a start of node takes ${baselineCpuMs().toFixed(0)} ms of a processor here`);
+  for (const sentence of limitViolations(found)) console.log(`ABOVE    ${sentence}`);
+  const broken = limitViolations(found, slackOf(process.env.IDLE_SLACK));
   for (const sentence of broken) console.log(`MISSED   ${sentence}`);
   return Number(broken.length > 0);
 }

@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import type { Deployment } from '../../test/e2e/cluster/support/deployment.js';
 import type { NodeAgents } from '../../test/e2e/cluster/support/node-agents.js';
 import { sleep } from '../../test/e2e/cluster/support/wait.js';
-import { askKubelets } from './usage.js';
+import { queryKubelets } from './usage.js';
 import type { Sample } from './verdict.js';
 
 const SOCKETS = readFileSync(join(import.meta.dirname, 'sockets.sh'), 'utf8');
@@ -21,7 +21,7 @@ export async function soak(deployment: Deployment, agents: NodeAgents, minutes: 
   const samples: Sample[] = [];
   for (let round = 1; round <= minutes; round++) {
     await sleep(Math.max(0, began + round * MINUTE - Date.now()));
-    const taken = await look(deployment, agents, (Date.now() - began) / MINUTE);
+    const taken = await sample(deployment, agents, (Date.now() - began) / MINUTE);
     samples.push(...taken);
     const shown = taken.map((s) => `${s.pod} ${(s.workingSetBytes / 2 ** 20).toFixed(1)} MiB ${s.sockets} sockets`);
     const master = await masterOf(deployment);
@@ -32,11 +32,11 @@ export async function soak(deployment: Deployment, agents: NodeAgents, minutes: 
   return samples;
 }
 
-async function look(deployment: Deployment, agents: NodeAgents, minute: number): Promise<Sample[]> {
+async function sample(deployment: Deployment, agents: NodeAgents, minute: number): Promise<Sample[]> {
   const pods = await deployment.pods();
   const nodes = [...new Set(pods.map(({ spec }) => spec.nodeName as string))];
   const names = pods.map(({ metadata }) => metadata.name);
-  const usages = await askKubelets(deployment.kubectl, nodes, names);
+  const usages = await queryKubelets(deployment.kubectl, nodes, names);
   return Promise.all(
     pods.map(async (pod) => {
       const { name } = pod.metadata;

@@ -42,7 +42,7 @@ export function usagesOf(summaries: readonly Summary[], namespace: string, pods:
 }
 
 /** Fetches the latest container samples from the kubelets through the API server. This needs no metrics-server. */
-export async function askKubelets(
+export async function queryKubelets(
   kubectl: Kubectl,
   nodes: readonly string[],
   pods: readonly string[],

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { type Cost, costs, type Usage, usagesOf } from './usage.js';
-import { complaints, growth, type Sample, tableOf } from './verdict.js';
+import { growth, limitViolations, type Sample, tableOf } from './verdict.js';
 
 const MIB = 2 ** 20;
 
@@ -55,9 +55,9 @@ describe('the resource usage of a container', () => {
 
 describe('the resource limits of an idle pod', () => {
   it('are met by usage within the limits and the slack', () => {
-    expect(complaints([cost('redis', 9), cost('sentinel', 8), cost('agent', 8, 64)])).toEqual([]);
-    expect(complaints([cost('redis', 9), cost('sentinel', 8), cost('agent', 9.9, 64)], 1.25)).toEqual([]);
-    expect(complaints([cost('agent', 10.1, 64)], 1.25)).toEqual(['cache-0, agent: 10.1 m, at most 8 m']);
+    expect(limitViolations([cost('redis', 9), cost('sentinel', 8), cost('agent', 8, 64)])).toEqual([]);
+    expect(limitViolations([cost('redis', 9), cost('sentinel', 8), cost('agent', 9.9, 64)], 1.25)).toEqual([]);
+    expect(limitViolations([cost('agent', 10.1, 64)], 1.25)).toEqual(['cache-0, agent: 10.1 m, at most 8 m']);
   });
 
   it.each<[string, Cost[], string]>([
@@ -65,7 +65,7 @@ describe('the resource limits of an idle pod', () => {
     ["the agent's CPU usage", [cost('agent', 8.1)], 'cache-0, agent: 8.1 m, at most 8 m'],
     ["the agent's memory", [cost('agent', 1, 64.5)], 'cache-0, agent: 64.5 MiB, at most 64 MiB'],
     ['a pod without an agent', [cost('redis', 1)], 'cache-0: has no agent'],
-  ])('report a violation for %s', (_, found, sentence) => expect(complaints(found)).toEqual([sentence]));
+  ])('report a violation for %s', (_, found, sentence) => expect(limitViolations(found)).toEqual([sentence]));
 
   it('are shown with a table of each container and the total', () => {
     const text = tableOf([cost('redis', 5), cost('agent', 2.5, 40)], new Map([['cache-0', 'master']]));

@@ -20,7 +20,7 @@ export function tableOf(all: readonly Cost[], roles: ReadonlyMap<string, string>
 }
 
 /** Returns a message for each exceeded limit. `slack` multiplies the CPU limits, but not the memory limit. */
-export function complaints(all: readonly Cost[], slack = 1): string[] {
+export function limitViolations(all: readonly Cost[], slack = 1): string[] {
   const found: string[] = [];
   for (const [pod, own] of podsOf(all)) {
     const cpu = sum(own);
@@ -63,7 +63,7 @@ export interface Sample {
 }
 
 /** The number of initial minutes in which growth is ignored. */
-const WARM_UP = 10;
+const WARM_UP_MINUTES = 10;
 /** Memory growth up to this many MiB is treated as noise. */
 const MEMORY_NOISE = 4;
 /** Growth by up to this many sockets is treated as noise. */
@@ -77,10 +77,10 @@ const SOCKET_NOISE = 4;
 export function growth(samples: readonly Sample[]): string[] {
   const found: string[] = [];
   for (const pod of new Set(samples.map((sample) => sample.pod))) {
-    const warm = samples.filter((sample) => sample.pod === pod && sample.minute >= WARM_UP);
+    const warm = samples.filter((sample) => sample.pod === pod && sample.minute >= WARM_UP_MINUTES);
     const third = Math.floor(warm.length / 3);
     if (third < 3) {
-      found.push(`${pod}: ${warm.length} samples after the first ${WARM_UP} minutes say nothing about growth`);
+      found.push(`${pod}: ${warm.length} samples after the first ${WARM_UP_MINUTES} minutes say nothing about growth`);
       continue;
     }
     const [first, last] = [warm.slice(0, third), warm.slice(-third)];

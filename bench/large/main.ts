@@ -26,7 +26,7 @@ const MEMORY = 2;
 /** The extra recovery time allowed per gigabyte of data, in seconds. */
 const SECONDS_PER_GB = 60;
 
-const HEAD =
+const HEADER =
   '| profile | data, GB | fault | without writes, ms | healthy after, s | lost, confirmed | copies | files read in, s | loaded in, s | fork, ms | copied pages, MiB | memory at most |';
 
 export async function main(args: readonly string[]): Promise<number> {
@@ -42,11 +42,11 @@ export async function main(args: readonly string[]): Promise<number> {
   const faults = values.faults.split(',').map(faultNamed);
   const agents = new NodeAgents();
   await agents.start(NODE_IMAGE);
-  console.log(`${HEAD}\n${HEAD.replace(/[^|]+/g, '---')}`);
+  console.log(`${HEADER}\n${HEADER.replace(/[^|]+/g, '---')}`);
   try {
     for (const gigabytes of values.sizes.split(',').map(Number)) {
       for (const profile of values.profiles.split(','))
-        await tryOn(profile as ProfileName, { gigabytes, servers: Number(values.servers) }, faults);
+        await runFault(profile as ProfileName, { gigabytes, servers: Number(values.servers) }, faults);
     }
   } finally {
     await agents.stop();
@@ -54,7 +54,7 @@ export async function main(args: readonly string[]): Promise<number> {
   return 0;
 }
 
-async function tryOn(
+async function runFault(
   profile: ProfileName,
   { gigabytes, servers }: { readonly gigabytes: number; readonly servers: number },
   faults: readonly CatalogueFault[],
@@ -93,8 +93,8 @@ async function row(stage: Stage, gigabytes: number, fault: CatalogueFault): Prom
     healthyAfter ? Math.round(healthyAfter.healed / 1000) : 'never',
     `${lost}, ${lostConfirmed}`,
     `${ofMaster.get('sync_full')} full, ${ofMaster.get('sync_partial_ok')} partial`,
-    (await readIn(target)).toFixed(1),
-    (await loadedIn(target)).toFixed(1),
+    (await scanTime(target)).toFixed(1),
+    (await loadTime(target)).toFixed(1),
     Math.round(max('latest_fork_usec') / 1000),
     Math.round(copied / 2 ** 20),
     `${Math.round((Math.max(...all.map(memoryOf)) / limitOf(target)) * 100)} %`,
@@ -104,7 +104,7 @@ async function row(stage: Stage, gigabytes: number, fault: CatalogueFault): Prom
 }
 
 /** Returns the longest AOF load time in the servers' recent logs, in seconds. */
-async function loadedIn(target: ClusterTarget): Promise<number> {
+async function loadTime(target: ClusterTarget): Promise<number> {
   const logs = await Promise.all(
     target.pods.map(({ metadata }) => target.kubectl(['logs', metadata.name, '-c', 'redis', '--tail=200'])),
   );
@@ -132,7 +132,7 @@ function limitOf({ deployment }: ClusterTarget): number {
  * Returns the longest time from the start of a container to the start of its server, in seconds. During this time, the
  * agent checks the data files and determines the server's role.
  */
-async function readIn(target: ClusterTarget): Promise<number> {
+async function scanTime(target: ClusterTarget): Promise<number> {
   const times = target.pods.map(async ({ metadata, status }) => {
     const container = status.containerStatuses?.find(({ name }) => name === 'redis');
     const since = Date.parse(container?.state?.running?.startedAt ?? '');

@@ -11,7 +11,7 @@ import { markdownTable, median } from '../../test/e2e/cluster/support/figures.js
 import type { Pod } from '../../test/e2e/cluster/support/objects.js';
 import { printedSidecar } from '../../test/e2e/cluster/support/printed-sidecar.js';
 import { RenderedTopology } from '../../test/e2e/cluster/support/rendered-topology.js';
-import { Parts, type Spent } from './spent.js';
+import { CpuMeter, type CpuUsage } from './cpu-usage.js';
 
 /** The minimum throughput through the proxies, as a fraction of the direct throughput. */
 const MIN_THROUGHPUT = 0.8;
@@ -69,13 +69,13 @@ export async function main(args: readonly string[]): Promise<number> {
     }
     const code = report(found);
     const pods = await kubectl.list<Pod>('pods');
-    const parts = new Parts(kubectl, pods, (pod, container) => partOf(pod, container, master, client.name));
-    const spent = new Map<string, Spent>();
+    const parts = new CpuMeter(kubectl, pods, (pod, container) => partOf(pod, container, master, client.name));
+    const spent = new Map<string, CpuUsage>();
     for (const [way, host] of Object.entries(hosts)) {
       const answers = async () => (await asked(host, '0')).perSecond * Number(values.seconds);
       spent.set(way, await parts.while(answers));
     }
-    tell(spent);
+    printCpuBreakdown(spent);
     return code;
   } finally {
     await deployment.delete();
@@ -90,7 +90,7 @@ function partOf(pod: string, container: string, master: string, client: string):
 }
 
 /** Prints the CPU time per reply of each component. */
-function tell(spent: ReadonlyMap<string, Spent>): void {
+function printCpuBreakdown(spent: ReadonlyMap<string, CpuUsage>): void {
   const names = ['client', 'proxies', 'master', 'replicas'];
   const rows = [...spent].map(([way, of]) => [way, ...names.map((name) => (of[name] ?? 0).toFixed(1))]);
   console.log(markdownTable(['µs of a processor for each answer', ...names], rows).join('\n'));

@@ -1,11 +1,11 @@
-import { formatPlace, type Problem, TopologyFileError } from '../topology-file/problem.js';
+import { formatLocation, type Problem, TopologyFileError } from '../topology-file/problem.js';
 import { COMMANDS, DEFAULT_COMMAND } from './commands.js';
 import { parseArguments } from './shared/arguments.js';
 import { PROGRAM, UsageError } from './shared/command.js';
 import { EXIT } from './shared/exit-codes.js';
 import { Interrupted } from './shared/interrupt.js';
 import { printError, printJson } from './shared/print.js';
-import { coloured } from './shared/terminal.js';
+import { colored } from './shared/terminal.js';
 
 // Set `exitCode` instead of calling `process.exit()`, so that pending output is flushed.
 main(process.argv.slice(2)).then((status) => {
@@ -31,13 +31,13 @@ async function main(words: readonly string[]): Promise<number> {
 function explain(error: unknown): string {
   if (error instanceof UsageError) return `${error.message}\nTry: ${PROGRAM} help`;
   if (error instanceof TopologyFileError) return error.problems.map(problemText).join('\n');
-  return `${coloured('red', 'error:', 2)} ${error instanceof Error ? error.message : String(error)}`;
+  return `${colored('red', 'error:', 2)} ${error instanceof Error ? error.message : String(error)}`;
 }
 
 /** Formats a validation error, with its location in bold. */
 function problemText(problem: Problem): string {
-  const place = `${formatPlace(problem)}:`;
-  return `${coloured('bold', place, 2)} ${problem.message}`;
+  const place = `${formatLocation(problem)}:`;
+  return `${colored('bold', place, 2)} ${problem.message}`;
 }
 
 function asData(error: unknown) {

@@ -146,14 +146,14 @@ export interface ServerInfo {
   readonly heardMs: number;
   /** How long a replica's link has been down: 0 if it is up, Infinity if it never was up. */
   readonly linkDownMs: number;
-  readonly replicas: readonly ReplicaOfMaster[];
+  readonly replicas: readonly ConnectedReplica[];
   /** The `rdb_changes_since_last_save` field. */
   readonly changes: number;
   /** Whether an AOF rewrite is running or scheduled. After a full sync, the data is not on disk until it finishes. */
   readonly rewriting: boolean;
 }
 
-export interface ReplicaOfMaster {
+export interface ConnectedReplica {
   readonly address: string;
   readonly offset: number;
   /** Milliseconds since the replica's last acknowledgement. */

@@ -1,7 +1,7 @@
 import type { Component } from './labels.js';
 
 /** The maximum length of a topology's name. A CronJob's name may have 52 characters, and `-restore-test` takes 13. */
-export const LONGEST_TOPOLOGY_NAME = 39;
+export const MAX_TOPOLOGY_NAME_LENGTH = 39;
 
 /** Matches the name of a topology's Service, and captures the name of the topology. */
 const SERVICE = /^(.+?)-(?:\d+|headless|master|read|sentinel(?:-\d+|-headless)?)$/;
@@ -14,7 +14,7 @@ const SERVICE = /^(.+?)-(?:\d+|headless|master|read|sentinel(?:-\d+|-headless)?)
 export function topologyOfService(host: string): string | undefined {
   const [service = ''] = host.split(/[.:]/);
   const name = SERVICE.exec(service)?.[1];
-  return name !== undefined && name.length <= LONGEST_TOPOLOGY_NAME ? name : undefined;
+  return name !== undefined && name.length <= MAX_TOPOLOGY_NAME_LENGTH ? name : undefined;
 }
 
 /**

@@ -7,7 +7,7 @@ interface VariableReader {
 /**
  * The settings that the agent's decisions depend on. All times are in milliseconds.
  *
- * `policyOf` in src/constructs/topology/members.ts builds the policy from the props, and `CARRIED` maps it to
+ * `policyOf` in src/constructs/topology/members.ts builds the policy from the props, and `POLICY_VARIABLES` maps it to
  * environment variables. To add a setting, change its prop, `policyOf`, this file and the decision that uses it.
  */
 export interface Policy {
@@ -31,7 +31,7 @@ export interface Policy {
 }
 
 /** The mapping between a policy field and its environment variable. */
-interface Carried<T> {
+interface PolicyVariable<T> {
   readonly variable: string;
   write(value: T): string | number;
   read(from: VariableReader): T;
@@ -41,7 +41,7 @@ const DAY_MS = 86_400_000;
 /** An upper bound on the number of servers or Sentinels, to catch mistakes. */
 export const MAX_MEMBERS = 99;
 
-const CARRIED: { readonly [Key in keyof Policy]: Carried<Policy[Key]> } = {
+const POLICY_VARIABLES: { readonly [Key in keyof Policy]: PolicyVariable<Policy[Key]> } = {
   downAfter: time('DOWN_AFTER_MS', 1, 100),
   failoverTimeout: time('FAILOVER_TIMEOUT_MS', 1, 1000),
   whenEmpty: oneOf('WHEN_EMPTY', ['stay-down', 'start']),
@@ -60,7 +60,7 @@ const CARRIED: { readonly [Key in keyof Policy]: Carried<Policy[Key]> } = {
 };
 
 /** Maps a time in milliseconds to a variable whose unit is `unitMs`. `min` is in the variable's unit. */
-function time(variable: string, unitMs: number, min = 0): Carried<number> {
+function time(variable: string, unitMs: number, min = 0): PolicyVariable<number> {
   return {
     variable,
     write: (value) => value / unitMs,
@@ -68,7 +68,7 @@ function time(variable: string, unitMs: number, min = 0): Carried<number> {
   };
 }
 
-function yesNo(variable: string): Carried<boolean> {
+function yesNo(variable: string): PolicyVariable<boolean> {
   return {
     variable,
     write: (value) => (value ? 'yes' : 'no'),
@@ -76,23 +76,23 @@ function yesNo(variable: string): Carried<boolean> {
   };
 }
 
-function oneOf<Choice extends string>(variable: string, choices: readonly Choice[]): Carried<Choice> {
+function oneOf<Choice extends string>(variable: string, choices: readonly Choice[]): PolicyVariable<Choice> {
   return { variable, write: (value) => value, read: (from) => from.oneOf(variable, choices) };
 }
 
-const KEYS = Object.keys(CARRIED) as (keyof Policy)[];
+const KEYS = Object.keys(POLICY_VARIABLES) as (keyof Policy)[];
 
 export function policyVariables(policy: Policy): Record<string, string | number> {
   return Object.fromEntries(
     KEYS.map((key) => {
-      const carried: Carried<unknown> = CARRIED[key];
-      return [carried.variable, carried.write(policy[key])];
+      const variable: PolicyVariable<unknown> = POLICY_VARIABLES[key];
+      return [variable.variable, variable.write(policy[key])];
     }),
   );
 }
 
 export function readPolicy(from: VariableReader): Policy {
-  return Object.fromEntries(KEYS.map((key) => [key, CARRIED[key].read(from)])) as unknown as Policy;
+  return Object.fromEntries(KEYS.map((key) => [key, POLICY_VARIABLES[key].read(from)])) as unknown as Policy;
 }
 
 /** Returns only the policy fields of a larger object. */

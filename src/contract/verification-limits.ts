@@ -52,7 +52,7 @@ export const DRILL_WRITERS = { default: 4, max: 8 } as const;
 export const DRILL_RATE = 50;
 
 /** The interval at which a drill polls the topology. It sets the precision of the measured recovery time. */
-export const DRILL_LOOK_MS = 200;
+export const DRILL_POLL_MS = 200;
 
 /** The maximum number of writes in a drill, about 10 MB in Redis. A long drill writes at a lower rate. */
 export const DRILL_WRITES = 60_000;

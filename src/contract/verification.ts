@@ -15,11 +15,11 @@ export interface CheckReport {
   /** Set only if the verdict is `unhealthy`. */
   readonly fix?: string;
   /** The measurements. Set only for a drill that wrote data. */
-  readonly figures?: DrillFigures;
+  readonly figures?: DrillMeasurements;
 }
 
 /** The measurements of a failover drill. Times are in milliseconds. */
-export interface DrillFigures {
+export interface DrillMeasurements {
   /** The `host:port` of the master before the drill. */
   readonly from: string;
   /** The `host:port` of the master after the drill, or null if no new master was reported. */
@@ -49,7 +49,7 @@ export interface DrillFigures {
 }
 
 /** The result of a verification. Fields may be added; any other change raises `version`. */
-export interface Report {
+export interface VerificationReport {
   readonly report: 'redis-sentinel-verification';
   readonly version: 1;
   readonly topology: string;
@@ -69,5 +69,5 @@ export type VerificationEvent = LogEvent &
   (
     | { readonly event: 'waiting' }
     | { readonly event: 'check'; readonly check: CheckReport }
-    | { readonly event: 'report'; readonly report: Report }
+    | { readonly event: 'report'; readonly report: VerificationReport }
   );

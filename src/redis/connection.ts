@@ -1,7 +1,7 @@
 import type { Socket } from 'node:net';
 import { authCommand, dial, type Endpoint, needsNoPassword, outcomeOfError } from './endpoint.js';
 import { type Failure, isList, kindOfError, type Outcome, type Reply } from './outcome.js';
-import { LIMITS, type Limits, Malformed, Parser } from './parser.js';
+import { LIMITS, Parser, type ParserLimits, ProtocolError } from './parser.js';
 import { Timer } from './timer.js';
 
 export type { Endpoint } from './endpoint.js';
@@ -17,7 +17,7 @@ export interface ConnectionOptions {
    * The size limits for replies.
    * @default LIMITS
    */
-  readonly limits?: Limits;
+  readonly limits?: ParserLimits;
   /**
    * The maximum number of commands without a reply. Further commands are not sent and finish as `silent`.
    * @default 10000
@@ -96,9 +96,9 @@ export class Connection {
     this.parser = new Parser((reply, push) => this.receive(reply, push), options.limits ?? LIMITS);
     this.socket = dial(endpoint);
     this.socket.on('data', (chunk: Buffer) => this.take(chunk));
-    this.socket.on('error', (error) => this.end(outcomeOfError(error, this.silence())));
+    this.socket.on('error', (error) => this.end(outcomeOfError(error, this.onTimeout())));
     this.socket.on('close', () => this.end({ kind: 'refused', message: 'the connection was closed' }));
-    this.letIn();
+    this.authenticate();
   }
 
   get state(): ConnectionState {
@@ -145,11 +145,11 @@ export class Connection {
   }
 
   /** Starts the connect timeout, authenticates, and queues the setup commands. */
-  private letIn(): void {
+  private authenticate(): void {
     const { tls, connectTimeoutMs = CONNECT_TIMEOUT_MS } = this.endpoint;
     const auth = authCommand(this.endpoint);
     this.connectTimer = new Timer(connectTimeoutMs, () => {
-      if (this.readyAt === undefined) this.end({ kind: 'silent', afterMs: this.silence() });
+      if (this.readyAt === undefined) this.end({ kind: 'silent', afterMs: this.onTimeout() });
     });
     if (!auth) {
       this.socket.once(tls ? 'secureConnect' : 'connect', () => this.becomeReady({ kind: 'reply', reply: 'OK' }));
@@ -204,7 +204,7 @@ export class Connection {
     try {
       this.parser.take(chunk);
     } catch (error) {
-      if (!(error instanceof Malformed)) throw error;
+      if (!(error instanceof ProtocolError)) throw error;
       this.end({ kind: 'refused', message: error.message });
     }
   }
@@ -231,7 +231,7 @@ export class Connection {
   }
 
   /** How long the oldest command has waited, or else the age of the connection, in milliseconds. */
-  private silence(): number {
+  private onTimeout(): number {
     return performance.now() - (this.oldestPendingSince ?? this.openedAt);
   }
 
@@ -258,7 +258,7 @@ export async function ask(
   endpoint: Endpoint,
   args: readonly string[],
   timeoutMs = 1000,
-  limits?: Limits,
+  limits?: ParserLimits,
 ): Promise<Outcome> {
   const connectTimeoutMs = Math.min(endpoint.connectTimeoutMs ?? timeoutMs, timeoutMs);
   const connection = Connection.open({ ...endpoint, connectTimeoutMs }, { limits });

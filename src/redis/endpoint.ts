@@ -3,7 +3,7 @@ import { type ConnectionOptions, connect as connectTls } from 'node:tls';
 import type { Failure } from './outcome.js';
 
 /** The supported subset of the options of `tls.connect()`. */
-export type TlsOptions = Pick<
+export type TlsConnectOptions = Pick<
   ConnectionOptions,
   'ca' | 'cert' | 'key' | 'secureContext' | 'servername' | 'checkServerIdentity' | 'rejectUnauthorized'
 >;
@@ -22,7 +22,7 @@ export interface Endpoint {
    * The TLS options.
    * @default - without TLS
    */
-  readonly tls?: TlsOptions;
+  readonly tls?: TlsConnectOptions;
   /**
    * The timeout for TCP, TLS and `AUTH` together, in milliseconds.
    * @default 1000
@@ -51,7 +51,7 @@ export function dial({ host, port, tls }: Endpoint): Socket {
 }
 
 /** Error codes that mean that the peer has closed the connection. */
-const ENDS = ['ECONNRESET', 'ECONNABORTED', 'EPIPE'];
+const CLOSED_ERROR_CODES = ['ECONNRESET', 'ECONNABORTED', 'EPIPE'];
 
 /**
  * Error codes that mean that this host cannot use an address family, such as IPv6. They give no information about the
@@ -71,7 +71,7 @@ export function outcomeOfError(error: NodeJS.ErrnoException, afterMs: number): F
   if (error instanceof AggregateError) return outcomeOfAll(error.errors, afterMs);
   const { code = '', message } = error;
   if (code === 'ECONNREFUSED') return { kind: 'refused', message, nobodyListens: true };
-  if (ENDS.includes(code)) return { kind: 'refused', message };
+  if (CLOSED_ERROR_CODES.includes(code)) return { kind: 'refused', message };
   if (TLS_FAILURE.test(code)) return { kind: 'untrusted', message };
   return { kind: 'silent', afterMs, message };
 }

@@ -1,13 +1,13 @@
 import { ask, Connection } from './connection.js';
 import type { Endpoint } from './endpoint.js';
 import { describe, type Failure, isList, type Outcome } from './outcome.js';
-import { namedAddress } from './sentinel.js';
+import { reportedAddress } from './sentinel.js';
 
 /**
  * How to reach the Sentinels and servers. The methods are called for each connection, so they can return new
  * credentials.
  */
-export interface Whereabouts {
+export interface Discovery {
   readonly masterName: string;
   sentinels(): readonly Endpoint[];
   /** Returns the endpoint for a server address that a Sentinel has reported. */
@@ -15,7 +15,7 @@ export interface Whereabouts {
 }
 
 /** Sends a command to the Sentinel with the given index. */
-export type AskSentinel = (index: number, question: readonly string[], timeoutMs: number) => Promise<Outcome>;
+export type SentinelSender = (index: number, query: readonly string[], timeoutMs: number) => Promise<Outcome>;
 
 /** Short, so that an unresponsive Sentinel does not delay the attempt with the next one for long. */
 const SENTINEL_TIMEOUT_MS = 500;
@@ -28,23 +28,22 @@ const SENTINEL_TIMEOUT_MS = 500;
  * @default - a new connection for each query
  */
 export async function findMaster(
-  whereabouts: Whereabouts,
+  discovery: Discovery,
   turn: number,
-  askSentinel?: AskSentinel,
+  askSentinel?: SentinelSender,
 ): Promise<Connection | Failure> {
-  const { masterName } = whereabouts;
-  const sentinels = whereabouts.sentinels();
+  const { masterName } = discovery;
+  const sentinels = discovery.sentinels();
   const index = turn % sentinels.length;
   const sentinel = sentinels[index];
   if (!sentinel) return { kind: 'refused', message: 'there is no Sentinel to query' };
-  const question = ['SENTINEL', 'GET-MASTER-ADDR-BY-NAME', masterName];
-  const answer = await (askSentinel?.(index, question, SENTINEL_TIMEOUT_MS) ??
-    ask(sentinel, question, SENTINEL_TIMEOUT_MS));
+  const query = ['SENTINEL', 'GET-MASTER-ADDR-BY-NAME', masterName];
+  const reply = await (askSentinel?.(index, query, SENTINEL_TIMEOUT_MS) ?? ask(sentinel, query, SENTINEL_TIMEOUT_MS));
   const who = `Sentinel ${sentinel.host}:${sentinel.port}`;
-  if (answer.kind !== 'reply') return { ...answer, message: `${who}: ${describe(answer)}` };
-  const named = namedAddress(answer.reply);
+  if (reply.kind !== 'reply') return { ...reply, message: `${who}: ${describe(reply)}` };
+  const named = reportedAddress(reply.reply);
   if (!named) return { kind: 'error', message: `${who} does not monitor a master '${masterName}'` };
-  return connectToMaster(whereabouts.server(named.host, named.port));
+  return connectToMaster(discovery.server(named.host, named.port));
 }
 
 async function connectToMaster(endpoint: Endpoint): Promise<Connection | Failure> {

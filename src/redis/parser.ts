@@ -1,7 +1,7 @@
 import type { Reply } from './outcome.js';
 
 /** Limits that keep a faulty or hostile peer from exhausting memory. */
-export interface Limits {
+export interface ParserLimits {
   /**
    * The maximum size of one reply in bytes, including an overhead for each element.
    * @default 64 MiB
@@ -19,10 +19,10 @@ export interface Limits {
   readonly depth: number;
 }
 
-export const LIMITS: Limits = { replyBytes: 64 * 1024 * 1024, lineBytes: 64 * 1024, depth: 16 };
+export const LIMITS: ParserLimits = { replyBytes: 64 * 1024 * 1024, lineBytes: 64 * 1024, depth: 16 };
 
 /** The input is not valid RESP or exceeds a limit. The connection cannot be used any further. */
-export class Malformed extends Error {
+export class ProtocolError extends Error {
   constructor(what: string) {
     super(`malformed reply: ${what}`);
   }
@@ -35,7 +35,7 @@ export class Malformed extends Error {
 const ITEM_BYTES = 32;
 
 /** A buffer that has grown beyond this size is released after use, so that a long-running program does not keep it. */
-const KEPT_BYTES = 64 * 1024;
+const MAX_RETAINED_BYTES = 64 * 1024;
 
 /** Parsers for the single-line types, by type byte. */
 const SCALARS: Readonly<Record<string, (text: string) => Reply>> = {
@@ -52,7 +52,7 @@ const SCALARS: Readonly<Record<string, (text: string) => Reply>> = {
 const BULKS = ['$', '!', '='];
 
 /** The aggregate types, by type byte. `per` is the number of values per counted element. */
-const LISTS: Readonly<Record<string, { readonly kind: Open['kind']; readonly per: number }>> = {
+const LISTS: Readonly<Record<string, { readonly kind: OpenAggregate['kind']; readonly per: number }>> = {
   '*': { kind: 'list', per: 1 },
   '~': { kind: 'list', per: 1 },
   '%': { kind: 'list', per: 2 },
@@ -64,7 +64,7 @@ const CR = 0x0d;
 const LF = 0x0a;
 
 /** An aggregate that is still being read. `left` is the number of missing values. */
-interface Open {
+interface OpenAggregate {
   readonly kind: 'list' | 'push' | 'attribute';
   readonly items: Reply[];
   left: number;
@@ -76,7 +76,7 @@ interface Open {
  * 0.
  */
 export class Parser {
-  private readonly open: Open[] = [];
+  private readonly open: OpenAggregate[] = [];
   /** The bulk string whose header has been read and whose content is awaited. */
   private bulk?: { readonly type: string; readonly length: number };
   /** Collects a line or bulk string that spans chunks. The first `held` bytes are in use. */
@@ -90,13 +90,13 @@ export class Parser {
    */
   constructor(
     private readonly emit: (reply: Reply, push: boolean) => void,
-    private readonly limits: Limits = LIMITS,
+    private readonly limits: ParserLimits = LIMITS,
     private readonly encoding: 'utf8' | 'latin1' = 'utf8',
   ) {}
 
   /**
    * Parses a chunk and emits every reply that it completes.
-   * @throws Malformed if the input is invalid or exceeds a limit
+   * @throws ProtocolError if the input is invalid or exceeds a limit
    */
   take(chunk: Buffer): void {
     let at = 0;
@@ -107,16 +107,16 @@ export class Parser {
     const end = chunk.indexOf(LF, start);
     const next = end < 0 ? chunk.length : end + 1;
     if (this.held + next - start > this.limits.lineBytes)
-      throw new Malformed(`a line of over ${this.limits.lineBytes} bytes`);
+      throw new ProtocolError(`a line of over ${this.limits.lineBytes} bytes`);
     this.count(next - start);
     if (end < 0 || this.held > 0) this.hold(chunk, start, next);
     if (end < 0) return next;
     const [bytes, from, to] = this.held > 0 ? [this.buffer, 0, this.held] : [chunk, start, next];
-    if (to - from < 3 || bytes[to - 2] !== CR) throw new Malformed('a line does not end in CR LF');
+    if (to - from < 3 || bytes[to - 2] !== CR) throw new ProtocolError('a line does not end in CR LF');
     const type = String.fromCharCode(bytes[from] as number);
     const text = bytes.toString('utf8', from + 1, to - 2);
     this.release();
-    this.understand(type, text);
+    this.parseLine(type, text);
     return next;
   }
 
@@ -127,7 +127,7 @@ export class Parser {
     if (!whole && this.held < length + 2) return next;
     const [bytes, from] = whole ? [chunk, start] : [this.buffer, 0];
     if (bytes[from + length] !== CR || bytes[from + length + 1] !== LF)
-      throw new Malformed('a bulk string is longer than its declared length');
+      throw new ProtocolError('a bulk string is longer than its declared length');
     const text = bytes.toString(this.encoding, from, from + length);
     this.release();
     this.bulk = undefined;
@@ -136,13 +136,13 @@ export class Parser {
     return next;
   }
 
-  private understand(type: string, text: string): void {
+  private parseLine(type: string, text: string): void {
     const value = SCALARS[type]?.(text);
     const list = LISTS[type];
     if (value !== undefined) this.add(value);
     else if (BULKS.includes(type)) this.startBulk(type, lengthOf(text));
     else if (list) this.startList(list.kind, list.per * lengthOf(text));
-    else throw new Malformed(`${JSON.stringify((type + text).slice(0, 40))} is not a Redis reply`);
+    else throw new ProtocolError(`${JSON.stringify((type + text).slice(0, 40))} is not a Redis reply`);
   }
 
   private startBulk(type: string, length: number): void {
@@ -154,11 +154,12 @@ export class Parser {
     }
   }
 
-  private startList(kind: Open['kind'], length: number): void {
+  private startList(kind: OpenAggregate['kind'], length: number): void {
     // Each element takes at least three bytes, so an oversized list can be rejected by its header.
-    if (3 * length > this.limits.replyBytes) throw new Malformed(`a list of ${length} elements`);
-    if (this.open.length >= this.limits.depth) throw new Malformed(`lists nested more than ${this.limits.depth} deep`);
-    if (kind === 'push' && this.open.length > 0) throw new Malformed('a push message inside a reply');
+    if (3 * length > this.limits.replyBytes) throw new ProtocolError(`a list of ${length} elements`);
+    if (this.open.length >= this.limits.depth)
+      throw new ProtocolError(`lists nested more than ${this.limits.depth} deep`);
+    if (kind === 'push' && this.open.length > 0) throw new ProtocolError('a push message inside a reply');
     if (length < 0) {
       this.add(null);
     } else {
@@ -207,7 +208,7 @@ export class Parser {
   private count(bytes: number): void {
     this.replyBytes += bytes;
     if (this.replyBytes > this.limits.replyBytes)
-      throw new Malformed(`a reply of over ${this.limits.replyBytes} bytes`);
+      throw new ProtocolError(`a reply of over ${this.limits.replyBytes} bytes`);
   }
 
   private hold(chunk: Buffer, from: number, to: number): void {
@@ -223,13 +224,13 @@ export class Parser {
 
   private release(): void {
     this.held = 0;
-    if (this.buffer.length > KEPT_BYTES) this.buffer = Buffer.allocUnsafe(1024);
+    if (this.buffer.length > MAX_RETAINED_BYTES) this.buffer = Buffer.allocUnsafe(1024);
   }
 }
 
 /** An integer that is too large for a JavaScript number stays a string. */
 function integer(text: string): Reply {
-  if (!/^[+-]?\d{1,20}$/.test(text)) throw new Malformed(`'${text.slice(0, 40)}' is not an integer`);
+  if (!/^[+-]?\d{1,20}$/.test(text)) throw new ProtocolError(`'${text.slice(0, 40)}' is not an integer`);
   const value = Number(text);
   return Number.isSafeInteger(value) ? value : text;
 }
@@ -241,6 +242,6 @@ function double(text: string): number {
 
 /** A length of -1 means null. */
 function lengthOf(text: string): number {
-  if (!/^(-1|\d{1,15})$/.test(text)) throw new Malformed(`'${text.slice(0, 40)}' is not a length`);
+  if (!/^(-1|\d{1,15})$/.test(text)) throw new ProtocolError(`'${text.slice(0, 40)}' is not a length`);
   return Number(text);
 }

@@ -2,7 +2,7 @@ import type { Connection } from './connection.js';
 import { type Failure, isList, type Reply } from './outcome.js';
 
 /** A server or another Sentinel, as a Sentinel reports it. */
-export interface Peer {
+export interface SentinelPeer {
   /** The run ID. Empty until the Sentinel has received it from the peer. */
   readonly id: string;
   readonly host: string;
@@ -11,7 +11,7 @@ export interface Peer {
   readonly flags: readonly string[];
 }
 
-export interface ReplicaPeer extends Peer {
+export interface ReplicaPeer extends SentinelPeer {
   /** The replica's priority. Sentinel never promotes a replica with priority 0. */
   readonly priority: number;
   /** Whether the replica last reported its link to the master as up. */
@@ -28,7 +28,7 @@ export interface ReplicaPeer extends Peer {
 /** The parsed reply to `SENTINEL MASTER`. */
 export interface SentinelView {
   /** The monitored master. */
-  readonly master: Peer;
+  readonly master: SentinelPeer;
   readonly configEpoch: number;
   readonly quorum: number;
   readonly downAfterMs: number;
@@ -49,7 +49,7 @@ export interface SentinelView {
 /** A Sentinel's view, including its lists of replicas and other Sentinels. */
 export interface FullSentinelView extends SentinelView {
   readonly replicas: readonly ReplicaPeer[];
-  readonly otherSentinels: readonly Peer[];
+  readonly otherSentinels: readonly SentinelPeer[];
 }
 
 /** Parses the reply to `SENTINEL MASTER`. */
@@ -69,7 +69,7 @@ export function viewOf(reply: Reply): SentinelView {
 }
 
 /** Parses the reply to `SENTINEL SENTINELS`. */
-export function sentinelPeers(reply: Reply): Peer[] {
+export function sentinelPeers(reply: Reply): SentinelPeer[] {
   return isList(reply) ? reply.map((one) => peer(fieldsOf(one))) : [];
 }
 
@@ -86,14 +86,14 @@ export function replicaPeers(reply: Reply): ReplicaPeer[] {
 }
 
 /** Parses the reply to `SENTINEL GET-MASTER-ADDR-BY-NAME`. Returns undefined if it contains no valid address. */
-export function namedAddress(reply: Reply): { readonly host: string; readonly port: number } | undefined {
+export function reportedAddress(reply: Reply): { readonly host: string; readonly port: number } | undefined {
   if (!isList(reply) || typeof reply[0] !== 'string') return undefined;
   const port = Number(reply[1]);
   return port > 0 && port < 65_536 ? { host: reply[0], port } : undefined;
 }
 
 /** Queries a Sentinel's master, replicas and other Sentinels in one round trip. Returns the first failure, if any. */
-export async function askFullView(
+export async function queryFullView(
   sentinel: Pick<Connection, 'send'>,
   masterName: string,
   timeoutMs: number,
@@ -116,7 +116,7 @@ export function fieldsOf(reply: Reply): ReadonlyMap<string, string> {
   return fields;
 }
 
-function peer(fields: ReadonlyMap<string, string>): Peer {
+function peer(fields: ReadonlyMap<string, string>): SentinelPeer {
   return {
     id: fields.get('runid') ?? '',
     host: fields.get('ip') ?? '',

@@ -1,5 +1,5 @@
 /** A timer that fires at least this late indicates that the process was stalled. */
-const LATE_MS = 50;
+const STALL_THRESHOLD_MS = 50;
 
 /**
  * A timeout that does not blame the peer for a stall of this process. If it fires late, it waits once more for the
@@ -27,7 +27,7 @@ export class Timer {
     const lateMs = performance.now() - this.dueAt;
     // Node.js reads sockets between timers and immediates, so replies that have arrived are handled first.
     const act = () => setImmediate(() => this.stopped || this.act());
-    if (lateMs < LATE_MS) {
+    if (lateMs < STALL_THRESHOLD_MS) {
       act();
       return;
     }

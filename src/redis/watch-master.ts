@@ -1,15 +1,15 @@
 import { EventEmitter } from 'node:events';
 import { Connection } from './connection.js';
-import type { AskSentinel, Whereabouts } from './find-master.js';
-import { namedAddress } from './sentinel.js';
+import type { Discovery, SentinelSender } from './find-master.js';
+import { reportedAddress } from './sentinel.js';
 
 /** The delay before a lost subscription is opened again. */
-const RETRY_MS = 200;
+const RESUBSCRIBE_DELAY_MS = 200;
 /**
  * The interval and timeout of the pings that detect a dead subscription. A node that dies does not close its
  * connections.
  */
-const PING_MS = 1000;
+const PING_INTERVAL_MS = 1000;
 
 /**
  * Subscribes to all Sentinels for the clients of one program, and emits `change` when a Sentinel reports a different
@@ -20,23 +20,23 @@ export class MasterWatch extends EventEmitter<{ change: [host: string] }> {
   private readonly connections = new Map<number, Connection>();
   private readonly asked = new Map<number, Connection>();
   /** The master that each Sentinel last reported. */
-  private readonly named = new Map<number, string>();
+  private readonly reported = new Map<number, string>();
   private readonly pinging: NodeJS.Timeout;
   private closed = false;
 
-  constructor(private readonly whereabouts: Whereabouts) {
+  constructor(private readonly discovery: Discovery) {
     super();
     this.setMaxListeners(0);
-    for (const index of whereabouts.sentinels().keys()) this.subscribe(index);
-    this.pinging = setInterval(() => this.ping(), PING_MS);
+    for (const index of discovery.sentinels().keys()) this.subscribe(index);
+    this.pinging = setInterval(() => this.ping(), PING_INTERVAL_MS);
   }
 
   /**
    * Queries a Sentinel over a persistent connection that all clients share. A TLS handshake for every attempt of every
    * client would take CPU from the failover that they are waiting for.
    */
-  readonly ask: AskSentinel = async (index, question, timeoutMs) => {
-    const sentinel = this.whereabouts.sentinels()[index];
+  readonly ask: SentinelSender = async (index, question, timeoutMs) => {
+    const sentinel = this.discovery.sentinels()[index];
     if (this.closed || !sentinel) return { kind: 'refused', message: 'the connections to the Sentinels are closed' };
     let connection = this.asked.get(index);
     if (!connection || connection.state === 'closed') {
@@ -55,9 +55,9 @@ export class MasterWatch extends EventEmitter<{ change: [host: string] }> {
   }
 
   private subscribe(index: number): void {
-    const sentinel = this.whereabouts.sentinels()[index];
+    const sentinel = this.discovery.sentinels()[index];
     if (this.closed || !sentinel) return;
-    const { masterName } = this.whereabouts;
+    const { masterName } = this.discovery;
     const connection = Connection.open(sentinel, {
       onPush: ([, , text]) => {
         const [name, , , host] = String(text).split(' ');
@@ -68,22 +68,22 @@ export class MasterWatch extends EventEmitter<{ change: [host: string] }> {
     // Both commands are sent in one packet, so no change can happen between them, and an earlier change is still
     // noticed.
     void connection.send(['SENTINEL', 'GET-MASTER-ADDR-BY-NAME', masterName]).then((outcome) => {
-      const address = outcome.kind === 'reply' ? namedAddress(outcome.reply) : undefined;
+      const address = outcome.kind === 'reply' ? reportedAddress(outcome.reply) : undefined;
       if (address) this.take(index, address.host);
     });
     void connection.send(['SUBSCRIBE', '+switch-master']);
-    void connection.closed.then(() => setTimeout(() => this.subscribe(index), RETRY_MS).unref());
+    void connection.closed.then(() => setTimeout(() => this.subscribe(index), RESUBSCRIBE_DELAY_MS).unref());
   }
 
   private take(index: number, host: string): void {
-    const before = this.named.get(index);
-    this.named.set(index, host);
+    const before = this.reported.get(index);
+    this.reported.set(index, host);
     if (before !== undefined && before !== host) this.emit('change', host);
   }
 
   private ping(): void {
     for (const connection of this.connections.values()) {
-      void connection.send(['PING'], PING_MS).then(({ kind }) => {
+      void connection.send(['PING'], PING_INTERVAL_MS).then(({ kind }) => {
         if (kind === 'silent') connection.close();
       });
     }

@@ -10,16 +10,16 @@ import {
   parseDocument,
   visit,
 } from 'yaml';
-import type { Path } from '../constructs/schema/reading.js';
-import { findLayoutFault } from './layout.js';
-import type { LayoutFault } from './lines.js';
-import type { Position } from './problem.js';
+import type { Path } from '../constructs/schema/read-context.js';
+import { findLayoutError } from './layout.js';
+import type { LayoutError } from './lines.js';
+import type { FilePosition } from './problem.js';
 
 /** A parsed YAML file. It keeps the position of every key and value, for error messages. */
 export class TopologyDocument {
   /** The file's content. Undefined if there are syntax errors. */
   readonly value: Record<string, unknown> | undefined;
-  readonly faults: readonly LayoutFault[];
+  readonly errors: readonly LayoutError[];
   private readonly lines = new LineCounter();
   private readonly document: Document;
 
@@ -27,8 +27,8 @@ export class TopologyDocument {
   constructor(text: string, isKnown?: (path: readonly string[]) => boolean) {
     // Merge keys (`<<: *default`) are from YAML 1.1, but users expect them.
     this.document = parseDocument(text, { lineCounter: this.lines, prettyErrors: false, merge: true });
-    this.faults = this.findFaults(() => findLayoutFault(text, isKnown));
-    if (this.faults.length === 0) {
+    this.errors = this.findErrors(() => findLayoutError(text, isKnown));
+    if (this.errors.length === 0) {
       try {
         this.value = this.document.toJS({ maxAliasCount: MAX_ALIASES });
       } catch (error) {
@@ -37,13 +37,13 @@ export class TopologyDocument {
         const message = /merge/i.test((error as Error).message)
           ? "'<<' must refer to a mapping or a list of mappings"
           : `aliases may repeat at most ${MAX_ALIASES} values`;
-        this.faults = [{ position: this.firstAlias(), message }];
+        this.errors = [{ position: this.firstAlias(), message }];
       }
     }
   }
 
   /** The position of the key or the value at a path. If the path does not exist, the position of its deepest ancestor. */
-  positionOf(part: 'key' | 'value', path: Path): Position {
+  positionOf(part: 'key' | 'value', path: Path): FilePosition {
     let offset = 0;
     let node: unknown = this.document.contents;
     for (const key of path) {
@@ -66,7 +66,7 @@ export class TopologyDocument {
    * Returns the syntax errors.
    * @param layout finds a clearer explanation for text that is not valid YAML
    */
-  private findFaults(layout: () => LayoutFault | undefined): LayoutFault[] {
+  private findErrors(layout: () => LayoutError | undefined): LayoutError[] {
     // A closing bracket at the indentation of its key causes this warning, but it is common and parsers accept it.
     const warnings = this.document.warnings.filter(({ code }) => code !== 'BAD_INDENT');
     const errors = [...this.document.errors, ...warnings];
@@ -90,15 +90,15 @@ export class TopologyDocument {
       const message = `a topology must be a mapping of keys to values, such as ${SMALLEST}`;
       return [layout() ?? { position: this.position(startOf(contents) ?? 0), message }];
     }
-    return this.findOddities();
+    return this.findUnsupported();
   }
 
   /**
    * Finds keys that validation would miss, because they are not strings or exist on every JavaScript object. Also finds
    * aliases without an anchor, in one pass, because the library's `resolve` searches the whole document for each alias.
    */
-  private findOddities(): LayoutFault[] {
-    const faults: LayoutFault[] = [];
+  private findUnsupported(): LayoutError[] {
+    const faults: LayoutError[] = [];
     const anchors = new Set<string>();
     const add = (node: unknown, message: string) => {
       faults.push({ position: this.position(startOf(node) ?? 0), message });
@@ -108,7 +108,7 @@ export class TopologyDocument {
         const name = isScalar(key) ? key.value : undefined;
         if (isMerge(key)) return;
         if (typeof name !== 'string') add(key, 'the key before a colon must be a string');
-        else if (OF_EVERY_OBJECT.includes(name)) add(key, `'${name}' is unknown here`);
+        else if (PROTOTYPE_KEYS.includes(name)) add(key, `'${name}' is unknown here`);
       },
       Node: (_, node) => {
         if (!isAlias(node)) {
@@ -138,7 +138,7 @@ export class TopologyDocument {
     return message;
   }
 
-  private firstAlias(): Position {
+  private firstAlias(): FilePosition {
     let offset = 0;
     visit(this.document, {
       Alias: (_, alias) => {
@@ -149,14 +149,14 @@ export class TopologyDocument {
     return this.position(offset);
   }
 
-  private position(offset: number): Position {
+  private position(offset: number): FilePosition {
     const { line, col } = this.lines.linePos(offset);
     return { line: Math.max(line, 1), column: Math.max(col, 1) };
   }
 }
 
 const MAX_ALIASES = 100;
-const OF_EVERY_OBJECT = ['__proto__', 'prototype', 'constructor'];
+const PROTOTYPE_KEYS = ['__proto__', 'prototype', 'constructor'];
 const SMALLEST = "'memory: 1Gi'";
 
 const EXPLAINED: Readonly<Record<string, string>> = {

@@ -2,94 +2,97 @@ import { USE_EXTERNAL_ACCESS } from '../constructs/topology/props/external-acces
 import { REDIS_VERSION } from '../contract/versions/images.js';
 
 /** A key from another chart or operator, and the advice for a user who writes it. */
-interface Answer {
+interface Advice {
   /** The key's name or dotted path. */
   readonly key: string;
   /** The text that follows `is unknown here: ` in the error message. */
-  readonly answer: string;
+  readonly advice: string;
 }
 
-const say = (ours: string) => `Use ${ours}.`;
+const advise = (ours: string) => `Use ${ours}.`;
 const notOffered = (way: string) => `This is not supported. ${way}`;
 
 /**
  * Keys from bitnami/redis, bitnami/valkey, redis-ha, the OT and Spotahome operators, and Docker Compose files. Each has
  * its equivalent here, or advice if there is none.
  */
-const ANSWERS: readonly Answer[] = [
-  { key: 'environment', answer: say("'allowInsecureAuth: true' for development, and remove the key for production") },
-  { key: 'origin', answer: say("'migrateFrom'") },
-  { key: 'successor', answer: say("'migrateTo'") },
+const ADVICE: readonly Advice[] = [
+  {
+    key: 'environment',
+    advice: advise("'allowInsecureAuth: true' for development, and remove the key for production"),
+  },
+  { key: 'origin', advice: advise("'migrateFrom'") },
+  { key: 'successor', advice: advise("'migrateTo'") },
   // Names and members.
   ...same(
     ['replicaCount', 'replicas', 'clusterSize', 'size', 'replica.replicaCount', 'nodes'],
-    say("'servers', which includes the master"),
+    advise("'servers', which includes the master"),
   ),
   {
     key: 'replica',
-    answer: say(
+    advice: advise(
       "'servers', 'memory' and 'resources.redis'. They apply to all servers, because any server can become the master",
     ),
   },
   {
     key: 'master',
-    answer: say(
+    advice: advise(
       "'servers', 'memory' and 'resources.redis', which apply to all servers. For a Service that routes to the master, use 'access.master'",
     ),
   },
   {
     key: 'primary',
-    answer: say(
+    advice: advise(
       "'servers', 'memory' and 'resources.redis'. They apply to all servers, because any server can become the master",
     ),
   },
   ...same(
     ['masterSet', 'primarySet', 'masterGroupName', 'redis.masterGroupName', 'sentinelMasterSet'],
-    say("'masterName'"),
+    advise("'masterName'"),
   ),
-  ...same(['nameOverride', 'fullnameOverride'], say("'name'")),
-  ...same(['namespaceOverride'], say("'namespace'")),
-  { key: 'sentinel', answer: say("'sentinels', 'quorum', 'failover' and 'resources.sentinel'") },
-  { key: 'redis', answer: say("'memory', 'resources.redis', 'redisConfig' and 'engine'") },
-  { key: 'valkey', answer: say("'engine: valkey'") },
-  { key: 'architecture', answer: 'Remove it. A topology always uses replication with Sentinel.' },
-  { key: 'cluster', answer: notOffered('A topology has one master with replicas, and does not use Redis Cluster.') },
+  ...same(['nameOverride', 'fullnameOverride'], advise("'name'")),
+  ...same(['namespaceOverride'], advise("'namespace'")),
+  { key: 'sentinel', advice: advise("'sentinels', 'quorum', 'failover' and 'resources.sentinel'") },
+  { key: 'redis', advice: advise("'memory', 'resources.redis', 'redisConfig' and 'engine'") },
+  { key: 'valkey', advice: advise("'engine: valkey'") },
+  { key: 'architecture', advice: 'Remove it. A topology always uses replication with Sentinel.' },
+  { key: 'cluster', advice: notOffered('A topology has one master with replicas, and does not use Redis Cluster.') },
   // Images.
-  { key: 'image', answer: say(`'engine: { redis: "${REDIS_VERSION}", image: … }' or 'images: { redis: … }'`) },
-  { key: 'tag', answer: say(`'engine: { redis: "${REDIS_VERSION}" }' to set the version`) },
-  { key: 'repository', answer: say("'images: { redis: … }'") },
-  { key: 'version', answer: say(`'engine: { redis: "${REDIS_VERSION}" }'`) },
-  ...same(['imageRegistry', 'global.imageRegistry'], say("'registry'")),
-  ...same(['imagePullSecrets', 'pullSecrets', 'imagePullSecret'], say("'pod: { imagePullSecrets: […] }'")),
+  { key: 'image', advice: advise(`'engine: { redis: "${REDIS_VERSION}", image: … }' or 'images: { redis: … }'`) },
+  { key: 'tag', advice: advise(`'engine: { redis: "${REDIS_VERSION}" }' to set the version`) },
+  { key: 'repository', advice: advise("'images: { redis: … }'") },
+  { key: 'version', advice: advise(`'engine: { redis: "${REDIS_VERSION}" }'`) },
+  ...same(['imageRegistry', 'global.imageRegistry'], advise("'registry'")),
+  ...same(['imagePullSecrets', 'pullSecrets', 'imagePullSecret'], advise("'pod: { imagePullSecrets: […] }'")),
   {
     key: 'imagePullPolicy',
-    answer: 'Remove it. The Kubernetes default applies, which pulls any tag except latest only once.',
+    advice: 'Remove it. The Kubernetes default applies, which pulls any tag except latest only once.',
   },
   {
     key: 'global',
-    answer: say("'registry', 'pod.imagePullSecrets', 'persistence.storageClass' and 'auth'"),
+    advice: advise("'registry', 'pod.imagePullSecrets', 'persistence.storageClass' and 'auth'"),
   },
   // Authentication.
   ...same(
     ['existingSecret', 'secretPath', 'redisSecret', 'existingSecretName'],
-    say("'auth: { secret: { name: … } }'"),
+    advise("'auth: { secret: { name: … } }'"),
   ),
-  ...same(['existingSecretPasswordKey', 'secretKey', 'authKey'], say("'auth: { secret: { key: … } }'")),
+  ...same(['existingSecretPasswordKey', 'secretKey', 'authKey'], advise("'auth: { secret: { key: … } }'")),
   ...same(
     ['password', 'redisPassword', 'requirePass', 'requirepass'],
-    say("a Secret with 'auth: { secret: { name: … } }', or 'auth: { literal: … }' for development"),
+    advise("a Secret with 'auth: { secret: { name: … } }', or 'auth: { literal: … }' for development"),
   ),
-  { key: 'auth.enabled', answer: say("'auth: none' to disable the password, which is required by default") },
-  { key: 'auth.sentinel', answer: say("'auth: { …, sentinels: none }' for Sentinels without a password") },
-  { key: 'auth.existingSecret', answer: say("'auth: { secret: { name: … } }'") },
-  { key: 'auth.existingSecretPasswordKey', answer: say("'auth: { secret: { key: … } }'") },
-  { key: 'auth.secretPath', answer: say("'auth: { secret: { name: … } }'") },
+  { key: 'auth.enabled', advice: advise("'auth: none' to disable the password, which is required by default") },
+  { key: 'auth.sentinel', advice: advise("'auth: { …, sentinels: none }' for Sentinels without a password") },
+  { key: 'auth.existingSecret', advice: advise("'auth: { secret: { name: … } }'") },
+  { key: 'auth.existingSecretPasswordKey', advice: advise("'auth: { secret: { key: … } }'") },
+  { key: 'auth.secretPath', advice: advise("'auth: { secret: { name: … } }'") },
   {
     key: 'auth.password',
-    answer: say("a Secret with 'auth: { secret: { name: … } }', or 'auth: { literal: … }' for development"),
+    advice: advise("a Secret with 'auth: { secret: { name: … } }', or 'auth: { literal: … }' for development"),
   },
-  { key: 'usePassword', answer: say("'auth: none' to disable the password, which is required by default") },
-  ...same(['acl', 'users'], say("'auth: { secret: {}, users: [{ name: … }] }'")),
+  { key: 'usePassword', advice: advise("'auth: none' to disable the password, which is required by default") },
+  ...same(['acl', 'users'], advise("'auth: { secret: {}, users: [{ name: … }] }'")),
   // Persistence.
   ...same(
     [
@@ -100,22 +103,22 @@ const ANSWERS: readonly Answer[] = [
       'master.persistence',
       'replica.persistence',
     ],
-    say("'persistence: { size: … }'"),
+    advise("'persistence: { size: … }'"),
   ),
-  ...same(['storageClass', 'storageClassName'], say("'persistence: { storageClass: … }'")),
-  { key: 'persistence.enabled', answer: say("'persistence: none' to run without volumes") },
-  ...same(['persistence.appendOnly.size', 'persistence.claim.size'], say("'persistence: { size: … }'")),
+  ...same(['storageClass', 'storageClassName'], advise("'persistence: { storageClass: … }'")),
+  { key: 'persistence.enabled', advice: advise("'persistence: none' to run without volumes") },
+  ...same(['persistence.appendOnly.size', 'persistence.claim.size'], advise("'persistence: { size: … }'")),
   ...same(
     ['persistence.appendOnly.storageClass', 'persistence.claim.storageClass'],
-    say("'persistence: { storageClass: … }'"),
+    advise("'persistence: { storageClass: … }'"),
   ),
   ...same(
     ['persistentVolumeClaimRetentionPolicy', 'persistence.persistentVolumeClaimRetentionPolicy'],
-    say("'persistence: { retention: { … } }'"),
+    advise("'persistence: { retention: { … } }'"),
   ),
-  { key: 'emptyDir', answer: say("'persistence: none'") },
-  ...same(['rdb', 'persistence.rdb'], say("'persistence: { snapshots: { save: […] } }'")),
-  ...same(['aof', 'persistence.aof'], say("'persistence: { appendOnly: { … } }'")),
+  { key: 'emptyDir', advice: advise("'persistence: none'") },
+  ...same(['rdb', 'persistence.rdb'], advise("'persistence: { snapshots: { save: […] } }'")),
+  ...same(['aof', 'persistence.aof'], advise("'persistence: { appendOnly: { … } }'")),
   // Redis configuration.
   ...same(
     [
@@ -127,32 +130,32 @@ const ANSWERS: readonly Answer[] = [
       'redisConfiguration',
       'extraFlags',
     ],
-    say("'redisConfig: { directive: value }'"),
+    advise("'redisConfig: { directive: value }'"),
   ),
-  { key: 'disableCommands', answer: say('\'redisConfig: { rename-command: ["FLUSHALL \\"\\""] }\'') },
+  { key: 'disableCommands', advice: advise('\'redisConfig: { rename-command: ["FLUSHALL \\"\\""] }\'') },
   ...same(
     ['maxMemory', 'maxmemory-policy', 'maxMemoryPolicy', 'evictionPolicy'],
-    say("'maxmemory' and 'maxmemoryPolicy'"),
+    advise("'maxmemory' and 'maxmemoryPolicy'"),
   ),
   ...same(
     ['existingConfigmap', 'externalConfig', 'existingConfigMap'],
-    say("'redisConfig: { directive: value }'. The agent generates the rest of the configuration"),
+    advise("'redisConfig: { directive: value }'. The agent generates the rest of the configuration"),
   ),
   ...same(
     ['sysctl', 'sysctlImage', 'kernelSettings'],
     notOffered('Configure the nodes instead, because no pod is privileged.'),
   ),
   // Failover.
-  ...same(['downAfterMilliseconds', 'down-after-milliseconds'], say("'failover: { downAfter: 3s }'")),
-  ...same(['failoverTimeout', 'failover-timeout'], say("'failover: { failoverTimeout: 10s }'")),
-  ...same(['parallelSyncs', 'parallel-syncs'], say("'failover: { parallelSyncs: 1 }'")),
-  { key: 'downAfter', answer: say("'failover: { downAfter: 3s }'") },
-  { key: 'failover.quorum', answer: say("'quorum'") },
+  ...same(['downAfterMilliseconds', 'down-after-milliseconds'], advise("'failover: { downAfter: 3s }'")),
+  ...same(['failoverTimeout', 'failover-timeout'], advise("'failover: { failoverTimeout: 10s }'")),
+  ...same(['parallelSyncs', 'parallel-syncs'], advise("'failover: { parallelSyncs: 1 }'")),
+  { key: 'downAfter', advice: advise("'failover: { downAfter: 3s }'") },
+  { key: 'failover.quorum', advice: advise("'quorum'") },
   ...same(
     ['minReplicasToWrite', 'min-replicas-to-write', 'minReplicas', 'min-slaves-to-write'],
-    say("'writeSafety: { minReplicasToWrite: 1 }'"),
+    advise("'writeSafety: { minReplicasToWrite: 1 }'"),
   ),
-  ...same(['maxLag', 'min-replicas-max-lag', 'minReplicasMaxLag'], say("'writeSafety: { maxLag: 3s }'")),
+  ...same(['maxLag', 'min-replicas-max-lag', 'minReplicasMaxLag'], advise("'writeSafety: { maxLag: 3s }'")),
   ...same(
     [
       'splitBrainDetection',
@@ -169,11 +172,13 @@ const ANSWERS: readonly Answer[] = [
   ),
   ...same(
     ['externalMaster', 'externalPrimary'],
-    say("'migrateFrom' to migrate from an external Redis, or 'standbyOf' to follow a topology at another site"),
+    advise("'migrateFrom' to migrate from an external Redis, or 'standbyOf' to follow a topology at another site"),
   ),
   {
     key: 'replicaof',
-    answer: say("'migrateFrom' to migrate from an external Redis, or 'standbyOf' to follow a topology at another site"),
+    advice: advise(
+      "'migrateFrom' to migrate from an external Redis, or 'standbyOf' to follow a topology at another site",
+    ),
   },
   // Pods.
   ...same(
@@ -185,27 +190,27 @@ const ANSWERS: readonly Answer[] = [
       'terminationGracePeriod',
       'serviceAccountName',
     ],
-    say("the keys under 'pod'"),
+    advise("the keys under 'pod'"),
   ),
-  { key: 'pod.terminationGracePeriodSeconds', answer: say("'pod: { terminationGracePeriod: 60s }'") },
-  { key: 'terminationGracePeriodSeconds', answer: say("'pod: { terminationGracePeriod: 60s }'") },
-  ...same(['podAnnotations'], say("'pod: { annotations: { … } }'")),
-  ...same(['podLabels'], say("'pod: { labels: { … } }'")),
-  ...same(['commonLabels'], say("'labels'")),
-  ...same(['commonAnnotations'], say("'annotations'")),
+  { key: 'pod.terminationGracePeriodSeconds', advice: advise("'pod: { terminationGracePeriod: 60s }'") },
+  { key: 'terminationGracePeriodSeconds', advice: advise("'pod: { terminationGracePeriod: 60s }'") },
+  ...same(['podAnnotations'], advise("'pod: { annotations: { … } }'")),
+  ...same(['podLabels'], advise("'pod: { labels: { … } }'")),
+  ...same(['commonLabels'], advise("'labels'")),
+  ...same(['commonAnnotations'], advise("'annotations'")),
   ...same(
     ['podSecurityContext', 'containerSecurityContext', 'securityContext'],
-    say("'pod: { securityContext: { runAsUser: 1000 } }' or 'pod: { securityContext: none }'"),
+    advise("'pod: { securityContext: { runAsUser: 1000 } }' or 'pod: { securityContext: none }'"),
   ),
-  { key: 'pod.affinity.podAntiAffinity', answer: say("'spread'") },
-  { key: 'pod.affinity.podAffinity', answer: notOffered("You can add it with 'podTemplate' in the TypeScript API.") },
+  { key: 'pod.affinity.podAntiAffinity', advice: advise("'spread'") },
+  { key: 'pod.affinity.podAffinity', advice: notOffered("You can add it with 'podTemplate' in the TypeScript API.") },
   ...same(
     ['affinity', 'nodeAffinity', 'additionalAffinities', 'nodeAffinityPreset'],
-    say("'pod: { affinity: { nodeAffinity: { … } } }' for node affinity, and 'spread' for pod anti-affinity"),
+    advise("'pod: { affinity: { nodeAffinity: { … } } }' for node affinity, and 'spread' for pod anti-affinity"),
   ),
   ...same(
     ['podAntiAffinity', 'podAntiAffinityPreset', 'hardAntiAffinity', 'topologySpreadConstraints', 'topologyKey'],
-    say("'spread'"),
+    advise("'spread'"),
   ),
   ...same(
     ['podManagementPolicy', 'updateStrategy', 'statefulset'],
@@ -217,7 +222,7 @@ const ANSWERS: readonly Answer[] = [
   ),
   ...same(
     ['serviceAccount'],
-    say("'pod: { serviceAccountName: … }' for an existing ServiceAccount. Its token is not mounted"),
+    advise("'pod: { serviceAccountName: … }' for an existing ServiceAccount. Its token is not mounted"),
   ),
   ...same(['rbac', 'clusterRole'], 'Remove it. The pods do not use the Kubernetes API, so they need no permissions.'),
   ...same(
@@ -240,34 +245,34 @@ const ANSWERS: readonly Answer[] = [
     notOffered("You can add it with 'podTemplate' in the TypeScript API."),
   ),
   // Resources.
-  ...same(['requests', 'limits'], say("'resources: { redis: { requests: …, limits: … } }'")),
-  ...same(['cpu'], say("'resources: { redis: { cpu: … } }'")),
+  ...same(['requests', 'limits'], advise("'resources: { redis: { requests: …, limits: … } }'")),
+  ...same(['cpu'], advise("'resources: { redis: { cpu: … } }'")),
   {
     key: 'resources.requests',
-    answer: say("'resources: { redis: { requests: … } }'. Each container has its own key under 'resources'"),
+    advice: advise("'resources: { redis: { requests: … } }'. Each container has its own key under 'resources'"),
   },
   {
     key: 'resources.limits',
-    answer: say("'resources: { redis: { limits: … } }'. Each container has its own key under 'resources'"),
+    advice: advise("'resources: { redis: { limits: … } }'. Each container has its own key under 'resources'"),
   },
   {
     key: 'resources.redis.memory',
-    answer: say("the top-level 'memory', or 'resources: { redis: { limits: { memory: … } } }'"),
+    advice: advise("the top-level 'memory', or 'resources: { redis: { limits: { memory: … } } }'"),
   },
-  { key: 'resourcesPreset', answer: say("'memory' and 'resources'") },
+  { key: 'resourcesPreset', advice: advise("'memory' and 'resources'") },
   // Network, TLS, metrics and access.
-  ...same(['networkPolicy'], say("'network'")),
+  ...same(['networkPolicy'], advise("'network'")),
   ...same(['ingress', 'gateway'], notOffered('Redis does not use HTTP.')),
   ...same(
     ['ssl', 'certificates', 'tls.enabled', 'tls.existingSecret', 'tls.certificatesSecret', 'tls.secretName'],
-    say("'tls: { secret: { name: … } }'"),
+    advise("'tls: { secret: { name: … } }'"),
   ),
-  ...same(['certManager', 'tls.autoGenerated'], say("'tls: { certManager: { issuer: { name: … } } }'")),
+  ...same(['certManager', 'tls.autoGenerated'], advise("'tls: { certManager: { issuer: { name: … } } }'")),
   ...same(
     ['tls.certFilename', 'tls.certKeyFilename', 'tls.certCAFilename', 'tls.caCertFile'],
-    say("'tls: { secret: { keys: { certificate: …, key: …, ca: … } } }'"),
+    advise("'tls: { secret: { keys: { certificate: …, key: …, ca: … } } }'"),
   ),
-  { key: 'tls.authClients', answer: say("'tls: { …, clients: required }'") },
+  { key: 'tls.authClients', advice: advise("'tls: { …, clients: required }'") },
   ...same(
     ['useHostnames', 'resolveHostnames', 'announceHostnames'],
     "Remove it. The topology announces stable Service IP addresses, or Service names with 'tls', and a failover never depends on DNS.",
@@ -276,28 +281,28 @@ const ANSWERS: readonly Answer[] = [
     ['containerPorts', 'containerPort', 'servicePort', 'port', 'ports', 'redisPort', 'sentinelPort'],
     notOffered('The ports are always 6379 and 26379.'),
   ),
-  ...same(['prometheus', 'redisExporter', 'exporter'], say("the keys under 'metrics'")),
-  ...same(['serviceMonitor', 'metrics.serviceMonitor'], say("'metrics: { monitor: { kind: ServiceMonitor } }'")),
-  ...same(['podMonitor', 'metrics.podMonitor'], say("'metrics: { monitor: { kind: PodMonitor } }'")),
+  ...same(['prometheus', 'redisExporter', 'exporter'], advise("the keys under 'metrics'")),
+  ...same(['serviceMonitor', 'metrics.serviceMonitor'], advise("'metrics: { monitor: { kind: ServiceMonitor } }'")),
+  ...same(['podMonitor', 'metrics.podMonitor'], advise("'metrics: { monitor: { kind: PodMonitor } }'")),
   ...same(
     ['prometheusRule', 'metrics.prometheusRule', 'metrics.alerts'],
-    say("'metrics: { rules: true }'. Put your own rules in a separate manifest"),
+    advise("'metrics: { rules: true }'. Put your own rules in a separate manifest"),
   ),
-  ...same(['grafana', 'dashboards', 'metrics.dashboards', 'metrics.grafana'], say("'metrics: { dashboard: true }'")),
+  ...same(['grafana', 'dashboards', 'metrics.dashboards', 'metrics.grafana'], advise("'metrics: { dashboard: true }'")),
   {
     key: 'metrics.enabled',
-    answer: "The agents always expose metrics. Use 'metrics: { exporter: true }' to add redis_exporter.",
+    advice: "The agents always expose metrics. Use 'metrics: { exporter: true }' to add redis_exporter.",
   },
-  ...same(['metrics.image', 'metrics.exporter.image'], say("'images: { exporter: … }'")),
-  ...same(['metrics.resources', 'metrics.exporter.resources'], say("'resources: { exporter: … }'")),
-  ...same(['haproxy', 'service', 'loadBalancer', 'nodePort', 'externalAccess'], say("the keys under 'access'")),
-  ...same(['access.primary', 'access.leader'], say("'access: { master: true }'")),
-  ...same(['access.replica', 'access.replicas', 'access.slave'], say("'access: { read: true }'")),
+  ...same(['metrics.image', 'metrics.exporter.image'], advise("'images: { exporter: … }'")),
+  ...same(['metrics.resources', 'metrics.exporter.resources'], advise("'resources: { exporter: … }'")),
+  ...same(['haproxy', 'service', 'loadBalancer', 'nodePort', 'externalAccess'], advise("the keys under 'access'")),
+  ...same(['access.primary', 'access.leader'], advise("'access: { master: true }'")),
+  ...same(['access.replica', 'access.replicas', 'access.slave'], advise("'access: { read: true }'")),
   ...same(
     ['type', 'nodePort', 'loadBalancerClass', 'loadBalancerSourceRanges'].map((key) => `access.sentinel.${key}`),
     USE_EXTERNAL_ACCESS,
   ),
-  { key: 'access.sentinel.replicas', answer: say("'sentinels: { separate: { count: 3 } }'") },
+  { key: 'access.sentinel.replicas', advice: advise("'sentinels: { separate: { count: 3 } }'") },
   ...same(
     [
       'internalTrafficPolicy',
@@ -343,28 +348,28 @@ const ANSWERS: readonly Answer[] = [
     notOffered('Create your own PodMonitor or ServiceMonitor to set it.'),
   ),
   ...same(['serviceBindings'], notOffered("Run 'cdkrs client' to get the connection settings for an application.")),
-  ...same(['useExternalDNS'], say("'access: { master: { annotations: { … } } }', which External DNS reads")),
+  ...same(['useExternalDNS'], advise("'access: { master: { annotations: { … } } }', which External DNS reads")),
   ...same(
     ['command', 'args', 'customCommand', 'customArgs', 'preExecCmds'],
     notOffered("The agent starts the server, so put additional directives in 'redisConfig'."),
   ),
   ...same(['kubectl'], 'Remove it. The proxies find the master without the Kubernetes API.'),
   ...same(['debug', 'diagnosticMode'], 'Remove it. The agent always logs its decisions.'),
-  { key: 'spec', answer: 'Move its keys to the top level. A topology file is not a Kubernetes object.' },
+  { key: 'spec', advice: 'Move its keys to the top level. A topology file is not a Kubernetes object.' },
   ...same(['apiVersion', 'kind', 'metadata'], 'Remove it. A topology file is not a Kubernetes object.'),
 ];
 
-function same(keys: readonly string[], answer: string): Answer[] {
-  return keys.map((key) => ({ key, answer }));
+function same(keys: readonly string[], advice: string): Advice[] {
+  return keys.map((key) => ({ key, advice }));
 }
 
-const BY_KEY = new Map(ANSWERS.map(({ key, answer }) => [key, answer]));
+const BY_KEY = new Map(ADVICE.map(({ key, advice }) => [key, advice]));
 
 export const FOREIGN_KEYS = {
-  all: ANSWERS,
+  all: ADVICE,
 
   /** Returns the advice for exactly this path, or undefined if there is none. */
-  answer(path: readonly (string | number)[]): string | undefined {
+  advice(path: readonly (string | number)[]): string | undefined {
     return BY_KEY.get(path.join('.'));
   },
 

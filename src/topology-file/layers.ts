@@ -1,7 +1,7 @@
 import { dirname, isAbsolute, join, resolve } from 'node:path';
 import { entryAt } from '../constructs/schema/mappings.js';
-import type { Path } from '../constructs/schema/reading.js';
-import { isMapping, shown } from '../constructs/schema/value-kind.js';
+import type { Path } from '../constructs/schema/read-context.js';
+import { describeValue, isMapping } from '../constructs/schema/value-kind.js';
 import { topologyKeys } from '../constructs/topology/keys.js';
 import { TopologyDocument } from './document.js';
 import { type Problem, sortProblems, TopologyFileError } from './problem.js';
@@ -40,7 +40,7 @@ export class LayeredTopology {
   }
 
   /** The place of a key or its value in the last file that sets it. For an unset key, the place of its nearest ancestor. */
-  placeOf(part: 'key' | 'value', path: Path): Required<Omit<Problem, 'message'>> {
+  locationOf(part: 'key' | 'value', path: Path): Required<Omit<Problem, 'message'>> {
     const { file, document } = this.layerOf(path);
     return { file, position: document.positionOf(part, path) };
   }
@@ -65,7 +65,7 @@ export class LayeredTopology {
       const position = document.positionOf('value', ['extends', index]);
       const fail = (message: string) => new TopologyFileError([{ file, position, message: `'extends' ${message}` }]);
       if (typeof base !== 'string' || !/\.ya?ml$/.test(base) || isAbsolute(base)) {
-        throw fail(`must be the relative path of a YAML file, such as ../_base.yaml, got ${shown(base)}`);
+        throw fail(`must be the relative path of a YAML file, such as ../_base.yaml, got ${describeValue(base)}`);
       }
       if (++this.filesRead > MAX_FILES) throw fail(`must not include more than ${MAX_FILES} files in total`);
       const baseFile = join(file.startsWith('<stdin>') ? '.' : dirname(file), base);
@@ -93,7 +93,7 @@ function readDocument(file: string, text: string): TopologyDocument {
     const isKnown = (path: readonly string[]) => path.join() === 'extends' || !!entryAt(topologyKeys.entries, path);
     const document = new TopologyDocument(text, isKnown);
     if (document.value) return document;
-    throw new TopologyFileError(sortProblems(document.faults.map((fault) => ({ file, ...fault }))));
+    throw new TopologyFileError(sortProblems(document.errors.map((fault) => ({ file, ...fault }))));
   } catch (error) {
     if (!(error instanceof RangeError)) throw error;
     throw new TopologyFileError([{ file, message: 'the brackets or lists are nested too deeply' }]);
@@ -121,7 +121,7 @@ function merge(base: Values, override: Values, layer: Layer, path: readonly stri
 
 function alternativesAt(path: readonly string[]): readonly string[] {
   const kind = entryAt(topologyKeys.entries, path);
-  return kind && 'ways' in kind ? (kind.ways as readonly string[]) : [];
+  return kind && 'alternatives' in kind ? (kind.alternatives as readonly string[]) : [];
 }
 
 /** The number of steps of a path that exist in a value. */

@@ -1,4 +1,12 @@
-import { beginsWithKey, type Entry, entriesOf, fault, type LayoutFault, readValue, withoutColon } from './lines.js';
+import {
+  beginsWithKey,
+  type Entry,
+  entriesOf,
+  type LayoutError,
+  layoutError,
+  readValue,
+  withoutColon,
+} from './lines.js';
 
 /** A block of keys or list items that have the same indentation. */
 interface Level {
@@ -20,10 +28,10 @@ const SPACES = ['no spaces', '1 space'];
  * @param isKnown whether a path is a valid key. It is used to suggest the right indentation.
  * @returns undefined if it finds no error, in which case the parser's message is used
  */
-export function findLayoutFault(
+export function findLayoutError(
   text: string,
   isKnown: (path: readonly string[]) => boolean = () => false,
-): LayoutFault | undefined {
+): LayoutError | undefined {
   const lines = text.replace(/^\uFEFF/, '').split(/\r?\n/);
   const levels: Level[] = [];
   let above: Entry | undefined;
@@ -33,7 +41,7 @@ export function findLayoutFault(
     if (content === '' || content.startsWith('#') || /^(---|\.\.\.)(\s|$)/.test(line)) continue;
     const indent = line.length - content.length;
     const tab = line.slice(0, indent).indexOf('\t');
-    if (tab >= 0) return fault(i, tab, 'YAML does not allow tabs for indentation. Use spaces.');
+    if (tab >= 0) return layoutError(i, tab, 'YAML does not allow tabs for indentation. Use spaces.');
     // This line continues the value of the previous line.
     if (above && above.value !== '' && indent > above.indent && !beginsWithKey(content)) continue;
 
@@ -58,7 +66,7 @@ function place(
   levels: Level[],
   above: Entry | undefined,
   isKnown: (path: readonly string[]) => boolean,
-): LayoutFault | undefined {
+): LayoutError | undefined {
   const { indent, isItem, name, line } = entry;
   const begin = () => {
     levels.push({ indent, isList: isItem, parent: above?.name, last: name, line });
@@ -73,20 +81,24 @@ function place(
     }
     if (level.indent === indent && isItem) {
       if (above?.value === '' && !above.isItem && above.indent === indent) return begin();
-      return fault(line, indent, `a list item cannot appear among keys such as '${level.last}'. Remove the '-'.`);
+      return layoutError(line, indent, `a list item cannot appear among keys such as '${level.last}'. Remove the '-'.`);
     }
     if (level.indent < indent) {
       if (passed.length > 0) return between(entry, level, passed, levels, isKnown);
       if (above?.value === '') return begin();
       const many = spaces(indent - level.indent);
-      return fault(
+      return layoutError(
         line,
         indent,
         `'${name}' is indented under '${above?.name}', which already has a value. Remove ${many}.`,
       );
     }
     if (level.indent === indent && levels.length > 1 && levels.at(-2)?.indent !== indent) {
-      return fault(line, indent, `the key '${name}' cannot appear among list items. Align it with '${level.parent}'.`);
+      return layoutError(
+        line,
+        indent,
+        `the key '${name}' cannot appear among list items. Align it with '${level.parent}'.`,
+      );
     }
     passed.push(level);
     levels.pop();
@@ -94,7 +106,7 @@ function place(
   const first = passed.at(-1);
   if (!first) return begin();
   const message = `this key is indented by ${spaces(first.indent)}, but '${name}' on line ${line + 1} by ${spaces(indent)}. Start all top-level keys in the same column.`;
-  return fault(first.line, first.indent, message);
+  return layoutError(first.line, first.indent, message);
 }
 
 /** Returns the error for an entry whose indentation is between those of two blocks. */
@@ -104,7 +116,7 @@ function between(
   passed: readonly Level[],
   levels: readonly Level[],
   isKnown: (path: readonly string[]) => boolean,
-): LayoutFault {
+): LayoutError {
   const inner = passed.find(({ isList }) => isList === isItem) ?? passed.at(-1) ?? outer;
   const path = (level: Level) => [
     ...levels.slice(1).map(({ parent = '' }) => parent),
@@ -115,7 +127,7 @@ function between(
   const fitting = [inner, outer].filter((level) => (isItem ? level.isList : isKnown(path(level))));
   const [certain, ...others] = fitting;
   const remedy = certain && others.length === 0 ? beside(certain) : `${beside(inner)}, or ${beside(outer)}`;
-  return fault(
+  return layoutError(
     line,
     indent,
     `'${name}' is indented by ${spaces(indent)}, which matches no key above it. Use ${remedy}.`,

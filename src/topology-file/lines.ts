@@ -1,9 +1,9 @@
 import { unclosed } from './brackets.js';
-import type { Position } from './problem.js';
+import type { FilePosition } from './problem.js';
 
 /** A syntax error in the YAML of a topology file, and how to fix it. */
-export interface LayoutFault {
-  readonly position: Position;
+export interface LayoutError {
+  readonly position: FilePosition;
   readonly message: string;
 }
 
@@ -51,9 +51,9 @@ function valuePart(text: string, column: number): Pick<Entry, 'value' | 'valueAt
 export function readValue(
   entry: Entry,
   lines: readonly string[],
-): { readonly fault?: LayoutFault; readonly end: number } {
+): { readonly fault?: LayoutError; readonly end: number } {
   const { line, indent, name, value, valueAt } = entry;
-  const wrong = (message: string) => ({ fault: fault(line, valueAt, message), end: line });
+  const wrong = (message: string) => ({ fault: layoutError(line, valueAt, message), end: line });
   if (/^[|>]/.test(value)) {
     // A block scalar includes all following lines that are indented further.
     const after = lines.findIndex((next, i) => i > line && isShallow(next, indent));
@@ -63,7 +63,7 @@ export function readValue(
     // A closing bracket may have the same indentation as the key.
     const isOver = (next: string) => isShallow(next, indent) && !/^\s*[}\]]/.test(next);
     const { problem, end } = unclosed(lines, { line, column: valueAt }, isOver);
-    return problem ? { fault: fault(problem.line, problem.column, problem.message), end } : { end };
+    return problem ? { fault: layoutError(problem.line, problem.column, problem.message), end } : { end };
   }
   if (/^[@`%]|^\*(\s|$)/.test(value)) {
     return wrong(`a value that begins with ${value[0]} must be in quotes: "${value}"`);
@@ -77,16 +77,16 @@ export function readValue(
 }
 
 /** Returns the error for a line that looks like a key with a missing or malformed colon. */
-export function withoutColon(content: string, indent: number, line: number): LayoutFault | undefined {
+export function withoutColon(content: string, indent: number, line: number): LayoutError | undefined {
   const [, key, sign = '', rest = ''] = /^([A-Za-z][\w-]*)(\s*[:=]\s*|\s+|$)(.*)$/.exec(content) ?? [];
   if (key === undefined) return undefined;
   const value = rest.replace(/\s+#.*$/, '');
   const should = `Write '${key}:${value === '' ? '' : ` ${value}`}'.`;
   const end = indent + key.length;
-  if (sign.startsWith(':')) return fault(line, end + 1, `a space is missing after the colon. ${should}`);
+  if (sign.startsWith(':')) return layoutError(line, end + 1, `a space is missing after the colon. ${should}`);
   if (sign.includes('='))
-    return fault(line, end, `YAML separates a key and its value with a colon, not '='. ${should}`);
-  return fault(line, end, `a colon is missing after '${key}'. ${should}`);
+    return layoutError(line, end, `YAML separates a key and its value with a colon, not '='. ${should}`);
+  return layoutError(line, end, `a colon is missing after '${key}'. ${should}`);
 }
 
 function isShallow(line: string, indent: number): boolean {
@@ -94,6 +94,6 @@ function isShallow(line: string, indent: number): boolean {
 }
 
 /** Creates an error from a line and column that start at 0. */
-export function fault(line: number, column: number, message: string): LayoutFault {
+export function layoutError(line: number, column: number, message: string): LayoutError {
   return { position: { line: line + 1, column: column + 1 }, message };
 }

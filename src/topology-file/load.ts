@@ -1,14 +1,14 @@
 import { basename, extname, resolve } from 'node:path';
 import { stringify } from 'yaml';
-import { placeOf } from '../constructs/schema/places.js';
-import { Reading } from '../constructs/schema/reading.js';
+import { correctPathOf } from '../constructs/schema/key-paths.js';
+import { ReadContext } from '../constructs/schema/read-context.js';
 import { topologyKeys } from '../constructs/topology/keys.js';
 import type { NamedProps } from '../constructs/topology/props.js';
 import type { TopologySettings } from '../constructs/topology/settings.js';
 import { Topology } from '../constructs/topology/topology.js';
 import { FOREIGN_KEYS } from './foreign-keys.js';
 import { LayeredTopology } from './layers.js';
-import { formatPlace, type Position, type Problem, sortProblems, TopologyFileError } from './problem.js';
+import { type FilePosition, formatLocation, type Problem, sortProblems, TopologyFileError } from './problem.js';
 import { readTopologyText, STDIN } from './read.js';
 
 const TYPESCRIPT_REFUSAL =
@@ -19,7 +19,7 @@ export interface LoadedTopology {
   readonly file: string;
   readonly name: string;
   /** The position of the `name` value, or the start of the file if the file does not set it. */
-  readonly namePosition: Position;
+  readonly namePosition: FilePosition;
   readonly props: NamedProps;
   /** The props with all defaults filled in. */
   readonly settings: TopologySettings;
@@ -50,7 +50,7 @@ export function loadTopologies(files: readonly string[]): LoadedTopology[] {
 function withoutDuplicates(problems: readonly (Problem & { topology?: string })[]): Problem[] {
   const affected = new Map<string, { problem: Problem; topologies: string[] }>();
   for (const { topology, ...problem } of problems) {
-    const key = `${formatPlace(problem)} ${problem.message}`;
+    const key = `${formatLocation(problem)} ${problem.message}`;
     const entry = affected.get(key) ?? { problem, topologies: [] };
     if (topology !== undefined && topology !== problem.file) entry.topologies.push(topology);
     affected.set(key, entry);
@@ -89,16 +89,16 @@ function labelOf(file: string): string {
  */
 export function parseTopology(file: string, text: string, { named = true } = {}): LoadedTopology {
   const document = new LayeredTopology(file, text);
-  const reading = Reading.begin({
+  const context = ReadContext.begin({
     typed: (path) => document.typed(path),
-    foreign: FOREIGN_KEYS.answer,
-    elsewhere: tellPlace,
+    foreign: FOREIGN_KEYS.advice,
+    elsewhere: misplacedKeyHint,
     foreignAnywhere: FOREIGN_KEYS.answerAnywhere,
   });
   // Invalid values are left out, so the remaining props can still be validated, and all errors are reported in one run.
-  const given = topologyKeys.read(document.values, reading) ?? {};
-  const problems = reading.faults.map(({ path, ofKey, message }): Problem => {
-    return { ...document.placeOf(ofKey ? 'key' : 'value', path), message: `'${path.join('.')}' ${message}` };
+  const given = topologyKeys.read(document.values, context) ?? {};
+  const problems = context.faults.map(({ path, ofKey, message }): Problem => {
+    return { ...document.locationOf(ofKey ? 'key' : 'value', path), message: `'${path.join('.')}' ${message}` };
   });
   if (!named && document.values.name === undefined) {
     const message = "'name' must be set if the topology is read from standard input. Add a line such as 'name: cache'.";
@@ -107,18 +107,18 @@ export function parseTopology(file: string, text: string, { named = true } = {})
   const props = { ...given, name: given.name ?? (named ? basename(file, extname(file)) : 'unnamed') };
   const { settings, violations = [] } = Topology.resolve(props);
   for (const { path, message } of violations) {
-    problems.push({ ...document.placeOf('value', path), message });
+    problems.push({ ...document.locationOf('value', path), message });
   }
   if (!settings || problems.length > 0) throw new TopologyFileError(sortProblems(problems));
-  const place = document.placeOf('value', ['name']);
+  const place = document.locationOf('value', ['name']);
   const namePosition = place.file === file ? place.position : { line: 1, column: 1 };
   return { file, name: props.name, namePosition, props, settings };
 }
 
 /** Returns a hint with the correct path of a key that is in the wrong place. */
-function tellPlace(path: readonly (string | number)[]): string | undefined {
+function misplacedKeyHint(path: readonly (string | number)[]): string | undefined {
   const steps = path.filter((step) => typeof step === 'string');
-  const place = placeOf(topologyKeys.entries, steps);
+  const place = correctPathOf(topologyKeys.entries, steps);
   if (!place) return undefined;
   const above = place.slice(0, -1);
   const isTooDeep = above.length < steps.length - 1 && above.every((step, i) => step === steps[i]);

@@ -3,23 +3,23 @@ export interface Problem {
   /** The path of the file, as the user gave it. */
   readonly file: string;
   /** The position of the error. @default - the problem is the file as a whole */
-  readonly position?: Position;
+  readonly position?: FilePosition;
   readonly message: string;
 }
 
 /** A position in a file. Lines and columns start at 1. */
-export interface Position {
+export interface FilePosition {
   readonly line: number;
   readonly column: number;
 }
 
 /** Formats a problem as `file:line:column: message`, which editors and CI tools recognize. */
 function formatProblem(problem: Problem): string {
-  return `${formatPlace(problem)}: ${problem.message}`;
+  return `${formatLocation(problem)}: ${problem.message}`;
 }
 
 /** Returns `file:line:column`, or only the file if there is no position. */
-export function formatPlace({ file, position }: Omit<Problem, 'message'>): string {
+export function formatLocation({ file, position }: Omit<Problem, 'message'>): string {
   return position ? `${file}:${position.line}:${position.column}` : file;
 }
 

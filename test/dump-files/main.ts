@@ -32,7 +32,7 @@ export async function main(folders: readonly string[]): Promise<number> {
     for (const program of PROGRAMS) native.push(await startFrom(program, dump));
     for (const [index, program] of PROGRAMS.entries()) {
       const restored = await restore(program, dump);
-      const verdict = judge(native[index] as Result, restored, native);
+      const verdict = evaluate(native[index] as Result, restored, native);
       counts[program.name] = { ...counts[program.name], [verdict]: (counts[program.name]?.[verdict] ?? 0) + 1 };
       if (verdict !== 'MISMATCH') continue;
       mismatches++;
@@ -59,7 +59,7 @@ function uniqueDumps(folders: readonly string[]): Map<string, Buffer> {
 }
 
 /** @param others the results of all engines. A translated dump must equal what an engine that reads its format loads. */
-function judge(native: Result, restored: Result, others: readonly Result[]): string {
+function evaluate(native: Result, restored: Result, others: readonly Result[]): string {
   if (isRefused(native) && isRefused(restored)) return 'refused by both';
   if (isEqual(native, restored)) return 'identical';
   return isRefused(native) && others.some((other) => isEqual(other, restored)) ? 'translated' : 'MISMATCH';

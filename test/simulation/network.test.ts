@@ -1,11 +1,16 @@
 import { expect, it } from 'vitest';
-import { Events } from '../../src/simulator/model/events.js';
-import { Network } from '../../src/simulator/model/network.js';
+import { EventQueue } from '../../src/simulator/model/events.js';
+import { SimulatedNetwork } from '../../src/simulator/model/network.js';
 import { Random } from '../../src/simulator/model/random.js';
 
 function networkOf(hosts: number) {
-  const events = new Events();
-  const network = new Network(events, new Random(1, 'network'), { typical: 0.5, late: 20, lateShare: 0 }, hosts);
+  const events = new EventQueue();
+  const network = new SimulatedNetwork(
+    events,
+    new Random(1, 'network'),
+    { typical: 0.5, late: 20, lateShare: 0 },
+    hosts,
+  );
   const arrived: string[] = [];
   const arrives = (what: string) => () => void arrived.push(what);
   return { events, network, arrived, arrives };

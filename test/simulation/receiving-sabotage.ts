@@ -1,10 +1,12 @@
-import type { Known, ObservedIncarnation } from '../../src/programs/agent/decide/known.js';
-import { type Sabotage, withKnown, withOrders, withServers } from './sabotage.js';
+import type { ObservedIncarnation, ObservedState } from '../../src/programs/agent/decide/observed-state.js';
+import { type Sabotage, withObserved, withOrders, withServers } from './sabotage.js';
 
-function withIncarnation(change: (incarnation: ObservedIncarnation, known: Known) => Partial<ObservedIncarnation>) {
-  return withKnown((known) => {
-    const incarnation = known.incarnation as ObservedIncarnation;
-    return { ...known, incarnation: { ...incarnation, ...change(incarnation, known) } };
+function withIncarnation(
+  change: (incarnation: ObservedIncarnation, observed: ObservedState) => Partial<ObservedIncarnation>,
+) {
+  return withObserved((observed) => {
+    const incarnation = observed.incarnation as ObservedIncarnation;
+    return { ...observed, incarnation: { ...incarnation, ...change(incarnation, observed) } };
   });
 }
 
@@ -30,11 +32,11 @@ const acceptsAnyNonce = withIncarnation(({ pending }) => ({
 }));
 
 /** While an order is pending, every server seems to have reached every offset. */
-const skipsTheOffsetCheck = withKnown((known) => {
-  if (known.incarnation?.pending?.order.order !== 'promote') return known;
-  const replicas = known.plan.servers.map((address) => ({ address, offset: 0, lagMs: 0, online: true }));
+const skipsTheOffsetCheck = withObserved((observed) => {
+  if (observed.incarnation?.pending?.order.order !== 'promote') return observed;
+  const replicas = observed.plan.servers.map((address) => ({ address, offset: 0, lagMs: 0, online: true }));
   const inSync = { offset: Number.MAX_SAFE_INTEGER, linkUp: true, syncing: false, priority: 100, replicas };
-  return withServers(known, (seen) => (seen.info ? { ...seen, info: { ...seen.info, ...inSync } } : seen));
+  return withServers(observed, (seen) => (seen.info ? { ...seen, info: { ...seen.info, ...inSync } } : seen));
 });
 
 const neverRecordsThePromotion = withOrders((orders) =>

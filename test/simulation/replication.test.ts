@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { takeWrite } from '../../src/simulator/model/server-commands.js';
+import { handleWrite } from '../../src/simulator/model/server-commands.js';
 import { SimulatedTopology } from './support/simulated-topology.js';
 
 const SEEDS = Array.from({ length: 5 }, (_, index) => index + 1);
@@ -47,7 +47,7 @@ it('a write that waits during the full sync of the only replica is confirmed as 
     const write = topology.world.ledger.next(topology.world.clientHost);
     // Stop the other writers, which would keep requesting acknowledgements.
     for (const writer of topology.world.writers) writer.stopped = true;
-    takeWrite(master, master.clients, write, 1, 5000, (answer) => {
+    handleWrite(master, master.clients, write, 1, 5000, (answer) => {
       if (answer.kind === 'ok') confirmed = answer.confirmed;
     });
     topology.until('in step', () => replica.link.state === 'up');

@@ -1,14 +1,18 @@
 import { decide } from '../../src/programs/agent/decide/agent.js';
-import type { Known, SentinelSeen, ServerSeen } from '../../src/programs/agent/decide/known.js';
+import type {
+  ObservedSentinel,
+  ObservedServer,
+  ObservedState,
+} from '../../src/programs/agent/decide/observed-state.js';
 import type { Order } from '../../src/programs/agent/decide/orders.js';
 import { decidePassword } from '../../src/programs/agent/decide/password.js';
-import { decideRenewal, type RenewalKnown } from '../../src/programs/agent/decide/renewal.js';
+import { decideRenewal, type RenewalObservation } from '../../src/programs/agent/decide/renewal.js';
 import { decideStaleVotes } from '../../src/programs/agent/decide/stale-votes.js';
 import type { Decide } from '../../src/programs/agent/drive/driver.js';
 import type { Invariant } from '../../src/simulator/model/checks.js';
-import type { Choice, Setting } from '../../src/simulator/model/setting.js';
+import type { Setting, SettingOptions } from '../../src/simulator/model/setting.js';
 import type { Differences } from '../../src/simulator/model/world.js';
-import type { Kind } from '../../src/simulator/random/faults.js';
+import type { FaultKind } from '../../src/simulator/random/faults.js';
 
 /** A safeguard that is removed on purpose, to prove that the simulation detects its absence. */
 export interface Sabotage {
@@ -18,9 +22,9 @@ export interface Sabotage {
    * Safeguards that are removed in both the sabotaged run and the control run, because they would hide the sabotage.
    */
   readonly inBoth?: Differences;
-  readonly choice: Choice;
+  readonly choice: SettingOptions;
   /** The kinds of fault to inject. */
-  readonly kinds: readonly Kind[];
+  readonly kinds: readonly FaultKind[];
   readonly setting?: Partial<Setting>;
   readonly breaks: readonly Invariant[];
   /**
@@ -30,27 +34,27 @@ export interface Sabotage {
   readonly firstSeed?: number;
 }
 
-type Orders = (orders: readonly Order[], known: Known) => readonly Order[];
+type Orders = (orders: readonly Order[], observed: ObservedState) => readonly Order[];
 
 export function withOrders(change: Orders): Decide {
-  return (known, memory) => {
-    const decision = decide(known, memory);
-    return { ...decision, orders: change(decision.orders, known) };
+  return (observed, memory) => {
+    const decision = decide(observed, memory);
+    return { ...decision, orders: change(decision.orders, observed) };
   };
 }
 
-export function withKnown(change: (known: Known) => Known): Decide {
-  return (known, memory) => decide(change(known), memory);
+export function withObserved(change: (observed: ObservedState) => ObservedState): Decide {
+  return (observed, memory) => decide(change(observed), memory);
 }
 
-function without(kind: Order['do'], unless: (known: Known) => boolean = () => false): Decide {
-  return withOrders((orders, known) => (unless(known) ? orders : orders.filter((order) => order.do !== kind)));
+function without(kind: Order['do'], unless: (observed: ObservedState) => boolean = () => false): Decide {
+  return withOrders((orders, observed) => (unless(observed) ? orders : orders.filter((order) => order.do !== kind)));
 }
 
 /** Starts a server as master whenever its local Sentinel reports it as master, even if it has no data. */
-const unguarded = withOrders((orders, known) => {
-  const { plan, server } = known;
-  const named = known.sentinels.get(plan.nearest)?.view?.master === plan.me;
+const unguarded = withOrders((orders, observed) => {
+  const { plan, server } = observed;
+  const named = observed.sentinels.get(plan.nearest)?.view?.master === plan.me;
   if (server.state !== 'waiting' || !named) return orders;
   return [
     { do: 'set-fact', fact: 'incomplete', holds: false },
@@ -59,56 +63,56 @@ const unguarded = withOrders((orders, known) => {
 });
 
 /** Does not pause writes during a switchover. */
-const unpaused = withOrders((orders, known) =>
-  known.handOverAsked === undefined
+const unpaused = withOrders((orders, observed) =>
+  observed.handOverAsked === undefined
     ? orders
     : orders.map((order) => (order.do === 'pause' ? { ...order, ms: 0 } : order)),
 );
 
 /** Treats the local Sentinel's replies, including its vote, as the replies of all Sentinels. */
-const oneSentinelDecides = withKnown((known) => {
-  const nearest = known.sentinels.get(known.plan.nearest) as SentinelSeen;
-  return { ...known, sentinels: new Map(known.plan.sentinels.map((address) => [address, nearest])) };
+const oneSentinelDecides = withObserved((observed) => {
+  const nearest = observed.sentinels.get(observed.plan.nearest) as ObservedSentinel;
+  return { ...observed, sentinels: new Map(observed.plan.sentinels.map((address) => [address, nearest])) };
 });
 
 /** Treats every replica as caught up during a switchover. */
-const undrained = withKnown((known) => {
-  if (known.handOverAsked === undefined) return known;
-  return withServers(known, (seen) =>
+const undrained = withObserved((observed) => {
+  if (observed.handOverAsked === undefined) return observed;
+  return withServers(observed, (seen) =>
     seen.info?.role === 'replica' ? { ...seen, info: { ...seen.info, offset: Number.MAX_SAFE_INTEGER } } : seen,
   );
 });
 
 /** Inverts the replicas' offsets, so that the least up-to-date replica is promoted. */
-const worstHeir = withKnown((known) =>
-  withServers(known, (seen) =>
+const worstReplica = withObserved((observed) =>
+  withServers(observed, (seen) =>
     seen.info?.role === 'replica' ? { ...seen, info: { ...seen.info, offset: 1e12 - seen.info.offset } } : seen,
   ),
 );
 
-export function withServers(known: Known, change: (seen: ServerSeen) => ServerSeen): Known {
-  const servers = new Map<string, ServerSeen>();
-  for (const [address, seen] of known.servers) servers.set(address, change(seen));
-  return { ...known, servers };
+export function withServers(observed: ObservedState, change: (seen: ObservedServer) => ObservedServer): ObservedState {
+  const servers = new Map<string, ObservedServer>();
+  for (const [address, seen] of observed.servers) servers.set(address, change(seen));
+  return { ...observed, servers };
 }
 
 /** Starts using a new password without waiting until all members accept it. */
-const hasty: typeof decidePassword = (known, memory, look) => {
-  const { survey } = known;
+const hasty: typeof decidePassword = (observed, memory, look) => {
+  const { survey } = observed;
   const agreeing = survey && { ...survey, refusers: [], unanswered: [] };
-  return decidePassword({ ...known, ordinal: 0, survey: agreeing }, memory, look);
+  return decidePassword({ ...observed, ordinal: 0, survey: agreeing }, memory, look);
 };
 
 /** Restarts a Sentinel without waiting for the other Sentinels. */
-const together: typeof decideRenewal = (known, memory) => {
-  const others = (one: RenewalKnown['sentinels'][number], place: number) =>
-    place === known.own ? one : { ...one, id: known.current, healthy: true };
-  return decideRenewal({ ...known, sentinels: known.sentinels.map(others) }, memory);
+const together: typeof decideRenewal = (observed, memory) => {
+  const others = (one: RenewalObservation['sentinels'][number], place: number) =>
+    place === observed.own ? one : { ...one, id: observed.current, healthy: true };
+  return decideRenewal({ ...observed, sentinels: observed.sentinels.map(others) }, memory);
 };
 
 /** Never loads a renewed certificate into the server. */
-const unloaded: typeof decideRenewal = (known, memory) => {
-  const step = decideRenewal(known, memory);
+const unloaded: typeof decideRenewal = (observed, memory) => {
+  const step = decideRenewal(observed, memory);
   return { ...step, orders: step.orders.filter((order) => order.do !== 'load') };
 };
 
@@ -124,7 +128,7 @@ const trustsInfo = withOrders((orders, { plan, servers }) => {
 });
 
 /** The agent leaves a non-member in place when the Sentinels name it as master. */
-const unrepaired: Decide = (known, memory) => decide(known, { ...memory, foreignMaster: { wasNamed: false } });
+const unrepaired: Decide = (observed, memory) => decide(observed, { ...memory, foreignMaster: { wasNamed: false } });
 
 export const SABOTAGES: readonly Sabotage[] = [
   {
@@ -221,7 +225,7 @@ export const SABOTAGES: readonly Sabotage[] = [
     differences: { dishonestClock: true },
     choice: { profile: 'strict', severity: 'many' },
     kinds: ['hang-agent'],
-    setting: { questionMs: 60 },
+    setting: { queryMs: 60 },
     breaks: ['a healthy server was killed'],
     firstSeed: 47,
   },
@@ -230,12 +234,12 @@ export const SABOTAGES: readonly Sabotage[] = [
     differences: { plan: (plan) => ({ ...plan, electorId: plan.sentinelIds[plan.ordinal] as string }) },
     choice: { severity: 'many' },
     kinds: ['kill-server'],
-    setting: { questionMs: 200 },
+    setting: { queryMs: 200 },
     breaks: ['an unnecessary failover', 'two servers accept writes'],
   },
   {
     name: 'the choice of the most up-to-date replica',
-    differences: { decide: worstHeir },
+    differences: { decide: worstReplica },
     choice: { profile: 'strict', severity: 'beyond' },
     kinds: ['cut-pair', 'kill-server'],
     breaks: ['a confirmed write is lost'],
@@ -264,7 +268,9 @@ export const SABOTAGES: readonly Sabotage[] = [
   },
   {
     name: 'the restart of a Sentinel with stale votes',
-    differences: { steps: { staleVotes: (known, memory) => ({ ...decideStaleVotes(known, memory), orders: [] }) } },
+    differences: {
+      steps: { staleVotes: (observed, memory) => ({ ...decideStaleVotes(observed, memory), orders: [] }) },
+    },
     inBoth: { engine: { keepsVotes: true } },
     choice: { severity: 'few', servers: 3 },
     // The agents do not resolve these faults before the Sentinels do.

@@ -1,8 +1,8 @@
 import { topologyManifest } from '../../src/cli/shared/manifests.js';
-import { LONGEST_TOPOLOGY_NAME } from '../../src/contract/names.js';
+import { MAX_TOPOLOGY_NAME_LENGTH } from '../../src/contract/names.js';
 import { parseTopology } from '../../src/topology-file/load.js';
 
-export const LONGEST_NAME = 'n'.repeat(LONGEST_TOPOLOGY_NAME);
+export const LONGEST_NAME = 'n'.repeat(MAX_TOPOLOGY_NAME_LENGTH);
 
 const COMMON = `
 labels: { team: shop }

@@ -1,5 +1,5 @@
 import type { ChildProcess } from 'node:child_process';
-import { atEnd } from '../../src/cli/shared/interrupt.js';
+import { onExit } from '../../src/cli/shared/interrupt.js';
 
 const running = new Set<ChildProcess>();
 let isWatching = false;
@@ -9,7 +9,7 @@ export function own<Child extends ChildProcess>(child: Child): Child {
   running.add(child);
   child.once('exit', () => running.delete(child));
   if (!isWatching) {
-    atEnd(() => {
+    onExit(() => {
       for (const each of running) each.kill('SIGKILL');
     });
   }

@@ -5,7 +5,7 @@ type Kind = (typeof KINDS)[number];
 const KEYS_PER_KIND = 40;
 
 /** Draws the arguments of commands from a seed. */
-export class Draw {
+export class ArgumentSource {
   private state: number;
   private kind: Kind = 'string';
   private sequence = 0;
@@ -52,7 +52,7 @@ export class Draw {
 }
 
 /** Returns a command whose arguments are separated by single spaces. */
-export type Generator = (draw: Draw) => string;
+export type Generator = (draw: ArgumentSource) => string;
 
 const KEYSPACE: Generator[] = [
   (d) => `PEXPIRE ${d.anyKey()} ${d.ttlMs()}`,

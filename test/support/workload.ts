@@ -2,7 +2,7 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { Connection } from '../../src/redis/connection.js';
 import type { Endpoint } from '../../src/redis/endpoint.js';
 import { describe } from '../../src/redis/outcome.js';
-import { COMMANDS, Draw, FIELD_TTL_COMMANDS, type Generator } from './workload-commands.js';
+import { ArgumentSource, COMMANDS, FIELD_TTL_COMMANDS, type Generator } from './workload-commands.js';
 
 export interface WorkloadOptions {
   readonly seed: number;
@@ -23,7 +23,7 @@ const TIMEOUT_MS = 20_000;
 export class Workload {
   /** How often each command has succeeded. */
   readonly succeeded = new Map<string, number>();
-  private readonly draw: Draw;
+  private readonly draw: ArgumentSource;
   private readonly generators: readonly Generator[];
   private isStopped = false;
 
@@ -31,7 +31,7 @@ export class Workload {
     private readonly master: Endpoint,
     private readonly options: WorkloadOptions,
   ) {
-    this.draw = new Draw(options.seed);
+    this.draw = new ArgumentSource(options.seed);
     this.generators = options.fieldTtls ? [...COMMANDS, ...FIELD_TTL_COMMANDS] : COMMANDS;
   }
 

@@ -20,7 +20,7 @@ export class Chart {}
 `;
 
 /** The Node.js functions that node-modules.ts implements for the browser. */
-const OF_NODE = ['basename', 'extname', 'isIP', 'join', 'resolve'];
+const NODE_SHIMS = ['basename', 'extname', 'isIP', 'join', 'resolve'];
 
 /**
  * Returns the text of each file by its name.
@@ -53,11 +53,11 @@ export async function buildPage(allNotices = new Set()) {
 }
 
 /**
- * Generates the browser replacement for a Node.js module. Exports that are not in `OF_NODE` become the stub `absent`.
+ * Generates the browser replacement for a Node.js module. Exports that are not in `NODE_SHIMS` become the stub `absent`.
  */
-function ofNode(path) {
+function nodeShim(path) {
   const names = Object.keys(require(path)).filter((name) => /^[A-Za-z]\w*$/.test(name) && name !== 'default');
-  const own = names.filter((name) => OF_NODE.includes(name));
+  const own = names.filter((name) => NODE_SHIMS.includes(name));
   return [
     `import { ${[...own, 'absent'].join(', ')} } from './node-modules.ts';`,
     `export { ${own.join(', ')} };`,
@@ -80,7 +80,7 @@ function forBrowser() {
       standIn(/\.sh$/, 'script', "export default ''")(plugin);
       plugin.onResolve({ filter: /^node:/ }, ({ path }) => ({ path, namespace: 'node', sideEffects: false }));
       plugin.onLoad({ filter: /.*/, namespace: 'node' }, ({ path }) => ({
-        contents: ofNode(path),
+        contents: nodeShim(path),
         resolveDir: FOLDER,
       }));
       // Use the browser build of the same `yaml` package that the CLI uses.

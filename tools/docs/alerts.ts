@@ -1,11 +1,11 @@
+import type { MonitoredTopology } from '../../src/constructs/metrics/monitored-topology.js';
 import { ALERT_PREFIX, type Alert } from '../../src/constructs/metrics/rules/alert.js';
 import { alertGroups } from '../../src/constructs/metrics/rules/alerts.js';
-import type { Watched } from '../../src/constructs/metrics/watched.js';
 
 const MARKED = /<!-- alerts -->[\s\S]*?<!-- end -->/;
 
 /** A topology with all features enabled, so that every alert is generated. */
-const EVERYTHING: Watched = {
+const EVERYTHING: MonitoredTopology = {
   topology: 'production',
   servers: 3,
   sentinels: 3,
@@ -51,11 +51,11 @@ export function withAlertTable(page: string): string {
 
 function rowOf({ alert, labels, annotations, for: lasting }: Alert, source: string): string {
   const link = `[\`${alert.slice(ALERT_PREFIX.length)}\`](runbooks.md#${alert.toLowerCase()})`;
-  return `| ${[link, labels.severity, lasting ?? 'at once', told(annotations.description ?? ''), source].join(' | ')} |`;
+  return `| ${[link, labels.severity, lasting ?? 'at once', firstSentence(annotations.description ?? ''), source].join(' | ')} |`;
 }
 
 /** The first sentence of an alert's description. */
-function told(description: string): string {
+function firstSentence(description: string): string {
   const [sentence = ''] = description.split(/(?<=\.) /);
   return sentence.replace(/\.$/, '');
 }

@@ -1,10 +1,10 @@
 import { Profile } from '../../src/constructs/topology/profile.js';
 import { Topology } from '../../src/constructs/topology/topology.js';
-import type { Row } from '../../src/simulator/scenarios/again.js';
 import { CATALOGUE } from '../../src/simulator/scenarios/catalogue.js';
 import { time } from '../../src/simulator/scenarios/figures.js';
-import type { Job } from '../../src/simulator/scenarios/job.js';
+import type { SimulationJob } from '../../src/simulator/scenarios/job.js';
 import { agrees, type Medians, measuredOf } from '../../src/simulator/scenarios/measured.js';
+import type { ResultRow } from '../../src/simulator/scenarios/rerun.js';
 import { shapeOf } from '../../src/simulator/scenarios/shape.js';
 
 const MARKED = /<!-- simulated -->[\s\S]*?<!-- end -->/;
@@ -13,7 +13,7 @@ const MARKED = /<!-- simulated -->[\s\S]*?<!-- end -->/;
  * The simulation job for docs/simulated-and-measured.md: each fault in the strict, default and cache profiles, with 11
  * seeds.
  */
-export function jobOfPage(faults: readonly string[] = CATALOGUE.map(({ name }) => name)): Job {
+export function jobOfPage(faults: readonly string[] = CATALOGUE.map(({ name }) => name)): SimulationJob {
   const shapes = Object.entries({ strict: Profile.STRICT, default: Profile.DEFAULT, cache: Profile.CACHE }).map(
     ([name, profile]) => {
       const { settings } = Topology.resolve({ name, profile });
@@ -28,7 +28,10 @@ export function jobOfPage(faults: readonly string[] = CATALOGUE.map(({ name }) =
  * Formats a table row that compares simulated and measured results. Returns undefined if the fault needs persistence
  * that the profile lacks.
  */
-export function lineOf({ fault, shape, summary: { gap, lost, healthy } }: Row, medians?: Medians): string | undefined {
+export function lineOf(
+  { fault, shape, summary: { gap, lost, healthy } }: ResultRow,
+  medians?: Medians,
+): string | undefined {
   if (shape.fsync === 'none' && CATALOGUE.some(({ name, persistent }) => name === fault && persistent))
     return undefined;
   const measured = measuredOf(shape, fault, medians);
@@ -47,7 +50,7 @@ export function lineOf({ fault, shape, summary: { gap, lost, healthy } }: Row, m
   ]);
 }
 
-const HEADS = [
+const HEADERS = [
   'fault',
   'profile',
   'gap, simulated',
@@ -64,7 +67,7 @@ const HEADS = [
  * Returns the page with its comparison of simulated and measured results regenerated.
  * @param medians the current measurements, which may be newer than those built into the simulator
  */
-export function withSimulated(page: string, rows: readonly Row[], medians: Medians): string {
+export function withSimulated(page: string, rows: readonly ResultRow[], medians: Medians): string {
   if (!MARKED.test(page)) throw new Error('the page has no marks <!-- simulated --> and <!-- end -->');
   const lines = rows.flatMap((each) => lineOf(each, medians) ?? []);
   const compared = lines.filter((line) => /\| (yes|\*\*no\*\*) \|/.test(line));
@@ -72,8 +75,8 @@ export function withSimulated(page: string, rows: readonly Row[], medians: Media
   const text = [
     `${agreeing.length} of ${compared.length} simulated medians agree with their measurement.`,
     '',
-    row(HEADS),
-    `|${HEADS.map(() => '---').join('|')}|`,
+    row(HEADERS),
+    `|${HEADERS.map(() => '---').join('|')}|`,
     ...lines,
   ].join('\n');
   return page.replace(MARKED, () => `<!-- simulated -->\n\n${text}\n\n<!-- end -->`);

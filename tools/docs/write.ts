@@ -4,11 +4,11 @@ import { join } from 'node:path';
 import { runJob } from '../../src/simulator/scenarios/job.js';
 import { SCHEMA_FILE, topologyJsonSchema } from '../../src/topology-file/json-schema.js';
 import { withAlertTable } from './alerts.js';
+import { CHARTS, renderChart } from './charts.js';
 import { withCommands } from './commands.js';
 import { withKeyTables } from './configuration.js';
 import { withDurabilityTables } from './durability.js';
 import { extract } from './medians.js';
-import { drawn, PICTURES } from './pictures.js';
 import { jobOfPage, withSimulated } from './simulated.js';
 
 // Regenerates the JSON schema, the generated sections of the documentation, the pictures and the simulator's measured
@@ -34,7 +34,7 @@ const medians = extract(report);
 writeFileSync(join(ROOT, 'src/simulator/scenarios/measured.json'), `${JSON.stringify(medians, undefined, 2)}\n`);
 
 mkdirSync(join(ROOT, 'docs/pictures'), { recursive: true });
-for (const picture of PICTURES) writeFileSync(join(ROOT, `docs/pictures/${picture.name}.svg`), drawn(picture));
+for (const picture of CHARTS) writeFileSync(join(ROOT, `docs/pictures/${picture.name}.svg`), renderChart(picture));
 
 runJob(jobOfPage(), join(__dirname, 'simulator.js')).then((rows) => {
   rewrite('docs/simulated-and-measured.md', (page) => withSimulated(page, rows, medians));

@@ -2,7 +2,7 @@
 // with the same code as the CLI, so that both give the same objects.
 import type { Duration, Size } from 'cdk8s';
 import type { Construct } from 'constructs';
-import { Reading } from '../../src/constructs/schema/reading.js';
+import { ReadContext } from '../../src/constructs/schema/read-context.js';
 import { topologyKeys } from '../../src/constructs/topology/keys.js';
 import { RedisSentinel, TopologyValidationError } from '../../src/index.js';
 import { propsShape, type Shape, type Struct } from './model.js';
@@ -17,7 +17,7 @@ const MILLISECONDS = [
 
 /** @throws TopologyValidationError if the props are invalid */
 export function createTopology(facade: Construct, props: object): RedisSentinel {
-  const reading = Reading.begin();
+  const reading = ReadContext.begin();
   const values = topologyKeys.read(toValue(PROPS, props, reading), reading);
   const violations = reading.faults.map(({ path, message }) => ({ path, message: `'${path.join('.')}' ${message}` }));
   if (violations.length > 0) throw new TopologyValidationError(facade.node.path, violations);
@@ -25,7 +25,7 @@ export function createTopology(facade: Construct, props: object): RedisSentinel 
   return new RedisSentinel(facade, 'Default', values);
 }
 
-function toValue(shape: Shape, value: unknown, at: Reading): unknown {
+function toValue(shape: Shape, value: unknown, at: ReadContext): unknown {
   switch (shape.kind) {
     case 'struct':
       return structValue(shape, value as Record<string, unknown>, at);
@@ -52,7 +52,7 @@ function toValue(shape: Shape, value: unknown, at: Reading): unknown {
   }
 }
 
-function structValue({ fields }: Struct, struct: Record<string, unknown>, at: Reading): unknown {
+function structValue({ fields }: Struct, struct: Record<string, unknown>, at: ReadContext): unknown {
   const given = fields.filter(({ name }) => struct[name] !== undefined && struct[name] !== null);
   const values = Object.fromEntries(given.map(({ name, shape }) => [name, toValue(shape, struct[name], at.at(name))]));
   if (fields.some(({ name, isAlternative }) => isAlternative && name === 'enabled')) {
@@ -62,6 +62,6 @@ function structValue({ fields }: Struct, struct: Record<string, unknown>, at: Re
   const alternative = given.find(({ isAlternative }) => isAlternative);
   if (!alternative) return values;
   const other = given.find((field) => field !== alternative);
-  if (other) at.at(alternative.name).fault(`cannot be combined with '${other.name}'. Remove one of them.`);
+  if (other) at.at(alternative.name).error(`cannot be combined with '${other.name}'. Remove one of them.`);
   return values[alternative.name];
 }

@@ -1,6 +1,6 @@
-// Exits with 0 if this machine is slow (see yardstick.ts), and with 1 otherwise.
-import { SLOW_MS, yardstick } from '../yardstick.js';
+// Exits with 0 if this machine is slow (see baseline.ts), and with 1 otherwise.
+import { baselineCpuMs, SLOW_MS } from '../baseline.js';
 
 export async function main(): Promise<number> {
-  return Number(yardstick() <= SLOW_MS);
+  return Number(baselineCpuMs() <= SLOW_MS);
 }

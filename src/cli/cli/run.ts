@@ -4,7 +4,7 @@ import { UsageError } from '../shared/command.js';
 import { Kubectl } from '../shared/kubectl.js';
 import { printError } from '../shared/print.js';
 import type { Target } from '../shared/target.js';
-import type { PodSeen } from '../status/observe.js';
+import type { ObservedPod } from '../status/observe.js';
 import session from './session.sh';
 
 export interface CliOptions {
@@ -50,7 +50,7 @@ export async function runCli(target: Target, options: CliOptions): Promise<numbe
   return kubectl.attach(['exec', ...streams, pod, '-c', container, '--', ...command]);
 }
 
-function choosePod(pods: readonly PodSeen[], { pod, sentinel }: CliOptions): PodSeen {
+function choosePod(pods: readonly ObservedPod[], { pod, sentinel }: CliOptions): ObservedPod {
   const separate = pods.filter(({ component }) => component === 'sentinel');
   const candidates =
     sentinel && separate.length > 0 ? separate : pods.filter(({ component }) => component === 'server');

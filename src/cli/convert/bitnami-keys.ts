@@ -1,6 +1,21 @@
 import { USE_EXTERNAL_ACCESS } from '../../constructs/topology/props/external-access.js';
 import { disabledCommands, redisConf, sentinelConf } from './directives.js';
 import {
+  below,
+  type ConversionRule,
+  count,
+  ifFalse,
+  ifTrue,
+  is,
+  milliseconds,
+  names,
+  not,
+  plainText,
+  type RuleTable,
+  text,
+  texts,
+} from './rules.js';
+import {
   AFFINITY,
   IMAGE,
   monitor,
@@ -14,22 +29,7 @@ import {
   spread,
   VOLUME,
   WITHOUT_POLICY,
-} from './parts.js';
-import {
-  below,
-  count,
-  ifFalse,
-  ifTrue,
-  is,
-  milliseconds,
-  names,
-  not,
-  plainText,
-  type Row,
-  type Table,
-  text,
-  texts,
-} from './rows.js';
+} from './shared-rules.js';
 
 /** The chart's default user and group ID. */
 const USER = [1001];
@@ -45,13 +45,13 @@ const PRESETS: Readonly<Record<string, string>> = {
   '2xlarge': '12288Mi',
 };
 
-const preset: Row = (draft, value, key) => {
+const preset: ConversionRule = (draft, value, key) => {
   const memory = PRESETS[String(value)];
   if (memory !== undefined) draft.put('$preset', memory, key);
   return undefined;
 };
 
-const PERSISTENCE: Table = {
+const PERSISTENCE: RuleTable = {
   ...VOLUME,
   storageClass: (draft, value, key) => {
     if (value === '-')
@@ -62,7 +62,7 @@ const PERSISTENCE: Table = {
   existingClaim: not('an existing PVC cannot be reused; migrate the data with `migrateFrom`'),
 };
 
-const RETENTION: Table = {
+const RETENTION: RuleTable = {
   enabled: is(true, 'volumes are retained by default'),
   whenScaled: text('persistence.retention.whenScaled'),
   whenDeleted: text('persistence.retention.whenDeleted'),
@@ -73,7 +73,7 @@ const OWN_RESOURCES = not("each container has its own default resources; set 're
 const SERVICE_ACCOUNT = serviceAccount('automountServiceAccountToken');
 
 /** The keys that the sections `master`, `primary`, `replica` and `slave` have in common. */
-const SERVER: Table = {
+const SERVER: RuleTable = {
   ...below('resources', resources('$redis')),
   resourcesPreset: preset,
   ...below('persistence', PERSISTENCE),
@@ -91,9 +91,10 @@ const SERVER: Table = {
   kind: not('not needed: the servers are always a StatefulSet'),
 };
 
-const count1: Row = (_, value) => (Number(value) === 1 ? undefined : 'not needed: there is always one master');
+const podCount: ConversionRule = (_, value) =>
+  Number(value) === 1 ? undefined : 'not needed: there is always one master';
 
-const AUTH: Table = {
+const AUTH: RuleTable = {
   enabled: ifFalse('$auth', 'none'),
   sentinel: ifFalse('$sentinelAuth', 'none'),
   password,
@@ -101,7 +102,7 @@ const AUTH: Table = {
   existingSecretPasswordKey: text('auth.secret.key'),
 };
 
-const SENTINEL: Table = {
+const SENTINEL: RuleTable = {
   enabled: ifTrue('$sentinel'),
   masterSet: text('masterName'),
   primarySet: text('masterName'),
@@ -132,7 +133,7 @@ const SENTINEL: Table = {
   image: not('not needed: the Sentinels use the image of the servers'),
 };
 
-const METRICS: Table = {
+const METRICS: RuleTable = {
   enabled: ifTrue('metrics.exporter'),
   ...below('resources', resources('resources.exporter')),
   resourcesPreset: OWN_RESOURCES,
@@ -146,14 +147,14 @@ const METRICS: Table = {
   service: not('not needed: Prometheus discovers the pods through the monitor'),
 };
 
-const BITNAMI_IMAGE: Table = {
+const BITNAMI_IMAGE: RuleTable = {
   ...IMAGE,
   digest: text('$image.digest'),
   pullSecrets: names('pod.imagePullSecrets'),
   debug: not('not needed: the agent always logs its decisions'),
 };
 
-const TOP: Table = {
+const TOP_LEVEL_KEYS: RuleTable = {
   enabled: is(true, 'the parent chart disables Redis; the values were converted as if it were enabled'),
   architecture: (draft, value, key) => {
     if (plainText(value) === 'standalone') draft.put('$standalone', true, key);
@@ -179,7 +180,7 @@ const TOP: Table = {
   persistence: not("the chart ignores this key at the top level; set 'persistence: { … }'"),
 };
 
-const TLS: Table = {
+const TLS: RuleTable = {
   enabled: ifTrue('$tls'),
   authClients: ifFalse('$tlsClients', 'none'),
   existingSecret: text('tls.secret.name'),
@@ -193,14 +194,14 @@ const TLS: Table = {
 };
 
 const labelsOfClients =
-  (selector: 'namespaceSelector' | 'podSelector'): Row =>
+  (selector: 'namespaceSelector' | 'podSelector'): ConversionRule =>
   (draft, value, key) => {
     const [peer = {}] = draft.get<object[]>('network.from') ?? [];
     draft.extend('network.from', [{ ...peer, [selector]: { matchLabels: value } }], key);
     return undefined;
   };
 
-const NETWORK: Table = {
+const NETWORK: RuleTable = {
   enabled: is(true, WITHOUT_POLICY),
   allowExternal: (_, value) =>
     value === false ? undefined : "only pods with the client label may connect; to allow all pods, set 'network: open'",
@@ -211,7 +212,7 @@ const NETWORK: Table = {
 };
 
 /** Keys of chart versions before 13. */
-const OLD: Table = {
+const LEGACY_KEYS: RuleTable = {
   'cluster.enabled': ifFalse('$standalone', true),
   'cluster.slaveCount': count('$replicas'),
   usePassword: ifFalse('$auth', 'none'),
@@ -219,20 +220,20 @@ const OLD: Table = {
   existingSecret: text('auth.secret.name'),
   existingSecretPasswordKey: text('auth.secret.key'),
   configmap: redisConf,
-  'persistence.existingClaim': PERSISTENCE.existingClaim as Row,
+  'persistence.existingClaim': PERSISTENCE.existingClaim as ConversionRule,
   ...below('securityContext', securityContext(USER)),
 };
 
-export const BITNAMI_KEYS: Table = {
-  ...TOP,
+export const BITNAMI_KEYS: RuleTable = {
+  ...TOP_LEVEL_KEYS,
   ...below('auth', AUTH),
   ...below('image', BITNAMI_IMAGE),
   ...below('master', SERVER),
   ...below('primary', SERVER),
   ...below('replica', SERVER),
   ...below('slave', SERVER),
-  'master.count': count1,
-  'primary.replicaCount': count1,
+  'master.count': podCount,
+  'primary.replicaCount': podCount,
   'replica.replicaCount': count('$replicas'),
   ...below('master.service', service('$masterAccess')),
   ...below('primary.service', service('$masterAccess')),
@@ -243,5 +244,5 @@ export const BITNAMI_KEYS: Table = {
   ...below('tls', TLS),
   ...below('networkPolicy', NETWORK),
   ...below('serviceAccount', SERVICE_ACCOUNT),
-  ...OLD,
+  ...LEGACY_KEYS,
 };

@@ -1,7 +1,7 @@
 import type { TopologySettings } from '../../constructs/topology/settings.js';
 import { BITNAMI_KEYS } from './bitnami-keys.js';
-import type { Draft } from './draft.js';
-import { downAfterDifference, memoryDifference, type Origin } from './origin.js';
+import type { TopologyDraft } from './draft.js';
+import { downAfterDifference, memoryDifference, type SourceFormat } from './source-format.js';
 
 const NO_MASTER_SERVICE =
   "the chart creates no master Service if Sentinel is enabled; set 'access: { master: true }' to get one";
@@ -10,7 +10,7 @@ const NO_MASTER_SERVICE =
  * Derives the number of servers and applies the chart's defaults. Without Sentinel, the replica count excludes the
  * master, and clients use the Service `<name>-master`, so the topology needs a master Service too.
  */
-function prepare(draft: Draft): void {
+function prepare(draft: TopologyDraft): void {
   const hasSentinel = draft.get('$sentinel') === true || draft.get('masterName') !== undefined;
   const replicas = draft.get<number>('$replicas');
   if (draft.get('$standalone')) draft.move('$standalone', 'servers', 1);
@@ -25,15 +25,15 @@ function prepare(draft: Draft): void {
   draft.moveBelow('$masterAccess', hasSentinel ? undefined : 'access.master', NO_MASTER_SERVICE);
 }
 
-function differences(draft: Draft, ours: TopologySettings): string[] {
+function differences(draft: TopologyDraft, ours: TopologySettings): string[] {
   return [
     ...memoryDifference(draft, ours, "the chart's limit was 192Mi, or none in older versions"),
     ...downAfterDifference(draft, ours, 'the chart waited 60s'),
-    ...draft.unsaid(
+    ...draft.unlessSet(
       'spread',
       'each server needs its own node; set `spread: preferred` for the soft anti-affinity of the chart',
     ),
-    ...draft.unsaid('redisConfig.rename-command', 'FLUSHALL and FLUSHDB work; the chart disabled them'),
+    ...draft.unlessSet('redisConfig.rename-command', 'FLUSHALL and FLUSHDB work; the chart disabled them'),
   ];
 }
 
@@ -71,7 +71,7 @@ const common = {
 const objects = (chart: string) => (release: string) => (release.includes(chart) ? release : `${release}-${chart}`);
 
 /** @param master the chart's word for the master */
-function services(master: string): Origin['services'] {
+function services(master: string): SourceFormat['services'] {
   return (name) => [
     { old: name, leads: 'sentinel' },
     { old: `${name}-${master}`, leads: 'master' },
@@ -81,26 +81,34 @@ function services(master: string): Origin['services'] {
 }
 
 /** The keys by which both charts are recognized. */
-const MARKS = [
+const SIGNATURE_KEYS = [
   ...['architecture', 'replica', 'replica.replicaCount', 'sentinel.enabled', 'commonConfiguration', 'metrics.enabled'],
   ...['auth.enabled', 'auth.sentinel', 'auth.password', 'auth.existingSecret'],
 ];
 
-export const BITNAMI_REDIS: Origin = {
+export const BITNAMI_REDIS: SourceFormat = {
   ...common,
   id: 'bitnami-redis',
   title: "the values of Bitnami's Redis chart",
-  marks: [...MARKS, 'master', 'slave', 'sentinel.masterSet', 'cluster.slaveCount', 'usePassword', 'global.redis'],
+  marks: [
+    ...SIGNATURE_KEYS,
+    'master',
+    'slave',
+    'sentinel.masterSet',
+    'cluster.slaveCount',
+    'usePassword',
+    'global.redis',
+  ],
   secretKey: 'redis-password',
   objects: objects('redis'),
   services: services('master'),
 };
 
-export const BITNAMI_VALKEY: Origin = {
+export const BITNAMI_VALKEY: SourceFormat = {
   ...common,
   id: 'bitnami-valkey',
   title: "the values of Bitnami's Valkey chart",
-  marks: [...MARKS, 'primary', 'sentinel.primarySet', 'global.valkey'],
+  marks: [...SIGNATURE_KEYS, 'primary', 'sentinel.primarySet', 'global.valkey'],
   secretKey: 'valkey-password',
   prepare(draft) {
     draft.assume('$engine', 'valkey');

@@ -1,7 +1,7 @@
 import type { Command } from '../shared/command.js';
 import { EXIT } from '../shared/exit-codes.js';
 import { print, printError, printJson } from '../shared/print.js';
-import { ORIGIN_IDS } from './ids.js';
+import { SOURCE_FORMAT_IDS } from './ids.js';
 
 export const convert: Command = {
   name: 'convert',
@@ -23,7 +23,7 @@ export const convert: Command = {
     {
       name: '--from',
       value: 'CHART',
-      choices: ORIGIN_IDS,
+      choices: SOURCE_FORMAT_IDS,
       meaning: 'the chart or operator that the file is for, if it cannot be detected',
     },
     { name: '--force', meaning: 'overwrite the file if it exists' },

@@ -2,23 +2,23 @@ import { GROUPS } from '../../constructs/topology/keys.js';
 import type { TopologySettings } from '../../constructs/topology/settings.js';
 import { clientLabels } from '../../contract/labels.js';
 import { Names } from '../../contract/names.js';
-import { Draft } from './draft.js';
-import type { Leads } from './origin.js';
-import { settle } from './settle.js';
+import { TopologyDraft } from './draft.js';
+import { finalize } from './finalize.js';
 import { shape } from './shape.js';
-import { type Source, sourceOf } from './source.js';
+import { type SourceFile, sourceOf } from './source.js';
+import type { ServiceTarget } from './source-format.js';
 import { commented, topologyLines } from './text.js';
 import { walk } from './walk.js';
 
 /** Keys of the source file that were not converted, all for the same reason. */
-export interface NotTaken {
+export interface UnconvertedKeys {
   readonly keys: readonly string[];
   /** Why the keys were not converted, and what to do instead. */
   readonly reason: string;
 }
 
 /** A Service that applications use today, and its replacement in the topology. */
-export interface Address {
+export interface ServiceReplacement {
   readonly old: string;
   /** The new address. Undefined if the topology has no equivalent Service. */
   readonly now?: string;
@@ -39,10 +39,10 @@ export interface Conversion {
    * counterpart.
    */
   readonly taken: Readonly<Record<string, string>>;
-  readonly notTaken: readonly NotTaken[];
+  readonly notTaken: readonly UnconvertedKeys[];
   /** Shell commands that copy the password into the topology's Secret. Empty if none are needed. */
   readonly secret: readonly string[];
-  readonly addresses: readonly Address[];
+  readonly addresses: readonly ServiceReplacement[];
   /** The line of the topology file that migrates the data. */
   readonly migrateFrom: string;
   /** The label that client pods need. */
@@ -61,14 +61,14 @@ export interface Conversion {
  */
 export function convert(text: string, name: string, from?: string): Conversion {
   const source = sourceOf(text, from);
-  const draft = new Draft();
+  const draft = new TopologyDraft();
   if (source.namespace !== undefined) draft.assume('namespace', source.namespace);
-  const leaves = walk(source.values, source.origin, draft);
+  const leaves = walk(source.values, source.format, draft);
   const plain = draft.get('$plainPassword');
-  source.origin.prepare(draft);
+  source.format.prepare(draft);
   const hasPassword = draft.get('$auth') !== 'none' && !draft.get('$noPassword');
-  shape(draft, source.origin);
-  const settings = settle(draft, name);
+  shape(draft, source.format);
+  const settings = finalize(draft, name);
   const isNamed = draft.get('auth.secret.name') !== undefined;
   if (typeof plain === 'string' && hasPassword && !isNamed) {
     draft.refuse(
@@ -77,9 +77,9 @@ export function convert(text: string, name: string, from?: string): Conversion {
     );
   }
   const conversion = {
-    from: source.origin.title,
+    from: source.format.title,
     topology: draft.topology(),
-    differences: [...source.origin.differences(draft, settings), ...network(draft, settings, name)],
+    differences: [...source.format.differences(draft, settings), ...network(draft, settings, name)],
     taken: Object.fromEntries([...draft.taken].map(([key, place]) => [inFile(source, key), place])),
     notTaken: grouped(draft.notTaken, leaves, source),
     secret: hasPassword && !isNamed ? secretCommands(source, name, settings) : [],
@@ -97,10 +97,10 @@ function clientLabel(name: string): string {
 }
 
 /** Describes how the topology's NetworkPolicy affects clients and Prometheus. */
-function network(draft: Draft, { metrics }: TopologySettings, name: string): string[] {
+function network(draft: TopologyDraft, { metrics }: TopologySettings, name: string): string[] {
   return [
     `only pods with the label ${clientLabel(name)} may connect`,
-    ...(metrics.monitor && !draft.says('network.metrics.namespaces')
+    ...(metrics.monitor && !draft.isSet('network.metrics.namespaces')
       ? [
           'the NetworkPolicy blocks Prometheus until you list its namespace: `network: { metrics: { namespaces: [monitoring] } }`',
         ]
@@ -109,23 +109,27 @@ function network(draft: Draft, { metrics }: TopologySettings, name: string): str
 }
 
 /** The full path of a key in the source file, in which the values may be nested under a parent chart's key. */
-function inFile({ below }: Source, key: string): string {
+function inFile({ below }: SourceFile, key: string): string {
   return below === '' ? key : `${below}.${key}`;
 }
 
 /**
  * Groups the unconverted keys by reason. If all keys under a parent have the same reason, only the parent is listed.
  */
-function grouped(reasons: ReadonlyMap<string, string>, leaves: readonly string[], source: Source): NotTaken[] {
+function grouped(
+  reasons: ReadonlyMap<string, string>,
+  leaves: readonly string[],
+  source: SourceFile,
+): UnconvertedKeys[] {
   const groups = new Map<string, Set<string>>();
   const add = (key: string, reason: string) => groups.set(reason, (groups.get(reason) ?? new Set()).add(key));
   const reasonOf = (key: string) => reasons.get(key);
-  for (const [key, reason] of reasons) add(inFile(source, holderOf(key, reason, leaves, reasonOf)), reason);
+  for (const [key, reason] of reasons) add(inFile(source, parentOf(key, reason, leaves, reasonOf)), reason);
   for (const [key, reason] of source.others) add(key, reason);
   return [...groups].map(([reason, keys]) => ({ keys: [...keys], reason }));
 }
 
-function holderOf(
+function parentOf(
   key: string,
   reason: string,
   leaves: readonly string[],
@@ -152,19 +156,23 @@ function holderOf(
  * Shell commands that copy the password to the topology's own Secret, because the source's Secret is deleted with its
  * release.
  */
-function secretCommands({ origin, release }: Source, name: string, { namespace }: TopologySettings): string[] {
+function secretCommands({ format, release }: SourceFile, name: string, { namespace }: TopologySettings): string[] {
   const where = namespace === undefined ? '' : ` -n ${namespace}`;
-  const old = origin.objects(release ?? 'RELEASE');
-  const key = origin.secretKey;
+  const old = format.objects(release ?? 'RELEASE');
+  const key = format.secretKey;
   return [
-    `kubectl get secret ${origin.secret?.(old) ?? old}${where} -o go-template='{{index .data "${key}" | base64decode}}' |`,
+    `kubectl get secret ${format.secret?.(old) ?? old}${where} -o go-template='{{index .data "${key}" | base64decode}}' |`,
     `  kubectl create secret generic ${new Names(name).secret}${where} --from-file=password=/dev/stdin`,
   ];
 }
 
-function addresses({ origin, release, sentinels }: Source, name: string, { access }: TopologySettings): Address[] {
+function addresses(
+  { format, release, sentinels }: SourceFile,
+  name: string,
+  { access }: TopologySettings,
+): ServiceReplacement[] {
   const names = new Names(name);
-  const now: Record<Leads, Omit<Address, 'old'>> = {
+  const now: Record<ServiceTarget, Omit<ServiceReplacement, 'old'>> = {
     master: access.master
       ? { now: `${names.master}:6379` }
       : { hint: "set 'access: { master: true }' to get this Service" },
@@ -172,32 +180,32 @@ function addresses({ origin, release, sentinels }: Source, name: string, { acces
     sentinel: { now: `${names.sentinels}:26379` },
     server: { hint: 'not needed: clients get server addresses from the Sentinels' },
   };
-  return origin
-    .services(origin.objects(release ?? 'RELEASE'), sentinels)
+  return format
+    .services(format.objects(release ?? 'RELEASE'), sentinels)
     .map(({ old, leads }) => ({ old, ...now[leads] }));
 }
 
 /** Builds the `migrateFrom` line that points to the source installation. */
 function migrateFromLine(
-  { origin, release, sentinels }: Source,
+  { format, release, sentinels }: SourceFile,
   { masterName, auth }: TopologySettings,
   hasPassword: boolean,
   asksForSentinels: boolean,
 ): string {
-  const old = origin.objects(release ?? 'RELEASE');
-  const services = origin.services(old, sentinels);
-  const leading = (to: Leads) => services.find(({ leads }) => leads === to)?.old;
-  const sentinel = origin.sentinelsAreOptional && !asksForSentinels ? undefined : leading('sentinel');
+  const old = format.objects(release ?? 'RELEASE');
+  const services = format.services(old, sentinels);
+  const leading = (to: ServiceTarget) => services.find(({ leads }) => leads === to)?.old;
+  const sentinel = format.sentinelsAreOptional && !asksForSentinels ? undefined : leading('sentinel');
   const named = masterName === 'mymaster' ? '' : `, masterName: ${masterName}`;
   const open = auth.sentinels && !auth.sentinels.secret ? ', password: false' : '';
-  const headless = origin.headless?.(old);
+  const headless = format.headless?.(old);
   const place =
     sentinel === undefined
       ? `server: ${headless ?? leading('master')}`
       : `sentinels: { hosts: [${headless ?? sentinel}]${named}${open} }`;
   const { source } = auth;
   const isNamed = source.kind === 'secret' && source.name !== undefined;
-  const [secret, key] = isNamed ? [source.name, source.key] : [origin.secret?.(old) ?? old, origin.secretKey];
+  const [secret, key] = isNamed ? [source.name, source.key] : [format.secret?.(old) ?? old, format.secretKey];
   return `migrateFrom: { ${place}${hasPassword ? `, password: { name: ${secret}, key: ${key} }` : ''} }`;
 }
 

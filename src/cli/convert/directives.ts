@@ -1,7 +1,7 @@
 import { isMapping } from '../../constructs/schema/value-kind.js';
-import { canonicalDirective, neededCommand, whyOwned } from '../../constructs/server/owned-directives.js';
-import type { Draft } from './draft.js';
-import { count, milliseconds, plainText, type Row, sets, wholeNumber } from './rows.js';
+import { canonicalDirective, neededCommand, whyManaged } from '../../constructs/server/managed-directives.js';
+import type { TopologyDraft } from './draft.js';
+import { type ConversionRule, count, milliseconds, plainText, sets, wholeNumber } from './rules.js';
 
 type Directive = readonly [name: string, value: string];
 
@@ -9,20 +9,20 @@ type Directive = readonly [name: string, value: string];
  * Converts redis.conf directives or the equivalent command-line flags. A directive with its own topology key sets that
  * key. The others go to `redisConfig`, unless they are managed.
  */
-export const redisConf: Row = (draft, value, key) => {
+export const redisConf: ConversionRule = (draft, value, key) => {
   const directives = directivesIn(value);
   if (directives === undefined)
     return "the value contains a template; set it by hand, as in 'redisConfig: { directive: value }'";
   for (const [name, text] of directives) {
     const there = isMapping(value) ? `${key}.${name}` : `${key} (${name})`;
-    const reason = (rowIn(OURS, canonicalDirective(name)) ?? further(name))(draft, text, there);
+    const reason = (ruleIn(SPECIAL_DIRECTIVES, canonicalDirective(name)) ?? passThrough(name))(draft, text, there);
     if (reason !== undefined) draft.refuse(there, reason);
   }
   return undefined;
 };
 
 /** The name comes from the converted file, so it can be `__proto__` or `constructor`. */
-function rowIn(rows: Readonly<Record<string, Row>>, name: string): Row | undefined {
+function ruleIn(rows: Readonly<Record<string, ConversionRule>>, name: string): ConversionRule | undefined {
   return Object.hasOwn(rows, name) ? rows[name] : undefined;
 }
 
@@ -60,7 +60,7 @@ const minReplicas = sets('writeSafety.minReplicasToWrite', (value) => wholeNumbe
 const maxLag = sets('writeSafety.maxLag', (value) => `${wholeNumber(value) ?? 0}s`);
 
 /** The directives that need special handling, mostly because they have their own topology key. */
-const OURS: Readonly<Record<string, Row>> = {
+const SPECIAL_DIRECTIVES: Readonly<Record<string, ConversionRule>> = {
   maxmemory(draft, value, key) {
     const bytes = bytesInConf(String(value));
     if (Number.isNaN(bytes)) return "the value is not a size; set 'maxmemory' to a size or a percentage of 'memory'";
@@ -91,7 +91,7 @@ const OURS: Readonly<Record<string, Row>> = {
 };
 
 /** Adds a `rename-command` line. Returns a reason if the command cannot be renamed. */
-export function rename(draft: Draft, line: string, key: string): string | undefined {
+export function rename(draft: TopologyDraft, line: string, key: string): string | undefined {
   const needed = neededCommand(line);
   if (needed !== undefined)
     return `${needed} cannot be renamed or disabled, because the agent or the verification Job uses it`;
@@ -100,9 +100,9 @@ export function rename(draft: Draft, line: string, key: string): string | undefi
   return undefined;
 }
 
-function further(name: string): Row {
+function passThrough(name: string): ConversionRule {
   return (draft, value, key) => {
-    const owned = whyOwned(name);
+    const owned = whyManaged(name);
     if (owned !== undefined) return owned;
     // A dot would be read as a path in the topology.
     if (!/^[a-z][a-z0-9_-]*$/.test(name))
@@ -117,7 +117,7 @@ function further(name: string): Row {
 /**
  * Converts sentinel.conf directives, with or without the `sentinel` prefix. Only the failover settings are supported.
  */
-export const sentinelConf: Row = (draft, value, key) => {
+export const sentinelConf: ConversionRule = (draft, value, key) => {
   const directives = directivesIn(value);
   if (directives === undefined)
     return "the value contains a template; set it by hand, as in 'failover: { downAfter: 3s }'";
@@ -125,7 +125,7 @@ export const sentinelConf: Row = (draft, value, key) => {
     const words = first === 'sentinel' ? rest.split(/\s+/) : [first, ...rest.split(/\s+/)];
     const name = words[0] ?? '';
     const there = isMapping(value) ? `${key}.${name}` : `${key} (${name})`;
-    const row = rowIn(OF_SENTINEL, name);
+    const row = ruleIn(SENTINEL_DIRECTIVES, name);
     const reason = row
       ? row(draft, words.at(-1), there)
       : 'not supported: the agent generates the Sentinel configuration';
@@ -134,14 +134,14 @@ export const sentinelConf: Row = (draft, value, key) => {
   return undefined;
 };
 
-const OF_SENTINEL: Readonly<Record<string, Row>> = {
+const SENTINEL_DIRECTIVES: Readonly<Record<string, ConversionRule>> = {
   'down-after-milliseconds': milliseconds('failover.downAfter'),
   'failover-timeout': milliseconds('failover.failoverTimeout'),
   'parallel-syncs': count('failover.parallelSyncs'),
 };
 
 /** Converts a list or a comma-separated string of disabled commands to `rename-command` lines. */
-export const disabledCommands: Row = (draft, value, key) => {
+export const disabledCommands: ConversionRule = (draft, value, key) => {
   const commands = (Array.isArray(value) ? value : String(value).split(',')).map((one) => String(one).trim());
   for (const command of commands.filter((one) => one !== '')) {
     const reason = rename(draft, `${command} ""`, key);

@@ -2,7 +2,7 @@
  * The dotted path of a topology key, such as `persistence.size`. A path that starts with `$` holds an intermediate
  * value and is not written to the file.
  */
-export type Place = string;
+export type KeyPath = string;
 
 interface Entry {
   readonly value: unknown;
@@ -11,49 +11,49 @@ interface Entry {
 }
 
 /** Resolves a conflict between two values for one topology key. Returns true to keep the first. */
-export type Wins = (one: unknown, other: unknown) => boolean;
+export type ConflictResolver = (one: unknown, other: unknown) => boolean;
 
 /**
  * A topology under construction. It tracks which source keys each value came from, so that every source key can be
  * reported as converted or not converted.
  */
-export class Draft {
-  private readonly entries = new Map<Place, Entry>();
+export class TopologyDraft {
+  private readonly entries = new Map<KeyPath, Entry>();
   /** The source keys that were not converted, each with the reason. */
   readonly notTaken = new Map<string, string>();
   /** Comments for the topology file, by top-level key. */
   readonly comments = new Map<string, string>();
-  private readonly agreed = new Map<string, Place>();
+  private readonly agreed = new Map<string, KeyPath>();
 
   /** Maps each converted source key to its topology key, or to an empty string if it has no direct counterpart. */
-  get taken(): ReadonlyMap<string, Place> {
+  get taken(): ReadonlyMap<string, KeyPath> {
     const standing = [...this.entries].flatMap(([place, { keys }]) => keys.map((key) => [key, place] as const));
     const all = [...this.agreed, ...standing].map(([key, place]) => [key, place.startsWith('$') ? '' : place] as const);
     return new Map(all.filter(([key]) => !this.notTaken.has(key)));
   }
 
   /** The topology keys that are set, excluding intermediate values. */
-  get places(): readonly Place[] {
+  get paths(): readonly KeyPath[] {
     return [...this.entries.keys()].filter((place) => !place.startsWith('$'));
   }
 
-  get<T>(place: Place): T | undefined {
+  get<T>(place: KeyPath): T | undefined {
     return this.entries.get(place)?.value as T | undefined;
   }
 
   /** Whether a topology key was set, even if it was later dropped for being equal to the default. */
-  says(place: Place): boolean {
+  isSet(place: KeyPath): boolean {
     return this.entries.has(place) || [...this.agreed.values()].includes(place);
   }
 
   /**
    * Returns `[text]` if the topology key was never set, and an empty list otherwise. Used to report differing defaults.
    */
-  unsaid(place: Place, text: string): string[] {
-    return this.says(place) ? [] : [text];
+  unlessSet(place: KeyPath, text: string): string[] {
+    return this.isSet(place) ? [] : [text];
   }
 
-  keysOf(place: Place): readonly string[] {
+  keysOf(place: KeyPath): readonly string[] {
     return this.entries.get(place)?.keys ?? [];
   }
 
@@ -62,7 +62,7 @@ export class Draft {
    * value are reported as not converted.
    * @param wins decides which value is kept @default - the first value
    */
-  put(place: Place, value: unknown, key: string, wins: Wins = () => true): void {
+  put(place: KeyPath, value: unknown, key: string, wins: ConflictResolver = () => true): void {
     const there = this.entries.get(place);
     if (there === undefined || JSON.stringify(there.value) === JSON.stringify(value)) {
       this.entries.set(place, { value, keys: [...(there?.keys ?? []), key] });
@@ -77,30 +77,30 @@ export class Draft {
   }
 
   /** The source keys that set a topology key or any key nested under it. */
-  keysBelow(place: Place): readonly string[] {
+  keysBelow(place: KeyPath): readonly string[] {
     const inside = [...this.entries].filter(([one]) => one === place || one.startsWith(`${place}.`));
     return inside.flatMap(([, { keys }]) => keys);
   }
 
   /** Replaces a value and adds `key` to its source keys. */
-  extend(place: Place, value: unknown, key: string): void {
+  extend(place: KeyPath, value: unknown, key: string): void {
     this.entries.set(place, { value, keys: [...this.keysOf(place), key] });
   }
 
   /** Sets a value that has no source key, unless the topology key is already set. */
-  assume(place: Place, value: unknown): void {
+  assume(place: KeyPath, value: unknown): void {
     if (!this.entries.has(place)) this.entries.set(place, { value, keys: [] });
   }
 
   /** Moves an entry and its source keys to another topology key, optionally with a new value. */
-  move(from: Place, to: Place, value: unknown = this.get(from)): void {
+  move(from: KeyPath, to: KeyPath, value: unknown = this.get(from)): void {
     const keys = this.keysOf(from);
     this.entries.delete(from);
     this.entries.set(to, { value, keys });
   }
 
   /** Moves all entries nested under `from` to `to`. If `to` is undefined, drops them with `reason`. */
-  moveBelow(from: Place, to: Place | undefined, reason?: string): void {
+  moveBelow(from: KeyPath, to: KeyPath | undefined, reason?: string): void {
     for (const place of [...this.entries.keys()].filter((one) => one.startsWith(`${from}.`))) {
       if (to === undefined) this.drop(place, reason);
       else this.move(place, `${to}${place.slice(from.length)}`);
@@ -108,7 +108,7 @@ export class Draft {
   }
 
   /** Replaces a value and keeps its source keys. */
-  change(place: Place, value: unknown): void {
+  change(place: KeyPath, value: unknown): void {
     this.entries.set(place, { value, keys: this.keysOf(place) });
   }
 
@@ -117,7 +117,7 @@ export class Draft {
    * @param reason why its source keys were not converted @default - they count as converted, because the topology
    *   behaves that way without the entry
    */
-  drop(place: Place, reason?: string): void {
+  drop(place: KeyPath, reason?: string): void {
     for (const key of this.keysOf(place)) {
       if (reason === undefined) this.agree(key, place);
       else this.refuse(key, reason);
@@ -126,12 +126,12 @@ export class Draft {
   }
 
   /** Marks a source key as converted without setting a value. */
-  agree(key: string, place: Place = ''): void {
+  agree(key: string, place: KeyPath = ''): void {
     this.agreed.set(key, place);
   }
 
   /** Adds a comment above a top-level key of the topology file. */
-  remark(key: string, text: string): void {
+  addComment(key: string, text: string): void {
     this.comments.set(key, text);
   }
 
@@ -140,9 +140,9 @@ export class Draft {
   }
 
   /** Returns the topology as a nested object, optionally without one key. */
-  topology(without?: Place): Record<string, unknown> {
+  topology(without?: KeyPath): Record<string, unknown> {
     const result: Record<string, unknown> = {};
-    for (const place of this.places) {
+    for (const place of this.paths) {
       if (place === without) continue;
       const path = place.split('.');
       const last = path.pop() ?? '';

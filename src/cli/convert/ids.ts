@@ -2,7 +2,7 @@
  * The values of `convert --from`. They are in a separate module so that the help can list them without loading the
  * converter.
  */
-export const ORIGIN_IDS = [
+export const SOURCE_FORMAT_IDS = [
   'bitnami-redis',
   'bitnami-valkey',
   'valkey',
@@ -12,4 +12,4 @@ export const ORIGIN_IDS = [
   'ot',
 ] as const;
 
-export type OriginId = (typeof ORIGIN_IDS)[number];
+export type SourceFormatId = (typeof SOURCE_FORMAT_IDS)[number];

@@ -1,11 +1,10 @@
 import { isMapping } from '../../constructs/schema/value-kind.js';
 import type { TopologySettings } from '../../constructs/topology/settings.js';
 import { redisConf, rename, sentinelConf } from './directives.js';
-import type { Draft } from './draft.js';
-import { downAfterDifference, memoryDifference, type Origin } from './origin.js';
-import { AFFINITY, CLAIM, METADATA, POD, PULL_POLICY, resources, securityContext } from './parts.js';
+import type { TopologyDraft } from './draft.js';
 import {
   below,
+  type ConversionRule,
   count,
   ifFalse,
   ifTrue,
@@ -13,33 +12,34 @@ import {
   milliseconds,
   names,
   not,
-  type Row,
+  type RuleTable,
   seconds,
   sets,
-  type Table,
   text,
-} from './rows.js';
+} from './rules.js';
+import { AFFINITY, CLAIM, METADATA, POD, PULL_POLICY, resources, securityContext } from './shared-rules.js';
+import { downAfterDifference, memoryDifference, type SourceFormat } from './source-format.js';
 
 /** The operators' default user and group ID. */
 const USER = [1000];
 
-const AS_IT_IS: Row = () => undefined;
+const UNCHANGED: ConversionRule = () => undefined;
 
-const OBJECT: Table = {
-  apiVersion: AS_IT_IS,
-  kind: AS_IT_IS,
+const OBJECT: RuleTable = {
+  apiVersion: UNCHANGED,
+  kind: UNCHANGED,
   status: not('not needed: the operator writes this field'),
   ...below('metadata', METADATA),
 };
 
-const EXPORTER: Table = {
+const EXPORTER: RuleTable = {
   enabled: ifTrue('metrics.exporter'),
   ...below('resources', resources('resources.exporter')),
   image: not("the official redis_exporter image is used; to change it, set 'images: { exporter: … }'"),
   port: is(9121, 'the port of the exporters is 9121'),
 };
 
-const SPOTAHOME_POD: Table = {
+const SPOTAHOME_POD: RuleTable = {
   ...POD,
   terminationGracePeriod: seconds('pod.terminationGracePeriod'),
   ...below('affinity', AFFINITY),
@@ -48,7 +48,7 @@ const SPOTAHOME_POD: Table = {
   ...below('exporter', EXPORTER),
 };
 
-const renames: Row = (draft, value, key) => {
+const renames: ConversionRule = (draft, value, key) => {
   if (!Array.isArray(value)) return "set 'redisConfig: { rename-command: […] }'";
   for (const one of value) {
     const { from, to } = isMapping(one) ? one : { from: one, to: '' };
@@ -58,7 +58,7 @@ const renames: Row = (draft, value, key) => {
   return undefined;
 };
 
-const SPOTAHOME: Table = {
+const SPOTAHOME: RuleTable = {
   ...OBJECT,
   ...below('spec.redis', SPOTAHOME_POD),
   'spec.redis.replicas': count('servers'),
@@ -79,14 +79,14 @@ const SPOTAHOME: Table = {
 };
 
 /** The differing defaults, which are the same for both operators. */
-function differences(draft: Draft, ours: TopologySettings): string[] {
+function differences(draft: TopologyDraft, ours: TopologySettings): string[] {
   return [
     ...memoryDifference(draft, ours, 'the operator set no limit'),
     ...downAfterDifference(draft, ours, 'the operator waited 5s'),
   ];
 }
 
-export const SPOTAHOME_OPERATOR: Origin = {
+export const SPOTAHOME_OPERATOR: SourceFormat = {
   id: 'spotahome',
   title: "an object of Spotahome's operator",
   table: below('RedisFailover', SPOTAHOME),
@@ -96,7 +96,7 @@ export const SPOTAHOME_OPERATOR: Origin = {
   offByDefault: ['RedisFailover.spec.redis.exporter', 'RedisFailover.spec.sentinel.exporter'],
   secretKey: 'password',
   prepare(draft) {
-    if (!draft.says('auth.secret.name')) draft.assume('$noPassword', true);
+    if (!draft.isSet('auth.secret.name')) draft.assume('$noPassword', true);
     draft.assume('$sentinelAuth', 'none');
     if (draft.get('persistence.size') === undefined) draft.assume('$noVolume', true);
   },
@@ -110,7 +110,7 @@ export const SPOTAHOME_OPERATOR: Origin = {
   ],
 };
 
-const SENTINEL_CONFIG: Table = {
+const SENTINEL_CONFIG: RuleTable = {
   quorum: count('quorum'),
   parallelSyncs: count('failover.parallelSyncs'),
   failoverTimeout: milliseconds('failover.failoverTimeout'),
@@ -122,7 +122,7 @@ const SENTINEL_CONFIG: Table = {
   redisPort: is(6379, 'the ports are 6379 and 26379'),
 };
 
-const OT_POD: Table = {
+const OT_POD: RuleTable = {
   ...POD,
   ...below('affinity', AFFINITY),
   ...below('podSecurityContext', securityContext(USER)),
@@ -137,7 +137,7 @@ const OT_POD: Table = {
   'TLS.key': text('tls.secret.keys.key'),
 };
 
-const OT_SERVERS: Table = {
+const OT_SERVERS: RuleTable = {
   ...OBJECT,
   ...below('spec', OT_POD),
   'spec.clusterSize': count('servers'),
@@ -160,7 +160,7 @@ const OT_SERVERS: Table = {
   'spec.sentinel.redisSecret': not('not needed: by default the Sentinels use the password of the servers'),
 };
 
-const OT_SENTINELS: Table = {
+const OT_SENTINELS: RuleTable = {
   ...OBJECT,
   ...below('spec', OT_POD),
   'spec.clusterSize': count('$separateSentinels'),
@@ -171,7 +171,7 @@ const OT_SENTINELS: Table = {
   'spec.kubernetesConfig.redisSecret.key': not('not needed: by default the Sentinels use the password of the servers'),
 };
 
-export const OT_OPERATOR: Origin = {
+export const OT_OPERATOR: SourceFormat = {
   id: 'ot',
   title: "objects of Opstree's operator",
   table: {
@@ -188,7 +188,7 @@ export const OT_OPERATOR: Origin = {
     const hasSentinels = draft.get('$separateSentinels') !== undefined;
     if (hasSentinels) draft.assume('masterName', 'myMaster');
     else draft.assume('$wantsMaster', true);
-    if (!draft.says('auth.secret.name')) draft.assume('$noPassword', true);
+    if (!draft.isSet('auth.secret.name')) draft.assume('$noPassword', true);
     else if (hasSentinels && draft.get('$sentinelSecret') === undefined) draft.assume('$sentinelAuth', 'none');
     if (draft.get('persistence.size') === undefined) draft.assume('$noVolume', true);
   },

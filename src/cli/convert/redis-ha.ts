@@ -1,7 +1,7 @@
 import type { TopologySettings } from '../../constructs/topology/settings.js';
 import { disabledCommands, redisConf, sentinelConf } from './directives.js';
-import type { Draft } from './draft.js';
-import { downAfterDifference, memoryDifference, type Origin } from './origin.js';
+import type { TopologyDraft } from './draft.js';
+import { below, type ConversionRule, count, ifTrue, is, not, type RuleTable, sets, text, texts } from './rules.js';
 import {
   AFFINITY,
   IMAGE,
@@ -15,26 +15,26 @@ import {
   serviceAccount,
   VOLUME,
   WITHOUT_POLICY,
-} from './parts.js';
-import { below, count, ifTrue, is, not, type Row, sets, type Table, text, texts } from './rows.js';
+} from './shared-rules.js';
+import { downAfterDifference, memoryDifference, type SourceFormat } from './source-format.js';
 
 /** The chart's default user and group ID. */
 const USER = [1000];
 
-const REDIS: Table = {
+const REDIS: RuleTable = {
   masterGroupName: text('masterName'),
   config: redisConf,
   customConfig: redisConf,
   disableCommands: disabledCommands,
   ...below('resources', resources('$redis')),
-  terminationGracePeriodSeconds: POD.terminationGracePeriodSeconds as Row,
+  terminationGracePeriodSeconds: POD.terminationGracePeriodSeconds as ConversionRule,
   podAnnotations: texts('pod.annotations'),
   annotations: texts('annotations'),
   tlsPort: ifTrue('$tls'),
   authClients: sets('$tlsClients', (value) => (value === 'no' ? 'none' : 'required')),
 };
 
-const SENTINEL: Table = {
+const SENTINEL: RuleTable = {
   quorum: count('quorum'),
   config: sentinelConf,
   customConfig: sentinelConf,
@@ -47,7 +47,7 @@ const SENTINEL: Table = {
   ...below('resources', resources('resources.sentinel')),
 };
 
-const HAPROXY: Table = {
+const HAPROXY: RuleTable = {
   enabled: ifTrue('$wantsMaster'),
   replicas: count('access.master.replicas'),
   'readOnly.enabled': ifTrue('$wantsRead'),
@@ -68,7 +68,7 @@ const HAPROXY: Table = {
   extraConfig: not('not supported: the proxy configuration is generated'),
 };
 
-const TABLE: Table = {
+const TABLE: RuleTable = {
   enabled: is(true, 'Argo CD runs a single Redis instead; the values were converted as if redis-ha were enabled'),
   fullnameOverride: OWN_NAME,
   nameOverride: OWN_NAME,
@@ -116,7 +116,7 @@ const TABLE: Table = {
 };
 
 /** Applies the chart's defaults: no passwords and no proxies unless the values enable them. */
-function prepare(draft: Draft): void {
+function prepare(draft: TopologyDraft): void {
   if (draft.get('$auth') !== 'password') draft.assume('$noPassword', true);
   if (draft.get('$sentinelAuth') !== 'password') draft.assume('$sentinelAuth', 'none');
   else draft.drop('$sentinelAuth');
@@ -126,17 +126,17 @@ function prepare(draft: Draft): void {
   if (draft.get('$wantsMaster') === undefined) draft.moveBelow('access.master', undefined, 'there are no proxies');
 }
 
-function differences(draft: Draft, ours: TopologySettings): string[] {
-  const keeps = ours.fsync !== 'none' && !draft.says('persistence.snapshots.save');
+function differences(draft: TopologyDraft, ours: TopologySettings): string[] {
+  const keeps = ours.fsync !== 'none' && !draft.isSet('persistence.snapshots.save');
   return [
     ...memoryDifference(draft, ours, 'the chart set no limit'),
     ...(keeps ? ['every write is kept in an append-only file; the chart kept a snapshot every 15 minutes'] : []),
     ...downAfterDifference(draft, ours, 'the chart waited 10s'),
-    ...draft.unsaid('redisConfig.rename-command', 'FLUSHALL and FLUSHDB work; the chart disabled them'),
+    ...draft.unlessSet('redisConfig.rename-command', 'FLUSHALL and FLUSHDB work; the chart disabled them'),
   ];
 }
 
-export const REDIS_HA: Origin = {
+export const REDIS_HA: SourceFormat = {
   id: 'redis-ha',
   title: 'the values of the redis-ha chart',
   table: TABLE,
@@ -181,7 +181,7 @@ export const REDIS_HA: Origin = {
 };
 
 /** The redis-ha chart as a dependency of Argo CD's chart, which overrides several defaults. */
-export const ARGO_CD: Origin = {
+export const ARGO_CD: SourceFormat = {
   ...REDIS_HA,
   id: 'argo-cd',
   title: "redis-ha in the values of Argo CD's chart",

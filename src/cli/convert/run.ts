@@ -22,7 +22,7 @@ export interface ConvertOptions {
 }
 
 /** A conversion and its output file. */
-export interface Written extends Conversion {
+export interface ConversionOutput extends Conversion {
   /** The file that was written, if any. */
   readonly file?: string;
 }
@@ -34,7 +34,7 @@ const NAME = 'cache';
  * Converts a source file, and writes the topology file if `output` is set.
  * @throws if the source cannot be read or converted, or the output file exists and `force` is false
  */
-export function convertFile({ file, output: given, from, force, home }: ConvertOptions): Written {
+export function convertFile({ file, output: given, from, force, home }: ConvertOptions): ConversionOutput {
   const output = given === undefined ? undefined : newFileOf(given);
   const name = output === undefined ? NAME : basename(output, extname(output));
   // Reject an invalid topology name before converting.
@@ -58,7 +58,15 @@ function converted(file: string, name: string, from?: string): Conversion {
 const WIDTH = 110;
 
 /** Formats the report that `convert` prints for the user. */
-export function report({ from, notTaken, secret, addresses, clientLabel, migrateFrom, file: output }: Written): string {
+export function report({
+  from,
+  notTaken,
+  secret,
+  addresses,
+  clientLabel,
+  migrateFrom,
+  file: output,
+}: ConversionOutput): string {
   return [
     `${output ?? 'The topology above'} was converted from ${from}.`,
     ...(notTaken.length > 0 ? ['', 'Keys that were not converted:'] : []),

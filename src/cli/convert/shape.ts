@@ -3,15 +3,15 @@ import { MIN_MEMORY, maxmemoryBounds } from '../../constructs/server/memory-budg
 import { majority } from '../../constructs/topology/props/members.js';
 import { Engine, type EngineKind, OLDEST_VERSION } from '../../contract/engine/engine.js';
 import { isAtLeast } from '../../contract/versions/version.js';
-import type { Draft } from './draft.js';
-import type { Origin } from './origin.js';
-import { bytesIn } from './rows.js';
+import type { TopologyDraft } from './draft.js';
+import { bytesIn } from './rules.js';
+import type { SourceFormat } from './source-format.js';
 
 /**
  * Turns the draft's intermediate (`$`) values into topology keys, and adjusts values to a topology's constraints. These
  * steps are the same for all source formats.
  */
-export function shape(draft: Draft, { secretKey }: Origin): void {
+export function shape(draft: TopologyDraft, { secretKey }: SourceFormat): void {
   members(draft);
   containers(draft);
   memory(draft);
@@ -27,7 +27,7 @@ export function shape(draft: Draft, { secretKey }: Origin): void {
  * Chooses a valid number of servers and Sentinels, and a valid quorum. An even number of servers needs separate
  * Sentinel pods.
  */
-function members(draft: Draft): void {
+function members(draft: TopologyDraft): void {
   const servers = draft.get<number>('servers') ?? 3;
   if (servers < 2)
     draft.drop('servers', 'failover needs replicas, so the topology has 3 servers: one master and two replicas');
@@ -37,7 +37,7 @@ function members(draft: Draft): void {
     const given = draft.get<number>('$separateSentinels') ?? 3;
     sentinels = given >= 3 && given % 2 === 1 ? given : 3;
     draft.move('$separateSentinels', 'sentinels.separate.count', sentinels);
-    draft.remark(
+    draft.addComment(
       'sentinels',
       'An even number of servers needs separate Sentinel pods. With `servers: 3` they share the server pods.',
     );
@@ -58,7 +58,7 @@ function members(draft: Draft): void {
  * Uses the short form `{ memory, cpu }` for containers whose memory request equals the limit and that have no CPU
  * limit.
  */
-function containers(draft: Draft): void {
+function containers(draft: TopologyDraft): void {
   for (const container of ['sentinel', 'exporter', 'proxy']) {
     const place = `resources.${container}`;
     const [request, limit] = [`${place}.requests.memory`, `${place}.limits.memory`];
@@ -70,18 +70,18 @@ function containers(draft: Draft): void {
   }
 }
 
-function memory(draft: Draft): void {
+function memory(draft: TopologyDraft): void {
   if (draft.get('$redis.limits.memory') !== undefined) draft.move('$redis.limits.memory', 'memory');
   else if (draft.get('$redis.requests.memory') === undefined && draft.get('$preset')) draft.move('$preset', 'memory');
   const given = bytesIn(draft.get('memory'));
   if (given < MIN_MEMORY) {
-    draft.remark(
+    draft.addComment(
       'memory',
       `Raised from ${draft.get('memory')}, which is too little for the data and the replication buffers.`,
     );
     draft.change('memory', sizeText(MIN_MEMORY));
   }
-  room(draft);
+  convertMaxmemory(draft);
   const request = draft.get('$redis.requests.memory');
   const isAll = request !== undefined && bytesIn(request) >= bytesIn(draft.get('memory'));
   if (isAll) draft.drop('$redis.requests.memory');
@@ -95,19 +95,19 @@ function memory(draft: Draft): void {
 const GIB = 2 ** 30;
 
 /** Converts `maxmemory`, and raises `memory` if it would leave too little headroom for replication and forks. */
-function room(draft: Draft): void {
+function convertMaxmemory(draft: TopologyDraft): void {
   const maxmemory = draft.get<number>('$maxmemory');
   if (maxmemory === undefined) return;
   const container = Number.isNaN(bytesIn(draft.get('memory'))) ? GIB : bytesIn(draft.get('memory'));
   if (maxmemory > maxmemoryBounds(container).max) {
     const enough = Math.ceil((maxmemory * 1.5) / (GIB / 4)) * (GIB / 4);
-    draft.remark('memory', `Raised to fit a maxmemory of ${sizeText(maxmemory)}, a full sync and a fork.`);
+    draft.addComment('memory', `Raised to fit a maxmemory of ${sizeText(maxmemory)}, a full sync and a fork.`);
     draft.change('memory', sizeText(enough));
   }
   draft.move('$maxmemory', 'maxmemory', sizeText(Math.ceil(maxmemory / 1024) * 1024));
 }
 
-function persistence(draft: Draft): void {
+function persistence(draft: TopologyDraft): void {
   const save = draft.get<string[]>('$save');
   const withoutFile = draft.get('$appendOnly') === false;
   const keepsNothing =
@@ -130,7 +130,7 @@ function persistence(draft: Draft): void {
   const size = bytesIn(draft.get('persistence.size'));
   const memory = Number.isNaN(bytesIn(draft.get('memory'))) ? GIB : bytesIn(draft.get('memory'));
   if (size < 2 * memory) {
-    draft.remark(
+    draft.addComment(
       'persistence',
       `Raised from ${draft.get('persistence.size')}, because an AOF rewrite needs twice \`memory\`.`,
     );
@@ -138,7 +138,7 @@ function persistence(draft: Draft): void {
   }
 }
 
-function password(draft: Draft, defaultKey: string): void {
+function password(draft: TopologyDraft, defaultKey: string): void {
   if (draft.get('$auth') === 'none' || draft.get('$noPassword')) {
     draft.moveBelow('auth', undefined, 'there is no password');
     draft.drop('$plainPassword', 'there is no password');
@@ -160,21 +160,21 @@ function password(draft: Draft, defaultKey: string): void {
 
 const OFFICIAL = /^(docker\.io\/)?((library\/)?redis|valkey\/valkey)$/;
 /** Matches the images that are built for a specific chart or operator. */
-const OF_CHARTS = /bitnami|opstree/;
+const CHART_IMAGES = /bitnami|opstree/;
 
 /**
  * Derives the engine and its version from the source's image. A custom image is kept, and a chart's or operator's image
  * is replaced with the official one.
  */
-function engine(draft: Draft): void {
+function engine(draft: TopologyDraft): void {
   const { repository, tag } = imageOf(draft);
   const kind: EngineKind = draft.get('$engine') === 'valkey' || /valkey/.test(repository) ? 'valkey' : 'redis';
   const [number] = /^\d+\.\d+(\.\d+)?(?=-|$)/.exec(tag.replace(/^v/, '')) ?? [];
-  const isOwn = repository !== '' && !OFFICIAL.test(repository) && !OF_CHARTS.test(repository);
+  const isOwn = repository !== '' && !OFFICIAL.test(repository) && !CHART_IMAGES.test(repository);
   const isFit = number !== undefined && isAtLeast(number, OLDEST_VERSION[kind]);
   const tagged = draft.get('$image.whole') === undefined ? '$image.tag' : '$image.whole';
   if (isFit) {
-    const version = OF_CHARTS.test(repository) || repository === '' ? number : tag;
+    const version = CHART_IMAGES.test(repository) || repository === '' ? number : tag;
     if (!isOwn && isPatchOf(Engine[kind]().version, version)) draft.drop(tagged);
     else draft.move(tagged, `engine.${kind}`, version);
     if (isOwn) draft.assume('engine.image', repository);
@@ -188,7 +188,7 @@ function engine(draft: Draft): void {
       }
     }
   }
-  if (OF_CHARTS.test(repository)) {
+  if (CHART_IMAGES.test(repository)) {
     draft.drop('$image.registry', "the official image is used; set 'registry' to pull it from a mirror");
     draft.drop('$image.repository', "the official image is used; set 'registry' to pull it from a mirror");
   }
@@ -202,7 +202,7 @@ function isPatchOf(ours: string, theirs: string): boolean {
   return /^[\d.]+$/.test(theirs) && minor(ours) === minor(theirs) && isAtLeast(ours, theirs);
 }
 
-function imageOf(draft: Draft): { repository: string; tag: string } {
+function imageOf(draft: TopologyDraft): { repository: string; tag: string } {
   const whole = draft.get<string>('$image.whole');
   if (whole !== undefined) {
     const [, repository = '', tag = ''] = /^([^@]+?)(?::([\w][\w.-]*))?(?:@.*)?$/.exec(whole) ?? [];
@@ -212,7 +212,7 @@ function imageOf(draft: Draft): { repository: string; tag: string } {
   return { repository: registry && name ? `${registry}/${name}` : name, tag: draft.get<string>('$image.tag') ?? '' };
 }
 
-function tls(draft: Draft): void {
+function tls(draft: TopologyDraft): void {
   if (!draft.get('$tls') && draft.get('tls.secret.name') === undefined) {
     draft.moveBelow('tls', undefined, 'TLS is off');
     return;
@@ -223,7 +223,7 @@ function tls(draft: Draft): void {
 }
 
 /** Sets each requested feature to `true` unless it already has settings. */
-function services(draft: Draft): void {
+function services(draft: TopologyDraft): void {
   for (const [fact, place] of [
     ['$wantsMaster', 'access.master'],
     ['$wantsRead', 'access.read'],
@@ -235,7 +235,7 @@ function services(draft: Draft): void {
 }
 
 /** Keeps the ServiceAccount's name only if the chart does not create the account. */
-function account(draft: Draft): void {
+function account(draft: TopologyDraft): void {
   if (draft.get('$ownAccount')) draft.move('$account', 'pod.serviceAccountName');
   else
     draft.drop(

@@ -1,15 +1,15 @@
 import { parseAllDocuments } from 'yaml';
 import { isMapping } from '../../constructs/schema/value-kind.js';
 import { BITNAMI_REDIS, BITNAMI_VALKEY } from './bitnami.js';
-import type { OriginId } from './ids.js';
+import type { SourceFormatId } from './ids.js';
 import { OT_OPERATOR, SPOTAHOME_OPERATOR } from './operators.js';
-import type { Origin } from './origin.js';
 import { ARGO_CD, REDIS_HA } from './redis-ha.js';
+import type { SourceFormat } from './source-format.js';
 import { VALKEY } from './valkey.js';
 
 type Values = Readonly<Record<string, unknown>>;
 
-export const ORIGINS: readonly Origin[] = [
+export const SOURCE_FORMATS: readonly SourceFormat[] = [
   BITNAMI_REDIS,
   BITNAMI_VALKEY,
   VALKEY,
@@ -20,8 +20,8 @@ export const ORIGINS: readonly Origin[] = [
 ];
 
 /** A parsed source file and its detected format. */
-export interface Source {
-  readonly origin: Origin;
+export interface SourceFile {
+  readonly format: SourceFormat;
   readonly values: Values;
   /** The dotted path of the values within a parent chart's values. Empty if they are at the top level. */
   readonly below: string;
@@ -39,13 +39,13 @@ export interface Source {
  * @throws if the text is not YAML, the format is unknown or ambiguous, or the file describes a Redis Cluster or several
  *   installations
  */
-export function sourceOf(text: string, from?: string): Source {
+export function sourceOf(text: string, from?: string): SourceFile {
   const documents = parseAllDocuments(text, { merge: true, prettyErrors: false });
   const [error] = [...documents].flatMap(({ errors }) => errors);
   if (error) throw new Error(`The file is not valid YAML: ${error.message}`);
   const objects = [...documents].map((one) => one.toJS({ maxAliasCount: 100 }) as unknown).filter(isMapping);
   const items = objects.flatMap((one) => (Array.isArray(one.items) && one.kind ? one.items.filter(isMapping) : [one]));
-  const source = ofOperator(items) ?? ofRelease(items, from) ?? ofValues(items, from);
+  const source = fromOperator(items) ?? fromRelease(items, from) ?? fromValues(items, from);
   return { ...source, release: validName(source.release), sentinels: validName(source.sentinels) };
 }
 
@@ -59,26 +59,26 @@ const NO_CLUSTER =
 
 const OPERATORS = [SPOTAHOME_OPERATOR, OT_OPERATOR];
 
-function ofOperator(objects: readonly Values[]): Source | undefined {
+function fromOperator(objects: readonly Values[]): SourceFile | undefined {
   if (objects.some(({ kind }) => kind === 'RedisCluster')) throw new Error(NO_CLUSTER);
-  const origin = OPERATORS.find(({ marks }) =>
+  const format = OPERATORS.find(({ marks }) =>
     objects.some(
       ({ kind, apiVersion }) => marks.includes(String(kind)) && /spotahome|opstree/.test(String(apiVersion)),
     ),
   );
-  if (!origin) return undefined;
+  if (!format) return undefined;
   const found: Record<string, Values> = {};
   const others = new Map<string, string>();
   for (const object of objects) {
     const kind = String(object.kind);
-    if (!origin.marks.includes(kind)) others.set(nameOf(object), 'this is a separate object, which can stay as it is');
+    if (!format.marks.includes(kind)) others.set(nameOf(object), 'this is a separate object, which can stay as it is');
     else if (found[kind]) throw several(kind, objects);
     else found[kind] = withConfigMap(object, objects);
   }
   const { RedisSentinel: sentinels, ...servers } = found;
   const [main = sentinels] = Object.values(servers);
   return {
-    origin,
+    format,
     values: found,
     below: '',
     release: metadata(main).name,
@@ -101,7 +101,7 @@ function withConfigMap(object: Values, objects: readonly Values[]): Values {
 }
 
 /** Extracts the values from a Flux HelmRelease or an Argo CD Application. Returns undefined if the file has neither. */
-function ofRelease(objects: readonly Values[], from?: string): Source | undefined {
+function fromRelease(objects: readonly Values[], from?: string): SourceFile | undefined {
   const releases = objects.filter(({ kind }) => kind === 'HelmRelease' || kind === 'Application');
   const [release] = releases;
   if (!release) return undefined;
@@ -109,7 +109,7 @@ function ofRelease(objects: readonly Values[], from?: string): Source | undefine
   const spec = isMapping(release.spec) ? release.spec : {};
   const values = valuesIn(spec);
   if (!values) throw new Error(`${nameOf(release)} has no inline values. Pass the file that contains the values.`);
-  const source = ofValues([values], from ?? idOfChart(spec, values));
+  const source = fromValues([values], from ?? idOfChart(spec, values));
   const others = new Map(source.others);
   others.set(nameOf(release), 'this object installs the old chart; delete it after the migration');
   for (const other of objects)
@@ -124,19 +124,19 @@ function ofRelease(objects: readonly Values[], from?: string): Source | undefine
   };
 }
 
-const CHARTS: Readonly<Record<string, OriginId>> = {
+const CHARTS: Readonly<Record<string, SourceFormatId>> = {
   redis: 'bitnami-redis',
   valkey: 'bitnami-valkey',
   'redis-ha': 'redis-ha',
 };
 
 /** Detects the format from the name of the release's chart. */
-function idOfChart({ chart, source }: Values, values: Values): OriginId | undefined {
+function idOfChart({ chart, source }: Values, values: Values): SourceFormatId | undefined {
   const ofFlux = isMapping(chart) && isMapping(chart.spec) ? chart.spec.chart : undefined;
   const name = String(ofFlux ?? (isMapping(source) ? source.chart : ''));
   if (name === 'redis-cluster') throw new Error(NO_CLUSTER);
   // Bitnami's chart of Valkey has the same name as the official one.
-  if (name === 'valkey' && marksIn(values, VALKEY) > 0) return VALKEY.id;
+  if (name === 'valkey' && signatureKeysIn(values, VALKEY) > 0) return VALKEY.id;
   return Object.hasOwn(CHARTS, name) ? CHARTS[name] : undefined;
 }
 
@@ -153,21 +153,21 @@ function valuesIn(spec: Values): Values | undefined {
 }
 
 interface Candidate {
-  readonly origin: Origin;
+  readonly format: SourceFormat;
   readonly values: Values;
   readonly below: string;
   readonly score: number;
 }
 
-function ofValues(objects: readonly Values[], from?: string): Source {
+function fromValues(objects: readonly Values[], from?: string): SourceFile {
   const [top = {}] = objects;
   if (objects.length > 1) throw new Error('The file contains several YAML documents. Pass only the values.');
-  const asked = from === undefined ? ORIGINS : ORIGINS.filter(({ id }) => id === from);
+  const asked = from === undefined ? SOURCE_FORMATS : SOURCE_FORMATS.filter(({ id }) => id === from);
   const candidates = [...candidatesAt(top, '', asked), ...nested(top, asked)].sort((a, b) => b.score - a.score);
   const [best, second] = candidates;
   const isClear = best && (best.score >= 1 || from !== undefined);
-  if (!isClear || (best.score === second?.score && best.origin !== second.origin && best.below === second.below)) {
-    const known = ORIGINS.map(({ id, title }) => `${id} (${title})`).join(', ');
+  if (!isClear || (best.score === second?.score && best.format !== second.format && best.below === second.below)) {
+    const known = SOURCE_FORMATS.map(({ id, title }) => `${id} (${title})`).join(', ');
     throw new Error(`Cannot detect which chart these values are for. Use --from with one of: ${known}`);
   }
   const others = new Map<string, string>();
@@ -177,7 +177,7 @@ function ofValues(objects: readonly Values[], from?: string): Source {
   }
   const { fullnameOverride } = best.values;
   return {
-    origin: best.origin,
+    format: best.format,
     values: best.values,
     below: best.below,
     release: typeof fullnameOverride === 'string' && fullnameOverride !== '' ? fullnameOverride : undefined,
@@ -186,20 +186,20 @@ function ofValues(objects: readonly Values[], from?: string): Source {
 }
 
 /** Finds the values of a subchart, under a first- or second-level key whose name contains `redis` or `valkey`. */
-function nested(top: Values, origins: readonly Origin[], above = ''): Candidate[] {
+function nested(top: Values, formats: readonly SourceFormat[], above = ''): Candidate[] {
   return Object.entries(top).flatMap(([key, values]) => {
     if (!isMapping(values)) return [];
     const below = `${above}${key}`;
-    if (!/redis|valkey/i.test(key)) return above === '' ? nested(values, origins, `${key}.`) : [];
-    const isOfArgo = key === 'redis-ha' && OF_ARGO.some((one) => one in top);
-    if (isOfArgo && origins.includes(ARGO_CD)) return [{ origin: ARGO_CD, values, below, score: 100 }];
-    const bonus = (origin: Origin) => (key.includes('redis-ha') && origin === REDIS_HA ? 3 : 0);
-    return candidatesAt(values, below, origins).map((one) => ({ ...one, score: one.score + bonus(one.origin) }));
+    if (!/redis|valkey/i.test(key)) return above === '' ? nested(values, formats, `${key}.`) : [];
+    const isOfArgo = key === 'redis-ha' && ARGO_KEYS.some((one) => one in top);
+    if (isOfArgo && formats.includes(ARGO_CD)) return [{ format: ARGO_CD, values, below, score: 100 }];
+    const bonus = (format: SourceFormat) => (key.includes('redis-ha') && format === REDIS_HA ? 3 : 0);
+    return candidatesAt(values, below, formats).map((one) => ({ ...one, score: one.score + bonus(one.format) }));
   });
 }
 
 /** Top-level keys that identify the values of Argo CD's chart. */
-const OF_ARGO = ['server', 'repoServer', 'controller', 'configs', 'applicationSet'];
+const ARGO_KEYS = ['server', 'repoServer', 'controller', 'configs', 'applicationSet'];
 
 /** The parent chart's keys, which are those outside the path `below`. */
 function keysBeside(top: Values, below: string): string[] {
@@ -209,31 +209,31 @@ function keysBeside(top: Values, below: string): string[] {
 }
 
 /** Keys that identify the chart of another database. */
-const OF_OTHERS = ['auth.database', 'auth.username', 'auth.rootPassword', 'secondary', 'readReplicas'];
+const OTHER_DATABASE_KEYS = ['auth.database', 'auth.username', 'auth.rootPassword', 'secondary', 'readReplicas'];
 
-function candidatesAt(values: Values, below: string, origins: readonly Origin[]): Candidate[] {
-  if (OF_OTHERS.some((mark) => has(values, mark.split('.')))) return [];
-  return origins.map((origin) => ({
-    origin,
+function candidatesAt(values: Values, below: string, formats: readonly SourceFormat[]): Candidate[] {
+  if (OTHER_DATABASE_KEYS.some((mark) => has(values, mark.split('.')))) return [];
+  return formats.map((format) => ({
+    format,
     values,
     below,
-    score: marksIn(values, origin) + hint(values, origin),
+    score: signatureKeysIn(values, format) + hint(values, format),
   }));
 }
 
-function marksIn(values: Values, { marks }: Origin): number {
+function signatureKeysIn(values: Values, { marks }: SourceFormat): number {
   return marks.filter((mark) => has(values, mark.split('.'))).length;
 }
 
 /** Bitnami's two charts and the official Valkey chart share many keys, so further evidence decides between them. */
-function hint(values: Values, origin: Origin): number {
+function hint(values: Values, format: SourceFormat): number {
   const isOfficialValkey = ['replica.enabled', 'auth.aclUsers'].some((key) => has(values, key.split('.')));
-  if (isOfficialValkey && !has(values, ['architecture'])) return origin === VALKEY ? 10 : 0;
+  if (isOfficialValkey && !has(values, ['architecture'])) return format === VALKEY ? 10 : 0;
   const repository = isMapping(values.image) ? String(values.image.repository) : '';
-  if (/(^|\/)valkey\/valkey$/.test(repository) && origin === VALKEY) return 2.5;
-  if (/valkey/.test(repository)) return origin === BITNAMI_VALKEY ? 2 : 0;
-  if (/bitnami/.test(repository)) return origin === BITNAMI_REDIS ? 2 : 0;
-  return origin === BITNAMI_REDIS ? 0.5 : 0;
+  if (/(^|\/)valkey\/valkey$/.test(repository) && format === VALKEY) return 2.5;
+  if (/valkey/.test(repository)) return format === BITNAMI_VALKEY ? 2 : 0;
+  if (/bitnami/.test(repository)) return format === BITNAMI_REDIS ? 2 : 0;
+  return format === BITNAMI_REDIS ? 0.5 : 0;
 }
 
 function has(value: unknown, [key, ...rest]: readonly string[]): boolean {

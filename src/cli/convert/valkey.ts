@@ -1,8 +1,24 @@
 import { isMapping } from '../../constructs/schema/value-kind.js';
 import type { TopologySettings } from '../../constructs/topology/settings.js';
 import { redisConf, sentinelConf } from './directives.js';
-import type { Draft } from './draft.js';
-import { memoryDifference, type Origin } from './origin.js';
+import type { TopologyDraft } from './draft.js';
+import {
+  below,
+  type ConversionRule,
+  count,
+  ifTrue,
+  is,
+  milliseconds,
+  names,
+  not,
+  plainText,
+  type RuleTable,
+  seconds,
+  sets,
+  size,
+  text,
+  texts,
+} from './rules.js';
 import {
   AFFINITY,
   IMAGE,
@@ -15,30 +31,14 @@ import {
   service,
   serviceAccount,
   VOLUME,
-} from './parts.js';
-import {
-  below,
-  count,
-  ifTrue,
-  is,
-  milliseconds,
-  names,
-  not,
-  plainText,
-  type Row,
-  seconds,
-  sets,
-  size,
-  type Table,
-  text,
-  texts,
-} from './rows.js';
+} from './shared-rules.js';
+import { memoryDifference, type SourceFormat } from './source-format.js';
 
 /** The chart's default user and group ID. */
 const USER = [1000];
 
 /** ACL users need three rolling updates and their own review, so only the default user is converted. */
-const aclUsers: Row = (draft, users, key) => {
+const aclUsers: ConversionRule = (draft, users, key) => {
   if (!isMapping(users)) return 'the value is not a map of users';
   for (const [name, user] of Object.entries(users)) {
     if (name === 'default' && isMapping(user)) defaultUser(draft, user, `${key}.${name}`);
@@ -47,7 +47,7 @@ const aclUsers: Row = (draft, users, key) => {
   return undefined;
 };
 
-function defaultUser(draft: Draft, user: Readonly<Record<string, unknown>>, key: string): void {
+function defaultUser(draft: TopologyDraft, user: Readonly<Record<string, unknown>>, key: string): void {
   if (user.password) password(draft, user.password, `${key}.password`);
   const passwordKey = plainText(user.passwordKey);
   if (passwordKey) draft.put('auth.secret.key', passwordKey, `${key}.passwordKey`);
@@ -60,7 +60,7 @@ function defaultUser(draft: Draft, user: Readonly<Record<string, unknown>>, key:
   }
 }
 
-const SENTINEL: Table = {
+const SENTINEL: RuleTable = {
   enabled: ifTrue('$sentinel'),
   replicas: count('$separateSentinels'),
   masterSet: text('masterName'),
@@ -75,7 +75,7 @@ const SENTINEL: Table = {
 };
 
 /** Chart 1.0 renamed these keys and refuses the old names, so they identify a 0.x file. */
-const BEFORE_1_0: Table = {
+const BEFORE_1_0: RuleTable = {
   valkeyConfig: redisConf,
   'dataStorage.enabled': ifTrue('$volume'),
   'dataStorage.requestedSize': size('persistence.size'),
@@ -83,7 +83,7 @@ const BEFORE_1_0: Table = {
   ...below('replica.persistence', VOLUME),
 };
 
-const TABLE: Table = {
+const TABLE: RuleTable = {
   ...Object.fromEntries(Object.entries(BEFORE_1_0).map(([key, row]) => [key, markedAsOld(row)])),
   fullnameOverride: OWN_NAME,
   nameOverride: OWN_NAME,
@@ -127,14 +127,14 @@ const TABLE: Table = {
   'metrics.prometheusRule.extraLabels': texts('metrics.rules.labels'),
 };
 
-function markedAsOld(row: Row): Row {
+function markedAsOld(row: ConversionRule): ConversionRule {
   return (draft, value, key) => {
     draft.assume('$before1.0', true);
     return row(draft, value, key);
   };
 }
 
-function prepare(draft: Draft): void {
+function prepare(draft: TopologyDraft): void {
   draft.assume('$engine', 'valkey');
   // Before 1.0, `replica.replicas` did not count the primary.
   const replicas = draft.get<number>('$replicas');
@@ -151,18 +151,18 @@ function prepare(draft: Draft): void {
   else draft.assume('$wantsMaster', true);
 }
 
-function differences(draft: Draft, ours: TopologySettings): string[] {
+function differences(draft: TopologyDraft, ours: TopologySettings): string[] {
   const isBesideServers = draft.get('$sentinel') && !ours.hasSeparateSentinels;
   return [
     ...memoryDifference(draft, ours, 'the chart set no limit'),
     ...(draft.get('$replicated') ? [] : [`there are ${ours.servers} servers; the chart ran one`]),
     ...(isBesideServers ? ["the Sentinels run in the servers' pods; the chart gave them separate pods"] : []),
-    ...draft.unsaid('spread', 'each server needs a node of its own; `spread: preferred` lets them share'),
+    ...draft.unlessSet('spread', 'each server needs a node of its own; `spread: preferred` lets them share'),
   ];
 }
 
 /** The Valkey project's chart, valkey-io/valkey-helm. It has had Sentinel since 1.0.0. */
-export const VALKEY: Origin = {
+export const VALKEY: SourceFormat = {
   id: 'valkey',
   title: 'the values of the official Valkey chart',
   table: TABLE,

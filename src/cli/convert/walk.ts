@@ -1,8 +1,8 @@
 import { nearest } from '../../constructs/schema/nearest.js';
 import { isMapping } from '../../constructs/schema/value-kind.js';
 import { FOREIGN_KEYS } from '../../topology-file/foreign-keys.js';
-import type { Draft } from './draft.js';
-import type { Origin } from './origin.js';
+import type { TopologyDraft } from './draft.js';
+import type { SourceFormat } from './source-format.js';
 
 /** The reason that is reported for an unknown key. */
 const UNKNOWN =
@@ -14,12 +14,12 @@ const NO_CHOICE = "this is the chart's default value, so the topology's default 
  * Applies the source format's rules to all values, and records each non-empty key in the draft as converted or not
  * converted. Returns the paths of all non-empty leaf keys.
  */
-export function walk(values: Readonly<Record<string, unknown>>, origin: Origin, draft: Draft): string[] {
+export function walk(values: Readonly<Record<string, unknown>>, format: SourceFormat, draft: TopologyDraft): string[] {
   const leaves: string[] = [];
-  const structure = partsOf(Object.keys(origin.table));
+  const structure = parentPaths(Object.keys(format.table));
   const isDefault = (value: unknown, key: string) =>
-    Object.hasOwn(origin.defaults, key) && String(origin.defaults[key]) === String(value);
-  const convert = (row: Origin['table'][string], value: unknown, key: string) => {
+    Object.hasOwn(format.defaults, key) && String(format.defaults[key]) === String(value);
+  const convert = (row: SourceFormat['table'][string], value: unknown, key: string) => {
     leaves.push(...leavesOf(value, key));
     let chosen = value;
     if (isMapping(value)) {
@@ -37,7 +37,7 @@ export function walk(values: Readonly<Record<string, unknown>>, origin: Origin, 
   };
   const visit = (value: unknown, path: readonly string[], off?: string): void => {
     const key = path.join('.');
-    const row = Object.hasOwn(origin.table, key) ? origin.table[key] : undefined;
+    const row = Object.hasOwn(format.table, key) ? format.table[key] : undefined;
     if (isEmpty(value)) return;
     const isOn = off === undefined;
     if (isOn && isDefault(value, key)) {
@@ -46,15 +46,15 @@ export function walk(values: Readonly<Record<string, unknown>>, origin: Origin, 
     } else if (isOn && row !== undefined) {
       convert(row, value, key);
     } else if (!isMapping(value) || (isOn && !structure.has(key) && path.length > 0)) {
-      draft.refuse(key, off ?? answerTo(path, origin));
+      draft.refuse(key, off ?? applyRule(path, format));
       leaves.push(...leavesOf(value, key));
     } else {
       visitEntries(value, path, off);
     }
   };
   const visitEntries = (value: Readonly<Record<string, unknown>>, path: readonly string[], off?: string) => {
-    const switched = off ?? whyOff(value, path.join('.'), origin);
-    for (const [name, one] of inOrder(value, path.length === 0 ? origin.order : [])) {
+    const switched = off ?? disabledReason(value, path.join('.'), format);
+    for (const [name, one] of inOrder(value, path.length === 0 ? format.order : [])) {
       // The `enabled` key still applies when it disables its own section.
       visit(one, [...path, name], name === 'enabled' ? off : switched);
     }
@@ -71,7 +71,11 @@ function inOrder(value: Readonly<Record<string, unknown>>, order: readonly strin
 }
 
 /** Returns the reason why a section has no effect, or undefined if it is enabled. */
-function whyOff(value: Readonly<Record<string, unknown>>, key: string, { offByDefault }: Origin): string | undefined {
+function disabledReason(
+  value: Readonly<Record<string, unknown>>,
+  key: string,
+  { offByDefault }: SourceFormat,
+): string | undefined {
   // A top-level `enabled` is the parent chart's switch for this chart, so convert the values regardless.
   if (key === '') return undefined;
   const { enabled } = value;
@@ -81,7 +85,7 @@ function whyOff(value: Readonly<Record<string, unknown>>, key: string, { offByDe
 }
 
 /** The parent paths of all paths: `a` and `a.b` for `a.b.c`. */
-function partsOf(paths: readonly string[]): Set<string> {
+function parentPaths(paths: readonly string[]): Set<string> {
   const parts = new Set<string>();
   for (const path of paths) {
     for (let at = path.indexOf('.'); at >= 0; at = path.indexOf('.', at + 1)) parts.add(path.slice(0, at));
@@ -89,8 +93,8 @@ function partsOf(paths: readonly string[]): Set<string> {
   return parts;
 }
 
-function answerTo(path: readonly string[], { table }: Origin): string {
-  const known = FOREIGN_KEYS.answer(path) ?? FOREIGN_KEYS.answerAnywhere(path);
+function applyRule(path: readonly string[], { table }: SourceFormat): string {
+  const known = FOREIGN_KEYS.advice(path) ?? FOREIGN_KEYS.answerAnywhere(path);
   if (known !== undefined) return known;
   const above = path.slice(0, -1);
   const beside = Object.keys(table).flatMap((key) => {

@@ -1,7 +1,13 @@
 import { Names } from '../../contract/names.js';
 import { SENTINEL_PORT } from '../../contract/ports.js';
 import type { Kubectl } from '../shared/kubectl.js';
-import { type Service, SWITCH_ANNOTATION, SWITCHED_LABEL, type Switch, switchOf } from '../shared/switched-service.js';
+import {
+  type Service,
+  SWITCH_ANNOTATION,
+  SWITCHED_LABEL,
+  type SwitchRecord,
+  switchOf,
+} from '../shared/switched-service.js';
 import type { MoverPod } from './mover-pod.js';
 
 /** A Service, and the JSON patch that switches it. */
@@ -47,7 +53,7 @@ export async function planSwitch(
     targetPort: isForSentinels && port.port !== SENTINEL_PORT ? 'redis' : model.spec.ports?.[0]?.targetPort,
   }));
   const { selector } = model.spec;
-  const note = { [SWITCH_ANNOTATION]: JSON.stringify({ before, selector } satisfies Switch) };
+  const note = { [SWITCH_ANNOTATION]: JSON.stringify({ before, selector } satisfies SwitchRecord) };
   return {
     service,
     patch: patchOf({ selector, ports }, { ...labels, [SWITCHED_LABEL]: mover.topology }, { ...annotations, ...note }),
@@ -113,7 +119,7 @@ function assertSwitchable({ metadata: { name, namespace }, spec }: Service, move
   }
 }
 
-function patchOf({ selector, ports }: Switch['before'], labels: object, annotations: object): object[] {
+function patchOf({ selector, ports }: SwitchRecord['before'], labels: object, annotations: object): object[] {
   const values = {
     '/metadata/labels': labels,
     '/metadata/annotations': annotations,

@@ -3,23 +3,26 @@ import type { NetworkPolicySpec } from 'kubernetes-types/networking/v1.js';
 import { INSTANCE } from '../../contract/labels.js';
 import { Names } from '../../contract/names.js';
 import { containersOf } from '../shared/kubernetes.js';
-import { ifBoth, type Rule } from './finding.js';
-import { textOf } from './normal.js';
+import { type DiffRule, ifBoth } from './finding.js';
+import { textOf } from './normalize.js';
 import type { TopologyManifest } from './topology-manifest.js';
 
 /** The rules for changes that affect clients: addresses, passwords, TLS and network access. */
-export const CLIENTS: readonly Rule[] = [
-  told('REDIS_MASTER_NAME', (to, from) => `Clients ask the Sentinels for the master \`${to}\` instead of \`${from}\``),
-  told(
+export const CLIENTS: readonly DiffRule[] = [
+  variableRule(
+    'REDIS_MASTER_NAME',
+    (to, from) => `Clients ask the Sentinels for the master \`${to}\` instead of \`${from}\``,
+  ),
+  variableRule(
     'REDIS_SENTINELS',
     (to, from) => `The Sentinels are ${addresses(to)} instead of ${addresses(from)}. Reconfigure the clients`,
   ),
-  told('REDIS_TLS', (to) =>
+  variableRule('REDIS_TLS', (to) =>
     to === undefined
       ? 'Clients connect without TLS'
       : 'Clients connect with TLS, and verify the servers with the CA in `REDIS_CA_SECRET`',
   ),
-  told('REDIS_TLS_CLIENTS', (to, from) =>
+  variableRule('REDIS_TLS_CLIENTS', (to, from) =>
     to && from
       ? `Client certificates are \`${to}\` instead of \`${from}\`${to === 'required' ? '. Clients without one are rejected' : ''}`
       : undefined,
@@ -27,14 +30,14 @@ export const CLIENTS: readonly Rule[] = [
   {
     area: 'clients',
     field: 'ConfigMap REDIS_SECRET, REDIS_SECRET_KEY',
-    read: passwordPlace,
-    tell: (to, from) => {
+    read: passwordLocation,
+    describe: (to, from) => {
       if (to === undefined) return 'Clients no longer need a password';
       if (from === undefined) return `Clients need the password in ${to}`;
       return `Clients read the password from ${to} instead of ${from}. Both must contain the same password during the rolling update`;
     },
   },
-  told('REDIS_USERS_JSON', (to, from) => {
+  variableRule('REDIS_USERS_JSON', (to, from) => {
     const [now, before] = [usersIn(to), usersIn(from)];
     const gone = before.filter((name) => !now.includes(name));
     const come = now.filter((name) => !before.includes(name));
@@ -43,7 +46,7 @@ export const CLIENTS: readonly Rule[] = [
       ? `Applications can log in as ${come.join(', ')}`
       : 'The passwords of the ACL users come from different Secrets or keys';
   }),
-  told('REDIS_MASTER', (to, from) => {
+  variableRule('REDIS_MASTER', (to, from) => {
     if (to === undefined) return `The master Service ${from} is removed. Clients that use it must connect another way`;
     return from === undefined
       ? `Clients without Sentinel support can reach the master at ${to}`
@@ -54,7 +57,7 @@ export const CLIENTS: readonly Rule[] = [
     field: 'agent MIN_REPLICAS',
     read: (topology) =>
       topology.profile === 'strict' && !topology.setting('GATEWAY_PORT') ? topology.setting('MIN_REPLICAS') : undefined,
-    tell: ifBoth(
+    describe: ifBoth(
       (to, from) =>
         `A write that must not be lost needs \`WAIT ${to}\` instead of \`WAIT ${from}\`: change the clients first`,
     ),
@@ -63,21 +66,21 @@ export const CLIENTS: readonly Rule[] = [
     area: 'clients',
     field: 'gateway EXTERNAL_HOST, EXTERNAL_FIRST_PORT',
     read: externalAddress,
-    tell: (to, from) => {
+    describe: (to, from) => {
       if (to === undefined) return `Clients outside the cluster can no longer connect to ${from}`;
       if (from === undefined) return `Clients outside the cluster can connect to the Sentinels, starting at ${to}`;
       return `The external addresses start at ${to} instead of ${from}. Reconfigure the clients outside the cluster`;
     },
   },
   ...(['master', 'read'] as const).map(
-    (service): Rule => ({
+    (service): DiffRule => ({
       area: 'clients',
       field: 'Service spec.type',
       read: (topology) => {
         const found = topology.find('Service', new Names(topology.name)[service]);
         return found && String((found.spec as ServiceSpec).type ?? 'ClusterIP');
       },
-      tell: ifBoth(
+      describe: ifBoth(
         (to, from, { after }) => `The Service ${new Names(after.name)[service]} is a ${to} instead of a ${from}`,
       ),
     }),
@@ -85,8 +88,8 @@ export const CLIENTS: readonly Rule[] = [
   {
     area: 'clients',
     field: 'NetworkPolicy spec.ingress',
-    read: letIn,
-    tell: (to, from) => {
+    read: admittedPeers,
+    describe: (to, from) => {
       if (to === undefined) return 'There is no NetworkPolicy: every pod in the cluster can reach the servers';
       if (from === undefined)
         return 'A NetworkPolicy admits only pods with the client label. Make sure that the clients have this label';
@@ -97,22 +100,25 @@ export const CLIENTS: readonly Rule[] = [
     area: 'clients',
     field: 'redis.conf maxclients',
     read: (topology) => topology.directive('maxclients'),
-    tell: ifBoth((to, from) => `A server accepts up to ${to} connections instead of ${from}`),
+    describe: ifBoth((to, from) => `A server accepts up to ${to} connections instead of ${from}`),
   },
 ];
 
 /** A rule that compares one variable of the client ConfigMap. */
-function told(name: string, say: (to: string | undefined, from: string | undefined) => string | undefined): Rule {
+function variableRule(
+  name: string,
+  describe: (to: string | undefined, from: string | undefined) => string | undefined,
+): DiffRule {
   return {
     area: 'clients',
     field: `ConfigMap ${name}`,
     read: (topology) => topology.clientVariable(name),
-    tell: say,
+    describe,
   };
 }
 
 /** The peers that the NetworkPolicy admits, excluding the topology's own pods. */
-function letIn(topology: TopologyManifest): string | undefined {
+function admittedPeers(topology: TopologyManifest): string | undefined {
   const policy = topology.find('NetworkPolicy', new Names(topology.name).networkPolicy);
   const rules = (policy?.spec as NetworkPolicySpec | undefined)?.ingress;
   const others = rules?.map(
@@ -130,7 +136,7 @@ function externalAddress(topology: TopologyManifest): string | undefined {
   return host && `${host}:${port}`;
 }
 
-function passwordPlace(topology: TopologyManifest): string | undefined {
+function passwordLocation(topology: TopologyManifest): string | undefined {
   const [secret, key] = ['REDIS_SECRET', 'REDIS_SECRET_KEY'].map((name) => topology.clientVariable(name));
   return secret && `the key \`${key}\` of the Secret ${secret}`;
 }

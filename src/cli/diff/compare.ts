@@ -1,15 +1,15 @@
 import type { KubectlProps } from '../shared/kubectl.js';
 import type { KubeObject } from '../shared/kubernetes.js';
-import { aimedAt } from '../shared/suggested.js';
+import { withTargetFlags } from '../shared/suggested.js';
 import { CLIENTS } from './clients.js';
 import { COST } from './cost.js';
 import { DURABLE } from './durable.js';
-import { AREAS, type Finding, type Rule } from './finding.js';
+import { AREAS, type DiffFinding, type DiffRule } from './finding.js';
 import { GUARANTEES } from './guarantees.js';
+import { immutableFieldFindings } from './immutable.js';
 import { NEW_TOPOLOGY_ONLY } from './new-topology.js';
-import { textOf } from './normal.js';
+import { textOf } from './normalize.js';
 import { PODS } from './pods.js';
-import { refusals } from './refused.js';
 import { TOPOLOGY } from './topology.js';
 import { TopologyManifest } from './topology-manifest.js';
 import { VOLUMES } from './volumes.js';
@@ -20,7 +20,7 @@ export interface Comparison {
   /** Whether the topology was added, removed, changed or left unchanged. */
   readonly change: 'new' | 'gone' | 'changed' | 'none';
   /** The effects of the change, most severe first. */
-  readonly findings: readonly Finding[];
+  readonly findings: readonly DiffFinding[];
   /** The added, changed and removed objects, as `Kind name`. Empty in a comparison with the cluster. */
   readonly objects: {
     readonly new: readonly string[];
@@ -29,7 +29,7 @@ export interface Comparison {
   };
 }
 
-export interface Pair {
+export interface TopologyPair {
   readonly topology: string;
   /** The objects before the change. @default - the topology is new */
   readonly before?: readonly KubeObject[];
@@ -46,8 +46,8 @@ export interface Pair {
   readonly place?: KubectlProps;
 }
 
-/** The rules that describe a change to a topology. Changes that Kubernetes refuses for any object are in refused.ts. */
-export const RULES: readonly Rule[] = [
+/** The rules that describe a change to a topology. Changes that Kubernetes refuses for any object are in immutable.ts. */
+export const RULES: readonly DiffRule[] = [
   ...TOPOLOGY,
   ...NEW_TOPOLOGY_ONLY,
   ...PODS,
@@ -60,17 +60,17 @@ export const RULES: readonly Rule[] = [
 const ORDER = ['refused', 'danger', 'change'] as const;
 
 /** Compares two versions of a topology's manifests and describes the effects of applying the new one. */
-export function compare({ topology, before = [], after = [], given, isLive = false, place }: Pair): Comparison {
+export function compare({ topology, before = [], after = [], given, isLive = false, place }: TopologyPair): Comparison {
   const sides = { before: new TopologyManifest(topology, before), after: new TopologyManifest(topology, after), given };
   const objects = isLive ? NO_OBJECTS : differences(before, after);
   if (before.length === 0 || after.length === 0) {
-    const findings = after.length === 0 ? [gone(sides.before)] : [];
+    const findings = after.length === 0 ? [removed(sides.before)] : [];
     return { topology, change: after.length === 0 ? 'gone' : 'new', findings, objects };
   }
   const old = byName(before);
   const findings = [
-    ...[...byName(after)].flatMap(([name, object]) => refusals(old.get(name), object)),
-    ...RULES.flatMap((rule) => judged(rule, sides)),
+    ...[...byName(after)].flatMap(([name, object]) => immutableFieldFindings(old.get(name), object)),
+    ...RULES.flatMap((rule) => applyRules(rule, sides)),
   ].sort(
     (one, other) =>
       ORDER.indexOf(one.kind) - ORDER.indexOf(other.kind) || AREAS.indexOf(one.area) - AREAS.indexOf(other.area),
@@ -78,20 +78,25 @@ export function compare({ topology, before = [], after = [], given, isLive = fal
   const isSame = findings.length === 0 && Object.values(objects).every((names) => names.length === 0);
   const where = place ?? { namespace: sides.after.workload('server')?.metadata.namespace };
   const aimed = findings.map((finding) =>
-    finding.commands ? { ...finding, commands: finding.commands.map((command) => aimedAt(where, command)) } : finding,
+    finding.commands
+      ? { ...finding, commands: finding.commands.map((command) => withTargetFlags(where, command)) }
+      : finding,
   );
   return { topology, change: isSame ? 'none' : 'changed', findings: aimed, objects };
 }
 
-function judged({ area, field, read, tell }: Rule, sides: Parameters<Rule['tell']>[2]): Finding[] {
+function applyRules(
+  { area, field, read, describe }: DiffRule,
+  sides: Parameters<DiffRule['describe']>[2],
+): DiffFinding[] {
   const [from, to] = [read(sides.before), read(sides.after)];
   if (from === to) return [];
-  const told = tell(to, from, sides);
-  if (told === undefined) return [];
-  return [{ area, kind: 'change', field, ...(typeof told === 'string' ? { what: told } : told) }];
+  const result = describe(to, from, sides);
+  if (result === undefined) return [];
+  return [{ area, kind: 'change', field, ...(typeof result === 'string' ? { what: result } : result) }];
 }
 
-function gone(topology: TopologyManifest): Finding {
+function removed(topology: TopologyManifest): DiffFinding {
   const hasVolumes = topology.workloads.some(({ spec }) => (spec.volumeClaimTemplates ?? []).length > 0);
   return {
     area: 'topology',

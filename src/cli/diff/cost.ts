@@ -1,22 +1,22 @@
 import { amountOf } from '../../constructs/schema/quantities.js';
 import type { Workload } from '../shared/kubernetes.js';
-import type { Rule } from './finding.js';
+import type { DiffRule } from './finding.js';
 import { roughly } from './phrases.js';
 import { claimsOf, storageOf, type TopologyManifest } from './topology-manifest.js';
 
 /** The rules for changes to the total CPU, memory and storage requests. */
-export const COST: readonly Rule[] = [
+export const COST: readonly DiffRule[] = [
   {
     area: 'cost',
     field: 'resources.requests.cpu',
     read: (topology) => String(sum(topology, (workload) => requested(workload, 'cpu'))),
-    tell: (to, from) => `All pods together request ${to} CPUs instead of ${from}`,
+    describe: (to, from) => `All pods together request ${to} CPUs instead of ${from}`,
   },
   {
     area: 'cost',
     field: 'resources.requests.memory',
     read: (topology) => String(sum(topology, (workload) => requested(workload, 'memory'))),
-    tell: (to, from) =>
+    describe: (to, from) =>
       `All pods together request ${roughly(Number(to))} of memory instead of ${roughly(Number(from))}`,
   },
   {
@@ -24,7 +24,7 @@ export const COST: readonly Rule[] = [
     field: 'StatefulSet spec.volumeClaimTemplates',
     read: (topology) =>
       String(sum(topology, (workload) => [...claimsOf(workload).values()].map(storageOf).reduce(add, 0))),
-    tell: (to, from) => `The total volume size is ${roughly(Number(to))} instead of ${roughly(Number(from))}`,
+    describe: (to, from) => `The total volume size is ${roughly(Number(to))} instead of ${roughly(Number(from))}`,
   },
 ];
 

@@ -1,16 +1,16 @@
 import { RELAY_MASTER_PORT, RELAY_READ_PORT } from '../../contract/ports.js';
-import { ifBoth, type Rule, type Told } from './finding.js';
+import { type DiffRule, ifBoth, type RuleFinding } from './finding.js';
 import type { TopologyManifest } from './topology-manifest.js';
 
 const RESTART_SIDECARS = 'Restart the pods that have the sidecar proxy, because it reads its ports only at startup';
 
 /** The consequences of switching a running topology to or from the durable profile. */
-export const DURABLE: readonly Rule[] = [
+export const DURABLE: readonly DiffRule[] = [
   {
     area: 'guarantees',
     field: 'agent GATEWAY_PORT',
     read: holdsReplies,
-    tell: ifBoth((to) =>
+    describe: ifBoth((to) =>
       to === 'yes'
         ? 'Once the last pod is replaced, no acknowledged write is lost by any single failure, even without `WAIT`. Every reply waits for a replica'
         : 'Acknowledged writes can be lost again, unless the application confirms them with `WAIT`',
@@ -20,7 +20,7 @@ export const DURABLE: readonly Rule[] = [
     area: 'clients',
     field: 'agent GATEWAY_PORT',
     read: holdsReplies,
-    tell: ifBoth((to, _, { after }) => (to === 'yes' ? switchedOn() : switchedOff(after))),
+    describe: ifBoth((to, _, { after }) => (to === 'yes' ? switchedOn() : switchedOff(after))),
   },
 ];
 
@@ -28,14 +28,14 @@ function holdsReplies(topology: TopologyManifest): string | undefined {
   return topology.workload('server') && (topology.setting('GATEWAY_PORT') === undefined ? 'no' : 'yes');
 }
 
-function switchedOn(): Told {
+function switchedOn(): RuleFinding {
   return {
     what: `Sentinels send clients to the ports ${RELAY_MASTER_PORT} and ${RELAY_READ_PORT} instead of 6379. Reads from a replica can fail until its pod is replaced`,
     instead: `First allow these ports in the applications' own NetworkPolicies. ${RESTART_SIDECARS}`,
   };
 }
 
-function switchedOff(after: TopologyManifest): Told {
+function switchedOff(after: TopologyManifest): RuleFinding {
   if (after.profile !== 'strict') {
     return {
       kind: 'danger',

@@ -5,7 +5,7 @@ export const AREAS = ['topology', 'pods', 'volumes', 'guarantees', 'clients', 'c
 export type Area = (typeof AREAS)[number];
 
 /** One effect of a change. */
-export interface Finding {
+export interface DiffFinding {
   readonly area: Area;
   /**
    * The severity:
@@ -25,9 +25,9 @@ export interface Finding {
 }
 
 /** A finding as a rule returns it. The rule's `area` and `field` are added, and `kind` defaults to `change`. */
-export type Told = Omit<Finding, 'area' | 'field' | 'kind'> & { readonly kind?: Finding['kind'] };
+export type RuleFinding = Omit<DiffFinding, 'area' | 'field' | 'kind'> & { readonly kind?: DiffFinding['kind'] };
 
-export interface Sides {
+export interface DiffSides {
   readonly before: TopologyManifest;
   readonly after: TopologyManifest;
   /** The operand that identifies the topology in suggested commands. */
@@ -35,17 +35,19 @@ export interface Sides {
 }
 
 /** Reads one value from both versions of a topology, and describes the effect if it differs. */
-export interface Rule {
+export interface DiffRule {
   readonly area: Area;
   /** The manifest field that the rule reads, such as `StatefulSet spec.replicas`. */
   readonly field: string;
   /** Reads the value to compare. Returns undefined if it is absent. */
   read(topology: TopologyManifest): string | undefined;
   /** Describes the effect of a changed value. Returns undefined if there is nothing to report. */
-  tell(to: string | undefined, from: string | undefined, sides: Sides): string | Told | undefined;
+  describe(to: string | undefined, from: string | undefined, sides: DiffSides): string | RuleFinding | undefined;
 }
 
-/** Wraps the `tell` of a rule that applies only if the value exists both before and after the change. */
-export function ifBoth(tell: (to: string, from: string, sides: Sides) => string | Told): Rule['tell'] {
-  return (to, from, sides) => (to && from ? tell(to, from, sides) : undefined);
+/** Wraps the `describe` of a rule that applies only if the value exists both before and after the change. */
+export function ifBoth(
+  describe: (to: string, from: string, sides: DiffSides) => string | RuleFinding,
+): DiffRule['describe'] {
+  return (to, from, sides) => (to && from ? describe(to, from, sides) : undefined);
 }

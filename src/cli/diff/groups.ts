@@ -1,6 +1,6 @@
 import { posix } from 'node:path';
 import type { Comparison } from './compare.js';
-import type { Finding } from './finding.js';
+import type { DiffFinding } from './finding.js';
 
 /** Fewer topologies are easier to read one by one, with their real names. */
 const MIN_GROUP_SIZE = 4;
@@ -43,7 +43,7 @@ function withPlaceholders({ topology, change, findings, objects }: Comparison): 
       .replaceAll(/\S+\.ya?ml\b/g, 'FILE')
       .replaceAll(/(?<= -n )\S+/g, 'NAMESPACE')
       .replaceAll(/(?<= )\S+/g, (word) => (word === 'cdk8s-redis-sentinel' ? word : word.replaceAll(asWord, 'NAME')));
-  const finding = ({ field, what, instead, commands, ...rest }: Finding): Finding => ({
+  const finding = ({ field, what, instead, commands, ...rest }: DiffFinding): DiffFinding => ({
     ...rest,
     field: text(field),
     what: text(what),

@@ -1,20 +1,20 @@
-import { ifBoth, type Rule } from './finding.js';
+import { type DiffRule, ifBoth } from './finding.js';
 import { roughly } from './phrases.js';
 import type { TopologyManifest } from './topology-manifest.js';
 
 /** Creates a rule that applies only if the value exists both before and after the change. */
-function rule(field: string, read: Rule['read'], say: (to: string, from: string) => string): Rule {
-  return { area: 'guarantees', field, read, tell: ifBoth(say) };
+function rule(field: string, read: DiffRule['read'], describe: (to: string, from: string) => string): DiffRule {
+  return { area: 'guarantees', field, read, describe: ifBoth(describe) };
 }
 
 /** A rule about one environment variable of the agent. */
-function settingRule(name: string, describe: (to: string, from: string) => string): Rule {
+function settingRule(name: string, describe: (to: string, from: string) => string): DiffRule {
   return rule(`agent ${name}`, (topology) => topology.setting(name), describe);
 }
 
 /** The rules for changes to durability and availability guarantees. */
-export const GUARANTEES: readonly Rule[] = [
-  rule('agent MIN_REPLICAS, MAX_LAG', cutOff, (to, from) => `An isolated master may lose ${to}, instead of ${from}`),
+export const GUARANTEES: readonly DiffRule[] = [
+  rule('agent MIN_REPLICAS, MAX_LAG', isolation, (to, from) => `An isolated master may lose ${to}, instead of ${from}`),
   rule('agent MIN_REPLICAS', refuses, (to, from) => `The master ${to} (before: ${from})`),
   settingRule('FENCE', (to) =>
     to === 'yes'
@@ -40,7 +40,7 @@ export const GUARANTEES: readonly Rule[] = [
     area: 'guarantees',
     field: 'redis.conf maxmemory',
     read: (topology) => topology.directive('maxmemory'),
-    tell: ifBoth((to, from, { after }) => {
+    describe: ifBoth((to, from, { after }) => {
       const what = `A server holds ${roughly(Number(to))} at most, instead of ${roughly(Number(from))} (\`maxmemory\`)`;
       if (Number(to) > Number(from)) return what;
       const then = after.directive('maxmemory-policy') === 'noeviction' ? 'it refuses writes' : 'it evicts keys';
@@ -74,13 +74,13 @@ export const GUARANTEES: readonly Rule[] = [
  * The seconds beyond `MAX_LAG` for which an isolated master may still accept writes, because Redis measures the lag in
  * whole seconds and checks it once a second (see docs/guarantees.md).
  */
-const COUNTED_S = 2;
+const LAG_MARGIN_SECONDS = 2;
 
-function cutOff(topology: TopologyManifest): string | undefined {
+function isolation(topology: TopologyManifest): string | undefined {
   const replicas = topology.setting('MIN_REPLICAS');
   if (replicas === undefined) return undefined;
   if (replicas === '0') return 'every write that it accepts until the partition heals';
-  return `${Number(topology.setting('MAX_LAG')) + COUNTED_S} s of writes`;
+  return `${Number(topology.setting('MAX_LAG')) + LAG_MARGIN_SECONDS} s of writes`;
 }
 
 function refuses(topology: TopologyManifest): string | undefined {

@@ -2,20 +2,20 @@ import type { Container } from 'kubernetes-types/core/v1.js';
 import { SELECTOR_VARIABLE } from '../../contract/backup.js';
 import { Names } from '../../contract/names.js';
 import type { Workload } from '../shared/kubernetes.js';
-import { ifBoth, type Rule } from './finding.js';
+import { type DiffRule, ifBoth } from './finding.js';
 import { listed } from './phrases.js';
 import type { TopologyManifest } from './topology-manifest.js';
 
 const RESTORE_IN_PLACE = 'To replace the data of a running topology, run `cdkrs restore`';
 
 /** Changes that Kubernetes accepts, but that only have their intended effect on a new topology. */
-export const NEW_TOPOLOGY_ONLY: readonly Rule[] = [
+export const NEW_TOPOLOGY_ONLY: readonly DiffRule[] = [
   {
     area: 'topology',
     field: 'agent RECEIVE',
     // A running topology can become a standby, which receives data at any time.
     read: (topology) => (topology.setting('STANDBY') === 'yes' ? undefined : topology.setting('RECEIVE')),
-    tell: (to) =>
+    describe: (to) =>
       to && {
         kind: 'danger',
         what: '`restore` and `migrateFrom` only load data into a new topology. This one keeps its data, and nothing is loaded',
@@ -29,7 +29,7 @@ export const NEW_TOPOLOGY_ONLY: readonly Rule[] = [
       const [job] = jobsWith(topology, SELECTOR_VARIABLE);
       return job && `${variableOf(job, 'FOLDER')} ${variableOf(job, SELECTOR_VARIABLE)}`;
     },
-    tell: ifBoth(() => ({
+    describe: ifBoth(() => ({
       kind: 'danger',
       what: '`restore` selects another backup. It is not loaded if the first restore has already finished',
       instead: RESTORE_IN_PLACE,
@@ -39,7 +39,7 @@ export const NEW_TOPOLOGY_ONLY: readonly Rule[] = [
     area: 'topology',
     field: 'Job PASSWORD_LENGTH',
     read: (topology) => variableOf(passwordJobOf(topology), 'PASSWORD_LENGTH'),
-    tell: ifBoth((to) => ({
+    describe: ifBoth((to) => ({
       kind: 'danger',
       what: `The password is generated only once, so the existing password does not get ${to} characters`,
       instead: 'To change the password, see "Rotate passwords" in docs/day-2.md',
@@ -49,7 +49,7 @@ export const NEW_TOPOLOGY_ONLY: readonly Rule[] = [
     area: 'topology',
     field: 'Job SECRET_KEY',
     read: (topology) => userKeysOf(topology).join(' '),
-    tell(_, __, { before, after }) {
+    describe(_, __, { before, after }) {
       const { secret } = new Names(after.name);
       const existed = volumesOf(before).some((volume) => volume.secret?.secretName === secret);
       const added = userKeysOf(after).filter((key) => !userKeysOf(before).includes(key));
@@ -68,7 +68,7 @@ export const NEW_TOPOLOGY_ONLY: readonly Rule[] = [
     area: 'volumes',
     field: 'agent PERSISTENT',
     read: (topology) => ({ yes: 'append-only files', snapshots: 'snapshots' })[topology.setting('PERSISTENT') ?? ''],
-    tell: ifBoth((to, from) => ({
+    describe: ifBoth((to, from) => ({
       kind: 'danger',
       what: `Servers load ${to} instead of ${from}, and existing files are not converted. If all pods stop before the update has finished, the data is not loaded`,
       instead: 'Take a backup, and apply this change as a rolling update, never with downtime',
@@ -78,7 +78,7 @@ export const NEW_TOPOLOGY_ONLY: readonly Rule[] = [
     area: 'volumes',
     field: 'StatefulSet spec.template.spec.securityContext.runAsUser',
     read: (topology) => securityContextOf(topology)?.runAsUser?.toString(),
-    tell(to, from, { before, after }) {
+    describe(to, from, { before, after }) {
       const hasVolumes = after.setting('PERSISTENT') !== 'no';
       // The kubelet makes existing files accessible to the group only if the group of the volume changes.
       const keepsGroup = securityContextOf(before)?.fsGroup === securityContextOf(after)?.fsGroup;
@@ -94,7 +94,7 @@ export const NEW_TOPOLOGY_ONLY: readonly Rule[] = [
     area: 'topology',
     field: 'redis.conf loadmodule',
     read: (topology) => modulesOf(topology).join(' '),
-    tell(_, __, { before, after }) {
+    describe(_, __, { before, after }) {
       const removed = modulesOf(before).filter((module) => !modulesOf(after).includes(module));
       if (removed.length === 0) return;
       return {

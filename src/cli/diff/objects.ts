@@ -3,13 +3,13 @@ import { COMPONENT, MANAGED_BY, topologyOf } from '../../contract/labels.js';
 import type { KubeObject } from '../shared/kubernetes.js';
 
 /** The objects of each topology, by its name. If the name is not unique, a folder or a namespace comes first: `prod/shop`. */
-export type Side = ReadonlyMap<string, readonly KubeObject[]>;
+export type DiffSide = ReadonlyMap<string, readonly KubeObject[]>;
 
 /**
  * Groups objects by topology, using their labels and namespace. An object that matches no topology is assigned to the
  * first one.
  */
-export function topologiesIn(objects: readonly KubeObject[]): Side {
+export function topologiesIn(objects: readonly KubeObject[]): DiffSide {
   const sets = objects.filter(isServerSet).map(({ metadata }) => metadata);
   const namesakesOf = (name: string | undefined) => sets.filter((set) => set.name === name);
   const ownerOf = ({ metadata }: KubeObject) => {

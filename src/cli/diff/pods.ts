@@ -3,35 +3,35 @@ import type { Component } from '../../contract/labels.js';
 import { recorded } from '../../simulator/scenarios/measured.js';
 import type { Workload } from '../shared/kubernetes.js';
 import { containersOf } from '../shared/kubernetes.js';
-import type { Rule, Sides } from './finding.js';
-import { templateText, textOf } from './normal.js';
+import type { DiffRule, DiffSides } from './finding.js';
+import { templateText, textOf } from './normalize.js';
 import { counted, inSeconds, listed } from './phrases.js';
 import type { TopologyManifest } from './topology-manifest.js';
 
 /** The rules for changes that replace, add or remove pods. */
-export const PODS: readonly Rule[] = [
+export const PODS: readonly DiffRule[] = [
   ...(['server', 'sentinel', 'proxy'] as const).map(
-    (component): Rule => ({
+    (component): DiffRule => ({
       area: 'pods',
       field: `${component === 'proxy' ? 'Deployment' : 'StatefulSet'} spec.template`,
       read: (topology) => {
         const workload = topology.workload(component);
         return workload && templateText(workload.spec.template);
       },
-      tell: (to, from, sides) => (to && from ? replaced(component, sides) : undefined),
+      describe: (to, from, sides) => (to && from ? replaced(component, sides) : undefined),
     }),
   ),
   {
     area: 'pods',
     field: 'StatefulSet spec.replicas',
     read: (topology) => (topology.workload('server') ? String(topology.servers) : undefined),
-    tell: (_, __, { before, after }) => (before.servers && after.servers ? resized(before, after) : undefined),
+    describe: (_, __, { before, after }) => (before.servers && after.servers ? resized(before, after) : undefined),
   },
   {
     area: 'pods',
     field: 'Deployment',
     read: (topology) => topology.workload('proxy') && String(topology.workload('proxy')?.spec.replicas),
-    tell: (to, from) => {
+    describe: (to, from) => {
       if (to === undefined) return 'The proxies are removed';
       return from === undefined
         ? `${counted(Number(to), 'proxy pod')} start`
@@ -40,7 +40,7 @@ export const PODS: readonly Rule[] = [
   },
 ];
 
-function replaced(component: Component, sides: Sides): string {
+function replaced(component: Component, sides: DiffSides): string {
   const [before, after] = [sides.before.workload(component), sides.after.workload(component)] as [Workload, Workload];
   const why = `Changes in the pods: ${listed(causes(before, after, sides))}`;
   if (component === 'proxy') {
@@ -51,7 +51,7 @@ function replaced(component: Component, sides: Sides): string {
   const pods = Array.from({ length: staying }, (_, i) => `${name}-${staying - 1 - i}`);
   const pause = after.spec.minReadySeconds ?? 0;
   const order = `${listed(pods)} are replaced in this order, each after the previous pod has been ready for ${pause} s`;
-  return [order, ...(component === 'server' ? [handOvers(sides, `${name}-0`)] : []), why].join('. ');
+  return [order, ...(component === 'server' ? [switchovers(sides, `${name}-0`)] : []), why].join('. ');
 }
 
 /**
@@ -61,7 +61,7 @@ function replaced(component: Component, sides: Sides): string {
  * replica, or to the lowest ordinal in a tie, which later has to switch over again. All recorded rolling restarts
  * behaved this way.
  */
-function handOvers({ after }: Sides, first: string): string {
+function switchovers({ after }: DiffSides, first: string): string {
   const { gap, maxGap, runs } = recorded('rolling restart', after.profile);
   const times = `${inSeconds(gap)} (median; longest ${inSeconds(maxGap)}, of ${runs} runs${after.setting('TLS_DIR') ? ' without TLS' : ''})`;
   const copies = after.setting('PERSISTENT') === 'no' ? '. Each new pod copies all data from the master' : '';
@@ -76,7 +76,7 @@ function resized(before: TopologyManifest, after: TopologyManifest): string {
 }
 
 /** Lists the changes that cause a workload's pods to be replaced. */
-function causes(before: Workload, after: Workload, sides: Sides): string[] {
+function causes(before: Workload, after: Workload, sides: DiffSides): string[] {
   const found = new Set<string>();
   const containers = ({ spec }: Workload) => new Map(containersOf(spec.template.spec).map((one) => [one.name, one]));
   const [old, now] = [containers(before), containers(after)];

@@ -8,7 +8,7 @@ import { Kubectl } from '../shared/kubectl.js';
 import type { KubeObject } from '../shared/kubernetes.js';
 import { manifests } from '../synth/run.js';
 import { type Comparison, compare } from './compare.js';
-import { type Side, withoutNamespace } from './objects.js';
+import { type DiffSide, withoutNamespace } from './objects.js';
 import { running, sideOf, written } from './sides.js';
 
 /** Chooses the two sides from the command line, and compares each topology in them. */
@@ -45,7 +45,7 @@ async function comparedOperand(operand: string, call: Call, signal: AbortSignal)
 }
 
 /** Gives each topology the key of its counterpart, if only one of the two sides needs a folder or a namespace in its keys. */
-function withKeysOf(other: Side, side: Side): Side {
+function withKeysOf(other: DiffSide, side: DiffSide): DiffSide {
   const candidates = [...other].filter(([key]) => !side.has(key));
   const keyOf = (key: string, objects: readonly KubeObject[]) => {
     const matches = candidates.filter(
@@ -58,7 +58,7 @@ function withKeysOf(other: Side, side: Side): Side {
   return renamed.size === side.size ? renamed : side;
 }
 
-function compared(before: Side, after: Side, given: (id: string) => string): Comparison[] {
+function compared(before: DiffSide, after: DiffSide, given: (id: string) => string): Comparison[] {
   return [...new Set([...after.keys(), ...before.keys()])].map((id) => {
     const pair = { before: before.get(id), after: after.get(id), given: nameable(given(id), id) };
     return { ...compare({ ...pair, topology: basename(id) }), topology: id };
@@ -66,7 +66,7 @@ function compared(before: Side, after: Side, given: (id: string) => string): Com
 }
 
 async function live(
-  after: Side,
+  after: DiffSide,
   given: (topology: string) => string,
   { value }: Call,
   signal: AbortSignal,

@@ -9,7 +9,7 @@ import type { Kubectl } from '../shared/kubectl.js';
 import type { KubeObject } from '../shared/kubernetes.js';
 import { MAX_MANIFEST_BYTES, objectsBelow } from '../shared/manifest-input.js';
 import { topologyManifest } from '../shared/manifests.js';
-import { objectsIn, type Side, topologiesIn } from './objects.js';
+import { type DiffSide, objectsIn, topologiesIn } from './objects.js';
 
 /**
  * Loads one side of a comparison from a topology's name or file, a file or folder of manifests, or `-` for standard
@@ -18,7 +18,7 @@ import { objectsIn, type Side, topologiesIn } from './objects.js';
  *   compared
  * @throws TopologyFileError if the file is invalid, or UsageError if the operand contains no topology
  */
-export function sideOf(given: string, as?: string): Side {
+export function sideOf(given: string, as?: string): DiffSide {
   const stats = statSync(given, { throwIfNoEntry: false });
   const path = isName(given) && !stats ? fileOfTopology(given) : given;
   const side = stats?.isDirectory() ? topologiesBelow(path) : topologiesIn(objectsOf(path, as));
@@ -44,7 +44,7 @@ function objectsOf(path: string, as: string | undefined): readonly KubeObject[] 
  * The topologies that `synth` wrote to dist/, by their IDs.
  * @param ids @default - all, except those of TypeScript charts
  */
-export function written(ids: readonly string[] = writtenIds(DIST), root = DIST): Side {
+export function written(ids: readonly string[] = writtenIds(DIST), root = DIST): DiffSide {
   const inFolder = (id: string) => [...topologiesIn(objectsBelow(join(root, id)))];
   return new Map(
     ids.flatMap((id) => inFolder(id).map(([name, objects]) => [posix.join(id, '..', name), objects] as const)),
@@ -52,7 +52,7 @@ export function written(ids: readonly string[] = writtenIds(DIST), root = DIST):
 }
 
 /** The topologies of a folder of manifests. Their IDs distinguish namesakes in different environments. */
-function topologiesBelow(folder: string): Side {
+function topologiesBelow(folder: string): DiffSide {
   const ids = writtenIds(folder);
   const hasNamesakes = new Set(ids.map((id) => basename(id))).size < ids.length;
   return hasNamesakes ? written(ids, folder) : topologiesIn(objectsBelow(folder));

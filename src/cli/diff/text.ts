@@ -1,9 +1,9 @@
 import { WIDTH } from '../help/run.js';
 import { wrapped } from '../shared/print.js';
 import { asInvoked } from '../shared/suggested.js';
-import { coloured } from '../shared/terminal.js';
+import { colored } from '../shared/terminal.js';
 import type { Comparison } from './compare.js';
-import type { Finding } from './finding.js';
+import type { DiffFinding } from './finding.js';
 import type { Group } from './groups.js';
 
 const KINDS = { refused: 'red', danger: 'yellow' } as const;
@@ -15,7 +15,7 @@ const MARGIN = 12;
 export function comparisonText({ topology, change, findings, objects, members }: Group): string {
   const rest = othersText(objects, findings);
   return [
-    `${coloured('bold', topology)}: ${summary(change, findings)}`,
+    `${colored('bold', topology)}: ${summary(change, findings)}`,
     ...(members === undefined ? [] : wrapped(members, WIDTH)),
     ...findings.flatMap((finding, i) => {
       // Blank lines set rejected and dangerous changes apart from the rest.
@@ -26,9 +26,9 @@ export function comparisonText({ topology, change, findings, objects, members }:
   ].join('\n');
 }
 
-function findingLines({ kind, area, what, instead, commands = [] }: Finding): string[] {
+function findingLines({ kind, area, what, instead, commands = [] }: DiffFinding): string[] {
   const [first = '', ...others] = wrapped(plain(what), WIDTH - MARGIN);
-  const mark = kind === 'change' ? area.padEnd(MARGIN) : coloured(KINDS[kind], kind.padEnd(MARGIN));
+  const mark = kind === 'change' ? area.padEnd(MARGIN) : colored(KINDS[kind], kind.padEnd(MARGIN));
   const then =
     instead === undefined ? [] : wrapped(`${plain(instead)}${commands.length > 0 ? ':' : ''}`, WIDTH - MARGIN);
   const below = [...others, ...then, ...commands.map((command) => `  ${asInvoked(command)}`)];
@@ -37,7 +37,7 @@ function findingLines({ kind, area, what, instead, commands = [] }: Finding): st
 
 /** Formats a comparison as Markdown, for a pull request. */
 export function comparisonMarkdown({ topology, change, findings, objects, members }: Group): string {
-  const of = (kind: Finding['kind']) => findings.filter((finding) => finding.kind === kind);
+  const of = (kind: DiffFinding['kind']) => findings.filter((finding) => finding.kind === kind);
   const rest = othersText(objects, findings);
   return [
     `### \`${topology}\`: ${summary(change, findings)}`,
@@ -49,7 +49,7 @@ export function comparisonMarkdown({ topology, change, findings, objects, member
   ].join('\n');
 }
 
-function section(title: string, findings: readonly Finding[]): string[] {
+function section(title: string, findings: readonly DiffFinding[]): string[] {
   if (findings.length === 0) return [];
   return [
     '',
@@ -64,7 +64,7 @@ function section(title: string, findings: readonly Finding[]): string[] {
   ];
 }
 
-function summary(change: Comparison['change'], findings: readonly Finding[]): string {
+function summary(change: Comparison['change'], findings: readonly DiffFinding[]): string {
   const refused = findings.filter(({ kind }) => kind === 'refused').length;
   const dangers = findings.filter(({ kind }) => kind === 'danger').length;
   return [
@@ -75,7 +75,7 @@ function summary(change: Comparison['change'], findings: readonly Finding[]): st
 }
 
 /** Lists the changed objects if no rule reported a finding. */
-function othersText(objects: Comparison['objects'], findings: readonly Finding[]): string | undefined {
+function othersText(objects: Comparison['objects'], findings: readonly DiffFinding[]): string | undefined {
   const named = [...objects.new, ...objects.changed, ...objects.gone];
   if (findings.length > 0 || named.length === 0) return undefined;
   return `No pod is replaced, and clients are not affected. Objects: ${named.join(', ')}`;

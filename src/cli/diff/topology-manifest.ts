@@ -2,7 +2,7 @@ import type { Container } from 'kubernetes-types/core/v1.js';
 import { amountOf } from '../../constructs/schema/quantities.js';
 import { COMPONENT, type Component, topologyOf } from '../../contract/labels.js';
 import { Names } from '../../contract/names.js';
-import { type Claim, containersOf, type KubeObject, type Workload } from '../shared/kubernetes.js';
+import { containersOf, type KubeObject, type Pvc, type Workload } from '../shared/kubernetes.js';
 
 /**
  * A read-only view of one topology's Kubernetes objects, whether they come from a topology file, a TypeScript chart or
@@ -80,11 +80,11 @@ export class TopologyManifest {
   }
 }
 
-export function claimsOf(set: Workload | undefined): ReadonlyMap<string, Claim> {
+export function claimsOf(set: Workload | undefined): ReadonlyMap<string, Pvc> {
   return new Map((set?.spec.volumeClaimTemplates ?? []).map((claim) => [claim.metadata.name, claim]));
 }
 
 /** The requested storage, in bytes. */
-export function storageOf({ spec }: Claim): number {
+export function storageOf({ spec }: Pvc): number {
   return amountOf(spec.resources?.requests?.storage ?? '') ?? 0;
 }

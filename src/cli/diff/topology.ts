@@ -1,18 +1,18 @@
 import { tagOf } from '../../contract/versions/images.js';
 import { isAtLeast } from '../../contract/versions/version.js';
-import { ifBoth, type Rule, type Told } from './finding.js';
+import { type DiffRule, ifBoth, type RuleFinding } from './finding.js';
 import type { TopologyManifest } from './topology-manifest.js';
 
 /** The first Redis version whose data files Valkey cannot read. */
-const REDIS_OF_ITS_OWN = '7.4';
+const FIRST_INCOMPATIBLE_REDIS = '7.4';
 
 /** The rules for changes to the topology as a whole, several of which cannot be applied in one rolling update. */
-export const TOPOLOGY: readonly Rule[] = [
+export const TOPOLOGY: readonly DiffRule[] = [
   {
     area: 'topology',
     field: 'metadata.namespace',
     read: (topology) => topology.workload('server')?.metadata.namespace ?? '(not set)',
-    tell: (to, from) => ({
+    describe: (to, from) => ({
       kind: 'danger',
       what: `The topology is in the namespace ${to} instead of ${from}: if they differ, this creates a new, empty topology, and pruning deletes the one with the data`,
       instead: 'Keep the namespace, or migrate the data. See "Data that must move" in docs/migration.md',
@@ -22,7 +22,7 @@ export const TOPOLOGY: readonly Rule[] = [
     area: 'topology',
     field: 'image of redis',
     read: engineOf,
-    tell: ifBoth(otherEngine),
+    describe: ifBoth(otherEngine),
   },
   stages(
     'agent TLS_DIR, TLS_TRANSITION',
@@ -44,7 +44,7 @@ export const TOPOLOGY: readonly Rule[] = [
       const file = topology.setting('PASSWORD_FILE');
       return file && String(file !== 'none');
     },
-    tell: ifBoth((to) => ({
+    describe: ifBoth((to) => ({
       kind: 'danger',
       what: `Servers require ${to === 'true' ? 'a' : 'no'} password. During a rolling update, pods with and without a password cannot connect to each other`,
       instead: 'Stop all servers first. See "Apply a change with downtime" in docs/day-2.md',
@@ -54,7 +54,7 @@ export const TOPOLOGY: readonly Rule[] = [
     area: 'topology',
     field: 'agent MASTER_NAME',
     read: (topology) => topology.setting('MASTER_NAME'),
-    tell: ifBoth((to, from) => ({
+    describe: ifBoth((to, from) => ({
       kind: 'danger',
       what: `The master is called \`${to}\` instead of \`${from}\`. During a rolling update, the Sentinels use two names, so they can lose their majority`,
       instead: 'Stop all servers first. See "Apply a change with downtime" in docs/day-2.md',
@@ -64,7 +64,7 @@ export const TOPOLOGY: readonly Rule[] = [
     area: 'topology',
     field: 'agent SENTINELS',
     read: (topology) => topology.workload('server') && String(topology.workload('sentinel')?.spec.replicas ?? 0),
-    tell: ifBoth((to, from) => ({
+    describe: ifBoth((to, from) => ({
       kind: 'danger',
       what: `There are ${to} Sentinels in separate pods instead of ${from}. This change has not been tested while clients write`,
       instead: 'Create a second topology, and migrate the data. See "Data that must move" in docs/migration.md',
@@ -75,14 +75,14 @@ export const TOPOLOGY: readonly Rule[] = [
 type Setting = (name: string) => string | undefined;
 
 /** Creates a rule for a transition that must go through its stages one at a time. */
-function stages(field: string, names: readonly string[], stageOf: (of: Setting) => number, section: string): Rule {
+function stages(field: string, names: readonly string[], stageOf: (of: Setting) => number, section: string): DiffRule {
   const read = (topology: TopologyManifest) =>
     topology.setting('TOPOLOGY') && String(stageOf((name) => topology.setting(name)));
   return {
     area: 'topology',
     field,
     read,
-    tell: ifBoth((to, from) => {
+    describe: ifBoth((to, from) => {
       const what = `The topology changes from ${names[Number(from)]} to ${names[Number(to)]}`;
       if (Math.abs(Number(to) - Number(from)) === 1) return `${what}. Old and new pods are compatible`;
       return {
@@ -105,12 +105,12 @@ function engineOf(topology: TopologyManifest): string | undefined {
  * Describes an engine change. It is dangerous if the new engine cannot read the existing data files. See "Upgrade Redis
  * or Valkey" in docs/day-2.md.
  */
-function otherEngine(to: string, from: string): string | Told {
+function otherEngine(to: string, from: string): string | RuleFinding {
   const [kind = '', version = ''] = to.split(' ');
   const [oldKind = '', old = ''] = from.split(' ');
   const what = `The engine becomes ${to} instead of ${from}`;
   const isOlder = kind === oldKind && !isAtLeast(lineOf(version), lineOf(old));
-  const isForeign = kind !== oldKind && (oldKind === 'valkey' || isAtLeast(old, REDIS_OF_ITS_OWN));
+  const isForeign = kind !== oldKind && (oldKind === 'valkey' || isAtLeast(old, FIRST_INCOMPATIBLE_REDIS));
   if (!isOlder && !isForeign) return what;
   return {
     kind: 'danger',

@@ -1,28 +1,28 @@
 import type { Component } from '../../contract/labels.js';
-import type { Claim } from '../shared/kubernetes.js';
-import type { Finding, Rule, Sides } from './finding.js';
-import { textOf } from './normal.js';
+import type { Pvc } from '../shared/kubernetes.js';
+import type { DiffFinding, DiffRule, DiffSides } from './finding.js';
+import { textOf } from './normalize.js';
 import { roughly } from './phrases.js';
 import { claimsOf, storageOf, type TopologyManifest } from './topology-manifest.js';
 
 const FIELD = 'StatefulSet spec.volumeClaimTemplates';
 
-const WHOSE = { server: 'server', sentinel: 'Sentinel' } as const;
-type Kept = keyof typeof WHOSE;
+const OWNER_NAMES = { server: 'server', sentinel: 'Sentinel' } as const;
+type Kept = keyof typeof OWNER_NAMES;
 
 /** A component's PVC template. It has at most one. */
-function claimOf(topology: TopologyManifest, component: Component): Claim | undefined {
+function claimOf(topology: TopologyManifest, component: Component): Pvc | undefined {
   const [claim] = claimsOf(topology.workload(component)).values();
   return claim;
 }
 
 /** Creates a rule for one field of a PVC template that exists both before and after the change. */
-function ofClaims(
+function claimRule(
   component: Kept,
   field: string,
-  read: (claim: Claim) => string | undefined,
-  tell: Rule['tell'],
-): Rule {
+  read: (claim: Pvc) => string | undefined,
+  describe: DiffRule['describe'],
+): DiffRule {
   return {
     area: 'volumes',
     field: `${FIELD}.${field}`,
@@ -30,15 +30,15 @@ function ofClaims(
       const claim = claimOf(topology, component);
       return claim && read(claim);
     },
-    tell: (to, from, sides) =>
-      claimOf(sides.before, component) && claimOf(sides.after, component) ? tell(to, from, sides) : undefined,
+    describe: (to, from, sides) =>
+      claimOf(sides.before, component) && claimOf(sides.after, component) ? describe(to, from, sides) : undefined,
   };
 }
 
-function rulesOf(component: Kept): Rule[] {
-  const whose = `of each ${WHOSE[component]}`;
+function rulesOf(component: Kept): DiffRule[] {
+  const whose = `of each ${OWNER_NAMES[component]}`;
   return [
-    ofClaims(
+    claimRule(
       component,
       'spec.resources.requests.storage',
       (claim) => String(storageOf(claim)),
@@ -56,7 +56,7 @@ function rulesOf(component: Kept): Rule[] {
         };
       },
     ),
-    ofClaims(
+    claimRule(
       component,
       'spec.storageClassName',
       ({ spec }) => spec.storageClassName,
@@ -67,7 +67,7 @@ function rulesOf(component: Kept): Rule[] {
         commands: [resize(sides)],
       }),
     ),
-    ofClaims(
+    claimRule(
       component,
       'metadata',
       ({ metadata: { labels, annotations } }) => textOf({ labels, annotations }),
@@ -83,20 +83,20 @@ function rulesOf(component: Kept): Rule[] {
       field: FIELD,
       read: (topology) =>
         topology.workload(component) ? String(claimsOf(topology.workload(component)).size) : undefined,
-      tell: (to, from, sides) => (to && from ? appearance(to !== '0', component, sides) : undefined),
+      describe: (to, from, sides) => (to && from ? appearance(to !== '0', component, sides) : undefined),
     },
   ];
 }
 
 /** Describes adding or removing persistence, which requires recreating the StatefulSet. */
-function appearance(isKept: boolean, component: Kept, { after }: Sides): Omit<Finding, 'area' | 'field'> {
+function appearance(isKept: boolean, component: Kept, { after }: DiffSides): Omit<DiffFinding, 'area' | 'field'> {
   const name = after.workload(component)?.metadata.name ?? after.name;
   const replace = `kubectl delete statefulset ${name} --cascade=orphan`;
   const apply = `kubectl apply -f dist/${after.name}`;
   if (!isKept) {
     return {
       kind: 'refused',
-      what: `Each ${WHOSE[component]} loses its volume, so its data is deleted with its pod. Kubernetes refuses that in an existing StatefulSet`,
+      what: `Each ${OWNER_NAMES[component]} loses its volume, so its data is deleted with its pod. Kubernetes refuses that in an existing StatefulSet`,
       instead: 'Delete the StatefulSet without its pods, and apply. The PVCs stay until you delete them',
       commands: [replace, apply],
     };
@@ -104,7 +104,7 @@ function appearance(isKept: boolean, component: Kept, { after }: Sides): Omit<Fi
   const pods = Array.from({ length: after.workload(component)?.spec.replicas ?? 0 }, (_, i) => `${name}-${i}`);
   return {
     kind: 'refused',
-    what: `Each ${WHOSE[component]} gets a volume. Kubernetes refuses that in an existing StatefulSet`,
+    what: `Each ${OWNER_NAMES[component]} gets a volume. Kubernetes refuses that in an existing StatefulSet`,
     instead:
       'Delete the StatefulSet without its pods, and apply. Then delete the pods one at a time, and wait until `status` is healthy before each',
     commands: [replace, apply, ...pods.map((pod) => `kubectl delete pod ${pod}`)],
@@ -115,18 +115,18 @@ function className(name: string | undefined): string {
   return name === undefined ? "the cluster's default class" : `the class ${name}`;
 }
 
-function resize({ given }: Sides): string {
+function resize({ given }: DiffSides): string {
   return `cdk8s-redis-sentinel resize ${given}`;
 }
 
-export const VOLUMES: readonly Rule[] = [
+export const VOLUMES: readonly DiffRule[] = [
   ...rulesOf('server'),
   ...rulesOf('sentinel'),
   {
     area: 'volumes',
     field: 'StatefulSet spec.persistentVolumeClaimRetentionPolicy.whenDeleted',
     read: (topology) => topology.workload('server')?.spec.persistentVolumeClaimRetentionPolicy?.whenDeleted ?? 'Retain',
-    tell: (to) =>
+    describe: (to) =>
       to === 'Delete'
         ? {
             kind: 'danger',
@@ -138,7 +138,7 @@ export const VOLUMES: readonly Rule[] = [
     area: 'volumes',
     field: 'StatefulSet spec.persistentVolumeClaimRetentionPolicy.whenScaled',
     read: (topology) => topology.workload('server')?.spec.persistentVolumeClaimRetentionPolicy?.whenScaled ?? 'Retain',
-    tell: (to) =>
+    describe: (to) =>
       to === 'Delete'
         ? 'Scaling down deletes the volumes of the removed servers'
         : 'Scaling down keeps the volumes of the removed servers',

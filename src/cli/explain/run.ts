@@ -1,6 +1,6 @@
+import { correctPathOf, pathsOf } from '../../constructs/schema/key-paths.js';
 import { type AnyEntries, entriesOf } from '../../constructs/schema/mappings.js';
 import { nearest } from '../../constructs/schema/nearest.js';
-import { pathsOf, placeOf } from '../../constructs/schema/places.js';
 import type { JsonSchema, ValueKind } from '../../constructs/schema/value-kind.js';
 import { GROUPS, topologyKeys } from '../../constructs/topology/keys.js';
 import { FOREIGN_KEYS } from '../../topology-file/foreign-keys.js';
@@ -97,11 +97,12 @@ function unknown(
   path: readonly string[],
 ): UsageError {
   const there = [...above, name].join('.');
-  const foreign = FOREIGN_KEYS.answer([...above, name]);
+  const foreign = FOREIGN_KEYS.advice([...above, name]);
   if (foreign !== undefined) return new UsageError(`'${there}' is unknown here: ${foreign}`);
   const near = nearest(name, known);
   // Look for the key under other parents, unless the given parent has no nested keys at all.
-  const elsewhere = above.length > 0 && known.length === 0 ? undefined : placeOf(topologyKeys.entries, path)?.join('.');
+  const elsewhere =
+    above.length > 0 && known.length === 0 ? undefined : correctPathOf(topologyKeys.entries, path)?.join('.');
   const meant = near === undefined ? elsewhere : [...above, near].join('.');
   if (meant) return new UsageError(`'${there}' is unknown; did you mean '${meant}'?`);
   return new UsageError(
@@ -126,7 +127,7 @@ interface Step {
 function companion(key: string, above: ValueKind<unknown> | undefined): string | undefined {
   if (!above) return undefined;
   const entries = entriesOf(above);
-  const names = 'ways' in above ? (above.ways as readonly string[]) : [];
+  const names = 'alternatives' in above ? (above.alternatives as readonly string[]) : [];
   const beside = names.includes(key) ? [] : names.slice(0, 1);
   const needed = Object.keys(entries).filter((name) => name !== key && entries[name]?.required);
   const texts = [...beside, ...needed].map((name) => `${name}: ${valueText(name, entries[name]?.example ?? '')}`);

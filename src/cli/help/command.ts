@@ -1,7 +1,7 @@
 import { COMMON_OPTIONS, type Command } from '../shared/command.js';
 import { EXIT, EXIT_MEANINGS } from '../shared/exit-codes.js';
 import { print, printJson } from '../shared/print.js';
-import { helpOf, helpOfAll } from './run.js';
+import { helpOf, overviewHelp } from './run.js';
 
 /** Creates the `help` command. `commands` is a function because the list includes this command. */
 export function helpCommand(commands: () => readonly Command[]): Command {
@@ -28,7 +28,7 @@ export function helpCommand(commands: () => readonly Command[]): Command {
         const described = (command ? [command] : all).map(({ run: _, failure: __, ...said }) => said);
         printJson({ commands: described, commonOptions: COMMON_OPTIONS, exit });
       } else {
-        print(command ? helpOf(command) : helpOfAll(all));
+        print(command ? helpOf(command) : overviewHelp(all));
       }
       return EXIT.ok;
     },

@@ -1,13 +1,13 @@
 import { COMMON_OPTIONS, type Command, type Option, PROGRAM, SHORT } from '../shared/command.js';
 import { EXIT_MEANINGS } from '../shared/exit-codes.js';
 import { wrapped } from '../shared/print.js';
-import { coloured } from '../shared/terminal.js';
+import { colored } from '../shared/terminal.js';
 
 /** The maximum line width of the help, in characters. */
 export const WIDTH = 100;
 
 /** Formats the overview of all commands. */
-export function helpOfAll(commands: readonly Command[]): string {
+export function overviewHelp(commands: readonly Command[]): string {
   const rows = commands.map(({ name, summary }) => [name, summary] as const);
   return [
     `${PROGRAM}: Redis or Valkey with Sentinel, as Kubernetes manifests`,
@@ -44,7 +44,7 @@ export function helpOf(command: Command): string {
 }
 
 function heading(text: string): string {
-  return coloured('bold', text);
+  return colored('bold', text);
 }
 
 /** Formats an option as `-n, --namespace NAMESPACE`. */

@@ -14,7 +14,7 @@ export const init: Command = {
   options: [{ name: '--force', meaning: 'overwrite the file if it exists' }],
   examples: [{ command: 'init shop', meaning: "a topology called 'shop', in shop.yaml or charts/shop.yaml" }],
   async run({ operands: [file], json, has }) {
-    const { initialise } = await import('./run.js');
+    const { initialize: initialise } = await import('./run.js');
     const { PACKAGE_DIR } = await import('../shared/package-dir.js');
     const { path, text } = initialise({ file, force: has('--force'), home: PACKAGE_DIR });
     if (json) printJson({ file: path, text });

@@ -20,7 +20,7 @@ export interface InitOptions {
 }
 
 /** The settings in a new topology file. Those without `stands` are written as comments. */
-const CHOICES: readonly { readonly key: string; readonly line: string; readonly stands?: true }[] = [
+const TEMPLATE_SETTINGS: readonly { readonly key: string; readonly line: string; readonly stands?: true }[] = [
   { key: 'profile', line: 'profile: default', stands: true },
   { key: 'memory', line: 'memory: 1Gi', stands: true },
   { key: 'auth', line: 'auth: { generated: {} }', stands: true },
@@ -44,7 +44,7 @@ const CHOICES: readonly { readonly key: string; readonly line: string; readonly 
  * Writes a new topology file.
  * @throws if the file exists and `force` is false, or its name is invalid
  */
-export function initialise({ file: given = 'topology', force, home }: InitOptions): { path?: string; text: string } {
+export function initialize({ file: given = 'topology', force, home }: InitOptions): { path?: string; text: string } {
   if (given === STDIN) return { text: topologyText(STDIN, home) };
   const file = newFileOf(given);
   const text = topologyText(file, home);
@@ -86,7 +86,7 @@ export function newFileOf(given: string): string {
 
 /** The text of a new topology file, with a comment for each setting. */
 export function topologyText(file: string, home: string): string {
-  const block = (choice: (typeof CHOICES)[number]) => {
+  const block = (choice: (typeof TEMPLATE_SETTINGS)[number]) => {
     const { summary, default: byDefault = 'none' } = keyDocs(choice.key.split('.'));
     const about = `${choice.key}: ${summary} Default: ${byDefault}`;
     return [...wrapped(`# ${about}`, 120, '# '), choice.stands ? choice.line : `#${choice.line}`, ''];
@@ -96,7 +96,7 @@ export function topologyText(file: string, home: string): string {
     '# A topology of Redis or Valkey with Sentinel. Every key is optional. To list all keys, run:',
     '#   cdk8s-redis-sentinel explain',
     '',
-    ...CHOICES.flatMap(block),
+    ...TEMPLATE_SETTINGS.flatMap(block),
   ]
     .join('\n')
     .trimEnd()

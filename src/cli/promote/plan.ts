@@ -1,7 +1,7 @@
 import { type BridgeStatus, type SiteStatus, whyNotPromotable } from '../../contract/site.js';
 
 /** The next step of a planned switch. `reactivate` is a switch in the other direction. */
-export type SwitchStep =
+export type SiteSwitchStep =
   | { readonly do: 'finish' | 'switch' | 'reactivate' }
   | { readonly do: 'wait'; readonly reason: string }
   | { readonly do: 'refuse'; readonly reason: string };
@@ -27,7 +27,7 @@ const SAME_SITE =
  * | demoted   | lacks writes                             | reactivate the source, because only an active site replicates |
  * | any other |                                          | wait                                                      |
  */
-export function planSwitch(target: BridgeStatus, source: BridgeStatus): SwitchStep {
+export function planSwitch(target: BridgeStatus, source: BridgeStatus): SiteSwitchStep {
   const [to, from] = [target.site, source.site];
   if (to && to.id === from?.id) return { do: 'refuse', reason: SAME_SITE };
   if (!to || !target.peer) return wait(`The site to promote is not ready. ${target.text}`);
@@ -51,7 +51,7 @@ export function planSwitch(target: BridgeStatus, source: BridgeStatus): SwitchSt
   return from.record.role === 'demoted' && !whyNotPromotable(from, to) ? { do: 'reactivate' } : wait(problem);
 }
 
-function fromActive({ state, text, lagSeconds }: BridgeStatus, to: SiteStatus, from: SiteStatus): SwitchStep {
+function fromActive({ state, text, lagSeconds }: BridgeStatus, to: SiteStatus, from: SiteStatus): SiteSwitchStep {
   if (state === 'blocked') return { do: 'refuse', reason: text };
   if (state !== 'following' || lagSeconds === undefined) return wait(`The standby is not in sync. ${text}`);
   if (lagSeconds > MAX_LAG_SECONDS) return wait(`The standby is ${lagSeconds} s behind.`);
@@ -59,7 +59,7 @@ function fromActive({ state, text, lagSeconds }: BridgeStatus, to: SiteStatus, f
   return wait("A planned switch needs all pods of both sites. Run 'cdkrs status' on each.");
 }
 
-function wait(reason: string): SwitchStep {
+function wait(reason: string): SiteSwitchStep {
   return { do: 'wait', reason };
 }
 

@@ -1,7 +1,7 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { BridgeEvent } from '../../contract/site.js';
 import { progressTo, type SiteBridge } from '../shared/bridge-pod.js';
-import { planSwitch, type SwitchStep } from './plan.js';
+import { planSwitch, type SiteSwitchStep } from './plan.js';
 
 export interface SwitchOptions {
   readonly report: (line: string) => void;
@@ -11,7 +11,7 @@ export interface SwitchOptions {
   readonly timeoutMs?: number;
 }
 
-const POLL_MS = 500;
+const SITE_POLL_MS = 500;
 /** There is one more reactivation than attempts, so that a failed switch leaves the source active. */
 const MAX_STEPS = { switch: 2, reactivate: 3 };
 
@@ -36,7 +36,7 @@ export async function switchSites(target: SiteBridge, source: SiteBridge, option
     taken[step]++;
     if (!isSwitch) report('The standby lacks the last writes, so the demoted site becomes active again first.');
     const [to, from] = isSwitch ? [target, source] : [source, target];
-    await handOver(to, from, report).catch((error: Error) => report(`Warning: ${error.message}`));
+    await switchRoles(to, from, report).catch((error: Error) => report(`Warning: ${error.message}`));
   }
 }
 
@@ -46,18 +46,18 @@ async function nextStep(target: SiteBridge, source: SiteBridge, options: SwitchO
   for (let hasReported = false; ; hasReported = true) {
     const step = await Promise.all([target.status(), source.status()]).then(
       (statuses) => planSwitch(...statuses),
-      ({ message }: Error): SwitchStep => ({ do: 'wait', reason: message }),
+      ({ message }: Error): SiteSwitchStep => ({ do: 'wait', reason: message }),
     );
     if (step.do === 'refuse') throw new Error(step.reason);
     if (step.do !== 'wait') return step.do;
     if (performance.now() > deadline) throw new Error(`${step.reason} Repeat this command when that is fixed.`);
     if (!hasReported) report(`Waiting: ${step.reason}`);
-    await sleep(POLL_MS);
+    await sleep(SITE_POLL_MS);
   }
 }
 
 /** The promotion is ordered first and waits for the demotion, so that writes are not paused while kubectl starts. */
-async function handOver(to: SiteBridge, from: SiteBridge, report: (line: string) => void): Promise<void> {
+async function switchRoles(to: SiteBridge, from: SiteBridge, report: (line: string) => void): Promise<void> {
   const show = progressTo(report);
   let demotion: Promise<void> | undefined;
   const onEvent = (event: BridgeEvent) => {

@@ -21,7 +21,7 @@ export interface AddressBlock {
 
 /** Listening on this port at a block's address .254 reserves the block. */
 const CLAIM_PORT = 26378;
-const TRIES = 30;
+const MAX_ATTEMPTS = 30;
 
 /**
  * Reserves a random /24 block in which `ports` are free on all `hosts`. Blocks are taken from 127.64.0.0/10, which
@@ -29,7 +29,7 @@ const TRIES = 30;
  */
 export async function claimAddresses(hosts: readonly number[], ports: readonly number[]): Promise<AddressBlock> {
   let refusal = '';
-  for (let attempt = 0; attempt < TRIES; attempt++) {
+  for (let attempt = 0; attempt < MAX_ATTEMPTS; attempt++) {
     const prefix = `127.${randomInt(64, 128)}.${randomInt(256)}`;
     const claim = await listen(`${prefix}.254`, CLAIM_PORT).catch((error: Error) => {
       refusal = error.message;
@@ -45,7 +45,7 @@ export async function claimAddresses(hosts: readonly number[], ports: readonly n
     }
   }
   throw new Error(
-    `No free block of loopback addresses was found in ${TRIES} tries (last error: ${refusal}). ` +
+    `No free block of loopback addresses was found in ${MAX_ATTEMPTS} tries (last error: ${refusal}). ` +
       `Stop any server that listens on 0.0.0.0 on ports ${ports.join(' and ')}, or bind it to 127.0.0.1. ` +
       'A rehearsal also needs Linux, which treats all of 127.0.0.0/8 as local.',
   );

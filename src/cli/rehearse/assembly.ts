@@ -8,14 +8,14 @@ import { SENTINEL_PORT } from '../../contract/ports.js';
 import type { KubeObject } from '../shared/kubernetes.js';
 import { type AddressBlock, claimAddresses, nameOf } from './addresses.js';
 import { type Binaries, type EngineName, gatherBinaries } from './binaries.js';
-import { Authority } from './certificates.js';
+import { CertificateAuthority } from './certificates.js';
 import { type PodPlan, RehearsedManifest } from './manifest.js';
 import { Modules } from './modules.js';
 import type { RehearsalOptions } from './options.js';
-import { Pod } from './pod.js';
+import { LocalPod } from './pod.js';
 import { REHEARSAL_USER, type SecretValue } from './pod-files.js';
 import { FOLDER_PREFIX, own, sweep } from './sweep.js';
-import type { Sites } from './view.js';
+import type { RehearsalEndpoints } from './view.js';
 
 /** The last address octet of the first separate Sentinel. Servers start at 1. */
 const FIRST_SENTINEL_HOST = 101;
@@ -47,13 +47,13 @@ export class Assembly {
   readonly binaries: Binaries;
   readonly notes: string[];
   /** The server and Sentinel pods, by name. */
-  readonly pods = new Map<string, Pod>();
-  readonly sites: Sites;
+  readonly pods = new Map<string, LocalPod>();
+  readonly sites: RehearsalEndpoints;
   readonly secret: SecretValue = { standIn: randomBytes(18).toString('base64url'), changed: new Map() };
   /** The pod of the verification Job, if the manifest has one. */
-  verification?: Pod;
+  verification?: LocalPod;
   /** The rehearsal's own CA. Undefined unless the topology uses TLS and the manifest lacks the certificate's Secret. */
-  authority?: Authority;
+  authority?: CertificateAuthority;
   private applied: RehearsedManifest;
   private readonly hosts: ReadonlyMap<string, number>;
   private readonly modules: Modules;
@@ -81,7 +81,11 @@ export class Assembly {
    * Issues a new certificate for all pods, signed by `by`, with `trusted` as the CA bundle.
    * @throws if there is no CA
    */
-  renewCertificate(by = this.authority, trusted: readonly Authority[] | undefined = by && [by], days?: number): void {
+  renewCertificate(
+    by = this.authority,
+    trusted: readonly CertificateAuthority[] | undefined = by && [by],
+    days?: number,
+  ): void {
     if (!by || !trusted) throw new Error('the rehearsal has generated no certificate that it could renew');
     const addresses = [...this.hosts.keys()].map(this.addressOf);
     const names = addresses.flatMap((address) => [`IP:${address}`, `DNS:${nameOf(address)}`]);
@@ -108,15 +112,15 @@ export class Assembly {
 
   private provideCertificate(): void {
     if (this.authority || this.applied.missingCertificate === undefined) return;
-    this.authority = new Authority();
+    this.authority = new CertificateAuthority();
     this.renewCertificate();
   }
 
-  private podOf(plan: PodPlan): Pod {
+  private podOf(plan: PodPlan): LocalPod {
     const { addressOf, secret, modules } = this;
     const { named, backoffMs = [0, 1000] } = this.options;
     const hostOf = (pod: string) => (named ? nameOf(addressOf(pod)) : addressOf(pod));
-    return new Pod(
+    return new LocalPod(
       { plan, manifest: this.applied, address: addressOf(plan.name), addressOf, hostOf },
       join(this.folder, plan.name),
       { ...this.binaries, secret, modules, backoffMs },
@@ -124,7 +128,7 @@ export class Assembly {
   }
 
   /** Builds the connection details. Credentials are read on each access, because they can change during a rehearsal. */
-  private sitesOfPods(): Sites {
+  private sitesOfPods(): RehearsalEndpoints {
     const { manifest, pods, hosts, secret, addressOf } = this;
     const userOf = (pod = '') =>
       hasUsers(pods.get(pod)?.context.manifest ?? this.applied) ? REHEARSAL_USER : undefined;
@@ -150,7 +154,7 @@ export class Assembly {
       },
       userOf,
       passwordOf: (pod, part) => passwordIn(part, pod),
-      tlsOf: (pod) => (speaksTls(pods.get(pod)) ? tlsOf(pods.values()) : undefined),
+      tlsOf: (pod) => (usesTls(pods.get(pod)) ? tlsOf(pods.values()) : undefined),
       podAt: (host) => [...hosts.keys()].find((pod) => [addressOf(pod), nameOf(addressOf(pod))].includes(host)),
       ready: async (pod) => (await pods.get(pod)?.probe('readiness')) ?? false,
     };
@@ -182,7 +186,7 @@ function portsOf(manifest: RehearsedManifest) {
  * Reads the server or Sentinel password from the first pod that has the password file. Returns undefined if none has
  * it.
  */
-function passwordOf(pods: Iterable<Pod | undefined>, part: 'server' | 'sentinel'): string | undefined {
+function passwordOf(pods: Iterable<LocalPod | undefined>, part: 'server' | 'sentinel'): string | undefined {
   const containers = [...pods].flatMap((pod) => pod?.containers ?? []);
   const files = containers.map(({ plan: { env } }) =>
     part === 'sentinel' ? (env.SENTINEL_PASSWORD_FILE ?? env.PASSWORD_FILE) : env.PASSWORD_FILE,
@@ -192,14 +196,14 @@ function passwordOf(pods: Iterable<Pod | undefined>, part: 'server' | 'sentinel'
 }
 
 /** Whether to connect to a pod with TLS. During `transition: accept`, clients still use plain text. */
-function speaksTls(pod: Pod | undefined): boolean {
+function usesTls(pod: LocalPod | undefined): boolean {
   return (pod?.containers ?? []).some(
     ({ plan: { env } }) => env.TLS_DIR !== undefined && env.TLS_TRANSITION !== 'accept',
   );
 }
 
 /** Reads the TLS files from the first pod that has them. */
-function tlsOf(pods: Iterable<Pod>): Sites['tls'] {
+function tlsOf(pods: Iterable<LocalPod>): RehearsalEndpoints['tls'] {
   for (const { containers } of pods) {
     const dir = containers.find(({ plan: { env } }) => env.TLS_DIR !== undefined)?.plan.env.TLS_DIR;
     if (dir === undefined || !existsSync(join(dir, TLS_FILES.ca))) continue;

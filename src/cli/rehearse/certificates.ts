@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import { TLS_FILES } from '../../constructs/kube/tls-volume.js';
 
 /** A certificate, its private key and the CA bundle, in PEM format. */
-export interface CertificateFiles {
+export interface IssuedCertificate {
   readonly certificate: string;
   readonly key: string;
   readonly ca: string;
@@ -26,7 +26,7 @@ const NEW_KEY = ['-newkey', 'ec', '-pkeyopt', 'ec_paramgen_curve:P-256', '-nodes
  * A temporary CA for rehearsals and tests. It uses the `openssl` command, because Node.js cannot sign certificates.
  * Keys are kept in memory, and are on disk only briefly, in a private folder.
  */
-export class Authority {
+export class CertificateAuthority {
   private readonly key: string;
   readonly certificate: string;
 
@@ -45,7 +45,7 @@ export class Authority {
     [this.key, this.certificate] = made as [string, string];
   }
 
-  issue({ names, days = 30, usage = 'serverAuth, clientAuth' }: CertificateOptions): CertificateFiles {
+  issue({ names, days = 30, usage = 'serverAuth, clientAuth' }: CertificateOptions): IssuedCertificate {
     const extensions = `subjectAltName=${names.join(',')}\nextendedKeyUsage=${usage}\nbasicConstraints=CA:FALSE\n`;
     const files = { 'ca.key': this.key, 'ca.crt': this.certificate, extensions };
     const made = inFolder((openssl) => {
@@ -74,7 +74,7 @@ export class Authority {
 }
 
 /** Maps the file names in a TLS volume to their contents. */
-export function contentOf(files: CertificateFiles): Record<string, string> {
+export function contentOf(files: IssuedCertificate): Record<string, string> {
   return {
     [TLS_FILES.certificate]: files.certificate,
     [TLS_FILES.key]: files.key,

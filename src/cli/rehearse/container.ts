@@ -17,19 +17,19 @@ export interface ContainerPlan {
 }
 
 /** The result of a command that ran in a container. */
-export interface Outcome {
+export interface ExecResult {
   /** The exit code, or 137 if the command timed out. */
   readonly code: number;
 }
 
 /** The restart backoff is reset if a container ran for longer than this. The kubelet uses 10 minutes. */
-const FORGIVEN_AFTER_MS = 10_000;
+const BACKOFF_RESET_MS = 10_000;
 
 /**
  * Emulates a container with a session of local processes. When the main process exits, the remaining processes are
  * killed and the container is restarted with a backoff.
  */
-export class Container {
+export class LocalContainer {
   restarts = 0;
   private wanted = false;
   private held = false;
@@ -107,7 +107,7 @@ export class Container {
   /**
    * Runs a command, such as a hook or a probe, in the container's environment. The command is killed after `timeoutMs`.
    */
-  async execute(command: readonly string[], timeoutMs: number): Promise<Outcome> {
+  async execute(command: readonly string[], timeoutMs: number): Promise<ExecResult> {
     const { env, folder, log } = this.plan;
     const { session, exit } = spawnSession(command, env, folder, log);
     if (session === undefined) return { code: await exit };
@@ -132,15 +132,15 @@ export class Container {
     const { session, exit } = spawnSession(command, env, folder, log);
     this.leader = session;
     this.startedAt = Date.now();
-    this.exited = exit.then((code) => this.ended(code));
+    this.exited = exit.then((code) => this.onExit(code));
   }
 
-  private ended(code: number): void {
+  private onExit(code: number): void {
     for (const session of [this.leader, ...this.executing]) if (session !== undefined) killSession(session);
     this.leader = undefined;
     this.note(`exited with code ${code}`);
     if (!this.wanted || this.held) return;
-    if (Date.now() - this.startedAt > FORGIVEN_AFTER_MS) this.failures = 0;
+    if (Date.now() - this.startedAt > BACKOFF_RESET_MS) this.failures = 0;
     const pause = this.backoffMs[Math.min(this.failures, this.backoffMs.length - 1)] ?? 0;
     this.failures++;
     this.restarts++;

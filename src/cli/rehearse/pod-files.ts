@@ -2,7 +2,7 @@ import { mkdirSync, renameSync, rmSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import type { ConfigMapProjection, Container as ContainerSpec, KeyToPath, Volume } from 'kubernetes-types/core/v1.js';
 import { VOLUMES } from '../../constructs/kube/container.js';
-import { type CertificateFiles, contentOf } from './certificates.js';
+import { contentOf, type IssuedCertificate } from './certificates.js';
 import { configMapsIn, type PodPlan, type RehearsedManifest, SERVER_CONFIGURATION, secretsIn } from './manifest.js';
 import type { Modules } from './modules.js';
 
@@ -15,7 +15,7 @@ export interface SecretValue {
   /** Changed passwords by Secret key. The empty key applies to all other keys. */
   readonly changed: Map<string, string>;
   /** The certificate to use if the manifest does not contain the TLS Secret. */
-  certificate?: CertificateFiles;
+  certificate?: IssuedCertificate;
 }
 
 /**

@@ -1,11 +1,11 @@
 import { mkdirSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Container as ContainerSpec } from 'kubernetes-types/core/v1.js';
-import { Container, type ContainerPlan } from './container.js';
+import { type ContainerPlan, LocalContainer } from './container.js';
 import { environmentOf, type PodContext } from './environment.js';
 import type { Modules } from './modules.js';
 import { PodFiles, type SecretValue } from './pod-files.js';
-import { isContent, type ProbeKind, planProbe } from './probe.js';
+import { type ProbeKind, planProbe, runProbe } from './probe.js';
 import { signalAll } from './processes.js';
 
 /** The settings that all pods of a rehearsal share. */
@@ -24,11 +24,11 @@ const DEFAULT_GRACE_S = 30;
 const MIN_GRACE_MS = 2000;
 
 /** Emulates a Kubernetes pod with local processes, folders and a loopback address. */
-export class Pod {
+export class LocalPod {
   /** All containers in start order, sidecars first. */
-  readonly containers: Container[];
-  private readonly sidecars: Container[];
-  private readonly mains: Container[];
+  readonly containers: LocalContainer[];
+  private readonly sidecars: LocalContainer[];
+  private readonly mains: LocalContainer[];
   private readonly files: PodFiles;
 
   constructor(
@@ -39,7 +39,7 @@ export class Pod {
     const { plan, manifest } = context;
     mkdirSync(join(folder, 'logs'), { recursive: true, mode: 0o700 });
     this.files = new PodFiles(join(folder, 'volumes'), plan, manifest, settings.secret, settings.modules);
-    const build = (spec: ContainerSpec) => new Container(this.planOf(spec), settings.backoffMs);
+    const build = (spec: ContainerSpec) => new LocalContainer(this.planOf(spec), settings.backoffMs);
     const early = plan.spec.initContainers ?? [];
     const once = early.find(({ restartPolicy }) => restartPolicy !== 'Always');
     if (once)
@@ -59,7 +59,7 @@ export class Pod {
     return this.containers.some(({ running }) => running);
   }
 
-  container(name: string): Container {
+  container(name: string): LocalContainer {
     const found = this.containers.find(({ plan }) => plan.title === `${this.name}/${name}`);
     if (found) return found;
     const names = this.containers.map(({ plan }) => plan.title.split('/')[1]).join(', ');
@@ -116,7 +116,7 @@ export class Pod {
     const results = this.containers.map(async (container) => {
       const probe = container.plan.probes[kind];
       if (!container.running) return false;
-      return !probe || isContent(probe, container);
+      return !probe || runProbe(probe, container);
     });
     return (await Promise.all(results)).every(Boolean);
   }
@@ -124,7 +124,7 @@ export class Pod {
   /** Runs the first main container to completion, as a Job does, and returns its exit code and output. */
   async runOnce(timeoutMs: number): Promise<{ code: number; output: string }> {
     this.files.prepare();
-    const [main] = this.mains as [Container];
+    const [main] = this.mains as [LocalContainer];
     const before = main.output().length;
     const { code } = await main.execute(main.plan.command, timeoutMs);
     return { code, output: main.output().slice(before) };

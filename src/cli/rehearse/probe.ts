@@ -1,6 +1,6 @@
 import { get } from 'node:http';
 import type { Container as ContainerSpec, Probe } from 'kubernetes-types/core/v1.js';
-import type { Container } from './container.js';
+import type { LocalContainer } from './container.js';
 
 export type ProbeKind = 'startup' | 'liveness' | 'readiness';
 
@@ -8,13 +8,17 @@ export type ProbeKind = 'startup' | 'liveness' | 'readiness';
 export type ProbePlan = { readonly timeoutMs: number } & ({ readonly command: string[] } | { readonly url: string });
 
 /** The pod's address and a function that translates commands for this machine. */
-export interface Here {
+export interface ProbeContext {
   readonly address: string;
   command(words: readonly string[]): string[];
 }
 
 /** Translates a probe for this machine. Returns undefined unless it is an exec or HTTP probe. */
-export function planProbe(probe: Probe | undefined, container: ContainerSpec, here: Here): ProbePlan | undefined {
+export function planProbe(
+  probe: Probe | undefined,
+  container: ContainerSpec,
+  here: ProbeContext,
+): ProbePlan | undefined {
   const timeoutMs = (probe?.timeoutSeconds ?? 1) * 1000;
   if (probe?.exec) return { timeoutMs, command: here.command(probe.exec.command ?? []) };
   if (!probe?.httpGet) return undefined;
@@ -23,13 +27,13 @@ export function planProbe(probe: Probe | undefined, container: ContainerSpec, he
 }
 
 /** Runs a probe once and returns whether it succeeded. */
-export async function isContent(probe: ProbePlan, container: Container): Promise<boolean> {
+export async function runProbe(probe: ProbePlan, container: LocalContainer): Promise<boolean> {
   if ('command' in probe) return (await container.execute(probe.command, probe.timeoutMs)).code === 0;
-  return answersWell(probe.url, probe.timeoutMs);
+  return runHttpProbe(probe.url, probe.timeoutMs);
 }
 
 /** Runs an HTTP probe as the kubelet does: on a new connection, with any status from 200 to 399 as success. */
-function answersWell(url: string, timeoutMs: number): Promise<boolean> {
+function runHttpProbe(url: string, timeoutMs: number): Promise<boolean> {
   return new Promise((resolve) => {
     const request = get(url, { agent: false, signal: AbortSignal.timeout(timeoutMs) }, (response) => {
       const { statusCode = 0 } = response;

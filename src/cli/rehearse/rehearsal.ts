@@ -1,25 +1,25 @@
 import { rmSync } from 'node:fs';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { within } from '../../redis/timer.js';
-import { atEnd } from '../shared/interrupt.js';
+import { onExit } from '../shared/interrupt.js';
 import type { KubeObject } from '../shared/kubernetes.js';
 import { type Assembly, assemble } from './assembly.js';
 import type { EngineName } from './binaries.js';
-import type { Authority } from './certificates.js';
-import type { Container } from './container.js';
+import type { CertificateAuthority } from './certificates.js';
+import type { LocalContainer } from './container.js';
 import type { RehearsalOptions } from './options.js';
-import type { Pod } from './pod.js';
+import type { LocalPod } from './pod.js';
 import { type ProcessInfo, signalAll } from './processes.js';
 import { disown } from './sweep.js';
-import { View } from './view.js';
+import { RehearsalView } from './view.js';
 import { Writer, type WriterOptions } from './writer.js';
 
 /**
  * The default timeout for waiting on a condition. It allows for one failed election, and is shorter than a test's
  * timeout.
  */
-const PATIENCE_MS = 45_000;
-const VERIFIED_WITHIN_MS = 120_000;
+const DEFAULT_TIMEOUT_MS = 45_000;
+const VERIFY_TIMEOUT_MS = 120_000;
 const SERVER_PROGRAM = /^(redis|valkey)-server$/;
 
 /**
@@ -43,9 +43,9 @@ const SERVER_PROGRAM = /^(redis|valkey)-server$/;
  */
 export class Rehearsal {
   /** Queries the servers and Sentinels directly. */
-  readonly view: View;
+  readonly view: RehearsalView;
   private readonly writers: Writer[] = [];
-  private readonly forgetEnd: () => void;
+  private readonly cancelCleanup: () => void;
   private closed = false;
 
   /** Prepares a rehearsal without starting any pods. */
@@ -54,9 +54,9 @@ export class Rehearsal {
   }
 
   private constructor(private readonly assembly: Assembly) {
-    this.view = new View(assembly.sites);
+    this.view = new RehearsalView(assembly.sites);
     // The containers run in their own sessions, so they would otherwise outlive this process.
-    this.forgetEnd = atEnd(() => {
+    this.cancelCleanup = onExit(() => {
       for (const { containers } of this.allPods()) for (const container of containers) container.killNow();
       rmSync(assembly.folder, { recursive: true, force: true });
     });
@@ -165,7 +165,7 @@ export class Rehearsal {
    * The CA that the rehearsal created for its certificate.
    * @throws if the rehearsal did not create a certificate
    */
-  get authority(): Authority {
+  get authority(): CertificateAuthority {
     const { authority } = this.assembly;
     if (!authority) throw new Error('the rehearsal has generated no certificate');
     return authority;
@@ -177,7 +177,7 @@ export class Rehearsal {
    * @param trusted the CAs in the CA bundle @default - only the signing CA
    * @param days the validity period @default 30
    */
-  renewCertificate(by?: Authority, trusted?: readonly Authority[], days?: number): void {
+  renewCertificate(by?: CertificateAuthority, trusted?: readonly CertificateAuthority[], days?: number): void {
     this.assembly.renewCertificate(by, trusted, days);
   }
 
@@ -206,7 +206,7 @@ export class Rehearsal {
   }
 
   /** Returns a container of a pod, for direct control over it. */
-  container(pod: string, name: string): Container {
+  container(pod: string, name: string): LocalContainer {
     return this.pod(pod).container(name);
   }
 
@@ -221,10 +221,10 @@ export class Rehearsal {
   }
 
   /** Waits until `view.faults()` finds no problems, and returns the name of the master pod. */
-  async healthy(timeoutMs = PATIENCE_MS): Promise<string> {
+  async healthy(timeoutMs = DEFAULT_TIMEOUT_MS): Promise<string> {
     let faults: string[] = [];
     const isHealthy = async () => {
-      faults = await this.view.faults();
+      faults = await this.view.problems();
       return faults.length === 0;
     };
     const message = () => `'${this.topology}' is not healthy:\n  ${faults.join('\n  ')}`;
@@ -233,7 +233,7 @@ export class Rehearsal {
   }
 
   /** Waits until a server other than `pod` reports the master role, and returns its name. */
-  async masterOtherThan(pod: string, timeoutMs = PATIENCE_MS): Promise<string> {
+  async masterOtherThan(pod: string, timeoutMs = DEFAULT_TIMEOUT_MS): Promise<string> {
     let master: string | undefined;
     const others = this.servers.filter((name) => name !== pod);
     const found = async () => {
@@ -252,7 +252,7 @@ export class Rehearsal {
   async until(
     condition: () => Promise<boolean> | boolean,
     message: string | (() => string),
-    { timeoutMs = PATIENCE_MS, everyMs = 20 } = {},
+    { timeoutMs = DEFAULT_TIMEOUT_MS, everyMs = 20 } = {},
   ): Promise<void> {
     const deadline = performance.now() + timeoutMs;
     for (;;) {
@@ -279,7 +279,7 @@ export class Rehearsal {
 
   /** Runs the verification Job. Returns undefined if the manifest has none. */
   async verify(): Promise<{ code: number; output: string } | undefined> {
-    return this.assembly.verification?.runOnce(VERIFIED_WITHIN_MS);
+    return this.assembly.verification?.runOnce(VERIFY_TIMEOUT_MS);
   }
 
   /** The last lines of every container's log. */
@@ -298,18 +298,18 @@ export class Rehearsal {
     this.closed = true;
     await within(5000, Promise.all(this.writers.map((writer) => writer.stop())));
     await Promise.all(this.allPods().map((pod) => pod.crash()));
-    this.forgetEnd();
+    this.cancelCleanup();
     this.assembly.block.release();
     if (keep) disown(this.folder);
     else rmSync(this.folder, { recursive: true, force: true });
   }
 
-  private allPods(): Pod[] {
+  private allPods(): LocalPod[] {
     const { pods, verification } = this.assembly;
     return [...pods.values(), ...(verification ? [verification] : [])];
   }
 
-  private pod(name: string): Pod {
+  private pod(name: string): LocalPod {
     const found = this.assembly.pods.get(name);
     if (found) return found;
     throw new Error(`there is no pod '${name}'. Use one of: ${this.pods.join(', ')}`);

@@ -34,7 +34,7 @@ export interface RehearsalEvent extends RehearsalFigures {
 }
 
 /** How long the clients write before a fault is injected. */
-const WRITING_MS = 1000;
+const WRITE_BEFORE_FAULT_MS = 1000;
 
 /** A rehearsal runs no mover and no restore Job, so a topology that waited for their data would never get a master. */
 function withoutReceiving(objects: readonly KubeObject[]): KubeObject[] {
@@ -58,7 +58,7 @@ export async function rehearse(objects: readonly KubeObject[], options: Rehearse
   const rehearsal = await Rehearsal.create(withoutReceiving(objects), options);
   let failed = false;
   try {
-    await new Story(rehearsal, print, event).tell();
+    await new Scenario(rehearsal, print, event).run();
   } catch (error) {
     failed = true;
     print(`FAILED: ${(error as Error).message}`);
@@ -69,7 +69,7 @@ export async function rehearse(objects: readonly KubeObject[], options: Rehearse
   return failed ? 1 : 0;
 }
 
-class Story {
+class Scenario {
   private readonly begin = performance.now();
 
   constructor(
@@ -78,15 +78,15 @@ class Story {
     private readonly event: (event: RehearsalEvent) => void,
   ) {}
 
-  async tell(): Promise<void> {
+  async run(): Promise<void> {
     this.introduce();
     this.rehearsal.start();
-    this.say('started', `${this.rehearsal.pods.length} pods, all at once`);
+    this.emit('started', `${this.rehearsal.pods.length} pods, all at once`);
     const master = await this.healthy();
     await this.verify();
     const heir = await this.crash(master);
     await this.verify();
-    await this.handOver(heir);
+    await this.switchOver(heir);
     await this.verify();
   }
 
@@ -102,28 +102,28 @@ class Story {
     const { rehearsal } = this;
     const writer = await this.write();
     const moment = rehearsal.killServer(master);
-    this.say('killed', `the server of ${master}, by SIGKILL`);
+    this.emit('killed', `the server of ${master}, by SIGKILL`);
     const heir = await rehearsal.masterOtherThan(master);
     const afterMs = Math.round(performance.now() - moment);
-    this.say('promoted', `${heir}, ${inSeconds(afterMs)} after the kill`, { master: heir, afterMs });
+    this.emit('promoted', `${heir}, ${inSeconds(afterMs)} after the kill`, { master: heir, afterMs });
     await this.resumed(writer, moment, heir);
     await this.healthy();
     await this.account(writer);
     return heir;
   }
 
-  private async handOver(master: string): Promise<void> {
+  private async switchOver(master: string): Promise<void> {
     const { rehearsal } = this;
     const writer = await this.write();
     const moment = performance.now();
-    this.say('deleting', `pod ${master}, as a rolling update does`);
+    this.emit('deleting', `pod ${master}, as a rolling update does`);
     const replaced = rehearsal.replacePod(master);
     const heir = await rehearsal.masterOtherThan(master);
     const afterMs = Math.round(performance.now() - moment);
-    this.say('promoted', `${heir}, ${inSeconds(afterMs)} after the delete began`, { master: heir, afterMs });
+    this.emit('promoted', `${heir}, ${inSeconds(afterMs)} after the delete began`, { master: heir, afterMs });
     await this.resumed(writer, moment, heir);
     await replaced;
-    this.say('replaced', `pod ${master} was terminated, and its replacement has started`);
+    this.emit('replaced', `pod ${master} was terminated, and its replacement has started`);
     await this.healthy();
     const lost = await this.account(writer);
     if (lost > 0) throw new Error(`the planned switchover lost ${lost} acknowledged writes, but must lose none`);
@@ -136,7 +136,7 @@ class Story {
       () => `no write was acknowledged (${writer.lastError})`,
       { timeoutMs: 10_000 },
     );
-    await sleep(WRITING_MS);
+    await sleep(WRITE_BEFORE_FAULT_MS);
     return writer;
   }
 
@@ -147,13 +147,13 @@ class Story {
       () => `${heir} acknowledged no write (${writer.lastError})`,
       { timeoutMs: 30_000 },
     );
-    const gap = writer.gapMs(moment - WRITING_MS / 2, first()?.at);
-    this.say('writing again', `no client could write for ${inSeconds(gap)}`, { outageMs: Math.round(gap) });
+    const gap = writer.gapMs(moment - WRITE_BEFORE_FAULT_MS / 2, first()?.at);
+    this.emit('writing again', `no client could write for ${inSeconds(gap)}`, { outageMs: Math.round(gap) });
   }
 
   private async account(writer: Writer): Promise<number> {
     const { acknowledged, lost } = await writer.report();
-    this.say('writes', `${acknowledged} acknowledged, ${lost} lost`, { acknowledged, lost });
+    this.emit('writes', `${acknowledged} acknowledged, ${lost} lost`, { acknowledged, lost });
     return lost;
   }
 
@@ -162,7 +162,7 @@ class Story {
     const master = await rehearsal.healthy();
     const count = rehearsal.servers.length - 1;
     const replicas = count === 1 ? '1 replica linked' : `${count} replicas linked`;
-    this.say(
+    this.emit(
       'healthy',
       `${master} is master; ${replicas}, ${rehearsal.sentinels.length} Sentinels agree, all pods ready`,
     );
@@ -172,7 +172,7 @@ class Story {
   private async verify(): Promise<void> {
     const result = await this.rehearsal.verify();
     if (!result) {
-      this.say('not verified', 'the manifest has no verification Job');
+      this.emit('not verified', 'the manifest has no verification Job');
       return;
     }
     const events = parseLog<VerificationEvent>(result.output);
@@ -180,10 +180,10 @@ class Story {
       const text = events.map(({ message }) => message).join('\n') || result.output;
       throw new Error(`the verification exited with code ${result.code}:\n${text}`);
     }
-    this.say('verified', `${events.filter(({ event }) => event === 'check').length} checks, all passed`);
+    this.emit('verified', `${events.filter(({ event }) => event === 'check').length} checks, all passed`);
   }
 
-  private say(what: string, detail: string, figures?: RehearsalFigures): void {
+  private emit(what: string, detail: string, figures?: RehearsalFigures): void {
     const at = (performance.now() - this.begin) / 1000;
     this.event({ at: Math.round(at * 1000) / 1000, what, detail, ...figures });
     this.print(`  +${at.toFixed(2).padStart(5)} s  ${what.padEnd(13)}  ${detail}`);

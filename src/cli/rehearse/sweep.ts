@@ -24,13 +24,13 @@ export function disown(folder: string): void {
 export function sweep(): void {
   for (const name of readdirSync(tmpdir()).filter((entry) => entry.startsWith(FOLDER_PREFIX))) {
     const folder = join(tmpdir(), name);
-    if (!existsSync(join(folder, OWNER)) || ownerLives(folder)) continue;
+    if (!existsSync(join(folder, OWNER)) || isOwnerAlive(folder)) continue;
     signalAll(processesInside(folder), 'SIGKILL');
     rmSync(folder, { recursive: true, force: true });
   }
 }
 
-function ownerLives(folder: string): boolean {
+function isOwnerAlive(folder: string): boolean {
   try {
     const [pid, namespace] = readFileSync(join(folder, OWNER), 'utf8').split(' ');
     // A PID from another PID namespace cannot be checked, so assume that the owner is alive.

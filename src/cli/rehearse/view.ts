@@ -1,12 +1,12 @@
 import { ask } from '../../redis/connection.js';
-import type { Endpoint, TlsOptions } from '../../redis/endpoint.js';
-import type { Whereabouts } from '../../redis/find-master.js';
+import type { Endpoint, TlsConnectOptions } from '../../redis/endpoint.js';
+import type { Discovery } from '../../redis/find-master.js';
 import { parseInfo } from '../../redis/info.js';
 import { describe, isList, type Reply } from '../../redis/outcome.js';
 import { type ReplicaPeer, replicaPeers, type SentinelView, viewOf } from '../../redis/sentinel.js';
 
 /** The addresses, ports and credentials for connecting to a rehearsal's servers and Sentinels. */
-export interface Sites {
+export interface RehearsalEndpoints {
   readonly masterName: string;
   /** The ACL user to authenticate as. @default - the default user */
   readonly user?: string;
@@ -15,9 +15,9 @@ export interface Sites {
   /** The Sentinels' password, if any. */
   readonly sentinelPassword?: string;
   /** The CA bundle and client certificate. Undefined if the topology does not use TLS. */
-  readonly tls?: Pick<TlsOptions, 'ca' | 'cert' | 'key'>;
+  readonly tls?: Pick<TlsConnectOptions, 'ca' | 'cert' | 'key'>;
   /** The TLS settings for one pod, which can differ between pods while TLS is being turned on or off. */
-  tlsOf(pod: string): Sites['tls'];
+  tlsOf(pod: string): RehearsalEndpoints['tls'];
   /** The name of the pod with this address or host name. */
   podAt(host: string): string | undefined;
   readonly redisPort: number;
@@ -39,7 +39,7 @@ export interface Sites {
 export type Role = 'master' | 'replica' | 'down';
 
 /** One Sentinel's view of the master. */
-export interface Belief {
+export interface SentinelReport {
   /** The master's pod name, or its host if it is not a known pod. Undefined if the Sentinel does not reply. */
   readonly master?: string;
   /** The configuration epoch, or -1 if the Sentinel does not reply. */
@@ -56,13 +56,13 @@ export interface ClientLogin {
 }
 
 /** Builds the connection settings for a client that discovers the master through the Sentinels. */
-export function whereaboutsOf(sites: Sites, connectTimeoutMs: number, login: ClientLogin = {}): Whereabouts {
+export function discoveryOf(sites: RehearsalEndpoints, connectTimeoutMs: number, login: ClientLogin = {}): Discovery {
   const { user = sites.user, password, tls = true } = login;
   const { masterName, sentinels } = sites;
   const sentinelPort = sites.frontPort ?? sites.sentinelPort;
   const to = (host: string, port: number): Endpoint => {
-    const said = port === sentinelPort ? sites.sentinelPassword : sites.password;
-    return { host, port, user, password: password ?? said, tls: tls ? sites.tls : undefined, connectTimeoutMs };
+    const configured = port === sentinelPort ? sites.sentinelPassword : sites.password;
+    return { host, port, user, password: password ?? configured, tls: tls ? sites.tls : undefined, connectTimeoutMs };
   };
   return {
     masterName,
@@ -72,8 +72,8 @@ export function whereaboutsOf(sites: Sites, connectTimeoutMs: number, login: Cli
 }
 
 /** Queries a rehearsal's servers and Sentinels directly, by pod name. */
-export class View {
-  constructor(private readonly sites: Sites) {}
+export class RehearsalView {
+  constructor(private readonly sites: RehearsalEndpoints) {}
 
   redis(pod: string, ...command: string[]): Promise<Reply> {
     return this.ask(pod, this.sites.redisPort, command);
@@ -95,7 +95,7 @@ export class View {
     return Object.fromEntries(parseInfo(String(await this.redis(pod, 'INFO', section))));
   }
 
-  async sentinelView(pod: string): Promise<Belief> {
+  async sentinelView(pod: string): Promise<SentinelReport> {
     const reply = await this.sentinel(pod, 'SENTINEL', 'MASTER', this.sites.masterName).catch(() => undefined);
     if (reply === undefined) return { configEpoch: -1 };
     const view = viewOf(reply);
@@ -125,7 +125,7 @@ export class View {
    *   and until then no replica could replace a failed master.
    * - All pods are ready.
    */
-  async faults(): Promise<string[]> {
+  async problems(): Promise<string[]> {
     const { servers, sentinels } = this.sites;
     const master = await this.master();
     if (!master) {
@@ -134,8 +134,8 @@ export class View {
     }
     const others = servers.filter((pod) => pod !== master);
     const found = await Promise.all([
-      ...sentinels.map((pod) => this.sentinelFault(pod, master)),
-      ...others.map((pod) => this.replicaFault(pod, master)),
+      ...sentinels.map((pod) => this.sentinelProblem(pod, master)),
+      ...others.map((pod) => this.replicaProblem(pod, master)),
     ]);
     if (found.flat().length > 0) return found.flat();
     const pods = [...new Set([...servers, ...sentinels])];
@@ -143,7 +143,7 @@ export class View {
     return pods.filter((_, index) => !ready[index]).map((pod) => `${pod} is not ready`);
   }
 
-  private async sentinelFault(pod: string, master: string): Promise<string[]> {
+  private async sentinelProblem(pod: string, master: string): Promise<string[]> {
     const { servers, sentinels } = this.sites;
     const { master: named = 'nobody', view } = await this.sentinelView(pod);
     if (!view) return [`the Sentinel of ${pod} does not reply`];
@@ -161,7 +161,7 @@ export class View {
     );
   }
 
-  private async replicaFault(pod: string, master: string): Promise<string[]> {
+  private async replicaProblem(pod: string, master: string): Promise<string[]> {
     const info = await this.info(pod, 'replication').catch(() => ({}) as Record<string, string>);
     if (this.sites.podAt(info.master_host ?? '') === master && info.master_link_status === 'up') return [];
     return [

@@ -1,10 +1,10 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { Connection } from '../../redis/connection.js';
-import { LastingConnection } from '../../redis/lasting-connection.js';
 import { longestGap } from '../../redis/outages.js';
 import { describe, type Failure, isList } from '../../redis/outcome.js';
+import { ReconnectingConnection } from '../../redis/reconnecting-connection.js';
 import { MasterWatch } from '../../redis/watch-master.js';
-import { type ClientLogin, type Sites, type View, whereaboutsOf } from './view.js';
+import { type ClientLogin, discoveryOf, type RehearsalEndpoints, type RehearsalView } from './view.js';
 
 export interface WriterOptions extends ClientLogin {
   /** The number of concurrent clients. @default 4 */
@@ -60,25 +60,25 @@ export class Writer {
   private stoppedAt?: number;
   private readonly prefix: string;
   private readonly watch: MasterWatch;
-  private readonly clients: readonly LastingConnection[];
+  private readonly clients: readonly ReconnectingConnection[];
   private readonly running: Promise<unknown>[];
-  private endLooking = () => {};
+  private stopWatching = () => {};
 
   /** Starts writing immediately. */
   constructor(
-    private readonly sites: Sites,
-    private readonly view: View,
+    private readonly sites: RehearsalEndpoints,
+    private readonly view: RehearsalView,
     private readonly options: WriterOptions = {},
   ) {
     const { writers = 4, timeoutMs = 1000, user, password, tls, keys = 'rehearsal:' } = options;
     this.prefix = `${keys}${process.pid}:${rounds++}`;
-    const whereabouts = whereaboutsOf(sites, timeoutMs, { user, password, tls });
-    this.watch = new MasterWatch(whereabouts);
+    const discovery = discoveryOf(sites, timeoutMs, { user, password, tls });
+    this.watch = new MasterWatch(discovery);
     this.clients = Array.from({ length: writers }, (_, first) =>
-      LastingConnection.toMaster(whereabouts, this.watch, { first }),
+      ReconnectingConnection.toMaster(discovery, this.watch, { first }),
     );
     const ended = new Promise<undefined>((resolve) => {
-      this.endLooking = () => resolve(undefined);
+      this.stopWatching = () => resolve(undefined);
     });
     this.running = this.clients.map((client, index) => this.write(client, index, ended));
   }
@@ -94,7 +94,7 @@ export class Writer {
   /** Stops writing, waits for writes in flight, and closes the connections. */
   async stop(): Promise<void> {
     this.stoppedAt ??= performance.now();
-    this.endLooking();
+    this.stopWatching();
     await Promise.all(this.running);
     for (const client of this.clients) client.close();
     this.watch.close();
@@ -114,7 +114,7 @@ export class Writer {
     };
   }
 
-  private async write(client: LastingConnection, index: number, ended: Promise<undefined>): Promise<void> {
+  private async write(client: ReconnectingConnection, index: number, ended: Promise<undefined>): Promise<void> {
     const { perSecond = 100 } = this.options;
     const period = perSecond > 0 ? 1000 / perSecond : 0;
     for (let count = 0; this.stoppedAt === undefined; count++) {

@@ -2,7 +2,7 @@ import { type Command, UsageError } from '../shared/command.js';
 import { EXIT } from '../shared/exit-codes.js';
 import { IN_CLUSTER, YES } from '../shared/in-cluster.js';
 import { print, printJson } from '../shared/print.js';
-import { aimedAt, asInvoked } from '../shared/suggested.js';
+import { asInvoked, withTargetFlags } from '../shared/suggested.js';
 
 function movedText(status: string, commands: readonly string[]): string {
   return `
@@ -57,7 +57,7 @@ export const resize: Command = {
       ),
     );
     if (json) printJson({ topologies: done });
-    const status = asInvoked(aimedAt(place, `cdk8s-redis-sentinel status ${given} --watch`));
+    const status = asInvoked(withTargetFlags(place, `cdk8s-redis-sentinel status ${given} --watch`));
     for (const { byHand } of json ? [] : done) if (byHand.length > 0) print(movedText(status, byHand));
     return EXIT.ok;
   },

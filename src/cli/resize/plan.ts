@@ -1,10 +1,10 @@
-import { textOf } from '../diff/normal.js';
+import { textOf } from '../diff/normalize.js';
 import { roughly } from '../diff/phrases.js';
 import { claimsOf, storageOf } from '../diff/topology-manifest.js';
-import type { Claim, Workload } from '../shared/kubernetes.js';
+import type { Pvc, Workload } from '../shared/kubernetes.js';
 
 /** One change that `resize` makes in the cluster. */
-export type Step =
+export type ResizeStep =
   /** Patches a PVC's size, labels or annotations. */
   | { readonly do: 'change-claim'; readonly name: string; readonly what: string; readonly patch: string }
   /** Recreates a StatefulSet with new PVC templates, without restarting its pods. */
@@ -13,21 +13,21 @@ export type Step =
       readonly name: string;
       readonly what: string;
       readonly set: Workload;
-      readonly manager: Manager;
+      readonly manager: FieldManager;
     };
 
 /**
  * The field manager of a StatefulSet. The replacement is created under the same manager to avoid conflicts on the next
  * apply.
  */
-export interface Manager {
+export interface FieldManager {
   readonly name: string;
   /** Whether the manager uses server-side apply. */
   readonly isApplied: boolean;
 }
 
-export interface Plan {
-  readonly steps: readonly Step[];
+export interface ResizePlan {
+  readonly steps: readonly ResizeStep[];
   /** The commands that the user must run, one at a time, to replace volumes that cannot be changed in place. */
   readonly byHand: readonly string[];
 }
@@ -49,9 +49,9 @@ export interface Plan {
 export function planOf(
   wanted: readonly Workload[],
   sets: readonly Workload[],
-  claims: readonly Claim[],
+  claims: readonly Pvc[],
   newVolumes = false,
-): Plan {
+): ResizePlan {
   const plans = wanted.map((set) => {
     const { name } = set.metadata;
     const there = sets.find(({ metadata }) => metadata.name === name);
@@ -80,21 +80,21 @@ export function planOf(
 function planOfClaim(
   set: Workload,
   volume: string,
-  wanted: Claim,
-  claims: readonly Claim[],
+  wanted: Pvc,
+  claims: readonly Pvc[],
   newVolumes: boolean,
-): Plan {
+): ResizePlan {
   const { name } = set.metadata;
   const own = claims.filter(({ metadata }) => new RegExp(`^${volume}-${name}-\\d+$`).test(metadata.name));
-  const current = claimsOf(set).get(volume) as Claim;
+  const current = claimsOf(set).get(volume) as Pvc;
   const isSmaller = storageOf(wanted) < storageOf(current);
   const isOfOtherClass = wanted.spec.storageClassName !== current.spec.storageClassName;
   const isMoved = newVolumes || isSmaller || isOfOtherClass;
-  const old = isOfOtherClass ? own : own.filter((claim) => !isAsWanted(claim, wanted));
+  const old = isOfOtherClass ? own : own.filter((claim) => !isUpToDate(claim, wanted));
   const volumeClaimTemplates = (set.spec.volumeClaimTemplates ?? []).map((each) =>
     each.metadata.name === volume ? wanted : each,
   );
-  const replaced: Workload = { ...withoutHistory(set), spec: { ...set.spec, volumeClaimTemplates } };
+  const replaced: Workload = { ...withoutServerFields(set), spec: { ...set.spec, volumeClaimTemplates } };
   const what = `replace the StatefulSet ${name}, whose pods stay as they are`;
   const replacement = { do: 'replace-set' as const, name, what, set: replaced, manager: managerOf(set) };
   return {
@@ -108,13 +108,13 @@ function planOfClaim(
 }
 
 /** Whether a PVC has the wanted size and class. Any class matches if the template sets none. */
-function isAsWanted(claim: Claim, wanted: Claim): boolean {
+function isUpToDate(claim: Pvc, wanted: Pvc): boolean {
   const { storageClassName = claim.spec.storageClassName } = wanted.spec;
   return storageOf(claim) === storageOf(wanted) && claim.spec.storageClassName === storageClassName;
 }
 
 /** The step that expands a PVC and adds missing labels and annotations, or no step if the PVC is up to date. */
-function changeOf(claim: Claim, wanted: Claim): Step[] {
+function changeOf(claim: Pvc, wanted: Pvc): ResizeStep[] {
   const { metadata, spec } = wanted;
   const { name } = claim.metadata;
   const [from, to] = [storageOf(claim), storageOf(wanted)];
@@ -140,19 +140,19 @@ function missing(wanted: Texts = {}, there: Texts = {}): Texts | undefined {
 }
 
 /** Serializes the fields of a PVC template that `resize` can change, for comparison. */
-export function claimText(claim: Claim): string {
+export function claimText(claim: Pvc): string {
   const { labels, annotations } = claim.metadata;
   return textOf({ labels, annotations, storageClass: claim.spec.storageClassName, size: storageOf(claim) });
 }
 
 /** Removes the status and server-generated metadata, so that the StatefulSet can be created again. */
-function withoutHistory(set: Workload): Workload {
+function withoutServerFields(set: Workload): Workload {
   const { name, namespace, labels, annotations } = set.metadata;
   const { status: _, ...rest } = set;
   return { ...rest, metadata: { name, namespace, labels, annotations } } as Workload;
 }
 
-function managerOf({ metadata }: Workload): Manager {
+function managerOf({ metadata }: Workload): FieldManager {
   const { managedFields = [] } = metadata;
   const own = managedFields.filter(({ subresource }) => !subresource);
   const found = own.find(({ operation }) => operation === 'Apply') ?? own[0];

@@ -3,10 +3,10 @@ import { namespaceOf } from '../diff/run.js';
 import { sideOf } from '../diff/sides.js';
 import { claimsOf } from '../diff/topology-manifest.js';
 import { confirm, contextOf } from '../shared/confirm.js';
-import { type Ended, Kubectl } from '../shared/kubectl.js';
-import type { Claim, KubeObject, Workload } from '../shared/kubernetes.js';
-import { aimedAt } from '../shared/suggested.js';
-import { claimText, planOf, type Step } from './plan.js';
+import { Kubectl, type KubectlResult } from '../shared/kubectl.js';
+import type { KubeObject, Pvc, Workload } from '../shared/kubernetes.js';
+import { withTargetFlags } from '../shared/suggested.js';
+import { claimText, planOf, type ResizeStep } from './plan.js';
 
 export interface ResizeOptions {
   /** The topology's name or file, or the path of its manifests. */
@@ -25,9 +25,9 @@ export interface ResizeOptions {
 }
 
 /** The result of resizing one topology. */
-export interface Resized {
+export interface ResizeResult {
   readonly topology: string;
-  readonly steps: readonly Pick<Step, 'do' | 'name' | 'what'>[];
+  readonly steps: readonly Pick<ResizeStep, 'do' | 'name' | 'what'>[];
   /** The commands that the user must still run to replace volumes. */
   readonly byHand: readonly string[];
 }
@@ -37,13 +37,17 @@ export interface Resized {
  * applied.
  * @throws if a step fails or is rejected by the cluster
  */
-export async function resize(options: ResizeOptions): Promise<Resized[]> {
-  const done: Resized[] = [];
+export async function resize(options: ResizeOptions): Promise<ResizeResult[]> {
+  const done: ResizeResult[] = [];
   for (const [id, objects] of sideOf(options.given)) done.push(await resizeOne(basename(id), objects, options));
   return done;
 }
 
-async function resizeOne(topology: string, objects: readonly KubeObject[], options: ResizeOptions): Promise<Resized> {
+async function resizeOne(
+  topology: string,
+  objects: readonly KubeObject[],
+  options: ResizeOptions,
+): Promise<ResizeResult> {
   const { isDry, isConfirmed, newVolumes, signal, line, context } = options;
   const place = { namespace: namespaceOf(objects, options.namespace), context };
   const kubectl = new Kubectl(place);
@@ -52,9 +56,9 @@ async function resizeOne(topology: string, objects: readonly KubeObject[], optio
   );
   if (wanted.length === 0)
     throw new Error(`The servers of '${topology}' have no volumes, so there is nothing to resize.`);
-  const { sets, claims } = await lookAt(topology, kubectl, signal);
+  const { sets, claims } = await observe(topology, kubectl, signal);
   const { steps, byHand } = planOf(wanted, sets, claims, newVolumes);
-  const said = steps.map(({ do: kind, name, what }) => ({ do: kind, name, what }));
+  const summaries = steps.map(({ do: kind, name, what }) => ({ do: kind, name, what }));
   if (steps.length === 0 && byHand.length === 0) line(`${topology}: nothing to do, its volumes match the manifests`);
   // Dry-run all PVC patches first, so that the API server checks the storage class, quotas and permissions before
   // anything changes.
@@ -71,24 +75,24 @@ async function resizeOne(topology: string, objects: readonly KubeObject[], optio
     else await replace(step, kubectl);
   }
   if (steps.length > 0 && byHand.length === 0 && !isDry) {
-    line(`Next, after synth: ${aimedAt(place, `kubectl apply -f dist/${topology}`)}`);
+    line(`Next, after synth: ${withTargetFlags(place, `kubectl apply -f dist/${topology}`)}`);
   }
-  return { topology, steps: said, byHand: byHand.map((command) => aimedAt(place, command)) };
+  return { topology, steps: summaries, byHand: byHand.map((command) => withTargetFlags(place, command)) };
 }
 
-async function lookAt(topology: string, kubectl: Kubectl, signal: AbortSignal) {
+async function observe(topology: string, kubectl: Kubectl, signal: AbortSignal) {
   const items = await kubectl.listTopology('statefulsets,persistentvolumeclaims', topology, {
     signal,
     flags: ['--show-managed-fields'],
   });
   return {
     sets: items.filter(({ kind }) => kind === 'StatefulSet') as Workload[],
-    claims: items.filter(({ kind }) => kind === 'PersistentVolumeClaim') as Claim[],
+    claims: items.filter(({ kind }) => kind === 'PersistentVolumeClaim') as Pvc[],
   };
 }
 
-type ClaimStep = Extract<Step, { do: 'change-claim' }>;
-type SetStep = Extract<Step, { do: 'replace-set' }>;
+type ClaimStep = Extract<ResizeStep, { do: 'change-claim' }>;
+type SetStep = Extract<ResizeStep, { do: 'replace-set' }>;
 
 async function change(
   { name, patch }: ClaimStep,
@@ -101,11 +105,11 @@ async function change(
   signal.throwIfAborted();
   if (ended.code === 0) return;
   const state = isDry ? 'Nothing was changed' : 'Earlier PVCs were changed, so run resize again to resume';
-  throw new Error(`Cannot change the PVC ${name}. ${state}. Cause: ${said(ended)}${remedyOf(ended)}`);
+  throw new Error(`Cannot change the PVC ${name}. ${state}. Cause: ${errorText(ended)}${remedyOf(ended)}`);
 }
 
 /** Advice for the known reasons why the API server rejects a PVC expansion. */
-function remedyOf({ stderr }: Ended): string {
+function remedyOf({ stderr }: KubectlResult): string {
   if (/storageclass that provisions the pvc must support resize/.test(stderr)) {
     return `
   If the storage driver supports expansion, enable it: kubectl patch storageclass CLASS -p '{"allowVolumeExpansion":true}'
@@ -121,13 +125,16 @@ function remedyOf({ stderr }: Ended): string {
 async function replace({ name, set, manager }: SetStep, kubectl: Kubectl): Promise<void> {
   const by = `--field-manager=${manager.name}`;
   const create = manager.isApplied ? ['apply', '--server-side', '--force-conflicts', by] : ['create', by];
-  await kubectl.run(['delete', 'statefulset', name, '--cascade=orphan'], { undisturbed: true, timeout: DELETED_MS });
+  await kubectl.run(['delete', 'statefulset', name, '--cascade=orphan'], {
+    undisturbed: true,
+    timeout: DELETE_TIMEOUT_MS,
+  });
   const ended = await kubectl.attempt([...create, '-f', '-'], { stdin: JSON.stringify(set), undisturbed: true });
   if (ended.code === 0) return;
   const there = await kubectl.attempt(['get', 'statefulset', name, '-o', 'json'], { undisturbed: true });
   if (there.code !== 0) {
     throw new Error(
-      `The StatefulSet ${name} was deleted and could not be recreated: ${said(ended)}
+      `The StatefulSet ${name} was deleted and could not be recreated: ${errorText(ended)}
   Apply the manifests with kubectl apply. Until then its pods keep running, but a lost pod is not replaced.`,
     );
   }
@@ -144,9 +151,9 @@ function claimsText({ volumeClaimTemplates = [] }: Workload['spec']): string {
 }
 
 /** The timeout for deleting a StatefulSet, which includes orphaning its pods. */
-const DELETED_MS = 120_000;
+const DELETE_TIMEOUT_MS = 120_000;
 
-function said({ stderr, late }: Ended): string {
+function errorText({ stderr, late }: KubectlResult): string {
   // Keep only the first line, because kubectl can follow it with a long diff.
   return late ? 'the API server did not reply in time' : (stderr.trim().split('\n')[0] ?? '');
 }

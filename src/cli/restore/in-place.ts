@@ -4,7 +4,7 @@ import { COMPONENT } from '../../contract/labels.js';
 import { incarnationsOf, runningId } from '../backups/incarnation.js';
 import type { BackupJobs } from '../shared/backup-jobs.js';
 import { observeMembers } from '../status/observe.js';
-import { pinSelector, type RestoreChoice } from './choice.js';
+import { type PinnedSelector, pinSelector } from './pin-selector.js';
 import { removeRecoveryConfigMap, replacedByRecovery, wipe } from './wipe.js';
 
 export interface InPlaceOptions {
@@ -16,7 +16,7 @@ export interface InPlaceOptions {
   readonly skipBackup: boolean;
 }
 
-export type InPlaceResult = RestoreChoice &
+export type InPlaceResult = PinnedSelector &
   (
     | { readonly outcome: 'needs-confirmation'; readonly running: string; readonly isActive: boolean }
     | { readonly outcome: 'restored'; readonly message: string; readonly previousData?: string }

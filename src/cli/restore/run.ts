@@ -8,13 +8,13 @@ import { EXIT } from '../shared/exit-codes.js';
 import { Kubectl } from '../shared/kubectl.js';
 import { print, printJson } from '../shared/print.js';
 import { withProgress } from '../shared/progress.js';
-import { aimedAt, asInvoked } from '../shared/suggested.js';
+import { asInvoked, withTargetFlags } from '../shared/suggested.js';
 import { type Target, targetOf } from '../shared/target.js';
 import { observeMembers } from '../status/observe.js';
-import { pinSelector } from './choice.js';
 import { checkCopyName, sourceFileOf, writeCopy } from './copy.js';
 import { restoreProp, restorePropText } from './copy-props.js';
 import { type InPlaceResult, restoreInPlace } from './in-place.js';
+import { pinSelector } from './pin-selector.js';
 
 const SELECTOR_OPTIONS = {
   incarnation: '--incarnation',
@@ -46,7 +46,7 @@ export async function runRestore(call: Call, signal: AbortSignal): Promise<numbe
   if (output !== undefined) {
     const options = { source: given, output, allowFunctions, force: has('--force') };
     const written = await writeCopy(options, select);
-    const apply = aimedAt(target.kubectl, 'kubectl apply -f -');
+    const apply = withTargetFlags(target.kubectl, 'kubectl apply -f -');
     if (json) printJson(written);
     else print(`Wrote ${written.file}.\nNext: ${asInvoked(`${PROGRAM} synth ${written.file}`)} --stdout | ${apply}`);
     return EXIT.ok;
@@ -100,6 +100,6 @@ function resultText(result: InPlaceResult, { name, kubectl }: Target, { has }: C
     `This would restore ${result.description}.`,
     `${effect} Nothing has been changed yet.`,
     'To go ahead, run:',
-    `  ${asInvoked(aimedAt(kubectl, command))}`,
+    `  ${asInvoked(withTargetFlags(kubectl, command))}`,
   ].join('\n');
 }

@@ -5,7 +5,7 @@ import type { BackupJobs } from '../shared/backup-jobs.js';
 import type { KubeObject, Pod } from '../shared/kubernetes.js';
 import { observeMembers } from '../status/observe.js';
 
-const POLL_MS = 1000;
+const POD_POLL_MS = 1000;
 const START_TIMEOUT_MS = 15 * 60_000;
 
 /**
@@ -45,7 +45,7 @@ export async function replacedByRecovery({ kubectl, names, signal }: BackupJobs)
 async function waitUntilReceiving(jobs: BackupJobs, oldUids: ReadonlySet<string | undefined>): Promise<void> {
   const { kubectl, names, signal } = jobs;
   const deadline = Date.now() + START_TIMEOUT_MS;
-  for (; Date.now() < deadline; await sleep(POLL_MS, undefined, { signal })) {
+  for (; Date.now() < deadline; await sleep(POD_POLL_MS, undefined, { signal })) {
     const objects = await listMembers(jobs);
     if (objects.some(({ metadata }) => oldUids.has(metadata.uid))) continue;
     await remove(jobs, 'Pod', podsWithoutClaim(objects));

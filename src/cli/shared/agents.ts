@@ -1,4 +1,4 @@
-import { AGENT, observeMembers, type PodSeen } from '../status/observe.js';
+import { AGENT, type ObservedPod, observeMembers } from '../status/observe.js';
 import { UsageError } from './command.js';
 import type { Kubectl } from './kubectl.js';
 
@@ -9,7 +9,7 @@ const STATUS_TIMEOUT_MS = 10_000;
  * Returns a topology's server and Sentinel pods, each with its agent's status.
  * @throws Error if the topology has no pods
  */
-export async function observeRunning(name: string, kubectl: Kubectl): Promise<PodSeen[]> {
+export async function observeRunning(name: string, kubectl: Kubectl): Promise<ObservedPod[]> {
   const { pods } = await observeMembers(name, kubectl, undefined, STATUS_TIMEOUT_MS);
   if (pods.length === 0) throw new Error(`Topology '${name}' has no pods in this namespace. Check --namespace.`);
   return pods;
@@ -20,8 +20,8 @@ export async function observeRunning(name: string, kubectl: Kubectl): Promise<Po
  * @param advice a sentence for the error
  * @throws Error if there is no such pod
  */
-export function findMaster(pods: readonly PodSeen[], advice: string): { pod: PodSeen; epoch: number } {
-  const viewsOf = ({ agent }: PodSeen) =>
+export function findMaster(pods: readonly ObservedPod[], advice: string): { pod: ObservedPod; epoch: number } {
+  const viewsOf = ({ agent }: ObservedPod) =>
     Object.values(agent?.known?.sentinels ?? {}).flatMap(({ view }) => view ?? []);
   const epoch = Math.max(...pods.flatMap(viewsOf).map((view) => view.epoch));
   const pod = pods.find((each) => {
@@ -40,7 +40,7 @@ export function findMaster(pods: readonly PodSeen[], advice: string): { pod: Pod
  * Finds a pod by its name or its ordinal.
  * @throws UsageError if there is no such pod
  */
-export function findPod(pods: readonly PodSeen[], given: string): PodSeen {
+export function findPod(pods: readonly ObservedPod[], given: string): ObservedPod {
   const pod = pods.find(({ name }) => name === given || String(ordinalOf(name)) === given);
   if (!pod) throw new UsageError(`There is no pod '${given}'. Use one of: ${pods.map(({ name }) => name).join(', ')}.`);
   return pod;

@@ -1,13 +1,13 @@
 import { nearest } from '../../constructs/schema/nearest.js';
 import { type Call, COMMON_OPTIONS, type Command, type Option, UsageError } from './command.js';
 
-export interface Parsed {
+export interface ParsedArguments {
   readonly command: Command;
   readonly call: Call;
 }
 
 /** Options that act as a command if they come first. */
-const INSTEAD: Readonly<Record<string, string>> = {
+const COMMAND_OPTIONS: Readonly<Record<string, string>> = {
   '-h': 'help',
   '--help': 'help',
   '-v': 'version',
@@ -18,10 +18,14 @@ const INSTEAD: Readonly<Record<string, string>> = {
  * Parses the command line into a command and its arguments.
  * @throws UsageError if the command line is invalid
  */
-export function parseArguments(words: readonly string[], commands: readonly Command[], byDefault: Command): Parsed {
+export function parseArguments(
+  words: readonly string[],
+  commands: readonly Command[],
+  byDefault: Command,
+): ParsedArguments {
   const find = (name: string) => commands.find((command) => command.name === name);
   const [first = 'help', ...others] = words;
-  const named = find(INSTEAD[first] ?? first);
+  const named = find(COMMAND_OPTIONS[first] ?? first);
   if (named) return parseCall(named, others, commands);
   // An option or a path starts the default command. Any other word is probably a mistyped command.
   if (first.startsWith('-') || /[./]/.test(first)) return parseCall(byDefault, words, commands);
@@ -29,7 +33,7 @@ export function parseArguments(words: readonly string[], commands: readonly Comm
   throw new UsageError(`Unknown command '${first}'${suggest(first, names) || '.'} Commands: ${names.join(', ')}.`);
 }
 
-function parseCall(command: Command, words: readonly string[], commands: readonly Command[]): Parsed {
+function parseCall(command: Command, words: readonly string[], commands: readonly Command[]): ParsedArguments {
   const values = new Map<string, string[]>();
   const operands: string[] = [];
   const options = [...command.options, ...COMMON_OPTIONS];
@@ -52,7 +56,7 @@ function parseCall(command: Command, words: readonly string[], commands: readonl
       if (attached !== undefined) throw new UsageError(`${name} takes no value, got '${attached}'`);
       values.set(option.name, ['']);
     } else {
-      const value = valueBehind(option, name, attached, () => words[++i]);
+      const value = optionValue(option, name, attached, () => words[++i]);
       values.set(option.name, [...(values.get(option.name) ?? []), value]);
     }
   }
@@ -63,7 +67,7 @@ function parseCall(command: Command, words: readonly string[], commands: readonl
   return { command, call: callOf(operands, values, json) };
 }
 
-function valueBehind(
+function optionValue(
   option: Option,
   typed: string,
   attached: string | undefined,
@@ -113,7 +117,7 @@ function unknownOption(
   commands: readonly Command[],
 ): string {
   const names = options.flatMap(({ short, name }) => (short ? [short, name] : [name]));
-  const meant = suggest(typed, [...names, ...Object.keys(INSTEAD)]);
+  const meant = suggest(typed, [...names, ...Object.keys(COMMAND_OPTIONS)]);
   const others = commands.filter((each) => each.options.some(({ name, short }) => typed === name || typed === short));
   const elsewhere =
     meant === '' && others.length > 0 ? ` It belongs to ${others.map(({ name }) => name).join(', ')}.` : '';

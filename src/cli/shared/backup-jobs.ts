@@ -12,12 +12,12 @@ import type { Kubectl } from './kubectl.js';
 import type { KubeObject, Pod, Resource } from './kubernetes.js';
 
 export type CronJob = Resource<CronJobSpec, CronJobStatus>;
-export type Job = Resource<JobSpec, JobStatus>;
+export type BackupJob = Resource<JobSpec, JobStatus>;
 
 /** The container that runs the backup program. */
 export const BACKUP_CONTAINER = 'backup';
 
-const POLL_MS = 500;
+const JOB_POLL_MS = 500;
 const LIST_TIMEOUT_SECONDS = 300;
 /** Kubernetes deletes a finished Job after this time if the CLI was killed before it could do so. */
 const JOB_TTL_SECONDS = 3600;
@@ -91,9 +91,9 @@ export class BackupJobs {
     const { kubectl, signal } = this;
     const reported = new Set<string>();
     let problem: string | undefined;
-    for (; ; await sleep(POLL_MS, undefined, { signal })) {
+    for (; ; await sleep(JOB_POLL_MS, undefined, { signal })) {
       const items = await kubectl.list('jobs,pods', { [RUN_LABEL]: name }, { signal });
-      const job = items.find(({ kind }) => kind === 'Job') as Job | undefined;
+      const job = items.find(({ kind }) => kind === 'Job') as BackupJob | undefined;
       if (!job) throw new Error(`The Job ${name} was deleted before it finished.`);
       const [pod] = newestFirst(items.filter(({ kind }) => kind === 'Pod') as Pod[]);
       const events = await this.eventsOf(pod);
@@ -157,7 +157,7 @@ export function newestFirst<T extends KubeObject>(objects: readonly T[]): T[] {
 }
 
 /** Returns the condition with which a Job finished, or undefined while it runs. */
-export function outcomeOf({ status }: Job) {
+export function outcomeOf({ status }: BackupJob) {
   return status?.conditions?.find(
     ({ type, status }) => (type === 'Complete' || type === 'Failed') && status === 'True',
   );

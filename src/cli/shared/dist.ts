@@ -3,12 +3,12 @@ import { join, posix } from 'node:path';
 import { isFolder, isTypeScriptChart } from './charts.js';
 
 /** The mark in every generated file that is not a Kubernetes object, such as a kustomization. */
-export const MADE_BY = 'Made by cdk8s-redis-sentinel';
+export const GENERATED_MARK = 'Made by cdk8s-redis-sentinel';
 const MANAGED_BY = 'app.kubernetes.io/managed-by: cdk8s-redis-sentinel';
 
 /** Whether `synth` wrote a file with this content. */
 export function isGenerated(content: Buffer | undefined): boolean {
-  return [MANAGED_BY, MADE_BY].some((mark) => content?.includes(mark));
+  return [MANAGED_BY, GENERATED_MARK].some((mark) => content?.includes(mark));
 }
 
 /**

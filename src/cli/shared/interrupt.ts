@@ -40,7 +40,7 @@ export async function interruptible<T>(work: (signal: AbortSignal) => Promise<T>
  * Registers a synchronous cleanup function that runs when the process exits or receives SIGINT, SIGTERM or SIGHUP. The
  * signal is then raised again, unless another handler is installed. Returns a function that unregisters the cleanup.
  */
-export function atEnd(end: () => void): () => void {
+export function onExit(end: () => void): () => void {
   const onSignal = (signal: NodeJS.Signals) => {
     takeBack();
     end();

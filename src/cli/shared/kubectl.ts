@@ -23,7 +23,7 @@ export interface RunOptions {
   readonly onLine?: (line: string) => void;
 }
 
-export interface Ended {
+export interface KubectlResult {
   /** The exit code, or null if a signal killed kubectl. */
   readonly code: number | null;
   readonly stdout: string;
@@ -32,7 +32,7 @@ export interface Ended {
   readonly late: boolean;
 }
 
-const TIMEOUT_MS = 30_000;
+const KUBECTL_TIMEOUT_MS = 30_000;
 
 /** Runs kubectl, or the program in the environment variable `KUBECTL`, with a fixed context and namespace. */
 export class Kubectl {
@@ -47,8 +47,10 @@ export class Kubectl {
   async run(args: readonly string[], options: RunOptions = {}): Promise<string> {
     const { code, stdout, stderr, late } = await this.attempt(args, options);
     if (code === 0) return stdout;
-    const said = late ? `no answer in ${(options.timeout ?? TIMEOUT_MS) / 1000} s` : spoken(stderr) || `status ${code}`;
-    throw new Error(`kubectl ${args.slice(0, 2).join(' ')}: ${said}`);
+    const problem = late
+      ? `no answer in ${(options.timeout ?? KUBECTL_TIMEOUT_MS) / 1000} s`
+      : withoutKlog(stderr) || `status ${code}`;
+    throw new Error(`kubectl ${args.slice(0, 2).join(' ')}: ${problem}`);
   }
 
   /** Lists the objects of the given comma-separated kinds that have all of these labels. */
@@ -73,10 +75,10 @@ export class Kubectl {
   }
 
   /** Runs kubectl and returns its result, even if the exit code is not 0. */
-  attempt(args: readonly string[], options: RunOptions = {}): Promise<Ended> {
-    const { stdin, signal, timeout = TIMEOUT_MS, undisturbed = false, onLine } = options;
+  attempt(args: readonly string[], options: RunOptions = {}): Promise<KubectlResult> {
+    const { stdin, signal, timeout = KUBECTL_TIMEOUT_MS, undisturbed = false, onLine } = options;
     return new Promise((resolve, reject) => {
-      const child = spawn(this.program, [...this.place(), ...args], { detached: undisturbed });
+      const child = spawn(this.program, [...this.targetFlags(), ...args], { detached: undisturbed });
       const stdout: string[] = [];
       const stderr: string[] = [];
       let late = false;
@@ -122,13 +124,13 @@ export class Kubectl {
   /** Runs kubectl on this process's standard streams, without a timeout. Returns its exit status. */
   attach(args: readonly string[]): Promise<number> {
     return new Promise((resolve, reject) => {
-      const child = spawn(this.program, [...this.place(), ...args], { stdio: 'inherit' });
+      const child = spawn(this.program, [...this.targetFlags(), ...args], { stdio: 'inherit' });
       child.on('error', (error: NodeJS.ErrnoException) => reject(error.code === 'ENOENT' ? this.missing() : error));
       child.on('close', (code) => resolve(code ?? 1));
     });
   }
 
-  private place(): string[] {
+  private targetFlags(): string[] {
     const { namespace, context } = this.props;
     return [
       ...(context === undefined ? [] : ['--context', context]),
@@ -142,7 +144,7 @@ export class Kubectl {
 }
 
 /** Removes the klog lines from kubectl's standard error, which leaves the error message. */
-function spoken(stderr: string): string {
+function withoutKlog(stderr: string): string {
   return stderr
     .split('\n')
     .filter((line) => !/^[EWIF]\d{4} /.test(line))

@@ -17,11 +17,11 @@ export interface Resource<Spec, Status = unknown> extends KubeObject {
 }
 
 export type Pod = Resource<PodSpec, PodStatus>;
-export type Claim = Resource<PersistentVolumeClaimSpec>;
+export type Pvc = Resource<PersistentVolumeClaimSpec>;
 
 /** A StatefulSet, or a Deployment or Job as far as its fields are the same. */
 export type Workload = Resource<
-  Omit<StatefulSetSpec, 'volumeClaimTemplates'> & { template: { spec: PodSpec }; volumeClaimTemplates?: Claim[] }
+  Omit<StatefulSetSpec, 'volumeClaimTemplates'> & { template: { spec: PodSpec }; volumeClaimTemplates?: Pvc[] }
 >;
 
 /** Returns the init containers and the containers of a pod. */

@@ -5,7 +5,7 @@ import type { KubectlProps } from './kubectl.js';
  * Appends `--context` and `-n` to each command in a line. Without them, a pasted `kubectl delete` could hit a topology
  * of the same name in the current context.
  */
-export function aimedAt({ context, namespace }: KubectlProps, line: string): string {
+export function withTargetFlags({ context, namespace }: KubectlProps, line: string): string {
   const options = `${context ? ` --context ${shellQuote(context)}` : ''}${namespace ? ` -n ${namespace}` : ''}`;
   return line
     .split(' && ')

@@ -7,17 +7,17 @@ export type Service = Resource<ServiceSpec>;
 /** The label of a Service that `cutover --switch-service` has pointed at a topology. Its value is the topology's name. */
 export const SWITCHED_LABEL = 'redis-sentinel.cdk8s.io/switched-to';
 
-/** The annotation that holds a switched Service's {@link Switch} as JSON. */
+/** The annotation that holds a switched Service's {@link SwitchRecord} as JSON. */
 export const SWITCH_ANNOTATION = 'redis-sentinel.cdk8s.io/switch';
 
-export interface Switch {
+export interface SwitchRecord {
   /** What a rollback restores. */
   readonly before: Pick<ServiceSpec, 'selector' | 'ports'>;
   /** The selector that the cutover has set. */
   readonly selector?: Labels;
 }
 
-export function switchOf({ metadata }: Service): Switch | undefined {
+export function switchOf({ metadata }: Service): SwitchRecord | undefined {
   const text = metadata.annotations?.[SWITCH_ANNOTATION];
   return text === undefined ? undefined : JSON.parse(text);
 }

@@ -18,20 +18,20 @@ function isTerminal(stream: Stream): boolean {
   }
 }
 
-const COLOURS = { red: 31, green: 32, yellow: 33, bold: 1, dim: 2 } as const;
+const COLORS = { red: 31, green: 32, yellow: 33, bold: 1, dim: 2 } as const;
 
 /**
  * Colors text if the stream is a terminal and `NO_COLOR` is not set.
  * @see https://no-color.org
  */
-export function coloured(colour: keyof typeof COLOURS, text: string, stream: Stream = 1): string {
-  return !process.env.NO_COLOR && onTerminal(stream) ? `\x1b[${COLOURS[colour]}m${text}\x1b[0m` : text;
+export function colored(color: keyof typeof COLORS, text: string, stream: Stream = 1): string {
+  return !process.env.NO_COLOR && onTerminal(stream) ? `\x1b[${COLORS[color]}m${text}\x1b[0m` : text;
 }
 
-const OWN_COLOUR = `\x1b\\[(?:0|${Object.values(COLOURS).join('|')})m`;
+const OWN_COLOR = `\x1b\\[(?:0|${Object.values(COLORS).join('|')})m`;
 /** Control characters, line separators, and the characters that change the direction of text. */
 const CONTROL = /[\p{Cc}\u2028\u2029\u202a-\u202e\u2066-\u2069]/gu;
-const KEPT_IN_OUTPUT = new RegExp(`(${OWN_COLOUR}|[\n\t])`);
+const KEPT_IN_OUTPUT = new RegExp(`(${OWN_COLOR}|[\n\t])`);
 
 /** Replaces all control characters, including line breaks, with `\uXXXX`, which is also valid inside a JSON string. */
 export function escapeControls(text: string): string {
@@ -40,7 +40,7 @@ export function escapeControls(text: string): string {
 
 /**
  * Escapes the control characters with which a name from a cluster, a bucket or a file could control the terminal. Line
- * breaks, tabs and the colours of `coloured` are kept.
+ * breaks, tabs and the colours of `colored` are kept.
  */
 export function printable(text: string): string {
   const isKept = (index: number) => index % 2 === 1;

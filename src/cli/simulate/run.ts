@@ -3,11 +3,11 @@ import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import type { TopologySettings } from '../../constructs/topology/settings.js';
-import type { Address } from '../../simulator/scenarios/address.js';
 import { CATALOGUE, FAULT_NAMES, findFault, type NamedFault } from '../../simulator/scenarios/catalogue.js';
-import type { Job, Progress } from '../../simulator/scenarios/job.js';
-import type { Room } from '../../simulator/scenarios/places.js';
+import type { JobProgress, SimulationJob } from '../../simulator/scenarios/job.js';
+import type { ClusterSize } from '../../simulator/scenarios/placement.js';
 import type { Shape } from '../../simulator/scenarios/shape.js';
+import type { UrlState } from '../../simulator/scenarios/url-state.js';
 import { parseSeeds } from '../../simulator/seeds.js';
 import { parseTopology } from '../../topology-file/load.js';
 import { suggest } from '../shared/arguments.js';
@@ -56,7 +56,7 @@ export async function runSimulation(call: Call): Promise<void> {
   if (call.has('--open')) {
     const [fault] = job.faults;
     const seed = atLeastOne(call, '--explain') ?? job.seeds.first;
-    await showPage(simulator.addressOfRun(pageOf(call, job, first), fault as string, seed), call.json);
+    await showPage(simulator.urlStateOfRun(pageOf(call, job, first), fault as string, seed), call.json);
     return;
   }
   const seed = atLeastOne(call, '--explain');
@@ -74,14 +74,14 @@ export async function runSimulation(call: Call): Promise<void> {
     return;
   }
   const bar = progressLine();
-  const rows = await simulate(job, ({ done, of }: Progress) => bar.show(`${done} of ${of} runs`));
+  const rows = await simulate(job, ({ done, of }: JobProgress) => bar.show(`${done} of ${of} runs`));
   bar.clear();
   if (call.json) printJson(rowsAsData(job, rows));
   else print(tableText(job, rows));
 }
 
 /** The settings of the simulator's web page that reproduce this command line. */
-function pageOf(call: Call, { shapes: [shape], load }: Job, { text }: Simulated): Partial<Address> {
+function pageOf(call: Call, { shapes: [shape], load }: SimulationJob, { text }: Simulated): Partial<UrlState> {
   return {
     profile: shape?.profile,
     ...(text && { yaml: text() }),
@@ -112,10 +112,10 @@ async function showPage(hash: string, json: boolean): Promise<void> {
 function readJob(
   call: Call,
   topologies: readonly Simulated[],
-  shapeOf: (settings: TopologySettings, room: Room) => Shape,
-): Job {
-  const room = { nodes: atLeastOne(call, '--nodes'), zones: atLeastOne(call, '--zones') };
-  const shapes = topologies.map(({ settings }) => shapeOf(settings, room));
+  shapeOf: (settings: TopologySettings, clusterSize: ClusterSize) => Shape,
+): SimulationJob {
+  const clusterSize = { nodes: atLeastOne(call, '--nodes'), zones: atLeastOne(call, '--zones') };
+  const shapes = topologies.map(({ settings }) => shapeOf(settings, clusterSize));
   const given = call.values('--fault').flatMap((value) => list(value));
   const faults = (given.length > 0 ? given : DEFAULT_FAULTS).flatMap(faultsNamed);
   const without = shapes.find(({ fsync }) => fsync === 'none');
@@ -170,7 +170,7 @@ function list(value: string | undefined): string[] {
     .filter((part) => part !== '');
 }
 
-function readSeeds(value: string | undefined): Job['seeds'] {
+function readSeeds(value: string | undefined): SimulationJob['seeds'] {
   if (value === undefined) return DEFAULT_SEEDS;
   const range = parseSeeds(value);
   if (range) return range;

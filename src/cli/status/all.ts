@@ -3,15 +3,18 @@ import { EXIT } from '../shared/exit-codes.js';
 import { inParallel } from '../shared/in-parallel.js';
 import { Kubectl } from '../shared/kubectl.js';
 import { alignColumns, print, printJson } from '../shared/print.js';
-import { judge } from './judge.js';
-import type { Judgement } from './judgement.js';
+import { evaluate } from './evaluate.js';
+import type { Evaluation } from './evaluation.js';
 import { observe } from './observe.js';
 import { EXIT_CODES, type ShowOptions } from './show.js';
 
 /** Each topology runs several kubectl processes at once. */
 const CONCURRENT_TOPOLOGIES = 4;
 
-type Row = { readonly namespace: string } & Pick<Judgement, 'topology' | 'verdict' | 'master' | 'servers' | 'findings'>;
+type Row = { readonly namespace: string } & Pick<
+  Evaluation,
+  'topology' | 'verdict' | 'master' | 'servers' | 'findings'
+>;
 
 /**
  * Prints one line for each topology in the cluster, after the same checks as for a single topology.
@@ -28,13 +31,13 @@ export async function showAll(context: string | undefined, { json, ...options }:
   const rows = await inParallel([...places].sort(), CONCURRENT_TOPOLOGIES, async (place): Promise<Row> => {
     const [namespace = '', name = ''] = place.split(' ');
     const target = { name, kubectl: { namespace, context } };
-    const judgement = await observe(target, new Kubectl(target.kubectl), options).then(judge, unknown(name));
+    const evaluation = await observe(target, new Kubectl(target.kubectl), options).then(evaluate, unknown(name));
     options.signal.throwIfAborted();
-    return { namespace, ...judgement };
+    return { namespace, ...evaluation };
   });
   if (json) printJson({ topologies: rows });
   else if (rows.length === 0) print('There is no topology in this cluster.');
-  else print(alignColumns([HEADS, ...rows.map(cellsOf)]).join('\n'));
+  else print(alignColumns([HEADERS, ...rows.map(cellsOf)]).join('\n'));
   const codes = rows.map(({ verdict }) => EXIT_CODES[verdict]);
   return [EXIT.failed, EXIT.unknown].find((code) => codes.includes(code)) ?? EXIT.ok;
 }
@@ -48,7 +51,7 @@ function unknown(topology: string) {
   });
 }
 
-const HEADS = ['NAMESPACE', 'NAME', 'STATUS', 'MASTER', 'SERVERS', 'CAUSE'];
+const HEADERS = ['NAMESPACE', 'NAME', 'STATUS', 'MASTER', 'SERVERS', 'CAUSE'];
 
 function cellsOf({ namespace, topology, verdict, master, servers, findings }: Row): string[] {
   const up = servers.filter(({ role, link }) => role === 'master' || link === 'up').length;

@@ -1,9 +1,9 @@
-import type { BackupsSeen, BackupsUnreadable, ScheduleSeen } from './backups.js';
-import type { Finding } from './judgement.js';
+import type { BackupsUnreadable, ObservedBackups, ObservedSchedule } from './backups.js';
+import type { Finding } from './evaluation.js';
 import { componentSubject, MISSING_WORKLOAD } from './root-causes.js';
 
 /** Describes the last good backup, the recovery window and the last restore test, one line each. */
-export function describeBackups(seen: BackupsSeen | BackupsUnreadable): string | undefined {
+export function describeBackups(seen: ObservedBackups | BackupsUnreadable): string | undefined {
   if ('error' in seen) return undefined;
   const { backup, archive, restoreTest } = seen;
   const { success, successAge } = backup;
@@ -17,7 +17,7 @@ export function describeBackups(seen: BackupsSeen | BackupsUnreadable): string |
   ].join('\n');
 }
 
-function testText(test: ScheduleSeen | undefined): string {
+function testText(test: ObservedSchedule | undefined): string {
   const passed = test?.successAge === undefined ? undefined : `passed ${test.successAge} ago`;
   if (test?.problem !== undefined) return passed ? `failing (last ${passed})` : 'failing';
   return passed ?? (test?.isSuspended === false ? 'none yet' : 'not scheduled');
@@ -26,7 +26,7 @@ function testText(test: ScheduleSeen | undefined): string {
 /** @param running the ID of the running incarnation */
 export function* backupFindings(
   topology: string,
-  seen: BackupsSeen | BackupsUnreadable | undefined,
+  seen: ObservedBackups | BackupsUnreadable | undefined,
   running: string | undefined,
 ): Generator<Finding> {
   if (!seen) return;
@@ -79,7 +79,7 @@ export function* backupFindings(
   }
 }
 
-function problemText({ problem, isOverdue, successAge }: ScheduleSeen): string | undefined {
+function problemText({ problem, isOverdue, successAge }: ObservedSchedule): string | undefined {
   if (problem !== undefined || !isOverdue) return problem;
   return successAge === undefined ? 'No run has succeeded yet.' : `No run has succeeded for ${successAge}.`;
 }

@@ -7,10 +7,10 @@ import { BACKUP_PROGRAM } from '../../contract/paths.js';
 import { ageText } from '../shared/age-text.js';
 import {
   BACKUP_CONTAINER,
+  type BackupJob,
   type CronJob,
   failureText,
   finalEventOf,
-  type Job,
   newestFirst,
   outcomeOf,
   stuckReason,
@@ -19,7 +19,7 @@ import type { Kubectl, RunOptions } from '../shared/kubectl.js';
 import type { KubeObject, Pod } from '../shared/kubernetes.js';
 
 /** The state of a CronJob and its recent Jobs. */
-export interface ScheduleSeen {
+export interface ObservedSchedule {
   readonly isSuspended: boolean;
   /** The time since the last success, as text. Undefined if no run has succeeded. */
   readonly successAge?: string;
@@ -30,16 +30,16 @@ export interface ScheduleSeen {
   readonly problem?: string;
 }
 
-interface ArchiveSeen extends ArchiveStatus {
+interface ObservedArchive extends ArchiveStatus {
   /** The archiver's pod did not reply in time, so its state is unknown. */
   readonly isSilent?: boolean;
 }
 
-export interface BackupsSeen {
-  readonly backup: ScheduleSeen;
-  readonly restoreTest?: ScheduleSeen;
+export interface ObservedBackups {
+  readonly backup: ObservedSchedule;
+  readonly restoreTest?: ObservedSchedule;
   /** Undefined without `continuous`. */
-  readonly archive?: ArchiveSeen;
+  readonly archive?: ObservedArchive;
 }
 
 /** The topology has backup pods, but their CronJobs could not be read. */
@@ -56,7 +56,7 @@ export async function observeBackups(
   pods: readonly Pod[],
   kubectl: Kubectl,
   options: RunOptions,
-): Promise<BackupsSeen | BackupsUnreadable | undefined> {
+): Promise<ObservedBackups | BackupsUnreadable | undefined> {
   const names = new Names(topology);
   let objects: KubeObject[];
   try {
@@ -68,20 +68,20 @@ export async function observeBackups(
   const find = (kind: string, name: string) => objects.find((one) => one.kind === kind && one.metadata.name === name);
   const seen = (name: string) => {
     const cronJob = find('CronJob', name) as CronJob | undefined;
-    return cronJob && scheduleSeen(cronJob, ownedBy(cronJob, objects) as Job[], pods, Date.now());
+    return cronJob && observedSchedule(cronJob, ownedBy(cronJob, objects) as BackupJob[], pods, Date.now());
   };
   const backup = seen(names.backup);
   if (!backup) return undefined;
-  const archive = find('Deployment', names.archive) && (await askArchiver(pods, kubectl, options));
+  const archive = find('Deployment', names.archive) && (await queryArchiver(pods, kubectl, options));
   return { backup, restoreTest: seen(names.restoreTest), archive };
 }
 
-function scheduleSeen(
+function observedSchedule(
   { metadata, spec, status }: CronJob,
-  jobs: Job[],
+  jobs: BackupJob[],
   pods: readonly Pod[],
   now: number,
-): ScheduleSeen {
+): ObservedSchedule {
   const succeeded = jobs.find((job) => outcomeOf(job)?.type === 'Complete');
   const times = [status?.lastSuccessfulTime, succeeded?.status?.completionTime];
   const lastSuccess = times
@@ -101,8 +101,8 @@ function scheduleSeen(
 }
 
 /** A running Job that is in trouble comes first, because it blocks the schedule. Otherwise the last result counts. */
-function problemOf(jobs: readonly Job[], pods: readonly Pod[], now: number): string | undefined {
-  const troubleOf = (job: Job) => ownedBy(job, pods).flatMap((pod) => podTrouble(pod, now) ?? [])[0];
+function problemOf(jobs: readonly BackupJob[], pods: readonly Pod[], now: number): string | undefined {
+  const troubleOf = (job: BackupJob) => ownedBy(job, pods).flatMap((pod) => podFailure(pod, now) ?? [])[0];
   const [blocked] = jobs.filter((job) => !outcomeOf(job)).flatMap((job) => troubleOf(job) ?? []);
   if (blocked !== undefined) return blocked;
   const last = jobs.find(outcomeOf);
@@ -110,7 +110,7 @@ function problemOf(jobs: readonly Job[], pods: readonly Pod[], now: number): str
   return last && outcome?.type === 'Failed' ? failureText(outcome, troubleOf(last)) : undefined;
 }
 
-function podTrouble(pod: Pod, now: number): string | undefined {
+function podFailure(pod: Pod, now: number): string | undefined {
   const { metadata, spec, status } = pod;
   const final = finalEventOf(pod);
   if (final) return final.event === 'failed' ? final.message : undefined;
@@ -119,7 +119,7 @@ function podTrouble(pod: Pod, now: number): string | undefined {
   return spec.nodeName === undefined ? undefined : stuckReason(pod);
 }
 
-async function askArchiver(pods: readonly Pod[], kubectl: Kubectl, options: RunOptions): Promise<ArchiveSeen> {
+async function queryArchiver(pods: readonly Pod[], kubectl: Kubectl, options: RunOptions): Promise<ObservedArchive> {
   const [pod] = newestFirst(pods.filter(({ metadata }) => metadata.labels?.[COMPONENT] === 'archive'));
   if (!pod) return { problem: 'The archiver has no pod.' };
   const { name } = pod.metadata;

@@ -1,15 +1,15 @@
-import { agedImages } from '../../contract/versions/age.js';
-import type { Finding } from './judgement.js';
-import type { Observation, PodSeen } from './observe.js';
-import type { Seen } from './seen.js';
+import { outdatedImages } from '../../contract/versions/outdated.js';
+import type { AgentView } from './agent-views.js';
+import type { Finding } from './evaluation.js';
+import type { Observation, ObservedPod } from './observe.js';
 
 /** How long disconnected clients are reported. The alert uses the same time. */
-const DISCONNECTED_MS = 900_000;
+const DISCONNECT_REPORT_MS = 900_000;
 
-export function* clientFindings(agents: readonly Seen[]): Generator<Finding> {
+export function* clientFindings(agents: readonly AgentView[]): Generator<Finding> {
   for (const { pod, known } of agents) {
     for (const [limit, { at }] of Object.entries(known.clientsDisconnected ?? {})) {
-      if (at === undefined || known.now - at > DISCONNECTED_MS) continue;
+      if (at === undefined || known.now - at > DISCONNECT_REPORT_MS) continue;
       const minutes = Math.ceil((known.now - at) / 60_000);
       yield {
         kind: 'wrong',
@@ -21,7 +21,7 @@ export function* clientFindings(agents: readonly Seen[]): Generator<Finding> {
 }
 
 /** A forgotten transition leaves plain text enabled, and nothing else reports that. */
-export function* transitionFindings(pods: readonly PodSeen[]): Generator<Finding> {
+export function* transitionFindings(pods: readonly ObservedPod[]): Generator<Finding> {
   const found = new Map<string, string[]>();
   for (const { name, agent } of pods) {
     const stage = agent?.transition;
@@ -40,11 +40,11 @@ export function* transitionFindings(pods: readonly PodSeen[]): Generator<Finding
  * The Kubernetes versions whose kubelet, after a restart, loses track of a started sidecar that has a startup probe
  * (kubernetes#136910).
  */
-const FORGETFUL = /^v1\.35\.[0-3](?!\d)/;
+const AFFECTED_KUBERNETES_VERSIONS = /^v1\.35\.[0-3](?!\d)/;
 
 /** Reports a Kubernetes version with that bug. Only topologies with TLS are affected. */
 export function* versionFindings({ kubernetes = '', pods }: Observation): Generator<Finding> {
-  if (!FORGETFUL.test(kubernetes) || !pods.some(({ agent }) => agent?.certificate)) return;
+  if (!AFFECTED_KUBERNETES_VERSIONS.test(kubernetes) || !pods.some(({ agent }) => agent?.certificate)) return;
   yield {
     kind: 'wrong',
     what: `Kubernetes ${kubernetes} does not restart a crashed server after a restart of the kubelet.`,
@@ -52,7 +52,7 @@ export function* versionFindings({ kubernetes = '', pods }: Observation): Genera
   };
 }
 
-export function* memoryFindings(pods: readonly PodSeen[]): Generator<Finding> {
+export function* memoryFindings(pods: readonly ObservedPod[]): Generator<Finding> {
   for (const { name, agent } of pods) {
     const { memoryLimit } = agent ?? {};
     if (!memoryLimit?.isLowered) continue;
@@ -73,7 +73,7 @@ export function* memoryFindings(pods: readonly PodSeen[]): Generator<Finding> {
  */
 const MAX_CLOCK_OFFSET_MS = 1000;
 
-export function* clockFindings(pods: readonly PodSeen[]): Generator<Finding> {
+export function* clockFindings(pods: readonly ObservedPod[]): Generator<Finding> {
   for (const { name, node, agent } of pods) {
     const { clockAheadMs = 0 } = agent ?? {};
     if (Math.abs(clockAheadMs) < MAX_CLOCK_OFFSET_MS) continue;
@@ -92,7 +92,7 @@ const RENEWAL_PAGE = 'docs/day-2.md#renew-the-certificate';
 
 /** A pod's own agent does not verify its certificate, so only the other agents can report a rejected one. */
 export function* trustFindings(
-  agents: readonly Seen[],
+  agents: readonly AgentView[],
   podOf: (address: string, kind: 'server' | 'sentinel') => string,
 ): Generator<Finding> {
   const plan = agents[0]?.known.plan;
@@ -112,7 +112,7 @@ export function* trustFindings(
 }
 
 /** Reports each problem once, with all pods that have it. */
-export function* certificateFindings(pods: readonly PodSeen[]): Generator<Finding> {
+export function* certificateFindings(pods: readonly ObservedPod[]): Generator<Finding> {
   const found = new Map<string, string[]>();
   const note = (text: string, pod: string) => found.set(text, [...(found.get(text) ?? []), pod]);
   for (const { name, agent } of pods) {
@@ -134,7 +134,7 @@ export function* certificateFindings(pods: readonly PodSeen[]): Generator<Findin
 
 /** An outdated image still works, so it does not change the verdict. */
 export function imageFindings({ images, day }: Observation): Finding[] {
-  return agedImages(images, day).map(({ what, remedy }) => ({
+  return outdatedImages(images, day).map(({ what, remedy }) => ({
     kind: 'warning',
     what,
     fix: `${remedy} ("engine" or "images")`,

@@ -1,8 +1,8 @@
 import { type InventoryEntry, referenceOf } from '../../contract/inventory.js';
 import { COMPONENT, TOPOLOGY } from '../../contract/labels.js';
 import type { KubeObject, Workload } from '../shared/kubernetes.js';
-import type { Finding } from './judgement.js';
-import { findObject, type ObjectsSeen } from './objects.js';
+import type { Finding } from './evaluation.js';
+import { findObject, type ObservedObjects } from './objects.js';
 import { isReady } from './pod-problem.js';
 import { type Reference, referencesOf, templateOf } from './references.js';
 import { componentSubject, MISSING_WORKLOAD } from './root-causes.js';
@@ -22,7 +22,7 @@ export function componentOf({ metadata }: KubeObject): string | undefined {
 }
 
 /** Reports objects that are missing, incomplete or scaled to zero. These cause most other findings, so they come first. */
-export function objectFindings(topology: string, seen: ObjectsSeen): Finding[] {
+export function objectFindings(topology: string, seen: ObservedObjects): Finding[] {
   return [
     ...missingFindings(topology, seen),
     ...scaleFindings(topology, seen),
@@ -31,17 +31,17 @@ export function objectFindings(topology: string, seen: ObjectsSeen): Finding[] {
   ];
 }
 
-function isMissing(entry: InventoryEntry, { found, unreadable }: ObjectsSeen): boolean {
+function isMissing(entry: InventoryEntry, { found, unreadable }: ObservedObjects): boolean {
   return !findObject(found, entry) && unreadable[entry.kind] === undefined;
 }
 
 /** The names of the pods that are not ready, and so may be waiting for an object. */
-function unreadyPods({ pods }: ObjectsSeen, components: readonly (string | undefined)[]): string[] {
+function unreadyPods({ pods }: ObservedObjects, components: readonly (string | undefined)[]): string[] {
   const affected = pods.filter((pod) => !isReady(pod) && components.includes(componentOf(pod)));
   return affected.map(({ metadata }) => metadata.name);
 }
 
-function* missingFindings(topology: string, seen: ObjectsSeen): Generator<Finding> {
+function* missingFindings(topology: string, seen: ObservedObjects): Generator<Finding> {
   const missing = seen.inventory.filter((entry) => isMissing(entry, seen));
   if (missing.length === 0) return;
   const namesOf = (...kinds: string[]) => missing.filter(({ kind }) => kinds.includes(kind)).map(({ name }) => name);
@@ -60,7 +60,7 @@ function* missingFindings(topology: string, seen: ObjectsSeen): Generator<Findin
   };
 }
 
-function* scaleFindings(topology: string, { found, inventory }: ObjectsSeen): Generator<Finding> {
+function* scaleFindings(topology: string, { found, inventory }: ObservedObjects): Generator<Finding> {
   for (const workload of found as Workload[]) {
     const { kind, metadata, spec } = workload;
     if (kind !== 'StatefulSet' && kind !== 'Deployment') continue;
@@ -82,7 +82,7 @@ function* scaleFindings(topology: string, { found, inventory }: ObjectsSeen): Ge
   }
 }
 
-function* referenceFindings(topology: string, seen: ObjectsSeen): Generator<Finding> {
+function* referenceFindings(topology: string, seen: ObservedObjects): Generator<Finding> {
   const uses = seen.found.flatMap((user) => referencesOf(templateOf(user)?.spec).map((one) => ({ ...one, user })));
   const isSame = (a: InventoryEntry, b: InventoryEntry) => a.kind === b.kind && a.name === b.name;
   for (const first of uses.filter((use, index) => uses.findIndex((other) => isSame(use, other)) === index)) {
@@ -103,7 +103,7 @@ function* referenceFindings(topology: string, seen: ObjectsSeen): Generator<Find
   }
 }
 
-function referenceProblem(topology: string, reference: Reference, seen: ObjectsSeen) {
+function referenceProblem(topology: string, reference: Reference, seen: ObservedObjects) {
   const { kind, name, keys } = reference;
   if (isMissing(reference, seen)) {
     const what = `${kind} ${name} is missing.`;
@@ -119,7 +119,7 @@ function referenceProblem(topology: string, reference: Reference, seen: ObjectsS
   };
 }
 
-function secretFix(topology: string, { name, keys }: Reference, { inventory }: ObjectsSeen) {
+function secretFix(topology: string, { name, keys }: Reference, { inventory }: ObservedObjects) {
   const has = (kind: string) => inventory.some((entry) => entry.kind === kind && entry.name === name);
   const issuer = ['ExternalSecret', 'Certificate'].find(has);
   if (issuer) {
@@ -138,7 +138,7 @@ function secretFix(topology: string, { name, keys }: Reference, { inventory }: O
 }
 
 /** Missing permissions leave the verdict unchanged, because the connection tests still find an outage. */
-function* unreadableFindings({ unreadable }: ObjectsSeen): Generator<Finding> {
+function* unreadableFindings({ unreadable }: ObservedObjects): Generator<Finding> {
   const kinds = Object.keys(unreadable).sort();
   const forbidden = kinds.filter((kind) => /forbidden/i.test(unreadable[kind] ?? ''));
   if (forbidden.length > 0) {

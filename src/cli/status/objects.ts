@@ -5,7 +5,7 @@ import type { KubeObject, Pod } from '../shared/kubernetes.js';
 import { referencesOf, templateOf } from './references.js';
 
 /** The Kubernetes objects of a topology. */
-export interface ObjectsSeen {
+export interface ObservedObjects {
   /** The objects that the topology's manifests contain. */
   readonly inventory: readonly InventoryEntry[];
   /** The existing objects of the inventory, and the objects that their pods need. `data` has only the non-empty keys. */
@@ -26,7 +26,7 @@ export async function observeObjects(
   kubectl: Kubectl,
   options: RunOptions,
   planned: readonly KubeObject[] = [],
-): Promise<ObjectsSeen> {
+): Promise<ObservedObjects> {
   const sets = listed.filter(({ kind }) => kind === 'StatefulSet');
   const inventory = inventoryOf(new Names(topology), sets);
   const unreadable: Record<string, string> = {};

@@ -3,22 +3,22 @@ import { CONNECTION_TEST_TIMEOUT_MS } from '../../contract/connection-test.js';
 import { COMPONENT } from '../../contract/labels.js';
 import { Names } from '../../contract/names.js';
 import { CONFIG_DIR } from '../../contract/paths.js';
-import { today } from '../shared/aged.js';
+import { today } from '../shared/image-warnings.js';
 import { inParallel } from '../shared/in-parallel.js';
 import type { Kubectl, KubectlProps, RunOptions } from '../shared/kubectl.js';
 import { containersOf, type KubeObject, type Pod, type Workload } from '../shared/kubernetes.js';
 import type { Service } from '../shared/switched-service.js';
 import type { Target } from '../shared/target.js';
-import { type BackupsSeen, type BackupsUnreadable, observeBackups } from './backups.js';
-import { type MovingSeen, observeMoving } from './moving.js';
-import { findObject, type ObjectsSeen, observeObjects } from './objects.js';
+import { type BackupsUnreadable, type ObservedBackups, observeBackups } from './backups.js';
+import { findObject, type ObservedObjects, observeObjects } from './objects.js';
 import { isReady, type PodProblem, podProblem } from './pod-problem.js';
 import { incarnationOf, isReceiving } from './receiving.js';
-import type { ConnectionsSeen } from './routing-findings.js';
-import { type BridgeSeen, observeBridge } from './site.js';
+import type { ObservedConnections } from './routing-findings.js';
+import { type ObservedBridge, observeBridge } from './site.js';
 import { observeSwitchedServices } from './switched-services.js';
+import { type ObservedTransfer, observeTransfer } from './transfer.js';
 
-export interface PodSeen {
+export interface ObservedPod {
   readonly name: string;
   readonly component: 'server' | 'sentinel';
   readonly node?: string;
@@ -30,30 +30,30 @@ export interface PodSeen {
   readonly silence?: string;
 }
 
-export interface SetSeen {
+export interface ObservedStatefulSet {
   readonly name: string;
   readonly component: 'server' | 'sentinel';
   readonly replicas: number;
 }
 
-/** Everything that `status` reads from the cluster, as input for `judge`. */
+/** Everything that `status` reads from the cluster, as input for `evaluate`. */
 export interface Observation {
   readonly topology: string;
   /** The context and the namespace, for the commands in findings. */
   readonly target?: KubectlProps;
-  readonly objects?: ObjectsSeen;
+  readonly objects?: ObservedObjects;
   /** Undefined if no agent can test connections. */
-  readonly connections?: ConnectionsSeen;
+  readonly connections?: ObservedConnections;
   /** The API server's version, such as `v1.35.2`. It is read only for topologies with TLS. */
   readonly kubernetes?: string;
-  readonly sets: readonly SetSeen[];
-  readonly pods: readonly PodSeen[];
+  readonly sets: readonly ObservedStatefulSet[];
+  readonly pods: readonly ObservedPod[];
   /** Undefined unless a migration or restore is in progress. */
-  readonly moving?: MovingSeen;
+  readonly moving?: ObservedTransfer;
   /** Undefined unless the topology has `standbyOf`. */
-  readonly bridge?: BridgeSeen;
+  readonly bridge?: ObservedBridge;
   /** Undefined if the topology has no backups. */
-  readonly backups?: BackupsSeen | BackupsUnreadable;
+  readonly backups?: ObservedBackups | BackupsUnreadable;
   /** The Services that a cutover has pointed at the topology, and whose selectors have changed since. */
   readonly revertedServices?: readonly string[];
   /** The images of all containers in the topology's pods. */
@@ -87,7 +87,7 @@ export async function observe(target: Target, kubectl: Kubectl, { signal, timeou
   const { sets, pods: members, allPods } = membersOf(listed);
   const [objects, pods] = await Promise.all([
     observeObjects(name, listed, kubectl, options),
-    askAgents(members, kubectl, options),
+    queryAgents(members, kubectl, options),
   ]);
   if (objects.found.length === 0 && pods.length === 0) {
     throw new Error(`There is no topology '${name}' in this namespace. Use --namespace, or list all with status -A.`);
@@ -95,7 +95,7 @@ export async function observe(target: Target, kubectl: Kubectl, { signal, timeou
   const [connections, kubernetes, moving, bridge, revertedServices, backups] = await Promise.all([
     observeConnections(new Names(name), pods, objects, kubectl, options),
     pods.some(({ agent }) => agent?.certificate) ? versionOf(kubectl, options) : undefined,
-    observeMoving(allPods, kubectl, options),
+    observeTransfer(allPods, kubectl, options),
     observeBridge(name, allPods, kubectl, options),
     observeSwitchedServices(name, kubectl, options),
     observeBackups(name, allPods, kubectl, options),
@@ -121,7 +121,7 @@ export async function observe(target: Target, kubectl: Kubectl, { signal, timeou
 export async function observeMembers(name: string, kubectl: Kubectl, signal?: AbortSignal, timeout = SLOW_TIMEOUT_MS) {
   const options = { signal, timeout };
   const members = membersOf(await kubectl.listTopology('pods,statefulsets', name, options));
-  return { ...members, pods: await askAgents(members.pods, kubectl, options) };
+  return { ...members, pods: await queryAgents(members.pods, kubectl, options) };
 }
 
 /** Picks the StatefulSets and the pods of servers and Sentinels from a list of objects. */
@@ -133,7 +133,7 @@ export function membersOf(listed: readonly KubeObject[]) {
 
 type RequestOptions = RunOptions & { readonly timeout: number };
 
-function askAgents(pods: readonly PodSeen[], kubectl: Kubectl, options: RequestOptions): Promise<PodSeen[]> {
+function queryAgents(pods: readonly ObservedPod[], kubectl: Kubectl, options: RequestOptions): Promise<ObservedPod[]> {
   return inParallel(pods, CONCURRENT_EXECS, async (pod) => {
     if (pod.node === undefined) return { ...pod, silence: 'the pod has no node yet' };
     const { value, error } = await runAgent(pod.name, ['status'], parseAgentStatus, kubectl, options);
@@ -144,11 +144,11 @@ function askAgents(pods: readonly PodSeen[], kubectl: Kubectl, options: RequestO
 /** Has one agent open new connections through the Services. A receiving topology has no master to connect to. */
 async function observeConnections(
   names: Names,
-  pods: readonly PodSeen[],
-  { found }: ObjectsSeen,
+  pods: readonly ObservedPod[],
+  { found }: ObservedObjects,
   kubectl: Kubectl,
   options: RequestOptions,
-): Promise<ConnectionsSeen | undefined> {
+): Promise<ObservedConnections | undefined> {
   const pod = pods.find(({ agent, problem }) => agent?.known && agent.canTestConnections && !problem)?.name;
   // If an agent has timed out, the topology is not healthy anyway, and its connections would only time out too.
   const hasSilentAgent = pods.some(({ silence }) => silence !== undefined);
@@ -186,7 +186,7 @@ async function versionOf(kubectl: Kubectl, options: RunOptions): Promise<string 
 }
 
 /** Sorts numerically, so that `cache-2` comes before `cache-10`. */
-function byName(a: PodSeen, b: PodSeen): number {
+function byName(a: ObservedPod, b: ObservedPod): number {
   return a.name.localeCompare(b.name, 'en', { numeric: true });
 }
 
@@ -196,12 +196,12 @@ function componentOf({ metadata }: KubeObject): 'server' | 'sentinel' | undefine
   return component === 'server' || component === 'sentinel' ? component : undefined;
 }
 
-function setOf(item: Workload): SetSeen[] {
+function setOf(item: Workload): ObservedStatefulSet[] {
   const component = componentOf(item);
   return component ? [{ name: item.metadata.name, component, replicas: item.spec.replicas ?? 0 }] : [];
 }
 
-function podOf(item: Pod): PodSeen[] {
+function podOf(item: Pod): ObservedPod[] {
   const component = componentOf(item);
   if (!component) return [];
   const { name } = item.metadata;

@@ -1,9 +1,9 @@
-import type { Finding, PasswordRow } from './judgement.js';
-import type { PodSeen } from './observe.js';
+import type { Finding, PasswordRow } from './evaluation.js';
+import type { ObservedPod } from './observe.js';
 import { componentSubject } from './root-causes.js';
 
 /** Groups the pods by the state that they report for each password. */
-export function passwordRows(pods: readonly PodSeen[]): PasswordRow[] {
+export function passwordRows(pods: readonly ObservedPod[]): PasswordRow[] {
   const rows = new Map<string, Map<string, PasswordRow['states'][number]>>();
   for (const { name, agent } of pods) {
     for (const [of, status] of Object.entries(agent?.passwords ?? {})) {

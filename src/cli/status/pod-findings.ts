@@ -1,10 +1,10 @@
-import type { Finding, Wait } from './judgement.js';
-import type { PodSeen, SetSeen } from './observe.js';
+import type { Finding, Wait } from './evaluation.js';
+import type { ObservedPod, ObservedStatefulSet } from './observe.js';
 import { described } from './pod-problem.js';
 import { componentSubject } from './root-causes.js';
 
 /** Reports why pods of servers and Sentinels are missing or cannot start. */
-export function* podFindings(pods: readonly PodSeen[], sets: readonly SetSeen[]): Generator<Finding> {
+export function* podFindings(pods: readonly ObservedPod[], sets: readonly ObservedStatefulSet[]): Generator<Finding> {
   for (const { name, component, replicas } of sets) {
     const expected = Array.from({ length: replicas }, (_, ordinal) => `${name}-${ordinal}`);
     const missing = expected.filter((pod) => !pods.some((one) => one.name === pod));
@@ -46,7 +46,7 @@ export function waitFindings(waiting: readonly Wait[]): Finding[] {
 }
 
 /** Reports pods that are not ready, and agents that did not reply. Most other findings are more specific, so these come last. */
-export function* unexplainedPodFindings(pods: readonly PodSeen[], waiting: readonly Wait[]): Generator<Finding> {
+export function* unexplainedPodFindings(pods: readonly ObservedPod[], waiting: readonly Wait[]): Generator<Finding> {
   for (const { name, problem, silence, agent } of pods) {
     const about = [name];
     if (problem?.kind === 'not-ready') {

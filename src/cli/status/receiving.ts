@@ -1,9 +1,9 @@
 import { HEAD_ORDINAL, type IncarnationStatus } from '../../contract/receiving.js';
-import type { Finding, Judgement, ServerRow } from './judgement.js';
-import type { PodSeen } from './observe.js';
+import type { Evaluation, Finding, ServerRow } from './evaluation.js';
+import type { ObservedPod } from './observe.js';
 
 /** The phase of the topology. One active member makes it active, and until then the head's record is the newest. */
-export function incarnationOf(pods: readonly PodSeen[]): Judgement['incarnation'] {
+export function incarnationOf(pods: readonly ObservedPod[]): Evaluation['incarnation'] {
   const statuses = pods.flatMap(({ agent }) => agent?.incarnation ?? []);
   const inPhase = (phase: IncarnationStatus['phase']) => statuses.filter((status) => status.phase === phase);
   const [status] = [...inPhase('active'), ...inPhase('promoting'), ...inPhase('receiving'), ...statuses];
@@ -13,13 +13,13 @@ export function incarnationOf(pods: readonly PodSeen[]): Judgement['incarnation'
 }
 
 /** Whether the topology is read-only by design, without a master and without Sentinels. */
-export function isReceiving(incarnation: Judgement['incarnation']): boolean {
+export function isReceiving(incarnation: Evaluation['incarnation']): boolean {
   return incarnation?.phase === 'receiving' || incarnation?.phase === 'promoting';
 }
 
 /** Replaces the findings about masters, Sentinels and replicas while the topology is receiving data. */
 export function* receivingFindings(
-  incarnation: Judgement['incarnation'],
+  incarnation: Evaluation['incarnation'],
   servers: readonly ServerRow[],
 ): Generator<Finding> {
   const { load, attached, phase } = incarnation ?? {};

@@ -1,8 +1,8 @@
 import type { ServerInfo, TopologyStatus } from '../../contract/agent-status.js';
-import type { Finding, SentinelRow, ServerRow } from './judgement.js';
-import type { PodSeen } from './observe.js';
+import type { CombinedInfo, CombinedView } from './agent-views.js';
+import type { Finding, SentinelRow, ServerRow } from './evaluation.js';
+import type { ObservedPod } from './observe.js';
 import { NO_MASTER } from './root-causes.js';
-import type { InfoSeen, ViewSeen } from './seen.js';
 
 const MANUAL_PROMOTION = 'As a last resort, see docs/runbooks.md#manual-promotion';
 
@@ -34,7 +34,7 @@ export function* masterFindings(servers: readonly ServerRow[], master: ServerInf
 
 export function* sentinelFindings(
   sentinels: readonly SentinelRow[],
-  views: readonly ViewSeen[],
+  views: readonly CombinedView[],
   servers: readonly ServerRow[],
 ): Generator<Finding> {
   const masters = servers.filter(({ role }) => role === 'master').map(({ pod }) => pod);
@@ -84,7 +84,7 @@ export function* serverFindings(servers: readonly ServerRow[]): Generator<Findin
 
 export function* replicaFindings(
   servers: readonly ServerRow[],
-  infos: readonly InfoSeen[],
+  infos: readonly CombinedInfo[],
   master: ServerInfo | undefined,
   plan: TopologyStatus['plan'],
   podOf: (address: string, kind: 'server') => string,
@@ -132,7 +132,7 @@ function linkFinding({ pod, link, priority }: ServerRow, source: string, master?
   return finding('cannot be promoted yet (priority 0)', 'Wait a few seconds for its agent to raise the priority.');
 }
 
-export function* switchoverFindings(pods: readonly PodSeen[]): Generator<Finding> {
+export function* switchoverFindings(pods: readonly ObservedPod[]): Generator<Finding> {
   for (const { name, agent } of pods) {
     if (agent?.isSwitchingOver) {
       yield { kind: 'wrong', what: `A switchover from ${name} is in progress.`, fix: 'Run this command again.' };

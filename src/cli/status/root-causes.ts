@@ -1,6 +1,6 @@
 import type { KubectlProps } from '../shared/kubectl.js';
 import { shellQuote } from '../shared/suggested.js';
-import type { Finding } from './judgement.js';
+import type { Finding } from './evaluation.js';
 
 /** The subject that stands for all pods of a component. Pods and Services are subjects under their own names. */
 export function componentSubject(component: string | undefined): string {

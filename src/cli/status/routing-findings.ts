@@ -2,20 +2,20 @@ import type { ConnectionTest } from '../../contract/connection-test.js';
 import { COMPONENT } from '../../contract/labels.js';
 import type { Workload } from '../shared/kubernetes.js';
 import type { Service } from '../shared/switched-service.js';
-import type { Finding } from './judgement.js';
+import type { Finding } from './evaluation.js';
 import { applyAgain, componentOf, severityOf } from './object-findings.js';
-import type { ObjectsSeen } from './objects.js';
+import type { ObservedObjects } from './objects.js';
 import { described, isReady, podProblem } from './pod-problem.js';
 import { componentSubject, MISSING_WORKLOAD, NO_MASTER } from './root-causes.js';
 
 /** The new connections that one pod has opened, or the reason why it could not test any. */
-export type ConnectionsSeen = { readonly pod: string } & (
+export type ObservedConnections = { readonly pod: string } & (
   | { readonly tests: readonly ConnectionTest[] }
   | { readonly error: string }
 );
 
 /** Reports Deployments, such as those of the proxies and the mover, that have too few ready pods. */
-export function* deploymentFindings({ found, pods }: ObjectsSeen): Generator<Finding> {
+export function* deploymentFindings({ found, pods }: ObservedObjects): Generator<Finding> {
   for (const deployment of found.filter(({ kind }) => kind === 'Deployment') as Workload[]) {
     const { name } = deployment.metadata;
     const component = componentOf(deployment);
@@ -43,7 +43,7 @@ export function* deploymentFindings({ found, pods }: ObjectsSeen): Generator<Fin
 }
 
 /** Reports Services that cannot have endpoints, and load balancers without an address. */
-export function* serviceFindings(topology: string, { found, pods }: ObjectsSeen): Generator<Finding> {
+export function* serviceFindings(topology: string, { found, pods }: ObservedObjects): Generator<Finding> {
   for (const { metadata, spec, status } of found.filter(({ kind }) => kind === 'Service') as Service[]) {
     const { name } = metadata;
     const selector = Object.entries(spec.selector ?? {});
@@ -68,8 +68,8 @@ export function* serviceFindings(topology: string, { found, pods }: ObjectsSeen)
 
 /** Reports the failed connections that no other finding explains. */
 export function* connectionFindings(
-  seen: ConnectionsSeen | undefined,
-  objects: ObjectsSeen | undefined,
+  seen: ObservedConnections | undefined,
+  objects: ObservedObjects | undefined,
   master: string | undefined,
 ): Generator<Finding> {
   if (!seen) return;

@@ -4,10 +4,10 @@ import { Kubectl } from '../shared/kubectl.js';
 import { print, printBytes, printJson } from '../shared/print.js';
 import type { Target } from '../shared/target.js';
 import { CLEAR, onTerminal, printable } from '../shared/terminal.js';
-import { judge } from './judge.js';
-import type { Judgement, StatusVerdict } from './judgement.js';
+import { evaluate } from './evaluate.js';
+import type { Evaluation, StatusVerdict } from './evaluation.js';
 import { observe } from './observe.js';
-import { judgementText } from './table.js';
+import { evaluationText } from './table.js';
 
 export interface ShowOptions {
   readonly json: boolean;
@@ -22,14 +22,14 @@ export const EXIT_CODES: Readonly<Record<StatusVerdict, number>> = {
   unhealthy: EXIT.failed,
   unknown: EXIT.unknown,
 };
-const EVERY_MS = 2000;
+const WATCH_INTERVAL_MS = 2000;
 
 /** Prints the status once and returns the exit code. */
 export async function showStatus(target: Target, { json, ...options }: ShowOptions): Promise<number> {
-  const judgement = judge(await observe(target, new Kubectl(target.kubectl), options));
-  if (json) printJson(judgement);
-  else print(judgementText(judgement));
-  return EXIT_CODES[judgement.verdict];
+  const evaluation = evaluate(await observe(target, new Kubectl(target.kubectl), options));
+  if (json) printJson(evaluation);
+  else print(evaluationText(evaluation));
+  return EXIT_CODES[evaluation.verdict];
 }
 
 /**
@@ -42,25 +42,25 @@ export async function watchStatus(target: Target, { json, ...options }: ShowOpti
   const live = onTerminal() && !json;
   let before: string | undefined;
   for (;;) {
-    const shown = await observe(target, kubectl, options).then(judge, (error: Error) => error);
+    const shown = await observe(target, kubectl, options).then(evaluate, (error: Error) => error);
     signal.throwIfAborted();
     const text = textOf(shown, json);
-    const changed = gist(shown) !== before;
-    before = gist(shown);
+    const changed = changeKey(shown) !== before;
+    before = changeKey(shown);
     if (live) printBytes(Buffer.from(`${CLEAR}${new Date().toLocaleTimeString('sv')}  ${printable(text)}\n`));
     else if (changed) print(json ? text : `${new Date().toISOString()} ${text}\n`);
-    await sleep(EVERY_MS, undefined, { signal });
+    await sleep(WATCH_INTERVAL_MS, undefined, { signal });
   }
 }
 
-function textOf(shown: Judgement | Error, json: boolean): string {
+function textOf(shown: Evaluation | Error, json: boolean): string {
   const failed = shown instanceof Error;
   if (json) return JSON.stringify(failed ? { verdict: 'unknown', error: { message: shown.message } } : shown);
-  return failed ? `error: ${shown.message}` : judgementText(shown);
+  return failed ? `error: ${shown.message}` : evaluationText(shown);
 }
 
 /** A summary for detecting changes, which leaves out values that change constantly, such as offsets. */
-function gist(shown: Judgement | Error): string {
+function changeKey(shown: Evaluation | Error): string {
   if (shown instanceof Error) return shown.message;
   const { verdict, servers, sentinels, waiting, passwords, movingPhase, incarnation } = shown;
   return JSON.stringify([

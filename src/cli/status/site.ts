@@ -4,10 +4,10 @@ import { type BridgeStatus, MAX_HEALTHY_LAG_SECONDS, type SiteRecord } from '../
 import { BridgePod } from '../shared/bridge-pod.js';
 import type { Kubectl, RunOptions } from '../shared/kubectl.js';
 import type { Pod } from '../shared/kubernetes.js';
-import type { Finding, Judgement } from './judgement.js';
+import type { Evaluation, Finding } from './evaluation.js';
 
 /** The status of the bridge, or why it has not replied. */
-export type BridgeSeen = BridgeStatus | { readonly error: string };
+export type ObservedBridge = BridgeStatus | { readonly error: string };
 
 /** @returns undefined if the topology has no bridge */
 export async function observeBridge(
@@ -15,12 +15,12 @@ export async function observeBridge(
   pods: readonly Pod[],
   kubectl: Kubectl,
   options: RunOptions,
-): Promise<BridgeSeen | undefined> {
+): Promise<ObservedBridge | undefined> {
   if (!pods.some(({ metadata }) => metadata.labels?.[COMPONENT] === 'bridge')) return undefined;
   return new BridgePod(kubectl, topology).status(options).catch(({ message }: Error) => ({ error: message }));
 }
 
-export function siteOf(bridge: BridgeSeen | undefined): Judgement['site'] {
+export function siteOf(bridge: ObservedBridge | undefined): Evaluation['site'] {
   if (!bridge || 'error' in bridge) return undefined;
   const { state, text, site, lagSeconds } = bridge;
   const lag = lagSeconds === undefined ? '' : ` It is at most ${lagSeconds} s behind.`;
@@ -30,7 +30,7 @@ export function siteOf(bridge: BridgeSeen | undefined): Judgement['site'] {
 /** @param record the site record that the agents report */
 export function* siteFindings(
   topology: string,
-  bridge: BridgeSeen | undefined,
+  bridge: ObservedBridge | undefined,
   record?: SiteRecord,
 ): Generator<Finding> {
   const fix = `kubectl logs deployment/${new Names(topology).bridge}`;

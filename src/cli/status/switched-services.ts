@@ -1,6 +1,6 @@
 import type { Kubectl, RunOptions } from '../shared/kubectl.js';
 import { isReverted, type Service, SWITCHED_LABEL } from '../shared/switched-service.js';
-import type { Finding } from './judgement.js';
+import type { Finding } from './evaluation.js';
 
 /** Returns the names of the switched Services that no longer route to the topology. */
 export async function observeSwitchedServices(

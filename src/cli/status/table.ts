@@ -1,13 +1,15 @@
 import { alignColumns } from '../shared/print.js';
-import { coloured } from '../shared/terminal.js';
-import type { Finding, Judgement, PasswordRow, SentinelRow, ServerRow, StatusVerdict } from './judgement.js';
+import { colored } from '../shared/terminal.js';
+import type { Evaluation, Finding, PasswordRow, SentinelRow, ServerRow, StatusVerdict } from './evaluation.js';
 import { changing } from './passwords.js';
 import { isReceiving } from './receiving.js';
 
-const COLOUR = { healthy: 'green', degraded: 'yellow', unhealthy: 'red', unknown: 'yellow' } as const satisfies Record<
-  StatusVerdict,
-  string
->;
+const VERDICT_COLORS = {
+  healthy: 'green',
+  degraded: 'yellow',
+  unhealthy: 'red',
+  unknown: 'yellow',
+} as const satisfies Record<StatusVerdict, string>;
 const LABELS: Readonly<Record<StatusVerdict, string>> = {
   healthy: 'healthy',
   degraded: 'degraded',
@@ -23,35 +25,35 @@ const MARKS: Readonly<Record<Finding['kind'], string>> = {
 };
 
 /** Formats the status for a terminal. */
-export function judgementText(judgement: Judgement): string {
-  const { topology, verdict, certificateExpires, moving, backups, servers, sentinels, findings } = judgement;
-  const passwords = changing(judgement.passwords);
-  const who = roleText(judgement);
+export function evaluationText(evaluation: Evaluation): string {
+  const { topology, verdict, certificateExpires, moving, backups, servers, sentinels, findings } = evaluation;
+  const passwords = changing(evaluation.passwords);
+  const who = roleText(evaluation);
   return [
-    `${coloured('bold', topology)}: ${coloured(COLOUR[verdict], LABELS[verdict])}; ${who}`,
+    `${colored('bold', topology)}: ${colored(VERDICT_COLORS[verdict], LABELS[verdict])}; ${who}`,
     ...(certificateExpires === undefined ? [] : [`the certificate expires on ${certificateExpires.slice(0, 10)}`]),
     ...(moving === undefined ? [] : [moving]),
-    ...(judgement.site ? [judgement.site.text] : []),
+    ...(evaluation.site ? [evaluation.site.text] : []),
     ...(backups === undefined ? [] : [backups]),
-    ...(servers.length > 0 ? ['', ...alignColumns([SERVER_HEADS, ...servers.map(serverCells)])] : []),
-    ...(sentinels.length > 0 ? ['', ...alignColumns([SENTINEL_HEADS, ...sentinels.map(sentinelCells)])] : []),
-    ...(passwords.length > 0 ? ['', ...alignColumns([PASSWORD_HEADS, ...passwords.flatMap(passwordCells)])] : []),
+    ...(servers.length > 0 ? ['', ...alignColumns([SERVER_HEADERS, ...servers.map(serverCells)])] : []),
+    ...(sentinels.length > 0 ? ['', ...alignColumns([SENTINEL_HEADERS, ...sentinels.map(sentinelCells)])] : []),
+    ...(passwords.length > 0 ? ['', ...alignColumns([PASSWORD_HEADERS, ...passwords.flatMap(passwordCells)])] : []),
     ...findings.flatMap(({ kind, what, fix }) => [
       '',
-      `${coloured(kind === 'wrong' ? 'red' : 'yellow', MARKS[kind])}  ${what}`,
+      `${colored(kind === 'wrong' ? 'red' : 'yellow', MARKS[kind])}  ${what}`,
       `  to fix: ${fix}`,
     ]),
   ].join('\n');
 }
 
-function roleText({ master, incarnation }: Judgement): string {
+function roleText({ master, incarnation }: Evaluation): string {
   if (!isReceiving(incarnation)) return master === undefined ? 'no single master found' : `${master} is master`;
   if (incarnation?.site) return `${incarnation.site.role}, read-only`;
   const load = incarnation?.load;
   return `receiving data, read-only (${load ? `${load.source}: ${load.state}` : 'nothing is loaded yet'})`;
 }
 
-const SERVER_HEADS = ['SERVER', 'ROLE', 'LINK', 'OFFSET', 'BEHIND', 'LAG', 'PRIORITY', 'NODE'];
+const SERVER_HEADERS = ['SERVER', 'ROLE', 'LINK', 'OFFSET', 'BEHIND', 'LAG', 'PRIORITY', 'NODE'];
 
 function serverCells({ pod, role, link, offset, behind, lagMs, priority, fenced, node }: ServerRow): string[] {
   return [
@@ -66,14 +68,14 @@ function serverCells({ pod, role, link, offset, behind, lagMs, priority, fenced,
   ];
 }
 
-const SENTINEL_HEADS = ['SENTINEL', 'MASTER', 'EPOCH', 'MASTER STATE'];
+const SENTINEL_HEADERS = ['SENTINEL', 'MASTER', 'EPOCH', 'MASTER STATE'];
 
 function sentinelCells({ pod, names, epoch, flags }: SentinelRow): string[] {
   if (names === undefined) return [pod, 'no reply', '-', '-'];
   return [pod, names, String(epoch), flags.length === 0 ? 'up' : flags.join(', ')];
 }
 
-const PASSWORD_HEADS = ['PASSWORD', 'STATE', 'PODS'];
+const PASSWORD_HEADERS = ['PASSWORD', 'STATE', 'PODS'];
 
 function passwordCells({ of, states }: PasswordRow): string[][] {
   return states.map(({ text, pods }) => [of, text, pods.join(', ')]);

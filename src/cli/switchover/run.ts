@@ -6,7 +6,7 @@ import type { Target } from '../shared/target.js';
 /** This is longer than the agent's own timeout, so that its message arrives. */
 const SWITCHOVER_TIMEOUT_MS = 60_000;
 
-export interface Switched {
+export interface SwitchoverSummary {
   /** The pod that was the master before. It equals `master` if there was nothing to do. */
   readonly from: string;
   readonly master: string;
@@ -18,7 +18,10 @@ export interface Switched {
  * @param to the name or ordinal of the pod to promote
  * @throws Error if the switchover was refused or aborted, or if its result is unknown
  */
-export async function runSwitchover({ name, kubectl: place }: Target, to: string | undefined): Promise<Switched> {
+export async function runSwitchover(
+  { name, kubectl: place }: Target,
+  to: string | undefined,
+): Promise<SwitchoverSummary> {
   const kubectl = new Kubectl(place);
   const pods = await observeRunning(name, kubectl);
   const servers = pods.filter(({ component }) => component === 'server');

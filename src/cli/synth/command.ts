@@ -3,20 +3,20 @@ import { type Command, UsageError } from '../shared/command.js';
 import { EXIT } from '../shared/exit-codes.js';
 import type { ManifestFile } from '../shared/manifests.js';
 import { print, printBytes, printJson } from '../shared/print.js';
-import { coloured } from '../shared/terminal.js';
-import type { Form } from './forms/form.js';
+import { colored } from '../shared/terminal.js';
+import type { OutputFormat } from './forms/form.js';
 import { FORMATS, type Format } from './forms/formats.js';
 
 /** The package version, injected by the build. */
 declare const VERSION: string;
 
 /** The warning that is printed when the manifests of a topology with volumes are removed. */
-function farewell(name: string, path: string): string {
-  return `${coloured('red', 'warning:', 2)} '${name}' is no longer in charts/, so ${path} was removed. A GitOps tool that prunes (Argo CD, Flux) will delete the servers of '${name}', which have volumes.
+function removalWarning(name: string, path: string): string {
+  return `${colored('red', 'warning:', 2)} '${name}' is no longer in charts/, so ${path} was removed. A GitOps tool that prunes (Argo CD, Flux) will delete the servers of '${name}', which have volumes.
   To keep them, restore the file and run synth again.`;
 }
 
-const COLOUR = { new: 'green', changed: 'yellow', unchanged: 'dim', removed: 'red' } as const;
+const CHANGE_COLORS = { new: 'green', changed: 'yellow', unchanged: 'dim', removed: 'red' } as const;
 
 export const synth: Command = {
   name: 'synth',
@@ -68,7 +68,7 @@ export const synth: Command = {
       );
     }
     const { manifests } = await import('./run.js');
-    const { imageWarnings, today } = await import('../shared/aged.js');
+    const { imageWarnings, today } = await import('../shared/image-warnings.js');
     const { printWarnings } = await import('../shared/manifests.js');
     const built = manifests(files);
     if (toStdout) {
@@ -77,7 +77,7 @@ export const synth: Command = {
       if (json) printJson({ apiVersion: 'v1', kind: 'List', items });
       else printBytes(encode(items));
     } else {
-      const { formOf } = await import('./forms/index.js');
+      const { outputFormatOf: formOf } = await import('./forms/index.js');
       await write(built, { files, output, form: formOf(format, split, VERSION), json });
     }
     printWarnings(built);
@@ -89,7 +89,7 @@ export const synth: Command = {
 interface WriteRequest {
   readonly files: readonly string[];
   readonly output: string | undefined;
-  readonly form: Form;
+  readonly form: OutputFormat;
   readonly json: boolean;
 }
 
@@ -106,8 +106,8 @@ async function write(built: readonly ManifestFile[], { files, output, form, json
   }));
   const written = writeFolders(folders, { output, prune: files.every((file) => resolve(file) === resolve(CHARTS)) });
   if (json) printJson({ files: written });
-  else print(written.map(({ path, change }) => `${path} ${coloured(COLOUR[change], change)}`).join('\n'));
-  for (const { name, path, hadVolumes } of written) if (hadVolumes) console.error(farewell(name, path));
+  else print(written.map(({ path, change }) => `${path} ${colored(CHANGE_COLORS[change], change)}`).join('\n'));
+  for (const { name, path, hadVolumes } of written) if (hadVolumes) console.error(removalWarning(name, path));
   for (const [index, manifest] of built.entries()) {
     if (written[index]?.change !== 'changed') continue;
     // Most runs change nothing, so the rules of `diff` are loaded only now.

@@ -16,7 +16,7 @@ import { dirname, join } from 'node:path';
 import { isGenerated } from '../shared/dist.js';
 
 /** How a run of `synth` affected a file or folder. */
-export type Change = 'new' | 'changed' | 'unchanged' | 'removed';
+export type FileChange = 'new' | 'changed' | 'unchanged' | 'removed';
 
 const STAGING = '.synth-';
 /** No run takes this long, so an older staging folder was left by a killed run. */
@@ -48,9 +48,9 @@ export class Output {
   }
 
   /** Stages a file, unless it is unchanged. `file` is relative to the output folder. */
-  add(file: string, bytes: Buffer): Change {
+  add(file: string, bytes: Buffer): FileChange {
     this.kept.add(file);
-    const before = readIfThere(join(this.folder, file));
+    const before = readIfExists(join(this.folder, file));
     if (before?.equals(bytes)) return 'unchanged';
     const staged = join(this.staging, file);
     mkdirSync(dirname(staged), { recursive: true });
@@ -82,12 +82,12 @@ export class Output {
 
   /** The files that are scheduled for removal and contain `text`. */
   removalsWith(text: string): string[] {
-    return this.removals.filter((file) => readIfThere(join(this.folder, file))?.includes(text));
+    return this.removals.filter((file) => readIfExists(join(this.folder, file))?.includes(text));
   }
 
   private isLeftOver(file: string): boolean {
     if (this.kept.has(file)) return false;
-    return isGenerated(readIfThere(join(this.folder, file)));
+    return isGenerated(readIfExists(join(this.folder, file)));
   }
 
   commit(): void {
@@ -166,7 +166,7 @@ function removeEmptyFolders(root: string, folder: string): void {
   }
 }
 
-function readIfThere(path: string): Buffer | undefined {
+function readIfExists(path: string): Buffer | undefined {
   try {
     return readFileSync(path);
   } catch (error) {

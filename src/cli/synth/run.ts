@@ -1,5 +1,5 @@
 import { type LoadedTopology, loadTopologies } from '../../topology-file/load.js';
-import { formatPlace, type Problem, TopologyFileError } from '../../topology-file/problem.js';
+import { formatLocation, type Problem, TopologyFileError } from '../../topology-file/problem.js';
 import { filesOf, findSources, idOf } from '../shared/charts.js';
 import { type ManifestFile, topologyManifest } from '../shared/manifests.js';
 
@@ -30,7 +30,7 @@ function findFolderConflicts(topologies: readonly LoadedTopology[]): Problem[] {
     const message =
       first === topology
         ? `'name' is '${topology.name}', which is also the folder of ${nested}. Rename the topology or the folder.`
-        : `'name' is '${topology.name}', as in ${formatPlace({ file: first.file, position: first.namePosition })}, so both would be written to the folder ${id}. Rename one of them${fix}.`;
+        : `'name' is '${topology.name}', as in ${formatLocation({ file: first.file, position: first.namePosition })}, so both would be written to the folder ${id}. Rename one of them${fix}.`;
     return [{ file: topology.file, position: topology.namePosition, message }];
   });
 }

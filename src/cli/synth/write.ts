@@ -1,9 +1,9 @@
 import { basename, join, resolve } from 'node:path';
 import { DIST } from '../shared/charts.js';
 import { writtenIds } from '../shared/dist.js';
-import { atEnd } from '../shared/interrupt.js';
-import type { FormFile } from './forms/form.js';
-import { type Change, Output } from './output.js';
+import { onExit } from '../shared/interrupt.js';
+import type { OutputFile } from './forms/form.js';
+import { type FileChange, Output } from './output.js';
 
 /**
  * The `output` folder in cdk8s.yaml. `cdk8s synth` empties it before it starts the app, so it cannot be dist/, whose
@@ -16,7 +16,7 @@ export interface TopologyFolder {
   readonly name: string;
   /** The file that the topology comes from, for messages. */
   readonly source: string;
-  readonly files: readonly FormFile[];
+  readonly files: readonly OutputFile[];
 }
 
 export interface WriteOptions {
@@ -26,11 +26,11 @@ export interface WriteOptions {
   readonly prune?: boolean;
 }
 
-export interface Written {
+export interface WrittenFolder {
   readonly name: string;
   /** The topology's folder. */
   readonly path: string;
-  readonly change: Change;
+  readonly change: FileChange;
   /** Set if the folder was removed and the servers in it had volumes. */
   readonly hadVolumes?: true;
 }
@@ -39,14 +39,14 @@ export interface Written {
  * Writes all folders, or none if there is an error.
  * @throws Error if a file cannot be written, or if a topology with volumes appears to have been renamed
  */
-export function writeFolders(folders: readonly TopologyFolder[], { output, prune }: WriteOptions): Written[] {
+export function writeFolders(folders: readonly TopologyFolder[], { output, prune }: WriteOptions): WrittenFolder[] {
   const [shown = DIST, ...further] = targets(output);
   const outputs: Output[] = [];
   // A signal handler cannot run during this synchronous work, so having one keeps Ctrl-C from leaving partial output.
-  const release = atEnd(() => {});
+  const release = onExit(() => {});
   try {
     for (const folder of [shown, ...further]) outputs.push(openOutput(folder));
-    const written = folders.map(({ name, files }): Written => {
+    const written = folders.map(({ name, files }): WrittenFolder => {
       const changes = files.map(({ path, bytes }) => outputs.map((each) => each.add(path, bytes))[0] ?? 'new');
       return { name, path: join(shown, name), change: changeOfAll(changes) };
     });
@@ -77,7 +77,7 @@ export function writeFolders(folders: readonly TopologyFolder[], { output, prune
  * The error for a likely rename: a topology with volumes is removed while another is added. The new one would start
  * empty, and pruning would delete the old one.
  */
-function renamed({ name, path }: Pick<Written, 'name' | 'path'>, begun: readonly string[]): string {
+function renamed({ name, path }: Pick<WrittenFolder, 'name' | 'path'>, begun: readonly string[]): string {
   return `${path} would be removed while ${begun.join(', ')} is new. If '${name}' was renamed, the new topology starts empty, and a GitOps tool that prunes (Argo CD, Flux) deletes the servers of '${name}'.
   To keep '${name}' and its data, set 'name: ${basename(name)}' in ${begun.length === 1 ? begun[0] : 'the file that was renamed'}
   If its file only moved to another folder, move ${path} too, and update the path in your GitOps tool
@@ -85,7 +85,7 @@ function renamed({ name, path }: Pick<Written, 'name' | 'path'>, begun: readonly
 }
 
 /** Combines the changes to a folder's files. Mixed changes count as `changed`. */
-function changeOfAll(changes: readonly Change[]): Change {
+function changeOfAll(changes: readonly FileChange[]): FileChange {
   const [first = 'new', ...others] = changes;
   return others.every((change) => change === first) ? first : 'changed';
 }

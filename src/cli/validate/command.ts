@@ -23,7 +23,7 @@ export const validate: Command = {
     const { operands, json } = call;
     const { validated } = await import('./run.js');
     const { TopologyFileError } = await import('../../topology-file/problem.js');
-    const { imageWarnings, today } = await import('../shared/aged.js');
+    const { imageWarnings, today } = await import('../shared/image-warnings.js');
     const { printWarnings } = await import('../shared/manifests.js');
     try {
       const built = await validated(operands, clusterOf(call));

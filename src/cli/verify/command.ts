@@ -32,7 +32,7 @@ export const verify: Command = {
     const { targetOf } = await import('../shared/target.js');
     const { verifyInCluster } = await import('./run.js');
     const { interruptible } = await import('../shared/interrupt.js');
-    const { coloured } = await import('../shared/terminal.js');
+    const { colored: coloured } = await import('../shared/terminal.js');
     const { Progress } = await import('../shared/progress.js');
     const timeout = parseTimeout(value('--timeout'));
     const target = targetOf(given, value('--namespace'), value('--context'));
@@ -44,11 +44,11 @@ export const verify: Command = {
     if (json) {
       printJson(report ?? { verdict: 'unknown', exitCode, job, error: { message: why } });
     } else if (report) {
-      const colour = { healthy: 'green', unhealthy: 'red', unknown: 'yellow' } as const;
+      const color = { healthy: 'green', unhealthy: 'red', unknown: 'yellow' } as const;
       const { topology, verdict, checks, milliseconds } = report;
       const seconds = (milliseconds / 1000).toFixed(1);
       print(
-        `${topology}: ${coloured(colour[verdict], verdict)}, ${checks.length} check${checks.length === 1 ? '' : 's'} in ${seconds} s`,
+        `${topology}: ${coloured(color[verdict], verdict)}, ${checks.length} check${checks.length === 1 ? '' : 's'} in ${seconds} s`,
       );
     } else {
       print(`${target.name}: health unknown: ${why}`);

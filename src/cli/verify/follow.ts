@@ -1,21 +1,21 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { Job } from 'kubernetes-types/batch/v1.js';
 import { checkVersion, parseLogLine } from '../../contract/log.js';
-import type { Report, VerificationEvent } from '../../contract/verification.js';
+import type { VerificationEvent, VerificationReport } from '../../contract/verification.js';
 import type { Kubectl } from '../shared/kubectl.js';
 import type { Pod } from '../shared/kubernetes.js';
 import { described, podProblem } from '../status/pod-problem.js';
 import { RUN_LABEL } from './job.js';
 
-const POLL_MS = 1000;
+const JOB_POLL_MS = 1000;
 
 type JobState =
   | { readonly phase: 'waiting' | 'ended'; readonly pod?: string; readonly why: string }
   | { readonly phase: 'running'; readonly pod: string };
 
 /** Prints the log of a verification Job. If its pod is evicted, continues with the pod that replaces it. */
-export class Follower {
-  private report?: Report;
+export class JobLogFollower {
+  private report?: VerificationReport;
   private readonly printedLines = new Map<string, number>();
   private waitingFor?: string;
 
@@ -26,7 +26,7 @@ export class Follower {
   ) {}
 
   /** @returns the report, or the reason why there is none */
-  async follow(): Promise<{ readonly report?: Report; readonly why?: string }> {
+  async follow(): Promise<{ readonly report?: VerificationReport; readonly why?: string }> {
     const { signal, line } = this.options;
     for (;;) {
       const state = await this.readState();
@@ -39,12 +39,12 @@ export class Follower {
         if (report) return { report: checkVersion(report, 1) };
         if (state.phase === 'ended') return { why: state.why };
       }
-      await sleep(POLL_MS, undefined, { signal });
+      await sleep(JOB_POLL_MS, undefined, { signal });
     }
   }
 
   /** A pod that is evicted reports `unknown`, which says nothing about the topology. */
-  private async readReport(pod: string): Promise<Report | undefined> {
+  private async readReport(pod: string): Promise<VerificationReport | undefined> {
     await this.readLog(pod);
     this.options.signal.throwIfAborted();
     const { report } = this;

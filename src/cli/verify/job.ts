@@ -57,7 +57,7 @@ export function withReadyTimeout(job: KubeObject, ms: number): KubeObject {
 }
 
 /** The labels that Kubernetes adds to a Job, which must not be copied to a new Job. */
-const OF_CONTROLLER = [
+const CONTROLLER_LABELS = [
   'controller-uid',
   'job-name',
   'batch.kubernetes.io/controller-uid',
@@ -87,5 +87,5 @@ export function anotherRun(job: KubeObject, topology: string, id = randomBytes(4
 }
 
 function withoutController(labels: Labels = {}): Labels {
-  return Object.fromEntries(Object.entries(labels).filter(([key]) => !OF_CONTROLLER.includes(key)));
+  return Object.fromEntries(Object.entries(labels).filter(([key]) => !CONTROLLER_LABELS.includes(key)));
 }

@@ -3,7 +3,7 @@ import type { CheckReport } from '../../contract/verification.js';
 import type { Kubectl } from '../shared/kubectl.js';
 import type { KubeObject } from '../shared/kubernetes.js';
 import type { Target } from '../shared/target.js';
-import type { Finding } from '../status/judgement.js';
+import type { Finding } from '../status/evaluation.js';
 import { objectFindings } from '../status/object-findings.js';
 import { observeObjects } from '../status/objects.js';
 import { membersOf } from '../status/observe.js';
@@ -11,7 +11,7 @@ import { podFindings } from '../status/pod-findings.js';
 import { NO_MASTER, rootCauses, withTarget } from '../status/root-causes.js';
 import { deploymentFindings, serviceFindings } from '../status/routing-findings.js';
 
-const POLL_MS = 2000;
+const OBJECT_POLL_MS = 2000;
 
 export interface ObjectCheckOptions {
   readonly signal: AbortSignal;
@@ -46,7 +46,7 @@ export async function checkObjects(
     }
     if (waitingFor !== problems[0]?.what) line(`wait  objects        ${problems[0]?.what}`);
     waitingFor = problems[0]?.what;
-    await sleep(POLL_MS, undefined, { signal });
+    await sleep(OBJECT_POLL_MS, undefined, { signal });
   }
 }
 

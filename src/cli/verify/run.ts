@@ -1,10 +1,10 @@
 import { COMPONENT } from '../../contract/labels.js';
-import type { CheckReport, Report } from '../../contract/verification.js';
+import type { CheckReport, VerificationReport } from '../../contract/verification.js';
 import { EXIT } from '../shared/exit-codes.js';
 import { Kubectl } from '../shared/kubectl.js';
 import type { KubeObject } from '../shared/kubernetes.js';
 import type { Target } from '../shared/target.js';
-import { Follower } from './follow.js';
+import { JobLogFollower } from './follow.js';
 import { anotherRun, readyTimeoutOf, type Verification, verificationOf, withReadyTimeout } from './job.js';
 import { checkObjects } from './objects.js';
 
@@ -18,12 +18,12 @@ export interface VerifyOptions {
   readonly timeout?: number;
 }
 
-export interface Verified {
+export interface VerifyResult {
   /** Undefined if the topology's objects are broken, so that no Job was created. */
   readonly job?: string;
   readonly exitCode: number;
   /** The verification's report. @default - the Job ended without a report */
-  readonly report?: Report;
+  readonly report?: VerificationReport;
   /** The reason why there is no report. */
   readonly why?: string;
 }
@@ -32,7 +32,7 @@ export interface Verified {
  * Checks the topology's objects. Then creates the verification Job, follows its log and deletes it, even after Ctrl-C.
  * @throws Error if the Job could not be created
  */
-export async function verifyInCluster(target: Target, options: VerifyOptions): Promise<Verified> {
+export async function verifyInCluster(target: Target, options: VerifyOptions): Promise<VerifyResult> {
   const kubectl = new Kubectl(target.kubectl);
   const { job, needs } = target.props ? verificationOf(target.props) : await lastVerification(target.name, kubectl);
   const timeout = options.timeout ?? readyTimeoutOf(job);
@@ -50,7 +50,7 @@ export async function verifyInCluster(target: Target, options: VerifyOptions): P
     // Ctrl-C must not interrupt this, or it would be unknown whether the objects were created.
     await kubectl.run(['create', '-f', '-'], { stdin: list, undisturbed: true });
     options.line(`created job/${name}`);
-    const { report, why } = await new Follower(kubectl, name, options).follow();
+    const { report, why } = await new JobLogFollower(kubectl, name, options).follow();
     if (options.keep) made.length = 0;
     return { job: name, exitCode: report?.exitCode ?? EXIT.unknown, report, why };
   } finally {
@@ -58,10 +58,10 @@ export async function verifyInCluster(target: Target, options: VerifyOptions): P
   }
 }
 
-function reportOf(topology: string, startedAt: Date, checks: readonly CheckReport[]): Verified {
+function reportOf(topology: string, startedAt: Date, checks: readonly CheckReport[]): VerifyResult {
   const isUnhealthy = checks.some(({ verdict }) => verdict === 'unhealthy');
   const exitCode = isUnhealthy ? EXIT.failed : EXIT.unknown;
-  const report: Report = {
+  const report: VerificationReport = {
     report: 'redis-sentinel-verification',
     version: 1,
     topology,

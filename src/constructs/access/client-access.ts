@@ -31,7 +31,7 @@ export class ClientAccess {
   /** Binds a workload or a single container. Only a workload gets the client label and can have a sidecar. */
   bind(target: BindableContainer | BindableWorkload, options: BindOptions = {}): void {
     if (isWorkload(target)) {
-      this.demandSameNamespace(target, options);
+      this.assertSameNamespace(target, options);
       const container = containerOf(target, options.container);
       this.checkPrefix(container, options);
       for (const [key, value] of Object.entries(clientLabels(this.facts.topology))) {
@@ -123,7 +123,7 @@ export class ClientAccess {
     return existing;
   }
 
-  private demandSameNamespace(workload: BindableWorkload, options: BindOptions): void {
+  private assertSameNamespace(workload: BindableWorkload, options: BindOptions): void {
     const theirs = workload.metadata.namespace;
     const { namespace: ours, password, sentinelPassword, tls } = this.facts;
     if (ours === undefined || theirs === undefined || ours === theirs) return;

@@ -3,7 +3,7 @@ import { Names } from '../../contract/names.js';
 import { REDIS_PORT, SENTINEL_PORT } from '../../contract/ports.js';
 import type { NamedSecret } from '../auth/auth.js';
 import { listedUsers, secretsOf } from '../auth/password.js';
-import { isOther, type SecretKey } from '../kube/pod-set.js';
+import { hasSeparateSentinelSecret, type SecretKey } from '../kube/pod-set.js';
 import { TLS_FILES } from '../kube/tls-volume.js';
 import { tlsSecretOf } from '../tls/certificate.js';
 import type { Tls, TlsClients } from '../tls/tls.js';
@@ -212,7 +212,7 @@ export function clientEnvironment(facts: ClientFacts, prefix = 'REDIS', user?: s
       });
   };
   add(password, '', `${prefix}_PASSWORD_FILE`);
-  const other = isOther({ servers: password, sentinels: sentinelPassword });
+  const other = hasSeparateSentinelSecret({ servers: password, sentinels: sentinelPassword });
   if (other) add(sentinelPassword, '-sentinel', `${prefix}_SENTINEL_PASSWORD_FILE`);
   add(tls?.ca, '-tls', `${prefix}_CA_FILE`, true);
   const variables: Record<string, string> = {

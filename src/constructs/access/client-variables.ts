@@ -18,7 +18,7 @@ export function clientVariables(facts: ClientFacts): Record<string, string> {
     REDIS_MASTER_NAME: facts.masterName,
     ...(master && { REDIS_MASTER: master, REDIS_MASTER_HOST: hostAndPort(master).host }),
     REDIS_CLIENT_LABEL: labels.join(','),
-    ...(users && { REDIS_USERS_JSON: JSON.stringify(users.map(userFields)), ...ofOne(users) }),
+    ...(users && { REDIS_USERS_JSON: JSON.stringify(users.map(userFields)), ...singleUserVariables(users) }),
     ...(password && { REDIS_SECRET: password.name, REDIS_SECRET_KEY: password.key }),
     ...(sentinelPassword && {
       REDIS_SENTINEL_SECRET: sentinelPassword.name,
@@ -38,7 +38,7 @@ function userFields({ name, password }: ClientUser) {
 }
 
 /** Returns separate variables if there is exactly one user, so that charts need not parse the list. */
-function ofOne([user, ...others]: readonly ClientUser[]): Record<string, string> {
+function singleUserVariables([user, ...others]: readonly ClientUser[]): Record<string, string> {
   if (!user || others.length > 0) return {};
   return { REDIS_USERNAME: user.name, REDIS_SECRET: user.password.name, REDIS_SECRET_KEY: user.password.key };
 }

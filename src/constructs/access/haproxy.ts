@@ -1,7 +1,7 @@
 // This file holds the HAProxy configuration that the proxy Deployment and the sidecar share.
 
 /** The longest timeout that HAProxy supports, in whole days. */
-const FOR_EVER = '24d';
+const MAX_TIMEOUT = '24d';
 
 /** Renders sections. The first line of each is its header, and the others are indented. */
 export function sectionsText(sections: readonly (readonly string[])[]): string {
@@ -16,8 +16,8 @@ export function defaults(...more: readonly string[]): string[] {
     'timeout connect 1s',
     ...more,
     // Pub/Sub connections and blocking commands can be idle for any length of time.
-    `timeout client ${FOR_EVER}`,
-    `timeout server ${FOR_EVER}`,
+    `timeout client ${MAX_TIMEOUT}`,
+    `timeout server ${MAX_TIMEOUT}`,
     // TCP keepalive detects dead peers instead.
     ...['cli', 'srv'].flatMap((side) => [
       `option ${side}tcpka`,
@@ -41,6 +41,6 @@ export function resolvers(...more: readonly string[]): string[] {
     'parse-resolv-conf',
     ...more,
     'hold valid 30s',
-    ...['nx', 'timeout', 'refused', 'other'].map((answer) => `hold ${answer} ${FOR_EVER}`),
+    ...['nx', 'timeout', 'refused', 'other'].map((answer) => `hold ${answer} ${MAX_TIMEOUT}`),
   ];
 }

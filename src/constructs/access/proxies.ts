@@ -12,7 +12,7 @@ import { HAPROXY_USER, podTemplate } from '../kube/pod-template.js';
 import { scriptsFor } from '../kube/program.js';
 import { type ContainerResources, resourcesSpec } from '../kube/resources.js';
 import type { SpreadOptions } from '../kube/spread.js';
-import type { Listener, Reach } from '../network/exposure.js';
+import type { EgressTarget, Listener } from '../network/exposure.js';
 import { amountOf } from '../schema/quantities.js';
 import type { ServerPorts } from '../topology/ports.js';
 import { hostVariable, ProxyConfig, type ProxyRole } from './proxy-config.js';
@@ -29,7 +29,7 @@ export function proxyListeners(roles: readonly ProxyRole[]): Listener[] {
 }
 
 /** The egress rule by which the verification, and an agent on behalf of `status`, connect through the proxies. */
-export function proxyEgress(topology: string, roles: readonly ProxyRole[]): Reach[] {
+export function proxyEgress(topology: string, roles: readonly ProxyRole[]): EgressTarget[] {
   const to = [{ podSelector: { matchLabels: selector(topology, 'proxy') } }];
   return roles.length === 0 ? [] : [{ to, ports: roles.map((role) => ({ protocol: 'TCP', port: PORTS[role] })) }];
 }
@@ -55,11 +55,11 @@ export interface ProxiesProps extends PartProps {
 /**
  * The time for an endpoint change to reach every node. A terminating proxy keeps accepting connections for this long.
  */
-const STAY_SECONDS = 5;
+const PRE_STOP_SECONDS = 5;
 /** The part of the grace period that is reserved for HAProxy to exit. */
-const SPARE_SECONDS = 5;
+const EXIT_RESERVE_SECONDS = 5;
 /** The time that a new proxy waits for the topology to have a master, before it is restarted. */
-const STARTED_WITHIN_SECONDS = 3600;
+const STARTUP_TIMEOUT_SECONDS = 3600;
 
 const MIB = 2 ** 20;
 /** The memory that HAProxy uses without clients. */
@@ -75,7 +75,7 @@ const DEFAULT_THREADS = 2;
 const MAX_THREADS = 64;
 
 /** Returns the number of concurrent clients that fit in a proxy's memory limit, for both Services together. */
-export function clientsOfProxy({ limits }: ContainerResources): number {
+export function proxyMaxClients({ limits }: ContainerResources): number {
   return Math.max(0, Math.floor((bytes(limits.memory) - PROGRAM_BYTES) / CLIENT_BYTES));
 }
 
@@ -98,7 +98,7 @@ export class Proxies extends Construct {
     addObject(this, 'Resource', 'Deployment', metadata(props, names.proxies, 'proxy'), {
       spec: {
         replicas,
-        minReadySeconds: STAY_SECONDS,
+        minReadySeconds: PRE_STOP_SECONDS,
         strategy: { type: 'RollingUpdate', rollingUpdate: { maxUnavailable: 0, maxSurge: 1 } },
         selector: { matchLabels },
         template: podTemplate({
@@ -126,8 +126,8 @@ function configOf({ servers, ports, roles, downAfterMs, mayReceive, grace, resou
     downAfterMs,
     mayReceive,
     threads: Math.min(threads, MAX_THREADS),
-    clients: clientsOfProxy(resources),
-    hardStopAfter: grace - STAY_SECONDS - SPARE_SECONDS,
+    clients: proxyMaxClients(resources),
+    hardStopAfter: grace - PRE_STOP_SECONDS - EXIT_RESERVE_SECONDS,
   });
 }
 
@@ -141,7 +141,7 @@ function containerOf(props: ProxiesProps): ContainerSpec {
     httpGet: { path, port: 'status' },
     ...times,
   });
-  const leave = props.grace - STAY_SECONDS - Math.ceil(SPARE_SECONDS / 2);
+  const leave = props.grace - PRE_STOP_SECONDS - Math.ceil(EXIT_RESERVE_SECONDS / 2);
   return {
     name: 'haproxy',
     image: props.image,
@@ -161,14 +161,14 @@ function containerOf(props: ProxiesProps): ContainerSpec {
     ],
     resources: resourcesSpec(props.resources),
     lifecycle: {
-      preStop: { exec: { command: ['/bin/sh', `${PROXY_DIR}/drain.sh`, String(STAY_SECONDS), String(leave)] } },
+      preStop: { exec: { command: ['/bin/sh', `${PROXY_DIR}/drain.sh`, String(PRE_STOP_SECONDS), String(leave)] } },
     },
     // A new proxy gets no clients until it has found a server. After that, it stays ready even without a master,
     // because the kubelet would notice a new master later than the proxy does.
     startupProbe: probe('/startedz', {
       periodSeconds: 1,
       timeoutSeconds: 1,
-      failureThreshold: STARTED_WITHIN_SECONDS,
+      failureThreshold: STARTUP_TIMEOUT_SECONDS,
     }),
     readinessProbe: probe('/livez', { periodSeconds: 5, timeoutSeconds: 5, failureThreshold: 3 }),
     livenessProbe: probe('/livez', { periodSeconds: 10, timeoutSeconds: 5, failureThreshold: 6 }),

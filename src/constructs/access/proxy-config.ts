@@ -29,30 +29,30 @@ export type ProxyRole = 'master' | 'read';
 const PORTS: Record<ProxyRole, number> = { master: MASTER_PROXY_PORT, read: READ_PROXY_PORT };
 
 /** Closes the connections to backup servers as soon as a regular server is available. */
-const ENDS_BACKUPS = 'on-marked-up shutdown-backup-sessions';
+const CLOSE_BACKUP_SESSIONS = 'on-marked-up shutdown-backup-sessions';
 
 /** The connections that are reserved for probes and metrics. */
 const STATUS_CONNECTIONS = 32;
 
 /**
  * The interval between health checks of an agent, which is also HAProxy's connect timeout for them. A healthy agent
- * holds each request until something changes, or for 250 ms (src/programs/agent/http/held.ts). This interval is
+ * holds each request until something changes, or for 250 ms (src/programs/agent/http/long-polls.ts). This interval is
  * therefore the longest delay in noticing a change.
  */
-const EVERY_MS = 100;
+const CHECK_INTERVAL_MS = 100;
 /** The interval between health checks while a server is between up and down. */
-const IN_DOUBT_EVERY_MS = 300;
+const FAST_CHECK_INTERVAL_MS = 300;
 /** The timeout of a health check. It is twice the time for which an agent holds the request. */
-const ANSWER_MS = 500;
+const CHECK_TIMEOUT_MS = 500;
 const MIN_FAILURES = 3;
 const MAX_FAILURES = 7;
 /**
  * The number of failed checks after which a master whose agent is down is given up. They take at least six minutes, and
  * the kubelet's restart backoff is at most five.
  */
-const FAILURES_OF_LAST = 1200;
-/** The timeout of the checks that track the last master. The agent holds these requests for 4 s (held.ts). */
-const PATIENT_ANSWER_MS = 5000;
+const LAST_MASTER_FAILURES = 1200;
+/** The timeout of the checks that track the last master. The agent holds these requests for 4 s (long-polls.ts). */
+const LONG_CHECK_TIMEOUT_MS = 5000;
 
 export function hostVariable(ordinal: number): string {
   return `SERVER_${ordinal}`;
@@ -77,7 +77,7 @@ export class ProxyConfig {
     const { roles } = this.props;
     return sectionsText([
       this.global(),
-      defaults(`timeout check ${ANSWER_MS}ms`),
+      defaults(`timeout check ${CHECK_TIMEOUT_MS}ms`),
       resolvers(),
       ...roles.map((role) => this.frontend(role)),
       this.masters(),
@@ -119,7 +119,7 @@ export class ProxyConfig {
       // There can be two last masters, if one was lost with its node before its agent could report the change.
       'option allbackups',
       ...this.checks('master'),
-      ...servers.map((server, ordinal) => `server ${server} ${this.host(ordinal)} ${ENDS_BACKUPS}`),
+      ...servers.map((server, ordinal) => `server ${server} ${this.host(ordinal)} ${CLOSE_BACKUP_SESSIONS}`),
       ...servers.map(
         (server, ordinal) => `server ${server}-last ${this.host(ordinal)} no-check track last/${server} backup`,
       ),
@@ -130,8 +130,8 @@ export class ProxyConfig {
   private lastMasters(): string[] {
     return [
       'backend last',
-      `timeout check ${PATIENT_ANSWER_MS}ms`,
-      ...this.checks('master&unsure=404', FAILURES_OF_LAST),
+      `timeout check ${LONG_CHECK_TIMEOUT_MS}ms`,
+      ...this.checks('master&unsure=404', LAST_MASTER_FAILURES),
       ...this.props.servers.map((server, ordinal) => `server ${server} ${this.host(ordinal)}`),
     ];
   }
@@ -144,7 +144,7 @@ export class ProxyConfig {
       ...this.checks('replica'),
       ...servers.map(
         // Readers that fell back to the master are disconnected when a replica returns.
-        (server, ordinal) => `server ${server} ${this.host(ordinal, 'read')} ${ENDS_BACKUPS}`,
+        (server, ordinal) => `server ${server} ${this.host(ordinal, 'read')} ${CLOSE_BACKUP_SESSIONS}`,
       ),
       ...servers.map(
         (server, ordinal) =>
@@ -175,7 +175,7 @@ export class ProxyConfig {
       `option httpchk GET /readyz?of=${of}`,
       'http-check send-state',
       'http-check disable-on-404',
-      `default-server check port ${AGENT_PORT} inter ${EVERY_MS}ms fastinter ${IN_DOUBT_EVERY_MS}ms downinter ${EVERY_MS}ms fall ${failures} rise 1 on-marked-down shutdown-sessions resolvers cluster init-addr none resolve-opts allow-dup-ip`,
+      `default-server check port ${AGENT_PORT} inter ${CHECK_INTERVAL_MS}ms fastinter ${FAST_CHECK_INTERVAL_MS}ms downinter ${CHECK_INTERVAL_MS}ms fall ${failures} rise 1 on-marked-down shutdown-sessions resolvers cluster init-addr none resolve-opts allow-dup-ip`,
     ];
   }
 
@@ -184,7 +184,9 @@ export class ProxyConfig {
    * following connect timeouts take about `downAfter`. The minimum keeps an agent restart from reaching this number.
    */
   private get failures(): number {
-    const further = Math.round((this.props.downAfterMs - ANSWER_MS) / (IN_DOUBT_EVERY_MS + EVERY_MS));
+    const further = Math.round(
+      (this.props.downAfterMs - CHECK_TIMEOUT_MS) / (FAST_CHECK_INTERVAL_MS + CHECK_INTERVAL_MS),
+    );
     return Math.min(Math.max(1 + further, MIN_FAILURES), MAX_FAILURES);
   }
 

@@ -6,7 +6,7 @@ import { bytes } from '../kube/bytes.js';
 import { variables } from '../kube/container.js';
 import { contentHash } from '../kube/hash.js';
 import { type EnvVar, RESTRICTED_CONTAINER, type Volume, type VolumeMount } from '../kube/pod.js';
-import type { PodOptions } from '../kube/pod-choices.js';
+import type { PodOptions } from '../kube/pod-options.js';
 import { HAPROXY_USER } from '../kube/pod-template.js';
 import { type NameOrResource, nameOf } from '../kube/reference.js';
 import { resourcesSpec } from '../kube/resources.js';
@@ -97,10 +97,10 @@ export class Sidecar {
     const { port, readPort } = portsOf(options);
     const memory = options.memory ?? DEFAULT_MEMORY;
     const { namespace, images, pod } = this.settings;
-    const told: Omit<SidecarVariables, 'NAMESPACE'> = {
+    const values: Omit<SidecarVariables, 'NAMESPACE'> = {
       MASTER_PORT: String(port),
       READ_PORT: String(readPort),
-      CLIENTS: String(clientsOf(memory)),
+      CLIENTS: String(maxClientsOf(memory)),
     };
     const where: EnvVar =
       namespace === undefined
@@ -111,7 +111,7 @@ export class Sidecar {
       image: images.haproxy,
       restartPolicy: 'Always' as const,
       command: ['haproxy', '-db', '-f', `${PROXY_DIR}/sidecar.cfg`],
-      env: [where, ...variables({ ...told })],
+      env: [where, ...variables({ ...values })],
       resources: resourcesSpec({
         requests: { cpu: '5m', memory: Size.mebibytes(16) },
         limits: { memory },
@@ -131,7 +131,7 @@ export class Sidecar {
   /** Returns the sidecar's volume mounts, each with its volume. */
   mounts(options: SidecarOptions = {}): { readonly mount: VolumeMount; readonly volume: SidecarVolume }[] {
     const { tls } = this.facts;
-    this.demandCertificate(options, tls?.clients);
+    this.assertCertificate(options, tls?.clients);
     const config = { configMap: { name: this.configMapName } };
     const ofSecret = (secretName: string, items: Readonly<Record<string, string>>) => ({
       secret: { secretName, items: Object.entries(items).map(([key, path]) => ({ key, path })) },
@@ -169,7 +169,7 @@ export class Sidecar {
     return { mount: { name, mountPath, readOnly: true }, volume: { name, ...source } };
   }
 
-  private demandCertificate({ certificate }: SidecarOptions, clients: TlsClients | undefined): void {
+  private assertCertificate({ certificate }: SidecarOptions, clients: TlsClients | undefined): void {
     if (clients !== 'required' || certificate) return;
     throw new Error(
       `'sidecar.certificate' must name a Secret with a client certificate for '${this.settings.name}'. Pass { certificate: { name: '…' } } with a Secret that contains tls.crt and tls.key. The topology has 'tls.clients: required'.`,
@@ -196,7 +196,7 @@ export function portsOf({ port = MASTER_PROXY_PORT, readPort }: SidecarOptions) 
   );
 }
 
-function clientsOf(memory: Size): number {
+function maxClientsOf(memory: Size): number {
   if (bytes(memory) < bytes(MIN_MEMORY)) {
     throw new Error(
       `'sidecar.memory' must be at least ${MIN_MEMORY.asString()}, got ${memory.asString()}. Increase it. HAProxy itself uses up to 24 MiB.`,

@@ -4,12 +4,12 @@ import { container } from '../kube/container.js';
 import type { ContainerSpec, Probe } from '../kube/pod.js';
 import type { Listener } from '../network/exposure.js';
 import type { MemberSetProps } from './engine-container.js';
-import { type AuthFacts, agentEnvironment, exporterEnvironment, type Parts } from './environment.js';
+import { type AuthFacts, agentEnvironment, exporterEnvironment, type PodProcesses } from './environment.js';
 
 interface AgentRole {
-  readonly parts: Parts;
+  readonly parts: PodProcesses;
   /** Whether the agent writes the password file for an exporter in its pod. */
-  readonly tellsExporter: boolean;
+  readonly writesExporterPasswords: boolean;
 }
 
 /**
@@ -37,14 +37,14 @@ const V8 = ['--max-old-space-size=48', '--max-semi-space-size=1', '--v8-pool-siz
  */
 export function agentContainer(
   { facts, images, resources }: MemberSetProps,
-  { parts, tellsExporter }: AgentRole,
+  { parts, writesExporterPasswords }: AgentRole,
 ): ContainerSpec {
   return {
     ...container({
       name: 'agent',
       image: images.node,
       command: ['node', ...V8, `${CONFIG_DIR}/agent.cjs`],
-      env: [...agentEnvironment(facts, parts), ...(tellsExporter ? exporterEnvironment() : [])],
+      env: [...agentEnvironment(facts, parts), ...(writesExporterPasswords ? exporterEnvironment() : [])],
       resources: resources.agent,
       volumes: [
         'config',
@@ -52,7 +52,7 @@ export function agentContainer(
         ...(facts.tls ? (['tls'] as const) : []),
         'data',
         'run',
-        ...(tellsExporter ? (['exporter'] as const) : []),
+        ...(writesExporterPasswords ? (['exporter'] as const) : []),
       ],
     }),
     ports: [

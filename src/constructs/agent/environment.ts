@@ -75,10 +75,10 @@ export function usesOwnUsers({ users }: AuthFacts): boolean {
 const ELECTION_TIMEOUT = Duration.seconds(1);
 
 /** The processes that run in an agent's pod. */
-export type Parts = 'server sentinel' | 'server' | 'sentinel';
+export type PodProcesses = 'server sentinel' | 'server' | 'sentinel';
 
 /** Returns the agent's environment variables. NAMESPACE comes first, because the host names refer to it. */
-export function agentEnvironment(facts: AgentFacts, parts: Parts): EnvVar[] {
+export function agentEnvironment(facts: AgentFacts, parts: PodProcesses): EnvVar[] {
   const { pollPeriods } = facts;
   const debug = {
     'TILT-PERIOD': facts.tiltPeriod,

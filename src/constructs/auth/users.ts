@@ -1,4 +1,4 @@
-import { BACKUP_USER, OWN_USERS } from '../../redis/own-users.js';
+import { BACKUP_USER, INTERNAL_USERS } from '../../redis/internal-users.js';
 import type { SecretKey } from '../kube/pod-set.js';
 
 /**
@@ -57,7 +57,7 @@ export const DEFAULT_USERS = ['closed', 'open', 'used'] as const;
 export const VERIFICATION_USER = 'verification';
 
 /** The names that application users may not have. */
-export const RESERVED_USERS: readonly string[] = ['default', ...OWN_USERS, BACKUP_USER, VERIFICATION_USER];
+export const RESERVED_USERS: readonly string[] = ['default', ...INTERNAL_USERS, BACKUP_USER, VERIFICATION_USER];
 
 /** An ACL user whose password is stored in a Secret instead of being derived. */
 export interface ListedUser {

@@ -6,8 +6,8 @@ import { ARCHIVE_PORT } from '../../contract/ports.js';
 import { addObject, metadata } from '../kube/objects.js';
 import { podTemplate } from '../kube/pod-template.js';
 import { type ContainerResources, resourcesSpec } from '../kube/resources.js';
-import type { ResolvedBackup } from './choices.js';
 import { type BackupPodProps, backupContainer, backupPod, readOnlyAccess } from './container.js';
+import type { ResolvedBackup } from './resolved.js';
 
 export interface ArchiveProps extends BackupPodProps {
   readonly backup: ResolvedBackup;

@@ -4,7 +4,7 @@ import { GeneratedSecret } from '../auth/generated-secret.js';
 import type { PartProps } from '../kube/objects.js';
 import type { SecretKey } from '../kube/pod-set.js';
 import type { ContainerResources } from '../kube/resources.js';
-import type { ResolvedBackup } from './choices.js';
+import type { ResolvedBackup } from './resolved.js';
 
 export interface BackupPasswordOptions {
   readonly backup?: ResolvedBackup;

@@ -10,9 +10,9 @@ import { addObject, metadata, type PodTemplate } from '../kube/objects.js';
 import { podTemplate } from '../kube/pod-template.js';
 import { addProgram } from '../kube/program.js';
 import { Archive } from './archive.js';
-import type { ResolvedBackup, ResolvedRestore } from './choices.js';
 import { type BackupPodProps, backupContainer, backupPod, readOnlyAccess } from './container.js';
 import { RCLONE_SCRIPTS } from './rclone.js';
+import type { ResolvedBackup, ResolvedRestore } from './resolved.js';
 import { restoreTemplate } from './restore-job.js';
 import { restoreTestTemplate, type TestServer } from './restore-test.js';
 

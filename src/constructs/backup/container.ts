@@ -3,7 +3,7 @@ import { Names } from '../../contract/names.js';
 import { AUTH_DIR, BACKUP_PROGRAM, PASSWORD_FILE, PROGRAM_DIR, TLS_DIR } from '../../contract/paths.js';
 import { AGENT_PORT, REDIS_PORT } from '../../contract/ports.js';
 import { HEAD_ORDINAL } from '../../contract/receiving.js';
-import { BACKUP_USER } from '../../redis/own-users.js';
+import { BACKUP_USER } from '../../redis/internal-users.js';
 import { variables } from '../kube/container.js';
 import type { PartProps } from '../kube/objects.js';
 import { type ContainerSpec, type EnvVar, RESTRICTED_CONTAINER, type Volume, type VolumeMount } from '../kube/pod.js';
@@ -13,8 +13,8 @@ import { configMapsVolume } from '../kube/program.js';
 import { type ContainerResources, resourcesSpec } from '../kube/resources.js';
 import { tlsVolume } from '../kube/tls-volume.js';
 import type { TopologySide } from '../mover/topology-side.js';
-import type { BackupPlace } from './choices.js';
 import { RCLONE_SOCKET, RCLONE_SOCKET_MOUNT, rcloneSidecar, rcloneVolumes } from './rclone.js';
+import type { BackupLocation } from './resolved.js';
 
 /** The settings that all pods of the backup program share. */
 export interface BackupPodProps extends PartProps, Omit<TopologySide, 'user'> {
@@ -66,7 +66,7 @@ export function readOnlyAccess(props: BackupPodProps): TopologyAccess {
 /** The container that runs one command of the backup program. */
 export function backupContainer(
   props: BackupPodProps,
-  place: BackupPlace,
+  place: BackupLocation,
   command: string,
   { env, mounts }: Omit<TopologyAccess, 'volumes'>,
 ): ContainerSpec {
@@ -87,7 +87,7 @@ export function backupContainer(
 }
 
 /** The parts of a pod template that all pods of the backup program share. */
-export function backupPod(props: BackupPodProps, place: BackupPlace, volumes: readonly Volume[]) {
+export function backupPod(props: BackupPodProps, place: BackupLocation, volumes: readonly Volume[]) {
   return {
     ...props,
     user: NODE_USER,

@@ -5,8 +5,8 @@ import type { PartProps } from '../kube/objects.js';
 import { type ContainerSpec, RESTRICTED_CONTAINER, type Volume, type VolumeMount } from '../kube/pod.js';
 import { secretMode } from '../kube/pod-template.js';
 import { type ContainerResources, resourcesSpec } from '../kube/resources.js';
-import type { Reach } from '../network/exposure.js';
-import type { BackupPlace } from './choices.js';
+import type { EgressTarget } from '../network/exposure.js';
+import type { BackupLocation } from './resolved.js';
 import serveRclone from './scripts/serve-rclone.sh';
 
 /** The scripts of the sidecar, by their names in the program's ConfigMap. */
@@ -26,7 +26,7 @@ const RESOURCES: ContainerResources = {
 };
 
 /** The rclone sidecar. It is the only container that mounts the bucket's credentials. */
-export function rcloneSidecar(image: string, place: BackupPlace, props: PartProps): ContainerSpec {
+export function rcloneSidecar(image: string, place: BackupLocation, props: PartProps): ContainerSpec {
   return {
     name: 'rclone',
     image,
@@ -44,7 +44,7 @@ export function rcloneSidecar(image: string, place: BackupPlace, props: PartProp
 }
 
 /** The sidecar's volumes. The whole Secret is mounted, so `rclone.conf` can refer to other keys such as a key file. */
-export function rcloneVolumes(place: BackupPlace, props: PartProps): Volume[] {
+export function rcloneVolumes(place: BackupLocation, props: PartProps): Volume[] {
   const secretName = secretOf(place, props);
   return [
     { name: RCLONE_SOCKET_MOUNT.name, emptyDir: { medium: 'Memory', sizeLimit: '1Mi' } },
@@ -56,17 +56,17 @@ export function rcloneVolumes(place: BackupPlace, props: PartProps): Volume[] {
 }
 
 /** Returns the egress that the sidecars of these places need. */
-export function bucketEgress(places: readonly (BackupPlace | undefined)[]): Reach[] {
+export function bucketEgress(places: readonly (BackupLocation | undefined)[]): EgressTarget[] {
   const remotes = places.flatMap((place) => (place && (place.claim === undefined || place.egress) ? [place] : []));
   if (remotes.some(({ egress }) => egress === undefined)) return ['anything'];
   return [...new Set(remotes.flatMap(({ egress = [] }) => egress))];
 }
 
 /** Whether one sidecar can reach both places. */
-export function sharesRemote(one: BackupPlace, other: BackupPlace, props: PartProps): boolean {
+export function sharesRemote(one: BackupLocation, other: BackupLocation, props: PartProps): boolean {
   return secretOf(one, props) === secretOf(other, props) && one.claim === other.claim;
 }
 
-function secretOf({ config, claim }: BackupPlace, { topology }: PartProps): string | undefined {
+function secretOf({ config, claim }: BackupLocation, { topology }: PartProps): string | undefined {
   return config ?? (claim === undefined ? new Names(topology).backup : undefined);
 }

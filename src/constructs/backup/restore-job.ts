@@ -4,16 +4,16 @@ import { variables } from '../kube/container.js';
 import type { PodTemplate } from '../kube/objects.js';
 import { podTemplate } from '../kube/pod-template.js';
 import { prefixed, topologyMounts, topologyVariables, topologyVolumes } from '../mover/topology-side.js';
-import type { BackupPlace, ResolvedRestore } from './choices.js';
 import { type BackupPodProps, backupContainer, backupPod } from './container.js';
 import { sharesRemote } from './rclone.js';
+import type { BackupLocation, ResolvedRestore } from './resolved.js';
 
 /**
  * The pod that loads a backup into a receiving topology. It acts as the master of server 0 and signs orders, so unlike
  * the other backup pods it needs the topology's password.
  * @param own the place of the topology's own backups, which the pod checks for newer data
  */
-export function restoreTemplate(props: BackupPodProps, restore: ResolvedRestore, own?: BackupPlace): PodTemplate {
+export function restoreTemplate(props: BackupPodProps, restore: ResolvedRestore, own?: BackupLocation): PodTemplate {
   const side = { ...props, isFeeder: true, user: props.hasUsers ? ('mover' as const) : undefined };
   const settings = variables({
     AGENT_PORT,

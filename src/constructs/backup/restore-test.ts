@@ -6,8 +6,8 @@ import type { PodTemplate } from '../kube/objects.js';
 import { type ContainerSpec, RESTRICTED_CONTAINER } from '../kube/pod.js';
 import { podTemplate, REDIS_USER } from '../kube/pod-template.js';
 import { resourcesSpec } from '../kube/resources.js';
-import type { BackupPlace } from './choices.js';
 import { type BackupPodProps, backupContainer, backupPod } from './container.js';
+import type { BackupLocation } from './resolved.js';
 
 /** A replica writes the dump to this directory before it loads it. */
 const DUMP_DIR = '/dump';
@@ -30,7 +30,7 @@ export interface RestoreTestProps extends BackupPodProps {
 }
 
 /** A pod that restores a backup into a disposable server. It has no password, and only asks the agents for the ID. */
-export function restoreTestTemplate(props: RestoreTestProps, place: BackupPlace): PodTemplate {
+export function restoreTestTemplate(props: RestoreTestProps, place: BackupLocation): PodTemplate {
   const { server, servers = [] } = props;
   const env = variables({ AGENTS: servers.map((host) => `${host}:${AGENT_PORT}`).join(','), SERVER_PORT: REDIS_PORT });
   const pod = backupPod({ ...props, clientLabels: {} }, place, [

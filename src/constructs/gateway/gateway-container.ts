@@ -8,7 +8,7 @@ import {
   SENTINEL_PORT,
 } from '../../contract/ports.js';
 import type { MemberSetProps } from '../agent/engine-container.js';
-import { hosts, type Parts } from '../agent/environment.js';
+import { hosts, type PodProcesses } from '../agent/environment.js';
 import { container, variables } from '../kube/container.js';
 import type { ContainerSpec } from '../kube/pod.js';
 import { bytes } from '../topology/units.js';
@@ -20,7 +20,7 @@ export const GATEWAY_PROGRAM = { file: 'gateway.cjs', text: gateway } as const;
  * Returns the `gateway` sidecar, or an empty list if the pod needs none. It runs the relay of the `durable` profile, and
  * the fronts that rewrite the addresses in Sentinel's replies.
  */
-export function gatewayContainers(props: MemberSetProps, parts: Parts): ContainerSpec[] {
+export function gatewayContainers(props: MemberSetProps, parts: PodProcesses): ContainerSpec[] {
   const { external, facts, images, resources } = props;
   const { holdsReplies } = facts;
   const [hasServer, hasSentinel] = [parts !== 'sentinel', parts !== 'server'];

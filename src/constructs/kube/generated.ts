@@ -51,21 +51,21 @@ interface JsonNames {
 }
 
 /** A generated type in the form that a manifest has: plain strings and numbers, and read-only lists. */
-export type Manifest<T> = T extends readonly (infer Item)[]
-  ? readonly Manifest<Item>[]
+export type PlainManifest<T> = T extends readonly (infer Item)[]
+  ? readonly PlainManifest<Item>[]
   : T extends Date
     ? string
     : T extends object
       ? [T, k8s.Quantity] extends [k8s.Quantity, T]
         ? string | number
-        : { readonly [Key in keyof T as Key extends keyof JsonNames ? JsonNames[Key] : Key]: Manifest<T[Key]> }
+        : { readonly [Key in keyof T as Key extends keyof JsonNames ? JsonNames[Key] : Key]: PlainManifest<T[Key]> }
       : T;
 
 export type BuiltInKind = keyof typeof KINDS;
 
 /** The fields of each built-in kind, except `apiVersion`, `kind` and `metadata`. */
 export type BuiltInBodies = {
-  [Kind in BuiltInKind]: Manifest<Omit<NonNullable<Parameters<(typeof KINDS)[Kind]['manifest']>[0]>, 'metadata'>>;
+  [Kind in BuiltInKind]: PlainManifest<Omit<NonNullable<Parameters<(typeof KINDS)[Kind]['manifest']>[0]>, 'metadata'>>;
 };
 
 export function isBuiltIn(kind: string): kind is BuiltInKind {

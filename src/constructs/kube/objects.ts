@@ -1,10 +1,10 @@
 import { ApiObject } from 'cdk8s';
 import type { Construct } from 'constructs';
 import { type Component, type Labels, labels } from '../../contract/labels.js';
-import { type BuiltInBodies, isBuiltIn, type Manifest, render } from './generated.js';
+import { type BuiltInBodies, isBuiltIn, type PlainManifest, render } from './generated.js';
 import type * as k8s from './k8s.js';
 import type { PodSpec } from './pod.js';
-import type { PodOptions, PodTemplateHook } from './pod-choices.js';
+import type { PodOptions, PodTemplateHook } from './pod-options.js';
 import type { RuntimeImages } from './pod-runtime.js';
 
 /** The props that every construct within a topology receives. */
@@ -42,7 +42,7 @@ export interface PodTemplate {
   readonly spec: PodSpec;
 }
 
-export type ServicePort = Manifest<k8s.ServicePort> & { readonly name: string };
+export type ServicePort = PlainManifest<k8s.ServicePort> & { readonly name: string };
 
 /** The type of a Kubernetes Service. */
 export type ServiceType = 'ClusterIP' | 'NodePort' | 'LoadBalancer';
@@ -105,7 +105,7 @@ export interface ClaimRetention {
   readonly whenScaled?: 'Retain' | 'Delete';
 }
 
-export interface VolumeClaim extends Manifest<k8s.KubePersistentVolumeClaimProps> {
+export interface VolumeClaim extends PlainManifest<k8s.KubePersistentVolumeClaimProps> {
   readonly apiVersion: 'v1';
   readonly kind: 'PersistentVolumeClaim';
 }
@@ -159,7 +159,7 @@ export interface NetworkPort {
   readonly endPort?: number;
 }
 
-export type NetworkPolicySpec = Manifest<k8s.NetworkPolicySpec>;
+export type NetworkPolicySpec = PlainManifest<k8s.NetworkPolicySpec>;
 
 /** An egress rule of a NetworkPolicy. */
 export interface NetworkEgressRule {

@@ -110,7 +110,9 @@ function volumes(props: PodSetProps): Volume[] {
   return [
     configMapsVolume(VOLUMES.config, props.config),
     ...secretVolume(VOLUMES.auth, props.secrets.servers, props),
-    ...(isOther(props.secrets) ? secretVolume(VOLUMES.sentinelAuth, props.secrets.sentinels, props) : []),
+    ...(hasSeparateSentinelSecret(props.secrets)
+      ? secretVolume(VOLUMES.sentinelAuth, props.secrets.sentinels, props)
+      : []),
     ...usersVolume(props),
     // The mount is optional, so that the agent can start and report a missing certificate.
     ...tlsVolume(VOLUMES.tls, props.tls, props, true),
@@ -121,7 +123,7 @@ function volumes(props: PodSetProps): Volume[] {
 }
 
 /** Whether the Sentinels have a password in a different Secret key than the servers. */
-export function isOther({ servers, sentinels }: Secrets): boolean {
+export function hasSeparateSentinelSecret({ servers, sentinels }: Secrets): boolean {
   return sentinels !== undefined && (servers?.name !== sentinels.name || servers.key !== sentinels.key);
 }
 

@@ -2,8 +2,8 @@ import { type Component, type Labels, labels, selector } from '../../contract/la
 import { verbatim } from './generated.js';
 import type { PartProps, PodTemplate } from './objects.js';
 import type { ContainerSpec, PodSpec, SidecarSpec, Volume } from './pod.js';
-import type { PodOptions } from './pod-choices.js';
 import { withCpuLimit, withEphemeralStorage } from './pod-limits.js';
+import type { PodOptions } from './pod-options.js';
 import { withRuntime } from './pod-runtime.js';
 import { nameOf } from './reference.js';
 import { withSidecarPorts } from './sidecar-ports.js';

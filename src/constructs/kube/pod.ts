@@ -1,20 +1,20 @@
-import type { Manifest } from './generated.js';
+import type { PlainManifest } from './generated.js';
 import type * as k8s from './k8s.js';
 
-export type EnvVar = Manifest<k8s.EnvVar>;
-export type VolumeMount = Manifest<k8s.VolumeMount>;
+export type EnvVar = PlainManifest<k8s.EnvVar>;
+export type VolumeMount = PlainManifest<k8s.VolumeMount>;
 
 /** A volume of a pod, with all fields of Kubernetes 1.27. */
-export interface Volume extends Manifest<k8s.Volume> {}
+export interface Volume extends PlainManifest<k8s.Volume> {}
 
 /**
  * A container probe. Use `httpGet`, because starting a program costs more than the server that it checks: an idle Redis
  * uses 6m of CPU, and 36m with two `redis-cli ping` probes every 5 s.
  */
-export type Probe = Manifest<k8s.Probe>;
+export type Probe = PlainManifest<k8s.Probe>;
 
 /** A container, with all fields of Kubernetes 1.27. */
-export interface ContainerSpec extends Manifest<k8s.Container> {
+export interface ContainerSpec extends PlainManifest<k8s.Container> {
   /** The container image. */
   readonly image: string;
   /** `Always` makes an init container a native sidecar. It requires Kubernetes 1.29 or newer. */
@@ -27,7 +27,7 @@ export interface SidecarSpec extends ContainerSpec {
 }
 
 /** A pod spec, with all fields of Kubernetes 1.27. */
-export interface PodSpec extends Manifest<k8s.PodSpec> {
+export interface PodSpec extends PlainManifest<k8s.PodSpec> {
   /** The init containers and native sidecars. */
   readonly initContainers?: readonly ContainerSpec[];
   /** The main containers. */

@@ -2,9 +2,9 @@ import { Construct } from 'constructs';
 import type { Labels } from '../../contract/labels.js';
 import { Names } from '../../contract/names.js';
 import { addObject, metadata, type PartProps } from '../kube/objects.js';
+import type { MonitoredTopology } from './monitored-topology.js';
 import { alertGroups } from './rules/alerts.js';
 import { thresholdRules } from './thresholds.js';
-import type { Watched } from './watched.js';
 
 /** Options for the PrometheusRule with the alerts. */
 export interface AlertRuleOptions {
@@ -25,18 +25,18 @@ export interface AlertRuleOptions {
 
 export interface AlertRulesProps extends PartProps {
   readonly rules: AlertRuleOptions;
-  readonly watched: Watched;
+  readonly monitored: MonitoredTopology;
 }
 
 /** The PrometheusRule with the topology's alerts. With shared rules, it only records the topology's thresholds. */
 export class AlertRules extends Construct {
   constructor(scope: Construct, id: string, props: AlertRulesProps) {
     super(scope, id);
-    const { topology, labels, rules, watched } = props;
+    const { topology, labels, rules, monitored } = props;
     const own = metadata({ ...props, labels: { ...labels, ...rules.labels } }, new Names(topology).alerts);
     const groups = rules.shared
-      ? [{ name: `redis-sentinel.${topology}.thresholds`, rules: thresholdRules(watched) }]
-      : alertGroups(watched, rules.runbooks);
+      ? [{ name: `redis-sentinel.${topology}.thresholds`, rules: thresholdRules(monitored) }]
+      : alertGroups(monitored, rules.runbooks);
     addObject(this, 'Resource', 'PrometheusRule', own, { spec: { groups } });
   }
 }

@@ -1,9 +1,9 @@
-import type { Watched } from './watched.js';
+import type { MonitoredTopology } from './monitored-topology.js';
 
 /** PromQL expressions for the kube-state-metrics series of a CronJob. These series have no `topology` label. */
 export class CronJobSeries {
   constructor(
-    private readonly watched: Watched,
+    private readonly monitored: MonitoredTopology,
     private readonly cronJob: string,
   ) {}
 
@@ -18,7 +18,7 @@ export class CronJobSeries {
   }
 
   private of(metric: string): string {
-    const { namespace } = this.watched;
+    const { namespace } = this.monitored;
     const labels = { ...(namespace !== undefined && { namespace }), cronjob: this.cronJob };
     const pairs = Object.entries(labels).map(([name, value]) => `${name}="${value}"`);
     return `kube_cronjob_${metric}{${pairs.join(', ')}}`;

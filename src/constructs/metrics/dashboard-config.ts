@@ -3,7 +3,7 @@ import type { Labels } from '../../contract/labels.js';
 import { Names } from '../../contract/names.js';
 import { addObject, metadata, type PartProps } from '../kube/objects.js';
 import { dashboard } from './dashboard/dashboard.js';
-import type { Watched } from './watched.js';
+import type { MonitoredTopology } from './monitored-topology.js';
 
 /** Options for the ConfigMap with the Grafana dashboard. */
 export interface DashboardOptions {
@@ -15,7 +15,7 @@ export interface DashboardOptions {
 
 export interface DashboardConfigProps extends PartProps {
   readonly dashboard: DashboardOptions;
-  readonly watched: Watched;
+  readonly monitored: MonitoredTopology;
   /** Whether the topology has alert rules. The dashboard then shows the firing alerts. */
   readonly hasAlerts: boolean;
 }
@@ -27,7 +27,7 @@ export const GRAFANA_LABEL = { grafana_dashboard: '1' };
 export class DashboardConfig extends Construct {
   constructor(scope: Construct, id: string, props: DashboardConfigProps) {
     super(scope, id);
-    const { topology, labels, annotations, dashboard: choices, watched, hasAlerts } = props;
+    const { topology, labels, annotations, dashboard: choices, monitored, hasAlerts } = props;
     const name = new Names(topology).dashboard;
     const own = metadata(
       {
@@ -37,7 +37,7 @@ export class DashboardConfig extends Construct {
       },
       name,
     );
-    const text = `${JSON.stringify(dashboard(watched, hasAlerts), undefined, 1)}\n`;
+    const text = `${JSON.stringify(dashboard(monitored, hasAlerts), undefined, 1)}\n`;
     addObject(this, 'Resource', 'ConfigMap', own, { data: { [`${name}.json`]: text } });
   }
 }

@@ -3,7 +3,7 @@ import { Construct } from 'constructs';
 import { type Labels, selector, TOPOLOGY } from '../../contract/labels.js';
 import { Names } from '../../contract/names.js';
 import { addObject, type MonitorEndpoint, metadata, type PartProps, type ServicePort } from '../kube/objects.js';
-import type { Endpoint, Scraped } from './scraped.js';
+import type { ScrapeEndpoint, ScrapeTarget } from './scrape-targets.js';
 
 /** The kind of Prometheus Operator object that configures scraping. */
 export type MonitorKind = 'PodMonitor' | 'ServiceMonitor';
@@ -27,7 +27,7 @@ export type ResolvedMonitor = MonitorOptions & { readonly kind: MonitorKind };
 
 export interface MonitorsProps extends PartProps {
   readonly monitor: ResolvedMonitor;
-  readonly scraped: readonly Scraped[];
+  readonly scraped: readonly ScrapeTarget[];
 }
 
 /**
@@ -43,7 +43,7 @@ export class Monitors extends Construct {
     for (const scraped of props.scraped) this.add(scraped, props);
   }
 
-  private add({ component, endpoints }: Scraped, props: MonitorsProps): void {
+  private add({ component, endpoints }: ScrapeTarget, props: MonitorsProps): void {
     const { topology, monitor } = props;
     const name = new Names(topology).metrics(component);
     const matchLabels = selector(topology, component);
@@ -78,12 +78,12 @@ export class Monitors extends Construct {
 const MARK = 'redis-sentinel.cdk8s.io/metrics';
 
 /** Returns each port once, although several endpoints can share it. */
-function servicePorts(endpoints: readonly Endpoint[]): ServicePort[] {
+function servicePorts(endpoints: readonly ScrapeEndpoint[]): ServicePort[] {
   const ports = new Map(endpoints.map(({ port, number }) => [port, number]));
   return [...ports].map(([name, port]) => ({ name, port, targetPort: name }));
 }
 
-function monitored(endpoint: Endpoint, { topology, monitor }: MonitorsProps): MonitorEndpoint {
+function monitored(endpoint: ScrapeEndpoint, { topology, monitor }: MonitorsProps): MonitorEndpoint {
   const { port, path, params, of } = endpoint;
   const interval = monitor.interval && `${monitor.interval.toSeconds()}s`;
   const labels = { topology, endpoint: of };

@@ -3,8 +3,8 @@ import type { Labels } from '../../contract/labels.js';
 import { addObject } from '../kube/objects.js';
 import { dashboard } from './dashboard/dashboard.js';
 import { GRAFANA_LABEL } from './dashboard-config.js';
+import type { MonitoredTopology } from './monitored-topology.js';
 import { alertGroups } from './rules/alerts.js';
-import type { Watched } from './watched.js';
 
 /** Properties for `SharedMonitoring`. */
 export interface SharedMonitoringProps {
@@ -22,7 +22,7 @@ export interface SharedMonitoringProps {
 const NAME = 'redis-sentinel-shared';
 
 /** Every feature is on, so that every alert and panel exists. The numbers come from each topology's recording rules instead. */
-const ANY_TOPOLOGY: Watched = {
+const ANY_TOPOLOGY: MonitoredTopology = {
   isShared: true,
   topology: 'shared',
   servers: 3,

@@ -1,6 +1,6 @@
 import { Names } from '../../contract/names.js';
 import type { RecordingRule } from '../kube/objects.js';
-import type { Watched } from './watched.js';
+import type { MonitoredTopology } from './monitored-topology.js';
 
 /** The recorded metric through which a topology gives its settings to the shared alert rules. */
 const THRESHOLD_METRIC = 'redis_sentinel:threshold';
@@ -22,30 +22,30 @@ const THRESHOLDS = {
   snapshots: ({ snapshots }) => (snapshots ? 1 : undefined),
   backup_age_seconds: ({ backup }) => backup?.lateAfter,
   restore_test_age_seconds: ({ backup }) => backup?.testLateAfter,
-} satisfies Record<string, (watched: Watched) => number | undefined>;
+} satisfies Record<string, (monitored: MonitoredTopology) => number | undefined>;
 
 export type ThresholdName = keyof typeof THRESHOLDS;
 
 /** A topology's own rules contain its settings as numbers. Shared rules read them from the recorded metric. */
 export class Thresholds {
-  constructor(private readonly watched: Watched) {}
+  constructor(private readonly monitored: MonitoredTopology) {}
 
   /** The right-hand side of a comparison with a setting. */
   limit(name: ThresholdName): string {
-    if (!this.watched.isShared) return String(THRESHOLDS[name](this.watched));
+    if (!this.monitored.isShared) return String(THRESHOLDS[name](this.monitored));
     return `on ${BY_TOPOLOGY} group_left () max by ${BY_TOPOLOGY} (${thresholdSeries(name)})`;
   }
 
   /** A setting for an alert's text. Prometheus fills it in for a shared rule. */
   text(name: ThresholdName): string {
-    if (!this.watched.isShared) return String(THRESHOLDS[name](this.watched));
+    if (!this.monitored.isShared) return String(THRESHOLDS[name](this.monitored));
     const selector = `${THRESHOLD_METRIC}{name='${name}', namespace=%q, topology=%q}`;
     return `{{ range query (printf "${selector}" $labels.namespace $labels.topology) }}{{ .Value }}{{ end }}`;
   }
 
   /** An expression that has a result for each topology that lacks a series entirely. */
   absent(series: string): string {
-    if (!this.watched.isShared) return `absent(${series})`;
+    if (!this.monitored.isShared) return `absent(${series})`;
     return `(max by ${BY_TOPOLOGY} (${thresholdSeries('servers')}) unless on ${BY_TOPOLOGY} ${series})`;
   }
 }
@@ -60,8 +60,8 @@ export function onlyWith(expr: string, name: ThresholdName): string {
 }
 
 /** The recording rules with a topology's settings. */
-export function thresholdRules(watched: Watched): RecordingRule[] {
-  const { topology, namespace = '' } = watched;
+export function thresholdRules(monitored: MonitoredTopology): RecordingRule[] {
+  const { topology, namespace = '' } = monitored;
   const names = new Names(topology);
   // kube-state-metrics knows no topologies, so these two are matched by the CronJob's name.
   const cronJobs: Record<string, string> = {
@@ -69,7 +69,7 @@ export function thresholdRules(watched: Watched): RecordingRule[] {
     restore_test_age_seconds: names.restoreTest,
   };
   return Object.entries(THRESHOLDS).flatMap(([name, read]) => {
-    const value = read(watched);
+    const value = read(monitored);
     const labels = { namespace, topology, name, ...(cronJobs[name] && { cronjob: cronJobs[name] }) };
     return value === undefined ? [] : [{ record: THRESHOLD_METRIC, expr: `vector(${value})`, labels }];
   });

@@ -15,7 +15,7 @@ export const BRIDGE_LISTENERS: readonly Listener[] = [
   { port: BRIDGE_PORT, audience: ['other-site'] },
 ];
 
-export interface BridgeProps extends Omit<FeederProps, 'external'> {
+export interface BridgeDeploymentProps extends Omit<FeederProps, 'external'> {
   readonly otherSite: OtherSite;
 }
 
@@ -23,11 +23,11 @@ export interface BridgeProps extends Omit<FeederProps, 'external'> {
  * The pod and the Service that connect a site to the other site. On a standby the pod feeds server 0, and on the active
  * site it passes on the stream of a replica. It has no state of its own, so it can be deleted at any time.
  */
-export class Bridge extends Construct {
+export class BridgeDeployment extends Construct {
   /** The name of the Deployment, and of the Service that the other site connects to. */
   readonly serviceName: string;
 
-  constructor(scope: Construct, id: string, props: BridgeProps) {
+  constructor(scope: Construct, id: string, props: BridgeDeploymentProps) {
     super(scope, id);
     const { server, password = props.secrets.servers, tls, service = {} } = props.otherSite;
     const name = new Names(props.topology).bridge;

@@ -9,7 +9,7 @@ import { addFeederDeployment, type FeederProps } from './feeder-deployment.js';
 /** The ports of the mover's pod. */
 export const MOVER_LISTENERS: readonly Listener[] = [{ port: MOVER_PORT, audience: ['metrics'] }];
 
-export interface MoverProps extends FeederProps {
+export interface MoverDeploymentProps extends FeederProps {
   /** Whether the topology migrates from the external Redis or to it. */
   readonly direction: 'from' | 'to';
 }
@@ -18,11 +18,11 @@ export interface MoverProps extends FeederProps {
  * A pod that replicates from the side of a migration that accepts writes, and keeps the other side in sync. It has no
  * state of its own, so it can be deleted at any time.
  */
-export class Mover extends Construct {
+export class MoverDeployment extends Construct {
   /** The name of the Deployment. */
   readonly deploymentName: string;
 
-  constructor(scope: Construct, id: string, props: MoverProps) {
+  constructor(scope: Construct, id: string, props: MoverDeploymentProps) {
     super(scope, id);
     this.deploymentName = new Names(props.topology).mover;
     addFeederDeployment(this, props, {

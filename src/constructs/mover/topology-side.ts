@@ -1,9 +1,9 @@
 import { AUTH_DIR, PASSWORD_FILE, SENTINEL_AUTH_DIR, SENTINEL_PASSWORD_FILE, TLS_DIR } from '../../contract/paths.js';
 import { REDIS_PORT } from '../../contract/ports.js';
-import type { OwnUser } from '../../redis/own-users.js';
+import type { InternalUser } from '../../redis/internal-users.js';
 import type { PartProps } from '../kube/objects.js';
 import type { ContainerSpec, Volume } from '../kube/pod.js';
-import { isOther, type Secrets, secretVolume } from '../kube/pod-set.js';
+import { hasSeparateSentinelSecret, type Secrets, secretVolume } from '../kube/pod-set.js';
 import { type TlsSecret, tlsVolume } from '../kube/tls-volume.js';
 
 /** The settings with which a mover, bridge or backup pod connects to its own topology. */
@@ -17,7 +17,7 @@ export interface TopologySide {
   readonly masterName: string;
   readonly secrets: Secrets;
   /** The ACL user to log in as. Its password is derived from the topology's. @default - the default user */
-  readonly user?: OwnUser;
+  readonly user?: InternalUser;
   /** The certificate and the client authentication mode. @default - there is no TLS */
   readonly tls?: { readonly secret: TlsSecret; readonly clients: 'none' | 'optional' | 'required' };
 }
@@ -45,7 +45,7 @@ export function topologyVariables({
     MASTER_NAME: masterName,
     ...(secrets.servers && { PASSWORD_FILE }),
     ...(user && { OWN_USER: user }),
-    ...(isOther(secrets) && { SENTINEL_PASSWORD_FILE }),
+    ...(hasSeparateSentinelSecret(secrets) && { SENTINEL_PASSWORD_FILE }),
     ...(secrets.servers && !secrets.sentinels && { SENTINEL_PASSWORD_FILE: 'none' }),
     ...(tls && { TLS_DIR, TLS_CLIENT: tls.clients === 'none' ? 'no' : 'yes' }),
   };
@@ -55,7 +55,7 @@ export function topologyVolumes(props: TopologySide & PartProps): Volume[] {
   const { secrets, tls, isFeeder } = props;
   return [
     ...secretVolume('password', secrets.servers && { ...secrets.servers, optional: undefined }, props),
-    ...(isOther(secrets) ? secretVolume('sentinel-password', secrets.sentinels, props) : []),
+    ...(hasSeparateSentinelSecret(secrets) ? secretVolume('sentinel-password', secrets.sentinels, props) : []),
     ...tlsVolume('tls', tls?.secret, props, undefined, tls?.clients === 'none' && !isFeeder ? ['ca'] : undefined),
   ];
 }
@@ -65,7 +65,7 @@ export function topologyMounts({ secrets, tls }: TopologySide): NonNullable<Cont
     isThere ? [{ name, mountPath, readOnly: true }] : [];
   return [
     ...mount('password', AUTH_DIR, secrets.servers !== undefined),
-    ...mount('sentinel-password', SENTINEL_AUTH_DIR, isOther(secrets)),
+    ...mount('sentinel-password', SENTINEL_AUTH_DIR, hasSeparateSentinelSecret(secrets)),
     ...mount('tls', TLS_DIR, tls !== undefined),
   ];
 }

@@ -27,7 +27,7 @@ export interface Listener {
  * - `api`: the Kubernetes API server.
  * - `anything`: all destinations, because a source of data can be anywhere.
  */
-export type Reach =
+export type EgressTarget =
   | 'members'
   | 'feeders'
   | 'as-feeder'

@@ -11,7 +11,7 @@ import {
   type NetworkPort,
   type PartProps,
 } from '../kube/objects.js';
-import type { Audience, Listener, Reach } from './exposure.js';
+import type { Audience, EgressTarget, Listener } from './exposure.js';
 import type { DnsServers, MetricsNetworkOptions, Network } from './network.js';
 
 export interface TopologyNetworkPolicyProps extends PartProps {
@@ -21,7 +21,7 @@ export interface TopologyNetworkPolicyProps extends PartProps {
   readonly components: readonly Component[];
   /** The ports of the selected pods. @default - no ports; all ingress is denied */
   readonly listens?: readonly Listener[];
-  readonly reaches: readonly Reach[];
+  readonly reaches: readonly EgressTarget[];
   /** The ports of the server and Sentinel pods, for the egress rules. */
   readonly members: readonly Listener[];
   /** Whether the topology has proxy pods. @default false */
@@ -96,7 +96,7 @@ function peers(props: TopologyNetworkPolicyProps, audience: readonly Audience[])
   ];
 }
 
-function egress(props: TopologyNetworkPolicyProps, reach: Reach): NetworkEgressRule {
+function egress(props: TopologyNetworkPolicyProps, reach: EgressTarget): NetworkEgressRule {
   switch (reach) {
     case 'members':
       return toMembers(props, 'members');

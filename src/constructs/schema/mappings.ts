@@ -1,6 +1,6 @@
 import { nearest } from './nearest.js';
-import type { Reading } from './reading.js';
-import { anyOf, isMapping, type JsonSchema, shown, type ValueKind } from './value-kind.js';
+import type { ReadContext } from './read-context.js';
+import { anyOf, describeValue, isMapping, type JsonSchema, type ValueKind } from './value-kind.js';
 
 /**
  * The kind of value of each prop of an interface. A prop without an entry fails to compile. The key's description and
@@ -39,7 +39,7 @@ export function mapping<P extends object>(entries: EntriesOf<P>, example: string
     schema: () => schemaOf(known),
     read(input, at) {
       if (!isMapping(input)) {
-        return at.fault(`must be a mapping such as ${example}, got ${shown(input)}${hintOf(known, input)}`);
+        return at.error(`must be a mapping such as ${example}, got ${describeValue(input)}${hintOf(known, input)}`);
       }
       return readEntries(known, input, at, example) as P;
     },
@@ -61,9 +61,9 @@ function withSpace(typed: string): string | undefined {
 }
 
 /** Reads the known keys of a mapping, and reports missing and unknown keys. */
-function readEntries(entries: AnyEntries, input: Readonly<Record<string, unknown>>, at: Reading, example: string) {
+function readEntries(entries: AnyEntries, input: Readonly<Record<string, unknown>>, at: ReadContext, example: string) {
   const values: Record<string, unknown> = {};
-  const tooShallow = keysOfEmptyOnes(entries, input);
+  const tooShallow = keysOfEmptyMappings(entries, input);
   for (const [key, kind] of Object.entries(entries)) {
     const there = at.at(key);
     if ([...tooShallow.values()].includes(key)) continue;
@@ -71,14 +71,14 @@ function readEntries(entries: AnyEntries, input: Readonly<Record<string, unknown
       const value = there.valid(() => kind.read(input[key], there));
       if (value !== undefined) values[key] = value;
     } else if (kind.required) {
-      there.fault(`is required. Add it, as in ${example}`);
+      there.error(`is required. Add it, as in ${example}`);
     }
   }
   const known = Object.keys(entries);
   for (const key of Object.keys(input)) {
     const parent = tooShallow.get(key);
     if (parent !== undefined) at.at(key).unknown(`belongs under '${parent}'. Indent it by 2 more spaces.`);
-    else if (!Object.hasOwn(entries, key)) tellUnknown(at.at(key), key, known);
+    else if (!Object.hasOwn(entries, key)) reportUnknown(at.at(key), key, known);
   }
   return values;
 }
@@ -87,7 +87,10 @@ function readEntries(entries: AnyEntries, input: Readonly<Record<string, unknown
  * Finds keys that are indented too little: unknown keys that follow an empty key and would be valid below it. Returns a
  * map from each such key to its intended parent.
  */
-function keysOfEmptyOnes(entries: AnyEntries, input: Readonly<Record<string, unknown>>): ReadonlyMap<string, string> {
+function keysOfEmptyMappings(
+  entries: AnyEntries,
+  input: Readonly<Record<string, unknown>>,
+): ReadonlyMap<string, string> {
   const found = new Map<string, string>();
   let empty: string | undefined;
   for (const [key, value] of Object.entries(input)) {
@@ -100,7 +103,7 @@ function keysOfEmptyOnes(entries: AnyEntries, input: Readonly<Record<string, unk
   return found;
 }
 
-function tellUnknown(at: Reading, key: string, known: readonly string[]): void {
+function reportUnknown(at: ReadContext, key: string, known: readonly string[]): void {
   const glued = withSpace(key);
   const exact = glued ?? at.foreign;
   const meant = exact === undefined ? nearest(key, known) : undefined;
@@ -122,7 +125,10 @@ function schemaOf(entries: AnyEntries): JsonSchema {
 }
 
 /** Returns a schema that accepts a keyword (a key of `bare`) or a YAML mapping that matches `further`. */
-export function either<T>(bare: Readonly<Record<string, T>>, further: Mapping<T> | Ways<T>): Mapping<T> | Ways<T> {
+export function either<T>(
+  bare: Readonly<Record<string, T>>,
+  further: Mapping<T> | Alternatives<T>,
+): Mapping<T> | Alternatives<T> {
   const choices = Object.keys(bare);
   const allowed = anyOf([...choices, ...shapesOf(further)]);
   const isFlag = choices.includes('true');
@@ -131,20 +137,21 @@ export function either<T>(bare: Readonly<Record<string, T>>, further: Mapping<T>
     example: choices[0] ?? further.example,
     schema: () => ({ anyOf: [{ enum: isFlag ? [true, false] : choices }, further.schema()] }),
     read(input, at) {
-      if (isMapping(input)) return 'ways' in further ? further.choose(input, at, choices) : further.read(input, at);
+      if (isMapping(input))
+        return 'alternatives' in further ? further.choose(input, at, choices) : further.read(input, at);
       const typed = typeof input === 'string' || typeof input === 'boolean' ? String(input) : undefined;
       const matches =
         typed !== undefined && Object.hasOwn(bare, typed) && typeof input === (isFlag ? 'boolean' : 'string');
       if (matches) return bare[typed];
       const meant = typed === undefined ? undefined : nearest(typed, choices);
       const hint = meant && meant !== typed ? `; did you mean ${meant}?` : '';
-      return at.fault(`must be ${allowed}, got ${shown(input)}${hint}`);
+      return at.error(`must be ${allowed}, got ${describeValue(input)}${hint}`);
     },
   };
 }
 
-function shapesOf(further: Mapping<unknown> | Ways<unknown>): string[] {
-  if ('ways' in further) return further.ways.map((way) => `{ ${way}: … }`);
+function shapesOf(further: Mapping<unknown> | Alternatives<unknown>): string[] {
+  if ('alternatives' in further) return further.alternatives.map((way) => `{ ${way}: … }`);
   const [first = ''] = Object.keys(further.entries);
   return [`{ ${first}: … }`];
 }
@@ -160,11 +167,11 @@ export function optionsOf<P extends object>(prop: boolean | P = false): Partial<
 }
 
 /** A mapping that must have exactly one of several alternative keys. */
-export interface Ways<T> extends ValueKind<T> {
-  readonly ways: readonly string[];
+export interface Alternatives<T> extends ValueKind<T> {
+  readonly alternatives: readonly string[];
   readonly entries: AnyEntries;
   /** Reads like `read`. `bare` lists the words that are also allowed, for the error message. */
-  choose(input: unknown, at: Reading, bare: readonly string[]): T | undefined;
+  choose(input: unknown, at: ReadContext, bare: readonly string[]): T | undefined;
 }
 
 /**
@@ -173,21 +180,21 @@ export interface Ways<T> extends ValueKind<T> {
  * @param holding the alternative keys
  * @param besides the keys that may accompany any alternative
  */
-export function ways<W extends object, B extends object, T>(
+export function alternatives<W extends object, B extends object, T>(
   holding: EntriesOf<W>,
   besides: EntriesOf<B>,
   make: (way: Partial<W>, besides: B) => T,
-): Ways<T> {
+): Alternatives<T> {
   const each = holding as AnyEntries;
   const further = besides as AnyEntries;
   const names = Object.keys(each);
-  const choose = (input: unknown, at: Reading, bare: readonly string[]): T | undefined => {
+  const choose = (input: unknown, at: ReadContext, bare: readonly string[]): T | undefined => {
     const keys = isMapping(input) ? Object.keys(input) : [];
     const chosen = keys.filter((key) => Object.hasOwn(each, key));
     const name = chosen[0];
     const foreign = name === undefined ? keys.filter((key) => at.at(key).foreign !== undefined) : [];
     if (foreign.length > 0) {
-      for (const key of foreign) tellUnknown(at.at(key), key, names);
+      for (const key of foreign) reportUnknown(at.at(key), key, names);
       return undefined;
     }
     if (!isMapping(input) || name === undefined || chosen.length > 1) {
@@ -195,7 +202,7 @@ export function ways<W extends object, B extends object, T>(
       const meant = chosen.length > 0 ? undefined : nearest(typed, names);
       const hint = meant && meant !== typed ? `; did you mean ${meant}?` : '';
       const allowed = anyOf([...bare, ...names.map((way) => `{ ${way}: … }`)]);
-      return at.fault(`must be ${allowed}, got ${shown(input)}${hint}`);
+      return at.error(`must be ${allowed}, got ${describeValue(input)}${hint}`);
     }
     return at.valid(() => {
       const values = readEntries({ [name]: each[name] as ValueKind<unknown>, ...further }, input, at, name);
@@ -203,7 +210,7 @@ export function ways<W extends object, B extends object, T>(
     });
   };
   return {
-    ways: names,
+    alternatives: names,
     entries: { ...each, ...further },
     example: `{ ${names[0]}: ${each[names[0] ?? '']?.example} }`,
     schema: () => ({

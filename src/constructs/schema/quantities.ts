@@ -1,5 +1,5 @@
 import { Duration, Size } from 'cdk8s';
-import { shown, type ValueKind } from './value-kind.js';
+import { describeValue, type ValueKind } from './value-kind.js';
 
 const DURATIONS: Readonly<Record<string, (amount: number) => Duration>> = {
   ms: Duration.millis,
@@ -18,9 +18,9 @@ export function duration(example: string): ValueKind<Duration> {
     example,
     schema: () => ({ type: 'string', pattern: '^\\d{1,9}(ms|s|m|h)$' }),
     read(input, at) {
-      if (typeof input === 'number') return at.fault(bareTime(input, example));
+      if (typeof input === 'number') return at.error(bareTime(input, example));
       const [, amount = '', unit = ''] = /^(\d{1,9})(ms|s|m|h)$/.exec(typeof input === 'string' ? input : '') ?? [];
-      return DURATIONS[unit]?.(Number(amount)) ?? at.fault(`must be ${allowed}, got ${shown(input)}`);
+      return DURATIONS[unit]?.(Number(amount)) ?? at.error(`must be ${allowed}, got ${describeValue(input)}`);
     },
   };
 }
@@ -60,12 +60,12 @@ export function size(example: string): ValueKind<Size> {
     schema: () => ({ type: 'string', pattern: '^\\d{1,9}(\\.\\d{1,3})?([kMGT]|[KMGT]i)$' }),
     read(input, at) {
       if (typeof input === 'number') {
-        return at.fault(`must have a unit, such as ${example}, got the bare number ${input}`);
+        return at.error(`must have a unit, such as ${example}, got the bare number ${input}`);
       }
       const [, amount = '', unit = ''] =
         /^(\d{1,9}(?:\.\d{1,3})?)([kMGT]|[KMGT]i)$/.exec(typeof input === 'string' ? input : '') ?? [];
       const bytes = Number(amount) * (BYTES[unit] ?? Number.NaN);
-      return Number.isNaN(bytes) ? at.fault(`must be ${allowed}, got ${shown(input)}`) : sizeOf(bytes, unit);
+      return Number.isNaN(bytes) ? at.error(`must be ${allowed}, got ${describeValue(input)}`) : sizeOf(bytes, unit);
     },
   };
 }
@@ -99,7 +99,7 @@ export function cpu(): ValueKind<string> {
     read(input, at) {
       const given = typeof input === 'number' ? String(input) : input;
       if (typeof given === 'string' && /^(\d+m|\d+(\.\d{1,3})?)$/.test(given)) return given;
-      return at.fault(`must be a CPU quantity such as 100m (0.1 CPU) or 2, got ${shown(input)}`);
+      return at.error(`must be a CPU quantity such as 100m (0.1 CPU) or 2, got ${describeValue(input)}`);
     },
   };
 }

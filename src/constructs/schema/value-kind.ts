@@ -1,4 +1,4 @@
-import type { Reading } from './reading.js';
+import type { ReadContext } from './read-context.js';
 
 /** A JSON Schema in draft 7, which editors support best. */
 export type JsonSchema = { readonly [key: string]: unknown };
@@ -13,7 +13,7 @@ export interface ValueKind<T> {
   readonly required?: true;
   schema(): JsonSchema;
   /** Parses the input. If it is invalid, records the errors in `at`. */
-  read(input: unknown, at: Reading): T | undefined;
+  read(input: unknown, at: ReadContext): T | undefined;
 }
 
 /** Marks a key that must be present in its mapping. */
@@ -38,7 +38,7 @@ export function mapped<W extends ValueKind<unknown>, U>(
 }
 
 /** Describes an input value briefly, for an error message. */
-export function shown(input: unknown): string {
+export function describeValue(input: unknown): string {
   if (input === null || input === undefined) return 'nothing';
   if (Array.isArray(input)) return 'a list';
   if (typeof input === 'object')

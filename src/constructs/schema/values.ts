@@ -1,5 +1,5 @@
 import { nearest } from './nearest.js';
-import { anyOf, isMapping, shown, type ValueKind } from './value-kind.js';
+import { anyOf, describeValue, isMapping, type ValueKind } from './value-kind.js';
 
 /** One of a fixed set of words. */
 export function choice<const T extends string>(...choices: T[]): ValueKind<T> {
@@ -9,7 +9,9 @@ export function choice<const T extends string>(...choices: T[]): ValueKind<T> {
     read(input, at) {
       if (choices.includes(input as T)) return input as T;
       const meant = typeof input === 'string' ? nearest(input, choices) : undefined;
-      return at.fault(`must be ${anyOf(choices)}, got ${shown(input)}${meant ? `; did you mean ${meant}?` : ''}`);
+      return at.error(
+        `must be ${anyOf(choices)}, got ${describeValue(input)}${meant ? `; did you mean ${meant}?` : ''}`,
+      );
     },
   };
 }
@@ -33,9 +35,9 @@ export function text(example: string): ValueKind<string> {
     read(input, at) {
       if (typeof input === 'string') return input;
       if (typeof input === 'number' || typeof input === 'boolean') {
-        return at.fault(`must be a string. Put it in quotes: '${at.typed ?? input}'.`);
+        return at.error(`must be a string. Put it in quotes: '${at.typed ?? input}'.`);
       }
-      return at.fault(`must be a string such as ${example}, got ${shown(input)}`);
+      return at.error(`must be a string such as ${example}, got ${describeValue(input)}`);
     },
   };
 }
@@ -47,7 +49,7 @@ export function count(example: number): ValueKind<number> {
     schema: () => ({ type: 'integer' }),
     read(input, at) {
       if (Number.isSafeInteger(input)) return input as number;
-      return at.fault(`must be a whole number such as ${example}, got ${shown(input)}`);
+      return at.error(`must be a whole number such as ${example}, got ${describeValue(input)}`);
     },
   };
 }
@@ -56,7 +58,8 @@ export function flag(): ValueKind<boolean> {
   return {
     example: 'true',
     schema: () => ({ type: 'boolean' }),
-    read: (input, at) => (typeof input === 'boolean' ? input : at.fault(`must be true or false, got ${shown(input)}`)),
+    read: (input, at) =>
+      typeof input === 'boolean' ? input : at.error(`must be true or false, got ${describeValue(input)}`),
   };
 }
 
@@ -67,7 +70,8 @@ export function textsByName(example: string): ValueKind<Readonly<Record<string, 
     example,
     schema: () => ({ type: 'object', additionalProperties: { type: 'string' } }),
     read(input, at) {
-      if (!isMapping(input)) return at.fault(`must be a mapping of strings such as ${example}, got ${shown(input)}`);
+      if (!isMapping(input))
+        return at.error(`must be a mapping of strings such as ${example}, got ${describeValue(input)}`);
       const texts: Record<string, string> = {};
       for (const [name, one] of Object.entries(input)) texts[name] = value.read(one, at.at(name)) ?? '';
       return texts;
@@ -82,7 +86,7 @@ export function listOf<T>(item: ValueKind<T>, example = `[${item.example}]`): Va
     example,
     schema: () => ({ type: 'array', items: item.schema() }),
     read(input, at) {
-      if (!Array.isArray(input)) return at.fault(`must be a list such as ${example}, got ${shown(input)}`);
+      if (!Array.isArray(input)) return at.error(`must be a list such as ${example}, got ${describeValue(input)}`);
       return input.flatMap((each, i) => item.read(each, at.at(i)) ?? []);
     },
   };

@@ -1,12 +1,12 @@
 import type { FailoverSettings } from '../topology/props/failover.js';
-import { clientsOfSentinel } from './sentinel-memory.js';
+import { sentinelClientCapacity } from './sentinel-memory.js';
 
 /** Sentinel's own default. More would need a higher limit of open files. */
 const MAX_CLIENTS = 10_000;
 
 /** Returns Sentinel's `maxclients` for a memory limit in bytes. */
 export function sentinelMaxClients(memoryLimit: number): number {
-  return Math.min(MAX_CLIENTS, clientsOfSentinel(memoryLimit));
+  return Math.min(MAX_CLIENTS, sentinelClientCapacity(memoryLimit));
 }
 
 export interface SentinelConfigProps extends Pick<FailoverSettings, 'downAfter' | 'failoverTimeout' | 'parallelSyncs'> {

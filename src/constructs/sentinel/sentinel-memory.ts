@@ -2,16 +2,16 @@ const KIB = 2 ** 10;
 const MIB = 2 ** 20;
 
 /** The memory of a Sentinel without clients. */
-const EMPTY = 12 * MIB;
+const BASE_BYTES = 12 * MIB;
 /**
  * The memory of one subscribed client. In measurements with Valkey, a Sentinel exceeded 32 MiB with 900 clients, and 64
  * MiB with 2,700.
  */
-const CLIENT = 25 * KIB;
+const CLIENT_BYTES = 25 * KIB;
 
 /** Returns the number of clients that fit in a Sentinel's memory limit, which is given in bytes. */
-export function clientsOfSentinel(memory: number): number {
-  return Math.max(0, Math.floor((memory - EMPTY) / CLIENT));
+export function sentinelClientCapacity(memory: number): number {
+  return Math.max(0, Math.floor((memory - BASE_BYTES) / CLIENT_BYTES));
 }
 
 /** Enough for about 2,000 clients. During an outage, all clients may connect to the last Sentinel that responds. */

@@ -32,7 +32,7 @@ export class SentinelSet extends Construct {
       scratch: Size.mebibytes(100),
       container: engineContainer('sentinel', props),
       sidecars: [
-        agentContainer(props, { parts: 'sentinel', tellsExporter: exporter !== undefined && withPassword }),
+        agentContainer(props, { parts: 'sentinel', writesExporterPasswords: exporter !== undefined && withPassword }),
         ...gatewayContainers(props, 'sentinel'),
       ],
       ...(exporter && exporterParts({ ...exporter, target: 'sentinel', withSentinel: false, withPassword, withUser })),

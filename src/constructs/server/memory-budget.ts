@@ -36,20 +36,20 @@ const VALUE_SHARE = 0.8;
  * The memory of a client for 1 to 2 s after it connects, mostly two 16 KiB buffers. All clients need this much if they
  * reconnect at once. Measured with Redis 7.0, 8.0 and 8.6, and Valkey 9.1.
  */
-const CLIENT_COMES = 38 * KIB;
+const NEW_CLIENT_BYTES = 38 * KIB;
 /**
  * The memory of an established client with short commands and replies. Before Redis 8.0, it keeps one of the two
  * buffers.
  */
-const CLIENT_STAYS = 2.5 * KIB;
-const CLIENT_STAYS_BEFORE_8 = 23 * KIB;
+const CLIENT_BYTES = 2.5 * KIB;
+const CLIENT_BYTES_BEFORE_8 = 23 * KIB;
 /**
  * The fraction of the memory limit for writes that arrive during a full sync. Beyond it, the sync is aborted, so that
  * the master does not run out of memory.
  */
 const REPLICAS_SHARE = 0.2;
 /** An empty server uses 14 MiB, measured with Redis 8.0 and Valkey 8.1. */
-const EMPTY_PROCESS = 16 * MIB;
+const EMPTY_PROCESS_BYTES = 16 * MIB;
 /**
  * The allowance for allocator fragmentation, as a fraction of `maxmemory`. Data of mixed sizes uses 3 to 10% more than
  * Redis counts.
@@ -103,7 +103,7 @@ export interface MemoryBudget {
 export function memoryBudget(memory: number, maxmemory = Math.floor(memory * MAXMEMORY_SHARE)): MemoryBudget {
   const backlog = Math.max(Math.min(DEFAULT_BACKLOG, Math.floor(memory * MAX_BACKLOG_SHARE)), Math.floor(memory / 100));
   const clients = clientsBudget(maxmemory);
-  const process = EMPTY_PROCESS + Math.floor(maxmemory * FRAGMENTATION);
+  const process = EMPTY_PROCESS_BYTES + Math.floor(maxmemory * FRAGMENTATION);
   const left = memory - maxmemory - process - Math.floor(memory * MIN_FORK_SHARE);
   const replicas = Math.max(0, Math.min(Math.floor(memory * REPLICAS_SHARE) - backlog, left));
   return {
@@ -140,12 +140,12 @@ export function dataMemory(memory: number, given?: number): Size {
  */
 export function maxmemoryBounds(memory: number): { readonly min: number; readonly max: number } {
   const { backlog } = memoryBudget(memory);
-  const max = (memory * (1 - 2 * MIN_FORK_SHARE) - EMPTY_PROCESS) / (1 + FRAGMENTATION);
+  const max = (memory * (1 - 2 * MIN_FORK_SHARE) - EMPTY_PROCESS_BYTES) / (1 + FRAGMENTATION);
   return { min: Math.ceil((2 * backlog) / (1 - MIN_CLIENTS_SHARE)), max: Math.floor(max) };
 }
 
 function clientsBudget(maxmemory: number): number {
-  const enough = Math.min(maxmemory * MAX_CLIENTS_SHARE, MIN_CLIENTS * CLIENT_COMES);
+  const enough = Math.min(maxmemory * MAX_CLIENTS_SHARE, MIN_CLIENTS * NEW_CLIENT_BYTES);
   return Math.floor(Math.max(maxmemory * MIN_CLIENTS_SHARE, enough));
 }
 
@@ -156,21 +156,21 @@ export interface ClientLimits {
   /** The number of clients with short commands and replies that can stay connected (`maxclients`). */
   readonly maxClients: number;
   /** The unread replies that one client may have, in bytes (`client-output-buffer-limit normal`). */
-  readonly largestAnswer: number;
+  readonly largestReply: number;
   /** The largest value in bytes (`proto-max-bulk-len`). */
   readonly largestValue: number;
 }
 
 export function clientLimits({ clients }: MemoryBudget, engine: Engine): ClientLimits {
   const isOld = engine.kind === 'redis' && !engine.isAtLeast('8.0');
-  const stays = isOld ? CLIENT_STAYS_BEFORE_8 : CLIENT_STAYS;
+  const stays = isOld ? CLIENT_BYTES_BEFORE_8 : CLIENT_BYTES;
   const maxClients = Math.min(DEFAULT_MAX_CLIENTS, Math.floor(clients / stays));
-  const largestAnswer = Math.floor(clients / 2);
+  const largestReply = Math.floor(clients / 2);
   return {
-    atOnce: Math.min(maxClients, Math.floor(clients / CLIENT_COMES)),
+    atOnce: Math.min(maxClients, Math.floor(clients / NEW_CLIENT_BYTES)),
     maxClients,
-    largestAnswer,
-    largestValue: Math.min(DEFAULT_MAX_VALUE, Math.floor(largestAnswer * VALUE_SHARE)),
+    largestReply,
+    largestValue: Math.min(DEFAULT_MAX_VALUE, Math.floor(largestReply * VALUE_SHARE)),
   };
 }
 

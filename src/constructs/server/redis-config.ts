@@ -1,9 +1,9 @@
 import type { Duration, Size } from 'cdk8s';
-import { takes } from '../../contract/engine/directives.js';
+import { supports } from '../../contract/engine/directives.js';
 import type { Engine } from '../../contract/engine/engine.js';
 import { bytes } from '../kube/bytes.js';
+import { modulePath, type RedisModule, whyManaged } from './managed-directives.js';
 import { clientLimits, type MemoryBudget, memoryBudget } from './memory-budget.js';
-import { modulePath, type RedisModule, whyOwned } from './owned-directives.js';
 
 /**
  * The eviction policy that applies when a server reaches `maxmemory`.
@@ -77,24 +77,24 @@ export class RedisConfig {
       ['shutdown-timeout', 20],
       // Anything that blocks the server for 100 ms, such as a slow disk, then appears in `LATENCY LATEST`.
       ['latency-monitor-threshold', 100],
-      ...this.inBackground(),
+      ...this.lazyFree(),
       ...this.memory(),
       ...this.persistence(),
       ...this.replication(),
     ];
     const { kind, version } = this.props.engine;
-    const further = this.further();
+    const further = this.userDirectives();
     const own = directives.filter(([name]) => !further.some(([other]) => other === name));
-    const taken = [...own, ...further].filter(([name]) => takes(name, kind, version));
+    const taken = [...own, ...further].filter(([name]) => supports(name, kind, version));
     return taken.map(([name, value]) => `${name} ${value}\n`).join('');
   }
 
-  private further(): Directive[] {
+  private userDirectives(): Directive[] {
     const { redisConfig = {}, modules = [] } = this.props;
     return [
       ...Object.entries(redisConfig)
         // After validation, a managed directive can only repeat the value that it already has.
-        .filter(([name]) => whyOwned(name) === undefined)
+        .filter(([name]) => whyManaged(name) === undefined)
         .flatMap(([name, value]) => valuesOf(value).map((one): Directive => [name, one])),
       ...modules.map((module): Directive => ['loadmodule', modulePath(module)]),
     ];
@@ -105,7 +105,7 @@ export class RedisConfig {
    * s. In the strict profile, the agent treats that as a hang, and the next master has the same key. The memory counts
    * as used until it is freed.
    */
-  private inBackground(): Directive[] {
+  private lazyFree(): Directive[] {
     return [
       ['lazyfree-lazy-expire', 'yes'],
       ['lazyfree-lazy-eviction', 'yes'],
@@ -121,7 +121,7 @@ export class RedisConfig {
 
   private memory(): Directive[] {
     const { maxmemory, clients } = this.budget;
-    const { maxClients, largestAnswer, largestValue } = clientLimits(this.budget, this.props.engine);
+    const { maxClients, largestReply: largestAnswer, largestValue } = clientLimits(this.budget, this.props.engine);
     return [
       ['maxmemory', maxmemory],
       ['maxmemory-policy', this.props.maxmemoryPolicy],
@@ -175,7 +175,7 @@ export class RedisConfig {
       ['repl-diskless-sync', 'yes'],
       // Do not wait the default 5 s for more replicas, because a master without a replica cannot fail over.
       ['repl-diskless-sync-delay', 0],
-      ...this.fullCopy(),
+      ...this.fullSync(),
       // A dead link is detected after 20 s, which is twice the master's ping interval, instead of 60 s.
       ['repl-timeout', 20],
       ['replica-serve-stale-data', 'yes'],
@@ -193,7 +193,7 @@ export class RedisConfig {
    * plus the master's limit (129 MiB with 256 MiB of memory, 514 MiB with 1 GiB). In Valkey, it is twice the master's
    * limit (128 and 410 MiB). A syncing replica does not fork and has no replicas, so it can use both of those reserves.
    */
-  private fullCopy(): Directive[] {
+  private fullSync(): Directive[] {
     return [
       ['repl-rdb-channel', 'yes'],
       ['replica-full-sync-buffer-limit', this.budget.replicas + this.budget.fork],

@@ -27,7 +27,7 @@ export class ServerSet extends Construct {
     const withSentinel = withSentinels && exporter?.sentinels === true;
     const withPassword = facts.auth.servers || (withSentinel && facts.auth.sentinels === 'own');
     const withUser = usesOwnUsers(facts.auth);
-    const agent = agentContainer(props, { parts, tellsExporter: exporter !== undefined && withPassword });
+    const agent = agentContainer(props, { parts, writesExporterPasswords: exporter !== undefined && withPassword });
     const sentinels = withSentinels ? [engineContainer('sentinel', props)] : [];
     // This makes `ApiObject.of()` return the StatefulSet.
     this.node.defaultChild = new PodSet(this, 'Pods', {

@@ -1,8 +1,8 @@
 import { Names } from '../../contract/names.js';
 import type { Policy } from '../../contract/policy.js';
 import type { AgentFacts } from '../agent/environment.js';
+import type { AclProps } from './acl.js';
 import { sentinelPortOf } from './ports.js';
-import type { RightsProps } from './rights.js';
 import type { TopologySettings } from './settings.js';
 import { milliseconds } from './units.js';
 
@@ -69,7 +69,7 @@ export function agentFacts(settings: TopologySettings): AgentFacts {
 }
 
 /** Returns undefined if the default user is the only one. */
-export function rightsOf(settings: TopologySettings): RightsProps | undefined {
+export function aclPropsOf(settings: TopologySettings): AclProps | undefined {
   const { auth, engine, verification, migrateFrom, migrateTo, backup, restore } = settings;
   const { users, defaultUser = 'closed' } = auth;
   // A topology with backups can be restored in place at any time, and a restore logs in as `mover`.

@@ -14,7 +14,7 @@ import type { VerificationOptions } from '../verification/verification-options.j
 import { defaultName } from './default-name.js';
 import { addInventory } from './inventory.js';
 import { movePrograms } from './move-programs.js';
-import { refuseNamesakes } from './namesakes.js';
+import { rejectNameCollisions } from './name-collisions.js';
 import { contextOf, type Mounts, type TopologyContext } from './parts/context.js';
 import { addBackups, addBridge, addMover } from './parts/feeders.js';
 import { addMonitoring } from './parts/monitoring.js';
@@ -104,7 +104,7 @@ export class RedisSentinel extends Construct {
     const { settings, violations } = Topology.resolve({ ...props, name, namespace });
     if (violations) throw new TopologyValidationError(this.node.path, violations);
     this.settings = settings;
-    refuseNamesakes(this);
+    rejectNameCollisions(this);
 
     const facts = clientFacts(settings);
     this.clientFacts = facts;

@@ -7,14 +7,14 @@ import { addObject, metadata, type PartProps } from '../kube/objects.js';
 import { addProgram, scriptsFor } from '../kube/program.js';
 import { SentinelConfig, type SentinelConfigProps } from '../sentinel/sentinel-config.js';
 import { RedisConfig, type RedisConfigProps } from '../server/redis-config.js';
-import { type RightsProps, sentinelUsers, serverUsers } from './rights.js';
+import { type AclProps, sentinelUsers, serverUsers } from './acl.js';
 
 export interface TopologyConfigProps extends PartProps {
   /**
    * The ACL users and their permissions.
    * @default - all clients log in as the default user
    */
-  readonly rights?: RightsProps;
+  readonly acl?: AclProps;
   /** Whether a pod runs the gateway. @default false */
   readonly hasGateway?: boolean;
   readonly redis: RedisConfigProps;
@@ -37,9 +37,9 @@ export class TopologyConfig extends Construct {
     const data: Record<string, string> = {
       'redis.conf': new RedisConfig(props.redis).render(),
       'sentinel.conf': new SentinelConfig(props.sentinel).render(),
-      ...(props.rights && {
-        'users.acl': serverUsers(props.rights),
-        'sentinel-users.acl': sentinelUsers(props.rights),
+      ...(props.acl && {
+        'users.acl': serverUsers(props.acl),
+        'sentinel-users.acl': sentinelUsers(props.acl),
       }),
       ...scriptsFor(props, AGENT_SCRIPTS),
     };

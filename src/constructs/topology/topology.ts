@@ -32,7 +32,7 @@ export type Resolution =
 export const Topology = {
   /** Fills in the defaults and validates the result. Returns all validation errors at once. */
   resolve(props: NamedProps): Resolution {
-    const settings = settle(props);
+    const settings = applyDefaults(props);
     const violations = [
       ...namingRules(settings),
       ...authRules(settings),
@@ -62,7 +62,7 @@ export const Topology = {
 } as const;
 
 /** Fills in the defaults without validating anything. */
-function settle(props: NamedProps): TopologySettings {
+function applyDefaults(props: NamedProps): TopologySettings {
   const profile = resolveProfile(props);
   const members = resolveMembers(props, profile);
   const resources = resolveResources(props);

@@ -13,7 +13,7 @@ export interface Violation {
 export const DNS_SUBDOMAIN = /^[a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*$/;
 
 /** Creates a validation error whose message gives the rule, the invalid value and the fix. */
-export function fault(path: Violation['path'], rule: string, got: unknown, fix: string): Violation {
+export function violation(path: Violation['path'], rule: string, got: unknown, fix: string): Violation {
   return { path, message: `${rule}, got '${got}'. ${fix}` };
 }
 
@@ -45,5 +45,10 @@ export function* objectNameRules(
   prop = propName(path),
 ): Generator<Violation> {
   if (name === undefined || isDnsSubdomain(name)) return;
-  yield fault(path, `'${prop}' must be the name of ${kind}`, name, 'Use lower-case letters, digits, hyphens and dots.');
+  yield violation(
+    path,
+    `'${prop}' must be the name of ${kind}`,
+    name,
+    'Use lower-case letters, digits, hyphens and dots.',
+  );
 }

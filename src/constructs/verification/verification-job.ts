@@ -25,14 +25,14 @@ import { NODE_IMAGE } from '../kube/images.js';
 import { IGNORE_DISRUPTIONS } from '../kube/job.js';
 import { addObject, metadata, type PartProps, type PodTemplate } from '../kube/objects.js';
 import { type ContainerSpec, RESTRICTED_CONTAINER } from '../kube/pod.js';
-import { isOther, type Secrets, secretVolume } from '../kube/pod-set.js';
+import { hasSeparateSentinelSecret, type Secrets, secretVolume } from '../kube/pod-set.js';
 import { NODE_USER, podTemplate } from '../kube/pod-template.js';
 import { addProgram, configMapsVolume } from '../kube/program.js';
 import { type ContainerResources, resourcesSpec } from '../kube/resources.js';
 import { TLS_FILES, type TlsSecret, tlsVolume } from '../kube/tls-volume.js';
 import type { TopologySettings } from '../topology/settings.js';
 import type { Drill } from './drill.js';
-import { type VerificationOptions, verificationFaults } from './verification-options.js';
+import { type VerificationOptions, verificationViolations } from './verification-options.js';
 
 const PROGRAM_FILE = 'verify.cjs';
 
@@ -112,7 +112,7 @@ export class VerificationJob extends Construct {
           `got ${props.sentinelAddresses.length}. List one address per Sentinel. The Job queries each Sentinel directly.`,
       );
     }
-    const [fault] = verificationFaults(props);
+    const [fault] = verificationViolations(props);
     if (fault !== undefined) throw new Error(fault.message);
     this.readyTimeout = props.readyTimeout ?? Duration.seconds(DEFAULT_READY_TIMEOUT_SECONDS);
 
@@ -147,7 +147,7 @@ export class VerificationJob extends Construct {
       volumes: [
         configMapsVolume('program', this.configMapNames),
         ...secretVolume('password', servers && { ...servers, optional: undefined }, props),
-        ...(isOther(props.secrets)
+        ...(hasSeparateSentinelSecret(props.secrets)
           ? secretVolume('sentinel-password', sentinels && { ...sentinels, optional: undefined }, props)
           : []),
         ...tlsVolume('tls', props.tls?.secret, props, undefined, props.tls?.clients === 'none' ? ['ca'] : undefined),
@@ -196,7 +196,7 @@ export class VerificationJob extends Construct {
       volumeMounts: [
         { name: 'program', mountPath: PROGRAM_DIR, readOnly: true },
         ...(props.secrets.servers ? [{ name: 'password', mountPath: AUTH_DIR, readOnly: true }] : []),
-        ...(isOther(props.secrets)
+        ...(hasSeparateSentinelSecret(props.secrets)
           ? [{ name: 'sentinel-password', mountPath: SENTINEL_AUTH_DIR, readOnly: true }]
           : []),
         ...(props.tls ? [{ name: 'tls', mountPath: TLS_DIR, readOnly: true }] : []),
@@ -215,7 +215,7 @@ function login({ servers, sentinels, users }: Secrets): Record<string, string> {
   // `users` also exists if the topology only has the backup user.
   if (users?.[VERIFICATION_USER]) return { USER_NAME: VERIFICATION_USER, PASSWORD_FILE };
   const file = servers ? PASSWORD_FILE : 'none';
-  if (isOther({ servers, sentinels })) return { PASSWORD_FILE: file, SENTINEL_PASSWORD_FILE };
+  if (hasSeparateSentinelSecret({ servers, sentinels })) return { PASSWORD_FILE: file, SENTINEL_PASSWORD_FILE };
   return { PASSWORD_FILE: file, ...(servers && !sentinels && { SENTINEL_PASSWORD_FILE: 'none' }) };
 }
 

@@ -30,7 +30,7 @@ export interface VerificationOptions {
 }
 
 /** Validates the options. The paths of the violations are relative to `verification`. */
-export function* verificationFaults(options: VerificationOptions): Generator<Violation> {
+export function* verificationViolations(options: VerificationOptions): Generator<Violation> {
   yield* wholeSeconds(
     'readyTimeout',
     options.readyTimeout,
@@ -45,7 +45,7 @@ export function* verificationFaults(options: VerificationOptions): Generator<Vio
       message: `'ttl' must not be set with the Argo CD hook, got ${options.ttl.toHumanString()}. Remove it; Argo CD deletes each Job before the next run. Before version 3.0, Argo CD waits forever for a deleted Job (argo-cd#21055).`,
     };
   }
-  if (options.drill) yield* drillFaults(options.drill, options.hook);
+  if (options.drill) yield* drillViolations(options.drill, options.hook);
 }
 
 function* wholeSeconds(
@@ -64,7 +64,7 @@ function* wholeSeconds(
   };
 }
 
-function* drillFaults(drill: Drill, hook: VerificationHook | undefined): Generator<Violation> {
+function* drillViolations(drill: Drill, hook: VerificationHook | undefined): Generator<Violation> {
   const path = ['drill', drill.mode];
   const { min, max } = DRILL_LIMIT_BOUNDS;
   const limit = seconds(drill.limit);

@@ -1,5 +1,5 @@
 /** Describes one backup. It is uploaded after the dump, so a partial upload is never listed. */
-export interface Manifest {
+export interface BackupManifest {
   readonly version: 2;
   /** The backup's name: its time and a random suffix, such as `2026-12-22T03-00-00Z-3f9a`. */
   readonly name: string;
@@ -44,7 +44,7 @@ export interface RestoreTestResult {
 }
 
 /** A backup whose manifest is valid and matches its folder and its dump. */
-export interface Backup extends Manifest {
+export interface Backup extends BackupManifest {
   /** Undefined if the backup was never tested. */
   readonly tested?: RestoreTestResult;
 }
@@ -92,7 +92,7 @@ export interface Catalog {
 }
 
 /** Sorts the backups of one incarnation, newest first. */
-export function newestFirst(a: Manifest, b: Manifest): number {
+export function newestFirst(a: BackupManifest, b: BackupManifest): number {
   return b.sequence - a.sequence || b.name.localeCompare(a.name);
 }
 

@@ -25,7 +25,7 @@ const SINCE: Readonly<Record<string, Since>> = {
  * Returns the engine and minimum version that a directive requires, or undefined if all servers support it.
  * @param directive the directive's name, or a line with its name and value
  */
-export function takenSince(directive: string): Since | undefined {
+export function supportedSince(directive: string): Since | undefined {
   return SINCE[directive];
 }
 
@@ -33,8 +33,8 @@ export function takenSince(directive: string): Since | undefined {
  * Whether this engine and version recognize the directive and can use it safely.
  * @param directive the directive's name, or a line with its name and value
  */
-export function takes(directive: string, engine: EngineKind, version: string): boolean {
-  const since = takenSince(directive);
+export function supports(directive: string, engine: EngineKind, version: string): boolean {
+  const since = supportedSince(directive);
   return !since || (since.engine === engine && isAtLeast(version, since.version));
 }
 
@@ -45,6 +45,6 @@ export function takes(directive: string, engine: EngineKind, version: string): b
  */
 export function withoutUnknown(configuration: string, engine: EngineKind, version: string): string {
   const lines = configuration.split('\n');
-  const isTaken = (line: string) => [line, line.split(' ', 1).join()].every((each) => takes(each, engine, version));
+  const isTaken = (line: string) => [line, line.split(' ', 1).join()].every((each) => supports(each, engine, version));
   return lines.filter(isTaken).join('\n');
 }

@@ -1,84 +1,84 @@
 import { existsSync, watch } from 'node:fs';
 import { join } from 'node:path';
 import type { PasswordStatus } from '../../contract/agent-status.js';
-import { Actor } from './act/actor.js';
 import { AddressRepair } from './act/address-repair.js';
 import { Engines } from './act/engines.js';
+import { Executor } from './act/executor.js';
 import { SentinelOrders } from './act/sentinel-orders.js';
 import { SettingsGuard } from './act/settings-guard.js';
 import { StaleVotes } from './act/stale-votes.js';
 import { VolumeFacts } from './act/volume-facts.js';
 import type { AgentContext } from './agent-context.js';
 import { ExporterPasswords } from './auth/exporter.js';
-import { ListedChange } from './auth/listed-change.js';
-import { PasswordChange, passwordChanges } from './auth/password-change.js';
+import { PasswordRotation, rotatablePasswords } from './auth/password-rotation.js';
+import { UserPasswordRotation } from './auth/user-password-rotation.js';
 import type { Decision } from './decide/agent.js';
-import { mayBeReached } from './decide/door.js';
-import { isHandingOver } from './decide/hand-over.js';
-import type { Known } from './decide/known.js';
-import type { Durable, Memory } from './decide/memory.js';
-import { freshInfo, masterOfSentinels } from './decide/views.js';
-import { Driver, type Host, type HostOrder, type MutableKnown } from './drive/driver.js';
-import { LOOK_AT_FILES_MS, Rhythm } from './drive/rhythm.js';
+import { mayAdmitClients } from './decide/client-admission.js';
+import type { DurableMemory, Memory } from './decide/memory.js';
+import type { ObservedState } from './decide/observed-state.js';
+import { isSwitchingOver } from './decide/switchover-steps.js';
+import { freshInfo, reportedMaster } from './decide/views.js';
+import { Driver, type DriverHost, type HostOrder, type MutableObservedState } from './drive/driver.js';
+import { FILE_CHECK_INTERVAL_MS, Periodic } from './drive/periodic.js';
 import { type AgentEvent, event } from './events.js';
 import type { IncarnationEndpoint } from './http/incarnation.js';
 import { PodIncarnation } from './incarnation.js';
 import { Lifecycle } from './lifecycle.js';
 import { hasAddressChanged } from './observe/address-watch.js';
-import { Clocks } from './observe/clock-skew.js';
-import { MemoryLimit } from './observe/memory-limit.js';
-import type { Question } from './observe/resp-line.js';
+import { ClockSkewMonitor } from './observe/clock-skew.js';
+import { MemoryLimitMonitor } from './observe/memory-limit.js';
+import type { RespQuery } from './observe/resp-connection.js';
 import { leaseEvents, sentinelEvents } from './observe/subscription.js';
-import { SocketWire } from './observe/wire.js';
+import { SocketTransport } from './observe/transport.js';
 import { RelayAccessWriter } from './relay.js';
 import { Counters } from './report/counters.js';
-import type { Waiting } from './report/log.js';
+import type { WaitTracker } from './report/log.js';
 import { takeSwitchoverRequest } from './switchover.js';
-import { Renewal } from './tls/renewal.js';
+import { CertificateRenewal } from './tls/renewal.js';
 
 /** A proxy counts as present for this long after its last health check. Each proxy checks several times per second. */
-const PROXY_FRESH_MS = 2000;
+const PROXY_CHECK_MAX_AGE_MS = 2000;
 /** Replies older than this are stale. The pod's server is polled once per second. */
-const FRESH_MS = 5000;
+const MAX_OBSERVATION_AGE_MS = 5000;
 
 /** How often the pod's memory volume is polled if inotify is unavailable. A crash is then noticed up to this much later. */
-const POLL_FILES_MS = 100;
+const FILE_POLL_MS = 100;
 
 /** A periodic task that runs alongside the decision loop. */
-interface Chore {
+interface PeriodicTask {
   /** Does any work that is due, and returns the time of the next run. */
   tick(now: number): number;
 }
 
 /** The agent of one pod. Connects the `Driver` to real sockets, files and timers. */
-export class Agent implements Host {
+export class Agent implements DriverHost {
   readonly clock: AgentContext['clock'];
   readonly counters = new Counters();
   /** One rotation per distinct password. */
-  readonly passwordChanges: readonly PasswordChange[];
+  readonly passwordRotations: readonly PasswordRotation[];
   /** Certificate renewal. Undefined without TLS. */
-  readonly renewal?: Renewal;
+  readonly renewal?: CertificateRenewal;
   /**
    * Handles a Valkey Sentinel's stale votes. Undefined without a Sentinel, and with Redis, whose Sentinel discards such
    * votes itself.
    */
   readonly staleVotes?: StaleVotes;
   /** Measures clock skew. Undefined in a pod without a server. */
-  readonly clocks?: Clocks;
+  readonly clockSkew?: ClockSkewMonitor;
   /** Watches the server's memory limit. Undefined in a pod without a server. */
-  readonly memoryLimit?: MemoryLimit;
+  readonly memoryLimit?: MemoryLimitMonitor;
   /** Password rotation for users that have their own Secret. */
-  readonly listedChange?: ListedChange;
+  readonly userPasswordRotation?: UserPasswordRotation;
   readonly settingsGuard: SettingsGuard;
   /** The time of the last decision, by `Clock.realNow()`. */
   decidedAt = -Infinity;
-  private readonly driver: Driver<Question>;
-  private readonly wire: SocketWire;
+  private readonly driver: Driver<RespQuery>;
+  private readonly transport: SocketTransport;
   private readonly lifecycle: Lifecycle;
-  private readonly actor: Actor;
-  private readonly chores: readonly Chore[];
-  private files = new Rhythm(LOOK_AT_FILES_MS);
-  private proxyAskedAt = -Infinity;
+  private readonly executor: Executor;
+  private readonly tasks: readonly PeriodicTask[];
+  private files = new Periodic(FILE_CHECK_INTERVAL_MS);
+  private proxyCheckedAt = -Infinity;
   private stalledAt?: number;
   private timer?: NodeJS.Timeout;
 
@@ -88,69 +88,71 @@ export class Agent implements Host {
    */
   constructor(
     private readonly context: AgentContext,
-    waiting: Waiting,
+    waiting: WaitTracker,
     private readonly whenDecided: () => void,
   ) {
-    const { settings, plan, clock, trust, listed, accounts, passwords, sentinelPasswords, say } = context;
+    const { settings, plan, clock, tlsStore, listed, accounts, passwords, sentinelPasswords, log } = context;
     this.clock = clock;
-    this.wire = new SocketWire(context);
-    const { servers, sentinels } = this.wire;
+    this.transport = new SocketTransport(context);
+    const { servers, sentinels } = this.transport;
     const facts = new VolumeFacts(settings.dataDir);
-    this.lifecycle = new Lifecycle(context, facts, waiting, () => this.driver.peers.ownIsStanding);
+    this.lifecycle = new Lifecycle(context, facts, waiting, () => this.driver.peers.isLocalConnected);
     const { redis, sentinel, volume } = this.lifecycle;
     const now = clock.now();
-    if (this.files.isUp(now)) this.lifecycle.look(now);
-    const recalled = this.lifecycle.recall();
+    if (this.files.isUp(now)) this.lifecycle.poll(now);
+    const savedMemory = this.lifecycle.loadState();
     const { data, sentinelState } = this.lifecycle;
-    const known = { server: redis.process, sentinel: sentinel.process, data, sentinelState, promoteOrdered: false };
-    const incarnation = new PodIncarnation(context, (job) => this.actor.inFiles('save-incarnation', job));
-    this.driver = new Driver({ host: this, plan, wire: this.wire, known, recalled, incarnation });
+    const observed = { server: redis.process, sentinel: sentinel.process, data, sentinelState, promoteOrdered: false };
+    const incarnation = new PodIncarnation(context, (job) => this.executor.inFiles('save-incarnation', job));
+    this.driver = new Driver({ host: this, plan, transport: this.transport, observed, savedMemory, incarnation });
     const { peers, results } = this.driver;
     const orders = new SentinelOrders(context, sentinels, peers.sentinels, results);
-    const engines = new Engines(context, redis, sentinel, volume, (life) => this.lifecycle.started(life));
-    this.actor = new Actor(context, servers, orders, engines, facts, results, (server) => peers.expireServer(server));
-    this.passwordChanges = passwordChanges(context).map(
-      (change) => new PasswordChange(context, change, this.wire, peers.sentinels, orders),
+    const engines = new Engines(context, redis, sentinel, volume, (run) => this.lifecycle.started(run));
+    this.executor = new Executor(context, servers, orders, engines, facts, results, (server) =>
+      peers.expireServer(server),
+    );
+    this.passwordRotations = rotatablePasswords(context).map(
+      (change) => new PasswordRotation(context, change, this.transport, peers.sentinels, orders),
     );
     const sentinelRuns = () => sentinel.process.state === 'running';
-    const endSentinel = () => this.actor.carryOut({ do: 'end-sentinel' });
-    this.renewal = trust && new Renewal(context, trust, this.wire, sentinelRuns, endSentinel);
-    this.listedChange = listed && new ListedChange(context, listed, accounts, this.wire);
+    const killSentinel = () => this.executor.execute({ do: 'end-sentinel' });
+    this.renewal = tlsStore && new CertificateRenewal(context, tlsStore, this.transport, sentinelRuns, killSentinel);
+    this.userPasswordRotation = listed && new UserPasswordRotation(context, listed, accounts, this.transport);
     if (plan.hasSentinel && settings.engine === 'valkey') {
-      this.staleVotes = new StaleVotes(context, sentinels, sentinelRuns, endSentinel);
+      this.staleVotes = new StaleVotes(context, sentinels, sentinelRuns, killSentinel);
     }
     if (plan.hasServer) {
-      this.clocks = new Clocks(context, servers);
-      this.memoryLimit = new MemoryLimit(context, settings.memory, redis);
+      this.clockSkew = new ClockSkewMonitor(context, servers);
+      this.memoryLimit = new MemoryLimitMonitor(context, settings.memory, redis);
     }
-    this.settingsGuard = new SettingsGuard(context, this.wire, {
+    this.settingsGuard = new SettingsGuard(context, this.transport, {
       lastView: () => peers.sentinels.get(plan.nearest)?.view,
-      endSentinel,
-      log: (event) => this.say(event),
+      killSentinel,
+      log: (event) => this.log(event),
     });
-    const chores: (Chore | undefined | false)[] = [
+    const tasks: (PeriodicTask | undefined | false)[] = [
       sentinelEvents(context, () => peers.expireNearest()),
       plan.detectNodeLoss && plan.hasServer && leaseEvents(context, () => this.driver.leaseRenewed()),
-      ...this.passwordChanges,
-      this.listedChange,
-      new ExporterPasswords(settings, passwords, sentinelPasswords, say),
+      ...this.passwordRotations,
+      this.userPasswordRotation,
+      new ExporterPasswords(settings, passwords, sentinelPasswords, log),
       this.renewal,
       settings.gatewayPort !== undefined && new RelayAccessWriter(context),
       this.staleVotes,
-      this.clocks,
+      this.clockSkew,
       this.memoryLimit,
       this.settingsGuard,
       hasAddressChanged(settings.runDir) &&
-        new AddressRepair(context, this.wire, {
+        new AddressRepair(context, this.transport, {
           isChangingMaster: () => this.isChangingMaster,
-          restartSentinel: endSentinel,
+          restartSentinel: killSentinel,
         }),
     ];
-    this.chores = chores.filter((chore) => !!chore);
+    this.tasks = tasks.filter((task) => !!task);
   }
 
-  get known(): Known {
-    return this.driver.known;
+  get observed(): ObservedState {
+    return this.driver.observed;
   }
 
   get memory(): Memory {
@@ -168,16 +170,16 @@ export class Agent implements Host {
 
   /** The rotation state of each password, for the status report. */
   get passwordStates(): Readonly<Record<string, PasswordStatus>> {
-    const own = this.passwordChanges.map(({ of, status }) => [of, status] as const);
-    return { ...Object.fromEntries(own), ...this.listedChange?.states };
+    const own = this.passwordRotations.map(({ of, status }) => [of, status] as const);
+    return { ...Object.fromEntries(own), ...this.userPasswordRotation?.states };
   }
 
   /**
    * Whether the listener that is used during a TLS transition may forward connections to the server or the Sentinel.
    */
-  mayBeReached(part: 'redis' | 'sentinel'): boolean {
-    if (part === 'sentinel') return this.known.sentinel.state === 'running';
-    return mayBeReached(this.known, this.lifecycle.hasStarted, this.stalledAt);
+  mayAdmitClients(part: 'redis' | 'sentinel'): boolean {
+    if (part === 'sentinel') return this.observed.sentinel.state === 'running';
+    return mayAdmitClients(this.observed, this.lifecycle.hasStarted, this.stalledAt);
   }
 
   /** Records that the agent has stalled for so long that another server may now be the master. */
@@ -188,19 +190,19 @@ export class Agent implements Host {
 
   start(): void {
     this.watchFiles();
-    this.driver.pass();
+    this.driver.runOnce();
   }
 
   /** Falls back to polling, because other pods can use up the node's inotify instances. */
   private watchFiles(): void {
-    const { settings, say } = this.context;
+    const { settings, log } = this.context;
     const poll = ({ message }: Error) => {
-      say(event('polling-files', {}, message));
-      this.files = new Rhythm(POLL_FILES_MS);
+      log(event('polling-files', {}, message));
+      this.files = new Periodic(FILE_POLL_MS);
     };
     try {
       watch(settings.runDir, { persistent: false }, () => {
-        this.files.hurry();
+        this.files.makeDue();
         this.changed();
       }).on('error', poll);
     } catch (error) {
@@ -213,13 +215,13 @@ export class Agent implements Host {
   }
 
   /** Records a proxy's health check for the master. */
-  askedByProxy(): void {
-    this.proxyAskedAt = this.clock.now();
+  onProxyCheck(): void {
+    this.proxyCheckedAt = this.clock.now();
   }
 
-  // The following methods implement `Host` for the driver.
+  // The following methods implement `DriverHost` for the driver.
 
-  soon(run: () => void): void {
+  defer(run: () => void): void {
     setImmediate(run);
   }
 
@@ -228,54 +230,54 @@ export class Agent implements Host {
     this.timer = setTimeout(run, Math.ceil(ms));
   }
 
-  look(known: MutableKnown, now: number): number {
-    if (this.files.isUp(now)) this.lookAtFiles(known, now);
+  observe(observed: MutableObservedState, now: number): number {
+    if (this.files.isUp(now)) this.pollFiles(observed, now);
     let due = this.files.due;
-    for (const chore of this.chores) due = Math.min(due, chore.tick(now));
-    known.sentinelCpu = this.wire.sentinels.cpu;
-    known.clientsDisconnected = this.wire.servers.disconnected;
-    known.isProxied = now - this.proxyAskedAt < PROXY_FRESH_MS;
-    known.data = this.lifecycle.data;
-    known.sentinelState = this.lifecycle.sentinelState;
+    for (const task of this.tasks) due = Math.min(due, task.tick(now));
+    observed.sentinelCpu = this.transport.sentinels.cpu;
+    observed.clientsDisconnected = this.transport.servers.disconnected;
+    observed.isProxied = now - this.proxyCheckedAt < PROXY_CHECK_MAX_AGE_MS;
+    observed.data = this.lifecycle.data;
+    observed.sentinelState = this.lifecycle.sentinelState;
     return due;
   }
 
-  carryOut(order: HostOrder): void {
-    this.actor.carryOut(order);
+  execute(order: HostOrder): void {
+    this.executor.execute(order);
   }
 
-  remember(durable: Durable, known: Known): void {
-    this.lifecycle.remember(durable, known);
+  persist(durable: DurableMemory, observed: ObservedState): void {
+    this.lifecycle.saveState(durable, observed);
   }
 
-  say(event: AgentEvent): void {
-    this.context.say(event);
+  log(event: AgentEvent): void {
+    this.context.log(event);
     this.counters.count(event);
   }
 
   decided(): void {
-    const { known } = this;
-    this.decidedAt = known.realNow;
-    if (known.plan.hasServer) {
-      const seen = known.servers.get(known.plan.me);
-      this.counters.silence(seen?.pendingSince, known.now);
-      this.counters.role(freshInfo(seen, known.now - FRESH_MS)?.role);
+    const { observed } = this;
+    this.decidedAt = observed.realNow;
+    if (observed.plan.hasServer) {
+      const seen = observed.servers.get(observed.plan.me);
+      this.counters.silence(seen?.pendingSince, observed.now);
+      this.counters.role(freshInfo(seen, observed.now - MAX_OBSERVATION_AGE_MS)?.role);
     }
     this.whenDecided();
   }
 
   private get isChangingMaster(): boolean {
-    const { known, memory } = this;
-    const { failoverInProgress } = masterOfSentinels(known, known.now - FRESH_MS);
-    return failoverInProgress || isHandingOver(memory.handOver) || memory.durable.candidate !== undefined;
+    const { observed, memory } = this;
+    const { failoverInProgress } = reportedMaster(observed, observed.now - MAX_OBSERVATION_AGE_MS);
+    return failoverInProgress || isSwitchingOver(memory.handOver) || memory.durable.candidate !== undefined;
   }
 
-  private lookAtFiles(known: MutableKnown, now: number): void {
+  private pollFiles(observed: MutableObservedState, now: number): void {
     const { runDir } = this.context.settings;
-    this.lifecycle.look(now);
+    this.lifecycle.poll(now);
     const asked = existsSync(join(runDir, 'hand-over.asked'));
-    known.handOverAsked = asked ? (known.handOverAsked ?? now) : undefined;
-    known.switchover = takeSwitchoverRequest(runDir, known.realNow) ?? known.switchover;
-    known.promoteOrdered = existsSync(join(runDir, 'promote'));
+    observed.handOverAsked = asked ? (observed.handOverAsked ?? now) : undefined;
+    observed.switchover = takeSwitchoverRequest(runDir, observed.realNow) ?? observed.switchover;
+    observed.promoteOrdered = existsSync(join(runDir, 'promote'));
   }
 }

@@ -2,19 +2,19 @@ import { randomUUID } from 'node:crypto';
 import { readdirSync, statSync } from 'node:fs';
 import { join } from 'node:path';
 import type { CliLogin } from '../../contract/cli-login.js';
-import { derivedPassword, OWN_USERS } from '../../redis/own-users.js';
+import { derivedPassword, INTERNAL_USERS } from '../../redis/internal-users.js';
 import { listedUsers } from './auth/accounts.js';
 import { Passwords, readSecret } from './auth/passwords.js';
 import type { AgentSettings } from './config/agent-settings.js';
 import { remove, writePrivate } from './files.js';
 import { TLS_FILES } from './tls/certificate.js';
-import { insideOf } from './tls/transition.js';
+import { internalEndpointOf } from './tls/transition.js';
 
 const PASSWORD_FILE_PREFIX = 'cli-password.';
 /** The session deletes its password file when it starts. A file of this age belongs to a session that never started. */
-const ABANDONED_MS = 60_000;
+const ABANDONED_FILE_AGE_MS = 60_000;
 
-type Part = 'redis' | 'sentinel';
+type Target = 'redis' | 'sentinel';
 
 /**
  * Prepares a redis-cli session in one of this pod's engine containers, which do not mount the Secrets. The password goes into
@@ -30,7 +30,7 @@ export function prepareCliLogin(settings: AgentSettings, [part, requestedUser]: 
   const user = requestedUser ?? (settings.users?.default === 'closed' ? 'exporter' : 'default');
   const password = passwordOf(settings, part, user);
   for (const { path, modifiedAt } of filesIn(settings.runDir, new RegExp(`^${PASSWORD_FILE_PREFIX}`))) {
-    if (Date.now() - modifiedAt > ABANDONED_MS) remove(path);
+    if (Date.now() - modifiedAt > ABANDONED_FILE_AGE_MS) remove(path);
   }
   const passwordFile = join(settings.runDir, `${PASSWORD_FILE_PREFIX}${randomUUID()}`);
   writePrivate(passwordFile, `${password ?? ''}\n`);
@@ -38,7 +38,7 @@ export function prepareCliLogin(settings: AgentSettings, [part, requestedUser]: 
   return { user, passwordFile, options };
 }
 
-function passwordOf(settings: AgentSettings, part: Part, user: string): string | undefined {
+function passwordOf(settings: AgentSettings, part: Target, user: string): string | undefined {
   const { users, usersDir } = settings;
   const listed = usersDir === undefined ? [] : listedUsers(settings);
   if (usersDir !== undefined && listed.includes(user)) {
@@ -48,14 +48,17 @@ function passwordOf(settings: AgentSettings, part: Part, user: string): string |
   }
   const isDefaultOpen = users?.default !== 'closed';
   if (user === 'default' && isDefaultOpen) return topologyPassword(settings, part);
-  const ownUser = users && OWN_USERS.find((name) => name === user);
+  const ownUser = users && INTERNAL_USERS.find((name) => name === user);
   if (ownUser) return derivedPassword(topologyPassword(settings, part) ?? '', ownUser);
-  const known = [...(isDefaultOpen ? ['default'] : []), ...listed, ...(users ? ['exporter'] : [])];
-  throw new Error(`User '${user}' cannot log in. Use one of: ${known.join(', ')}.`);
+  const observed = [...(isDefaultOpen ? ['default'] : []), ...listed, ...(users ? ['exporter'] : [])];
+  throw new Error(`User '${user}' cannot log in. Use one of: ${observed.join(', ')}.`);
 }
 
 /** Returns the password that is in force, which differs from the Secret's during a rotation. */
-function topologyPassword({ passwordFile, sentinelPassword, keptDir }: AgentSettings, part: Part): string | undefined {
+function topologyPassword(
+  { passwordFile, sentinelPassword, keptDir }: AgentSettings,
+  part: Target,
+): string | undefined {
   const own = part === 'sentinel' ? sentinelPassword : 'same';
   const file = typeof own === 'object' ? own.file : passwordFile;
   if (own === 'none' || file === undefined) return undefined;
@@ -64,9 +67,9 @@ function topologyPassword({ passwordFile, sentinelPassword, keptDir }: AgentSett
   return passwords.used;
 }
 
-function connectionOptions(settings: AgentSettings, part: Part): string[] {
+function connectionOptions(settings: AgentSettings, part: Target): string[] {
   // While TLS is being turned on or off, the engine has a plain port on the loopback interface.
-  const plainPort = insideOf(settings, part)?.plain;
+  const plainPort = internalEndpointOf(settings, part)?.plain;
   const port = plainPort ?? (part === 'redis' ? settings.redisPort : settings.sentinelPort);
   const address = ['-h', settings.local, '-p', String(port)];
   if (!settings.tls || plainPort !== undefined) return address;

@@ -1,5 +1,5 @@
 /** A timer may fire this late, in milliseconds, before the delay counts as a stall. */
-export const LATE_MS = 50;
+export const STALL_THRESHOLD_MS = 50;
 
 /**
  * A monotonic clock that excludes the time during which the agent itself was stalled, for example stopped or starved of
@@ -7,7 +7,7 @@ export const LATE_MS = 50;
  * node.
  *
  * Before sleeping, the caller announces its latest wake-up time with `expect()`. The next reading counts any delay
- * beyond that time plus `LATE_MS` as a stall. A stall that ends before the wake-up time is not detected, so the agent
+ * beyond that time plus `STALL_THRESHOLD_MS` as a stall. A stall that ends before the wake-up time is not detected, so the agent
  * must wake up often while a timeout is running.
  */
 export class Clock {
@@ -22,7 +22,7 @@ export class Clock {
 
   /** The current time in milliseconds, excluding stalls. */
   now(): number {
-    return this.notice(this.real()) - this.stalledMs;
+    return this.detectStall(this.real()) - this.stalledMs;
   }
 
   /** The current time in milliseconds, including stalls. */
@@ -35,8 +35,8 @@ export class Clock {
     this.due = at + this.stalledMs;
   }
 
-  private notice(real: number): number {
-    const late = real - this.due - LATE_MS;
+  private detectStall(real: number): number {
+    const late = real - this.due - STALL_THRESHOLD_MS;
     if (late > 0) {
       this.stalls++;
       this.stalledMs += late;

@@ -9,14 +9,14 @@ export interface AgentEvent {
   readonly text: string;
 }
 
-const NONE: EventFields = {};
+const NO_FIELDS: EventFields = {};
 
-export function event(name: EventName, fields = NONE, text = ''): AgentEvent {
+export function event(name: EventName, fields = NO_FIELDS, text = ''): AgentEvent {
   return { name, fields, text };
 }
 
 /** Formats an event for people, as `name key=value… text`. */
-export function lineOf({ name, fields, text }: AgentEvent): string {
+export function formatEvent({ name, fields, text }: AgentEvent): string {
   let line: string = name;
   for (const [key, value] of Object.entries(fields)) if (value !== undefined) line += ` ${key}=${value}`;
   if (text === '') return line;

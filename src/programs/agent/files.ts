@@ -3,19 +3,19 @@ import { open, rename } from 'node:fs/promises';
 import { dirname } from 'node:path';
 
 /** Only the owner may read these files, because some contain passwords. */
-const PRIVATE = 0o600;
+const PRIVATE_MODE = 0o600;
 
 /** Replaces a file atomically, so that readers never see partial content. Does not call fsync. */
 export function replaceFile(path: string, text: string): void {
   const draft = `${path}.new`;
-  writeFileSync(draft, text, { mode: PRIVATE });
+  writeFileSync(draft, text, { mode: PRIVATE_MODE });
   renameSync(draft, path);
 }
 
 /** Replaces a file atomically and durably. Asynchronous, so that a slow disk does not block the agent. */
 export async function replaceFileOnDisk(path: string, text: string): Promise<void> {
   const draft = `${path}.new`;
-  const file = await open(draft, 'w', PRIVATE);
+  const file = await open(draft, 'w', PRIVATE_MODE);
   try {
     await file.writeFile(text);
     await file.sync();
@@ -50,5 +50,5 @@ export function remove(path: string): void {
 }
 
 export function writePrivate(path: string, text: string): void {
-  writeFileSync(path, text, { mode: PRIVATE });
+  writeFileSync(path, text, { mode: PRIVATE_MODE });
 }

@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import { INCARNATION_PATH, type IncarnationRecord, type IncarnationStatus } from '../../contract/receiving.js';
 import { sendRequest } from '../runtime/http.js';
 import type { AgentContext } from './agent-context.js';
-import type { Address } from './decide/known.js';
+import type { MemberAddress } from './decide/observed-state.js';
 import type { IncarnationHost } from './drive/incarnation.js';
 import { event } from './events.js';
 import { readText, replaceFileOnDisk } from './files.js';
@@ -63,7 +63,7 @@ export class PodIncarnation implements IncarnationHost {
       replaceFileOnDisk(path, text).then(
         () => done(true),
         (error: Error) => {
-          this.context.say(event('error', {}, `volume: ${path} cannot be written: ${error.message}`));
+          this.context.log(event('error', {}, `volume: ${path} cannot be written: ${error.message}`));
           // If only the last fsync failed, the next agent would act on the new record, so this one must too.
           setTimeout(() => done(readText(path) === text), FAILED_SAVE_DELAY_MS);
         },
@@ -71,13 +71,16 @@ export class PodIncarnation implements IncarnationHost {
     );
   }
 
-  fetch(member: Address, after: string | undefined, done: (status?: IncarnationStatus) => void): void {
+  fetch(member: MemberAddress, after: string | undefined, done: (status?: IncarnationStatus) => void): void {
     this.requestStatus(member, after).then(done, () => done());
   }
 
-  private async requestStatus(member: Address, after: string | undefined): Promise<IncarnationStatus | undefined> {
-    const { reach, settings } = this.context;
-    const host = reach?.(member, settings.agentPort).host ?? member;
+  private async requestStatus(
+    member: MemberAddress,
+    after: string | undefined,
+  ): Promise<IncarnationStatus | undefined> {
+    const { endpointOf, settings } = this.context;
+    const host = endpointOf?.(member, settings.agentPort).host ?? member;
     const path = after === undefined ? INCARNATION_PATH : `${INCARNATION_PATH}?after=${after}`;
     const signal = AbortSignal.timeout(REQUEST_TIMEOUT_MS);
     const response = await sendRequest(request({ host, port: settings.agentPort, path, signal }));

@@ -2,44 +2,44 @@ import { AGENT_STATUS_VERSION } from '../../contract/agent-status.js';
 import { Agent } from './agent.js';
 import { Accounts, listedUsers } from './auth/accounts.js';
 import { prepareExporter } from './auth/exporter.js';
-import { ListedPasswords } from './auth/listed-passwords.js';
 import { NO_SECRET, Passwords, readSecret } from './auth/passwords.js';
+import { UserPasswords } from './auth/user-passwords.js';
 import { prepareCliLogin } from './cli-login.js';
 import { Clock } from './clock.js';
 import { type AgentSettings, readSettings } from './config/agent-settings.js';
 import { event } from './events.js';
-import { Held } from './http/held.js';
-import { metrics, metricsBefore } from './http/metrics.js';
+import { LongPolls } from './http/long-polls.js';
+import { metrics, startupMetrics } from './http/metrics.js';
 import { whyNotReady } from './http/readiness.js';
-import { type Pages, servePages } from './http/server.js';
+import { type AgentEndpoints, serveEndpoints } from './http/server.js';
 import { awaitAddressChange, readFormerAddresses } from './observe/address-watch.js';
-import { locate, writeHosts } from './observe/names.js';
-import { planOf } from './observe/plan.js';
-import { RoomGauge } from './observe/room.js';
+import { DiskUsageGauge } from './observe/disk-usage.js';
+import { resolveMembers, writeHosts } from './observe/dns.js';
+import { podConfigOf } from './observe/pod-config.js';
 import { promote } from './promote.js';
 import { testConnections } from './report/connections.js';
-import { say, Waiting } from './report/log.js';
+import { log, WaitTracker } from './report/log.js';
 import { RoleFeed, roleOf } from './report/role-feed.js';
 import { status } from './report/status.js';
 import { requestSwitchover } from './switchover.js';
-import { isOf, readCertificate } from './tls/certificate.js';
-import { Door } from './tls/door.js';
+import { isValidFor, readCertificate } from './tls/certificate.js';
+import { DualModeListener } from './tls/dual-mode-listener.js';
 import { memberNamesOf } from './tls/member-names.js';
-import { insideOf, reachAll } from './tls/transition.js';
-import { announced, demandsOf, dialsTls, Trust } from './tls/trust.js';
+import { announcedAddresses, certificateRequirements, dialsTls, TlsStore } from './tls/tls-store.js';
+import { endpointResolver, internalEndpointOf } from './tls/transition.js';
 
 /** The interval at which a missing or invalid Secret is read again at startup. */
-const SECRET_AGAIN_MS = 500;
+const SECRET_RETRY_MS = 500;
 /**
  * The liveness probe fails if the decision loop has not run for this long. It normally runs at least once per second.
  */
-const STUCK_MS = 30_000;
+const LIVENESS_TIMEOUT_MS = 30_000;
 
 /**
  * The readiness result during a TLS transition while the listener is closed, as it briefly is after the engine or the
  * agent starts.
  */
-const CLOSED = { reason: 'the pod does not accept clients yet', certain: false };
+const LISTENER_CLOSED = { reason: 'the pod does not accept clients yet', certain: false };
 
 const USAGE = 'usage: agent.cjs [promote [--incomplete] | status | connect [SERVICE:PORT...] | switchover | cli-login]';
 
@@ -57,7 +57,7 @@ async function main(words: readonly string[]): Promise<void> {
   if (!['promote', 'promote --incomplete', 'status'].includes(words.join(' '))) {
     throw new Error(`${USAGE}, got '${words.join(' ')}'`);
   }
-  if (words[0] === 'promote') say(await promote(settings, words.length > 1));
+  if (words[0] === 'promote') log(await promote(settings, words.length > 1));
   else process.stdout.write(await status(settings));
 }
 
@@ -72,34 +72,39 @@ async function printResult(subcommand: () => Promise<unknown>): Promise<void> {
 }
 
 async function run(settings: AgentSettings): Promise<void> {
-  prepareExporter(settings, say);
+  prepareExporter(settings, log);
   const clock = new Clock();
-  const waiting = new Waiting(() => clock.realNow());
-  const held = new Held();
+  const waiting = new WaitTracker(() => clock.realNow());
+  const longPolls = new LongPolls();
   let agent: Agent | undefined;
   const start = { hasNames: false };
-  const doors: Door[] = [];
-  const volume = settings.hasServer && settings.persistent ? new RoomGauge(settings.dataDir) : undefined;
-  const all = pages(clock, waiting, { start, volume, doors, transition: settings.tls?.transition?.stage }, () => agent);
-  await servePages({ port: settings.agentPort, bind: settings.bind, pages: all, held });
+  const listeners: DualModeListener[] = [];
+  const volume = settings.hasServer && settings.persistent ? new DiskUsageGauge(settings.dataDir) : undefined;
+  const all = endpoints(
+    clock,
+    waiting,
+    { start, volume, doors: listeners, transition: settings.tls?.transition?.stage },
+    () => agent,
+  );
+  await serveEndpoints({ port: settings.agentPort, bind: settings.bind, endpoints: all, longPolls });
   const roles = new RoleFeed(() => roleOf(all.readyz));
   if (settings.hasServer) await roles.serve(settings.rolePort, settings.bind);
-  const findAll = () => locate({ settings, waiting: (reason) => waiting.because('agent', reason) });
+  const findAll = () => resolveMembers({ settings, waiting: (reason) => waiting.set('agent', reason) });
   // With TLS, the other containers need the hosts file before they start.
   const early = settings.tls && (await findAll());
   if (early) writeHosts(settings, early);
   start.hasNames = true;
   const passwords = await awaitPassword(settings, settings.passwordFile, 'passwords', waiting);
   const sentinelPasswords = await awaitSentinelPassword(settings, passwords, waiting);
-  const trust = await awaitCertificate(settings, waiting);
+  const tlsStore = await awaitCertificate(settings, waiting);
   const addresses = early ?? (await findAll());
-  waiting.over('agent');
-  const planned = announced(settings, addresses);
-  const plan = planOf(settings, planned);
+  waiting.clear('agent');
+  const planned = announcedAddresses(settings, addresses);
+  const plan = podConfigOf(settings, planned);
   const memberNames = memberNamesOf(settings, addresses, planned, readFormerAddresses(settings.runDir));
-  const reach = reachAll(settings, trust, addresses);
+  const endpointOf = endpointResolver(settings, tlsStore, addresses);
   const { usersDir, keptDir } = settings;
-  const listed = usersDir === undefined ? undefined : new ListedPasswords(keptDir, usersDir, listedUsers(settings));
+  const listed = usersDir === undefined ? undefined : new UserPasswords(keptDir, usersDir, listedUsers(settings));
   const accounts = new Accounts(settings, passwords, listed);
   agent = new Agent(
     {
@@ -107,22 +112,22 @@ async function run(settings: AgentSettings): Promise<void> {
       plan,
       passwords,
       sentinelPasswords,
-      trust,
-      reach,
+      tlsStore,
+      endpointOf,
       memberNames,
       accounts,
       listed,
       clock,
-      say,
+      log,
       changed: () => agent?.changed(),
     },
     waiting,
     () => {
-      held.look();
-      roles.look();
+      longPolls.recheck();
+      roles.update();
     },
   );
-  say(
+  log(
     event('watching-over', {
       me: plan.me,
       ordinal: plan.ordinal,
@@ -130,29 +135,34 @@ async function run(settings: AgentSettings): Promise<void> {
     }),
   );
   agent.start();
-  doors.push(...doorsOf(settings, agent));
-  for (const door of doors) door.start();
+  listeners.push(...createDualModeListeners(settings, agent));
+  for (const listener of listeners) listener.start();
   const changed = await awaitAddressChange({ settings }, addresses);
   // All of the agent's state is keyed by address, so it starts again. The kubelet restarts it without touching the server.
-  say(event('addresses-changed', { names: Object.keys(changed).join(','), to: Object.values(changed).join(',') }));
+  log(event('addresses-changed', { names: Object.keys(changed).join(','), to: Object.values(changed).join(',') }));
   process.exit(0);
 }
 
 /** Creates the listeners that accept both plaintext and TLS. There are none outside a TLS transition. */
-function doorsOf(settings: AgentSettings, agent: Agent): Door[] {
+function createDualModeListeners(settings: AgentSettings, agent: Agent): DualModeListener[] {
   const { bind, redisPort, sentinelPort, hasServer, hasSentinel, downAfter: staleMs } = settings;
-  const common = { bind, staleMs, say, stalled: () => agent.stalled() };
-  const door = (of: 'redis' | 'sentinel', port: number) => {
-    const inside = insideOf(settings, of);
-    return inside ? [new Door({ ...common, of, port, inside, mayOpen: () => agent.mayBeReached(of) })] : [];
+  const common = { bind, staleMs, log, stalled: () => agent.stalled() };
+  const listener = (of: 'redis' | 'sentinel', port: number) => {
+    const inside = internalEndpointOf(settings, of);
+    return inside
+      ? [new DualModeListener({ ...common, of, port, inside, mayOpen: () => agent.mayAdmitClients(of) })]
+      : [];
   };
-  return [...(hasServer ? door('redis', redisPort) : []), ...(hasSentinel ? door('sentinel', sentinelPort) : [])];
+  return [
+    ...(hasServer ? listener('redis', redisPort) : []),
+    ...(hasSentinel ? listener('sentinel', sentinelPort) : []),
+  ];
 }
 
 async function awaitSentinelPassword(
   settings: AgentSettings,
   passwords: Passwords,
-  waiting: Waiting,
+  waiting: WaitTracker,
 ): Promise<Passwords> {
   const { sentinelPassword: own } = settings;
   if (own === 'same') return passwords;
@@ -163,19 +173,19 @@ async function awaitPassword(
   settings: AgentSettings,
   file: string | undefined,
   name: 'passwords' | 'sentinel-passwords',
-  waiting: Waiting,
+  waiting: WaitTracker,
 ): Promise<Passwords> {
   if (file === undefined) return Passwords.none();
   for (;;) {
     const secret = readSecret(file);
     const passwords = Passwords.load(settings.keptDir, secret, name);
     if (passwords) return passwords;
-    waiting.because(
+    waiting.set(
       'agent',
       secret.missing ? NO_SECRET : `password: ${secret.fault}`,
       secret.missing ? 'waiting' : 'error',
     );
-    await new Promise((resolve) => setTimeout(resolve, SECRET_AGAIN_MS));
+    await new Promise((resolve) => setTimeout(resolve, SECRET_RETRY_MS));
   }
 }
 
@@ -183,90 +193,90 @@ async function awaitPassword(
  * Waits until a valid certificate is mounted. No engine starts before that, and there is no fallback to plaintext.
  * Returns undefined without TLS.
  */
-async function awaitCertificate(settings: AgentSettings, waiting: Waiting): Promise<Trust | undefined> {
+async function awaitCertificate(settings: AgentSettings, waiting: WaitTracker): Promise<TlsStore | undefined> {
   const { tls, runDir, local } = settings;
   if (!tls) return undefined;
   for (;;) {
-    const { value, fault = '', missing } = readCertificate(tls.dir, demandsOf(settings, tls));
+    const { value, fault = '', missing } = readCertificate(tls.dir, certificateRequirements(settings, tls));
     if (value) {
-      const isBlind = settings.exporter !== undefined && dialsTls(settings) && !isOf(value, local);
+      const isBlind = settings.exporter !== undefined && dialsTls(settings) && !isValidFor(value, local);
       if (isBlind)
-        say(
+        log(
           event(
             'error',
             {},
             `certificate: it does not include ${local}, so the exporter of this pod cannot connect to its server`,
           ),
         );
-      return new Trust({ tls, runDir, local }, value);
+      return new TlsStore({ tls, runDir, local }, value);
     }
-    waiting.because('agent', `tls: ${fault}`, missing ? 'waiting' : 'error');
-    await new Promise((resolve) => setTimeout(resolve, SECRET_AGAIN_MS));
+    waiting.set('agent', `tls: ${fault}`, missing ? 'waiting' : 'error');
+    await new Promise((resolve) => setTimeout(resolve, SECRET_RETRY_MS));
   }
 }
 
-function pages(
+function endpoints(
   clock: Clock,
-  waiting: Waiting,
+  waiting: WaitTracker,
   {
     start,
     volume,
-    doors,
+    doors: listeners,
     transition,
   }: {
     readonly start: { readonly hasNames: boolean };
-    readonly volume?: RoomGauge;
-    readonly doors: readonly Door[];
+    readonly volume?: DiskUsageGauge;
+    readonly doors: readonly DualModeListener[];
     /** The stage of the TLS transition, if one is in progress. */
     readonly transition?: string;
   },
   running: () => Agent | undefined,
-): Pages {
+): AgentEndpoints {
   const notYet = () => waiting.reasons.get('agent')?.reason ?? 'the agent is starting';
   return {
     livez() {
       const agent = running();
       const late = agent ? clock.realNow() - agent.decidedAt : 0;
-      return late > STUCK_MS ? `no decision for ${Math.round(late / 1000)} s` : undefined;
+      return late > LIVENESS_TIMEOUT_MS ? `no decision for ${Math.round(late / 1000)} s` : undefined;
     },
     startedz: () => (start.hasNames ? undefined : notYet()),
     readyz(of) {
       const agent = running();
       if (!agent) return { reason: notYet(), certain: false };
-      const reason = whyNotReady(of, agent.known, agent.memory, clock.now());
-      const door = doors.find((one) => one.of === (of === 'sentinel' ? of : 'redis'));
-      return reason ?? (door?.isOpen === false ? CLOSED : undefined);
+      const reason = whyNotReady(of, agent.observed, agent.memory, clock.now());
+      const listener = listeners.find((one) => one.of === (of === 'sentinel' ? of : 'redis'));
+      return reason ?? (listener?.isOpen === false ? LISTENER_CLOSED : undefined);
     },
     incarnation: () => running()?.incarnation,
-    proxyAsks(of) {
-      if (of === 'master') running()?.askedByProxy();
+    onProxyCheck(of) {
+      if (of === 'master') running()?.onProxyCheck();
     },
     metrics() {
       const agent = running();
-      const room = volume?.read();
-      if (!agent) return metricsBefore(waiting.reasons, clock.realNow());
-      const { known, memory, decision, counters, renewal } = agent;
+      const diskUsage = volume?.read();
+      if (!agent) return startupMetrics(waiting.reasons, clock.realNow());
+      const { observed, memory, decision, counters, renewal } = agent;
       const certificate = renewal?.status;
       return metrics({
-        known,
+        observed,
         memory,
         decision,
         counters,
         clock,
         certificate,
-        clockAheadMs: agent.clocks?.aheadMs,
+        clockAheadMs: agent.clockSkew?.aheadMs,
         memoryLimit: agent.memoryLimit?.status?.limit,
         waiting: waiting.reasons,
-        room,
+        diskUsage,
         now: clock.now(),
       });
     },
     status() {
       const agent = running();
       if (!agent) return { version: AGENT_STATUS_VERSION, waiting: waiting.all() };
-      const { known, memory, decision } = agent;
+      const { observed, memory, decision } = agent;
       const { why, needs, waiting: server } = decision ?? {};
-      const password = agent.passwordChanges.map((change) => change.status.text).join('; ') || 'no password';
+      const password = agent.passwordRotations.map((change) => change.status.text).join('; ') || 'no password';
       return {
         version: AGENT_STATUS_VERSION,
         canTestConnections: true,
@@ -279,14 +289,20 @@ function pages(
         isCandidate: memory.durable.candidate !== undefined,
         why: { ...why, password, staleVotes: agent.staleVotes?.why },
         transition,
-        ...(doors.length > 0 && { doors: Object.fromEntries(doors.map((door) => [door.of, door.status])) }),
+        ...(listeners.length > 0 && {
+          doors: Object.fromEntries(listeners.map((listener) => [listener.of, listener.status])),
+        }),
         ...(agent.renewal && { certificate: agent.renewal.status }),
         passwords: agent.passwordStates,
-        clockAheadMs: agent.clocks?.aheadMs,
+        clockAheadMs: agent.clockSkew?.aheadMs,
         memoryLimit: agent.memoryLimit?.status,
         settingChanges: agent.settingsGuard.status,
         needs,
-        known: { ...known, servers: Object.fromEntries(known.servers), sentinels: Object.fromEntries(known.sentinels) },
+        known: {
+          ...observed,
+          servers: Object.fromEntries(observed.servers),
+          sentinels: Object.fromEntries(observed.sentinels),
+        },
         memory,
       };
     },
@@ -297,7 +313,7 @@ function pages(
 function fail(error: unknown): never {
   const { message, stack = '' } = error instanceof Error ? error : new Error(String(error));
   const [, where = ''] = stack.split('\n');
-  say(event('error', {}, `${message} ${where.trim()}`));
+  log(event('error', {}, `${message} ${where.trim()}`));
   process.exit(1);
 }
 
@@ -306,6 +322,6 @@ for (const signal of ['SIGTERM', 'SIGINT'] as const) process.on(signal, () => pr
 process.on('uncaughtException', fail);
 process.on('unhandledRejection', fail);
 main(process.argv.slice(2)).catch((error: Error) => {
-  say(event('error', {}, error.message));
+  log(event('error', {}, error.message));
   process.exit(1);
 });

@@ -9,15 +9,15 @@ import type { AgentSettings } from './config/agent-settings.js';
 import { type AgentEvent, event } from './events.js';
 import { writePrivate } from './files.js';
 import { readIncarnation } from './incarnation.js';
+import { type MemberAddresses, readSavedAddresses } from './observe/dns.js';
 import { AGENT_LIMITS } from './observe/link.js';
-import { type Addresses, readKept } from './observe/names.js';
 import { status } from './report/status.js';
 import { StateFile } from './state-file.js';
 import { readCertificate } from './tls/certificate.js';
-import { reachAll } from './tls/transition.js';
-import { announced, demandsOf, type Reach, Trust } from './tls/trust.js';
+import { announcedAddresses, certificateRequirements, type EndpointResolver, TlsStore } from './tls/tls-store.js';
+import { endpointResolver } from './tls/transition.js';
 
-const ASK_MS = 1000;
+const REQUEST_TIMEOUT_MS = 1000;
 
 /**
  * The `promote` subcommand. Orders the agent to make this pod's server the master, even if newer data on another server
@@ -34,20 +34,20 @@ export async function promote(settings: AgentSettings, acceptsIncomplete = false
   const record = readIncarnation(settings.dataDir);
   const isReceiving = record?.phase === 'receiving' || record?.phase === 'promoting';
   if (isReceiving) await checkReceiving(settings, acceptsIncomplete);
-  const addresses = readKept(settings);
+  const addresses = readSavedAddresses(settings);
   if (!addresses)
     throw new Error("The pod's agent has not resolved the members' addresses yet, so nothing was done. See its log.");
   const file = settings.passwordFile;
   const passwords = file === undefined ? Passwords.none() : Passwords.load(keptDir, readSecret(file));
   if (!passwords) throw new Error("The pod has no password yet, so nothing was done. See the agent's log.");
-  const reach = reachOf(settings, addresses);
-  for (const host of announced(settings, addresses).servers) {
+  const endpointOf = endpointResolverOf(settings, addresses);
+  for (const host of announcedAddresses(settings, addresses).servers) {
     const passwordsToTry = passwords.accepted === undefined ? [passwords.used] : [passwords.used, passwords.accepted];
     for (const password of passwordsToTry) {
       const outcome = await ask(
-        { ...reach(host, redisPort), ...loginOf(settings, 'agent', password) },
+        { ...endpointOf(host, redisPort), ...loginOf(settings, 'agent', password) },
         ['INFO', 'replication'],
-        ASK_MS,
+        REQUEST_TIMEOUT_MS,
         AGENT_LIMITS,
       );
       const isMaster = outcome.kind === 'reply' && serverInfo(String(outcome.reply))?.role === 'master';
@@ -94,12 +94,12 @@ async function checkReceiving(settings: AgentSettings, acceptsIncomplete: boolea
  * Connects to members in the same way as the running agent.
  * @throws Error if the certificate is invalid
  */
-function reachOf(settings: AgentSettings, addresses: Addresses): Reach {
+function endpointResolverOf(settings: AgentSettings, addresses: MemberAddresses): EndpointResolver {
   const { tls, runDir, local } = settings;
-  const plain: Reach = (host, port) => ({ host, port });
+  const plain: EndpointResolver = (host, port) => ({ host, port });
   if (!tls) return plain;
-  const { value, fault } = readCertificate(tls.dir, demandsOf(settings, tls));
+  const { value, fault } = readCertificate(tls.dir, certificateRequirements(settings, tls));
   if (!value) throw new Error(`tls: ${fault}. Nothing was done.`);
-  const reach = reachAll(settings, new Trust({ tls, runDir, local }, value), addresses);
-  return reach ?? plain;
+  const endpointOf = endpointResolver(settings, new TlsStore({ tls, runDir, local }, value), addresses);
+  return endpointOf ?? plain;
 }

@@ -8,7 +8,7 @@ import { replaceFile } from './files.js';
 
 /** A relay that has not drained by then does not delay the switchover any longer. Its clients get errors instead. */
 const DRAIN_TIMEOUT_MS = 100;
-const RETRY_MS = 1000;
+const WRITE_RETRY_MS = 1000;
 
 /** Keeps the relay's access file up to date with the password and the certificate in force. */
 export class RelayAccessWriter {
@@ -28,17 +28,17 @@ export class RelayAccessWriter {
       this.written = text;
       return Infinity;
     } catch (error) {
-      this.context.say(event('error', {}, `volume: cannot write ${path}: ${(error as Error).message}`));
-      this.retryAt = now + RETRY_MS;
+      this.context.log(event('error', {}, `volume: cannot write ${path}: ${(error as Error).message}`));
+      this.retryAt = now + WRITE_RETRY_MS;
       return this.retryAt;
     }
   }
 
   private get access(): RelayAccess {
-    const { settings, plan, passwords, trust } = this.context;
+    const { settings, plan, passwords, tlsStore } = this.context;
     return {
       ...loginOf(settings, 'gateway', passwords.used),
-      tlsDir: trust?.config.dir,
+      tlsDir: tlsStore?.config.dir,
       peers: plan.servers.filter((server) => server !== plan.me),
       required: plan.minReplicas,
       timeoutMs: plan.downAfter,

@@ -1,15 +1,15 @@
 import { join } from 'node:path';
-import type { Data } from './decide/known.js';
-import type { Durable } from './decide/memory.js';
+import type { DurableMemory } from './decide/memory.js';
+import type { VolumeData } from './decide/observed-state.js';
 import { readText, replaceFile } from './files.js';
 import type { LoadFailure } from './observe/volume.js';
 
 /** The saved state of the server's current or most recent run. */
-export interface ServerLife {
+export interface ServerRun {
   /** Identifies the container run. */
   readonly token: string;
   /** The data that was on the volume when the server started. */
-  readonly data: Data;
+  readonly data: VolumeData;
   /** The server has finished loading its data. */
   readonly loaded: boolean;
   /** The data files were set aside as damaged before this start. */
@@ -17,9 +17,9 @@ export interface ServerLife {
 }
 
 /** The state that survives a restart of the agent. */
-export interface Remembered {
-  readonly durable?: Partial<Durable>;
-  readonly server?: ServerLife;
+export interface SavedState {
+  readonly durable?: Partial<DurableMemory>;
+  readonly server?: ServerRun;
   /** The last failure to load the data files. */
   readonly failure?: LoadFailure;
   /** The server also failed without its data files, so failures are not blamed on them until it has started. */
@@ -38,16 +38,16 @@ export class StateFile {
     this.text = readText(this.path) ?? '{}';
   }
 
-  read(): Remembered {
+  read(): SavedState {
     try {
-      return JSON.parse(this.text) as Remembered;
+      return JSON.parse(this.text) as SavedState;
     } catch {
       // The file is replaced atomically, so it should never be corrupt. If it is, start without saved state.
       return {};
     }
   }
 
-  write(remembered: Remembered): void {
+  write(remembered: SavedState): void {
     const text = JSON.stringify(remembered);
     if (text === this.text) return;
     replaceFile(this.path, text);

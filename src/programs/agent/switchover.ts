@@ -8,7 +8,7 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { parseAgentStatus } from '../../contract/agent-status.js';
 import { SWITCHOVER_EXPIRY_MS, type SwitchoverRequest, type SwitchoverResult } from '../../contract/switchover.js';
 import type { AgentSettings } from './config/agent-settings.js';
-import type { ReceivedSwitchover } from './decide/known.js';
+import type { ReceivedSwitchover } from './decide/observed-state.js';
 import { readText, remove, writePrivate } from './files.js';
 import { status } from './report/status.js';
 

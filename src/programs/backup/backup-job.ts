@@ -1,13 +1,13 @@
 import type { BackupEvent } from '../../contract/backup.js';
-import { type Manifest, protectedCollapses } from '../../contract/backups/catalog.js';
+import { type BackupManifest, protectedCollapses } from '../../contract/backups/catalog.js';
 import type { RetentionPolicy } from '../../contract/backups/retention-policy.js';
 import type { Logger } from '../runtime/log.js';
 import { readIncarnation } from './catalog.js';
 import { prune } from './prune.js';
 import type { Store } from './store.js';
-import { type DumpSource, type TakeOptions, takeBackup } from './take.js';
+import { type DumpSource, type TakeBackupOptions, takeBackup } from './take.js';
 
-export interface BackupJobOptions extends TakeOptions {
+export interface BackupJobOptions extends TakeBackupOptions {
   /** @default - nothing is deleted */
   readonly retention?: RetentionPolicy;
   readonly log: Logger<BackupEvent>;
@@ -41,7 +41,11 @@ export async function runBackup(source: DumpSource, root: Store, options: Backup
 }
 
 /** An object lock or a key without delete permission is deliberate, so a failure here does not fail the backup. */
-async function applyRetention(root: Store, taken: Manifest, { retention, log }: BackupJobOptions): Promise<string[]> {
+async function applyRetention(
+  root: Store,
+  taken: BackupManifest,
+  { retention, log }: BackupJobOptions,
+): Promise<string[]> {
   if (!retention) return [];
   try {
     const removed = await prune(root, taken, retention);

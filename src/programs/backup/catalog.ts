@@ -1,4 +1,9 @@
-import { type Backup, type IncarnationBackups, type Manifest, newestFirst } from '../../contract/backups/catalog.js';
+import {
+  type Backup,
+  type BackupManifest,
+  type IncarnationBackups,
+  newestFirst,
+} from '../../contract/backups/catalog.js';
 import { backupNameOf, dumpOf, manifestOf, nameAt, parseManifest, parseTestResult, testOf } from './manifest.js';
 import { type Store, textOf } from './store.js';
 
@@ -9,9 +14,9 @@ const MAX_JSON_BYTES = 64 * 1024;
 const INCARNATION_FOLDER = /^([a-z0-9-]{1,63})_([A-Za-z0-9-]{1,64})$/;
 
 /** The incarnation that owns a folder. */
-export type Owner = Pick<IncarnationBackups, 'namespace' | 'id'>;
+export type FolderOwner = Pick<IncarnationBackups, 'namespace' | 'id'>;
 
-export const folderOf = ({ namespace, id }: Owner) => `${namespace}_${id}`;
+export const folderOf = ({ namespace, id }: FolderOwner) => `${namespace}_${id}`;
 
 /** Reads the backups of every incarnation. @param root the folder of a topology name */
 export async function readIncarnations(root: Store): Promise<IncarnationBackups[]> {
@@ -27,7 +32,7 @@ export async function readIncarnations(root: Store): Promise<IncarnationBackups[
  * Reads the backups of one incarnation.
  * @throws Error if a file cannot be read, so that an outage never makes a good backup look invalid
  */
-export async function readIncarnation(root: Store, owner: Owner): Promise<IncarnationBackups> {
+export async function readIncarnation(root: Store, owner: FolderOwner): Promise<IncarnationBackups> {
   const folder = folderOf(owner);
   const store = root.within(folder);
   const sizes = new Map((await store.list()).map(({ name, bytes }) => [name, bytes]));
@@ -50,7 +55,12 @@ export async function readIncarnation(root: Store, owner: Owner): Promise<Incarn
 }
 
 /** @returns the manifest, or why it does not describe a backup of this folder */
-function checked(manifest: Manifest | string, name: string, owner: Owner, dumpBytes?: number): Manifest | string {
+function checked(
+  manifest: BackupManifest | string,
+  name: string,
+  owner: FolderOwner,
+  dumpBytes?: number,
+): BackupManifest | string {
   if (typeof manifest === 'string') return manifest;
   if (manifest.incarnation !== owner.id || manifest.namespace !== owner.namespace) {
     return 'it belongs to another incarnation';

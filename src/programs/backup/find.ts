@@ -1,9 +1,9 @@
 import {
   type Backup,
+  type BackupManifest,
   CATALOG_VERSION,
   type Catalog,
   type IncarnationBackups,
-  type Manifest,
 } from '../../contract/backups/catalog.js';
 import {
   checkIsLatest,
@@ -11,17 +11,17 @@ import {
   chooseIncarnation,
   type RestoreSelector,
 } from '../../contract/backups/selection.js';
-import { archiveIn, partsIn } from './archive/contents.js';
+import { archiveIn, segmentsIn } from './archive/contents.js';
 import { flushesOf, missingIn, planBeforeFlush, planFor, planLatest, timeText, windowsOf } from './archive/coverage.js';
-import type { Part } from './archive/parts.js';
+import type { Segment } from './archive/segments.js';
 import { readIncarnations } from './catalog.js';
 import { dumpOf } from './manifest.js';
 import type { Store } from './store.js';
 
 /** The part of the archive to replay after a dump. */
-export interface Log {
+export interface ArchiveRange {
   readonly archive: Store;
-  readonly parts: readonly Part[];
+  readonly parts: readonly Segment[];
   /** The dump's offset. Commands up to it are skipped. */
   readonly after: number;
   /** The last second to replay, since 1970. Infinity replays the segments to their end. */
@@ -36,8 +36,8 @@ export interface Restorable {
   readonly store: Store;
   readonly file: string;
   /** Undefined for a foreign dump. */
-  readonly manifest?: Manifest;
-  readonly log?: Log;
+  readonly manifest?: BackupManifest;
+  readonly log?: ArchiveRange;
   /** The restored point in words, for logs. */
   readonly description: string;
 }
@@ -70,7 +70,7 @@ export async function findBackup(root: Store, selector: RestoreSelector, options
 export async function findInIncarnation(root: Store, incarnation: IncarnationBackups, selector: RestoreSelector) {
   const store = root.within(incarnation.folder);
   const archive = archiveIn(store);
-  const parts = selector.backup === undefined ? await partsIn(archive) : [];
+  const parts = selector.backup === undefined ? await segmentsIn(archive) : [];
   const { base, parts: replayed, until, point } = planOf(incarnation, parts, selector);
   return {
     name: base.name,
@@ -82,7 +82,7 @@ export async function findInIncarnation(root: Store, incarnation: IncarnationBac
   } satisfies Restorable;
 }
 
-function planOf(incarnation: IncarnationBackups, parts: readonly Part[], selector: RestoreSelector) {
+function planOf(incarnation: IncarnationBackups, parts: readonly Segment[], selector: RestoreSelector) {
   const { backups } = incarnation;
   const { time, beforeFlush } = selector;
   const until = Number.POSITIVE_INFINITY;
@@ -96,7 +96,7 @@ function planOf(incarnation: IncarnationBackups, parts: readonly Part[], selecto
     const second = Date.parse(time) / 1000;
     const plan = planFor(second, parts, backups);
     if (!plan) throw notCovered(time, parts, backups);
-    const [before, last] = plan.parts.slice(-2) as [Part, Part];
+    const [before, last] = plan.parts.slice(-2) as [Segment, Segment];
     // Writes during an outage of the archiver carry the later time at which they were received.
     const point =
       last.begin > second ? `until ${timeText(before.end)}, when an archiver outage began` : `until ${time}`;
@@ -110,14 +110,18 @@ function planOf(incarnation: IncarnationBackups, parts: readonly Part[], selecto
   return { ...plan, until, point: last ? `until ${timeText(last.end)}` : '' };
 }
 
-function notCovered(time: string, parts: readonly Part[], backups: readonly Backup[]): Error {
+function notCovered(time: string, parts: readonly Segment[], backups: readonly Backup[]): Error {
   const windows = windowsOf(parts, backups).map(({ from, to }) => `${from} to ${to}`);
   const facts = [`Recovery windows: ${windows.join(', ') || 'none'}`, ...missingIn(parts)];
   return new Error(`${time} is not in a recovery window. ${facts.join('; ')}.`);
 }
 
 /** A `restore` key that stayed in the file must not bring back old data after a second disaster. */
-async function refuseStaleRestore(selector: RestoreSelector, options: FindOptions, base?: Manifest): Promise<void> {
+async function refuseStaleRestore(
+  selector: RestoreSelector,
+  options: FindOptions,
+  base?: BackupManifest,
+): Promise<void> {
   if (selector.ignoreNewerBackups || !options.ownRoot) return;
   for (const { id, namespace, folder, backups } of await readIncarnations(options.ownRoot)) {
     if (namespace !== options.namespace || id === base?.incarnation) continue;
@@ -134,7 +138,7 @@ async function refuseStaleRestore(selector: RestoreSelector, options: FindOption
 export async function readCatalog(root: Store, namespace: string): Promise<Catalog> {
   const incarnations = [];
   for (const incarnation of await readIncarnations(root)) {
-    const parts = await partsIn(archiveIn(root.within(incarnation.folder)));
+    const parts = await segmentsIn(archiveIn(root.within(incarnation.folder)));
     const { backups } = incarnation;
     incarnations.push({ ...incarnation, windows: windowsOf(parts, backups), flushes: flushesOf(parts, backups) });
   }

@@ -1,4 +1,4 @@
-import type { Manifest, RestoreTestResult } from '../../contract/backups/catalog.js';
+import type { BackupManifest, RestoreTestResult } from '../../contract/backups/catalog.js';
 
 /** Sequence numbers stop growing here, so that a forged one cannot make the next manifest invalid. */
 export const MAX_SEQUENCE = 2 ** 48;
@@ -28,7 +28,7 @@ const matches = (pattern: RegExp) => (value: unknown) => typeof value === 'strin
 const isText = matches(/^[ -~]{1,200}$/);
 const isTime: Check = (value) => typeof value === 'string' && new Date(value).toJSON() === value;
 
-const MANIFEST_FIELDS: Readonly<Record<keyof Manifest, Check>> = {
+const MANIFEST_FIELDS: Readonly<Record<keyof BackupManifest, Check>> = {
   version: (value) => value === 2,
   name: isText,
   topology: isText,
@@ -56,8 +56,8 @@ const TEST_FIELDS: Readonly<Record<keyof RestoreTestResult, Check>> = {
 };
 
 /** Parses a manifest from the bucket, which is not trusted. @returns the manifest, or why it is invalid */
-export function parseManifest(text: string): Manifest | string {
-  return parse<Manifest>(text, MANIFEST_FIELDS);
+export function parseManifest(text: string): BackupManifest | string {
+  return parse<BackupManifest>(text, MANIFEST_FIELDS);
 }
 
 /** Parses a test result from the bucket. @returns undefined if it is invalid */

@@ -1,14 +1,14 @@
-import type { Backup, Manifest } from '../../contract/backups/catalog.js';
+import type { Backup, BackupManifest } from '../../contract/backups/catalog.js';
 import type { RetentionPolicy } from '../../contract/backups/retention-policy.js';
 import { archiveIn, daysIn } from './archive/contents.js';
-import { PARTS_PATTERN } from './archive/parts.js';
+import { SEGMENT_PATTERN } from './archive/segments.js';
 import { readIncarnation } from './catalog.js';
 import { backupNameOf, dumpOf, manifestOf, nameAt, testOf } from './manifest.js';
 import { planRetention, type RetentionPlan } from './retention.js';
 import type { Store } from './store.js';
 
 /** A dump without a manifest is left alone for this long, because another Job may still be uploading it. */
-const UNFINISHED_MS = 24 * 60 * 60 * 1000;
+const UNFINISHED_UPLOAD_GRACE_MS = 24 * 60 * 60 * 1000;
 /** The segment that covers a backup can start before midnight when the backup starts after it. */
 const SEGMENT_MARGIN_MS = 60 * 60 * 1000;
 
@@ -17,7 +17,7 @@ const SEGMENT_MARGIN_MS = 60 * 60 * 1000;
  * @param root the folder of the topology name
  * @returns the names of the deleted backups and days of the archive
  */
-export async function prune(root: Store, taken: Manifest, policy: RetentionPolicy): Promise<string[]> {
+export async function prune(root: Store, taken: BackupManifest, policy: RetentionPolicy): Promise<string[]> {
   const { folder, backups } = await readIncarnation(root, { namespace: taken.namespace, id: taken.incarnation });
   if (!backups.some(({ name }) => name === taken.name)) throw new Error(`${taken.name} is not listed in ${folder}.`);
   const store = root.within(folder);
@@ -37,7 +37,7 @@ export async function prune(root: Store, taken: Manifest, policy: RetentionPolic
 function unfinishedUploads(files: ReadonlySet<string>, backups: readonly Backup[]): string[] {
   if (backups.length < 2) return [];
   const now = Math.min(...backups.slice(0, 2).map(({ time }) => Date.parse(time)));
-  const cutoff = nameAt(new Date(now - UNFINISHED_MS));
+  const cutoff = nameAt(new Date(now - UNFINISHED_UPLOAD_GRACE_MS));
   const names = new Set([...files].flatMap((file) => backupNameOf(file) ?? []));
   return [...names].filter((name) => name < cutoff && !files.has(manifestOf(name)));
 }
@@ -49,6 +49,6 @@ async function pruneArchive(archive: Store, { recent, collapses }: RetentionPlan
     recent.some((backup) => day >= firstDayOf(backup)) ||
     collapses.some(({ before, after }) => day >= firstDayOf(before) && day <= after.time.slice(0, 10));
   const expired = recent.length === 0 ? [] : (await daysIn(archive)).slice(0, -1).filter((day) => !isNeeded(day));
-  for (const day of expired) await archive.within(day).clear(PARTS_PATTERN);
+  for (const day of expired) await archive.within(day).clear(SEGMENT_PATTERN);
   return expired;
 }

@@ -1,6 +1,6 @@
 import type { BackupEvent } from '../../contract/backup.js';
 import type { RestoreTestResult } from '../../contract/backups/catalog.js';
-import { type Owner, readIncarnation } from './catalog.js';
+import { type FolderOwner, readIncarnation } from './catalog.js';
 import { findInIncarnation, type Restorable } from './find.js';
 import { testOf } from './manifest.js';
 import { BadBackup } from './restore/bad-backup.js';
@@ -14,7 +14,7 @@ export type TestLoader = (backup: Restorable) => Promise<{ readonly keys: number
  * @param root the folder of the topology name
  * @throws Error if the test failed. Nothing is recorded if the cause is not the backup, for example a bucket outage.
  */
-export async function testLatest(root: Store, owner: Owner, load: TestLoader): Promise<BackupEvent> {
+export async function testLatest(root: Store, owner: FolderOwner, load: TestLoader): Promise<BackupEvent> {
   const backup = await findInIncarnation(root, await readIncarnation(root, owner), {});
   const started = performance.now();
   const record = (problem?: string) => {

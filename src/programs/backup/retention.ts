@@ -1,7 +1,7 @@
 import {
   type Backup,
+  type BackupManifest,
   type Collapse,
-  type Manifest,
   newestFirst,
   protectedCollapses,
 } from '../../contract/backups/catalog.js';
@@ -28,7 +28,11 @@ export interface RetentionPlan {
  * @param backups the valid backups of one incarnation
  * @param taken the backup that this Job has just taken
  */
-export function planRetention(backups: readonly Backup[], taken: Manifest, policy: RetentionPolicy): RetentionPlan {
+export function planRetention(
+  backups: readonly Backup[],
+  taken: BackupManifest,
+  policy: RetentionPolicy,
+): RetentionPlan {
   const sorted = backups.toSorted(newestFirst);
   // Backups from the future, by sequence or by time, are neither counted nor deleted.
   const past = sorted.filter((one) => newestFirst(taken, one) <= 0 && one.time <= taken.time);

@@ -2,7 +2,7 @@ import { readFileSync } from 'node:fs';
 import { SELECTOR_VARIABLE } from '../../contract/backup.js';
 import type { RetentionPolicy } from '../../contract/backups/retention-policy.js';
 import type { RestoreSelector } from '../../contract/backups/selection.js';
-import { BACKUP_USER } from '../../redis/own-users.js';
+import { BACKUP_USER } from '../../redis/internal-users.js';
 import { type EnvironmentReader, readPasswordFile } from '../runtime/settings.js';
 import { RcloneStore } from './rclone-store.js';
 import { SentinelSource } from './source.js';

@@ -48,14 +48,14 @@ export class SentinelSource implements BackupSource {
     const { masterName, sentinels, standbyHead, agentPort: port } = this.options;
     const headStatus = standbyHead && (await statusAt({ ...standbyHead, port }).catch(() => undefined));
     if (standbyHead && isSyncedStandby(headStatus)) return this.endpoint(standbyHead);
-    const whereabouts = {
+    const discovery = {
       masterName,
       sentinels: () => sentinels.map((address) => this.endpoint(address)),
       server: (host: string, port: number) => this.endpoint({ host, port }),
     };
     let failure = '';
     for (const turn of sentinels.keys()) {
-      const found = await findMaster(whereabouts, turn);
+      const found = await findMaster(discovery, turn);
       if (found instanceof Connection) {
         found.close();
         return found.endpoint;

@@ -1,5 +1,5 @@
 import { createHash, randomBytes } from 'node:crypto';
-import type { Manifest } from '../../contract/backups/catalog.js';
+import type { BackupManifest } from '../../contract/backups/catalog.js';
 import { readIncarnation } from './catalog.js';
 import { dumpOf, MAX_SEQUENCE, manifestOf, nameAt } from './manifest.js';
 import { type Store, writeJson } from './store.js';
@@ -7,7 +7,7 @@ import { type Store, writeJson } from './store.js';
 /** A dump that a replica has started to send. */
 export interface Dump {
   readonly facts: Pick<
-    Manifest,
+    BackupManifest,
     'engine' | 'keys' | 'exactKeys' | 'databases' | 'modules' | 'usedMemory' | 'replicationId' | 'offset'
   >;
   /** The RDB file. It throws if the transfer is incomplete. */
@@ -22,7 +22,7 @@ export interface DumpSource {
   dump(): Promise<Dump>;
 }
 
-export interface TakeOptions {
+export interface TakeBackupOptions {
   readonly topology: string;
   readonly namespace: string;
   /** Whether the archiver is taking the backup. @default false */
@@ -37,7 +37,7 @@ export interface TakeOptions {
  * Streams a replica's dump into the folder of its incarnation. The dump is not parsed, so any type of value works.
  * @param root the folder of the topology name
  */
-export async function takeBackup(source: DumpSource, root: Store, options: TakeOptions): Promise<Manifest> {
+export async function takeBackup(source: DumpSource, root: Store, options: TakeBackupOptions): Promise<BackupManifest> {
   const {
     topology,
     namespace,
@@ -52,7 +52,7 @@ export async function takeBackup(source: DumpSource, root: Store, options: TakeO
   const sequence = Math.min((backups[0]?.sequence ?? 0) + 1, MAX_SEQUENCE);
   const store = root.within(folder);
   const dump = await source.dump();
-  let content: Pick<Manifest, 'bytes' | 'sha256'>;
+  let content: Pick<BackupManifest, 'bytes' | 'sha256'>;
   try {
     if ((await source.incarnation()) !== incarnation) throw new Error('The topology was recreated during the backup.');
     content = await upload(store, dumpOf(name), dump.content);
@@ -60,7 +60,7 @@ export async function takeBackup(source: DumpSource, root: Store, options: TakeO
     dump.close();
   }
   const identity = { name, topology, namespace, incarnation, sequence, time: now.toISOString(), forArchive };
-  const manifest: Manifest = { version: 2, ...identity, ...dump.facts, ...content };
+  const manifest: BackupManifest = { version: 2, ...identity, ...dump.facts, ...content };
   await writeJson(store, manifestOf(name), manifest);
   return manifest;
 }

@@ -19,7 +19,7 @@ import { decideRequest, type RequestStep } from './decide/request.js';
 import { decideRoutine, type SiteChange } from './decide/routine.js';
 import { LocalSite, type ObservedSite } from './local-site.js';
 import { PeerServer } from './peer-server.js';
-import { PolledConnection } from './polled.js';
+import { PolledConnection } from './polled-connection.js';
 import type { ReplicationOptions } from './replicate.js';
 import { Replication } from './replication.js';
 
@@ -29,7 +29,7 @@ export interface BridgeOptions extends ReplicationOptions {
   readonly listener: FeedServerOptions;
 }
 
-const POLL_MS = 500;
+const SITE_POLL_MS = 500;
 /** Writes are paused during a switch, so both sites are polled quickly while a request is open. */
 const REQUEST_POLL_MS = 10;
 /** The other bridge needs a second if one of its pods is down. */
@@ -110,7 +110,7 @@ export class Bridge {
   private async repeat(name: string, work: () => Promise<void>): Promise<void> {
     while (!this.isStopped) {
       await work();
-      const signal = AbortSignal.timeout(this.open ? REQUEST_POLL_MS : POLL_MS);
+      const signal = AbortSignal.timeout(this.open ? REQUEST_POLL_MS : SITE_POLL_MS);
       await once(this.wakeUps, name, { signal }).catch(() => {});
     }
   }
@@ -153,7 +153,7 @@ export class Bridge {
       this.measure(observed);
       const step = open && (await this.advance(open, observed));
       problem = step?.text ?? '';
-      if (step?.do !== 'save') await this.keepUp(observed);
+      if (step?.do !== 'save') await this.runRoutine(observed);
     } catch (error) {
       problem = (error as Error).message;
       // Each repetition of `follow` would make a server fork, and could leave another dump.
@@ -189,7 +189,7 @@ export class Bridge {
     return step;
   }
 
-  private async keepUp(observed: ObservedSite): Promise<void> {
+  private async runRoutine(observed: ObservedSite): Promise<void> {
     const { peer, replication } = this;
     const { syncedAt } = this.lag;
     const { version, ...record } = observed.status.record;

@@ -2,7 +2,7 @@
 // so only the heartbeats distinguish a site that has restarted from one that was restored from old files.
 import { HEARTBEAT_HEADER, HEARTBEAT_LIBRARY, type SiteHeartbeat } from '../../contract/site.js';
 import { infoIn } from '../replication/query.js';
-import type { PolledConnection } from './polled.js';
+import type { PolledConnection } from './polled-connection.js';
 
 /** Each failover or restart of the master begins a stream. A standby that has missed more of them waits for a person. */
 const MAX_STREAMS = 16;

@@ -10,7 +10,7 @@ import { ReceivingTopology, type ReceivingTopologyOptions } from '../replication
 import { retry } from '../runtime/retry.js';
 import type { SiteChange } from './decide/routine.js';
 import { readHeartbeats, writeHeartbeat } from './heartbeat.js';
-import { PolledConnection } from './polled.js';
+import { PolledConnection } from './polled-connection.js';
 import { positionOf, recordOf, type SiteReplies, summarize } from './summary.js';
 
 /** A pod that is down delays each observation by this time. */

@@ -1,8 +1,8 @@
 import { BRIDGE_STATES, type BridgeStatus } from '../../contract/site.js';
-import { flag, gauge, renderMetrics, type Sample } from '../runtime/metrics.js';
+import { flag, gauge, type MetricSample, renderMetrics } from '../runtime/metrics.js';
 
 export function metricsOf({ state, site, peer, lagSeconds }: BridgeStatus): string {
-  const states = BRIDGE_STATES.map((name): Sample => [{ state: name }, flag(name === state)]);
+  const states = BRIDGE_STATES.map((name): MetricSample => [{ state: name }, flag(name === state)]);
   return renderMetrics('redis_sentinel_site_', [
     gauge('state', 'Whether the site is active, and otherwise the state of its replication.', states),
     gauge('active', 'Whether the site accepts writes.', site && flag(site.record.role === 'active')),

@@ -4,7 +4,7 @@ import { canResume, includesHistory } from '../mover/decide/sync-plan.js';
 import { MirrorSync } from '../mover/sync/mirror-sync.js';
 import { Task } from '../mover/task.js';
 import { FeedServer, type FeedServerOptions, type ReplicaLink } from '../replication/feed-server.js';
-import { type Position, SourceLink } from '../replication/source-link.js';
+import { type ReplicationPosition, SourceLink } from '../replication/source-link.js';
 import { retry } from '../runtime/retry.js';
 import type { LocalSite } from './local-site.js';
 
@@ -79,7 +79,7 @@ export class PeerServer {
  */
 export function chooseReplica(
   infos: readonly (Info | undefined)[],
-  requested: Position | undefined,
+  requested: ReplicationPosition | undefined,
   mayWait: boolean,
 ): number | undefined {
   const replicas = [...infos.entries()].flatMap(([at, info]) => (info?.get('role') === 'slave' ? [{ at, info }] : []));

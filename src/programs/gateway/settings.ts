@@ -1,4 +1,4 @@
-import type { Addresses } from '../agent/observe/names.js';
+import type { MemberAddresses } from '../agent/observe/dns.js';
 import { type Environment, type EnvironmentReader, readEnvironment } from '../runtime/settings.js';
 
 export interface GatewaySettings {
@@ -19,7 +19,7 @@ export interface FrontSettings {
   readonly sentinelPort: number;
   readonly maxConnections: number;
   /** The names of the members' Services, by ordinal. */
-  readonly members: Addresses;
+  readonly members: MemberAddresses;
   readonly external?: { readonly host: string; readonly firstPort: number; readonly maxConnections: number };
 }
 

@@ -1,7 +1,7 @@
 import { queryInfo, totalKeys } from '../replication/query.js';
 import { deferred } from '../runtime/deferred.js';
 import type { Roles } from './roles.js';
-import type { Session } from './sync/session.js';
+import type { SyncSession } from './sync/session.js';
 import { Task } from './task.js';
 
 /** One try at keeping the follower in sync. It lasts until something fails or a cutover changes the roles. */
@@ -10,7 +10,7 @@ export class Attempt {
   /** Known once the agents have replied and the writer is open. */
   roles?: Roles;
   /** Set while the copy is complete and in sync. */
-  session?: Session;
+  session?: SyncSession;
   isCopying = false;
   /** The number of keys on the follower, and its lag in bytes, at the last measurement. */
   measured = { keys: 0, behind: 0 };

@@ -13,7 +13,7 @@ export function bufferOf(bytes: Bytes): Buffer {
 }
 
 /** The server replied with an error. The connection is still usable. */
-export class ErrorReply extends Error {}
+export class ServerError extends Error {}
 
 const SCAN_COUNT = 500;
 
@@ -27,7 +27,7 @@ export class ByteClient {
     this.pipe = new Pipe(endpoint, (reason) => this.close(reason), { onMessage });
   }
 
-  /** Returns the reply, whose strings are `Bytes`. Throws an `ErrorReply`, or the reason why the connection has closed. */
+  /** Returns the reply, whose strings are `Bytes`. Throws an `ServerError`, or the reason why the connection has closed. */
   ask<T extends Reply = Reply>(...command: Argument[]): Promise<T> {
     return this.send(command) as Promise<T>;
   }
@@ -41,7 +41,7 @@ export class ByteClient {
         this.waiting.delete(reject);
         const error = isList(reply) ? undefined : errorIn(reply);
         if (error === undefined) resolve(reply);
-        else reject(new ErrorReply(`${command[0]} failed: ${error}`));
+        else reject(new ServerError(`${command[0]} failed: ${error}`));
       });
     });
   }
@@ -56,7 +56,7 @@ export class ByteClient {
   async transaction(commands: readonly (readonly Argument[])[]): Promise<readonly Reply[]> {
     const replies = (await this.tryTransaction(commands)) ?? [];
     const error = errorIn(replies);
-    if (error !== undefined) throw new ErrorReply(error);
+    if (error !== undefined) throw new ServerError(error);
     return replies;
   }
 

@@ -1,8 +1,8 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import { isList } from '../../redis/outcome.js';
 import { USER_PREFIX } from './fence.js';
-import { unlessWithheld } from './refusal.js';
-import type { Server, Side } from './side.js';
+import { nullIfUnavailable } from './refusal.js';
+import type { ServerConnection, Side } from './side.js';
 
 /** How long a switched Service may still route new connections to the old writer. */
 const SERVICE_DELAY_MS = 3000;
@@ -20,8 +20,8 @@ type Client = ReadonlyMap<string, string>;
 export async function clientAddresses(side: Side): Promise<string[]> {
   const addresses = new Set<string>();
   const ownAddresses = new Set<string>();
-  const collect = async (server: Server): Promise<void> => {
-    for (const client of (await listClients(server).catch(unlessWithheld)) ?? []) {
+  const collect = async (server: ServerConnection): Promise<void> => {
+    for (const client of (await listClients(server).catch(nullIfUnavailable)) ?? []) {
       // Sidecars such as exporters connect from the pods of the servers themselves.
       ownAddresses.add(hostOf(client.get('laddr')));
       (isInternal(client) ? ownAddresses : addresses).add(hostOf(client.get('addr')));
@@ -46,13 +46,13 @@ export async function disconnectClients(side: Side): Promise<void> {
  */
 export async function disconnectWriters(side: Side, signal: AbortSignal): Promise<void> {
   const deadline = performance.now() + SERVICE_DELAY_MS;
-  const repeat = async (server: Server, isAffected: (client: Client) => boolean): Promise<void> => {
+  const repeat = async (server: ServerConnection, isAffected: (client: Client) => boolean): Promise<void> => {
     while (performance.now() < deadline) {
       await disconnect(server, (client) => !signal.aborted && isAffected(client));
       await sleep(DISCONNECT_INTERVAL_MS, undefined, { signal });
     }
   };
-  const atMaster = async (master: Server): Promise<void> => {
+  const atMaster = async (master: ServerConnection): Promise<void> => {
     const commands = await master.ask('ACL', 'CAT', 'write');
     const writes = new Set([...(isList(commands) ? commands.map(String) : []), ...INDIRECT_WRITES]);
     await repeat(master, (client) => writes.has(client.get('cmd') ?? ''));
@@ -68,17 +68,20 @@ function queriesMaster(client: Client): boolean {
 }
 
 /** An unreachable server must not delay or prevent the work on the others. */
-async function onEach(servers: readonly Server[], work: (server: Server) => Promise<void>): Promise<void> {
+async function onEach(
+  servers: readonly ServerConnection[],
+  work: (server: ServerConnection) => Promise<void>,
+): Promise<void> {
   await Promise.allSettled(servers.map((server) => work(server).finally(() => server.close())));
 }
 
-async function disconnect(server: Server, isAffected: (client: Client) => boolean): Promise<void> {
+async function disconnect(server: ServerConnection, isAffected: (client: Client) => boolean): Promise<void> {
   const clients = (await listClients(server)).filter((client) => !isInternal(client) && isAffected(client));
   // A client may have disconnected in the meantime.
   await Promise.allSettled(clients.map((client) => server.ask('CLIENT', 'KILL', 'ID', client.get('id') ?? '')));
 }
 
-async function listClients(server: Server): Promise<Client[]> {
+async function listClients(server: ServerConnection): Promise<Client[]> {
   const lines = String(await server.ask('CLIENT', 'LIST')).split('\n');
   return lines
     .filter((line) => line !== '')

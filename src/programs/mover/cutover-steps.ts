@@ -3,14 +3,14 @@ import { query } from '../replication/query.js';
 import type { Logger } from '../runtime/log.js';
 import { retry } from '../runtime/retry.js';
 import type { CutoverStep, StepResult } from './decide/cutover.js';
-import { committed, type KnownOwnership } from './decide/ownership.js';
+import { committed, type ResolvedOwnership } from './decide/ownership.js';
 import type { StreamPosition } from './decide/sync-plan.js';
 import { assertSameKeyCounts } from './key-counts.js';
 import type { Ledger } from './ledger.js';
 import { MARKER_KEY } from './marker.js';
 import { Roles } from './roles.js';
-import { Server } from './side.js';
-import type { Session } from './sync/session.js';
+import { ServerConnection } from './side.js';
+import type { SyncSession } from './sync/session.js';
 import { type Task, withTimeout } from './task.js';
 import { pausingHold, type WriteHold, watchingHold } from './write-hold.js';
 
@@ -20,7 +20,7 @@ export interface CutoverContext {
   readonly ledger: Ledger;
   readonly request?: CutoverRequest;
   /** Undefined during a recovery, and in a forced cutover that has no working source. */
-  readonly session?: Session;
+  readonly session?: SyncSession;
   /** The offset that a receiving topology has reached, if there is no session. */
   readonly offset?: number;
   /** Closes the connections when the cutover has finished. */
@@ -36,9 +36,13 @@ const OPEN_TIMEOUT_MS = 15_000;
 export class CutoverSteps {
   /** Whether the session has stopped forwarding writes. */
   isFrozen = false;
-  private ownership: KnownOwnership;
-  private prepared?: { readonly hold: WriteHold; readonly writer: Server; readonly follower: Server };
-  private servers: readonly Server[] = [];
+  private ownership: ResolvedOwnership;
+  private prepared?: {
+    readonly hold: WriteHold;
+    readonly writer: ServerConnection;
+    readonly follower: ServerConnection;
+  };
+  private servers: readonly ServerConnection[] = [];
   private position?: StreamPosition;
   private keys?: number;
   private pausedAt?: number;
@@ -79,7 +83,7 @@ export class CutoverSteps {
       await withTimeout(session.sync.catchUp(writer), PREPARE_TIMEOUT_MS, 'The copy does not catch up.');
     }
     await hold.prepare();
-    const follower = connections.own(Server.at(session?.follower.endpoint ?? writer.endpoint));
+    const follower = connections.own(ServerConnection.at(session?.follower.endpoint ?? writer.endpoint));
     this.prepared = { hold, writer, follower };
   }
 
@@ -151,7 +155,7 @@ export class CutoverSteps {
   private async open(): Promise<void> {
     const { writer, writerName, fence } = this.rolesAfterCommit;
     const { isReceiving } = this.ownership;
-    const open = async (master: Server) => {
+    const open = async (master: ServerConnection) => {
       if (!isReceiving) await fence.lift(master);
       // This write also proves that the master accepts writes.
       await master.ask('DEL', MARKER_KEY);
@@ -174,7 +178,7 @@ export class CutoverSteps {
     const { ownership } = this;
     // If this fails, the cutover stays pending, and the mover resolves it later.
     const cancelled = ownership.record.isPending ? ledger.cancel(ownership).catch(() => {}) : undefined;
-    const unpause = async (master: Server) => {
+    const unpause = async (master: ServerConnection) => {
       await roles.fence.lift(master);
       // The pause expires by itself, and a managed service refuses the command.
       await master.ask('CLIENT', 'UNPAUSE').catch(() => {});
@@ -194,7 +198,7 @@ export class CutoverSteps {
     return this.prepared;
   }
 
-  private get session(): Session {
+  private get session(): SyncSession {
     if (!this.context.session) throw new Error('The two sides are not in sync.');
     return this.context.session;
   }

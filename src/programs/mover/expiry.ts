@@ -1,6 +1,6 @@
 import type { ByteClient } from './byte-client.js';
 import { MARKER_KEY } from './marker.js';
-import { unlessWithheld } from './refusal.js';
+import { nullIfUnavailable } from './refusal.js';
 
 /** The command that returns a key's TTL on a server. */
 export interface ExpiryCommand {
@@ -11,7 +11,7 @@ export interface ExpiryCommand {
 
 /** `PEXPIRETIME` is exact, but servers before Redis 7 only return the remaining time. */
 export async function expiryCommand(server: ByteClient): Promise<ExpiryCommand> {
-  const isExact = (await server.ask('PEXPIRETIME', MARKER_KEY).catch(unlessWithheld)) !== null;
+  const isExact = (await server.ask('PEXPIRETIME', MARKER_KEY).catch(nullIfUnavailable)) !== null;
   if (isExact) return { name: 'PEXPIRETIME', toTime: (reply) => reply };
   return { name: 'PTTL', toTime: (reply) => (reply < 0 ? reply : Date.now() + reply) };
 }

@@ -11,8 +11,8 @@ import {
   savingRules,
   type WriteCommands,
 } from './decide/permissions.js';
-import { isWithheld, unlessWithheld } from './refusal.js';
-import type { Server } from './side.js';
+import { isCommandUnavailable, nullIfUnavailable } from './refusal.js';
+import type { ServerConnection } from './side.js';
 
 /** The names of all ACL users that a mover creates start with this prefix. */
 export const USER_PREFIX = 'cdk8s-redis-sentinel:';
@@ -42,7 +42,7 @@ export class Fence {
   }
 
   /** Saves the permissions, which does not affect clients. Returns a function that fences the server in one round trip. */
-  async prepare(server: Server): Promise<() => Promise<void>> {
+  async prepare(server: ServerConnection): Promise<() => Promise<void>> {
     const [users, writes] = await Promise.all([usersOf(server), writeCommandsOf(server)]);
     await server.ask('ACL', 'SETUSER', this.owner, 'reset', 'on', `>${PASSWORD}`, '~*', '+@all');
     const writers = users.filter((user) => !user.name.startsWith(USER_PREFIX) && mayWrite(user, writes));
@@ -56,13 +56,13 @@ export class Fence {
     };
   }
 
-  async apply(server: Server): Promise<void> {
+  async apply(server: ServerConnection): Promise<void> {
     await (await this.prepare(server))();
   }
 
   /** Restores the saved write permissions. Users that were deleted stay deleted, and passwords are not touched. */
-  async lift(server: Server): Promise<void> {
-    const users = (await usersOf(server).catch(unlessWithheld)) ?? [];
+  async lift(server: ServerConnection): Promise<void> {
+    const users = (await usersOf(server).catch(nullIfUnavailable)) ?? [];
     const own = users.filter(({ name }) => name.startsWith(this.owner));
     if (own.length === 0) return;
     const writes = await writeCommandsOf(server);
@@ -77,8 +77,8 @@ export class Fence {
    * Throws if another migration has fenced the server, or is about to. Such a server only holds a copy, so moving its
    * writes would leave two sides writable.
    */
-  async assertNoOther(server: Server): Promise<void> {
-    const names = await server.ask('ACL', 'USERS').catch(unlessWithheld);
+  async assertNoOther(server: ServerConnection): Promise<void> {
+    const names = await server.ask('ACL', 'USERS').catch(nullIfUnavailable);
     const isForeign = (name: string) => name.startsWith(USER_PREFIX) && !name.startsWith(this.owner);
     const other = isList(names) ? names.map(String).find(isForeign) : undefined;
     if (other === undefined) return;
@@ -88,11 +88,11 @@ export class Fence {
   }
 }
 
-async function usersOf(server: Server): Promise<AclUser[]> {
+async function usersOf(server: ServerConnection): Promise<AclUser[]> {
   return ((await server.ask('ACL', 'LIST')) as string[]).map(parseUser);
 }
 
-async function writeCommandsOf(server: Server): Promise<WriteCommands> {
+async function writeCommandsOf(server: ServerConnection): Promise<WriteCommands> {
   const specs = parseCommandSpecs(await server.ask('COMMAND')).flatMap((spec) => [spec, ...spec.subcommands]);
   const writes = specs.filter(({ flags, categories }) => flags.includes('write') || categories.includes('@write'));
   return new Map(writes.map(({ name, categories }) => [name, categories]));
@@ -107,11 +107,12 @@ const PROBES = [
 ] as const;
 
 /** Returns the reason why the mover cannot pause and fence a master, or undefined if it can. */
-export async function whyNotFenceable(master: Server): Promise<string | undefined> {
+export async function whyNotFenceable(master: ServerConnection): Promise<string | undefined> {
   const version = (await master.info('server')).get('redis_version') ?? '';
   if (Number.parseFloat(version) < 6.2) return `it runs Redis ${version}, and pausing writes needs 6.2`;
   for (const command of PROBES) {
-    if (await master.ask(...command).then(() => false, isWithheld)) return `it refuses ${command[0]} ${command[1]}`;
+    if (await master.ask(...command).then(() => false, isCommandUnavailable))
+      return `it refuses ${command[0]} ${command[1]}`;
   }
   return undefined;
 }

@@ -1,13 +1,13 @@
 import type { Info } from '../../redis/info.js';
 import { MARKER_KEY } from './marker.js';
-import type { Server } from './side.js';
+import type { ServerConnection } from './side.js';
 import { hashesWithFieldTtls } from './sync/start-command-sync.js';
 
 /**
  * Throws unless both servers have the same number of keys in each database. Keys with a TTL are not counted, because each
  * master expires them at its own time.
  */
-export async function assertSameKeyCounts(writer: Server, follower: Server): Promise<number> {
+export async function assertSameKeyCounts(writer: ServerConnection, follower: ServerConnection): Promise<number> {
   const [ours, theirs] = await Promise.all([countKeys(writer), countKeys(follower)]);
   // A hash disappears with its last field, so it can expire without having a TTL.
   const tolerance = Math.max(hashesWithFieldTtls(ours.info), hashesWithFieldTtls(theirs.info));
@@ -21,7 +21,7 @@ export async function assertSameKeyCounts(writer: Server, follower: Server): Pro
   return [...ours.counts.values()].reduce((sum, count) => sum + count, 0);
 }
 
-async function countKeys(server: Server): Promise<{ info: Info; counts: Map<string, number> }> {
+async function countKeys(server: ServerConnection): Promise<{ info: Info; counts: Map<string, number> }> {
   const [info, markerTtl] = await Promise.all([server.info('keyspace'), server.ask('TTL', MARKER_KEY)]);
   const counts = new Map<string, number>();
   for (const [database, value] of info) {

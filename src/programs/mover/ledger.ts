@@ -5,11 +5,11 @@ import { deferred } from '../runtime/deferred.js';
 import {
   aborted,
   committed,
-  type KnownOwnership,
   type Migration,
   type Ownership,
   ownershipOf,
   pending,
+  type ResolvedOwnership,
   type WriterRecord,
 } from './decide/ownership.js';
 
@@ -49,7 +49,7 @@ export class Ledger {
   }
 
   /** Records that a cutover has started. */
-  async begin(ownership: KnownOwnership): Promise<KnownOwnership> {
+  async begin(ownership: ResolvedOwnership): Promise<ResolvedOwnership> {
     const record = pending(ownership.record, this.migration);
     await this.store(ownership, record);
     // Otherwise the promotion would wait for this write while applications are paused.
@@ -61,19 +61,19 @@ export class Ledger {
    * Makes the other side the writer. If this throws, the commit may still have taken effect.
    * @param offset the replication offset that a receiving topology must have reached
    */
-  async commit(ownership: KnownOwnership, offset: number): Promise<void> {
+  async commit(ownership: ResolvedOwnership, offset: number): Promise<void> {
     if (!ownership.isReceiving) return this.store(ownership, committed(ownership.record), ownership.record.version);
     const { phase } = await this.send(HEAD_ORDINAL, ownership, ownership.record.version, { order: 'promote', offset });
     if (phase !== 'active') throw new Error('The promotion has not finished yet.');
   }
 
   /** Ends a pending cutover whose commit was never sent. */
-  cancel(ownership: KnownOwnership): Promise<void> {
+  cancel(ownership: ResolvedOwnership): Promise<void> {
     return this.store(ownership, aborted(ownership.record));
   }
 
   /** Aborts a pending cutover unless it was committed. Returns the ownership, which is no longer pending. */
-  async resolve(): Promise<KnownOwnership> {
+  async resolve(): Promise<ResolvedOwnership> {
     const ownership = await this.read();
     if (ownership.kind !== 'known') throw new Error("The topology's agents do not report which side accepts writes.");
     if (!ownership.record.isPending) return ownership;
@@ -93,13 +93,17 @@ export class Ledger {
     await this.inTurn(HEAD_ORDINAL, async () => agents.order(HEAD_ORDINAL, await agents.status(HEAD_ORDINAL), order));
   }
 
-  private async store(ownership: KnownOwnership, record: WriterRecord, newestVersion = record.version): Promise<void> {
+  private async store(
+    ownership: ResolvedOwnership,
+    record: WriterRecord,
+    newestVersion = record.version,
+  ): Promise<void> {
     const order = { order: 'migration', record } as const;
     await majorityOf(this.ordinals.map((ordinal) => this.send(ordinal, ownership, newestVersion, order)));
   }
 
   /** The nonce makes the check and the order one atomic step, so a mover that was replaced cannot undo a newer decision. */
-  private send(ordinal: number, { id, isReceiving }: KnownOwnership, newestVersion: number, order: UnsignedOrder) {
+  private send(ordinal: number, { id, isReceiving }: ResolvedOwnership, newestVersion: number, order: UnsignedOrder) {
     return this.inTurn(ordinal, async () => {
       const status = await this.agents.status(ordinal);
       const isPromoted = isReceiving && status.phase !== 'receiving';

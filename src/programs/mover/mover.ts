@@ -4,7 +4,7 @@ import type { Logger } from '../runtime/log.js';
 import { Backoff } from '../runtime/retry.js';
 import { Attempt } from './attempt.js';
 import { disconnectClients, disconnectWriters } from './clients.js';
-import type { Extent } from './compare/compare.js';
+import type { CompareExtent } from './compare/compare.js';
 import { type CutoverContext, CutoverSteps } from './cutover-steps.js';
 import { type CutoverState, RECOVERY, startCutover } from './decide/cutover.js';
 import type { Ownership } from './decide/ownership.js';
@@ -16,7 +16,7 @@ import { Independent, statusOf } from './status.js';
 import { HeadConnector } from './sync/head.js';
 import { Inbound } from './sync/inbound.js';
 import { hasCompleteCopy, startOutbound } from './sync/outbound.js';
-import type { Session } from './sync/session.js';
+import type { SyncSession } from './sync/session.js';
 import { Task } from './task.js';
 
 const MONITOR_INTERVAL_MS = 2000;
@@ -91,7 +91,7 @@ export class Mover {
   }
 
   /** Runs the preflight checks, and throws if one fails. */
-  async check(request: CutoverRequest, extent: Extent, log: Logger<MoverEvent>): Promise<void> {
+  async check(request: CutoverRequest, extent: CompareExtent, log: Logger<MoverEvent>): Promise<void> {
     this.mayProbe = true;
     this.delay.abort();
     const { roles, session } = this.inSync(request);
@@ -134,7 +134,7 @@ export class Mover {
     const { task, isDiscarded } = attempt;
     const measure = setInterval(() => attempt.measure().catch(() => {}), MONITOR_INTERVAL_MS);
     task.own({ close: () => clearInterval(measure) });
-    const start = async (): Promise<Session> => {
+    const start = async (): Promise<SyncSession> => {
       const roles = await this.recover();
       attempt.roles = roles;
       task.signal.throwIfAborted();
@@ -170,7 +170,7 @@ export class Mover {
     return roles;
   }
 
-  private async monitor({ roles }: Attempt, session: Session): Promise<void> {
+  private async monitor({ roles }: Attempt, session: SyncSession): Promise<void> {
     const ownership = await this.ledger.read();
     if (ownership.kind === 'unknown') return;
     if (ownership.kind === 'independent' || !isSameEpoch(ownership, roles)) throw new Restart();
@@ -240,7 +240,7 @@ export class Mover {
     return { ...finished, isFrozen: steps.isFrozen };
   }
 
-  private inSync(request: CutoverRequest): { roles: Roles; session: Session } {
+  private inSync(request: CutoverRequest): { roles: Roles; session: SyncSession } {
     const roles = this.rolesFor(request);
     const { session } = this.attempt;
     if (!session) throw new Error(`The ${request.to} is not in sync. ${this.status.text}`);

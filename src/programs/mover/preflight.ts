@@ -4,17 +4,17 @@ import { queryInfo } from '../replication/query.js';
 import type { Logger } from '../runtime/log.js';
 import { assertCapacity } from './capacity.js';
 import { clientAddresses } from './clients.js';
-import { compare, describeComparison, type Extent } from './compare/compare.js';
+import { type CompareExtent, compare, describeComparison } from './compare/compare.js';
 import { whyNotFenceable } from './fence.js';
 import type { Roles } from './roles.js';
-import type { Server } from './side.js';
-import type { Session } from './sync/session.js';
+import type { ServerConnection } from './side.js';
+import type { SyncSession } from './sync/session.js';
 import { withTimeout } from './task.js';
 
 const CATCH_UP_TIMEOUT_MS = 15_000;
 
 /** Throws the first reason why a cutover cannot start. It changes no data. */
-export async function assertReady(roles: Roles, session: Session, request: CutoverRequest): Promise<void> {
+export async function assertReady(roles: Roles, session: SyncSession, request: CutoverRequest): Promise<void> {
   const { writerName, followerName } = roles;
   await roles.writer.onMaster(async (master) => {
     await roles.fence.assertNoOther(master);
@@ -44,7 +44,12 @@ export async function assertReady(roles: Roles, session: Session, request: Cutov
 }
 
 /** Runs the checks that take too long for a cutover, and reports what the CLI has to check in the cluster. */
-export async function inspect(roles: Roles, session: Session, extent: Extent, log: Logger<MoverEvent>): Promise<void> {
+export async function inspect(
+  roles: Roles,
+  session: SyncSession,
+  extent: CompareExtent,
+  log: Logger<MoverEvent>,
+): Promise<void> {
   const { writerName, followerName } = roles;
   const copy = session.follower.endpoint;
   await roles.writer.onMaster(async (master) => {
@@ -74,7 +79,7 @@ export async function inspect(roles: Roles, session: Session, extent: Extent, lo
   log({ event: 'clients', addresses, message: `The ${writerName} has clients at ${addresses.length} addresses.` });
 }
 
-function catchUp({ followerName }: Roles, { sync, follower }: Session, master: Server): Promise<void> {
+function catchUp({ followerName }: Roles, { sync, follower }: SyncSession, master: ServerConnection): Promise<void> {
   const caughtUp = sync.catchUp(master).then(() => follower.applied());
   return withTimeout(
     caughtUp,

@@ -1,7 +1,7 @@
 import type { MigrationSide } from '../../contract/mover.js';
 import type { FeedServerOptions } from '../replication/feed-server.js';
 import type { ReceivingTopologyOptions } from '../replication/receiving-topology.js';
-import { type KnownOwnership, type Migration, otherParty, type Party } from './decide/ownership.js';
+import { type Migration, otherParty, type Party, type ResolvedOwnership } from './decide/ownership.js';
 import { Fence } from './fence.js';
 import { MARKER_KEY, Marker } from './marker.js';
 import type { Side } from './side.js';
@@ -26,7 +26,7 @@ export class Roles {
 
   constructor(
     readonly options: MoverOptions,
-    readonly ownership: KnownOwnership,
+    readonly ownership: ResolvedOwnership,
   ) {
     const { writer } = ownership.record;
     const isSource = (writer === 'external') === (options.migration.direction === 'from');

@@ -1,10 +1,10 @@
 import { readFileSync } from 'node:fs';
 import { REDIS_PORT, SENTINEL_PORT } from '../../contract/ports.js';
-import type { Endpoint, TlsOptions } from '../../redis/endpoint.js';
-import { derivedPassword, type OwnUser } from '../../redis/own-users.js';
+import type { Endpoint, TlsConnectOptions } from '../../redis/endpoint.js';
+import { derivedPassword, type InternalUser } from '../../redis/internal-users.js';
 import { type Environment, type EnvironmentReader, readEnvironment, readPasswordFile } from '../runtime/settings.js';
 import type { MoverOptions } from './roles.js';
-import { type Login, Side, type SideOptions } from './side.js';
+import { Side, type SideLogin, type SideOptions } from './side.js';
 
 export interface MoverSettings {
   /** The HTTP port for probes and metrics. */
@@ -83,9 +83,9 @@ function sideOptions(read: EnvironmentReader, prefix: string, name: string): Sid
 }
 
 /** Reads the current credentials of one side. @param file the variable that names the password's file */
-export function loginOf(read: EnvironmentReader, prefix: string, file = 'PASSWORD_FILE'): Login {
+export function loginOf(read: EnvironmentReader, prefix: string, file = 'PASSWORD_FILE'): SideLogin {
   const value = (key: string) => read.optional(`${prefix}_${key}`);
-  const ownUser = value('OWN_USER') as OwnUser | undefined;
+  const ownUser = value('OWN_USER') as InternalUser | undefined;
   return {
     user: ownUser ?? value('USER'),
     password: passwordOf(passwordIn(value(file)), ownUser),
@@ -97,11 +97,11 @@ function passwordIn(file: string | undefined): string | undefined {
   return file === undefined || file === 'none' ? undefined : readPasswordFile(file);
 }
 
-function passwordOf(password: string | undefined, user: OwnUser | undefined): string | undefined {
+function passwordOf(password: string | undefined, user: InternalUser | undefined): string | undefined {
   return password !== undefined && user !== undefined ? derivedPassword(password, user) : password;
 }
 
-function tlsIn(dir: string | undefined, hasCertificate: boolean): TlsOptions | undefined {
+function tlsIn(dir: string | undefined, hasCertificate: boolean): TlsConnectOptions | undefined {
   if (dir === undefined) return undefined;
   const read = (name: string) => readFileSync(`${dir}/${name}`, 'utf8');
   return { ca: read('ca.crt'), ...(hasCertificate && { cert: read('tls.crt'), key: read('tls.key') }) };

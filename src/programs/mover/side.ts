@@ -6,7 +6,7 @@ import { type Info, parseInfo, replicasIn } from '../../redis/info.js';
 import { describe, type Reply } from '../../redis/outcome.js';
 import { sentinelPeers } from '../../redis/sentinel.js';
 
-export type Login = Pick<Endpoint, 'user' | 'password' | 'tls'>;
+export type SideLogin = Pick<Endpoint, 'user' | 'password' | 'tls'>;
 
 /** How to reach the servers of one side of a migration. */
 export interface SideOptions {
@@ -18,7 +18,7 @@ export interface SideOptions {
   /** The master or one of its replicas, if there are no Sentinels. */
   readonly server?: Address;
   /** Called for each connection, because passwords and certificates can change. */
-  login(): Login;
+  login(): SideLogin;
 }
 
 const REPLY_TIMEOUT_MS = 2000;
@@ -38,25 +38,25 @@ export class Side {
   }
 
   /** Connects to the master. The caller must close the connection. */
-  async master(): Promise<Server> {
+  async master(): Promise<ServerConnection> {
     const { name, sentinels, masterName, server } = this.options;
     if (server) return this.masterBehind(server);
-    const whereabouts = {
+    const discovery = {
       masterName,
       sentinels: () => sentinels,
       server: (host: string, port: number) => this.endpoint({ host, port }),
     };
     let failure = '';
     for (let attempt = 0; attempt < Math.max(sentinels.length, MIN_SENTINEL_ATTEMPTS); attempt++) {
-      const found = await findMaster(whereabouts, this.sentinelTurn);
-      if (found instanceof Connection) return new Server(found);
+      const found = await findMaster(discovery, this.sentinelTurn);
+      if (found instanceof Connection) return new ServerConnection(found);
       failure = describe(found);
       this.sentinelTurn++;
     }
     throw new Error(`The ${name} has no master: ${failure}`);
   }
 
-  async onMaster<T>(work: (master: Server) => Promise<T>): Promise<T> {
+  async onMaster<T>(work: (master: ServerConnection) => Promise<T>): Promise<T> {
     const master = await this.master();
     return work(master).finally(() => master.close());
   }
@@ -66,7 +66,7 @@ export class Side {
   }
 
   /** Runs the work on the master and on every replica. Only a failure on the master is thrown. */
-  async onServers(work: (server: Server) => Promise<void>): Promise<void> {
+  async onServers(work: (server: ServerConnection) => Promise<void>): Promise<void> {
     const servers = await this.servers();
     const [ofMaster] = await Promise.allSettled(servers.map((server) => work(server).finally(() => server.close())));
     if (ofMaster?.status === 'rejected') throw ofMaster.reason;
@@ -89,27 +89,27 @@ export class Side {
   }
 
   /** Connects to the master and to all replicas that it lists. The caller must close the connections. */
-  async servers(): Promise<[Server, ...Server[]]> {
+  async servers(): Promise<[ServerConnection, ...ServerConnection[]]> {
     const master = await this.master();
     const info = await master.info('replication').catch((error: Error) => {
       master.close();
       throw error;
     });
     const replicas = replicasIn(info).filter(({ port }) => port > 0);
-    return [master, ...replicas.map((replica) => Server.at(this.endpoint(replica)))];
+    return [master, ...replicas.map((replica) => ServerConnection.at(this.endpoint(replica)))];
   }
 
   /** Connects to all Sentinels, even if they share one address. The caller must close the connections. */
-  async sentinels(): Promise<Server[]> {
+  async sentinels(): Promise<ServerConnection[]> {
     const { sentinels, masterName } = this.options;
     for (let attempt = 0; attempt < Math.max(sentinels.length, MIN_SENTINEL_ATTEMPTS); attempt++) {
       const endpoint = sentinels[attempt % sentinels.length];
       if (!endpoint) return [];
-      const sentinel = Server.at(endpoint);
+      const sentinel = ServerConnection.at(endpoint);
       const others = await sentinel.ask('SENTINEL', 'SENTINELS', masterName).catch(() => undefined);
       if (others !== undefined) {
         const known = sentinelPeers(others).filter(({ host, port }) => host !== '' && port > 0);
-        return [sentinel, ...known.map(({ host, port }) => Server.at({ ...endpoint, host, port }))];
+        return [sentinel, ...known.map(({ host, port }) => ServerConnection.at({ ...endpoint, host, port }))];
       }
       sentinel.close();
     }
@@ -120,22 +120,24 @@ export class Side {
     return { host, port, connectTimeoutMs: REPLY_TIMEOUT_MS, ...this.options.login() };
   }
 
-  private async masterBehind(address: Address): Promise<Server> {
-    const first = Server.at(this.endpoint(address));
+  private async masterBehind(address: Address): Promise<ServerConnection> {
+    const first = ServerConnection.at(this.endpoint(address));
     const info = await first.info('replication').catch((error: Error) => {
       first.close();
       throw new Error(`The ${this.options.name} is not available. ${error.message}`);
     });
     if (info.get('role') === 'master') return first;
     first.close();
-    return Server.at(this.endpoint({ host: info.get('master_host') ?? '', port: Number(info.get('master_port')) }));
+    return ServerConnection.at(
+      this.endpoint({ host: info.get('master_host') ?? '', port: Number(info.get('master_port')) }),
+    );
   }
 }
 
 /** A connection to one server or Sentinel, for commands whose arguments and replies are text. */
-export class Server {
-  static at(endpoint: Endpoint): Server {
-    return new Server(Connection.open(endpoint));
+export class ServerConnection {
+  static at(endpoint: Endpoint): ServerConnection {
+    return new ServerConnection(Connection.open(endpoint));
   }
 
   constructor(private readonly connection: Connection) {}

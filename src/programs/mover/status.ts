@@ -1,5 +1,5 @@
 import { MOVER_PHASES, MOVER_STATUS_VERSION, type MoverStatus } from '../../contract/mover.js';
-import { flag, gauge, renderMetrics, type Sample } from '../runtime/metrics.js';
+import { flag, gauge, type MetricSample, renderMetrics } from '../runtime/metrics.js';
 import type { Attempt } from './attempt.js';
 
 /** The topology has data that did not come from the source. */
@@ -40,7 +40,7 @@ function describe(attempt: Attempt, failure: Error | undefined): Pick<MoverStatu
 }
 
 export function metricsOf({ phase, behind, keysBehind, keys }: Omit<MoverStatus, 'version'>): string {
-  const phases = MOVER_PHASES.map((name): Sample => [{ phase: name }, flag(name === phase)]);
+  const phases = MOVER_PHASES.map((name): MetricSample => [{ phase: name }, flag(name === phase)]);
   return renderMetrics('redis_sentinel_mover_', [
     gauge('phase', 'Which side accepts writes, and whether the other side is in sync.', phases),
     gauge('behind_bytes', 'Replication lag in bytes.', behind),

@@ -1,7 +1,7 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { Endpoint } from '../../redis/endpoint.js';
 import type { Fence } from './fence.js';
-import type { Server } from './side.js';
+import type { ServerConnection } from './side.js';
 
 /** Keeps applications from writing to the old writer during a cutover. */
 export interface WriteHold {
@@ -20,22 +20,22 @@ export interface WriteHold {
 }
 
 /** The master resumes writes by itself after this time, even if the mover has died. */
-const PAUSE_MS = 3000;
+const WRITE_PAUSE_MS = 3000;
 /** How long a master must have no writes if its writers were stopped by hand. */
-const QUIET_MS = 1000;
+const NO_WRITES_MS = 1000;
 
 /** Pauses writes, and then removes the write permissions. @param servers the master, followed by its replicas */
-export function pausingHold(servers: readonly [Server, ...Server[]], fence: Fence): WriteHold {
+export function pausingHold(servers: readonly [ServerConnection, ...ServerConnection[]], fence: Fence): WriteHold {
   const [master] = servers;
   let fences: (() => Promise<void>)[] = [];
   return {
     bypass: fence.bypass(master.endpoint),
-    drainTimeoutMs: PAUSE_MS / 2,
+    drainTimeoutMs: WRITE_PAUSE_MS / 2,
     async prepare() {
       fences = await Promise.all(servers.map((server) => fence.prepare(server)));
     },
     async pause() {
-      await master.ask('CLIENT', 'PAUSE', String(PAUSE_MS), 'WRITE');
+      await master.ask('CLIENT', 'PAUSE', String(WRITE_PAUSE_MS), 'WRITE');
     },
     async fence() {
       // An undo must not overtake a command that is still on its way to another server.
@@ -53,7 +53,7 @@ export function pausingHold(servers: readonly [Server, ...Server[]], fence: Fenc
 }
 
 /** Changes nothing, and verifies that a person has stopped all writers. */
-export function watchingHold(master: Server): WriteHold {
+export function watchingHold(master: ServerConnection): WriteHold {
   let before: string | undefined;
   const nothing = async () => {};
   return {
@@ -62,7 +62,7 @@ export function watchingHold(master: Server): WriteHold {
     prepare: nothing,
     async pause() {
       before = await changeCounter(master);
-      await sleep(QUIET_MS);
+      await sleep(NO_WRITES_MS);
     },
     fence: nothing,
     async assertHeld() {
@@ -77,7 +77,7 @@ export function watchingHold(master: Server): WriteHold {
 }
 
 /** Unlike the replication offset, this value does not change when a key expires or the master pings a replica. */
-async function changeCounter(master: Server): Promise<string> {
+async function changeCounter(master: ServerConnection): Promise<string> {
   const info = await master.info('persistence');
   const changes = info.get('rdb_changes_since_last_save');
   if (changes === undefined) throw new Error(`${master.address} does not report its writes in INFO.`);

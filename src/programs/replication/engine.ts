@@ -2,7 +2,7 @@ import type { Info } from '../../redis/info.js';
 import { TYPE } from './rdb/format.js';
 
 /** A release of Redis or Valkey. */
-export interface Release {
+export interface EngineRelease {
   /** For messages, for example `Redis 7.2.4`. */
   readonly name: string;
   readonly family: 'redis' | 'valkey';
@@ -10,7 +10,7 @@ export interface Release {
 }
 
 /** A running server's release, and the data that it can load. */
-export interface Engine extends Release {
+export interface RunningEngine extends EngineRelease {
   readonly modules: readonly string[];
   /** The newest RDB version that the server is known to load. */
   readonly rdbVersion: number;
@@ -48,14 +48,14 @@ const FORMATS = {
 const OLDEST_FORMAT = { rdbVersion: 9, newestType: TYPE.stream, hasFieldTtls: false };
 
 /** Valkey also reports a Redis version for the sake of old clients, so its own version takes precedence. */
-export function releaseOf(redisVersion: string, valkeyVersion?: string): Release {
+export function releaseOf(redisVersion: string, valkeyVersion?: string): EngineRelease {
   return valkeyVersion === undefined
     ? { name: `Redis ${redisVersion}`, family: 'redis', version: redisVersion }
     : { name: `Valkey ${valkeyVersion}`, family: 'valkey', version: valkeyVersion };
 }
 
 /** @param info the result of `queryInfo` */
-export function engineOf(info: Info): Engine {
+export function engineOf(info: Info): RunningEngine {
   const release = releaseOf(info.get('redis_version') ?? '0.0', info.get('valkey_version'));
   const { rdbVersion, newestType, hasFieldTtls } =
     FORMATS[release.family].find(({ since }) => isAtLeast(release, since)) ?? OLDEST_FORMAT;
@@ -65,25 +65,25 @@ export function engineOf(info: Info): Engine {
 }
 
 /** Compares only the major and minor version, because patch releases do not change formats or commands. */
-export function isAtLeast(release: Release, version: string): boolean {
+export function isAtLeast(release: EngineRelease, version: string): boolean {
   const [major = 0, minor = 0] = release.version.split('.').map(Number);
   const [neededMajor = 0, neededMinor = 0] = version.split('.').map(Number);
   return major > neededMajor || (major === neededMajor && minor >= neededMinor);
 }
 
 /** Whether the target is the same engine as the source, in the same or a newer version. */
-export function isSameOrNewer(source: Release, target: Release): boolean {
+export function isSameOrNewer(source: EngineRelease, target: EngineRelease): boolean {
   return source.family === target.family && isAtLeast(target, source.version);
 }
 
 /** Whether the target loads dumps and DUMP payloads of this RDB version. */
-export function readsRdbVersion(target: Engine, version: number): boolean {
+export function readsRdbVersion(target: RunningEngine, version: number): boolean {
   const isForeign = target.family === 'valkey' && version > RDB_VERSION.fork && version < RDB_VERSION.valkey;
   return !isForeign && version <= target.rdbVersion;
 }
 
 /** Whether the target runs every command that the source can replicate, so that none needs translation. */
-export function sameDialect(source: Release, target: Release): boolean {
+export function sameDialect(source: EngineRelease, target: EngineRelease): boolean {
   if (source.family === target.family) return isSameOrNewer(source, target);
   return source.family === 'redis' ? !isAtLeast(source, '7.3') : !isAtLeast(source, '8.1') && isAtLeast(target, '7.2');
 }

@@ -1,4 +1,4 @@
-import { Malformed } from './rdb/malformed.js';
+import { MalformedData } from './rdb/malformed.js';
 
 /** A larger command is passed on in several frames instead of being buffered. */
 export const MAX_FRAME_BYTES = 4 * 1024 * 1024;
@@ -62,7 +62,7 @@ export class CommandFramer {
     return this.buffered === 0 && this.continued === undefined;
   }
 
-  /** @throws Malformed - if the input is not a sequence of commands */
+  /** @throws MalformedData - if the input is not a sequence of commands */
   push(chunk: Buffer): Frame[] {
     const frames: Frame[] = [];
     let start = 0;
@@ -97,10 +97,11 @@ export class CommandFramer {
     const { lineType, previousByte } = this;
     this.previousByte = byte;
     if (lineType === 0) return this.startLine(byte);
-    if (++this.lineLength > MAX_LINE_BYTES) throw new Malformed('a line in the command stream is too long');
+    if (++this.lineLength > MAX_LINE_BYTES) throw new MalformedData('a line in the command stream is too long');
     if (previousByte === CR && byte === LF) return this.endLine(position);
     if (lineType === HASH || (byte === CR && previousByte !== CR && this.lineLength > 1)) return false;
-    if (previousByte === CR || byte < ZERO || byte > ZERO + 9) throw new Malformed('a command has an invalid length');
+    if (previousByte === CR || byte < ZERO || byte > ZERO + 9)
+      throw new MalformedData('a command has an invalid length');
     this.lineNumber = 10 * this.lineNumber + byte - ZERO;
     return false;
   }
@@ -109,7 +110,7 @@ export class CommandFramer {
     const isInCommand = this.argumentsLeft > 0;
     if (!isInCommand && byte === LF) return true;
     if (isInCommand ? byte !== BULK : byte !== ARRAY && byte !== HASH) {
-      throw new Malformed(`unexpected byte ${byte} in the command stream`);
+      throw new MalformedData(`unexpected byte ${byte} in the command stream`);
     }
     this.lineType = byte;
     this.lineLength = 0;
@@ -122,7 +123,7 @@ export class CommandFramer {
     this.lineType = 0;
     if (lineType === HASH) return true;
     if (lineType === ARRAY) {
-      if (lineNumber === 0) throw new Malformed('a command is empty');
+      if (lineNumber === 0) throw new MalformedData('a command is empty');
       this.argumentsLeft = lineNumber;
     } else {
       this.bytesLeft = lineNumber + 2;
@@ -146,6 +147,6 @@ export class CommandFramer {
 function nameOf(bytes: Buffer, [start, end]: readonly number[]): string {
   if (bytes[0] !== ARRAY) return bytes[0] === HASH ? ANNOTATION : '';
   const name = start === undefined ? '' : bytes.toString('latin1', start, end).toUpperCase();
-  if (name === '' || name === ANNOTATION) throw new Malformed('a command has an invalid name');
+  if (name === '' || name === ANNOTATION) throw new MalformedData('a command has an invalid name');
   return name;
 }

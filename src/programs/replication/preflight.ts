@@ -4,7 +4,7 @@ import { engineOf } from './engine.js';
 import { query, queryInfo } from './query.js';
 
 /** What a data set needs from its target. Unknown needs are not checked. */
-export interface Needs {
+export interface CapacityNeeds {
   /** In bytes. See {@link dataMemory}. */
   readonly usedMemory?: number;
   /** The highest database index that is in use, plus one. */
@@ -26,7 +26,7 @@ export function dataMemory(info: Info): number {
 
 /** Returns the reasons why the target cannot hold a data set, each with its fix. */
 export async function checkCapacity(
-  { usedMemory = 0, databases = 0, modules = [] }: Needs,
+  { usedMemory = 0, databases = 0, modules = [] }: CapacityNeeds,
   target: Endpoint,
 ): Promise<string[]> {
   const info = await queryInfo(target);

@@ -3,14 +3,14 @@ import type { Endpoint } from '../../redis/endpoint.js';
 import { type Info, parseInfo } from '../../redis/info.js';
 import { describe, type Reply } from '../../redis/outcome.js';
 
-const TIMEOUT_MS = 10_000;
+const QUERY_TIMEOUT_MS = 10_000;
 
 /**
  * Sends one command on a new connection.
  * @throws Error - if the server does not reply, or replies with an error
  */
 export async function query(server: Endpoint, ...command: string[]): Promise<Reply> {
-  const outcome = await ask(server, command, TIMEOUT_MS);
+  const outcome = await ask(server, command, QUERY_TIMEOUT_MS);
   if (outcome.kind === 'reply') return outcome.reply;
   throw new Error(`${command[0]} failed on ${server.host}:${server.port}: ${describe(outcome)}`);
 }

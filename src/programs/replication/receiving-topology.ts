@@ -13,7 +13,7 @@ import {
 import type { Address } from '../../redis/address.js';
 import type { Endpoint } from '../../redis/endpoint.js';
 import { sendRequest } from '../runtime/http.js';
-import { type ExpectedCopy, type VerifyOptions, verifyCopy } from './verify-copy.js';
+import { type ExpectedCopy, type VerifyCopyOptions, verifyCopy } from './verify-copy.js';
 
 export interface ReceivingTopologyOptions {
   /** The agents' HTTP addresses, by ordinal. */
@@ -28,7 +28,7 @@ type WithoutNonce<Order> = Order extends unknown ? Omit<Order, 'id' | 'nonce'> :
 export type UnsignedOrder = WithoutNonce<ReceiveOrder>;
 
 /** Agents reply within 4 seconds. */
-const TIMEOUT_MS = 6000;
+const AGENT_TIMEOUT_MS = 6000;
 const MAX_PROBLEM_LENGTH = 1000;
 
 /** A feeder's client for the agents and servers of a receiving topology. */
@@ -58,7 +58,7 @@ export class ReceivingTopology {
   }
 
   /** See {@link verifyCopy}. */
-  verify(expected: ExpectedCopy, options?: VerifyOptions): Promise<number> {
+  verify(expected: ExpectedCopy, options?: VerifyCopyOptions): Promise<number> {
     return verifyCopy(this.options.servers, expected, options);
   }
 
@@ -92,7 +92,7 @@ export class ReceivingTopology {
     const { agents, password = '' } = this.options;
     const post =
       body === undefined ? {} : { method: 'POST', headers: { [SIGNATURE_HEADER]: signOrder(body, password) } };
-    const options = { ...agents[ordinal], path: INCARNATION_PATH, timeout: TIMEOUT_MS, agent: false, ...post };
+    const options = { ...agents[ordinal], path: INCARNATION_PATH, timeout: AGENT_TIMEOUT_MS, agent: false, ...post };
     const response = await sendRequest(request(options), body);
     const content = await text(response);
     if (response.headers['content-type'] === 'application/json') return JSON.parse(content) as OrderReply;

@@ -3,7 +3,7 @@ import type { Socket } from 'node:net';
 import { END_MARK_BYTES } from './rdb/format.js';
 import type { Chunks } from './rdb/header.js';
 import { encodeCommands } from './resp.js';
-import type { Position } from './source-link.js';
+import type { ReplicationPosition } from './source-link.js';
 
 const KEEP_ALIVE_INTERVAL_MS = 1000;
 
@@ -29,7 +29,7 @@ export class ReplicaLink {
   /** @param requested the position that the replica has reached, or undefined if it asks for a full sync */
   constructor(
     private readonly socket: Socket,
-    readonly requested: Position | undefined,
+    readonly requested: ReplicationPosition | undefined,
   ) {
     // A replica accepts newlines while it waits for the reply to PSYNC.
     this.keepAliveTimer = setInterval(() => socket.write('\n'), KEEP_ALIVE_INTERVAL_MS);
@@ -49,7 +49,7 @@ export class ReplicaLink {
    * Replaces the replica's data with a dump, and waits until the replica has loaded it.
    * The replica loads nothing before the end mark, so it keeps its old data if reading `dump` throws.
    */
-  async fullSync(position: Position, dump: Chunks): Promise<void> {
+  async fullSync(position: ReplicationPosition, dump: Chunks): Promise<void> {
     const mark = randomBytes(END_MARK_BYTES / 2).toString('hex');
     let hasStarted = false;
     try {
@@ -69,7 +69,7 @@ export class ReplicaLink {
   }
 
   /** Accepts a partial resync. The replication ID may be newer than the requested one. */
-  resume(position: Position): void {
+  resume(position: ReplicationPosition): void {
     this.reply(`+CONTINUE ${position.replicationId}`, position);
   }
 
@@ -101,7 +101,7 @@ export class ReplicaLink {
     this.wake();
   }
 
-  private reply(line: string, { offset }: Position): void {
+  private reply(line: string, { offset }: ReplicationPosition): void {
     clearInterval(this.keepAliveTimer);
     this.offset = offset;
     this.socket.write(`${line}\r\n`);

@@ -1,10 +1,10 @@
-import type { Engine } from './engine.js';
+import type { RunningEngine } from './engine.js';
 import { PAYLOAD_FOOTER_BYTES, restoreCommands } from './rdb/to-commands.js';
 import { withFooter } from './rdb/value-commands.js';
 import type { Argument } from './resp.js';
 
 export interface RewriteContext {
-  readonly target: Engine;
+  readonly target: RunningEngine;
   readonly known: ReadonlySet<string>;
   /** False if the command is too large for one frame. A rewrite may then only change the leading arguments. */
   readonly isWhole: boolean;

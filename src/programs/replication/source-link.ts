@@ -1,11 +1,11 @@
 import type { Socket } from 'node:net';
 import { dial, type Endpoint, outcomeOfError } from '../../redis/endpoint.js';
 import { describe } from '../../redis/outcome.js';
-import { Malformed } from './rdb/malformed.js';
+import { MalformedData } from './rdb/malformed.js';
 import { encodeCommands } from './resp.js';
 
 /** A point in a master's replication stream. */
-export interface Position {
+export interface ReplicationPosition {
   readonly replicationId: string;
   /** The number of bytes of the stream before this point. */
   readonly offset: number;
@@ -13,7 +13,7 @@ export interface Position {
 
 export interface SourceLinkOptions {
   /** Requests a partial resync from this position. The source may still reply with a full sync. */
-  readonly from?: Position;
+  readonly from?: ReplicationPosition;
   /** Requests only the dump, so that the source does not buffer writes for this link. @default false */
   readonly dumpOnly?: boolean;
 }
@@ -38,7 +38,7 @@ const VALKEY_VERSION = '9.0.0';
  */
 export class SourceLink {
   /** The position of the dump, or the position at which a partial resync continues. */
-  position: Position = { replicationId: '', offset: 0 };
+  position: ReplicationPosition = { replicationId: '', offset: 0 };
   isFullSync = false;
   private readonly socket: Socket;
   private readonly chunks: AsyncIterator<Buffer>;
@@ -73,7 +73,7 @@ export class SourceLink {
     const line = await this.readLine(DUMP_TIMEOUT_MS);
     if (/^\$EOF:.{40}$/.test(line)) yield* this.readUntil(Buffer.from(line.slice('$EOF:'.length), 'latin1'));
     else if (/^\$\d+$/.test(line)) yield* this.readExactly(Number(line.slice(1)));
-    else throw new Malformed(`${this.name} sent '${line.slice(0, 80)}' instead of a dump`);
+    else throw new MalformedData(`${this.name} sent '${line.slice(0, 80)}' instead of a dump`);
     if (this.options.dumpOnly) this.close();
     else this.startAcknowledging();
   }
@@ -144,7 +144,7 @@ export class SourceLink {
   private async readLine(timeoutMs: number): Promise<string> {
     let bytes: Buffer = Buffer.alloc(0);
     while (!bytes.includes('\n')) {
-      if (bytes.length > MAX_LINE_BYTES) throw new Malformed(`${this.name} is not a Redis or Valkey server`);
+      if (bytes.length > MAX_LINE_BYTES) throw new MalformedData(`${this.name} is not a Redis or Valkey server`);
       bytes = Buffer.concat([bytes, await this.read(timeoutMs)]);
       while (bytes[0] === 0x0a) bytes = bytes.subarray(1);
     }

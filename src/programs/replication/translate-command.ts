@@ -1,4 +1,4 @@
-import { type Engine, Untranslatable } from './engine.js';
+import { type RunningEngine, Untranslatable } from './engine.js';
 import type { Frame } from './framer.js';
 import { quoteKey } from './rdb/refusals.js';
 import { encodeCommands } from './resp.js';
@@ -16,7 +16,7 @@ export function silencePublish(frame: Frame): void {
 export class CommandTranslator {
   /** @param known the target's commands, from `commandTable` */
   constructor(
-    private readonly target: Engine,
+    private readonly target: RunningEngine,
     private readonly known: ReadonlySet<string>,
   ) {}
 

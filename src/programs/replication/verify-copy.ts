@@ -4,19 +4,19 @@ import type { Info } from '../../redis/info.js';
 import { dataMemory, memoryProblem } from './preflight.js';
 import { keyCounts, queryInfo, totalKeys } from './query.js';
 import { LinkClosed } from './replica-link.js';
-import type { Position } from './source-link.js';
+import type { ReplicationPosition } from './source-link.js';
 
 /** What the servers of a receiving topology must hold. */
 export interface ExpectedCopy {
   /** The position on the feeder's link that every server must have applied. */
-  readonly position: Position;
+  readonly position: ReplicationPosition;
   /** The number of keys in all databases at that position. @default - the servers are only compared with each other */
   readonly keys?: number;
   /** The result of {@link errorCount} for the head before the load. */
   readonly errors: number;
 }
 
-export interface VerifyOptions {
+export interface VerifyCopyOptions {
   readonly signal?: AbortSignal;
   /** Called after each poll with the reason for waiting. */
   onWait?(reason: string): void;
@@ -43,7 +43,7 @@ export function errorCount(info: Info): number {
 export async function verifyCopy(
   servers: readonly Endpoint[],
   expected: ExpectedCopy,
-  options: VerifyOptions = {},
+  options: VerifyCopyOptions = {},
 ): Promise<number> {
   const { signal, onWait } = options;
   for (let delay = FIRST_POLL_MS; ; delay = Math.min(2 * delay, MAX_POLL_MS)) {
@@ -59,11 +59,11 @@ export async function verifyCopy(
   }
 }
 
-function isLinked(info: Info, { replicationId }: Position): boolean {
+function isLinked(info: Info, { replicationId }: ReplicationPosition): boolean {
   return info.get('master_link_status') === 'up' && info.get('master_replid') === replicationId;
 }
 
-function waitReason(info: Info, position: Position): string | undefined {
+function waitReason(info: Info, position: ReplicationPosition): string | undefined {
   if (!isLinked(info, position)) return 'the full sync has not finished';
   if (!(Number(info.get('slave_repl_offset')) >= position.offset)) return 'it has not applied all commands';
   // After a full sync, a server has no append-only file until the rewrite has finished.

@@ -1,15 +1,15 @@
 /** The suffix is appended to the family's name, as in a histogram's `_bucket`. */
-export type Sample = readonly [labels: Readonly<Record<string, string>>, value: number, suffix?: string];
+export type MetricSample = readonly [labels: Readonly<Record<string, string>>, value: number, suffix?: string];
 
 export interface MetricFamily {
   readonly name: string;
   readonly type: 'gauge' | 'counter' | 'histogram';
   readonly help: string;
-  readonly samples: readonly Sample[];
+  readonly samples: readonly MetricSample[];
 }
 
 /** One value without labels, or labelled samples. Undefined means unknown, and the metric is omitted. */
-type MetricValue = number | undefined | readonly Sample[];
+type MetricValue = number | undefined | readonly MetricSample[];
 
 export function gauge(name: string, help: string, value: MetricValue): MetricFamily {
   return { name, type: 'gauge', help, samples: typeof value === 'number' ? [[{}, value]] : (value ?? []) };
@@ -37,8 +37,8 @@ export class Histogram {
   }
 
   family(name: string, help: string): MetricFamily {
-    const samples: Sample[] = [
-      ...this.buckets.map(({ bound, count }): Sample => [{ le: String(bound) }, count, '_bucket']),
+    const samples: MetricSample[] = [
+      ...this.buckets.map(({ bound, count }): MetricSample => [{ le: String(bound) }, count, '_bucket']),
       [{ le: '+Inf' }, this.count, '_bucket'],
       [{}, this.sum, '_sum'],
       [{}, this.count, '_count'],
@@ -63,7 +63,7 @@ export function flag(value: boolean): number {
   return value ? 1 : 0;
 }
 
-function renderLabels(labels: Sample[0]): string {
+function renderLabels(labels: MetricSample[0]): string {
   const pairs = Object.entries(labels).map(([name, value]) => `${name}="${escapeLabel(value)}"`);
   return pairs.length === 0 ? '' : `{${pairs.join(',')}}`;
 }

@@ -4,18 +4,18 @@
 import { Redis, type RedisOptions, ReplyError as RedisReplyError } from 'ioredis';
 import { OPERATION_TIMEOUT_MS } from '../../contract/verification-limits.js';
 import { within } from '../../redis/timer.js';
-import { type Asked, NoAnswer, ReplyError, silence } from './connection.js';
+import { type CommandTarget, NoReply, noReplyMessage, ReplyError } from './connection.js';
 import { messageOf } from './finding.js';
 import type { ProgramSettings } from './job-settings.js';
 
 /** The delay before a connection is opened again. */
-const RETRY_MS = 50;
+const RECONNECT_DELAY_MS = 50;
 
 /** The timeout for connecting and for each command during a drill. */
 const COMMAND_TIMEOUT_MS = 1000;
 
 /** The ioredis options for finding the master through the Sentinels. */
-function theMaster(settings: ProgramSettings): RedisOptions {
+function masterOptions(settings: ProgramSettings): RedisOptions {
   const { sentinels, fronts = sentinels, masterName, user, password, sentinelPassword, tls } = settings;
   return {
     sentinels: fronts.map(({ host, port }) => ({ host, port })),
@@ -34,7 +34,7 @@ function theMaster(settings: ProgramSettings): RedisOptions {
 /**
  * A connection to the master for the checks. It connects on first use and never retries, so every failure is reported.
  */
-export class ApplicationConnection implements Asked {
+export class ApplicationConnection implements CommandTarget {
   private readonly redis: Redis;
   private readonly address: string;
   private lastError: Error | undefined;
@@ -42,7 +42,7 @@ export class ApplicationConnection implements Asked {
   constructor(settings: ProgramSettings) {
     this.address = `master '${settings.masterName}'`;
     this.redis = new Redis({
-      ...theMaster(settings),
+      ...masterOptions(settings),
       // Retries would hide failures, so all of them are disabled.
       lazyConnect: true,
       retryStrategy: null,
@@ -83,8 +83,8 @@ export class ApplicationConnection implements Asked {
     const vague = !isRefusal(error) && /Connection is closed|max retries per request/.test(messageOf(error));
     const cause = vague ? (this.lastError ?? error) : error;
     if (isRefusal(cause)) return new ReplyError(cause.message);
-    const text = /timed? ?out/i.test(messageOf(cause)) ? silence() : messageOf(cause);
-    return new NoAnswer(`${this.address}: ${text}`);
+    const text = /timed? ?out/i.test(messageOf(cause)) ? noReplyMessage() : messageOf(cause);
+    return new NoReply(`${this.address}: ${text}`);
   }
 }
 
@@ -92,7 +92,7 @@ export class ApplicationConnection implements Asked {
  * A connection to the master that follows failovers through Sentinel until it is closed, as an application's would.
  * Commands are never resent, because that would hide a lost write.
  */
-export class LastingApplicationConnection {
+export class ReconnectingApplicationConnection {
   readonly redis: Redis;
   /** The last connection error, for messages. */
   lastError = 'none';
@@ -100,15 +100,15 @@ export class LastingApplicationConnection {
 
   constructor(settings: ProgramSettings) {
     this.redis = new Redis({
-      ...theMaster(settings),
+      ...masterOptions(settings),
       connectTimeout: COMMAND_TIMEOUT_MS,
       // This timeout includes connecting. A shorter one makes a client on a busy node skip from Sentinel to Sentinel.
       sentinelCommandTimeout: COMMAND_TIMEOUT_MS,
       commandTimeout: COMMAND_TIMEOUT_MS,
       // Do not wait long for an unresponsive master to close the connection.
       disconnectTimeout: 200,
-      retryStrategy: () => RETRY_MS,
-      sentinelRetryStrategy: () => RETRY_MS,
+      retryStrategy: () => RECONNECT_DELAY_MS,
+      sentinelRetryStrategy: () => RECONNECT_DELAY_MS,
       sentinelReconnectStrategy: () => 1000,
       maxRetriesPerRequest: 0,
       autoResendUnfulfilledCommands: false,
@@ -124,7 +124,7 @@ export class LastingApplicationConnection {
     }
     // ioredis 6.0.0 stops for good if `+switch-master` arrives while it is reconnecting, regardless of `retryStrategy`.
     // The application has to connect again itself.
-    this.redis.on('end', () => setTimeout(() => this.reopen(), RETRY_MS));
+    this.redis.on('end', () => setTimeout(() => this.reopen(), RECONNECT_DELAY_MS));
   }
 
   /** Whether commands can be sent now. */

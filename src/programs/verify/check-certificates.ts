@@ -3,20 +3,20 @@ import { checkServerIdentity, type PeerCertificate, type TLSSocket } from 'node:
 import { MIN_VALIDITY_DAYS, OPERATION_TIMEOUT_MS } from '../../contract/verification-limits.js';
 import { type Address, formatAddress } from '../../redis/address.js';
 import { dial } from '../../redis/endpoint.js';
-import type { Context } from './checks.js';
-import { NoAnswer, silence } from './connection.js';
-import { judgeEach, Unhealthy } from './finding.js';
+import type { CheckContext } from './checks.js';
+import { NoReply, noReplyMessage } from './connection.js';
+import { checkEach, Unhealthy } from './finding.js';
 import type { ProgramSettings } from './job-settings.js';
 import { knownServers } from './survey.js';
 
 const DAY_MS = 86_400_000;
 
 /** Checks that every server and Sentinel presents a trusted certificate that does not expire soon. */
-export async function certificates({ survey, settings }: Context): Promise<string> {
+export async function certificates({ survey, settings }: CheckContext): Promise<string> {
   const all = [...knownServers(await survey()), ...settings.sentinels];
   const presented: PeerCertificate[] = [];
   let first = Number.POSITIVE_INFINITY;
-  const judge = async (address: Address): Promise<string | undefined> => {
+  const check = async (address: Address): Promise<string | undefined> => {
     const certificate = await certificateOf(address, settings);
     presented.push(certificate);
     const endsAt = Date.parse(certificate.valid_to);
@@ -26,7 +26,7 @@ export async function certificates({ survey, settings }: Context): Promise<strin
       ? `the certificate of ${formatAddress(address)} expires in ${days.toFixed(1)} days, on ${day(endsAt)}`
       : undefined;
   };
-  await judgeEach(all, judge, {
+  await checkEach(all, check, {
     expected: `certificates that are valid for at least ${MIN_VALIDITY_DAYS} more days`,
     fix: 'renew the certificate in its Secret; see docs/day-2.md#renew-the-certificate',
   });
@@ -44,8 +44,8 @@ export async function certificates({ survey, settings }: Context): Promise<strin
 function certificateOf({ host, port }: Address, { tls }: ProgramSettings): Promise<PeerCertificate> {
   return new Promise((resolve, reject) => {
     const socket = dial({ host, port, tls }) as TLSSocket;
-    const fail = (why: string) => reject(new NoAnswer(`${formatAddress({ host, port })}: ${why}`));
-    socket.setTimeout(OPERATION_TIMEOUT_MS, () => socket.destroy(new Error(silence())));
+    const fail = (why: string) => reject(new NoReply(`${formatAddress({ host, port })}: ${why}`));
+    socket.setTimeout(OPERATION_TIMEOUT_MS, () => socket.destroy(new Error(noReplyMessage())));
     socket.once('error', ({ message }) => fail(message));
     socket.once('close', () => fail('the connection was closed'));
     socket.once('secureConnect', () => {

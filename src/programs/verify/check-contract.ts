@@ -1,11 +1,11 @@
 // Checks of basic commands, sent through the Sentinels as an application would send them.
-import type { Context } from './checks.js';
+import type { CheckContext } from './checks.js';
 import { Unhealthy } from './finding.js';
 
 const PURPOSE = 'contract';
 const VALUE = 'written by the verification';
 
-export async function ping({ client }: Context): Promise<string> {
+export async function ping({ client }: CheckContext): Promise<string> {
   // The first command also finds the master and connects, so time it separately.
   const connecting = Date.now();
   await client.call('PING');
@@ -16,13 +16,13 @@ export async function ping({ client }: Context): Promise<string> {
 }
 
 /** Checks that `GET` of a missing key returns null. */
-export async function getMissing({ client, keys }: Context): Promise<string> {
+export async function getMissing({ client, keys }: CheckContext): Promise<string> {
   expect('GET of a key that was never set', await client.call('GET', keys.name('missing')), null);
   return 'a missing key returns null';
 }
 
 /** Checks that a written value can be read back and has no expiry. */
-export async function setThenGet({ client, keys }: Context): Promise<string> {
+export async function setThenGet({ client, keys }: CheckContext): Promise<string> {
   const key = keys.toWrite(PURPOSE);
   expect('SET', await client.call('SET', key, VALUE), 'OK');
   expect('GET of the key just set', await client.call('GET', key), VALUE);
@@ -30,7 +30,7 @@ export async function setThenGet({ client, keys }: Context): Promise<string> {
   return 'GET returns the value, and the key has no TTL';
 }
 
-export async function delThenGet({ client, keys }: Context): Promise<string> {
+export async function delThenGet({ client, keys }: CheckContext): Promise<string> {
   const key = keys.toWrite(PURPOSE);
   expect('DEL of the key set before', await client.call('DEL', key), 1);
   expect('GET of the key just deleted', await client.call('GET', key), null);

@@ -4,25 +4,25 @@ import { RELAY_MASTER_PORT, RELAY_READ_PORT } from '../../contract/ports.js';
 import { OPERATION_TIMEOUT_MS } from '../../contract/verification-limits.js';
 import { formatAddress, parseAddress } from '../../redis/address.js';
 import { parseInfo, replicasIn } from '../../redis/info.js';
-import { BACKUP_USER } from '../../redis/own-users.js';
-import { askFullView } from '../../redis/sentinel.js';
-import type { Context } from './checks.js';
-import { type Asked, Connection, failure, withConnection } from './connection.js';
-import { judgeEach, listed, Unhealthy, Unknown } from './finding.js';
+import { BACKUP_USER } from '../../redis/internal-users.js';
+import { queryFullView } from '../../redis/sentinel.js';
+import type { CheckContext } from './checks.js';
+import { CheckConnection, type CommandTarget, failure, withConnection } from './connection.js';
+import { checkEach, listed, Unhealthy, Unknown } from './finding.js';
 import { knownServers, mastersOf } from './survey.js';
 
 /** Without the relay, replicas acknowledge about five times a second, so this many reads in a row cannot pass by chance. */
 const READS = 20;
 
 /** Every Sentinel returns the relay's ports to its clients. */
-export async function relayAddresses({ settings }: Context): Promise<string> {
+export async function relayAddresses({ settings }: CheckContext): Promise<string> {
   const login = { ...settings, password: settings.sentinelPassword };
   const { fronts = [] } = settings;
-  await judgeEach(
+  await checkEach(
     fronts,
     (address) =>
-      withConnection(Connection.to(address, login), async (sentinel) => {
-        const view = await askFullView(sentinel, settings.masterName, OPERATION_TIMEOUT_MS);
+      withConnection(CheckConnection.to(address, login), async (sentinel) => {
+        const view = await queryFullView(sentinel, settings.masterName, OPERATION_TIMEOUT_MS);
         if ('kind' in view) throw failure(view, sentinel.address);
         const direct = [
           ...(view.master.port === RELAY_MASTER_PORT ? [] : [view.master]),
@@ -39,10 +39,10 @@ export async function relayAddresses({ settings }: Context): Promise<string> {
 }
 
 /** The reply to an application's read arrives only after enough replicas have acknowledged something newer. */
-export async function heldReplies({ client, survey, settings }: Context): Promise<string> {
+export async function heldReplies({ client, survey, settings }: CheckContext): Promise<string> {
   const master = parseAddress(mastersOf(await survey())[0] ?? '');
   if (!master) throw new Unknown('no Sentinel returns a master');
-  await withConnection(Connection.to(master, settings), async (server) => {
+  await withConnection(CheckConnection.to(master, settings), async (server) => {
     for (let read = 0; read < READS; read++) {
       const offset = Number((await replicationInfo(client)).get('master_repl_offset'));
       const confirmed = replicasIn(await replicationInfo(server)).filter((replica) => replica.offset > offset).length;
@@ -58,11 +58,11 @@ export async function heldReplies({ client, survey, settings }: Context): Promis
 }
 
 /** No application is connected to a server's own port. Only an enforced NetworkPolicy prevents that. */
-export async function noBypass({ survey, settings }: Context): Promise<string> {
-  await judgeEach(
+export async function noBypass({ survey, settings }: CheckContext): Promise<string> {
+  await checkEach(
     knownServers(await survey()),
     (address) =>
-      withConnection(Connection.to(address, settings), async (server) => {
+      withConnection(CheckConnection.to(address, settings), async (server) => {
         const hosts = directClients(String(await server.call('CLIENT', 'LIST')));
         return hosts.length === 0 ? undefined : `${listed(hosts)} connected directly to ${server.address}`;
       }),
@@ -93,6 +93,6 @@ function directClients(clientList: string): string[] {
   return [...new Set(clients.map(({ host }) => host))].filter((host) => !own.has(host));
 }
 
-async function replicationInfo(connection: Asked) {
+async function replicationInfo(connection: CommandTarget) {
   return parseInfo(String(await connection.call('INFO', 'replication')));
 }

@@ -2,15 +2,15 @@
 
 import { WAIT_TIMEOUT_MS } from '../../contract/verification-limits.js';
 import { formatAddress } from '../../redis/address.js';
-import type { Context } from './checks.js';
-import { Connection, withConnection } from './connection.js';
-import { judgeEach, Unhealthy } from './finding.js';
+import type { CheckContext } from './checks.js';
+import { CheckConnection, withConnection } from './connection.js';
+import { checkEach, Unhealthy } from './finding.js';
 import { knownServers, mastersOf } from './survey.js';
 
 const VALUE = 'replicated by the verification';
 
 /** Checks that every replica acknowledges a write, and then returns the value. */
-export async function replicatedWrite(context: Context): Promise<string> {
+export async function replicatedWrite(context: CheckContext): Promise<string> {
   const { client, keys, settings } = context;
   const key = keys.toWrite('replication');
   const expected = settings.servers - 1;
@@ -25,10 +25,10 @@ export async function replicatedWrite(context: Context): Promise<string> {
       'find the lagging replica with INFO replication on the master, and check its disk and network',
     );
   }
-  await judgeEach(
+  await checkEach(
     await replicas(context),
     async (address) => {
-      const value = await withConnection(Connection.to(address, context.settings), (replica) =>
+      const value = await withConnection(CheckConnection.to(address, context.settings), (replica) =>
         replica.call('GET', key),
       );
       return value === VALUE ? undefined : `${formatAddress(address)} has ${JSON.stringify(value)}`;
@@ -42,13 +42,13 @@ export async function replicatedWrite(context: Context): Promise<string> {
 }
 
 /** Checks that every replica rejects writes, which would be lost at its next full sync. */
-export async function readOnlyReplicas(context: Context): Promise<string> {
+export async function readOnlyReplicas(context: CheckContext): Promise<string> {
   const key = context.keys.name('read-only');
   const addresses = await replicas(context);
-  await judgeEach(
+  await checkEach(
     addresses,
     (address) =>
-      withConnection(Connection.to(address, context.settings), async (replica) => {
+      withConnection(CheckConnection.to(address, context.settings), async (replica) => {
         const error = await replica.errorOf('SET', key, VALUE);
         if (error?.startsWith('READONLY')) return undefined;
         if (error !== undefined) return `${replica.address} replied '${error}'`;
@@ -64,7 +64,7 @@ export async function readOnlyReplicas(context: Context): Promise<string> {
   return `all ${addresses.length} replicas refuse writes`;
 }
 
-async function replicas({ survey }: Context) {
+async function replicas({ survey }: CheckContext) {
   const seen = await survey();
   const masters = mastersOf(seen);
   return knownServers(seen).filter((address) => !masters.includes(formatAddress(address)));

@@ -1,16 +1,16 @@
 // Checks of the Sentinels' view of the master and of each other.
 
 import { formatAddress } from '../../redis/address.js';
-import type { Context } from './checks.js';
+import type { CheckContext } from './checks.js';
 import { listed, Unhealthy, Unknown } from './finding.js';
-import { downFlags, mastersOf, type SentinelAnswers, type Survey } from './survey.js';
+import { downFlags, mastersOf, type SentinelReplies, type Survey } from './survey.js';
 
-type Answered = { readonly address: string; readonly view: SentinelAnswers };
+type RespondingSentinel = { readonly address: string; readonly view: SentinelReplies };
 
 /** Checks that all Sentinels reply and report the same master. */
-export async function sentinelsAgree({ survey }: Context): Promise<string> {
+export async function sentinelsAgree({ survey }: CheckContext): Promise<string> {
   const seen = await survey();
-  const answered = answers(seen);
+  const answered = responding(seen);
   const silent = seen.sentinels.flatMap(({ address, failure }) => (failure ? [`${address} (${failure})`] : []));
   if (silent.length > 0) {
     throw new Unhealthy(
@@ -31,8 +31,8 @@ export async function sentinelsAgree({ survey }: Context): Promise<string> {
 }
 
 /** Checks that each Sentinel lists exactly the other Sentinels, and sees all of them as up. */
-export async function sentinelMesh({ survey }: Context): Promise<string> {
-  const answered = answers(await survey());
+export async function sentinelMesh({ survey }: CheckContext): Promise<string> {
+  const answered = responding(await survey());
   const byId = new Map(answered.map(({ address, view }) => [view.id, address]));
   const faults = answered.flatMap(({ address, view }) => {
     const others = view.otherSentinels;
@@ -62,8 +62,8 @@ export async function sentinelMesh({ survey }: Context): Promise<string> {
 }
 
 /** Checks that each Sentinel has the configured quorum and can reach it. */
-export async function quorum({ survey, settings }: Context): Promise<string> {
-  const answered = answers(await survey());
+export async function quorum({ survey, settings }: CheckContext): Promise<string> {
+  const answered = responding(await survey());
   const different = answered.filter(({ view }) => view.quorum !== settings.quorum);
   if (different.length > 0) {
     throw new Unhealthy(
@@ -86,7 +86,7 @@ export async function quorum({ survey, settings }: Context): Promise<string> {
 }
 
 /** The Sentinels that replied. `sentinelsAgree` reports the others. */
-function answers(survey: Survey): Answered[] {
+function responding(survey: Survey): RespondingSentinel[] {
   const answered = survey.sentinels.flatMap(({ address, view }) => (view ? [{ address, view }] : []));
   if (answered.length === 0) throw new Unknown('no Sentinel replies any more');
   return answered;

@@ -2,7 +2,7 @@
 
 import { formatAddress } from '../../redis/address.js';
 import type { ReplicaPeer } from '../../redis/sentinel.js';
-import type { Context } from './checks.js';
+import type { CheckContext } from './checks.js';
 import { Unhealthy, Unknown } from './finding.js';
 import { downFlags, mastersOf, type Survey } from './survey.js';
 
@@ -10,9 +10,9 @@ import { downFlags, mastersOf, type Survey } from './survey.js';
  * Checks that there is one master with the expected number of connected replicas, and that the Sentinels list no other
  * server.
  */
-export async function serverRoles({ survey, settings }: Context): Promise<string> {
+export async function serverRoles({ survey, settings }: CheckContext): Promise<string> {
   const seen = await survey();
-  const master = theMaster(seen);
+  const master = onlyMaster(seen);
   const expected = settings.servers - 1;
   const faults = [
     ...(master.view.role === 'master'
@@ -21,8 +21,8 @@ export async function serverRoles({ survey, settings }: Context): Promise<string
     ...(master.view.online.length === expected
       ? []
       : [`${master.view.online.length} replicas linked to ${master.address}`]),
-    ...replicaFaults(seen, master.address),
-    ...seen.sentinels.flatMap(({ address, view }) => (view ? listFaults(address, view.replicas, expected) : [])),
+    ...replicaProblems(seen, master.address),
+    ...seen.sentinels.flatMap(({ address, view }) => (view ? listProblems(address, view.replicas, expected) : [])),
   ];
   if (faults.length > 0) {
     throw new Unhealthy(
@@ -34,7 +34,7 @@ export async function serverRoles({ survey, settings }: Context): Promise<string
   return `master ${master.address}, ${expected} linked replicas`;
 }
 
-function theMaster(survey: Survey) {
+function onlyMaster(survey: Survey) {
   const [address] = mastersOf(survey);
   const server = survey.servers.find((one) => one.address === address);
   if (server?.view === undefined)
@@ -42,7 +42,7 @@ function theMaster(survey: Survey) {
   return server;
 }
 
-function replicaFaults(survey: Survey, master: string): string[] {
+function replicaProblems(survey: Survey, master: string): string[] {
   return survey.servers.flatMap(({ address, view, failure }) => {
     if (address === master) return [];
     // This server either replied during the readiness wait or is a stale entry. Both cases are failures, not unknown
@@ -54,7 +54,7 @@ function replicaFaults(survey: Survey, master: string): string[] {
   });
 }
 
-function listFaults(sentinel: string, replicas: readonly ReplicaPeer[], expected: number): string[] {
+function listProblems(sentinel: string, replicas: readonly ReplicaPeer[], expected: number): string[] {
   const down = replicas
     .filter((one) => downFlags(one) !== '')
     .map((one) => `Sentinel ${sentinel} sees ${formatAddress(one)} ${downFlags(one)}`);

@@ -1,8 +1,8 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import { POLL_INTERVAL_MS } from '../../contract/verification-limits.js';
 import { formatAddress } from '../../redis/address.js';
-import { Connection, withConnection } from './connection.js';
-import { judgeEach, listed, messageOf } from './finding.js';
+import { CheckConnection, withConnection } from './connection.js';
+import { checkEach, listed, messageOf } from './finding.js';
 import type { ClientService, ProgramSettings } from './job-settings.js';
 
 /**
@@ -10,14 +10,14 @@ import type { ClientService, ProgramSettings } from './job-settings.js';
  * are ready by now, so a Service that is still unreachable then is unhealthy and not unknown.
  */
 export async function clientServices(settings: ProgramSettings, deadline: number, stop: AbortSignal): Promise<string> {
-  const judge = async (service: ClientService) => {
+  const check = async (service: ClientService) => {
     for (;;) {
       const problem = await problemOf(service, settings).catch(messageOf);
       if (problem === undefined || Date.now() >= deadline) return problem;
       await sleep(POLL_INTERVAL_MS, undefined, { signal: stop });
     }
   };
-  await judgeEach(settings.services, judge, {
+  await checkEach(settings.services, check, {
     expected: 'a reply through every Service',
     fix: `run cdk8s-redis-sentinel status ${settings.topology} to find the broken Service, proxy or NetworkPolicy`,
   });
@@ -29,7 +29,7 @@ function problemOf({ address, target }: ClientService, settings: ProgramSettings
   const password = target === 'sentinel' ? settings.sentinelPassword : settings.password;
   // A user's certificate need not have the full name of these Services. The `certificates` check verifies the members' names.
   const login = { user, password, tls: tls && { ...tls, checkServerIdentity: () => undefined } };
-  return withConnection(Connection.to(address, login), async (connection) => {
+  return withConnection(CheckConnection.to(address, login), async (connection) => {
     const [role] = (await connection.call('ROLE')) as readonly unknown[];
     const isRight = target === 'read' ? role === 'slave' || role === 'master' : role === target;
     return isRight ? undefined : `${connection.address} routes to a ${role}`;

@@ -1,20 +1,20 @@
 import { formatAddress } from '../../redis/address.js';
-import type { Context } from './checks.js';
-import { Connection, withConnection } from './connection.js';
-import { judgeEach } from './finding.js';
+import type { CheckContext } from './checks.js';
+import { CheckConnection, withConnection } from './connection.js';
+import { checkEach } from './finding.js';
 import { knownServers } from './survey.js';
 
 /** Checks that every server has the configured `min-replicas-*` settings, because any replica can become the master. */
-export async function writeSafety({ survey, settings }: Context): Promise<string> {
+export async function writeSafety({ survey, settings }: CheckContext): Promise<string> {
   const expected: [string, number][] = [['min-replicas-to-write', settings.minReplicas]];
   // The maximum lag has no effect unless writes require replicas.
   if (settings.minReplicas > 0) expected.push(['min-replicas-max-lag', settings.maxLagSeconds]);
   const text = expected.map(([name, value]) => `${name} ${value}`).join(', ');
 
-  await judgeEach(
+  await checkEach(
     knownServers(await survey()),
     (address) =>
-      withConnection(Connection.to(address, settings), async (server) => {
+      withConnection(CheckConnection.to(address, settings), async (server) => {
         const found = await Promise.all(expected.map(([name]) => server.call('CONFIG', 'GET', name)));
         const values = found.map((reply) => (Array.isArray(reply) ? Number(reply[1]) : Number.NaN));
         if (expected.every(([, value], i) => values[i] === value)) return undefined;

@@ -6,16 +6,16 @@ import { readOnlyReplicas, replicatedWrite } from './check-replication.js';
 import { quorum, sentinelMesh, sentinelsAgree } from './check-sentinels.js';
 import { serverRoles } from './check-servers.js';
 import { writeSafety } from './check-write-safety.js';
-import type { Asked } from './connection.js';
+import type { CommandTarget } from './connection.js';
 import type { ProgramSettings } from './job-settings.js';
-import type { Keys } from './keys.js';
+import type { TestKeys } from './keys.js';
 import type { Survey } from './survey.js';
 
-export interface Context {
+export interface CheckContext {
   readonly settings: ProgramSettings;
   /** A connection to the master through the Sentinels, shared by all checks. */
-  readonly client: Asked;
-  readonly keys: Keys;
+  readonly client: CommandTarget;
+  readonly keys: TestKeys;
   /** The state of all Sentinels and servers. It is collected on first use and then shared. */
   readonly survey: () => Promise<Survey>;
 }
@@ -27,7 +27,7 @@ export interface Context {
 export interface Check {
   /** The check's name in the report. */
   readonly name: string;
-  readonly run: (context: Context) => Promise<string>;
+  readonly run: (context: CheckContext) => Promise<string>;
 }
 
 const ALWAYS: readonly Check[] = [

@@ -5,35 +5,35 @@ import type { Endpoint } from '../../redis/endpoint.js';
 import type { Failure, Outcome, Reply } from '../../redis/outcome.js';
 
 /** A network failure or timeout. Unlike an error reply, it gives no information about the server's configuration. */
-export class NoAnswer extends Error {}
+export class NoReply extends Error {}
 
 /** An error reply from a server or Sentinel. */
 export class ReplyError extends Error {}
 
 /** A connection that checks send commands to. */
-export interface Asked {
+export interface CommandTarget {
   /**
    * Sends a command and returns its reply.
    * @throws ReplyError if the reply is an error
-   * @throws NoAnswer if there is no reply
+   * @throws NoReply if there is no reply
    */
   call(command: string, ...args: (string | number)[]): Promise<unknown>;
   close(): void;
 }
 
-export type Login = Pick<Endpoint, 'user' | 'password' | 'tls'>;
+export type CheckLogin = Pick<Endpoint, 'user' | 'password' | 'tls'>;
 
 /** A direct connection to one server or Sentinel. It has timeouts and never reconnects. */
-export class Connection implements Asked {
+export class CheckConnection implements CommandTarget {
   private constructor(
     private readonly client: Client,
     readonly address: string,
   ) {}
 
   /** Opens a connection. A failure to connect is reported by the first command. */
-  static to(address: Address, { user, password, tls }: Login = {}): Connection {
+  static to(address: Address, { user, password, tls }: CheckLogin = {}): CheckConnection {
     const client = Client.open({ ...address, user, password, tls, connectTimeoutMs: OPERATION_TIMEOUT_MS });
-    return new Connection(client, formatAddress(address));
+    return new CheckConnection(client, formatAddress(address));
   }
 
   send(args: readonly string[]): Promise<Outcome> {
@@ -58,31 +58,31 @@ export class Connection implements Asked {
   }
 }
 
-/** @throws ReplyError or NoAnswer if the command failed */
+/** @throws ReplyError or NoReply if the command failed */
 export function replyIn(outcome: Outcome, address: string): Reply {
   if (outcome.kind === 'reply') return outcome.reply;
   throw failure(outcome, address);
 }
 
-export function failure(outcome: Failure, address: string): ReplyError | NoAnswer {
+export function failure(outcome: Failure, address: string): ReplyError | NoReply {
   switch (outcome.kind) {
     case 'silent':
-      return new NoAnswer(`${address}: ${silence(outcome.message)}`);
+      return new NoReply(`${address}: ${noReplyMessage(outcome.message)}`);
     case 'refused':
     case 'untrusted':
-      return new NoAnswer(`${address}: ${outcome.message}`);
+      return new NoReply(`${address}: ${outcome.message}`);
     default:
       return new ReplyError(outcome.message);
   }
 }
 
 /** The message for a missing reply. */
-export function silence(reason?: string): string {
+export function noReplyMessage(reason?: string): string {
   return reason ?? `no answer within ${OPERATION_TIMEOUT_MS / 1000} s`;
 }
 
 /** Runs a function with a connection, and always closes the connection afterwards. */
-export async function withConnection<C extends Asked, T>(
+export async function withConnection<C extends CommandTarget, T>(
   connection: C,
   use: (connection: C) => Promise<T>,
 ): Promise<T> {

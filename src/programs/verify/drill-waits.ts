@@ -1,25 +1,25 @@
 // The conditions that a drill waits for.
 
 import { setTimeout as sleep } from 'node:timers/promises';
-import { DRILL_LOOK_MS, DRILL_STEPS_MS } from '../../contract/verification-limits.js';
+import { DRILL_POLL_MS, DRILL_STEPS_MS } from '../../contract/verification-limits.js';
 import { formatAddress } from '../../redis/address.js';
 import { within } from '../../redis/timer.js';
 import { listed, Unknown } from './finding.js';
 import type { ProgramSettings } from './job-settings.js';
-import type { Load } from './load.js';
+import type { DrillLoad } from './load.js';
 import { missing, pause, unsettled } from './readiness.js';
 import { type Survey, takeSurvey } from './survey.js';
 
-const LAST_LOOK_MS = 1000;
+const FINAL_POLL_MS = 1000;
 
 /** A condition. Returns descriptions of its unmet parts, or an empty list if it is met. */
-export type Lack = (survey: Survey) => string[];
+export type Condition = (survey: Survey) => string[];
 
 /**
  * The condition that the topology can survive a failover: all members are up and agree, and every replica can be
  * promoted.
  */
-export function health(settings: ProgramSettings): Lack {
+export function health(settings: ProgramSettings): Condition {
   return (survey) => {
     const lacking = missing(survey, settings);
     if (lacking.length > 0) return lacking;
@@ -33,7 +33,7 @@ export function health(settings: ProgramSettings): Lack {
 }
 
 /** The condition that a majority of the Sentinels report a different master. */
-export function moved(from: string): Lack {
+export function moved(from: string): Condition {
   return (survey) => {
     const others = survey.sentinels.filter(({ view }) => view !== undefined && view.named !== from);
     return others.length > survey.sentinels.length / 2 ? [] : [`a new master: the Sentinels still report ${from}`];
@@ -46,18 +46,18 @@ export function moved(from: string): Lack {
 export async function waitFor(
   settings: ProgramSettings,
   milliseconds: number,
-  lack: Lack,
+  condition: Condition,
   stop: AbortSignal,
 ): Promise<Survey | string> {
   // Allow time for one survey even if the timeout has already expired, so that the message is specific.
-  const deadline = Date.now() + Math.max(milliseconds, LAST_LOOK_MS);
+  const deadline = Date.now() + Math.max(milliseconds, FINAL_POLL_MS);
   let lacking = ['the first replies'];
   for (;;) {
     const survey = await within(deadline - Date.now(), takeSurvey(settings), stop);
-    if (survey !== undefined) lacking = lack(survey);
+    if (survey !== undefined) lacking = condition(survey);
     if (survey !== undefined && lacking.length === 0) return survey;
     if (Date.now() >= deadline) return listed(lacking);
-    await pause(DRILL_LOOK_MS, deadline, stop);
+    await pause(DRILL_POLL_MS, deadline, stop);
   }
 }
 
@@ -65,7 +65,7 @@ export async function waitFor(
  * Waits until every writer has had a write acknowledged.
  * @throws Unknown after a timeout
  */
-export async function flowing(load: Load, stop: AbortSignal): Promise<void> {
+export async function waitForWrites(load: DrillLoad, stop: AbortSignal): Promise<void> {
   const deadline = Date.now() + DRILL_STEPS_MS.flowing;
   while (!load.flowing) {
     if (Date.now() > deadline) {

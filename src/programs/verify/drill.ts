@@ -2,26 +2,26 @@
 // writes back, and reports the outage and any loss.
 
 import { setTimeout as sleep } from 'node:timers/promises';
-import type { CheckReport, DrillFigures } from '../../contract/verification.js';
+import type { CheckReport, DrillMeasurements } from '../../contract/verification.js';
 import { DRILL_STEPS_MS } from '../../contract/verification-limits.js';
-import { describe, judge, measure, type Story } from './drill-judge.js';
-import { flowing, health, moved, waitFor } from './drill-waits.js';
+import { type DrillTimeline, describe, evaluateDrill, measure } from './drill-evaluation.js';
+import { health, moved, waitFor, waitForWrites } from './drill-waits.js';
 import { listed, messageOf, Unhealthy, Unknown } from './finding.js';
 import type { DrillSettings, ProgramSettings } from './job-settings.js';
-import { Keys } from './keys.js';
-import { Load } from './load.js';
+import { TestKeys } from './keys.js';
+import { DrillLoad } from './load.js';
 import { deleteKeys, readBack } from './read-back.js';
 import { mastersOf, type Survey } from './survey.js';
 import { switchOver } from './switchover.js';
 
 /** The settings and callbacks of a drill. */
-export interface Stage {
+export interface DrillContext {
   readonly settings: ProgramSettings;
   readonly drill: DrillSettings;
   /** Logs a progress message. */
-  readonly say: (text: string) => void;
+  readonly report: (text: string) => void;
   /** Receives the measurements, even if the drill fails. */
-  readonly measured: (figures: DrillFigures) => void;
+  readonly measured: (figures: DrillMeasurements) => void;
   /** Aborts the drill, for example on SIGTERM. */
   readonly stop: AbortSignal;
 }
@@ -32,27 +32,27 @@ export interface Stage {
  * @throws Unhealthy if writes were lost that must not be, or the topology did not recover in time
  * @throws Unknown if the drill did not start, or its result cannot be determined
  */
-export async function runDrill(stage: Stage, checks: readonly CheckReport[]): Promise<string> {
-  const survey = await mustBeHealthy(stage, checks);
-  const keys = new Keys();
-  const load = new Load(stage.settings, stage.drill, keys);
+export async function runDrill(stage: DrillContext, checks: readonly CheckReport[]): Promise<string> {
+  const survey = await assertHealthy(stage, checks);
+  const keys = new TestKeys();
+  const load = new DrillLoad(stage.settings, stage.drill, keys);
   // ioredis 6.0.0 does not handle a timeout when it resubscribes to a Sentinel, and the rejection would terminate the
   // process.
   const ignore = () => {};
   process.on('unhandledRejection', ignore);
   try {
-    const { story, failure } = await underLoad(stage, survey, load);
-    return await conclude(stage, story, load, failure);
+    const { story: timeline, failure } = await underLoad(stage, survey, load);
+    return await conclude(stage, timeline, load, failure);
   } finally {
     await load.stop();
     await deleteKeys(stage.settings, keys.toDelete).catch((error) => {
-      stage.say(`the drill's keys could not be deleted, and expire within 30 minutes: ${messageOf(error)}`);
+      stage.report(`the drill's keys could not be deleted, and expire within 30 minutes: ${messageOf(error)}`);
     });
     process.off('unhandledRejection', ignore);
   }
 }
 
-async function mustBeHealthy({ settings, stop }: Stage, checks: readonly CheckReport[]): Promise<Survey> {
+async function assertHealthy({ settings, stop }: DrillContext, checks: readonly CheckReport[]): Promise<Survey> {
   const doubtful = checks.filter(({ verdict }) => verdict !== 'healthy').map(({ name }) => name);
   if (doubtful.length > 0) throw refusal(`${listed(doubtful)} not healthy`, 'Fix these checks first');
   const survey = await waitFor(settings, DRILL_STEPS_MS.promotable, health(settings), stop);
@@ -68,71 +68,76 @@ function refusal(why: string, fix: string): Unknown {
  * Runs the writers through the failover. A failure is returned instead of thrown, so that the writes are still checked.
  */
 async function underLoad(
-  { settings, drill, say, stop }: Stage,
+  { settings, drill, report, stop }: DrillContext,
   survey: Survey,
-  load: Load,
-): Promise<{ story: Story; failure: unknown }> {
+  load: DrillLoad,
+): Promise<{ story: DrillTimeline; failure: unknown }> {
   const [from = ''] = mastersOf(survey);
   const began = performance.now();
   const deadline = began + drill.limitSeconds * 1000;
-  let story: Omit<Story, 'ended'> = { from, began };
+  let timeline: Omit<DrillTimeline, 'ended'> = { from, began };
   let failure: unknown;
-  const until = async (lack: ReturnType<typeof moved>): Promise<Survey> => {
-    const seen = await waitFor(settings, deadline - performance.now(), lack, stop);
+  const until = async (condition: ReturnType<typeof moved>): Promise<Survey> => {
+    const seen = await waitFor(settings, deadline - performance.now(), condition, stop);
     if (typeof seen !== 'string') return seen;
     throw new Unknown(`the drill's limit of ${drill.limitSeconds} s has expired; still waiting for: ${seen}`);
   };
   load.start();
   try {
-    await flowing(load, stop);
+    await waitForWrites(load, stop);
     await sleep(DRILL_STEPS_MS.steady, undefined, { signal: stop });
     if (drill.mode === 'switchover') {
-      say(`${drill.writers} writers are running; switching over from the master ${from}`);
-      story = { ...story, ...(await switchOver(settings, survey, deadline, stop)) };
+      report(`${drill.writers} writers are running; switching over from the master ${from}`);
+      timeline = { ...timeline, ...(await switchOver(settings, survey, deadline, stop)) };
     } else {
-      say(
+      report(
         `${drill.writers} writers are running; now make the master fail: ${from}. The drill times out in ${drill.limitSeconds} s`,
       );
     }
     const hasMoved = moved(from);
-    story = { ...story, to: mastersOf(await until(hasMoved)).find((master) => master !== from) };
+    timeline = { ...timeline, to: mastersOf(await until(hasMoved)).find((master) => master !== from) };
     await until((seen) => [...hasMoved(seen), ...health(settings)(seen)]);
-    story = { ...story, healthyAt: performance.now() };
+    timeline = { ...timeline, healthyAt: performance.now() };
     await sleep(DRILL_STEPS_MS.steady, undefined, { signal: stop });
   } catch (error) {
     if (stop.aborted) throw stop.reason;
     failure = error;
   }
   await load.stop();
-  return { story: { ...story, ended: performance.now() }, failure };
+  return { story: { ...timeline, ended: performance.now() }, failure };
 }
 
 /**
  * Reads the acknowledged writes back, even after a failure. Reports the measurements, and throws unless the drill has
  * passed.
  */
-async function conclude({ settings, drill, measured }: Stage, story: Story, load: Load, failure: unknown) {
-  const untold = failure === undefined || failure instanceof Unhealthy ? [] : [messageOf(failure)];
+async function conclude(
+  { settings, drill, measured }: DrillContext,
+  timeline: DrillTimeline,
+  load: DrillLoad,
+  failure: unknown,
+) {
+  const errors = failure === undefined || failure instanceof Unhealthy ? [] : [messageOf(failure)];
   // If the writes cannot be read back, none of them counts as lost.
   let found: ReadonlyMap<string, string | null> = new Map(load.acks.map(({ key, value }) => [key, value]));
   let line = `${load.acks.length} writes acknowledged, none read back`;
   try {
     found = await readBack(settings, [...found.keys()]);
-    const figures = measure(story, load, found, drill.writers);
+    const figures = measure(timeline, load, found, drill.writers);
     measured(figures);
     line = describe(figures);
   } catch (error) {
-    untold.push(`no master to read the writes back from: ${messageOf(error)}`);
+    errors.push(`no master to read the writes back from: ${messageOf(error)}`);
   }
-  const faults = judge(story, load, found, drill);
+  const faults = evaluateDrill(timeline, load, found, drill);
   if (failure instanceof Unhealthy) faults.unshift(failure);
   if (faults.length > 0) {
     throw new Unhealthy(
-      [...faults.map((fault) => fault.found), ...untold, line].join('; '),
+      [...faults.map((fault) => fault.found), ...errors, line].join('; '),
       `no ${drill.mode === 'switchover' ? '' : 'confirmed '}write lost, and recovery within the limit`,
       [...new Set(faults.map((fault) => fault.fix))].join('; '),
     );
   }
-  if (untold.length > 0) throw new Unknown([...untold, line].join('; '));
+  if (errors.length > 0) throw new Unknown([...errors, line].join('; '));
   return line;
 }

@@ -18,19 +18,19 @@ export function listed(items: readonly string[]): string {
 }
 
 /**
- * Checks all items concurrently. `judge` returns a problem, or undefined if the item is fine. Throws `Unhealthy` if
+ * Checks all items concurrently. `check` returns a problem, or undefined if the item is fine. Throws `Unhealthy` if
  * there is any problem, and otherwise `Unknown` if any item could not be checked.
  */
-export async function judgeEach<T>(
+export async function checkEach<T>(
   items: readonly T[],
-  judge: (item: T) => Promise<string | undefined>,
+  check: (item: T) => Promise<string | undefined>,
   remedy: { expected: string; fix: string },
 ): Promise<void> {
-  const settled = await Promise.allSettled(items.map(judge));
+  const settled = await Promise.allSettled(items.map(check));
   const wrong = settled.flatMap((one) => (one.status === 'fulfilled' && one.value !== undefined ? [one.value] : []));
   if (wrong.length > 0) throw new Unhealthy(listed(wrong), remedy.expected, remedy.fix);
-  const untold = settled.flatMap((one) => (one.status === 'rejected' ? [messageOf(one.reason)] : []));
-  if (untold.length > 0) throw new Unknown(listed(untold));
+  const errors = settled.flatMap((one) => (one.status === 'rejected' ? [messageOf(one.reason)] : []));
+  if (errors.length > 0) throw new Unknown(listed(errors));
 }
 
 export function messageOf(error: unknown): string {

@@ -5,7 +5,7 @@ import {
   DRILL_WRITERS,
 } from '../../contract/verification-limits.js';
 import { type Address, formatAddress } from '../../redis/address.js';
-import type { TlsOptions } from '../../redis/endpoint.js';
+import type { TlsConnectOptions } from '../../redis/endpoint.js';
 import { type Environment, type EnvironmentReader, readEnvironment, readPasswordFile } from '../runtime/settings.js';
 import { messageOf } from './finding.js';
 
@@ -14,11 +14,11 @@ import { messageOf } from './finding.js';
  * the master under load, and `observe` waits under load for a failover that the user causes.
  */
 export const MODES = ['verify', 'switchover', 'observe'] as const;
-export type Mode = (typeof MODES)[number];
+export type JobMode = (typeof MODES)[number];
 
 /** The settings of a failover drill. */
 export interface DrillSettings {
-  readonly mode: Exclude<Mode, 'verify'>;
+  readonly mode: Exclude<JobMode, 'verify'>;
   readonly limitSeconds: number;
   readonly writers: number;
   /** Whether even a crash must lose no acknowledged write, as in the durable profile. @default false */
@@ -33,7 +33,7 @@ export interface ClientService {
 
 /** The verification Job's settings, read from its environment variables and mounted Secrets. */
 export interface ProgramSettings {
-  readonly mode: Mode;
+  readonly mode: JobMode;
   readonly topology: string;
   readonly masterName: string;
   /** The address of each individual Sentinel. */
@@ -55,7 +55,7 @@ export interface ProgramSettings {
   /** The Sentinels' password. Undefined if they have none. */
   readonly sentinelPassword?: string;
   /** The CA bundle and the optional client certificate, in PEM format. Undefined without TLS. */
-  readonly tls?: Pick<TlsOptions, 'ca' | 'cert' | 'key'>;
+  readonly tls?: Pick<TlsConnectOptions, 'ca' | 'cert' | 'key'>;
   /** The host of `access.external`, which every certificate must include. */
   readonly externalHost?: string;
   readonly readyTimeoutSeconds: number;

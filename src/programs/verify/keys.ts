@@ -1,7 +1,7 @@
 import { randomBytes } from 'node:crypto';
 
 /** Generates the key names of one run, and tracks which keys must be deleted afterwards. */
-export class Keys {
+export class TestKeys {
   /** Random, so that the keys never collide with an application's or another run's. */
   private readonly prefix = `redis-sentinel:verification:${randomBytes(8).toString('hex')}`;
   private readonly written = new Set<string>();

@@ -1,12 +1,12 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import { DRILL_RATE, DRILL_WRITES } from '../../contract/verification-limits.js';
-import { isRefusal, LastingApplicationConnection } from './application.js';
+import { isRefusal, ReconnectingApplicationConnection } from './application.js';
 import { messageOf } from './finding.js';
 import type { DrillSettings, ProgramSettings } from './job-settings.js';
-import type { Keys } from './keys.js';
+import type { TestKeys } from './keys.js';
 
 /** A write that the master acknowledged. */
-export interface Ack {
+export interface DrillAck {
   readonly key: string;
   readonly value: string;
   /** When the reply arrived, by `performance.now()`. */
@@ -16,24 +16,24 @@ export interface Ack {
 }
 
 /** The results of all writes in a drill. */
-export interface History {
-  readonly acks: readonly Ack[];
+export interface DrillHistory {
+  readonly acks: readonly DrillAck[];
   readonly refused: number;
   readonly unanswered: number;
 }
 
 /** The timeout of `WAIT`. It must be shorter than the connection's command timeout. */
-const WAIT_MS = 500;
+const WAIT_TIMEOUT_MS = 500;
 
 /** The TTL of the drill's keys, so that they disappear even if the Job is killed. */
 const EXPIRY_SECONDS = 1800;
 
 /** The drill's writers. Each has its own connection and writes unique keys at a limited rate. */
-export class Load implements History {
-  readonly acks: Ack[] = [];
+export class DrillLoad implements DrillHistory {
+  readonly acks: DrillAck[] = [];
   refused = 0;
   unanswered = 0;
-  private readonly connections: LastingApplicationConnection[];
+  private readonly connections: ReconnectingApplicationConnection[];
   private readonly served = new Set<number>();
   private running: Promise<unknown> = Promise.resolve();
   private stopped = false;
@@ -42,9 +42,9 @@ export class Load implements History {
   constructor(
     private readonly settings: ProgramSettings,
     private readonly drill: DrillSettings,
-    private readonly keys: Keys,
+    private readonly keys: TestKeys,
   ) {
-    this.connections = Array.from({ length: drill.writers }, () => new LastingApplicationConnection(settings));
+    this.connections = Array.from({ length: drill.writers }, () => new ReconnectingApplicationConnection(settings));
   }
 
   start(): void {
@@ -67,7 +67,7 @@ export class Load implements History {
     for (const connection of this.connections) connection.close();
   }
 
-  private async write(connection: LastingApplicationConnection, writer: number): Promise<void> {
+  private async write(connection: ReconnectingApplicationConnection, writer: number): Promise<void> {
     const { writers, limitSeconds } = this.drill;
     const interval = Math.max(1000 / DRILL_RATE, (1000 * writers * limitSeconds) / DRILL_WRITES);
     let due = performance.now();
@@ -80,12 +80,12 @@ export class Load implements History {
     }
   }
 
-  private async writeOnce({ redis }: LastingApplicationConnection, writer: number, value: string): Promise<void> {
+  private async writeOnce({ redis }: ReconnectingApplicationConnection, writer: number, value: string): Promise<void> {
     const key = this.keys.toWrite(`drill:${writer}:${value}`);
     const replicas = Math.max(1, this.settings.minReplicas);
     // Send both commands together. After a reconnect between them, `WAIT` would count the replicas of another master.
     const set = redis.set(key, value, 'EX', EXPIRY_SECONDS);
-    const wait = redis.wait(replicas, WAIT_MS).catch(() => 0);
+    const wait = redis.wait(replicas, WAIT_TIMEOUT_MS).catch(() => 0);
     try {
       await set;
       const at = performance.now();

@@ -16,7 +16,7 @@
 // - A server or Sentinel that a check needs did not reply in time.
 // - The Job received SIGTERM, or the checks timed out.
 // - A drill was refused, or no failover happened during it.
-import type { CheckReport, Report, VerificationEvent } from '../../contract/verification.js';
+import type { CheckReport, VerificationEvent, VerificationReport } from '../../contract/verification.js';
 import { createLogger } from '../runtime/log.js';
 import { SettingsError } from '../runtime/settings.js';
 import { messageOf } from './finding.js';
@@ -41,7 +41,7 @@ process.once('SIGTERM', () => stop.abort(new Error('the verification was termina
 
 void main().then((code) => process.exit(code));
 
-async function main(): Promise<Report['exitCode']> {
+async function main(): Promise<VerificationReport['exitCode']> {
   let master: string | null = null;
   try {
     const settings = settingsOrFindings();
@@ -51,7 +51,7 @@ async function main(): Promise<Report['exitCode']> {
     listener.checked({ name: 'verification', verdict: 'unknown', milliseconds: 0, found: messageOf(error) });
   }
   const verdict = overall(checks);
-  const report: Report = {
+  const report: VerificationReport = {
     report: 'redis-sentinel-verification',
     version: 1,
     topology: process.env.TOPOLOGY ?? '',

@@ -1,9 +1,9 @@
 import { POLL_INTERVAL_MS, SETTLE_MS, WAITING_NOTICE_MS } from '../../contract/verification-limits.js';
-import type { Peer } from '../../redis/sentinel.js';
+import type { SentinelPeer } from '../../redis/sentinel.js';
 import { within } from '../../redis/timer.js';
 import { listed, Unknown } from './finding.js';
 import type { ProgramSettings } from './job-settings.js';
-import { downFlags, mastersOf, type SentinelAnswers, type Survey, takeSurvey } from './survey.js';
+import { downFlags, mastersOf, type SentinelReplies, type Survey, takeSurvey } from './survey.js';
 
 /**
  * Lists the missing prerequisites of the checks: replies from every Sentinel, a working master, and the expected number
@@ -59,8 +59,8 @@ export function unsettled(survey: Survey, settings: ProgramSettings): string[] {
  * Lists the peers that a Sentinel does not yet see as up. Extra entries are not listed, because waiting does not remove
  * them.
  */
-function unsettledView(view: SentinelAnswers, settings: ProgramSettings): string[] {
-  const up = (peers: readonly Peer[]) => peers.filter((one) => downFlags(one) === '').length;
+function unsettledView(view: SentinelReplies, settings: ProgramSettings): string[] {
+  const up = (peers: readonly SentinelPeer[]) => peers.filter((one) => downFlags(one) === '').length;
   const against = downFlags(view.master);
   const others = settings.sentinels.length - 1;
   const replicas = settings.servers - 1;
@@ -78,12 +78,12 @@ function unsettledView(view: SentinelAnswers, settings: ProgramSettings): string
  */
 export async function waitUntilReady(
   settings: ProgramSettings,
-  say: (text: string) => void,
+  report: (text: string) => void,
   stop: AbortSignal,
   started = Date.now(),
 ): Promise<Survey> {
   const deadline = started + settings.readyTimeoutSeconds * 1000;
-  let said = { text: '', at: 0 };
+  let lastNotice = { text: '', at: 0 };
   let survey: Survey | undefined;
   for (;;) {
     survey = (await within(deadline - Date.now(), takeSurvey(settings), stop)) ?? survey;
@@ -98,9 +98,9 @@ export async function waitUntilReady(
       throw new Unknown(`not ready after ${waited} (READY_TIMEOUT): ${listed(lacking)}`);
     }
     const text = listed(waitingFor);
-    if (text !== said.text || now - said.at >= WAITING_NOTICE_MS) {
-      say(`${waited}: ${text}`);
-      said = { text, at: now };
+    if (text !== lastNotice.text || now - lastNotice.at >= WAITING_NOTICE_MS) {
+      report(`${waited}: ${text}`);
+      lastNotice = { text, at: now };
     }
     await pause(POLL_INTERVAL_MS, deadline, stop);
   }
@@ -113,11 +113,11 @@ export async function waitUntilReady(
 export async function settledSurvey(
   settings: ProgramSettings,
   stop: AbortSignal,
-  look: () => Promise<Survey> = () => takeSurvey(settings),
+  poll: () => Promise<Survey> = () => takeSurvey(settings),
 ): Promise<Survey> {
   const deadline = Date.now() + SETTLE_MS;
   for (;;) {
-    const survey = await look();
+    const survey = await poll();
     const now = Date.now();
     if (now >= deadline || unsettled(survey, settings).length === 0) return survey;
     await pause(POLL_INTERVAL_MS, deadline, stop);

@@ -2,13 +2,13 @@ import { lookup } from 'node:dns/promises';
 import { OPERATION_TIMEOUT_MS } from '../../contract/verification-limits.js';
 import { type Address, formatAddress, parseAddress } from '../../redis/address.js';
 import { parseInfo, replicasIn } from '../../redis/info.js';
-import { askFullView, type FullSentinelView, namedAddress, type Peer } from '../../redis/sentinel.js';
-import { Connection, failure, type Login, replyIn, withConnection } from './connection.js';
+import { type FullSentinelView, queryFullView, reportedAddress, type SentinelPeer } from '../../redis/sentinel.js';
+import { CheckConnection, type CheckLogin, failure, replyIn, withConnection } from './connection.js';
 import { messageOf, Unknown } from './finding.js';
 import type { ProgramSettings } from './job-settings.js';
 
 /** The replies of one Sentinel in a survey. */
-export interface SentinelAnswers extends FullSentinelView {
+export interface SentinelReplies extends FullSentinelView {
   /** The reply to `SENTINEL MYID`. */
   readonly id: string;
   /** The master's address as the Sentinel reports it to clients. */
@@ -18,7 +18,7 @@ export interface SentinelAnswers extends FullSentinelView {
 }
 
 /** The replication state that a server reports. */
-export interface ServerView {
+export interface SurveyedServer {
   readonly role: string;
   /** The address of a replica's master. Empty for a master. */
   readonly follows: string;
@@ -30,16 +30,16 @@ export interface ServerView {
   readonly goodReplicas: number | undefined;
 }
 
-export type Seen<T> = { readonly address: string } & (
+export type Observed<T> = { readonly address: string } & (
   | { readonly view: T; readonly failure?: undefined }
   | { readonly view?: undefined; readonly failure: string }
 );
 
 /** The state of all Sentinels and servers at one time. */
 export interface Survey {
-  readonly sentinels: readonly Seen<SentinelAnswers>[];
+  readonly sentinels: readonly Observed<SentinelReplies>[];
   /** Every server that any Sentinel reports as the master or as a replica. */
-  readonly servers: readonly Seen<ServerView>[];
+  readonly servers: readonly Observed<SurveyedServer>[];
 }
 
 /**
@@ -48,24 +48,24 @@ export interface Survey {
 export async function takeSurvey(settings: ProgramSettings): Promise<Survey> {
   const sentinels = await Promise.all(
     settings.sentinels.map((address) =>
-      see(address, { ...settings, password: settings.sentinelPassword }, (one) =>
+      observe(address, { ...settings, password: settings.sentinelPassword }, (one) =>
         viewSentinel(one, settings.masterName),
       ),
     ),
   );
   const servers = await Promise.all(
-    serverAddresses({ sentinels }).map((address) => see(address, settings, viewServer)),
+    serverAddresses({ sentinels }).map((address) => observe(address, settings, viewServer)),
   );
-  return { sentinels, servers: await inOneForm(servers) };
+  return { sentinels, servers: await normalizeAddresses(servers) };
 }
 
 /**
  * Rewrites each replica's master address to the form that the Sentinels use. During a TLS transition, one may report a
  * hostname and the other an IP address for the same server.
  */
-async function inOneForm(servers: readonly Seen<ServerView>[]): Promise<Seen<ServerView>[]> {
+async function normalizeAddresses(servers: readonly Observed<SurveyedServer>[]): Promise<Observed<SurveyedServer>[]> {
   const known = servers.map(({ address }) => address);
-  const isOther = ({ view }: Seen<ServerView>) => view && view.follows !== '' && !known.includes(view.follows);
+  const isOther = ({ view }: Observed<SurveyedServer>) => view && view.follows !== '' && !known.includes(view.follows);
   if (!servers.some(isOther)) return [...servers];
   const resolved = await Promise.all(known.map(resolve));
   return Promise.all(
@@ -104,27 +104,31 @@ function serverAddresses(survey: Pick<Survey, 'sentinels'>): Address[] {
   return addresses.filter((address) => address !== undefined);
 }
 
-async function see<T>(address: Address, login: Login, view: (connection: Connection) => Promise<T>): Promise<Seen<T>> {
+async function observe<T>(
+  address: Address,
+  login: CheckLogin,
+  view: (connection: CheckConnection) => Promise<T>,
+): Promise<Observed<T>> {
   const text = formatAddress(address);
   try {
-    return { address: text, view: await withConnection(Connection.to(address, login), view) };
+    return { address: text, view: await withConnection(CheckConnection.to(address, login), view) };
   } catch (error) {
     return { address: text, failure: messageOf(error).replace(`${text}: `, '') };
   }
 }
 
 export async function viewSentinel(
-  sentinel: Pick<Connection, 'send' | 'address'>,
+  sentinel: Pick<CheckConnection, 'send' | 'address'>,
   masterName: string,
-): Promise<SentinelAnswers> {
+): Promise<SentinelReplies> {
   const ask = (...question: string[]) => sentinel.send(['SENTINEL', ...question]);
   const [id, address, whole, quorum] = await Promise.all([
     ask('MYID'),
     ask('GET-MASTER-ADDR-BY-NAME', masterName),
-    askFullView(sentinel, masterName, OPERATION_TIMEOUT_MS),
+    queryFullView(sentinel, masterName, OPERATION_TIMEOUT_MS),
     ask('CKQUORUM', masterName),
   ]);
-  const named = namedAddress(replyIn(address, sentinel.address));
+  const named = reportedAddress(replyIn(address, sentinel.address));
   if (named === undefined) throw new Error(`does not monitor a master '${masterName}'`);
   if ('kind' in whole) throw failure(whole, sentinel.address);
   return {
@@ -135,7 +139,7 @@ export async function viewSentinel(
   };
 }
 
-async function viewServer(server: Connection): Promise<ServerView> {
+async function viewServer(server: CheckConnection): Promise<SurveyedServer> {
   const [role, info] = await Promise.all([server.call('ROLE'), server.call('INFO', 'replication')]);
   const [name, second, third, link] = role as [string, string, number, string];
   const isReplica = name === 'slave';
@@ -154,7 +158,7 @@ async function viewServer(server: Connection): Promise<ServerView> {
 }
 
 /** The flags that indicate a problem with a peer, separated by commas. Empty if there are none. */
-export function downFlags({ flags }: Pick<Peer, 'flags'>): string {
+export function downFlags({ flags }: Pick<SentinelPeer, 'flags'>): string {
   const down = ['s_down', 'o_down', 'disconnected', 'failover_in_progress'];
   return flags.filter((flag) => down.includes(flag)).join(',');
 }

@@ -4,12 +4,12 @@ import { type Address, formatAddress, parseAddress } from '../../redis/address.j
 import { type Info, parseInfo } from '../../redis/info.js';
 import type { Reply } from '../../redis/outcome.js';
 import { type SentinelView, viewOf } from '../../redis/sentinel.js';
-import { Connection, isReplyError, withConnection } from './connection.js';
+import { CheckConnection, isReplyError, withConnection } from './connection.js';
 import { messageOf, Unknown } from './finding.js';
 import type { ProgramSettings } from './job-settings.js';
 import { mastersOf, type Survey } from './survey.js';
 
-const LONGEST_PAUSE_MS = 5000;
+const MAX_PAUSE_MS = 5000;
 
 /**
  * The steps of a drill's switchover, as commands to the servers and Sentinels. Each request uses a new connection,
@@ -30,7 +30,7 @@ export class Participants {
   }
 
   /** @throws Unknown if any server or Sentinel does not reply */
-  async everyoneAnswers(): Promise<void> {
+  async assertAllRespond(): Promise<void> {
     const everyone = [...this.settings.sentinels, this.master, ...this.replicas];
     await Promise.all(everyone.map((address) => this.ask(address, 'PING'))).catch((error) => {
       throw new Unknown(`the switchover was refused, and the master was not moved: ${messageOf(error)}`);
@@ -43,7 +43,7 @@ export class Participants {
 
   /** Pauses writes on the master. The pause expires by itself if this process dies. */
   pause(ms: number): Promise<unknown> {
-    return this.ask(this.master, 'CLIENT', 'PAUSE', Math.round(Math.min(ms, LONGEST_PAUSE_MS)), 'WRITE');
+    return this.ask(this.master, 'CLIENT', 'PAUSE', Math.round(Math.min(ms, MAX_PAUSE_MS)), 'WRITE');
   }
 
   unpause(): Promise<unknown> {
@@ -87,7 +87,7 @@ export class Participants {
    * promoted.
    */
   async promoted(sentinel: Address, downAfter: number): Promise<Address | undefined> {
-    const renewal = Math.min(LONGEST_PAUSE_MS, downAfter);
+    const renewal = Math.min(MAX_PAUSE_MS, downAfter);
     // Renew the pause on a separate timer, because a query to a hung server can take longer than the pause.
     const renewing = setInterval(() => this.pause(renewal).catch(() => {}), renewal / 3);
     try {
@@ -118,12 +118,12 @@ export class Participants {
    * Returns whether that succeeded. If not, its agent and the Sentinels demote it later, and the drill detects any lost
    * writes.
    */
-  retire(heir: Address): Promise<boolean> {
-    const tell = withConnection(Connection.to(this.master, this.settings), async (old) => {
+  demote(heir: Address): Promise<boolean> {
+    const request = withConnection(CheckConnection.to(this.master, this.settings), async (old) => {
       await old.call('REPLICAOF', heir.host, heir.port);
       await old.call('CLIENT', 'KILL', 'TYPE', 'normal', 'SKIPME', 'yes');
     });
-    return tell.then(
+    return request.then(
       () => true,
       () => false,
     );
@@ -140,7 +140,7 @@ export class Participants {
   private ask(address: Address, command: string, ...args: (string | number)[]): Promise<Reply> {
     const { settings } = this;
     const password = settings.sentinels.includes(address) ? settings.sentinelPassword : settings.password;
-    return withConnection(Connection.to(address, { ...settings, password }), (one) => one.call(command, ...args));
+    return withConnection(CheckConnection.to(address, { ...settings, password }), (one) => one.call(command, ...args));
   }
 }
 

@@ -16,7 +16,7 @@ import type { ProgramSettings } from './job-settings.js';
 import type { Survey } from './survey.js';
 import { Participants } from './switchover-participants.js';
 
-export interface Switched {
+export interface DrillSwitchover {
   readonly to: string;
   /** When writes were paused, by `performance.now()`. */
   readonly orderedAt: number;
@@ -27,9 +27,9 @@ export interface Switched {
  * The time allowed for the replicas to catch up, which normally takes milliseconds, and for the Sentinel to accept the
  * failover.
  */
-const PREPARED_MS = 1500;
-const ATTEMPTS = 3;
-const RETRY_MS = 1000;
+const CATCH_UP_TIMEOUT_MS = 1500;
+const MAX_ATTEMPTS = 3;
+const ATTEMPT_DELAY_MS = 1000;
 
 /**
  * Switches the master of a healthy topology. Makes up to three attempts, each with the next Sentinel.
@@ -43,14 +43,14 @@ export async function switchOver(
   survey: Survey,
   deadline: number,
   stop: AbortSignal,
-): Promise<Switched> {
+): Promise<DrillSwitchover> {
   const participants = new Participants(settings, survey);
   const failures: string[] = [];
-  for (let attempt = 0; attempt < ATTEMPTS && (attempt === 0 || performance.now() < deadline); attempt++) {
-    if (attempt > 0) await sleep(RETRY_MS, undefined, { signal: stop });
+  for (let attempt = 0; attempt < MAX_ATTEMPTS && (attempt === 0 || performance.now() < deadline); attempt++) {
+    if (attempt > 0) await sleep(ATTEMPT_DELAY_MS, undefined, { signal: stop });
     const sentinel = settings.sentinels[attempt % settings.sentinels.length] as Address;
     // A member may have failed since the survey, and a switchover needs full redundancy.
-    await participants.everyoneAnswers();
+    await participants.assertAllRespond();
     const outcome = await attemptSwitch(participants, sentinel).catch((error) => {
       throw new Unknown(`the master was not moved: ${messageOf(error)}`);
     });
@@ -65,11 +65,11 @@ export async function switchOver(
 }
 
 /** Makes one attempt. Returns the result, or the reason why the master did not change. */
-async function attemptSwitch(participants: Participants, sentinel: Address): Promise<Switched | string> {
+async function attemptSwitch(participants: Participants, sentinel: Address): Promise<DrillSwitchover | string> {
   const downAfter = await participants.downAfter(sentinel);
   const orderedAt = performance.now();
   const since = () => performance.now() - orderedAt;
-  const inTime = () => since() < Math.min(PREPARED_MS, 0.4 * downAfter);
+  const inTime = () => since() < Math.min(CATCH_UP_TIMEOUT_MS, 0.4 * downAfter);
   let mayUnpause = true;
   try {
     await participants.pause(0.9 * downAfter);
@@ -79,7 +79,7 @@ async function attemptSwitch(participants: Participants, sentinel: Address): Pro
     if (refusal) return refusal;
     mayUnpause = false;
     const heir = await participants.promoted(sentinel, downAfter);
-    mayUnpause = heir === undefined || (await participants.retire(heir));
+    mayUnpause = heir === undefined || (await participants.demote(heir));
     if (!heir) return 'gave up without promoting a replica';
     return { to: formatAddress(heir), orderedAt, pausedMs: since() };
   } finally {

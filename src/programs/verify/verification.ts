@@ -1,20 +1,20 @@
-import type { CheckReport, DrillFigures } from '../../contract/verification.js';
+import type { CheckReport, DrillMeasurements } from '../../contract/verification.js';
 import { CHECKS_TIMEOUT_MS } from '../../contract/verification-limits.js';
 import { within } from '../../redis/timer.js';
 import { ApplicationConnection } from './application.js';
 import { clientServices } from './check-services.js';
-import { type Check, type Context, checksFor } from './checks.js';
+import { type Check, type CheckContext, checksFor } from './checks.js';
 import { isReplyError, withConnection } from './connection.js';
 import { runDrill } from './drill.js';
 import { messageOf, Unhealthy, Unknown } from './finding.js';
 import type { DrillSettings, ProgramSettings } from './job-settings.js';
-import { Keys } from './keys.js';
+import { TestKeys } from './keys.js';
 import { settledSurvey, waitUntilReady } from './readiness.js';
 import { waitWhileReceiving } from './receiving.js';
 import { mastersOf, type Survey } from './survey.js';
 
 /** Receives progress messages and results during a verification. */
-export interface Listener {
+export interface VerificationListener {
   /** @param name the step that is waiting; `readiness` if omitted */
   waiting(text: string, name?: string): void;
   checked(check: CheckReport): void;
@@ -24,9 +24,13 @@ export interface Listener {
  * Waits for readiness, runs the checks, and then runs the drill if one is configured. Results go to the listener.
  * Returns the master's address before any drill, or null if the topology did not become ready.
  */
-export async function verify(settings: ProgramSettings, listener: Listener, stop: AbortSignal): Promise<string | null> {
+export async function verify(
+  settings: ProgramSettings,
+  listener: VerificationListener,
+  stop: AbortSignal,
+): Promise<string | null> {
   const checks: CheckReport[] = [];
-  const told: Listener = {
+  const safeListener: VerificationListener = {
     waiting: listener.waiting,
     checked: (check) => {
       checks.push(check);
@@ -34,24 +38,25 @@ export async function verify(settings: ProgramSettings, listener: Listener, stop
     },
   };
   const deadline = Date.now() + settings.readyTimeoutSeconds * 1000;
-  const ready = await becomeReady(settings, told, stop);
-  if (ready !== undefined) await runChecks(settings, told, stop);
+  const ready = await becomeReady(settings, safeListener, stop);
+  if (ready !== undefined) await runChecks(settings, safeListener, stop);
   if (ready !== undefined && settings.services.length > 0 && checks.every(({ verdict }) => verdict === 'healthy')) {
-    told.checked(await judged('services', () => clientServices(settings, deadline, stop)));
+    safeListener.checked(await timedCheck('services', () => clientServices(settings, deadline, stop)));
   }
-  if (settings.drill !== undefined) told.checked(await drilled(settings, settings.drill, checks, listener, stop));
+  if (settings.drill !== undefined)
+    safeListener.checked(await runDrillCheck(settings, settings.drill, checks, listener, stop));
   return (ready && mastersOf(ready)[0]) ?? null;
 }
 
 async function becomeReady(
   settings: ProgramSettings,
-  listener: Listener,
+  listener: VerificationListener,
   stop: AbortSignal,
 ): Promise<Survey | undefined> {
   const began = Date.now();
   let ready: Survey | undefined;
   listener.checked(
-    await judged('readiness', async () => {
+    await timedCheck('readiness', async () => {
       const deadline = began + settings.readyTimeoutSeconds * 1000;
       const copy = await waitWhileReceiving(settings, listener.waiting, stop, deadline);
       if (copy !== undefined) return copy;
@@ -62,12 +67,12 @@ async function becomeReady(
   return ready;
 }
 
-async function runChecks(settings: ProgramSettings, listener: Listener, stop: AbortSignal): Promise<void> {
+async function runChecks(settings: ProgramSettings, listener: VerificationListener, stop: AbortSignal): Promise<void> {
   const client = new ApplicationConnection(settings);
-  const keys = new Keys();
+  const keys = new TestKeys();
   let survey: Promise<Survey> | undefined;
   const end = AbortSignal.any([stop, AbortSignal.timeout(CHECKS_TIMEOUT_MS)]);
-  const context: Context = {
+  const context: CheckContext = {
     settings,
     client,
     keys,
@@ -83,24 +88,24 @@ async function runChecks(settings: ProgramSettings, listener: Listener, stop: Ab
   client.close();
 }
 
-async function drilled(
+async function runDrillCheck(
   settings: ProgramSettings,
   drill: DrillSettings,
   checks: readonly CheckReport[],
-  listener: Listener,
+  listener: VerificationListener,
   stop: AbortSignal,
 ): Promise<CheckReport> {
-  let figures: DrillFigures | undefined;
-  const say = (text: string) => listener.waiting(text, 'drill');
-  const measured = (measures: DrillFigures) => {
+  let figures: DrillMeasurements | undefined;
+  const notify = (text: string) => listener.waiting(text, 'drill');
+  const measured = (measures: DrillMeasurements) => {
     figures = measures;
   };
-  const report = await judged('drill', () => runDrill({ settings, drill, say, measured, stop }, checks));
+  const report = await timedCheck('drill', () => runDrill({ settings, drill, report: notify, measured, stop }, checks));
   return figures === undefined ? report : { ...report, figures };
 }
 
-function runCheck(check: Check, context: Context, end: AbortSignal): Promise<CheckReport> {
-  return judged(check.name, async () => {
+function runCheck(check: Check, context: CheckContext, end: AbortSignal): Promise<CheckReport> {
+  return timedCheck(check.name, async () => {
     const found = await within(CHECKS_TIMEOUT_MS, check.run(context), end).catch((error) => {
       if (!(error instanceof DOMException && error.name === 'TimeoutError')) throw error;
     });
@@ -110,7 +115,7 @@ function runCheck(check: Check, context: Context, end: AbortSignal): Promise<Che
 }
 
 /** Runs and times a check, and converts its result or error into a report. */
-async function judged(name: string, run: () => Promise<string>): Promise<CheckReport> {
+async function timedCheck(name: string, run: () => Promise<string>): Promise<CheckReport> {
   const started = Date.now();
   const verdict = await run().then((found) => ({ verdict: 'healthy' as const, found }), verdictOf);
   return { name, milliseconds: Date.now() - started, ...verdict };
@@ -126,13 +131,13 @@ function verdictOf(error: unknown): Omit<CheckReport, 'name' | 'milliseconds'> {
 }
 
 /** Deletes the keys that the checks wrote. Returns a report only if that fails. */
-async function cleanUp({ client, keys, settings }: Context): Promise<CheckReport | undefined> {
+async function cleanUp({ client, keys, settings }: CheckContext): Promise<CheckReport | undefined> {
   const left = keys.toDelete;
   if (left.length === 0) return undefined;
   try {
     await client.call('DEL', ...left);
   } catch {
-    const report = await judged('clean-up', async () => {
+    const report = await timedCheck('clean-up', async () => {
       try {
         await withConnection(new ApplicationConnection(settings), (second) => second.call('DEL', ...left));
         return 'deleted over a second connection';

@@ -1,24 +1,34 @@
 import type { Clock } from '../../programs/agent/clock.js';
-import type { Address, EngineProcess, Known, Plan } from '../../programs/agent/decide/known.js';
-import type { Durable } from '../../programs/agent/decide/memory.js';
-import { Driver, type Host, type HostOrder, type MutableKnown } from '../../programs/agent/drive/driver.js';
-import type { LineEvents } from '../../programs/agent/drive/line.js';
+import type { DurableMemory } from '../../programs/agent/decide/memory.js';
+import type {
+  EngineProcess,
+  MemberAddress,
+  ObservedState,
+  PodConfig,
+} from '../../programs/agent/decide/observed-state.js';
+import {
+  Driver,
+  type DriverHost,
+  type HostOrder,
+  type MutableObservedState,
+} from '../../programs/agent/drive/driver.js';
 import { PasswordDriver } from '../../programs/agent/drive/password.js';
+import type { PeerConnectionEvents } from '../../programs/agent/drive/peer-connection.js';
+import type { MutableSentinelState, MutableServerState } from '../../programs/agent/drive/peer-state.js';
+import { FILE_CHECK_INTERVAL_MS } from '../../programs/agent/drive/periodic.js';
 import { RenewalDriver } from '../../programs/agent/drive/renewal.js';
-import { LOOK_AT_FILES_MS } from '../../programs/agent/drive/rhythm.js';
-import type { SentinelState, ServerState } from '../../programs/agent/drive/seen.js';
 import { StaleVotesDriver } from '../../programs/agent/drive/stale-votes.js';
-import type { Confirmed, Purpose, Wire } from '../../programs/agent/drive/wire.js';
-import { type AgentEvent, lineOf } from '../../programs/agent/events.js';
-import { carryOut } from './act.js';
-import type { Timer } from './events.js';
+import type { ConfirmationResult, ConnectionPurpose, Transport } from '../../programs/agent/drive/transport.js';
+import { type AgentEvent, formatEvent } from '../../programs/agent/events.js';
+import { SimulatedConnection, type SimulatedQuery } from './connection.js';
+import type { ScheduledEvent } from './events.js';
+import { execute } from './execute.js';
 import { SimulatedIncarnation } from './incarnation.js';
-import { Line, type Question } from './line.js';
-import type { Container, Pod } from './pod.js';
+import type { ContainerState, SimulatedPod } from './pod.js';
 import type { Process } from './process.js';
-import { confirmQuestion, sentinelQuestions, serverQuestions } from './questions.js';
+import { confirmQuery, sentinelQueries, serverQueries } from './queries.js';
 import type { Sentinel } from './sentinel.js';
-import type { Server } from './server.js';
+import type { SimulatedServer } from './server.js';
 import { SimulatedCertificate, SimulatedPassword, SimulatedVotes } from './steps.js';
 import type { Differences, World } from './world.js';
 
@@ -34,27 +44,27 @@ const COALESCE_QUIET_MS = 5;
  *
  * Not modelled: the Sentinel's CPU usage.
  */
-export class Agent implements Host, Wire<Question> {
-  readonly plan: Plan;
+export class SimulatedAgent implements DriverHost, Transport<SimulatedQuery> {
+  readonly plan: PodConfig;
   readonly clock: Clock;
-  readonly driver: Driver<Question>;
+  readonly driver: Driver<SimulatedQuery>;
   /** Undefined unless the topology receives data. */
   readonly incarnation?: SimulatedIncarnation;
   dead = false;
   /** The driver's connections by address. Orders are sent over them too. */
-  private readonly toServers = new Map<Address, Line>();
-  private readonly toSentinels = new Map<Address, Line>();
-  private readonly lines: Line[] = [];
+  private readonly toServers = new Map<MemberAddress, SimulatedConnection>();
+  private readonly toSentinels = new Map<MemberAddress, SimulatedConnection>();
+  private readonly connections: SimulatedConnection[] = [];
   /** The drivers for password rotation, certificate renewal and stale votes. */
   private readonly steps: readonly { tick(now: number): number }[];
-  private timer?: Timer;
+  private timer?: ScheduledEvent;
   private stops = 0;
   private inbox: (() => void)[] = [];
-  private unnoted: Durable;
+  private unlogged: DurableMemory;
 
   constructor(
     readonly world: World,
-    readonly pod: Pod,
+    readonly pod: SimulatedPod,
     readonly host: number,
     { decide, driver = (props) => new Driver(props), steps = {} }: Differences,
   ) {
@@ -65,19 +75,19 @@ export class Agent implements Host, Wire<Question> {
     this.driver = driver({
       host: this,
       plan: this.plan,
-      wire: this,
-      known: {
+      transport: this,
+      observed: {
         server: this.processOf(serverContainer),
         sentinel: this.processOf(sentinelContainer),
         data,
         sentinelState,
         promoteOrdered: false,
       },
-      recalled: pod.recall(),
+      savedMemory: pod.loadState(),
       incarnation: this.incarnation,
       decide,
     });
-    this.unnoted = this.driver.memory.durable;
+    this.unlogged = this.driver.memory.durable;
     this.steps = [
       new PasswordDriver(new SimulatedPassword(this), steps.password),
       new RenewalDriver(new SimulatedCertificate(this), steps.renewal),
@@ -102,46 +112,46 @@ export class Agent implements Host, Wire<Question> {
     if (!this.dead) this.driver.changed();
   }
 
-  // Implementation of `Wire`.
+  // Implementation of `Transport`.
 
-  toServer(address: Address, purpose: Purpose, events: LineEvents): Line {
-    const line = this.connect(this.world.serverAt(address) as Server, events);
+  toServer(address: MemberAddress, purpose: ConnectionPurpose, events: PeerConnectionEvents): SimulatedConnection {
+    const line = this.connect(this.world.serverAt(address) as SimulatedServer, events);
     if (purpose !== 'confirm') this.toServers.set(address, line);
     return line;
   }
 
-  toSentinel(address: Address, events: LineEvents): Line {
+  toSentinel(address: MemberAddress, events: PeerConnectionEvents): SimulatedConnection {
     const line = this.connect(this.world.sentinelAt(address) as Sentinel, events);
     this.toSentinels.set(address, line);
     return line;
   }
 
-  serverQuestions(address: Address, seen: ServerState) {
-    return serverQuestions(this.world.serverAt(address) as Server, seen);
+  serverQueries(address: MemberAddress, seen: MutableServerState) {
+    return serverQueries(this.world.serverAt(address) as SimulatedServer, seen);
   }
 
-  confirmQuestion(confirmed: (round: Confirmed) => boolean): Question {
-    return confirmQuestion(this.pod.server as Server, this.plan.minReplicas, confirmed);
+  confirmQuery(confirmed: (round: ConfirmationResult) => boolean): SimulatedQuery {
+    return confirmQuery(this.pod.server as SimulatedServer, this.plan.minReplicas, confirmed);
   }
 
-  sentinelQuestions(address: Address, seen: SentinelState) {
+  sentinelQueries(address: MemberAddress, seen: MutableSentinelState) {
     const sentinel = this.world.sentinelAt(address) as Sentinel;
-    return sentinelQuestions(sentinel, seen, sentinel === this.pod.sentinel);
+    return sentinelQueries(sentinel, seen, sentinel === this.pod.sentinel);
   }
 
   /** Returns the driver's connection to the given address. */
-  serverLine(address: Address): Line {
-    return this.toServers.get(address) as Line;
+  serverConnection(address: MemberAddress): SimulatedConnection {
+    return this.toServers.get(address) as SimulatedConnection;
   }
 
   /** Returns the driver's connection to the given address. */
-  sentinelLine(address: Address): Line {
-    return this.toSentinels.get(address) as Line;
+  sentinelConnection(address: MemberAddress): SimulatedConnection {
+    return this.toSentinels.get(address) as SimulatedConnection;
   }
 
-  private connect(process: Process, events: LineEvents): Line {
-    const line = new Line(this, process, events);
-    this.lines.push(line);
+  private connect(process: Process, events: PeerConnectionEvents): SimulatedConnection {
+    const line = new SimulatedConnection(this, process, events);
+    this.connections.push(line);
     return line;
   }
 
@@ -155,7 +165,7 @@ export class Agent implements Host, Wire<Question> {
     this.world.events.after(ms, () => this.take(run));
   }
 
-  soon(run: () => void): void {
+  defer(run: () => void): void {
     this.later(this.world.isQuiet ? COALESCE_QUIET_MS : COALESCE_MS, run);
   }
 
@@ -190,9 +200,9 @@ export class Agent implements Host, Wire<Question> {
       this.inbox = [];
       // After a stall, either the overdue timers or the queued input may run first. The agent must handle both orders.
       const timersFirst = this.world.random.chance(0.5);
-      if (timersFirst) this.driver.pass();
+      if (timersFirst) this.driver.runOnce();
       for (const run of inbox) run();
-      if (!timersFirst) this.driver.pass();
+      if (!timersFirst) this.driver.runOnce();
     };
   }
 
@@ -208,12 +218,12 @@ export class Agent implements Host, Wire<Question> {
   /** Handles the closing of the connections to one run (`life`) of a process. */
   closed(process: Process, life: number): void {
     this.take(() => {
-      for (const line of this.lines) line.closed(process, life);
+      for (const line of this.connections) line.closed(process, life);
     });
   }
 
   /** Handles an event published by the nearest Sentinel. */
-  told(): void {
+  onSentinelEvent(): void {
     this.take(() => this.driver.peers.expireNearest());
   }
 
@@ -222,49 +232,49 @@ export class Agent implements Host, Wire<Question> {
     this.take(() => this.driver.leaseRenewed());
   }
 
-  // Implementation of `Host`.
+  // Implementation of `DriverHost`.
 
-  look(known: MutableKnown, now: number): number {
+  observe(observed: MutableObservedState, now: number): number {
     const { pod } = this;
-    known.server = this.processOf(pod.serverContainer);
-    known.sentinel = this.processOf(pod.sentinelContainer);
-    known.isProxied = this.world.setting.isProxied;
-    known.data = pod.data;
-    known.sentinelState = pod.sentinelState;
-    known.handOverAsked = pod.run.handOverAsked ? (known.handOverAsked ?? now) : undefined;
-    known.promoteOrdered = pod.run.promoteOrdered;
+    observed.server = this.processOf(pod.serverContainer);
+    observed.sentinel = this.processOf(pod.sentinelContainer);
+    observed.isProxied = this.world.setting.isProxied;
+    observed.data = pod.data;
+    observed.sentinelState = pod.sentinelState;
+    observed.handOverAsked = pod.run.handOverAsked ? (observed.handOverAsked ?? now) : undefined;
+    observed.promoteOrdered = pod.run.promoteOrdered;
     const { switchover } = pod.run;
     if (switchover) {
-      known.switchover = { ...switchover, madeAt: known.realNow - (this.world.events.now - switchover.madeAt) };
+      observed.switchover = { ...switchover, madeAt: observed.realNow - (this.world.events.now - switchover.madeAt) };
       pod.run.switchover = undefined;
     }
     // The steps are due once per second. To speed up the simulation, they wait for the next pass instead of triggering
     // one.
     for (const step of this.steps) step.tick(now);
-    return now + LOOK_AT_FILES_MS;
+    return now + FILE_CHECK_INTERVAL_MS;
   }
 
-  carryOut(order: HostOrder): void {
-    carryOut(this, order);
+  execute(order: HostOrder): void {
+    execute(this, order);
   }
 
-  remember(durable: Durable, _known: Known): void {
-    if (durable !== this.unnoted) this.pod.remember(durable);
-    this.unnoted = durable;
+  persist(durable: DurableMemory, _known: ObservedState): void {
+    if (durable !== this.unlogged) this.pod.saveState(durable);
+    this.unlogged = durable;
   }
 
-  say(event: AgentEvent): void {
-    this.world.note(() => [this.name, lineOf(event), event]);
+  log(event: AgentEvent): void {
+    this.world.note(() => [this.name, formatEvent(event), event]);
   }
 
   decided(): void {
     this.incarnation?.notify();
   }
 
-  private readonly processes = new Map<Container, EngineProcess & { readonly change: number }>();
+  private readonly processes = new Map<ContainerState, EngineProcess & { readonly change: number }>();
 
   /** Returns a container's process state, with the time at which this agent first saw it. */
-  private processOf(container: Container): EngineProcess {
+  private processOf(container: ContainerState): EngineProcess {
     const seen = this.processes.get(container);
     if (seen?.change === container.changes) return seen;
     const { state, changes } = container;

@@ -1,6 +1,6 @@
 import { depthOf } from './history.js';
 import type { Sentinel } from './sentinel.js';
-import type { Server } from './server.js';
+import type { SimulatedServer } from './server.js';
 import type { World } from './world.js';
 
 export type Invariant =
@@ -21,14 +21,14 @@ export type Invariant =
   | 'a promoted topology was loaded'
   | 'loaded data is lost';
 
-export interface Violation {
+export interface InvariantViolation {
   readonly invariant: Invariant;
   readonly at: number;
   readonly what: string;
 }
 
-interface Reign {
-  readonly server: Server;
+interface MasterTerm {
+  readonly server: SimulatedServer;
   readonly number: number;
   readonly since: number;
 }
@@ -37,26 +37,26 @@ interface Reign {
  * How long after its end a fault can still justify a failover, in milliseconds. It allows for an election and a
  * promotion.
  */
-const AFTERMATH_MS = 12_000;
+const FAULT_AFTERMATH_MS = 12_000;
 /** The time within which a pod that resumes after a stall has replied to its queued requests, in milliseconds. */
-const ANSWERED_WITHIN_MS = 3000;
+const REPLY_WITHIN_MS = 3000;
 const LATE_ORDER_MS = 500;
 /** The time within which an unhindered Sentinel promotes a replica after its election, in milliseconds. */
-const PROMPT_MS = 2000;
+const PROMPT_PROMOTION_MS = 2000;
 /** A server counts as healthy if it has been unresponsive for less than this many milliseconds. */
-const ANSWERS_MS = 1000;
+const MAX_UNRESPONSIVE_MS = 1000;
 
 /**
  * Checks the invariants during a simulation and records the first violation of each. It inspects only the models, never
  * the agents' decisions.
  */
 export class Checks {
-  readonly violations: Violation[] = [];
+  readonly violations: InvariantViolation[] = [];
   /** The number of masters after the first. */
   failovers = 0;
   private newest = 0;
-  private readonly masters = new Map<number, Server>();
-  private readonly reigning: Reign[] = [];
+  private readonly masters = new Map<number, SimulatedServer>();
+  private readonly currentTerms: MasterTerm[] = [];
   /** When each pod's last fault ended, by host. */
   private readonly disturbedAt: number[];
   private readonly disturbances: number[];
@@ -69,7 +69,7 @@ export class Checks {
   /**
    * Whether a whole pod has stalled, including its agent. The guarantee against split brain does not cover that case.
    */
-  stoodStill = false;
+  stalled = false;
   /** The Sentinel that an agent most recently restarted for maintenance. */
   private restarted?: Sentinel;
 
@@ -112,30 +112,30 @@ export class Checks {
     return (this.disturbances[host] as number) > 0 || this.now - (this.disturbedAt[host] as number) < within;
   }
 
-  reigns(server: Server, reign: number): void {
+  termStarted(server: SimulatedServer, term: number): void {
     this.checkEmpty(server);
     this.checkPresence(server);
-    if (reign > 1) this.failovers++;
+    if (term > 1) this.failovers++;
     // Check only the direct predecessor. An older master that is unaware of its replacement did not cause this
     // failover.
-    for (const other of this.reigning) {
-      if (other.server !== server && other.number === reign - 1 && !this.lateOrder)
+    for (const other of this.currentTerms) {
+      if (other.server !== server && other.number === term - 1 && !this.lateOrder)
         this.checkNeeded(other.server, server);
     }
     this.lateOrder = false;
-    this.reigning.push({ server, number: reign, since: this.now });
+    this.currentTerms.push({ server, number: term, since: this.now });
   }
 
-  reignEnds(server: Server): void {
-    const index = this.reigning.findIndex((reign) => reign.server === server);
-    if (index >= 0) this.reigning.splice(index, 1);
+  termEnded(server: SimulatedServer): void {
+    const index = this.currentTerms.findIndex((term) => term.server === server);
+    if (index >= 0) this.currentTerms.splice(index, 1);
   }
 
   /**
    * Excuses the loss of earlier writes if a server is promoted while a majority of the servers is unavailable, because
    * only those may have the writes. Applies only at severity `beyond`.
    */
-  private checkPresence(heir: Server): void {
+  private checkPresence(heir: SimulatedServer): void {
     const { servers, setting } = this.world;
     if (setting.severity !== 'beyond') return;
     const here = servers.filter(
@@ -144,7 +144,7 @@ export class Checks {
     if (here.length <= servers.length / 2) this.excusedUntil = this.now;
   }
 
-  private checkEmpty(server: Server): void {
+  private checkEmpty(server: SimulatedServer): void {
     // With `everysec`, a power loss discards up to a second of writes, which may be all the data there was.
     if (depthOf(server.place) > 0 || server.volume.aof?.isCut) return;
     const holders = this.world.servers.filter((other) => other !== server && hasData(other, this.world));
@@ -162,18 +162,19 @@ export class Checks {
    */
   promotes(orderedAt: number, electedAt: number): void {
     this.lateOrder = this.now - orderedAt > LATE_ORDER_MS;
-    if (this.world.setting.severity !== 'beyond' || this.now - electedAt < PROMPT_MS) return;
-    this.excusedUntil = this.now + ANSWERED_WITHIN_MS;
-    this.stoodStill = true;
+    if (this.world.setting.severity !== 'beyond' || this.now - electedAt < PROMPT_PROMOTION_MS) return;
+    this.excusedUntil = this.now + REPLY_WITHIN_MS;
+    this.stalled = true;
   }
 
-  private checkNeeded(old: Server, heir: Server): void {
+  private checkNeeded(old: SimulatedServer, heir: SimulatedServer): void {
     const { pods, events, setting, secrets } = this.world;
     // A Sentinel that connects while a certificate is expired considers a healthy server down.
-    if (setting.severity === 'beyond' || secrets.trustedForMs < AFTERMATH_MS) return;
+    if (setting.severity === 'beyond' || secrets.trustedForMs < FAULT_AFTERMATH_MS) return;
     const pod = pods[old.host];
-    if (!old.alive || old.stopped || pod?.state !== 'running' || this.wasDisturbed(old.host, AFTERMATH_MS)) return;
-    const others = pods.filter(({ host }) => host !== old.host && this.wasDisturbed(host, AFTERMATH_MS));
+    if (!old.alive || old.stopped || pod?.state !== 'running' || this.wasDisturbed(old.host, FAULT_AFTERMATH_MS))
+      return;
+    const others = pods.filter(({ host }) => host !== old.host && this.wasDisturbed(host, FAULT_AFTERMATH_MS));
     if (others.length > (pods.length - 1) / 2 && others.length > 1) return;
     this.violated(
       'an unnecessary failover',
@@ -182,12 +183,12 @@ export class Checks {
   }
 
   /** Checks for split brain when a server accepts a write. */
-  accepted(server: Server): void {
-    if (server.reign >= this.newest) {
-      this.newest = server.reign;
+  accepted(server: SimulatedServer): void {
+    if (server.term >= this.newest) {
+      this.newest = server.term;
       return;
     }
-    if (!this.world.setting.policy.strict || this.stoodStill) return;
+    if (!this.world.setting.policy.strict || this.stalled) return;
     if (this.thawedAt.get(server.host) === this.now) return;
     this.violated('two servers accept writes', `${server.name} accepted a write after the new master had accepted one`);
   }
@@ -202,12 +203,12 @@ export class Checks {
   /** Checks that all Sentinels report the same master for an epoch. */
   configured(sentinel: Sentinel): void {
     const { configEpoch, master } = sentinel.helloMessage();
-    const known = this.masters.get(configEpoch);
-    if (known === undefined) this.masters.set(configEpoch, master);
-    else if (known !== master) {
+    const observed = this.masters.get(configEpoch);
+    if (observed === undefined) this.masters.set(configEpoch, master);
+    else if (observed !== master) {
       this.violated(
         'two masters in one epoch',
-        `${sentinel.name} reports ${master.name} in epoch ${configEpoch}, and others report ${known.name}`,
+        `${sentinel.name} reports ${master.name} in epoch ${configEpoch}, and others report ${observed.name}`,
       );
     }
   }
@@ -216,7 +217,7 @@ export class Checks {
    * Handles a server that resumes after a stall. The guarantees apply only if its agent was running throughout, and so
    * could have killed it.
    */
-  goesOn(server: Server, stoppedAt: number): void {
+  onResume(server: SimulatedServer, stoppedAt: number): void {
     if (this.thawedAt.get(server.host) === this.now) return;
     const pod = this.world.pods[server.host];
     if (!pod?.agent || pod.agent.stopped || pod.agentBackAt >= stoppedAt) this.notPromised();
@@ -235,16 +236,16 @@ export class Checks {
    * the loss of confirmed writes.
    */
   notPromised(): void {
-    this.stoodStill = true;
-    this.excusedUntil = this.now + ANSWERED_WITHIN_MS;
+    this.stalled = true;
+    this.excusedUntil = this.now + REPLY_WITHIN_MS;
   }
 
   /** Checks that a server which the agent kills is not healthy. */
-  ends(server: Server): void {
+  ends(server: SimulatedServer): void {
     // The head gives way to a replica if it is unfit for its promotion.
     if (!server.alive || server.loading || server.volume.incarnation?.phase === 'promoting') return;
     const silent = this.silence(server);
-    if (silent >= ANSWERS_MS) return;
+    if (silent >= MAX_UNRESPONSIVE_MS) return;
     this.violated('a healthy server was killed', `${server.name}, which replied ${Math.round(silent)} ms ago`);
   }
 
@@ -252,7 +253,7 @@ export class Checks {
    * Returns how long a stalled server has been unresponsive, in milliseconds, including two fsyncs before it can reply.
    * Returns 0 if it is responsive.
    */
-  private silence({ stoppedAt, stood, disk }: Server): number {
+  private silence({ stoppedAt, stalled: stood, disk }: SimulatedServer): number {
     const rounds = 2 * disk.longestFsync;
     const isJustBack = stood !== undefined && this.now - stood.until <= rounds;
     const since = stoppedAt ?? (isJustBack ? stood.since : undefined);
@@ -265,13 +266,13 @@ export class Checks {
     this.restarted = sentinel;
     if (other === undefined || other === sentinel || other.alive) return;
     // A partitioned agent cannot see the other restart, and its Sentinel is already unavailable to the rest.
-    if (this.isLeftAlone(other) && this.world.reaches(sentinel, other))
+    if (this.isUndisturbed(other) && this.world.reaches(sentinel, other))
       this.violated('two Sentinels were restarted at a time', `${other.name} and ${sentinel.name}`);
   }
 
   /** Whether the Sentinel's pod is running and has had no recent fault. */
-  private isLeftAlone({ host }: Sentinel): boolean {
-    return this.world.pods[host]?.state === 'running' && !this.wasDisturbed(host, AFTERMATH_MS);
+  private isUndisturbed({ host }: Sentinel): boolean {
+    return this.world.pods[host]?.state === 'running' && !this.wasDisturbed(host, FAULT_AFTERMATH_MS);
   }
 
   lost(writes: readonly number[]): void {
@@ -307,12 +308,12 @@ export class Checks {
  * Whether a server has data: in memory if it has synced with a master or been one, or on its volume if it is not
  * running.
  */
-function hasData(server: Server, world: World): boolean {
+function hasData(server: SimulatedServer, world: World): boolean {
   if (server.alive && server.filled && depthOf(server.place) > 0) return true;
   const file = world.pods[server.host]?.volume.aof;
   return !server.alive && file !== undefined && depthOf(file.written) > 0;
 }
 
-function names(servers: readonly Server[]): string {
+function names(servers: readonly SimulatedServer[]): string {
   return servers.map(({ name }) => name).join(' and ');
 }

@@ -1,7 +1,7 @@
 /** A scheduled callback that can be cancelled. */
-export class Timer {
+export class ScheduledEvent {
   /** The next timer in the same slot of the wheel. */
-  behind?: Timer = undefined;
+  behind?: ScheduledEvent = undefined;
 
   constructor(
     readonly at: number,
@@ -16,7 +16,7 @@ export class Timer {
 
 function nothing(): void {}
 
-function isBefore(one: Timer, other: Timer): boolean {
+function isBefore(one: ScheduledEvent, other: ScheduledEvent): boolean {
   return one.at < other.at || (one.at === other.at && one.order < other.order);
 }
 
@@ -36,23 +36,23 @@ const SLOTS = 512;
  * therefore a timing wheel: only the current slot is sorted, later slots are unsorted lists, and timers beyond the
  * wheel wait in a separate heap.
  */
-export class Events {
+export class EventQueue {
   /** The simulated time, in milliseconds. */
   now = 0;
   private asked = 0;
   private readonly due = new Heap();
   private readonly far = new Heap();
-  private readonly slots: (Timer | undefined)[] = new Array(SLOTS).fill(undefined);
+  private readonly slots: (ScheduledEvent | undefined)[] = new Array(SLOTS).fill(undefined);
   /** The current slot, counted from time 0. Its timers are in `due`. */
   private slot = 0;
 
   /** Schedules `run` after `delay` milliseconds. It never runs synchronously, even if the delay is zero or negative. */
-  after(delay: number, run: () => void): Timer {
+  after(delay: number, run: () => void): ScheduledEvent {
     return this.at(this.now + (delay > 0 ? delay : 0), run);
   }
 
-  at(time: number, run: () => void): Timer {
-    const timer = new Timer(time > this.now ? time : this.now, this.asked++, run);
+  at(time: number, run: () => void): ScheduledEvent {
+    const timer = new ScheduledEvent(time > this.now ? time : this.now, this.asked++, run);
     const slot = slotOf(timer);
     if (slot <= this.slot) this.due.add(timer);
     else if (slot < this.slot + SLOTS) {
@@ -99,25 +99,25 @@ export class Events {
   }
 }
 
-function slotOf({ at }: Timer): number {
+function slotOf({ at }: ScheduledEvent): number {
   return Math.floor(at / SLOT_MS);
 }
 
 /** A binary min-heap of timers. */
 class Heap {
-  private readonly timers: Timer[] = [];
+  private readonly timers: ScheduledEvent[] = [];
 
-  get first(): Timer | undefined {
+  get first(): ScheduledEvent | undefined {
     return this.timers[0];
   }
 
-  add(timer: Timer): void {
+  add(timer: ScheduledEvent): void {
     const { timers } = this;
     let place = timers.length;
     timers.push(timer);
     while (place > 0) {
       const above = (place - 1) >> 1;
-      const parent = timers[above] as Timer;
+      const parent = timers[above] as ScheduledEvent;
       if (isBefore(parent, timer)) break;
       timers[place] = parent;
       place = above;
@@ -127,14 +127,14 @@ class Heap {
 
   removeFirst(): void {
     const { timers } = this;
-    const last = timers.pop() as Timer;
+    const last = timers.pop() as ScheduledEvent;
     const { length } = timers;
     if (length === 0) return;
     let place = 0;
     for (;;) {
       let child = 2 * place + 1;
       if (child >= length) break;
-      let smaller = timers[child] as Timer;
+      let smaller = timers[child] as ScheduledEvent;
       const right = timers[child + 1];
       if (right !== undefined && isBefore(right, smaller)) {
         smaller = right;

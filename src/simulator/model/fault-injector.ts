@@ -1,12 +1,12 @@
-import type { Pod } from './pod.js';
+import type { SimulatedPod } from './pod.js';
 import { Random } from './random.js';
 import type { ModelEvent, World } from './world.js';
 
 const CONDITION_POLL_MS = 100;
 /** The time from a pod's exit to the creation of its replacement, as measured on a cluster. */
-const RECREATED_MS = [250, 500] as const;
+const POD_RECREATE_MS = [250, 500] as const;
 
-export type Part = 'server' | 'sentinel' | 'agent';
+export type ProcessKind = 'server' | 'sentinel' | 'agent';
 
 /** One direction of a network link. */
 export type Direction = readonly [from: number, to: number];
@@ -43,7 +43,7 @@ export class FaultInjector {
   }
 
   /** @throws if the topology has no such pod */
-  pod(host: number): Pod {
+  pod(host: number): SimulatedPod {
     const pod = this.world.pods[host];
     if (!pod) throw new Error(`there is no pod ${host}: the ${this.world.pods.length} pods are numbered from 0`);
     return pod;
@@ -75,7 +75,7 @@ export class FaultInjector {
   }
 
   /** Sends SIGKILL to a process. The kubelet restarts its container. */
-  kill(part: Part, host: number): void {
+  kill(part: ProcessKind, host: number): void {
     const pod = this.pod(host);
     this.log(`kills ${this.describe(part, host)}`);
     if (part === 'server') pod.killServer();
@@ -84,7 +84,7 @@ export class FaultInjector {
   }
 
   /** Sends SIGSTOP to a process, and returns a function that resumes it. Undefined if the process is not running. */
-  stop(part: Part, host: number): (() => void) | undefined {
+  stop(part: ProcessKind, host: number): (() => void) | undefined {
     const running = this.pod(host)[part];
     return !running || ('alive' in running && !running.alive) ? undefined : running.stop();
   }
@@ -106,7 +106,7 @@ export class FaultInjector {
     const pod = this.pod(host);
     if (pod.state === 'gone') return;
     this.log(`force-deletes pod ${pod.name}${options.volumeLost ? ' and its volume' : ''}`);
-    pod.endAtOnce();
+    pod.killAll();
     this.recreate(pod, options);
   }
 
@@ -176,7 +176,7 @@ export class FaultInjector {
     return this.undoByKey.has(key);
   }
 
-  protected describe(part: Part, host: number): string {
+  protected describe(part: ProcessKind, host: number): string {
     return `the ${part === 'sentinel' ? 'Sentinel' : part} of pod ${this.pod(host).name}`;
   }
 
@@ -185,9 +185,9 @@ export class FaultInjector {
     if (this.logsActions) this.world.note(() => ['FAULT', action, event]);
   }
 
-  private recreate(pod: Pod, { awayMs, volumeLost, recreated }: RestartOptions): void {
+  private recreate(pod: SimulatedPod, { awayMs, volumeLost, recreated }: RestartOptions): void {
     if (volumeLost) pod.loseVolume();
-    this.after(awayMs ?? this.random.between(...RECREATED_MS), () => {
+    this.after(awayMs ?? this.random.between(...POD_RECREATE_MS), () => {
       pod.create();
       recreated?.();
     });

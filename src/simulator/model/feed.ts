@@ -1,8 +1,8 @@
-import type { Server } from './server.js';
+import type { SimulatedServer } from './server.js';
 
 /** A server's state for one connected replica. */
 interface Slot {
-  readonly replica: Server;
+  readonly replica: SimulatedServer;
   /** The run of the replica's process that connected. */
   readonly life: number;
   /** The replica's number for this connection. */
@@ -42,16 +42,16 @@ export class Feed {
   continued = 0;
   private waits: Wait[] = [];
   /** When the timer for `WAIT` timeouts fires next. */
-  private looksAt = Number.POSITIVE_INFINITY;
+  private checksAt = Number.POSITIVE_INFINITY;
   private copying = false;
   /** Whether there is stream data to send at the end of this event loop iteration. */
   private isDue = false;
   private ackIsDue = false;
 
-  constructor(private readonly server: Server) {}
+  constructor(private readonly server: SimulatedServer) {}
 
   /** Handles PSYNC with a partial resync if possible, otherwise with a full sync. */
-  accept(replica: Server, link: number, history: number, offset: number): void {
+  accept(replica: SimulatedServer, link: number, history: number, offset: number): void {
     const { server } = this;
     this.remove(replica);
     const now = server.now;
@@ -78,7 +78,7 @@ export class Feed {
     for (const slot of waiting) {
       this.copies++;
       slot.state = 'copying';
-      server.replicate(slot.replica, () => slot.replica.link.copyBegins(slot.link), slot.since);
+      server.replicate(slot.replica, () => slot.replica.link.fullSyncStarted(slot.link), slot.since);
     }
     server.later(server.copyMs ?? server.world.copyMs(), life, () => {
       server.receive(() => {
@@ -86,7 +86,7 @@ export class Feed {
         for (const slot of waiting) {
           if (!this.slots.includes(slot)) continue;
           const { replica, link } = slot;
-          server.replicate(replica, () => replica.link.copied(link, branch, count, offset), slot.since);
+          server.replicate(replica, () => replica.link.fullSyncFinished(link, branch, count, offset), slot.since);
         }
         this.copy();
       });
@@ -122,7 +122,7 @@ export class Feed {
   }
 
   /** Handles `REPLCONF ACK`. The first one after a full sync brings the replica online. */
-  acknowledged(replica: Server, link: number, offset: number): void {
+  acknowledged(replica: SimulatedServer, link: number, offset: number): void {
     const slot = this.slots.find((one) => one.replica === replica && one.link === link);
     if (slot === undefined) return;
     if (offset > slot.ack) slot.ack = offset;
@@ -151,7 +151,7 @@ export class Feed {
     }
     const endsAt = this.server.now + timeout;
     this.waits.push({ offset, replicas, done, endsAt });
-    this.look(endsAt);
+    this.checkWaits(endsAt);
     this.askForAcks();
   }
 
@@ -163,17 +163,17 @@ export class Feed {
    * Schedules a check for `WAIT` timeouts. One timer serves all waits, because nearly all of them complete long before
    * their timeout.
    */
-  private look(at: number): void {
-    if (at >= this.looksAt) return;
-    this.looksAt = at;
+  private checkWaits(at: number): void {
+    if (at >= this.checksAt) return;
+    this.checksAt = at;
     const { server } = this;
     server.later(at - server.now, server.life, () => {
-      if (this.looksAt !== at) return;
-      this.looksAt = Number.POSITIVE_INFINITY;
+      if (this.checksAt !== at) return;
+      this.checksAt = Number.POSITIVE_INFINITY;
       server.receive(() => {
         const { now } = server;
         this.end(({ endsAt }) => endsAt <= now);
-        this.look(this.waits.reduce((min, { endsAt }) => Math.min(min, endsAt), Number.POSITIVE_INFINITY));
+        this.checkWaits(this.waits.reduce((min, { endsAt }) => Math.min(min, endsAt), Number.POSITIVE_INFINITY));
       });
     });
   }
@@ -212,17 +212,17 @@ export class Feed {
   }
 
   /** Whether every online replica has acknowledged the whole stream. A shutdown waits for this. */
-  get inStep(): boolean {
+  get inSync(): boolean {
     return this.slots.every((slot) => slot.state !== 'online' || slot.ack >= this.server.offset);
   }
 
   /** Removes a replica's connection. If `link` is given, only that connection is removed. */
-  remove(replica: Server, link?: number): void {
+  remove(replica: SimulatedServer, link?: number): void {
     this.drop((slot) => slot.replica === replica && (link === undefined || slot.link === link));
   }
 
   /** Removes the connection of a replica whose process has exited. */
-  ended(replica: Server, life: number): void {
+  ended(replica: SimulatedServer, life: number): void {
     this.drop((slot) => slot.replica === replica && slot.life === life);
   }
 
@@ -255,7 +255,7 @@ export class Feed {
   forget(): void {
     this.slots = [];
     this.waits = [];
-    this.looksAt = Number.POSITIVE_INFINITY;
+    this.checksAt = Number.POSITIVE_INFINITY;
     this.isDue = false;
     this.ackIsDue = false;
     this.copying = false;

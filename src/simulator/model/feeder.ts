@@ -1,10 +1,10 @@
 import { HEAD_ORDINAL, type IncarnationStatus, type OrderReply, type ReceiveOrder } from '../../contract/receiving.js';
 import { requestAgent } from './incarnation.js';
-import type { Pod } from './pod.js';
-import type { Greeting } from './process.js';
+import type { SimulatedPod } from './pod.js';
+import type { HandshakeResult } from './process.js';
 import { Random } from './random.js';
-import { Server } from './server.js';
-import { Disk, Volume } from './volume.js';
+import { SimulatedServer } from './server.js';
+import { Disk, SimulatedVolume } from './volume.js';
 import type { World } from './world.js';
 
 const STEP_MS = 300;
@@ -14,18 +14,18 @@ const WRITE_BYTES = 60;
 const SOURCE = 'the-source';
 
 /** The master that the head replicates from. It takes no part in elections, and accepts any password. */
-class FeedServer extends Server {
+class FeedServer extends SimulatedServer {
   override get name(): string {
     return 'feeder';
   }
 
   protected override rules(): void {}
 
-  override greet(): Greeting {
+  override handshake(): HandshakeResult {
     return 'in';
   }
 
-  override syncAsked(replica: Server, link: number, history: number, offset: number): void {
+  override syncAsked(replica: SimulatedServer, link: number, history: number, offset: number): void {
     this.world.feeder?.onSync?.(replica);
     super.syncAsked(replica, link, history, offset);
   }
@@ -38,11 +38,11 @@ class FeedServer extends Server {
  * old orders again, and keeps trying to load a topology that is promoted.
  */
 export class Feeder {
-  readonly server: Server;
+  readonly server: SimulatedServer;
   /** Called whenever it sends a new `promote` order. */
   readonly onPromote: (() => void)[] = [];
   /** Called whenever a server requests data. */
-  onSync?: (replica: Server) => void;
+  onSync?: (replica: SimulatedServer) => void;
   private readonly random: Random;
   private readonly cutoverAt: number;
   private readonly sent: ReceiveOrder[] = [];
@@ -58,7 +58,7 @@ export class Feeder {
   }
 
   begin(): void {
-    this.server.start(new Volume(), { priority: 0 });
+    this.server.start(new SimulatedVolume(), { priority: 0 });
     this.write();
     this.step();
     this.attack();
@@ -75,7 +75,7 @@ export class Feeder {
 
   private step(): void {
     const next = () => this.world.events.after(STEP_MS, () => this.step());
-    const head = this.world.pods[HEAD_ORDINAL] as Pod;
+    const head = this.world.pods[HEAD_ORDINAL] as SimulatedPod;
     this.getStatus(head, (status) => {
       const order = status && this.nextOrder(status);
       if (!order) return void next();
@@ -107,7 +107,7 @@ export class Feeder {
   private attack(): void {
     const { world, random, sent } = this;
     world.events.after(random.between(100, 1500), () => this.attack());
-    const pod = random.chance(0.7) ? (world.pods[HEAD_ORDINAL] as Pod) : random.pick(world.pods);
+    const pod = random.chance(0.7) ? (world.pods[HEAD_ORDINAL] as SimulatedPod) : random.pick(world.pods);
     if (sent.length > 0) this.send(pod, random.pick(sent), () => {});
     if (!world.receivingChecks?.isPromoted) return;
     this.getStatus(pod, (status) => {
@@ -117,7 +117,7 @@ export class Feeder {
     });
   }
 
-  private getStatus(to: Pod, done: (status?: IncarnationStatus) => void): void {
+  private getStatus(to: SimulatedPod, done: (status?: IncarnationStatus) => void): void {
     requestAgent<IncarnationStatus>(this.world, {
       from: this.server.host,
       to,
@@ -127,7 +127,7 @@ export class Feeder {
     });
   }
 
-  private send(to: Pod, order: ReceiveOrder, done: (reply?: OrderReply) => void): void {
+  private send(to: SimulatedPod, order: ReceiveOrder, done: (reply?: OrderReply) => void): void {
     requestAgent<OrderReply>(this.world, {
       from: this.server.host,
       to,

@@ -2,7 +2,7 @@
  * A segment of write history under one replication ID. Branches form a tree: a new branch starts whenever a server is
  * promoted or starts from its file.
  *
- * A dataset is a `Place` in this tree. This makes it exact to test whether a server has a write, and a full sync only
+ * A dataset is a `Dataset` in this tree. This makes it exact to test whether a server has a write, and a full sync only
  * has to copy a place.
  */
 export class Branch {
@@ -53,17 +53,17 @@ interface Mark {
 }
 
 /** A dataset: the first `count` entries of a branch, plus everything that the branch inherits. */
-export interface Place {
+export interface Dataset {
   readonly branch: Branch;
   readonly count: number;
 }
 
-export function depthOf({ branch, count }: Place): number {
+export function depthOf({ branch, count }: Dataset): number {
   return branch.depth + count;
 }
 
 /** Whether the dataset at `place` contains entry `index` of `branch`. */
-export function holds(place: Place, branch: Branch, index: number): boolean {
+export function holds(place: Dataset, branch: Branch, index: number): boolean {
   let { branch: own, count } = place;
   for (;;) {
     if (own === branch) return index < count;
@@ -77,7 +77,7 @@ export function holds(place: Place, branch: Branch, index: number): boolean {
  * Returns the last mark in a dataset and the number of bytes after it. The first `hidden` entries are in the base file,
  * where marks cannot be read.
  */
-export function lastMark(place: Place, hidden: number): { epoch: number; offset: number; bytes: number } | undefined {
+export function lastMark(place: Dataset, hidden: number): { epoch: number; offset: number; bytes: number } | undefined {
   const end = place.branch.bytesAt(place.count);
   let { branch, count } = place;
   for (;;) {

@@ -1,31 +1,31 @@
-import type { ServerInfo } from '../../programs/agent/decide/known.js';
-import type { Greeting } from './process.js';
+import type { ServerInfo } from '../../programs/agent/decide/observed-state.js';
+import type { HandshakeResult } from './process.js';
 import { Random } from './random.js';
-import { Server } from './server.js';
+import { SimulatedServer } from './server.js';
 import { publish } from './server-commands.js';
-import { Disk, Volume } from './volume.js';
+import { Disk, SimulatedVolume } from './volume.js';
 import type { World } from './world.js';
 
 const HELLO_BYTES = 200;
 const EPOCHS_AHEAD = 100;
 
 /** An empty master outside the topology. It accepts any password. */
-class ForeignServer extends Server {
+class ForeignServer extends SimulatedServer {
   override get name(): string {
     return 'intruder';
   }
 
   protected override rules(): void {}
 
-  override greet(): Greeting {
+  override handshake(): HandshakeResult {
     return 'in';
   }
 }
 
 /** A client that may publish and replicate, and that uses these permissions to mislead Sentinels and agents. */
 export class HostileClient {
-  readonly server: Server;
-  private readonly announcedTo = new Set<Server>();
+  readonly server: SimulatedServer;
+  private readonly announcedTo = new Set<SimulatedServer>();
 
   constructor(private readonly world: World) {
     const { seed, fsyncMs } = world.setting;
@@ -42,9 +42,9 @@ export class HostileClient {
    * Publishes a hello message on `target` that names the client's own server as master, in a later epoch.
    * @param isListening whether that server accepts connections
    */
-  forgeHello(target: Server, isListening: boolean): void {
+  forgeHello(target: SimulatedServer, isListening: boolean): void {
     const { world, server } = this;
-    if (isListening && !server.alive) server.start(new Volume(), { priority: 0 });
+    if (isListening && !server.alive) server.start(new SimulatedVolume(), { priority: 0 });
     const epoch = Math.max(...world.sentinels.map(({ currentEpoch }) => currentEpoch)) + EPOCHS_AHEAD;
     const hello = { master: server, currentEpoch: epoch, configEpoch: epoch };
     const deliver = () => publish(target, HELLO_BYTES, () => world.spreadHello(target, undefined, hello));
@@ -52,13 +52,13 @@ export class HostileClient {
   }
 
   /** Sends PSYNC to `target` and announces an address of its choice. Returns a function that closes the connection. */
-  announceReplica(target: Server): () => void {
+  announceReplica(target: SimulatedServer): () => void {
     this.announcedTo.add(target);
     return () => this.announcedTo.delete(target);
   }
 
   /** The entries that this client adds to the replicas in a server's INFO. It never finishes its full sync. */
-  replicasOf(server: Server): ServerInfo['replicas'] {
+  replicasOf(server: SimulatedServer): ServerInfo['replicas'] {
     return this.announcedTo.has(server) ? [{ address: 'false-replica', offset: 0, lagMs: 0, online: false }] : [];
   }
 }

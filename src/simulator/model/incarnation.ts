@@ -1,8 +1,8 @@
 import type { IncarnationRecord, IncarnationStatus } from '../../contract/receiving.js';
-import type { Address } from '../../programs/agent/decide/known.js';
+import type { MemberAddress } from '../../programs/agent/decide/observed-state.js';
 import type { IncarnationHost } from '../../programs/agent/drive/incarnation.js';
-import type { Agent } from './agent.js';
-import type { Pod } from './pod.js';
+import type { SimulatedAgent } from './agent.js';
+import type { SimulatedPod } from './pod.js';
 import type { World } from './world.js';
 
 /** These timeouts match those of the real agent. */
@@ -11,10 +11,10 @@ const PEER_TIMEOUT_MS = 3000;
 
 interface AgentRequest<Reply> {
   readonly from: number;
-  readonly to: Pod;
+  readonly to: SimulatedPod;
   readonly timeoutMs: number;
   /** Runs in the agent that receives the request. */
-  handle(agent: Agent, reply: (reply?: Reply) => void): void;
+  handle(agent: SimulatedAgent, reply: (reply?: Reply) => void): void;
   /** Called once, without a reply if the request fails or times out. */
   done(reply?: Reply): void;
 }
@@ -44,7 +44,7 @@ export class SimulatedIncarnation implements IncarnationHost {
   private readonly longPolls = new Set<(isExpired: boolean) => void>();
   private writtenAt = 0;
 
-  constructor(private readonly agent: Agent) {
+  constructor(private readonly agent: SimulatedAgent) {
     this.stored = agent.pod.volume.incarnation;
   }
 
@@ -63,11 +63,11 @@ export class SimulatedIncarnation implements IncarnationHost {
     });
   }
 
-  fetch(member: Address, after: string | undefined, done: (status?: IncarnationStatus) => void): void {
+  fetch(member: MemberAddress, after: string | undefined, done: (status?: IncarnationStatus) => void): void {
     const { agent } = this;
     requestAgent<IncarnationStatus>(agent.world, {
       from: agent.host,
-      to: agent.world.pods.find(({ plan }) => plan.me === member) as Pod,
+      to: agent.world.pods.find(({ plan }) => plan.me === member) as SimulatedPod,
       timeoutMs: PEER_TIMEOUT_MS,
       handle: (peer, reply) => peer.incarnation?.serve(after, reply),
       done: (status) => agent.take(() => done(status)),

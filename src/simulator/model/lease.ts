@@ -1,4 +1,4 @@
-import type { Server } from './server.js';
+import type { SimulatedServer } from './server.js';
 import { publish } from './server-commands.js';
 
 /** The size of a lease renewal in the replication stream. */
@@ -11,14 +11,14 @@ const RENEWAL_BYTES = 60;
  * and a command that allows writes again. The pending commands are discarded when the agent's connection closes or the
  * server becomes a replica.
  */
-export class Lease {
+export class SimulatedLease {
   /** The number of renewals so far. Replicas receive it with the replication stream. */
   renewals = 0;
   /** Whether the server refuses writes because the lease has expired. */
   refuses = false;
   private turn = 0;
 
-  constructor(private readonly server: Server) {}
+  constructor(private readonly server: SimulatedServer) {}
 
   hold(ms: number, refuseMs: number, ranOut: () => void): void {
     const { server } = this;

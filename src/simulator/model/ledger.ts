@@ -1,7 +1,7 @@
-import { type Branch, holds, type Place } from './history.js';
-import type { Pod } from './pod.js';
-import type { Server } from './server.js';
-import type { WriteAnswer } from './server-commands.js';
+import { type Branch, type Dataset, holds } from './history.js';
+import type { SimulatedPod } from './pod.js';
+import type { SimulatedServer } from './server.js';
+import type { WriteReply } from './server-commands.js';
 import type { World } from './world.js';
 
 /**
@@ -13,7 +13,7 @@ class Entry {
   branch?: Branch = undefined;
   index = -1;
   acceptedAt = -1;
-  by?: Server = undefined;
+  by?: SimulatedServer = undefined;
   acknowledgedAt?: number = undefined;
   /** Whether every copy of the write was lost with the volumes. */
   gone = false;
@@ -23,7 +23,7 @@ class Entry {
 }
 
 /** Records every client write, so that lost writes can be detected. */
-export class Ledger {
+export class WriteLedger {
   readonly entries: Entry[] = [new Entry(-1)];
   acknowledged = 0;
   confirmed = 0;
@@ -38,7 +38,7 @@ export class Ledger {
     return this.entries.length - 1;
   }
 
-  accepted(server: Server, write: number, branch: Branch, index: number): void {
+  accepted(server: SimulatedServer, write: number, branch: Branch, index: number): void {
     const entry = this.entries[write] as Entry;
     entry.branch = branch;
     entry.index = index;
@@ -47,7 +47,7 @@ export class Ledger {
     this.world.checks.accepted(server);
   }
 
-  answered(write: number, answer: WriteAnswer, replicas: number): void {
+  answered(write: number, answer: WriteReply, replicas: number): void {
     const entry = this.entries[write] as Entry;
     if (answer.kind === 'error') {
       this.refused++;
@@ -68,10 +68,10 @@ export class Ledger {
    * Marks the writes that have no copy left once this pod's volume is lost. Their loss is not a violation. Applies only
    * at severity `beyond`.
    */
-  volumeLost(pod: Pod): void {
+  volumeLost(pod: SimulatedPod): void {
     const { servers, pods, setting } = this.world;
     if (setting.severity !== 'beyond') return;
-    const places: Place[] = [];
+    const places: Dataset[] = [];
     for (const server of servers) {
       if (server === pod.server) continue;
       if (server.alive) places.push(server.place);
@@ -93,7 +93,7 @@ export class Ledger {
   /**
    * Returns the acknowledged writes that `place` lacks, and the confirmed ones among them whose loss is not excused.
    */
-  missing(place: Place): { acknowledged: number[]; confirmed: number[] } {
+  missing(place: Dataset): { acknowledged: number[]; confirmed: number[] } {
     const acknowledged: number[] = [];
     const confirmed: number[] = [];
     for (const [write, entry] of this.entries.entries()) {

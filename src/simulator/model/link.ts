@@ -1,5 +1,5 @@
 import type { Branch } from './history.js';
-import type { Server } from './server.js';
+import type { SimulatedServer } from './server.js';
 
 /**
  * A replica's connection to its master.
@@ -9,7 +9,7 @@ import type { Server } from './server.js';
  */
 export class MasterLink {
   state: 'none' | 'idle' | 'connecting' | 'copying' | 'loading' | 'up' = 'none';
-  master?: Server;
+  master?: SimulatedServer;
   /** When data last arrived from the master. */
   heardAt = 0;
   /** When the link went down. Undefined while it is up, or if it has never been up. */
@@ -25,10 +25,10 @@ export class MasterLink {
   /** Whether the connection closed while the replica was loading a full sync. */
   private lost = false;
 
-  constructor(private readonly server: Server) {}
+  constructor(private readonly server: SimulatedServer) {}
 
   /** REPLICAOF. */
-  follow(master: Server | undefined, wasMaster: boolean): void {
+  follow(master: SimulatedServer | undefined, wasMaster: boolean): void {
     const { server } = this;
     const old = this.master;
     if (this.state === 'up') this.downSince = server.now;
@@ -50,14 +50,14 @@ export class MasterLink {
   }
 
   /** Sets the master of a server that starts as a replica. The next cron run connects. */
-  startFollowing(master: Server): void {
+  startFollowing(master: SimulatedServer): void {
     this.master = master;
     this.state = 'idle';
   }
 
   private connect(): void {
     const { server } = this;
-    const master = this.master as Server;
+    const master = this.master as SimulatedServer;
     const number = ++this.number;
     this.state = 'connecting';
     this.heardAt = server.now;
@@ -94,20 +94,20 @@ export class MasterLink {
     server.world.linkUp(server);
   }
 
-  copyBegins(number: number): void {
+  fullSyncStarted(number: number): void {
     if (number !== this.number) return;
     this.state = 'copying';
     this.heardAt = this.server.now;
     this.resumable = false;
   }
 
-  copied(number: number, branch: Branch, count: number, offset: number): void {
+  fullSyncFinished(number: number, branch: Branch, count: number, offset: number): void {
     if (number !== this.number) return;
     const { server } = this;
     this.state = 'loading';
     this.lost = false;
     server.feed.disconnectAll();
-    server.loadCopy(branch, count, offset, () => {
+    server.loadFullSync(branch, count, offset, () => {
       if (number !== this.number) return;
       if (this.lost) {
         // The replica only now reads what arrived during loading, and finds the connection closed.
@@ -140,7 +140,7 @@ export class MasterLink {
 
   private acknowledge(): void {
     const { server, number } = this;
-    const master = this.master as Server;
+    const master = this.master as SimulatedServer;
     const { offset } = server;
     server.replicate(master, () => master.feed.acknowledged(server, number, offset), this.since);
   }

@@ -1,4 +1,4 @@
-import type { Events } from './events.js';
+import type { EventQueue } from './events.js';
 import type { Random } from './random.js';
 
 /** One-way network latency between hosts, in milliseconds. */
@@ -31,15 +31,15 @@ export const COMMANDS: Channel = 0;
 export const REPLICATION: Channel = 1;
 
 /** The latency between containers of one pod, in milliseconds. */
-const WITHIN_POD = 0.05;
+const POD_LATENCY = 0.05;
 /** Linux's initial retransmission timeouts for data and for SYN, in milliseconds. They double with each retry. */
-const DATA_AGAIN = 200;
-const SYN_AGAIN = 1000;
+const DATA_RTO_MS = 200;
+const SYN_RTO_MS = 1000;
 /**
  * The longest retransmission timeout under packet loss, in milliseconds. It limits a packet to three losses, because in
  * this model a late packet delays all connections between two hosts.
  */
-const LAST_AGAIN = 1000;
+const MAX_RTO_MS = 1000;
 
 /**
  * A simulated TCP network between hosts. A partition does not lose messages: TCP retransmits them with backoff, so they
@@ -49,7 +49,7 @@ const LAST_AGAIN = 1000;
  * Simplified: all connections between two hosts share one order, except for replication. The kernel never drops a
  * connection (that takes about 15 minutes), and buffers never fill up.
  */
-export class Network {
+export class SimulatedNetwork {
   private readonly cuts: Uint8Array;
   private readonly cutAt: Float64Array;
   private readonly healedAt: Float64Array;
@@ -67,7 +67,7 @@ export class Network {
   readonly impairments = new Map<number, Impairment>();
 
   constructor(
-    private readonly events: Events,
+    private readonly events: EventQueue,
     private readonly random: Random,
     private readonly latency: Latency,
     readonly hosts: number,
@@ -110,12 +110,12 @@ export class Network {
     const resumes = this.resumesAt[pair] as number;
     if (now < resumes && since <= (this.healedAt[pair] as number)) {
       // This connection is still waiting to retransmit. Connections opened after the partition healed do not wait.
-      this.sendAgainAt(resumes, pair, { run, order: this.sent++ });
+      this.retransmitAt(resumes, pair, { run, order: this.sent++ });
       return;
     }
     const queue = 2 * pair + channel;
     const last = this.lastArrival[queue] as number;
-    const at = Math.max(now + this.way(from === to) + this.impaired(from, to, DATA_AGAIN), last);
+    const at = Math.max(now + this.way(from === to) + this.impaired(from, to, DATA_RTO_MS), last);
     this.lastArrival[queue] = at;
     this.events.at(at, run);
   }
@@ -123,7 +123,7 @@ export class Network {
   /** Opens a connection, and calls `run` on the target after the handshake. */
   connect(from: number, to: number, run: () => void): void {
     if (this.connects(from, to)) {
-      const late = this.impaired(from, to, SYN_AGAIN) + this.impaired(to, from, SYN_AGAIN);
+      const late = this.impaired(from, to, SYN_RTO_MS) + this.impaired(to, from, SYN_RTO_MS);
       this.events.after(3 * this.way(from === to) + late, run);
     } else {
       const pair = from * this.hosts + to;
@@ -133,7 +133,7 @@ export class Network {
   }
 
   private way(within: boolean): number {
-    if (within) return WITHIN_POD;
+    if (within) return POD_LATENCY;
     const { typical, late, lateShare } = this.latency;
     const draw = this.random.next();
     if (draw < lateShare) return late * (0.5 + this.random.next());
@@ -149,7 +149,7 @@ export class Network {
     const link = impairments.size === 0 || from === to ? undefined : (impairments.get(from) ?? impairments.get(to));
     if (!link) return 0;
     let late = link.delay * random.between(2 / 3, 4 / 3);
-    for (let wait = again; wait <= LAST_AGAIN && random.chance(link.loss); wait *= 2) late += wait;
+    for (let wait = again; wait <= MAX_RTO_MS && random.chance(link.loss); wait *= 2) late += wait;
     return late;
   }
 
@@ -171,7 +171,7 @@ export class Network {
     (this.cuts[pair] as number)--;
     if (this.cuts[pair] !== 0) return;
     const { now } = this.events;
-    const resumes = sentAgain(this.cutAt[pair] as number, now, DATA_AGAIN) + WITHIN_POD;
+    const resumes = retransmittedAt(this.cutAt[pair] as number, now, DATA_RTO_MS) + POD_LATENCY;
     for (const direction of [pair, to * this.hosts + from]) {
       this.healedAt[direction] = now;
       // Held messages must not overtake messages that are still in flight.
@@ -186,13 +186,16 @@ export class Network {
     const inOrder = this.resumesAt[pair] as number;
     for (const each of held) {
       const { run, connect } = each;
-      if (connect === undefined) this.sendAgainAt(inOrder, pair, each);
-      else this.events.at(sentAgain(connect.tried, now, SYN_AGAIN), () => this.connect(connect.from, connect.to, run));
+      if (connect === undefined) this.retransmitAt(inOrder, pair, each);
+      else
+        this.events.at(retransmittedAt(connect.tried, now, SYN_RTO_MS), () =>
+          this.connect(connect.from, connect.to, run),
+        );
     }
   }
 
   /** Retransmits a message at `at`, unless its sender is gone. A new partition holds it again. */
-  private sendAgainAt(at: number, pair: number, held: Held): void {
+  private retransmitAt(at: number, pair: number, held: Held): void {
     const from = Math.floor(pair / this.hosts);
     const life = this.lives[from];
     this.events.at(at, () => {
@@ -231,6 +234,6 @@ export class Network {
  * Returns the time of the first retransmission after `healed`, for a packet sent at `first`, with exponential backoff
  * from `interval`.
  */
-function sentAgain(first: number, healed: number, interval: number): number {
+function retransmittedAt(first: number, healed: number, interval: number): number {
   for (let wait = interval; ; wait = 2 * wait + interval) if (first + wait >= healed) return first + wait;
 }

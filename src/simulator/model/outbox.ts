@@ -1,5 +1,5 @@
 import type { Channel } from './network.js';
-import type { Server } from './server.js';
+import type { SimulatedServer } from './server.js';
 
 interface Sending {
   readonly to: number;
@@ -21,7 +21,7 @@ export class Outbox {
   private first?: Sending = undefined;
   private last?: Sending = undefined;
 
-  constructor(private readonly server: Server) {}
+  constructor(private readonly server: SimulatedServer) {}
 
   /** Queues a message. Returns false if the outbox is not open, in which case the caller must send it. */
   add(to: number, run: () => void, since = -1, channel: Channel): boolean {

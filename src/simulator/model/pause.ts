@@ -1,5 +1,5 @@
-import type { Timer } from './events.js';
-import type { Server } from './server.js';
+import type { ScheduledEvent } from './events.js';
+import type { SimulatedServer } from './server.js';
 
 /** A command that is blocked by the pause. */
 interface Held {
@@ -13,9 +13,9 @@ export class Pause {
   forGood = false;
   private until = 0;
   private held: Held[] = [];
-  private timer?: Timer;
+  private timer?: ScheduledEvent;
 
-  constructor(private readonly server: Server) {}
+  constructor(private readonly server: SimulatedServer) {}
 
   start(): void {
     this.forGood = false;
@@ -29,7 +29,7 @@ export class Pause {
 
   /**
    * Blocks a command until the pause ends. It is discarded if its client is disconnected first.
-   * @param clients The value of `Server.clients` when the client connected.
+   * @param clients The value of `SimulatedServer.clients` when the client connected.
    * @default - a connection of an agent or Sentinel, which stays open
    */
   hold(run: () => void, clients = Number.POSITIVE_INFINITY): void {
@@ -40,15 +40,15 @@ export class Pause {
     const { server } = this;
     this.until = Math.max(this.until, server.now + ms);
     this.timer?.cancel();
-    this.timer = server.later(this.until - server.now, server.life, () => server.receive(() => this.goOn()));
+    this.timer = server.later(this.until - server.now, server.life, () => server.receive(() => this.resume()));
   }
 
   stop(): void {
     this.until = 0;
-    this.goOn();
+    this.resume();
   }
 
-  private goOn(): void {
+  private resume(): void {
     if (this.isOn) return;
     const { held } = this;
     this.held = [];

@@ -1,45 +1,45 @@
-import type { Data, Plan, SentinelState } from '../../programs/agent/decide/known.js';
-import type { Durable } from '../../programs/agent/decide/memory.js';
+import type { DurableMemory } from '../../programs/agent/decide/memory.js';
+import type { PodConfig, SavedSentinelState, VolumeData } from '../../programs/agent/decide/observed-state.js';
 import type { Order } from '../../programs/agent/decide/orders.js';
-import type { Agent } from './agent.js';
-import type { Timer } from './events.js';
-import { dataOn, NO_STATE, NOTHING, type RunDir, stateOn } from './found.js';
+import type { SimulatedAgent } from './agent.js';
+import type { ScheduledEvent } from './events.js';
+import { dataOn, NO_STATE, NO_VOLUME_DATA, type RunDir, stateOn } from './inspect.js';
 import { backOff } from './kubelet.js';
 import type { Credentials, Mounted } from './secrets.js';
 import type { Sentinel } from './sentinel.js';
-import type { Server } from './server.js';
+import type { SimulatedServer } from './server.js';
 import { shutDown } from './server-commands.js';
-import { Volume } from './volume.js';
+import { SimulatedVolume } from './volume.js';
 import type { World } from './world.js';
 
 /** The state of a server or Sentinel container. */
-export interface Container {
+export interface ContainerState {
   state: 'absent' | 'waiting' | 'running';
   /** The number of state changes, which distinguishes one run of the container from the next. */
   changes: number;
   restarts: number;
-  timer?: Timer;
+  timer?: ScheduledEvent;
 }
 
 /**
  * The delay from pod creation to the first container's start, and from each container to the next, in milliseconds.
  * Observed on a cluster.
  */
-const AGENT_MS = [500, 1200] as const;
-const SENTINEL_MS = [800, 1400] as const;
-const SERVER_MS = [100, 1100] as const;
+const AGENT_START_MS = [500, 1200] as const;
+const SENTINEL_START_MS = [800, 1400] as const;
+const SERVER_START_MS = [100, 1100] as const;
 /**
  * How long a deleted pod's address drops packets before its Service refuses connections, in milliseconds. Observed on a
  * cluster.
  */
-const ADDRESS_MS = [2000, 3000] as const;
+const STALE_ADDRESS_MS = [2000, 3000] as const;
 /**
  * The delay from pod creation until the pod is reachable, in milliseconds. Its address appears in its status shortly
  * after the first container starts.
  */
-const REACHED_MS = [1000, 2000] as const;
+const REACHABLE_AFTER_MS = [1000, 2000] as const;
 /** The part of the grace period that the preStop hook leaves for the server's shutdown. */
-const LEFT_FOR_SHUTDOWN_MS = 35_000;
+const SHUTDOWN_RESERVE_MS = 35_000;
 
 /**
  * A pod, including the kubelet, the launchers and the preStop hook. One object represents all successive pods with the
@@ -48,22 +48,22 @@ const LEFT_FOR_SHUTDOWN_MS = 35_000;
  * Simplified: images are already pulled, containers start within a few hundred milliseconds, and probes have no effect.
  * A container's back-off resets only with a new pod, whose endpoint exists immediately.
  */
-export class Pod {
+export class SimulatedPod {
   run: RunDir = { handOverAsked: false, promoteOrdered: false };
-  volume = new Volume();
+  volume = new SimulatedVolume();
   /**
    * The volume's contents when the server's container last started waiting. `sentinelState` is the equivalent for the
    * Sentinel.
    */
-  data: Data = NOTHING;
-  sentinelState: SentinelState = NO_STATE;
-  agent?: Agent;
+  data: VolumeData = NO_VOLUME_DATA;
+  sentinelState: SavedSentinelState = NO_STATE;
+  agent?: SimulatedAgent;
   /** The Secrets as currently mounted in this pod. */
   mounted: Mounted;
   /** The credentials in the pod's in-memory volume, with which all its processes start. */
-  inForce: Credentials;
-  readonly serverContainer: Container = { state: 'absent', changes: 0, restarts: 0 };
-  readonly sentinelContainer: Container = { state: 'absent', changes: 0, restarts: 0 };
+  active: Credentials;
+  readonly serverContainer: ContainerState = { state: 'absent', changes: 0, restarts: 0 };
+  readonly sentinelContainer: ContainerState = { state: 'absent', changes: 0, restarts: 0 };
   /** The pod's lifecycle state. `deleting` means that it is terminating. */
   state: 'gone' | 'running' | 'deleting' = 'gone';
   /** The restart count of the agent's container, which determines its back-off. */
@@ -74,13 +74,13 @@ export class Pod {
 
   constructor(
     private readonly world: World,
-    readonly plan: Plan,
+    readonly plan: PodConfig,
     readonly host: number,
-    readonly server: Server | undefined,
+    readonly server: SimulatedServer | undefined,
     readonly sentinel: Sentinel | undefined,
   ) {
     const { secrets } = world;
-    this.inForce = secrets.credentials;
+    this.active = secrets.credentials;
     this.mounted = secrets.mounted;
   }
 
@@ -88,7 +88,7 @@ export class Pod {
     return this.server === undefined ? `sentinel-${this.plan.ordinal}` : `${this.plan.ordinal}`;
   }
 
-  private later(ms: number, run: () => void): Timer {
+  private later(ms: number, run: () => void): ScheduledEvent {
     const { life } = this;
     return this.world.events.after(ms, () => {
       if (this.life === life) run();
@@ -100,22 +100,22 @@ export class Pod {
     const { random } = this.world;
     this.life++;
     this.state = 'running';
-    this.later(random.between(...REACHED_MS), () => this.world.network.settle(this.host));
+    this.later(random.between(...REACHABLE_AFTER_MS), () => this.world.network.settle(this.host));
     this.run = { handOverAsked: false, promoteOrdered: false };
-    this.data = NOTHING;
+    this.data = NO_VOLUME_DATA;
     this.sentinelState = stateOn(this.volume, this.world);
-    this.inForce = this.world.secrets.credentials;
+    this.active = this.world.secrets.credentials;
     this.mount();
     this.serverContainer.restarts = 0;
     this.sentinelContainer.restarts = 0;
     this.agentRestarts = 0;
     this.world.note(() => [`pod-${this.name}`, 'is created']);
-    const agentAt = random.between(...AGENT_MS);
-    const sentinelAt = agentAt + random.between(...SENTINEL_MS);
+    const agentAt = random.between(...AGENT_START_MS);
+    const sentinelAt = agentAt + random.between(...SENTINEL_START_MS);
     this.later(agentAt, () => this.startAgent());
     if (this.sentinel) this.later(sentinelAt, () => this.set(this.sentinelContainer, 'waiting'));
     if (this.server)
-      this.later(sentinelAt + random.between(...SERVER_MS), () => this.set(this.serverContainer, 'waiting'));
+      this.later(sentinelAt + random.between(...SERVER_START_MS), () => this.set(this.serverContainer, 'waiting'));
   }
 
   /** Updates the mounted Secrets, as the kubelet does periodically. */
@@ -127,14 +127,14 @@ export class Pod {
   loseVolume(): void {
     const empty = this.volume.aof === undefined && this.volume.sentinel === undefined;
     if (this.plan.persistent) this.world.ledger.volumeLost(this);
-    this.volume = new Volume();
+    this.volume = new SimulatedVolume();
     this.world.receivingChecks?.volumeLost(this);
     if (empty) return;
     this.world.checks.forgotten();
     this.world.note(() => [`pod-${this.name}`, 'has lost its volume']);
   }
 
-  private set(container: Container, state: Container['state']): void {
+  private set(container: ContainerState, state: ContainerState['state']): void {
     if (container.state === state) return;
     container.state = state;
     if (state === 'waiting') {
@@ -160,13 +160,13 @@ export class Pod {
     this.world.note(() => [this.agent?.name ?? '', 'starts']);
   }
 
-  remember(durable: Durable): void {
+  saveState(durable: DurableMemory): void {
     const { serverContainer: server, sentinelContainer: sentinel } = this;
     this.run.remembered = { durable, server: server.changes, sentinel: sentinel.changes };
   }
 
   /** Returns the previous agent's saved state, limited to the parts whose processes are still running. */
-  recall(): Partial<Durable> {
+  loadState(): Partial<DurableMemory> {
     const { serverContainer: server, sentinelContainer: sentinel } = this;
     const { remembered } = this.run;
     if (remembered === undefined) return {};
@@ -203,7 +203,7 @@ export class Pod {
     serverContainer.timer = this.later(world.setting.launchMs * world.random.between(0.5, 2), () => {
       if (this.volume.damaged && this.volume.aof !== undefined) return this.serverEnded();
       const master = order.master === undefined ? undefined : world.serverAt(order.master);
-      server.equip(this.inForce);
+      server.setCredentials(this.active);
       world.secrets.shown();
       server.start(this.volume, { master, priority: world.startPriority, position: order.position });
     });
@@ -227,7 +227,7 @@ export class Pod {
     this.set(sentinelContainer, 'running');
     this.volume.sentinel = { master, configEpoch, leaderEpoch, currentEpoch };
     this.later(world.random.between(10, 50), () => {
-      sentinel.equip(this.inForce);
+      sentinel.setCredentials(this.active);
       sentinel.start(this.volume, { master, configEpoch, leaderEpoch, currentEpoch });
     });
   }
@@ -237,7 +237,7 @@ export class Pod {
     this.set(this.serverContainer, 'absent');
     if (this.state === 'deleting') {
       this.hookReleased = undefined;
-      this.endSidecars();
+      this.stopSidecars();
     } else if (this.state === 'running') {
       this.later(backOff(this.world.random, this.serverContainer.restarts++), () =>
         this.set(this.serverContainer, 'waiting'),
@@ -268,10 +268,10 @@ export class Pod {
     if (!server || this.serverContainer.state !== 'running') {
       this.serverContainer.timer?.cancel();
       this.set(this.serverContainer, 'absent');
-      this.endSidecars();
+      this.stopSidecars();
       return;
     }
-    this.later(this.world.setting.policy.grace, () => this.endAtOnce());
+    this.later(this.world.setting.policy.grace, () => this.killAll());
     this.run.handOverAsked = true;
     this.agent?.changed();
     const terminate = () => {
@@ -282,7 +282,7 @@ export class Pod {
       else this.killServer();
     };
     this.hookReleased = () => this.later(this.world.random.between(0, 100), terminate);
-    this.later(this.world.setting.policy.grace - LEFT_FOR_SHUTDOWN_MS, () => this.releaseHook());
+    this.later(this.world.setting.policy.grace - SHUTDOWN_RESERVE_MS, () => this.releaseHook());
   }
 
   private whenGone?: () => void;
@@ -293,15 +293,15 @@ export class Pod {
     hookReleased?.();
   }
 
-  private endSidecars(): void {
+  private stopSidecars(): void {
     this.later(this.world.random.between(20, 200), () => {
       this.sentinel?.end();
-      this.later(this.world.random.between(20, 200), () => this.endAtOnce());
+      this.later(this.world.random.between(20, 200), () => this.killAll());
     });
   }
 
   /** Kills all containers immediately and completes any pending deletion. */
-  endAtOnce(): void {
+  killAll(): void {
     if (this.state === 'gone') return;
     this.vanish(false);
     const { whenGone } = this;
@@ -334,6 +334,6 @@ export class Pod {
   private addressOutlives(): void {
     const { network, random } = this.world;
     network.lose(this.host);
-    this.later(random.between(...ADDRESS_MS), () => network.settle(this.host));
+    this.later(random.between(...STALE_ADDRESS_MS), () => network.settle(this.host));
   }
 }

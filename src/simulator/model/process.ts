@@ -1,6 +1,6 @@
-import type { Events, Timer } from './events.js';
-import { type Channel, COMMANDS, type Network, REPLICATION } from './network.js';
-import type { Certificate, Credentials, Passwords } from './secrets.js';
+import type { EventQueue, ScheduledEvent } from './events.js';
+import { type Channel, COMMANDS, REPLICATION, type SimulatedNetwork } from './network.js';
+import type { CertificateModel, Credentials, SimulatedPasswords } from './secrets.js';
 
 /**
  * Input that is queued while a process is stalled or busy. `refused` is called if the process exits before handling it.
@@ -12,10 +12,10 @@ interface Waiting {
 }
 
 /** The result of the TLS handshake and authentication. */
-export type Greeting = 'in' | 'denied' | 'untrusted';
+export type HandshakeResult = 'in' | 'denied' | 'untrusted';
 
 /** A party that has connections to a process and is notified when the process exits. */
-export interface Peer {
+export interface ProcessPeer {
   readonly host: number;
   /**
    * The channel on which the close arrives, after any data sent before it.
@@ -38,10 +38,10 @@ export abstract class Process {
   /** When the current stall began. Undefined if the process is not stalled. */
   stoppedAt?: number;
   /** The start and end of the last completed stall. */
-  stood?: { readonly since: number; readonly until: number };
+  stalled?: { readonly since: number; readonly until: number };
   /** The passwords that the process uses and accepts. */
-  passwords: Passwords = { used: '' };
-  certificate: Certificate = { id: '', expiresAt: Number.POSITIVE_INFINITY };
+  passwords: SimulatedPasswords = { used: '' };
+  certificate: CertificateModel = { id: '', expiresAt: Number.POSITIVE_INFINITY };
   private busyUntil = 0;
   /** The start times of the latest busy period and the one before it. */
   private roundAt = 0;
@@ -49,12 +49,12 @@ export abstract class Process {
   private stops = 0;
   private inbox: Waiting[] = [];
   /** The timer that handles the queued input when the busy period ends. */
-  private waking?: Timer = undefined;
-  private readonly peers: Peer[] = [];
+  private waking?: ScheduledEvent = undefined;
+  private readonly peers: ProcessPeer[] = [];
 
   constructor(
-    protected readonly events: Events,
-    readonly network: Network,
+    protected readonly events: EventQueue,
+    readonly network: SimulatedNetwork,
     readonly host: number,
   ) {}
 
@@ -78,13 +78,13 @@ export abstract class Process {
   }
 
   /** Sets the credentials before a start. */
-  equip({ passwords, certificate }: Credentials): void {
+  setCredentials({ passwords, certificate }: Credentials): void {
     this.passwords = passwords;
     this.certificate = certificate;
   }
 
   /** Returns the result of connecting with the given passwords. The certificate is not checked within a pod. */
-  greet({ used, accepted }: Passwords, isWithinPod = false): Greeting {
+  handshake({ used, accepted }: SimulatedPasswords, isWithinPod = false): HandshakeResult {
     if (!isWithinPod && this.certificate.expiresAt <= this.events.now) return 'untrusted';
     const { passwords } = this;
     const takes = (password: string | undefined) =>
@@ -92,7 +92,7 @@ export abstract class Process {
     return takes(used) || takes(accepted) ? 'in' : 'denied';
   }
 
-  watch(peer: Peer): void {
+  watch(peer: ProcessPeer): void {
     this.peers.push(peer);
   }
 
@@ -167,15 +167,15 @@ export abstract class Process {
       if (this.life !== life || !this.alive || --this.stops > 0) return;
       const stoppedAt = this.stoppedAt as number;
       this.stoppedAt = undefined;
-      this.stood = { since: stoppedAt, until: this.events.now };
-      this.goesOn(stoppedAt);
+      this.stalled = { since: stoppedAt, until: this.events.now };
+      this.onResume(stoppedAt);
       this.wake();
       this.resumed();
     };
   }
 
   /** Called when a stall ends, before the queued input is handled. */
-  protected goesOn(_stoppedAt: number): void {}
+  protected onResume(_stoppedAt: number): void {}
 
   /** Called when a stall ends, after the queued input is handled. */
   protected resumed(): void {}
@@ -186,7 +186,7 @@ export abstract class Process {
     this.startedAt = this.events.now;
     this.stops = 0;
     this.stoppedAt = undefined;
-    this.stood = undefined;
+    this.stalled = undefined;
     this.busyUntil = 0;
     this.roundAt = 0;
     this.roundBefore = 0;

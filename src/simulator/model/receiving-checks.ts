@@ -1,7 +1,7 @@
 import type { Feeder } from './feeder.js';
 import { holds } from './history.js';
-import type { Pod } from './pod.js';
-import type { Server } from './server.js';
+import type { SimulatedPod } from './pod.js';
+import type { SimulatedServer } from './server.js';
 import type { World } from './world.js';
 
 /** The invariants of a topology that receives data. They inspect the models, and never the agents' decisions. */
@@ -10,7 +10,7 @@ export class ReceivingChecks {
   promotedAt?: number;
   /** The feeder has sent a `promote` order. */
   isOrdered = false;
-  private readonly wiped = new Set<Pod>();
+  private readonly wiped = new Set<SimulatedPod>();
 
   constructor(
     private readonly world: World,
@@ -28,21 +28,21 @@ export class ReceivingChecks {
     return this.promotedAt !== undefined;
   }
 
-  becomesMaster({ name }: Server): void {
+  becomesMaster({ name }: SimulatedServer): void {
     const { checks, events } = this.world;
     if (!this.isOrdered) checks.violated('a server was writable before the promotion', `${name} is master`);
     this.promotedAt ??= events.now;
   }
 
   /** A promotion is only guaranteed to outlive the loss of a minority of the servers' volumes at a time. */
-  volumeLost(pod: Pod): void {
+  volumeLost(pod: SimulatedPod): void {
     for (const other of this.wiped) if (other.volume.incarnation?.phase === 'active') this.wiped.delete(other);
     if (pod.server) this.wiped.add(pod);
     if (this.wiped.size > this.world.servers.length / 2) this.promotedAt = undefined;
   }
 
   /** The final master must hold every write that the source accepted. */
-  checkLoad(master: Server): void {
+  checkLoad(master: SimulatedServer): void {
     const { branch, count } = this.feeder.server;
     if (holds(master.place, branch, count - 1)) return;
     this.world.checks.violated('loaded data is lost', `${master.name} lacks the last of ${count} loaded entries`);

@@ -1,5 +1,5 @@
 import { confirmingPeers } from '../../programs/gateway/relay/confirming-peers.js';
-import type { Server } from './server.js';
+import type { SimulatedServer } from './server.js';
 import { infoOf, publish } from './server-commands.js';
 
 const PUBLISH_BYTES = 45;
@@ -14,7 +14,7 @@ const MAX_STALL_MS = 10_000;
  *
  * Simpler than the real relay: each reply has its own confirmation, and there is no drain before a switchover.
  */
-export function holdReply(server: Server, release: () => void): void {
+export function holdReply(server: SimulatedServer, release: () => void): void {
   const { world, life, clients, branch } = server;
   const { random, relayConfirmations: required, servers, engine } = world;
   const peers = servers.filter((other) => other !== server).map(({ address }) => address);
@@ -22,12 +22,12 @@ export function holdReply(server: Server, release: () => void): void {
   const confirm = () => {
     const { offset, now } = server;
     const deadline = now + engine.downAfter;
-    const judge = () => {
+    const evaluate = () => {
       if (isSameTerm() && confirmingPeers(infoOf(server), peers, offset) >= required) release();
     };
     publish(server, PUBLISH_BYTES, () => {
       if (isSameTerm() && server.now < deadline)
-        server.feed.wait(server.offset, required, deadline - server.now, judge);
+        server.feed.wait(server.offset, required, deadline - server.now, evaluate);
     });
   };
   const delay = random.chance(STALL_SHARE) ? random.between(0, MAX_STALL_MS) : RELAY_MS;

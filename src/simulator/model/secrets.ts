@@ -1,14 +1,14 @@
 import { Random } from './random.js';
-import type { Server } from './server.js';
+import type { SimulatedServer } from './server.js';
 import type { World } from './world.js';
 
 /** The password used for outgoing connections, and a second one that is also accepted during a rotation. */
-export interface Passwords {
+export interface SimulatedPasswords {
   readonly used: string;
   readonly accepted?: string;
 }
 
-export interface Certificate {
+export interface CertificateModel {
   readonly id: string;
   /** The expiry time, in simulated milliseconds. */
   expiresAt: number;
@@ -17,25 +17,25 @@ export interface Certificate {
 /** The contents of the Secrets that are mounted in a pod. */
 export interface Mounted {
   readonly password: string;
-  readonly certificate: Certificate;
+  readonly certificate: CertificateModel;
 }
 
 /** The passwords and certificate that a process runs with. */
 export interface Credentials {
-  readonly passwords: Passwords;
-  readonly certificate: Certificate;
+  readonly passwords: SimulatedPasswords;
+  readonly certificate: CertificateModel;
 }
 
 /**
  * The longest time until a changed Secret appears in a pod, in milliseconds. On a real cluster it takes up to a minute
  * or two.
  */
-export const MOUNTED_MS = 8000;
+export const MAX_MOUNT_DELAY_MS = 8000;
 
 /** The password and certificate Secrets. A change reaches each pod after its own random delay. */
-export class Secrets {
+export class SimulatedSecrets {
   password = 'password-1';
-  certificate: Certificate = { id: 'certificate-1', expiresAt: Number.POSITIVE_INFINITY };
+  certificate: CertificateModel = { id: 'certificate-1', expiresAt: Number.POSITIVE_INFINITY };
   /** The time since which no running server has had an expired certificate. Infinity while one still has. */
   private trustedSince = Number.NEGATIVE_INFINITY;
   private readonly random: Random;
@@ -55,12 +55,12 @@ export class Secrets {
 
   changePassword(password = `password-${++this.changes}`): void {
     this.password = password;
-    this.bring();
+    this.propagate();
   }
 
   renewCertificate(): void {
     this.certificate = { id: `certificate-${++this.changes}`, expiresAt: Number.POSITIVE_INFINITY };
-    this.bring();
+    this.propagate();
   }
 
   /** Makes the current certificate expire now, for every process that uses it. */
@@ -73,7 +73,7 @@ export class Secrets {
   shown(): void {
     if (this.trustedSince !== Number.POSITIVE_INFINITY) return;
     const { servers, events } = this.world;
-    const isExpired = ({ alive, certificate }: Server) => alive && certificate.expiresAt <= events.now;
+    const isExpired = ({ alive, certificate }: SimulatedServer) => alive && certificate.expiresAt <= events.now;
     if (!servers.some(isExpired)) this.trustedSince = events.now;
   }
 
@@ -82,16 +82,16 @@ export class Secrets {
     return this.world.events.now - this.trustedSince;
   }
 
-  private bring(): void {
-    for (const pod of this.world.pods) this.bringInto(pod.host, this.random.between(0, MOUNTED_MS));
+  private propagate(): void {
+    for (const pod of this.world.pods) this.propagateTo(pod.host, this.random.between(0, MAX_MOUNT_DELAY_MS));
   }
 
-  private bringInto(host: number, ms: number): void {
+  private propagateTo(host: number, ms: number): void {
     const { events, network, pods, clientHost } = this.world;
     events.after(ms, () => {
       // The kubelet of a partitioned node cannot fetch the Secret, so retry later.
       if (network.connects(host, clientHost)) pods[host]?.mount();
-      else this.bringInto(host, 1000);
+      else this.propagateTo(host, 1000);
     });
   }
 }
@@ -100,11 +100,11 @@ export class Secrets {
  * Describes the first pod or process that still uses an outdated password or certificate, ignoring the hosts in `lost`.
  * Returns an empty string if there is none.
  */
-export function whatIsOfBefore(world: World, lost: ReadonlySet<number>): string {
+export function findOutdatedCredentials(world: World, lost: ReadonlySet<number>): string {
   const { password, certificate } = world.secrets;
-  for (const { name, host, server, sentinel, inForce } of world.pods) {
+  for (const { name, host, server, sentinel, active } of world.pods) {
     if (lost.has(host)) continue;
-    if (inForce.passwords.used !== password) return `pod-${name} uses ${inForce.passwords.used}`;
+    if (active.passwords.used !== password) return `pod-${name} uses ${active.passwords.used}`;
     for (const process of [server, sentinel]) {
       if (process === undefined) continue;
       if (process.passwords.used !== password) return `${process.name} uses ${process.passwords.used}`;
@@ -117,10 +117,10 @@ export function whatIsOfBefore(world: World, lost: ReadonlySet<number>): string 
 }
 
 /** Returns the name of a Sentinel that still counts a stale "master down" vote, or an empty string. */
-export function whoCountsOldVotes(world: World, lost: ReadonlySet<number>): string {
+export function findStaleVotes(world: World, lost: ReadonlySet<number>): string {
   if (lost.size > 0) return '';
   const counting = world.sentinels.find(
-    ({ master, others }) => !master.subjectivelyDown && others.some((one) => one.saysDown),
+    ({ master, others }) => !master.subjectivelyDown && others.some((one) => one.reportsDown),
   );
   return counting === undefined ? '' : counting.name;
 }

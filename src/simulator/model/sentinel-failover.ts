@@ -1,7 +1,7 @@
 import type { Sentinel } from './sentinel.js';
 import type { Instance } from './sentinel-instance.js';
 import { vote } from './sentinel-votes.js';
-import type { Server } from './server.js';
+import type { SimulatedServer } from './server.js';
 import { slaveof } from './server-commands.js';
 
 export type FailoverState =
@@ -127,7 +127,7 @@ function promote(sentinel: Sentinel): void {
   }
   const { name, failoverEpoch, failoverStartAt, world, now } = sentinel;
   replica.command(() => {
-    const server = replica.target as Server;
+    const server = replica.target as SimulatedServer;
     world.promoting(server, name, failoverEpoch);
     world.checks.promotes(now, failoverStartAt);
     slaveof(server, undefined);
@@ -144,7 +144,7 @@ function reconfigure(sentinel: Sentinel): void {
     if (instance.promoted || instance.reconf === 'done') continue;
     if (instance.reconf === 'sent' && now - instance.reconfSentAt > RECONF_TIMEOUT) instance.reconf = 'done';
     if (instance.reconf !== '' || instance.disconnected) continue;
-    instance.command(() => slaveof(instance.target as Server, promoted.target as Server));
+    instance.command(() => slaveof(instance.target as SimulatedServer, promoted.target as SimulatedServer));
     instance.reconf = 'sent';
     instance.reconfSentAt = now;
     under++;
@@ -159,7 +159,7 @@ function reconfigure(sentinel: Sentinel): void {
     for (const instance of sentinel.replicas) {
       if (instance.promoted || instance.reconf === 'done' || instance.reconf === 'sent' || instance.disconnected)
         continue;
-      instance.command(() => slaveof(instance.target as Server, promoted.target as Server));
+      instance.command(() => slaveof(instance.target as SimulatedServer, promoted.target as SimulatedServer));
     }
   }
   go(sentinel, 'update-config');

@@ -1,6 +1,6 @@
 import type { Sentinel } from './sentinel.js';
 import type { Instance } from './sentinel-instance.js';
-import type { Server } from './server.js';
+import type { SimulatedServer } from './server.js';
 import { slaveof } from './server-commands.js';
 
 /** The interval between a Sentinel's hello messages, ms. */
@@ -10,7 +10,7 @@ export const PUBLISH_PERIOD = 2000;
  * Processes a server's INFO reply, like `sentinelRefreshInstanceInfo`. It may advance a failover or reconfigure the
  * server.
  */
-export function takeInfo(sentinel: Sentinel, instance: Instance, server: Server): void {
+export function processInfo(sentinel: Sentinel, instance: Instance, server: SimulatedServer): void {
   const { now } = sentinel;
   instance.infoAt = now;
   instance.runId = server.startedAt + 1;
@@ -46,7 +46,7 @@ function seenAsMaster(sentinel: Sentinel, instance: Instance): void {
     sentinel.failoverChangedAt = now;
     sentinel.flush();
     sentinel.world.configured(sentinel);
-    sentinel.tell(`+promoted-slave ${instance.address} in epoch ${sentinel.configEpoch}`);
+    sentinel.emit(`+promoted-slave ${instance.address} in epoch ${sentinel.configEpoch}`);
     sentinel.helloSoon();
     return;
   }
@@ -58,7 +58,7 @@ function seenAsMaster(sentinel: Sentinel, instance: Instance): void {
     now - instance.roleReportedAt > wait
   ) {
     const { master } = sentinel;
-    instance.command(() => slaveof(instance.target as Server, master.target as Server));
+    instance.command(() => slaveof(instance.target as SimulatedServer, master.target as SimulatedServer));
     sentinel.world.note(() => [sentinel.name, `+convert-to-slave ${instance.address}`]);
   }
 }
@@ -73,7 +73,7 @@ function seenAsReplica(sentinel: Sentinel, instance: Instance): void {
     noDownFor(instance, now, failoverTimeout) &&
     now - instance.configChangedAt > failoverTimeout
   ) {
-    instance.command(() => slaveof(instance.target as Server, master.target as Server));
+    instance.command(() => slaveof(instance.target as SimulatedServer, master.target as SimulatedServer));
     sentinel.world.note(() => [sentinel.name, `+fix-slave-config ${instance.address}`]);
   }
   if (instance.reconf === 'sent' && instance.follows === sentinel.promoted?.address) instance.reconf = 'inprog';

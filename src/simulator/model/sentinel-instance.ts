@@ -1,6 +1,6 @@
 import type { Process } from './process.js';
 import type { Sentinel } from './sentinel.js';
-import type { Server } from './server.js';
+import type { SimulatedServer } from './server.js';
 
 const MIN_LINK_RECONNECT = 15_000;
 
@@ -26,8 +26,8 @@ export class Instance {
   publishedAt: number;
 
   // State of another Sentinel.
-  saysDown = false;
-  saidDownAt = 0;
+  reportsDown = false;
+  reportedDownAt = 0;
   leader?: string;
   leaderEpoch = 0;
 
@@ -52,7 +52,7 @@ export class Instance {
 
   constructor(
     private readonly sentinel: Sentinel,
-    readonly target: Server | Sentinel,
+    readonly target: SimulatedServer | Sentinel,
     readonly kind: 'master' | 'replica' | 'sentinel',
   ) {
     const { now } = sentinel;
@@ -115,7 +115,7 @@ export class Instance {
       this.subjectivelyDownSince = now;
     }
     if (down !== this.subjectivelyDown && this.kind === 'master')
-      sentinel.tell(`${down ? '+' : '-'}sdown ${this.address}`, down ? { name: 'considered-down' } : undefined);
+      sentinel.emit(`${down ? '+' : '-'}sdown ${this.address}`, down ? { name: 'considered-down' } : undefined);
     this.subjectivelyDown = down;
   }
 
@@ -128,7 +128,7 @@ export class Instance {
     if (this.disconnected && sentinel.now - this.triedAt >= sentinel.pingPeriod) this.connect();
     if (!this.connected) return;
     // The server need not be idle for this, because with a slow disk it may never be.
-    if (this.held && process.alive && !process.stopped && !(this.target as Server).isPaused) {
+    if (this.held && process.alive && !process.stopped && !(this.target as SimulatedServer).isPaused) {
       this.held = false;
       const { queue } = this;
       this.queue = [];
@@ -137,7 +137,7 @@ export class Instance {
     if (this.pingPendingAt !== 0 && this.hasAnswered(Math.max(this.pingPendingAt, this.connectedAt))) this.pong();
     if (this.infoAskedAt !== 0 && this.hasAnswered(this.infoAskedAt)) {
       this.infoAskedAt = 0;
-      if (!this.isDenied) sentinel.refresh(this, this.target as Server);
+      if (!this.isDenied) sentinel.refresh(this, this.target as SimulatedServer);
     }
   }
 
@@ -153,7 +153,7 @@ export class Instance {
     const { triedAt } = this;
     sentinel.network.connect(sentinel.host, process.host, () => {
       if (this.triedAt !== triedAt || this.disconnected || this.connected) return;
-      const greeting = process.alive ? process.greet({ used: sentinel.passwords.used }) : 'untrusted';
+      const greeting = process.alive ? process.handshake({ used: sentinel.passwords.used }) : 'untrusted';
       if (greeting === 'untrusted') {
         this.disconnect();
         return;
@@ -176,7 +176,7 @@ export class Instance {
   }
 
   /** Closes the connection if it is blocked by the given server's pause. */
-  freedFrom(server: Server): void {
+  freedFrom(server: SimulatedServer): void {
     if (this.held && this.target === server) this.disconnect();
   }
 
@@ -199,7 +199,7 @@ export class Instance {
   askInfo(): void {
     if (this.answers) {
       this.infoAskedAt = 0;
-      if (!this.isDenied) this.sentinel.refresh(this, this.target as Server);
+      if (!this.isDenied) this.sentinel.refresh(this, this.target as SimulatedServer);
     } else {
       this.infoAskedAt ||= this.sentinel.now;
     }
@@ -220,7 +220,11 @@ export class Instance {
   /** Sends a PUBLISH. On a paused master, it blocks the connection. */
   publish(run: () => void): void {
     if (this.isDenied || !this.hasAnswered(this.sentinel.now - 500)) return;
-    if (this.kind !== 'sentinel' && (this.target as Server).isPaused && (this.target as Server).role === 'master') {
+    if (
+      this.kind !== 'sentinel' &&
+      (this.target as SimulatedServer).isPaused &&
+      (this.target as SimulatedServer).role === 'master'
+    ) {
       this.held = true;
       this.queue.push(run);
     } else {

@@ -1,4 +1,4 @@
-import type { Address } from '../../programs/agent/decide/known.js';
+import type { MemberAddress } from '../../programs/agent/decide/observed-state.js';
 import type { Sentinel } from './sentinel.js';
 import type { Instance } from './sentinel-instance.js';
 
@@ -14,12 +14,12 @@ export function askOthers(sentinel: Sentinel, forced: boolean): void {
   if (keepsVotes && !sentinel.master.subjectivelyDown) return;
   // The request is in a separate function for speed: inlined here, it would have a cost even when nothing is sent.
   for (const other of sentinel.others) {
-    if (now - other.saidDownAt > 5 * askPeriod) {
-      other.saysDown = false;
+    if (now - other.reportedDownAt > 5 * askPeriod) {
+      other.reportsDown = false;
       other.leader = undefined;
     }
     if (!sentinel.master.subjectivelyDown || !other.connected) continue;
-    if (!forced && now - other.saidDownAt < askPeriod) continue;
+    if (!forced && now - other.reportedDownAt < askPeriod) continue;
     askWhetherDown(sentinel, other);
   }
 }
@@ -30,15 +30,15 @@ function askWhetherDown(sentinel: Sentinel, other: Instance): void {
   const { address } = sentinel.master;
   const asked = other.target as Sentinel;
   other.command(() => {
-    const answer = isMasterDown(asked, address, currentEpoch, candidate);
+    const reply = isMasterDown(asked, address, currentEpoch, candidate);
     sentinel.network.send(asked.host, sentinel.host, () =>
       sentinel.receive(() => {
         if (sentinel.life !== life) return;
-        other.saidDownAt = sentinel.now;
-        other.saysDown = answer.down;
-        if (answer.leader === undefined) return;
-        other.leader = answer.leader;
-        other.leaderEpoch = answer.epoch;
+        other.reportedDownAt = sentinel.now;
+        other.reportsDown = reply.down;
+        if (reply.leader === undefined) return;
+        other.leader = reply.leader;
+        other.leaderEpoch = reply.epoch;
       }),
     );
   });
@@ -47,13 +47,13 @@ function askWhetherDown(sentinel: Sentinel, other: Instance): void {
 /** SENTINEL IS-MASTER-DOWN-BY-ADDR */
 export function isMasterDown(
   sentinel: Sentinel,
-  address: Address,
+  address: MemberAddress,
   epoch: number,
   candidate?: string,
 ): { down: boolean; leader?: string; epoch: number } {
-  const known = sentinel.master.address === address;
-  const down = known && sentinel.tiltSince === undefined && sentinel.master.subjectivelyDown;
-  if (!known || candidate === undefined) return { down, epoch: 0 };
+  const observed = sentinel.master.address === address;
+  const down = observed && sentinel.tiltSince === undefined && sentinel.master.subjectivelyDown;
+  if (!observed || candidate === undefined) return { down, epoch: 0 };
   return { down, ...vote(sentinel, epoch, candidate) };
 }
 

@@ -1,12 +1,12 @@
-import type { Address } from '../../programs/agent/decide/known.js';
+import type { MemberAddress } from '../../programs/agent/decide/observed-state.js';
 import { Process } from './process.js';
 import { type FailoverState, selectReplica, stepFailover } from './sentinel-failover.js';
-import { PUBLISH_PERIOD, takeInfo } from './sentinel-info.js';
+import { PUBLISH_PERIOD, processInfo } from './sentinel-info.js';
 import { Instance } from './sentinel-instance.js';
 import { askOthers, MAX_DESYNC } from './sentinel-votes.js';
-import type { Server } from './server.js';
+import type { SimulatedServer } from './server.js';
 import { publish } from './server-commands.js';
-import type { SentinelFile, Volume } from './volume.js';
+import type { SentinelFile, SimulatedVolume } from './volume.js';
 import type { ModelEvent, World } from './world.js';
 
 const TILT_TRIGGER = 2000;
@@ -40,14 +40,14 @@ export class Sentinel extends Process {
   forced = false;
   promoted?: Instance;
   downAfter = 0;
-  volume!: Volume;
+  volume!: SimulatedVolume;
   tiltSince?: number;
   private timerAt = 0;
 
   constructor(
     readonly world: World,
     readonly ordinal: number,
-    readonly address: Address,
+    readonly address: MemberAddress,
     /** The run ID. */
     readonly id: string,
     host: number,
@@ -71,7 +71,7 @@ export class Sentinel extends Process {
     return this.failover !== 'none';
   }
 
-  start(volume: Volume, state: SentinelFile): void {
+  start(volume: SimulatedVolume, state: SentinelFile): void {
     this.begin();
     this.volume = volume;
     const { world } = this;
@@ -84,7 +84,7 @@ export class Sentinel extends Process {
     this.failoverStartAt = Number.NEGATIVE_INFINITY;
     this.objectivelyDown = false;
     this.clearFailover();
-    this.master = new Instance(this, world.servers[state.master] as Server, 'master');
+    this.master = new Instance(this, world.servers[state.master] as SimulatedServer, 'master');
     this.replicas = world.servers
       .filter((server) => server.ordinal !== state.master)
       .map((server) => new Instance(this, server, 'replica'));
@@ -123,7 +123,7 @@ export class Sentinel extends Process {
     for (const other of this.others) this.handle(other);
     if (this.failover === 'update-config') {
       const to = this.promoted ?? this.master;
-      this.switchTo(to.target as Server);
+      this.switchTo(to.target as SimulatedServer);
     }
   }
 
@@ -157,19 +157,19 @@ export class Sentinel extends Process {
   }
 
   /** Logs an event and publishes it to the agents that subscribe to this Sentinel. */
-  tell(line: string, event?: ModelEvent): void {
+  emit(line: string, event?: ModelEvent): void {
     this.world.note(() => [this.name, line, event]);
-    this.world.tellAgents(this);
+    this.world.notifyAgents(this);
   }
 
   private checkObjectivelyDown(): void {
     let agree = 0;
     if (this.master.subjectivelyDown) {
       agree = 1;
-      for (const other of this.others) if (other.saysDown) agree++;
+      for (const other of this.others) if (other.reportsDown) agree++;
     }
     const down = agree >= this.world.engine.quorum;
-    if (down !== this.objectivelyDown) this.tell(`${down ? '+' : '-'}odown ${this.master.address}`);
+    if (down !== this.objectivelyDown) this.emit(`${down ? '+' : '-'}odown ${this.master.address}`);
     this.objectivelyDown = down;
   }
 
@@ -185,7 +185,7 @@ export class Sentinel extends Process {
     this.failoverEpoch = ++this.currentEpoch;
     this.failoverStartAt = this.now + this.world.random.below(MAX_DESYNC);
     this.failoverChangedAt = this.now;
-    this.tell(`+try-failover in epoch ${this.failoverEpoch}`);
+    this.emit(`+try-failover in epoch ${this.failoverEpoch}`);
   }
 
   /** Sends a hello message, directly to a Sentinel or through a server's Pub/Sub channel. */
@@ -195,10 +195,10 @@ export class Sentinel extends Process {
       instance.publishedAt = this.now;
       const other = instance.target as Sentinel;
       if (other.knows(news)) return;
-      instance.command(() => other.takeHello(news));
+      instance.command(() => other.processHello(news));
       return;
     }
-    const server = instance.target as Server;
+    const server = instance.target as SimulatedServer;
     instance.publish(() => {
       instance.publishedAt = this.now;
       const hello = () => publish(server, HELLO_BYTES, () => server.world.spreadHello(server, this, news));
@@ -210,7 +210,7 @@ export class Sentinel extends Process {
     const named = this.failover === 'reconf-replicas' || this.failover === 'update-config' ? this.promoted : undefined;
     return {
       currentEpoch: this.currentEpoch,
-      master: (named ?? this.master).target as Server,
+      master: (named ?? this.master).target as SimulatedServer,
       configEpoch: this.configEpoch,
     };
   }
@@ -220,7 +220,7 @@ export class Sentinel extends Process {
     return this.currentEpoch >= hello.currentEpoch && this.configEpoch >= hello.configEpoch;
   }
 
-  takeHello(hello: Hello): void {
+  processHello(hello: Hello): void {
     if (hello.currentEpoch > this.currentEpoch) {
       this.currentEpoch = hello.currentEpoch;
       this.flush();
@@ -239,9 +239,9 @@ export class Sentinel extends Process {
   }
 
   /** Switches to a new master (`+switch-master`). */
-  switchTo(server: Server): void {
+  switchTo(server: SimulatedServer): void {
     const { infoAt } = this.master;
-    const old = this.master.target as Server;
+    const old = this.master.target as SimulatedServer;
     this.clearFailover();
     this.objectivelyDown = false;
     this.failoverStartAt = Number.NEGATIVE_INFINITY;
@@ -267,8 +267,8 @@ export class Sentinel extends Process {
   }
 
   /** Processes an INFO reply. */
-  refresh(instance: Instance, server: Server): void {
-    takeInfo(this, instance, server);
+  refresh(instance: Instance, server: SimulatedServer): void {
+    processInfo(this, instance, server);
   }
 
   flush(): void {
@@ -289,7 +289,7 @@ export class Sentinel extends Process {
   }
 
   /** Returns when the authenticated connection to the server was opened, or undefined if there is none. */
-  connectedSince(server: Server): number | undefined {
+  connectedSince(server: SimulatedServer): number | undefined {
     const instance =
       this.master.target === server ? this.master : this.replicas.find(({ target }) => target === server);
     return instance?.connected && !instance.isDenied && instance.life === server.life
@@ -303,7 +303,7 @@ export class Sentinel extends Process {
   }
 
   /** Closes any connection that is blocked by the given server's pause. */
-  freedFrom(server: Server): void {
+  freedFrom(server: SimulatedServer): void {
     for (const instance of [this.master, ...this.replicas]) instance.freedFrom(server);
   }
 
@@ -315,6 +315,6 @@ export class Sentinel extends Process {
 /** The contents of a Sentinel's hello message. */
 export interface Hello {
   readonly currentEpoch: number;
-  readonly master: Server;
+  readonly master: SimulatedServer;
   readonly configEpoch: number;
 }

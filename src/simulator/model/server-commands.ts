@@ -1,8 +1,8 @@
-import type { ServerInfo } from '../../programs/agent/decide/known.js';
-import type { Server } from './server.js';
+import type { ServerInfo } from '../../programs/agent/decide/observed-state.js';
+import type { SimulatedServer } from './server.js';
 
 /** The reply to a client's write. */
-export type WriteAnswer =
+export type WriteReply =
   | { readonly kind: 'ok'; readonly confirmed: number }
   | { readonly kind: 'error'; readonly error: 'LOADING' | 'READONLY' | 'NOREPLICAS' | 'MISCONF' | 'UNBLOCKED' };
 
@@ -17,13 +17,13 @@ const AFTER_MARK_BYTES = 59;
 const MARK_CHANGES = 2;
 
 /** Handles a client's write, followed by `WAIT replicas timeout` unless `replicas` is 0. */
-export function takeWrite(
-  server: Server,
+export function handleWrite(
+  server: SimulatedServer,
   client: number,
   write: number,
   replicas: number,
   timeout: number,
-  answer: (answer: WriteAnswer) => void,
+  answer: (answer: WriteReply) => void,
 ): void {
   const error = refusalOf(server);
   if (error !== undefined) {
@@ -31,7 +31,7 @@ export function takeWrite(
     return;
   }
   if (server.isPaused) {
-    server.pauses.hold(() => takeWrite(server, client, write, replicas, timeout, answer), client);
+    server.pauses.hold(() => handleWrite(server, client, write, replicas, timeout, answer), client);
     return;
   }
   server.offset += WRITE_BYTES;
@@ -49,7 +49,7 @@ export function takeWrite(
 }
 
 /** Returns the error with which the server would refuse a write, if any. */
-function refusalOf(server: Server): 'LOADING' | 'READONLY' | 'NOREPLICAS' | 'MISCONF' | undefined {
+function refusalOf(server: SimulatedServer): 'LOADING' | 'READONLY' | 'NOREPLICAS' | 'MISCONF' | undefined {
   if (server.loading) return 'LOADING';
   if (server.role !== 'master') return 'READONLY';
   if (server.file.failing) return 'MISCONF';
@@ -59,7 +59,7 @@ function refusalOf(server: Server): 'LOADING' | 'READONLY' | 'NOREPLICAS' | 'MIS
 }
 
 /** Handles PUBLISH. A master replicates it, and blocks it during a pause. */
-export function publish(server: Server, bytes: number, run: () => void): void {
+export function publish(server: SimulatedServer, bytes: number, run: () => void): void {
   if (server.role === 'master' && server.isPaused) {
     server.pauses.hold(run);
     return;
@@ -72,7 +72,7 @@ export function publish(server: Server, bytes: number, run: () => void): void {
 }
 
 /** Writes an agent's mark. It is refused or paused like any other write. */
-export function mark(server: Server, epoch: number, offset: number, answer: (done: boolean) => void): void {
+export function mark(server: SimulatedServer, epoch: number, offset: number, answer: (done: boolean) => void): void {
   if (refusalOf(server) !== undefined) {
     answer(false);
     return;
@@ -89,7 +89,7 @@ export function mark(server: Server, epoch: number, offset: number, answer: (don
 }
 
 /** Returns the server's INFO, as an agent parses it. */
-export function infoOf(server: Server): ServerInfo {
+export function infoOf(server: SimulatedServer): ServerInfo {
   const { link, feed } = server;
   const seconds = Math.floor(server.now / 1000);
   const isMaster = server.role === 'master';
@@ -120,22 +120,22 @@ export function infoOf(server: Server): ServerInfo {
  * Handles SIGTERM. A master pauses writes and waits for its replicas to catch up. Any server also waits for the rewrite
  * that follows a full sync.
  */
-export function shutDown(server: Server): void {
+export function shutDown(server: SimulatedServer): void {
   const { pauses } = server;
   if (!server.alive || pauses.forGood) return;
   pauses.forGood = server.role === 'master' && !server.loading;
   if (pauses.forGood) server.receive(() => server.feed.wait(server.offset, server.feed.slots.length, 0, () => {}));
   const until = server.now + server.world.engine.shutdownTimeout;
   const { life } = server;
-  const look = () => {
-    const waits = pauses.forGood && !server.feed.inStep && server.now < until;
+  const check = () => {
+    const waits = pauses.forGood && !server.feed.inSync && server.now < until;
     if (!server.file.rewriting && !waits && !server.stopped) server.end();
-    else server.later(20, life, look);
+    else server.later(20, life, check);
   };
-  look();
+  check();
 }
 
 /** SLAVEOF as a Sentinel sends it, which also disconnects the clients. */
-export function slaveof(server: Server, master: Server | undefined): void {
+export function slaveof(server: SimulatedServer, master: SimulatedServer | undefined): void {
   if (server.follow(master)) server.dropClients();
 }

@@ -1,6 +1,6 @@
-import { type Branch, depthOf, type Place } from './history.js';
-import type { Server } from './server.js';
-import type { Volume } from './volume.js';
+import { type Branch, type Dataset, depthOf } from './history.js';
+import type { SimulatedServer } from './server.js';
+import type { SimulatedVolume } from './volume.js';
 
 /** How long the engine postpones a write during a running fsync before it blocks, in milliseconds. */
 const WAITS_FOR_FSYNC_MS = 2000;
@@ -20,14 +20,14 @@ export class ServerFile {
   /** Whether the last append failed because the disk is full (`aof_last_write_status`). */
   failing = false;
 
-  constructor(private readonly server: Server) {}
+  constructor(private readonly server: SimulatedServer) {}
 
   private get fsync() {
     return this.server.world.engine.fsync;
   }
 
   /** Returns the dataset that the server would load from the volume, if any. */
-  placeIn(volume: Volume): Place | undefined {
+  placeIn(volume: SimulatedVolume): Dataset | undefined {
     return this.fsync === 'none' ? undefined : volume.aof?.written;
   }
 
@@ -65,7 +65,7 @@ export class ServerFile {
     return this.follows ? this.server.disk.fsync() : undefined;
   }
 
-  isSynced(volume: Volume, branch: Branch, count: number): void {
+  isSynced(volume: SimulatedVolume, branch: Branch, count: number): void {
     if (volume.aof !== undefined && this.follows && !this.failing) volume.aof.synced = { branch, count };
   }
 

@@ -1,26 +1,26 @@
-import type { Address, Position } from '../../programs/agent/decide/known.js';
-import type { Timer } from './events.js';
+import type { DataPosition, MemberAddress } from '../../programs/agent/decide/observed-state.js';
+import type { ScheduledEvent } from './events.js';
 import { Feed } from './feed.js';
-import { type Branch, depthOf, type Place } from './history.js';
-import { Lease } from './lease.js';
+import { type Branch, type Dataset, depthOf } from './history.js';
+import { SimulatedLease } from './lease.js';
 import { firstCron, MasterLink } from './link.js';
 import { type Channel, COMMANDS, REPLICATION } from './network.js';
 import { Outbox } from './outbox.js';
 import { Pause } from './pause.js';
 import { Process } from './process.js';
 import { ServerFile } from './server-file.js';
-import type { Disk, Volume } from './volume.js';
+import type { Disk, SimulatedVolume } from './volume.js';
 import type { World } from './world.js';
 
 export interface StartAs {
-  readonly master?: Server;
+  readonly master?: SimulatedServer;
   readonly priority: number;
-  readonly position?: Position;
+  readonly position?: DataPosition;
 }
 
 const PING_BYTES = 14;
 /** The interval between a master's PINGs to its replicas, in seconds (`repl-ping-replica-period`). */
-const PING_EVERY = 10;
+const PING_PERIOD_SECONDS = 10;
 
 /**
  * A model of a Redis server: its role, data and replication state. Commands, persistence, pauses, output and both sides
@@ -28,11 +28,11 @@ const PING_EVERY = 10;
  *
  * Simplified: the data is a list of numbered writes. Expiry, eviction, scripts and `maxclients` are not modelled.
  */
-export class Server extends Process {
+export class SimulatedServer extends Process {
   readonly channel = REPLICATION;
   role: 'master' | 'replica' = 'master';
   priority = 0;
-  position?: Position;
+  position?: DataPosition;
   branch!: Branch;
   count = 0;
   /** The replication offset. */
@@ -42,7 +42,7 @@ export class Server extends Process {
   readonly feed: Feed;
   readonly link: MasterLink;
   readonly file: ServerFile;
-  readonly lease = new Lease(this);
+  readonly lease = new SimulatedLease(this);
   readonly pauses: Pause;
   loading = false;
   /** Whether the server has been a master or has synced with one since it started. */
@@ -54,8 +54,8 @@ export class Server extends Process {
    */
   copyMs?: number;
   /** The sequence number of this server's latest term as master, counted across all servers. */
-  reign = 0;
-  volume!: Volume;
+  term = 0;
+  volume!: SimulatedVolume;
   private backlogFrom = 0;
   private readonly outbox = new Outbox(this);
   /** Whether an event loop iteration is in progress. */
@@ -67,7 +67,7 @@ export class Server extends Process {
   constructor(
     readonly world: World,
     readonly ordinal: number,
-    readonly address: Address,
+    readonly address: MemberAddress,
     host: number,
     readonly disk: Disk,
   ) {
@@ -82,12 +82,12 @@ export class Server extends Process {
     return this.events.now;
   }
 
-  get place(): Place {
+  get place(): Dataset {
     return { branch: this.branch, count: this.count };
   }
 
   /** Starts the process and loads the data from the volume. */
-  start(volume: Volume, as: StartAs): void {
+  start(volume: SimulatedVolume, as: StartAs): void {
     this.begin();
     this.volume = volume;
     const found = this.file.placeIn(volume);
@@ -132,10 +132,10 @@ export class Server extends Process {
 
   protected rules(): void {
     this.filled = true;
-    this.reign = this.world.newReign(this);
+    this.term = this.world.newTerm(this);
   }
 
-  later(ms: number, life: number, run: () => void): Timer {
+  later(ms: number, life: number, run: () => void): ScheduledEvent {
     return this.events.after(ms, () => {
       if (this.alive && this.life === life) run();
     });
@@ -153,7 +153,7 @@ export class Server extends Process {
     if (this.loading) return;
     this.link.cron();
     this.feed.cron();
-    if (this.role === 'master' && this.loops++ % PING_EVERY === 0 && this.feed.slots.length > 0) {
+    if (this.role === 'master' && this.loops++ % PING_PERIOD_SECONDS === 0 && this.feed.slots.length > 0) {
       this.offset += PING_BYTES;
       this.feed.stream();
     }
@@ -165,7 +165,7 @@ export class Server extends Process {
   }
 
   /** Sends a message to another server over a replication connection opened at `since`. */
-  replicate(to: Server, run: () => void, since: number): void {
+  replicate(to: SimulatedServer, run: () => void, since: number): void {
     this.send(to.host, () => to.receive(run, undefined, undefined, REPLICATION), since, REPLICATION);
   }
 
@@ -214,7 +214,7 @@ export class Server extends Process {
   }
 
   /** Handles REPLICAOF, or REPLICAOF NO ONE if `master` is undefined. Returns false while loading. */
-  follow(master: Server | undefined): boolean {
+  follow(master: SimulatedServer | undefined): boolean {
     if (this.loading) return false;
     if (master === undefined) {
       if (this.role === 'replica') this.promote();
@@ -224,7 +224,7 @@ export class Server extends Process {
     if (master === this.world.hostileClient?.server)
       this.world.checks.violated('a password was sent to a non-member', `${this.name} replicates from ${master.name}`);
     const wasMaster = this.role === 'master';
-    if (wasMaster) this.world.reignEnds(this);
+    if (wasMaster) this.world.termEnded(this);
     this.feed.breakWaits();
     this.lease.end();
     this.role = 'replica';
@@ -256,9 +256,9 @@ export class Server extends Process {
     return this.link.state === 'loading' || this.link.state === 'copying' || this.offset === 0 ? 1 : this.offset;
   }
 
-  syncAsked(replica: Server, link: number, history: number, offset: number): void {
+  syncAsked(replica: SimulatedServer, link: number, history: number, offset: number): void {
     const isReady = !this.loading && (this.role === 'master' || this.link.state === 'up');
-    if (!isReady || this.greet({ used: replica.passwords.used }) !== 'in') {
+    if (!isReady || this.handshake({ used: replica.passwords.used }) !== 'in') {
       this.replicate(replica, () => replica.link.refused(link), this.now);
     } else {
       this.feed.accept(replica, link, history, offset);
@@ -283,7 +283,7 @@ export class Server extends Process {
   }
 
   /** Replaces the data with that of a full sync. */
-  loadCopy(branch: Branch, count: number, offset: number, done: () => void): void {
+  loadFullSync(branch: Branch, count: number, offset: number, done: () => void): void {
     this.loading = true;
     this.file.leave();
     this.branch = this.world.newRoot();
@@ -306,12 +306,12 @@ export class Server extends Process {
     );
   }
 
-  protected override goesOn(stoppedAt: number): void {
-    this.world.checks.goesOn(this, stoppedAt);
+  protected override onResume(stoppedAt: number): void {
+    this.world.checks.onResume(this, stoppedAt);
   }
 
   protected ended(): void {
-    if (this.role === 'master') this.world.reignEnds(this);
+    if (this.role === 'master') this.world.termEnded(this);
     this.file.end();
     this.pauses.end();
     this.feed.forget();
@@ -324,7 +324,7 @@ export class Server extends Process {
   closed(process: Process, life: number): void {
     if (!this.alive) return;
     const take = () => {
-      const other = process as Server;
+      const other = process as SimulatedServer;
       this.feed.ended(other, life);
       if (this.link.master === other) this.link.masterEnded(life);
     };

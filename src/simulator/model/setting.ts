@@ -1,5 +1,5 @@
 import type { Policy } from '../../contract/policy.js';
-import type { Plan } from '../../programs/agent/decide/known.js';
+import type { PodConfig } from '../../programs/agent/decide/observed-state.js';
 import type { Latency } from './network.js';
 import { Random } from './random.js';
 
@@ -11,7 +11,7 @@ export type ProfileName = 'strict' | 'durable' | 'default' | 'cache';
  * - `many`: several faults at once, affecting a minority of the pods.
  * - `beyond`: more faults than the guarantees cover. Only safety must hold.
  */
-export type Severity = 'few' | 'many' | 'beyond';
+export type FaultSeverity = 'few' | 'many' | 'beyond';
 
 /** The settings of the simulated servers and Sentinels. Durations are in milliseconds. */
 export interface SimulatedEngineSettings {
@@ -39,7 +39,7 @@ export interface SimulatedEngineSettings {
 export interface Setting {
   readonly seed: number;
   readonly profile: ProfileName;
-  readonly severity: Severity;
+  readonly severity: FaultSeverity;
   readonly servers: number;
   /** The number of Sentinels in their own pods, or 0 if they run in the servers' pods. */
   readonly separateSentinels: number;
@@ -48,7 +48,7 @@ export interface Setting {
   readonly policy: Policy;
   readonly latency: Latency;
   /** The extra delay of each request from an agent. */
-  readonly questionMs: number;
+  readonly queryMs: number;
   /** The typical duration of a full sync's transfer. */
   readonly copyMs: number;
   /** The typical time that a server takes to load its data. */
@@ -95,9 +95,9 @@ const PROFILES = {
   cache: { downAfter: 1000, minReplicas: 0, maxLag: 0, fsync: 'none', tiltPeriod: 3000 },
 } as const;
 
-export interface Choice {
+export interface SettingOptions {
   readonly profile?: ProfileName;
-  readonly severity?: Severity;
+  readonly severity?: FaultSeverity;
   /** The number of servers, each with a Sentinel in its pod. */
   readonly servers?: number;
   /**
@@ -114,7 +114,7 @@ export interface Choice {
   readonly switchovers?: boolean;
 }
 
-export function drawSetting(seed: number, choice: Choice = {}): Setting {
+export function drawSetting(seed: number, choice: SettingOptions = {}): Setting {
   const random = new Random(seed, 'setting');
   const drawnProfile = random.pick(['strict', 'strict', 'default', 'cache'] as const);
   const drawnSeverity = random.pick(['few', 'many', 'many', 'beyond'] as const);
@@ -172,7 +172,7 @@ export function drawSetting(seed: number, choice: Choice = {}): Setting {
       late: random.scaled(5, 80),
       lateShare: random.chance(0.5) ? 0 : random.scaled(0.0005, 0.02),
     },
-    questionMs: random.chance(0.15) ? random.scaled(5, 250) : 0,
+    queryMs: random.chance(0.15) ? random.scaled(5, 250) : 0,
     copyMs: random.scaled(30, 6000),
     loadMs: random.scaled(10, 3000),
     rewriteMs: random.scaled(20, 2000),
@@ -206,7 +206,7 @@ export function addressesOf({ servers, separateSentinels }: Setting): Addresses 
  * Returns the plan for one pod's agent.
  * @param addresses Shared by all pods, because the strings are compared very often.
  */
-export function planOf(setting: Setting, addresses: Addresses, ordinal: number, hasServer: boolean): Plan {
+export function podConfigOf(setting: Setting, addresses: Addresses, ordinal: number, hasServer: boolean): PodConfig {
   const { separateSentinels, engine } = setting;
   const { servers: serverAddresses, sentinels: sentinelAddresses } = addresses;
   const hasSentinel = separateSentinels === 0 || !hasServer;
@@ -234,7 +234,7 @@ export function describeSetting(setting: Setting): string {
     setting.separateSentinels > 0 ? `${setting.separateSentinels} separate Sentinels` : 'Sentinels with the servers',
     `down-after ${engine.downAfter}, min-replicas ${engine.minReplicas}, max-lag ${engine.maxLag}, fsync ${engine.fsync}`,
     `latency ${round(latency.typical)}, ${(100 * latency.lateShare).toFixed(2)} % delayed by ${round(latency.late)}`,
-    `agent requests +${round(setting.questionMs)}`,
+    `agent requests +${round(setting.queryMs)}`,
     `full sync ${round(setting.copyMs)}, load ${round(setting.loadMs)}, rewrite ${round(setting.rewriteMs)}`,
     ...(setting.policy.detectNodeLoss ? ['detectNodeLoss'] : []),
     ...(setting.receives ? ['receives data'] : []),

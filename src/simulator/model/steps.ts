@@ -1,24 +1,24 @@
-import type { Part, PasswordStepName } from '../../programs/agent/decide/password.js';
+import type { PasswordProcess, PasswordStepName } from '../../programs/agent/decide/password.js';
 import type { SentinelCertificate } from '../../programs/agent/decide/renewal.js';
-import type { StaleVotesKnown } from '../../programs/agent/decide/stale-votes.js';
-import type { PasswordAnswer, PasswordHost } from '../../programs/agent/drive/password.js';
+import type { StaleVotesObservation } from '../../programs/agent/decide/stale-votes.js';
+import type { PasswordHost, PasswordReply } from '../../programs/agent/drive/password.js';
 import type { RenewalHost } from '../../programs/agent/drive/renewal.js';
 import type { StaleVotesHost } from '../../programs/agent/drive/stale-votes.js';
 import type { AgentEvent } from '../../programs/agent/events.js';
 import type { OutcomeKind } from '../../redis/outcome.js';
-import type { Agent } from './agent.js';
-import type { Line } from './line.js';
+import type { SimulatedAgent } from './agent.js';
+import type { SimulatedConnection } from './connection.js';
 import type { Process } from './process.js';
 import type { Sentinel } from './sentinel.js';
-import { flagsOfOthers, isCalm, seesDown } from './sentinel-answers.js';
+import { flagsOfOthers, isStable, seesDown } from './sentinel-replies.js';
 
 /** The timeout for a request, in milliseconds. */
-const ASK_MS = 1000;
-const THROUGH_FILES_MS = 2;
+const REQUEST_TIMEOUT_MS = 1000;
+const FILE_SIGNAL_DELAY_MS = 2;
 
 /** The common base of the simulated hosts for password rotation, certificate renewal and stale votes. */
 abstract class StepHost {
-  constructor(protected readonly agent: Agent) {}
+  constructor(protected readonly agent: SimulatedAgent) {}
 
   get plan() {
     return this.agent.plan;
@@ -32,20 +32,20 @@ abstract class StepHost {
     return this.agent.now();
   }
 
-  say(event: AgentEvent): void {
-    this.agent.say(event);
+  log(event: AgentEvent): void {
+    this.agent.log(event);
   }
 
-  endSentinel(): void {
+  killSentinel(): void {
     const { agent } = this;
     const { sentinel } = agent.pod;
     if (sentinel === undefined) return;
     agent.world.checks.restarts(sentinel);
-    agent.later(THROUGH_FILES_MS, () => sentinel.end());
+    agent.later(FILE_SIGNAL_DELAY_MS, () => sentinel.end());
   }
 
-  protected get ownSentinel(): Line {
-    return this.agent.sentinelLine(this.plan.nearest);
+  protected get ownSentinel(): SimulatedConnection {
+    return this.agent.sentinelConnection(this.plan.nearest);
   }
 }
 
@@ -54,9 +54,9 @@ abstract class StepHost {
  * there are no ACL users.
  */
 export class SimulatedPassword extends StepHost implements PasswordHost {
-  readonly parts: readonly Part[];
+  readonly parts: readonly PasswordProcess[];
 
-  constructor(agent: Agent) {
+  constructor(agent: SimulatedAgent) {
     super(agent);
     const { hasServer, hasSentinel } = agent.plan;
     this.parts = [...(hasServer ? (['server'] as const) : []), ...(hasSentinel ? (['sentinel'] as const) : [])];
@@ -66,26 +66,26 @@ export class SimulatedPassword extends StepHost implements PasswordHost {
     return { value: this.agent.pod.mounted.password };
   }
 
-  get inForce() {
-    return this.agent.pod.inForce.passwords;
+  get active() {
+    return this.agent.pod.active.passwords;
   }
 
-  putInForce(used: string, accepted: string): boolean {
+  activate(used: string, accepted: string): boolean {
     const { pod } = this.agent;
-    pod.inForce = { ...pod.inForce, passwords: { used, accepted } };
+    pod.active = { ...pod.active, passwords: { used, accepted } };
     return true;
   }
 
-  tell(part: Part, step: PasswordStepName, done: (isCarriedOut: boolean) => void): void {
-    const { agent, inForce } = this;
+  apply(part: PasswordProcess, step: PasswordStepName, done: (isCarriedOut: boolean) => void): void {
+    const { agent, active } = this;
     const { server, sentinel } = agent.pod;
     const process = (part === 'server' ? server : sentinel) as Process;
-    const line = part === 'server' ? agent.serverLine(agent.plan.me) : this.ownSentinel;
-    const { used, accepted } = inForce;
+    const line = part === 'server' ? agent.serverConnection(agent.plan.me) : this.ownSentinel;
+    const { used, accepted } = active;
     line.order(
-      (answer) => {
+      (reply) => {
         if (step === 'use') {
-          process.passwords = inForce;
+          process.passwords = active;
           // A Sentinel reconnects to its instances when its password changes.
           if (process === sentinel) sentinel.reconnect();
         } else {
@@ -94,9 +94,9 @@ export class SimulatedPassword extends StepHost implements PasswordHost {
             accepted: accepted === process.passwords.used ? used : accepted,
           };
         }
-        answer(() => {});
+        reply(() => {});
       },
-      ASK_MS,
+      REQUEST_TIMEOUT_MS,
       (result) => done(result === 'done'),
     );
   }
@@ -106,15 +106,15 @@ export class SimulatedPassword extends StepHost implements PasswordHost {
     sentinel?.receive(() => sentinel.reconnect());
   }
 
-  askAll(password: string, done: (answers: readonly PasswordAnswer[]) => void): void {
+  askAll(password: string, done: (replies: readonly PasswordReply[]) => void): void {
     const { servers, sentinels } = this.agent.world;
     const asked: readonly Process[] = [...servers, ...sentinels];
-    const answers: PasswordAnswer[] = [];
+    const replies: PasswordReply[] = [];
     const master = this.master;
     for (const process of asked) {
       this.ping(process, password, (kind) => {
-        answers.push({ who: process.name, kind, isMaster: process === master });
-        if (answers.length === asked.length) done(answers);
+        replies.push({ who: process.name, kind, isMaster: process === master });
+        if (replies.length === asked.length) done(replies);
       });
     }
   }
@@ -140,16 +140,16 @@ export class SimulatedPassword extends StepHost implements PasswordHost {
       isOver = true;
       done(kind);
     };
-    agent.later(ASK_MS, () => end('silent'));
+    agent.later(REQUEST_TIMEOUT_MS, () => end('silent'));
     network.connect(agent.host, process.host, () => {
       const since = events.now;
-      const answer = (kind: OutcomeKind) => agent.answered(process, since, () => end(kind));
+      const reply = (kind: OutcomeKind) => agent.answered(process, since, () => end(kind));
       process.receive(
         () => {
-          const greeting = process.greet({ used: password });
-          answer(greeting === 'in' ? 'reply' : greeting);
+          const greeting = process.handshake({ used: password });
+          reply(greeting === 'in' ? 'reply' : greeting);
         },
-        () => answer('refused'),
+        () => reply('refused'),
       );
     });
   }
@@ -161,7 +161,7 @@ export class SimulatedPassword extends StepHost implements PasswordHost {
       return;
     }
     const read = () => seesDown(sentinel);
-    this.ownSentinel.query(read, ASK_MS, (seen = false) => done(seen));
+    this.ownSentinel.query(read, REQUEST_TIMEOUT_MS, (seen = false) => done(seen));
   }
 }
 
@@ -170,25 +170,25 @@ export class SimulatedPassword extends StepHost implements PasswordHost {
  * members are addressed only by name.
  */
 export class SimulatedCertificate extends StepHost implements RenewalHost {
-  readonly tellsAddresses = false;
+  readonly announcesAddresses = false;
 
   refresh(): string {
     const { pod } = this.agent;
     const { certificate } = pod.mounted;
-    if (certificate !== pod.inForce.certificate) pod.inForce = { ...pod.inForce, certificate };
+    if (certificate !== pod.active.certificate) pod.active = { ...pod.active, certificate };
     return certificate.id;
   }
 
   loadCertificate(): void {
     const { agent } = this;
-    const { server, inForce } = agent.pod;
-    agent.serverLine(agent.plan.me).order(
-      (answer) => {
-        if (server) server.certificate = inForce.certificate;
+    const { server, active } = agent.pod;
+    agent.serverConnection(agent.plan.me).order(
+      (reply) => {
+        if (server) server.certificate = active.certificate;
         agent.world.secrets.shown();
-        answer(() => {});
+        reply(() => {});
       },
-      ASK_MS,
+      REQUEST_TIMEOUT_MS,
       () => {},
     );
   }
@@ -214,7 +214,7 @@ export class SimulatedCertificate extends StepHost implements RenewalHost {
       return;
     }
     const read = () => server.certificate.id;
-    agent.serverLine(plan.me).query(read, ASK_MS, (id) => {
+    agent.serverConnection(plan.me).query(read, REQUEST_TIMEOUT_MS, (id) => {
       ofServer = id;
       end();
     });
@@ -227,12 +227,12 @@ export class SimulatedCertificate extends StepHost implements RenewalHost {
     const { agent } = this;
     const isOwn = sentinel.host === agent.host;
     const read = () => {
-      const teller = isOwn ? agent : agent.world.pods[sentinel.host]?.agent;
+      const announcer = isOwn ? agent : agent.world.pods[sentinel.host]?.agent;
       const { id, expiresAt } = sentinel.certificate;
       const untrusted = isOwn && expiresAt <= agent.world.events.now;
-      return { address, healthy: isCalm(sentinel), id: teller && id, untrusted };
+      return { address, healthy: isStable(sentinel), id: announcer && id, untrusted };
     };
-    agent.sentinelLine(address).query(read, ASK_MS, (seen, end) => {
+    agent.sentinelConnection(address).query(read, REQUEST_TIMEOUT_MS, (seen, end) => {
       if (end === 'untrusted') done({ address, healthy: false, untrusted: true });
       else done(seen ?? { address, healthy: false, away: true });
     });
@@ -240,9 +240,9 @@ export class SimulatedCertificate extends StepHost implements RenewalHost {
 }
 
 export class SimulatedVotes extends StepHost implements StaleVotesHost {
-  askVotes(done: (seen: Pick<StaleVotesKnown, 'isCalm' | 'others'>) => void): void {
+  askVotes(done: (seen: Pick<StaleVotesObservation, 'isCalm' | 'others'>) => void): void {
     const sentinel = this.agent.pod.sentinel as Sentinel;
-    const read = () => ({ isCalm: isCalm(sentinel), others: flagsOfOthers(sentinel) });
-    this.ownSentinel.query(read, ASK_MS, (seen) => done(seen ?? { isCalm: false, others: [] }));
+    const read = () => ({ isCalm: isStable(sentinel), others: flagsOfOthers(sentinel) });
+    this.ownSentinel.query(read, REQUEST_TIMEOUT_MS, (seen) => done(seen ?? { isCalm: false, others: [] }));
   }
 }

@@ -1,14 +1,14 @@
 import type { IncarnationRecord } from '../../contract/receiving.js';
 import type { VolumeFact } from '../../programs/agent/decide/orders.js';
-import { depthOf, type Place } from './history.js';
+import { type Dataset, depthOf } from './history.js';
 import type { Random } from './random.js';
 
 /** The contents of an append-only file. */
 export interface AppendOnlyFile {
   /** The data written to the file, which survives a process crash. */
-  written: Place;
+  written: Dataset;
   /** The data flushed by fsync, which survives a power loss. */
-  synced: Place;
+  synced: Dataset;
   /** The number of entries in the base file of the last rewrite. Marks among them cannot be read. */
   base: number;
   /** Whether a power loss has discarded the end of the file. */
@@ -24,7 +24,7 @@ export interface SentinelFile {
 }
 
 /** The contents of a pod's data volume. */
-export class Volume {
+export class SimulatedVolume {
   aof?: AppendOnlyFile;
   /** Whether the append-only file is corrupt. */
   damaged = false;

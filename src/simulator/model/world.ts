@@ -1,30 +1,30 @@
 import type { EventFields } from '../../contract/agent-events.js';
 import { Clock } from '../../programs/agent/clock.js';
-import type { Plan } from '../../programs/agent/decide/known.js';
+import type { PodConfig } from '../../programs/agent/decide/observed-state.js';
 import type { decidePassword } from '../../programs/agent/decide/password.js';
 import type { decideRenewal } from '../../programs/agent/decide/renewal.js';
 import type { decideStaleVotes } from '../../programs/agent/decide/stale-votes.js';
 import type { Decide, Driver, DriverProps } from '../../programs/agent/drive/driver.js';
 import type { AgentEvent } from '../../programs/agent/events.js';
-import { Agent } from './agent.js';
+import { SimulatedAgent } from './agent.js';
 import { Checks } from './checks.js';
-import { Events } from './events.js';
+import type { SimulatedQuery } from './connection.js';
+import { EventQueue } from './events.js';
 import { Feeder } from './feeder.js';
-import { Branch, type Place } from './history.js';
+import { Branch, type Dataset } from './history.js';
 import { HostileClient } from './hostile-client.js';
-import { Ledger } from './ledger.js';
-import type { Question } from './line.js';
-import { Network } from './network.js';
-import { Pod } from './pod.js';
-import type { Peer } from './process.js';
+import { WriteLedger } from './ledger.js';
+import { SimulatedNetwork } from './network.js';
+import { SimulatedPod } from './pod.js';
+import type { ProcessPeer } from './process.js';
 import { Random } from './random.js';
 import { ReceivingChecks } from './receiving-checks.js';
-import { Secrets } from './secrets.js';
+import { SimulatedSecrets } from './secrets.js';
 import { type Hello, Sentinel } from './sentinel.js';
-import { Server } from './server.js';
-import { type Addresses, addressesOf, planOf, type Setting, type SimulatedEngineSettings } from './setting.js';
+import { SimulatedServer } from './server.js';
+import { type Addresses, addressesOf, podConfigOf, type Setting, type SimulatedEngineSettings } from './setting.js';
 import { Disk } from './volume.js';
-import { Writer } from './writer.js';
+import { SimulatedWriter } from './writer.js';
 
 /**
  * Deliberate deviations from the real behavior. Tests use them to show that the simulator detects the resulting
@@ -34,7 +34,7 @@ export interface Differences {
   /** Replaces the agent's decision function. */
   readonly decide?: Decide;
   /** Creates each agent's driver, for example one that records its inputs and outputs. */
-  readonly driver?: (props: DriverProps<Question>) => Driver<Question>;
+  readonly driver?: (props: DriverProps<SimulatedQuery>) => Driver<SimulatedQuery>;
   /** Makes agents mistake their own stalls for time in which the servers were unresponsive. */
   readonly dishonestClock?: boolean;
   /**
@@ -51,7 +51,7 @@ export interface Differences {
   /** The number of replicas that must confirm a reply in the durable profile. @default - `minReplicas` */
   readonly relayConfirmations?: number;
   readonly engine?: Partial<SimulatedEngineSettings>;
-  readonly plan?: (plan: Plan) => Plan;
+  readonly plan?: (plan: PodConfig) => PodConfig;
 }
 
 /** A named event from the simulated servers, Sentinels or faults, as opposed to an agent's event. */
@@ -65,18 +65,18 @@ export type Note = readonly [who: string, what: string, event?: AgentEvent | Mod
 
 /** One simulated topology with its pods, network, clients and invariant checks. */
 export class World {
-  readonly events = new Events();
-  readonly network: Network;
+  readonly events = new EventQueue();
+  readonly network: SimulatedNetwork;
   readonly random: Random;
   readonly engine: SimulatedEngineSettings;
-  readonly servers: Server[] = [];
+  readonly servers: SimulatedServer[] = [];
   readonly sentinels: Sentinel[] = [];
-  readonly pods: Pod[] = [];
+  readonly pods: SimulatedPod[] = [];
   readonly disks: Disk[] = [];
-  readonly writers: Writer[] = [];
-  readonly ledger: Ledger;
+  readonly writers: SimulatedWriter[] = [];
+  readonly ledger: WriteLedger;
   readonly checks: Checks;
-  readonly secrets: Secrets;
+  readonly secrets: SimulatedSecrets;
   /** Both are undefined unless the topology receives data. */
   readonly feeder?: Feeder;
   readonly receivingChecks?: ReceivingChecks;
@@ -91,10 +91,10 @@ export class World {
   /** A factor on the durations of full syncs, loading and rewrites, which simulates a larger dataset. */
   growth = 1;
   private branches = 0;
-  private reigns = 0;
+  private terms = 0;
   private readonly addresses: Addresses;
-  private readonly agentPeers: Peer[] = [];
-  private readonly byAddress = new Map<string, Server>();
+  private readonly agentPeers: ProcessPeer[] = [];
+  private readonly byAddress = new Map<string, SimulatedServer>();
   private readonly sentinelsByAddress = new Map<string, Sentinel>();
 
   constructor(
@@ -109,10 +109,10 @@ export class World {
     this.relayConfirmations = differences.relayConfirmations ?? this.engine.minReplicas;
     this.addresses = addressesOf(setting);
     const pods = servers + separateSentinels;
-    this.network = new Network(this.events, new Random(seed, 'network'), setting.latency, pods + 1);
-    this.ledger = new Ledger(this);
+    this.network = new SimulatedNetwork(this.events, new Random(seed, 'network'), setting.latency, pods + 1);
+    this.ledger = new WriteLedger(this);
     this.checks = new Checks(this);
-    this.secrets = new Secrets(this);
+    this.secrets = new SimulatedSecrets(this);
     this.feeder = setting.receives ? new Feeder(this) : undefined;
     this.receivingChecks = this.feeder && new ReceivingChecks(this, this.feeder);
     this.hostileClient = setting.hostile ? new HostileClient(this) : undefined;
@@ -121,7 +121,8 @@ export class World {
     for (const process of [...this.servers, ...this.sentinels]) {
       for (const peer of this.agentPeers) process.watch(peer);
     }
-    for (let index = 0; index < setting.writers; index++) this.writers.push(new Writer(this, this.clientHost, index));
+    for (let index = 0; index < setting.writers; index++)
+      this.writers.push(new SimulatedWriter(this, this.clientHost, index));
   }
 
   /** The host of the clients outside the pods. */
@@ -132,11 +133,11 @@ export class World {
   private addPod(host: number, hasServer: boolean): void {
     const { setting } = this;
     const ordinal = hasServer ? host : host - setting.servers;
-    const ofProduct = planOf(setting, this.addresses, ordinal, hasServer);
+    const ofProduct = podConfigOf(setting, this.addresses, ordinal, hasServer);
     const plan = this.differences.plan?.(ofProduct) ?? ofProduct;
     const disk = new Disk(new Random(setting.seed, `disk-${host}`), setting.fsyncMs);
     this.disks.push(disk);
-    const server = hasServer ? new Server(this, ordinal, plan.me, host, disk) : undefined;
+    const server = hasServer ? new SimulatedServer(this, ordinal, plan.me, host, disk) : undefined;
     if (server) {
       this.servers.push(server);
       this.byAddress.set(server.address, server);
@@ -153,7 +154,7 @@ export class World {
       this.sentinels.push(sentinel);
       this.sentinelsByAddress.set(sentinel.address, sentinel);
     }
-    const pod = new Pod(this, plan, host, server, sentinel);
+    const pod = new SimulatedPod(this, plan, host, server, sentinel);
     this.pods.push(pod);
     server?.watch({ host, closed: () => pod.serverEnded() });
     sentinel?.watch({ host, closed: () => pod.sentinelEnded() });
@@ -167,8 +168,8 @@ export class World {
     this.feeder?.begin();
   }
 
-  newAgent(pod: Pod): Agent {
-    return new Agent(this, pod, pod.host, this.differences);
+  newAgent(pod: SimulatedPod): SimulatedAgent {
+    return new SimulatedAgent(this, pod, pod.host, this.differences);
   }
 
   newClock(): Clock {
@@ -178,12 +179,12 @@ export class World {
   }
 
   /** The most recently promoted master that is running, ignoring the pods in `except`. */
-  newestMaster(except?: ReadonlySet<number>): Server | undefined {
+  newestMaster(except?: ReadonlySet<number>): SimulatedServer | undefined {
     const masters = this.servers.filter(({ alive, role, host }) => alive && role === 'master' && !except?.has(host));
-    return masters.sort((one, other) => other.reign - one.reign)[0];
+    return masters.sort((one, other) => other.term - one.term)[0];
   }
 
-  serverAt(address: string): Server | undefined {
+  serverAt(address: string): SimulatedServer | undefined {
     return this.byAddress.get(address);
   }
 
@@ -195,7 +196,7 @@ export class World {
     return new Branch(++this.branches);
   }
 
-  newBranch(from: Place): Branch {
+  newBranch(from: Dataset): Branch {
     return new Branch(++this.branches, from.branch, from.count);
   }
 
@@ -216,29 +217,29 @@ export class World {
     this.listener?.(this.events.now, note());
   }
 
-  reaches(one: Server | Sentinel, other: Server | Sentinel): boolean {
+  reaches(one: SimulatedServer | Sentinel, other: SimulatedServer | Sentinel): boolean {
     return this.network.connects(one.host, other.host);
   }
 
   // Notifications from the servers and Sentinels.
 
-  newReign(server: Server): number {
-    const reign = ++this.reigns;
-    this.checks.reigns(server, reign);
+  newTerm(server: SimulatedServer): number {
+    const term = ++this.terms;
+    this.checks.termStarted(server, term);
     this.receivingChecks?.becomesMaster(server);
-    return reign;
+    return term;
   }
 
-  reignEnds(server: Server): void {
-    this.checks.reignEnds(server);
+  termEnded(server: SimulatedServer): void {
+    this.checks.termEnded(server);
   }
 
-  linkUp(server: Server): void {
+  linkUp(server: SimulatedServer): void {
     server.filled = true;
     this.note(() => [server.name, `is in sync with ${server.link.master?.name}`]);
   }
 
-  clientsDropped(server: Server): void {
+  clientsDropped(server: SimulatedServer): void {
     const { life } = server;
     for (const peer of this.agentPeers) this.network.send(server.host, peer.host, () => peer.closed(server, life));
     for (const writer of this.writers) this.network.send(server.host, writer.host, () => writer.closed(server));
@@ -246,23 +247,23 @@ export class World {
 
   configured(sentinel: Sentinel): void {
     this.checks.configured(sentinel);
-    this.tellAgents(sentinel);
+    this.notifyAgents(sentinel);
   }
 
   /** Notifies the agents that subscribe to this Sentinel's events. */
-  tellAgents(sentinel: Sentinel): void {
+  notifyAgents(sentinel: Sentinel): void {
     for (const pod of this.pods) {
       if (pod.plan.nearest !== sentinel.address) continue;
-      this.network.send(sentinel.host, pod.host, () => pod.agent?.told());
+      this.network.send(sentinel.host, pod.host, () => pod.agent?.onSentinelEvent());
     }
   }
 
   /** Notifies a replica's agent that a renewal of the master's lease has arrived. */
-  leaseRenewed(server: Server): void {
+  leaseRenewed(server: SimulatedServer): void {
     this.pods[server.host]?.agent?.leaseRenewed();
   }
 
-  promoting(server: Server, by: string, epoch?: number): void {
+  promoting(server: SimulatedServer, by: string, epoch?: number): void {
     this.note(() => [
       by,
       `promotes ${server.name}${epoch === undefined ? '' : ` in epoch ${epoch}`}`,
@@ -271,12 +272,12 @@ export class World {
   }
 
   /** Delivers a hello message published on a server to the subscribed Sentinels for which it is new. */
-  spreadHello(server: Server, from: Sentinel | undefined, hello: Hello): void {
+  spreadHello(server: SimulatedServer, from: Sentinel | undefined, hello: Hello): void {
     for (const sentinel of this.sentinels) {
       if (sentinel === from || !sentinel.alive || sentinel.knows(hello)) continue;
       const since = sentinel.connectedSince(server);
       if (since === undefined) continue;
-      this.network.send(server.host, sentinel.host, () => sentinel.receive(() => sentinel.takeHello(hello)), since);
+      this.network.send(server.host, sentinel.host, () => sentinel.receive(() => sentinel.processHello(hello)), since);
     }
   }
 }

@@ -2,27 +2,27 @@ import type { Process } from './process.js';
 import { Random } from './random.js';
 import { holdReply } from './relay.js';
 import type { Sentinel } from './sentinel.js';
-import type { Server } from './server.js';
-import { takeWrite, type WriteAnswer } from './server-commands.js';
+import type { SimulatedServer } from './server.js';
+import { handleWrite, type WriteReply } from './server-commands.js';
 import type { World } from './world.js';
 
-const ANSWER_MS = 1000;
-const WAIT_MS = 500;
-const FIND_AGAIN_MS = 100;
-const SENTINEL_MS = 300;
+const REPLY_TIMEOUT_MS = 1000;
+const WAIT_TIMEOUT_MS = 500;
+const DISCOVERY_RETRY_MS = 100;
+const SENTINEL_TIMEOUT_MS = 300;
 
 /** The factor by which clients write less often while the world is quiet. */
-const QUIET = 4;
+const QUIET_FACTOR = 4;
 
 /**
  * A simulated client. It asks a Sentinel for the master, verifies the role, and sends one numbered write at a time.
  *
  * Simplified: it has one connection instead of a pool, and gives up on an unresponsive master after one second.
  */
-export class Writer {
-  private server?: Server;
+export class SimulatedWriter {
+  private server?: SimulatedServer;
   private life = 0;
-  /** The value of `Server.clients` when this client connected. */
+  /** The value of `SimulatedServer.clients` when this client connected. */
   private clients = 0;
   private since = 0;
   private attempt = 0;
@@ -48,7 +48,7 @@ export class Writer {
   }
 
   /** The server that the client is connected to, if any. */
-  get writesTo(): Server | undefined {
+  get writesTo(): SimulatedServer | undefined {
     return this.server;
   }
 
@@ -62,7 +62,7 @@ export class Writer {
     });
   }
 
-  private findAgain(attempt: number, ms: number): void {
+  private retryDiscovery(attempt: number, ms: number): void {
     this.later(ms, () => {
       if (this.attempt === attempt && this.server === undefined) this.find();
     });
@@ -73,10 +73,10 @@ export class Writer {
     const { network, sentinels } = this.world;
     const attempt = ++this.attempt;
     const sentinel = this.only ?? (sentinels[attempt % sentinels.length] as Sentinel);
-    this.findAgain(attempt, SENTINEL_MS);
+    this.retryDiscovery(attempt, SENTINEL_TIMEOUT_MS);
     network.connect(this.host, sentinel.host, () => {
       if (this.attempt !== attempt || !sentinel.responsive) return;
-      const server = sentinel.master.target as Server;
+      const server = sentinel.master.target as SimulatedServer;
       network.connect(this.host, server.host, () =>
         server.receive(
           () => {
@@ -91,7 +91,7 @@ export class Writer {
               this.write();
             });
           },
-          () => this.findAgain(attempt, FIND_AGAIN_MS / 2),
+          () => this.retryDiscovery(attempt, DISCOVERY_RETRY_MS / 2),
         ),
       );
     });
@@ -115,7 +115,7 @@ export class Writer {
         server.receive(
           () => {
             if (clients !== server.clients) return;
-            const reply = (answer: WriteAnswer) =>
+            const reply = (answer: WriteReply) =>
               server.send(
                 this.host,
                 () => {
@@ -124,8 +124,8 @@ export class Writer {
                 },
                 since,
               );
-            const hold = (answer: WriteAnswer) => holdReply(server, () => reply(answer));
-            takeWrite(server, clients, write, replicas, WAIT_MS, isRelayed ? hold : reply);
+            const hold = (answer: WriteReply) => holdReply(server, () => reply(answer));
+            handleWrite(server, clients, write, replicas, WAIT_TIMEOUT_MS, isRelayed ? hold : reply);
           },
           undefined,
           life,
@@ -139,7 +139,7 @@ export class Writer {
   /** Enforces the reply timeout. One timer is reused across writes, which is cheaper than a timer for each. */
   private watch(since: number): void {
     this.isWatched = true;
-    this.world.events.at(since + ANSWER_MS, () => {
+    this.world.events.at(since + REPLY_TIMEOUT_MS, () => {
       this.isWatched = false;
       const { openSince } = this;
       if (this.stopped || openSince === undefined) return;
@@ -148,15 +148,15 @@ export class Writer {
     });
   }
 
-  private after(answer: WriteAnswer): void {
+  private after(answer: WriteReply): void {
     this.next++;
     this.openSince = undefined;
     if (answer.kind === 'error' && answer.error !== 'NOREPLICAS') {
-      this.leave(FIND_AGAIN_MS);
+      this.leave(DISCOVERY_RETRY_MS);
       return;
     }
     const { writeEveryMs } = this.world.setting;
-    const pause = this.world.isQuiet ? QUIET * writeEveryMs : writeEveryMs;
+    const pause = this.world.isQuiet ? QUIET_FACTOR * writeEveryMs : writeEveryMs;
     this.world.events.after(pause * this.random.between(0.5, 1.5), this.writeNext);
   }
 
@@ -164,13 +164,13 @@ export class Writer {
     this.server = undefined;
     this.next++;
     this.openSince = undefined;
-    this.findAgain(this.attempt, pause);
+    this.retryDiscovery(this.attempt, pause);
   }
 
   /** Handles a server closing its connections. */
   closed(process: Process): void {
     if (this.server !== process) return;
-    const server = process as Server;
+    const server = process as SimulatedServer;
     if (server.alive && server.life === this.life && server.clients === this.clients) return;
     this.leave(10);
   }

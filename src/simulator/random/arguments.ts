@@ -1,8 +1,8 @@
 import { parseArgs } from 'node:util';
-import type { Choice, ProfileName, Severity } from '../model/setting.js';
+import type { FaultSeverity, ProfileName, SettingOptions } from '../model/setting.js';
 import { parseSeeds, type SeedRange } from '../seeds.js';
 
-export interface Arguments extends Choice {
+export interface Arguments extends SettingOptions {
   readonly seeds: SeedRange;
   readonly explain?: number;
   readonly workers?: number;
@@ -12,7 +12,7 @@ export const USAGE =
   'usage: npm run simulate -- [--seeds N|A..B] [--profile strict|durable|default|cache] [--severity few|many|beyond] [--node-loss] [--receive] [--hostile] [--switchovers] [--explain SEED] [--workers N]';
 
 const PROFILES: readonly ProfileName[] = ['strict', 'durable', 'default', 'cache'];
-const SEVERITIES: readonly Severity[] = ['few', 'many', 'beyond'];
+const SEVERITIES: readonly FaultSeverity[] = ['few', 'many', 'beyond'];
 
 /**
  * Parses the command line of `npm run simulate`.

@@ -9,7 +9,7 @@ export type Victim = number | 'master' | 'replica';
  */
 const CHANGES = ['change-password', 'renew-certificate', 'expire-certificate'] as const;
 
-const STRIKES = [
+const FAILURES = [
   'kill-server',
   'kill-server-twice',
   'hang-server',
@@ -34,18 +34,18 @@ const STRIKES = [
 ] as const;
 
 /** Faults that could make `detectNodeLoss` mistake a running node for a lost one. */
-const DECEPTIONS = ['pause-node', 'pause-agents', 'lose-packets', 'delay-packets'] as const;
+const FALSE_NODE_LOSSES = ['pause-node', 'pause-agents', 'lose-packets', 'delay-packets'] as const;
 
 /** The attacks of a hostile client. */
 const ATTACKS = ['forge-hello', 'announce-replica'] as const;
 
-export const KINDS = [...STRIKES, ...DECEPTIONS, ...ATTACKS, ...CHANGES, 'switchover'] as const;
+export const KINDS = [...FAILURES, ...FALSE_NODE_LOSSES, ...ATTACKS, ...CHANGES, 'switchover'] as const;
 
-export type Kind = (typeof KINDS)[number];
+export type FaultKind = (typeof KINDS)[number];
 
-export type Change = (typeof CHANGES)[number];
+export type SecretChange = (typeof CHANGES)[number];
 
-export function isChange(kind: Kind): kind is Change {
+export function isChange(kind: FaultKind): kind is SecretChange {
   return CHANGES.some((change) => change === kind);
 }
 
@@ -53,7 +53,7 @@ export function isChange(kind: Kind): kind is Change {
 export interface Fault {
   /** When the fault is injected, in milliseconds. */
   readonly at: number;
-  readonly kind: Kind;
+  readonly kind: FaultKind;
   readonly victim: Victim;
   /** The duration in milliseconds, or Infinity for a permanent fault. */
   readonly lasts: number;
@@ -70,7 +70,7 @@ export function describeFault({ at, kind, victim, lasts }: Fault): string {
 export const FAULTS_END = 35_000;
 const FIRST_FAULT = 4000;
 
-const WEIGHTS: Readonly<Record<Kind, number>> = {
+const WEIGHTS: Readonly<Record<FaultKind, number>> = {
   'kill-server': 6,
   'kill-server-twice': 2,
   'hang-server': 5,
@@ -111,9 +111,15 @@ const WEIGHTS: Readonly<Record<Kind, number>> = {
 const CHANGES_SHARE = 0.15;
 
 /** Planned operations, as opposed to failures. */
-const PLANNED: readonly Kind[] = ['delete-pod', 'roll-all', 'switchover', 'change-password', 'renew-certificate'];
+const PLANNED: readonly FaultKind[] = ['delete-pod', 'roll-all', 'switchover', 'change-password', 'renew-certificate'];
 /** Faults that must not lose an acknowledged write in any profile, even when combined with a planned stop. */
-const HARMLESS: ReadonlySet<Kind> = new Set([...PLANNED, 'slow-disk', 'kill-agent', 'kill-sentinel', 'hang-sentinel']);
+const HARMLESS: ReadonlySet<FaultKind> = new Set([
+  ...PLANNED,
+  'slow-disk',
+  'kill-agent',
+  'kill-sentinel',
+  'hang-sentinel',
+]);
 
 /** Whether a schedule contains only faults that must not lose acknowledged writes. */
 export function losesNothing(faults: readonly Fault[]): boolean {
@@ -121,17 +127,17 @@ export function losesNothing(faults: readonly Fault[]): boolean {
 }
 
 /** Generates a seed's fault schedule. `only` restricts the kinds of faults. */
-export function drawFaults(setting: Setting, only?: readonly Kind[]): Fault[] {
+export function drawFaults(setting: Setting, only?: readonly FaultKind[]): Fault[] {
   const random = new Random(setting.seed, 'faults');
   const { severity } = setting;
   const count =
     severity === 'few' ? 1 + random.below(2) : severity === 'many' ? 2 + random.below(5) : 4 + random.below(8);
   // Swarm testing: each seed uses a random subset of the kinds, so that rare combinations also occur.
-  const known: readonly Kind[] = setting.policy.detectNodeLoss ? [...STRIKES, ...DECEPTIONS] : STRIKES;
+  const known: readonly FaultKind[] = setting.policy.detectNodeLoss ? [...FAILURES, ...FALSE_NODE_LOSSES] : FAILURES;
   const kinds = known.filter((kind) => random.chance(kind === 'kill-server' || severity === 'few' ? 0.8 : 0.5));
   const planned = severity === 'few' && random.chance(0.25);
   const possible =
-    only ?? (planned ? STRIKES.filter((kind) => HARMLESS.has(kind)) : kinds.length > 0 ? kinds : STRIKES);
+    only ?? (planned ? FAILURES.filter((kind) => HARMLESS.has(kind)) : kinds.length > 0 ? kinds : FAILURES);
   const faults: Fault[] = [];
   for (let index = 0; index < count; index++) {
     const kind = pickWeighted(possible, random);
@@ -205,11 +211,11 @@ function drawAttacks({ seed }: Setting): Fault[] {
   });
 }
 
-function pickWeighted(kinds: readonly Kind[], random: Random): Kind {
+function pickWeighted(kinds: readonly FaultKind[], random: Random): FaultKind {
   let draw = random.next() * kinds.reduce((sum, kind) => sum + WEIGHTS[kind], 0);
   for (const kind of kinds) {
     draw -= WEIGHTS[kind];
     if (draw < 0) return kind;
   }
-  return kinds[0] as Kind;
+  return kinds[0] as FaultKind;
 }

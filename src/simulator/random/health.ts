@@ -1,4 +1,4 @@
-import type { Server } from '../model/server.js';
+import type { SimulatedServer } from '../model/server.js';
 import type { World } from '../model/world.js';
 import type { Victims } from './victims.js';
 
@@ -6,12 +6,12 @@ import type { Victims } from './victims.js';
  * Describes the first reason why the topology is unhealthy, or returns an empty string. Permanently lost pods are
  * ignored.
  */
-export function whatIsBroken(world: World, victims: Victims): string {
+export function findHealthProblem(world: World, victims: Victims): string {
   const masters = world.servers.filter(
     (server) => server.alive && server.role === 'master' && !victims.lost.has(server.host),
   );
   if (masters.length !== 1) return `${masters.length} masters`;
-  const master = masters[0] as Server;
+  const master = masters[0] as SimulatedServer;
   for (const pod of world.pods) {
     if (victims.lost.has(pod.host)) continue;
     if (!victims.isHealthy(pod.host)) return `pod-${pod.name} is not healthy`;

@@ -1,20 +1,20 @@
 import { availableParallelism } from 'node:os';
-import { type Choice, drawSetting } from '../model/setting.js';
+import { drawSetting, type SettingOptions } from '../model/setting.js';
 import { runInThreads, serveTasks } from '../pool.js';
 import { batchesOf } from '../seeds.js';
 import { type Arguments, parseArguments, USAGE } from './arguments.js';
 import { drawFaults, type Fault } from './faults.js';
-import { type Outcome, runSeed } from './run.js';
+import { runSeed, type SeedOutcome } from './run.js';
 import { shrink } from './shrink.js';
 import { explanation, line } from './timeline.js';
-import { addOutcome, type Failure, newTotals, summary } from './totals.js';
+import { addOutcome, newTotals, type SeedFailure, summary } from './totals.js';
 
 /** The number of failing seeds that are shrunk and printed with a timeline. */
 const EXPLAINED = 3;
 
 interface Batch {
   readonly seeds: readonly number[];
-  readonly choice: Choice;
+  readonly choice: SettingOptions;
 }
 
 /**
@@ -34,11 +34,11 @@ async function main(args: readonly string[]): Promise<number> {
   const began = performance.now();
   const totals = newTotals();
   const batches = batchesOf(seeds).map((batch): Batch => ({ seeds: batch, choice }));
-  await runInThreads(process.argv[1] as string, workers, batches, (outcomes: Outcome[]) => {
+  await runInThreads(process.argv[1] as string, workers, batches, (outcomes: SeedOutcome[]) => {
     for (const outcome of outcomes) addOutcome(totals, outcome);
   });
   totals.failures.sort((one, other) => one.seed - other.seed);
-  const failing = new Map<number, Failure>();
+  const failing = new Map<number, SeedFailure>();
   for (const failure of totals.failures) if (!failing.has(failure.seed)) failing.set(failure.seed, failure);
   for (const failure of [...failing.values()].slice(0, EXPLAINED)) {
     const { faults } = shrink(failure.seed, failure.invariant, choice);
@@ -49,7 +49,7 @@ async function main(args: readonly string[]): Promise<number> {
   return failing.size > 0 ? 1 : 0;
 }
 
-function runBatch({ seeds, choice }: Batch): Outcome[] {
+function runBatch({ seeds, choice }: Batch): SeedOutcome[] {
   return seeds.map((seed) => {
     try {
       return runSeed(seed, choice);
@@ -60,7 +60,7 @@ function runBatch({ seeds, choice }: Batch): Outcome[] {
 }
 
 /** Prints one seed's timeline. If it has a violation, also prints the timeline of the shrunk schedule. */
-function explainSeed(seed: number, choice: Choice): number {
+function explainSeed(seed: number, choice: SettingOptions): number {
   const { lines, outcome } = explained(seed, drawFaults(drawSetting(seed, choice)), choice);
   print(lines);
   const [first] = outcome.violations;
@@ -70,7 +70,11 @@ function explainSeed(seed: number, choice: Choice): number {
   return 1;
 }
 
-function explained(seed: number, faults: readonly Fault[], choice: Choice): { lines: string[]; outcome: Outcome } {
+function explained(
+  seed: number,
+  faults: readonly Fault[],
+  choice: SettingOptions,
+): { lines: string[]; outcome: SeedOutcome } {
   const notes: string[] = [];
   const outcome = runSeed(seed, { ...choice, faults, listener: (at, note) => notes.push(line(at, note)) });
   return { lines: explanation(outcome, faults, notes), outcome };

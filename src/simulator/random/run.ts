@@ -1,10 +1,10 @@
-import type { Violation } from '../model/checks.js';
-import { whatIsOfBefore, whoCountsOldVotes } from '../model/secrets.js';
-import { type Choice, drawSetting, type Setting } from '../model/setting.js';
+import type { InvariantViolation } from '../model/checks.js';
+import { findOutdatedCredentials, findStaleVotes } from '../model/secrets.js';
+import { drawSetting, type Setting, type SettingOptions } from '../model/setting.js';
 import { type Differences, type Note, World } from '../model/world.js';
-import { drawFaults, FAULTS_END, type Fault, type Kind, losesNothing } from './faults.js';
-import { whatIsBroken } from './health.js';
-import { Schedule } from './schedule.js';
+import { drawFaults, FAULTS_END, type Fault, type FaultKind, losesNothing } from './faults.js';
+import { findHealthProblem } from './health.js';
+import { FaultSchedule } from './schedule.js';
 
 /** The minimum simulated duration of a run, in milliseconds. */
 const MIN_DURATION_MS = 60_000;
@@ -22,13 +22,13 @@ const HEALTHY_WITHIN_MS = 75_000;
 const CHANGED_WITHIN_MS = 600_000;
 /** A load may have to start again after the faults, and it takes two full syncs in a row. */
 const PROMOTED_WITHIN_MS = 120_000;
-const LOOK_EVERY_MS = 500;
+const POLL_INTERVAL_MS = 500;
 
-export interface Outcome {
+export interface SeedOutcome {
   readonly setting: Setting;
-  readonly violations: readonly Violation[];
+  readonly violations: readonly InvariantViolation[];
   readonly virtualMs: number;
-  readonly faults: ReadonlyMap<Kind, number>;
+  readonly faults: ReadonlyMap<FaultKind, number>;
   readonly failovers: number;
   readonly acknowledged: number;
   readonly confirmed: number;
@@ -38,9 +38,9 @@ export interface Outcome {
   readonly healthyAfterMs?: number;
 }
 
-export interface RunOptions extends Choice {
+export interface SeedOptions extends SettingOptions {
   /** Restricts the schedule to these kinds of faults. */
-  readonly kinds?: readonly Kind[];
+  readonly kinds?: readonly FaultKind[];
   /** Replaces the seed's fault schedule. */
   readonly faults?: readonly Fault[];
   readonly setting?: Setting;
@@ -52,27 +52,27 @@ export interface RunOptions extends Choice {
  * Simulates one seed: first the faults, during which safety is checked, and then a quiet period in which the topology
  * must recover.
  */
-export function runSeed(seed: number, options: RunOptions = {}): Outcome {
+export function runSeed(seed: number, options: SeedOptions = {}): SeedOutcome {
   const setting = options.setting ?? drawSetting(seed, options);
   const faults = options.faults ?? drawFaults(setting, options.kinds);
   const world = new World(setting, options.differences, options.listener);
-  const schedule = new Schedule(world, faults);
+  const schedule = new FaultSchedule(world, faults);
   world.begin();
-  const quiet = new Quiet(world, schedule);
-  const run = () => world.events.runUntil(world.events.now + LOOK_EVERY_MS);
+  const quiet = new RecoveryTracker(world, schedule);
+  const run = () => world.events.runUntil(world.events.now + POLL_INTERVAL_MS);
   while (!quiet.over) run();
   if (quiet.isPromised && quiet.what === '') {
     const since = world.events.now;
     const { lost } = schedule.victims;
-    const left = () => whatIsOfBefore(world, lost) || whoCountsOldVotes(world, lost);
+    const left = () => findOutdatedCredentials(world, lost) || findStaleVotes(world, lost);
     while (left() !== '' && world.events.now - since < CHANGED_WITHIN_MS) run();
-    world.checks.changed(whatIsOfBefore(world, lost), whoCountsOldVotes(world, lost));
+    world.checks.changed(findOutdatedCredentials(world, lost), findStaleVotes(world, lost));
   }
   return conclude(world, schedule, faults, quiet);
 }
 
 /** Tracks the recovery after the faults, and decides when the run is over. */
-class Quiet {
+class RecoveryTracker {
   masterAfterMs?: number;
   healthyAfterMs?: number;
   private broken = '';
@@ -80,7 +80,7 @@ class Quiet {
 
   constructor(
     private readonly world: World,
-    private readonly schedule: Schedule,
+    private readonly schedule: FaultSchedule,
   ) {}
 
   /** The start of the recovery period: the latest of the end of the faults, a container start and the promotion. */
@@ -102,7 +102,7 @@ class Quiet {
     if (this.masterAfterMs === undefined && world.ledger.lastAcknowledgedAt > since) {
       this.masterAfterMs = world.ledger.lastAcknowledgedAt - since;
     }
-    this.broken = whatIsBroken(world, this.schedule.victims);
+    this.broken = findHealthProblem(world, this.schedule.victims);
     if (this.broken === '') this.healthyAfterMs ??= passed;
     else this.healthyAfterMs = undefined;
     if (now < FAULTS_END) return false;
@@ -125,7 +125,7 @@ class Quiet {
     // A promotion needs all servers to begin, but not to finish.
     const isActive = pods.some(({ host, volume }) => !lost.has(host) && volume.incarnation?.phase === 'active');
     if (setting.receives && lost.size > 0 && !isActive) return false;
-    return setting.severity !== 'beyond' && !this.schedule.waitsForPerson;
+    return setting.severity !== 'beyond' && !this.schedule.needsOperator;
   }
 
   get what(): string {
@@ -133,7 +133,12 @@ class Quiet {
   }
 }
 
-function conclude(world: World, schedule: Schedule, faults: readonly Fault[], quiet: Quiet): Outcome {
+function conclude(
+  world: World,
+  schedule: FaultSchedule,
+  faults: readonly Fault[],
+  quiet: RecoveryTracker,
+): SeedOutcome {
   const { setting, checks, ledger } = world;
   const { severity, policy } = setting;
   if (quiet.isPromised) {

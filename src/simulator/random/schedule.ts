@@ -1,9 +1,9 @@
-import { FaultInjector, type Part } from '../model/fault-injector.js';
+import { FaultInjector, type ProcessKind } from '../model/fault-injector.js';
 import { detailsOf } from '../model/random.js';
-import { MOUNTED_MS, whatIsOfBefore } from '../model/secrets.js';
+import { findOutdatedCredentials, MAX_MOUNT_DELAY_MS } from '../model/secrets.js';
 import type { World } from '../model/world.js';
-import { type Fault, isChange, type Kind } from './faults.js';
-import { STRIKES } from './strikes.js';
+import { FAULT_EFFECTS } from './effects.js';
+import { type Fault, type FaultKind, isChange } from './faults.js';
 import { Victims } from './victims.js';
 
 /** Clients write at their full rate from this long before a fault until this long after it, ms. */
@@ -13,12 +13,12 @@ const LOAD_AFTER_MS = 3000;
 const INTO_PROMOTION_MS = [3, 600] as const;
 
 /** Injects the faults of a random schedule, and reports to the checks which pods are disturbed. */
-export class Schedule extends FaultInjector {
+export class FaultSchedule extends FaultInjector {
   /** The number of injected faults of each kind. */
-  readonly counts = new Map<Kind, number>();
+  readonly counts = new Map<FaultKind, number>();
   readonly victims: Victims;
   /** True after a full outage that the last master did not survive with its data. An operator may have to decide. */
-  waitsForPerson = false;
+  needsOperator = false;
 
   constructor(world: World, faults: readonly Fault[]) {
     super(world, false);
@@ -38,7 +38,7 @@ export class Schedule extends FaultInjector {
   }
 
   /** Stops a process for `ms`. Several stalls of one process may overlap. */
-  stall(part: Part, host: number, ms: number): void {
+  stall(part: ProcessKind, host: number, ms: number): void {
     const resume = this.stop(part, host);
     if (resume) this.after(ms, resume);
   }
@@ -79,15 +79,15 @@ export class Schedule extends FaultInjector {
     if (host === undefined) return;
     const duration = lasts === Number.POSITIVE_INFINITY ? 'permanently' : `for ${lasts} ms`;
     this.record(kind, `${kind} ${duration}: ${this.pod(host).name}`);
-    STRIKES[kind](this, host, fault);
+    FAULT_EFFECTS[kind](this, host, fault);
   }
 
   /** Makes only one change at a time, as the runbook requires. */
   private changeCredentials({ kind, lasts, chance }: Fault): void {
     const { secrets } = this.world;
-    if (whatIsOfBefore(this.world, this.victims.lost) !== '') return;
+    if (findOutdatedCredentials(this.world, this.victims.lost) !== '') return;
     this.record(kind, kind);
-    this.after(lasts + MOUNTED_MS, () => {});
+    this.after(lasts + MAX_MOUNT_DELAY_MS, () => {});
     if (kind === 'change-password') {
       const { password } = secrets;
       secrets.changePassword();
@@ -100,7 +100,7 @@ export class Schedule extends FaultInjector {
     }
   }
 
-  private record(kind: Kind, description: string): void {
+  private record(kind: FaultKind, description: string): void {
     this.counts.set(kind, (this.counts.get(kind) ?? 0) + 1);
     this.scheduledUntil = Math.max(this.scheduledUntil, this.now);
     this.world.note(() => ['FAULT', description]);

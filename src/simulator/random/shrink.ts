@@ -1,20 +1,20 @@
 import type { Invariant } from '../model/checks.js';
 import { drawSetting } from '../model/setting.js';
 import { drawFaults, type Fault } from './faults.js';
-import { type Outcome, type RunOptions, runSeed } from './run.js';
+import { runSeed, type SeedOptions, type SeedOutcome } from './run.js';
 
 export interface Shrunk {
   readonly faults: readonly Fault[];
-  readonly outcome: Outcome;
+  readonly outcome: SeedOutcome;
 }
 
 /**
  * Minimizes a failing schedule while it still violates the invariant. It removes halves, then quarters, down to single
  * faults (Zeller's ddmin), and then repeatedly halves the duration of each remaining fault.
  */
-export function shrink(seed: number, invariant: Invariant, options: RunOptions = {}): Shrunk {
+export function shrink(seed: number, invariant: Invariant, options: SeedOptions = {}): Shrunk {
   const setting = options.setting ?? drawSetting(seed, options);
-  const attempt = (faults: readonly Fault[]): Outcome | undefined => {
+  const attempt = (faults: readonly Fault[]): SeedOutcome | undefined => {
     const outcome = runSeed(seed, { ...options, setting, faults });
     return outcome.violations.some((violation) => violation.invariant === invariant) ? outcome : undefined;
   };
@@ -46,7 +46,7 @@ export function shrink(seed: number, invariant: Invariant, options: RunOptions =
 function withoutSome(
   faults: readonly Fault[],
   size: number,
-  attempt: (faults: readonly Fault[]) => Outcome | undefined,
+  attempt: (faults: readonly Fault[]) => SeedOutcome | undefined,
 ) {
   for (let from = 0; from < faults.length; from += size) {
     const rest = faults.filter((_, index) => index < from || index >= from + size);

@@ -1,7 +1,7 @@
 import { describeSetting } from '../model/setting.js';
 import type { Note } from '../model/world.js';
 import { describeFault, type Fault } from './faults.js';
-import type { Outcome } from './run.js';
+import type { SeedOutcome } from './run.js';
 
 const NAME_WIDTH = 17;
 
@@ -11,7 +11,7 @@ export function line(at: number, [who, what]: Note): string {
 }
 
 /** Returns the report for one run: its setting, faults, timeline and violations. */
-export function explanation(outcome: Outcome, faults: readonly Fault[], lines: readonly string[]): string[] {
+export function explanation(outcome: SeedOutcome, faults: readonly Fault[], lines: readonly string[]): string[] {
   const { setting, violations } = outcome;
   return [
     `seed ${setting.seed}: ${describeSetting(setting)}`,

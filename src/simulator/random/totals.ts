@@ -1,8 +1,8 @@
 import type { Invariant } from '../model/checks.js';
-import { KINDS, type Kind } from './faults.js';
-import type { Outcome } from './run.js';
+import { type FaultKind, KINDS } from './faults.js';
+import type { SeedOutcome } from './run.js';
 
-export interface Failure {
+export interface SeedFailure {
   readonly seed: number;
   readonly invariant: Invariant;
   readonly what: string;
@@ -12,7 +12,7 @@ export interface Failure {
 export interface Totals {
   schedules: number;
   virtualMs: number;
-  faults: Partial<Record<Kind, number>>;
+  faults: Partial<Record<FaultKind, number>>;
   failovers: number;
   acknowledged: number;
   confirmed: number;
@@ -20,7 +20,7 @@ export interface Totals {
   /** The longest recovery time, excluding runs of severity `beyond`. */
   masterAfterMs: number;
   healthyAfterMs: number;
-  failures: Failure[];
+  failures: SeedFailure[];
 }
 
 export function newTotals(): Totals {
@@ -38,7 +38,7 @@ export function newTotals(): Totals {
   };
 }
 
-export function addOutcome(totals: Totals, outcome: Outcome): void {
+export function addOutcome(totals: Totals, outcome: SeedOutcome): void {
   totals.schedules++;
   totals.virtualMs += outcome.virtualMs;
   totals.failovers += outcome.failovers;

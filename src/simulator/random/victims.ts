@@ -1,8 +1,8 @@
 import { HEAD_ORDINAL } from '../../contract/receiving.js';
 import type { World } from '../model/world.js';
-import type { Fault, Kind } from './faults.js';
+import type { Fault, FaultKind } from './faults.js';
 
-const OF_SERVERS: ReadonlySet<Kind> = new Set([
+const SERVER_FAULTS: ReadonlySet<FaultKind> = new Set([
   'kill-server',
   'kill-server-twice',
   'hang-server',
@@ -23,8 +23,8 @@ export class Victims {
   /** Returns the host that the fault affects, or undefined if the fault must be skipped. */
   of(fault: Fault): number | undefined {
     const host = this.hostOf(fault);
-    if (host === undefined || this.lost.has(host) || !this.mayStrike(host, fault.kind)) return undefined;
-    if (this.world.pods[host]?.server === undefined && OF_SERVERS.has(fault.kind)) return undefined;
+    if (host === undefined || this.lost.has(host) || !this.mayInject(host, fault.kind)) return undefined;
+    if (this.world.pods[host]?.server === undefined && SERVER_FAULTS.has(fault.kind)) return undefined;
     return host;
   }
 
@@ -38,7 +38,7 @@ export class Victims {
   }
 
   /** Whether the severity allows this fault on this host, given the pods that are already unhealthy. */
-  mayStrike(host: number, kind: Kind): boolean {
+  mayInject(host: number, kind: FaultKind): boolean {
     const { setting, pods } = this.world;
     if (setting.severity === 'beyond') return true;
     if (kind === 'announce-replica' || kind === 'switchover') return true;

@@ -48,7 +48,7 @@ export function settingOf(shape: Shape, seed: number, load: Load): Setting {
       late: random.between(5, 40),
       lateShare: random.between(0, 0.001),
     },
-    questionMs: 0,
+    queryMs: 0,
     // These ranges were observed on the cluster, for servers with no data and with 4 MB.
     copyMs: random.between(5, 60),
     loadMs: random.between(1, 50),

@@ -1,7 +1,7 @@
-import { bothWays, FaultInjector, type Part } from '../model/fault-injector.js';
+import { bothWays, FaultInjector, type ProcessKind } from '../model/fault-injector.js';
 import type { World } from '../model/world.js';
-import { Writer } from '../model/writer.js';
-import { type Places, podsInZone, podsOnNode } from './places.js';
+import { SimulatedWriter } from '../model/writer.js';
+import { type Placement, podsInZone, podsOnNode } from './placement.js';
 
 /** The time from power-on until a node starts its pods. */
 const BOOT_MS = [3000, 6000] as const;
@@ -12,7 +12,7 @@ export class FaultTarget extends FaultInjector {
 
   constructor(
     world: World,
-    readonly places: Places,
+    readonly places: Placement,
   ) {
     super(world, true);
   }
@@ -44,7 +44,7 @@ export class FaultTarget extends FaultInjector {
   }
 
   /** Stops a process for `ms`, or until `resume()` is called. */
-  hang(part: Part, host: number, ms?: number): void {
+  hang(part: ProcessKind, host: number, ms?: number): void {
     const resume = this.isHanging(part, host) ? undefined : this.stop(part, host);
     if (!resume) return;
     this.log(`stops ${this.describe(part, host)}`);
@@ -52,11 +52,11 @@ export class FaultTarget extends FaultInjector {
     if (ms !== undefined) this.world.events.after(ms, () => this.resume(part, host));
   }
 
-  resume(part: Part, host: number): void {
+  resume(part: ProcessKind, host: number): void {
     if (this.release(`${part} ${host}`)) this.log(`resumes ${this.describe(part, host)}`);
   }
 
-  isHanging(part: Part, host: number): boolean {
+  isHanging(part: ProcessKind, host: number): boolean {
     return this.isHeld(`${part} ${host}`);
   }
 
@@ -135,7 +135,7 @@ export class FaultTarget extends FaultInjector {
     const { world } = this;
     const sentinels = podsOnNode(this.places, this.nodeOf(host)).map((each) => this.pod(each).sentinel);
     const sentinel = sentinels.find((each) => each?.alive);
-    const writer = new Writer(world, host, 100 + host, sentinel, world.setting.waitShare === 1 ? 1 : 0);
+    const writer = new SimulatedWriter(world, host, 100 + host, sentinel, world.setting.waitShare === 1 ? 1 : 0);
     writer.begin();
     world.writers.push(writer);
   }

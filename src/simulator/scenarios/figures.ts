@@ -1,4 +1,4 @@
-import type { Result } from './measure.js';
+import type { FaultResult } from './measure.js';
 
 /** Formats milliseconds as seconds, or Infinity as `never`. */
 export function time(ms: number): string {
@@ -7,7 +7,7 @@ export function time(ms: number): string {
 }
 
 /** Formats the result of one run as a single line. */
-export function figuresText({ gap, acknowledged, lost, lostConfirmed, refused, healthy }: Result): string {
+export function figuresText({ gap, acknowledged, lost, lostConfirmed, refused, healthy }: FaultResult): string {
   return [
     `longest gap without acknowledged writes ${time(gap)}`,
     `${acknowledged} acknowledged, ${lost} of them lost, ${lostConfirmed} confirmed writes lost`,

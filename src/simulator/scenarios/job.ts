@@ -1,16 +1,16 @@
 import { availableParallelism } from 'node:os';
 import { runInThreads } from '../pool.js';
 import { batchesOf, type SeedRange } from '../seeds.js';
-import { type Row, rowOf } from './again.js';
 import type { Load } from './conditions.js';
-import { type Measurement, measure, type Result } from './measure.js';
+import { type FaultResult, type Measurement, measure } from './measure.js';
+import { type ResultRow, rowOf } from './rerun.js';
 import type { Shape } from './shape.js';
 
 /** Up to this many runs finish sooner than a thread starts. */
 const MAX_RUNS_WITHOUT_THREADS = 40;
 
 /** A set of simulations: each fault on each topology, with each seed. */
-export interface Job {
+export interface SimulationJob {
   readonly shapes: readonly Shape[];
   /** Names from the catalogue. */
   readonly faults: readonly string[];
@@ -18,7 +18,7 @@ export interface Job {
   readonly load: Load;
 }
 
-export interface Progress {
+export interface JobProgress {
   readonly done: number;
   readonly of: number;
 }
@@ -33,14 +33,18 @@ interface Batch {
  * Runs a job on all CPUs. The rows are ordered by fault, then by topology.
  * @param program the script of each thread, which must call `serveTasks(runBatch)`
  */
-export async function runJob(job: Job, program: string, onProgress?: (progress: Progress) => void): Promise<Row[]> {
+export async function runJob(
+  job: SimulationJob,
+  program: string,
+  onProgress?: (progress: JobProgress) => void,
+): Promise<ResultRow[]> {
   const { faults, shapes, load } = job;
   const measurements = faults.flatMap((fault) => shapes.map((shape) => ({ shape, fault, load })));
   const batches = measurements.flatMap((measurement, row) =>
     batchesOf(job.seeds).map((seeds) => ({ row, measurement, seeds })),
   );
   const total = batches.reduce((sum, { seeds }) => sum + seeds.length, 0);
-  const resultsByRow = measurements.map((): Result[] => []);
+  const resultsByRow = measurements.map((): FaultResult[] => []);
   let done = 0;
   const collect = ({ row, results }: ReturnType<typeof runBatch>) => {
     resultsByRow[row]?.push(...results);
@@ -52,6 +56,6 @@ export async function runJob(job: Job, program: string, onProgress?: (progress: 
   return measurements.map((measurement, row) => rowOf(measurement, resultsByRow[row] ?? []));
 }
 
-export function runBatch({ row, measurement, seeds }: Batch): { row: number; results: Result[] } {
+export function runBatch({ row, measurement, seeds }: Batch): { row: number; results: FaultResult[] } {
   return { row, results: seeds.map((seed) => measure(measurement, seed)) };
 }

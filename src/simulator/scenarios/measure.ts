@@ -1,14 +1,14 @@
 import { Random } from '../model/random.js';
 import type { Note } from '../model/world.js';
-import { actOf } from './acts.js';
+import { actionOf } from './actions.js';
 import { findFault, type NamedFault } from './catalogue.js';
 import type { Load } from './conditions.js';
 import { lossesOf } from './losses.js';
-import { Play } from './play.js';
+import { ScenarioRun } from './scenario-run.js';
 import type { Shape } from './shape.js';
 
 /** The result of one fault with one seed. Durations are in milliseconds. */
-export interface Result {
+export interface FaultResult {
   readonly seed: number;
   /**
    * The longest time without an acknowledged write for the clients outside the pods. Infinity if writes never resumed.
@@ -24,22 +24,22 @@ export interface Result {
 }
 
 /** The earliest time at which the fault is injected, in milliseconds. */
-const EARLIEST_MS = 10_000;
+const EARLIEST_FAULT_MS = 10_000;
 /** The range of the fault's random delay, in milliseconds, which varies its timing relative to periodic timers. */
-const DRAWN_MS = 2000;
-const LOOK_EVERY_MS = 250;
+const FAULT_JITTER_MS = 2000;
+const POLL_INTERVAL_MS = 250;
 /**
  * How long to wait for recovery after the fault has ended, in milliseconds. It exceeds a topology's longest wait, which
  * is `whenAbandonedAfter` (120 s).
  */
-const WATCHED_MS = 180_000;
+const RECOVERY_TIMEOUT_MS = 180_000;
 /** How long the topology must stay healthy, in milliseconds. */
-const STILL_MS = 1000;
+const STABLE_FOR_MS = 1000;
 /** How long to wait for a fault whose end depends on an event such as a failover, in milliseconds. */
 const MAX_DURATION_MS = 120_000;
 
-export function strikesAt(seed: number): number {
-  return EARLIEST_MS + Math.round(new Random(seed, 'moment').between(0, DRAWN_MS));
+export function injectionTime(seed: number): number {
+  return EARLIEST_FAULT_MS + Math.round(new Random(seed, 'moment').between(0, FAULT_JITTER_MS));
 }
 
 export interface Measurement {
@@ -53,23 +53,23 @@ export function measure(
   { shape, fault: name, load }: Measurement,
   seed: number,
   listener?: (at: number, note: Note) => void,
-): Result {
+): FaultResult {
   const fault = findFault(name) as NamedFault;
-  const at = strikesAt(seed);
-  const play = Play.of({ shape, seed, load, acts: [{ at, act: actOf(fault) }], listener });
+  const at = injectionTime(seed);
+  const play = ScenarioRun.of({ shape, seed, load, acts: [{ at, act: actionOf(fault) }], listener });
   const { world, target } = play;
   play.runTo(at);
   const refusedBefore = world.ledger.refused;
   let healthySince: number | undefined;
   for (;;) {
-    play.runTo(play.now + LOOK_EVERY_MS);
+    play.runTo(play.now + POLL_INTERVAL_MS);
     const { now } = play;
     const over = target.overAt === Number.POSITIVE_INFINITY ? undefined : target.overAt;
     if (over === undefined && now - at < MAX_DURATION_MS) continue;
     const isHealthy = over !== undefined && play.broken === '' && world.ledger.lastAcknowledgedAt > over;
     healthySince = isHealthy ? (healthySince ?? now) : undefined;
-    if (healthySince !== undefined && now - healthySince >= STILL_MS) break;
-    if (now - Math.min(over ?? at, at + MAX_DURATION_MS) >= WATCHED_MS) break;
+    if (healthySince !== undefined && now - healthySince >= STABLE_FOR_MS) break;
+    if (now - Math.min(over ?? at, at + MAX_DURATION_MS) >= RECOVERY_TIMEOUT_MS) break;
   }
   const losses = lossesOf(world) ?? { acknowledged: 0, confirmed: 0 };
   return {
@@ -87,7 +87,7 @@ export function measure(
  * Returns the longest interval between acknowledged writes of the clients outside the pods, in milliseconds. It may
  * begin just before the fault.
  */
-function longestGap({ world, now }: Play, at: number): number {
+function longestGap({ world, now }: ScenarioRun, at: number): number {
   let longest = 0;
   let before = at;
   for (const time of world.ledger.acknowledgedTimes) {
@@ -95,5 +95,5 @@ function longestGap({ world, now }: Play, at: number): number {
     before = time;
   }
   // Writes may still be in flight when the run ends, so only a much longer final gap means that they never resumed.
-  return now - before > STILL_MS + longest ? Number.POSITIVE_INFINITY : longest;
+  return now - before > STABLE_FOR_MS + longest ? Number.POSITIVE_INFINITY : longest;
 }

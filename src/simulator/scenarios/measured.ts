@@ -18,13 +18,13 @@ type Profile = Shape['profile'];
 export type Medians = Readonly<Record<string, Readonly<Partial<Record<Profile, Measured>>>>>;
 
 /** The cluster measurements that are bundled with the simulator. `npm run docs` generates them. */
-const CARRIED = record as unknown as Medians;
+const BUNDLED = record as unknown as Medians;
 
 /**
  * The topologies that were measured on the cluster: three servers with each profile's defaults. A test compares these
  * values with the profiles.
  */
-export const TRIED: Readonly<Record<Profile, Partial<Shape>>> = {
+export const MEASURED_TOPOLOGIES: Readonly<Record<Profile, Partial<Shape>>> = {
   strict: { servers: 3, separateSentinels: 0, downAfter: 3000, minReplicas: 1, maxLag: 2000, fsync: 'always' },
   durable: { servers: 3, separateSentinels: 0, downAfter: 3000, minReplicas: 1, maxLag: 2000, fsync: 'always' },
   default: { servers: 3, separateSentinels: 0, downAfter: 3000, minReplicas: 1, maxLag: 3000, fsync: 'everysec' },
@@ -32,24 +32,24 @@ export const TRIED: Readonly<Record<Profile, Partial<Shape>>> = {
 };
 
 /** Returns the cluster measurement for this topology and fault, if a comparable one exists. */
-export function measuredOf(shape: Shape, fault: string, medians: Medians = CARRIED): Measured | undefined {
-  const tried = Object.entries(TRIED[shape.profile]) as [keyof Shape, unknown][];
+export function measuredOf(shape: Shape, fault: string, medians: Medians = BUNDLED): Measured | undefined {
+  const tried = Object.entries(MEASURED_TOPOLOGIES[shape.profile]) as [keyof Shape, unknown][];
   if (shape.detectNodeLoss || tried.some(([key, value]) => shape[key] !== value)) return undefined;
   return medians[fault]?.[shape.profile];
 }
 
 /** Returns the cluster measurement for a fault and profile, and throws if there is none. */
-export function recorded(fault: string, profile: Profile, medians: Medians = CARRIED): Measured {
+export function recorded(fault: string, profile: Profile, medians: Medians = BUNDLED): Measured {
   const measured = medians[fault]?.[profile];
   if (!measured) throw new Error(`the cluster measurements have no '${fault}' with the profile ${profile}`);
   return measured;
 }
 
-/** The relative tolerance between a simulated and a measured gap. `SLACK_MS` is the minimum tolerance. */
-const SHARE = 0.25;
-const SLACK_MS = 300;
+/** The relative tolerance between a simulated and a measured gap. `ABSOLUTE_TOLERANCE_MS` is the minimum tolerance. */
+const RELATIVE_TOLERANCE = 0.25;
+const ABSOLUTE_TOLERANCE_MS = 300;
 
 /** Whether a simulated gap, in milliseconds, is within the tolerance of the measured one, excluding client stalls. */
 export function agrees(simulated: number, { ofTopology }: Measured): boolean {
-  return Math.abs(simulated - ofTopology) <= Math.max(SLACK_MS, SHARE * ofTopology);
+  return Math.abs(simulated - ofTopology) <= Math.max(ABSOLUTE_TOLERANCE_MS, RELATIVE_TOLERANCE * ofTopology);
 }

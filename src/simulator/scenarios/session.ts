@@ -1,11 +1,11 @@
 import { parseTopology } from '../../topology-file/load.js';
 import { line } from '../random/timeline.js';
-import type { Address } from './address.js';
 import { findFault } from './catalogue.js';
+import type { TimedNote } from './explain.js';
 import { type Measured, measuredOf } from './measured.js';
-import { Play } from './play.js';
+import { ScenarioRun } from './scenario-run.js';
 import { describeShape, type Shape, shapeOf } from './shape.js';
-import type { TimedNote } from './why.js';
+import type { UrlState } from './url-state.js';
 
 /** The file name for a pasted topology, which provides its default name. */
 const FILE = 'topology.yaml';
@@ -13,24 +13,24 @@ const FILE = 'topology.yaml';
  * When the clients start writing at the full rate by default, in milliseconds. It precedes the first moment shown, so
  * that adding an act does not change earlier events.
  */
-const AWAKE_MS = 7000;
+const FULL_RATE_AT_MS = 7000;
 
 /**
  * An interactive run in the web simulator. The simulation is deterministic, so going back in time replays it from the
  * start, which takes a few milliseconds.
  */
-export class Session {
+export class InteractiveSession {
   readonly notes: TimedNote[] = [];
   readonly description: string;
   private readonly shape?: Shape;
-  play: Play;
+  play: ScenarioRun;
 
   /**
    * Starts the run and advances it to the address's time.
    * @throws TopologyFileError if the topology is invalid, or Error if it does not fit on the nodes.
    */
-  constructor(public address: Address) {
-    if (address.test === undefined) this.shape = shapeOfAddress(address);
+  constructor(public address: UrlState) {
+    if (address.test === undefined) this.shape = shapeOfUrlState(address);
     this.description = this.shape
       ? describeShape(this.shape)
       : `seed ${address.seed} of npm run simulate, ${address.test === 'drawn' ? 'random' : address.test} faults`;
@@ -57,14 +57,14 @@ export class Session {
     return this.notes.map(({ at, note }) => line(at, note));
   }
 
-  private begin(): Play {
+  private begin(): ScenarioRun {
     this.notes.length = 0;
-    const { seed, acts, rate, confirmed, test, profile, awake = AWAKE_MS } = this.address;
+    const { seed, acts, rate, confirmed, test, profile, awake = FULL_RATE_AT_MS } = this.address;
     const listener = (at: number, note: TimedNote['note']) => this.notes.push({ at, note });
     if (this.shape)
-      return Play.of({ shape: this.shape, seed, load: { rate, confirmed }, acts, awakeAt: awake, listener });
+      return ScenarioRun.of({ shape: this.shape, seed, load: { rate, confirmed }, acts, awakeAt: awake, listener });
     const severity = test === 'drawn' ? undefined : test;
-    return Play.ofSchedule({ seed, acts, listener, profile, severity });
+    return ScenarioRun.ofSchedule({ seed, acts, listener, profile, severity });
   }
 
   seek(time: number): void {
@@ -97,7 +97,7 @@ export class Session {
   }
 }
 
-function shapeOfAddress({ profile = 'strict', yaml, nodes, zones }: Address): Shape {
+function shapeOfUrlState({ profile = 'strict', yaml, nodes, zones }: UrlState): Shape {
   const { settings } = parseTopology(FILE, yaml ?? `name: ${profile}\nprofile: ${profile}\n`);
   return shapeOf(settings, { nodes, zones });
 }

@@ -3,7 +3,7 @@ import type { TopologySettings } from '../../constructs/topology/settings.js';
 import { milliseconds } from '../../constructs/topology/units.js';
 import type { Policy } from '../../contract/policy.js';
 import type { ProfileName } from '../model/setting.js';
-import { type Places, placesOf, type Room } from './places.js';
+import { type ClusterSize, type Placement, placementOf } from './placement.js';
 
 /**
  * The properties of a topology that matter to the simulator, as plain data for worker threads and URLs. Durations are
@@ -21,14 +21,14 @@ export interface Shape extends Policy {
   readonly infoPeriod: number;
   readonly askPeriod: number;
   readonly pingPeriod: number;
-  readonly places: Places;
+  readonly places: Placement;
 }
 
 /**
  * Derives the shape from a topology's settings.
  * @throws If `spread` is required and there are too few nodes.
  */
-export function shapeOf(settings: TopologySettings, room: Room = {}): Shape {
+export function shapeOf(settings: TopologySettings, room: ClusterSize = {}): Shape {
   const { servers, profile, pollPeriods } = settings;
   const separateSentinels = settings.hasSeparateSentinels ? settings.sentinels : 0;
   const needed = Math.max(servers, separateSentinels);
@@ -49,7 +49,7 @@ export function shapeOf(settings: TopologySettings, room: Room = {}): Shape {
     infoPeriod: milliseconds(pollPeriods.info),
     askPeriod: milliseconds(pollPeriods.ask),
     pingPeriod: milliseconds(pollPeriods.ping),
-    places: placesOf(servers, separateSentinels, room),
+    places: placementOf(servers, separateSentinels, room),
   };
 }
 

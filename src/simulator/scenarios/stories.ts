@@ -1,19 +1,19 @@
-import { type Address, DEFAULT_ADDRESS } from './address.js';
+import { DEFAULT_URL_STATE, type UrlState } from './url-state.js';
 
 /** A guided scenario in the web simulator, with narration. */
 export interface Story {
   readonly name: string;
   readonly title: string;
-  readonly address: Address;
+  readonly address: UrlState;
   /** The narration. Each text is shown from its time onward. */
-  readonly told: readonly { readonly at: number; readonly text: string }[];
+  readonly narration: readonly { readonly at: number; readonly text: string }[];
 }
 
-const story = (name: string, title: string, address: Partial<Address>, told: Story['told']): Story => ({
+const story = (name: string, title: string, address: Partial<UrlState>, narration: Story['narration']): Story => ({
   name,
   title,
-  address: { ...DEFAULT_ADDRESS, time: 8500, ...address, story: name },
-  told,
+  address: { ...DEFAULT_URL_STATE, time: 8500, ...address, story: name },
+  narration,
 });
 
 const CUT_OFF = 'node-of-the-master-isolated';
@@ -100,6 +100,6 @@ export function findStory(name: string | undefined): Story | undefined {
 }
 
 /** Returns the narration for the given time. */
-export function toldAt({ told }: Story, time: number): string {
-  return told.findLast(({ at }) => at <= time)?.text ?? '';
+export function narrationAt({ narration }: Story, time: number): string {
+  return narration.findLast(({ at }) => at <= time)?.text ?? '';
 }

@@ -1,4 +1,4 @@
-import type { Result } from './measure.js';
+import type { FaultResult } from './measure.js';
 
 /**
  * Statistics over all seeds of one fault on one topology. Durations are in milliseconds, and are Infinity if there was
@@ -18,13 +18,13 @@ export interface Summary {
   readonly typicalSeed: number;
 }
 
-export function summarise(results: readonly Result[]): Summary {
+export function summarize(results: readonly FaultResult[]): Summary {
   const byGap = [...results].sort((one, other) => one.gap - other.gap || one.seed - other.seed);
   const byLoss = [...results].sort((one, other) => one.lost - other.lost || other.seed - one.seed);
   const refused = sorted(results, ({ refused }) => refused);
   const healthy = sorted(results, ({ healthy }) => healthy);
-  const worst = byGap.at(-1) as Result;
-  const lossiest = byLoss.at(-1) as Result;
+  const worst = byGap.at(-1) as FaultResult;
+  const lossiest = byLoss.at(-1) as FaultResult;
   const typical = quantile(byGap, 0.5);
   return {
     seeds: results.length,
@@ -38,7 +38,7 @@ export function summarise(results: readonly Result[]): Summary {
   };
 }
 
-function sorted(results: readonly Result[], value: (result: Result) => number): number[] {
+function sorted(results: readonly FaultResult[], value: (result: FaultResult) => number): number[] {
   return results.map(value).sort((one, other) => one - other);
 }
 

@@ -1,12 +1,12 @@
-import type { Row } from './again.js';
 import { findFault } from './catalogue.js';
 import { time } from './figures.js';
-import type { Job } from './job.js';
+import type { SimulationJob } from './job.js';
 import { agrees, measuredOf } from './measured.js';
+import type { ResultRow } from './rerun.js';
 import { describeShape } from './shape.js';
 
-const HEADS = ['median', 'p99', 'worst (seed)', 'lost', 'confirmed', 'refused', 'healthy'];
-const MEANING = [
+const HEADERS = ['median', 'p99', 'worst (seed)', 'lost', 'confirmed', 'refused', 'healthy'];
+const LEGEND = [
   'median, p99, worst: the longest time without an acknowledged write. lost: acknowledged writes lost per run (median, maximum).',
   'confirmed: lost writes that WAIT had confirmed (total of all runs). refused: writes that got an error reply (median).',
   'healthy: the time from the end of the fault to full recovery (median).',
@@ -18,7 +18,7 @@ const MEANING = [
  * Formats the results as a text table, with a row per fault and topology, the cluster measurement if there is one, and
  * an explanation.
  */
-export function tableText({ shapes, faults, seeds, load }: Job, rows: readonly Row[]): string {
+export function tableText({ shapes, faults, seeds, load }: SimulationJob, rows: readonly ResultRow[]): string {
   const several = shapes.length > 1;
   const labelled = rows.map((row) => ({
     row,
@@ -27,7 +27,7 @@ export function tableText({ shapes, faults, seeds, load }: Job, rows: readonly R
     measured: measuredCells(row),
   }));
   const all = labelled.flatMap(({ cells, measured }) => [cells, ...(measured ? [measured.cells] : [])]);
-  const widths = HEADS.map((head, column) =>
+  const widths = HEADERS.map((head, column) =>
     Math.max(head.length, ...all.map((row) => (row[column] as string).length)),
   );
   const first = Math.max(...labelled.flatMap(({ label, measured }) => [label.length, measured?.label.length ?? 0]));
@@ -37,7 +37,7 @@ export function tableText({ shapes, faults, seeds, load }: Job, rows: readonly R
     ...shapes.map((shape) => `${shape.name}: ${describeShape(shape)}`),
     `seeds ${seeds.first} to ${seeds.last} of each fault; ${load.rate} writes per second, ${load.confirmed ? 'each' : 'every other one'} confirmed by WAIT`,
     '',
-    lineOf('', HEADS),
+    lineOf('', HEADERS),
   ];
   for (const fault of faults) {
     if (several) lines.push(fault);
@@ -48,10 +48,10 @@ export function tableText({ shapes, faults, seeds, load }: Job, rows: readonly R
       lines.push(`    ${row.why}`);
     }
   }
-  return [...lines, '', ...MEANING].join('\n');
+  return [...lines, '', ...LEGEND].join('\n');
 }
 
-function cellsOf({ summary: { gap, lost, lostConfirmed, refused, healthy, notHealthy, seeds } }: Row): string[] {
+function cellsOf({ summary: { gap, lost, lostConfirmed, refused, healthy, notHealthy, seeds } }: ResultRow): string[] {
   return [
     time(gap.median),
     time(gap.p99),
@@ -64,7 +64,7 @@ function cellsOf({ summary: { gap, lost, lostConfirmed, refused, healthy, notHea
 }
 
 /** Returns the table row for the comparable cluster measurement, if there is one. */
-function measuredCells({ fault, shape, summary }: Row): { label: string; cells: string[] } | undefined {
+function measuredCells({ fault, shape, summary }: ResultRow): { label: string; cells: string[] } | undefined {
   const measured = measuredOf(shape, fault);
   if (!measured) return undefined;
   const { runs, gap, maxGap, lost, lostConfirmed, healthy } = measured;
@@ -86,7 +86,7 @@ function measuredCells({ fault, shape, summary }: Row): { label: string; cells: 
  * Returns the results as an object for JSON output. Durations are in milliseconds, and appear as null if there was no
  * recovery.
  */
-export function rowsAsData({ seeds, load }: Job, rows: readonly Row[]): object {
+export function rowsAsData({ seeds, load }: SimulationJob, rows: readonly ResultRow[]): object {
   return {
     seeds,
     load,

@@ -1,23 +1,23 @@
 import { describeSetting } from '../model/setting.js';
 import { line } from '../random/timeline.js';
-import { runAgain } from './again.js';
 import { settingOf } from './conditions.js';
+import { explainRun } from './explain.js';
 import { figuresText } from './figures.js';
 import type { Measurement } from './measure.js';
-import { why } from './why.js';
+import { rerun } from './rerun.js';
 
 /** How long before the fault the timeline starts, in milliseconds. */
-const BEFORE_MS = 500;
+const LEAD_TIME_MS = 500;
 
 /** Formats the timeline of one seed, followed by its figures and an explanation. */
 export function timelineText(measurement: Measurement, seed: number): string {
   const { shape, fault, load } = measurement;
-  const { result, notes } = runAgain(measurement, seed);
-  const from = (notes.find(({ note: [who] }) => who === 'FAULT')?.at ?? 0) - BEFORE_MS;
+  const { result, notes } = rerun(measurement, seed);
+  const from = (notes.find(({ note: [who] }) => who === 'FAULT')?.at ?? 0) - LEAD_TIME_MS;
   return [
     `${shape.name}, ${fault}, seed ${seed}: ${describeSetting(settingOf(shape, seed, load))}`,
     ...notes.filter(({ at }) => at >= from).map(({ at, note }) => line(at, note)),
     figuresText(result),
-    why(shape, result, notes),
+    explainRun(shape, result, notes),
   ].join('\n');
 }

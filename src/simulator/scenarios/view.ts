@@ -1,10 +1,10 @@
 import { longestGap } from '../../redis/outages.js';
-import type { Container, Pod } from '../model/pod.js';
+import type { ContainerState, SimulatedPod } from '../model/pod.js';
 import type { Sentinel } from '../model/sentinel.js';
-import type { Server } from '../model/server.js';
+import type { SimulatedServer } from '../model/server.js';
 import { type Losses, lossesOf } from './losses.js';
-import { podsOnNode } from './places.js';
-import type { Play } from './play.js';
+import { podsOnNode } from './placement.js';
+import type { ScenarioRun } from './scenario-run.js';
 
 /** The display status of a component: healthy, in transition or failed. */
 export type Health = 'well' | 'busy' | 'broken';
@@ -20,7 +20,7 @@ export interface ServerView extends PartView {
   readonly role: 'master' | 'replica' | 'none';
   /** The ordinal of the server that this replica is configured to replicate from. */
   readonly follows?: number;
-  readonly inStep: boolean;
+  readonly inSync: boolean;
 }
 
 export interface PodView {
@@ -49,7 +49,7 @@ export interface View {
 }
 
 /** Returns a snapshot of the simulation for display. */
-export function viewOf(play: Play): View {
+export function viewOf(play: ScenarioRun): View {
   const { world, places, target } = play;
   const nodes = Array.from({ length: places.nodes }, (_, node): NodeView => {
     const isPowerless = target.isPowerless(node);
@@ -59,13 +59,13 @@ export function viewOf(play: Play): View {
       zone: places.zoneOf[node] as number,
       text: isPowerless ? 'powered off' : isCutOff ? 'isolated' : 'up',
       health: isPowerless || isCutOff ? 'broken' : 'well',
-      pods: podsOnNode(places, node).map((host) => podOf(world.pods[host] as Pod)),
+      pods: podsOnNode(places, node).map((host) => podOf(world.pods[host] as SimulatedPod)),
     };
   });
   return { now: play.now, clients: clientsOf(play), nodes, master: world.newestMaster()?.name, broken: play.broken };
 }
 
-function clientsOf({ world, places }: Play): PartView[] {
+function clientsOf({ world, places }: ScenarioRun): PartView[] {
   return world.writers.map(({ host, writesTo, stopped }, index) => {
     const where = host === world.clientHost ? '' : ` (on node ${(places.nodeOf[host] as number) + 1})`;
     const text = stopped ? 'is gone' : writesTo ? `writes to ${writesTo.name}` : 'is looking for the master';
@@ -73,7 +73,7 @@ function clientsOf({ world, places }: Play): PartView[] {
   });
 }
 
-function podOf(pod: Pod): PodView {
+function podOf(pod: SimulatedPod): PodView {
   const { host, server, sentinel, agent, state } = pod;
   return {
     host,
@@ -89,32 +89,32 @@ function podOf(pod: Pod): PodView {
   };
 }
 
-function serverOf(server: Server, { serverContainer, agent }: Pod): ServerView {
+function serverOf(server: SimulatedServer, { serverContainer, agent }: SimulatedPod): ServerView {
   if (server.alive) return server.role === 'master' ? masterOf(server) : replicaOf(server);
-  return { name: server.name, role: 'none', inStep: false, ...notRunning(serverContainer, agent?.why.start) };
+  return { name: server.name, role: 'none', inSync: false, ...notRunning(serverContainer, agent?.why.start) };
 }
 
-function notRunning({ state }: Container, reason = 'not started by its agent yet'): Omit<PartView, 'name'> {
+function notRunning({ state }: ContainerState, reason = 'not started by its agent yet'): Omit<PartView, 'name'> {
   return state === 'waiting' ? { text: `waiting: ${reason}`, health: 'busy' } : { text: 'is down', health: 'broken' };
 }
 
-function diskText({ disk }: Server): string {
+function diskText({ disk }: SimulatedServer): string {
   if (disk.full) return ', its disk is full';
   return disk.slowness > 0 ? ', its disk is slow' : '';
 }
 
-function masterOf(server: Server): ServerView {
+function masterOf(server: SimulatedServer): ServerView {
   const online = server.feed.slots.filter((slot) => slot.state === 'online').length;
   const view = (state: string, health: Health): ServerView => {
     const text = `master, ${state}, ${online} ${online === 1 ? 'replica' : 'replicas'} in sync${diskText(server)}`;
-    return { name: server.name, role: 'master', inStep: true, text, health };
+    return { name: server.name, role: 'master', inSync: true, text, health };
   };
   if (server.stopped) return view('hangs', 'broken');
   if (server.loading) return view('loading data', 'busy');
   return server.isPaused ? view('writes are paused', 'busy') : view(`offset ${server.offset}`, 'well');
 }
 
-function replicaOf(server: Server): ServerView {
+function replicaOf(server: SimulatedServer): ServerView {
   const { name, link, role, stopped: isStopped } = server;
   const follows = link.master?.ordinal;
   const master = link.master?.name ?? 'nobody';
@@ -126,18 +126,18 @@ function replicaOf(server: Server): ServerView {
     loading: `loading a full sync from ${master}`,
     up: `replicating from ${master}, offset ${server.offset}`,
   }[link.state];
-  const inStep = link.state === 'up' && !isStopped;
+  const inSync = link.state === 'up' && !isStopped;
   return {
     name,
     role,
-    inStep,
+    inSync,
     ...(follows !== undefined && { follows }),
     text: `replica, ${isStopped ? 'hangs' : state}${diskText(server)}`,
-    health: isStopped ? 'broken' : inStep ? 'well' : 'busy',
+    health: isStopped ? 'broken' : inSync ? 'well' : 'busy',
   };
 }
 
-function sentinelOf(sentinel: Sentinel, { sentinelContainer, agent }: Pod): PartView {
+function sentinelOf(sentinel: Sentinel, { sentinelContainer, agent }: SimulatedPod): PartView {
   const name = sentinel.name;
   if (!sentinel.alive) return { name, ...notRunning(sentinelContainer, agent?.why.sentinel) };
   if (sentinel.stopped) return { name, text: 'hangs', health: 'broken' };
@@ -149,7 +149,7 @@ function sentinelOf(sentinel: Sentinel, { sentinelContainer, agent }: Pod): Part
       : '';
   const tilt = tiltSince === undefined ? '' : '; in TILT mode';
   const failover = sentinel.failoverInProgress ? '; failover in progress' : '';
-  const named = `redis-${(master.target as Server).ordinal}`;
+  const named = `redis-${(master.target as SimulatedServer).ordinal}`;
   return {
     name,
     text: `reports ${named} in epoch ${configEpoch}${down}${failover}${tilt}`,
@@ -167,7 +167,7 @@ export interface LedgerView {
   readonly gap: number;
 }
 
-export function ledgerOf({ world, now }: Play, from: number): LedgerView {
+export function ledgerOf({ world, now }: ScenarioRun, from: number): LedgerView {
   const { acknowledged, confirmed, refused, acknowledgedTimes } = world.ledger;
   const times = acknowledgedTimes.filter((time) => time >= from);
   const gap = longestGap(times, { from: Math.min(from, now), to: now }).ms;

@@ -1,19 +1,19 @@
+import { InteractiveSession } from '../scenarios/session.js';
+import { findStory, narrationAt, STORIES, type Story } from '../scenarios/stories.js';
 import {
-  type Address,
-  DEFAULT_ADDRESS,
-  LONGEST_MS,
-  readAddress,
-  STARTED_MS,
-  writeAddress,
-} from '../scenarios/address.js';
-import { Session } from '../scenarios/session.js';
-import { findStory, STORIES, type Story, toldAt } from '../scenarios/stories.js';
+  DEFAULT_URL_STATE,
+  formatUrlState,
+  HEALTHY_AT_MS,
+  MAX_SIMULATED_MS,
+  parseUrlState,
+  type UrlState,
+} from '../scenarios/url-state.js';
 import { viewOf } from '../scenarios/view.js';
 import { Board } from './board.js';
 import { h, row, section, setText } from './dom.js';
+import { EventLog } from './event-log.js';
 import { FaultButtons } from './fault-buttons.js';
 import { SettingsForm } from './settings-form.js';
-import { Told } from './told.js';
 import { Writes } from './writes.js';
 
 /**
@@ -23,17 +23,17 @@ import { Writes } from './writes.js';
 const SPEEDS = [0.01, 0.1, 0.5, 1, 4] as const;
 const DEFAULT_SPEED = 1;
 /** The most real time that one frame counts, in milliseconds, so that a suspended tab does not jump ahead. */
-const LONGEST_FRAME_MS = 100;
+const MAX_FRAME_MS = 100;
 /** The refresh interval for everything except the clock, board and log, in milliseconds. */
 const SLOW_FRAME_MS = 250;
 /** The most simulated time that one step advances, in milliseconds. */
 const STEP_MS = 5000;
 /** The interval between updates of the URL, in milliseconds. */
-const ADDRESS_MS = 1000;
+const URL_UPDATE_INTERVAL_MS = 1000;
 
 /** The web simulator's page: playback controls, keyboard input and rendering of a session. */
 export class App {
-  private session: Session;
+  private session: InteractiveSession;
   private isRunning = false;
   private speed: number = DEFAULT_SPEED;
   private selected = 0;
@@ -44,14 +44,14 @@ export class App {
 
   private readonly problems = h('p', { class: 'problems', role: 'alert' });
   private readonly description = h('p', { class: 'quiet' });
-  private readonly told = h('p', { class: 'told' });
+  private readonly narration = h('p', { class: 'told' });
   private readonly clock = h('span', { class: 'clock' });
   private readonly range = h('input', { type: 'range', min: 0, step: 1, 'aria-label': 'Time' });
   private readonly status = h('p', { class: 'status', role: 'status' });
   private readonly runButton = h('button', { type: 'button', class: 'main', 'aria-keyshortcuts': 'Space' });
   private readonly boardPlace = h('div');
   private readonly writes = new Writes();
-  private readonly happened = new Told();
+  private readonly eventLog = new EventLog();
   private readonly reasons = h('ul');
   private readonly faultButtons: FaultButtons;
   private readonly settings: SettingsForm;
@@ -63,14 +63,14 @@ export class App {
       (act) => this.act(act),
     );
     this.settings = new SettingsForm((address) => this.begin(address));
-    this.session = new Session(DEFAULT_ADDRESS);
-    this.lay();
+    this.session = new InteractiveSession(DEFAULT_URL_STATE);
+    this.layOut();
     addEventListener('keydown', (event) => this.key(event));
     addEventListener('hashchange', () => this.open());
     this.open();
     let before = performance.now();
     const frame = (now: number) => {
-      const passed = Math.min(now - before, LONGEST_FRAME_MS);
+      const passed = Math.min(now - before, MAX_FRAME_MS);
       before = now;
       if (this.isRunning) this.advance(passed, now);
       requestAnimationFrame(frame);
@@ -79,8 +79,8 @@ export class App {
   }
 
   private advance(passed: number, now: number): void {
-    this.session.seek(Math.min(LONGEST_MS, this.session.now + passed * this.speed));
-    if (this.session.now >= LONGEST_MS) this.run(false);
+    this.session.seek(Math.min(MAX_SIMULATED_MS, this.session.now + passed * this.speed));
+    if (this.session.now >= MAX_SIMULATED_MS) this.run(false);
     if (this.isCalm.matches && now - this.slowAt < SLOW_FRAME_MS) return;
     this.show(now);
   }
@@ -89,15 +89,15 @@ export class App {
 
   /** Starts the run that the URL describes, unless it is already shown. */
   private open(): void {
-    if (location.hash.slice(1) === writeAddress(this.session.address)) return;
-    const { address, problems } = readAddress(location.hash);
+    if (location.hash.slice(1) === formatUrlState(this.session.address)) return;
+    const { address, problems } = parseUrlState(location.hash);
     this.begin(address);
     if (problems.length > 0) setText(this.problems, problems.join('\n'));
   }
 
-  private begin(address: Address): void {
+  private begin(address: UrlState): void {
     try {
-      this.session = new Session(address);
+      this.session = new InteractiveSession(address);
     } catch (error) {
       setText(this.problems, error instanceof Error ? error.message : String(error));
       this.settings.show(address);
@@ -109,7 +109,7 @@ export class App {
     this.boardPlace.replaceChildren(this.board.root);
     this.settings.show(address);
     setText(this.description, this.session.description);
-    this.happened.forget();
+    this.eventLog.clear();
     this.run(false);
   }
 
@@ -120,7 +120,7 @@ export class App {
       setText(this.problems, (error as Error).message);
       return;
     }
-    this.happened.forget();
+    this.eventLog.clear();
     this.changed();
   }
 
@@ -131,8 +131,8 @@ export class App {
   }
 
   private seek(time: number): void {
-    if (time < this.session.now) this.happened.forget();
-    this.session.seek(Math.min(LONGEST_MS, Math.max(0, time)));
+    if (time < this.session.now) this.eventLog.clear();
+    this.session.seek(Math.min(MAX_SIMULATED_MS, Math.max(0, time)));
     this.changed();
   }
 
@@ -140,7 +140,7 @@ export class App {
     this.run(false);
     if (isForward) this.session.stepForward(STEP_MS);
     else {
-      this.happened.forget();
+      this.eventLog.clear();
       this.session.stepBack();
     }
     this.changed();
@@ -173,7 +173,7 @@ export class App {
 
   // Layout and rendering.
 
-  private lay(): void {
+  private layOut(): void {
     const speed = h(
       'select',
       {
@@ -188,7 +188,7 @@ export class App {
     this.range.addEventListener('input', () => this.seek(Number(this.range.value)));
     this.root.replaceChildren(
       this.problems,
-      section('stories', 'Stories', row(...STORIES.map((story) => this.storyButton(story))), this.told),
+      section('stories', 'Stories', row(...STORIES.map((story) => this.storyButton(story))), this.narration),
       h(
         'section',
         { class: 'time', 'aria-label': 'Time' },
@@ -196,7 +196,7 @@ export class App {
           this.runButton,
           h('button', { type: 'button', 'aria-keyshortcuts': ',', onclick: () => this.step(false) }, 'Step back (,)'),
           h('button', { type: 'button', 'aria-keyshortcuts': '.', onclick: () => this.step(true) }, 'Step (.)'),
-          h('button', { type: 'button', onclick: () => this.seek(STARTED_MS) }, 'To the beginning'),
+          h('button', { type: 'button', onclick: () => this.seek(HEALTHY_AT_MS) }, 'To the beginning'),
           h('label', { for: 'speed' }, 'Speed'),
           speed,
           this.clock,
@@ -212,7 +212,7 @@ export class App {
           {},
           section('topology', 'The topology', this.description, this.boardPlace),
           this.writes.chart,
-          this.happened.root,
+          this.eventLog.root,
         ),
         h(
           'div',
@@ -238,8 +238,8 @@ export class App {
     const { session } = this;
     const view = viewOf(session.play);
     setText(this.clock, `${(session.now / 1000).toFixed(3)} s`);
-    this.happened.show(session);
-    this.board.show(view, this.selected, this.happened.said);
+    this.eventLog.show(session);
+    this.board.show(view, this.selected, this.eventLog.entries);
     if (now - this.slowAt < SLOW_FRAME_MS) return;
     this.slowAt = now;
     this.showRange();
@@ -247,13 +247,13 @@ export class App {
     this.writes.show(session);
     this.showReasons();
     const story = findStory(session.address.story);
-    setText(this.told, story ? toldAt(story, session.now) : 'Choose a story, or break something yourself.');
+    setText(this.narration, story ? narrationAt(story, session.now) : 'Choose a story, or break something yourself.');
     const status = `${view.master ?? 'No server'} is master; ${view.broken === '' ? 'the topology is healthy' : `not healthy: ${view.broken}`}`;
     setText(this.status, status);
-    if (now - this.addressAt > ADDRESS_MS) {
+    if (now - this.addressAt > URL_UPDATE_INTERVAL_MS) {
       this.addressAt = now;
       session.address = { ...session.address, time: Math.round(session.now) };
-      history.replaceState(undefined, '', `#${writeAddress(session.address)}`);
+      history.replaceState(undefined, '', `#${formatUrlState(session.address)}`);
     }
   }
 

@@ -1,4 +1,4 @@
-import { zoneName } from '../scenarios/places.js';
+import { zoneName } from '../scenarios/placement.js';
 import type { NodeView, PartView, PodView, ServerView, View } from '../scenarios/view.js';
 import { h, setAttribute, setText } from './dom.js';
 
@@ -74,13 +74,13 @@ export class Board {
     return root;
   }
 
-  /** Updates the diagram. `said` holds each agent's latest log message. */
-  show(view: View, selected: number, said: ReadonlyMap<string, string>): void {
+  /** Updates the diagram. `reasons` holds each agent's latest log message. */
+  show(view: View, selected: number, reasons: ReadonlyMap<string, string>): void {
     for (const { node, text, health, pods } of view.nodes) {
       const state = this.nodes.get(node) as HTMLElement;
       setText(state, text);
       setAttribute(state, 'class', health);
-      for (const pod of pods) this.showPod(pod, pod.host === selected, said);
+      for (const pod of pods) this.showPod(pod, pod.host === selected, reasons);
     }
     if (this.clients.childElementCount !== view.clients.length) {
       this.clients.replaceChildren(...view.clients.map(() => h('li')));
@@ -93,7 +93,7 @@ export class Board {
     this.link(view);
   }
 
-  private showPod(pod: PodView, isSelected: boolean, said: ReadonlyMap<string, string>): void {
+  private showPod(pod: PodView, isSelected: boolean, reasons: ReadonlyMap<string, string>): void {
     const { root, button, server, sentinel, agent, last } = this.pods.get(pod.host) as PodElements;
     setAttribute(root, 'class', isSelected ? 'pod selected' : 'pod');
     setAttribute(button, 'aria-pressed', String(isSelected));
@@ -107,7 +107,7 @@ export class Board {
     show(server, pod.server, pod.server?.role);
     show(sentinel, pod.sentinel);
     show(agent, pod.agent);
-    const words = said.get(`agent-${pod.name.slice('pod '.length)}`);
+    const words = reasons.get(`agent-${pod.name.slice('pod '.length)}`);
     setText(last, words === undefined ? 'no events yet' : `last: ${words}`);
   }
 
@@ -122,7 +122,7 @@ export class Board {
       (one): one is { host: number; server: ServerView & { follows: number } } =>
         one.server.role === 'replica' && one.server.follows !== undefined,
     );
-    const key = following.map(({ host, server }) => `${host}>${server.follows}${server.inStep}`).join();
+    const key = following.map(({ host, server }) => `${host}>${server.follows}${server.inSync}`).join();
     if (key === this.drawn) return;
     this.drawn = key;
     const origin = this.root.getBoundingClientRect();
@@ -137,7 +137,7 @@ export class Board {
         const path = document.createElementNS('http://www.w3.org/2000/svg', 'path');
         const [from, to] = [place(host), place(server.follows)];
         path.setAttribute('d', `M${from.x} ${from.y}L${to.x} ${to.y}`);
-        path.setAttribute('class', server.inStep ? 'step' : '');
+        path.setAttribute('class', server.inSync ? 'step' : '');
         return path;
       }),
     );

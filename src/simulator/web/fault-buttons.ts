@@ -1,7 +1,7 @@
-import { actOf } from '../scenarios/acts.js';
+import { actionOf } from '../scenarios/actions.js';
 import { CATALOGUE } from '../scenarios/catalogue.js';
-import { zoneName } from '../scenarios/places.js';
-import type { Session } from '../scenarios/session.js';
+import { zoneName } from '../scenarios/placement.js';
+import type { InteractiveSession } from '../scenarios/session.js';
 import { h, row, setText } from './dom.js';
 
 /** A button's action. Its label and act depend on the current state. */
@@ -22,19 +22,20 @@ export class FaultButtons {
   private readonly does = h('p', { class: 'quiet' });
 
   constructor(
-    private readonly session: () => Session,
+    private readonly session: () => InteractiveSession,
     private readonly selected: () => number,
     private readonly run: (act: string) => void,
   ) {
-    for (const fault of CATALOGUE) this.fault.append(h('option', { value: actOf(fault) }, fault.name));
-    const explain = () => setText(this.does, CATALOGUE.find((fault) => actOf(fault) === this.fault.value)?.does ?? '');
+    for (const fault of CATALOGUE) this.fault.append(h('option', { value: actionOf(fault) }, fault.name));
+    const explain = () =>
+      setText(this.does, CATALOGUE.find((fault) => actionOf(fault) === this.fault.value)?.does ?? '');
     this.fault.addEventListener('change', explain);
     explain();
     this.root.append(
       this.title,
-      this.group('Processes', this.ofProcesses()),
-      this.group('Pod and disk', this.ofPod()),
-      this.group('Node and zone', this.ofPlace()),
+      this.group('Processes', this.processButtons()),
+      this.group('Pod and disk', this.podButtons()),
+      this.group('Node and zone', this.placementButtons()),
       row(
         h('label', { for: 'other' }, 'Link to'),
         this.other,
@@ -97,7 +98,7 @@ export class FaultButtons {
     return this.session().play.target.isCut(this.selected(), Number(this.other.value));
   }
 
-  private ofProcesses(): Action[] {
+  private processButtons(): Action[] {
     const part = (name: 'server' | 'sentinel' | 'agent', title: string, kill: string, hang: string): Action[] => {
       const isHanging = () => this.session().play.target.isHanging(name, this.selected());
       const ifRunning = (verb: string) => {
@@ -121,7 +122,7 @@ export class FaultButtons {
     ];
   }
 
-  private ofPod(): Action[] {
+  private podButtons(): Action[] {
     const disk = () => this.session().play.world.disks[this.selected()];
     const running = (act: string) => (this.pod?.state === 'running' ? `${act}:${this.selected()}` : undefined);
     return [
@@ -140,7 +141,7 @@ export class FaultButtons {
     ];
   }
 
-  private ofPlace(): Action[] {
+  private placementButtons(): Action[] {
     const target = () => this.session().play.target;
     const node = () => target().nodeOf(this.selected());
     const zone = () => target().zoneOf(this.selected());

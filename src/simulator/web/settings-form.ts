@@ -1,5 +1,5 @@
 import type { ProfileName } from '../model/setting.js';
-import { type Address, DEFAULT_ADDRESS } from '../scenarios/address.js';
+import { DEFAULT_URL_STATE, type UrlState } from '../scenarios/url-state.js';
 import { h, row, section } from './dom.js';
 
 /** The form that starts a new run with a different topology, seed or load. */
@@ -22,7 +22,7 @@ export class SettingsForm {
     placeholder: 'profile: strict\nservers: 5\nfailover: { downAfter: 2s }',
   });
 
-  constructor(private readonly begin: (address: Address) => void) {
+  constructor(private readonly begin: (address: UrlState) => void) {
     const labelled = (text: string, field: HTMLElement) => [h('label', { for: field.id }, text), field];
     this.root = section(
       'settings',
@@ -47,7 +47,7 @@ export class SettingsForm {
     );
   }
 
-  show({ profile, seed, rate, zones, nodes, confirmed, yaml }: Address): void {
+  show({ profile, seed, rate, zones, nodes, confirmed, yaml }: UrlState): void {
     this.profile.value = profile ?? 'strict';
     this.seed.value = String(seed);
     this.rate.value = String(rate);
@@ -60,10 +60,10 @@ export class SettingsForm {
   private apply(): void {
     const yaml = this.yaml.value;
     this.begin({
-      ...DEFAULT_ADDRESS,
+      ...DEFAULT_URL_STATE,
       profile: this.profile.value as ProfileName,
-      seed: numberIn(this.seed) ?? DEFAULT_ADDRESS.seed,
-      rate: numberIn(this.rate) ?? DEFAULT_ADDRESS.rate,
+      seed: numberIn(this.seed) ?? DEFAULT_URL_STATE.seed,
+      rate: numberIn(this.rate) ?? DEFAULT_URL_STATE.rate,
       zones: numberIn(this.zones),
       nodes: numberIn(this.nodes),
       confirmed: this.confirmed.checked,

@@ -1,6 +1,6 @@
-import { STARTED_MS } from '../scenarios/address.js';
 import { chartSvg, seriesOf } from '../scenarios/chart.js';
-import type { Session } from '../scenarios/session.js';
+import type { InteractiveSession } from '../scenarios/session.js';
+import { HEALTHY_AT_MS } from '../scenarios/url-state.js';
 import { ledgerOf } from '../scenarios/view.js';
 import { h, section, setText } from './dom.js';
 
@@ -8,7 +8,7 @@ const CHART_MS = 20_000;
 const CHART_SLOT_MS = 100;
 const CHART_WIDTH = 640;
 /** The maximum number of faults marked in the chart. */
-const MARKS = 6;
+const MAX_MARKERS = 6;
 const FACTS = ['acknowledged', 'confirmed', 'lost', 'lost, though confirmed', 'refused', 'longest gap'] as const;
 
 /** The write statistics and the chart of acknowledged writes, with the comparable cluster measurement. */
@@ -34,8 +34,8 @@ export class Writes {
     this.ledger = section('ledger', 'Write results', list, this.measured);
   }
 
-  show(session: Session): void {
-    const first = session.address.acts[0]?.at ?? STARTED_MS;
+  show(session: InteractiveSession): void {
+    const first = session.address.acts[0]?.at ?? HEALTHY_AT_MS;
     const { acknowledged, confirmed, refused, losses, gap } = ledgerOf(session.play, first);
     const texts: Record<(typeof FACTS)[number], string> = {
       acknowledged: String(acknowledged),
@@ -46,21 +46,21 @@ export class Writes {
       'longest gap': `${(gap / 1000).toFixed(2)} s`,
     };
     for (const fact of FACTS) setText(this.values.get(fact) as HTMLElement, texts[fact]);
-    setText(this.measured, beside(session));
+    setText(this.measured, measurementNote(session));
     this.draw(session);
   }
 
-  private draw({ notes, now, play }: Session): void {
+  private draw({ notes, now, play }: InteractiveSession): void {
     const marks = notes.flatMap(({ at, note: [who, what] }) => (who === 'FAULT' ? [{ at, text: what }] : []));
     const from = Math.max(0, now - CHART_MS);
-    const series = seriesOf(play.world, from, from + CHART_MS, CHART_SLOT_MS, marks.slice(-MARKS));
+    const series = seriesOf(play.world, from, from + CHART_MS, CHART_SLOT_MS, marks.slice(-MAX_MARKERS));
     const title = `Acknowledged writes per server, starting at ${(from / 1000).toFixed(1)} s`;
     this.picture.innerHTML = chartSvg(series, CHART_WIDTH, title);
   }
 }
 
 /** Returns a sentence about the comparable cluster measurement. */
-function beside({ measured }: Session): string {
+function measurementNote({ measured }: InteractiveSession): string {
   if (!measured) return 'Nothing comparable was measured on a cluster.';
   const { fault, measured: one } = measured;
   const gap = (one.gap / 1000).toFixed(2);

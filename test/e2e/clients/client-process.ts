@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { createInterface } from 'node:readline';
 import { root } from '../../repository/docs/support/pages.js';
 import { own } from '../../support/own-processes.js';
-import { type Counting, environmentOf, type Told } from './counting.js';
+import { type ClientInput, type Counting, environmentOf } from './counting.js';
 
 /** A running client program, with the times of its successes and failures. */
 export class ClientProcess {
@@ -24,7 +24,7 @@ export class ClientProcess {
    * @param within A command that runs the program in the cluster's network.
    * @param onLine Receives the output of a program that does not count.
    */
-  constructor(counting: Counting, told: Told, within: readonly string[] = [], onLine?: (line: string) => void) {
+  constructor(counting: Counting, told: ClientInput, within: readonly string[] = [], onLine?: (line: string) => void) {
     const parent = counting.parent ?? join(root, 'build');
     mkdirSync(parent, { recursive: true });
     this.folder = mkdtempSync(join(parent, 'client-'));

@@ -18,7 +18,7 @@ export interface Counting {
 }
 
 /** The connection settings that a client is given. */
-export interface Told {
+export interface ClientInput {
   /** Addresses as `host:port`. */
   readonly sentinels: readonly string[];
   readonly masterName: string;
@@ -47,7 +47,10 @@ export function tlsWords(client: string): readonly [servers: string, sentinels: 
 }
 
 /** Returns the environment variables that the snippets read. `write` creates a file and returns its path. */
-export function environmentOf(told: Told, write: (name: string, text: string) => string): Record<string, string> {
+export function environmentOf(
+  told: ClientInput,
+  write: (name: string, text: string) => string,
+): Record<string, string> {
   const { user, authorities } = told;
   return {
     REDIS_SENTINELS: told.sentinels.join(','),

@@ -17,7 +17,7 @@ import { parseArgs } from 'node:util';
 import { NODE_IMAGE } from '../../../src/constructs/kube/images.js';
 import { Deployment } from '../cluster/support/deployment.js';
 import { NodeAgents } from '../cluster/support/node-agents.js';
-import { synthesised } from '../cluster/support/synth.js';
+import { synthesized } from '../cluster/support/synth.js';
 import { catalogue, TOPOLOGY } from './catalogue.js';
 import type { Counting } from './counting.js';
 import { FAULTS } from './faults.js';
@@ -53,7 +53,7 @@ export async function main(args: readonly string[]): Promise<number> {
     throw new Error('--keep is for one trial of the default topology');
   const began = performance.now();
   const fixture = values['node-loss'] ? `${TOPOLOGY}-node-loss.yaml` : `${TOPOLOGY}.yaml`;
-  const deployment = await Deployment.create(await synthesised(fixture), 'clients');
+  const deployment = await Deployment.create(await synthesized(fixture), 'clients');
   const agents = new NodeAgents();
   const outcomes: ClientOutcome[] = [];
   try {

@@ -8,7 +8,7 @@ import { Load } from '../cluster/support/load.js';
 import type { NodeAgents } from '../cluster/support/node-agents.js';
 import { Pending, sleep, until } from '../cluster/support/wait.js';
 import { ClientProcess } from './client-process.js';
-import type { Counting, Told } from './counting.js';
+import type { ClientInput, Counting } from './counting.js';
 import type { ClientFault } from './faults.js';
 import type { ClientOutcome } from './record.js';
 
@@ -17,7 +17,7 @@ const LATE_MS = 1000;
 /** How long the clients write before the fault. */
 const BEFORE_MS = 3000;
 /** How long to wait for all clients to recover. */
-const PATIENCE_MS = 40_000;
+const TIMEOUT_MS = 40_000;
 /** A client has recovered if its last success is at most this old. */
 const RECENTLY_MS = 500;
 /** The minimum observation time after a fault, because a client can recover and then lose its connection again. */
@@ -65,7 +65,7 @@ export async function tryFault(fault: ClientFault, props: TrialProps): Promise<C
     Array.from({ length: 2 * processes }, (_, index) => ({
       client,
       isLate: index >= processes,
-      process: new ClientProcess(counting, toldOf(deployment, index), within),
+      process: new ClientProcess(counting, clientInputOf(deployment, index), within),
     })),
   );
   const load = props.isLoaded ? await Load.start(deployment.client, 'beside', LOAD) : undefined;
@@ -88,14 +88,14 @@ export async function tryFault(fault: ClientFault, props: TrialProps): Promise<C
     for (const { isLate, process } of all) if (isLate) process.begin();
     await injected;
     const isBack = () => all.every(({ process }) => process.isBack(performance.now() - RECENTLY_MS));
-    while (performance.now() < since + MIN_WATCHED_MS || (!isBack() && performance.now() < since + PATIENCE_MS)) {
+    while (performance.now() < since + MIN_WATCHED_MS || (!isBack() && performance.now() < since + TIMEOUT_MS)) {
       await sleep(100);
     }
     for (const { client, isLate, process } of all) {
       if (process.isBack(performance.now() - 2 * RECENTLY_MS)) continue;
-      const said = process.failures.filter(({ at }) => at > since).map(({ text }) => text.trim().slice(0, 300));
+      const output = process.failures.filter(({ at }) => at > since).map(({ text }) => text.trim().slice(0, 300));
       console.log(
-        `${client}, ${isLate ? 'started later' : 'running'}, is not back: ${[...new Set(said)].slice(-8).join(' | ')}`,
+        `${client}, ${isLate ? 'started later' : 'running'}, is not back: ${[...new Set(output)].slice(-8).join(' | ')}`,
       );
     }
     return [...countings.keys()].map((client) => {
@@ -119,7 +119,7 @@ export async function tryFault(fault: ClientFault, props: TrialProps): Promise<C
  * Returns the connection settings for one process. The Sentinel list is rotated by `index`, so that each Sentinel is
  * the first for some process.
  */
-function toldOf({ manifest, kubectl }: Deployment, index: number): Told {
+function clientInputOf({ manifest, kubectl }: Deployment, index: number): ClientInput {
   const sentinels = manifest.serverNames.map((name) => `${name}.${kubectl.namespace}.svc.cluster.local:26379`);
   const first = index % sentinels.length;
   return {

@@ -1,6 +1,6 @@
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { Deployment } from './support/deployment.js';
-import { investigated } from './support/diagnostics.js';
+import { withDiagnostics } from './support/diagnostics.js';
 import { shuffled } from './support/random.js';
 import { RenderedTopology } from './support/rendered-topology.js';
 import { START_LIMIT, startTimed } from './support/start.js';
@@ -18,7 +18,7 @@ afterAll(() => production?.delete());
 
 describe('dist/production applied in a different order', () => {
   it(`is up and verified within ${START_LIMIT} s with its objects shuffled and its Services last (seed ${seed})`, () =>
-    investigated([production], async () => {
+    withDiagnostics([production], async () => {
       const services = manifest.objects.filter((object) => object.kind === 'Service');
       const others = manifest.objects.filter((object) => object.kind !== 'Service');
       const order = [...shuffled(others, seed), ...shuffled(services, seed)];

@@ -2,7 +2,7 @@ import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import type { Observation } from '../../support/load/observation.js';
 import { loadProgram } from './support/client-pod.js';
 import { Deployment } from './support/deployment.js';
-import { investigated } from './support/diagnostics.js';
+import { withDiagnostics } from './support/diagnostics.js';
 import { isReady, type Pod } from './support/objects.js';
 import { RenderedTopology } from './support/rendered-topology.js';
 import { Pending, until } from './support/wait.js';
@@ -18,7 +18,7 @@ afterAll(() => application?.delete());
 
 describe('dist/application', () => {
   it("lets the application's container reach every server and Sentinel with the settings from bind()", () =>
-    investigated([application], async () => {
+    withDiagnostics([application], async () => {
       await application.apply();
       await application.ready(120);
       const pod = await clientPod();

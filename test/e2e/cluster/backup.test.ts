@@ -2,7 +2,7 @@ import { afterAll, beforeAll, expect, it } from 'vitest';
 import type { Catalog } from '../../../src/contract/backups/catalog.js';
 import { objectsOf } from '../../unit/cli/diff/topologies.js';
 import { Deployment, PASSWORD } from './support/deployment.js';
-import { investigated } from './support/diagnostics.js';
+import { withDiagnostics } from './support/diagnostics.js';
 import { commandsIn, Shell } from './support/documented.js';
 import { NodeAgents } from './support/node-agents.js';
 import type { KubeObject, Pod, Service } from './support/objects.js';
@@ -75,7 +75,7 @@ const runningIn = (listing: string) => /Incarnation (\w+) .*\(running\)/.exec(li
 const addresses = async () => (await deployment.kubectl.list<Service>('services')).map(({ spec }) => spec.clusterIP);
 
 it('backups are set up as documented', () =>
-  investigated([deployment], async () => {
+  withDiagnostics([deployment], async () => {
     const [createSecret, apply, backUp] = documented('Set up backups');
     await shell.must(createSecret);
     await shell.must(apply);
@@ -87,7 +87,7 @@ it('backups are set up as documented', () =>
   }));
 
 it('row 40: a FLUSHALL is undone under the old address in three commands', () =>
-  investigated([deployment], async () => {
+  withDiagnostics([deployment], async () => {
     const [list, preview, restore, ...more] = documented('Undo a FLUSHALL');
     expect(more).toEqual([]);
     const before = await addresses();
@@ -121,7 +121,7 @@ it(
     const file = fileWith('keep: 1, timeout: 40s');
     const staging = await Deployment.create(rendered(file), 'backup-staging');
     const other = new Shell(staging.kubectl.namespace, { 'rclone.conf': store });
-    await investigated([staging], async () => {
+    await withDiagnostics([staging], async () => {
       const production = async () =>
         (await catalog()).incarnations.filter(({ namespace }) => namespace !== staging.kubectl.namespace);
       const before = (await production()).map(({ backups }) => backups);
@@ -151,7 +151,7 @@ it(
 );
 
 it('rows 31 and 36: a lost cluster that was recreated empty is restored in four commands', () =>
-  investigated([deployment], async () => {
+  withDiagnostics([deployment], async () => {
     const { kubectl } = deployment;
     const [createSecret, list, preview, restore, ...more] = documented('Recover from a lost cluster');
     expect(more).toEqual([]);
@@ -186,14 +186,14 @@ it('rows 31 and 36: a lost cluster that was recreated empty is restored in four 
   }));
 
 it('the documented restore test passes, and status shows it', long, () =>
-  investigated([deployment], async () => {
+  withDiagnostics([deployment], async () => {
     for (const command of documented('Restore tests')) await shell.must(command);
     await statusShows(/^cache: healthy.*last restore test: passed/s, 0);
   }),
 );
 
 it('row 37: a second topology restores a point in time with the same password', long, () =>
-  investigated([deployment], async () => {
+  withDiagnostics([deployment], async () => {
     await sleep(2000);
     const time = `${new Date().toISOString().slice(0, 19)}Z`;
     await sleep(2000);
@@ -208,7 +208,7 @@ it('row 37: a second topology restores a point in time with the same password', 
 );
 
 it('a backup and the archive survive a bucket outage of ten minutes', long, () =>
-  investigated([deployment], async () => {
+  withDiagnostics([deployment], async () => {
     const { kubectl } = deployment;
     await shell.must('kubectl label pod store --overwrite store=away');
     // Established connections would survive the change of the label.

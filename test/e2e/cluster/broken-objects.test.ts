@@ -1,7 +1,7 @@
 // @module-tag long
 import { afterAll, beforeAll, expect, it } from 'vitest';
-import type { Judgement } from '../../../src/cli/status/judgement.js';
-import type { Report } from '../../../src/contract/verification.js';
+import type { Evaluation } from '../../../src/cli/status/evaluation.js';
+import type { VerificationReport } from '../../../src/contract/verification.js';
 import { objectsOf } from '../../unit/cli/diff/topologies.js';
 import { Deployment } from './support/deployment.js';
 import { Shell } from './support/documented.js';
@@ -55,13 +55,13 @@ afterAll(() => topology?.delete());
 
 async function status() {
   const { code, text } = await shell.run('cdkrs status cache --json --timeout 30s');
-  const { findings } = JSON.parse(text) as Judgement;
+  const { findings } = JSON.parse(text) as Evaluation;
   return { code, causes: findings.filter(({ kind }) => kind !== 'warning').map(({ what }) => what) };
 }
 
 async function verify(timeout = '60s') {
   const { code, text } = await shell.run(`cdkrs verify cache --json --timeout ${timeout}`);
-  const { checks } = JSON.parse(text) as Report;
+  const { checks } = JSON.parse(text) as VerificationReport;
   return { code, causes: checks.filter(({ verdict }) => verdict !== 'healthy').map(({ found }) => found) };
 }
 

@@ -1,11 +1,11 @@
 import { beforeAll, expect, it, onTestFinished } from 'vitest';
 import { check } from '../../support/load/checker.js';
 import type { FaultWindow } from '../../support/load/outages.js';
-import { investigated } from './support/diagnostics.js';
+import { withDiagnostics } from './support/diagnostics.js';
 import { hasTime, within } from './support/environment.js';
 import { record } from './support/figures.js';
 import { Load, type LoadProps } from './support/load.js';
-import { type ChartProps, OldChart } from './support/old-chart.js';
+import { type ChartProps, SourceChart } from './support/old-chart.js';
 import { sleep } from './support/wait.js';
 
 interface Case extends ChartProps {
@@ -43,24 +43,24 @@ const RATE: LoadProps = hasTime ? { writers: 6, pause: 1 } : { rate: 50 };
 /** How long the load runs before and after each cutover. */
 const WRITING_MS = hasTime ? 20_000 : 1000;
 
-const running = new Map<string, OldChart>();
+const running = new Map<string, SourceChart>();
 
 // Start the charts in parallel, because they mostly wait. With 2 GB in each of six servers, each test starts its own.
 beforeAll(async () => {
   if (hasTime) return;
-  await Promise.all(CHARTS.map(async (chart) => running.set(chart.name, await OldChart.start(chart))));
+  await Promise.all(CHARTS.map(async (chart) => running.set(chart.name, await SourceChart.start(chart))));
 });
 
 it.each(CHARTS)('migrates from the $name chart and rolls back while applications write', async (chart) => {
   const { name, service, load: props } = chart;
-  const { topology, client, cutover } = running.get(name) ?? (await OldChart.start(chart));
+  const { topology, client, cutover } = running.get(name) ?? (await SourceChart.start(chart));
   onTestFinished(() => topology.delete());
-  await investigated([topology], async () => {
+  await withDiagnostics([topology], async () => {
     const load = await Load.start(client, name, { ...RATE, wait: 0, ...props });
     const cuts: FaultWindow[] = [];
     const paused: number[] = [];
     for (const direction of [[], ['--back']]) {
-      await cutover.inStep(60, ...direction);
+      await cutover.inSync(60, ...direction);
       await sleep(WRITING_MS);
       const from = Date.now();
       paused.push(await cutover.run(...direction, '--switch-service', service));

@@ -5,10 +5,10 @@ import { FAULTS } from '../clients/faults.js';
 import { clientTable } from '../clients/record.js';
 import { networkOf, tryFault } from '../clients/suite.js';
 import { Deployment } from './support/deployment.js';
-import { investigated } from './support/diagnostics.js';
-import { powerOverNodes, within } from './support/environment.js';
+import { withDiagnostics } from './support/diagnostics.js';
+import { canControlNodes, within } from './support/environment.js';
 import { NodeAgents } from './support/node-agents.js';
-import { synthesised } from './support/synth.js';
+import { synthesized } from './support/synth.js';
 
 /** The number of processes per client that run before the fault. The same number starts during it. */
 const PROCESSES = 2;
@@ -36,7 +36,7 @@ describe.skipIf(!process.env.CLUSTER_NETWORK)(
         if (found) countings.set(name, found);
         else console.log(`skipped: ${name} is not to be had here`);
       }
-      deployment = await Deployment.create(await synthesised(`${TOPOLOGY}.yaml`), 'clients');
+      deployment = await Deployment.create(await synthesized(`${TOPOLOGY}.yaml`), 'clients');
       await deployment.apply();
       await deployment.ready(120);
       await deployment.client.start();
@@ -48,8 +48,8 @@ describe.skipIf(!process.env.CLUSTER_NETWORK)(
     for (const fault of FAULTS) {
       const { name, isOfNode, bound } = fault;
       if (!bound) continue;
-      it.skipIf(isOfNode && !powerOverNodes)(`recover in time: ${name}${isOfNode ? ' (FAULTS)' : ''}`, () =>
-        investigated([deployment], async () => {
+      it.skipIf(isOfNode && !canControlNodes)(`recover in time: ${name}${isOfNode ? ' (FAULTS)' : ''}`, () =>
+        withDiagnostics([deployment], async () => {
           const props = { deployment, agents: new NodeAgents(), countings, processes: PROCESSES, within: network };
           const outcomes = await tryFault(fault, props);
           console.log(`${name}\n${clientTable(outcomes)}`);

@@ -4,15 +4,15 @@ import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { clientLabels } from '../../../src/contract/labels.js';
 import { check } from '../../support/load/checker.js';
 import { ClientPod } from './support/client-pod.js';
-import { Cutover, type RunningCut } from './support/cutover.js';
+import { Cutover, type RunningCutover } from './support/cutover.js';
 import { Deployment } from './support/deployment.js';
-import { investigated } from './support/diagnostics.js';
-import { hasTime, nodeFault, powerOverNodes, within } from './support/environment.js';
+import { withDiagnostics } from './support/diagnostics.js';
+import { canControlNodes, hasTime, nodeFault, within } from './support/environment.js';
 import { nodeOf, recordSeries, SIGKILL } from './support/faults.js';
 import { Load } from './support/load.js';
 import { NodeAgents } from './support/node-agents.js';
 import type { KubeObject, Pod, Service } from './support/objects.js';
-import { synthesised } from './support/synth.js';
+import { synthesized } from './support/synth.js';
 import { sleep } from './support/wait.js';
 
 interface Scene {
@@ -24,7 +24,7 @@ interface Scene {
 
 interface CutFault {
   readonly name: string;
-  inject(scene: Scene, cut: RunningCut): unknown;
+  inject(scene: Scene, cut: RunningCutover): unknown;
   /**
    * The node action that undoes the fault.
    * @default - the fault does not affect a node
@@ -64,8 +64,8 @@ describe.runIf(hasTime)('a fault during a cutover under write load', () => {
   let hasMoved = false;
 
   beforeAll(async () => {
-    source = await Deployment.create(await synthesised('first.yaml'), 'cut-faults');
-    target = await source.beside(await synthesised('second.yaml'));
+    source = await Deployment.create(await synthesized('first.yaml'), 'cut-faults');
+    target = await source.beside(await synthesized('second.yaml'));
     const { kubectl } = source;
     await Promise.all([source.apply(), target.apply()]);
     const { selector, ports } = (await kubectl.get<Service>('service', 'cache-sentinel')).spec;
@@ -78,8 +78,8 @@ describe.runIf(hasTime)('a fault during a cutover under write load', () => {
   afterAll(() => source?.delete());
 
   it.for(FAULTS)('$name: no confirmed write is lost, and one side accepts writes again', async (fault, { skip }) => {
-    skip(fault.repair !== undefined && !powerOverNodes);
-    await investigated([source], async () => {
+    skip(fault.repair !== undefined && !canControlNodes);
+    await withDiagnostics([source], async () => {
       const { kubectl } = source;
       const cutover = new Cutover(kubectl, target.manifest.name);
       // Each cutover starts from the side on which the previous one left the application.
@@ -91,7 +91,7 @@ describe.runIf(hasTime)('a fault during a cutover under write load', () => {
       const old = await from.healthy(90);
       const master = await from.pod(old.master);
       if (fault.repair) await vacate(nodeOf(master));
-      await cutover.inStep(60, ...direction);
+      await cutover.inSync(60, ...direction);
       // Until its first cutover, the target has no master, and server 0 receives the data.
       const heir = hasMoved ? (await to.healthy(90)).master : (to.manifest.serverNames[0] as string);
       const scene = { from, master, mover: await moverPod() };

@@ -4,7 +4,7 @@ import { Profile } from '../../../src/index.js';
 import { objectsOf } from '../../integration/topology/support/rehearsed.js';
 import { check } from '../../support/load/checker.js';
 import { Deployment } from './support/deployment.js';
-import { investigated } from './support/diagnostics.js';
+import { withDiagnostics } from './support/diagnostics.js';
 import { Load } from './support/load.js';
 import type { KubeObject } from './support/objects.js';
 import { RenderedTopology } from './support/rendered-topology.js';
@@ -26,7 +26,7 @@ beforeAll(async () => {
 afterAll(() => deployment?.delete());
 
 it('switches from strict to durable and back under load, without a restart of the client or a lost write', () =>
-  investigated([deployment], async () => {
+  withDiagnostics([deployment], async () => {
     const { kubectl, client } = deployment;
     await deployment.apply();
     await deployment.ready(START_LIMIT);

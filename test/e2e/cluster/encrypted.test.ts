@@ -1,17 +1,17 @@
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { Deployment } from './support/deployment.js';
-import { investigated } from './support/diagnostics.js';
+import { withDiagnostics } from './support/diagnostics.js';
 import { within } from './support/environment.js';
 import { LOST_IN_FLIGHT, type MasterFault, POD_DELETED, SIGKILL, TIMES, underLoad } from './support/faults.js';
 import { median } from './support/figures.js';
 import { START_LIMIT } from './support/start.js';
-import { synthesised } from './support/synth.js';
+import { synthesized } from './support/synth.js';
 import { Pending, until } from './support/wait.js';
 
 let encrypted: Deployment;
 
 beforeAll(async () => {
-  encrypted = await Deployment.create(await synthesised('encrypted.yaml'), 'encrypted');
+  encrypted = await Deployment.create(await synthesized('encrypted.yaml'), 'encrypted');
 });
 
 afterAll(() => encrypted?.delete());
@@ -20,7 +20,7 @@ const outages = (report: { outages: readonly { ms: number }[] }) => report.outag
 
 describe('a topology with TLS', { sequential: true }, () => {
   it('starts and passes the verification with hostnames', () =>
-    investigated([encrypted], async () => {
+    withDiagnostics([encrypted], async () => {
       await encrypted.apply();
       await encrypted.ready(START_LIMIT);
       await encrypted.verified(START_LIMIT);
@@ -29,7 +29,7 @@ describe('a topology with TLS', { sequential: true }, () => {
     }));
 
   it('recovers from a killed master within 0.6 s, and loses only unconfirmed in-flight writes', () =>
-    investigated([encrypted], async () => {
+    withDiagnostics([encrypted], async () => {
       const limit = within(600);
       const { report, lostEach } = await underLoad(encrypted, SIGKILL, { times: TIMES, limit });
       expect(report.lostConfirmed).toEqual([]);
@@ -38,7 +38,7 @@ describe('a topology with TLS', { sequential: true }, () => {
     }));
 
   it("switches over within 0.3 s and loses no write when the master's pod is deleted", () =>
-    investigated([encrypted], async () => {
+    withDiagnostics([encrypted], async () => {
       const limit = within(300);
       const { report } = await underLoad(encrypted, POD_DELETED, { times: TIMES, limit });
       expect(report.lost).toEqual([]);
@@ -46,7 +46,7 @@ describe('a topology with TLS', { sequential: true }, () => {
     }));
 
   it('loads a renewed certificate without interrupting clients', { tags: 'long' }, () =>
-    investigated([encrypted], async () => {
+    withDiagnostics([encrypted], async () => {
       const limit = within(100);
       const { report } = await underLoad(encrypted, RENEWED, { limit });
       expect(report.lost).toEqual([]);

@@ -1,10 +1,10 @@
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { Deployment } from './support/deployment.js';
-import { investigated } from './support/diagnostics.js';
+import { withDiagnostics } from './support/diagnostics.js';
 import { LOST_IN_FLIGHT, type MasterFault, POD_DELETED, SIGKILL, underLoad } from './support/faults.js';
 import { RenderedTopology } from './support/rendered-topology.js';
 import { startTimed } from './support/start.js';
-import { synthesised } from './support/synth.js';
+import { synthesized } from './support/synth.js';
 
 interface Case {
   readonly name: string;
@@ -15,7 +15,7 @@ interface Case {
 
 const cases: readonly Case[] = [
   { name: 'dist/cache', manifest: async () => RenderedTopology.of('cache'), faults: [SIGKILL, POD_DELETED] },
-  { name: 'the Alpine image', manifest: () => synthesised('alpine.yaml'), faults: [SIGKILL] },
+  { name: 'the Alpine image', manifest: () => synthesized('alpine.yaml'), faults: [SIGKILL] },
   { name: 'dist/development', manifest: async () => RenderedTopology.of('development'), faults: [] },
 ];
 
@@ -39,7 +39,7 @@ afterAll(async () => {
 describe.each(cases)('$name', { sequential: true }, ({ name, faults }) => {
   it('starts and passes its verification', () => {
     const deployment = deploymentOf(name);
-    return investigated([deployment], async () => {
+    return withDiagnostics([deployment], async () => {
       await startTimed(deployment, 'in the order of the file');
       await deployment.client.start();
       await deployment.healthy(30);
@@ -49,7 +49,7 @@ describe.each(cases)('$name', { sequential: true }, ({ name, faults }) => {
   for (const fault of faults) {
     it(`loses no confirmed write when its master has a fault: ${fault.name}`, () => {
       const deployment = deploymentOf(name);
-      return investigated([deployment], async () => {
+      return withDiagnostics([deployment], async () => {
         const { report, lostEach, masters } = await underLoad(deployment, fault);
         expect(report.lostConfirmed).toEqual([]);
         expect(Math.max(...lostEach)).toBeLessThanOrEqual(fault === SIGKILL ? LOST_IN_FLIGHT : 0);

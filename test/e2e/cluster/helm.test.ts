@@ -2,7 +2,7 @@ import { mkdtempSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, expect, it } from 'vitest';
 import { Deployment } from './support/deployment.js';
-import { investigated } from './support/diagnostics.js';
+import { withDiagnostics } from './support/diagnostics.js';
 import { execute, HELM, hasHelm, resultsFolder, root } from './support/environment.js';
 import { RenderedTopology } from './support/rendered-topology.js';
 
@@ -22,7 +22,7 @@ it.skipIf(!hasHelm)(
     deployment = production;
     const { namespace } = production.kubectl;
     const helm = async (...args: string[]) => (await execute(HELM, [...args, '--namespace', namespace])).stdout;
-    await investigated([production], async () => {
+    await withDiagnostics([production], async () => {
       await helm('install', 'production', chart, '--wait', '--timeout', '2m');
       expect(await helm('test', 'production', '--timeout', '2m')).toMatch(/Phase:\s+Succeeded/);
       const label = 'app.kubernetes.io/instance=production,app.kubernetes.io/component=verification';

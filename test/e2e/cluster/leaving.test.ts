@@ -2,22 +2,22 @@ import { expect, it, onTestFinished } from 'vitest';
 import { check } from '../../support/load/checker.js';
 import { Cutover } from './support/cutover.js';
 import { Deployment } from './support/deployment.js';
-import { investigated } from './support/diagnostics.js';
+import { withDiagnostics } from './support/diagnostics.js';
 import { hasTime, within } from './support/environment.js';
 import { record } from './support/figures.js';
 import { FILLING_SECONDS, fill } from './support/filling.js';
 import { provideImages } from './support/images.js';
 import { Load } from './support/load.js';
 import type { KubeObject, Service } from './support/objects.js';
-import { oldRedis } from './support/old-redis.js';
-import { synthesised } from './support/synth.js';
+import { sourceRedis } from './support/old-redis.js';
+import { synthesized } from './support/synth.js';
 import { sleep } from './support/wait.js';
 
 /** How long the load runs before and after the cutover. */
 const WRITING_MS = 20_000;
 
 it.runIf(hasTime)('a topology with 2 GB migrates to a stock Redis at 2,000 writes per second', async () => {
-  const manifest = await synthesised('leaving.yaml');
+  const manifest = await synthesized('leaving.yaml');
   const topology = await Deployment.create(manifest, 'leaving');
   onTestFinished(() => topology.delete());
   const { kubectl, client } = topology;
@@ -25,15 +25,15 @@ it.runIf(hasTime)('a topology with 2 GB migrates to a stock Redis at 2,000 write
   const master = manifest
     .ofKind<Service>('Service')
     .find(({ metadata }) => metadata.name === `${manifest.name}-master`);
-  await investigated([topology], async () => {
-    const stock = oldRedis({ name: 'redis', key: 'password' });
+  await withDiagnostics([topology], async () => {
+    const stock = sourceRedis({ name: 'redis', key: 'password' });
     await provideImages(stock.flatMap((object) => JSON.stringify(object).match(/(?<="image":")[^"]+/g) ?? []));
     await kubectl.apply([...stock, leadingTo(master?.spec.selector)]);
     await topology.apply();
     await client.start();
     await topology.ready(120);
     await fill(kubectl, (await topology.healthy(60)).master);
-    await cutover.inStep(FILLING_SECONDS);
+    await cutover.inSync(FILLING_SECONDS);
     const load = await Load.start(client, 'leaving', { writers: 6, pause: 1, wait: 0, plain: 'application:6379' });
     await sleep(WRITING_MS);
     const paused = await cutover.run();

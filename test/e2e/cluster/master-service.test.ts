@@ -1,8 +1,8 @@
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import type { HistoryEntry } from '../../support/load/history.js';
 import { Deployment } from './support/deployment.js';
-import { investigated } from './support/diagnostics.js';
-import { powerOverNodes, within } from './support/environment.js';
+import { withDiagnostics } from './support/diagnostics.js';
+import { canControlNodes, within } from './support/environment.js';
 import {
   AGENT_GONE,
   LOST_IN_FLIGHT,
@@ -67,7 +67,7 @@ const bothReady = () =>
 
 describe('a client of the master Service', { sequential: true }, () => {
   it('has a master and two ready proxies once the topology is verified', () =>
-    investigated([observed], async () => {
+    withDiagnostics([observed], async () => {
       await startTimed(observed, 'in the order of the file');
       await bothReady();
       await observed.client.start();
@@ -79,7 +79,7 @@ describe('a client of the master Service', { sequential: true }, () => {
     { fault: POD_DELETED, limit: within(300 + PROXY_MS) },
   ]) {
     it(`recovers about as fast as a Sentinel client, loses no confirmed write, and never reaches a replica: ${fault.name}`, () =>
-      investigated([observed], async () => {
+      withDiagnostics([observed], async () => {
         const { report, lostEach, masters, history } = await throughService(fault, limit);
         expect(masters[1]).not.toBe(masters[0]);
         expect(report.lostConfirmed).toEqual([]);
@@ -90,7 +90,7 @@ describe('a client of the master Service', { sequential: true }, () => {
   }
 
   it("keeps writing while the master's agent is killed twice and backs off for ten seconds", { tags: 'long' }, () =>
-    investigated([observed], async () => {
+    withDiagnostics([observed], async () => {
       const { report, masters, history } = await throughService(AGENT_GONE, within(PROXY_MS));
       expect(masters[1]).toBe(masters[0]);
       expect(report.lost).toEqual([]);
@@ -99,8 +99,8 @@ describe('a client of the master Service', { sequential: true }, () => {
     }),
   );
 
-  it.skipIf(!powerOverNodes)("recovers when the master's node loses power (FAULTS)", { tags: 'long' }, () =>
-    investigated([observed], async () => {
+  it.skipIf(!canControlNodes)("recovers when the master's node loses power (FAULTS)", { tags: 'long' }, () =>
+    withDiagnostics([observed], async () => {
       // If a client's proxy were lost with the node, the client would also wait for its own timeout.
       const { master } = await observed.healthy(60);
       const pod = await observed.pod(master);

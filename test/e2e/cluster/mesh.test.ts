@@ -6,20 +6,20 @@ import { NODE_IMAGE } from '../../../src/constructs/kube/images.js';
 import { RESTRICTED_CONTAINER } from '../../../src/constructs/kube/pod.js';
 import { POD_NAME_LABEL } from '../../../src/contract/labels.js';
 import { Deployment } from './support/deployment.js';
-import { investigated } from './support/diagnostics.js';
+import { withDiagnostics } from './support/diagnostics.js';
 import { POD_DELETED, SIGKILL, TIMES, underLoad } from './support/faults.js';
 import type { KubeObject, Service } from './support/objects.js';
-import { synthesised } from './support/synth.js';
+import { synthesized } from './support/synth.js';
 
 const PROGRAM = readFileSync(join(import.meta.dirname, 'support/mesh-proxy.cjs'), 'utf8');
 const PROXY = { app: 'mesh-proxy' };
 const FIRST_PROXY_PORT = 20_000;
 
 it('fails over with a proxy in every connection, and loses no confirmed write', async () => {
-  const manifest = await synthesised('mesh.yaml');
+  const manifest = await synthesized('mesh.yaml');
   const topology = await Deployment.create(manifest, 'mesh');
   onTestFinished(() => topology.delete());
-  await investigated([topology], async () => {
+  await withDiagnostics([topology], async () => {
     await topology.apply(throughProxy(manifest.objects));
     await topology.ready(180);
     await topology.verified(120);

@@ -4,14 +4,14 @@ import { expect, it, onTestFinished } from 'vitest';
 import { clientLabels } from '../../../src/contract/labels.js';
 import { Cutover } from './support/cutover.js';
 import { Deployment, PASSWORD } from './support/deployment.js';
-import { investigated } from './support/diagnostics.js';
+import { withDiagnostics } from './support/diagnostics.js';
 import { execute, root, within } from './support/environment.js';
 import { record } from './support/figures.js';
 import { provideImages } from './support/images.js';
 import { hasCondition, type Job } from './support/objects.js';
-import { applicationOf, oldRedis } from './support/old-redis.js';
-import type { Patient } from './support/sidecar-job.js';
-import { synthesised } from './support/synth.js';
+import { applicationOf, sourceRedis } from './support/old-redis.js';
+import type { ClientExperience } from './support/sidecar-job.js';
+import { synthesized } from './support/synth.js';
 import { Pending, until } from './support/wait.js';
 
 const SECRET = { name: 'redis', key: 'password' };
@@ -19,15 +19,15 @@ const SECRET = { name: 'redis', key: 'password' };
 const SECONDS = 75;
 
 it('migrates from a standalone Redis and rolls back while an application writes through a Service', async () => {
-  const manifest = await synthesised('mover.yaml');
+  const manifest = await synthesized('mover.yaml');
   const topology = await Deployment.create(manifest, 'mover');
   onTestFinished(() => topology.delete());
   const { kubectl } = topology;
   const cutover = new Cutover(kubectl, manifest.name);
   const ask = async (deployment: string, container: string, ...words: string[]) =>
     (await kubectl.exec(deployment, container, ['env', `REDISCLI_AUTH=${PASSWORD}`, 'redis-cli', ...words])).trim();
-  await investigated([topology], async () => {
-    const old = oldRedis(SECRET);
+  await withDiagnostics([topology], async () => {
+    const old = sourceRedis(SECRET);
     const images = old.flatMap((object) => JSON.stringify(object).match(/(?<="image":")[^"]+/g) ?? []);
     await provideImages(images);
     await kubectl.apply(old);
@@ -37,7 +37,7 @@ it('migrates from a standalone Redis and rolls back while an application writes 
     await topology.apply();
     await kubectl.apply([applicationOf(manifest.name, SECRET, SECONDS)]);
     await topology.ready(120);
-    await cutover.inStep(60);
+    await cutover.inSync(60);
 
     // A pod that is connected to the source and lacks the client label would time out after the cutover.
     const [label] = Object.keys(clientLabels(manifest.name));
@@ -53,7 +53,7 @@ it('migrates from a standalone Redis and rolls back while an application writes 
 
     const there = await cutover.run('--switch-service', 'redis-master');
     expect(await ask(manifest.serverNames[0] as string, 'redis', 'GET', 'before')).toBe('here');
-    await cutover.inStep(30, '--back');
+    await cutover.inSync(30, '--back');
     const back = await cutover.run('--back', '--switch-service', 'redis-master');
     const clients = await endOf();
     const counted = Number(await ask('deployment/old-redis', 'redis', 'GET', 'patient'));
@@ -66,7 +66,7 @@ it('migrates from a standalone Redis and rolls back while an application writes 
     expect(longest).toBeLessThanOrEqual(within(1500));
 
     // Applying the old manifest again changes the selector of a switched Service.
-    await cutover.inStep(30);
+    await cutover.inSync(30);
     await cutover.run('--switch-service', 'redis-master');
     await kubectl.apply(old);
     expect(await status()).toContain('the Service redis-master no longer routes to the topology');
@@ -79,12 +79,12 @@ it('migrates from a standalone Redis and rolls back while an application writes 
     return (await execute(process.execPath, words, { cwd: root }).catch((error: { stdout: string }) => error)).stdout;
   }
 
-  async function endOf(): Promise<Patient[]> {
+  async function endOf(): Promise<ClientExperience[]> {
     await until('the end of the application', SECONDS + 30, async () => {
       const job = await kubectl.get<Job>('job', 'application');
       return hasCondition(job.status?.conditions, 'Complete') ? true : new Pending('it is not complete');
     });
     const lines = (await kubectl.run(['logs', 'job/application'])).trimEnd().split('\n');
-    return JSON.parse(lines.at(-1) ?? '') as Patient[];
+    return JSON.parse(lines.at(-1) ?? '') as ClientExperience[];
   }
 });

@@ -1,12 +1,12 @@
 import { expect, it, onTestFinished } from 'vitest';
 import { POD_NAME_LABEL } from '../../../src/contract/labels.js';
 import { Deployment } from './support/deployment.js';
-import { investigated } from './support/diagnostics.js';
+import { withDiagnostics } from './support/diagnostics.js';
 import { within } from './support/environment.js';
 import { type MasterFault, POD_DELETED, underLoad } from './support/faults.js';
 import type { Service } from './support/objects.js';
 import { statusOf } from './support/status.js';
-import { synthesised } from './support/synth.js';
+import { synthesized } from './support/synth.js';
 import { Pending, until } from './support/wait.js';
 
 const HEALS_WITHIN_SECONDS = within(60);
@@ -34,9 +34,9 @@ it.each(['proxied', 'encrypted'])(
   'the topology %s moves to new ClusterIPs without losing a write or restarting a server',
   { tags: 'long' },
   async (fixture) => {
-    const topology = await Deployment.create(await synthesised(`${fixture}.yaml`), `moved-${fixture}`);
+    const topology = await Deployment.create(await synthesized(`${fixture}.yaml`), `moved-${fixture}`);
     onTestFinished(() => topology.delete());
-    await investigated([topology], async () => {
+    await withDiagnostics([topology], async () => {
       await topology.apply();
       await topology.client.start();
       const { master } = await topology.healthy(120);

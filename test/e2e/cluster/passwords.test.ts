@@ -1,8 +1,8 @@
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { Deployment } from './support/deployment.js';
-import { investigated } from './support/diagnostics.js';
+import { withDiagnostics } from './support/diagnostics.js';
 import { RenderedTopology } from './support/rendered-topology.js';
-import { Hopeless, Pending, until } from './support/wait.js';
+import { Pending, PermanentFailure, until } from './support/wait.js';
 
 const manifest = RenderedTopology.of('production');
 
@@ -50,11 +50,12 @@ afterAll(async () => {
 describe('a topology', () => {
   it.each(bad)('whose password $what reports the error and starts no server', ({ purpose, says }) => {
     const deployment = deploymentOf(purpose);
-    return investigated([deployment], async () => {
+    return withDiagnostics([deployment], async () => {
       for (const name of manifest.serverNames) {
         await until(`${name} says ${says}`, 60, async () => {
           const heard = await words(deployment, name);
-          if (/ start-(master|replica|candidate) /.test(heard)) throw new Hopeless(`${name} started:\n${heard}`);
+          if (/ start-(master|replica|candidate) /.test(heard))
+            throw new PermanentFailure(`${name} started:\n${heard}`);
           return says.test(heard) ? true : new Pending(heard);
         });
       }
@@ -66,7 +67,7 @@ describe('a topology', () => {
 
   it('accepts a password with quotes, spaces, # and backslashes', () => {
     const deployment = deploymentOf('password-awkward');
-    return investigated([deployment], async () => {
+    return withDiagnostics([deployment], async () => {
       await deployment.ready(120);
       await deployment.verified(120);
       await deployment.client.start();

@@ -3,13 +3,13 @@ import { IMAGES } from '../../../src/contract/versions/images.js';
 import { objectsOf } from '../../unit/cli/diff/topologies.js';
 import { Cutover } from './support/cutover.js';
 import { Deployment } from './support/deployment.js';
-import { investigated } from './support/diagnostics.js';
+import { withDiagnostics } from './support/diagnostics.js';
 import { hasTime } from './support/environment.js';
 import { fill } from './support/filling.js';
 import { provideImages } from './support/images.js';
-import { expectSeamlessCut } from './support/loaded-cut.js';
+import { expectSeamlessCutover } from './support/loaded-cut.js';
 import type { KubeObject } from './support/objects.js';
-import { oldRedis } from './support/old-redis.js';
+import { sourceRedis } from './support/old-redis.js';
 import { RenderedTopology } from './support/rendered-topology.js';
 
 const TOPOLOGY = `memory: 4Gi
@@ -32,14 +32,14 @@ it.runIf(hasTime).each([
   // The cluster may substitute other versions for the images.
   const versionIn = async (pod: string, name: string) =>
     `${name} ${/v=(\S+)/.exec(await kubectl.exec(pod, 'redis', [`${name}-server`, '--version']))?.[1]}`;
-  await investigated([topology], async () => {
+  await withDiagnostics([topology], async () => {
     await provideImages([image]);
-    await kubectl.apply(oldRedis({ name: 'redis', key: 'password' }, image));
+    await kubectl.apply(sourceRedis({ name: 'redis', key: 'password' }, image));
     await kubectl.run(['rollout', 'status', OLD]);
     await fill(kubectl, OLD);
     await topology.apply();
     await Promise.all([client.start(), topology.ready(120)]);
     const name = `${await versionIn(OLD, 'redis')} to ${await versionIn('cache-0', engine)}`;
-    await expectSeamlessCut(name, new Cutover(kubectl, 'cache'), client, 'redis-master');
+    await expectSeamlessCutover(name, new Cutover(kubectl, 'cache'), client, 'redis-master');
   });
 });

@@ -2,8 +2,8 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { Deployment } from './support/deployment.js';
-import { investigated } from './support/diagnostics.js';
-import { powerOverNodes, root, within } from './support/environment.js';
+import { withDiagnostics } from './support/diagnostics.js';
+import { canControlNodes, root, within } from './support/environment.js';
 import {
   ALL_PODS_DELETED,
   LOST_IN_FLIGHT,
@@ -17,9 +17,9 @@ import {
 } from './support/faults.js';
 import { median } from './support/figures.js';
 import { RenderedTopology } from './support/rendered-topology.js';
-import { MetBySidecar } from './support/sidecar-clients.js';
+import { SidecarFault } from './support/sidecar-clients.js';
 import { START_LIMIT, startTimed } from './support/start.js';
-import { statusOf, type Told } from './support/status.js';
+import { type StatusResult, statusOf } from './support/status.js';
 import { sleep } from './support/wait.js';
 
 const manifest = RenderedTopology.of('production');
@@ -50,7 +50,7 @@ async function used(pod: string): Promise<number> {
 
 describe('dist/production', { sequential: true }, () => {
   it(`is up and verified within ${START_LIMIT} s of being applied to an empty namespace`, () =>
-    investigated([production], async () => {
+    withDiagnostics([production], async () => {
       const { podsReady, verified } = await startTimed(production, 'in the order of the file');
       await production.client.start();
       await production.healthy(30, production.manifest.serverNames[0]);
@@ -59,7 +59,7 @@ describe('dist/production', { sequential: true }, () => {
     }));
 
   it('recovers from a killed master within 0.6 s, and loses only unconfirmed in-flight writes', () =>
-    investigated([production], async () => {
+    withDiagnostics([production], async () => {
       const limit = within(600);
       const { report, lostEach } = await underLoad(production, SIGKILL, { times: TIMES, limit });
       expect(report.confirmed).toBeGreaterThan(0);
@@ -69,9 +69,9 @@ describe('dist/production', { sequential: true }, () => {
     }));
 
   it("switches over within 0.3 s and loses no write when the master's pod is deleted, also for sidecar clients", () =>
-    investigated([production], async () => {
+    withDiagnostics([production], async () => {
       const limit = within(300);
-      const fault = new MetBySidecar(POD_DELETED, 10);
+      const fault = new SidecarFault(POD_DELETED, 10);
       const { report, masters } = await underLoad(production, fault, { times: TIMES, limit });
       expect(Math.max(...fault.longest)).toBeLessThanOrEqual(within(1000));
       expect(report.lost).toEqual([]);
@@ -82,7 +82,7 @@ describe('dist/production', { sequential: true }, () => {
   // Regression test: while a pod was down, its Service rejected connections. One connection that was established anyway
   // kept a Sentinel at 100% CPU until it exited.
   it('has no Sentinel with high CPU usage after every pod has been replaced', { tags: 'long' }, () =>
-    investigated([production], async () => {
+    withDiagnostics([production], async () => {
       for (const pod of manifest.serverNames.filter((name) => !recreated.has(name))) {
         await production.kubectl.run(['delete', 'pod', pod], { timeout: 90_000 });
         await production.healthy(90);
@@ -96,14 +96,14 @@ describe('dist/production', { sequential: true }, () => {
     }),
   );
 
-  it.skipIf(!powerOverNodes)(
+  it.skipIf(!canControlNodes)(
     "recovers within down-after + 1.5 s with every confirmed write when the master's node loses power (FAULTS)",
     () =>
-      investigated([production], async () => {
+      withDiagnostics([production], async () => {
         const limit = within(manifest.downAfter + 1500);
         const { master } = await production.healthy(60);
         await production.client.start(nodeOf(await production.pod(master)));
-        const told: Told[] = [];
+        const told: StatusResult[] = [];
         const crash: MasterFault = {
           ...NODE_CRASH,
           async repair(pod, deployment) {
@@ -111,7 +111,7 @@ describe('dist/production', { sequential: true }, () => {
             await NODE_CRASH.repair?.(pod, deployment);
           },
         };
-        const fault = new MetBySidecar(crash, 15, true);
+        const fault = new SidecarFault(crash, 15, true);
         const { report } = await underLoad(production, fault, { limit, patience: 180 });
         expect(report.lostConfirmed).toEqual([]);
         expect(outages(report)[0]).toBeLessThanOrEqual(limit);
@@ -126,7 +126,7 @@ describe('dist/production', { sequential: true }, () => {
   );
 
   it('restores its last master and every acknowledged write when all its pods are deleted at once', () =>
-    investigated([production], async () => {
+    withDiagnostics([production], async () => {
       // A topology without state would choose the first server, so the master must be another one.
       const first = manifest.serverNames[0] as string;
       const { master } = await production.healthy(60);

@@ -1,9 +1,9 @@
 import type { StatefulSetSpec } from 'kubernetes-types/apps/v1.js';
 import { afterAll, describe, expect, it } from 'vitest';
 import { compare } from '../../../src/cli/diff/compare.js';
-import { textOf } from '../../../src/cli/diff/normal.js';
+import { IMMUTABLE_FIELDS } from '../../../src/cli/diff/immutable.js';
+import { textOf } from '../../../src/cli/diff/normalize.js';
 import { withoutNamespace } from '../../../src/cli/diff/objects.js';
-import { FIXED } from '../../../src/cli/diff/refused.js';
 import type { KubeObject } from '../../../src/cli/shared/kubernetes.js';
 import { objectsOf } from '../../unit/cli/diff/topologies.js';
 import { BARE, CHANGES } from '../../unit/constructs/every-key.js';
@@ -130,7 +130,7 @@ const OTHER: Readonly<Record<string, (object: KubeObject) => object>> = {
 };
 
 describe('Kubernetes rejects', () => {
-  it.each(FIXED.map(({ kind, field }) => `${kind} ${field}`))('a change of %s', async (field) => {
+  it.each(IMMUTABLE_FIELDS.map(({ kind, field }) => `${kind} ${field}`))('a change of %s', async (field) => {
     const kind = field.split(' ')[0];
     const text = kind === 'Secret' ? OF_A_LITERAL : OF_A_BALANCER;
     const before = objectsOf(text).find(

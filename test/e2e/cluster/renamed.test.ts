@@ -2,20 +2,20 @@ import { it, onTestFinished } from 'vitest';
 import { clientLabels } from '../../../src/contract/labels.js';
 import { Cutover } from './support/cutover.js';
 import { Deployment } from './support/deployment.js';
-import { investigated } from './support/diagnostics.js';
+import { withDiagnostics } from './support/diagnostics.js';
 import { hasTime } from './support/environment.js';
 import { fill } from './support/filling.js';
 import { provideImages } from './support/images.js';
-import { expectSeamlessCut } from './support/loaded-cut.js';
-import { synthesised } from './support/synth.js';
+import { expectSeamlessCutover } from './support/loaded-cut.js';
+import { synthesized } from './support/synth.js';
 
 it.runIf(hasTime)('a topology with 2 GB is renamed at 2,000 writes per second', async () => {
-  const [first, second] = await Promise.all([synthesised('first.yaml'), synthesised('second.yaml')]);
+  const [first, second] = await Promise.all([synthesized('first.yaml'), synthesized('second.yaml')]);
   const topology = await Deployment.create(first, 'renamed');
   onTestFinished(() => topology.delete());
   const { kubectl, client } = topology;
   const cutover = new Cutover(kubectl, second.name);
-  await investigated([topology], async () => {
+  await withDiagnostics([topology], async () => {
     await topology.apply();
     await client.start();
     const { master } = await topology.healthy(120);
@@ -24,6 +24,6 @@ it.runIf(hasTime)('a topology with 2 GB is renamed at 2,000 writes per second', 
     await kubectl.apply(second.objects);
     const labels = Object.entries(clientLabels(second.name)).map((label) => label.join('='));
     await kubectl.run(['label', 'pod', client.name, ...labels]);
-    await expectSeamlessCut('another name', cutover, client, 'cache-master');
+    await expectSeamlessCutover('another name', cutover, client, 'cache-master');
   });
 });

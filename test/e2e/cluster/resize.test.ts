@@ -6,7 +6,7 @@ import { afterAll, beforeAll, expect, it } from 'vitest';
 import { check } from '../../support/load/checker.js';
 import { objectsOf } from '../../unit/cli/diff/topologies.js';
 import { Deployment } from './support/deployment.js';
-import { investigated } from './support/diagnostics.js';
+import { withDiagnostics } from './support/diagnostics.js';
 import { resultsFolder, root, within } from './support/environment.js';
 import { record } from './support/figures.js';
 import { Load } from './support/load.js';
@@ -57,7 +57,7 @@ function resize(file: string, ...words: string[]): Answer {
 const uids = async () => (await deployment.pods()).map(({ metadata }) => metadata.uid).sort();
 
 it('memory and volumes grow under load, and no write is lost', () =>
-  investigated([deployment], async () => {
+  withDiagnostics([deployment], async () => {
     const { kubectl } = deployment;
     await deployment.apply();
     await deployment.ready(START_LIMIT);

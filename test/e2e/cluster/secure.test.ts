@@ -7,7 +7,7 @@ import { EXPORTER_PORT } from '../../../src/contract/ports.js';
 import { encode } from '../../../src/redis/connection.js';
 import { REFUSED_BY_SENTINELS, REFUSED_BY_SERVERS } from '../../integration/topology/support/users-refused.js';
 import { Deployment } from './support/deployment.js';
-import { investigated } from './support/diagnostics.js';
+import { withDiagnostics } from './support/diagnostics.js';
 import { RenderedTopology } from './support/rendered-topology.js';
 import { START_LIMIT } from './support/start.js';
 import { Pending, until } from './support/wait.js';
@@ -19,7 +19,7 @@ it('dist/secure starts and passes the verification with hostnames and an ACL use
   const secret = { password: 'the-topology', shop: APPLICATION, verification: 'the-job' };
   const withUsers = await Deployment.create(RenderedTopology.of('secure'), 'secure', { secret });
   onTestFinished(() => withUsers.delete());
-  await investigated([withUsers], async () => {
+  await withDiagnostics([withUsers], async () => {
     await withUsers.apply();
     await withUsers.ready(START_LIMIT);
     await withUsers.verified(START_LIMIT);

@@ -1,10 +1,10 @@
 // @module-tag long
 import { afterAll, beforeAll, expect, it } from 'vitest';
 import { Deployment } from './support/deployment.js';
-import { investigated } from './support/diagnostics.js';
+import { withDiagnostics } from './support/diagnostics.js';
 import { within } from './support/environment.js';
 import { type Batch, Site } from './support/site.js';
-import { synthesised } from './support/synth.js';
+import { synthesized } from './support/synth.js';
 import { Pending, sleep, until } from './support/wait.js';
 
 // Each test starts with a standby that is in sync, and leaves one behind.
@@ -12,7 +12,7 @@ let active: Site;
 let standby: Site;
 
 beforeAll(async () => {
-  const manifest = await synthesised('site.yaml');
+  const manifest = await synthesized('site.yaml');
   active = new Site(await Deployment.create(manifest, 'east'));
   standby = new Site(await Deployment.create(manifest, 'west'));
   await onBothSites(async () => {
@@ -25,7 +25,7 @@ beforeAll(async () => {
 
 afterAll(() => Promise.all([active?.deployment.delete(), standby?.deployment.delete()]));
 
-const onBothSites = (part: () => Promise<void>) => investigated([active.deployment, standby.deployment], part);
+const onBothSites = (part: () => Promise<void>) => withDiagnostics([active.deployment, standby.deployment], part);
 const promote = (to: Site, from: Site) => to.cdkrs('promote', '--from-namespace', from.namespace, '--yes');
 const toggleLinks = () => Promise.all([active.toggleLink(), standby.toggleLink()]);
 const swap = () => ([active, standby] = [standby, active]);

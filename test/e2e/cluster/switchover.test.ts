@@ -3,7 +3,7 @@ import { execFile } from 'node:child_process';
 import { join } from 'node:path';
 import { promisify } from 'node:util';
 import { expect, it } from 'vitest';
-import { investigated } from './support/diagnostics.js';
+import { withDiagnostics } from './support/diagnostics.js';
 import { root } from './support/environment.js';
 import { type MasterFault, underLoad } from './support/faults.js';
 import { startedFixture } from './support/fixture.js';
@@ -25,7 +25,7 @@ it('switchover moves the master to the chosen pod without a lost write or a rest
       await run('switchover', '--to', chosen.at(-1) ?? '');
     },
   };
-  await investigated([topology], async () => {
+  await withDiagnostics([topology], async () => {
     await topology.client.start();
     const before = await containers();
     const { report, masters } = await underLoad(topology, switchover, { times: 3, load: { pause: 1 } });

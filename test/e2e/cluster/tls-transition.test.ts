@@ -4,7 +4,7 @@ import { objectsOf } from '../../integration/topology/support/rehearsed.js';
 import { check } from '../../support/load/checker.js';
 import { ClientPod } from './support/client-pod.js';
 import { Deployment } from './support/deployment.js';
-import { investigated } from './support/diagnostics.js';
+import { withDiagnostics } from './support/diagnostics.js';
 import { hasTime } from './support/environment.js';
 import { Load } from './support/load.js';
 import type { KubeObject } from './support/objects.js';
@@ -43,7 +43,7 @@ afterAll(() => deployment?.delete());
 // Three rolling updates take five minutes. test/integration/topology/tls-transition.test.ts rehearses the same steps in
 // both directions.
 it.skipIf(!hasTime)('enabling TLS in three updates loses no write of plaintext or TLS clients (CLUSTER_LONG)', () =>
-  investigated([deployment], async () => {
+  withDiagnostics([deployment], async () => {
     const { kubectl, client: secure } = deployment;
     const plain = new ClientPod(kubectl, { ...secure.props, name: 'plain', tls: undefined });
     const enter = async (stage: Stage) => {

@@ -2,7 +2,7 @@ import { expect, it } from 'vitest';
 import { earlierReleases } from '../../support/earlier-releases.js';
 import { check } from '../../support/load/checker.js';
 import { Deployment } from './support/deployment.js';
-import { investigated } from './support/diagnostics.js';
+import { withDiagnostics } from './support/diagnostics.js';
 import { hasTime, within } from './support/environment.js';
 import { recordSeries } from './support/faults.js';
 import { provideImages } from './support/images.js';
@@ -30,7 +30,7 @@ it.skipIf(!hasTime).for(releases)(
     await provideImages(present.images);
     const cluster = await Deployment.create(before, `update-${age}`);
     onTestFinished(() => cluster.delete());
-    await investigated([cluster], async () => {
+    await withDiagnostics([cluster], async () => {
       await cluster.apply();
       await cluster.ready(START_LIMIT);
       await cluster.client.start();
@@ -40,8 +40,8 @@ it.skipIf(!hasTime).for(releases)(
         const from = Date.now();
         await cluster.kubectl.run(['delete', 'job', '--all']);
         await cluster.become(manifest);
-        const patience = ['rollout', 'status', `statefulset/${manifest.name}`, `--timeout=${ROLLED_WITHIN}s`];
-        await cluster.kubectl.run(patience, { timeout: ROLLED_WITHIN * 1000 });
+        const timeoutMs = ['rollout', 'status', `statefulset/${manifest.name}`, `--timeout=${ROLLED_WITHIN}s`];
+        await cluster.kubectl.run(timeoutMs, { timeout: ROLLED_WITHIN * 1000 });
         await cluster.healthy(60);
         return load.clock.there(what, from, Date.now());
       };

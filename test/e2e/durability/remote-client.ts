@@ -1,11 +1,11 @@
 import { ClientProcess } from '../clients/client-process.js';
-import type { Counting, Told } from '../clients/counting.js';
+import type { ClientInput, Counting } from '../clients/counting.js';
 import { Pending, until } from '../cluster/support/wait.js';
 
 export interface ClientPlan {
   readonly name: string;
   readonly program: Counting;
-  readonly told: Told;
+  readonly told: ClientInput;
   /** A command that runs the program in another network. @default - the test's network */
   readonly within?: readonly string[];
   /** Whether the library sends a command again after a reconnect, so that it can take effect twice. @default false */

@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import type { Counting } from '../clients/counting.js';
 import { networkOf } from '../clients/suite.js';
 import { PASSWORD } from '../cluster/support/deployment.js';
-import { investigated } from '../cluster/support/diagnostics.js';
+import { withDiagnostics } from '../cluster/support/diagnostics.js';
 import { resultsFolder } from '../cluster/support/environment.js';
 import { nodeOf } from '../cluster/support/faults.js';
 import type { Secret } from '../cluster/support/objects.js';
@@ -61,7 +61,7 @@ export async function runTrial(
     return result;
   };
   try {
-    return await investigated([deployment], run);
+    return await withDiagnostics([deployment], run);
   } catch (error) {
     return { error: (error as Error).message.split('\n')[0] };
   } finally {

@@ -1,9 +1,9 @@
 import { afterAll, describe, expect, it } from 'vitest';
-import { investigated } from '../cluster/support/diagnostics.js';
-import { count, engines, faultsFor, possible, profiles, randomOrder, seed, times } from './choice.js';
+import { withDiagnostics } from '../cluster/support/diagnostics.js';
 import type { CatalogueFault } from './fault.js';
 import type { Outcome } from './outcome.js';
 import { keep } from './results.js';
+import { count, engines, faultsFor, possible, profiles, randomOrder, seed, times } from './selection.js';
 import { Stage } from './stage.js';
 import { factsOf, topologyOf } from './topologies.js';
 import { tryFault } from './trial.js';
@@ -21,7 +21,7 @@ describe.each(topologies)('the topology $profile on $engine', { sequential: true
     const stage = (fault.shape ? undefined : shared) ?? (await Stage.build(profile, engine, fault.shape));
     if (!fault.shape) shared = undefined;
     try {
-      await investigated([stage.deployment], async () => {
+      await withDiagnostics([stage.deployment], async () => {
         const outcome = await tryFault(stage, fault, order);
         keep(outcome);
         // Reuse only a healthy topology. A broken one would fail all later tests.

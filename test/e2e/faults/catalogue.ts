@@ -4,7 +4,7 @@ import { DISTURBANCES } from './catalogue/disturbances.js';
 import { FILES } from './catalogue/files.js';
 import { LARGE } from './catalogue/large.js';
 import { NAMES } from './catalogue/names.js';
-import { NEIGHBOURS } from './catalogue/neighbours.js';
+import { NEIGHBORS } from './catalogue/neighbors.js';
 import { NODES } from './catalogue/nodes.js';
 import { PODS } from './catalogue/pods.js';
 import { SERVERS } from './catalogue/servers.js';
@@ -22,7 +22,7 @@ export const CATALOGUE: readonly CatalogueFault[] = [
   ...LARGE,
   ...SIDECARS,
   ...NAMES,
-  ...NEIGHBOURS,
+  ...NEIGHBORS,
   ...DISTURBANCES,
   ...CHANGES,
 ];

@@ -1,7 +1,7 @@
 import { ClientPod } from '../cluster/support/client-pod.js';
 import type { Deployment } from '../cluster/support/deployment.js';
 import type { KubeObject } from '../cluster/support/objects.js';
-import { pause } from './choice.js';
+import { pause } from './selection.js';
 
 /** One client pod on each node, so that a trial can choose on which side of a fault its clients run. */
 export class Clients {

@@ -169,11 +169,11 @@ export class ClusterTarget {
 
   /** Waits until a server's `INFO replication` meets a condition. */
   async untilInfo(pod: Pod, what: string, seconds: number, condition: (info: string) => boolean): Promise<void> {
-    const look = async () => {
+    const poll = async () => {
       const info = await this.inPod(pod, 'redis', 'ask.sh', 'INFO', 'replication');
       return condition(info) ? true : new Pending(info);
     };
-    await until(`${pod.metadata.name}: ${what}`, seconds, look, 50);
+    await until(`${pod.metadata.name}: ${what}`, seconds, poll, 50);
   }
 
   /** Waits until a container in every pod has logged a match since this RFC 3339 time. */
@@ -190,11 +190,11 @@ export class ClusterTarget {
   /** Waits until a container of one pod logs a match. */
   async saidBy(pod: Pod, part: Part, what: RegExp, seconds: number, intervalMs: number): Promise<void> {
     const { name } = pod.metadata;
-    const look = async () => {
+    const poll = async () => {
       const log = await this.kubectl(['logs', name, '-c', part, `--since-time=${this.since}`]);
       return what.test(log) ? true : new Pending(log);
     };
-    await until(`${name}, ${part}, saying ${what}`, seconds, look, intervalMs);
+    await until(`${name}, ${part}, saying ${what}`, seconds, poll, intervalMs);
   }
 
   /**

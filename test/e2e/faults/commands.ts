@@ -3,8 +3,8 @@
 //   pages                  Generates the tables in docs/ and the README from bench/records (`npm run docs`).
 //   plot HISTORY FILE.svg  Draws a chart of one failover.
 import { mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { evaluateFault } from '../../support/load/evaluate.js';
 import { parseHistory } from '../../support/load/history.js';
-import { judge } from '../../support/load/judge.js';
 import type { ClientOutcome } from '../clients/record.js';
 import type { Figure } from '../cluster/support/figures.js';
 import type { Outcome } from './outcome.js';
@@ -20,7 +20,7 @@ const read = (file: string | undefined): string => {
 switch (command) {
   case 'check':
     for (const file of args) {
-      const { staleReads, pinnedStaleReads, ...found } = judge(parseHistory(read(file)));
+      const { staleReads, pinnedStaleReads, ...found } = evaluateFault(parseHistory(read(file)));
       console.log(file, { ...found, staleReads: staleReads.length, pinnedStaleReads: pinnedStaleReads.length });
       if (found.lostConfirmed.length > 0) process.exitCode = 1;
     }

@@ -14,7 +14,7 @@ import type { Shape } from './topologies.js';
 export type Loss = 'none' | 'in-flight' | 'cut-off' | 'any';
 
 /** The guarantees that must hold for a fault. */
-export interface Promises {
+export interface Guarantees {
   readonly lost: Loss;
   /** Whether writes that a replica has confirmed with WAIT may be lost. */
   readonly lostConfirmed: 'none' | 'any';
@@ -56,7 +56,7 @@ export interface CatalogueFault {
    */
   readonly pinned?: boolean;
   /** Returns the guarantees for a topology, or undefined if the fault does not apply to it. */
-  promises(facts: Facts): Promises | undefined;
+  promises(facts: Facts): Guarantees | undefined;
   /**
    * The settings of a separate topology for this fault.
    * @default - the topology that the other faults share

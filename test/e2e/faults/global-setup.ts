@@ -2,7 +2,7 @@ import { NODE_IMAGE } from '../../../src/constructs/kube/images.js';
 import { resultsFolder, runId } from '../cluster/support/environment.js';
 import { deleteLeftovers } from '../cluster/support/global-setup.js';
 import { NodeAgents } from '../cluster/support/node-agents.js';
-import { summarise } from './results.js';
+import { summarize } from './results.js';
 
 /** Starts the node agents. The returned teardown cleans up and prints the report. */
 export default async function setup(): Promise<() => Promise<void>> {
@@ -12,6 +12,6 @@ export default async function setup(): Promise<() => Promise<void>> {
   return async () => {
     await agents.stop();
     await deleteLeftovers();
-    console.log(`\n${summarise()}\nhistories, logs and report in ${resultsFolder()}`);
+    console.log(`\n${summarize()}\nhistories, logs and report in ${resultsFolder()}`);
   };
 }

@@ -1,6 +1,6 @@
-import type { Judgement } from '../../support/load/judge.js';
+import type { FaultEvaluation } from '../../support/load/evaluate.js';
 import type { Facts } from './facts.js';
-import type { Promises } from './fault.js';
+import type { Guarantees } from './fault.js';
 
 /** The recorded result of one trial. Times are in milliseconds. */
 export interface Outcome {
@@ -10,7 +10,7 @@ export interface Outcome {
   /** Set if the topology had TLS and ACL users. */
   readonly secured?: true;
   readonly fault: string;
-  readonly promises: Promises;
+  readonly promises: Guarantees;
   /** The seed and position, if the trial was part of a random sequence. */
   readonly order?: { readonly seed: number; readonly turn: number };
   readonly writeOutage: number;
@@ -22,18 +22,18 @@ export interface Outcome {
   readonly unknown: number;
   readonly lost: number;
   readonly lostConfirmed: number;
-  readonly twoMasters: Judgement['twoMasters'];
+  readonly twoMasters: FaultEvaluation['twoMasters'];
   readonly staleReads: number;
   readonly pinnedStaleReads: number;
   readonly masters: readonly string[];
-  readonly healthyAfter?: Judgement['healthyAfter'];
+  readonly healthyAfter?: FaultEvaluation['healthyAfter'];
   readonly broken: readonly string[];
   /** The name of the history file. */
   readonly history: string;
 }
 
 export function outcomeOf(
-  found: Judgement,
+  found: FaultEvaluation,
   about: Pick<Outcome, 'topology' | 'pause' | 'secured' | 'promises' | 'order' | 'broken' | 'history'>,
 ): Outcome {
   return {

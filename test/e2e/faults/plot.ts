@@ -1,5 +1,5 @@
+import { evaluateFault } from '../../support/load/evaluate.js';
 import type { FaultEntry, HistoryEntry, WriteEntry } from '../../support/load/history.js';
-import { judge } from '../../support/load/judge.js';
 
 /** The time that is shown before and after the outage, in milliseconds. */
 const BEFORE = 2000;
@@ -18,7 +18,7 @@ const COLOURS = ['#0072b2', '#d55e00', '#009e73', '#cc79a7', '#e69f00'];
 
 /** Returns an SVG chart of the acknowledged writes per second for each server, around the outage. */
 export function plot(history: readonly HistoryEntry[]): string {
-  const { window, writeOutage, reigns, fault } = judge(history);
+  const { window, writeOutage, reigns, fault } = evaluateFault(history);
   // A fault can take effect up to a second after it is ordered, so start from the last acknowledged write.
   const zero = writeOutage.ms > STEP ? writeOutage.from : window.from;
   const [begin, end] = [zero - BEFORE, Math.max(writeOutage.to, zero) + AFTER];
@@ -64,10 +64,10 @@ function ratesOf(writes: readonly WriteEntry[], begin: number, end: number): num
 
 type Scale = (value: number) => number;
 
-function bar(rate: number, at: number, x: Scale, y: Scale, colour = '#000'): string {
+function bar(rate: number, at: number, x: Scale, y: Scale, color = '#000'): string {
   if (rate === 0) return '';
   const width = x(at + STEP) - x(at);
-  return `<rect x="${n(x(at))}" y="${n(y(rate))}" width="${n(width)}" height="${n(y(0) - y(rate))}" fill="${colour}" fill-opacity="0.8"/>`;
+  return `<rect x="${n(x(at))}" y="${n(y(rate))}" width="${n(width)}" height="${n(y(0) - y(rate))}" fill="${color}" fill-opacity="0.8"/>`;
 }
 
 function gap(from: number, to: number, label: string): string[] {
@@ -95,12 +95,12 @@ function axes(begin: number, end: number, zero: number, max: number, x: Scale, y
 
 function legend(server: string, index: number): string {
   const at = LEFT + index * 150;
-  const colour = COLOURS[index % COLOURS.length];
-  return `<rect x="${at}" y="${HEIGHT - 16}" width="10" height="10" fill="${colour}"/>${text(at + 16, HEIGHT - 7, escaped(server), 'start')}`;
+  const color = COLOURS[index % COLOURS.length];
+  return `<rect x="${at}" y="${HEIGHT - 16}" width="10" height="10" fill="${color}"/>${text(at + 16, HEIGHT - 7, escaped(server), 'start')}`;
 }
 
-const line = (x1: number, y1: number, x2: number, y2: number, colour: string, dashes = ''): string =>
-  `<line x1="${n(x1)}" y1="${n(y1)}" x2="${n(x2)}" y2="${n(y2)}" stroke="${colour}"${dashes && ` stroke-dasharray="${dashes}"`}/>`;
+const line = (x1: number, y1: number, x2: number, y2: number, color: string, dashes = ''): string =>
+  `<line x1="${n(x1)}" y1="${n(y1)}" x2="${n(x2)}" y2="${n(y2)}" stroke="${color}"${dashes && ` stroke-dasharray="${dashes}"`}/>`;
 
 const text = (x: number, y: number, label: string, anchor: string): string =>
   `<text x="${n(x)}" y="${n(y)}" text-anchor="${anchor}">${label}</text>`;

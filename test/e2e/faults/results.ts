@@ -12,7 +12,7 @@ export function keep(outcome: Outcome): void {
 }
 
 /** Writes all outcomes of the run as JSON and Markdown, and returns the Markdown. */
-export function summarise(): string {
+export function summarize(): string {
   const lines = existsSync(file()) ? readFileSync(file(), 'utf8').split('\n') : [];
   const outcomes = lines.filter((line) => line !== '').map((line) => JSON.parse(line) as Outcome);
   const text = table(outcomes);

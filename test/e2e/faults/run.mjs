@@ -1,4 +1,4 @@
-// `npm run test:faults` runs the fault suite. See choice.ts for its environment variables.
+// `npm run test:faults` runs the fault suite. See selection.ts for its environment variables.
 // `npm run test:faults -- check|pages|plot …` processes the results of a run. See commands.ts.
 import { spawnSync } from 'node:child_process';
 import { mkdtempSync, rmSync } from 'node:fs';

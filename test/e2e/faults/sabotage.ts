@@ -1,4 +1,4 @@
-import { type AgentChange, changedAgent, withFile } from '../../support/changed-agent.js';
+import { type AgentPatch, patchedAgent, withFile } from '../../support/patched-agent.js';
 import type { KubeObject } from '../cluster/support/objects.js';
 import { RenderedTopology } from '../cluster/support/rendered-topology.js';
 import plainHandover from './scripts/plain-handover.sh';
@@ -9,10 +9,10 @@ export interface Sabotage {
   /** The file to change in the topology's ConfigMaps. */
   readonly file: 'agent.cjs' | 'hand-over.sh';
   /** The file's new content, or a change to the agent's source. */
-  readonly to: string | AgentChange;
+  readonly to: string | AgentPatch;
 }
 
-const GUARD = 'function asMasterOfSentinels(context: StartContext): Step<StartMemory> {\n';
+const GUARD = 'function asReportedMaster(context: StartContext): Step<StartMemory> {\n';
 
 /** Starts the server that the Sentinels report as master without checking that it still has its data. */
 export const NO_GUARD: Sabotage = {
@@ -21,7 +21,7 @@ export const NO_GUARD: Sabotage = {
   to: {
     source: 'decide/start.ts',
     from: GUARD,
-    to: `${GUARD}  if (context.known.now > 0) return startMaster(context, context.memory, { reason: 'sabotage' });\n`,
+    to: `${GUARD}  if (context.observed.now > 0) return startMaster(context, context.memory, { reason: 'sabotage' });\n`,
   },
 };
 
@@ -33,7 +33,7 @@ export const NO_PRIORITY_RULE: Sabotage = {
 };
 
 /** Replaces the switchover with a plain SENTINEL FAILOVER, which does not pause writes. */
-export const NO_HAND_OVER: Sabotage = { name: 'the hand-over', file: 'hand-over.sh', to: plainHandover };
+export const NO_SWITCHOVER: Sabotage = { name: 'the hand-over', file: 'hand-over.sh', to: plainHandover };
 
 /**
  * Returns the manifest with a safeguard disabled.
@@ -42,7 +42,7 @@ export const NO_HAND_OVER: Sabotage = { name: 'the hand-over', file: 'hand-over.
 export async function sabotaged(manifest: RenderedTopology, sabotage: Sabotage): Promise<RenderedTopology> {
   const { name, file, to } = sabotage;
   try {
-    const content = typeof to === 'string' ? to : await changedAgent(to);
+    const content = typeof to === 'string' ? to : await patchedAgent(to);
     return RenderedTopology.from(withProgram(manifest.objects, file, content), `${manifest.path} without ${name}`);
   } catch (error) {
     throw new Error(`${name} cannot be switched off: ${(error as Error).message}`);

@@ -1,18 +1,18 @@
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { evaluateFault } from '../../support/load/evaluate.js';
 import { type FaultEntry, formatEntry, parseHistory } from '../../support/load/history.js';
-import { judge } from '../../support/load/judge.js';
 import { resultsFolder } from '../cluster/support/environment.js';
 import { nodeOf } from '../cluster/support/faults.js';
 import { Load } from '../cluster/support/load.js';
 import { sleep } from '../cluster/support/wait.js';
-import { pause, slack, writers } from './choice.js';
 import { ClusterTarget } from './cluster-target.js';
-import type { CatalogueFault, Promises } from './fault.js';
+import type { CatalogueFault, Guarantees } from './fault.js';
 import { type Outcome, outcomeOf } from './outcome.js';
 import { isSecured } from './secured.js';
+import { pause, slack, writers } from './selection.js';
 import type { Stage } from './stage.js';
-import { brokenPromises } from './verdict.js';
+import { brokenGuarantees } from './verdict.js';
 
 /** The number of the writer that is pinned to the old master. */
 const PINNED = 100;
@@ -20,7 +20,7 @@ const READERS = 2;
 /** How long the load runs before the fault and after the recovery, in milliseconds. */
 const LEAD = 1000;
 /** How long to keep waiting for recovery beyond the guaranteed time, in seconds. */
-const PATIENCE = 60;
+const TIMEOUT_MS = 60;
 
 /** Injects a fault under load, saves the history, and checks it against the guarantees. */
 export async function tryFault(stage: Stage, fault: CatalogueFault, order?: Outcome['order']): Promise<Outcome> {
@@ -57,10 +57,10 @@ export async function tryFault(stage: Stage, fault: CatalogueFault, order?: Outc
   mkdirSync(join(resultsFolder(), 'histories'), { recursive: true });
   writeFileSync(join(resultsFolder(), 'histories', history), text);
 
-  const found = judge(parseHistory(text));
+  const found = evaluateFault(parseHistory(text));
   const measure = { writers: writers + (pinned ? 1 : 0), maxLag: facts.maxLag, slack };
   const problems = [problem, wrong].filter((text) => text !== undefined);
-  const broken = [...problems, ...brokenPromises(found, promises, measure)];
+  const broken = [...problems, ...brokenGuarantees(found, promises, measure)];
   const { profile, engine, image } = facts;
   const secured = isSecured ? true : undefined;
   return outcomeOf(found, { topology: { profile, engine, image }, pause, secured, promises, order, broken, history });
@@ -129,7 +129,7 @@ async function suffered(
   { deployment }: Stage,
   target: ClusterTarget,
   fault: CatalogueFault,
-  promises: Promises,
+  promises: Guarantees,
 ): Promise<Times> {
   const from = Date.now();
   let problem: string | undefined;
@@ -145,6 +145,6 @@ async function suffered(
   await attempt(fault.inject(target));
   await attempt(fault.heal?.(target));
   const healed = Date.now();
-  const healthy = await attempt(deployment.healthy(promises.healthy + PATIENCE));
+  const healthy = await attempt(deployment.healthy(promises.healthy + TIMEOUT_MS));
   return { from, healed, to: Date.now(), healthy, problem };
 }

@@ -1,7 +1,7 @@
 import type { LostWrite } from '../../support/load/checker.js';
-import type { Judgement } from '../../support/load/judge.js';
-import type { TwoMasters } from '../../support/load/masters.js';
-import type { Promises } from './fault.js';
+import type { FaultEvaluation } from '../../support/load/evaluate.js';
+import type { SplitBrain } from '../../support/load/masters.js';
+import type { Guarantees } from './fault.js';
 
 /** The trial's parameters that the limits depend on. */
 export interface Measure {
@@ -25,7 +25,7 @@ const LAG_GRANULARITY = 2000;
 const RESUMPTION = 50;
 
 /** Returns a message for each violated guarantee. */
-export function brokenPromises(found: Judgement, promises: Promises, measure: Measure): string[] {
+export function brokenGuarantees(found: FaultEvaluation, promises: Guarantees, measure: Measure): string[] {
   const broken: string[] = [];
   const { lost, lostConfirmed, twoMasters, healthyAfter, staleReads } = found;
   const { slack = 1 } = measure;
@@ -62,7 +62,7 @@ export function brokenPromises(found: Judgement, promises: Promises, measure: Me
   return broken;
 }
 
-function tooManyMasters({ ms, writes }: TwoMasters, { twoMasters }: Promises, measure: Measure): string[] {
+function tooManyMasters({ ms, writes }: SplitBrain, { twoMasters }: Guarantees, measure: Measure): string[] {
   const allowed = {
     never: { ms: 0, writes: 0 },
     'at-resumption': { ms: RESUMPTION, writes: measure.writers },
@@ -72,7 +72,7 @@ function tooManyMasters({ ms, writes }: TwoMasters, { twoMasters }: Promises, me
   return [`two servers accepted writes for ${Math.round(ms)} ms (${writes} writes amidst the other's)`];
 }
 
-function lostTooMuch(lost: readonly LostWrite[], promises: Promises, { writers, maxLag }: Measure): string[] {
+function lostTooMuch(lost: readonly LostWrite[], promises: Guarantees, { writers, maxLag }: Measure): string[] {
   switch (promises.lost) {
     case 'any':
       return [];

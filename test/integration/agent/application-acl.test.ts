@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { serverUsers } from '../../../src/constructs/topology/rights.js';
+import { serverUsers } from '../../../src/constructs/topology/acl.js';
 import { MARK_KEY } from '../../../src/contract/agent-keys.js';
 import { INSTALLED, withServer } from '../../support/configured-server.js';
 

@@ -2,7 +2,7 @@ import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
 import { Agent } from '../../../src/programs/agent/agent.js';
-import { Waiting } from '../../../src/programs/agent/report/log.js';
+import { WaitTracker } from '../../../src/programs/agent/report/log.js';
 import { freshAddress } from '../../support/agent/addresses.js';
 import { PASSWORD, PORT, startServer } from '../../support/agent/engine.js';
 import { startSentinels } from '../../support/agent/sentinel.js';
@@ -25,11 +25,14 @@ it('an idle agent does not run a decision for every reply, but reacts promptly t
   };
   for (const part of ['redis', 'sentinel'])
     writeFileSync(join(context.settings.runDir, `${part}.running`), 'a-token\n');
-  agent = new Agent(context, new Waiting(() => context.clock.realNow()), () => {
+  agent = new Agent(context, new WaitTracker(() => context.clock.realNow()), () => {
     decisions++;
   });
   agent.start();
-  await until(() => agent?.known.sentinels.get(server.host)?.view?.hasLinkedReplica === true, 'the replica is known');
+  await until(
+    () => agent?.observed.sentinels.get(server.host)?.view?.hasLinkedReplica === true,
+    'the replica is known',
+  );
   await sleep(2000);
 
   const answers = async () => {
@@ -49,6 +52,6 @@ it('an idle agent does not run a decision for every reply, but reacts promptly t
 
   decisions = 0;
   await sentinel?.kill();
-  await until(() => agent?.known.sentinels.get(server.host)?.contact === 'refused', 'its end is known');
+  await until(() => agent?.observed.sentinels.get(server.host)?.contact === 'refused', 'its end is known');
   await until(() => decisions > 0, 'decides', 800);
 });

@@ -1,17 +1,17 @@
 import { existsSync, mkdirSync, readdirSync, readFileSync, rmdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it, onTestFinished } from 'vitest';
-import { Actor } from '../../../src/programs/agent/act/actor.js';
 import type { Engines } from '../../../src/programs/agent/act/engines.js';
+import { Executor } from '../../../src/programs/agent/act/executor.js';
 import { SentinelOrders } from '../../../src/programs/agent/act/sentinel-orders.js';
 import { VolumeFacts } from '../../../src/programs/agent/act/volume-facts.js';
-import { MARK_CHANGES } from '../../../src/programs/agent/decide/care.js';
+import { MARK_CHANGES } from '../../../src/programs/agent/decide/maintenance.js';
 import type { Order } from '../../../src/programs/agent/decide/orders.js';
 import { readManifest } from '../../../src/programs/agent/observe/append-only.js';
 import { readPosition } from '../../../src/programs/agent/observe/marks.js';
 import { Connection } from '../../../src/redis/connection.js';
-import { asking } from '../../support/agent/asking.js';
 import { type EngineServer, hasEngine, PASSWORD, startServer } from '../../support/agent/engine.js';
+import { startPolling } from '../../support/agent/polling.js';
 import { testContext } from '../../support/agent/test-context.js';
 import { sleep, until } from '../../support/agent/wait.js';
 
@@ -21,17 +21,17 @@ const START: Order = { do: 'start-server', as: 'master' };
 /** Creates an Actor that talks to real servers. Orders to start or kill an engine are only recorded. */
 function acting(hosts: readonly string[], askEveryMs = 20) {
   const context = testContext(hosts);
-  const { wire, peers, results } = asking(context, { own: askEveryMs });
+  const { transport, peers, results } = startPolling(context, { own: askEveryMs });
   const begun: string[] = [];
   const engines = {
     startServer: async (order: Order) => void begun.push(order.do),
     startSentinel: async (order: Order) => void begun.push(order.do),
-    endServer: () => void begun.push('end-server'),
+    killServer: () => void begun.push('end-server'),
   } as unknown as Engines;
-  const orders = new SentinelOrders(context, wire.sentinels, peers.sentinels, results);
+  const orders = new SentinelOrders(context, transport.sentinels, peers.sentinels, results);
   const facts = new VolumeFacts(context.settings.dataDir);
   const expire = (server: string) => peers.expireServer(server);
-  const actor = new Actor(context, wire.servers, orders, engines, facts, results, expire);
+  const actor = new Executor(context, transport.servers, orders, engines, facts, results, expire);
   const ended = async (number: number) => {
     await until(() => results.map.has(number), `order ${number} ends`);
     return results.map.get(number);
@@ -49,11 +49,11 @@ describe('orders to the local server', () => {
         async () => String(await server.redis('CONFIG', 'GET', setting)) === `${setting},${value}`,
         `${setting} is ${value}`,
       );
-    actor.carryOut({ do: 'set-priority', value: 42 });
+    actor.execute({ do: 'set-priority', value: 42 });
     await has('replica-priority', '42');
-    actor.carryOut({ do: 'show-position', position: { epoch: 1, offset: 2, bytes: 3 } });
+    actor.execute({ do: 'show-position', position: { epoch: 1, offset: 2, bytes: 3 } });
     await has('cluster-announce-hostname', 'position.1.2.3');
-    actor.carryOut({ do: 'show-position' });
+    actor.execute({ do: 'show-position' });
     await has('cluster-announce-hostname', '');
   });
 
@@ -73,7 +73,7 @@ describe('orders to the local server', () => {
       Number(/total_connections_received:(\d+)/.exec(String(await server.redis('INFO', 'stats')))?.[1]);
     const renew = async (times: number) => {
       for (let number = 1; number <= times; number++) {
-        actor.carryOut({ do: 'hold-lease', ms: 2000, refuseMs: 1000, number });
+        actor.execute({ do: 'hold-lease', ms: 2000, refuseMs: 1000, number });
         for (const end = performance.now() + 400; performance.now() < end; await sleep(1)) {
           expect(await client.send(['SET', 'key', 'value'])).toMatchObject({ reply: 'OK' });
         }
@@ -87,9 +87,9 @@ describe('orders to the local server', () => {
 
   it('do not let an earlier lease period re-enable writes after the latest one has expired', async () => {
     const { server, actor, ended } = await replicated();
-    actor.carryOut({ do: 'hold-lease', ms: 1500, refuseMs: 60_000, number: 1 });
+    actor.execute({ do: 'hold-lease', ms: 1500, refuseMs: 60_000, number: 1 });
     await sleep(300);
-    actor.carryOut({ do: 'hold-lease', ms: 100, refuseMs: 60_000, number: 2 });
+    actor.execute({ do: 'hold-lease', ms: 100, refuseMs: 60_000, number: 2 });
     expect(await ended(2)).toBe('done');
     await sleep(1500);
     await expect(server.redis('SET', 'key', 'value')).rejects.toThrow('NOREPLICAS');
@@ -98,7 +98,7 @@ describe('orders to the local server', () => {
   it('make a master reject writes unless its lease is renewed in time', async () => {
     const { server, actor, ended } = await replicated();
     const write = async () => String(await server.redis('SET', 'key', 'value').catch((error: Error) => error.message));
-    const hold = (number: number) => actor.carryOut({ do: 'hold-lease', ms: 700, refuseMs: 1000, number });
+    const hold = (number: number) => actor.execute({ do: 'hold-lease', ms: 700, refuseMs: 1000, number });
     for (let number = 1; number <= 8; number++) {
       hold(number);
       await sleep(250);
@@ -112,7 +112,7 @@ describe('orders to the local server', () => {
     await until(async () => (await write()) === 'OK', 'it takes writes again');
     hold(9);
     await sleep(100);
-    actor.carryOut({ do: 'end-lease', mayWrite: false });
+    actor.execute({ do: 'end-lease', mayWrite: false });
     await sleep(1000);
     expect(await write()).toBe('OK');
   });
@@ -122,7 +122,7 @@ describe('orders to the local server', () => {
     const client = Connection.open({ host: server.host, port: 6379, password: PASSWORD });
     onTestFinished(() => client.close());
     expect(await client.send(['SET', 'key', 'value'], 1000)).toMatchObject({ reply: 'OK' });
-    const hold = (number: number) => actor.carryOut({ do: 'hold-lease', ms: 700, refuseMs: 5000, number });
+    const hold = (number: number) => actor.execute({ do: 'hold-lease', ms: 700, refuseMs: 5000, number });
     hold(1);
     await sleep(300);
     await client.send(['CONFIG', 'SET', 'maxclients', '1'], 1000);
@@ -136,7 +136,7 @@ describe('orders to the local server', () => {
   it('detect that a host is reachable even if its port is closed', async () => {
     const server = await startServer({});
     const { actor, ended } = acting([server.host]);
-    actor.carryOut({ do: 'probe', machine: NOBODY, number: 1 });
+    actor.execute({ do: 'probe', machine: NOBODY, number: 1 });
     expect(await ended(1)).toBe('done');
   });
 
@@ -145,11 +145,11 @@ describe('orders to the local server', () => {
     const { actor, ended } = acting([server.host]);
     const waiting = async () =>
       Number(/blocked_clients:(\d+)/.exec(String(await server.redis('INFO', 'clients')))?.[1] ?? Number.NaN);
-    actor.carryOut({ do: 'pause', ms: 60_000, number: 1 });
+    actor.execute({ do: 'pause', ms: 60_000, number: 1 });
     expect(await ended(1)).toBe('done');
-    actor.carryOut({ do: 'mark', epoch: 3, offset: 100 });
+    actor.execute({ do: 'mark', epoch: 3, offset: 100 });
     await until(async () => (await waiting()) > 0, 'the mark waits');
-    actor.carryOut({ do: 'unpause' });
+    actor.execute({ do: 'unpause' });
     await until(async () => (await waiting()) === 0, 'the mark is written');
   });
 
@@ -157,7 +157,7 @@ describe('orders to the local server', () => {
     const server = await startServer();
     const { actor, seen } = acting([server.host], 60_000);
     await until(() => seen()?.info?.role === 'master', 'master');
-    actor.carryOut({ do: 'follow', server: server.host, master: NOBODY });
+    actor.execute({ do: 'follow', server: server.host, master: NOBODY });
     await until(() => seen()?.info?.role === 'replica', 'a replica');
     expect(seen()?.info?.master).toBe(NOBODY);
   });
@@ -171,7 +171,7 @@ describe.each(['redis', 'valkey'])('the position mark on %s', (engine) => {
     const server = await startServer({ engine }, ...AOF);
     const { actor } = acting([server.host]);
     const folder = join(server.dir, 'appendonlydir');
-    const order = (epoch: number, offset: number) => actor.carryOut({ do: 'mark', epoch, offset, id: 'own' });
+    const order = (epoch: number, offset: number) => actor.execute({ do: 'mark', epoch, offset, id: 'own' });
     const mark = async (epoch: number, offset: number) => {
       order(epoch, offset);
       await until(async () => {
@@ -242,14 +242,14 @@ describe('the result of an order', () => {
   ])('%s', async (_, prepare, result) => {
     const [own, other] = [await startServer(), await startServer()];
     const { actor, ended } = acting([own.host, other.host, NOBODY]);
-    actor.carryOut({ do: 'follow', server: await prepare(other), number: 3 });
+    actor.execute({ do: 'follow', server: await prepare(other), number: 3 });
     expect(await ended(3)).toBe(result);
   });
 
   it('is "refused" for a non-member, to which the agent does not connect', async () => {
     const [own, stranger] = [await startServer(), await startServer()];
     const { actor, ended } = acting([own.host]);
-    actor.carryOut({ do: 'follow', server: stranger.host, master: own.host, number: 3 });
+    actor.execute({ do: 'follow', server: stranger.host, master: own.host, number: 3 });
     expect(await ended(3)).toBe('refused');
     expect(await stranger.redis('ROLE')).toContain('master');
   });
@@ -266,11 +266,11 @@ describe('file-based orders', () => {
       there = existsSync(fact);
       return push(...words);
     };
-    actor.carryOut({ do: 'set-fact', fact: 'incomplete', holds: true });
-    actor.carryOut(START);
+    actor.execute({ do: 'set-fact', fact: 'incomplete', holds: true });
+    actor.execute(START);
     await until(() => begun.length > 0, 'started');
     expect(there).toBe(true);
-    actor.carryOut({ do: 'set-fact', fact: 'incomplete', holds: false });
+    actor.execute({ do: 'set-fact', fact: 'incomplete', holds: false });
     await until(() => !existsSync(fact), 'the fact is gone');
   });
 
@@ -281,14 +281,14 @@ describe('file-based orders', () => {
     const blocker = join(dataDir, 'redis.incomplete');
     // A directory at the file's path makes the write fail, even for root.
     mkdirSync(blocker);
-    actor.carryOut({ do: 'set-fact', fact: 'incomplete', holds: true });
-    actor.carryOut(START);
+    actor.execute({ do: 'set-fact', fact: 'incomplete', holds: true });
+    actor.execute(START);
     await until(() => context.said.length === 2, 'said');
     expect(context.said[1]).toContain('incomplete cannot be written, so the server was not started');
     expect(begun).toEqual([]);
     rmdirSync(blocker);
-    actor.carryOut({ do: 'set-fact', fact: 'incomplete', holds: true });
-    actor.carryOut(START);
+    actor.execute({ do: 'set-fact', fact: 'incomplete', holds: true });
+    actor.execute(START);
     await until(() => begun.length > 0, 'started');
   });
 
@@ -297,8 +297,8 @@ describe('file-based orders', () => {
     const { actor, context } = acting([server.host]);
     const { runDir } = context.settings;
     writeFileSync(join(runDir, 'promote'), '');
-    actor.carryOut({ do: 'forget-promote' });
-    actor.carryOut({ do: 'release-hook' });
+    actor.execute({ do: 'forget-promote' });
+    actor.execute({ do: 'release-hook' });
     expect(existsSync(join(runDir, 'promote'))).toBe(false);
     expect(readFileSync(join(runDir, 'hand-over.done'), 'utf8')).toBe('');
   });

@@ -3,7 +3,7 @@ import { existsSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'no
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
 import type { ConnectionTest } from '../../../src/contract/connection-test.js';
-import type { Remembered } from '../../../src/programs/agent/state-file.js';
+import type { SavedState } from '../../../src/programs/agent/state-file.js';
 import { PASSWORD, temporary } from '../../support/agent/engine.js';
 import { makePods, type Pod, type PodsOptions } from '../../support/agent/pod.js';
 import { sleep, until } from '../../support/agent/wait.js';
@@ -19,7 +19,7 @@ async function topology(options: PodsOptions = {}): Promise<[Pod, Pod, Pod]> {
   return pods;
 }
 
-const remembered = (pod: Pod) => JSON.parse(readFileSync(join(pod.runDir, 'agent.json'), 'utf8')) as Remembered;
+const remembered = (pod: Pod) => JSON.parse(readFileSync(join(pod.runDir, 'agent.json'), 'utf8')) as SavedState;
 
 const page = async (pod: Pod, path: string) => (await fetch(`http://${pod.address}:8379${path}`)).text();
 

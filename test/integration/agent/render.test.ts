@@ -1,10 +1,10 @@
 import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
-import { admission } from '../../../src/programs/agent/render/admission.js';
+import { authDirectives } from '../../../src/programs/agent/render/auth-directives.js';
 import { parsePosition, redisConf } from '../../../src/programs/agent/render/redis-conf.js';
 import { identity, readSentinelConf, sentinelConf } from '../../../src/programs/agent/render/sentinel-conf.js';
-import type { TlsConfig } from '../../../src/programs/agent/tls/trust.js';
+import type { TlsConfig } from '../../../src/programs/agent/tls/tls-store.js';
 import { ask } from '../../../src/redis/connection.js';
 import { fieldsOf } from '../../../src/redis/sentinel.js';
 import { freshAddress } from '../../support/agent/addresses.js';
@@ -39,7 +39,7 @@ describe.each(['redis', 'valkey'])('with %s', (engine) => {
         dir,
         pidFile: join(dir, 'redis.pid'),
         me,
-        admission: admission(passwords),
+        authLines: authDirectives(passwords),
         login: { password: AWKWARD },
         position,
         master: '127.0.0.99',
@@ -79,7 +79,7 @@ describe.each(['redis', 'valkey'])('with %s', (engine) => {
         servers: [me, second, third],
         sentinels: [me, second, third],
         sentinelIds,
-        admission: admission({ used: AWKWARD, accepted: 'other' }),
+        authLines: authDirectives({ used: AWKWARD, accepted: 'other' }),
         serverLogin: { password: AWKWARD },
         sentinelLogin: { password: AWKWARD },
         master: second,
@@ -142,7 +142,7 @@ function rendered(tls?: TlsConfig): string[][] {
     dir: '/data',
     pidFile: '/run/pid',
     me: 'cache-0.shop',
-    admission: [],
+    authLines: [],
     login: {},
   };
   const sentinel = {
@@ -162,7 +162,7 @@ function rendered(tls?: TlsConfig): string[][] {
       sentinelIds: ['a'],
       master: 'cache-0.shop',
     },
-    ...{ admission: [], serverLogin: {}, sentinelLogin: {}, configEpoch: 1, leaderEpoch: 1, currentEpoch: 1 },
+    ...{ authLines: [], serverLogin: {}, sentinelLogin: {}, configEpoch: 1, leaderEpoch: 1, currentEpoch: 1 },
   };
   return [redisConf({ ...server, tls }), sentinelConf({ ...sentinel, tls })].map((text) => text.split('\n'));
 }

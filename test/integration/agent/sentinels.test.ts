@@ -1,24 +1,24 @@
 import { describe, expect, it, onTestFinished } from 'vitest';
 import { SentinelOrders } from '../../../src/programs/agent/act/sentinel-orders.js';
-import type { Needs } from '../../../src/programs/agent/decide/orders.js';
+import type { PollNeeds } from '../../../src/programs/agent/decide/orders.js';
 import { sentinelEvents } from '../../../src/programs/agent/observe/subscription.js';
 import { fieldsOf } from '../../../src/redis/sentinel.js';
 import { freshAddress } from '../../support/agent/addresses.js';
-import { asking, known } from '../../support/agent/asking.js';
 import { type EngineServer, hasEngine, PASSWORD, startServer } from '../../support/agent/engine.js';
+import { observedPeer, startPolling } from '../../support/agent/polling.js';
 import { startSentinels } from '../../support/agent/sentinel.js';
 import { testContext } from '../../support/agent/test-context.js';
 import { sleep, until } from '../../support/agent/wait.js';
 
 /** Starts a master and its Sentinels, and polls them as the agent of the first Sentinel does. */
-async function topology({ count = 3, engine = 'redis', needs = {} as Needs } = {}) {
+async function topology({ count = 3, engine = 'redis', needs = {} as PollNeeds } = {}) {
   const master = await startServer({ engine });
   const processes = await startSentinels(master.host, count, { engine });
   const context = testContext(processes.map(({ host }) => host));
-  const { wire, peers, results } = asking(context, needs);
-  const { sentinels } = wire;
+  const { transport, peers, results } = startPolling(context, needs);
+  const { sentinels } = transport;
   const orders = new SentinelOrders(context, sentinels, peers.sentinels, results);
-  const seen = (place: number) => known(peers.sentinels, processes[place]?.host ?? '');
+  const seen = (place: number) => observedPeer(peers.sentinels, processes[place]?.host ?? '');
   return { master, processes, context, sentinels, results, orders, seen };
 }
 
@@ -117,16 +117,16 @@ describe.each(['redis', 'valkey'])('with %s', (engine) => {
 
   it.skipIf(skip)('Sentinels vote once per epoch, and return that vote to later queries', async () => {
     const { orders, results, seen, processes, context, master } = await topology({ engine });
-    orders.askGivenVotes(master.host, 1);
+    orders.readVotes(master.host, 1);
     await until(() => results.map.has(1), 'all have answered');
     expect([0, 1, 2].map((place) => seen(place).vote?.leader)).toEqual(['*', '*', '*']);
-    orders.askVotes(master.host, 2, 2);
+    orders.requestVotes(master.host, 2, 2);
     await until(() => results.map.has(2), 'all have voted');
     expect(results.map.get(2)).toBe('done');
     for (const place of [0, 1, 2]) {
       expect(seen(place).vote).toEqual({ order: 2, leader: context.plan.electorId, epoch: 2 });
     }
-    orders.askGivenVotes(master.host, 3);
+    orders.readVotes(master.host, 3);
     await until(() => results.map.has(3), 'all have answered');
     expect(seen(1).vote).toEqual({ order: 3, leader: context.plan.electorId, epoch: 2 });
     // Another candidate in the same epoch receives the earlier vote as its reply.
@@ -144,9 +144,9 @@ describe.each(['redis', 'valkey'])('with %s', (engine) => {
       await until(() => results.map.has(1), 'all were told');
       expect(results.map.get(1)).toBe('done');
       for (const sentinel of processes) {
-        const known = await fields(sentinel);
-        expect({ ip: known.get('ip'), epoch: known.get('config-epoch') }).toEqual({ ip: heir.host, epoch: '2' });
-        expect(known.get('num-other-sentinels')).toBe('2');
+        const observed = await fields(sentinel);
+        expect({ ip: observed.get('ip'), epoch: observed.get('config-epoch') }).toEqual({ ip: heir.host, epoch: '2' });
+        expect(observed.get('num-other-sentinels')).toBe('2');
       }
       orders.flush(2);
       await until(() => results.map.get(2) === 'done', 'all have written');
@@ -159,7 +159,7 @@ describe('orders to Sentinels', () => {
     const { orders, results, processes, seen, master } = await topology({ needs: { sentinels: 50 } });
     await until(() => seen(2).contact === 'answered', 'connected');
     processes[2]?.process.kill('SIGSTOP');
-    orders.askVotes(master.host, 5, 7);
+    orders.requestVotes(master.host, 5, 7);
     await until(() => seen(0).vote !== undefined && seen(1).vote !== undefined, 'two votes');
     expect(results.map.has(7)).toBe(false);
     await until(() => results.map.has(7), 'the limit', 3000);

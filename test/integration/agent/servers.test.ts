@@ -1,21 +1,21 @@
 import { connect, createServer } from 'node:net';
 import { describe, expect, it, onTestFinished } from 'vitest';
 import { CONFIRM_CHANNEL } from '../../../src/contract/agent-keys.js';
-import type { EngineProcess } from '../../../src/programs/agent/decide/known.js';
-import type { Needs } from '../../../src/programs/agent/decide/orders.js';
+import type { EngineProcess } from '../../../src/programs/agent/decide/observed-state.js';
+import type { PollNeeds } from '../../../src/programs/agent/decide/orders.js';
 import { Connection } from '../../../src/redis/connection.js';
 import { freshAddress } from '../../support/agent/addresses.js';
-import { asking, known } from '../../support/agent/asking.js';
 import { PASSWORD, PORT, startServer } from '../../support/agent/engine.js';
+import { observedPeer, startPolling } from '../../support/agent/polling.js';
 import { type TestContext, testContext } from '../../support/agent/test-context.js';
 import { sleep, until } from '../../support/agent/wait.js';
 
 type Mutable<T> = { -readonly [K in keyof T]: T[K] };
 
 /** Polls the servers as an agent with these needs does. */
-function watched(context: TestContext, needs: Needs) {
-  const { peers, told, now } = asking(context, needs);
-  return { peers, told, now, seen: (address = context.plan.me) => known(peers.servers, address) };
+function watched(context: TestContext, needs: PollNeeds) {
+  const { peers, told, now } = startPolling(context, needs);
+  return { peers, told, now, seen: (address = context.plan.me) => observedPeer(peers.servers, address) };
 }
 
 const NOBODY = '127.0.0.99';
@@ -35,13 +35,13 @@ describe('the local server', () => {
     const { peers } = watched(testContext([server.host]), { own: 100, confirmed: 60_000 });
     // The same object is changed in place, as in the agent.
     const container: Mutable<EngineProcess> = { state: 'running', since: 0 };
-    peers.ownDoes(container);
+    peers.setLocalProcess(container);
     await until(() => peers.confirmed !== undefined, 'a round of WAIT');
     container.state = 'waiting';
-    peers.ownDoes(container);
+    peers.setLocalProcess(container);
     expect(peers.confirmed).toBeDefined();
     container.state = 'running';
-    peers.ownDoes(container);
+    peers.setLocalProcess(container);
     expect(peers.confirmed).toBeUndefined();
   });
 

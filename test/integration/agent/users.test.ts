@@ -1,7 +1,7 @@
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
-import { type RightsProps, serverUsers } from '../../../src/constructs/topology/rights.js';
+import { type AclProps, serverUsers } from '../../../src/constructs/topology/acl.js';
 import { hashOf } from '../../../src/programs/agent/auth/accounts.js';
 import { Connection } from '../../../src/redis/connection.js';
 import { freshAddress } from '../../support/agent/addresses.js';
@@ -17,7 +17,7 @@ describe.each(['redis', 'valkey'] as const)('with %s', (engine) => {
       const host = freshAddress();
       const dir = temporary();
       const config = join(dir, 'server.conf');
-      const rights: RightsProps = { users: [{ name: 'shop' }], defaultUser: 'closed', engine };
+      const rights: AclProps = { users: [{ name: 'shop' }], defaultUser: 'closed', engine };
       // The agent adds the password in the same way.
       const users = serverUsers(rights).replace('user shop ', `user shop on #${hashOf(LOGIN.password)} `);
       writeFileSync(config, `bind ${host}\nport ${PORT}\ndir ${dir}\nappendonly yes\nappendfsync always\n${users}`);

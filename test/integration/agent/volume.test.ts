@@ -16,7 +16,7 @@ import { basename, join } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { MARK_KEY } from '../../../src/contract/agent-keys.js';
 import { VolumeFacts } from '../../../src/programs/agent/act/volume-facts.js';
-import { Volume } from '../../../src/programs/agent/observe/volume.js';
+import { DataDirectory } from '../../../src/programs/agent/observe/volume.js';
 import { encode } from '../../../src/redis/connection.js';
 import { hasEngine, type ServerOptions, startServer, temporary } from '../../support/agent/engine.js';
 import { until } from '../../support/agent/wait.js';
@@ -45,7 +45,7 @@ async function written({ engine = 'redis', values = 1000 } = {}) {
   await server.redis('EVAL', "redis.call('SET', KEYS[1], ARGV[1]) redis.call('DEL', KEYS[1])", '1', MARK_KEY, '3/4711');
   await server.redis('SET', 'after', 'mark');
   await server.kill();
-  return { dataDir, dir, volume: new Volume(dataDir, true), ...filesIn(dir) };
+  return { dataDir, dir, volume: new DataDirectory(dataDir, true), ...filesIn(dir) };
 }
 
 function filesIn(dir: string) {
@@ -79,9 +79,9 @@ async function statusOfStart(dir: string, options: ServerOptions = {}): Promise<
 
 describe('a volume', () => {
   it('has no data when it is new', async () => {
-    const volume = new Volume(temporary(), true);
-    await volume.makeRoom();
-    expect((await volume.look(VERSION, undefined)).data).toEqual({
+    const volume = new DataDirectory(temporary(), true);
+    await volume.freeSpace();
+    expect((await volume.inspect(VERSION, undefined)).data).toEqual({
       there: false,
       firstStart: false,
       position: { epoch: 0, offset: 0, bytes: 0 },
@@ -90,7 +90,7 @@ describe('a volume', () => {
 
   it("reports the position in a real server's AOF", async () => {
     const { volume } = await written();
-    const { data } = await volume.look(VERSION, undefined);
+    const { data } = await volume.inspect(VERSION, undefined);
     expect(data).toMatchObject({ there: true, position: { epoch: 3, offset: 4711 } });
     expect(data.fault).toBeUndefined();
     const after = [['DEL', MARK_KEY], ['EXEC'], ['SET', 'after', 'mark']].map(encode).join('');
@@ -101,21 +101,21 @@ describe('a volume', () => {
     const { volume, dataDir } = await written();
     writeFileSync(join(dataDir, 'redis.incomplete'), '');
     writeFileSync(join(dataDir, 'redis.first-start'), '');
-    expect((await volume.look(VERSION, undefined)).data).toMatchObject({ there: false, firstStart: true });
+    expect((await volume.inspect(VERSION, undefined)).data).toMatchObject({ there: false, firstStart: true });
   });
 
   it('reports a snapshot that a first full sync left behind and that the server could not load', async () => {
     const { dataDir, dir, base } = await written();
     renameSync(base, join(dir, 'dump.rdb'));
     writeFileSync(join(dataDir, 'redis.incomplete'), '');
-    const { data } = await new Volume(dataDir, true, true).look(VERSION, { status: 1 });
+    const { data } = await new DataDirectory(dataDir, true, true).inspect(VERSION, { status: 1 });
     expect(data).toMatchObject({ there: false, fault: expect.stringContaining('could not be loaded') });
   });
 
   it('distinguishes an AOF from before a full sync from one that was rewritten afterwards', async () => {
     const { volume, dataDir, base } = await written();
     const facts = new VolumeFacts(dataDir);
-    const data = async () => (await volume.look(VERSION, undefined)).data;
+    const data = async () => (await volume.inspect(VERSION, undefined)).data;
     await facts.write('outdated', true);
     expect(readFileSync(join(dataDir, 'redis.outdated'), 'utf8')).toBe(basename(base));
     expect(await data()).toMatchObject({ there: true, outdated: true, position: { epoch: 3, offset: 4711 } });
@@ -142,14 +142,14 @@ describe('a volume', () => {
   it('has no data if persistence is off, and its snapshot is deleted', async () => {
     const { dataDir, dir } = await written();
     writeFileSync(join(dir, 'dump.rdb'), 'REDIS0010');
-    expect((await new Volume(dataDir, false).look(VERSION, undefined)).data.there).toBe(false);
+    expect((await new DataDirectory(dataDir, false).inspect(VERSION, undefined)).data.there).toBe(false);
     expect(existsSync(join(dir, 'dump.rdb'))).toBe(false);
   });
 
   it('reports the cause if it is not writable', async () => {
     const blocker = join(temporary(), 'file');
     writeFileSync(blocker, '');
-    await expect(new Volume(blocker, true).makeRoom()).rejects.toThrow(
+    await expect(new DataDirectory(blocker, true).freeSpace()).rejects.toThrow(
       /volume: .*\/redis cannot be written by uid \d+: .*fsGroup/,
     );
   });
@@ -166,7 +166,7 @@ describe('a volume', () => {
     writeFileSync(join(folder, 'temp-appendonly.aof.incr.aof'), '');
     writeFileSync(join(dir, 'dump.rdb'), 'kept');
     const before = readdirSync(folder).length;
-    const { removed } = await volume.look(VERSION, undefined);
+    const { removed } = await volume.inspect(VERSION, undefined);
     expect([...removed].sort()).toEqual(
       ['temp-appendonly.aof.incr.aof(0)', ...leftovers.map((name) => `${name}(100)`)].sort(),
     );
@@ -193,7 +193,7 @@ describe('temporary files', () => {
     await server.kill();
     for (const child of children) process.kill(Number(child), 'SIGKILL');
     expect(left()).not.toEqual([]);
-    await new Volume(dataDir, true).look(VERSION, undefined);
+    await new DataDirectory(dataDir, true).inspect(VERSION, undefined);
     expect(left()).toEqual([]);
   });
 });
@@ -218,7 +218,7 @@ describe('a damaged file', () => {
   ])('%s is detected before the server starts', async (_, damage, fault, server) => {
     const files = await written();
     damage(files);
-    expect((await files.volume.look(VERSION, undefined)).data).toMatchObject({
+    expect((await files.volume.inspect(VERSION, undefined)).data).toMatchObject({
       there: true,
       fault: expect.stringMatching(fault),
     });
@@ -237,21 +237,21 @@ describe('a damaged file', () => {
   ])('%s is reported after a failed load, until the files change', async (_, damage) => {
     const { volume, dir, ...files } = await written();
     damage(files);
-    expect((await volume.look(VERSION, undefined)).data.fault).toBeUndefined();
+    expect((await volume.inspect(VERSION, undefined)).data.fault).toBeUndefined();
     const status = await statusOfStart(dir);
     expect(status).toBe(1);
-    const after = await volume.look(VERSION, { status: 1 });
+    const after = await volume.inspect(VERSION, { status: 1 });
     expect(after.data.fault).toMatch(/could not be loaded \(exit status 1/);
     const { fingerprint } = after;
-    expect((await volume.look(VERSION, { status: 1, fingerprint })).data.fault).toBeDefined();
+    expect((await volume.inspect(VERSION, { status: 1, fingerprint })).data.fault).toBeDefined();
     truncateSync(files.increment, statSync(files.increment).size - 1);
-    expect((await volume.look(VERSION, { status: 1, fingerprint })).data.fault).toBeUndefined();
+    expect((await volume.inspect(VERSION, { status: 1, fingerprint })).data.fault).toBeUndefined();
   });
 
   it('is not reported if only its last command is truncated, because the server loads it', async () => {
     const { volume, dir, increment } = await written();
     truncateSync(increment, statSync(increment).size - 3);
-    expect((await volume.look(VERSION, undefined)).data.fault).toBeUndefined();
+    expect((await volume.inspect(VERSION, undefined)).data.fault).toBeUndefined();
     expect(await statusOfStart(dir)).toBe('loads');
   });
 
@@ -262,7 +262,7 @@ describe('a damaged file', () => {
     await volume.setAside();
     expect(readdirSync(dir)).toEqual(['appendonlydir.damaged']);
     expect(readdirSync(join(dir, 'appendonlydir.damaged'))).not.toContain('older');
-    expect((await volume.look(VERSION, undefined)).data.there).toBe(false);
+    expect((await volume.inspect(VERSION, undefined)).data.there).toBe(false);
     expect(await statusOfStart(dir)).toBe('loads');
   });
 });
@@ -276,7 +276,7 @@ describe.skipIf(!hasEngine('valkey'))('a file of another engine', () => {
     ['redis', 'valkey'],
   ] as const)('written by %s is loaded by %s, or else reported with both versions', async (writer, reader) => {
     const { volume, dir } = await written({ engine: writer });
-    const { data } = await volume.look(versionOf(reader), undefined);
+    const { data } = await volume.inspect(versionOf(reader), undefined);
     const status = await statusOfStart(dir, { engine: reader });
     if (status === 'loads') {
       expect(data.there).toBe(true);

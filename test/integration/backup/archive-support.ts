@@ -1,7 +1,7 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import { onTestFinished } from 'vitest';
 import type { BackupEvent } from '../../../src/contract/backup.js';
-import { Archive, type ArchiveOptions } from '../../../src/programs/backup/archive/archive.js';
+import { Archiver, type ArchiverOptions } from '../../../src/programs/backup/archive/archive.js';
 import type { BackupSource } from '../../../src/programs/backup/source.js';
 import type { Store } from '../../../src/programs/backup/store.js';
 import type { PlainServer } from '../mover/support/plain-server.js';
@@ -31,10 +31,10 @@ export function replicated(master: () => PlainServer, replica: PlainServer): Bac
 }
 
 /** Starts an archiver, and waits until it has a recovery window. */
-export async function startArchive(source: BackupSource, root: Store, options: Partial<ArchiveOptions> = {}) {
+export async function startArchive(source: BackupSource, root: Store, options: Partial<ArchiverOptions> = {}) {
   const events: BackupEvent[] = [];
   const log = (event: BackupEvent) => void events.push(event);
-  const archive = new Archive({ ...OWNER, incarnation: INCARNATION, source, root, log, ...options });
+  const archive = new Archiver({ ...OWNER, incarnation: INCARNATION, source, root, log, ...options });
   onTestFinished(() => void archive.stop());
   const ended = archive.run();
   await until(() => archive.status.problem === undefined);

@@ -6,7 +6,7 @@ import { gzipSync } from 'node:zlib';
 import { describe, expect, onTestFinished, test } from 'vitest';
 import { withoutUnknown } from '../../../src/contract/engine/directives.js';
 import type { EngineKind } from '../../../src/contract/engine/engine.js';
-import { dayOf, nameOf } from '../../../src/programs/backup/archive/parts.js';
+import { dayOf, nameOf } from '../../../src/programs/backup/archive/segments.js';
 import { readIncarnation } from '../../../src/programs/backup/catalog.js';
 import { loadIntoScratchServer } from '../../../src/programs/backup/restore/scratch-server.js';
 import { testLatest } from '../../../src/programs/backup/restore-test.js';

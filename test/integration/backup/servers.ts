@@ -4,19 +4,19 @@ import { replicaDumps } from '../../../src/programs/backup/dump.js';
 import { findBackup } from '../../../src/programs/backup/find.js';
 import { loadIntoScratchServer } from '../../../src/programs/backup/restore/scratch-server.js';
 import type { Store } from '../../../src/programs/backup/store.js';
-import { type TakeOptions, takeBackup } from '../../../src/programs/backup/take.js';
-import { PlainServer, PROGRAMS, type ServerChoices } from '../mover/support/plain-server.js';
+import { type TakeBackupOptions, takeBackup } from '../../../src/programs/backup/take.js';
+import { PlainServer, type PlainServerOptions, PROGRAMS } from '../mover/support/plain-server.js';
 import { OWNER, sourceOf } from './source.js';
 
 /** Starts a server that is removed when the test ends. */
-export async function server(program = PROGRAMS[0], choices: ServerChoices = {}): Promise<PlainServer> {
+export async function server(program = PROGRAMS[0], choices: PlainServerOptions = {}): Promise<PlainServer> {
   if (!program) throw new Error('there is no redis-server');
   const one = await PlainServer.start(program, { password: 'secret', ...choices });
   onTestFinished(() => one.remove());
   return one;
 }
 
-export function backUp(source: PlainServer, root: Store, options: Partial<TakeOptions> & { id?: string } = {}) {
+export function backUp(source: PlainServer, root: Store, options: Partial<TakeBackupOptions> & { id?: string } = {}) {
   return takeBackup(replicaDumps(sourceOf(source, options.id)), root, { ...OWNER, ...options });
 }
 

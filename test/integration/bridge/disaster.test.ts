@@ -6,7 +6,7 @@ import { expect, it } from 'vitest';
 import { replicaDumps } from '../../../src/programs/backup/dump.js';
 import { SentinelSource } from '../../../src/programs/backup/source.js';
 import { incarnationOf, sendOrder } from '../../support/feeder-client.js';
-import { server } from '../mover/support/moving.js';
+import { server } from '../mover/support/migration.js';
 import { type Site, SOON, startSites } from './sites.js';
 
 const TIMEOUT = { timeout: 300_000 };

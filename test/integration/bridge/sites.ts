@@ -2,7 +2,7 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { expect, onTestFinished } from 'vitest';
 import { switchSites } from '../../../src/cli/promote/switch.js';
 import type { Rehearsal } from '../../../src/cli/rehearse/rehearsal.js';
-import { whereaboutsOf } from '../../../src/cli/rehearse/view.js';
+import { discoveryOf } from '../../../src/cli/rehearse/view.js';
 import type { SiteBridge } from '../../../src/cli/shared/bridge-pod.js';
 import type { RedisSentinelProps } from '../../../src/constructs/topology/props.js';
 import type { BridgeCommand, BridgeEvent, BridgeState, BridgeStatus } from '../../../src/contract/site.js';
@@ -50,7 +50,7 @@ export class Site implements SiteBridge {
 
   server(pod: string): Endpoint {
     const { sites } = this.rehearsal;
-    return whereaboutsOf(sites, 2000).server(sites.addressOf(pod), sites.redisPort);
+    return discoveryOf(sites, 2000).server(sites.addressOf(pod), sites.redisPort);
   }
 
   startBridge(): void {

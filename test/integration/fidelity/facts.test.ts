@@ -4,8 +4,8 @@ import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { describe, expect, it } from 'vitest';
 import { isList } from '../../../src/redis/outcome.js';
-import { depthOf, type Place } from '../../../src/simulator/model/history.js';
-import { viewOf } from '../../../src/simulator/model/sentinel-answers.js';
+import { type Dataset, depthOf } from '../../../src/simulator/model/history.js';
+import { viewOf } from '../../../src/simulator/model/sentinel-replies.js';
 import type { World } from '../../../src/simulator/model/world.js';
 import { playModel } from './support/model.js';
 import { Engines, playReal } from './support/real.js';
@@ -113,7 +113,7 @@ describe('a replica that is killed after a full sync, before its AOF rewrite has
         { at: 1000, act: (stage) => stage.kill(1) },
       ],
     };
-    let before: Place | undefined;
+    let before: Dataset | undefined;
     const { world } = playModel(
       1,
       scenario,

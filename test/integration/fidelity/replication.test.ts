@@ -42,7 +42,7 @@ describe('real and simulated servers', () => {
       lasts: 9000,
       steps: inOrder(writes(0, 8500), [
         { at: 1000, act: (stage) => stage.stop(1) },
-        { at: 6000, act: (stage) => stage.goOn(1) },
+        { at: 6000, act: (stage) => stage.resume(1) },
       ]),
     };
     const real = await playReal(scenario);

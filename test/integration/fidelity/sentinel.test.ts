@@ -28,7 +28,7 @@ describe('real and simulated Sentinels', () => {
         // Having voted, the Sentinels start no failover.
         { at: 0, act: (stage) => stage.askVotes(2) },
         { at: 500, act: (stage) => stage.stop(0) },
-        { at: 3000, act: (stage) => stage.goOn(0) },
+        { at: 3000, act: (stage) => stage.resume(0) },
       ],
     };
     const real = await playReal(scenario);
@@ -93,7 +93,7 @@ describe('real and simulated Sentinels', () => {
       lasts: 3500 + TIMES.tiltPeriod,
       steps: [
         { at: 0, act: (stage) => stage.stopSentinel(1) },
-        { at: 2500, act: (stage) => stage.goOnSentinel(1) },
+        { at: 2500, act: (stage) => stage.resumeSentinel(1) },
       ],
     };
     const real = await playReal(scenario);

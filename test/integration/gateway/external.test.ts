@@ -1,23 +1,23 @@
 // @module-tag long
 import { describe, expect, it, vi } from 'vitest';
-import { Authority } from '../../../src/cli/rehearse/certificates.js';
+import { CertificateAuthority } from '../../../src/cli/rehearse/certificates.js';
 import type { Rehearsal } from '../../../src/cli/rehearse/rehearsal.js';
 import { EXTERNAL_FRONT_PORT, RELAY_MASTER_PORT, SENTINEL_PORT } from '../../../src/contract/ports.js';
 import { Network, Profile, type RedisSentinelProps, Sentinels, Tls } from '../../../src/index.js';
 import { ask } from '../../../src/redis/connection.js';
-import type { TlsOptions } from '../../../src/redis/endpoint.js';
+import type { TlsConnectOptions } from '../../../src/redis/endpoint.js';
 import { hasOpenssl } from '../../support/openssl.js';
 import { healthyRehearsal, objectsOf } from '../topology/support/rehearsed.js';
 
 const HOST = 'redis.example.com';
 const EXPOSED: RedisSentinelProps = { network: Network.open(), access: { external: { host: HOST, firstPort: 30100 } } };
 
-function askSentinel({ sites }: Rehearsal, port: number, query: string, tls: TlsOptions | undefined) {
+function askSentinel({ sites }: Rehearsal, port: number, query: string, tls: TlsConnectOptions | undefined) {
   const endpoint = { host: sites.addressOf(sites.sentinels[0] as string), port, password: sites.password, tls };
   return ask(endpoint, ['SENTINEL', query, sites.masterName], 5000);
 }
 
-const askMaster = (rehearsal: Rehearsal, tls?: TlsOptions, port = EXTERNAL_FRONT_PORT) =>
+const askMaster = (rehearsal: Rehearsal, tls?: TlsConnectOptions, port = EXTERNAL_FRONT_PORT) =>
   askSentinel(rehearsal, port, 'GET-MASTER-ADDR-BY-NAME', tls);
 
 const externalAddress = ({ servers }: Rehearsal, pod: string) => [HOST, String(30101 + 3 * servers.indexOf(pod))];
@@ -46,7 +46,7 @@ describe('a rehearsed topology with access.external', () => {
       const tls = Tls.fromSecret(undefined, { clients: 'required' });
       const { rehearsal, master } = await healthyRehearsal({ ...EXPOSED, tls }, { named: true });
       const answered = { reply: externalAddress(rehearsal, master) };
-      const next = new Authority('next');
+      const next = new CertificateAuthority('next');
       const { certificate: cert, key } = next.issue({ names: ['DNS:client'] });
       const ofNextCa = { ca: rehearsal.authority.certificate, cert, key };
       expect(await askMaster(rehearsal, rehearsal.sites.tls)).toMatchObject(answered);

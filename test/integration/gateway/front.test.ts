@@ -1,7 +1,7 @@
 import { once } from 'node:events';
 import { connect, type Socket } from 'node:net';
 import { describe, expect, it, onTestFinished, vi } from 'vitest';
-import type { AddressMap } from '../../../src/programs/gateway/front/addresses.js';
+import type { AddressMapper } from '../../../src/programs/gateway/front/addresses.js';
 import { Front, type FrontOptions } from '../../../src/programs/gateway/front/front.js';
 import { ask } from '../../../src/redis/connection.js';
 import type { Reply } from '../../../src/redis/outcome.js';
@@ -11,8 +11,8 @@ import { type EngineServer, hasEngine, PASSWORD, PORT, startServer } from '../..
 import { startSentinels } from '../../support/agent/sentinel.js';
 
 const PORTS = { master: 1, replica: 2, sentinel: 3 };
-const byRole: AddressMap = (_, role) => ({ host: `${role}.example`, port: PORTS[role] });
-const PATIENCE = { timeout: 20_000 };
+const byRole: AddressMapper = (_, role) => ({ host: `${role}.example`, port: PORTS[role] });
+const TIMEOUT_MS = { timeout: 20_000 };
 
 /** Starts a master, two Sentinels, and a front for the first Sentinel. */
 async function started(options: Partial<FrontOptions> = {}, engine = 'redis') {
@@ -48,19 +48,19 @@ describe.each(['redis', 'valkey'])('the front of a %s Sentinel', (engine) => {
     const { master, sentinel, open } = await started({}, engine);
     const hellos = [2, 3].map((version) => `HELLO ${version} AUTH default ${PASSWORD}`);
     const events = hellos.map((hello) => send(open(), hello, 'PSUBSCRIBE *', 'SUBSCRIBE +switch-master'));
-    await vi.waitFor(() => expect(events.map(({ length }) => length)).toEqual([3, 3]), PATIENCE);
+    await vi.waitFor(() => expect(events.map(({ length }) => length)).toEqual([3, 3]), TIMEOUT_MS);
     await sentinel.redis('SENTINEL', 'DEBUG', 'INFO-PERIOD', '100');
     await master.redis('CONFIG', 'SET', 'repl-diskless-sync-delay', '0');
     const replica = await startServer({ engine });
     await replica.redis('CONFIG', 'SET', 'masterauth', PASSWORD, 'replica-announce-ip', replica.host);
     await replica.redis('REPLICAOF', master.host, String(PORT));
     const replicas = async () => String(await sentinel.redis('SENTINEL', 'REPLICAS', 'mymaster'));
-    await vi.waitFor(async () => expect(await replicas()).toContain('master-link-status,ok'), PATIENCE);
+    await vi.waitFor(async () => expect(await replicas()).toContain('master-link-status,ok'), TIMEOUT_MS);
 
     const queries = ['GET-MASTER-ADDR-BY-NAME mymaster', 'MASTERS', 'REPLICAS mymaster', 'SENTINELS mymaster'];
     for (const hello of hellos) {
       const replies = send(open(), hello, ...queries.map((query) => `SENTINEL ${query}`), 'INFO sentinel');
-      await vi.waitFor(() => expect(replies).toHaveLength(6), PATIENCE);
+      await vi.waitFor(() => expect(replies).toHaveLength(6), TIMEOUT_MS);
       expect(replies.slice(1).map(String)).toEqual([
         'master.example,1',
         expect.stringContaining('name,mymaster,ip,master.example,port,1,'),
@@ -78,7 +78,7 @@ describe.each(['redis', 'valkey'])('the front of a %s Sentinel', (engine) => {
     await sentinel.redis('SENTINEL', 'FAILOVER', 'mymaster');
     for (const received of events) {
       const switched = 'message,+switch-master,mymaster master.example 1 master.example 1';
-      await vi.waitFor(() => expect(received.join('\n')).toContain(switched), PATIENCE);
+      await vi.waitFor(() => expect(received.join('\n')).toContain(switched), TIMEOUT_MS);
       expect(received.map(String)).toContain(
         'pmessage,*,+slave,slave replica.example:2 replica.example 2 @ mymaster master.example 1',
       );
@@ -105,7 +105,7 @@ describe('the front', () => {
     const subscriber = open();
     send(subscriber, `AUTH ${PASSWORD}`, 'SUBSCRIBE +switch-master');
     open().write(`AUTH ${PASSWORD}\r\n${'SENTINEL MASTERS\r\n'.repeat(30_000)}`);
-    await vi.waitFor(() => expect(front.dropped['buffer-limit']).toBe(1), PATIENCE);
+    await vi.waitFor(() => expect(front.dropped['buffer-limit']).toBe(1), TIMEOUT_MS);
     expect([front.connections, subscriber.closed]).toEqual([1, false]);
     expect(await ping()).toMatchObject({ reply: 'PONG' });
   });

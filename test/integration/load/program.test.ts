@@ -9,8 +9,8 @@ import { describe, expect, it } from 'vitest';
 import type { Rehearsal } from '../../../src/cli/rehearse/rehearsal.js';
 import { Profile } from '../../../src/constructs/topology/profile.js';
 import { loadProgram } from '../../e2e/cluster/support/client-pod.js';
+import { evaluateFault } from '../../support/load/evaluate.js';
 import { type FaultEntry, parseHistory } from '../../support/load/history.js';
-import { judge } from '../../support/load/judge.js';
 import { healthyRehearsal } from '../topology/support/rehearsed.js';
 
 const execute = promisify(execFile);
@@ -61,7 +61,7 @@ async function loadOf(rehearsal: Rehearsal, master: string) {
       pinned: [100],
       servers,
     };
-    return judge([...parseHistory(text.join('')), entry]);
+    return evaluateFault([...parseHistory(text.join('')), entry]);
   };
 }
 

@@ -4,9 +4,9 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { expect, it } from 'vitest';
 import { Rehearsal } from '../../../src/cli/rehearse/rehearsal.js';
 import type { KubeObject } from '../../../src/cli/shared/kubernetes.js';
-import { NO_GUARD, NO_HAND_OVER, NO_PRIORITY_RULE, type Sabotage, sabotaged } from '../../e2e/faults/sabotage.js';
+import { NO_GUARD, NO_PRIORITY_RULE, NO_SWITCHOVER, type Sabotage, sabotaged } from '../../e2e/faults/sabotage.js';
 import { topologyOf } from '../../e2e/faults/topologies.js';
-import { endsWithTest } from '../../support/ends-with.js';
+import { closeAfterTest } from '../../support/test-cleanup.js';
 import { ALL, fill, kept } from '../topology/support/data.js';
 
 // Each test disables one safeguard and injects the fault that it protects against, as the fault suite does on a
@@ -15,7 +15,7 @@ import { ALL, fill, kept } from '../topology/support/data.js';
 async function healthyWithout(sabotage: Sabotage) {
   const manifest = await sabotaged(topologyOf('default', 'redis'), sabotage);
   const rehearsal = await Rehearsal.create(manifest.objects as KubeObject[]);
-  endsWithTest(rehearsal);
+  closeAfterTest(rehearsal);
   rehearsal.start();
   const master = await rehearsal.healthy();
   await fill(rehearsal, master);
@@ -53,7 +53,7 @@ it("without the priority rule, all data is lost when the master dies during its 
 });
 
 it('a switchover with plain SENTINEL FAILOVER loses acknowledged writes', async () => {
-  const { rehearsal, master } = await healthyWithout(NO_HAND_OVER);
+  const { rehearsal, master } = await healthyWithout(NO_SWITCHOVER);
   const writer = rehearsal.writer();
   await sleep(1000);
   await rehearsal.replacePod(master);
@@ -63,7 +63,7 @@ it('a switchover with plain SENTINEL FAILOVER loses acknowledged writes', async 
 
 it('with all safeguards, the same switchover loses no write', async () => {
   const rehearsal = await Rehearsal.create(topologyOf('default', 'redis').objects as KubeObject[]);
-  endsWithTest(rehearsal);
+  closeAfterTest(rehearsal);
   rehearsal.start();
   const master = await rehearsal.healthy();
   await fill(rehearsal, master);

@@ -7,14 +7,14 @@ import { ask, Connection } from '../../../src/redis/connection.js';
 import type { Endpoint } from '../../../src/redis/endpoint.js';
 import { isList } from '../../../src/redis/outcome.js';
 import { Application } from './support/application.js';
-import { plainSide, podOf, RunningMover, receivingTopology, server } from './support/moving.js';
-import { CHART_PASSWORD, CHARTS, type ChartLayout, OldChart } from './support/old-chart.js';
+import { plainSide, podOf, RunningMover, receivingTopology, server } from './support/migration.js';
 import { PROGRAMS, type Program } from './support/plain-server.js';
+import { CHART_PASSWORD, CHARTS, type ChartLayout, SourceChart } from './support/source-chart.js';
 
 const TIMEOUT_MS = 120_000;
 
-async function startChart(name: string): Promise<OldChart> {
-  const chart = await OldChart.start(PROGRAMS[0] as Program, CHARTS[name] as ChartLayout);
+async function startChart(name: string): Promise<SourceChart> {
+  const chart = await SourceChart.start(PROGRAMS[0] as Program, CHARTS[name] as ChartLayout);
   onTestFinished(() => chart.remove());
   return chart;
 }
@@ -51,7 +51,7 @@ async function migrateAndRollBack(name: string): Promise<void> {
   await sleep(500);
   expect(writer.state).toBe('ready');
   for (const application of applications) expect(await application.lostOn(chart.master)).toEqual([]);
-  expect(await chart.replicasThatAreKnown()).toBe(2);
+  expect(await chart.discoveredReplicas()).toBe(2);
 }
 
 test("migrates from Bitnami's layout and back, disconnecting only misrouted clients", { timeout: TIMEOUT_MS }, () =>

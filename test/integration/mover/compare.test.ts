@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
-import { compare, describeComparison, type Extent } from '../../../src/programs/mover/compare/compare.js';
+import { type CompareExtent, compare, describeComparison } from '../../../src/programs/mover/compare/compare.js';
 import { fillWithAll } from './support/contents.js';
-import { server } from './support/moving.js';
+import { server } from './support/migration.js';
 import { PROGRAMS } from './support/plain-server.js';
 
 /** Changes to the copy that keep the length and the start of a value, and the expected messages. */
@@ -25,7 +25,7 @@ test('a comparison finds each kind of difference', async () => {
     await fillWithAll(one);
     await one.lua("r('SETRANGE', '\\255', 300000, '\\254') r('PEXPIREAT', 'expires', 4000000000000)");
   }
-  const run = (extent: Extent) =>
+  const run = (extent: CompareExtent) =>
     compare({ writer: writer.endpoint, copy: copy.endpoint, extent, caughtUp: async () => {} });
   expect(describeComparison(await run('all'), 'all')).toBe('All 14 keys are the same on both sides.');
   expect(describeComparison(await run(5), 5)).toMatch(/^[1-5] random keys are the same on both sides/);

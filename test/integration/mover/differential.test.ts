@@ -6,7 +6,7 @@ import { queryInfo } from '../../../src/programs/replication/query.js';
 import { differencesBetween, readContents } from '../../support/compare-servers.js';
 import { Workload } from '../../support/workload.js';
 import { Link } from './support/link.js';
-import { podOf, type Reachable, RunningMover, receivingTopology, server, withReplica } from './support/moving.js';
+import { podOf, type Reachable, RunningMover, receivingTopology, server, withReplica } from './support/migration.js';
 import { PROGRAMS, type Program } from './support/plain-server.js';
 
 /** The workload's TTLs are 1 to 5 seconds, so many keys expire while the mover lags. */

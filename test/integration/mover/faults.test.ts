@@ -3,8 +3,8 @@ import { expect, test } from 'vitest';
 import type { MigrationSide } from '../../../src/contract/mover.js';
 import { Application } from './support/application.js';
 import { Link } from './support/link.js';
+import { acceptsWrites, podOf, receivingTopology, SOON, server } from './support/migration.js';
 import { MoverProcess } from './support/mover-process.js';
-import { podOf, receivingTopology, SOON, server, takesWrites } from './support/moving.js';
 import { PROGRAMS } from './support/plain-server.js';
 
 const TIMEOUT_MS = 240_000;
@@ -29,7 +29,7 @@ async function scene() {
     if (expected) expect(writer).toBe(expected);
     const acknowledged = application.acknowledged;
     await expect.poll(() => application.acknowledged, SOON).toBeGreaterThan(acknowledged);
-    expect([await takesWrites(source), await takesWrites(sides.target)]).toEqual([
+    expect([await acceptsWrites(source), await acceptsWrites(sides.target)]).toEqual([
       writer === 'source',
       writer === 'target',
     ]);
@@ -102,7 +102,7 @@ test('the cutover is undone if the source or the head is killed during the pause
   await trap;
   await source.end();
   expect((await cutover)?.event).toBe('failed');
-  expect(await takesWrites(target)).toBe(false);
+  expect(await acceptsWrites(target)).toBe(false);
   await source.start();
   link.heal();
   // A restart gives the source a new replication ID, so the mover cannot know that it has kept its data.

@@ -2,7 +2,15 @@ import { expect, test } from 'vitest';
 import { MARKER_KEY } from '../../../src/programs/mover/marker.js';
 import { incarnationOf } from '../../support/feeder-client.js';
 import { freePort } from '../../support/free-port.js';
-import { podOf, RunningMover, receivingTopology, SOON, server, takesWrites, topologySide } from './support/moving.js';
+import {
+  acceptsWrites,
+  podOf,
+  RunningMover,
+  receivingTopology,
+  SOON,
+  server,
+  topologySide,
+} from './support/migration.js';
 import { type PlainServer, PROGRAMS } from './support/plain-server.js';
 
 const TIMEOUT_MS = 150_000;
@@ -47,17 +55,20 @@ test(
     await restartEmpty(source);
     await source.ask('SET', 'unrelated', '3');
     await migration.until('waiting', '--discard source');
-    expect([await source.ask('KEYS', '*'), await takesWrites(source)]).toEqual([['unrelated'], true]);
+    expect([await source.ask('KEYS', '*'), await acceptsWrites(source)]).toEqual([['unrelated'], true]);
     expect(await target.ask('KEYS', '*')).toEqual(['second']);
     await migration.mover.discard('source');
     await migration.until('moved');
-    expect([await source.ask('MGET', 'second', 'unrelated'), await takesWrites(source)]).toEqual([['2', null], false]);
+    expect([await source.ask('MGET', 'second', 'unrelated'), await acceptsWrites(source)]).toEqual([
+      ['2', null],
+      false,
+    ]);
 
     // A Service with the source's name can come to route to the topology.
     migration.stop();
     const confused = await new RunningMover(rehearsal, target).until('waiting', 'reaches the topology itself');
     await expect(confused.mover.discard('source')).rejects.toThrow('reaches the topology itself');
-    expect([await target.ask('KEYS', '*'), await takesWrites(target)]).toEqual([['second'], true]);
+    expect([await target.ask('KEYS', '*'), await acceptsWrites(target)]).toEqual([['second'], true]);
   },
   TIMEOUT_MS,
 );
@@ -80,7 +91,7 @@ test(
     // The first mover must not lift the second one's fence.
     first.stop();
     await new RunningMover(b, a).until('moved');
-    expect(await takesWrites(podOf(b))).toBe(false);
+    expect(await acceptsWrites(podOf(b))).toBe(false);
   },
   TIMEOUT_MS,
 );
@@ -95,7 +106,7 @@ test(
     await source.lua("redis.set_repl(redis.REPL_NONE) r('SET', 'unreplicated', 1)");
     await expect(migration.check()).rejects.toThrow('"unreplicated" of database 0 is missing');
     await expect(migration.cutOver()).rejects.toThrow('0 keys without a TTL in db0 instead of 1');
-    expect([await takesWrites(source), (await incarnationOf(rehearsal)).phase]).toEqual([true, 'receiving']);
+    expect([await acceptsWrites(source), (await incarnationOf(rehearsal)).phase]).toEqual([true, 'receiving']);
     expect(await source.ask('ACL', 'USERS')).toEqual(['default']);
 
     // The head lacks the key, so this command fails there.
@@ -108,7 +119,7 @@ test(
     await migration.until('waiting');
     await expect(migration.cutOver()).rejects.toThrow('not in sync');
     await migration.cutOver('target', { force: true });
-    expect([await target.ask('KEYS', '*'), await takesWrites(target)]).toEqual([['renamed'], true]);
+    expect([await target.ask('KEYS', '*'), await acceptsWrites(target)]).toEqual([['renamed'], true]);
   },
   TIMEOUT_MS,
 );

@@ -4,7 +4,7 @@ import { differences } from '../../support/compare-servers.js';
 import { Application } from './support/application.js';
 import { fillWithAll } from './support/contents.js';
 import { Link } from './support/link.js';
-import { podOf, RunningMover, receivingTopology, SOON, server, takesWrites } from './support/moving.js';
+import { acceptsWrites, podOf, RunningMover, receivingTopology, SOON, server } from './support/migration.js';
 import { PROGRAMS } from './support/plain-server.js';
 
 const without = (...commands: string[]) => commands.flatMap((name) => ['--rename-command', name, '']);
@@ -49,7 +49,7 @@ test(
     // Otherwise the mover would start to copy in the other direction.
     migration.stop();
     expect(await application.lostOn(target)).toEqual([]);
-    expect(await takesWrites(source)).toBe(false);
+    expect(await acceptsWrites(source)).toBe(false);
     expect((await differences(source.endpoint, target.endpoint)).filter((line) => !line.includes(MARKER_KEY))).toEqual(
       [],
     );

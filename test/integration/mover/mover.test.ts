@@ -4,13 +4,21 @@ import { Profile } from '../../../src/constructs/topology/profile.js';
 import { MARKER_KEY } from '../../../src/programs/mover/marker.js';
 import { query } from '../../../src/programs/replication/query.js';
 import { differences } from '../../support/compare-servers.js';
-import { timesSaid } from '../topology/support/agent.js';
+import { timesLogged } from '../topology/support/agent.js';
+import { epochOf } from '../topology/support/master-terms.js';
 import { healthyRehearsal } from '../topology/support/rehearsed.js';
-import { epochOf } from '../topology/support/reigns.js';
 import { SECRET, SHOP, TOPOLOGY, USERS } from '../topology/support/users.js';
 import { Application } from './support/application.js';
 import { fillWithAll } from './support/contents.js';
-import { podOf, RunningMover, receivingTopology, SOON, server, takesWrites, withReplica } from './support/moving.js';
+import {
+  acceptsWrites,
+  podOf,
+  RunningMover,
+  receivingTopology,
+  SOON,
+  server,
+  withReplica,
+} from './support/migration.js';
 
 test('a cutover, a rollback and a second cutover lose nothing, and restore only the removed permissions', async () => {
   const [source, rehearsal] = await Promise.all([server(), receivingTopology({ profile: Profile.STRICT })]);
@@ -28,13 +36,13 @@ test('a cutover, a rollback and a second cutover lose nothing, and restore only 
   await migration.cutOver();
   await expect(writeAs('rotated', 'first')).rejects.toThrow('NOPERM');
   await expect(query({ ...source.endpoint, user: 'rotated', password: 'first' }, 'DEL', 'b')).rejects.toThrow('NOPERM');
-  expect([await takesWrites(source), await takesWrites(target)]).toEqual([false, true]);
+  expect([await acceptsWrites(source), await acceptsWrites(target)]).toEqual([false, true]);
   await migration.until('moved');
   await source.ask('ACL', 'DELUSER', 'deleted');
   await source.ask('ACL', 'SETUSER', 'rotated', 'resetpass', '>second', '-get');
 
   await migration.cutOver('source');
-  expect([await takesWrites(source), await takesWrites(target)]).toEqual([true, false]);
+  expect([await acceptsWrites(source), await acceptsWrites(target)]).toEqual([true, false]);
   await expect(writeAs('deleted', 'first')).rejects.toThrow('WRONGPASS');
   await expect(writeAs('rotated', 'first')).rejects.toThrow('WRONGPASS');
   expect(await writeAs('rotated', 'second')).toBe('OK');
@@ -76,7 +84,7 @@ test('a topology migrates out across a failover, and its agents stay calm while 
   await new Promise((resolve) => setTimeout(resolve, 4000));
   expect(await rehearsal.healthy()).toBe(master);
   expect(await epochOf(rehearsal, master)).toBe(epoch);
-  expect(timesSaid(rehearsal, master, 'ended-server')).toBe(0);
+  expect(timesLogged(rehearsal, master, 'ended-server')).toBe(0);
   await migration.cutOver('source');
   const { lostConfirmed, acknowledged } = await writer.report();
   expect(acknowledged).toBeGreaterThan(50);
@@ -96,7 +104,7 @@ test('the copy survives a crash of the head and a failover of the source', {
   await migration.until('waiting');
   await migration.until('following');
   await source.ask('FAILOVER');
-  await expect.poll(() => takesWrites(replica), SOON).toBe(true);
+  await expect.poll(() => acceptsWrites(replica), SOON).toBe(true);
   await expect.poll(() => migration.check().then(() => 'ready', String), SOON).toBe('ready');
   await migration.cutOver();
   expect(await application.lostOn(podOf(rehearsal))).toEqual([]);

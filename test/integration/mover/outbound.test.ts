@@ -10,7 +10,7 @@ import { freePort } from '../../support/free-port.js';
 import { Application } from './support/application.js';
 import { fillWithAll } from './support/contents.js';
 import { Link } from './support/link.js';
-import { plainSide, type Reachable, server, takesWrites } from './support/moving.js';
+import { acceptsWrites, plainSide, type Reachable, server } from './support/migration.js';
 import { type PlainServer, PROGRAMS } from './support/plain-server.js';
 
 const NEWEST_REDIS = PROGRAMS.find(({ name }) => /^redis ([89]|\d\d)/.test(name));
@@ -199,7 +199,7 @@ test('a marker is worthless unless it was signed for this migration, side and ep
   for (const [marker, options] of cases) {
     await target.ask('MSET', 'key', 'target', MARKER_KEY, marker);
     await expect(copy(source, target, options)).rejects.toThrow('leaves its data unchanged');
-    expect([await target.ask('GET', 'key'), await takesWrites(target)]).toEqual(['target', true]);
+    expect([await target.ask('GET', 'key'), await acceptsWrites(target)]).toEqual(['target', true]);
   }
 });
 
@@ -225,11 +225,11 @@ test('a server that has restarted without its marker is not fenced again', async
   const { monitor } = await copy(source, target, { epoch: 1, isDiscarded: true });
   await target.ask('ACL', 'SETUSER', 'default', '+@write');
   await monitor();
-  expect(await takesWrites(target)).toBe(false);
+  expect(await acceptsWrites(target)).toBe(false);
   await target.end();
   await target.start();
   await monitor().catch(() => {});
-  expect(await takesWrites(target)).toBe(true);
+  expect(await acceptsWrites(target)).toBe(true);
 });
 
 test('a target that has data, is a Cluster, or is too small is refused', async () => {

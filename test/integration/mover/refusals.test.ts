@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { Fence } from '../../../src/programs/mover/fence.js';
-import { plainSide, podOf, RunningMover, receivingTopology, SOON, server, takesWrites } from './support/moving.js';
+import { acceptsWrites, plainSide, podOf, RunningMover, receivingTopology, SOON, server } from './support/migration.js';
 
 const TIMEOUT_MS = 120_000;
 
@@ -14,7 +14,7 @@ test(
     await plainSide('source', source).onMaster((master) => other.apply(master));
     await expect(first.check()).rejects.toThrow('Another migration');
     await expect(first.cutOver()).rejects.toThrow('Another migration');
-    expect(await takesWrites(target)).toBe(false);
+    expect(await acceptsWrites(target)).toBe(false);
     await plainSide('source', source).onMaster((master) => other.lift(master));
     await first.cutOver();
     await first.until('moved');

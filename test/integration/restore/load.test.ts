@@ -4,7 +4,7 @@ import { describe, expect, it, onTestFinished } from 'vitest';
 import { BadBackup } from '../../../src/programs/backup/restore/bad-backup.js';
 import { loadIntoScratchServer } from '../../../src/programs/backup/restore/scratch-server.js';
 import { readHeartbeats, writeHeartbeat } from '../../../src/programs/bridge/heartbeat.js';
-import { PolledConnection } from '../../../src/programs/bridge/polled.js';
+import { PolledConnection } from '../../../src/programs/bridge/polled-connection.js';
 import { encodeCommands } from '../../../src/programs/replication/resp.js';
 import { differences } from '../../support/compare-servers.js';
 import {

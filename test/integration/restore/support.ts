@@ -5,7 +5,7 @@ import { gzipSync } from 'node:zlib';
 import { onTestFinished } from 'vitest';
 import type { Loadable } from '../../../src/programs/backup/restore/load.js';
 import { loadIntoScratchServer } from '../../../src/programs/backup/restore/scratch-server.js';
-import { type Engine, engineOf, isAtLeast, releaseOf } from '../../../src/programs/replication/engine.js';
+import { engineOf, isAtLeast, type RunningEngine, releaseOf } from '../../../src/programs/replication/engine.js';
 import { queryInfo, totalKeys } from '../../../src/programs/replication/query.js';
 import { SourceLink } from '../../../src/programs/replication/source-link.js';
 import { PlainServer, PROGRAMS, type Program } from '../mover/support/plain-server.js';
@@ -27,7 +27,7 @@ export async function startServer(program = DEFAULT_PROGRAM, ...config: string[]
   return server;
 }
 
-export async function engineAt(server: PlainServer): Promise<Engine> {
+export async function engineAt(server: PlainServer): Promise<RunningEngine> {
   return engineOf(await queryInfo(server.endpoint));
 }
 

@@ -5,11 +5,11 @@ import { expect, it } from 'vitest';
 import type { Rehearsal } from '../../../src/cli/rehearse/rehearsal.js';
 import { Profile } from '../../../src/constructs/topology/profile.js';
 import type { RedisSentinelProps } from '../../../src/constructs/topology/props.js';
-import { dashboardQueries, metricsIn } from '../../unit/constructs/metrics/support/watched-topology.js';
+import { dashboardQueries, metricsIn } from '../../unit/constructs/metrics/support/monitored-topology.js';
 import type { PlainObject } from '../../unit/constructs/synth.js';
-import { keep } from './support/keep.js';
 import { EXPORTER, PROMETHEUS, RehearsedPrometheus } from './support/prometheus.js';
 import { healthyRehearsal, objectsOf } from './support/rehearsed.js';
+import { repeatDuringTest } from './support/repeat.js';
 
 const PROPS: RedisSentinelProps = {
   namespace: 'shop',
@@ -33,7 +33,7 @@ const NOT_TOLD = ['redis_sentinel_agent_waiting_seconds', 'redis_sentinel_agent_
 function writeMuch(rehearsal: Rehearsal, master: string): () => Promise<void> {
   const value = 'x'.repeat(96_000);
   let count = 0;
-  return keep(async () => {
+  return repeatDuringTest(async () => {
     for (let i = 0; i < 3; i++) await rehearsal.view.redis(master, 'SET', `much:${count++ % KEYS}`, value);
     if (count > KEYS) await sleep(200);
   });
@@ -46,7 +46,7 @@ const KEYS = 450;
  * agent detects it. Returns a function that ends the stalls.
  */
 function stall(rehearsal: Rehearsal, pod: string): () => Promise<void> {
-  return keep(async () => {
+  return repeatDuringTest(async () => {
     rehearsal.signalAgent(pod, 'SIGSTOP');
     await sleep(1500);
     rehearsal.signalAgent(pod, 'SIGCONT');
@@ -65,7 +65,7 @@ it.runIf(PROMETHEUS)(
     });
 
     // Generate reads, so that the dashboard's queries have data.
-    keep(async () => {
+    repeatDuringTest(async () => {
       await Promise.all(rehearsal.servers.map((pod) => rehearsal.view.redis(pod, 'GET', 'a').catch(() => {})));
       await sleep(200);
     });

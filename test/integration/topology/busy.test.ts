@@ -5,9 +5,9 @@ import type { Rehearsal } from '../../../src/cli/rehearse/rehearsal.js';
 import { Profile } from '../../../src/constructs/topology/profile.js';
 import { ask } from '../../../src/redis/connection.js';
 import type { Outcome } from '../../../src/redis/outcome.js';
-import { restarts, timesSaid } from './support/agent.js';
+import { restarts, timesLogged } from './support/agent.js';
+import { epochOf } from './support/master-terms.js';
 import { healthyRehearsal } from './support/rehearsed.js';
-import { epochOf } from './support/reigns.js';
 
 /** A Lua script that runs for ARGV[1] seconds. */
 const SPIN =
@@ -32,7 +32,7 @@ it('neither kills nor fails over a strict master that runs a long script', async
   await rehearsal.until(watchful, 'a Sentinel stays patient after its start');
   // The script runs for longer than down-after, and Sentinel does not accept BUSY as a valid reply.
   expect(await run(rehearsal, master, WRITES, 6)).toEqual({ kind: 'reply', reply: 'done' });
-  expect(timesSaid(rehearsal, master, 'busy downAfterMs=')).toBe(1);
+  expect(timesLogged(rehearsal, master, 'busy downAfterMs=')).toBe(1);
   expect(await rehearsal.view.redis(master, 'GET', 'written')).toBe('yes');
   await rehearsal.until(watchful, 'a Sentinel goes on waiting after the script');
 
@@ -43,7 +43,7 @@ it('neither kills nor fails over a strict master that runs a long script', async
   expect(await rehearsal.healthy()).toBe(master);
   expect(await epochOf(rehearsal, master)).toBe(epoch);
   for (const pod of rehearsal.servers) {
-    expect(timesSaid(rehearsal, pod, 'ended-server')).toBe(0);
+    expect(timesLogged(rehearsal, pod, 'ended-server')).toBe(0);
     expect(restarts(rehearsal, pod)).toBe(0);
   }
 });

@@ -1,7 +1,7 @@
 // @module-tag long
 import { expect, it } from 'vitest';
 import { Profile } from '../../../src/constructs/topology/profile.js';
-import { said } from './support/agent.js';
+import { untilLogged } from './support/agent.js';
 import { SOON, stoppedWithOneBehind } from './support/all-stopped.js';
 import { ALL, kept } from './support/data.js';
 import { healthyRehearsal } from './support/rehearsed.js';
@@ -13,7 +13,7 @@ it('strict promotes the most up-to-date server if the last master does not retur
   await stoppedWithOneBehind(rehearsal, master, ahead, behind);
   rehearsal.start([behind, ahead]);
   await rehearsal.until(async () => (await rehearsal.view.role(ahead)) === 'master', 'nobody is promoted');
-  await said(rehearsal, 'reason=most-up-to-date', [ahead]);
+  await untilLogged(rehearsal, 'reason=most-up-to-date', [ahead]);
   expect(await rehearsal.view.redis(ahead, 'GET', 'counter')).toBe('3');
   expect(await kept(rehearsal, ahead)).toBe(ALL);
   rehearsal.start([master]);

@@ -4,9 +4,9 @@ import { expect, it } from 'vitest';
 import type { Rehearsal } from '../../../src/cli/rehearse/rehearsal.js';
 import { Profile } from '../../../src/constructs/topology/profile.js';
 import type { AgentStatus } from '../../../src/contract/agent-status.js';
-import { said, timesSaid } from './support/agent.js';
+import { timesLogged, untilLogged } from './support/agent.js';
+import { epochOf } from './support/master-terms.js';
 import { healthyRehearsal } from './support/rehearsed.js';
-import { epochOf } from './support/reigns.js';
 import { startWithUsers } from './support/users.js';
 
 const RESTORED_WITHIN_MS = 30_000;
@@ -24,7 +24,7 @@ it('restores and reports the settings that a client has changed, except in a pod
   const keepFile = join(rehearsal.container(keeping, 'agent').plan.env.RUN_DIR ?? '', 'keep-settings');
   const setting = async (pod: string, name: string) => String(await view.redis(pod, 'CONFIG', 'GET', name));
   writeFileSync(keepFile, '');
-  // Ten seconds after its server starts, each agent resets down-after once without a report (see decide/stuck.ts).
+  // Ten seconds after its server starts, each agent resets down-after once without a report (see decide/stuck-failover.ts).
   for (const pod of rehearsal.servers) {
     const uptime = async () => /uptime_in_seconds:(\d+)/.exec(String(await view.redis(pod, 'INFO', 'server')))?.[1];
     await expect.poll(async () => Number(await uptime()), { timeout: 30_000, interval: 500 }).toBeGreaterThan(13);
@@ -52,7 +52,7 @@ it('restores and reports the settings that a client has changed, except in a pod
   expect(await setting(keeping, 'appendfsync')).toMatch(/no$/);
 
   rmSync(keepFile);
-  await said(rehearsal, 'setting-restored', [keeping], RESTORED_WITHIN_MS);
+  await untilLogged(rehearsal, 'setting-restored', [keeping], RESTORED_WITHIN_MS);
   expect(await setting(keeping, 'appendfsync')).toMatch(/always$/);
 }, 120_000);
 
@@ -69,8 +69,8 @@ it('restores the master and its epoch after SENTINEL REMOVE on all Sentinels', {
 
   for (const pod of rehearsal.sentinels) await rehearsal.view.sentinel(pod, 'SENTINEL', 'REMOVE', 'mymaster');
 
-  await said(rehearsal, 'setting-restored setting=monitor', rehearsal.sentinels, RESTORED_WITHIN_MS);
+  await untilLogged(rehearsal, 'setting-restored setting=monitor', rehearsal.sentinels, RESTORED_WITHIN_MS);
   expect(await rehearsal.healthy()).toBe(master);
   expect(await epochOf(rehearsal, first)).toBe(epoch);
-  for (const pod of rehearsal.pods) expect(timesSaid(rehearsal, pod, 'setting-restored')).toBe(1);
+  for (const pod of rehearsal.pods) expect(timesLogged(rehearsal, pod, 'setting-restored')).toBe(1);
 });

@@ -1,10 +1,10 @@
 import { expect, it } from 'vitest';
 import { Persistence } from '../../../src/constructs/topology/persistence.js';
 import { Profile } from '../../../src/constructs/topology/profile.js';
-import { said, timesSaid } from './support/agent.js';
+import { timesLogged, untilLogged } from './support/agent.js';
 import { ALL, fill, kept } from './support/data.js';
+import { acknowledged, epochOf, masterTerms } from './support/master-terms.js';
 import { healthyRehearsal } from './support/rehearsed.js';
-import { acknowledged, epochOf, reigns } from './support/reigns.js';
 
 // What the two shells may do differently is tried in test/integration/agent/launcher.test.ts; the other tests of this folder use the system's.
 it('fails over immediately after a kill and switches over before a planned stop, under full load (BusyBox)', async () => {
@@ -17,16 +17,16 @@ it('fails over immediately after a kill and switches over before a planned stop,
   const second = await rehearsal.masterOtherThan(first);
   expect(await rehearsal.healthy()).toBe(second);
   // The master's agent runs a single failover, without waiting for the Sentinels' down-after.
-  await said(rehearsal, 'reason=server-gone', [first]);
-  expect(timesSaid(rehearsal, first, 'reason=server-gone')).toBe(1);
+  await untilLogged(rehearsal, 'reason=server-gone', [first]);
+  expect(timesLogged(rehearsal, first, 'reason=server-gone')).toBe(1);
   expect(await epochOf(rehearsal, second)).toBe(epoch + 1);
 
   await acknowledged(rehearsal, writer, 500);
   await rehearsal.replacePod(second);
   const third = await rehearsal.healthy();
   expect(third).not.toBe(second);
-  await said(rehearsal, 'handed-over', [second]);
-  expect(timesSaid(rehearsal, second, 'handed-over')).toBe(1);
+  await untilLogged(rehearsal, 'handed-over', [second]);
+  expect(timesLogged(rehearsal, second, 'handed-over')).toBe(1);
   expect(await epochOf(rehearsal, third)).toBe(epoch + 2);
   const paused = /handed-over .*writesPausedMs=(\d+)/.exec(rehearsal.log(second, 'agent'))?.[1];
   expect(Number(paused)).toBeLessThan(3000);
@@ -36,7 +36,7 @@ it('fails over immediately after a kill and switches over before a planned stop,
   expect(report).toMatchObject({ lostConfirmed: 0 });
   // The switchover must not lose any write, even an unconfirmed one.
   expect(report.lostWrites.filter(({ server }) => server === second)).toEqual([]);
-  expect(reigns(writer.acks)).toEqual([first, second, third]);
+  expect(masterTerms(writer.acks)).toEqual([first, second, third]);
 });
 
 it('never lets a master that restarts empty wipe its replicas', async () => {

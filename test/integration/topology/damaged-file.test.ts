@@ -3,11 +3,11 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { expect, it } from 'vitest';
 import type { Rehearsal } from '../../../src/cli/rehearse/rehearsal.js';
 import { Profile } from '../../../src/constructs/topology/profile.js';
-import { said, timesSaid } from './support/agent.js';
+import { timesLogged, untilLogged } from './support/agent.js';
 import { crashAll, SOON } from './support/all-stopped.js';
 import { ALL, fill, kept, populate, rewrite } from './support/data.js';
+import { acknowledged } from './support/master-terms.js';
 import { healthyRehearsal } from './support/rehearsed.js';
-import { acknowledged } from './support/reigns.js';
 import { appendOnlyFile, cut, onVolume, overwriteMiddle, setRdbVersion } from './support/volume.js';
 
 /** Starts a topology in which every server has data in both its base and its incremental AOF file. */
@@ -33,7 +33,7 @@ it('resyncs a replica or former master whose AOF is damaged, and keeps the damag
   for (const name of LEFTOVERS) writeFileSync(onVolume(rehearsal, replica, 'redis', name), 'x'.repeat(1000));
   rehearsal.start([replica]);
   expect(await rehearsal.healthy()).toBe(first);
-  expect(timesSaid(rehearsal, replica, PUT_ASIDE)).toBe(1);
+  expect(timesLogged(rehearsal, replica, PUT_ASIDE)).toBe(1);
   expect(await kept(rehearsal, replica)).toBe(ALL);
   for (const name of LEFTOVERS) expect(existsSync(onVolume(rehearsal, replica, 'redis', name))).toBe(false);
   expect(existsSync(onVolume(rehearsal, replica, 'redis/appendonlydir.damaged'))).toBe(true);
@@ -43,17 +43,17 @@ it('resyncs a replica or former master whose AOF is damaged, and keeps the damag
   const second = await rehearsal.masterOtherThan(first);
   rehearsal.start([first]);
   expect(await rehearsal.healthy()).toBe(second);
-  expect(timesSaid(rehearsal, first, PUT_ASIDE)).toBe(1);
+  expect(timesLogged(rehearsal, first, PUT_ASIDE)).toBe(1);
   expect(await kept(rehearsal, first)).toBe(ALL);
 
   // A power loss can truncate the last command. The server loads everything before it (aof-load-truncated).
   const last = rehearsal.servers.find((pod) => pod !== first && pod !== second) as string;
   await rehearsal.crashPod(last);
   cut(appendOnlyFile(rehearsal, last, 'incr'), (size) => size - 7);
-  const before = timesSaid(rehearsal, last, PUT_ASIDE);
+  const before = timesLogged(rehearsal, last, PUT_ASIDE);
   rehearsal.start([last]);
   expect(await rehearsal.healthy()).toBe(second);
-  expect(timesSaid(rehearsal, last, PUT_ASIDE)).toBe(before);
+  expect(timesLogged(rehearsal, last, PUT_ASIDE)).toBe(before);
   expect(await kept(rehearsal, ...rehearsal.servers)).toBe(ALL);
   for (const pod of rehearsal.servers) expect(rehearsal.container(pod, 'redis').restarts).toBeLessThanOrEqual(1);
 }, 120_000);
@@ -78,7 +78,7 @@ it('treats a last master with a damaged AOF as having lost its data after a full
   await crashAll(rehearsal);
   cut(appendOnlyFile(rehearsal, master, 'base'), (size) => Math.floor(size / 2));
   rehearsal.start();
-  await said(rehearsal, 'waiting this master has lost its data', [master]);
+  await untilLogged(rehearsal, 'waiting this master has lost its data', [master]);
   const heir = await rehearsal.masterOtherThan(master);
   expect(await rehearsal.healthy()).toBe(heir);
   expect(await kept(rehearsal, ...rehearsal.servers)).toBe(ALL);

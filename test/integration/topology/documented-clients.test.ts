@@ -5,7 +5,7 @@ import { Tls } from '../../../src/index.js';
 import { inNode } from '../../e2e/clients/programs/node.js';
 import { hasOpenssl } from '../../support/openssl.js';
 import { Application, SECRET } from './support/application.js';
-import { SAYS_NOTHING, saysNothing } from './support/impostor.js';
+import { SENDS_NOTHING, sendsNothing } from './support/impostor.js';
 import { healthyRehearsal } from './support/rehearsed.js';
 
 /** The faults that each snippet must survive. */
@@ -34,7 +34,7 @@ describe.skipIf(!hasOpenssl()).each(['ioredis', 'redis'] as const)(
       await Application.of(rehearsal, inNode(name, true)).survives(rehearsal, master, 'SIGKILL');
     }, 90_000);
 
-    it(SAYS_NOTHING, () => saysNothing(inNode(name, true)), 120_000);
+    it(SENDS_NOTHING, () => sendsNothing(inNode(name, true)), 120_000);
   },
 );
 

@@ -6,8 +6,8 @@ import { expect, it, onTestFinished } from 'vitest';
 import { GATEWAY_PORT } from '../../../src/contract/ports.js';
 import { RELAY_ACCESS_FILE } from '../../../src/contract/relay.js';
 import { Profile, Tls } from '../../../src/index.js';
+import { acknowledged } from './support/master-terms.js';
 import { healthyRehearsal } from './support/rehearsed.js';
-import { acknowledged } from './support/reigns.js';
 import { SHOP, startWithUsers } from './support/users.js';
 
 const DURABLE = { profile: Profile.DURABLE };

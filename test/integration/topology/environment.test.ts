@@ -2,7 +2,7 @@ import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
 import { Auth } from '../../../src/constructs/auth/auth.js';
-import { said } from './support/agent.js';
+import { untilLogged } from './support/agent.js';
 import { rehearsed } from './support/rehearsed.js';
 
 const withPassword = (password: string) => ({
@@ -33,7 +33,7 @@ it.each([
 ])('starts no server with %s, and logs the reason', async (_, environment, words) => {
   const rehearsal = await rehearsed({}, environment);
   rehearsal.start();
-  await said(rehearsal, words);
+  await untilLogged(rehearsal, words);
   expect(await rehearsal.view.role('cache-0')).toBe('down');
   expect(rehearsal.log('cache-0', 'agent')).not.toContain('start-master');
 });
@@ -45,6 +45,6 @@ it('starts no server on a volume that is not writable, and logs the reason', asy
   writeFileSync(path, '');
   const rehearsal = await rehearsed({}, { environment: { DATA_DIR: path } });
   rehearsal.start();
-  await said(rehearsal, 'cannot be written');
+  await untilLogged(rehearsal, 'cannot be written');
   expect(await rehearsal.view.role('cache-0')).toBe('down');
 });

@@ -4,12 +4,12 @@ import type { Rehearsal } from '../../../src/cli/rehearse/rehearsal.js';
 import { Auth } from '../../../src/constructs/auth/auth.js';
 import { Tls } from '../../../src/constructs/tls/tls.js';
 import { hasOpenssl } from '../../support/openssl.js';
-import { said } from './support/agent.js';
+import { untilLogged } from './support/agent.js';
 import { canExport, RehearsedExporter } from './support/exporter.js';
 import { NEW, OLD, startWithOld } from './support/passwords.js';
 import { objectsOf } from './support/rehearsed.js';
 import { startWithUsers, USERS } from './support/users.js';
-import { forget, refusedIn } from './support/users-promises.js';
+import { forget, refusedIn } from './support/users-guarantees.js';
 
 const METRICS = { metrics: { exporter: true } };
 const fileOf = (rehearsal: Rehearsal, pod: string) =>
@@ -20,7 +20,7 @@ const mapOf = (rehearsal: Rehearsal, pod: string) =>
 async function change(rehearsal: Rehearsal): Promise<void> {
   rehearsal.changePassword(NEW);
   for (const pod of rehearsal.servers) rehearsal.refreshSecret(pod);
-  await said(rehearsal, 'password-used towards=all by=server,sentinel');
+  await untilLogged(rehearsal, 'password-used towards=all by=server,sentinel');
 }
 
 it("the exporter's password file has the pod's current password, before and after a rotation", async () => {
@@ -89,7 +89,7 @@ it.skipIf(!canExport || !hasOpenssl())(
     expect(await exporter.read(pages[1])).toMatch(/^redis_sentinel_masters 1$/m);
     rehearsal.renewCertificate();
     for (const pod of rehearsal.pods) rehearsal.refreshSecret(pod);
-    await said(rehearsal, 'certificate-in-use', rehearsal.pods, 90_000);
+    await untilLogged(rehearsal, 'certificate-in-use', rehearsal.pods, 90_000);
     await allUp();
     // Any command that the exporter's user may not run would appear in the ACL log.
     expect(await refusedIn(rehearsal)).toEqual([]);

@@ -2,10 +2,10 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { expect, it } from 'vitest';
 import type { Rehearsal } from '../../../src/cli/rehearse/rehearsal.js';
 import { Profile } from '../../../src/constructs/topology/profile.js';
-import { timesSaid } from './support/agent.js';
+import { timesLogged } from './support/agent.js';
 import { populate } from './support/data.js';
+import { acknowledged, masterTerms } from './support/master-terms.js';
 import { healthyRehearsal } from './support/rehearsed.js';
-import { acknowledged, reigns } from './support/reigns.js';
 
 /**
  * Isolates the master by freezing all other pods. As in a partition, requests to them are neither answered nor refused.
@@ -23,7 +23,7 @@ function reconnect(rehearsal: Rehearsal, master: string): void {
 it('fences an isolated strict master, idle or busy, and lifts the fence when the partition heals', async () => {
   const { rehearsal, master } = await healthyRehearsal({ profile: Profile.STRICT });
   const until = (line: string, times: number) =>
-    rehearsal.until(() => timesSaid(rehearsal, master, line) >= times, `no ${line}`);
+    rehearsal.until(() => timesLogged(rehearsal, master, line) >= times, `no ${line}`);
   cutOff(rehearsal, master);
   await until('fenced answering=', 1);
   reconnect(rehearsal, master);
@@ -63,9 +63,9 @@ it('does not fence a strict master under load, during a fork, or during a full s
     await rehearsal.healthy();
   }
   expect(await writer.report()).toMatchObject({ lost: 0 });
-  expect(reigns(writer.acks)).toEqual([master]);
-  expect(timesSaid(rehearsal, master, 'fenced')).toBe(0);
-  expect(timesSaid(rehearsal, master, 'ended-server')).toBe(0);
+  expect(masterTerms(writer.acks)).toEqual([master]);
+  expect(timesLogged(rehearsal, master, 'fenced')).toBe(0);
+  expect(timesLogged(rehearsal, master, 'ended-server')).toBe(0);
 });
 
 // Here the other side of the partition is frozen. test/simulation/scenarios checks that clients find the new master
@@ -78,12 +78,12 @@ it('turns clients away from an isolated master for a few seconds, and then allow
   const named = () => rehearsal.view.sentinel(master, 'SENTINEL', 'GET-MASTER-ADDR-BY-NAME', 'mymaster').catch(() => 0);
   const before = await named();
   cutOff(rehearsal, master);
-  await rehearsal.until(() => timesSaid(rehearsal, master, 'clients-sent-away') === 1, 'its clients stay');
+  await rehearsal.until(() => timesLogged(rehearsal, master, 'clients-sent-away') === 1, 'its clients stay');
   await rehearsal.until(async () => (await named()) === 0, 'its Sentinel still answers');
   await rehearsal.until(async () => (await named()) !== 0, 'its Sentinel stays away');
   expect(await named()).toEqual(before);
   expect(await rehearsal.view.redis(master, 'GET', 'a')).toBe('1');
   reconnect(rehearsal, master);
   await rehearsal.healthy();
-  expect(timesSaid(rehearsal, master, 'clients-sent-away')).toBe(1);
+  expect(timesLogged(rehearsal, master, 'clients-sent-away')).toBe(1);
 });

@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { expect, it } from 'vitest';
 import { Sentinels } from '../../../src/constructs/topology/sentinels.js';
-import { asked, said, timesSaid } from './support/agent.js';
+import { httpGet, timesLogged, untilLogged } from './support/agent.js';
 import { rehearsed } from './support/rehearsed.js';
 import { onVolume } from './support/volume.js';
 
@@ -9,7 +9,7 @@ it('makes the first server master in any start order, once a majority of the Sen
   const rehearsal = await rehearsed();
   rehearsal.container('cache-2', 'sentinel').hold();
   rehearsal.start(['cache-2', 'cache-1']);
-  await said(rehearsal, 'waiting 1 of 3 Sentinels reply, and 2 are required', ['cache-1', 'cache-2']);
+  await untilLogged(rehearsal, 'waiting 1 of 3 Sentinels reply, and 2 are required', ['cache-1', 'cache-2']);
   rehearsal.start(['cache-0']);
   await rehearsal.until(async () => (await rehearsal.view.role('cache-0')) === 'master', 'no master');
   const noted = ['cache-0', 'cache-1'].map((pod) =>
@@ -28,13 +28,13 @@ it('starts no server without a Sentinel majority or without the first server, an
   const roles = () => Promise.all(['cache-1', 'cache-2'].map((pod) => rehearsal.view.role(pod)));
   for (const pod of ['cache-1', 'cache-2']) rehearsal.container(pod, 'sentinel').hold();
   rehearsal.start(['cache-1', 'cache-2']);
-  await said(rehearsal, 'waiting 0 of 3 Sentinels reply, and 2 are required', ['cache-1', 'cache-2']);
+  await untilLogged(rehearsal, 'waiting 0 of 3 Sentinels reply, and 2 are required', ['cache-1', 'cache-2']);
   expect(await roles()).toEqual(['down', 'down']);
   // A waiting pod must pass its liveness probe, or the kubelet would kill it.
-  expect(await asked(rehearsal, 'cache-1', '/livez')).toBe(200);
-  expect(await asked(rehearsal, 'cache-1', '/readyz?of=redis')).toBe(503);
+  expect(await httpGet(rehearsal, 'cache-1', '/livez')).toBe(200);
+  expect(await httpGet(rehearsal, 'cache-1', '/readyz?of=redis')).toBe(503);
   for (const pod of ['cache-1', 'cache-2']) rehearsal.container(pod, 'sentinel').release();
-  await said(rehearsal, 'waiting the last master', ['cache-1', 'cache-2']);
+  await untilLogged(rehearsal, 'waiting the last master', ['cache-1', 'cache-2']);
   expect(await roles()).toEqual(['down', 'down']);
   rehearsal.start(['cache-0']);
   expect(await rehearsal.healthy()).toBe('cache-0');
@@ -51,5 +51,5 @@ it('runs with separate Sentinel pods and two servers', { tags: 'long' }, async (
   rehearsal.killServer(master);
   expect(await rehearsal.masterOtherThan(master)).toBe('cache-1');
   expect(await rehearsal.healthy()).toBe('cache-1');
-  expect(timesSaid(rehearsal, master, 'reason=server-gone')).toBe(1);
+  expect(timesLogged(rehearsal, master, 'reason=server-gone')).toBe(1);
 });

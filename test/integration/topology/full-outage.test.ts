@@ -1,7 +1,7 @@
 // @module-tag long
 import { expect, it } from 'vitest';
 import { Profile } from '../../../src/constructs/topology/profile.js';
-import { promote, said } from './support/agent.js';
+import { promote, untilLogged } from './support/agent.js';
 import { crashAll, moved } from './support/all-stopped.js';
 import { ALL, fill, kept } from './support/data.js';
 import { healthyRehearsal } from './support/rehearsed.js';
@@ -29,7 +29,7 @@ it('does not start the first server empty if it lost its volume in a full outage
   await crashAll(rehearsal);
   rehearsal.loseVolume(master);
   rehearsal.start();
-  await said(rehearsal, 'waiting this master has lost its data', [master]);
+  await untilLogged(rehearsal, 'waiting this master has lost its data', [master]);
   expect(await Promise.all(rehearsal.servers.map((pod) => rehearsal.view.role(pod)))).toEqual(['down', 'down', 'down']);
   // A manual promotion accepts the loss of writes that only the lost volume had. The chosen server keeps its own data.
   expect(await promote(rehearsal, 'cache-1')).toMatchObject({ code: 0 });

@@ -1,10 +1,10 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import { expect, it } from 'vitest';
 import { Profile } from '../../../src/constructs/topology/profile.js';
-import { timesSaid } from './support/agent.js';
+import { timesLogged } from './support/agent.js';
 import { ALL, fill, kept } from './support/data.js';
+import { acknowledged, epochOf, masterTerms } from './support/master-terms.js';
 import { healthyRehearsal, rehearsed } from './support/rehearsed.js';
-import { acknowledged, epochOf, reigns } from './support/reigns.js';
 
 it('kills a hung strict master before the failover, but not one that stalls for less than max-lag', async () => {
   const { rehearsal, master } = await healthyRehearsal({ profile: Profile.STRICT });
@@ -15,7 +15,7 @@ it('kills a hung strict master before the failover, but not one that stalls for 
     await sleep(500);
   }
   expect(await rehearsal.view.role(master)).toBe('master');
-  expect(timesSaid(rehearsal, master, 'ended-server')).toBe(0);
+  expect(timesLogged(rehearsal, master, 'ended-server')).toBe(0);
 
   const epoch = await epochOf(rehearsal, master);
   const writer = rehearsal.writer();
@@ -24,12 +24,12 @@ it('kills a hung strict master before the failover, but not one that stalls for 
   const heir = await rehearsal.masterOtherThan(master);
   expect(await rehearsal.healthy()).toBe(heir);
   // A killed master cannot resume, so its agent fails over before the Sentinels have marked it as down.
-  expect(timesSaid(rehearsal, master, 'ended-server')).toBe(1);
-  expect(timesSaid(rehearsal, master, 'reason=server-gone')).toBe(1);
+  expect(timesLogged(rehearsal, master, 'ended-server')).toBe(1);
+  expect(timesLogged(rehearsal, master, 'reason=server-gone')).toBe(1);
   expect(await epochOf(rehearsal, heir)).toBe(epoch + 1);
   await acknowledged(rehearsal, writer, 100);
   expect(await writer.report()).toMatchObject({ lost: 0 });
-  expect(reigns(writer.acks)).toEqual([master, heir]);
+  expect(masterTerms(writer.acks)).toEqual([master, heir]);
 });
 
 // Regression test: while the servers were still starting, the Sentinels began a failover that found no replica. They
@@ -52,6 +52,6 @@ it('leaves a hung non-strict master to Sentinel, even soon after a slow start, a
   rehearsal.killServer(master, 'SIGCONT');
   await rehearsal.until(async () => (await rehearsal.view.role(master)) === 'replica', 'the old master stays master');
   expect(await rehearsal.healthy()).toBe(heir);
-  expect(timesSaid(rehearsal, master, 'ended-server')).toBe(0);
+  expect(timesLogged(rehearsal, master, 'ended-server')).toBe(0);
   expect(await kept(rehearsal, ...rehearsal.servers)).toBe(ALL);
 });

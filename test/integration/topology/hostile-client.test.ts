@@ -1,14 +1,14 @@
 import { expect, it } from 'vitest';
 import { Profile } from '../../../src/constructs/topology/profile.js';
-import { timesSaid } from './support/agent.js';
+import { timesLogged } from './support/agent.js';
+import { epochOf } from './support/master-terms.js';
 import { healthyRehearsal } from './support/rehearsed.js';
-import { epochOf } from './support/reigns.js';
-import { tell } from './support/users.js';
+import { sendAs } from './support/users.js';
 
 it('keeps the master and its data after a client has announced a non-member to the Sentinels', async () => {
   const { rehearsal, master } = await healthyRehearsal({ profile: Profile.STRICT });
   const send = (...command: string[]) =>
-    tell(rehearsal, 'server', master, { password: rehearsal.sites.password }, command);
+    sendAs(rehearsal, 'server', master, { password: rehearsal.sites.password }, command);
   expect(await send('SET', 'order', '1')).toMatchObject({ reply: 'OK' });
 
   await send('PUBLISH', '__sentinel__:hello', `127.0.0.1,1,${'a'.repeat(40)},100,mymaster,127.0.0.1,2,100`);
@@ -19,5 +19,5 @@ it('keeps the master and its data after a client has announced a non-member to t
   const isNamed = async () => (await views()).every((view) => view.master === master);
   await rehearsal.until(isNamed, 'the Sentinels do not name the old master');
   expect(await send('GETSET', 'order', '2')).toMatchObject({ reply: '1' });
-  expect(timesSaid(rehearsal, master, 'demote')).toBe(0);
+  expect(timesLogged(rehearsal, master, 'demote')).toBe(0);
 }, 90_000);

@@ -5,14 +5,14 @@ import { expect, it } from 'vitest';
 import { Modules } from '../../../src/cli/rehearse/modules.js';
 import type { Rehearsal } from '../../../src/cli/rehearse/rehearsal.js';
 import { Auth } from '../../../src/constructs/auth/auth.js';
-import { modulePath } from '../../../src/constructs/server/owned-directives.js';
+import { modulePath } from '../../../src/constructs/server/managed-directives.js';
 import { isList } from '../../../src/redis/outcome.js';
-import { said, timesSaid } from './support/agent.js';
+import { timesLogged, untilLogged } from './support/agent.js';
 import { crashAll } from './support/all-stopped.js';
 import { ALL, fill, kept, rewrite } from './support/data.js';
-import { keep } from './support/keep.js';
 import { healthyRehearsal } from './support/rehearsed.js';
-import { tell } from './support/users.js';
+import { repeatDuringTest } from './support/repeat.js';
+import { sendAs } from './support/users.js';
 import { onVolume } from './support/volume.js';
 
 /**
@@ -31,7 +31,7 @@ const auth = Auth.fromSecret(undefined, {
 /** Returns the documents that a search on a pod finds. */
 async function found(rehearsal: Rehearsal, pod: string): Promise<string[]> {
   const search = ['FT.SEARCH', INDEX, 'hello', 'NOCONTENT', 'LIMIT', '0', '100000'];
-  const outcome = await tell(rehearsal, 'server', pod, SHOP, search);
+  const outcome = await sendAs(rehearsal, 'server', pod, SHOP, search);
   if (outcome.kind !== 'reply' || !isList(outcome.reply)) throw new Error(`${pod}: ${JSON.stringify(outcome)}`);
   return outcome.reply.slice(1).map(String);
 }
@@ -54,7 +54,7 @@ it.skipIf(!MODULE)(
       expect(JSON.stringify(await rehearsal.view.redis(pod, 'MODULE', 'LIST'))).toContain(`"path","${MODULE}"`);
     }
     // The user can neither run the module's other commands nor use an index outside its key pattern.
-    const asShop = (pod: string, ...command: string[]) => tell(rehearsal, 'server', pod, SHOP, command);
+    const asShop = (pod: string, ...command: string[]) => sendAs(rehearsal, 'server', pod, SHOP, command);
     expect(await asShop(master, 'FT.CREATE', INDEX, 'SCHEMA', 'title', 'TEXT')).toMatchObject({ reply: 'OK' });
     expect(await asShop(master, 'FT.DROP', INDEX)).toMatchObject({ kind: 'denied' });
     expect(await asShop(master, 'FT.CREATE', 'other', 'SCHEMA', 'title', 'TEXT')).toMatchObject({ kind: 'denied' });
@@ -67,7 +67,7 @@ it.skipIf(!MODULE)(
       const missing = await Promise.all(replicas.map((pod) => lacking(rehearsal, pod, [document])));
       return missing.some((documents) => documents.length === 0);
     };
-    const stop = keep(async () => {
+    const stop = repeatDuringTest(async () => {
       last++;
       const document = `shop:${last}`;
       const added = await asShop(writesTo, 'FT.ADD', INDEX, document, '1.0', 'FIELDS', 'title', `hello ${last}`);
@@ -106,7 +106,7 @@ it.skipIf(!MODULE)(
     rehearsal.start();
     expect(await rehearsal.healthy()).toBe(third);
     await everywhere();
-    for (const pod of rehearsal.servers) expect(timesSaid(rehearsal, pod, 'data-unreadable')).toBe(0);
+    for (const pod of rehearsal.servers) expect(timesLogged(rehearsal, pod, 'data-unreadable')).toBe(0);
   },
   120_000,
 );
@@ -126,16 +126,20 @@ it('keeps the data files and points to the log if a server exits because of a mi
     rehearsal.killServer(pod);
   }
   for (const { pod, says } of faults) {
-    await said(rehearsal, 'put-back', [pod]);
+    await untilLogged(rehearsal, 'put-back', [pod]);
     const container = rehearsal.container(pod, 'redis');
     const { restarts } = container;
     await rehearsal.until(() => container.restarts > restarts + 1, `${pod} is not tried again`);
     const folder = onVolume(rehearsal, pod, 'redis/appendonlydir');
     expect(readdirSync(folder)).not.toEqual([]);
     expect(existsSync(`${folder}.damaged`)).toBe(false);
-    expect(timesSaid(rehearsal, pod, 'put-aside files=')).toBe(1);
+    expect(timesLogged(rehearsal, pod, 'put-aside files=')).toBe(1);
     expect(container.output()).toContain(says);
-    await said(rehearsal, 'error the server exited with status 1 before it was ready. See the log of the redis', [pod]);
+    await untilLogged(
+      rehearsal,
+      'error the server exited with status 1 before it was ready. See the log of the redis',
+      [pod],
+    );
     expect(await waitsFor(rehearsal, pod)).toMatchObject({ reason: expect.stringContaining('status 1') });
   }
 

@@ -10,7 +10,7 @@ import { hasPredis, inPhp } from '../../e2e/clients/programs/php.js';
 import { CELERY, inCelery, inPlainCelery, inPython, PYTHON } from '../../e2e/clients/programs/python.js';
 import { hasOpenssl } from '../../support/openssl.js';
 import { Application } from './support/application.js';
-import { SAYS_NOTHING, saysNothing } from './support/impostor.js';
+import { SENDS_NOTHING, sendsNothing } from './support/impostor.js';
 import { hasHaproxy } from './support/proxy.js';
 import { healthyRehearsal, objectsOf } from './support/rehearsed.js';
 import { RehearsedSidecar } from './support/sidecar.js';
@@ -55,28 +55,28 @@ describe.skipIf(CELERY === undefined)('the snippet of docs/clients.md for Celery
       const sidecar = await RehearsedSidecar.of(objectsOf(), rehearsal);
       sidecar.start();
       const celery = { ...inPlainCelery(), environment: { REDIS_HOST: sidecar.address, REDIS_PORT: '6379' } };
-      await Application.of(rehearsal, celery).goesOn(rehearsal, master, 'SIGKILL');
+      await Application.of(rehearsal, celery).resumes(rehearsal, master, 'SIGKILL');
     },
     180_000,
   );
 
   it('runs tasks after the master is killed', async () => {
     const { rehearsal, master } = await healthyRehearsal();
-    await Application.of(rehearsal, inCelery(false)).goesOn(rehearsal, master, 'SIGKILL');
+    await Application.of(rehearsal, inCelery(false)).resumes(rehearsal, master, 'SIGKILL');
   }, 180_000);
 
   it.skipIf(!hasOpenssl())(
     'with the options for TLS runs tasks after the master is killed',
     async () => {
       const { rehearsal, master } = await healthyRehearsal({ tls: Tls.fromSecret() });
-      await Application.of(rehearsal, inCelery(true)).goesOn(rehearsal, master, 'SIGKILL');
+      await Application.of(rehearsal, inCelery(true)).resumes(rehearsal, master, 'SIGKILL');
     },
     180_000,
   );
 
   it.skipIf(!hasOpenssl())(
-    `with the options for TLS ${SAYS_NOTHING}`,
-    async () => saysNothing(inCelery(true)),
+    `with the options for TLS ${SENDS_NOTHING}`,
+    async () => sendsNothing(inCelery(true)),
     120_000,
   );
 });
@@ -102,8 +102,8 @@ for (const { client, isThere, counting, hasTls, props } of CLIENTS) {
     );
 
     it.runIf(hasTls && hasOpenssl())(
-      `with the options for TLS ${SAYS_NOTHING}`,
-      async () => saysNothing(await counting(true)),
+      `with the options for TLS ${SENDS_NOTHING}`,
+      async () => sendsNothing(await counting(true)),
       120_000,
     );
   });

@@ -3,7 +3,7 @@ import { existsSync } from 'node:fs';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { expect, it } from 'vitest';
 import { Profile } from '../../../src/constructs/topology/profile.js';
-import { said } from './support/agent.js';
+import { untilLogged } from './support/agent.js';
 import { crashAll, SOON } from './support/all-stopped.js';
 import { ALL, fill, kept } from './support/data.js';
 import { healthyRehearsal } from './support/rehearsed.js';
@@ -29,8 +29,8 @@ it('strict does not count a replica that crashed before persisting a full sync, 
 
   await crashAll(rehearsal);
   rehearsal.start([copied, healthy]);
-  await said(rehearsal, 'which server has every confirmed write (1 of 3 servers have', [healthy]);
-  await said(rehearsal, 'position=0/0/1 ', [copied]);
+  await untilLogged(rehearsal, 'which server has every confirmed write (1 of 3 servers have', [healthy]);
+  await untilLogged(rehearsal, 'position=0/0/1 ', [copied]);
   rehearsal.start([master]);
   expect(await rehearsal.healthy()).toBe(master);
   expect(await kept(rehearsal, ...rehearsal.servers)).toBe(ALL);

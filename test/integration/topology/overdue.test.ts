@@ -3,10 +3,10 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { Duration } from 'cdk8s';
 import { expect, it } from 'vitest';
 import type { Rehearsal } from '../../../src/cli/rehearse/rehearsal.js';
-import { said, timesSaid } from './support/agent.js';
+import { timesLogged, untilLogged } from './support/agent.js';
 import { ALL, fill, kept } from './support/data.js';
+import { epochOf } from './support/master-terms.js';
 import { healthyRehearsal } from './support/rehearsed.js';
-import { epochOf } from './support/reigns.js';
 
 /** A run ID that belongs to no Sentinel. */
 const NOBODY = 'f'.repeat(40);
@@ -31,8 +31,8 @@ it('replaces a master whose whole pod hangs or crashes soon after a failed failo
   const frozen = performance.now();
   const second = await rehearsal.masterOtherThan(first);
   expect(performance.now() - frozen).toBeLessThan(15_000);
-  await said(rehearsal, 'reason=master-down', [second]);
-  expect(timesSaid(rehearsal, second, 'reason=master-down')).toBe(1);
+  await untilLogged(rehearsal, 'reason=master-down', [second]);
+  expect(timesLogged(rehearsal, second, 'reason=master-down')).toBe(1);
   // The agents demote the resumed master before Sentinel does, which would take about ten seconds.
   rehearsal.thaw(first);
   expect(await rehearsal.healthy()).toBe(second);
@@ -43,7 +43,7 @@ it('replaces a master whose whole pod hangs or crashes soon after a failed failo
   const gone = performance.now();
   const third = await rehearsal.masterOtherThan(second);
   expect(performance.now() - gone).toBeLessThan(15_000);
-  await said(rehearsal, 'reason=master-down', [third]);
+  await untilLogged(rehearsal, 'reason=master-down', [third]);
   rehearsal.start([second]);
   expect(await rehearsal.healthy()).toBe(third);
   expect(await kept(rehearsal, ...rehearsal.servers)).toBe(ALL);

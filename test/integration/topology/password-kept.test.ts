@@ -2,9 +2,9 @@
 import { expect, it } from 'vitest';
 import { Profile } from '../../../src/constructs/topology/profile.js';
 import { Sentinels } from '../../../src/constructs/topology/sentinels.js';
-import { said, timesSaid } from './support/agent.js';
+import { timesLogged, untilLogged } from './support/agent.js';
+import { acknowledged } from './support/master-terms.js';
 import { accepting, NEW, OLD, roll, startWithOld } from './support/passwords.js';
-import { acknowledged } from './support/reigns.js';
 
 it('fails over and switches over while only one pod has the new password', async () => {
   const { rehearsal, master } = await startWithOld({ profile: Profile.STRICT });
@@ -12,7 +12,7 @@ it('fails over and switches over while only one pod has the new password', async
   await acknowledged(rehearsal, writer, 100);
   rehearsal.changePassword(NEW);
   rehearsal.refreshSecret(master);
-  await said(rehearsal, 'password-changed', [master]);
+  await untilLogged(rehearsal, 'password-changed', [master]);
   rehearsal.killServer(master);
   const second = await rehearsal.masterOtherThan(master);
   // Restarted containers get the passwords that their pod already has.
@@ -21,7 +21,7 @@ it('fails over and switches over while only one pod has the new password', async
   expect([await accepting(rehearsal, OLD), await accepting(rehearsal, NEW)]).toEqual([6, 2]);
 
   await rehearsal.replacePod(second);
-  expect(timesSaid(rehearsal, second, 'handed-over')).toBe(1);
+  expect(timesLogged(rehearsal, second, 'handed-over')).toBe(1);
   // The replacement pod has only the new password.
   for (const pod of rehearsal.servers) rehearsal.refreshSecret(pod);
   const third = await rehearsal.healthy();
@@ -36,19 +36,19 @@ it('ignores an invalid new password, and supports rotating back to the old one',
     for (const pod of rehearsal.servers) rehearsal.refreshSecret(pod);
   };
   bringToAll('');
-  await said(rehearsal, "password-ignored reason=the Secret's value is empty");
+  await untilLogged(rehearsal, "password-ignored reason=the Secret's value is empty");
   bringToAll('secret\n');
-  await said(rehearsal, "'echo' adds a line break");
+  await untilLogged(rehearsal, "'echo' adds a line break");
   rehearsal.killServer(master);
   rehearsal.killServer(master, 'SIGKILL', 'sentinel');
-  await said(rehearsal, 'start-replica', [master]);
+  await untilLogged(rehearsal, 'start-replica', [master]);
   await rehearsal.until(async () => (await accepting(rehearsal, OLD)) === 6, 'the old one is refused');
 
   bringToAll(NEW);
-  await said(rehearsal, 'password-used');
+  await untilLogged(rehearsal, 'password-used');
   bringToAll(OLD);
   for (const pod of rehearsal.servers) {
-    await rehearsal.until(() => timesSaid(rehearsal, pod, 'password-used') === 2, `${pod} does not use the old one`);
+    await rehearsal.until(() => timesLogged(rehearsal, pod, 'password-used') === 2, `${pod} does not use the old one`);
   }
   expect(await rehearsal.healthy()).not.toBe(master);
   expect(await accepting(rehearsal, OLD)).toBe(6);
@@ -62,7 +62,7 @@ it('rotates the password in separate Sentinel pods too', async () => {
   });
   rehearsal.changePassword(NEW);
   for (const pod of rehearsal.pods) rehearsal.refreshSecret(pod);
-  await said(rehearsal, 'password-used');
+  await untilLogged(rehearsal, 'password-used');
   expect([await accepting(rehearsal, OLD), await accepting(rehearsal, NEW)]).toEqual([5, 5]);
   expect(await rehearsal.healthy()).toBe(master);
   await roll(rehearsal, rehearsal.sentinels);

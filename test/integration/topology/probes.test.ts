@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { ask } from '../../../src/redis/connection.js';
-import { asked } from './support/agent.js';
+import { httpGet } from './support/agent.js';
 import { healthyRehearsal } from './support/rehearsed.js';
 
 const HEALTHY = { live: 200, redis: 200, sentinel: 200 };
@@ -10,7 +10,7 @@ it("the liveness and readiness probes reflect the state of the pod's own process
   const [refusing, hanging] = rehearsal.servers.filter((pod) => pod !== master) as [string, string];
   const tells = async (pod: string) => {
     const [live, redis, sentinel] = await Promise.all(
-      ['/livez', '/readyz?of=redis', '/readyz?of=sentinel'].map((path) => asked(rehearsal, pod, path)),
+      ['/livez', '/readyz?of=redis', '/readyz?of=sentinel'].map((path) => httpGet(rehearsal, pod, path)),
     );
     return { live, redis, sentinel };
   };
@@ -20,7 +20,9 @@ it("the liveness and readiness probes reflect the state of the pod's own process
       `${pod} does not tell ${JSON.stringify(expected)}`,
     );
   for (const pod of rehearsal.servers) await until(pod, HEALTHY);
-  expect([await asked(rehearsal, master, '/metrics'), await asked(rehearsal, master, '/status')]).toEqual([200, 200]);
+  expect([await httpGet(rehearsal, master, '/metrics'), await httpGet(rehearsal, master, '/status')]).toEqual([
+    200, 200,
+  ]);
 
   // A password rotation does not affect the probes.
   rehearsal.changePassword('another');

@@ -6,11 +6,11 @@ import { Auth } from '../../../src/constructs/auth/auth.js';
 import { Tls } from '../../../src/constructs/tls/tls.js';
 import { Profile } from '../../../src/constructs/topology/profile.js';
 import { Sentinels } from '../../../src/constructs/topology/sentinels.js';
-import { derivedPassword } from '../../../src/redis/own-users.js';
+import { derivedPassword } from '../../../src/redis/internal-users.js';
 import { incarnationOf, RECEIVING, sendOrder, untilPhase } from '../../support/feeder-client.js';
 import { freePort } from '../../support/free-port.js';
 import { hasOpenssl } from '../../support/openssl.js';
-import { promote, said } from './support/agent.js';
+import { promote, untilLogged } from './support/agent.js';
 import { NEW, OLD } from './support/passwords.js';
 import { hasHaproxy, RehearsedProxy } from './support/proxy.js';
 import { attachOrder, keyCounts, LOADED_KEYS, load, receivingRehearsal, startFeeder } from './support/receiving.js';
@@ -94,7 +94,7 @@ it('changes its password while it receives', { timeout: TIMEOUT_MS }, async () =
   const offset = await load(rehearsal, await startFeeder(rehearsal));
   expect(await sendOrder(rehearsal, { order: 'promote', offset }, { password: OLD })).toMatchObject({ code: 200 });
   await rehearsal.healthy();
-  await said(rehearsal, 'password-used');
+  await untilLogged(rehearsal, 'password-used');
 });
 
 it.skipIf(!hasHaproxy)('has proxies that start early, and route clients only after the promotion', async () => {

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { Profile } from '../../../src/constructs/topology/profile.js';
 import { incarnationOf, sendOrder, untilPhase } from '../../support/feeder-client.js';
-import { asked } from './support/agent.js';
+import { httpGet } from './support/agent.js';
 import { attachOrder, keyCounts, LOADED_KEYS, load, receivingRehearsal, startFeeder } from './support/receiving.js';
 
 const ALL_LOADED = [LOADED_KEYS, LOADED_KEYS, LOADED_KEYS];
@@ -16,7 +16,7 @@ it('is read-only while it receives, and can never be loaded again after the prom
   for (const pod of rehearsal.servers) {
     await expect(view.redis(pod, 'SET', 'early', '1')).rejects.toThrow('READONLY');
     expect((await view.sentinelView(pod)).master).toBeUndefined();
-    expect(await asked(rehearsal, pod, '/readyz?of=master')).toBe(503);
+    expect(await httpGet(rehearsal, pod, '/readyz?of=master')).toBe(503);
   }
   expect((await sendOrder(rehearsal, attachOrder(feeder, 'another'))).refusal).toContain('complete copy of the-source');
   expect(await rehearsal.verify()).toMatchObject({

@@ -1,10 +1,10 @@
 import { existsSync } from 'node:fs';
 import { expect, it } from 'vitest';
-import { timesSaid } from './support/agent.js';
-import { leadAstray } from './support/astray.js';
+import { timesLogged } from './support/agent.js';
 import { ALL, fill, kept } from './support/data.js';
+import { epochOf } from './support/master-terms.js';
+import { misdirectSentinel } from './support/misdirect.js';
 import { healthyRehearsal } from './support/rehearsed.js';
-import { epochOf } from './support/reigns.js';
 import { onVolume } from './support/volume.js';
 
 it('a Sentinel keeps its ID, master and epoch across restarts, and recovers them after losing its volume', {
@@ -38,17 +38,17 @@ it('a Sentinel keeps its ID, master and epoch across restarts, and recovers them
   expect(await rehearsal.healthy()).toBe(master);
   expect(await identities()).toEqual(before);
   expect(await epochOf(rehearsal, master)).toBe(epoch);
-  expect(timesSaid(rehearsal, master, `remembered master=${rehearsal.sites.addressOf(master)}`)).toBeGreaterThan(1);
+  expect(timesLogged(rehearsal, master, `remembered master=${rehearsal.sites.addressOf(master)}`)).toBeGreaterThan(1);
 
   const other = rehearsal.servers.find((pod) => pod !== master) ?? '';
   // The agent may already have adopted the others' master at the very first start.
-  const adopted = timesSaid(rehearsal, other, 'adopted master=');
+  const adopted = timesLogged(rehearsal, other, 'adopted master=');
   await rehearsal.crashPod(other);
   rehearsal.loseVolume(other);
   rehearsal.start([other]);
   expect(await rehearsal.healthy()).toBe(master);
   expect(await epochOf(rehearsal, other)).toBe(epoch);
-  expect(timesSaid(rehearsal, other, 'adopted master=')).toBe(adopted + 1);
+  expect(timesLogged(rehearsal, other, 'adopted master=')).toBe(adopted + 1);
 
   // No stale Sentinel counts as a voter, so a failover still succeeds.
   await rehearsal.crashPod(master);
@@ -65,16 +65,16 @@ it('a Sentinel that reports the wrong master in the current epoch is corrected w
   const named = async () => (await view.sentinelView(wrong)).master;
   await fill(rehearsal, master);
   const epoch = await epochOf(rehearsal, master);
-  await leadAstray(rehearsal, wrong, master, other);
+  await misdirectSentinel(rehearsal, wrong, master, other);
   expect(await named()).toBe(other);
 
   await rehearsal.until(async () => (await named()) === master, 'it is not settled', { timeoutMs: 30_000 });
   expect(await rehearsal.healthy()).toBe(master);
   expect(await epochOf(rehearsal, wrong)).toBe(epoch + 2);
-  expect(timesSaid(rehearsal, master, 'settled-disagreement')).toBe(1);
+  expect(timesLogged(rehearsal, master, 'settled-disagreement')).toBe(1);
   expect(await kept(rehearsal, master)).toBe(ALL);
   for (const pod of rehearsal.servers) {
-    for (const word of ['switched', 'demote', 'proclaimed']) expect(timesSaid(rehearsal, pod, word)).toBe(0);
+    for (const word of ['switched', 'demote', 'proclaimed']) expect(timesLogged(rehearsal, pod, word)).toBe(0);
   }
 });
 
@@ -100,7 +100,7 @@ it('a promotion by Sentinel is announced to all Sentinels, but a manual REPLICAO
   await rehearsal.view.redis(replica, 'REPLICAOF', 'NO', 'ONE');
   // The Sentinels make it a replica again.
   expect(await rehearsal.healthy()).toBe(first);
-  const proclaimed = () => rehearsal.servers.filter((pod) => timesSaid(rehearsal, pod, 'proclaimed epoch=') > 0);
+  const proclaimed = () => rehearsal.servers.filter((pod) => timesLogged(rehearsal, pod, 'proclaimed epoch=') > 0);
   expect(proclaimed()).toEqual([]);
 
   // Stop the agents until a Sentinel has promoted a replica, or they would fail over first. Sentinel detects the

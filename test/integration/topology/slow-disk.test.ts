@@ -3,9 +3,9 @@ import { type ChildProcess, spawn, spawnSync } from 'node:child_process';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { expect, it, onTestFinished } from 'vitest';
 import { Profile } from '../../../src/constructs/topology/profile.js';
-import { restarts, timesSaid } from './support/agent.js';
+import { restarts, timesLogged } from './support/agent.js';
+import { acknowledged, epochOf, masterTerms } from './support/master-terms.js';
 import { healthyRehearsal } from './support/rehearsed.js';
-import { acknowledged, epochOf, reigns } from './support/reigns.js';
 
 /** Whether strace is installed and may attach to another process. */
 const mayTrace = spawnSync('sh', ['-c', 'sleep 0.2 & exec strace -qq -o /dev/null -p $!']).status === 0;
@@ -37,10 +37,10 @@ it.skipIf(!mayTrace)('does not kill a strict master that replies slowly because 
   for (const third of [0, 1, 2])
     expect(writer.acks.find(({ at }) => at > before + third * 5000)?.at).toBeLessThan(before + (third + 1) * 5000);
   await writer.stop();
-  expect(reigns(writer.acks), rehearsal.tails(40)).toEqual([master]);
+  expect(masterTerms(writer.acks), rehearsal.tails(40)).toEqual([master]);
   expect(await epochOf(rehearsal, master)).toBe(epoch);
   for (const pod of rehearsal.servers) {
     expect(restarts(rehearsal, pod)).toBe(0);
-    expect(timesSaid(rehearsal, pod, 'ended-server')).toBe(0);
+    expect(timesLogged(rehearsal, pod, 'ended-server')).toBe(0);
   }
 });

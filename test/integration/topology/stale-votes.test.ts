@@ -6,7 +6,7 @@ import { Engine } from '../../../src/contract/engine/engine.js';
 import { isAtLeast, versionIn } from '../../../src/contract/versions/version.js';
 import { sentinelPeers } from '../../../src/redis/sentinel.js';
 import { hasEngine } from '../../support/agent/engine.js';
-import { timesSaid } from './support/agent.js';
+import { timesLogged } from './support/agent.js';
 import { healthyRehearsal } from './support/rehearsed.js';
 
 /** How long stale votes may take to be cleared, in milliseconds. */
@@ -39,7 +39,7 @@ it.skipIf(!hasEngine('valkey'))(
     const isForgotten = async () => (await votesCounted(rehearsal)).length === 0;
     await rehearsal.until(isForgotten, 'votes are still counted', { timeoutMs: FORGOTTEN_MS });
     await rehearsal.healthy();
-    const ended = rehearsal.sentinels.map((pod) => timesSaid(rehearsal, pod, 'counts-votes-that-are-over'));
+    const ended = rehearsal.sentinels.map((pod) => timesLogged(rehearsal, pod, 'counts-votes-that-are-over'));
     if (forgets()) expect(ended).toEqual([0, 0, 0]);
     else expect(Math.max(...ended)).toBe(1);
   },

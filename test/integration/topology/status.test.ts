@@ -1,20 +1,20 @@
 import { expect, it } from 'vitest';
 import type { Rehearsal } from '../../../src/cli/rehearse/rehearsal.js';
-import { judge } from '../../../src/cli/status/judge.js';
-import type { Judgement } from '../../../src/cli/status/judgement.js';
+import { evaluate } from '../../../src/cli/status/evaluate.js';
+import type { Evaluation } from '../../../src/cli/status/evaluation.js';
 import type { Observation } from '../../../src/cli/status/observe.js';
 import { parseAgentStatus } from '../../../src/contract/agent-status.js';
 import { healthyRehearsal } from './support/rehearsed.js';
 
 /** Evaluates the agents' `/status` pages as `cdkrs status` does. */
-async function judged(rehearsal: Rehearsal): Promise<Judgement> {
+async function judged(rehearsal: Rehearsal): Promise<Evaluation> {
   const { sites, servers } = rehearsal;
   const pods = servers.map(async (name): Promise<Observation['pods'][number]> => {
     const url = `http://${sites.addressOf(name)}:${sites.agentPort}/status`;
     const text = await fetch(url, { signal: AbortSignal.timeout(5000) }).then((answer) => answer.text());
     return { name, component: 'server', ready: await sites.ready(name), agent: parseAgentStatus(text) };
   });
-  return judge({
+  return evaluate({
     topology: 'cache',
     sets: [{ name: 'cache', component: 'server', replicas: servers.length }],
     pods: await Promise.all(pods),
@@ -25,12 +25,12 @@ async function judged(rehearsal: Rehearsal): Promise<Judgement> {
 
 it('derives the status from the agents: healthy, or unhealthy while a replica hangs', async () => {
   const { rehearsal, master } = await healthyRehearsal();
-  const until = async (expected: Partial<Judgement>) => {
-    let last: Judgement | undefined;
+  const until = async (expected: Partial<Evaluation>) => {
+    let last: Evaluation | undefined;
     await rehearsal.until(
       async () => {
         last = await judged(rehearsal);
-        return Object.entries(expected).every(([key, value]) => last?.[key as keyof Judgement] === value);
+        return Object.entries(expected).every(([key, value]) => last?.[key as keyof Evaluation] === value);
       },
       () => `it is not judged ${JSON.stringify(expected)}, but ${JSON.stringify(last, undefined, 1)}`,
     );

@@ -1,8 +1,8 @@
 import { expect, it } from 'vitest';
 import { Profile } from '../../../src/index.js';
 import { commandFor } from './support/command.js';
+import { acknowledged, masterTerms } from './support/master-terms.js';
 import { healthyRehearsal } from './support/rehearsed.js';
-import { acknowledged, reigns } from './support/reigns.js';
 
 it('switches over to the chosen pod under load, loses nothing and restarts nothing', async () => {
   const { rehearsal, master } = await healthyRehearsal({ profile: Profile.STRICT });
@@ -18,7 +18,7 @@ it('switches over to the chosen pod under load, loses nothing and restarts nothi
   expect(await rehearsal.healthy()).toBe(target);
   await acknowledged(rehearsal, writer, 100);
   expect(await writer.report()).toMatchObject({ lost: 0 });
-  expect(reigns(writer.acks)).toEqual([master, target]);
+  expect(masterTerms(writer.acks)).toEqual([master, target]);
   // A pause that was left in place would block the old master's replication.
   const key = writer.acks.at(-1)?.key ?? '';
   await rehearsal.until(async () => (await rehearsal.view.redis(master, 'EXISTS', key)) === 1, 'not replicated', {

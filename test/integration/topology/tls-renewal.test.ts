@@ -3,16 +3,16 @@ import { join } from 'node:path';
 import { expect, it } from 'vitest';
 import { Tls } from '../../../src/index.js';
 import { hasOpenssl } from '../../support/openssl.js';
-import { hurriedAgent } from './support/hurried-agent.js';
+import { fastRenewalAgent } from './support/fast-agent.js';
+import { epochOf } from './support/master-terms.js';
 import { healthyRehearsal } from './support/rehearsed.js';
-import { epochOf } from './support/reigns.js';
 import { refusesOthers, renew } from './support/tls-renewal.js';
 
 it.skipIf(!hasOpenssl())(
   'mutual TLS rejects clients without TLS or a certificate, survives a crash, and supports renewal under load',
   async () => {
     const tls = Tls.fromSecret(undefined, { clients: 'required' });
-    const { rehearsal, master } = await healthyRehearsal({ tls }, { agent: await hurriedAgent() });
+    const { rehearsal, master } = await healthyRehearsal({ tls }, { agent: await fastRenewalAgent() });
     await refusesOthers(rehearsal, master);
     expect((await rehearsal.verify())?.output).toContain('ok    certificates');
 

@@ -6,11 +6,11 @@ import { Sentinels } from '../../../src/constructs/topology/sentinels.js';
 import { Engine } from '../../../src/contract/engine/engine.js';
 import { hasEngine } from '../../support/agent/engine.js';
 import { hasOpenssl } from '../../support/openssl.js';
+import { acknowledged } from './support/master-terms.js';
 import { healthyRehearsal } from './support/rehearsed.js';
-import { acknowledged } from './support/reigns.js';
 import { enter, hangs } from './support/tls-transition.js';
 import { SECRET, SHOP, USERS } from './support/users.js';
-import { refusedIn } from './support/users-promises.js';
+import { refusedIn } from './support/users-guarantees.js';
 
 it.skipIf(!hasOpenssl() || !hasEngine('valkey'))(
   'TLS can be enabled on Valkey with ACL users and separate Sentinel pods',

@@ -8,10 +8,10 @@ import { ask } from '../../../src/redis/connection.js';
 import { isList } from '../../../src/redis/outcome.js';
 import { fieldsOf } from '../../../src/redis/sentinel.js';
 import { hasOpenssl } from '../../support/openssl.js';
-import { said, timesSaid } from './support/agent.js';
-import { hurriedAgent } from './support/hurried-agent.js';
+import { timesLogged, untilLogged } from './support/agent.js';
+import { fastRenewalAgent } from './support/fast-agent.js';
+import { acknowledged } from './support/master-terms.js';
 import { healthyRehearsal } from './support/rehearsed.js';
-import { acknowledged } from './support/reigns.js';
 import { enter, hangs } from './support/tls-transition.js';
 
 /** Counts the servers and Sentinels that accept plaintext connections, and those that accept TLS. */
@@ -94,8 +94,8 @@ it.skipIf(!hasOpenssl()).each(['accept', 'prefer'] as const)(
     const second = await rehearsal.masterOtherThan(first);
     expect(await rehearsal.healthy()).toBe(second);
     // The master's agent detects the kill immediately, and does not wait for the Sentinels' down-after.
-    await said(rehearsal, 'reason=server-gone', [first]);
-    expect(timesSaid(rehearsal, first, 'reason=server-gone')).toBe(1);
+    await untilLogged(rehearsal, 'reason=server-gone', [first]);
+    expect(timesLogged(rehearsal, first, 'reason=server-gone')).toBe(1);
     await go();
 
     await Promise.all(rehearsal.servers.map((pod) => rehearsal.container(pod, 'agent').terminate(0)));
@@ -114,7 +114,7 @@ it.skipIf(!hasOpenssl())(
   'only a Sentinel that returns an IP address instead of a hostname is restarted',
   async () => {
     const tls = Tls.fromSecret(undefined, { transition: 'prefer' });
-    const { rehearsal, master } = await healthyRehearsal({ tls }, { named: true, agent: await hurriedAgent() });
+    const { rehearsal, master } = await healthyRehearsal({ tls }, { named: true, agent: await fastRenewalAgent() });
     const [pod = ''] = rehearsal.servers;
     const { masterName, password = '', redisPort } = rehearsal.sites;
     const tell = (...command: string[]) => rehearsal.view.sentinel(pod, 'SENTINEL', ...command);
@@ -123,7 +123,7 @@ it.skipIf(!hasOpenssl())(
     await tell('SET', masterName, 'auth-pass', password);
     expect(await forms(rehearsal)).toEqual(['address', 'name']);
 
-    await said(rehearsal, 'ended-sentinel reason=tells-addresses', [pod]);
+    await untilLogged(rehearsal, 'ended-sentinel reason=tells-addresses', [pod]);
     expect(await rehearsal.healthy()).toBe(master);
     expect(await forms(rehearsal)).toEqual(['name']);
     const restarts = rehearsal.pods.map((one) => rehearsal.container(one, 'sentinel').restarts);

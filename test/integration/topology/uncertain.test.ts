@@ -2,7 +2,7 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import { expect, it } from 'vitest';
 import { Profile } from '../../../src/constructs/topology/profile.js';
-import { promote, said } from './support/agent.js';
+import { promote, untilLogged } from './support/agent.js';
 import { SOON, stoppedWithOneBehind } from './support/all-stopped.js';
 import { ALL, kept } from './support/data.js';
 import { healthyRehearsal } from './support/rehearsed.js';
@@ -13,7 +13,7 @@ it('strict waits for a manual promotion unless a majority of the servers has an 
   await stoppedWithOneBehind(rehearsal, master, ahead, rest);
   rehearsal.loseVolume(rest);
   rehearsal.start([rest, ahead]);
-  await said(rehearsal, 'which server has every confirmed write (1 of 3 servers have', [ahead]);
+  await untilLogged(rehearsal, 'which server has every confirmed write (1 of 3 servers have', [ahead]);
   // Wait well beyond the time that a promotion takes if the position is certain.
   await sleep(12_000);
   expect(await Promise.all([rest, ahead].map((pod) => rehearsal.view.role(pod)))).toEqual(['replica', 'replica']);

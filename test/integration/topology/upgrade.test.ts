@@ -7,9 +7,9 @@ import { parseAllDocuments } from 'yaml';
 import { Rehearsal } from '../../../src/cli/rehearse/rehearsal.js';
 import type { KubeObject } from '../../../src/cli/shared/kubernetes.js';
 import { earlierReleases } from '../../support/earlier-releases.js';
-import { endsWithTest } from '../../support/ends-with.js';
+import { closeAfterTest } from '../../support/test-cleanup.js';
+import { acknowledged, masterTerms } from './support/master-terms.js';
 import { roll } from './support/passwords.js';
-import { acknowledged, reigns } from './support/reigns.js';
 
 const FOLDER = join(import.meta.dirname, '../../../dist/production');
 
@@ -23,7 +23,7 @@ it.for(earlierReleases<KubeObject>('production'))(
   async ({ objects: earlier }, { skip }) => {
     skip(earlier.length === 0, 'git does not know that release');
     const rehearsal = await Rehearsal.create(earlier);
-    endsWithTest(rehearsal);
+    closeAfterTest(rehearsal);
     rehearsal.start();
     await rehearsal.healthy();
     const writer = rehearsal.writer({ confirm: true });
@@ -39,10 +39,10 @@ it.for(earlierReleases<KubeObject>('production'))(
 
     // The first server is the master, and is replaced last.
     await become(present);
-    expect(reigns(writer.acks)).toEqual(['production-0', expect.any(String)]);
+    expect(masterTerms(writer.acks)).toEqual(['production-0', expect.any(String)]);
     await become(earlier);
     // This time another server was master, and it may have switched over to the first.
-    expect(reigns(writer.acks).length).toBeLessThanOrEqual(4);
+    expect(masterTerms(writer.acks).length).toBeLessThanOrEqual(4);
     const { lost, gapMs } = await writer.report();
     expect(lost).toBe(0);
     // Every change of master must be a switchover. A failover would cause a longer gap.

@@ -3,9 +3,9 @@ import { expect, it } from 'vitest';
 import { Auth } from '../../../src/constructs/auth/auth.js';
 import type { DefaultUser } from '../../../src/constructs/auth/users.js';
 import type { RedisSentinelProps } from '../../../src/constructs/topology/props.js';
+import { acknowledged } from './support/master-terms.js';
 import { roll } from './support/passwords.js';
 import { healthyRehearsal, objectsOf } from './support/rehearsed.js';
-import { acknowledged } from './support/reigns.js';
 import { admitting, loginOf, SECRET, SHOP, TOPOLOGY } from './support/users.js';
 
 const KEY = { apiVersion: 'v1', kind: 'Secret', metadata: { name: 'cache-auth' }, stringData: SECRET };

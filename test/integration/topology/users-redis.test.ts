@@ -1,6 +1,6 @@
 // @module-tag long
 import { Engine } from '../../../src/contract/engine/engine.js';
-import { passwords, rights } from './support/users-promises.js';
+import { passwords, permissions } from './support/users-guarantees.js';
 
-rights(Engine.redis());
+permissions(Engine.redis());
 passwords();

@@ -2,16 +2,16 @@
 import { expect, it } from 'vitest';
 import { Tls } from '../../../src/constructs/tls/tls.js';
 import { hasOpenssl } from '../../support/openssl.js';
-import { hurriedAgent } from './support/hurried-agent.js';
-import { acknowledged } from './support/reigns.js';
+import { fastRenewalAgent } from './support/fast-agent.js';
+import { acknowledged } from './support/master-terms.js';
 import { renew } from './support/tls-renewal.js';
 import { SHOP, startWithUsers } from './support/users.js';
-import { forget, refusedIn } from './support/users-promises.js';
+import { forget, refusedIn } from './support/users-guarantees.js';
 
 it.skipIf(!hasOpenssl())(
   "with TLS, the users' permissions suffice for a failover, a switchover, a certificate renewal and a drill",
   async () => {
-    const { rehearsal, master } = await startWithUsers({ tls: Tls.fromSecret() }, { agent: await hurriedAgent() });
+    const { rehearsal, master } = await startWithUsers({ tls: Tls.fromSecret() }, { agent: await fastRenewalAgent() });
     await forget(rehearsal);
     const writer = rehearsal.writer({ user: 'shop', password: SHOP, keys: 'shop:' });
     await acknowledged(rehearsal, writer, 50);

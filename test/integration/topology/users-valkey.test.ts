@@ -2,6 +2,6 @@
 
 import { Engine } from '../../../src/contract/engine/engine.js';
 import { hasEngine } from '../../support/agent/engine.js';
-import { rights } from './support/users-promises.js';
+import { permissions } from './support/users-guarantees.js';
 
-rights(Engine.valkey(), !hasEngine('valkey'));
+permissions(Engine.valkey(), !hasEngine('valkey'));

@@ -4,9 +4,9 @@ import { expect, it } from 'vitest';
 import { Profile } from '../../../src/constructs/topology/profile.js';
 import { Engine } from '../../../src/contract/engine/engine.js';
 import { hasEngine } from '../../support/agent/engine.js';
-import { said, timesSaid } from './support/agent.js';
+import { timesLogged, untilLogged } from './support/agent.js';
+import { acknowledged } from './support/master-terms.js';
 import { healthyRehearsal } from './support/rehearsed.js';
-import { acknowledged } from './support/reigns.js';
 
 const found = hasEngine('valkey');
 
@@ -21,8 +21,8 @@ it.skipIf(!found)(
     const second = await rehearsal.healthy();
     await rehearsal.replacePod(second);
     expect(await rehearsal.healthy()).not.toBe(second);
-    await said(rehearsal, 'handed-over', [second]);
-    expect(timesSaid(rehearsal, second, 'handed-over')).toBe(1);
+    await untilLogged(rehearsal, 'handed-over', [second]);
+    expect(timesLogged(rehearsal, second, 'handed-over')).toBe(1);
     expect(await writer.report()).toMatchObject({ lostConfirmed: 0 });
     expect(await rehearsal.verify()).toMatchObject({ code: 0 });
   },

@@ -2,20 +2,20 @@
 import { describe, expect, test } from 'vitest';
 import { delThenGet, getMissing, ping, setThenGet } from '../../../src/programs/verify/check-contract.js';
 import { replicatedWrite } from '../../../src/programs/verify/check-replication.js';
-import type { Check, Context } from '../../../src/programs/verify/checks.js';
+import type { Check, CheckContext } from '../../../src/programs/verify/checks.js';
 import { Unhealthy } from '../../../src/programs/verify/finding.js';
-import { Keys } from '../../../src/programs/verify/keys.js';
+import { TestKeys } from '../../../src/programs/verify/keys.js';
 import type { Survey } from '../../../src/programs/verify/survey.js';
 import { LiveTopology, until } from './live-topology.js';
 
 /** Creates a context whose client returns the given replies to each command in order, and then repeats the last one. */
-function context(answers: Record<string, unknown[]>, more: Partial<Context> = {}): Context {
+function context(answers: Record<string, unknown[]>, more: Partial<CheckContext> = {}): CheckContext {
   const left = structuredClone(answers);
   const call = async (command: string) => {
     const replies = left[command] ?? [];
     return replies.length > 1 ? replies.shift() : replies[0];
   };
-  return { keys: new Keys(), client: { call }, ...more } as unknown as Context;
+  return { keys: new TestKeys(), client: { call }, ...more } as unknown as CheckContext;
 }
 
 const VALUE = 'written by the verification';

@@ -10,22 +10,22 @@ import type { KubeObject } from '../../../src/cli/shared/kubernetes.js';
 import type { RedisSentinelProps } from '../../../src/constructs/topology/props.js';
 import { RedisSentinel } from '../../../src/constructs/topology/redis-sentinel.js';
 import { Drill } from '../../../src/constructs/verification/drill.js';
-import type { Report } from '../../../src/contract/verification.js';
+import type { VerificationReport } from '../../../src/contract/verification.js';
 import { Auth, Profile, SentinelAuth } from '../../../src/index.js';
-import { endsWithTest } from '../../support/ends-with.js';
+import { closeAfterTest } from '../../support/test-cleanup.js';
 
 async function rehearsed(props: RedisSentinelProps, drill: Drill) {
   const chart = new Chart(Testing.app(), 'test');
   new RedisSentinel(chart, 'cache', { name: 'cache', ...props }).addVerification({ drill });
   const rehearsal = await Rehearsal.create(chart.toJson() as KubeObject[]);
-  endsWithTest(rehearsal);
+  closeAfterTest(rehearsal);
   rehearsal.start();
   return { rehearsal, master: await rehearsal.healthy() };
 }
 
 async function verdict(rehearsal: Rehearsal) {
   const { code, output } = (await rehearsal.verify()) ?? { code: -1, output: 'no Job' };
-  const { report }: { report: Report } = JSON.parse(output.trimEnd().split('\n').at(-1) ?? '');
+  const { report }: { report: VerificationReport } = JSON.parse(output.trimEnd().split('\n').at(-1) ?? '');
   return { code, output, figures: report.checks.at(-1)?.figures };
 }
 

@@ -1,7 +1,7 @@
 // Runs the bundled program's switchover drill on real servers and Sentinels.
 
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
-import type { DrillFigures } from '../../../src/contract/verification.js';
+import type { DrillMeasurements } from '../../../src/contract/verification.js';
 import { LiveTopology } from './live-topology.js';
 import { type Outcome, runProgram } from './run-program.js';
 
@@ -25,7 +25,7 @@ describe('a switchover of a healthy topology', () => {
   });
 
   test('reports its measurements', () => {
-    const figures = outcome.report.checks.at(-1)?.figures as DrillFigures;
+    const figures = outcome.report.checks.at(-1)?.figures as DrillMeasurements;
     expect(figures).toEqual({
       from: live.master.id,
       to: expect.stringMatching(/^127\.17\.40\.[23]:6379$/),

@@ -1,6 +1,6 @@
 import { spawnSync } from 'node:child_process';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
-import type { Report } from '../../../src/contract/verification.js';
+import type { VerificationReport } from '../../../src/contract/verification.js';
 import { LiveTopology } from './live-topology.js';
 import { type Outcome, runProgram } from './run-program.js';
 
@@ -50,7 +50,7 @@ describe('on a healthy topology, the program', () => {
   });
 
   test('prints a final report with stable keys', () => {
-    const expected: Required<Report> = {
+    const expected: Required<VerificationReport> = {
       report: 'redis-sentinel-verification',
       version: 1,
       topology: 'cache',

@@ -4,7 +4,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import program from 'program:programs/verify/main.ts';
 import { parseLog } from '../../../src/contract/log.js';
-import type { Report } from '../../../src/contract/verification.js';
+import type { VerificationReport } from '../../../src/contract/verification.js';
 import type { ProgramSettings } from '../../../src/programs/verify/job-settings.js';
 import { own } from '../../support/own-processes.js';
 
@@ -12,7 +12,7 @@ export interface Outcome {
   readonly code: number | null;
   /** The messages of all events before the report. */
   readonly lines: readonly string[];
-  readonly report: Report;
+  readonly report: VerificationReport;
 }
 
 /** Returns the environment variables that the Job would set. */

@@ -2,11 +2,11 @@
 import { describe, expect, test } from 'vitest';
 import { quorum, sentinelMesh, sentinelsAgree } from '../../../src/programs/verify/check-sentinels.js';
 import { serverRoles } from '../../../src/programs/verify/check-servers.js';
-import type { Check, Context } from '../../../src/programs/verify/checks.js';
+import type { Check, CheckContext } from '../../../src/programs/verify/checks.js';
 import { Unhealthy, Unknown } from '../../../src/programs/verify/finding.js';
 import type { ProgramSettings } from '../../../src/programs/verify/job-settings.js';
 import { missing, settledSurvey, unsettled } from '../../../src/programs/verify/readiness.js';
-import type { SentinelAnswers, ServerView, Survey } from '../../../src/programs/verify/survey.js';
+import type { SentinelReplies, Survey, SurveyedServer } from '../../../src/programs/verify/survey.js';
 
 const MASTER = 's0:6379';
 const SETTINGS = {
@@ -18,7 +18,7 @@ const SETTINGS = {
 } as unknown as ProgramSettings;
 
 const up = (kind: string, n: number, port: number) => ({ id: `${kind}${n}`, host: `s${n}`, port, flags: [kind] });
-const SENTINELS: SentinelAnswers[] = [0, 1, 2].map((n) => ({
+const SENTINELS: SentinelReplies[] = [0, 1, 2].map((n) => ({
   id: `sentinel${n}`,
   named: MASTER,
   master: up('master', 0, 6379),
@@ -33,14 +33,14 @@ const SENTINELS: SentinelAnswers[] = [0, 1, 2].map((n) => ({
   replicas: [1, 2].map((other) => ({ ...up('slave', other, 6379), priority: 100, linkUp: true, master: 's0' })),
   checkedQuorum: 'OK 3 usable Sentinels.',
 }));
-const REPLICA: ServerView = {
+const REPLICA: SurveyedServer = {
   role: 'replica',
   follows: MASTER,
   link: 'connected',
   online: [],
   goodReplicas: undefined,
 };
-const SERVERS: ServerView[] = [
+const SERVERS: SurveyedServer[] = [
   { role: 'master', follows: '', link: '', online: ['s1:6379', 's2:6379'], goodReplicas: 2 },
   REPLICA,
   REPLICA,
@@ -50,8 +50,8 @@ const SERVERS: ServerView[] = [
  * Returns a healthy survey with changes to the last Sentinel and to the servers. A string stands for a failed request.
  */
 function survey(
-  sentinel: Partial<SentinelAnswers> | string = {},
-  ...servers: (Partial<ServerView> | string)[]
+  sentinel: Partial<SentinelReplies> | string = {},
+  ...servers: (Partial<SurveyedServer> | string)[]
 ): Survey {
   const seen = <T>(address: string, healthy: T, change: Partial<T> | string = {}) =>
     typeof change === 'string' ? { address, failure: change } : { address, view: { ...healthy, ...change } };
@@ -70,7 +70,8 @@ const [OTHER_0, OTHER_1] = SENTINELS[2]?.otherSentinels ?? [];
 if (!REPLICA_1 || !REPLICA_2 || !OTHER_0 || !OTHER_1) throw new Error('the healthy survey has two of each');
 
 type Run = Check['run'];
-const run = (check: Run, seen: Survey) => check({ settings: SETTINGS, survey: async () => seen } as unknown as Context);
+const run = (check: Run, seen: Survey) =>
+  check({ settings: SETTINGS, survey: async () => seen } as unknown as CheckContext);
 
 describe('a survey', () => {
   test.each<[string, Run]>([

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
-import { rowOf } from '../../../src/simulator/scenarios/again.js';
 import { CATALOGUE } from '../../../src/simulator/scenarios/catalogue.js';
 import { measure } from '../../../src/simulator/scenarios/measure.js';
+import { rowOf } from '../../../src/simulator/scenarios/rerun.js';
 import { jobOfPage, lineOf } from '../../../tools/docs/simulated.js';
 import { read } from './support/pages.js';
 

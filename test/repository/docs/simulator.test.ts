@@ -1,7 +1,7 @@
 import { existsSync, readFileSync } from 'node:fs';
 import { gzipSync } from 'node:zlib';
 import { expect, it } from 'vitest';
-import { drawn, PICTURES } from '../../../tools/docs/pictures.js';
+import { CHARTS, renderChart } from '../../../tools/docs/charts.js';
 import { read } from './support/pages.js';
 
 /** The maximum gzipped size of the web page. */
@@ -26,8 +26,8 @@ it('the browser shims behave like the Node.js functions that they replace', asyn
   }
 });
 
-it.each(PICTURES)('the picture $name is up to date (npm run docs)', (picture) => {
+it.each(CHARTS)('the picture $name is up to date (npm run docs)', (picture) => {
   const path = `docs/pictures/${picture.name}.svg`;
   expect(existsSync(new URL(`../../../${path}`, import.meta.url))).toBe(true);
-  expect(readFileSync(new URL(`../../../${path}`, import.meta.url), 'utf8')).toBe(drawn(picture));
+  expect(readFileSync(new URL(`../../../${path}`, import.meta.url), 'utf8')).toBe(renderChart(picture));
 });

@@ -75,7 +75,7 @@ it('the sizing tables match the calculated memory budget and client limits', () 
     ...[...page.matchAll(/^\| (\d+)([MG])i( \| \d+){4} \|$/gm)].map(([row, amount, unit]) => {
       const memory = Number(amount) * (unit === 'G' ? 1024 : 1) * 2 ** 20;
       const limits = clientLimits(memoryBudget(memory), Engine.redis());
-      const sizes = [limits.largestAnswer, limits.largestValue].map(mebibytes);
+      const sizes = [limits.largestReply, limits.largestValue].map(mebibytes);
       return [row, `| ${[`${amount}${unit}i`, limits.atOnce, limits.maxClients, ...sizes].join(' | ')} |`];
     }),
   );

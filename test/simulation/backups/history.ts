@@ -1,4 +1,4 @@
-import { pinSelector } from '../../../src/cli/restore/choice.js';
+import { pinSelector } from '../../../src/cli/restore/pin-selector.js';
 import type { RetentionPolicy } from '../../../src/contract/backups/retention-policy.js';
 import { runBackup } from '../../../src/programs/backup/backup-job.js';
 import { folderOf } from '../../../src/programs/backup/catalog.js';
@@ -28,7 +28,7 @@ class Crash extends Error {}
 
 /** One seeded history of Jobs, faults and restores. The Jobs run the real code against a bucket in memory. */
 export class History {
-  readonly counts = { crashes: 0, restores: 0, questions: 0 };
+  readonly counts = { crashes: 0, restores: 0, queries: 0 };
   private readonly files = new Map<string, Buffer>();
   readonly ledger = new Ledger(this.files);
   private readonly random: Random;
@@ -149,7 +149,7 @@ export class History {
     } catch (error) {
       if (!/incarnations? match|no valid backup|latest state .* cannot be restored/.test((error as Error).message))
         throw error;
-      this.counts.questions++;
+      this.counts.queries++;
       return;
     }
     this.counts.restores++;

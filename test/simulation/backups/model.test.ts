@@ -6,7 +6,7 @@ const SOURCE = '../../../src';
 /** Runs the histories with seeds from 1, and stops at the first one with a violation. */
 async function simulate(histories: number) {
   const { History } = await import('./history.js');
-  const totals = { backups: 0, deletions: 0, collapses: 0, crashes: 0, restores: 0, questions: 0 };
+  const totals = { backups: 0, deletions: 0, collapses: 0, crashes: 0, restores: 0, queries: 0 };
   for (let seed = 1; seed <= histories; seed++) {
     const history = new History(seed);
     await history.run();

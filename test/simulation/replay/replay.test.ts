@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import type { AgentContext } from '../../../src/programs/agent/agent-context.js';
-import { SocketWire } from '../../../src/programs/agent/observe/wire.js';
-import type { Choice } from '../../../src/simulator/model/setting.js';
+import { SocketTransport } from '../../../src/programs/agent/observe/transport.js';
+import type { SettingOptions } from '../../../src/simulator/model/setting.js';
 import { testContext } from '../../support/agent/test-context.js';
 import { share } from '../../support/long.js';
 import { type Recording, recordSeed } from './record.js';
@@ -9,9 +9,9 @@ import { replay } from './replay.js';
 
 const SEEDS = Number(process.env.REPLAY_SEEDS || share(15));
 
-const wireOf = (context: AgentContext, { plan }: Recording) => new SocketWire({ ...context, plan });
+const wireOf = (context: AgentContext, { plan }: Recording) => new SocketTransport({ ...context, plan });
 
-it.each<[string, Choice]>([
+it.each<[string, SettingOptions]>([
   ['many faults', { severity: 'many' }],
   ['node loss detection', { severity: 'many', detectNodeLoss: true }],
 ])(

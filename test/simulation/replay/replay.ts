@@ -1,11 +1,15 @@
 import { Clock } from '../../../src/programs/agent/clock.js';
 import { decide } from '../../../src/programs/agent/decide/agent.js';
-import { Driver, type Host } from '../../../src/programs/agent/drive/driver.js';
-import type { End, Line, LineEvents } from '../../../src/programs/agent/drive/line.js';
-import type { Wire } from '../../../src/programs/agent/drive/wire.js';
-import type { Question } from '../../../src/programs/agent/observe/resp-line.js';
-import { essenceOf, type Looked, type Recording } from './record.js';
-import { replyTo, type Said } from './replies.js';
+import { Driver, type DriverHost } from '../../../src/programs/agent/drive/driver.js';
+import type {
+  PeerConnection,
+  PeerConnectionEvents,
+  RequestEnd,
+} from '../../../src/programs/agent/drive/peer-connection.js';
+import type { Transport } from '../../../src/programs/agent/drive/transport.js';
+import type { RespQuery } from '../../../src/programs/agent/observe/resp-connection.js';
+import { type Observation, type Recording, summaryOf } from './record.js';
+import { type RecordedReply, replyTo } from './replies.js';
 import { Player } from './tape.js';
 
 /**
@@ -15,24 +19,24 @@ import { Player } from './tape.js';
  * The recorded replies are encoded as Redis replies and parsed by the production code in `pod`. This checks that the
  * simulation and a real pod give the driver the same observed state.
  */
-export function replay({ plan, known, recalled, tape }: Recording, pod: Wire<Question>): number {
+export function replay({ plan, observed, savedMemory, tape }: Recording, pod: Transport<RespQuery>): number {
   const player = new Player(tape);
   let decisions = 0;
-  const driver: Driver<Question> = new Driver({
+  const driver: Driver<RespQuery> = new Driver({
     plan,
-    known,
-    recalled,
+    observed,
+    savedMemory,
     host: playedHost(player, () => driver),
-    wire: playedWire(player, pod),
+    transport: playedWire(player, pod),
     decide: (now, memory) => {
       const decision = decide(now, memory);
-      player.call('decision', essenceOf(decision));
+      player.call('decision', summaryOf(decision));
       decisions++;
       return decision;
     },
   });
   const { peers, results } = driver;
-  player.input('pass', driver.pass.bind(driver));
+  player.input('pass', driver.runOnce.bind(driver));
   player.input('changed', driver.changed.bind(driver));
   player.input('leaseRenewed', driver.leaseRenewed.bind(driver));
   player.input('expireServer', peers.expireServer.bind(peers));
@@ -42,54 +46,54 @@ export function replay({ plan, known, recalled, tape }: Recording, pod: Wire<Que
   return decisions;
 }
 
-function playedHost(player: Player, driver: () => Driver<Question>): Host {
+function playedHost(player: Player, driver: () => Driver<RespQuery>): DriverHost {
   return {
     clock: Object.assign(new Clock(), {
       now: () => player.call<number>('now'),
       realNow: () => player.call<number>('realNow'),
     }),
-    soon: (run) => {
-      player.input('soon', run);
-      player.call('soon');
+    defer: (run) => {
+      player.input('defer', run);
+      player.call('defer');
     },
     sleep: (ms, run) => {
       player.input('wake', run);
       player.call('sleep', ms);
     },
-    look: (known, now) => {
-      const { due, facts, votes } = player.call<Looked>('look', now);
-      Object.assign(known, facts);
+    observe: (observed, now) => {
+      const { due, facts, votes } = player.call<Observation>('observe', now);
+      Object.assign(observed, facts);
       for (const [place, seen] of [...driver().peers.sentinels.values()].entries()) seen.vote = votes[place];
       return due;
     },
-    carryOut: (order) => player.call('carryOut', order),
-    remember: (durable) => player.call('remember', durable),
-    say: () => {},
+    execute: (order) => player.call('execute', order),
+    persist: (durable) => player.call('persist', durable),
+    log: () => {},
     decided: () => {},
   };
 }
 
-function playedWire(player: Player, pod: Wire<Question>): Wire<Question> {
-  const kinds = new Map<Question, string>();
-  const line = (name: string, events: LineEvents): Line<Question> => {
+function playedWire(player: Player, pod: Transport<RespQuery>): Transport<RespQuery> {
+  const kinds = new Map<RespQuery, string>();
+  const line = (name: string, events: PeerConnectionEvents): PeerConnection<RespQuery> => {
     player.input(`${name} ready`, events.onReady);
     player.input(`${name} lost`, events.onLost);
     return {
-      get standingSince() {
-        return player.call<number | undefined>('standingSince', name);
+      get connectedSince() {
+        return player.call<number | undefined>('connectedSince', name);
       },
-      giveUp: () => player.call('giveUp', name),
-      ask: (question, askedAt, done) => {
-        const asked = `${name} ${kinds.get(question)}`;
-        player.input(asked, (end: End, said: Said) => {
-          done(end === 'answered' || end === 'same' ? answer(question, askedAt, said) : end);
+      abort: () => player.call('abort', name),
+      ask: (query, askedAt, done) => {
+        const asked = `${name} ${kinds.get(query)}`;
+        player.input(asked, (end: RequestEnd, said: RecordedReply) => {
+          done(end === 'answered' || end === 'same' ? answer(query, askedAt, said) : end);
         });
         player.call('ask', asked);
       },
     };
   };
-  const named = <All extends Readonly<Record<string, Question>>>(all: All): All => {
-    for (const [kind, question] of Object.entries(all)) kinds.set(question, kind);
+  const named = <All extends Readonly<Record<string, RespQuery>>>(all: All): All => {
+    for (const [kind, query] of Object.entries(all)) kinds.set(query, kind);
     return all;
   };
   return {
@@ -97,23 +101,23 @@ function playedWire(player: Player, pod: Wire<Question>): Wire<Question> {
     toSentinel: (address, events) => line(`sentinel ${address}`, events),
     // The other requests are omitted, because the models do not simulate disconnected clients or a Sentinel's CPU
     // usage.
-    serverQuestions: (address, seen) => {
-      const { info, position } = pod.serverQuestions(address, seen);
+    serverQueries: (address, seen) => {
+      const { info, position } = pod.serverQueries(address, seen);
       return named({ info, position });
     },
-    sentinelQuestions: (address, seen) => {
-      const { view, replicas } = pod.sentinelQuestions(address, seen);
+    sentinelQueries: (address, seen) => {
+      const { view, replicas } = pod.sentinelQueries(address, seen);
       return named({ view, replicas });
     },
-    confirmQuestion: (confirmed) => named({ confirm: pod.confirmQuestion(confirmed) }).confirm,
+    confirmQuery: (confirmed) => named({ confirm: pod.confirmQuery(confirmed) }).confirm,
   };
 }
 
-function answer(question: Question, askedAt: number, said: Said): End {
-  const replies = question.commands().map((command) => replyTo(command, said));
-  const taken = question.take(replies.at(-1) ?? null, askedAt, replies.slice(0, -1));
+function answer(query: RespQuery, askedAt: number, said: RecordedReply): RequestEnd {
+  const replies = query.commands().map((command) => replyTo(command, said));
+  const taken = query.take(replies.at(-1) ?? null, askedAt, replies.slice(0, -1));
   // A real agent queries a Sentinel again when it sees a failover. The model's single reply covers both requests.
-  if (taken === 'again') return answer(question, askedAt, said);
+  if (taken === 'again') return answer(query, askedAt, said);
   if (taken === 'same') return taken;
   return taken ? 'answered' : 'busy';
 }

@@ -1,27 +1,30 @@
 import {
+  type DataPosition,
   type MasterView,
-  type Position,
+  type ObservedSentinel,
   REPORTED_MASTER,
-  type SentinelSeen,
   type ServerInfo,
-} from '../../../src/programs/agent/decide/known.js';
-import { positionText } from '../../../src/programs/agent/render/redis-conf.js';
+} from '../../../src/programs/agent/decide/observed-state.js';
+import { encodePosition } from '../../../src/programs/agent/render/redis-conf.js';
 import type { Reply } from '../../../src/redis/outcome.js';
 
 /** The content of a simulated server's or Sentinel's reply. */
-export interface Said {
+export interface RecordedReply {
   readonly info?: ServerInfo;
-  readonly position?: Position;
+  readonly position?: DataPosition;
   readonly confirmedBy?: number;
   readonly view?: MasterView;
-  readonly replicas?: SentinelSeen['replicas'];
+  readonly replicas?: ObservedSentinel['replicas'];
 }
 
 /** Encodes the recorded content as the reply that a real server or Sentinel sends to `command`. */
-export function replyTo(command: readonly string[], { info, position, confirmedBy, view, replicas }: Said): Reply {
+export function replyTo(
+  command: readonly string[],
+  { info, position, confirmedBy, view, replicas }: RecordedReply,
+): Reply {
   const [name, what, setting = ''] = command;
   if (name === 'INFO' && info) return infoText(info);
-  if (name === 'CONFIG') return [setting, position ? positionText(position) : ''];
+  if (name === 'CONFIG') return [setting, position ? encodePosition(position) : ''];
   if (name === 'WAIT' && confirmedBy !== undefined) return confirmedBy;
   if (what === 'GET-MASTER-ADDR-BY-NAME' && view) return [view.master, '6379'];
   if (what === 'MASTER' && view) return masterFields(view);

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import type { Server } from '../../../src/simulator/model/server.js';
+import type { SimulatedServer } from '../../../src/simulator/model/server.js';
 import type { ProfileName } from '../../../src/simulator/model/setting.js';
 import { share } from '../../support/long.js';
 import { SimulatedTopology } from '../support/simulated-topology.js';
@@ -13,7 +13,7 @@ describe.each(PROFILES)('profile %s', (profile) => {
     for (const seed of SEEDS) {
       const topology = SimulatedTopology.healthy(seed, { profile });
       topology.kill(0);
-      expect(topology.writesAgain(1000), topology.lines.join('\n')).toBeLessThan(1000);
+      expect(topology.writesResume(1000), topology.lines.join('\n')).toBeLessThan(1000);
       topology.becomesHealthy();
       topology.run(25_000);
       expect(topology.failovers, topology.lines.join('\n')).toBe(1);
@@ -46,9 +46,9 @@ describe.each(PROFILES)('profile %s', (profile) => {
         topology.becomesHealthy();
       }
       topology.run((seed * 700) % 12_000);
-      topology.crash(topology.world.servers.indexOf(topology.master as Server));
+      topology.crash(topology.world.servers.indexOf(topology.master as SimulatedServer));
       const { downAfter } = topology.world.engine;
-      expect(topology.writesAgain(), topology.lines.join('\n')).toBeLessThan(downAfter + 2500);
+      expect(topology.writesResume(), topology.lines.join('\n')).toBeLessThan(downAfter + 2500);
     }
   });
 
@@ -56,9 +56,9 @@ describe.each(PROFILES)('profile %s', (profile) => {
     for (const seed of SEEDS) {
       const topology = SimulatedTopology.healthy(seed, { profile });
       topology.delete(0);
-      expect(topology.writesAgain(2000), topology.lines.join('\n')).toBeLessThan(2000);
+      expect(topology.writesResume(2000), topology.lines.join('\n')).toBeLessThan(2000);
       topology.becomesHealthy();
-      expect(topology.said('handed-over'), topology.lines.join('\n')).toBe(1);
+      expect(topology.logged('handed-over'), topology.lines.join('\n')).toBe(1);
       expect(topology.lost).toEqual({ acknowledged: 0, confirmed: 0 });
     }
   });
@@ -86,9 +86,9 @@ describe('profile strict', () => {
       const topology = SimulatedTopology.healthy(seed, { profile });
       topology.hang(0, 20_000);
       const { maxLag } = topology.world.engine;
-      expect(topology.writesAgain(maxLag + 1500), topology.lines.join('\n')).toBeLessThan(maxLag + 1500);
+      expect(topology.writesResume(maxLag + 1500), topology.lines.join('\n')).toBeLessThan(maxLag + 1500);
       topology.run(25_000);
-      expect(topology.said('ended-server', 'agent-0')).toBe(1);
+      expect(topology.logged('ended-server', 'agent-0')).toBe(1);
       expect(topology.failovers).toBe(1);
       expect(topology.violations).toEqual([]);
       expect(topology.lost.confirmed).toBe(0);
@@ -101,7 +101,7 @@ describe('profile strict', () => {
       topology.slowDisks(700);
       const before = topology.world.ledger.acknowledged;
       topology.run(30_000);
-      expect(topology.said('ended-server'), topology.lines.join('\n')).toBe(0);
+      expect(topology.logged('ended-server'), topology.lines.join('\n')).toBe(0);
       expect(topology.failovers).toBe(0);
       expect(topology.world.ledger.acknowledged).toBeGreaterThan(before + 10);
     }
@@ -124,7 +124,7 @@ describe('profile strict', () => {
 describe.each(['strict', 'default', 'cache'] as const)('profile %s', (profile) => {
   it('one crash causes only one failover when each request takes 0.2 s', () => {
     for (const seed of SEEDS) {
-      const topology = SimulatedTopology.healthy(seed, { profile }, { questionMs: 200 });
+      const topology = SimulatedTopology.healthy(seed, { profile }, { queryMs: 200 });
       topology.kill(0);
       topology.becomesHealthy();
       topology.run(25_000);

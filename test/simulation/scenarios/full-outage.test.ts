@@ -104,7 +104,7 @@ describe('after a full outage in which the master is lost, one replica is stale 
     for (const seed of SEEDS) {
       const topology = story(seed, {});
       expect(topology.master?.name, topology.lines.join('\n')).toBeUndefined();
-      expect(topology.said('unknown which server has every confirmed write')).toBeGreaterThan(0);
+      expect(topology.logged('unknown which server has every confirmed write')).toBeGreaterThan(0);
     }
   });
 

@@ -2,11 +2,11 @@ import { describe, expect, it } from 'vitest';
 import { decide } from '../../../src/programs/agent/decide/agent.js';
 import type { Decide } from '../../../src/programs/agent/drive/driver.js';
 import type { Fault } from '../../../src/simulator/random/faults.js';
-import { type RunOptions, runSeed } from '../../../src/simulator/random/run.js';
+import { runSeed, type SeedOptions } from '../../../src/simulator/random/run.js';
 import { SimulatedTopology } from '../support/simulated-topology.js';
 
 const SEEDS = [1, 2, 3, 4, 5];
-const STRICT: RunOptions = { profile: 'strict', severity: 'many', detectNodeLoss: true };
+const STRICT: SeedOptions = { profile: 'strict', severity: 'many', detectNodeLoss: true };
 /** Returns a fault that hits the current master. */
 const ofMaster = (kind: Fault['kind'], at: number, lasts: number): Fault => ({
   kind,
@@ -16,8 +16,8 @@ const ofMaster = (kind: Fault['kind'], at: number, lasts: number): Fault => ({
   chance: 0.4,
 });
 
-const endlessLease: Decide = (known, memory) => {
-  const decision = decide(known, memory);
+const endlessLease: Decide = (observed, memory) => {
+  const decision = decide(observed, memory);
   const orders = decision.orders.map((order) => (order.do === 'hold-lease' ? { ...order, ms: 60_000 } : order));
   return { ...decision, orders };
 };
@@ -25,7 +25,7 @@ const endlessLease: Decide = (known, memory) => {
 describe('with detectNodeLoss', () => {
   it.each(['strict', 'default'] as const)('a master whose node crashes is replaced within 1.5 s, in %s', (profile) => {
     for (const seed of SEEDS) {
-      const topology = SimulatedTopology.healthy(seed, { profile, detectNodeLoss: true }, { questionMs: 0 });
+      const topology = SimulatedTopology.healthy(seed, { profile, detectNodeLoss: true }, { queryMs: 0 });
       topology.run(5000);
       topology.crash(0);
       topology.run(1500);
@@ -35,14 +35,15 @@ describe('with detectNodeLoss', () => {
 
   it('only the lease stops writes on a master that is isolated while its agent hangs', () => {
     const faults = [ofMaster('isolate-node', 15_000, 8000), ofMaster('hang-agent', 15_001, 4000)];
-    const broken = (options: RunOptions) =>
+    const broken = (options: SeedOptions) =>
       SEEDS.flatMap((seed) => runSeed(seed, { ...STRICT, faults, ...options }).violations.map((one) => one.invariant));
     expect(broken({})).toEqual([]);
     expect(broken({ differences: { decide: endlessLease } })).toContain('two servers accept writes');
   });
 
   it('a Sentinel with a stale role for the new master does not demote it when a short partition heals', () => {
-    const keepingSentinel: Decide = (known, memory) => decide(known, { ...memory, staleRole: { hasEnded: true } });
+    const keepingSentinel: Decide = (observed, memory) =>
+      decide(observed, { ...memory, staleRole: { hasEnded: true } });
     const broken = (differences = {}) =>
       runSeed(2_005_297, { severity: 'few', detectNodeLoss: true, differences }).violations.map((one) => one.invariant);
     expect(broken()).toEqual([]);

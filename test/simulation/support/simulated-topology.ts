@@ -1,8 +1,8 @@
 import type { Invariant } from '../../../src/simulator/model/checks.js';
 import { bothWays, FaultInjector } from '../../../src/simulator/model/fault-injector.js';
 import type { Sentinel } from '../../../src/simulator/model/sentinel.js';
-import type { Server } from '../../../src/simulator/model/server.js';
-import { type Choice, drawSetting, type Setting } from '../../../src/simulator/model/setting.js';
+import type { SimulatedServer } from '../../../src/simulator/model/server.js';
+import { drawSetting, type Setting, type SettingOptions } from '../../../src/simulator/model/setting.js';
 import { type Differences, World } from '../../../src/simulator/model/world.js';
 import { line } from '../../../src/simulator/random/timeline.js';
 
@@ -18,8 +18,8 @@ export class SimulatedTopology {
   readonly lines: string[] = [];
   private readonly faults: FaultInjector;
 
-  constructor(seed: number, choice: Choice, setting: Partial<Setting> = {}, differences: Differences = {}) {
-    const drawn: Setting = { ...drawSetting(seed, { servers: 3, ...choice }), questionMs: 0, ...setting };
+  constructor(seed: number, choice: SettingOptions, setting: Partial<Setting> = {}, differences: Differences = {}) {
+    const drawn: Setting = { ...drawSetting(seed, { servers: 3, ...choice }), queryMs: 0, ...setting };
     this.world = new World(drawn, differences, (at, note) => this.lines.push(line(at, note)));
     this.faults = new FaultInjector(this.world, false);
     this.world.begin();
@@ -70,12 +70,12 @@ export class SimulatedTopology {
         const { link, priority } = server;
         if (link.master !== master || link.state !== 'up' || priority === 0) return false;
       }
-      return !sentinel || (sentinel.alive && isCalm(sentinel, master));
+      return !sentinel || (sentinel.alive && isStable(sentinel, master));
     });
   }
 
   /** The running master. Undefined if there is none, or more than one. */
-  get master(): Server | undefined {
+  get master(): SimulatedServer | undefined {
     const masters = this.world.servers.filter((server) => server.alive && server.role === 'master' && !server.loading);
     return masters.length === 1 ? masters[0] : undefined;
   }
@@ -90,7 +90,7 @@ export class SimulatedTopology {
     return pod;
   }
 
-  server(ordinal: number): Server {
+  server(ordinal: number): SimulatedServer {
     const server = this.world.servers[ordinal];
     if (!server) throw new Error(`there is no server ${ordinal}`);
     return server;
@@ -110,12 +110,12 @@ export class SimulatedTopology {
   }
 
   /** Counts the agents' log lines that contain `words`. */
-  said(words: string, agent = 'agent'): number {
+  logged(words: string, agent = 'agent'): number {
     return this.lines.filter((text) => text.includes(` ${agent}`) && text.includes(words)).length;
   }
 
   /** Runs until a write is acknowledged, and returns the elapsed milliseconds. */
-  writesAgain(withinMs = HEALTHY_MS): number {
+  writesResume(withinMs = HEALTHY_MS): number {
     const before = this.world.ledger.lastAcknowledgedAt;
     const began = this.now;
     this.until('a write', () => this.world.ledger.lastAcknowledgedAt > Math.max(before, began), withinMs);
@@ -186,6 +186,6 @@ export class SimulatedTopology {
 }
 
 /** Whether a Sentinel has connected to `server` as its master, runs no failover, and has the normal down-after. */
-function isCalm({ master, failoverInProgress, downAfter, world }: Sentinel, server: Server): boolean {
+function isStable({ master, failoverInProgress, downAfter, world }: Sentinel, server: SimulatedServer): boolean {
   return master.target === server && master.runId !== 0 && !failoverInProgress && downAfter === world.engine.downAfter;
 }

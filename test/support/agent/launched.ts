@@ -21,7 +21,7 @@ import { exitOf, killSession, sessionMembers } from '../../../src/cli/rehearse/p
 
 const SCRIPTS = join(import.meta.dirname, '../../../src/constructs/agent/scripts');
 /** The timeout of `until()`. It is generous because the machine may be under load. */
-const PATIENCE_MS = 20_000;
+const TIMEOUT_MS = 20_000;
 
 export interface PodFoldersOptions {
   readonly shell?: ShellKind;
@@ -180,7 +180,7 @@ export class Running {
 }
 
 export async function until(condition: () => boolean | Promise<boolean>, message: string | (() => string)) {
-  const end = performance.now() + PATIENCE_MS;
+  const end = performance.now() + TIMEOUT_MS;
   while (!(await condition())) {
     if (performance.now() > end) throw new Error(typeof message === 'string' ? message : message());
     await sleep(20);

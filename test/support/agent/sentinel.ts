@@ -1,6 +1,6 @@
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { admission } from '../../../src/programs/agent/render/admission.js';
+import { authDirectives } from '../../../src/programs/agent/render/auth-directives.js';
 import { identity, sentinelConf } from '../../../src/programs/agent/render/sentinel-conf.js';
 import { freshAddress } from './addresses.js';
 import { type EngineServer, PASSWORD, PORT, startServer, temporary } from './engine.js';
@@ -42,7 +42,7 @@ export async function startSentinels(
       servers: [master],
       sentinels: addresses,
       sentinelIds,
-      admission: admission({ used: PASSWORD }),
+      authLines: authDirectives({ used: PASSWORD }),
       serverLogin: login,
       sentinelLogin: login,
       master,

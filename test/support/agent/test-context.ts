@@ -5,9 +5,9 @@ import { Accounts } from '../../../src/programs/agent/auth/accounts.js';
 import { Passwords } from '../../../src/programs/agent/auth/passwords.js';
 import { Clock } from '../../../src/programs/agent/clock.js';
 import { readSettings } from '../../../src/programs/agent/config/agent-settings.js';
-import { lineOf } from '../../../src/programs/agent/events.js';
-import { planOf } from '../../../src/programs/agent/observe/plan.js';
-import { SAME_NAMES } from '../../../src/programs/agent/tls/member-names.js';
+import { formatEvent } from '../../../src/programs/agent/events.js';
+import { podConfigOf } from '../../../src/programs/agent/observe/pod-config.js';
+import { IDENTITY_NAMES } from '../../../src/programs/agent/tls/member-names.js';
 import { PASSWORD, temporary } from './engine.js';
 import { environment } from './environment.js';
 
@@ -37,19 +37,19 @@ export function testContext(
   };
   const settings = readSettings(environment({ ...own, ...changes }));
   const passwords = Passwords.load(runDir, { value: password }) as Passwords;
-  if (accepted !== undefined) passwords.putInForce(password, accepted);
-  const plan = planOf(settings, { servers: settings.servers, sentinels: settings.sentinels });
-  const said: string[] = [];
+  if (accepted !== undefined) passwords.activate(password, accepted);
+  const plan = podConfigOf(settings, { servers: settings.servers, sentinels: settings.sentinels });
+  const logged: string[] = [];
   return {
     settings,
     plan,
-    memberNames: SAME_NAMES,
+    memberNames: IDENTITY_NAMES,
     passwords,
     sentinelPasswords: passwords,
     accounts: new Accounts(settings, passwords, undefined),
     clock: new Clock(),
-    said,
-    say: (event) => said.push(lineOf(event)),
+    said: logged,
+    log: (event) => logged.push(formatEvent(event)),
     changed: () => {},
   };
 }

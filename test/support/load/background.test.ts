@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { appearance, filesOf } from './background.js';
+import { filesOf, waitForFile } from './background.js';
 
 const FILES = filesOf('/nowhere/history.jsonl');
 
@@ -10,10 +10,10 @@ function after(looks: number): (path: string) => boolean {
 }
 
 it.each([0, 1, 2, 3])('detects the end of the load after %i polls', async (looks) => {
-  await appearance(FILES.ended, FILES, 10_000, 'the load has not read everything back', after(looks));
+  await waitForFile(FILES.ended, FILES, 10_000, 'the load has not read everything back', after(looks));
 });
 
 it('stops waiting if the load has exited', async () => {
   const exists = (path: string) => path === FILES.ended;
-  await expect(appearance(FILES.flowing, FILES, 10_000, 'no write', exists)).rejects.toThrow('no write in 10000 ms');
+  await expect(waitForFile(FILES.flowing, FILES, 10_000, 'no write', exists)).rejects.toThrow('no write in 10000 ms');
 });

@@ -23,38 +23,38 @@ export const filesOf = (history: string): Files => ({
 });
 
 /** Starts the load as a detached process, and waits until every writer has had a write acknowledged. */
-export async function start(files: Files, args: readonly string[], patienceMs: number): Promise<void> {
+export async function start(files: Files, args: readonly string[], timeoutMs: number): Promise<void> {
   for (const file of Object.values(files)) rmSync(file, { force: true });
   const log = openSync(files.log, 'w');
   spawn(process.execPath, [process.argv[1] as string, 'write', ...args], {
     detached: true,
     stdio: ['ignore', log, log],
   }).unref();
-  await appearance(files.flowing, files, patienceMs, 'no acknowledged write of each writer');
+  await waitForFile(files.flowing, files, timeoutMs, 'no acknowledged write of each writer');
 }
 
 /** Stops the load and waits until it has read back all writes. Throws if the load failed. */
-export async function stop(files: Files, patienceMs: number): Promise<void> {
+export async function stop(files: Files, timeoutMs: number): Promise<void> {
   writeFileSync(files.stop, '');
-  await appearance(files.ended, files, patienceMs, 'the load has not read everything back');
+  await waitForFile(files.ended, files, timeoutMs, 'the load has not read everything back');
   const code = readFileSync(files.ended, 'utf8');
   if (code !== '0') throw new Error(`the load ended with ${code}: ${tail(files.log)}`);
 }
 
 /** Waits until `file` exists. Throws with the end of the load's log if the load exits or the timeout expires first. */
-export async function appearance(
+export async function waitForFile(
   file: string,
   files: Files,
-  patienceMs: number,
+  timeoutMs: number,
   complaint: string,
   exists: (path: string) => boolean = existsSync,
 ): Promise<void> {
-  const deadline = Date.now() + patienceMs;
+  const deadline = Date.now() + timeoutMs;
   for (;;) {
     // The exit is checked first, because the file can appear between the two checks.
     const isOver = exists(files.ended) || Date.now() > deadline;
     if (exists(file)) return;
-    if (isOver) throw new Error(`${complaint} in ${patienceMs} ms: ${tail(files.log)}`);
+    if (isOver) throw new Error(`${complaint} in ${timeoutMs} ms: ${tail(files.log)}`);
     await sleep(20);
   }
 }

@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import type { Endpoint } from '../../../src/redis/endpoint.js';
-import type { Whereabouts } from '../../../src/redis/find-master.js';
-import { LastingConnection } from '../../../src/redis/lasting-connection.js';
+import type { Discovery } from '../../../src/redis/find-master.js';
+import { ReconnectingConnection } from '../../../src/redis/reconnecting-connection.js';
 import type { MasterWatch } from '../../../src/redis/watch-master.js';
 
 /** The address of a server or Sentinel. */
@@ -28,21 +28,21 @@ export interface Access {
 }
 
 /** The command timeout, in milliseconds. After a timeout, the outcome of the command is unknown. */
-export const COMMAND_TIMEOUT = 1000;
+export const COMMAND_TIMEOUT_MS = 1000;
 
 /**
  * The connection timeout, in milliseconds. A dead node does not refuse connections, and 500 ms is ample on a cluster
  * network.
  */
-const CONNECT_TIMEOUT = 500;
+const CONNECT_TIMEOUT_MS = 500;
 
 /** The delay between connection attempts, in milliseconds. */
-const RETRY = 50;
+const RETRY_MS = 50;
 
 /** A callback for connection events. */
-type Tell = (event: string, detail: string) => void;
+type ConnectionListener = (event: string, detail: string) => void;
 
-export function whereaboutsOf(access: Access): Whereabouts {
+export function discoveryOf(access: Access): Discovery {
   const to = (host: string, port: number) => endpointOf({ host, port }, access);
   return {
     masterName: access.masterName,
@@ -55,26 +55,43 @@ export function whereaboutsOf(access: Access): Whereabouts {
  * Opens a connection that finds the master through the Sentinels and follows failovers. `first` selects the Sentinel to
  * query first.
  */
-export function masterConnection(access: Access, watch: MasterWatch, tell?: Tell, first = 0): LastingConnection {
-  return LastingConnection.toMaster(whereaboutsOf(access), watch, { first, tell, retryMs: RETRY });
+export function masterConnection(
+  access: Access,
+  watch: MasterWatch,
+  onEvent?: ConnectionListener,
+  first = 0,
+): ReconnectingConnection {
+  return ReconnectingConnection.toMaster(discoveryOf(access), watch, { first, onEvent, retryMs: RETRY_MS });
 }
 
 /**
  * Opens a connection that stays with one server regardless of its role. It shows how long a partitioned master keeps
  * serving clients.
  */
-export function pinnedConnection(address: Address, access: Access, tell?: Tell): LastingConnection {
-  return LastingConnection.toServer(() => endpointOf(address, access), { tell, retryMs: RETRY });
+export function pinnedConnection(
+  address: Address,
+  access: Access,
+  onEvent?: ConnectionListener,
+): ReconnectingConnection {
+  return ReconnectingConnection.toServer(() => endpointOf(address, access), { onEvent, retryMs: RETRY_MS });
 }
 
 /** Opens a connection to a fixed address, such as the master Service. It reconnects if a command times out. */
-export function plainConnection(address: Address, access: Access, tell?: Tell): LastingConnection {
-  return LastingConnection.toServer(() => endpointOf(address, access), { tell, retryMs: RETRY, leaveSilent: true });
+export function plainConnection(
+  address: Address,
+  access: Access,
+  onEvent?: ConnectionListener,
+): ReconnectingConnection {
+  return ReconnectingConnection.toServer(() => endpointOf(address, access), {
+    onEvent,
+    retryMs: RETRY_MS,
+    closeOnTimeout: true,
+  });
 }
 
 export function endpointOf({ host, port, name }: Address, { password, ca }: Pick<Access, 'password' | 'ca'>): Endpoint {
   const tls = ca && { ca: ca(), ...(name ? { servername: name } : {}) };
-  return { host, port, password: password(), tls, connectTimeoutMs: CONNECT_TIMEOUT };
+  return { host, port, password: password(), tls, connectTimeoutMs: CONNECT_TIMEOUT_MS };
 }
 
 /** Reads a password file and removes one trailing newline. */

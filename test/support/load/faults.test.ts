@@ -1,24 +1,24 @@
 import { describe, expect, it } from 'vitest';
 import { CATALOGUE } from '../../e2e/faults/catalogue.js';
-import { randomOrder } from '../../e2e/faults/choice.js';
-import type { Promises } from '../../e2e/faults/fault.js';
+import type { Guarantees } from '../../e2e/faults/fault.js';
 import { type Outcome, outcomeOf } from '../../e2e/faults/outcome.js';
 import { pagesOf } from '../../e2e/faults/pages.js';
 import { plot } from '../../e2e/faults/plot.js';
 import { daysOf, filled, table } from '../../e2e/faults/report.js';
-import { NO_GUARD, NO_HAND_OVER, NO_PRIORITY_RULE, sabotaged } from '../../e2e/faults/sabotage.js';
+import { NO_GUARD, NO_PRIORITY_RULE, NO_SWITCHOVER, sabotaged } from '../../e2e/faults/sabotage.js';
+import { randomOrder } from '../../e2e/faults/selection.js';
 import { factsOf, topologyOf } from '../../e2e/faults/topologies.js';
-import { brokenPromises } from '../../e2e/faults/verdict.js';
+import { brokenGuarantees } from '../../e2e/faults/verdict.js';
 import type { LostWrite } from './checker.js';
+import { evaluateFault, type FaultEvaluation } from './evaluate.js';
 import type { FaultEntry, HistoryEntry, WriteEntry } from './history.js';
-import { type Judgement, judge } from './judge.js';
 
 const strict = factsOf(topologyOf('strict', 'redis'), 'strict');
 
-const promises: Promises = { lost: 'none', lostConfirmed: 'none', outage: 1000, twoMasters: 'never', healthy: 60 };
+const promises: Guarantees = { lost: 'none', lostConfirmed: 'none', outage: 1000, twoMasters: 'never', healthy: 60 };
 const measure = { writers: 5, maxLag: 2000 };
 
-const kept: Judgement = {
+const kept: FaultEvaluation = {
   fault: 'kill',
   window: { from: 0, healed: 100, to: 9000 },
   operations: 10,
@@ -42,10 +42,10 @@ const lost = (...times: number[]): LostWrite[] =>
 
 describe('the verdict on a run', () => {
   it('reports nothing if all guarantees hold', () => {
-    expect(brokenPromises(kept, promises, measure)).toEqual([]);
+    expect(brokenGuarantees(kept, promises, measure)).toEqual([]);
   });
 
-  it.each<[string, Partial<Judgement>, Partial<Promises>, string]>([
+  it.each<[string, Partial<FaultEvaluation>, Partial<Guarantees>, string]>([
     ['a lost write', { lost: lost(1) }, {}, '1 acknowledged writes lost: w0:0 of a'],
     ['a lost confirmed write', { lostConfirmed: lost(1) }, { lost: 'any' }, '1 confirmed writes lost'],
     ['more lost writes than were in flight', { lost: lost(1, 2, 3, 4, 5) }, { lost: 'in-flight' }, 'at most 4'],
@@ -75,18 +75,18 @@ describe('the verdict on a run', () => {
     ['a run without acknowledged writes', { acknowledged: 0 }, {}, 'the run proves nothing'],
     ['a run without confirmed writes', { confirmed: 0 }, {}, 'proves nothing about those'],
   ])('reports %s', (_, found, promised, sentence) => {
-    const broken = brokenPromises({ ...kept, ...found }, { ...promises, ...promised }, measure);
+    const broken = brokenGuarantees({ ...kept, ...found }, { ...promises, ...promised }, measure);
     expect(broken).toEqual([expect.stringContaining(sentence)]);
   });
 
-  it.each<[string, Partial<Judgement>, Partial<Promises>]>([
+  it.each<[string, Partial<FaultEvaluation>, Partial<Guarantees>]>([
     ['losing the writes in flight at a crash', { lost: lost(1, 2, 3, 4) }, { lost: 'in-flight' }],
     ['losing the writes of a partitioned master', { lost: lost(1, 4000) }, { lost: 'cut-off' }],
     ['two masters', { twoMasters: { ms: 5000, writes: 9 } }, { twoMasters: 'while-cut-off' }],
     ['a change of master', { reigns: [reign('a'), reign('b')] }, {}],
     ['a master that paused', { reigns: [reign('a'), reign('a')] }, { master: 'stays' }],
   ])('allows %s if the guarantees permit it', (_, found, promised) => {
-    expect(brokenPromises({ ...kept, ...found }, { ...promises, ...promised }, measure)).toEqual([]);
+    expect(brokenGuarantees({ ...kept, ...found }, { ...promises, ...promised }, measure)).toEqual([]);
   });
 
   it('applies slack only to durations', () => {
@@ -95,7 +95,7 @@ describe('the verdict on a run', () => {
       healthyAfter: { fault: 1, healed: 110_000 },
       lost: lost(1),
     };
-    const broken = brokenPromises({ ...kept, ...slow }, promises, { ...measure, slack: 2 });
+    const broken = brokenGuarantees({ ...kept, ...slow }, promises, { ...measure, slack: 2 });
     expect(broken).toEqual([expect.stringContaining('1 acknowledged writes lost')]);
   });
 });
@@ -127,7 +127,7 @@ describe('the fault catalogue', () => {
 });
 
 describe('a sabotage', () => {
-  it.each([NO_GUARD, NO_PRIORITY_RULE, NO_HAND_OVER])('disables $name in the manifest', async (sabotage) => {
+  it.each([NO_GUARD, NO_PRIORITY_RULE, NO_SWITCHOVER])('disables $name in the manifest', async (sabotage) => {
     const manifest = topologyOf('default', 'redis');
     const before = JSON.stringify(manifest.objects);
     expect(JSON.stringify((await sabotaged(manifest, sabotage)).objects)).not.toBe(before);
@@ -173,7 +173,7 @@ const history = (): HistoryEntry[] => {
 };
 
 const outcome = (props: Partial<Outcome> = {}): Outcome => ({
-  ...outcomeOf(judge(history()), {
+  ...outcomeOf(evaluateFault(history()), {
     topology: { profile: 'strict', engine: 'redis', image: 'docker.io/library/redis:8.2.2' },
     promises,
     broken: [],

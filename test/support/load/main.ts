@@ -19,9 +19,9 @@ import { observe } from './observe.js';
 import { run } from './run.js';
 
 /** How long `start` waits for the first acknowledged writes, in milliseconds. */
-const START_PATIENCE = 30_000;
+const START_TIMEOUT_MS = 30_000;
 /** How long `stop` waits for the read-back, in milliseconds. */
-const STOP_PATIENCE = 120_000;
+const STOP_TIMEOUT_MS = 120_000;
 
 const args = process.argv.slice(2);
 const { positionals, values: flags } = parseArgs({
@@ -54,12 +54,12 @@ const files = filesOf(flags.history);
 const name = positionals[0] ?? '';
 
 const commands: Record<string, () => Promise<unknown>> = {
-  start: () => start(files, args.slice(1), START_PATIENCE),
-  stop: () => stop(files, STOP_PATIENCE),
+  start: () => start(files, args.slice(1), START_TIMEOUT_MS),
+  stop: () => stop(files, STOP_TIMEOUT_MS),
   write,
-  observe: look,
+  observe: observeOnce,
   watch: async () => {
-    for await (const _ of createInterface(process.stdin)) await look();
+    for await (const _ of createInterface(process.stdin)) await observeOnce();
   },
   clock: async () => console.log(now()),
 };
@@ -85,7 +85,7 @@ command().then(
   },
 );
 
-async function look(): Promise<void> {
+async function observeOnce(): Promise<void> {
   console.log(JSON.stringify(await observe(access())));
 }
 

@@ -4,10 +4,10 @@ import type { WriteEntry } from './history.js';
  * A longer gap between a server's acknowledged writes starts a new period, in milliseconds. A failover and a failback
  * together always take longer.
  */
-const REIGN_PAUSE = 1000;
+const TERM_GAP_MS = 1000;
 
 /** A period in which one server continuously accepted writes. */
-export interface Reign {
+export interface MasterTerm {
   readonly server: string;
   /** When the first write was acknowledged. */
   readonly from: number;
@@ -17,7 +17,7 @@ export interface Reign {
 }
 
 /** The evidence of split brain in a history. */
-export interface TwoMasters {
+export interface SplitBrain {
   /** How long two servers both accepted writes, in milliseconds. */
   readonly ms: number;
   /** The number of writes that one server accepted during another server's period as master. */
@@ -28,9 +28,9 @@ export interface TwoMasters {
  * Returns the periods in which each server accepted writes, ordered by start. A period runs from the first reply to the
  * last request, so network delays cannot make it appear longer than it was.
  */
-export function reigns(writes: readonly WriteEntry[]): Reign[] {
+export function masterTerms(writes: readonly WriteEntry[]): MasterTerm[] {
   const open = new Map<string, WriteEntry[]>();
-  const found: Reign[] = [];
+  const found: MasterTerm[] = [];
   const close = (server: string, own: readonly WriteEntry[]) => {
     const first = own[0] as WriteEntry;
     const to = own.reduce((latest, { invoked }) => Math.max(latest, invoked), first.invoked);
@@ -40,7 +40,7 @@ export function reigns(writes: readonly WriteEntry[]): Reign[] {
     const server = write.master as string;
     const own = open.get(server) ?? [];
     const last = own.at(-1);
-    if (last && write.completed - last.completed > REIGN_PAUSE) {
+    if (last && write.completed - last.completed > TERM_GAP_MS) {
       close(server, own);
       open.set(server, [write]);
     } else {
@@ -57,8 +57,8 @@ export function reigns(writes: readonly WriteEntry[]): Reign[] {
  * counts the writes that lie entirely within another server's period. This needs a client pinned to the old master,
  * because Sentinel clients leave it.
  */
-export function twoMasters(writes: readonly WriteEntry[]): TwoMasters {
-  const all = reigns(writes);
+export function splitBrains(writes: readonly WriteEntry[]): SplitBrain {
+  const all = masterTerms(writes);
   let ms = 0;
   const enclosed = new Set<WriteEntry>();
   for (const [i, one] of all.entries()) {
@@ -68,7 +68,7 @@ export function twoMasters(writes: readonly WriteEntry[]): TwoMasters {
     }
   }
   for (const write of acknowledged(writes)) {
-    const inside = (reign: Reign) =>
+    const inside = (reign: MasterTerm) =>
       reign.server !== write.master && reign.from < write.invoked && write.completed < reign.to;
     if (all.some(inside)) enclosed.add(write);
   }

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { complaints, type Expectation, type Observation } from './observation.js';
+import { deviations, type Expectation, type Observation } from './observation.js';
 
 const expected: Expectation = {
   servers: { a: '10.0.0.1:6379', b: '10.0.0.2:6379', c: '10.0.0.3:6379' },
@@ -28,7 +28,7 @@ function healthy() {
 
 describe('a topology', () => {
   it('is healthy if all servers and Sentinels agree', () => {
-    expect(complaints(healthy(), expected)).toEqual([]);
+    expect(deviations(healthy(), expected)).toEqual([]);
   });
 
   it.each<[string, (seen: ReturnType<typeof healthy>) => unknown, string]>([
@@ -88,11 +88,11 @@ describe('a topology', () => {
   ])('is not healthy with %s', (_, breakIt, complaint) => {
     const seen = healthy();
     breakIt(seen);
-    expect(complaints(seen, expected).join('\n')).toContain(complaint);
+    expect(deviations(seen, expected).join('\n')).toContain(complaint);
   });
 
   it('is not healthy if the master is not the expected server', () => {
-    expect(complaints(healthy(), { ...expected, master: 'c' })).toEqual(['master must be c, is b']);
+    expect(deviations(healthy(), { ...expected, master: 'c' })).toEqual(['master must be c, is b']);
   });
 });
 

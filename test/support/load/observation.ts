@@ -43,7 +43,7 @@ export interface Expectation {
 }
 
 /** Returns a message for each deviation from a healthy topology. An empty list means that it is healthy. */
-export function complaints(seen: Observation, expected: Expectation): string[] {
+export function deviations(seen: Observation, expected: Expectation): string[] {
   const found: string[] = [];
   const masters = seen.servers.filter((server) => server.role === 'master');
   if (masters.length !== 1) found.push(`masters by ROLE must be one, got [${masters.map((m) => m.host).join(' ')}]`);
@@ -51,20 +51,20 @@ export function complaints(seen: Observation, expected: Expectation): string[] {
   const address = master && expected.servers[master.host];
   if (expected.master && master?.host !== expected.master)
     found.push(`master must be ${expected.master}, is ${master?.host}`);
-  for (const server of seen.servers) found.push(...serverComplaints(server, master, address));
+  for (const server of seen.servers) found.push(...serverDeviations(server, master, address));
   const replicas = Object.values(expected.servers).filter((server) => server !== address);
-  for (const sentinel of seen.sentinels) found.push(...sentinelComplaints(sentinel, expected, address, replicas));
+  for (const sentinel of seen.sentinels) found.push(...sentinelDeviations(sentinel, expected, address, replicas));
   return found;
 }
 
-function serverComplaints(server: ObservedServer, master?: ObservedServer, address?: string): string[] {
+function serverDeviations(server: ObservedServer, master?: ObservedServer, address?: string): string[] {
   if (server.error) return [`server ${server.host}: ${server.error}`];
   if (server === master || server.role === 'master') return [];
   const healthy = server.role === 'slave' && server.link === 'connected' && server.follows === address;
   return healthy ? [] : [`server ${server.host}: ${server.role} of ${server.follows}, link ${server.link}`];
 }
 
-function sentinelComplaints(
+function sentinelDeviations(
   sentinel: ObservedSentinel,
   expected: Expectation,
   address: string | undefined,
@@ -77,13 +77,13 @@ function sentinelComplaints(
   if (sentinel.flags !== 'master') found.push(`${who}: flags of the master are ${sentinel.flags}`);
   if (sentinel.quorum !== expected.quorum) found.push(`${who}: quorum ${sentinel.quorum}, not ${expected.quorum}`);
   const peers = Object.entries(expected.sentinels).flatMap(([host, peer]) => (host === sentinel.host ? [] : [peer]));
-  found.push(...peerComplaints(`${who}: replicas`, sentinel.replicas ?? [], replicas, 'slave'));
-  found.push(...peerComplaints(`${who}: other Sentinels`, sentinel.sentinels ?? [], peers, 'sentinel'));
+  found.push(...peerDeviations(`${who}: replicas`, sentinel.replicas ?? [], replicas, 'slave'));
+  found.push(...peerDeviations(`${who}: other Sentinels`, sentinel.sentinels ?? [], peers, 'sentinel'));
   return found;
 }
 
 /** Checks that a Sentinel lists exactly the expected peers, each with exactly the given flags. */
-function peerComplaints(what: string, known: readonly Peer[], expected: readonly string[], flags: string): string[] {
+function peerDeviations(what: string, known: readonly Peer[], expected: readonly string[], flags: string): string[] {
   const addresses = known.map((peer) => peer.address);
   const same = [...addresses].sort().join(' ') === [...expected].sort().join(' ');
   return [

@@ -1,23 +1,23 @@
 import { Connection } from '../../../src/redis/connection.js';
 import { describe, type Failure, isList, type Reply } from '../../../src/redis/outcome.js';
-import { askFullView, type Peer as KnownPeer } from '../../../src/redis/sentinel.js';
-import { type Access, type Address, COMMAND_TIMEOUT, endpointOf } from './client.js';
+import { type SentinelPeer as KnownPeer, queryFullView } from '../../../src/redis/sentinel.js';
+import { type Access, type Address, COMMAND_TIMEOUT_MS, endpointOf } from './client.js';
 import type { Observation, ObservedSentinel, ObservedServer, Peer } from './observation.js';
 
 /** Queries every server and Sentinel in parallel, each on a new connection. Failures are recorded in the result. */
 export async function observe(access: Access): Promise<Observation> {
   const [servers, sentinels] = await Promise.all([
-    Promise.all(access.servers.map((address) => look(address, access, serverView))),
+    Promise.all(access.servers.map((address) => query(address, access, serverView))),
     Promise.all(
       access.sentinels.map((address) =>
-        look(address, access, (connection) => sentinelView(connection, access.masterName)),
+        query(address, access, (connection) => sentinelView(connection, access.masterName)),
       ),
     ),
   ]);
   return { servers, sentinels };
 }
 
-async function look<T extends object>(
+async function query<T extends object>(
   address: Address,
   access: Access,
   question: (connection: Connection) => Promise<T | Failure>,
@@ -29,7 +29,7 @@ async function look<T extends object>(
 }
 
 async function serverView(connection: Connection): Promise<Omit<ObservedServer, 'host'> | Failure> {
-  const outcome = await connection.send(['ROLE'], COMMAND_TIMEOUT);
+  const outcome = await connection.send(['ROLE'], COMMAND_TIMEOUT_MS);
   if (outcome.kind !== 'reply') return outcome;
   const [role, second, third, link] = listOf(outcome.reply);
   if (role === 'master') {
@@ -40,7 +40,7 @@ async function serverView(connection: Connection): Promise<Omit<ObservedServer, 
 }
 
 async function sentinelView(connection: Connection, name: string): Promise<Omit<ObservedSentinel, 'host'> | Failure> {
-  const view = await askFullView(connection, name, COMMAND_TIMEOUT);
+  const view = await queryFullView(connection, name, COMMAND_TIMEOUT_MS);
   if ('kind' in view) return view;
   return {
     master: addressOf(view.master),

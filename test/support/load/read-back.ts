@@ -1,13 +1,13 @@
-import type { LastingConnection } from '../../../src/redis/lasting-connection.js';
 import { describe, isList, type Reply } from '../../../src/redis/outcome.js';
-import { COMMAND_TIMEOUT, sleep } from './client.js';
+import type { ReconnectingConnection } from '../../../src/redis/reconnecting-connection.js';
+import { COMMAND_TIMEOUT_MS, sleep } from './client.js';
 import { keyOf, type ReadBackEntry } from './history.js';
 
 /** The number of keys per MGET. */
-const CHUNK = 500;
+const KEYS_PER_BATCH = 500;
 
 /** The timeout of the whole read-back, in milliseconds. */
-const PATIENCE = 60_000;
+const MASTER_TIMEOUT_MS = 60_000;
 
 /**
  * Reads the key of every attempted write from the master, logs its value, and deletes the key. Without the deletion,
@@ -16,31 +16,35 @@ const PATIENCE = 60_000;
  * @param operations - The number of writes of each writer.
  */
 export async function readBack(
-  connection: LastingConnection,
+  connection: ReconnectingConnection,
   run: string,
   operations: ReadonlyMap<number, number>,
   log: (entry: ReadBackEntry) => void,
 ): Promise<void> {
-  const deadline = Date.now() + PATIENCE;
+  const deadline = Date.now() + MASTER_TIMEOUT_MS;
   for (const [writer, count] of operations) {
-    for (let from = 0; from < count; from += CHUNK) {
-      const seqs = Array.from({ length: Math.min(CHUNK, count - from) }, (_, i) => from + i);
+    for (let from = 0; from < count; from += KEYS_PER_BATCH) {
+      const seqs = Array.from({ length: Math.min(KEYS_PER_BATCH, count - from) }, (_, i) => from + i);
       const keys = seqs.map((seq) => keyOf(run, writer, seq));
-      const reply = await patiently(connection, ['MGET', ...keys], deadline);
+      const reply = await withRetry(connection, ['MGET', ...keys], deadline);
       const values = isList(reply) ? reply : [];
       for (const [i, seq] of seqs.entries()) {
         const value = values[i] ?? null;
         log({ kind: 'read-back', writer, seq, value: value === null ? null : String(value) });
       }
-      await patiently(connection, ['UNLINK', ...keys], deadline);
+      await withRetry(connection, ['UNLINK', ...keys], deadline);
     }
   }
 }
 
 /** Retries a command until it succeeds or the deadline passes. */
-async function patiently(connection: LastingConnection, command: readonly string[], deadline: number): Promise<Reply> {
+async function withRetry(
+  connection: ReconnectingConnection,
+  command: readonly string[],
+  deadline: number,
+): Promise<Reply> {
   for (;;) {
-    const outcome = await connection.send(command, COMMAND_TIMEOUT);
+    const outcome = await connection.send(command, COMMAND_TIMEOUT_MS);
     if (outcome.kind === 'reply') return outcome.reply;
     if (Date.now() > deadline) throw new Error(`${command[0]}: ${describe(outcome)}`);
     await sleep(100);

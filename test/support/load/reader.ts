@@ -1,6 +1,6 @@
-import type { LastingConnection } from '../../../src/redis/lasting-connection.js';
 import { describe, isList } from '../../../src/redis/outcome.js';
-import { COMMAND_TIMEOUT, now, sleep } from './client.js';
+import type { ReconnectingConnection } from '../../../src/redis/reconnecting-connection.js';
+import { COMMAND_TIMEOUT_MS, now, sleep } from './client.js';
 import { type ReadEntry, registerOf } from './history.js';
 import { outcomeOf } from './writer.js';
 
@@ -16,7 +16,7 @@ export class Reader {
    */
   constructor(
     private readonly number: number,
-    private readonly connection: LastingConnection,
+    private readonly connection: ReconnectingConnection,
     run: string,
     private readonly rate: number,
     watched: number,
@@ -45,7 +45,7 @@ export class Reader {
     const entry = { kind: 'read', reader: this.number, invoked } as const;
     if (!connection) return { ...entry, completed: invoked, outcome: 'error', error: 'not connected' };
     const master = connection.remoteAddress;
-    const outcome = await connection.send(['MGET', ...this.keys], COMMAND_TIMEOUT);
+    const outcome = await connection.send(['MGET', ...this.keys], COMMAND_TIMEOUT_MS);
     const completed = now();
     if (outcome.kind !== 'reply') {
       return { ...entry, completed, outcome: outcomeOf(outcome), master, error: describe(outcome) };

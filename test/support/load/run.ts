@@ -1,17 +1,17 @@
 import { createWriteStream, existsSync, writeFileSync } from 'node:fs';
 import { finished } from 'node:stream/promises';
-import type { LastingConnection } from '../../../src/redis/lasting-connection.js';
+import type { ReconnectingConnection } from '../../../src/redis/reconnecting-connection.js';
 import { MasterWatch } from '../../../src/redis/watch-master.js';
 import type { Files } from './background.js';
 import {
   type Access,
   type Address,
+  discoveryOf,
   masterConnection,
   now,
   pinnedConnection,
   plainConnection,
   sleep,
-  whereaboutsOf,
 } from './client.js';
 import { formatEntry, type HistoryEntry } from './history.js';
 import { readBack } from './read-back.js';
@@ -62,15 +62,15 @@ export async function run(options: RunOptions): Promise<void> {
       if (served.size === count) writeFileSync(files.flowing, '');
     }
   };
-  const watch = new MasterWatch(whereaboutsOf(access));
-  const clients: LastingConnection[] = [];
-  const connect = (writer: number): LastingConnection => {
-    const tell = (event: string, detail: string) => log({ kind: 'connection', writer, at: now(), event, detail });
+  const watch = new MasterWatch(discoveryOf(access));
+  const clients: ReconnectingConnection[] = [];
+  const connect = (writer: number): ReconnectingConnection => {
+    const onEvent = (event: string, detail: string) => log({ kind: 'connection', writer, at: now(), event, detail });
     const { pinned, plain } = options;
-    let client: LastingConnection;
-    if (pinned) client = pinnedConnection(pinned, access, tell);
-    else if (plain) client = plainConnection(plain, access, tell);
-    else client = masterConnection(access, watch, tell, writer);
+    let client: ReconnectingConnection;
+    if (pinned) client = pinnedConnection(pinned, access, onEvent);
+    else if (plain) client = plainConnection(plain, access, onEvent);
+    else client = masterConnection(access, watch, onEvent, writer);
     clients.push(client);
     return client;
   };

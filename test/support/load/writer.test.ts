@@ -1,7 +1,7 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import { afterEach, expect, it } from 'vitest';
-import { LastingConnection } from '../../../src/redis/lasting-connection.js';
 import type { Failure } from '../../../src/redis/outcome.js';
+import { ReconnectingConnection } from '../../../src/redis/reconnecting-connection.js';
 import { type Answer, FakeServer } from '../../unit/redis/server.js';
 import type { Outcome, WriteEntry } from './history.js';
 import { outcomeOf, Writer, type WriterOptions } from './writer.js';
@@ -15,7 +15,7 @@ afterEach(async () => {
 /** Runs a writer against a fake server for `ms` milliseconds, and returns the logged writes. */
 async function written(ms: number, options: Partial<WriterOptions>, answer: Answer): Promise<WriteEntry[]> {
   const server = await FakeServer.start(answer);
-  const connection = LastingConnection.toServer(() => server.endpoint);
+  const connection = ReconnectingConnection.toServer(() => server.endpoint);
   atEnd.push(
     () => server.stop(),
     () => connection.close(),

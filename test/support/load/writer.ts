@@ -1,6 +1,6 @@
-import type { LastingConnection } from '../../../src/redis/lasting-connection.js';
 import { describe, type Failure } from '../../../src/redis/outcome.js';
-import { COMMAND_TIMEOUT, now, sleep } from './client.js';
+import type { ReconnectingConnection } from '../../../src/redis/reconnecting-connection.js';
+import { COMMAND_TIMEOUT_MS, now, sleep } from './client.js';
 import { keyOf, type Outcome, registerOf, type WriteEntry } from './history.js';
 
 export interface WriterOptions {
@@ -17,7 +17,7 @@ export interface WriterOptions {
 }
 
 /** The timeout argument of WAIT, in milliseconds. It is shorter than the command timeout. */
-const WAIT_TIMEOUT = 300;
+const WAIT_TIMEOUT_MS = 300;
 
 /**
  * Writes consecutive sequence numbers to unique keys, one at a time, and logs each outcome. A write is never retried.
@@ -28,7 +28,7 @@ export class Writer {
 
   constructor(
     private readonly number: number,
-    private readonly connection: LastingConnection,
+    private readonly connection: ReconnectingConnection,
     private readonly options: WriterOptions,
     private readonly log: (entry: WriteEntry) => void,
   ) {}
@@ -64,9 +64,9 @@ export class Writer {
     const write = register ? ['MSET', key, `${seq}`, registerOf(run, this.number), `${seq}`] : ['SET', key, `${seq}`];
     // The write and WAIT are sent together. After a reconnection between them, WAIT would count the replicas of another
     // master without covering the write.
-    const set = this.connection.send(write, COMMAND_TIMEOUT);
+    const set = this.connection.send(write, COMMAND_TIMEOUT_MS);
     const confirmation =
-      wait > 0 ? connection.send(['WAIT', `${wait}`, `${WAIT_TIMEOUT}`], COMMAND_TIMEOUT) : undefined;
+      wait > 0 ? connection.send(['WAIT', `${wait}`, `${WAIT_TIMEOUT_MS}`], COMMAND_TIMEOUT_MS) : undefined;
     const outcome = await set;
     const completed = now();
     const confirmed = await confirmation;

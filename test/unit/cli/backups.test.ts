@@ -8,10 +8,11 @@ import {
   jobAnswers,
   memberAnswers,
 } from './support/backup-cluster.js';
-import { StandIn } from './support/stand-in.js';
+import { FakeKubectl } from './support/fake-kubectl.js';
 
-const createdJob = ({ calls }: StandIn) => JSON.parse(calls.find(({ words }) => words[0] === 'create')?.stdin ?? '');
-const deletesJob = ({ calls }: StandIn) => calls.some(({ words }) => words[0] === 'delete');
+const createdJob = ({ calls }: FakeKubectl) =>
+  JSON.parse(calls.find(({ words }) => words[0] === 'create')?.stdin ?? '');
+const deletesJob = ({ calls }: FakeKubectl) => calls.some(({ words }) => words[0] === 'delete');
 
 test('backups lists each incarnation with its flushes and collapses, and deletes its Job', async () => {
   const failed = { time: '2026-12-20T05:00:00.000Z', seconds: 3, problem: 'The checksum is wrong.' };
@@ -20,7 +21,7 @@ test('backups lists each incarnation with its flushes and collapses, and deletes
     backups: [backupOn(21, { keys: 0 }), backupOn(20, { tested: failed })],
     invalid: ['x.json is ignored because it is not JSON'],
   });
-  const standIn = new StandIn({
+  const standIn = new FakeKubectl({
     ...jobAnswers(EVENTS.listed(catalogOf(earlier, FLUSHED))),
     ...memberAnswers('active'),
   });
@@ -55,7 +56,7 @@ test('backups lists each incarnation with its flushes and collapses, and deletes
 
 test('backups names the running incarnation before it has a backup', async () => {
   const lost = incarnation('cccc3333', { backups: [backupOn(20)] });
-  const standIn = new StandIn({ ...jobAnswers(EVENTS.listed(catalogOf(lost))), ...memberAnswers('active') });
+  const standIn = new FakeKubectl({ ...jobAnswers(EVENTS.listed(catalogOf(lost))), ...memberAnswers('active') });
   const { stdout } = await standIn.run('backups', 'cache');
   expect(stdout).toMatch(
     /^Incarnation aaaa1111aaaa1111 in namespace shop \(running\)\n {2}No backup yet\.\n\nIncarnation cccc3333/,
@@ -63,14 +64,14 @@ test('backups names the running incarnation before it has a backup', async () =>
 });
 
 test('backup waits for a Job that counts as a run of the CronJob', async () => {
-  const standIn = new StandIn(jobAnswers(EVENTS.taken));
+  const standIn = new FakeKubectl(jobAnswers(EVENTS.taken));
   expect(await standIn.run('backup', 'cache')).toEqual({ status: 0, stdout: 'Took the backup.\n', stderr: '' });
   expect(createdJob(standIn).metadata.ownerReferences).toMatchObject([{ kind: 'CronJob', name: 'cache-backup' }]);
   expect(deletesJob(standIn)).toBe(false);
 });
 
 test('backup fails with the cause', async () => {
-  const standIn = new StandIn(jobAnswers({ event: 'failed', message: 'Access was denied.' }));
+  const standIn = new FakeKubectl(jobAnswers({ event: 'failed', message: 'Access was denied.' }));
   expect(await standIn.run('backup', 'cache')).toMatchObject({
     status: 1,
     stderr: expect.stringContaining('Access was denied.'),
@@ -78,6 +79,6 @@ test('backup fails with the cause', async () => {
 });
 
 test('a topology without backups is an error with the fix', async () => {
-  const { status, stderr } = await new StandIn({ 'get cronjob': {} }).run('backups', 'cache');
+  const { status, stderr } = await new FakeKubectl({ 'get cronjob': {} }).run('backups', 'cache');
   expect([status, stderr]).toEqual([1, expect.stringContaining("Add 'backup' to the topology")]);
 });

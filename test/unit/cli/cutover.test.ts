@@ -4,7 +4,7 @@ import { clientLabels, selector } from '../../../src/contract/labels.js';
 import type { MigrationSide, MoverEvent } from '../../../src/contract/mover.js';
 import { MOVER_PROGRAM } from '../../../src/contract/paths.js';
 import { START } from './command.js';
-import { type Answers, StandIn } from './support/stand-in.js';
+import { type Answers, FakeKubectl } from './support/fake-kubectl.js';
 
 const json = (value: unknown) => ({ out: JSON.stringify(value) });
 const service = (name: string, spec: object = {}, metadata: object = {}) =>
@@ -59,8 +59,8 @@ function cluster(address = 'other:26379', direction = 'from'): Answers {
 }
 
 const SWITCH = ['cutover', 'cache', '--yes', '--switch-service', 'redis'];
-const hasCutOver = ({ calls }: StandIn) => calls.some(({ words }) => words.join(' ').includes('"cutover"'));
-const patchIn = ({ calls }: StandIn) => calls.find(({ words }) => words.includes('patch'));
+const hasCutOver = ({ calls }: FakeKubectl) => calls.some(({ words }) => words.join(' ').includes('"cutover"'));
+const patchIn = ({ calls }: FakeKubectl) => calls.find(({ words }) => words.includes('patch'));
 
 test.each([
   { address: 'redis:26379', name: 'redis', error: 'reaches the source through the Service redis' },
@@ -68,14 +68,14 @@ test.each([
   { address: 'redis-headless', name: 'redis-headless', error: 'redis-headless is headless' },
   { address: 'other', direction: 'to', name: 'redis', error: 'only points Services at a topology' },
 ])('refuses to switch $name with the source at $address', async ({ address, direction, name, error }) => {
-  const standIn = new StandIn(cluster(address, direction));
+  const standIn = new FakeKubectl(cluster(address, direction));
   const { status, stderr } = await standIn.run('cutover', 'cache', '--yes', '--switch-service', name);
   expect([status, stderr]).toEqual([1, expect.stringContaining(error)]);
   expect(standIn.calls.every(({ words }) => words.includes('get'))).toBe(true);
 });
 
 test.each(['redis.other:26379', 'redis.shop.example.com'])('switches a Service that is not %s', async (address) => {
-  const standIn = new StandIn(cluster(address));
+  const standIn = new FakeKubectl(cluster(address));
   const { status, stdout } = await standIn.run(...SWITCH);
   expect(stdout).toMatch(/Context: production\. Namespace: shop\..*The Service redis routes to the target/s);
   expect(status).toBe(0);
@@ -83,7 +83,7 @@ test.each(['redis.other:26379', 'redis.shop.example.com'])('switches a Service t
 });
 
 test('needs --yes without a terminal', async () => {
-  const standIn = new StandIn(cluster());
+  const standIn = new FakeKubectl(cluster());
   const { status, stderr } = await standIn.run('cutover', 'cache');
   expect([status, stderr, standIn.calls]).toEqual([64, expect.stringContaining('add --yes'), []]);
 });
@@ -92,7 +92,7 @@ test.runIf(process.platform === 'linux').each([
   ['y', true],
   ['', false],
 ])("prompts on a terminal, and with the answer '%s' cuts over: %s", (answer, expected) => {
-  const standIn = new StandIn(cluster());
+  const standIn = new FakeKubectl(cluster());
   const line = [process.execPath, ...START, 'cutover', 'cache'].map((word) => `'${word}'`).join(' ');
   const options = { cwd: standIn.folder, env: { ...process.env, ...standIn.environment }, input: `${answer}\n` };
   const { stdout } = spawnSync('script', ['--quiet', '--command', line, '/dev/null'], options);
@@ -109,7 +109,7 @@ test("names the client pods that the topology's NetworkPolicy would block", asyn
     pod('by-address', '10.9.0.1'),
     pod('not-a-client', '10.0.0.5'),
   ];
-  const standIn = new StandIn({
+  const standIn = new FakeKubectl({
     ...cluster(),
     [command('check')]: clientsAt('10.0.0.1', '10.0.0.2', '10.0.0.3', '10.0.0.4', '10.9.0.1', '192.0.2.1'),
     'get pods': json({ items: pods }),
@@ -131,19 +131,19 @@ test('warns about a Service that Helm manages, and repairs one whose manifest wa
     ...cluster(),
     'get service redis': service('redis', { selector: { app: 'merged' } }, { annotations }),
   };
-  const selectorIn = (standIn: StandIn) =>
+  const selectorIn = (standIn: FakeKubectl) =>
     JSON.parse(patchIn(standIn)?.words.at(-1) ?? '').find(({ path }: { path: string }) => path === '/spec/selector')
       .value;
-  const repeated = new StandIn({ ...answers, [command('writer')]: writerIs('target') });
+  const repeated = new FakeKubectl({ ...answers, [command('writer')]: writerIs('target') });
   expect((await repeated.run(...SWITCH)).stdout).toContain('Warning: The Service redis is managed by Helm');
   expect([selectorIn(repeated), hasCutOver(repeated)]).toEqual([{ app: 'cache-sentinel' }, false]);
-  const back = new StandIn({ ...answers, [command('writer')]: writerIs('target') });
+  const back = new FakeKubectl({ ...answers, [command('writer')]: writerIs('target') });
   await back.run(...SWITCH, '--back');
   expect(selectorIn(back)).toEqual(before.selector);
 });
 
 test('does not switch a Service if the cutover was undone', async () => {
-  const standIn = new StandIn({
+  const standIn = new FakeKubectl({
     ...cluster(),
     [command('cutover')]: fails('The last writes did not arrive.'),
     'patch -f -': { err: 'error: no objects passed to patch\n', code: 1 },
@@ -154,7 +154,7 @@ test('does not switch a Service if the cutover was undone', async () => {
 });
 
 test('switches the Service if the mover was lost after the commit', async () => {
-  const standIn = new StandIn({
+  const standIn = new FakeKubectl({
     ...cluster(),
     [command('writer')]: [writerIs('source'), writerIs(), writerIs('target')],
     [command('cutover')]: { err: 'command terminated with exit code 137\n', code: 137 },
@@ -164,7 +164,7 @@ test('switches the Service if the mover was lost after the commit', async () => 
 });
 
 test('finishes a cutover before Ctrl-C takes effect', async () => {
-  const standIn = new StandIn(cluster());
+  const standIn = new FakeKubectl(cluster());
   const { child, ended, printed } = standIn.start(...SWITCH);
   child.stdout.on('data', () => !child.killed && printed().includes('were paused') && child.kill('SIGINT'));
   expect((await ended).stdout).toContain('The Service redis routes to the target');
@@ -172,7 +172,7 @@ test('finishes a cutover before Ctrl-C takes effect', async () => {
 });
 
 test('does not cut over if a preflight check fails', async () => {
-  const standIn = new StandIn({ ...cluster(), [command('check')]: fails('1 of 3 keys differ') });
+  const standIn = new FakeKubectl({ ...cluster(), [command('check')]: fails('1 of 3 keys differ') });
   const { status } = await standIn.run('cutover', 'cache', '--yes', '--compare', 'all', '--writers-stopped');
   expect(status).toBe(1);
   expect(JSON.parse(standIn.calls.at(-1)?.words.at(-1) ?? '')).toMatchObject({

@@ -6,7 +6,7 @@ import { expect, test } from 'vitest';
 import { parseAllDocuments } from 'yaml';
 import { allKeys, explain } from '../../../src/cli/explain/run.js';
 import { topologyText } from '../../../src/cli/init/run.js';
-import { Reading } from '../../../src/constructs/schema/reading.js';
+import { ReadContext } from '../../../src/constructs/schema/read-context.js';
 import { topologyKeys } from '../../../src/constructs/topology/keys.js';
 import { parseTopology } from '../../../src/topology-file/load.js';
 import { contents, folderWith, HOME, MAIN, run, START } from './command.js';
@@ -164,7 +164,7 @@ test.each(comments)('the line %s from init is valid when uncommented', (comment)
 
 test.each(allKeys())('the example of explain %s is valid', (key) => {
   const [document] = parseAllDocuments(explain(key).example);
-  const reading = Reading.begin();
+  const reading = ReadContext.begin();
   topologyKeys.read((document as { toJS(): unknown }).toJS(), reading);
   expect(reading.faults).toEqual([]);
 });

@@ -7,11 +7,11 @@ import { describe, expect, it, onTestFinished } from 'vitest';
 import { parse, parseAllDocuments } from 'yaml';
 import type { KubeObject } from '../../../src/cli/shared/kubernetes.js';
 import { type ManifestFile, topologyManifest } from '../../../src/cli/shared/manifests.js';
-import type { Form } from '../../../src/cli/synth/forms/form.js';
+import type { OutputFormat } from '../../../src/cli/synth/forms/form.js';
 import { FORMATS, type Format } from '../../../src/cli/synth/forms/formats.js';
-import { formOf } from '../../../src/cli/synth/forms/index.js';
+import { outputFormatOf } from '../../../src/cli/synth/forms/index.js';
 import { withoutNamespace } from '../../../src/cli/synth/forms/kustomize.js';
-import { LONGEST_TOPOLOGY_NAME } from '../../../src/contract/names.js';
+import { MAX_TOPOLOGY_NAME_LENGTH } from '../../../src/contract/names.js';
 import { parseTopology } from '../../../src/topology-file/load.js';
 import { EVERY_PROP, TOPOLOGIES } from '../constructs/topologies.js';
 import { rendered } from './support/go-template.js';
@@ -47,7 +47,7 @@ interface Files {
   readonly [path: string]: string;
 }
 
-function filesOf(form: Form, manifest: ManifestFile): Files {
+function filesOf(form: OutputFormat, manifest: ManifestFile): Files {
   return Object.fromEntries(form(manifest).map(({ path, bytes }) => [path, bytes.toString()]));
 }
 
@@ -116,7 +116,7 @@ describe.each(NAMED)('$name', ({ name, manifest }) => {
   const open = sorted(objects);
 
   it.each(FORMATS)('in the %s format, --split gives the same objects', (format: Format) => {
-    const [whole, split] = [false, true].map((each) => filesOf(formOf(format, each, '1.2.3'), manifest));
+    const [whole, split] = [false, true].map((each) => filesOf(outputFormatOf(format, each, '1.2.3'), manifest));
     const objects = (files: Files = {}) =>
       Object.keys(files)
         .filter((path) => !/(kustomization|fixed|values|Chart)\.yaml$|\.(json|txt|tpl)$/.test(path))
@@ -143,26 +143,26 @@ describe.each(NAMED)('$name', ({ name, manifest }) => {
 
   it('the Kustomize base lists every manifest file and has the same objects', () => {
     for (const split of [false, true]) {
-      const files = filesOf(formOf('kustomize', split, '1.2.3'), manifest);
+      const files = filesOf(outputFormatOf('kustomize', split, '1.2.3'), manifest);
       const { resources } = parse(files[`${name}/kustomization.yaml`] ?? '') as { resources: string[] };
       expect(sorted(resources.flatMap((file) => objectsIn(files[`${name}/${file}`] ?? '')))).toEqual(open);
     }
   });
 
   it.runIf(hasKustomize)('kubectl builds the Kustomize base to the same objects', () => {
-    const folder = written(filesOf(formOf('kustomize', true, '1.2.3'), manifest));
+    const folder = written(filesOf(outputFormatOf('kustomize', true, '1.2.3'), manifest));
     const { status, stdout, stderr } = command(KUBECTL, 'kustomize', join(folder, name));
     expect({ status, stderr }).toEqual({ status: 0, stderr: '' });
     expect(sorted(objectsIn(stdout))).toEqual(sorted(open.map((object) => within(object, namespace))));
   });
 
   it('the Helm chart gives the same objects with its default values', () => {
-    const files = filesOf(formOf('helm', false, '1.2.3'), manifest);
+    const files = filesOf(outputFormatOf('helm', false, '1.2.3'), manifest);
     expect(sorted(withoutHelm(chartObjects(files, name, {}, manifest.namespace)))).toEqual(plain);
   });
 
   it.runIf(hasHelm)('helm lints the chart and renders the same objects', () => {
-    const folder = join(written(filesOf(formOf('helm', false, '1.2.3'), manifest)), name);
+    const folder = join(written(filesOf(outputFormatOf('helm', false, '1.2.3'), manifest)), name);
     const lint = command('helm', 'lint', '--strict', folder);
     expect(lint.status, lint.stdout + lint.stderr).toBe(0);
     const where = ['-n', manifest.namespace ?? 'caches', '--kube-version', '1.29.0'];
@@ -174,7 +174,7 @@ describe.each(NAMED)('$name', ({ name, manifest }) => {
 
 it.each(Object.entries(TOPOLOGIES))('the Helm chart of %s gives the same objects', (name, props) => {
   const manifest = topologyManifest({ name: 'cache', file: `${name}.yaml`, props: { ...props, name: 'cache' } });
-  const files = filesOf(formOf('helm', false, '1.2.3'), manifest);
+  const files = filesOf(outputFormatOf('helm', false, '1.2.3'), manifest);
   expect(sorted(withoutHelm(chartObjects(files, 'cache', {}, manifest.namespace)))).toEqual(sorted(manifest.objects));
 });
 
@@ -193,7 +193,7 @@ const ANYTHING: unknown = new Proxy(
 /** Builds an overlay with these lines, and returns its objects. */
 function overlay(lines: string, manifest = ofCharts('production')) {
   const folder = written({
-    ...filesOf(formOf('kustomize', false, '1.2.3'), manifest),
+    ...filesOf(outputFormatOf('kustomize', false, '1.2.3'), manifest),
     'overlay/kustomization.yaml': `resources: [../production]\n${lines}\n`,
   });
   return objectsIn(command(KUBECTL, 'kustomize', join(folder, 'overlay')).stdout);
@@ -244,7 +244,7 @@ describe.runIf(hasKustomize)('an overlay of a Kustomize base', () => {
 
 describe('a Helm chart', () => {
   const manifest = ofCharts('cache');
-  const files = filesOf(formOf('helm', false, '1.2.3'), manifest);
+  const files = filesOf(outputFormatOf('helm', false, '1.2.3'), manifest);
   const schema = JSON.parse(files['cache/values.schema.json'] ?? '');
   const validate = new Ajv({ strict: false }).compile(schema);
   const refusal = (values: object) => {
@@ -263,9 +263,9 @@ describe('a Helm chart', () => {
   const LOADED = parseTopology('cache.yaml', readFileSync(join(ROOT, 'charts/cache.yaml'), 'utf8'));
 
   it.runIf(hasHelm)('works as a subchart with a condition and the global registry', () => {
-    const name = 'n'.repeat(LONGEST_TOPOLOGY_NAME);
+    const name = 'n'.repeat(MAX_TOPOLOGY_NAME_LENGTH);
     const text = 'auth: { generated: {} }\nimages: { node: node:24 }\nbackup: { schedule: "0 3 * * *", to: s3:a }';
-    const subchart = Object.entries(filesOf(formOf('helm', false, '1.2.3'), topology(`${name}.yaml`, text)));
+    const subchart = Object.entries(filesOf(outputFormatOf('helm', false, '1.2.3'), topology(`${name}.yaml`, text)));
     const dependency = { name, version: '*', alias: 'redis', condition: 'redis.enabled' };
     const parent = written({
       'Chart.yaml': JSON.stringify({ apiVersion: 'v2', name: 'shop', version: '1.0.0', dependencies: [dependency] }),
@@ -295,7 +295,7 @@ describe('a Helm chart', () => {
 
   it('has default values that match its schema', () => {
     for (const each of MANIFESTS) {
-      const chart = filesOf(formOf('helm', false, '1.2.3'), each);
+      const chart = filesOf(outputFormatOf('helm', false, '1.2.3'), each);
       const own = parse(chart[`${each.name}/values.yaml`] ?? '');
       const check = new Ajv({ strict: false }).compile(JSON.parse(chart[`${each.name}/values.schema.json`] ?? ''));
       expect(check(own), JSON.stringify(check.errors)).toBe(true);
@@ -348,7 +348,7 @@ describe('a Helm chart', () => {
   });
 
   it.runIf(hasHelm)('applies a custom storage class and size', () => {
-    const chart = join(written(filesOf(formOf('helm', false, '1.2.3'), ofCharts('production'))), 'production');
+    const chart = join(written(filesOf(outputFormatOf('helm', false, '1.2.3'), ofCharts('production'))), 'production');
     const where = ['--kube-version', '1.29.0', '--set', 'storage.server.className=fast,storage.server.size=16Gi'];
     const { stdout } = command('helm', 'template', 'any', chart, ...where);
     const [claim] = JSON.stringify(objectsIn(stdout)).match(/"volumeClaimTemplates":\[.*?\]\}?.*?\}\]/) ?? [''];
@@ -364,7 +364,9 @@ describe('a Helm chart', () => {
 
   it("preserves template braces in an object's data", () => {
     const braced = { ...manifest, renamed: () => [CONFIG], objects: [CONFIG] };
-    expect(withoutHelm(chartObjects(filesOf(formOf('helm', false, '1.2.3'), braced), 'cache'))).toEqual([CONFIG]);
+    expect(withoutHelm(chartObjects(filesOf(outputFormatOf('helm', false, '1.2.3'), braced), 'cache'))).toEqual([
+      CONFIG,
+    ]);
   });
 
   const CONFIG: KubeObject = {
@@ -400,14 +402,17 @@ describe('a Helm chart', () => {
 });
 
 it('a chart names the engine and its version', () => {
-  const files = filesOf(formOf('helm', false, '1.2.3'), topology('cache.yaml', 'engine: { valkey: 8.1.4-alpine }\n'));
+  const files = filesOf(
+    outputFormatOf('helm', false, '1.2.3'),
+    topology('cache.yaml', 'engine: { valkey: 8.1.4-alpine }\n'),
+  );
   const { description, appVersion } = parse(files['cache/Chart.yaml'] ?? '');
   expect([description, appVersion]).toEqual(['A topology of Valkey with Sentinel', '8.1.4']);
 });
 
 it('the chart version changes with the content', () => {
   const version = (manifest: ManifestFile) =>
-    parse(filesOf(formOf('helm', false, '1.2.3'), manifest)[`${manifest.name}/Chart.yaml`] ?? '').version;
+    parse(filesOf(outputFormatOf('helm', false, '1.2.3'), manifest)[`${manifest.name}/Chart.yaml`] ?? '').version;
   expect(version(ofCharts('cache'))).toBe(version(ofCharts('cache')));
   expect(version(topology('cache.yaml', 'memory: 1Gi\n'))).not.toBe(version(topology('cache.yaml', 'memory: 2Gi\n')));
 });

@@ -7,8 +7,8 @@ import { topologyManifest } from '../../../src/cli/shared/manifests.js';
 import { anotherRun, verificationOf } from '../../../src/cli/verify/job.js';
 import { labels as labelsOf } from '../../../src/contract/labels.js';
 import { MAIN } from './command.js';
+import { type Answers, FakeKubectl } from './support/fake-kubectl.js';
 import { observed } from './support/observed.js';
-import { type Answers, StandIn } from './support/stand-in.js';
 
 const GET_PODS = 'get pods,statefulsets';
 const FILES = { 'cache.yaml': 'memory: 1Gi\nnamespace: caches\n' };
@@ -46,7 +46,7 @@ function cluster(observation = observed()): Answers {
 
 describe('status', () => {
   test('queries the agent in every pod of the topology and prints the verdict', async () => {
-    const standIn = new StandIn(cluster());
+    const standIn = new FakeKubectl(cluster());
     const { status, stdout, stderr } = await standIn.run('status', 'cache', '-n', 'caches', '--context', 'there');
     expect({ status, stderr }).toEqual({ status: 0, stderr: '' });
     expect(stdout).toMatch(/^cache: healthy; cache-0 is master\n/);
@@ -92,7 +92,7 @@ describe('status', () => {
       spec: { containers: [{ image: 'node', command: ['node', pod] }] },
       status: { phase },
     });
-    const standIn = new StandIn({
+    const standIn = new FakeKubectl({
       ...answers,
       [GET_PODS]: { out: json({ items }) },
       'exec mover': { out },
@@ -108,7 +108,7 @@ describe('status', () => {
     const annotations = { 'redis-sentinel.cdk8s.io/switch': json({ before: {}, selector: { new: 'yes' } }) };
     const service = (name: string, selector: object) => ({ metadata: { name, annotations }, spec: { selector } });
     const items = [service('intact', { new: 'yes' }), service('merged', { new: 'yes', old: 'yes' })];
-    const { status, stdout } = await new StandIn({ ...cluster(), 'get services': { out: json({ items }) } }).run(
+    const { status, stdout } = await new FakeKubectl({ ...cluster(), 'get services': { out: json({ items }) } }).run(
       'status',
       'cache',
     );
@@ -117,7 +117,7 @@ describe('status', () => {
   });
 
   test('takes the name and namespace from a file, and defaults to the current namespace', async () => {
-    const standIn = new StandIn(cluster(), { ...FILES, 'other.yaml': 'name: cache\n' });
+    const standIn = new FakeKubectl(cluster(), { ...FILES, 'other.yaml': 'name: cache\n' });
     expect((await standIn.run('status', 'cache.yaml')).status).toBe(0);
     expect(standIn.calls[0]?.words.slice(0, 2)).toEqual(['--namespace', 'caches']);
     const before = standIn.calls.length;
@@ -130,19 +130,19 @@ describe('status', () => {
     ['unhealthy', { servers: { 1: { linkUp: false } } }, 1],
     ['in an unknown state', { agents: { 1: null } }, 2],
   ])('sets the verdict and exit code for a topology that is %s', async (_, deviation, expected) => {
-    const { status, stdout } = await new StandIn(cluster(observed(deviation))).run('status', 'cache', '--json');
+    const { status, stdout } = await new FakeKubectl(cluster(observed(deviation))).run('status', 'cache', '--json');
     expect(status).toBe(expected);
     expect(JSON.parse(stdout).verdict).toBe(['healthy', 'unhealthy', 'unknown'][expected]);
   });
 
   test('prints why the health is unknown', async () => {
-    const nothing = new StandIn({ [GET_PODS]: { out: '{"items":[]}' }, 'get --ignore-not-found': {} });
+    const nothing = new FakeKubectl({ [GET_PODS]: { out: '{"items":[]}' }, 'get --ignore-not-found': {} });
     expect(await nothing.run('status', 'cache')).toEqual({
       status: 2,
       stdout: '',
       stderr: "error: There is no topology 'cache' in this namespace. Use --namespace, or list all with status -A.\n",
     });
-    const refused = new StandIn({
+    const refused = new FakeKubectl({
       [GET_PODS]: { err: 'E1126 19:56:52.1 memcache.go:265] x\nThe connection was refused\n', code: 1 },
     });
     const { status, stdout } = await refused.run('status', 'cache', '--json');
@@ -151,7 +151,7 @@ describe('status', () => {
   });
 
   test('times out on an agent that never replies', async () => {
-    const standIn = new StandIn({ ...cluster(), 'exec cache-1 ': { hang: true } });
+    const standIn = new FakeKubectl({ ...cluster(), 'exec cache-1 ': { hang: true } });
     const begin = performance.now();
     const { status, stdout } = await standIn.run('status', 'cache', '--timeout', '3s');
     expect(status).toBe(2);
@@ -161,7 +161,7 @@ describe('status', () => {
   });
 
   test('--watch prints only changes, until Ctrl-C', async () => {
-    const standIn = new StandIn(cluster());
+    const standIn = new FakeKubectl(cluster());
     const { child, ended, printed } = standIn.start('status', 'cache', '--watch');
     await until(() => standIn.calls.filter(({ words }) => words[0] === 'get').length > 2);
     standIn.answers = cluster(observed({ servers: { 1: { linkUp: false } } }));
@@ -177,7 +177,7 @@ describe('status', () => {
       metadata: { name: 'cache', namespace, labels: labelsOf('cache', 'server') },
     });
     const all = { 'get statefulsets,services': { out: json({ items: [set('shop'), set('blog'), set('shop')] }) } };
-    const standIn = new StandIn({ ...all, ...cluster(observed({ servers: { 1: { linkUp: false } } })) });
+    const standIn = new FakeKubectl({ ...all, ...cluster(observed({ servers: { 1: { linkUp: false } } })) });
     const { status, stdout } = await standIn.run('status', '-A');
     expect(stdout.split('\n')).toEqual([
       'NAMESPACE  NAME   STATUS     MASTER   SERVERS  CAUSE',
@@ -189,7 +189,7 @@ describe('status', () => {
   });
 
   test("rejects a namespace that differs from the file's", async () => {
-    const standIn = new StandIn({}, FILES);
+    const standIn = new FakeKubectl({}, FILES);
     const { status, stderr } = await standIn.run('status', 'cache.yaml', '-n', 'elsewhere');
     expect({ status, stderr: stderr.split('\n')[0] }).toEqual({
       status: 64,
@@ -204,7 +204,7 @@ const canHaveTerminal = spawnSync('script', ['--version']).stdout?.includes('uti
 
 describe.skipIf(!canHaveTerminal)('on a terminal', () => {
   const shown = (environment: Record<string, string>) => {
-    const standIn = new StandIn(cluster());
+    const standIn = new FakeKubectl(cluster());
     const command = `${process.execPath} ${MAIN} status cache`;
     const { status, stdout } = spawnSync('script', ['--quiet', '--return', '--command', command, '/dev/null'], {
       env: { ...process.env, ...standIn.environment, TERM: 'xterm', ...environment },
@@ -272,7 +272,7 @@ describe('verify', () => {
   const kinds = (text = '') => (JSON.parse(text).items as KubeObject[]).map(({ kind }) => kind);
 
   test('creates the Job and its dependencies, prints its log, deletes them, and returns its exit code', async () => {
-    const standIn = new StandIn(VERIFY, FILES);
+    const standIn = new FakeKubectl(VERIFY, FILES);
     const { status, stdout, stderr } = await standIn.run('verify', 'cache.yaml');
     expect({ status, stderr }).toEqual({ status: 1, stderr: '' });
     expect(stdout.split('\n')).toEqual([
@@ -296,14 +296,14 @@ describe('verify', () => {
     const there = needs.map(({ kind, metadata }) =>
       kind === 'ConfigMap' ? `configmap/${metadata.name}` : `networkpolicy.networking.k8s.io/${metadata.name}`,
     );
-    const standIn = new StandIn({ ...VERIFY, 'get networkpolicy/': { out: `${there.join('\n')}\n` } }, FILES);
+    const standIn = new FakeKubectl({ ...VERIFY, 'get networkpolicy/': { out: `${there.join('\n')}\n` } }, FILES);
     await standIn.run('verify', 'cache.yaml');
     expect(kinds(standIn.calls.find(({ stdin }) => stdin)?.stdin)).toEqual(['Job']);
     expect(standIn.calls.at(-1)?.words.filter((word) => word.includes('/'))).toEqual([expect.stringMatching(/^job\//)]);
   });
 
   test('--json prints only the report, and --keep keeps the Job', async () => {
-    const standIn = new StandIn(VERIFY, FILES);
+    const standIn = new FakeKubectl(VERIFY, FILES);
     const { status, stdout } = await standIn.run('verify', 'cache.yaml', '--json', '--keep');
     expect(status).toBe(1);
     expect(JSON.parse(stdout)).toEqual(REPORT);
@@ -315,7 +315,7 @@ describe('verify', () => {
       const job = structuredClone(verificationOf({ name: 'cache' }).job) as KubeObject & Record<string, never>;
       return { ...job, metadata: { ...job.metadata, creationTimestamp, uid: 'x' }, status: { failed: 1 } };
     });
-    const standIn = new StandIn({ ...VERIFY, 'get jobs -l': { out: JSON.stringify({ items: jobs }) } });
+    const standIn = new FakeKubectl({ ...VERIFY, 'get jobs -l': { out: JSON.stringify({ items: jobs }) } });
     expect((await standIn.run('verify', 'cache')).status).toBe(1);
     const [job] = JSON.parse(standIn.calls.find(({ stdin }) => stdin)?.stdin ?? '').items;
     expect(Object.keys(job).sort()).toEqual(['apiVersion', 'kind', 'metadata', 'spec']);
@@ -323,7 +323,7 @@ describe('verify', () => {
   });
 
   test('fails if there is no Job to rerun', async () => {
-    const { status, stderr } = await new StandIn({ 'get jobs -l': { out: '{"items":[]}' } }).run('verify', 'cache');
+    const { status, stderr } = await new FakeKubectl({ 'get jobs -l': { out: '{"items":[]}' } }).run('verify', 'cache');
     expect(status).toBe(2);
     expect(stderr).toMatch(/^error: There is no verification Job of 'cache' .* Pass the topology's file instead/);
   });
@@ -333,14 +333,14 @@ describe('verify', () => {
       conditions: [{ type: 'Failed', status: 'True', message: 'Job was active longer than specified deadline' }],
     };
     const ended = { out: JSON.stringify({ items: [{ kind: 'Job', metadata: {}, spec: {}, status: failed }] }) };
-    const standIn = new StandIn({ ...VERIFY, 'get jobs,pods': ended, 'logs --follow pod/': { code: 1 } }, FILES);
+    const standIn = new FakeKubectl({ ...VERIFY, 'get jobs,pods': ended, 'logs --follow pod/': { code: 1 } }, FILES);
     const { status, stdout } = await standIn.run('verify', 'cache.yaml');
     expect(status).toBe(2);
     expect(stdout).toMatch(/cache: health unknown: Job was active longer than specified deadline\n$/);
   });
 
   test('reports a missing Secret at once, and creates no Job', async () => {
-    const standIn = new StandIn({ ...VERIFY, 'get --ignore-not-found': {} }, FILES);
+    const standIn = new FakeKubectl({ ...VERIFY, 'get --ignore-not-found': {} }, FILES);
     const { status, stdout } = await standIn.run('verify', 'cache.yaml');
     expect(stdout).toMatch(
       /^FAIL {2}objects +Secret cache-auth is missing.\n +to fix: kubectl -n caches create secret/,
@@ -358,14 +358,14 @@ describe('verify', () => {
       ...VERIFY,
       'get jobs,pods': [run('Running'), evicted, replaced],
     };
-    const { status, stdout } = await new StandIn(answers, FILES).run('verify', 'cache.yaml');
+    const { status, stdout } = await new FakeKubectl(answers, FILES).run('verify', 'cache.yaml');
     expect(stdout).toContain('FAIL  quorum found 1');
     expect(status).toBe(1);
   });
 
   test('resumes an interrupted log without repeating lines', async () => {
     const [first = ''] = LOG.split('\n');
-    const standIn = new StandIn(
+    const standIn = new FakeKubectl(
       { ...VERIFY, 'logs --follow pod/': [{ out: `${first}\n`, code: 1 }, { out: LOG }] },
       FILES,
     );
@@ -375,7 +375,7 @@ describe('verify', () => {
   });
 
   test.each(['SIGINT', 'SIGTERM'] as const)('%s deletes the Job and exits', async (signal) => {
-    const standIn = new StandIn({ ...VERIFY, 'logs --follow pod/': { out: 'ok    ping\n', hang: true } }, FILES);
+    const standIn = new FakeKubectl({ ...VERIFY, 'logs --follow pod/': { out: 'ok    ping\n', hang: true } }, FILES);
     const { child, ended, printed } = standIn.start('verify', 'cache.yaml');
     await until(() => printed().includes('ping'));
     child.kill(signal);
@@ -385,7 +385,7 @@ describe('verify', () => {
   });
 
   test("prints kubectl's error if the Job cannot be created", async () => {
-    const standIn = new StandIn({ ...VERIFY, 'create -f -': { err: 'forbidden\n', code: 1 } }, FILES);
+    const standIn = new FakeKubectl({ ...VERIFY, 'create -f -': { err: 'forbidden\n', code: 1 } }, FILES);
     expect(await standIn.run('verify', 'cache.yaml')).toMatchObject({
       status: 2,
       stderr: 'error: kubectl create -f: forbidden\n',

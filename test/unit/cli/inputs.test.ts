@@ -12,7 +12,7 @@ import { Auth, Profile, RedisSentinel } from '../../../src/index.js';
 import { shapeOf } from '../../../src/simulator/scenarios/shape.js';
 import { parseTopology } from '../../../src/topology-file/load.js';
 import { folderWith, run, START } from './command.js';
-import { StandIn } from './support/stand-in.js';
+import { FakeKubectl } from './support/fake-kubectl.js';
 
 const SHOP = `
 namespace: caches
@@ -146,7 +146,7 @@ test('standard input may be manifests or a topology file', () => {
 });
 
 test('--cluster reads the running topology', async () => {
-  const cluster = new StandIn({ get: { out: JSON.stringify({ items: [serverSetOf(SHOP)] }) } });
+  const cluster = new FakeKubectl({ get: { out: JSON.stringify({ items: [serverSetOf(SHOP)] }) } });
   const place = ['--cluster', '-n', 'caches'];
   expect((await cluster.run('client', 'shop', ...place)).stdout).toContain('of the Secret vault');
   expect(cluster.calls[0]?.words.slice(0, 4)).toEqual(['--namespace', 'caches', 'get', 'statefulsets']);

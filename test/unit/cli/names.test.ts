@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { folderWith, run } from './command.js';
-import { StandIn } from './support/stand-in.js';
+import { FakeKubectl } from './support/fake-kubectl.js';
 
 const FILES = { 'charts/renamed.yaml': 'name: shop\nnamespace: caches\n' };
 
@@ -19,7 +19,7 @@ test.each([
   ['status shop -n staging', '--namespace staging get '],
   ['status other', 'get '],
 ])('%s calls kubectl %s', async (line, begin) => {
-  const standIn = new StandIn({ 'get ': { out: '{"items":[]}' } }, FILES);
+  const standIn = new FakeKubectl({ 'get ': { out: '{"items":[]}' } }, FILES);
   await standIn.run(...line.split(' '));
   expect(standIn.calls[0]?.words.join(' ').slice(0, begin.length)).toBe(begin);
 });

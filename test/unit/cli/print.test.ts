@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { printable } from '../../../src/cli/shared/terminal.js';
-import { StandIn } from './support/stand-in.js';
+import { FakeKubectl } from './support/fake-kubectl.js';
 
 test.each([
   ['sets the clipboard', '\x1b]52;c;aWQ=\x07', '\\u001b]52;c;aWQ=\\u0007'],
@@ -16,7 +16,7 @@ test("line breaks, tabs and the CLI's own colours are kept", () => {
 });
 
 test('text from a cluster is escaped in errors, and keeps its value in JSON', async () => {
-  const standIn = new StandIn({ get: { err: 'a\x9b2Jb', code: 1 } }, { 'shop.yaml': 'memory: 1Gi\n' });
+  const standIn = new FakeKubectl({ get: { err: 'a\x9b2Jb', code: 1 } }, { 'shop.yaml': 'memory: 1Gi\n' });
   const words = ['resize', 'shop.yaml', '--dry-run'];
   expect((await standIn.run(...words)).stderr).toContain('a\\u009b2Jb');
   const { stdout } = await standIn.run(...words, '--json');

@@ -6,7 +6,7 @@ import { podSpecsIn } from '../../../src/cli/shared/kubernetes.js';
 import { RELEASE_FILES } from '../../../src/constructs/kube/release-files.js';
 import type { PlainObject } from '../constructs/synth.js';
 import { folderWith, run } from './command.js';
-import { StandIn } from './support/stand-in.js';
+import { FakeKubectl } from './support/fake-kubectl.js';
 
 function synthesized(topology: string): PlainObject[] {
   const cwd = folderWith({ 'cache.yaml': topology });
@@ -51,7 +51,7 @@ test('verify-programs reports a changed script and a missing ConfigMap', async (
   const objects = synthesized('memory: 1Gi');
   const config = objects.find(({ data }) => data?.['launch.sh']);
   const verify = (change: object) =>
-    new StandIn({
+    new FakeKubectl({
       'get pods': { out: JSON.stringify({ items: objects.filter(({ kind }) => kind === 'StatefulSet') }) },
       ...Object.fromEntries(
         objects.map((one) => [`get ${one.kind.toLowerCase()} ${one.metadata.name} `, { out: JSON.stringify(one) }]),

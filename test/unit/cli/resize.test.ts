@@ -1,8 +1,8 @@
 import { describe, expect, it, test } from 'vitest';
-import type { Claim, KubeObject } from '../../../src/cli/shared/kubernetes.js';
+import type { KubeObject, Pvc } from '../../../src/cli/shared/kubernetes.js';
 import { topologyManifest } from '../../../src/cli/shared/manifests.js';
 import { parseTopology } from '../../../src/topology-file/load.js';
-import { type Answers, StandIn } from './support/stand-in.js';
+import { type Answers, FakeKubectl } from './support/fake-kubectl.js';
 
 const BEFORE = 'persistence: { size: 8Gi }\n';
 const GET = 'get statefulsets,persistentvolumeclaims';
@@ -16,7 +16,7 @@ function items(text = BEFORE, managedFields: object[] = MANAGED): KubeObject[] {
   const { objects } = topologyManifest(parseTopology('shop.yaml', text));
   return (objects.filter(({ kind }) => kind === 'StatefulSet') as (KubeObject & Record<'spec', never>)[]).flatMap(
     (set) => {
-      const { replicas, volumeClaimTemplates = [] } = set.spec as { replicas: number; volumeClaimTemplates?: Claim[] };
+      const { replicas, volumeClaimTemplates = [] } = set.spec as { replicas: number; volumeClaimTemplates?: Pvc[] };
       const live = {
         ...set,
         metadata: { ...set.metadata, namespace: 'caches', uid: 'x', resourceVersion: '7', managedFields },
@@ -46,14 +46,14 @@ const cluster = (more: Answers = {}, there = items()): Answers => ({
 });
 
 /** Returns the kubectl calls that change something, excluding dry runs. */
-const done = ({ calls }: StandIn) =>
+const done = ({ calls }: FakeKubectl) =>
   calls.map(({ words }) => words.join(' ')).filter((call) => !/^get |^config view|--dry-run=server/.test(call));
 
 const GROW = '{"spec":{"resources":{"requests":{"storage":"16Gi"}}}}';
 
 describe('resize', () => {
   test('enlarges each PVC and recreates the StatefulSet with its original field manager', async () => {
-    const standIn = new StandIn(cluster(), { 'shop.yaml': 'memory: 4Gi\npersistence: { size: 16Gi }\n' });
+    const standIn = new FakeKubectl(cluster(), { 'shop.yaml': 'memory: 4Gi\npersistence: { size: 16Gi }\n' });
     const { status, stdout, stderr } = await standIn.run('resize', 'shop.yaml', '--yes');
     expect({ status, stderr }).toEqual({ status: 0, stderr: '' });
     expect(stdout.split('\n')).toEqual([
@@ -73,7 +73,7 @@ describe('resize', () => {
     expect(dry.slice(0, 5)).toEqual([false, true, true, true, false]);
 
     const [was] = items();
-    const { spec: old } = was as unknown as { spec: { volumeClaimTemplates: [Claim] } };
+    const { spec: old } = was as unknown as { spec: { volumeClaimTemplates: [Pvc] } };
     const { metadata, spec, ...rest } = JSON.parse(standIn.calls.find(({ stdin }) => stdin)?.stdin ?? '');
     expect(Object.keys(rest).sort()).toEqual(['apiVersion', 'kind']);
     const { labels, annotations } = was?.metadata ?? {};
@@ -84,14 +84,14 @@ describe('resize', () => {
   });
 
   test('changes nothing without a terminal, unless --yes is given', async () => {
-    const standIn = new StandIn(cluster(), { 'shop.yaml': 'persistence: { size: 16Gi }\n' });
+    const standIn = new FakeKubectl(cluster(), { 'shop.yaml': 'persistence: { size: 16Gi }\n' });
     const { stderr } = await standIn.run('resize', 'shop.yaml');
     expect(stderr).toContain('add --yes');
     expect(done(standIn)).toEqual([]);
   });
 
   test('with --dry-run prints the plan and changes nothing', async () => {
-    const standIn = new StandIn(cluster(), { 'shop.yaml': 'persistence: { size: 16Gi }\n' });
+    const standIn = new FakeKubectl(cluster(), { 'shop.yaml': 'persistence: { size: 16Gi }\n' });
     const { status, stdout } = await standIn.run('resize', 'shop.yaml', '--dry-run');
     expect(status).toBe(0);
     expect(stdout).toMatch(/^Context: .*\nshop: would enlarge data-shop-0 from 8Gi to 16Gi\n/);
@@ -101,13 +101,16 @@ describe('resize', () => {
   test('is idempotent and resumes after an interruption', async () => {
     const file = { 'shop.yaml': 'persistence: { size: 16Gi }\n' };
     const after = items('persistence: { size: 16Gi }\n');
-    const again = new StandIn(cluster({}, after), file);
+    const again = new FakeKubectl(cluster({}, after), file);
     expect((await again.run('resize', 'shop.yaml', '--yes')).stdout).toBe(
       'shop: nothing to do, its volumes match the manifests\n',
     );
     expect(done(again)).toEqual([]);
     const [set] = items();
-    const half = new StandIn(cluster({}, [set as KubeObject, ...after.slice(1, 3), items()[3] as KubeObject]), file);
+    const half = new FakeKubectl(
+      cluster({}, [set as KubeObject, ...after.slice(1, 3), items()[3] as KubeObject]),
+      file,
+    );
     expect((await half.run('resize', 'shop.yaml', '--yes')).status).toBe(0);
     expect(done(half).map((call) => call.split(' ').slice(0, 3).join(' '))).toEqual([
       'patch persistentvolumeclaim data-shop-2',
@@ -121,7 +124,7 @@ describe('resize', () => {
       err: 'Error from server (Forbidden): only dynamically provisioned pvc can be resized and the storageclass that provisions the pvc must support resize\n',
       code: 1,
     };
-    const standIn = new StandIn(cluster({ 'patch persistentvolumeclaim data-shop-2': refused }), {
+    const standIn = new FakeKubectl(cluster({ 'patch persistentvolumeclaim data-shop-2': refused }), {
       'shop.yaml': 'memory: 4Gi\n',
     });
     const { status, stderr } = await standIn.run('resize', 'shop.yaml', '--yes');
@@ -137,7 +140,7 @@ describe('resize', () => {
     ['a smaller size', 'persistence: { size: 4Gi }\n', []],
     ['--new-volumes', 'persistence: { size: 16Gi }\n', ['--new-volumes']],
   ])('for %s keeps the PVCs and prints the commands to replace them, highest ordinal first', async (_, text, words) => {
-    const standIn = new StandIn(cluster(), { 'shop.yaml': text });
+    const standIn = new FakeKubectl(cluster(), { 'shop.yaml': text });
     const { status, stdout } = await standIn.run('resize', 'shop.yaml', '--yes', ...words);
     expect(status).toBe(0);
     expect(done(standIn).map((call) => call.split(' ')[0])).toEqual(['delete', 'apply']);
@@ -147,7 +150,7 @@ describe('resize', () => {
   });
 
   test('prints commands that act on the cluster and namespace that it was given', async () => {
-    const standIn = new StandIn(cluster(), { 'shop.yaml': 'persistence: { size: 16Gi }\n' });
+    const standIn = new FakeKubectl(cluster(), { 'shop.yaml': 'persistence: { size: 16Gi }\n' });
     const place = '--context staging -n caches';
     const words = ['resize', 'shop.yaml', '--yes', ...place.split(' ')];
     expect((await standIn.run(...words)).stdout).toContain(`kubectl apply -f dist/shop ${place}\n`);
@@ -159,7 +162,7 @@ describe('resize', () => {
   test('labels PVCs and enlarges those of separate Sentinels', async () => {
     const separate = (size: string) => `sentinels: { separate: { count: 3, size: ${size} } }\n`;
     const file = { 'shop.yaml': `${separate('1Gi')}persistence: { claim: { labels: { backup: daily } } }\n` };
-    const standIn = new StandIn(cluster({}, items(separate('100Mi'), [])), file);
+    const standIn = new FakeKubectl(cluster({}, items(separate('100Mi'), [])), file);
     expect((await standIn.run('resize', 'shop.yaml', '--yes')).status).toBe(0);
     const calls = done(standIn);
     expect(calls).toContain(
@@ -198,7 +201,7 @@ describe('resize', () => {
       /^$/,
     ],
   ])('handles a StatefulSet that %s', async (_, answers, expected, message) => {
-    const standIn = new StandIn(cluster(answers), { 'shop.yaml': 'persistence: { size: 16Gi }\n' });
+    const standIn = new FakeKubectl(cluster(answers), { 'shop.yaml': 'persistence: { size: 16Gi }\n' });
     const { status, stderr } = await standIn.run('resize', 'shop.yaml', '--yes');
     expect(status).toBe(expected);
     expect(stderr).toMatch(message);
@@ -214,7 +217,7 @@ describe('resize', () => {
     ],
     ['a missing StatefulSet', 'memory: 1Gi\n', [], /The StatefulSet shop does not exist\. /],
   ])('fails for %s', async (_, text, there, message) => {
-    const standIn = new StandIn(cluster({}, there), { 'shop.yaml': text });
+    const standIn = new FakeKubectl(cluster({}, there), { 'shop.yaml': text });
     const { status, stderr } = await standIn.run('resize', 'shop.yaml', '--yes');
     expect(status).toBe(1);
     expect(stderr).toMatch(message);

@@ -2,8 +2,8 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { parse } from 'yaml';
-import { pinSelector } from '../../../src/cli/restore/choice.js';
 import { writeCopy } from '../../../src/cli/restore/copy.js';
+import { pinSelector } from '../../../src/cli/restore/pin-selector.js';
 import type { BackupEvent } from '../../../src/contract/backup.js';
 import type { Phase } from '../../../src/contract/receiving.js';
 import { loadTopologies } from '../../../src/topology-file/load.js';
@@ -20,14 +20,14 @@ import {
   memberAnswers,
   RUNNING,
 } from './support/backup-cluster.js';
-import { type Answers, StandIn } from './support/stand-in.js';
+import { type Answers, FakeKubectl } from './support/fake-kubectl.js';
 
 const LISTED = EVENTS.listed(catalogOf(FLUSHED));
 const FAILED = { event: 'failed', message: 'The dump is invalid.' } as const;
 const UNDO = ['restore', 'cache', '--before-flush', FLUSH_TIME];
 
 function cluster(phases: Phase[], events: BackupEvent[], more: Answers = {}) {
-  return new StandIn({
+  return new FakeKubectl({
     ...jobAnswers(...events),
     ...memberAnswers(...phases),
     auth: {},
@@ -39,7 +39,7 @@ function cluster(phases: Phase[], events: BackupEvent[], more: Answers = {}) {
 }
 
 /** The Jobs that were created and the changes to the topology, in order. */
-function steps({ calls }: StandIn): string[] {
+function steps({ calls }: FakeKubectl): string[] {
   return calls.flatMap(({ words, stdin = '' }) => {
     if (words[0] === 'create') return JSON.parse(stdin).spec.template.spec.containers[0].command.at(-1);
     if (words[0] === 'apply') return `apply ${JSON.parse(stdin).metadata.name}`;

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import type { ArchiveStatus } from '../../../src/contract/backup.js';
 import { type Component, labels as labelsOf } from '../../../src/contract/labels.js';
 import { EVENTS, memberAnswers } from './support/backup-cluster.js';
-import { type Answers, StandIn } from './support/stand-in.js';
+import { type Answers, FakeKubectl } from './support/fake-kubectl.js';
 
 const ago = (hours: number) => new Date(Date.now() - hours * 3_600_000 - 30_000).toISOString();
 const ownedBy = (kind: string, name: string) => ({ ownerReferences: [{ kind, name }] });
@@ -48,7 +48,7 @@ function status(runs: readonly Run[], archive: ArchiveStatus = { window: WINDOW 
     spec: { schedule: '0 3 * * *' },
   }));
   const deployment = { kind: 'Deployment', metadata: { name: 'cache-archive', labels: labelsOf('cache', 'archive') } };
-  return new StandIn({
+  return new FakeKubectl({
     ...members,
     'get pods,statefulsets': { out: JSON.stringify({ items: [...items, ...pods, pod('archiver', 'archive', {})] }) },
     'get cronjobs': { out: JSON.stringify({ items: [...cronJobs, ...jobs, deployment] }) },

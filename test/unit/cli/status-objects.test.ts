@@ -2,7 +2,7 @@ import { describe, expect, test } from 'vitest';
 import type { Kubectl } from '../../../src/cli/shared/kubectl.js';
 import type { KubeObject, Pod, Workload } from '../../../src/cli/shared/kubernetes.js';
 import { topologyManifest } from '../../../src/cli/shared/manifests.js';
-import { judge } from '../../../src/cli/status/judge.js';
+import { evaluate } from '../../../src/cli/status/evaluate.js';
 import { observeObjects } from '../../../src/cli/status/objects.js';
 import type { Observation } from '../../../src/cli/status/observe.js';
 import { described } from '../../../src/cli/status/pod-problem.js';
@@ -62,7 +62,7 @@ async function findings(
   const pods = (objects as Workload[]).flatMap((object) => podsOf(object, isReady));
   const listed = [...objects.filter(({ kind }) => kind === 'StatefulSet'), ...pods];
   const seen = await observeObjects('cache', listed, { run } as unknown as Kubectl, {});
-  return judge({ ...observed(deviation), objects: seen, target: { namespace: 'shop' }, ...observation }).findings;
+  return evaluate({ ...observed(deviation), objects: seen, target: { namespace: 'shop' }, ...observation }).findings;
 }
 
 const texts = async (...args: Parameters<typeof findings>) => (await findings(...args)).map(({ what }) => what);

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
-import { judge } from '../../../src/cli/status/judge.js';
-import type { BridgeSeen } from '../../../src/cli/status/site.js';
-import { judgementText } from '../../../src/cli/status/table.js';
+import { evaluate } from '../../../src/cli/status/evaluate.js';
+import type { ObservedBridge } from '../../../src/cli/status/site.js';
+import { evaluationText } from '../../../src/cli/status/table.js';
 import type { IncarnationStatus } from '../../../src/contract/receiving.js';
 import type { BridgeStatus } from '../../../src/contract/site.js';
 import { siteStatus } from '../programs/bridge/status.js';
@@ -12,13 +12,13 @@ const HEAD = { role: 'replica', master: '10.0.0.99', linkUp: true } as const;
 
 function judged(head: Partial<IncarnationStatus>, servers: Deviation['servers'] = {}, last = RECEIVING) {
   const agents = [{ incarnation: { ...RECEIVING, ...head } }, { incarnation: RECEIVING }, { incarnation: last }];
-  return judge(observed({ servers: { 0: HEAD, ...servers }, sentinels: [null, null, null], agents }));
+  return evaluate(observed({ servers: { 0: HEAD, ...servers }, sentinels: [null, null, null], agents }));
 }
 
 test('a receiving topology is healthy without a master and without Sentinels, and is shown as read-only', () => {
-  const judgement = judged({ load: { source: 'old', state: 'loading' } });
-  expect(judgement).toMatchObject({ verdict: 'healthy', findings: [], incarnation: { phase: 'receiving', id: 'a' } });
-  expect(judgementText(judgement)).toContain('cache: healthy; receiving data, read-only (old: loading)');
+  const evaluation = judged({ load: { source: 'old', state: 'loading' } });
+  expect(evaluation).toMatchObject({ verdict: 'healthy', findings: [], incarnation: { phase: 'receiving', id: 'a' } });
+  expect(evaluationText(evaluation)).toContain('cache: healthy; receiving data, read-only (old: loading)');
 });
 
 test.each([
@@ -47,7 +47,7 @@ const STANDBY: BridgeStatus = {
   lagSeconds: 0.7,
 };
 
-test.each<[string, BridgeSeen | undefined, string, string]>([
+test.each<[string, ObservedBridge | undefined, string, string]>([
   [
     'in sync',
     STANDBY,
@@ -62,7 +62,7 @@ test.each<[string, BridgeSeen | undefined, string, string]>([
 ])('the status of a standby %s', (_, bridge, verdict, text) => {
   const agent = { incarnation: { ...RECEIVING, site: siteStatus('west').record } };
   const members = observed({ servers: { 0: HEAD }, sentinels: [null, null, null], agents: [agent, agent, agent] });
-  const judgement = judge({ ...members, bridge });
-  expect(judgement.verdict).toBe(verdict);
-  expect(judgementText(judgement)).toContain(text);
+  const evaluation = evaluate({ ...members, bridge });
+  expect(evaluation.verdict).toBe(verdict);
+  expect(evaluationText(evaluation)).toContain(text);
 });

@@ -2,7 +2,7 @@ import { Duration, Size } from 'cdk8s';
 import { describe, expect, test } from 'vitest';
 import { IMAGES } from '../../../src/contract/versions/images.js';
 import { Network, type RedisSentinelProps, Sentinels, Spread } from '../../../src/index.js';
-import { PATIENT_HOLD_MS } from '../../../src/programs/agent/http/held.js';
+import { LONG_HOLD_MS } from '../../../src/programs/agent/http/long-polls.js';
 import { type PlainObject, synth } from './synth.js';
 
 const BOTH: RedisSentinelProps = { access: { master: true, read: true } };
@@ -186,7 +186,7 @@ describe('haproxy.cfg', () => {
     expect(section('backend last')).toContain('option httpchk GET /readyz?of=master&unsure=404');
     const [, everyMs, failures] = /fastinter (\d+)ms .* fall (\d+) /.exec(section('backend last').join('\n')) ?? [];
     const [, answerMs] = /^timeout check (\d+)ms$/m.exec(section('backend last').join('\n')) ?? [];
-    expect(Number(answerMs)).toBeGreaterThan(PATIENT_HOLD_MS);
+    expect(Number(answerMs)).toBeGreaterThan(LONG_HOLD_MS);
     // The kubelet's restart back-off is at most five minutes.
     expect(Number(everyMs) * Number(failures)).toBeGreaterThan(5 * 60_000);
     expect(servers('master')).toEqual([

@@ -1,18 +1,18 @@
 import { describe, expect, it } from 'vitest';
 import { Profile, type RedisSentinelProps, Tls } from '../../../src/index.js';
-import { type PlainObject, type Synthesised, synth } from './synth.js';
+import { type PlainObject, type Synthesized, synth } from './synth.js';
 
 const durable = (props: RedisSentinelProps = {}) => synth({ profile: Profile.DURABLE, ...props });
 
 /** Returns the number of a port in the servers' pods, as Kubernetes resolves a name. */
-function resolve({ one }: Synthesised, port: number | string): number | undefined {
+function resolve({ one }: Synthesized, port: number | string): number | undefined {
   const { containers, initContainers } = one('StatefulSet').spec.template.spec;
   const ports = [...containers, ...initContainers].flatMap((container) => container.ports ?? []);
   return typeof port === 'number' ? port : ports.find(({ name }) => name === port)?.containerPort;
 }
 
 /** Returns the port in the pods of `pods` that a client reaches through the Service and the NetworkPolicy of `applied`. */
-function reached(applied: Synthesised, pods: Synthesised, servicePort: number): number | 'blocked' {
+function reached(applied: Synthesized, pods: Synthesized, servicePort: number): number | 'blocked' {
   const { targetPort } = applied
     .one('Service', 'cache-0')
     .spec.ports.find(({ port }: PlainObject) => port === servicePort);

@@ -6,7 +6,7 @@ import { RedisSentinel } from '../../../src/constructs/topology/redis-sentinel.j
 // biome-ignore lint/suspicious/noExplicitAny: tests reach into objects of every kind
 export type PlainObject = any;
 
-export interface Synthesised {
+export interface Synthesized {
   readonly cache: RedisSentinel;
   readonly objects: PlainObject[];
   /** Returns all objects of a kind. */
@@ -25,7 +25,7 @@ export function synth(props: RedisSentinelProps = {}, more: (cache: RedisSentine
   return inspect(cache, chart.toJson());
 }
 
-function inspect(cache: RedisSentinel, objects: PlainObject[]): Synthesised {
+function inspect(cache: RedisSentinel, objects: PlainObject[]): Synthesized {
   const all = (kind: string) => objects.filter((object) => object.kind === kind);
   return {
     cache,

@@ -4,7 +4,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { afterEach, describe, expect, test } from 'vitest';
-import { Authority } from '../../../src/cli/rehearse/certificates.js';
+import { CertificateAuthority } from '../../../src/cli/rehearse/certificates.js';
 import { ask, Connection, type ConnectionOptions, type Endpoint } from '../../../src/redis/connection.js';
 import type { Outcome, Reply } from '../../../src/redis/outcome.js';
 import { type Answer, FakeServer } from './server.js';
@@ -331,7 +331,7 @@ describe.skipIf(spawnSync('openssl', ['version']).status !== 0)('TLS', () => {
   });
 
   test('rejects an expired certificate', async () => {
-    const { key, certificate: cert, ca } = new Authority().issue({ names: ['DNS:localhost'], days: 0 });
+    const { key, certificate: cert, ca } = new CertificateAuthority().issue({ names: ['DNS:localhost'], days: 0 });
     // A certificate that is valid for 0 days expires after a second.
     await sleep(1100);
     const { host, port } = await serveTls({ key, cert });

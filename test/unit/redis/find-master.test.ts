@@ -2,8 +2,8 @@ import type { Socket } from 'node:net';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { afterEach, describe, expect, test } from 'vitest';
 import { Connection } from '../../../src/redis/connection.js';
-import { findMaster, type Whereabouts } from '../../../src/redis/find-master.js';
-import { LastingConnection } from '../../../src/redis/lasting-connection.js';
+import { type Discovery, findMaster } from '../../../src/redis/find-master.js';
+import { ReconnectingConnection } from '../../../src/redis/reconnecting-connection.js';
 import { MasterWatch } from '../../../src/redis/watch-master.js';
 import { FakeServer } from './server.js';
 
@@ -17,7 +17,7 @@ afterEach(async () => {
  * Two fake servers and two fake Sentinels. `roles` holds each server's role, and `named` the server that each Sentinel
  * reports as master.
  */
-class FakeTopology implements Whereabouts {
+class FakeTopology implements Discovery {
   readonly masterName = 'mymaster';
   readonly roles: string[] = [];
   readonly named: number[] = [];
@@ -81,7 +81,7 @@ class FakeTopology implements Whereabouts {
 function lastingOf(topology: FakeTopology, first = 0) {
   const watch = new MasterWatch(topology);
   const events: string[] = [];
-  const lasting = LastingConnection.toMaster(topology, watch, { first, tell: (event) => events.push(event) });
+  const lasting = ReconnectingConnection.toMaster(topology, watch, { first, onEvent: (event) => events.push(event) });
   atEnd.push(
     () => watch.close(),
     () => lasting.close(),
@@ -204,7 +204,7 @@ test('clients that search for the master share one connection per Sentinel, whic
   const topology = await FakeTopology.start();
   topology.roles.fill('slave');
   const watch = new MasterWatch(topology);
-  const clients = [0, 1, 0].map((first) => LastingConnection.toMaster(topology, watch, { first, retryMs: 1 }));
+  const clients = [0, 1, 0].map((first) => ReconnectingConnection.toMaster(topology, watch, { first, retryMs: 1 }));
   atEnd.push(() => watch.close(), ...clients.map((client) => () => client.close()));
   const questions = (index: number) => topology.watchers[index]?.commands.length ?? 0;
   await until(() => questions(0) > 30 && questions(1) > 30);

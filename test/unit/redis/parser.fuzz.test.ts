@@ -3,17 +3,17 @@ import { describe, expect, it } from 'vitest';
 import { AGENT_LIMITS } from '../../../src/programs/agent/observe/link.js';
 import { serverInfo } from '../../../src/redis/info.js';
 import type { Reply } from '../../../src/redis/outcome.js';
-import { LIMITS, type Limits, Malformed, Parser } from '../../../src/redis/parser.js';
-import { fieldsOf, namedAddress, replicaPeers, sentinelPeers, viewOf } from '../../../src/redis/sentinel.js';
+import { LIMITS, Parser, type ParserLimits, ProtocolError } from '../../../src/redis/parser.js';
+import { fieldsOf, replicaPeers, reportedAddress, sentinelPeers, viewOf } from '../../../src/redis/sentinel.js';
 
-const SMALL: Limits = { replyBytes: 4096, lineBytes: 256, depth: 4 };
+const SMALL: ParserLimits = { replyBytes: 4096, lineBytes: 256, depth: 4 };
 
 interface Parsed {
   readonly replies: readonly Reply[];
   readonly malformed: boolean;
 }
 
-function parse(chunks: readonly Uint8Array[], limits: Limits): Parsed {
+function parse(chunks: readonly Uint8Array[], limits: ParserLimits): Parsed {
   const replies: Reply[] = [];
   const parser = new Parser((reply) => replies.push(reply), limits);
   try {
@@ -21,7 +21,7 @@ function parse(chunks: readonly Uint8Array[], limits: Limits): Parsed {
     return { replies, malformed: false };
   } catch (error) {
     // Any other error would crash the agent.
-    if (!(error instanceof Malformed)) throw error;
+    if (!(error instanceof ProtocolError)) throw error;
     return { replies, malformed: true };
   }
 }
@@ -116,7 +116,7 @@ describe('arbitrary input', () => {
     );
     fc.assert(
       fc.property(reply, fc.array(line, { maxLength: 12 }), (answer, lines) => {
-        for (const read of [viewOf, sentinelPeers, replicaPeers, namedAddress, fieldsOf]) read(answer);
+        for (const read of [viewOf, sentinelPeers, replicaPeers, reportedAddress, fieldsOf]) read(answer);
         const info = serverInfo(lines.join('\r\n'));
         if (info) expect(['master', 'replica']).toContain(info.role);
       }),
@@ -150,7 +150,7 @@ it.each(ENDLESS)('an agent rejects %s within its reply size limit', (_, head, re
   expect(() => {
     take(head);
     while (taken < 10 * limits.replyBytes) take(rest);
-  }).toThrow(Malformed);
+  }).toThrow(ProtocolError);
   expect(taken).toBeLessThanOrEqual(limits.replyBytes + 2000);
 });
 

@@ -1,10 +1,10 @@
 import { describe, expect, test } from 'vitest';
 import type { Reply } from '../../../src/redis/outcome.js';
-import { LIMITS, type Limits, Malformed, Parser } from '../../../src/redis/parser.js';
+import { LIMITS, Parser, type ParserLimits, ProtocolError } from '../../../src/redis/parser.js';
 import { randomOf } from './random.js';
 
 /** Returns the parsed replies, with the word 'push' before each push message. */
-function parse(chunks: readonly Buffer[], limits: Partial<Limits> = {}): unknown[] {
+function parse(chunks: readonly Buffer[], limits: Partial<ParserLimits> = {}): unknown[] {
   const found: unknown[] = [];
   const parser = new Parser((reply, push) => found.push(...(push ? ['push', reply] : [reply])), {
     ...LIMITS,
@@ -14,7 +14,7 @@ function parse(chunks: readonly Buffer[], limits: Partial<Limits> = {}): unknown
   return found;
 }
 
-const parseText = (text: string, limits?: Partial<Limits>) => parse([Buffer.from(text)], limits);
+const parseText = (text: string, limits?: Partial<ParserLimits>) => parse([Buffer.from(text)], limits);
 
 describe('valid replies', () => {
   test.each<[name: string, sent: string, ...expected: unknown[]]>([
@@ -63,7 +63,7 @@ describe('the replies do not depend on how the input is chunked', () => {
 });
 
 describe('malformed input', () => {
-  test.each<[name: string, sent: string, limits?: Partial<Limits>]>([
+  test.each<[name: string, sent: string, limits?: Partial<ParserLimits>]>([
     ['another protocol', 'HTTP/1.1 400 Bad Request\r\n'],
     ['a TLS alert', '\x15\x03\x01\x00\x02\x02\x46\n'],
     ['a line that ends in LF without CR', '+OK\n'],
@@ -81,7 +81,7 @@ describe('malformed input', () => {
     ['many small elements whose total is over the limit', `*200\r\n${'$1\r\nx\r\n'.repeat(200)}`, { replyBytes: 1000 }],
     ['arrays that are nested too deeply', '*1\r\n'.repeat(17)],
   ])('%s', (_, sent, limits) => {
-    expect(() => parseText(sent, limits)).toThrow(Malformed);
+    expect(() => parseText(sent, limits)).toThrow(ProtocolError);
   });
 
   test('the size limit applies to each reply, not to their total', () => {

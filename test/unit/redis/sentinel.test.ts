@@ -1,6 +1,6 @@
 import { afterEach, expect, test } from 'vitest';
 import { Connection } from '../../../src/redis/connection.js';
-import { askFullView, namedAddress, replicaPeers, viewOf } from '../../../src/redis/sentinel.js';
+import { queryFullView, replicaPeers, reportedAddress, viewOf } from '../../../src/redis/sentinel.js';
 import { FakeServer } from './server.js';
 
 const atEnd: (() => unknown)[] = [];
@@ -51,16 +51,16 @@ test('parses a replica that has not reported yet as having no master and no link
 });
 
 test('returns an address only for a valid host and port', () => {
-  expect(namedAddress(null)).toBeUndefined();
-  expect(namedAddress(['message', '+switch-master'])).toBeUndefined();
-  expect(namedAddress(['10.96.0.1', '65536'])).toBeUndefined();
-  expect(namedAddress(['10.96.0.1', '6379'])).toEqual({ host: '10.96.0.1', port: 6379 });
+  expect(reportedAddress(null)).toBeUndefined();
+  expect(reportedAddress(['message', '+switch-master'])).toBeUndefined();
+  expect(reportedAddress(['10.96.0.1', '65536'])).toBeUndefined();
+  expect(reportedAddress(['10.96.0.1', '6379'])).toEqual({ host: '10.96.0.1', port: 6379 });
 });
 
 test('askFullView returns the master, the replicas and the other Sentinels', async () => {
   const answers: Record<string, unknown> = { MASTER, REPLICAS: [REPLICA], SENTINELS: [OTHER] };
   const sentinel = await connectTo(([, what = '']) => resp(answers[what]));
-  expect(await askFullView(sentinel, 'mymaster', 5000)).toMatchObject({
+  expect(await queryFullView(sentinel, 'mymaster', 5000)).toMatchObject({
     configEpoch: 7,
     replicas: [{ host: '10.96.0.2' }],
     otherSentinels: [{ id: '0b', host: '10.96.1.2', port: 26379, flags: ['sentinel'] }],
@@ -71,7 +71,7 @@ test('askFullView returns the error if one of its commands fails', async () => {
   const sentinel = await connectTo(([, what]) =>
     what === 'REPLICAS' ? '-ERR No such master with that name\r\n' : '*0\r\n',
   );
-  expect(await askFullView(sentinel, 'other', 5000)).toEqual({
+  expect(await queryFullView(sentinel, 'other', 5000)).toEqual({
     kind: 'error',
     message: 'ERR No such master with that name',
   });

@@ -4,9 +4,9 @@ import type { ManifestFile } from '../../shared/manifests.js';
 import { encode } from '../../shared/yaml.js';
 
 /** An output format, which turns a topology's objects into files. */
-export type Form = (manifest: ManifestFile) => readonly FormFile[];
+export type OutputFormat = (manifest: ManifestFile) => readonly OutputFile[];
 
-export interface FormFile {
+export interface OutputFile {
   /** The path of the file, starting with the topology's folder. */
   readonly path: string;
   readonly bytes: Buffer;
@@ -24,7 +24,7 @@ export function objectFiles(
   split: boolean,
   texts: (objects: readonly KubeObject[]) => Buffer = encode,
   written: readonly KubeObject[] = objects,
-): FormFile[] {
+): OutputFile[] {
   if (!split) {
     const programs = written.filter(holdsPrograms);
     return [

@@ -1,6 +1,6 @@
-import { MADE_BY } from '../../shared/dist.js';
+import { GENERATED_MARK } from '../../shared/dist.js';
 import type { ManifestFile } from '../../shared/manifests.js';
-import { type FormFile, objectFiles } from './form.js';
+import { type OutputFile, objectFiles } from './form.js';
 
 const FIXED = 'fixed.yaml';
 
@@ -13,7 +13,7 @@ const FIXED = 'fixed.yaml';
  * transformers also write to a field for which the API server rejects the result. That configuration applies to the
  * whole overlay, so the field is one that few other StatefulSets have.
  */
-export function kustomizeFiles(manifest: ManifestFile, split: boolean): FormFile[] {
+export function kustomizeFiles(manifest: ManifestFile, split: boolean): OutputFile[] {
   const { name } = manifest;
   const { namespace, objects: open } = withoutNamespace(manifest);
   const objects = objectFiles({ name, objects: open }, name, split);
@@ -43,7 +43,7 @@ function isFixed({ objects }: ManifestFile): boolean {
 }
 
 function kustomization(resources: readonly string[], namespace: string | undefined): string {
-  return `# ${MADE_BY}. This is a base. List this folder in the resources of an overlay, and make changes there.
+  return `# ${GENERATED_MARK}. This is a base. List this folder in the resources of an overlay, and make changes there.
 apiVersion: kustomize.config.k8s.io/v1beta1
 kind: Kustomization
 ${namespace === undefined ? '' : `namespace: ${namespace}\n`}resources:
@@ -56,7 +56,7 @@ configurations:
 const PLACE = `  - kind: StatefulSet
     path: spec/template/spec/initContainers/restartPolicy`;
 
-const FIXED_TEXT = `# ${MADE_BY}.
+const FIXED_TEXT = `# ${GENERATED_MARK}.
 # The configuration in the pods contains the names of Services and pods, and the number of servers. namePrefix, nameSuffix
 # and replicas would change only the objects, and the servers would not find each other. To prevent that, this file also
 # applies them to a field where the API server rejects them:

@@ -1,11 +1,11 @@
 import { Names } from '../../../contract/names.js';
 import { CronJobSeries } from '../cron-jobs.js';
-import type { Watched } from '../watched.js';
-import { type Row, stat } from './panel.js';
+import type { MonitoredTopology } from '../monitored-topology.js';
+import { type DashboardRow, stat } from './panel.js';
 
 /** Returns the row with the age of the last backup and restore test. */
-export function backupRows(watched: Watched): Row[] {
-  const { topology, backup } = watched;
+export function backupRows(monitored: MonitoredTopology): DashboardRow[] {
+  const { topology, backup } = monitored;
   if (!backup) return [];
   const names = new Names(topology);
   const age = (title: string, cronJob: string, late: number) =>
@@ -14,13 +14,13 @@ export function backupRows(watched: Watched): Row[] {
       description: 'From kube-state-metrics. Until the first success, this is the age of the CronJob.',
       width: 6,
       unit: 's',
-      steps: watched.isShared
+      steps: monitored.isShared
         ? undefined
         : [
             [null, 'green'],
             [late, 'red'],
           ],
-      queries: [{ expr: new CronJobSeries(watched, cronJob).sinceSuccess }],
+      queries: [{ expr: new CronJobSeries(monitored, cronJob).sinceSuccess }],
     });
   const tested =
     backup.testLateAfter === undefined

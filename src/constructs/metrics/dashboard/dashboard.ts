@@ -1,8 +1,8 @@
 import { contentHash } from '../../kube/hash.js';
-import { selectorOf, type Watched } from '../watched.js';
+import { type MonitoredTopology, selectorOf } from '../monitored-topology.js';
 import { backupRows } from './backup-rows.js';
 import { moverRows } from './mover-rows.js';
-import { DATASOURCE, type Panel, type Row } from './panel.js';
+import { DATASOURCE, type DashboardRow, type Panel } from './panel.js';
 import { serverRows } from './server-rows.js';
 import { siteRows } from './site-rows.js';
 import { topologyRows } from './topology-rows.js';
@@ -13,8 +13,8 @@ const COLUMNS = 24;
 const TITLE_HEIGHT = 1;
 
 /** Returns the JSON model of the Grafana dashboard. */
-export function dashboard(watched: Watched, hasAlerts: boolean): object {
-  const { topology, namespace, isShared } = watched;
+export function dashboard(monitored: MonitoredTopology, hasAlerts: boolean): object {
+  const { topology, namespace, isShared } = monitored;
   const place = namespace === undefined ? topology : `${namespace}/${topology}`;
   return {
     uid: isShared ? 'redis-sentinel-shared' : `redis-sentinel-${contentHash(place)}`,
@@ -26,21 +26,21 @@ export function dashboard(watched: Watched, hasAlerts: boolean): object {
     time: { from: 'now-3h', to: 'now' },
     templating: {
       list: [
-        DATASOURCE_CHOICE,
-        ...(namespace === undefined ? [variable('namespace', selectorOf(watched))] : []),
-        ...(isShared ? [TOPOLOGY_CHOICE] : []),
+        DATASOURCE_VARIABLE,
+        ...(namespace === undefined ? [variable('namespace', selectorOf(monitored))] : []),
+        ...(isShared ? [TOPOLOGY_VARIABLE] : []),
       ],
     },
-    panels: placed(dashboardRows(watched, hasAlerts)),
+    panels: placed(dashboardRows(monitored, hasAlerts)),
   };
 }
 
 /** Returns the rows. Dashboard variables replace a namespace or topology that is not known at synth time. */
-function dashboardRows(watched: Watched, hasAlerts: boolean): Row[] {
+function dashboardRows(monitored: MonitoredTopology, hasAlerts: boolean): DashboardRow[] {
   const chosen = {
-    ...watched,
-    namespace: watched.namespace ?? '$namespace',
-    ...(watched.isShared && { topology: '$topology' }),
+    ...monitored,
+    namespace: monitored.namespace ?? '$namespace',
+    ...(monitored.isShared && { topology: '$topology' }),
   };
   return [
     ...topologyRows(chosen, hasAlerts),
@@ -51,9 +51,9 @@ function dashboardRows(watched: Watched, hasAlerts: boolean): Row[] {
   ];
 }
 
-const DATASOURCE_CHOICE = { name: 'datasource', label: 'Prometheus', type: 'datasource', query: 'prometheus' };
+const DATASOURCE_VARIABLE = { name: 'datasource', label: 'Prometheus', type: 'datasource', query: 'prometheus' };
 
-const TOPOLOGY_CHOICE = variable('topology', '{namespace="$namespace"}');
+const TOPOLOGY_VARIABLE = variable('topology', '{namespace="$namespace"}');
 
 /** A menu with the values of a label. */
 function variable(label: string, selector: string) {
@@ -62,7 +62,7 @@ function variable(label: string, selector: string) {
 }
 
 /** Lays out the panels on Grafana's grid from left to right, wrapping at the right edge, and assigns their IDs. */
-function placed(rows: readonly Row[]): object[] {
+function placed(rows: readonly DashboardRow[]): object[] {
   const panels: object[] = [];
   let id = 0;
   let y = 0;

@@ -1,10 +1,10 @@
-import { Series, type Watched } from '../watched.js';
-import { graph, type Row, stat } from './panel.js';
+import { type MonitoredTopology, SeriesSelectors } from '../monitored-topology.js';
+import { type DashboardRow, graph, stat } from './panel.js';
 
 /** The panels for the mover, if the topology has one. */
-export function moverRows(watched: Watched): Row[] {
-  if (!watched.hasMover) return [];
-  const mover = (name: string) => new Series(watched).other(`redis_sentinel_mover_${name}`);
+export function moverRows(monitored: MonitoredTopology): DashboardRow[] {
+  if (!monitored.hasMover) return [];
+  const mover = (name: string) => new SeriesSelectors(monitored).other(`redis_sentinel_mover_${name}`);
   const over = (name: string) => ({ width: 6, queries: [{ expr: mover(name), legend: '{{pod}}' }] });
   const phase = stat({
     title: 'Phase',

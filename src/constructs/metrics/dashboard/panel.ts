@@ -11,7 +11,7 @@ export interface Query {
 }
 
 /** Colour thresholds in ascending order. The first starts at `null`, which means minus infinity. */
-export type Steps = readonly (readonly [from: number | null, color: 'green' | 'orange' | 'red' | 'blue'])[];
+export type ThresholdSteps = readonly (readonly [from: number | null, color: 'green' | 'orange' | 'red' | 'blue'])[];
 
 export interface PanelProps {
   readonly title: string;
@@ -27,7 +27,7 @@ export interface StatProps extends PanelProps {
   /** Shows the name of the series instead of its value. */
   readonly showsName?: boolean;
   /** The colour thresholds. @default - one colour */
-  readonly steps?: Steps;
+  readonly steps?: ThresholdSteps;
   /** The text to show if there is no data. @default - */
   readonly none?: string;
 }
@@ -40,7 +40,7 @@ export interface Panel {
   readonly body: Readonly<Record<string, unknown>>;
 }
 
-export interface Row {
+export interface DashboardRow {
   readonly title: string;
   readonly panels: readonly Panel[];
 }
@@ -121,7 +121,7 @@ export function by(label: string, expr: string): Query[] {
   return [{ expr, legend: `{{${label}}}` }];
 }
 
-function thresholds(steps: Steps | undefined) {
+function thresholds(steps: ThresholdSteps | undefined) {
   if (!steps) return {};
   return { thresholds: { mode: 'absolute', steps: steps.map(([value, color]) => ({ value, color })) } };
 }

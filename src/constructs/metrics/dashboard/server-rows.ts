@@ -1,13 +1,13 @@
-import { Series, type Watched } from '../watched.js';
-import { by, graph, type Row } from './panel.js';
+import { type MonitoredTopology, SeriesSelectors } from '../monitored-topology.js';
+import { by, type DashboardRow, graph } from './panel.js';
 
 /** The number of commands in a graph. More lines would be hard to distinguish. */
 const MAX_COMMANDS = 8;
 
 /** Returns the rows that use the exporter's metrics. */
-export function serverRows(watched: Watched): Row[] {
-  if (!watched.exporter) return [];
-  const series = new Series(watched, { endpoint: 'redis' });
+export function serverRows(monitored: MonitoredTopology): DashboardRow[] {
+  if (!monitored.exporter) return [];
+  const series = new SeriesSelectors(monitored, { endpoint: 'redis' });
   const ofPod = (name: string) => `max by (pod) (${series.other(name)})`;
   const rate = (name: string) => `rate(${series.other(name)}[$__rate_interval])`;
   const rateOfPod = (name: string) => `max by (pod) (${rate(name)})`;

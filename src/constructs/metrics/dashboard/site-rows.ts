@@ -1,10 +1,10 @@
-import { Series, type Watched } from '../watched.js';
-import { graph, type Row, stat } from './panel.js';
+import { type MonitoredTopology, SeriesSelectors } from '../monitored-topology.js';
+import { type DashboardRow, graph, stat } from './panel.js';
 
 /** The panels of a topology with `standbyOf`. */
-export function siteRows(watched: Watched): Row[] {
-  if (!watched.isSite) return [];
-  const site = (name: string) => new Series(watched).other(`redis_sentinel_site_${name}`);
+export function siteRows(monitored: MonitoredTopology): DashboardRow[] {
+  if (!monitored.isSite) return [];
+  const site = (name: string) => new SeriesSelectors(monitored).other(`redis_sentinel_site_${name}`);
   const over = (name: string, legend: string) => ({ width: 6, queries: [{ expr: `max(${site(name)})`, legend }] });
   const panels = [
     stat({

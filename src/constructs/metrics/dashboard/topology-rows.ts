@@ -1,35 +1,35 @@
-import { Series, type Watched } from '../watched.js';
-import { by, graph, type Row, type Steps, stat, states, table } from './panel.js';
+import { type MonitoredTopology, SeriesSelectors } from '../monitored-topology.js';
+import { by, type DashboardRow, graph, stat, states, type ThresholdSteps, table } from './panel.js';
 
 /** Returns the rows that use the agents' metrics. */
-export function topologyRows(watched: Watched, hasAlerts: boolean): Row[] {
-  return [now(watched, hasAlerts), replication(watched), failovers(watched), agents(watched)];
+export function topologyRows(monitored: MonitoredTopology, hasAlerts: boolean): DashboardRow[] {
+  return [now(monitored, hasAlerts), replication(monitored), failovers(monitored), agents(monitored)];
 }
 
 /** Green from `all`, orange from `min`, and red below it. */
-const complete = (all: number, min: number): Steps => [
+const complete = (all: number, min: number): ThresholdSteps => [
   [null, 'red'],
   [min, 'orange'],
   [all, 'green'],
 ];
 /** Green for 0, and red otherwise. */
-const NONE: Steps = [
+const NONE: ThresholdSteps = [
   [null, 'green'],
   [1, 'red'],
 ];
 
-function now(watched: Watched, hasAlerts: boolean): Row {
-  const { servers, sentinels, fence, isShared } = watched;
+function now(monitored: MonitoredTopology, hasAlerts: boolean): DashboardRow {
+  const { servers, sentinels, fence, isShared } = monitored;
   // The shared dashboard cannot know how many members a topology should have.
   const outOf = (title: string, all: number, enough: number) =>
     isShared ? { title } : { title: `${title}, of ${all}`, steps: complete(all, enough) };
-  const series = new Series(watched);
+  const series = new SeriesSelectors(monitored);
   const isMaster = `max by (pod) (${series.agent('server_role', { role: 'master' })}) == 1`;
   const of = (how: string, name: string) => `${how}(${series.agent(name)})`;
   const alerts = table({
     title: 'Alerts',
     width: 12,
-    queries: [{ expr: new Series(watched).other('ALERTS', { alertstate: 'firing' }) }],
+    queries: [{ expr: new SeriesSelectors(monitored).other('ALERTS', { alertstate: 'firing' }) }],
     columns: { alertname: 'alert', pod: 'pod', who: 'process', severity: 'severity' },
     value: 'firing',
   });
@@ -96,11 +96,11 @@ function now(watched: Watched, hasAlerts: boolean): Row {
   };
 }
 
-function replication(watched: Watched): Row {
-  const series = new Series(watched);
+function replication(monitored: MonitoredTopology): DashboardRow {
+  const series = new SeriesSelectors(monitored);
   const rate = `max by (pod) (rate(${series.agent('server_offset_bytes')}[$__rate_interval]))`;
   const isMaster = `max by (pod) (${series.agent('server_role', { role: 'master' })}) == 1`;
-  const legend = `${watched.topology}-{{ordinal}}`;
+  const legend = `${monitored.topology}-{{ordinal}}`;
   const perReplica = (name: string) => [{ expr: `max by (ordinal) (${series.agent(name)})`, legend }];
   return {
     title: 'Replication',
@@ -129,8 +129,8 @@ function replication(watched: Watched): Row {
   };
 }
 
-function failovers(watched: Watched): Row {
-  const series = new Series(watched);
+function failovers(monitored: MonitoredTopology): DashboardRow {
+  const series = new SeriesSelectors(monitored);
   return {
     title: 'Failover',
     panels: [
@@ -169,8 +169,8 @@ function failovers(watched: Watched): Row {
   };
 }
 
-function agents(watched: Watched): Row {
-  const series = new Series(watched);
+function agents(monitored: MonitoredTopology): DashboardRow {
+  const series = new SeriesSelectors(monitored);
   const left = `min by (pod) (${series.agent('volume_available_bytes')}) / min by (pod) (${series.agent('volume_size_bytes')})`;
   return {
     title: 'Agents and volumes',
@@ -187,7 +187,7 @@ function agents(watched: Watched): Row {
         unit: 'bytes',
         queries: by('pod', `max by (pod) (${series.agent('resident_memory_bytes')})`),
       }),
-      ...(watched.hasVolumes
+      ...(monitored.hasVolumes
         ? [
             graph({
               title: 'Free volume space',

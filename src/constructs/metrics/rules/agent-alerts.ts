@@ -1,29 +1,36 @@
+import { type MonitoredTopology, SeriesSelectors } from '../monitored-topology.js';
 import { Thresholds } from '../thresholds.js';
-import { Series, type Watched } from '../watched.js';
 import { type AlertProps, BY_POD, BY_TOPOLOGY, promDuration } from './alert.js';
-import { Patience } from './patience.js';
+import { AlertDurations } from './durations.js';
 import { receivingAlerts, unlessReceiving } from './receiving-alerts.js';
 
 /**
  * Returns the alerts that use the agents' metrics. Each expression aggregates by topology or by pod before it compares.
  * Topologies in one Prometheus therefore stay separate, and a pod that was replaced or is scraped twice counts once.
  */
-export function agentAlerts(watched: Watched): AlertProps[] {
-  const series = new Series(watched);
-  const patience = new Patience(watched);
-  const groups = [ofMaster, receivingAlerts, ofServers, ofSentinels, ofCertificate, ofAgents];
-  return groups.flatMap((group) => group(watched, series, patience));
+export function agentAlerts(monitored: MonitoredTopology): AlertProps[] {
+  const series = new SeriesSelectors(monitored);
+  const durations = new AlertDurations(monitored);
+  const groups = [
+    masterAlerts,
+    receivingAlerts,
+    serverStateAlerts,
+    sentinelAlerts,
+    certificateAlerts,
+    agentHealthAlerts,
+  ];
+  return groups.flatMap((group) => group(monitored, series, durations));
 }
 
-function ofMaster(watched: Watched, series: Series, patience: Patience): AlertProps[] {
+function masterAlerts(monitored: MonitoredTopology, series: SeriesSelectors, durations: AlertDurations): AlertProps[] {
   const masters = `sum ${BY_TOPOLOGY} (max ${BY_POD} (${series.agent('server_role', { role: 'master' })}))`;
-  const { minReplicasToWrite, fence } = watched;
-  const thresholds = new Thresholds(watched);
+  const { minReplicasToWrite, fence } = monitored;
+  const thresholds = new Thresholds(monitored);
   const refused: AlertProps = {
     name: 'WritesRefused',
     severity: 'critical',
     expr: `max ${BY_TOPOLOGY} (${series.agent('replicas_in_step')}) < ${thresholds.limit('min_replicas_to_write')}`,
-    lasting: patience.ofMaster,
+    forSeconds: durations.forMaster,
     summary: `refuses writes: {{ $value }} replicas are in sync, and it needs ${thresholds.text('min_replicas_to_write')}`,
     description:
       'The master rejects writes with NOREPLICAS, because too few replicas have acknowledged recently. Bring the replicas back.',
@@ -32,8 +39,8 @@ function ofMaster(watched: Watched, series: Series, patience: Patience): AlertPr
     name: 'Fenced',
     severity: 'critical',
     expr: `max ${BY_POD} (${series.agent('fenced')}) == 1`,
-    lasting: patience.atLeast(60),
-    ofPod: true,
+    forSeconds: durations.atLeast(60),
+    isPerPod: true,
     summary: 'is an isolated master, and has paused writes',
     description:
       'The master can reach neither enough replicas nor a majority of the Sentinels, so it has paused writes. If a majority of the Sentinels can reach each other, they elect a new master.',
@@ -42,8 +49,8 @@ function ofMaster(watched: Watched, series: Series, patience: Patience): AlertPr
     {
       name: 'NoMaster',
       severity: 'critical',
-      expr: unlessReceiving(`${masters} == 0`, watched),
-      lasting: patience.ofMaster,
+      expr: unlessReceiving(`${masters} == 0`, monitored),
+      forSeconds: durations.forMaster,
       summary: 'has no master',
       description: 'No server has the master role, so all writes fail. The agents log what they are waiting for.',
     },
@@ -51,7 +58,7 @@ function ofMaster(watched: Watched, series: Series, patience: Patience): AlertPr
       name: 'SeveralMasters',
       severity: 'critical',
       expr: `${masters} > 1`,
-      lasting: patience.ofMaster,
+      forSeconds: durations.forMaster,
       summary: 'has {{ $value }} masters',
       description:
         'More than one server has the master role (split brain). The Sentinels name only one of them. Writes to any other master are lost when it becomes a replica.',
@@ -62,8 +69,8 @@ function ofMaster(watched: Watched, series: Series, patience: Patience): AlertPr
       name: 'FailedOver',
       severity: 'info',
       // Each agent exports this counter from its start, so that increase() also sees the first failover.
-      expr: `sum ${BY_TOPOLOGY} (increase(${series.agent('failovers_total')}[${promDuration(TOLD_FOR_SECONDS)}])) > 0`,
-      lasting: 0,
+      expr: `sum ${BY_TOPOLOGY} (increase(${series.agent('failovers_total')}[${promDuration(EVENT_WINDOW_SECONDS)}])) > 0`,
+      forSeconds: 0,
       summary: 'has failed over',
       description:
         'A replica was promoted because the master crashed, hung or was isolated. The failover is complete, but you should find its cause. Switchovers and rolling updates do not trigger this alert.',
@@ -75,23 +82,27 @@ function ofMaster(watched: Watched, series: Series, patience: Patience): AlertPr
  * The time for which an alert about a one-time event keeps firing. It is long enough to be noticed, and longer than any
  * scrape interval.
  */
-const TOLD_FOR_SECONDS = 900;
+const EVENT_WINDOW_SECONDS = 900;
 
-function ofServers(watched: Watched, series: Series, patience: Patience): AlertProps[] {
-  const { hasVolumes, backlog, memory, isShared } = watched;
-  const thresholds = new Thresholds(watched);
+function serverStateAlerts(
+  monitored: MonitoredTopology,
+  series: SeriesSelectors,
+  durations: AlertDurations,
+): AlertProps[] {
+  const { hasVolumes, backlog, memory, isShared } = monitored;
+  const thresholds = new Thresholds(monitored);
   const backlogSize = isShared ? '' : ` (${Math.round(backlog / 2 ** 20)} MiB)`;
   const plannedMemory = isShared ? 'memory' : `${Math.round(memory / 2 ** 20)} MiB`;
   const isMaster = `max ${BY_POD} (${series.agent('server_role', { role: 'master' })}) == 1`;
-  const window = promDuration(patience.window);
+  const window = promDuration(durations.window);
   const rate = `max ${BY_POD} (rate(${series.agent('server_offset_bytes')}[${window}]))`;
-  const room = (of: string) => `min ${BY_POD} (${series.agent(`volume_${of}_bytes`)})`;
+  const volumeBytes = (of: string) => `min ${BY_POD} (${series.agent(`volume_${of}_bytes`)})`;
   const filling: AlertProps = {
     name: 'VolumeFilling',
     severity: 'warning',
-    expr: `${room('available')} / ${room('size')} < ${MIN_FREE_SHARE}`,
-    lasting: patience.ofTopology,
-    ofPod: true,
+    expr: `${volumeBytes('available')} / ${volumeBytes('size')} < ${MIN_FREE_SHARE}`,
+    forSeconds: durations.forTopology,
+    isPerPod: true,
     summary: 'has {{ $value | humanizePercentage }} of its volume left',
     description:
       'Less than 15 % of a server’s volume is free. With a full volume, the server rejects writes or exits. An AOF rewrite needs space for a second copy of the data, but a peak of a few minutes does not trigger this alert.',
@@ -101,8 +112,8 @@ function ofServers(watched: Watched, series: Series, patience: Patience): AlertP
       name: 'ServerDown',
       severity: 'warning',
       expr: `max ${BY_POD} (${series.agent('server_up')}) == 0`,
-      lasting: patience.ofPod,
-      ofPod: true,
+      forSeconds: durations.forPod,
+      isPerPod: true,
       summary: 'has a server that does not respond',
       description:
         'The agent is running, but its server is not responding. The server may be failing to start, still loading data, or hung.',
@@ -112,10 +123,10 @@ function ofServers(watched: Watched, series: Series, patience: Patience): AlertP
       severity: 'warning',
       expr: unlessReceiving(
         `max ${BY_POD} (${series.agent('server_role', { role: 'replica' })}) == 1 unless max ${BY_POD} (${series.agent('server_link_up')}) == 1`,
-        watched,
+        monitored,
       ),
-      lasting: patience.ofPod,
-      ofPod: true,
+      forSeconds: durations.forPod,
+      isPerPod: true,
       summary: 'is a replica without a link to its master',
       description:
         'A replica has no link to its master, so it serves stale data or none, and cannot be promoted. A full sync of a large dataset takes time. Check whether the sync keeps restarting.',
@@ -125,17 +136,17 @@ function ofServers(watched: Watched, series: Series, patience: Patience): AlertP
       severity: 'warning',
       // Only the master's rate counts, because a replica's offset jumps at a full sync.
       expr: `(${rate} and ${isMaster}) * ${ABSENCE_SECONDS} > ${thresholds.limit('backlog_bytes')}`,
-      lasting: patience.ofTopology,
-      ofPod: true,
+      forSeconds: durations.forTopology,
+      isPerPod: true,
       summary: `writes {{ $value | humanize1024 }}B in ${ABSENCE_SECONDS} s, more than its backlog holds`,
       description: `The master writes more in ${ABSENCE_SECONDS} s than the replication backlog holds${backlogSize}. A replica that is disconnected for that long, for example during a rolling update, needs a full sync.`,
     },
     {
       name: 'ClientsDisconnected',
       severity: 'warning',
-      expr: `sum by (namespace, topology, pod, limit) (increase(${series.agent('server_clients_disconnected_total')}[${promDuration(TOLD_FOR_SECONDS)}])) > 0`,
-      lasting: 0,
-      ofPod: true,
+      expr: `sum by (namespace, topology, pod, limit) (increase(${series.agent('server_clients_disconnected_total')}[${promDuration(EVENT_WINDOW_SECONDS)}])) > 0`,
+      forSeconds: 0,
+      isPerPod: true,
       summary: 'has disconnected or rejected clients because of the limit {{ $labels.limit }}',
       description:
         'A server reached one of its limits, and disconnected clients or rejected new connections. To the clients this looks like a network failure, and it is likely to happen again.',
@@ -143,9 +154,9 @@ function ofServers(watched: Watched, series: Series, patience: Patience): AlertP
     {
       name: 'SettingChanged',
       severity: 'warning',
-      expr: `sum ${BY_POD} (increase(${series.agent('setting_changes_total')}[${promDuration(TOLD_FOR_SECONDS)}])) > 0`,
-      lasting: 0,
-      ofPod: true,
+      expr: `sum ${BY_POD} (increase(${series.agent('setting_changes_total')}[${promDuration(EVENT_WINDOW_SECONDS)}])) > 0`,
+      forSeconds: 0,
+      isPerPod: true,
       summary: 'had a guarded setting changed at run time',
       description:
         'A client changed a setting that a guarantee depends on. The agent restores such settings, and logs their names and values.',
@@ -155,8 +166,8 @@ function ofServers(watched: Watched, series: Series, patience: Patience): AlertP
       severity: 'warning',
       expr: `max ${BY_POD} (abs(${series.agent('server_clock_ahead_seconds')})) > ${MAX_CLOCK_OFFSET_S}`,
       // This gives a node that has just started time to set its clock.
-      lasting: patience.atLeast(600),
-      ofPod: true,
+      forSeconds: durations.atLeast(600),
+      isPerPod: true,
       summary: 'runs on a node whose clock is {{ $value | humanizeDuration }} off',
       description:
         'The clock of a server differs from those of the others. A replica whose clock is ahead deletes keys too early once it is promoted, and one that is behind keeps them too long.',
@@ -165,8 +176,8 @@ function ofServers(watched: Watched, series: Series, patience: Patience): AlertP
       name: 'MemoryLimitLowered',
       severity: 'critical',
       expr: `min ${BY_POD} (${series.agent('server_memory_limit_bytes')}) <= ${thresholds.limit('lowered_memory_bytes')}`,
-      lasting: patience.atLeast(60),
-      ofPod: true,
+      forSeconds: durations.atLeast(60),
+      isPerPod: true,
       summary: `has a server with a memory limit of {{ $value | humanize1024 }}B, less than the ${plannedMemory} it was configured for`,
       description:
         'The memory limit of a server was lowered, usually by a vertical pod autoscaler. The server is still configured for the original limit, so it is OOM-killed when it grows past the new one.',
@@ -186,8 +197,12 @@ const MIN_FREE_SHARE = 0.15;
 /** The backlog should cover a replica's absence of this length, such as a pod restart. */
 const ABSENCE_SECONDS = 60;
 
-function ofSentinels(watched: Watched, series: Series, patience: Patience): AlertProps[] {
-  const thresholds = new Thresholds(watched);
+function sentinelAlerts(
+  monitored: MonitoredTopology,
+  series: SeriesSelectors,
+  durations: AlertDurations,
+): AlertProps[] {
+  const thresholds = new Thresholds(monitored);
   const sentinels = thresholds.text('sentinels');
   // The maximum is used, so that one isolated agent does not raise the alert.
   const answering = `max ${BY_TOPOLOGY} (${series.agent('sentinels_answering')})`;
@@ -195,8 +210,8 @@ function ofSentinels(watched: Watched, series: Series, patience: Patience): Aler
     {
       name: 'NoSentinelMajority',
       severity: 'critical',
-      expr: unlessReceiving(`${answering} < ${thresholds.limit('sentinel_majority')}`, watched),
-      lasting: patience.ofMaster,
+      expr: unlessReceiving(`${answering} < ${thresholds.limit('sentinel_majority')}`, monitored),
+      forSeconds: durations.forMaster,
       summary: `has {{ $value }} reachable Sentinels, and needs ${thresholds.text('sentinel_majority')} of ${sentinels}`,
       description:
         'Fewer than a majority of the Sentinels are reachable. Failover is impossible, and a server that restarts has to wait.',
@@ -204,8 +219,8 @@ function ofSentinels(watched: Watched, series: Series, patience: Patience): Aler
     {
       name: 'SentinelsMissing',
       severity: 'warning',
-      expr: unlessReceiving(`${answering} < ${thresholds.limit('sentinels')}`, watched),
-      lasting: patience.ofTopology,
+      expr: unlessReceiving(`${answering} < ${thresholds.limit('sentinels')}`, monitored),
+      forSeconds: durations.forTopology,
       summary: `has {{ $value }} of ${sentinels} Sentinels reachable`,
       description:
         'A Sentinel has been unreachable for longer than a rolling update takes. The topology tolerates fewer failures until it returns.',
@@ -214,7 +229,7 @@ function ofSentinels(watched: Watched, series: Series, patience: Patience): Aler
       name: 'SentinelsDisagree',
       severity: 'warning',
       expr: `max ${BY_TOPOLOGY} (${series.agent('sentinels_agreeing')}) < ${answering}`,
-      lasting: patience.ofPod,
+      forSeconds: durations.forPod,
       summary: 'has Sentinels that disagree about the master',
       description:
         'The Sentinels report different masters. They normally agree within seconds of a failover. Clients may be sent to the wrong server.',
@@ -222,16 +237,20 @@ function ofSentinels(watched: Watched, series: Series, patience: Patience): Aler
   ];
 }
 
-function ofCertificate(watched: Watched, series: Series, patience: Patience): AlertProps[] {
-  if (!watched.tls) return [];
+function certificateAlerts(
+  monitored: MonitoredTopology,
+  series: SeriesSelectors,
+  durations: AlertDurations,
+): AlertProps[] {
+  if (!monitored.tls) return [];
   const left = `min ${BY_POD} (${series.agent('certificate_expires_timestamp_seconds')}) - time()`;
   return [
     {
       name: 'CertificateEnds',
       severity: 'warning',
       expr: `${left} < ${MIN_VALIDITY_DAYS * 86_400}`,
-      lasting: patience.ofPod,
-      ofPod: true,
+      forSeconds: durations.forPod,
+      isPerPod: true,
       summary: 'has a certificate that expires in {{ $value | humanizeDuration }}',
       description:
         'The certificate in use expires within two weeks and has not been renewed. After it expires, clients, replicas and Sentinels cannot connect.',
@@ -240,8 +259,8 @@ function ofCertificate(watched: Watched, series: Series, patience: Patience): Al
       name: 'CertificateIgnored',
       severity: 'warning',
       expr: `max ${BY_POD} (${series.agent('certificate_ignored')}) == 1`,
-      lasting: patience.ofPod,
-      ofPod: true,
+      forSeconds: durations.forPod,
+      isPerPod: true,
       summary: 'has rejected its mounted certificate',
       description:
         'The certificate in the Secret is not valid, so the previous one stays in use until it expires. The agent logs the reason.',
@@ -255,8 +274,12 @@ function ofCertificate(watched: Watched, series: Series, patience: Patience): Al
  */
 const MIN_VALIDITY_DAYS = 14;
 
-function ofAgents(watched: Watched, series: Series, patience: Patience): AlertProps[] {
-  const thresholds = new Thresholds(watched);
+function agentHealthAlerts(
+  monitored: MonitoredTopology,
+  series: SeriesSelectors,
+  durations: AlertDurations,
+): AlertProps[] {
+  const thresholds = new Thresholds(monitored);
   const agents = series.agent('build_info');
   const waiting = 'printf "redis_sentinel_agent_waiting{namespace=%q, pod=%q, who=%q}"';
   const reason = `{{ range query (${waiting} $labels.namespace $labels.pod $labels.who) }}{{ .Labels.reason }}{{ end }}`;
@@ -265,18 +288,18 @@ function ofAgents(watched: Watched, series: Series, patience: Patience): AlertPr
       name: 'Waiting',
       severity: 'warning',
       // The metric keeps counting when the reason changes, so one alert covers all reasons.
-      expr: `max by (namespace, topology, pod, who) (${series.agent('waiting_seconds')}) > ${WAITS_LONG_SECONDS}`,
-      lasting: 0,
-      ofPod: true,
+      expr: `max by (namespace, topology, pod, who) (${series.agent('waiting_seconds')}) > ${LONG_WAIT_SECONDS}`,
+      forSeconds: 0,
+      isPerPod: true,
       summary: 'has kept its {{ $labels.who }} waiting for {{ $value | humanizeDuration }}',
       description: `A server, Sentinel or agent has been waiting for more than five minutes. Reason: ${reason}`,
     },
     {
       name: 'AgentStalls',
       severity: 'warning',
-      expr: `max ${BY_POD} (rate(${series.agent('stalled_seconds_total')}[${promDuration(patience.window)}])) > ${MAX_STALLED_SHARE}`,
-      lasting: patience.atLeast(600),
-      ofPod: true,
+      expr: `max ${BY_POD} (rate(${series.agent('stalled_seconds_total')}[${promDuration(durations.window)}])) > ${MAX_STALLED_SHARE}`,
+      forSeconds: durations.atLeast(600),
+      isPerPod: true,
       summary: 'has an agent that was stalled for {{ $value | humanizePercentage }} of the time',
       description:
         'An agent was stalled for more than 10 % of the time. Its node is short of CPU, or is sometimes suspended. The server on that node stalls too, and failovers are delayed.',
@@ -285,7 +308,7 @@ function ofAgents(watched: Watched, series: Series, patience: Patience): AlertPr
       name: 'AgentsMissing',
       severity: 'warning',
       expr: `count ${BY_TOPOLOGY} (count ${BY_POD} (${agents})) < ${thresholds.limit('pods')} or ${thresholds.absent(agents)}`,
-      lasting: patience.ofTopology,
+      forSeconds: durations.forTopology,
       summary: `is only partly monitored: fewer than ${thresholds.text('pods')} agents report`,
       description:
         'Prometheus scrapes fewer agents than there are pods. A pod may be Pending, crash-looping or on a lost node, or Prometheus cannot reach it (network.metrics). Other alerts cannot fire for that pod.',
@@ -294,6 +317,6 @@ function ofAgents(watched: Watched, series: Series, patience: Patience): AlertPr
 }
 
 /** Longer than a candidate waits for a missing master (2 minutes) and for its peers to start. */
-const WAITS_LONG_SECONDS = 300;
+const LONG_WAIT_SECONDS = 300;
 /** The fraction of time for which an agent may be stalled. Less is normal on a busy node. */
 const MAX_STALLED_SHARE = 0.1;

@@ -8,20 +8,20 @@ import { runbookOf } from './runbook.js';
  * - `warning`: the next failure will not be survived as planned, or the problem is getting worse.
  * - `info`: the event is over, but should be reviewed.
  */
-export type Severity = 'critical' | 'warning' | 'info';
+export type AlertSeverity = 'critical' | 'warning' | 'info';
 
 /** The definition of an alert. */
 export interface AlertProps {
   /** The name without the prefix `RedisSentinel`. The full name is also the heading of the alert's runbook. */
   readonly name: string;
-  readonly severity: Severity;
+  readonly severity: AlertSeverity;
   readonly expr: string;
   /** The shared rule applies only to topologies that record this setting. @default - all that use the shared rules */
   readonly requires?: ThresholdName;
   /** The number of seconds for which the condition must hold (`for`). */
-  readonly lasting: number;
+  readonly forSeconds: number;
   /** Whether the alert is about one pod instead of the whole topology. */
-  readonly ofPod?: boolean;
+  readonly isPerPod?: boolean;
   /** The rest of a sentence that starts with the name of the topology or pod. */
   readonly summary: string;
   readonly description: string;
@@ -40,7 +40,7 @@ export const ALERT_PREFIX = 'RedisSentinel';
  * @param runbooks the URL of the runbooks page. @default - the alert has the text of its section alone
  */
 export function alert(props: AlertProps, topology: string, runbooks?: string): Alert {
-  const { severity, expr, lasting, ofPod = false, summary, description } = props;
+  const { severity, expr, forSeconds: lasting, isPerPod: ofPod = false, summary, description } = props;
   const name = `${ALERT_PREFIX}${props.name}`;
   const subject = `{{ $labels.namespace }}/{{ $labels.${ofPod ? 'pod' : 'topology'} }}`;
   return {

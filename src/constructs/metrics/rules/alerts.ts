@@ -1,6 +1,6 @@
 import type { RuleGroup } from '../../kube/objects.js';
+import type { MonitoredTopology } from '../monitored-topology.js';
 import { onlyWith } from '../thresholds.js';
-import type { Watched } from '../watched.js';
 import { agentAlerts } from './agent-alerts.js';
 import { type AlertProps, alert } from './alert.js';
 import { backupAlerts } from './backup-alerts.js';
@@ -13,27 +13,27 @@ import { siteAlerts } from './site-alerts.js';
  * omitted.
  * @param runbooks the URL of the runbooks page. @default - alerts have the text of their section alone
  */
-export function alertGroups(watched: Watched, runbooks?: string): RuleGroup[] {
+export function alertGroups(monitored: MonitoredTopology, runbooks?: string): RuleGroup[] {
   const groups: readonly (readonly [string, AlertProps[]])[] = [
-    ['agents', agentAlerts(watched)],
-    ['servers', serverAlerts(watched)],
-    ['proxies', proxyAlerts(watched)],
-    ['gateways', gatewayAlerts(watched)],
-    ['backups', backupAlerts(watched)],
-    ['sites', siteAlerts(watched)],
+    ['agents', agentAlerts(monitored)],
+    ['servers', serverAlerts(monitored)],
+    ['proxies', proxyAlerts(monitored)],
+    ['gateways', gatewayAlerts(monitored)],
+    ['backups', backupAlerts(monitored)],
+    ['sites', siteAlerts(monitored)],
   ];
   return groups
     .filter(([, alerts]) => alerts.length > 0)
     .map(([of, alerts]) => ({
-      name: `redis-sentinel.${watched.topology}.${of}`,
+      name: `redis-sentinel.${monitored.topology}.${of}`,
       rules: alerts.map((props) =>
-        watched.isShared
+        monitored.isShared
           ? alert(
               { ...props, expr: onlyWith(props.expr, props.requires ?? 'servers') },
               '{{ $labels.topology }}',
               runbooks,
             )
-          : alert(props, watched.topology, runbooks),
+          : alert(props, monitored.topology, runbooks),
       ),
     }));
 }

@@ -1,19 +1,19 @@
 import { Names } from '../../../contract/names.js';
 import { CronJobSeries } from '../cron-jobs.js';
+import type { MonitoredTopology } from '../monitored-topology.js';
 import { type ThresholdName, thresholdSeries } from '../thresholds.js';
-import type { Watched } from '../watched.js';
 import type { AlertProps } from './alert.js';
-import { Patience } from './patience.js';
+import { AlertDurations } from './durations.js';
 
 /** Returns the alerts for overdue backups and restore tests. They need kube-state-metrics. */
-export function backupAlerts(watched: Watched): AlertProps[] {
-  const { topology, backup } = watched;
+export function backupAlerts(monitored: MonitoredTopology): AlertProps[] {
+  const { topology, backup } = monitored;
   if (!backup) return [];
   const names = new Names(topology);
-  const { ofTopology: lasting } = new Patience(watched);
+  const { forTopology: lasting } = new AlertDurations(monitored);
   const ofTopology = (expr: string) => `label_replace(${expr}, "topology", "${topology}", "", "")`;
-  const taken = new CronJobSeries(watched, names.backup);
-  const tested = new CronJobSeries(watched, names.restoreTest);
+  const taken = new CronJobSeries(monitored, names.backup);
+  const tested = new CronJobSeries(monitored, names.restoreTest);
   const untested: AlertProps[] =
     backup.testLateAfter === undefined
       ? []
@@ -21,10 +21,10 @@ export function backupAlerts(watched: Watched): AlertProps[] {
           {
             name: 'RestoreTestTooOld',
             severity: 'warning',
-            expr: watched.isShared
+            expr: monitored.isShared
               ? sharedTooOld('restore_test_age_seconds')
               : ofTopology(`${tested.sinceSuccess} > ${backup.testLateAfter}`),
-            lasting,
+            forSeconds: lasting,
             summary: 'has had no successful restore test for {{ $value | humanizeDuration }}',
             description: 'The last successful restore test is too old. The newest backups may not be restorable.',
           },
@@ -33,10 +33,10 @@ export function backupAlerts(watched: Watched): AlertProps[] {
     {
       name: 'BackupTooOld',
       severity: 'warning',
-      expr: watched.isShared
+      expr: monitored.isShared
         ? `${sharedTooOld('backup_age_seconds')} or (${limitOf('backup_age_seconds')} unless on ${BY_CRON_JOB} kube_cronjob_created)`
         : ofTopology(`${taken.sinceSuccess} > ${backup.lateAfter} or absent(${taken.created})`),
-      lasting,
+      forSeconds: lasting,
       summary: "has no recent backup, or its CronJob's metrics are missing",
       description:
         'The last successful backup is too old, or kube-state-metrics does not report the CronJob. Recent writes may not be in any backup.',

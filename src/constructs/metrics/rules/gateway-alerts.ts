@@ -1,11 +1,11 @@
-import { Series, type Watched } from '../watched.js';
+import { type MonitoredTopology, SeriesSelectors } from '../monitored-topology.js';
 import { type AlertProps, BY_POD } from './alert.js';
-import { Patience } from './patience.js';
+import { AlertDurations } from './durations.js';
 
 /** The alerts of a topology with gateways. The agents do not monitor the gateway, so their alerts miss its failures. */
-export function gatewayAlerts(watched: Watched): AlertProps[] {
-  if (!watched.hasGateway) return [];
-  const series = new Series(watched);
+export function gatewayAlerts(monitored: MonitoredTopology): AlertProps[] {
+  if (!monitored.hasGateway) return [];
+  const series = new SeriesSelectors(monitored);
   const up = (endpoint: string) => `max ${BY_POD} (${series.other('up', { endpoint })})`;
   return [
     {
@@ -13,8 +13,8 @@ export function gatewayAlerts(watched: Watched): AlertProps[] {
       severity: 'critical',
       // If the agent does not respond either, the whole pod is down, and a failover handles that.
       expr: `${up('gateway')} == 0 and ${up('agent')} == 1`,
-      lasting: new Patience(watched).ofMaster,
-      ofPod: true,
+      forSeconds: new AlertDurations(monitored).forMaster,
+      isPerPod: true,
       summary: 'has a gateway that does not respond',
       description:
         "A pod's gateway is down while its agent is up. Clients cannot connect through it, and this causes no failover.",

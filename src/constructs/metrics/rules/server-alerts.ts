@@ -1,24 +1,24 @@
+import { type MonitoredTopology, SeriesSelectors } from '../monitored-topology.js';
 import { Thresholds } from '../thresholds.js';
-import { Series, type Watched } from '../watched.js';
 import { type AlertProps, BY_POD, BY_TOPOLOGY } from './alert.js';
-import { Patience } from './patience.js';
+import { AlertDurations } from './durations.js';
 import { unlessReceiving } from './receiving-alerts.js';
 
 /** Returns the alerts that use the exporter's metrics. */
-export function serverAlerts(watched: Watched): AlertProps[] {
-  if (!watched.exporter) return [];
-  const series = new Series(watched, { endpoint: 'redis' });
-  const patience = new Patience(watched);
-  const { appendOnly, snapshots, evicts } = watched;
-  const thresholds = new Thresholds(watched);
+export function serverAlerts(monitored: MonitoredTopology): AlertProps[] {
+  if (!monitored.exporter) return [];
+  const series = new SeriesSelectors(monitored, { endpoint: 'redis' });
+  const durations = new AlertDurations(monitored);
+  const { appendOnly, snapshots, evicts } = monitored;
+  const thresholds = new Thresholds(monitored);
   const ofPod = (how: 'min' | 'max', name: string) => `${how} ${BY_POD} (${series.other(name)})`;
   const full: AlertProps = {
     name: 'MemoryNearLimit',
     requires: 'no_eviction',
     severity: 'warning',
     expr: `${ofPod('max', 'redis_memory_used_bytes')} / (${ofPod('max', 'redis_memory_max_bytes')} > 0) > ${NEARLY_FULL}`,
-    lasting: patience.atLeast(600),
-    ofPod: true,
+    forSeconds: durations.atLeast(600),
+    isPerPod: true,
     summary: 'uses {{ $value | humanizePercentage }} of maxmemory',
     description:
       'A server uses more than 90 % of maxmemory. At the limit it rejects writes with OOM, because maxmemoryPolicy is noeviction.',
@@ -28,8 +28,8 @@ export function serverAlerts(watched: Watched): AlertProps[] {
     requires: 'append_only',
     severity: 'critical',
     expr: `${ofPod('min', 'redis_aof_last_write_status')} == 0 or ${ofPod('min', 'redis_aof_last_bgrewrite_status')} == 0`,
-    lasting: patience.atLeast(120),
-    ofPod: true,
+    forSeconds: durations.atLeast(120),
+    isPerPod: true,
     summary: 'cannot write or rewrite its append-only file',
     description:
       'A server cannot write or rewrite its append-only file (AOF). If writing fails, a master rejects writes with MISCONF. If rewriting fails, the file keeps growing.',
@@ -39,8 +39,8 @@ export function serverAlerts(watched: Watched): AlertProps[] {
     requires: 'snapshots',
     severity: 'critical',
     expr: `${ofPod('min', 'redis_rdb_last_bgsave_status')} == 0`,
-    lasting: patience.atLeast(120),
-    ofPod: true,
+    forSeconds: durations.atLeast(120),
+    isPerPod: true,
     summary: 'failed to take its last snapshot',
     description:
       'The last snapshot of a server failed. A master rejects writes with MISCONF until a snapshot succeeds. Writes since the previous snapshot are not in any snapshot.',
@@ -54,7 +54,7 @@ export function serverAlerts(watched: Watched): AlertProps[] {
       requires: 'exporters',
       severity: 'warning',
       expr: `count ${BY_TOPOLOGY} (${ofPod('max', 'redis_up')} == 1) < ${thresholds.limit('exporters')} or ${thresholds.absent(series.other('redis_up'))}`,
-      lasting: patience.ofTopology,
+      forSeconds: durations.forTopology,
       summary: `has servers without metrics: fewer than ${thresholds.text('exporters')} exporters report`,
       description:
         'The exporter of at least one server is down or cannot reach its server. The memory and persistence alerts cannot fire for that server.',
@@ -66,19 +66,19 @@ export function serverAlerts(watched: Watched): AlertProps[] {
 const NEARLY_FULL = 0.9;
 
 /** Returns the alerts that use the proxies' metrics. */
-export function proxyAlerts(watched: Watched): AlertProps[] {
-  if (!watched.masterProxies) return [];
-  const series = new Series(watched, { endpoint: 'haproxy' });
+export function proxyAlerts(monitored: MonitoredTopology): AlertProps[] {
+  if (!monitored.masterProxies) return [];
+  const series = new SeriesSelectors(monitored, { endpoint: 'haproxy' });
   return [
     {
       name: 'ProxyWithoutMaster',
       severity: 'critical',
       expr: unlessReceiving(
         `max ${BY_POD} (${series.other('haproxy_backend_active_servers', { proxy: 'master' })}) == 0`,
-        watched,
+        monitored,
       ),
-      lasting: new Patience(watched).ofMaster,
-      ofPod: true,
+      forSeconds: new AlertDurations(monitored).forMaster,
+      isPerPod: true,
       summary: 'is a proxy without a master',
       description:
         'No agent reports a master to this proxy. If the agent of the last master is unreachable, the proxy keeps routing to that server. Otherwise it closes client connections. If a master exists, the proxy cannot reach its agent.',

@@ -2,9 +2,9 @@
 import { FEED_PORT } from '../../../contract/ports.js';
 import { Backups } from '../../backup/backups.js';
 import { bucketEgress } from '../../backup/rclone.js';
-import { BRIDGE_LISTENERS, Bridge } from '../../mover/bridge.js';
+import { BRIDGE_LISTENERS, BridgeDeployment } from '../../mover/bridge.js';
 import type { FeederProps } from '../../mover/feeder-deployment.js';
-import { MOVER_LISTENERS, Mover } from '../../mover/mover.js';
+import { MOVER_LISTENERS, MoverDeployment } from '../../mover/mover.js';
 import type { Listener } from '../../network/exposure.js';
 import { dataMemory } from '../../server/memory-budget.js';
 import type { TopologySettings } from '../settings.js';
@@ -26,7 +26,7 @@ export function addMover(context: TopologyContext, mounts: Mounts): void {
     reaches: ['anything'],
   });
   const isFeeder = migrateFrom !== undefined;
-  new Mover(context.scope, 'Mover', {
+  new MoverDeployment(context.scope, 'Mover', {
     ...feederProps(context, mounts),
     external,
     direction: isFeeder ? 'from' : 'to',
@@ -43,7 +43,11 @@ export function addBridge(context: TopologyContext, mounts: Mounts): void {
     listens: [...BRIDGE_LISTENERS, FEED_LISTENER],
     reaches: ['anything'],
   });
-  new Bridge(context.scope, 'Bridge', { ...feederProps(context, mounts), otherSite: standbyOf, isFeeder: true });
+  new BridgeDeployment(context.scope, 'Bridge', {
+    ...feederProps(context, mounts),
+    otherSite: standbyOf,
+    isFeeder: true,
+  });
 }
 
 export function addBackups(context: TopologyContext, mounts: Mounts): void {

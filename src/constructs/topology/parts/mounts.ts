@@ -1,8 +1,8 @@
-import { BACKUP_USER } from '../../../redis/own-users.js';
+import { BACKUP_USER } from '../../../redis/internal-users.js';
 import { listedUsers, Password } from '../../auth/password.js';
 import { addBackupPassword } from '../../backup/backup-password.js';
 import { Certificate } from '../../tls/certificate.js';
-import { hasBackupUser, hasGateway, rightsOf } from '../members.js';
+import { aclPropsOf, hasBackupUser, hasGateway } from '../members.js';
 import { tlsAddresses, tlsNames } from '../tls-names.js';
 import { TopologyConfig } from '../topology-config.js';
 import { bytes } from '../units.js';
@@ -15,7 +15,7 @@ export function addMounts({ scope, settings, part }: TopologyContext): Mounts {
     ...part,
     redis: settings,
     sentinel: { ...settings, memoryLimit: bytes(resources.sentinel.limits.memory) },
-    rights: rightsOf(settings),
+    acl: aclPropsOf(settings),
     hasGateway: hasGateway(settings),
   });
   const listed = listedUsers(settings.name, auth, settings.verification !== undefined);

@@ -4,7 +4,7 @@ import { EXTERNAL_LISTENERS } from '../../access/external-services.js';
 import { proxyEgress, proxyListeners } from '../../access/proxies.js';
 import { AGENT_LISTENERS } from '../../agent/agent-container.js';
 import { EXPORTER_LISTENERS } from '../../metrics/exporter-container.js';
-import type { Listener, Reach } from '../../network/exposure.js';
+import type { EgressTarget, Listener } from '../../network/exposure.js';
 import { TopologyNetworkPolicy } from '../../network/topology-network-policy.js';
 import { hasBackupUser } from '../members.js';
 import { engineListeners } from '../ports.js';
@@ -16,7 +16,7 @@ interface PolicyOptions {
   readonly components: readonly Component[];
   /** @default - the pods accept no connections */
   readonly listens?: readonly Listener[];
-  readonly reaches: readonly Reach[];
+  readonly reaches: readonly EgressTarget[];
 }
 
 /** Adds the NetworkPolicy of some components, unless the topology has `network: none`. */

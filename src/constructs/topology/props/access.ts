@@ -4,7 +4,7 @@ import type { ServiceOptions } from '../../access/services.js';
 import { type EntriesOf, flagOr, mapping, optionsOf } from '../../schema/mappings.js';
 import { required } from '../../schema/value-kind.js';
 import { choice, count, listOf, text, textsByName } from '../../schema/values.js';
-import { fault, QUALIFIED_NAME, type Violation } from '../violation.js';
+import { QUALIFIED_NAME, type Violation, violation } from '../violation.js';
 import { type ExternalAccessOptions, externalAccessRules, NODE_PORTS, USE_EXTERNAL_ACCESS } from './external-access.js';
 import type { MemberSettings } from './members.js';
 import { annotationRules } from './naming.js';
@@ -155,7 +155,7 @@ export function* accessRules(
   for (const name of ['master', 'read'] as const) {
     const { replicas } = optionsOf(access[name]) ?? {};
     if (replicas === undefined || (Number.isInteger(replicas) && replicas >= 1 && replicas <= MAX_PROXIES)) continue;
-    yield fault(
+    yield violation(
       ['access', name, 'replicas'],
       `'access.${name}.replicas' must be a whole number from 1 to ${MAX_PROXIES}`,
       replicas,
@@ -164,7 +164,7 @@ export function* accessRules(
   }
   const [ofMaster, ofRead] = [optionsOf(access.master)?.replicas, optionsOf(access.read)?.replicas];
   if (ofMaster !== undefined && ofRead !== undefined && ofMaster !== ofRead) {
-    yield fault(
+    yield violation(
       ['access', 'read', 'replicas'],
       "'access.read.replicas' must equal 'access.master.replicas'",
       `${ofRead} and ${ofMaster}`,
@@ -182,7 +182,7 @@ function* nodePortRules(services: Readonly<Record<string, ServiceOptions | undef
     const other = taken.get(service.nodePort);
     taken.set(service.nodePort, name);
     if (other === undefined) continue;
-    yield fault(
+    yield violation(
       ['access', name, 'nodePort'],
       `'access.${name}.nodePort' must differ from 'access.${other}.nodePort'`,
       service.nodePort,
@@ -198,7 +198,7 @@ export function* serviceRules(path: string[], service: ServiceOptions): Generato
   const prop = path.join('.');
   yield* annotationRules([...path, 'annotations'], annotations);
   if (nodePort !== undefined && type === 'ClusterIP') {
-    yield fault(
+    yield violation(
       [...path, 'nodePort'],
       `'${prop}.nodePort' must not be set for a ClusterIP Service`,
       nodePort,
@@ -208,7 +208,7 @@ export function* serviceRules(path: string[], service: ServiceOptions): Generato
     nodePort !== undefined &&
     !(Number.isInteger(nodePort) && nodePort >= MIN_NODE_PORT && nodePort <= MAX_NODE_PORT)
   ) {
-    yield fault(
+    yield violation(
       [...path, 'nodePort'],
       `'${prop}.nodePort' must be from ${MIN_NODE_PORT} to ${MAX_NODE_PORT}`,
       nodePort,
@@ -217,7 +217,7 @@ export function* serviceRules(path: string[], service: ServiceOptions): Generato
   }
   for (const [key, value] of Object.entries({ loadBalancerClass, loadBalancerSourceRanges })) {
     if (value === undefined || type === 'LoadBalancer') continue;
-    yield fault(
+    yield violation(
       [...path, key],
       `'${prop}.${key}' must not be set for a ${type} Service`,
       value,
@@ -225,7 +225,7 @@ export function* serviceRules(path: string[], service: ServiceOptions): Generato
     );
   }
   if (loadBalancerClass !== undefined && !QUALIFIED_NAME.test(loadBalancerClass)) {
-    yield fault(
+    yield violation(
       [...path, 'loadBalancerClass'],
       `'${prop}.loadBalancerClass' must be a label-style name with an optional prefix`,
       loadBalancerClass,
@@ -234,7 +234,7 @@ export function* serviceRules(path: string[], service: ServiceOptions): Generato
   }
   for (const [index, range] of (loadBalancerSourceRanges ?? []).entries()) {
     if (isRange(range)) continue;
-    yield fault(
+    yield violation(
       [...path, 'loadBalancerSourceRanges', index],
       `'${prop}.loadBalancerSourceRanges' must contain CIDR blocks`,
       range,

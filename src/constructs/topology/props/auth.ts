@@ -7,12 +7,12 @@ import {
   SentinelAuth,
 } from '../../auth/auth.js';
 import { NODE_IMAGE } from '../../kube/images.js';
-import { type EntriesOf, either, mapping, ways } from '../../schema/mappings.js';
+import { alternatives, type EntriesOf, either, mapping } from '../../schema/mappings.js';
 import { duration } from '../../schema/quantities.js';
 import { required } from '../../schema/value-kind.js';
 import { choice, count, flag, text } from '../../schema/values.js';
 import { seconds } from '../units.js';
-import { fault, objectNameRules, type Violation } from '../violation.js';
+import { objectNameRules, type Violation, violation } from '../violation.js';
 import { imageRules } from './engine.js';
 import type { NamingSettings } from './naming.js';
 import type { NetworkSettings } from './network.js';
@@ -83,7 +83,7 @@ const externalSecret = mapping<ExternalSecretFields>(
   'externalSecret: { store: { name: vault }, remoteKey: redis/cache }',
 );
 
-const sentinelAuth = ways<SentinelAuthFields, object, SentinelAuth>(
+const sentinelAuth = alternatives<SentinelAuthFields, object, SentinelAuth>(
   {
     secret: mapping<SentinelSecretFields>(
       { name: required(text('sentinel-auth')), key: text('password') },
@@ -94,7 +94,7 @@ const sentinelAuth = ways<SentinelAuthFields, object, SentinelAuth>(
   ({ secret }) => SentinelAuth.fromSecret(secret?.name ?? '', { key: secret?.key }),
 );
 
-const passwordSource = ways<Omit<AuthFields, keyof AuthOptions>, AuthOptions, Auth>(
+const passwordSource = alternatives<Omit<AuthFields, keyof AuthOptions>, AuthOptions, Auth>(
   {
     secret: mapping<SecretFields>({ name: text('cache-auth'), key: text('password') }, 'secret: { name: cache-auth }'),
     externalSecret,
@@ -122,7 +122,7 @@ export function resolveAuth({ auth, allowInsecureAuth }: AuthProps): AuthSetting
 /** Validates the authentication settings. Error messages never include a password. */
 export function* authRules(settings: AuthSettings & NamingSettings & NetworkSettings): Generator<Violation> {
   const { source, sentinels } = settings.auth;
-  yield* openDoorRules(settings);
+  yield* unauthenticatedAccessRules(settings);
   yield* userRules(settings.auth, settings.name);
   if (sentinels?.secret) yield* secretRules(sentinels.secret, ['auth', 'sentinels', 'secret']);
   switch (source.kind) {
@@ -156,7 +156,11 @@ export function* authRules(settings: AuthSettings & NamingSettings & NetworkSett
 }
 
 /** Rejects servers or Sentinels without a password on an open network, unless `allowInsecureAuth` is set. */
-function* openDoorRules({ auth, allowInsecureAuth, network }: AuthSettings & NetworkSettings): Generator<Violation> {
+function* unauthenticatedAccessRules({
+  auth,
+  allowInsecureAuth,
+  network,
+}: AuthSettings & NetworkSettings): Generator<Violation> {
   if (allowInsecureAuth || network.isClosed) return;
   const isOpen = auth.source.kind === 'none';
   if (!isOpen && (auth.sentinels === undefined || auth.sentinels.secret)) return;
@@ -173,7 +177,7 @@ function* externalRules({ store, remoteKey, refreshInterval }: ExternalSecretFie
   const path = ['auth', 'externalSecret'];
   yield* objectNameRules([...path, 'store', 'name'], store.name, 'a SecretStore or ClusterSecretStore', 'store.name');
   if (remoteKey === '') {
-    yield fault(
+    yield violation(
       [...path, 'remoteKey'],
       "'remoteKey' must not be empty",
       '',
@@ -190,7 +194,7 @@ function* externalRules({ store, remoteKey, refreshInterval }: ExternalSecretFie
 
 function* generatedRules({ length = 43, image }: GeneratedFields): Generator<Violation> {
   if (!Number.isInteger(length) || length < 22 || length > 512) {
-    yield fault(
+    yield violation(
       ['auth', 'generated', 'length'],
       "'length' must be a whole number from 22 to 512",
       length,

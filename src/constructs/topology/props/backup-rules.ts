@@ -1,7 +1,7 @@
 import { isUtcSecond } from '../../../contract/backups/selection.js';
-import type { BackupPlace, ResolvedBackup, ResolvedRestore } from '../../backup/choices.js';
+import type { BackupLocation, ResolvedBackup, ResolvedRestore } from '../../backup/resolved.js';
 import { Schedule } from '../../kube/schedule.js';
-import { fault, isDnsSubdomain, type Violation } from '../violation.js';
+import { isDnsSubdomain, type Violation, violation } from '../violation.js';
 import type { BackupSettings } from './backup.js';
 import type { ExternalSettings } from './external.js';
 import { egressRule, kubernetesRules } from './kubernetes.js';
@@ -19,18 +19,18 @@ export function* backupRules({
   if (backup) {
     yield* scheduleRules(backup);
     yield* retentionRules(backup);
-    yield* placeRules(backup, 'backup', 'to');
+    yield* locationRules(backup, 'backup', 'to');
     yield* nameRule(['backup', 'passwordSecret'], backup.passwordSecret, 'Secret');
   }
   if (!restore) return;
   yield* selectorRules(restore);
-  yield* placeRules(restore, 'restore', 'from');
+  yield* locationRules(restore, 'restore', 'from');
   if (migrateFrom) {
     const message =
       "'restore' must not be combined with 'migrateFrom'. Remove one of them. Both provide the initial data.";
     yield { path: ['restore'], message };
   }
-  const annotationsOf = ({ serviceAccount }: BackupPlace) => JSON.stringify(serviceAccount?.annotations);
+  const annotationsOf = ({ serviceAccount }: BackupLocation) => JSON.stringify(serviceAccount?.annotations);
   const isShared = backup && (backup.serviceAccount?.name ?? restore.serviceAccount?.name) === undefined;
   if (isShared && annotationsOf(backup) !== annotationsOf(restore)) {
     yield {
@@ -44,15 +44,15 @@ export function* backupRules({
 function* scheduleRules({ schedule, restoreTest, timeoutSeconds }: ResolvedBackup): Generator<Violation> {
   if (!Schedule.parse(schedule)) {
     const fix = "Write '0 3 * * *' for every night at 03:00 UTC.";
-    yield fault(['backup', 'schedule'], `'backup.schedule' must be ${CRON}`, schedule, fix);
+    yield violation(['backup', 'schedule'], `'backup.schedule' must be ${CRON}`, schedule, fix);
   }
   if (restoreTest !== undefined && !Schedule.parse(restoreTest)) {
     const fix = 'Remove it to run the test on Sundays at 05:00 UTC.';
-    yield fault(['backup', 'restoreTest'], `'backup.restoreTest' must be never, or ${CRON}`, restoreTest, fix);
+    yield violation(['backup', 'restoreTest'], `'backup.restoreTest' must be never, or ${CRON}`, restoreTest, fix);
   }
   if (timeoutSeconds < MIN_TIMEOUT_SECONDS) {
     const rule = `'backup.timeout' must be at least ${MIN_TIMEOUT_SECONDS}s`;
-    yield fault(
+    yield violation(
       ['backup', 'timeout'],
       rule,
       `${timeoutSeconds}s`,
@@ -72,7 +72,7 @@ function* retentionRules({ retention }: ResolvedBackup): Generator<Violation> {
     const least = key === 'keep' ? 1 : 0;
     if (value === undefined || (Number.isInteger(value) && value >= least && value <= MAX_KEEP)) continue;
     const rule = `'backup.${key}' must be a whole number from ${least} to ${MAX_KEEP}`;
-    yield fault(
+    yield violation(
       ['backup', key],
       rule,
       value,
@@ -85,15 +85,15 @@ function* selectorRules({ selector }: ResolvedRestore): Generator<Violation> {
   const { backup, time, beforeFlush, incarnation } = selector;
   if (backup !== undefined && !/^(\d{4}-\d\d-\d\dT\d\d-\d\d-\d\dZ(-[0-9a-f]{4})?|[^/]+\.rdb)$/.test(backup)) {
     const rule = "'restore.backup' must be the name of a backup, or of a file that ends in .rdb";
-    yield fault(['restore', 'backup'], rule, backup, 'Use a name such as 2026-12-22T03-00-00Z.');
+    yield violation(['restore', 'backup'], rule, backup, 'Use a name such as 2026-12-22T03-00-00Z.');
   }
   if (incarnation !== undefined && !/^[\w-]{4,}$/.test(incarnation)) {
     const rule = "'restore.incarnation' must be at least the first four characters of an incarnation's ID";
-    yield fault(['restore', 'incarnation'], rule, incarnation, "Copy it from the output of 'cdkrs backups'.");
+    yield violation(['restore', 'incarnation'], rule, incarnation, "Copy it from the output of 'cdkrs backups'.");
   }
   for (const [key, value] of Object.entries({ time, beforeFlush })) {
     if (value === undefined || isUtcSecond(value)) continue;
-    yield fault(
+    yield violation(
       ['restore', key],
       `'restore.${key}' must be a UTC timestamp in whole seconds`,
       value,
@@ -107,11 +107,11 @@ function* selectorRules({ selector }: ResolvedRestore): Generator<Violation> {
   }
 }
 
-function* placeRules(place: BackupPlace, prop: string, key: string): Generator<Violation> {
+function* locationRules(place: BackupLocation, prop: string, key: string): Generator<Violation> {
   const { claim, folder, config, serviceAccount, egress = [] } = place;
   if (claim === undefined && !/^[\w.-]+:/.test(folder)) {
     const rule = `'${prop}.${key}' must be an rclone path that starts with the name of a remote and a colon`;
-    yield fault([prop, key], rule, folder, "Write it as s3:bucket/redis, or set 'claim' to use a PVC.");
+    yield violation([prop, key], rule, folder, "Write it as s3:bucket/redis, or set 'claim' to use a PVC.");
   }
   yield* nameRule([prop, 'config'], config, 'Secret');
   yield* nameRule([prop, 'claim'], claim, 'PersistentVolumeClaim');
@@ -130,7 +130,7 @@ function* placeRules(place: BackupPlace, prop: string, key: string): Generator<V
 
 function* nameRule(path: string[], name: string | undefined, kind: string): Generator<Violation> {
   if (name === undefined || isDnsSubdomain(name)) return;
-  yield fault(
+  yield violation(
     path,
     `'${path.join('.')}' must be the name of a ${kind}`,
     name,

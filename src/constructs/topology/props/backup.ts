@@ -1,11 +1,11 @@
 import type { Cron, Duration, Size } from 'cdk8s';
+import { CLAIM_DIR } from '../../backup/rclone.js';
 import type {
-  BackupPlace,
+  BackupLocation,
   BackupServiceAccountOptions,
   ResolvedBackup,
   ResolvedRestore,
-} from '../../backup/choices.js';
-import { CLAIM_DIR } from '../../backup/rclone.js';
+} from '../../backup/resolved.js';
 import type { NetworkEgressRule } from '../../kube/objects.js';
 import { type NameOrResource, nameOf } from '../../kube/reference.js';
 import { type EntriesOf, mapping } from '../../schema/mappings.js';
@@ -204,16 +204,16 @@ export function resolveBackup(
   topology: { readonly name: string; readonly memory: Size },
 ): BackupSettings {
   return {
-    backup: backup && backupChoice(backup, topology.name, topology.memory),
-    restore: restore && restoreChoice(restore, backup),
+    backup: backup && resolvedBackup(backup, topology.name, topology.memory),
+    restore: restore && resolvedRestore(restore, backup),
   };
 }
 
-function backupChoice(backup: BackupOptions, name: string, memory: Size): ResolvedBackup {
+function resolvedBackup(backup: BackupOptions, name: string, memory: Size): ResolvedBackup {
   const { keep = DEFAULT_KEEP, keepDaily: daily, keepWeekly: weekly, keepMonthly: monthly, timeout } = backup;
   const { base, perGibibyte } = DEFAULT_TIMEOUT_SECONDS;
   return {
-    ...placeOf(`${backup.to.replace(/\/+$/, '')}/${name}`, backup),
+    ...locationOf(`${backup.to.replace(/\/+$/, '')}/${name}`, backup),
     schedule: expressionOf(backup.schedule),
     retention: backup.prune === false ? undefined : { last: keep, daily, weekly, monthly },
     timeoutSeconds: Math.ceil(timeout ? milliseconds(timeout) / 1000 : base + (perGibibyte * bytes(memory)) / 2 ** 30),
@@ -223,18 +223,18 @@ function backupChoice(backup: BackupOptions, name: string, memory: Size): Resolv
   };
 }
 
-function restoreChoice(restore: RestoreOptions, backup?: BackupOptions): ResolvedRestore {
+function resolvedRestore(restore: RestoreOptions, backup?: BackupOptions): ResolvedRestore {
   const { incarnation, beforeFlush, ignoreNewerBackups, serviceAccount = backup?.serviceAccount } = restore;
   const unlessLatest = (value?: string) => (value === 'latest' ? undefined : value);
   const point = { backup: unlessLatest(restore.backup), time: unlessLatest(restore.time), beforeFlush };
   return {
-    ...placeOf(restore.from, { egress: backup?.egress, ...restore, serviceAccount }),
+    ...locationOf(restore.from, { egress: backup?.egress, ...restore, serviceAccount }),
     selector: { incarnation, ...point, ignoreNewerBackups: ignoreNewerBackups || undefined },
     allowFunctions: restore.allowFunctions ?? false,
   };
 }
 
-function placeOf(path: string, { config, claim, serviceAccount, egress }: BackupStoreOptions): BackupPlace {
+function locationOf(path: string, { config, claim, serviceAccount, egress }: BackupStoreOptions): BackupLocation {
   const folder = claim === undefined ? path : `${CLAIM_DIR}/${path.replace(/^\/+/, '')}`;
   return { folder: folder.replace(/\/+$/, ''), config: nameOf(config), claim: nameOf(claim), serviceAccount, egress };
 }

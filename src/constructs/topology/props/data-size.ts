@@ -3,7 +3,7 @@ import type { EntriesOf } from '../../schema/mappings.js';
 import { size, sizeText } from '../../schema/quantities.js';
 import { memoryBudget, memoryForData } from '../../server/memory-budget.js';
 import { bytes } from '../units.js';
-import { fault, type Violation } from '../violation.js';
+import { type Violation, violation } from '../violation.js';
 
 const MIB = 2 ** 20;
 
@@ -39,7 +39,7 @@ export function* dataSizeRules(
       ? `Set 'memory' to at least ${needed}, or remove 'memory'.`
       : "Increase 'memory' or 'maxmemory'.";
   const held = `${Math.max(0, Math.floor(data / MIB))}Mi`;
-  yield fault(
+  yield violation(
     ['dataSize'],
     `'dataSize' must be at most ${held} with ${memory.asString()} of memory`,
     dataSize.asString(),

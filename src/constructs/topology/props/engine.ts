@@ -1,9 +1,9 @@
 import { Engine, type EngineKind, type EngineOptions, OLDEST_VERSION } from '../../../contract/engine/engine.js';
 import { REDIS_VERSION, VALKEY_VERSION } from '../../../contract/versions/images.js';
 import { EXPORTER_IMAGE, fromRegistry, HAPROXY_IMAGE, NODE_IMAGE, RCLONE_IMAGE } from '../../kube/images.js';
-import { type EntriesOf, either, mapping, type Ways, ways } from '../../schema/mappings.js';
+import { type Alternatives, alternatives, type EntriesOf, either, mapping } from '../../schema/mappings.js';
 import { text } from '../../schema/values.js';
-import { fault, type Violation } from '../violation.js';
+import { type Violation, violation } from '../violation.js';
 
 /** Replacements for the default images, each with a tag or a digest. */
 export interface ImageOptions {
@@ -114,8 +114,8 @@ interface EngineFields extends EngineDetails {
 
 type EngineDetails = Pick<EngineOptions, 'image' | 'digest'>;
 
-function engineOfVersion(): Ways<Engine> {
-  return ways<Omit<EngineFields, keyof EngineDetails>, EngineDetails, Engine>(
+function engineOfVersion(): Alternatives<Engine> {
+  return alternatives<Omit<EngineFields, keyof EngineDetails>, EngineDetails, Engine>(
     { redis: text(`"${REDIS_VERSION}"`), valkey: text(`"${VALKEY_VERSION}"`) },
     { image: text('registry.example.com/redis'), digest: text('sha256:…') },
     ({ redis, valkey }, details) => {
@@ -177,7 +177,7 @@ const REFERENCE = /^[a-z0-9]([a-z0-9._/:-]*[a-z0-9])?(:[\w][\w.-]{0,127})?(@sha2
 export function* imageRules(path: string[], image: string | undefined, example: string): Generator<Violation> {
   if (image === undefined || (REFERENCE.test(image) && image.length < 512)) return;
   const rule = `'${path.join('.')}' must be a valid image reference`;
-  yield fault(path, rule, image, `Write it as registry.example.com/${example}.`);
+  yield violation(path, rule, image, `Write it as registry.example.com/${example}.`);
 }
 
 function* overrideRules({ engine, registry, images = {} }: EngineProps): Generator<Violation> {
@@ -185,7 +185,7 @@ function* overrideRules({ engine, registry, images = {} }: EngineProps): Generat
     registry !== undefined &&
     !/^[a-z0-9]([a-z0-9.-]*[a-z0-9])?(:\d{1,5})?(\/[a-z0-9]([a-z0-9._-]*[a-z0-9])?)*$/.test(registry)
   ) {
-    yield fault(
+    yield violation(
       ['registry'],
       "'registry' must be a host with an optional port and path",
       registry,
@@ -201,7 +201,7 @@ function* overrideRules({ engine, registry, images = {} }: EngineProps): Generat
   }
   for (const [key, image] of Object.entries(references)) yield* imageRules(['images', key], image, 'name:tag');
   if (images.redis !== undefined && engine !== undefined && !engine.isOfficial) {
-    yield fault(
+    yield violation(
       ['images', 'redis'],
       "'images.redis' must not be combined with 'engine.image' or 'engine.digest'",
       images.redis,

@@ -1,9 +1,9 @@
 import type { SecretKeyOptions } from '../../auth/auth.js';
 import { ExternalRedis, type ExternalRedisOptions, type ExternalSentinelOptions } from '../../mover/external-redis.js';
-import { type EntriesOf, mapping, ways } from '../../schema/mappings.js';
+import { alternatives, type EntriesOf, mapping } from '../../schema/mappings.js';
 import { required } from '../../schema/value-kind.js';
 import { flag, listOf, text } from '../../schema/values.js';
-import { fault, type Violation } from '../violation.js';
+import { type Violation, violation } from '../violation.js';
 import { secretRules } from './secret.js';
 
 /** The props that migrate data into or out of a topology. */
@@ -60,7 +60,7 @@ interface SentinelFields extends Pick<ExternalSentinelOptions, 'masterName'> {
   readonly password?: boolean;
 }
 
-interface BesidesFields extends Pick<ExternalRedisOptions, 'user'> {
+interface CommonFields extends Pick<ExternalRedisOptions, 'user'> {
   /** The Secret that holds the password of the external Redis. @default - no password */
   readonly password?: PasswordReference;
   /** Connects to the external Redis with TLS. @default - no encryption */
@@ -68,7 +68,7 @@ interface BesidesFields extends Pick<ExternalRedisOptions, 'user'> {
 }
 
 /** `ExternalRedis` in a topology file. */
-interface ExternalRedisFields extends BesidesFields {
+interface ExternalRedisFields extends CommonFields {
   /** The address of a server, or of a Service in front of it, as `host` or `host:port`. */
   readonly server?: string;
   /** The Sentinels that monitor the external Redis. */
@@ -88,7 +88,7 @@ export const tlsEntries: EntriesOf<CertificateReference> = {
   ),
 };
 
-const EXTERNAL = ways<Omit<ExternalRedisFields, keyof BesidesFields>, BesidesFields, ExternalRedis>(
+const EXTERNAL = alternatives<Omit<ExternalRedisFields, keyof CommonFields>, CommonFields, ExternalRedis>(
   {
     server: text('redis-master.shop:6379'),
     sentinels: mapping<SentinelFields>(
@@ -133,8 +133,8 @@ export function resolveExternal({ migrateFrom, migrateTo }: ExternalProps): Exte
 export const ADDRESS = /^(\[[0-9a-fA-F:.]+\]|[A-Za-z0-9]([-A-Za-z0-9.]*[A-Za-z0-9])?)(:\d{1,5})?$/;
 
 export function* externalRules({ migrateFrom, migrateTo }: ExternalSettings): Generator<Violation> {
-  if (migrateFrom) yield* placeRules(migrateFrom, 'migrateFrom');
-  if (migrateTo) yield* placeRules(migrateTo, 'migrateTo');
+  if (migrateFrom) yield* locationRules(migrateFrom, 'migrateFrom');
+  if (migrateTo) yield* locationRules(migrateTo, 'migrateTo');
   if (migrateFrom && migrateTo) {
     yield {
       path: ['migrateTo'],
@@ -144,12 +144,12 @@ export function* externalRules({ migrateFrom, migrateTo }: ExternalSettings): Ge
   }
 }
 
-function* placeRules(place: ExternalRedis, prop: string): Generator<Violation> {
+function* locationRules(place: ExternalRedis, prop: string): Generator<Violation> {
   const isServer = place.server !== undefined;
   const addresses = place.server === undefined ? place.sentinels : [place.server];
   const path = isServer ? [prop, 'server'] : [prop, 'sentinels', 'hosts'];
   if (addresses.length === 0) {
-    yield fault(
+    yield violation(
       path,
       `'${path.join('.')}' must list at least one Sentinel`,
       'none',
@@ -158,7 +158,7 @@ function* placeRules(place: ExternalRedis, prop: string): Generator<Violation> {
   }
   for (const [index, address] of addresses.entries()) {
     if (ADDRESS.test(address)) continue;
-    yield fault(
+    yield violation(
       isServer ? path : [...path, index],
       `'${path.join('.')}' must be a host with an optional port`,
       address,

@@ -19,8 +19,8 @@ import type {
 } from '../../kube/objects.js';
 import type { NetworkIngressRule } from '../../network/network.js';
 import { type EntriesOf, mapping } from '../../schema/mappings.js';
-import { Reading } from '../../schema/reading.js';
-import { required, shown, type ValueKind } from '../../schema/value-kind.js';
+import { ReadContext } from '../../schema/read-context.js';
+import { describeValue, required, type ValueKind } from '../../schema/value-kind.js';
 import { choice, count, listOf, text, textsByName } from '../../schema/values.js';
 import type { Violation } from '../violation.js';
 
@@ -81,7 +81,7 @@ const labelSelector = kubernetesType<LabelSelector>('LabelSelector', '{ matchLab
 const cidr = checked(text('10.0.0.0/8'), (value) => {
   const [, address = '', bits] = /^(.*)\/(\d{1,3})$/.exec(value) ?? [];
   const isValid = isIP(address) !== 0 && Number(bits) <= (isIP(address) === 4 ? 32 : 128);
-  return !isValid && `must be a CIDR block such as 10.0.0.0/8, got ${shown(value)}`;
+  return !isValid && `must be a CIDR block such as 10.0.0.0/8, got ${describeValue(value)}`;
 });
 
 export const networkPeer = kubernetesType<NetworkPeer>(
@@ -107,7 +107,7 @@ const portOrName: ValueKind<number | string> = {
     const isNumber = Number.isInteger(input) && Number(input) >= 1 && Number(input) <= MAX_PORT;
     const isName = typeof input === 'string' && /^(?=.*[a-z])(?=.{1,15}$)[a-z0-9]+(-[a-z0-9]+)*$/.test(input);
     if (isNumber || isName) return input as number | string;
-    return at.fault(`must be a port number from 1 to ${MAX_PORT} or a port name, got ${shown(input)}`);
+    return at.error(`must be a port number from 1 to ${MAX_PORT} or a port name, got ${describeValue(input)}`);
   },
 };
 
@@ -148,10 +148,10 @@ export const extraIngressRule = kubernetesType<NetworkIngressRule>(
 /** Applies the checks of a topology file to a prop, because TypeScript's types cannot express all of them. */
 export function* kubernetesRules<T>(path: Violation['path'], kind: ValueKind<T>, value?: T): Generator<Violation> {
   if (value === undefined) return;
-  const reading = Reading.begin();
+  const context = ReadContext.begin();
   // The round trip removes properties that are undefined.
-  kind.read(JSON.parse(JSON.stringify(value)), reading);
-  for (const fault of reading.faults) {
+  kind.read(JSON.parse(JSON.stringify(value)), context);
+  for (const fault of context.faults) {
     const whole = [...path, ...fault.path];
     yield { path: whole, message: `'${whole.join('.')}' ${fault.message}` };
   }
@@ -172,7 +172,7 @@ function checked<T>(kind: ValueKind<T>, check?: Check<T>): ValueKind<T> {
     read(input, at) {
       const value = at.valid(() => kind.read(input, at));
       const message = value !== undefined && check?.(value);
-      return message ? at.fault(message) : value;
+      return message ? at.error(message) : value;
     },
   };
 }

@@ -1,4 +1,4 @@
-import { type EntriesOf, either, mapping, ways } from '../../schema/mappings.js';
+import { alternatives, type EntriesOf, either, mapping } from '../../schema/mappings.js';
 import { size } from '../../schema/quantities.js';
 import { required } from '../../schema/value-kind.js';
 import { count, text } from '../../schema/values.js';
@@ -43,7 +43,7 @@ export const memberKeys: EntriesOf<MemberProps> = {
   servers: count(3),
   sentinels: either(
     { 'with-servers': Sentinels.withServers() },
-    ways<SentinelsFields, object, Sentinels>(
+    alternatives<SentinelsFields, object, Sentinels>(
       {
         separate: mapping<SeparateSentinelsOptions>(
           {
@@ -85,7 +85,7 @@ export function resolveMembers(props: MemberProps, { profile }: ProfileSettings)
     hasSeparateSentinels: separate !== undefined,
     // Sentinel's view of the replicas is up to a second old. If the master is unreachable but still running, Sentinel
     // could therefore lose writes that were confirmed since. With fencing, the quorum is all Sentinels, and an agent
-    // starts the failover after it has queried the replicas (programs/agent/decide/switch.ts).
+    // starts the failover after it has queried the replicas (programs/agent/decide/failover.ts).
     quorum: props.quorum ?? (profile.values.fence ? sentinels : majority(sentinels)),
   };
 }

@@ -5,7 +5,7 @@ import { type EntriesOf, flagOr, mapping, optionsOf } from '../../schema/mapping
 import { duration } from '../../schema/quantities.js';
 import { choice, flag, text, textsByName } from '../../schema/values.js';
 import { seconds } from '../units.js';
-import { fault, type Violation } from '../violation.js';
+import { type Violation, violation } from '../violation.js';
 import { annotationRules, labelRules, type NamingSettings } from './naming.js';
 
 /** Options for the redis_exporter containers. */
@@ -136,7 +136,7 @@ export function* metricsRules({
   yield* labelRules(['metrics', 'monitor', 'labels'], monitor?.labels ?? {});
   yield* labelRules(['metrics', 'rules', 'labels'], rules?.labels ?? {});
   if (rules?.runbooks !== undefined && !/^https?:\/\/[^\s#]+$/.test(rules.runbooks)) {
-    yield fault(
+    yield violation(
       ['metrics', 'rules', 'runbooks'],
       "'runbooks' must be a URL without an anchor",
       rules.runbooks,

@@ -1,8 +1,8 @@
 import { OWN_LABELS } from '../../../contract/labels.js';
-import { LONGEST_TOPOLOGY_NAME } from '../../../contract/names.js';
+import { MAX_TOPOLOGY_NAME_LENGTH } from '../../../contract/names.js';
 import type { EntriesOf } from '../../schema/mappings.js';
 import { text, textsByName } from '../../schema/values.js';
-import { DNS_SUBDOMAIN, fault, isDnsLabel, LABEL_VALUE, QUALIFIED_NAME, type Violation } from '../violation.js';
+import { DNS_SUBDOMAIN, isDnsLabel, LABEL_VALUE, QUALIFIED_NAME, type Violation, violation } from '../violation.js';
 
 /** The props for names, labels and annotations. */
 export interface NamingProps {
@@ -57,16 +57,16 @@ export function resolveNaming(props: NamingProps & { readonly name: string }): N
 
 /** Validates the names, labels and annotations. */
 export function* namingRules(settings: NamingSettings): Generator<Violation> {
-  if (!/^[a-z]([-a-z0-9]*[a-z0-9])?$/.test(settings.name) || settings.name.length > LONGEST_TOPOLOGY_NAME) {
-    yield fault(
+  if (!/^[a-z]([-a-z0-9]*[a-z0-9])?$/.test(settings.name) || settings.name.length > MAX_TOPOLOGY_NAME_LENGTH) {
+    yield violation(
       ['name'],
-      `'name' must be at most ${LONGEST_TOPOLOGY_NAME} lower-case letters, digits and hyphens`,
+      `'name' must be at most ${MAX_TOPOLOGY_NAME_LENGTH} lower-case letters, digits and hyphens`,
       settings.name,
       'Choose a name that begins with a letter and does not end with a hyphen. The names of pods and Services are derived from it.',
     );
   }
   if (settings.namespace !== undefined && !isDnsLabel(settings.namespace)) {
-    yield fault(
+    yield violation(
       ['namespace'],
       "'namespace' must be at most 63 lower-case letters, digits and hyphens",
       settings.namespace,
@@ -74,7 +74,7 @@ export function* namingRules(settings: NamingSettings): Generator<Violation> {
     );
   }
   if (!/^[A-Za-z0-9._-]+$/.test(settings.masterName)) {
-    yield fault(
+    yield violation(
       ['masterName'],
       "'masterName' must contain only letters, digits, dots, hyphens and underscores",
       settings.masterName,
@@ -82,7 +82,7 @@ export function* namingRules(settings: NamingSettings): Generator<Violation> {
     );
   }
   if (!DNS_SUBDOMAIN.test(settings.clusterDomain)) {
-    yield fault(
+    yield violation(
       ['clusterDomain'],
       "'clusterDomain' must be a DNS domain without a trailing dot",
       settings.clusterDomain,
@@ -98,7 +98,7 @@ export function* labelRules(path: readonly string[], labels: Readonly<Record<str
   const prop = path.join('.');
   for (const [key, value] of Object.entries(labels)) {
     if (OWN_LABELS.includes(key)) {
-      yield fault(
+      yield violation(
         [...path, key],
         `'${prop}' must not contain a label that the topology's selectors use`,
         key,
@@ -107,7 +107,7 @@ export function* labelRules(path: readonly string[], labels: Readonly<Record<str
     } else if (!QUALIFIED_NAME.test(key)) {
       yield badKey(path, key);
     } else if (!LABEL_VALUE.test(value)) {
-      yield fault(
+      yield violation(
         [...path, key],
         `'${prop}' must have values of at most 63 letters, digits, hyphens, dots and underscores`,
         value,
@@ -125,7 +125,7 @@ export function* annotationRules(
 }
 
 function badKey(path: readonly string[], key: string): Violation {
-  return fault(
+  return violation(
     [...path, key],
     `'${path.join('.')}' must have valid Kubernetes keys`,
     key,

@@ -7,7 +7,7 @@ import {
 import { type EntriesOf, either, mapping } from '../../schema/mappings.js';
 import { mapped, type ValueKind } from '../../schema/value-kind.js';
 import { choice, listOf, text } from '../../schema/values.js';
-import { fault, isDnsLabel, type Violation } from '../violation.js';
+import { isDnsLabel, type Violation, violation } from '../violation.js';
 import { extraEgressRule, extraIngressRule, kubernetesRules, networkPeer } from './kubernetes.js';
 
 /** The props for the NetworkPolicy. */
@@ -83,7 +83,7 @@ export function* networkRules({ network }: NetworkSettings): Generator<Violation
   ] as const) {
     for (const [index, namespace] of namespaces.entries()) {
       if (isDnsLabel(namespace)) continue;
-      yield fault(
+      yield violation(
         ['network', ...path, index],
         "'namespaces' must contain namespace names",
         namespace,

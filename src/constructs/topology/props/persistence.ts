@@ -14,7 +14,7 @@ import {
 } from '../persistence.js';
 import type { Recovery } from '../profile.js';
 import { bytes } from '../units.js';
-import { fault, isDnsSubdomain, type Violation } from '../violation.js';
+import { isDnsSubdomain, type Violation, violation } from '../violation.js';
 import type { MemberProps } from './members.js';
 import { annotationRules, labelRules } from './naming.js';
 import type { ProfileSettings } from './profile.js';
@@ -137,7 +137,7 @@ export function* persistenceRules(
   }
   for (const [index, save] of (snapshots?.save ?? []).entries()) {
     if (/^[1-9]\d{0,8} [1-9]\d{0,8}$/.test(save)) continue;
-    yield fault(
+    yield violation(
       ['persistence', 'snapshots', 'save', index],
       "'save' must be a number of seconds and a number of changes, each at least 1",
       save,
@@ -159,7 +159,7 @@ export function* persistenceRules(
 
 function* classRules(name: string | undefined, path: string[]): Generator<Violation> {
   if (name === undefined || isDnsSubdomain(name)) return;
-  yield fault(
+  yield violation(
     path,
     "'storageClass' must be the name of a StorageClass",
     name,

@@ -1,4 +1,4 @@
-import type { AffinityOptions, PodOptions, PodTemplateHook, PodUser, Toleration } from '../../kube/pod-choices.js';
+import type { AffinityOptions, PodOptions, PodTemplateHook, PodUser, Toleration } from '../../kube/pod-options.js';
 import { GRACE_SECONDS } from '../../kube/pod-set.js';
 import { nameOf } from '../../kube/reference.js';
 import { Spread, type SpreadOptions } from '../../kube/spread.js';
@@ -6,7 +6,7 @@ import { type EntriesOf, either, mapping } from '../../schema/mappings.js';
 import { duration } from '../../schema/quantities.js';
 import { choice, count, listOf, named, text, textsByName } from '../../schema/values.js';
 import { seconds } from '../units.js';
-import { fault, isDnsSubdomain, LABEL_VALUE, QUALIFIED_NAME, type Violation } from '../violation.js';
+import { isDnsSubdomain, LABEL_VALUE, QUALIFIED_NAME, type Violation, violation } from '../violation.js';
 import { kubernetesRules, nodeAffinity } from './kubernetes.js';
 import { annotationRules, labelRules } from './naming.js';
 
@@ -127,7 +127,7 @@ export function* podRules({ pod, grace }: PodSettings): Generator<Violation> {
   yield* annotationRules(['pod', 'annotations'], pod.annotations ?? {});
   for (const [key, value] of Object.entries(pod.nodeSelector ?? {})) {
     if (QUALIFIED_NAME.test(key) && LABEL_VALUE.test(value)) continue;
-    yield fault(
+    yield violation(
       ['pod', 'nodeSelector', key],
       "'nodeSelector' must contain valid Kubernetes labels",
       `${key}: ${value}`,
@@ -144,7 +144,7 @@ function* userRules(user: PodOptions['securityContext'] = {}): Generator<Violati
   for (const [key, number] of Object.entries(user)) {
     const min = key === 'runAsUser' ? 1 : 0;
     if (number === undefined || (Number.isInteger(number) && number >= min && number <= MAX_USER_ID)) continue;
-    yield fault(
+    yield violation(
       ['pod', 'securityContext', key],
       `'${key}' must be a whole number from ${min} to ${MAX_USER_ID}`,
       number,
@@ -154,7 +154,7 @@ function* userRules(user: PodOptions['securityContext'] = {}): Generator<Violati
 }
 
 function notAName(path: Violation['path'], got: string): Violation {
-  return fault(
+  return violation(
     path,
     `'${path[1]}' must be a valid Kubernetes name`,
     got,
@@ -166,21 +166,21 @@ function* tolerationRules(pod: PodSettings['pod']): Generator<Violation> {
   for (const [index, { key, operator, value, effect, tolerationSeconds }] of (pod.tolerations ?? []).entries()) {
     const path = ['pod', 'tolerations', index];
     if (operator === 'Exists' && value !== undefined) {
-      yield fault(
+      yield violation(
         path,
         "'tolerations' must not have a 'value' with the operator Exists",
         value,
         "Remove 'value', or set 'operator: Equal'.",
       );
     } else if (key === undefined && operator !== 'Exists') {
-      yield fault(
+      yield violation(
         path,
         "'tolerations' must use the operator Exists if there is no 'key'",
         operator,
         "Add a 'key', or set 'operator: Exists' to tolerate all taints.",
       );
     } else if (tolerationSeconds !== undefined && effect !== 'NoExecute') {
-      yield fault(
+      yield violation(
         [...path, 'tolerationSeconds'],
         "'tolerationSeconds' must be used with the effect NoExecute",
         effect ?? 'no effect',

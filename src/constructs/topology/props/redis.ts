@@ -1,18 +1,18 @@
-import { takenSince, takes } from '../../../contract/engine/directives.js';
+import { supportedSince, supports } from '../../../contract/engine/directives.js';
 import type { EntriesOf } from '../../schema/mappings.js';
 import { size, sizeText } from '../../schema/quantities.js';
-import { isMapping, shown, type ValueKind } from '../../schema/value-kind.js';
+import { describeValue, isMapping, type ValueKind } from '../../schema/value-kind.js';
 import { choice, listOf } from '../../schema/values.js';
-import { Maxmemory } from '../../server/maxmemory.js';
-import { describeBudget, MIN_MEMORY, maxmemoryBounds, memoryBudget } from '../../server/memory-budget.js';
 import {
   MODULES,
   MODULES_SINCE,
   neededCommand,
   type RedisModule,
-  repeatsWhatIs,
-  whyOwned,
-} from '../../server/owned-directives.js';
+  repeatsFixedValue,
+  whyManaged,
+} from '../../server/managed-directives.js';
+import { Maxmemory } from '../../server/maxmemory.js';
+import { describeBudget, MIN_MEMORY, maxmemoryBounds, memoryBudget } from '../../server/memory-budget.js';
 import {
   type DirectiveValue,
   MAXMEMORY_POLICIES,
@@ -20,7 +20,7 @@ import {
   type RedisDirectives,
 } from '../../server/redis-config.js';
 import { bytes } from '../units.js';
-import { fault, type Violation } from '../violation.js';
+import { type Violation, violation } from '../violation.js';
 import type { EngineSettings } from './engine.js';
 import type { PersistenceSettings } from './persistence.js';
 import type { ProfileSettings } from './profile.js';
@@ -86,11 +86,11 @@ function share(): ValueKind<Maxmemory> {
       if (attempt) return Maxmemory.of(attempt);
       if (typeof input === 'string' && /^\d.*[a-zA-Z]$/.test(input)) return undefined;
       if (input === 0 || input === 'none') {
-        return at.fault(
+        return at.error(
           'must set a limit. Use a percentage or a size, such as 70% or 700Mi. Without a limit, a full server would be OOM-killed.',
         );
       }
-      return at.fault(`must be a percentage such as 70% or a size such as 700Mi, got ${shown(input)}`);
+      return at.error(`must be a percentage such as 70% or a size such as 700Mi, got ${describeValue(input)}`);
     },
   };
 }
@@ -106,11 +106,12 @@ function directives(example: string): ValueKind<RedisDirectives> {
       additionalProperties: { anyOf: [plain, { type: 'array', items: { type: ['string', 'number'] } }] },
     }),
     read(input, at) {
-      if (!isMapping(input)) return at.fault(`must be a mapping of directives such as ${example}, got ${shown(input)}`);
+      if (!isMapping(input))
+        return at.error(`must be a mapping of directives such as ${example}, got ${describeValue(input)}`);
       for (const [name, value] of Object.entries(input)) {
         const valid =
           isPlain(value) || (Array.isArray(value) && value.every((each) => isPlain(each) && typeof each !== 'boolean'));
-        if (!valid) at.at(name).fault(`must be a redis.conf value or a list of values, got ${shown(value)}`);
+        if (!valid) at.at(name).error(`must be a redis.conf value or a list of values, got ${describeValue(value)}`);
       }
       return input as RedisDirectives;
     },
@@ -143,7 +144,7 @@ export function* redisRules(
 
 function* policyRules({ maxmemoryPolicy, engine }: RedisSettings & EngineSettings): Generator<Violation> {
   if (!MAXMEMORY_POLICIES.includes(maxmemoryPolicy)) {
-    yield fault(
+    yield violation(
       ['maxmemoryPolicy'],
       `'maxmemoryPolicy' must be one of ${MAXMEMORY_POLICIES.join(', ')}`,
       maxmemoryPolicy,
@@ -151,8 +152,8 @@ function* policyRules({ maxmemoryPolicy, engine }: RedisSettings & EngineSetting
     );
   }
   const directive = `maxmemory-policy ${maxmemoryPolicy}`;
-  const since = takenSince(directive);
-  if (since && !takes(directive, engine.kind, engine.version)) {
+  const since = supportedSince(directive);
+  if (since && !supports(directive, engine.kind, engine.version)) {
     yield {
       path: ['maxmemoryPolicy'],
       message: `'maxmemoryPolicy' must be supported by ${engine.kind} ${engine.version}, got ${maxmemoryPolicy}. Use ${maxmemoryPolicy.replace('lrm', 'lru')}, or ${since.engine} ${since.version} or newer.`,
@@ -194,16 +195,16 @@ function* directiveRules(
   chosen: Readonly<Record<string, string>>,
 ): Generator<Violation> {
   const path = ['redisConfig', name];
-  const owned = whyOwned(name);
+  const owned = whyManaged(name);
   if (!/^[a-z][a-z0-9._-]*$/.test(name)) {
-    yield fault(
+    yield violation(
       path,
       "'redisConfig' must contain lower-case directive names",
       name,
       'Write the name as in redis.conf.',
     );
   } else if (owned !== undefined) {
-    if (textsOf(value).every((text) => repeatsWhatIs(name, text, chosen))) return;
+    if (textsOf(value).every((text) => repeatsFixedValue(name, text, chosen))) return;
     yield {
       path,
       message: `'redisConfig' must not set '${name}', which is managed for you. ${owned}`,
@@ -211,7 +212,7 @@ function* directiveRules(
   } else if (textsOf(value).some((text) => text === '' || /\p{Cc}/u.test(text))) {
     yield {
       path,
-      message: `'redisConfig.${name}' must be a single, non-empty line, got ${shown(value)}. Write the value as in redis.conf. For an empty value, write '""'.`,
+      message: `'redisConfig.${name}' must be a single, non-empty line, got ${describeValue(value)}. Write the value as in redis.conf. For an empty value, write '""'.`,
     };
   } else if (name === 'rename-command') {
     for (const renamed of textsOf(value)) {
@@ -233,7 +234,7 @@ function textsOf(value: DirectiveValue): string[] {
 function* moduleRules({ modules, engine, images }: RedisSettings & EngineSettings): Generator<Violation> {
   const [unknown] = modules.filter((module) => !NAMES.includes(module));
   if (unknown !== undefined) {
-    yield fault(['modules'], `'modules' must contain only ${NAMES.join(', ')}`, unknown, 'Use one of these names.');
+    yield violation(['modules'], `'modules' must contain only ${NAMES.join(', ')}`, unknown, 'Use one of these names.');
   }
   if (modules.length === 0) return;
   if (engine.kind !== MODULES_SINCE.engine || !engine.isAtLeast(MODULES_SINCE.version)) {
@@ -243,6 +244,6 @@ function* moduleRules({ modules, engine, images }: RedisSettings & EngineSetting
     };
   }
   if (new Set(modules).size < modules.length) {
-    yield fault(['modules'], "'modules' must not contain duplicates", modules.join(', '), 'List each module once.');
+    yield violation(['modules'], "'modules' must not contain duplicates", modules.join(', '), 'List each module once.');
   }
 }

@@ -1,10 +1,10 @@
 import { Size } from 'cdk8s';
-import { clientsOfProxy } from '../../access/proxies.js';
+import { proxyMaxClients } from '../../access/proxies.js';
 import { MIN_GATEWAY_MEMORY } from '../../gateway/connection-limits.js';
 import type { ContainerResources } from '../../kube/resources.js';
 import { type EntriesOf, mapping } from '../../schema/mappings.js';
 import { cpu, size, sizeText } from '../../schema/quantities.js';
-import { clientsOfSentinel, MIN_SENTINEL_MEMORY } from '../../sentinel/sentinel-memory.js';
+import { MIN_SENTINEL_MEMORY, sentinelClientCapacity } from '../../sentinel/sentinel-memory.js';
 import { describeBudget, MIN_MEMORY, memoryBudget } from '../../server/memory-budget.js';
 import { bytes } from '../units.js';
 import type { Violation } from '../violation.js';
@@ -123,12 +123,12 @@ export interface ResourceProps extends DataSizeProps {
 }
 
 /** The resolved requests and limits of each kind of container. */
-export type ResourcesOfAll = Readonly<Record<keyof ResourceOptions, ContainerResources>>;
+export type ResolvedResources = Readonly<Record<keyof ResourceOptions, ContainerResources>>;
 
 export interface ResourceSettings extends Required<Omit<ResourceProps, 'defaultCpuLimit' | 'dataSize'>> {
   /** The CPU limit of containers that have none. */
   readonly defaultCpuLimit?: string;
-  readonly resources: ResourcesOfAll;
+  readonly resources: ResolvedResources;
 }
 
 const amounts = (example: string) => mapping<ResourceAmounts>({ cpu: cpu(), memory: size('512Mi') }, example);
@@ -165,28 +165,28 @@ export const resourceKeys: EntriesOf<ResourceProps> = {
   defaultCpuLimit: cpu(),
 };
 
-const BESIDE = { cpu: '50m', memory: Size.mebibytes(128) };
+const SIDECAR_DEFAULTS = { cpu: '50m', memory: Size.mebibytes(128) };
 
 /** The request fits 2,000 clients on one Sentinel, and the limit 4,000 (sentinel-memory.ts). */
-const OF_SENTINEL = { ...BESIDE, memoryRequest: Size.mebibytes(64) };
+const SENTINEL_DEFAULTS = { ...SIDECAR_DEFAULTS, memoryRequest: Size.mebibytes(64) };
 
 /** The request covers the peak in `npm run bench:memory`. The limit also covers Node.js' program file in the page cache. */
-const OF_AGENT = { ...BESIDE, memoryRequest: Size.mebibytes(32) };
+const AGENT_DEFAULTS = { ...SIDECAR_DEFAULTS, memoryRequest: Size.mebibytes(32) };
 
 /**
  * During a TLS transition, all traffic passes through the agent. With the usual CPU request, the agent stalled for a
  * third of the time on a busy node, and the master was fenced repeatedly.
  */
-const OF_PASSING_AGENT = { ...BESIDE, cpu: '200m' };
+const PROXYING_AGENT_DEFAULTS = { ...SIDECAR_DEFAULTS, cpu: '200m' };
 
 /** See gateway/connection-limits.ts for the use of this memory. */
-const OF_GATEWAY = { cpu: '100m', memory: Size.mebibytes(256) };
+const GATEWAY_DEFAULTS = { cpu: '100m', memory: Size.mebibytes(256) };
 
 /** The exporter uses 15 to 25 MiB, and needs CPU only during a scrape. */
-const OF_EXPORTER = { cpu: '10m', memory: Size.mebibytes(64) };
+const EXPORTER_DEFAULTS = { cpu: '10m', memory: Size.mebibytes(64) };
 
 /** Enough for Node.js with a heap of 256 MiB, and for the buffers of a replication stream. */
-const OF_DATA_COPY = { cpu: '100m', memory: Size.mebibytes(512) };
+const DATA_COPY_DEFAULTS = { cpu: '100m', memory: Size.mebibytes(512) };
 
 export function resolveResources(props: ResourceProps & TlsProps): ResourceSettings {
   const { memory, resources = {}, tls } = props;
@@ -197,14 +197,14 @@ export function resolveResources(props: ResourceProps & TlsProps): ResourceSetti
     defaultCpuLimit: cpuText(props.defaultCpuLimit),
     resources: {
       redis,
-      sentinel: resolveContainer(resources.sentinel, OF_SENTINEL),
-      agent: resolveContainer(resources.agent, tls?.transition ? OF_PASSING_AGENT : OF_AGENT),
-      gateway: resolveContainer(resources.gateway, OF_GATEWAY),
-      exporter: resolveContainer(resources.exporter, OF_EXPORTER),
-      proxy: resolveContainer(resources.proxy, BESIDE),
-      jobs: resolveContainer(resources.jobs, BESIDE),
-      backup: resolveContainer(resources.backup, OF_DATA_COPY),
-      mover: resolveContainer(resources.mover, OF_DATA_COPY),
+      sentinel: resolveContainer(resources.sentinel, SENTINEL_DEFAULTS),
+      agent: resolveContainer(resources.agent, tls?.transition ? PROXYING_AGENT_DEFAULTS : AGENT_DEFAULTS),
+      gateway: resolveContainer(resources.gateway, GATEWAY_DEFAULTS),
+      exporter: resolveContainer(resources.exporter, EXPORTER_DEFAULTS),
+      proxy: resolveContainer(resources.proxy, SIDECAR_DEFAULTS),
+      jobs: resolveContainer(resources.jobs, SIDECAR_DEFAULTS),
+      backup: resolveContainer(resources.backup, DATA_COPY_DEFAULTS),
+      mover: resolveContainer(resources.mover, DATA_COPY_DEFAULTS),
     },
   };
 }
@@ -275,7 +275,7 @@ export function* resourceRules(settings: ResourceSettings, props: ResourceProps)
       message: `'${path.join('.')}' must be at most ${sizeText(MAX_MEMORY)}, got ${settings.memory.asString()}. Choose a size that fits on a node.`,
     };
   }
-  const clients = grouped(clientsOfSentinel(bytes(resources.sentinel.limits.memory)));
+  const clients = grouped(sentinelClientCapacity(bytes(resources.sentinel.limits.memory)));
   const minimums = [
     [
       'sentinel',
@@ -286,7 +286,7 @@ export function* resourceRules(settings: ResourceSettings, props: ResourceProps)
     [
       'proxy',
       MIN_PROXY_MEMORY,
-      `HAProxy uses up to 32 MiB plus 40 KiB per client, so this size allows ${clientsOfProxy(resources.proxy)} clients.`,
+      `HAProxy uses up to 32 MiB plus 40 KiB per client, so this size allows ${proxyMaxClients(resources.proxy)} clients.`,
     ],
     ['gateway', MIN_GATEWAY_MEMORY, 'Node.js and the client buffers use up to 128 MiB.'],
     ['jobs', MIN_NODE_MEMORY, 'Node.js uses up to 64 MiB.'],

@@ -1,4 +1,4 @@
-import { fault, objectNameRules, propName, type Violation } from '../violation.js';
+import { objectNameRules, propName, type Violation, violation } from '../violation.js';
 
 /** Checks the name and the key of a Secret. */
 export function* secretRules(
@@ -16,5 +16,5 @@ export function secretNameRules(path: Violation['path'], name: string | undefine
 export function* secretKeyRules(path: Violation['path'], key: string, byDefault: string): Generator<Violation> {
   if (/^[-\w.]{1,253}$/.test(key)) return;
   const rule = `'${propName(path)}' must be a Secret key of letters, digits, hyphens, dots and underscores`;
-  yield fault(path, rule, key, `Remove it to use ${byDefault}.`);
+  yield violation(path, rule, key, `Remove it to use ${byDefault}.`);
 }

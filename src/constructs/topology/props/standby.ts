@@ -4,7 +4,7 @@ import { type EntriesOf, either, mapping } from '../../schema/mappings.js';
 import { required } from '../../schema/value-kind.js';
 import { text } from '../../schema/values.js';
 import type { TopologySettings } from '../settings.js';
-import { fault, type Violation } from '../violation.js';
+import { type Violation, violation } from '../violation.js';
 import { serviceKeys, serviceRules } from './access.js';
 import { ADDRESS, type CertificateReference, type PasswordReference, passwordKey, tlsEntries } from './external.js';
 import { kubernetesRules } from './kubernetes.js';
@@ -73,7 +73,7 @@ export function* standbyRules(settings: TopologySettings): Generator<Violation> 
   const { server, password, tls, service, from = [] } = standbyOf;
   if (!ADDRESS.test(server)) {
     const rule = "'standbyOf.server' must be a host with an optional port";
-    yield fault(['standbyOf', 'server'], rule, server, 'Write it as cache.west.example.com:8390.');
+    yield violation(['standbyOf', 'server'], rule, server, 'Write it as cache.west.example.com:8390.');
   }
   if (password) yield* secretRules({ key: 'password', ...password }, ['standbyOf', 'password']);
   if (tls) yield* secretNameRules(['standbyOf', 'tls', 'name'], tls.name);

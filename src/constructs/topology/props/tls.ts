@@ -1,5 +1,5 @@
 import type { TlsKeys } from '../../kube/tls-volume.js';
-import { type EntriesOf, mapping, ways } from '../../schema/mappings.js';
+import { alternatives, type EntriesOf, mapping } from '../../schema/mappings.js';
 import { duration } from '../../schema/quantities.js';
 import { required } from '../../schema/value-kind.js';
 import { choice, text } from '../../schema/values.js';
@@ -12,7 +12,7 @@ import {
   type TlsSecretOptions,
 } from '../../tls/tls.js';
 import { seconds } from '../units.js';
-import { fault, objectNameRules, type Violation } from '../violation.js';
+import { objectNameRules, type Violation, violation } from '../violation.js';
 import type { NamingSettings } from './naming.js';
 import { secretKeyRules, secretNameRules } from './secret.js';
 
@@ -66,7 +66,7 @@ const certManager = mapping<IssuedProps>(
 );
 
 export const tlsKeys: EntriesOf<TlsProps> = {
-  tls: ways<Omit<TlsFields, keyof TlsOptions>, TlsOptions, Tls>(
+  tls: alternatives<Omit<TlsFields, keyof TlsOptions>, TlsOptions, Tls>(
     { secret, certManager },
     { clients: choice(...TLS_CLIENTS), transition: choice(...TLS_TRANSITIONS) },
     ({ secret, certManager }, common) =>
@@ -106,7 +106,7 @@ function* timeRules({ duration, renewBefore }: IssuedProps, path: string[]): Gen
   const lasts = duration === undefined ? undefined : seconds(duration);
   const before = renewBefore === undefined ? undefined : seconds(renewBefore);
   if (lasts !== undefined && (!Number.isInteger(lasts) || lasts < MIN_DURATION_S)) {
-    yield fault(
+    yield violation(
       [...path, 'duration'],
       "'duration' must be whole seconds and at least 1h",
       `${lasts} s`,
@@ -115,7 +115,7 @@ function* timeRules({ duration, renewBefore }: IssuedProps, path: string[]): Gen
   }
   if (before === undefined) return;
   if (!Number.isInteger(before) || before < MIN_RENEWAL_S || (lasts !== undefined && before >= lasts)) {
-    yield fault(
+    yield violation(
       [...path, 'renewBefore'],
       "'renewBefore' must be whole seconds, at least 5m and less than 'duration'",
       `${before} s`,

@@ -7,7 +7,7 @@ import { type EntriesOf, mapping } from '../../schema/mappings.js';
 import { nearest } from '../../schema/nearest.js';
 import { required } from '../../schema/value-kind.js';
 import { choice, listOf, text } from '../../schema/values.js';
-import { fault, type Violation } from '../violation.js';
+import { type Violation, violation } from '../violation.js';
 import { secretRules } from './secret.js';
 
 export const userKeys: EntriesOf<Pick<AuthOptions, 'users' | 'defaultUser'>> = {
@@ -56,7 +56,7 @@ export function* userRules(auth: Auth, topology: string): Generator<Violation> {
     return;
   }
   if (users.length === 0 || users.length > MAX_USERS) {
-    yield fault(
+    yield violation(
       ['auth', 'users'],
       `'auth.users' must contain 1 to ${MAX_USERS} users`,
       users.length,
@@ -85,24 +85,24 @@ export function* userRules(auth: Auth, topology: string): Generator<Violation> {
         "'property' must be set if there are 'users'. Set it to the field with the topology's password, such as 'property: password'. The same entry holds each user's password under the user's name.",
     };
   }
-  for (const [index, user] of users.entries()) yield* oneRules(user, ['auth', 'users', index]);
+  for (const [index, user] of users.entries()) yield* singleUserRules(user, ['auth', 'users', index]);
   yield* pairRules(auth, users, topology);
 }
 
 /** A valid user name. It must also work as a key of a Secret and as a file name. */
 const NAME = /^[A-Za-z0-9][-\w.]{0,62}$/;
 
-function* oneRules(user: ApplicationUser, path: Violation['path']): Generator<Violation> {
+function* singleUserRules(user: ApplicationUser, path: Violation['path']): Generator<Violation> {
   const { name, keys = [], channels = [], commands = [], secret } = user;
   if (!NAME.test(name)) {
-    yield fault(
+    yield violation(
       [...path, 'name'],
       "'name' of a user must be 1 to 63 letters, digits, hyphens, dots and underscores",
       name,
       "Use the application's name, and begin with a letter or digit.",
     );
   } else if (RESERVED_USERS.includes(name)) {
-    yield fault(
+    yield violation(
       [...path, 'name'],
       `'name' of a user must not be one of ${RESERVED_USERS.join(', ')}`,
       name,
@@ -121,14 +121,14 @@ function* patternRules(prop: 'keys' | 'channels', pattern: string, path: Violati
   const body = prop === 'keys' ? pattern.replace(/^%(R|W|RW)~/, '') : pattern;
   const sign = prop === 'keys' ? '~' : '&';
   if (body.startsWith(sign) || body.startsWith('%')) {
-    yield fault(
+    yield violation(
       path,
       `'${prop}' must contain patterns without the ACL prefix '${body[0]}'`,
       pattern,
       'Write a pattern such as shop:*.',
     );
   } else if (!/^[^\s"'\p{Cc}]{1,512}$/u.test(body)) {
-    yield fault(
+    yield violation(
       path,
       `'${prop}' must contain patterns of 1 to 512 characters without spaces, quotes or control characters`,
       pattern,
@@ -155,7 +155,7 @@ function* commandRules(rule: string, path: Violation['path']): Generator<Violati
   const [, category] = /^[+-]@(.*)$/.exec(rule) ?? [];
   if (category !== undefined && !CATEGORIES.includes(category)) {
     const meant = nearest(category, CATEGORIES);
-    yield fault(
+    yield violation(
       path,
       "'commands' must use ACL categories that exist in Redis or Valkey",
       rule,
@@ -183,7 +183,7 @@ function* pairRules(auth: Auth, users: readonly ApplicationUser[], topology: str
   for (const [index, { name, secret }] of listedUsers(topology, auth, false).entries()) {
     const path = ['auth', 'users', index];
     if (names.has(name)) {
-      yield fault(
+      yield violation(
         [...path, 'name'],
         "'name' of a user must be unique",
         name,
@@ -195,7 +195,7 @@ function* pairRules(auth: Auth, users: readonly ApplicationUser[], topology: str
     const place = `${secret.name}/${secret.key}`;
     const other = taken.get(place);
     if (other !== undefined) {
-      yield fault(
+      yield violation(
         [...path, ...(users[index]?.secret ? ['secret'] : ['name'])],
         `The password of the user '${name}' must have its own Secret key`,
         place,

@@ -1,10 +1,10 @@
 import { NODE_IMAGE } from '../../kube/images.js';
-import { type EntriesOf, either, flagOr, mapping, optionsOf, ways } from '../../schema/mappings.js';
+import { alternatives, type EntriesOf, either, flagOr, mapping, optionsOf } from '../../schema/mappings.js';
 import { duration } from '../../schema/quantities.js';
 import { count, named, text } from '../../schema/values.js';
 import { Drill, type DrillOptions } from '../../verification/drill.js';
 import { VerificationHook } from '../../verification/verification-hook.js';
-import { type VerificationOptions, verificationFaults } from '../../verification/verification-options.js';
+import { type VerificationOptions, verificationViolations } from '../../verification/verification-options.js';
 import type { Violation } from '../violation.js';
 import { imageRules } from './engine.js';
 
@@ -32,7 +32,7 @@ interface DrillFields {
 
 const drillKeys = (example: string) => mapping<DrillOptions>({ limit: duration('1m'), writers: count(4) }, example);
 
-const drill = ways<DrillFields, object, Drill>(
+const drill = alternatives<DrillFields, object, Drill>(
   { switchover: drillKeys('switchover: { limit: 1m }'), observe: drillKeys('observe: { limit: 5m }') },
   {},
   ({ switchover, observe }) => (switchover ? Drill.switchover(switchover) : Drill.observe(observe)),
@@ -57,6 +57,7 @@ export function resolveVerification({ verification }: VerificationProps): Verifi
 
 export function* verificationRules({ verification }: VerificationSettings): Generator<Violation> {
   if (!verification) return;
-  for (const { path, message } of verificationFaults(verification)) yield { path: ['verification', ...path], message };
+  for (const { path, message } of verificationViolations(verification))
+    yield { path: ['verification', ...path], message };
   yield* imageRules(['verification', 'image'], verification.image, 'node:24');
 }

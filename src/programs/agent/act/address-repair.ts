@@ -3,14 +3,14 @@ import type { Reply } from '../../../redis/outcome.js';
 import { replicaPeers, viewOf } from '../../../redis/sentinel.js';
 import type { AgentContext } from '../agent-context.js';
 import { type AddressRepairMemory, decideAddressRepair, type FormerAddressUse } from '../decide/address-change.js';
-import type { Address, ServerInfo } from '../decide/known.js';
-import { Rhythm } from '../drive/rhythm.js';
+import type { MemberAddress, ServerInfo } from '../decide/observed-state.js';
+import { Periodic } from '../drive/periodic.js';
 import { event } from '../events.js';
 import { isSentinelOutdated } from '../observe/address-watch.js';
 import type { Link } from '../observe/link.js';
-import type { SocketWire } from '../observe/wire.js';
+import type { SocketTransport } from '../observe/transport.js';
 
-const POLL_MS = 1000;
+const REPAIR_POLL_MS = 1000;
 const REPLY_TIMEOUT_MS = 1000;
 
 export interface AddressRepairHooks {
@@ -24,43 +24,43 @@ export interface AddressRepairHooks {
  * its own, because the agent's other observations already translate former addresses into current ones.
  */
 export class AddressRepair {
-  private readonly rhythm = new Rhythm(POLL_MS);
+  private readonly schedule = new Periodic(REPAIR_POLL_MS);
   private memory: AddressRepairMemory = {};
   private isRunning = false;
 
   constructor(
     private readonly context: AgentContext,
-    private readonly wire: SocketWire,
+    private readonly transport: SocketTransport,
     private readonly hooks: AddressRepairHooks,
   ) {}
 
   tick(now: number): number {
-    if (this.rhythm.isUp(now) && !this.isRunning) {
+    if (this.schedule.isUp(now) && !this.isRunning) {
       this.isRunning = true;
       void this.repair().finally(() => {
         this.isRunning = false;
       });
     }
-    return this.rhythm.due;
+    return this.schedule.due;
   }
 
   private async repair(): Promise<void> {
-    const { settings, plan, clock, say } = this.context;
-    const own = plan.hasServer ? this.wire.servers.link(plan.me) : undefined;
+    const { settings, plan, clock, log } = this.context;
+    const own = plan.hasServer ? this.transport.servers.link(plan.me) : undefined;
     // With TLS the server announces its name, which does not change.
     if (!settings.tls) await send(own, 'CONFIG', 'SET', 'replica-announce-ip', plan.me);
     const { use, master } = await this.observe();
     const { orders, memory } = decideAddressRepair(use, this.memory, clock.now());
     this.memory = memory;
     for (const order of orders) {
-      say(event('address-repair', { order, master }));
+      log(event('address-repair', { order, master }));
       if (order === 'restart-sentinel') this.hooks.restartSentinel();
       else if (order === 'reconnect-to-master') await send(own, 'CLIENT', 'KILL', 'TYPE', 'master');
       else if (master !== undefined) await send(own, 'REPLICAOF', master, String(settings.redisPort));
     }
   }
 
-  private async observe(): Promise<{ readonly use: FormerAddressUse; readonly master?: Address }> {
+  private async observe(): Promise<{ readonly use: FormerAddressUse; readonly master?: MemberAddress }> {
     const { plan, memberNames } = this.context;
     const { canonical, isFormer } = memberNames;
     const upstreamOf = (info?: ServerInfo) => (info?.role === 'replica' ? canonical(info.master) : undefined);
@@ -87,7 +87,7 @@ export class AddressRepair {
   private async observeSentinel() {
     const { settings, plan, memberNames } = this.context;
     if (!plan.hasSentinel) return undefined;
-    const link = this.wire.sentinels.link(plan.nearest);
+    const link = this.transport.sentinels.link(plan.nearest);
     const view = await send(link, 'SENTINEL', 'MASTER', settings.masterName);
     const replicas = await send(link, 'SENTINEL', 'REPLICAS', settings.masterName);
     if (view === undefined || replicas === undefined) return undefined;
@@ -99,8 +99,8 @@ export class AddressRepair {
     };
   }
 
-  private async info(server: Address): Promise<ServerInfo | undefined> {
-    const reply = await send(this.wire.servers.link(server), 'INFO', 'replication', 'persistence');
+  private async info(server: MemberAddress): Promise<ServerInfo | undefined> {
+    const reply = await send(this.transport.servers.link(server), 'INFO', 'replication', 'persistence');
     return typeof reply === 'string' ? serverInfo(reply) : undefined;
   }
 }

@@ -4,19 +4,19 @@ import { withoutUnknown } from '../../../contract/engine/directives.js';
 import { versionIn } from '../../../contract/versions/version.js';
 import type { AgentContext } from '../agent-context.js';
 import { loginOf } from '../auth/accounts.js';
-import { pidFilePath, placesPath } from '../config/paths.js';
+import { pidFilePath, serverAddressesPath } from '../config/paths.js';
 import { busyReplyMs } from '../decide/busy.js';
-import type { Address } from '../decide/known.js';
+import type { MemberAddress } from '../decide/observed-state.js';
 import type { Order } from '../decide/orders.js';
 import { event } from '../events.js';
 import { remove, replaceFile, replaceFileOnDisk } from '../files.js';
 import { markSentinelCurrent } from '../observe/address-watch.js';
-import type { Container } from '../observe/container.js';
-import type { Volume } from '../observe/volume.js';
+import type { EngineContainer } from '../observe/container.js';
+import type { DataDirectory } from '../observe/volume.js';
 import { CLOSED_PORT, redisConf } from '../render/redis-conf.js';
 import { sentinelConf } from '../render/sentinel-conf.js';
+import { ownName } from '../tls/tls-store.js';
 import { bindOf } from '../tls/transition.js';
-import { ownName } from '../tls/trust.js';
 
 type Started<Kind extends Order['do']> = Extract<Order, { do: Kind }>;
 
@@ -27,27 +27,27 @@ type Started<Kind extends Order['do']> = Extract<Order, { do: Kind }>;
 export class Engines {
   constructor(
     private readonly context: AgentContext,
-    private readonly redis: Container,
-    private readonly sentinel: Container,
-    private readonly volume: Volume,
+    private readonly redis: EngineContainer,
+    private readonly sentinel: EngineContainer,
+    private readonly volume: DataDirectory,
     /**
      * Called just before the server is ordered to start, with its container's token and whether its files were moved
      * aside.
      */
-    private readonly serverStarted: (life: { readonly token: string; readonly aside: boolean }) => void,
+    private readonly serverStarted: (run: { readonly token: string; readonly aside: boolean }) => void,
   ) {}
 
   async startServer({ master, position, setAside }: Started<'start-server'>): Promise<void> {
-    const life = this.redis.waits;
-    if (!life) return;
-    const { settings, plan, passwords, accounts, trust, say } = this.context;
-    if (setAside) say(event('put-aside', { files: await this.volume.setAside(), reason: 'cannot-be-read' }));
+    const run = this.redis.waits;
+    if (!run) return;
+    const { settings, plan, passwords, accounts, tlsStore, log } = this.context;
+    if (setAside) log(event('put-aside', { files: await this.volume.setAside(), reason: 'cannot-be-read' }));
     const common = await readFile(join(settings.configDir, 'redis.conf'), 'utf8');
     const pidFile = pidFilePath(settings.runDir);
     remove(pidFile);
     const config = redisConf({
       // The image may contain a different engine version than the manifest states.
-      common: withoutUnknown(common, settings.engine, versionIn(life.version) ?? ''),
+      common: withoutUnknown(common, settings.engine, versionIn(run.version) ?? ''),
       busyReplyMs: busyReplyMs(plan),
       bind: bindOf(settings),
       port: settings.redisPort,
@@ -56,32 +56,32 @@ export class Engines {
       // The server announces its host name from the first stage of a TLS transition, so that no Sentinel of the next
       // stage sees it under both its name and its address.
       me: settings.tls ? ownName(settings) : plan.me,
-      admission: accounts.lines('server', passwords),
+      authLines: accounts.lines('server', passwords),
       login: loginOf(settings, 'replication', passwords.used),
-      tls: trust?.config,
+      tls: tlsStore?.config,
       master,
       ...(master === plan.me && { masterPort: CLOSED_PORT }),
       position,
     });
     replaceFile(join(settings.runDir, 'redis.conf'), config);
-    this.serverStarted({ token: life.token, aside: setAside === true });
-    this.redis.order('start', life.token);
+    this.serverStarted({ token: run.token, aside: setAside === true });
+    this.redis.order('start', run.token);
   }
 
-  endServer(): void {
+  killServer(): void {
     const token = this.redis.runs;
     if (token !== undefined) this.redis.order('kill', token);
   }
 
-  endSentinel(): void {
+  killSentinel(): void {
     const token = this.sentinel.runs;
     if (token !== undefined) this.sentinel.order('kill', token);
   }
 
   async startSentinel({ master, ...epochs }: Started<'start-sentinel'>): Promise<void> {
-    const life = this.sentinel.waits;
-    if (!life) return;
-    const { settings, plan, passwords, sentinelPasswords, accounts, trust } = this.context;
+    const run = this.sentinel.waits;
+    if (!run) return;
+    const { settings, plan, passwords, sentinelPasswords, accounts, tlsStore } = this.context;
     const dir = join(settings.dataDir, 'sentinel');
     const config = sentinelConf({
       common: await readFile(join(settings.configDir, 'sentinel.conf'), 'utf8'),
@@ -95,10 +95,10 @@ export class Engines {
       servers: plan.servers,
       sentinels: plan.sentinels,
       sentinelIds: plan.sentinelIds,
-      admission: accounts.lines('sentinel', sentinelPasswords),
+      authLines: accounts.lines('sentinel', sentinelPasswords),
       serverLogin: loginOf(settings, 'sentinel', passwords.used),
       sentinelLogin: loginOf(settings, 'sentinel', sentinelPasswords.used),
-      tls: trust?.config,
+      tls: tlsStore?.config,
       master,
       configEpoch: epochs.configEpoch,
       leaderEpoch: epochs.leaderEpoch,
@@ -106,14 +106,14 @@ export class Engines {
     });
     await Promise.all([
       replaceFileOnDisk(join(dir, 'sentinel.conf'), config),
-      replaceFileOnDisk(placesPath(settings.dataDir), placesText(plan.servers)),
+      replaceFileOnDisk(serverAddressesPath(settings.dataDir), formatServerAddresses(plan.servers)),
     ]);
     markSentinelCurrent(settings.runDir);
-    this.sentinel.order('start', life.token);
+    this.sentinel.order('start', run.token);
   }
 }
 
 /** Lists each server's ordinal and address. Addresses change when Services are recreated, but ordinals do not. */
-function placesText(servers: readonly Address[]): string {
+function formatServerAddresses(servers: readonly MemberAddress[]): string {
   return servers.map((address, ordinal) => `${ordinal} ${address}\n`).join('');
 }

@@ -1,19 +1,19 @@
 import { LEASE_CHANNEL } from '../../../contract/agent-keys.js';
 import type { AgentContext } from '../agent-context.js';
 import type { Order } from '../decide/orders.js';
-import type { Results } from '../drive/results.js';
+import type { OrderResults } from '../drive/results.js';
 import { Link } from '../observe/link.js';
 import { serverLink } from '../observe/servers.js';
 
 /**
  * More replicas than any topology has. WAIT for this many always times out, and requiring this many blocks all writes.
  */
-const NEVER_SO_MANY = 999;
+const UNREACHABLE_REPLICA_COUNT = 999;
 /** The timer that allows writes again is set this much later than needed, because each reset takes a new connection. */
 const RELEASE_STEP_MS = 2500;
 
 /** One period of the lease. */
-interface Term {
+interface LeaseTerm {
   readonly link: Link;
   /** The latest time at which this period ends, on the real-time clock. Infinity until the server has started it. */
   endsBy: number;
@@ -31,23 +31,23 @@ interface Term {
  * takes twice the CPU time, and a handshake with TLS.
  */
 export class Lease {
-  private term?: Term;
+  private term?: LeaseTerm;
   private readonly spare: Link[] = [];
   private release?: { readonly link: Link; readonly at: number };
 
   constructor(
     private readonly context: AgentContext,
-    private readonly results: Results,
+    private readonly results: OrderResults,
   ) {}
 
   hold({ ms, refuseMs, number }: Extract<Order, { do: 'hold-lease' }>): void {
     const before = this.term;
     const endsAt = this.now + ms;
-    const standing = this.takeSpare();
+    const spare = this.takeSpare();
     // Start the new period before the previous one is revoked.
-    this.term = this.begin(standing ?? this.openInPlaceOf(before?.link), ms, number);
-    if (standing && before) this.revoke(before, endsAt);
-    if (!standing) this.addSpare();
+    this.term = this.begin(spare ?? this.openReplacement(before?.link), ms, number);
+    if (spare && before) this.revoke(before, endsAt);
+    if (!spare) this.addSpare();
     this.releaseAfter(ms + refuseMs);
   }
 
@@ -57,44 +57,44 @@ export class Lease {
    * @param mayWrite also undo a refusal of writes, as a replica needs in case it is promoted
    */
   end(mayWrite: boolean): void {
-    for (const link of [this.term?.link, this.release?.link, ...this.spare.splice(0)]) link?.giveUp();
+    for (const link of [this.term?.link, this.release?.link, ...this.spare.splice(0)]) link?.abort();
     this.term = undefined;
     this.release = undefined;
     if (!mayWrite) return;
     const link = this.open();
-    this.allow(link, () => link.giveUp());
+    this.allow(link, () => link.abort());
   }
 
   private get now(): number {
     return this.context.clock.realNow();
   }
 
-  private begin(link: Link, ms: number, number: number): Term {
+  private begin(link: Link, ms: number, number: number): LeaseTerm {
     const term = { link, endsBy: Infinity, isRevoked: false };
     const begun = () => {
       term.endsBy = this.now + ms;
     };
     this.allow(link, begun, ['PUBLISH', LEASE_CHANNEL, this.context.plan.me]);
     wait(link, ms);
-    demand(link, NEVER_SO_MANY, () => {
+    setMinReplicas(link, UNREACHABLE_REPLICA_COUNT, () => {
       if (!term.isRevoked) this.results.set(number, 'done');
     });
     return term;
   }
 
-  private revoke(term: Term, nextEndsAt: number): void {
+  private revoke(term: LeaseTerm, nextEndsAt: number): void {
     const { link } = term;
     term.isRevoked = true;
     // A period that a stalled server started late could end after the next one, and would undo its refusal of writes.
-    if (term.endsBy >= nextEndsAt || link.standingSince === undefined) link.giveUp();
-    else this.allow(link, () => (this.term ? this.spare.push(link) : link.giveUp()));
+    if (term.endsBy >= nextEndsAt || link.connectedSince === undefined) link.abort();
+    else this.allow(link, () => (this.term ? this.spare.push(link) : link.abort()));
   }
 
   private releaseAfter(ms: number): void {
     const { release, now } = this;
-    if (release?.link.standingSince !== undefined && release.at >= now + ms) return;
+    if (release?.link.connectedSince !== undefined && release.at >= now + ms) return;
     // If the server has no room for this connection, there is no lease, and the other agents rely on down-after.
-    const link = this.openInPlaceOf(release?.link, () => this.end(false));
+    const link = this.openReplacement(release?.link, () => this.end(false));
     wait(link, ms + RELEASE_STEP_MS);
     this.allow(link);
     this.release = { link, at: now + ms + RELEASE_STEP_MS };
@@ -102,8 +102,8 @@ export class Lease {
 
   private takeSpare(): Link | undefined {
     for (let link = this.spare.shift(); link; link = this.spare.shift()) {
-      if (link.standingSince !== undefined) return link;
-      link.giveUp();
+      if (link.connectedSince !== undefined) return link;
+      link.abort();
     }
     return undefined;
   }
@@ -119,10 +119,10 @@ export class Lease {
    *
    * @param refused called if the server is alive but has no room for another client
    */
-  private openInPlaceOf(old: Link | undefined, refused?: () => void): Link {
+  private openReplacement(old: Link | undefined, refused?: () => void): Link {
     const link = this.open();
     link.ask(['PING'], ({ kind }) => {
-      old?.giveUp();
+      old?.abort();
       if (kind !== 'reply' && kind !== 'silent') refused?.();
     });
     return link;
@@ -133,16 +133,16 @@ export class Lease {
   }
 
   private allow(link: Link, done?: () => void, unanswered?: readonly string[]): void {
-    demand(link, this.context.plan.minReplicas, done, unanswered);
+    setMinReplicas(link, this.context.plan.minReplicas, done, unanswered);
   }
 }
 
 function wait(link: Link, ms: number): void {
-  link.ask(['WAIT', String(NEVER_SO_MANY), String(ms)], () => {});
+  link.ask(['WAIT', String(UNREACHABLE_REPLICA_COUNT), String(ms)], () => {});
 }
 
 /** Sets `min-replicas-to-write`, and calls `done` if that succeeds. */
-function demand(link: Link, replicas: number, done?: () => void, unanswered?: readonly string[]): void {
+function setMinReplicas(link: Link, replicas: number, done?: () => void, unanswered?: readonly string[]): void {
   const command = ['CONFIG', 'SET', 'min-replicas-to-write', String(replicas)];
   link.ask(command, ({ kind }) => kind === 'reply' && done?.(), undefined, unanswered);
 }

@@ -1,10 +1,10 @@
 import { connect } from 'node:net';
-import type { Result } from '../decide/known.js';
+import type { OrderResult } from '../decide/observed-state.js';
 
 /** The timeout of a probe. */
-const GIVE_UP_MS = 1000;
+const PROBE_TIMEOUT_MS = 1000;
 /** The errors with which the node's kernel refuses or resets a connection. They prove that the node is up. */
-const ANSWERS: readonly (string | undefined)[] = ['ECONNREFUSED', 'ECONNRESET'];
+const NODE_ALIVE_ERRORS: readonly (string | undefined)[] = ['ECONNREFUSED', 'ECONNRESET'];
 
 /**
  * Checks whether a node responds to a new connection, however busy its processes are. Silence produces no result.
@@ -13,12 +13,14 @@ const ANSWERS: readonly (string | undefined)[] = ['ECONNREFUSED', 'ECONNRESET'];
  * elsewhere: no route, an unknown name, or a Service without endpoints behind Cilium's socket load balancer (EPERM).
  * kube-proxy refuses connections to such a Service in the same way as a node's kernel.
  */
-export function probe(host: string, port: number, done: (result: Result) => void): void {
+export function probe(host: string, port: number, done: (result: OrderResult) => void): void {
   const socket = connect({ host, port });
-  socket.setTimeout(GIVE_UP_MS, () => socket.destroy());
+  socket.setTimeout(PROBE_TIMEOUT_MS, () => socket.destroy());
   socket.once('connect', () => {
     socket.destroy();
     done('done');
   });
-  socket.once('error', ({ code }: NodeJS.ErrnoException) => done(ANSWERS.includes(code) ? 'done' : 'refused'));
+  socket.once('error', ({ code }: NodeJS.ErrnoException) =>
+    done(NODE_ALIVE_ERRORS.includes(code) ? 'done' : 'refused'),
+  );
 }

@@ -1,11 +1,11 @@
 import type { Outcome } from '../../../redis/outcome.js';
-import type { Result } from '../decide/known.js';
+import type { OrderResult } from '../decide/observed-state.js';
 
 /**
  * Maps a command's outcome to an order's result. `refused` means that the command was certainly not executed. `failed`
  * means a timeout or a lost connection, so the command may have been executed, or may still be.
  */
-export function resultOf(outcome: Outcome): Result {
+export function resultOf(outcome: Outcome): OrderResult {
   switch (outcome.kind) {
     case 'reply':
       return 'done';

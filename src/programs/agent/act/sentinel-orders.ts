@@ -1,41 +1,41 @@
 import { isList } from '../../../redis/outcome.js';
 import type { AgentContext } from '../agent-context.js';
 import { loginOf } from '../auth/accounts.js';
-import { inPlaceOf } from '../decide/election.js';
-import type { Address } from '../decide/known.js';
-import type { Results } from '../drive/results.js';
-import type { SentinelState } from '../drive/seen.js';
-import type { Done } from '../observe/link.js';
-import type { Sentinels } from '../observe/sentinels.js';
+import { masterToReplace } from '../decide/election.js';
+import type { MemberAddress } from '../decide/observed-state.js';
+import type { MutableSentinelState } from '../drive/peer-state.js';
+import type { OrderResults } from '../drive/results.js';
+import type { OutcomeCallback } from '../observe/link.js';
+import type { SentinelConnections } from '../observe/sentinels.js';
 import { resultOf } from './result-of.js';
 
 /** The timeout for a command to a Sentinel. */
-const ORDER_MS = 1000;
+const COMMAND_TIMEOUT_MS = 1000;
 /** The timeout for commands that make a Sentinel write its file. */
-const ANNOUNCE_MS = 2000;
+const ANNOUNCE_TIMEOUT_MS = 2000;
 /** A Sentinel never votes in epoch 0, so a request in this epoch only returns its last vote. */
 const NO_EPOCH = 0;
-const NOBODY = 'nobody';
+const NO_CANDIDATE = 'nobody';
 
 /** Sends orders to the Sentinels. Commands go out in parallel, so a silent Sentinel does not delay the others. */
 export class SentinelOrders {
   constructor(
     private readonly context: AgentContext,
-    private readonly sentinels: Sentinels,
-    private readonly seen: ReadonlyMap<Address, SentinelState>,
-    private readonly results: Results,
+    private readonly sentinels: SentinelConnections,
+    private readonly seen: ReadonlyMap<MemberAddress, MutableSentinelState>,
+    private readonly results: OrderResults,
   ) {}
 
   /**
    * Requests every Sentinel's vote to replace `old`, and stores the votes in the observed state. Without `old`, each
    * Sentinel is asked about the master that it reports.
    */
-  askVotes(old: Address | undefined, epoch: number, number: number): void {
+  requestVotes(old: MemberAddress | undefined, epoch: number, number: number): void {
     this.askForLeader(old, epoch, this.context.plan.electorId, number);
   }
 
-  askGivenVotes(old: Address, number: number): void {
-    this.askForLeader(old, NO_EPOCH, NOBODY, number);
+  readVotes(old: MemberAddress, number: number): void {
+    this.askForLeader(old, NO_EPOCH, NO_CANDIDATE, number);
   }
 
   /**
@@ -43,31 +43,31 @@ export class SentinelOrders {
    * own messages, so the nearest one is named as the sender for all others, and another one as the sender for the
    * nearest.
    */
-  announce(master: Address, epoch: number, number: number | undefined): void {
+  announce(master: MemberAddress, epoch: number, number: number | undefined): void {
     const { plan } = this.context;
     const nearest = plan.sentinels.indexOf(plan.nearest);
     const all = this.all(number);
     for (const [place, address] of plan.sentinels.entries()) {
       const sender = place === nearest ? (nearest + 1) % plan.sentinels.length : nearest;
       const message = this.hello(address, sender, master, epoch);
-      this.tell(address, ['PUBLISH', '__sentinel__:hello', message], all, ANNOUNCE_MS);
+      this.send(address, ['PUBLISH', '__sentinel__:hello', message], all, ANNOUNCE_TIMEOUT_MS);
     }
   }
 
   flush(number: number): void {
-    this.tellAll(['SENTINEL', 'FLUSHCONFIG'], number, ANNOUNCE_MS);
+    this.sendToAll(['SENTINEL', 'FLUSHCONFIG'], number, ANNOUNCE_TIMEOUT_MS);
   }
 
   setDownAfter(ms: number, of: 'all' | 'own', number?: number): void {
     const { settings, plan } = this.context;
     const command = ['SENTINEL', 'SET', settings.masterName, 'down-after-milliseconds', String(ms)];
-    if (of === 'all') this.tellAll(command, number, ORDER_MS);
-    else this.tell(plan.nearest, command, () => {}, ORDER_MS);
+    if (of === 'all') this.sendToAll(command, number, COMMAND_TIMEOUT_MS);
+    else this.send(plan.nearest, command, () => {}, COMMAND_TIMEOUT_MS);
   }
 
-  askFailover(): void {
+  requestFailover(): void {
     const { settings, plan } = this.context;
-    this.tell(plan.nearest, ['SENTINEL', 'FAILOVER', settings.masterName], () => {}, ORDER_MS);
+    this.send(plan.nearest, ['SENTINEL', 'FAILOVER', settings.masterName], () => {}, COMMAND_TIMEOUT_MS);
   }
 
   /** Makes the local Sentinel reconnect. Setting a password, even the same one, resets its connections. */
@@ -78,38 +78,38 @@ export class SentinelOrders {
     // none.
     const toSentinels = ['SENTINEL', 'CONFIG', 'SET', 'sentinel-pass', login(sentinelPasswords.used)];
     const toServers = ['SENTINEL', 'SET', settings.masterName, 'auth-pass', login(passwords.used)];
-    for (const command of [toSentinels, toServers]) this.tell(plan.nearest, command, () => {}, ORDER_MS);
+    for (const command of [toSentinels, toServers]) this.send(plan.nearest, command, () => {}, COMMAND_TIMEOUT_MS);
   }
 
-  private askForLeader(old: Address | undefined, epoch: number, id: string, order: number): void {
+  private askForLeader(old: MemberAddress | undefined, epoch: number, id: string, order: number): void {
     const { settings, plan, changed } = this.context;
     const all = this.all(order);
     for (const address of plan.sentinels) {
-      const master = inPlaceOf(old, this.seen.get(address), plan.me);
-      const port = (old === undefined && this.sentinels.namedBy(address).port) || settings.redisPort;
+      const master = masterToReplace(old, this.seen.get(address), plan.me);
+      const port = (old === undefined && this.sentinels.reportedBy(address).port) || settings.redisPort;
       const command = ['SENTINEL', 'IS-MASTER-DOWN-BY-ADDR', master, String(port), String(epoch), id];
-      const vote: Done = (outcome) => {
+      const vote: OutcomeCallback = (outcome) => {
         const [, leader, leaderEpoch] = outcome.kind === 'reply' && isList(outcome.reply) ? outcome.reply : [];
         const seen = this.seen.get(address);
         if (seen && typeof leader === 'string') seen.vote = { order, leader, epoch: Number(leaderEpoch) };
         changed();
         all(outcome);
       };
-      this.tell(address, command, vote, ORDER_MS);
+      this.send(address, command, vote, COMMAND_TIMEOUT_MS);
     }
   }
 
-  private tellAll(command: readonly string[], number: number | undefined, timeoutMs: number): void {
+  private sendToAll(command: readonly string[], number: number | undefined, timeoutMs: number): void {
     const all = this.all(number);
-    for (const address of this.context.plan.sentinels) this.tell(address, command, all, timeoutMs);
+    for (const address of this.context.plan.sentinels) this.send(address, command, all, timeoutMs);
   }
 
-  private tell(address: Address, command: readonly string[], done: Done, timeoutMs: number): void {
+  private send(address: MemberAddress, command: readonly string[], done: OutcomeCallback, timeoutMs: number): void {
     this.sentinels.link(address)?.ask(command, done, timeoutMs);
   }
 
   /** Returns a callback that sets the order's result once all Sentinels have finished. */
-  private all(number: number | undefined): Done {
+  private all(number: number | undefined): OutcomeCallback {
     const ended = this.results.ofSeveral(number, this.context.plan.sentinels.length);
     return (outcome) => ended(resultOf(outcome));
   }
@@ -118,16 +118,16 @@ export class SentinelOrders {
    * Builds a hello message with host names or IP addresses, whichever the recipient uses, because it passes that form
    * on to clients.
    */
-  private hello(to: Address, sender: number, master: Address, epoch: number): string {
+  private hello(to: MemberAddress, sender: number, master: MemberAddress, epoch: number): string {
     const { settings, plan, memberNames } = this.context;
-    const told = this.sentinels.namedBy(to).master;
+    const reported = this.sentinels.reportedBy(to).master;
     const { masterName, redisPort, sentinelPort } = settings;
     const from = [
-      memberNames.like(told, plan.sentinels[sender] as Address),
+      memberNames.like(reported, plan.sentinels[sender] as MemberAddress),
       sentinelPort,
       plan.sentinelIds[sender],
       epoch,
     ];
-    return [...from, masterName, memberNames.like(told, master), redisPort, epoch].join(',');
+    return [...from, masterName, memberNames.like(reported, master), redisPort, epoch].join(',');
   }
 }

@@ -5,60 +5,60 @@ import type { ChangedSetting, SettingChange } from '../../../contract/agent-stat
 import type { Outcome } from '../../../redis/outcome.js';
 import { fieldsOf } from '../../../redis/sentinel.js';
 import type { AgentContext } from '../agent-context.js';
-import type { MasterView } from '../decide/known.js';
+import type { MasterView } from '../decide/observed-state.js';
 import {
   changedSettings,
   DOWN_AFTER,
-  expectedOfSentinel,
-  expectedOfServer,
+  expectedSentinelSettings,
+  expectedServerSettings,
   mayAdjustDownAfter,
-  type Settings,
+  type SettingValues,
 } from '../decide/settings.js';
-import { Rhythm } from '../drive/rhythm.js';
+import { Periodic } from '../drive/periodic.js';
 import { type AgentEvent, event } from '../events.js';
 import type { Link } from '../observe/link.js';
-import type { SocketWire } from '../observe/wire.js';
+import type { SocketTransport } from '../observe/transport.js';
 import { readSentinelConf } from '../render/sentinel-conf.js';
 
 const CHECK_INTERVAL_MS = 5000;
 const COMMAND_TIMEOUT_MS = 2000;
 /** How long the status lists a change. The alert fires for the same time. */
-const REPORTED_MS = 900_000;
+const CHANGE_RETENTION_MS = 900_000;
 /** While an operator keeps this file in the pod's memory volume, changes are reported but not restored. */
 const KEEP_SETTINGS_FILE = 'keep-settings';
 
 export interface SettingsGuardHost {
   /** The last master that this pod's Sentinel reported. */
   lastView(): MasterView | undefined;
-  endSentinel(): void;
+  killSentinel(): void;
   log(event: AgentEvent): void;
 }
 
 /** Restores and reports the settings of this pod's server and Sentinel that guarantees depend on. See `decide/settings.ts`. */
 export class SettingsGuard {
-  private readonly checks = new Rhythm(CHECK_INTERVAL_MS);
+  private readonly checks = new Periodic(CHECK_INTERVAL_MS);
   private readonly changes = new Map<string, SettingChange & { readonly seenAt: number }>();
-  private readonly ofServer?: Settings;
-  private readonly ofSentinel?: Settings;
+  private readonly serverChanges?: SettingValues;
+  private readonly sentinelChanges?: SettingValues;
   private hadForeignDownAfter = false;
   private wasRemoved = false;
 
   constructor(
     private readonly context: AgentContext,
-    private readonly wire: SocketWire,
+    private readonly transport: SocketTransport,
     private readonly host: SettingsGuardHost,
   ) {
     const { plan, settings } = context;
     const read = (name: string) => readFileSync(join(settings.configDir, name), 'utf8');
-    if (plan.hasServer) this.ofServer = expectedOfServer(read('redis.conf'), plan);
-    if (plan.hasSentinel) this.ofSentinel = expectedOfSentinel(read('sentinel.conf'), settings.quorum);
+    if (plan.hasServer) this.serverChanges = expectedServerSettings(read('redis.conf'), plan);
+    if (plan.hasSentinel) this.sentinelChanges = expectedSentinelSettings(read('sentinel.conf'), settings.quorum);
   }
 
   /** The changes that were restored in the last 15 minutes, and those that are still in force. */
   get status(): SettingChange[] {
     const now = this.context.clock.now();
     return [...this.changes.values()].flatMap(({ seenAt, ...change }) => {
-      const listedMs = change.isRestored ? REPORTED_MS : 2 * CHECK_INTERVAL_MS;
+      const listedMs = change.isRestored ? CHANGE_RETENTION_MS : 2 * CHECK_INTERVAL_MS;
       return now - seenAt < listedMs ? [change] : [];
     });
   }
@@ -74,17 +74,17 @@ export class SettingsGuard {
   }
 
   private async checkServer(): Promise<void> {
-    const link = this.wire.servers.link(this.context.plan.me);
-    if (!this.ofServer || link?.standingSince === undefined) return;
-    const outcome = await send(link, ['CONFIG', 'GET', ...this.ofServer.keys()]);
+    const link = this.transport.servers.link(this.context.plan.me);
+    if (!this.serverChanges || link?.connectedSince === undefined) return;
+    const outcome = await send(link, ['CONFIG', 'GET', ...this.serverChanges.keys()]);
     if (outcome.kind !== 'reply') return;
-    await this.restore(link, ['CONFIG', 'SET'], changedSettings(this.ofServer, fieldsOf(outcome.reply)));
+    await this.restore(link, ['CONFIG', 'SET'], changedSettings(this.serverChanges, fieldsOf(outcome.reply)));
   }
 
   private async checkSentinel(): Promise<void> {
     const { plan, settings } = this.context;
-    const link = this.wire.sentinels.link(plan.nearest);
-    if (!this.ofSentinel || link?.standingSince === undefined) return;
+    const link = this.transport.sentinels.link(plan.nearest);
+    if (!this.sentinelChanges || link?.connectedSince === undefined) return;
     const [master, debug] = await Promise.all([
       send(link, ['SENTINEL', 'MASTER', settings.masterName]),
       send(link, ['SENTINEL', 'DEBUG']),
@@ -94,7 +94,7 @@ export class SettingsGuard {
       await this.restore(link, ['SENTINEL', 'DEBUG'], changed);
     }
     if (master.kind === 'reply') {
-      const changed = this.withoutAgentsChanges(this.ofSentinel, fieldsOf(master.reply));
+      const changed = this.withoutAgentsChanges(this.sentinelChanges, fieldsOf(master.reply));
       await this.restore(link, ['SENTINEL', 'SET', settings.masterName], changed);
     }
     // Waiting for a second check leaves an operator time to follow SENTINEL REMOVE with SENTINEL MONITOR.
@@ -106,7 +106,7 @@ export class SettingsGuard {
   }
 
   /** An agent needs a moment to undo its own change of down-after, so another value must be seen in two checks in a row. */
-  private withoutAgentsChanges(expected: Settings, master: Settings): ChangedSetting[] {
+  private withoutAgentsChanges(expected: SettingValues, master: SettingValues): ChangedSetting[] {
     const isForeign =
       master.get(DOWN_AFTER) !== expected.get(DOWN_AFTER) && !mayAdjustDownAfter(master, this.context.plan);
     const staysForeign = isForeign && this.hadForeignDownAfter;
@@ -131,7 +131,7 @@ export class SettingsGuard {
       ];
       await appendFile(path, `\n${lines.join('\n')}\n`);
     }
-    this.host.endSentinel();
+    this.host.killSentinel();
     return true;
   }
 

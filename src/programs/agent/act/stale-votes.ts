@@ -1,12 +1,12 @@
 import { sentinelPeers, viewOf } from '../../../redis/sentinel.js';
 import type { AgentContext } from '../agent-context.js';
-import type { Plan } from '../decide/known.js';
-import type { StaleVotesKnown } from '../decide/stale-votes.js';
+import type { PodConfig } from '../decide/observed-state.js';
+import type { StaleVotesObservation } from '../decide/stale-votes.js';
 import { StaleVotesDriver, type StaleVotesHost } from '../drive/stale-votes.js';
 import type { AgentEvent } from '../events.js';
-import type { Sentinels } from '../observe/sentinels.js';
+import type { SentinelConnections } from '../observe/sentinels.js';
 
-const ASK_MS = 1000;
+const REQUEST_TIMEOUT_MS = 1000;
 
 /** Connects the decision about stale votes to the local Sentinel. */
 export class StaleVotes implements StaleVotesHost {
@@ -15,9 +15,9 @@ export class StaleVotes implements StaleVotesHost {
   /** @param runs returns whether the local Sentinel is running */
   constructor(
     private readonly context: AgentContext,
-    private readonly sentinels: Sentinels,
+    private readonly sentinels: SentinelConnections,
     private readonly runs: () => boolean,
-    readonly endSentinel: () => void,
+    readonly killSentinel: () => void,
   ) {}
 
   /** The explanation of the last decision, for `/status`. */
@@ -32,7 +32,7 @@ export class StaleVotes implements StaleVotesHost {
 
   // The remaining members implement `StaleVotesHost`.
 
-  get plan(): Plan {
+  get plan(): PodConfig {
     return this.context.plan;
   }
 
@@ -44,11 +44,11 @@ export class StaleVotes implements StaleVotesHost {
     return this.context.clock.now();
   }
 
-  say(event: AgentEvent): void {
-    this.context.say(event);
+  log(event: AgentEvent): void {
+    this.context.log(event);
   }
 
-  askVotes(done: (seen: Pick<StaleVotesKnown, 'isCalm' | 'others'>) => void): void {
+  askVotes(done: (seen: Pick<StaleVotesObservation, 'isCalm' | 'others'>) => void): void {
     const { plan, settings } = this.context;
     const link = this.sentinels.link(plan.nearest);
     let isCalm = false;
@@ -57,7 +57,7 @@ export class StaleVotes implements StaleVotesHost {
       (outcome) => {
         isCalm = outcome.kind === 'reply' && viewOf(outcome.reply).master.flags.join(',') === 'master';
       },
-      ASK_MS,
+      REQUEST_TIMEOUT_MS,
     );
     link?.ask(
       ['SENTINEL', 'SENTINELS', settings.masterName],
@@ -65,7 +65,7 @@ export class StaleVotes implements StaleVotesHost {
         const peers = outcome.kind === 'reply' ? sentinelPeers(outcome.reply) : [];
         done({ isCalm, others: peers.map(({ flags }) => flags) });
       },
-      ASK_MS,
+      REQUEST_TIMEOUT_MS,
     );
   }
 }

@@ -10,14 +10,14 @@ import { baseOf } from '../observe/append-only.js';
  */
 export class VolumeFacts {
   /** The values already written, so that they are not written again. */
-  private readonly known = new Map<VolumeFact, boolean>();
+  private readonly cached = new Map<VolumeFact, boolean>();
 
   constructor(private readonly dataDir: string) {}
 
   async write(fact: VolumeFact, holds: boolean): Promise<void> {
     // `outdated` names the current base file, which may have changed, so it is always written again.
     const isOfFile = holds && fact === 'outdated';
-    if (this.known.get(fact) === holds && !isOfFile) return;
+    if (this.cached.get(fact) === holds && !isOfFile) return;
     const path = factPath(this.dataDir, fact);
     if (isOfFile) await replaceFileOnDisk(path, await baseOf(this.dataDir));
     else {
@@ -25,6 +25,6 @@ export class VolumeFacts {
       else await rm(path, { force: true });
       await syncDirectory(dirname(path));
     }
-    this.known.set(fact, holds);
+    this.cached.set(fact, holds);
   }
 }

@@ -1,15 +1,18 @@
 import { createHash } from 'node:crypto';
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { derivedPassword, OWN_USERS, type OwnUser } from '../../../redis/own-users.js';
+import { derivedPassword, INTERNAL_USERS, type InternalUser } from '../../../redis/internal-users.js';
 import type { AgentSettings } from '../config/agent-settings.js';
-import type { Part } from '../decide/password.js';
-import type { Keys } from '../observe/link.js';
-import { admission, type InForce } from '../render/admission.js';
-import type { ListedPasswords } from './listed-passwords.js';
+import type { PasswordProcess } from '../decide/password.js';
+import type { LinkCredentials } from '../observe/link.js';
+import { type ActivePasswords, authDirectives } from '../render/auth-directives.js';
+import type { UserPasswords } from './user-passwords.js';
 
 /** The ACL templates in the configuration directory. They list users and permissions, but no passwords. */
-const FILES: Readonly<Record<Part, string>> = { server: 'users.acl', sentinel: 'sentinel-users.acl' };
+const ACL_TEMPLATES: Readonly<Record<PasswordProcess, string>> = {
+  server: 'users.acl',
+  sentinel: 'sentinel-users.acl',
+};
 
 export interface Login {
   readonly user?: string;
@@ -20,13 +23,17 @@ export interface Login {
  * Returns the credentials of an internal user. Its password is derived from the topology's password. Without `users`,
  * or while `default` is still in use, the result is the `default` user with the password itself.
  */
-export function loginOf({ users }: Pick<AgentSettings, 'users'>, user: OwnUser, password: string | undefined): Login {
+export function loginOf(
+  { users }: Pick<AgentSettings, 'users'>,
+  user: InternalUser,
+  password: string | undefined,
+): Login {
   if (password === undefined || users === undefined || users.default === 'used') return { password };
   return { user, password: derivedPassword(password, user) };
 }
 
 /** The agent's credentials. The getters always return the current passwords. */
-export function agentKeys(settings: Pick<AgentSettings, 'users'>, passwords: InForce): Keys {
+export function agentCredentials(settings: Pick<AgentSettings, 'users'>, passwords: ActivePasswords): LinkCredentials {
   return {
     user: loginOf(settings, 'agent', '').user,
     get used() {
@@ -43,20 +50,20 @@ export class Accounts {
   constructor(
     private readonly settings: Pick<AgentSettings, 'users' | 'configDir'>,
     /** The topology's password, from which the passwords of the internal users are derived. */
-    private readonly passwords: InForce,
-    private readonly listed: ListedPasswords | undefined,
+    private readonly passwords: ActivePasswords,
+    private readonly listed: UserPasswords | undefined,
   ) {}
 
   /**
    * The authentication lines for the configuration file of the server or the Sentinel.
    * @param passwords the passwords of that process, used only if `users` is not set
    */
-  lines(part: Part, passwords: InForce): string[] {
+  lines(part: PasswordProcess, passwords: ActivePasswords): string[] {
     if (this.settings.users) return this.userLines(part);
-    return [...admission(passwords), ...(this.listed ? this.userLines(part) : [])];
+    return [...authDirectives(passwords), ...(this.listed ? this.userLines(part) : [])];
   }
 
-  private userLines(part: Part): string[] {
+  private userLines(part: PasswordProcess): string[] {
     return this.templates(part).map(({ name, rights }) => {
       const hashes = this.hashesOf(name, rights);
       if (hashes === undefined) return `user ${name} ${rights}`;
@@ -65,7 +72,7 @@ export class Accounts {
   }
 
   /** The commands that make the internal users and `default` accept the current passwords. */
-  admitOwn(part: Part): string[][] {
+  internalUserCommands(part: PasswordProcess): string[][] {
     const commands: string[][] = [];
     for (const { name, rights } of this.templates(part)) {
       const hashes = this.isListed(name) ? undefined : this.hashesOf(name, rights);
@@ -75,7 +82,7 @@ export class Accounts {
   }
 
   /** The command that sets the current passwords of a user that has its own Secret. */
-  admitListed(name: string): string[] {
+  listedUserCommands(name: string): string[] {
     return setUser(name, this.listed?.hashesOf(name) ?? []);
   }
 
@@ -84,10 +91,10 @@ export class Accounts {
     if (/^(off|on nopass)\b/.test(rights)) return undefined;
     if (this.isListed(name)) return this.listed?.hashesOf(name) ?? [];
     const { used, accepted } = this.passwords;
-    const isOwn = OWN_USERS.includes(name as OwnUser);
+    const isOwn = INTERNAL_USERS.includes(name as InternalUser);
     return [used, accepted].flatMap((password) => {
       if (password === undefined) return [];
-      return hashOf(isOwn ? derivedPassword(password, name as OwnUser) : password);
+      return hashOf(isOwn ? derivedPassword(password, name as InternalUser) : password);
     });
   }
 
@@ -95,8 +102,8 @@ export class Accounts {
     return isListed(name);
   }
 
-  private templates(part: Part) {
-    return templatesIn(readFileSync(join(this.settings.configDir, FILES[part]), 'utf8'));
+  private templates(part: PasswordProcess) {
+    return templatesIn(readFileSync(join(this.settings.configDir, ACL_TEMPLATES[part]), 'utf8'));
   }
 }
 
@@ -104,12 +111,12 @@ export class Accounts {
  * The users that have their own Secret: all users in the server's ACL template except `default` and the internal users.
  */
 export function listedUsers({ configDir }: Pick<AgentSettings, 'configDir'>): string[] {
-  const text = readFileSync(join(configDir, FILES.server), 'utf8');
+  const text = readFileSync(join(configDir, ACL_TEMPLATES.server), 'utf8');
   return templatesIn(text).flatMap(({ name }) => (isListed(name) ? name : []));
 }
 
 function isListed(name: string): boolean {
-  return name !== 'default' && !OWN_USERS.includes(name as OwnUser);
+  return name !== 'default' && !INTERNAL_USERS.includes(name as InternalUser);
 }
 
 function templatesIn(text: string): { readonly name: string; readonly rights: string }[] {

@@ -3,22 +3,22 @@ import { get } from 'node:http';
 import type { AgentSettings } from '../config/agent-settings.js';
 import { type AgentEvent, event } from '../events.js';
 import { replaceFile } from '../files.js';
-import { dialsTls } from '../tls/trust.js';
+import { dialsTls } from '../tls/tls-store.js';
 import { loginOf } from './accounts.js';
 import type { Passwords } from './passwords.js';
 
 /** The interval between attempts to write the file or to reload the exporter. */
-const AGAIN_MS = 1000;
-const TIMEOUT_MS = 1000;
+const RELOAD_RETRY_MS = 1000;
+const RELOAD_TIMEOUT_MS = 1000;
 /** The exporter's endpoint for reloading its password file. */
-const RELOAD = '/-/reload';
+const RELOAD_PATH = '/-/reload';
 
 /**
  * Creates an empty password file if there is none, because the exporter exits without one. With an empty file, it keeps
  * running and reports the server as down.
  */
-export function prepareExporter({ exporter }: AgentSettings, say: (event: AgentEvent) => void): void {
-  if (exporter && !existsSync(exporter.passwordsFile)) write(exporter.passwordsFile, '{}', say);
+export function prepareExporter({ exporter }: AgentSettings, log: (event: AgentEvent) => void): void {
+  if (exporter && !existsSync(exporter.passwordsFile)) write(exporter.passwordsFile, '{}', log);
 }
 
 /**
@@ -28,15 +28,15 @@ export function prepareExporter({ exporter }: AgentSettings, say: (event: AgentE
 export class ExporterPasswords {
   private written?: string;
   /** The exporter has not yet reloaded the latest file. */
-  private owes = false;
+  private needsReload = false;
   private triedAt = -Infinity;
-  private asking = false;
+  private isReloading = false;
 
   constructor(
     private readonly settings: AgentSettings,
     private readonly passwords: Passwords,
     private readonly sentinelPasswords: Passwords,
-    private readonly say: (event: AgentEvent) => void,
+    private readonly log: (event: AgentEvent) => void,
   ) {}
 
   /** Returns the time of the next run. */
@@ -45,22 +45,22 @@ export class ExporterPasswords {
     if (!exporter) return Infinity;
     const wanted = this.map();
     const isNew = wanted !== this.written;
-    if ((isNew || this.owes) && now - this.triedAt >= AGAIN_MS) {
+    if ((isNew || this.needsReload) && now - this.triedAt >= RELOAD_RETRY_MS) {
       this.triedAt = now;
-      if (isNew && write(exporter.passwordsFile, wanted, this.say)) {
+      if (isNew && write(exporter.passwordsFile, wanted, this.log)) {
         this.written = wanted;
-        this.owes = true;
+        this.needsReload = true;
       }
-      if (this.owes) this.tell(exporter.port);
+      if (this.needsReload) this.reload(exporter.port);
     }
-    return isNew || this.owes ? this.triedAt + AGAIN_MS : Infinity;
+    return isNew || this.needsReload ? this.triedAt + RELOAD_RETRY_MS : Infinity;
   }
 
   private map(): string {
     const { local, redisPort, sentinelPort } = this.settings;
     const scheme = dialsTls(this.settings) ? 'rediss' : 'redis';
-    const known = { [redisPort]: this.passwords.used, [sentinelPort]: this.sentinelPasswords.used };
-    const entries = Object.entries(known).flatMap(([port, one]) => {
+    const observed = { [redisPort]: this.passwords.used, [sentinelPort]: this.sentinelPasswords.used };
+    const entries = Object.entries(observed).flatMap(([port, one]) => {
       const { user, password } = loginOf(this.settings, 'exporter', one);
       return password === undefined
         ? []
@@ -69,30 +69,36 @@ export class ExporterPasswords {
     return JSON.stringify(Object.fromEntries(entries));
   }
 
-  private tell(port: number): void {
-    if (this.asking) return;
-    this.asking = true;
+  private reload(port: number): void {
+    if (this.isReloading) return;
+    this.isReloading = true;
     const { written } = this;
-    const told = (done: boolean) => {
-      this.asking = false;
-      if (done && written === this.written) this.owes = false;
+    const onReloaded = (done: boolean) => {
+      this.isReloading = false;
+      if (done && written === this.written) this.needsReload = false;
     };
-    const request = get({ host: this.settings.local, port, path: RELOAD, timeout: TIMEOUT_MS, agent: false });
+    const request = get({
+      host: this.settings.local,
+      port,
+      path: RELOAD_PATH,
+      timeout: RELOAD_TIMEOUT_MS,
+      agent: false,
+    });
     request.once('timeout', () => request.destroy(new Error('no reply')));
-    request.once('error', () => told(false));
+    request.once('error', () => onReloaded(false));
     request.once('response', (response) => {
       response.resume();
-      told(response.statusCode === 200);
+      onReloaded(response.statusCode === 200);
     });
   }
 }
 
-function write(path: string, text: string, say: (event: AgentEvent) => void): boolean {
+function write(path: string, text: string, log: (event: AgentEvent) => void): boolean {
   try {
     replaceFile(path, text);
     return true;
   } catch {
-    say(event('error', {}, `volume: ${path} cannot be written, so the exporter keeps using the previous passwords`));
+    log(event('error', {}, `volume: ${path} cannot be written, so the exporter keeps using the previous passwords`));
     return false;
   }
 }

@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import { readText, remove, replaceFile, writePrivate } from '../files.js';
 
 /** A password read from a mounted Secret, or the reason why it cannot be used. */
-export interface Secret {
+export interface MountedPassword {
   readonly value?: string;
   readonly fault?: string;
   /** The file does not exist or cannot be read. */
@@ -11,7 +11,7 @@ export interface Secret {
 }
 
 /** Reads and validates a password. */
-export function readSecret(path: string): Secret {
+export function readSecret(path: string): MountedPassword {
   let bytes: Buffer;
   try {
     bytes = readFileSync(path);
@@ -58,7 +58,7 @@ export class Passwords {
   /** Loads the stored passwords, or initializes them from the Secret. Returns undefined if neither is available. */
   static load(
     runDir: string,
-    secret: Secret,
+    secret: MountedPassword,
     name: 'passwords' | 'sentinel-passwords' = 'passwords',
   ): Passwords | undefined {
     const path = join(runDir, name);
@@ -93,7 +93,7 @@ export class Passwords {
    * Stores the passwords and then makes them current.
    * @throws Error if the file cannot be written. Nothing changes in that case.
    */
-  putInForce(used: string, accepted?: string): void {
+  activate(used: string, accepted?: string): void {
     replaceFile(this.path, format([used, accepted]));
     this.current = [used, accepted];
   }

@@ -1,8 +1,8 @@
 import { MAX_MEMBERS, type Policy, readPolicy } from '../../../contract/policy.js';
 import { type Environment, type EnvironmentReader, readEnvironment } from '../../runtime/settings.js';
-import type { Transition } from '../tls/transition.js';
+import type { TlsTransitionSettings } from '../tls/transition.js';
 
-export type Engine = 'redis' | 'valkey';
+export type EngineProgram = 'redis' | 'valkey';
 
 /**
  * The agent's settings, read from its environment variables. All durations are in milliseconds, whatever unit the
@@ -15,7 +15,7 @@ export interface AgentSettings extends Policy {
   readonly ordinal: number;
   readonly topology: string;
   readonly masterName: string;
-  readonly engine: Engine;
+  readonly engine: EngineProgram;
   readonly hasServer: boolean;
   readonly hasSentinel: boolean;
   readonly redisPort: number;
@@ -56,7 +56,7 @@ export interface AgentSettings extends Policy {
   /** The exporter's password file and HTTP port. Undefined if the pod has no exporter, or no password is required. */
   readonly exporter?: { readonly passwordsFile: string; readonly port: number };
   /** The TLS settings. Undefined without TLS. */
-  readonly tls?: TlsSettings;
+  readonly tls?: AgentTlsSettings;
   /** The ACL settings. If undefined, all processes log in as the `default` user. */
   readonly users?: UserSettings;
   readonly configDir: string;
@@ -72,11 +72,11 @@ export interface AgentSettings extends Policy {
 }
 
 /** The agent's TLS settings. */
-export interface TlsSettings {
+export interface AgentTlsSettings {
   readonly dir: string;
   readonly clients: 'none' | 'optional' | 'required';
   /** Set while TLS is being turned on or off. Plaintext is then accepted too. */
-  readonly transition?: Transition;
+  readonly transition?: TlsTransitionSettings;
 }
 
 /** The agent's ACL settings. */
@@ -172,7 +172,7 @@ function tls(read: EnvironmentReader): AgentSettings['tls'] {
   return { dir: read.path('TLS_DIR'), clients, transition: transition(read) };
 }
 
-function transition(read: EnvironmentReader): Transition | undefined {
+function transition(read: EnvironmentReader): TlsTransitionSettings | undefined {
   if (!read.has('TLS_TRANSITION')) return undefined;
   const ports = (part: string) => ({
     plain: read.port(`${part}_PLAIN_PORT`),

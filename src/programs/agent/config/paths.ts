@@ -1,7 +1,7 @@
 import { join } from 'node:path';
 import type { VolumeFact } from '../decide/orders.js';
 
-const FACTS: Readonly<Record<VolumeFact, string>> = {
+const FACT_FILES: Readonly<Record<VolumeFact, string>> = {
   incomplete: 'redis.incomplete',
   outdated: 'redis.outdated',
   'first-start': 'redis.first-start',
@@ -10,11 +10,11 @@ const FACTS: Readonly<Record<VolumeFact, string>> = {
 
 /** The path of the marker file that records a fact about the volume. */
 export function factPath(dataDir: string, fact: VolumeFact): string {
-  return join(dataDir, FACTS[fact]);
+  return join(dataDir, FACT_FILES[fact]);
 }
 
 /** The path of the file that records each server's address by ordinal, as used in `sentinel.conf`. */
-export function placesPath(dataDir: string): string {
+export function serverAddressesPath(dataDir: string): string {
   return join(dataDir, 'sentinel', 'addresses');
 }
 

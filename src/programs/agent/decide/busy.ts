@@ -1,40 +1,40 @@
 import { type AgentEvent, event } from '../events.js';
-import type { Known, Plan } from './known.js';
 import type { BusyMemory } from './memory.js';
+import type { ObservedState, PodConfig } from './observed-state.js';
 import type { Order, Step } from './orders.js';
 
 /**
  * The time that the agent gets to raise down-after before a timeout expires. Each Sentinel writes its file before it
  * replies.
  */
-const NOTICE_MS = 1000;
+const RAISE_MARGIN_MS = 1000;
 /**
  * After a script has run for this long, the local Sentinel may kill it. A master sends nothing to its replicas during a
  * script, and they disconnect after 20 s (`repl-timeout`).
  */
-const SCRIPT_MS = 10_000;
+const SCRIPT_KILL_AFTER_MS = 10_000;
 /**
- * After a script has run for this long, the master is given up. The time since `SCRIPT_MS` lets the local Sentinel kill
+ * After a script has run for this long, the master is given up. The time since `SCRIPT_KILL_AFTER_MS` lets the local Sentinel kill
  * the script with its next PING.
  */
-const LAST_MS = 13_000;
-const AGAIN_MS = 5000;
+const SCRIPT_FAILOVER_AFTER_MS = 13_000;
+const KILL_RETRY_MS = 5000;
 
 /**
  * Returns `busy-reply-threshold`, in milliseconds: how long a script runs before the server replies BUSY to other
  * clients. Until then a script looks like a hang, so the reply must come early enough for the agent to prevent a
  * failover.
  */
-export function busyReplyMs({ strict, maxLag, downAfter }: Pick<Plan, 'strict' | 'maxLag' | 'downAfter'>): number {
-  const patience = strict ? maxLag : downAfter;
-  return Math.max(patience - NOTICE_MS, Math.floor(patience / 2));
+export function busyReplyMs({ strict, maxLag, downAfter }: Pick<PodConfig, 'strict' | 'maxLag' | 'downAfter'>): number {
+  const limit = strict ? maxLag : downAfter;
+  return Math.max(limit - RAISE_MARGIN_MS, Math.floor(limit / 2));
 }
 
 /**
  * Returns the Sentinels' down-after while the master runs a long script, in milliseconds. Nothing else sets this value,
  * so it identifies that state.
  */
-export function busyDownAfter({ downAfter }: Pick<Plan, 'downAfter'>): number {
+export function busyDownAfter({ downAfter }: Pick<PodConfig, 'downAfter'>): number {
   return downAfter + 20_000;
 }
 
@@ -55,13 +55,13 @@ export function busyDownAfter({ downAfter }: Pick<Plan, 'downAfter'>): number {
  * @param seenAsMaster whether the running server has replied as master
  */
 export function decideBusy(
-  known: Known,
+  observed: ObservedState,
   memory: BusyMemory,
   seenAsMaster: boolean,
   nextNumber: () => number,
 ): Step<BusyMemory> {
-  const { plan, now, busySince } = known;
-  if (busySince === undefined || known.server.state !== 'running' || !seenAsMaster)
+  const { plan, now, busySince } = observed;
+  if (busySince === undefined || observed.server.state !== 'running' || !seenAsMaster)
     return {
       memory: memory.order === undefined ? memory : {},
       orders: [],
@@ -72,30 +72,30 @@ export function decideBusy(
   const needs = { own: 100 };
   if (memory.order === undefined) {
     const order = nextNumber();
-    const patience: Order = { do: 'set-down-after', ms: busyDownAfter(plan), of: 'all', number: order };
-    const say = [event('busy', { downAfterMs: patience.ms, reason: 'it-runs-a-long-script' })];
+    const limit: Order = { do: 'set-down-after', ms: busyDownAfter(plan), of: 'all', number: order };
+    const log = [event('busy', { downAfterMs: limit.ms, reason: 'it-runs-a-long-script' })];
     return {
       memory: { order },
-      orders: [patience],
+      orders: [limit],
       needs,
       why: "a long script is running; raising the Sentinels' down-after",
-      say,
+      log,
       again: 50,
     };
   }
-  const told = memory.told || known.results.get(memory.order) === 'done';
-  const next: BusyMemory = { ...memory, told };
-  const step = (orders: Order[], why: string, say?: AgentEvent[]) => ({
+  const isConfirmed = memory.told || observed.results.get(memory.order) === 'done';
+  const next: BusyMemory = { ...memory, told: isConfirmed };
+  const step = (orders: Order[], why: string, log?: AgentEvent[]) => ({
     memory: next,
     orders,
     needs,
     why,
-    say,
+    log,
     again: 50,
   });
-  if (plan.strict && busy >= (told ? LAST_MS : plan.maxLag)) {
-    if (memory.endedAt !== undefined && now - memory.endedAt < AGAIN_MS) return step([], 'the server was killed');
-    const reason = told ? 'its-script-does-not-end' : 'it-runs-a-script-and-not-all-sentinels-wait';
+  if (plan.strict && busy >= (isConfirmed ? SCRIPT_FAILOVER_AFTER_MS : plan.maxLag)) {
+    if (memory.endedAt !== undefined && now - memory.endedAt < KILL_RETRY_MS) return step([], 'the server was killed');
+    const reason = isConfirmed ? 'its-script-does-not-end' : 'it-runs-a-script-and-not-all-sentinels-wait';
     return {
       ...step([{ do: 'end-server' }], 'a script has run for too long', [
         event('ended-server', { busyMs: Math.round(busy), reason }),
@@ -103,7 +103,7 @@ export function decideBusy(
       memory: { ...next, endedAt: now },
     };
   }
-  const of = busy >= LAST_MS ? 'all' : busy >= SCRIPT_MS ? 'own' : undefined;
+  const of = busy >= SCRIPT_FAILOVER_AFTER_MS ? 'all' : busy >= SCRIPT_KILL_AFTER_MS ? 'own' : undefined;
   if (of === undefined || memory.leftTo === of)
     return step([], "a long script is running; the Sentinels' down-after is raised");
   return {

@@ -1,20 +1,20 @@
 import { event } from '../events.js';
-import type { Address, Known, Position, ServerInfo, ServerSeen } from './known.js';
-import type { CandidacyMemory, Durable } from './memory.js';
-import { type Step, within } from './orders.js';
-import { peers } from './peers.js';
+import { newFailover } from './failover.js';
+import type { CandidacyMemory, DurableMemory } from './memory.js';
+import type { DataPosition, MemberAddress, ObservedServer, ObservedState, ServerInfo } from './observed-state.js';
+import { type Step, withMemory } from './orders.js';
+import { classifyPeers } from './peers.js';
 import { comparePositions, positionText, provenPosition } from './position.js';
-import { newSwitch } from './switch.js';
-import { afterPromotion, proceedTakeover } from './takeover.js';
-import { freshInfo, isReserved, majority, masterOfSentinels, runningInfo } from './views.js';
+import { afterPromotion, stepTakeover } from './takeover.js';
+import { freshInfo, isOpaque, majority, reportedMaster, runningInfo } from './views.js';
 
 /** How long a candidate waits for servers that start later before it may be promoted. */
-export const STAND_FOR_MS = 10_000;
-const FRESH_MS = 2500;
+export const CANDIDACY_WAIT_MS = 10_000;
+const MAX_OBSERVATION_AGE_MS = 2500;
 
-export interface Standing {
+export interface CandidacyState {
   readonly candidacy: CandidacyMemory;
-  readonly durable: Durable;
+  readonly durable: DurableMemory;
 }
 
 /**
@@ -44,35 +44,39 @@ export interface Standing {
  * | Another candidate is more up to date, or equal with a lower ordinal | Wait |
  * | Otherwise | Run an election and promote the local server |
  */
-export function decideCandidacy(known: Known, memory: Standing, nextNumber: () => number): Step<Standing> {
+export function decideCandidacy(
+  observed: ObservedState,
+  memory: CandidacyState,
+  nextNumber: () => number,
+): Step<CandidacyState> {
   const { candidacy, durable } = memory;
   if (candidacy.switching) {
-    const step = proceedTakeover(known, candidacy, candidacy.switching, 'most-up-to-date', nextNumber);
-    return within(step, { candidacy: step.memory, durable });
+    const step = stepTakeover(observed, candidacy, candidacy.switching, 'most-up-to-date', nextNumber);
+    return withMemory(step, { candidacy: step.memory, durable });
   }
-  const info = runningInfo(known);
+  const info = runningInfo(observed);
   if (candidacy.promoted && info) {
-    const step = afterPromotion(known, candidacy, candidacy.promoted, nextNumber);
-    return within(step, { candidacy: step.memory, durable });
+    const step = afterPromotion(observed, candidacy, candidacy.promoted, nextNumber);
+    return withMemory(step, { candidacy: step.memory, durable });
   }
-  if (info?.role !== 'replica' || info.linkUp) return nothing(memory, 'not a candidate');
-  if (durable.candidate) return standForElection(known, memory, info, nextNumber);
-  if (durable.linked) return nothing(memory, 'has been connected to its master before');
-  return waitForMaster(known, memory, info);
+  if (info?.role !== 'replica' || info.linkUp) return noAction(memory, 'not a candidate');
+  if (durable.candidate) return standForElection(observed, memory, info, nextNumber);
+  if (durable.linked) return noAction(memory, 'has been connected to its master before');
+  return waitForMaster(observed, memory, info);
 }
 
-function nothing(memory: Standing, why: string): Step<Standing> {
+function noAction(memory: CandidacyState, why: string): Step<CandidacyState> {
   const isEmpty = Object.keys(memory.candidacy).length === 0;
   return { memory: isEmpty ? memory : { ...memory, candidacy: {} }, orders: [], needs: {}, why };
 }
 
-function waitForMaster(known: Known, memory: Standing, info: ServerInfo): Step<Standing> {
-  const { plan, now } = known;
-  const seen = peers(known, Math.max(known.server.since, now - FRESH_MS));
-  const master = known.servers.get(info.master);
-  const there = freshInfo(master, now - FRESH_MS);
-  const isThere = isReserved(master) || (there !== undefined && there.role === 'master');
-  const mayBe = seen.promotable !== undefined || (seen.reserved.length > 0 && !known.promoteOrdered);
+function waitForMaster(observed: ObservedState, memory: CandidacyState, info: ServerInfo): Step<CandidacyState> {
+  const { plan, now } = observed;
+  const seen = classifyPeers(observed, Math.max(observed.server.since, now - MAX_OBSERVATION_AGE_MS));
+  const master = observed.servers.get(info.master);
+  const there = freshInfo(master, now - MAX_OBSERVATION_AGE_MS);
+  const isThere = isOpaque(master) || (there !== undefined && there.role === 'master');
+  const mayBe = seen.promotable !== undefined || (seen.reserved.length > 0 && !observed.promoteOrdered);
   if (info.syncing || isThere || seen.master || mayBe) {
     // A master that is still loading counts as present, however long that takes, because it has the data.
     const candidacy: CandidacyMemory = {};
@@ -80,13 +84,13 @@ function waitForMaster(known: Known, memory: Standing, info: ServerInfo): Step<S
   }
   const waitingSince = memory.candidacy.waitingSince ?? now;
   const candidacy: CandidacyMemory = { waitingSince };
-  const isOrdered = known.promoteOrdered && seen.unknown.length === 0;
+  const isOrdered = observed.promoteOrdered && seen.unknown.length === 0;
   if (now - waitingSince < plan.whenAbandonedAfter && !isOrdered) {
     const after = plan.whenAbandonedAfter / 1000;
     const why = `its master ${info.master} is down, and this replica has never connected to it. It becomes a candidate for promotion after ${after} s`;
     return { memory: { ...memory, candidacy }, orders: [], needs: { servers: 500 }, why, again: 500 };
   }
-  const position = provenPosition(known);
+  const position = provenPosition(observed);
   const reason = isOrdered
     ? { reason: 'ordered-by-a-person' }
     : { reason: 'never-let-in', afterMs: plan.whenAbandonedAfter };
@@ -95,19 +99,24 @@ function waitForMaster(known: Known, memory: Standing, info: ServerInfo): Step<S
     orders: [{ do: 'show-position', position }],
     needs: {},
     why: 'becoming a candidate for promotion',
-    say: [event('candidate', { master: info.master, position: positionText(position), ...reason })],
+    log: [event('candidate', { master: info.master, position: positionText(position), ...reason })],
   };
 }
 
-function standForElection(known: Known, memory: Standing, info: ServerInfo, nextNumber: () => number): Step<Standing> {
-  const { plan, now } = known;
+function standForElection(
+  observed: ObservedState,
+  memory: CandidacyState,
+  info: ServerInfo,
+  nextNumber: () => number,
+): Step<CandidacyState> {
+  const { plan, now } = observed;
   const { candidacy, durable } = memory;
   const standingSince = candidacy.standingSince ?? now;
-  const naming = masterOfSentinels(known, now - FRESH_MS);
-  const named = namedSince(candidacy, naming.master, now);
-  const standing: CandidacyMemory = { ...candidacy, waitingSince: undefined, standingSince, named };
-  const waits = (why: string): Step<Standing> => ({
-    memory: { candidacy: standing, durable },
+  const naming = reportedMaster(observed, now - MAX_OBSERVATION_AGE_MS);
+  const reported = reportedSince(candidacy, naming.master, now);
+  const asCandidate: CandidacyMemory = { ...candidacy, waitingSince: undefined, standingSince, named: reported };
+  const waits = (why: string): Step<CandidacyState> => ({
+    memory: { candidacy: asCandidate, durable },
     orders: [],
     needs: { positions: 1000, sentinels: 1000, servers: 500 },
     why,
@@ -115,15 +124,19 @@ function standForElection(known: Known, memory: Standing, info: ServerInfo, next
   });
   if (candidacy.notBefore !== undefined && now < candidacy.notBefore) return waits('the last election failed');
   if (info.loading) return waits('loading data from disk');
-  const seen = peers(known, Math.max(known.server.since, now - FRESH_MS));
+  const seen = classifyPeers(observed, Math.max(observed.server.since, now - MAX_OBSERVATION_AGE_MS));
   if (seen.master) return waits(`${seen.master} is master`);
   // Another candidate may have been promoted since its role was last polled.
-  if (named && named.master !== plan.me && !saidSince(known.servers.get(named.master), named.since))
-    return waits(`querying ${named.master}, which the Sentinels report as master`);
+  if (
+    reported &&
+    reported.master !== plan.me &&
+    !hasPollResultSince(observed.servers.get(reported.master), reported.since)
+  )
+    return waits(`querying ${reported.master}, which the Sentinels report as master`);
   if (seen.unknown.length > 0) return waits(`querying ${seen.unknown.join(' ')}`);
-  if (known.promoteOrdered)
-    return promote(known, memory, standing, named?.master ?? info.master, info, nextNumber, 'ordered');
-  const found = positions(known);
+  if (observed.promoteOrdered)
+    return promote(observed, memory, asCandidate, reported?.master ?? info.master, info, nextNumber, 'ordered');
+  const found = rankCandidates(observed);
   const quorate = majority(plan.servers.length);
   if (found.count < quorate)
     return waits(`${found.count} of ${plan.servers.length} servers are up as candidates, and ${quorate} are required`);
@@ -136,53 +149,67 @@ function standForElection(known: Known, memory: Standing, info: ServerInfo, next
         'Bring the last master back, or accept data loss and run promote (see the runbook)',
     );
   }
-  if (now - standingSince < STAND_FOR_MS) return waits('waiting for more candidates to start');
+  if (now - standingSince < CANDIDACY_WAIT_MS) return waits('waiting for more candidates to start');
   if (found.best !== plan.me) return waits(`${found.best} is the most up-to-date candidate`);
-  return promote(known, memory, standing, named?.master ?? info.master, info, nextNumber, 'most-up-to-date');
+  return promote(observed, memory, asCandidate, reported?.master ?? info.master, info, nextNumber, 'most-up-to-date');
 }
 
 function promote(
-  known: Known,
-  memory: Standing,
-  standing: CandidacyMemory,
-  old: Address,
+  observed: ObservedState,
+  memory: CandidacyState,
+  asCandidate: CandidacyMemory,
+  old: MemberAddress,
   info: ServerInfo,
   nextNumber: () => number,
   why: string,
-): Step<Standing> {
-  const switching = newSwitch(known, old, known.plan.me, info.offset);
-  const step = proceedTakeover(known, standing, switching, why, nextNumber);
+): Step<CandidacyState> {
+  const switching = newFailover(observed, old, observed.plan.me, info.offset);
+  const step = stepTakeover(observed, asCandidate, switching, why, nextNumber);
   const position = memory.durable.candidate?.position;
-  const said = event('candidate-chosen', {
+  const chosenEvent = event('candidate-chosen', {
     reason: why,
     position: position && positionText(position),
     loss: 'what-only-servers-that-are-away-hold',
   });
-  return { ...step, memory: { candidacy: step.memory, durable: memory.durable }, say: [said, ...(step.say ?? [])] };
+  return {
+    ...step,
+    memory: { candidacy: step.memory, durable: memory.durable },
+    log: [chosenEvent, ...(step.log ?? [])],
+  };
 }
 
-function namedSince({ named }: CandidacyMemory, master: Address | undefined, now: number): CandidacyMemory['named'] {
+function reportedSince(
+  { named: reported }: CandidacyMemory,
+  master: MemberAddress | undefined,
+  now: number,
+): CandidacyMemory['named'] {
   if (master === undefined) return undefined;
-  return named?.master === master ? named : { master, since: now };
+  return reported?.master === master ? reported : { master, since: now };
 }
 
 /**
  * Whether a poll sent at or after `since` has returned the server's INFO, or has failed. A reply with only its position
  * does not count, because that does not show a promotion.
  */
-function saidSince(seen: ServerSeen | undefined, since: number): boolean {
+function hasPollResultSince(seen: ObservedServer | undefined, since: number): boolean {
   return seen !== undefined && (seen.contact === 'answered' ? seen.infoAt : seen.askedAt) >= since;
 }
 
 /** Counts the candidates and finds the best. The lowest ordinal wins a tie, so all agents reach the same result. */
-function positions(known: Known): { count: number; exact: number; best?: Address; position?: Position } {
+function rankCandidates(observed: ObservedState): {
+  count: number;
+  exact: number;
+  best?: MemberAddress;
+  position?: DataPosition;
+} {
   let count = 0;
   let exact = 0;
-  let best: Address | undefined;
-  let bestPosition: Position | undefined;
-  for (const address of known.plan.servers) {
-    const seen = known.servers.get(address);
-    if (!seen?.position || seen.positionAt < known.now - FRESH_MS || seen.contact === 'refused') continue;
+  let best: MemberAddress | undefined;
+  let bestPosition: DataPosition | undefined;
+  for (const address of observed.plan.servers) {
+    const seen = observed.servers.get(address);
+    if (!seen?.position || seen.positionAt < observed.now - MAX_OBSERVATION_AGE_MS || seen.contact === 'refused')
+      continue;
     const { position } = seen;
     count++;
     if (position.epoch > 0) exact++;

@@ -1,14 +1,14 @@
 import { event } from '../events.js';
-import { bestHeir } from './heir.js';
-import type { Address, Known } from './known.js';
+import { newCompletedPromotion, newFailover, repeatAnnouncement, stepFailover } from './failover.js';
 import type { CrashMemory } from './memory.js';
+import type { MemberAddress, ObservedState } from './observed-state.js';
 import type { Step } from './orders.js';
-import { newPromoted, newSwitch, stepSwitch, tellAgain } from './switch.js';
-import { freshInfo, freshView, others, serverIsGone } from './views.js';
+import { selectBestReplica } from './replica-selection.js';
+import { freshInfo, freshView, isServerDown, otherServers } from './views.js';
 
 /** The delay before a failed election is retried. */
-const AGAIN_MS = 500;
-const FRESH_MS = 1000;
+const ELECTION_RETRY_MS = 500;
+const MAX_OBSERVATION_AGE_MS = 1000;
 
 /**
  * Fails over at once, without waiting for down-after, when the local master's process has exited. This is safe for
@@ -31,48 +31,48 @@ const FRESH_MS = 1000;
  * | Otherwise | Run an election, promote the replica with the highest offset, and announce it |
  */
 export function decideCrash(
-  known: Known,
+  observed: ObservedState,
   memory: CrashMemory,
   nextNumber: () => number,
   isHandedOver: boolean,
 ): Step<CrashMemory> {
-  const { now, plan } = known;
-  if (!serverIsGone(known)) {
+  const { now, plan } = observed;
+  if (!isServerDown(observed)) {
     const over: CrashMemory = memory.goneAt === undefined ? memory : { slow: [], lastMs: memory.lastMs };
     return { memory: over, orders: [], needs: {}, why: 'the server is running' };
   }
   const goneAt = memory.goneAt ?? now;
   const going: CrashMemory = memory.goneAt === undefined ? { ...memory, goneAt } : memory;
   if (isHandedOver) return { memory: going, orders: [], needs: {}, why: 'a switchover is in progress' };
-  if (going.switching) return proceed(known, going, nextNumber);
+  if (going.switching) return advanceFailover(observed, going, nextNumber);
   if (going.promoted) {
-    const { promoted, orders } = tellAgain(known, going.promoted, nextNumber);
+    const { promoted, orders } = repeatAnnouncement(observed, going.promoted, nextNumber);
     const needs = promoted ? { sentinels: 200 } : {};
     return { memory: { ...going, promoted }, orders, needs, why: `${going.promoted.heir} was promoted`, again: 200 };
   }
-  const named = freshView(known.sentinels.get(plan.nearest), Math.max(goneAt, now - 500));
+  const reported = freshView(observed.sentinels.get(plan.nearest), Math.max(goneAt, now - 500));
   const needs = { nearest: 100 };
-  if (!named) return { memory: going, orders: [], needs, why: 'querying the nearest Sentinel', again: 100 };
-  if (named.master !== plan.me)
+  if (!reported) return { memory: going, orders: [], needs, why: 'querying the nearest Sentinel', again: 100 };
+  if (reported.master !== plan.me)
     return {
       memory: { slow: [], goneAt, lastMs: memory.lastMs },
       orders: [],
       needs: {},
-      why: `the nearest Sentinel reports ${named.master} as master`,
+      why: `the nearest Sentinel reports ${reported.master} as master`,
     };
   if (now - goneAt > plan.downAfter + 2000)
     return { memory: going, orders: [], needs: {}, why: 'leaving the failover to the Sentinels and the other agents' };
   if (going.notBefore !== undefined && now < going.notBefore) {
     return { memory: going, orders: [], needs, why: 'the last election failed', again: 100 };
   }
-  const among = others(known);
-  const lately = Math.max(goneAt, now - FRESH_MS);
-  const infoOf = (address: Address) => freshInfo(known.servers.get(address), lately);
+  const among = otherServers(observed);
+  const lately = Math.max(goneAt, now - MAX_OBSERVATION_AGE_MS);
+  const infoOf = (address: MemberAddress) => freshInfo(observed.servers.get(address), lately);
   const master = among.find((address) => infoOf(address)?.role === 'master');
   const { ordered } = going;
   if (master !== undefined && master === ordered?.heir) {
-    const switching = newSwitch(known, plan.me, master, infoOf(master)?.offset ?? 0, { after: ordered.epoch });
-    return proceed(known, { ...going, switching }, nextNumber);
+    const switching = newFailover(observed, plan.me, master, infoOf(master)?.offset ?? 0, { after: ordered.epoch });
+    return advanceFailover(observed, { ...going, switching }, nextNumber);
   }
   if (master !== undefined) {
     return {
@@ -83,7 +83,7 @@ export function decideCrash(
       again: 200,
     };
   }
-  const heir = bestHeir(known, { among, since: goneAt, linked: false, slow: going.slow });
+  const heir = selectBestReplica(observed, { among, since: goneAt, linked: false, slow: going.slow });
   if (heir.kind === 'wait') {
     return {
       memory: { ...going, slow: heir.slow },
@@ -101,14 +101,14 @@ export function decideCrash(
       why: 'no replica is eligible for promotion',
       again: 200,
     };
-  const switching = newSwitch(known, plan.me, heir.address, heir.offset, { after: ordered?.epoch });
-  return proceed(known, { ...going, switching }, nextNumber);
+  const switching = newFailover(observed, plan.me, heir.address, heir.offset, { after: ordered?.epoch });
+  return advanceFailover(observed, { ...going, switching }, nextNumber);
 }
 
-function proceed(known: Known, memory: CrashMemory, nextNumber: () => number): Step<CrashMemory> {
-  const { now } = known;
+function advanceFailover(observed: ObservedState, memory: CrashMemory, nextNumber: () => number): Step<CrashMemory> {
+  const { now } = observed;
   const switching = memory.switching as NonNullable<CrashMemory['switching']>;
-  const step = stepSwitch(known, switching, nextNumber);
+  const step = stepFailover(observed, switching, nextNumber);
   if (step.outcome === 'going') {
     return {
       memory: { ...memory, switching: step.switching },
@@ -123,11 +123,11 @@ function proceed(known: Known, memory: CrashMemory, nextNumber: () => number): S
     const { phase, heir, election } = switching;
     const ordered = phase === 'promote' ? { heir, epoch: election.epoch } : memory.ordered;
     return {
-      memory: { ...rest, notBefore: now + AGAIN_MS, lost: step.why, ordered },
+      memory: { ...rest, notBefore: now + ELECTION_RETRY_MS, lost: step.why, ordered },
       orders: [],
       needs: { nearest: 100 },
       why: step.why,
-      say:
+      log:
         memory.lost === step.why
           ? []
           : [event('switch-lost', { to: switching.heir, reason: step.why.replaceAll(' ', '-') })],
@@ -136,11 +136,11 @@ function proceed(known: Known, memory: CrashMemory, nextNumber: () => number): S
   }
   const lastMs = Math.round(now - (memory.goneAt ?? now));
   return {
-    memory: { ...rest, promoted: newPromoted(known, switching.heir, step.epoch), lastMs },
+    memory: { ...rest, promoted: newCompletedPromotion(observed, switching.heir, step.epoch), lastMs },
     orders: step.orders,
     needs: { sentinels: 200 },
     why: `${switching.heir} was promoted`,
-    say: [
+    log: [
       event('switched', {
         to: switching.heir,
         epoch: step.epoch,

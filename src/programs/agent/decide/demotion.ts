@@ -1,22 +1,22 @@
 import { event } from '../events.js';
-import type { Address, Known } from './known.js';
+import { REATTACH_AFTER_MS } from './failover.js';
 import type { DemotionMemory } from './memory.js';
-import { type Step, within } from './orders.js';
-import { LEFT_FOR_MS } from './switch.js';
-import { freshInfo, freshView, hasLeft, majority, masterOfSentinels, own, runningInfo } from './views.js';
+import type { MemberAddress, ObservedState } from './observed-state.js';
+import { type Step, withMemory } from './orders.js';
+import { freshInfo, freshView, isDetached, localServer, majority, reportedMaster, runningInfo } from './views.js';
 
 /** The minimum time between the two polls of the Sentinels that must report the same master. */
-const TWICE_MS = 200;
-const FRESH_MS = 1500;
+const CONFIRMATION_GAP_MS = 200;
+const MAX_OBSERVATION_AGE_MS = 1500;
 /** The maximum age of the Sentinel replies that determine the epoch at the time of a promotion. */
-const TURN_MS = 5000;
+const PROMOTION_VIEW_MAX_AGE_MS = 5000;
 /**
  * In `strict`, how long a replaced master waits for the new master to reply. A reported master has been promoted, so if
  * it does not reply as master for this long, it has exited since.
  */
-const ENDED_MS = 3000;
+const NEW_MASTER_TIMEOUT_MS = 3000;
 /** The delay before a REPLICAOF that had no effect is sent again. */
-const AGAIN_MS = 1000;
+const REPLICAOF_RETRY_MS = 1000;
 
 /**
  * Points the local server at the master that a majority of the Sentinels reports. Sentinel itself would take about ten
@@ -37,45 +37,46 @@ const AGAIN_MS = 1000;
  * | Otherwise | Poll again |
  */
 export function decideDemotion(
-  known: Known,
+  observed: ObservedState,
   memory: DemotionMemory,
   undisturbed: boolean,
-  followed?: Address,
+  followed?: MemberAddress,
 ): Step<DemotionMemory> {
-  const hasTurned = followed !== undefined && runningInfo(known)?.role === 'master';
-  const turned = hasTurned ? turn(known, followed) : memory.turned;
-  const step = follow(known, memory, undisturbed, turned, followed);
-  return turned === undefined ? step : within(step, { ...step.memory, turned });
+  const hasTurned = followed !== undefined && runningInfo(observed)?.role === 'master';
+  const turned = hasTurned ? recordPromotion(observed, followed) : memory.turned;
+  const step = follow(observed, memory, undisturbed, turned, followed);
+  return turned === undefined ? step : withMemory(step, { ...step.memory, turned });
 }
 
 /** Records the previous master and the Sentinels' epoch when the local server is promoted. */
-function turn(known: Known, from: Address): DemotionMemory['turned'] {
-  return { from, epoch: masterOfSentinels(known, known.now - TURN_MS).epoch, at: known.now };
+function recordPromotion(observed: ObservedState, from: MemberAddress): DemotionMemory['turned'] {
+  return { from, epoch: reportedMaster(observed, observed.now - PROMOTION_VIEW_MAX_AGE_MS).epoch, at: observed.now };
 }
 
 function follow(
-  known: Known,
+  observed: ObservedState,
   memory: DemotionMemory,
   undisturbed: boolean,
   turned: DemotionMemory['turned'],
-  followed: Address | undefined,
+  followed: MemberAddress | undefined,
 ): Step<DemotionMemory> {
-  const { plan, now } = known;
-  const info = runningInfo(known);
+  const { plan, now } = observed;
+  const info = runningInfo(observed);
   if (!info) return { memory: {}, orders: [], needs: {}, why: 'no server' };
   if (!undisturbed) return { memory: {}, orders: [], needs: {}, why: 'a switchover is in progress' };
   const wasMaster = info.role === 'master';
-  const isRight = (named: Address | undefined) => named === undefined || named === plan.me || named === info.master;
+  const isRight = (reported: MemberAddress | undefined) =>
+    reported === undefined || reported === plan.me || reported === info.master;
   // A replica polls all Sentinels only if its nearest Sentinel reports a different master.
-  if (!wasMaster && isRight(freshView(known.sentinels.get(plan.nearest), now - FRESH_MS)?.master))
+  if (!wasMaster && isRight(freshView(observed.sentinels.get(plan.nearest), now - MAX_OBSERVATION_AGE_MS)?.master))
     return { memory: {}, orders: [], needs: {}, why: 'the nearest Sentinel reports no other master' };
-  const named = masterOfSentinels(known, now - FRESH_MS);
-  const isQuorate = named.votes >= majority(plan.sentinels.length);
-  if (!isQuorate || isRight(named.master)) {
+  const reported = reportedMaster(observed, now - MAX_OBSERVATION_AGE_MS);
+  const isQuorate = reported.votes >= majority(plan.sentinels.length);
+  if (!isQuorate || isRight(reported.master)) {
     const needs = wasMaster ? {} : { sentinels: 200 };
     return { memory: {}, orders: [], needs, why: 'no majority of the Sentinels reports another master' };
   }
-  const master = named.master as string;
+  const master = reported.master as string;
   if (!plan.servers.includes(master) && (wasMaster || master !== followed))
     return {
       memory: {},
@@ -83,7 +84,7 @@ function follow(
       needs: {},
       why: `the Sentinels report ${master} as master, but it is not a member`,
     };
-  const isOld = wasMaster && turned?.from === master && named.epoch <= turned.epoch;
+  const isOld = wasMaster && turned?.from === master && reported.epoch <= turned.epoch;
   if (isOld && now - turned.at < plan.failoverTimeout)
     return {
       memory: {},
@@ -91,39 +92,43 @@ function follow(
       needs: { sentinels: 500 },
       why: 'the Sentinels do not report this server as master yet',
     };
-  return confirmAndFollow(known, memory, { info, master, epoch: named.epoch, followed });
+  return confirmAndFollow(observed, memory, { info, master, epoch: reported.epoch, followed });
 }
 
 interface Replacement {
   /** The state of this pod's server. */
   readonly info: NonNullable<ReturnType<typeof runningInfo>>;
   /** The master that a majority of the Sentinels reports, and its epoch. */
-  readonly master: Address;
+  readonly master: MemberAddress;
   readonly epoch: number;
   /** The master that this server replicated from before. */
-  readonly followed: Address | undefined;
+  readonly followed: MemberAddress | undefined;
 }
 
 /** Follows the reported master once a second poll of the Sentinels and the servers has confirmed it. */
-function confirmAndFollow(known: Known, memory: DemotionMemory, replacement: Replacement): Step<DemotionMemory> {
-  const { plan, now } = known;
+function confirmAndFollow(
+  observed: ObservedState,
+  memory: DemotionMemory,
+  replacement: Replacement,
+): Step<DemotionMemory> {
+  const { plan, now } = observed;
   const { info, master, epoch, followed } = replacement;
   const wasMaster = info.role === 'master';
   const since = memory.master === master && memory.since !== undefined ? memory.since : now;
   const { orderedAt } = memory;
   const next: DemotionMemory = { since, master, orderedAt };
-  if (orderedAt !== undefined && now - orderedAt < AGAIN_MS) {
+  if (orderedAt !== undefined && now - orderedAt < REPLICAOF_RETRY_MS) {
     return { memory: next, orders: [], needs: { own: 100 }, why: `sent REPLICAOF ${master}`, again: 100 };
   }
   const needs = { own: 100, sentinels: 100, servers: 100 };
-  const isBack = hasLeft(info, plan.me) && master === (followed ?? master);
-  if (isBack && now - since < LEFT_FOR_MS)
+  const isBack = isDetached(info, plan.me) && master === (followed ?? master);
+  if (isBack && now - since < REATTACH_AFTER_MS)
     return { memory: next, orders: [], needs, why: `detached from ${master} for an election`, again: 100 };
-  const again = masterOfSentinels(known, since + TWICE_MS);
+  const again = reportedMaster(observed, since + CONFIRMATION_GAP_MS);
   const twice = again.votes >= majority(plan.sentinels.length) && again.master === master;
-  const isMaster = freshInfo(known.servers.get(master), since)?.role === 'master';
-  const isStill = freshInfo(own(known), since) === info;
-  const hasEnded = plan.strict && wasMaster && now - since >= ENDED_MS;
+  const isMaster = freshInfo(observed.servers.get(master), since)?.role === 'master';
+  const isStill = freshInfo(localServer(observed), since) === info;
+  const hasEnded = plan.strict && wasMaster && now - since >= NEW_MASTER_TIMEOUT_MS;
   if (!twice || !isStill || !(isMaster || hasEnded || isBack))
     return {
       memory: next,
@@ -137,6 +142,6 @@ function confirmAndFollow(known: Known, memory: DemotionMemory, replacement: Rep
     orders: [{ do: 'follow', server: plan.me, master }, ...(wasMaster ? [{ do: 'drop-clients' } as const] : [])],
     needs: { own: 0 },
     why: wasMaster ? `replaced by ${master}` : `replicating from ${master}`,
-    say: [event(wasMaster ? 'demote' : 'follow', { newMaster: master, epoch })],
+    log: [event(wasMaster ? 'demote' : 'follow', { newMaster: master, epoch })],
   };
 }

@@ -1,21 +1,21 @@
 import { event } from '../events.js';
 import { newElection, stepElection } from './election.js';
-import type { Address, Known } from './known.js';
+import { newCompletedPromotion, repeatAnnouncement } from './failover.js';
 import type { DisagreementMemory } from './memory.js';
-import type { Needs, Step } from './orders.js';
-import { newPromoted, tellAgain } from './switch.js';
-import { freshInfo, freshView, majority, others, runningInfo } from './views.js';
+import type { MemberAddress, ObservedState } from './observed-state.js';
+import type { PollNeeds, Step } from './orders.js';
+import { freshInfo, freshView, majority, otherServers, runningInfo } from './views.js';
 
 /** The interval at which the master's agent checks that the Sentinels agree. */
-const LOOK_MS = 5000;
+const AGREEMENT_POLL_MS = 5000;
 /** The polling interval while the Sentinels disagree. */
-const CLOSER_LOOK_MS = 1000;
-const FRESH_MS = LOOK_MS + 1000;
+const DISAGREEMENT_POLL_MS = 1000;
+const MAX_OBSERVATION_AGE_MS = AGREEMENT_POLL_MS + 1000;
 /**
  * How long a disagreement must last before the agent resolves it. Sentinels normally converge within two seconds of a
  * failover.
  */
-const LASTS_MS = 10_000;
+const DISAGREEMENT_TIMEOUT_MS = 10_000;
 
 /**
  * Resolves a state in which the Sentinels report different masters in the same epoch. It arises when a Sentinel forgets
@@ -35,51 +35,58 @@ const LASTS_MS = 10_000;
  * | Otherwise | Run an election and announce this server in the new epoch |
  */
 export function decideDisagreement(
-  known: Known,
+  observed: ObservedState,
   memory: DisagreementMemory,
   undisturbed: boolean,
   nextNumber: () => number,
 ): Step<DisagreementMemory> {
-  const { now, plan } = known;
-  const none = (why: string, needs: Needs = {}): Step<DisagreementMemory> => ({
-    memory: NOTHING,
+  const { now, plan } = observed;
+  const none = (why: string, needs: PollNeeds = {}): Step<DisagreementMemory> => ({
+    memory: EMPTY_MEMORY,
     orders: [],
     needs,
     why,
   });
-  if (runningInfo(known)?.role !== 'master') return none('not master');
+  if (runningInfo(observed)?.role !== 'master') return none('not master');
   if (!undisturbed) return none('a failover or switchover is in progress');
   if (memory.told) {
-    const { promoted, orders } = tellAgain(known, memory.told, nextNumber);
-    const needs = { sentinels: promoted ? 200 : LOOK_MS };
-    return { memory: promoted ? { told: promoted } : NOTHING, orders, needs, why: 're-elected', again: 200 };
+    const { promoted, orders } = repeatAnnouncement(observed, memory.told, nextNumber);
+    const needs = { sentinels: promoted ? 200 : AGREEMENT_POLL_MS };
+    return { memory: promoted ? { told: promoted } : EMPTY_MEMORY, orders, needs, why: 're-elected', again: 200 };
   }
-  const named = namedTogether(known);
-  const rivals = [...named.keys()].filter((address) => address !== plan.me);
-  const votes = named.get(plan.me) ?? 0;
-  if (votes === 0 || rivals.length === 0) return none('the Sentinels agree', { sentinels: LOOK_MS });
+  const reported = countReportedMasters(observed);
+  const rivals = [...reported.keys()].filter((address) => address !== plan.me);
+  const votes = reported.get(plan.me) ?? 0;
+  if (votes === 0 || rivals.length === 0) return none('the Sentinels agree', { sentinels: AGREEMENT_POLL_MS });
   const since = memory.since ?? now;
   const going: DisagreementMemory = { ...memory, since };
   const both = `the Sentinels report ${rivals.join(' and ')} as well as ${plan.me} as master in the same epoch`;
   const waits = (why: string, next = going): Step<DisagreementMemory> => ({
     memory: next,
     orders: [],
-    needs: { sentinels: CLOSER_LOOK_MS, servers: CLOSER_LOOK_MS },
+    needs: { sentinels: DISAGREEMENT_POLL_MS, servers: DISAGREEMENT_POLL_MS },
     why,
   });
   if (memory.election === undefined) {
-    if (now - since < LASTS_MS) return waits(both);
-    const rival = mayBeMaster(known, votes >= majority(plan.sentinels.length) ? [] : rivals);
+    if (now - since < DISAGREEMENT_TIMEOUT_MS) return waits(both);
+    const rival = mayBeMaster(observed, votes >= majority(plan.sentinels.length) ? [] : rivals);
     if (rival !== undefined) {
-      const named = `${plan.me},${rivals.join(',')}`;
-      const said = `${named} ${rival}`;
+      const reported = `${plan.me},${rivals.join(',')}`;
+      const summary = `${reported} ${rival}`;
       return {
-        ...waits(`${rival} may also be master`, { ...going, said }),
-        say: memory.said === said ? [] : [event('sentinels-disagree', { named, reason: `${rival}-may-be-master` })],
+        ...waits(`${rival} may also be master`, { ...going, said: summary }),
+        log:
+          memory.said === summary
+            ? []
+            : [event('sentinels-disagree', { named: reported, reason: `${rival}-may-be-master` })],
       };
     }
   }
-  const step = stepElection(known, memory.election ?? { ...newElection(known, plan.me), isSettling: true }, nextNumber);
+  const step = stepElection(
+    observed,
+    memory.election ?? { ...newElection(observed, plan.me), isSettling: true },
+    nextNumber,
+  );
   if (step.outcome === 'going') {
     const { election, orders, needs, why } = step;
     return { memory: { ...going, election }, orders, needs, why, again: 50 };
@@ -88,38 +95,38 @@ export function decideDisagreement(
   if (step.outcome === 'lost') return waits(step.why, { ...going, election: undefined, since: now });
   const { epoch } = step;
   return {
-    memory: { told: newPromoted(known, plan.me, epoch) },
+    memory: { told: newCompletedPromotion(observed, plan.me, epoch) },
     orders: [{ do: 'announce', master: plan.me, epoch, number: nextNumber() }],
     needs: { sentinels: 100 },
     why: 're-elected',
-    say: [event('settled-disagreement', { epoch, named: `${plan.me},${rivals.join(',')}` })],
+    log: [event('settled-disagreement', { epoch, named: `${plan.me},${rivals.join(',')}` })],
   };
 }
 
-const NOTHING: DisagreementMemory = {};
+const EMPTY_MEMORY: DisagreementMemory = {};
 
 /** Counts the Sentinels that report each master in the highest epoch. The result is empty during a failover. */
-function namedTogether(known: Known): Map<Address, number> {
+function countReportedMasters(observed: ObservedState): Map<MemberAddress, number> {
   let epoch = -1;
-  const named = new Map<Address, number>();
-  for (const seen of known.sentinels.values()) {
-    const view = freshView(seen, known.now - FRESH_MS);
+  const reported = new Map<MemberAddress, number>();
+  for (const seen of observed.sentinels.values()) {
+    const view = freshView(seen, observed.now - MAX_OBSERVATION_AGE_MS);
     if (!view) continue;
     if (view.failoverInProgress) return new Map();
     if (view.epoch < epoch) continue;
-    if (view.epoch > epoch) named.clear();
+    if (view.epoch > epoch) reported.clear();
     epoch = view.epoch;
-    named.set(view.master, (named.get(view.master) ?? 0) + 1);
+    reported.set(view.master, (reported.get(view.master) ?? 0) + 1);
   }
-  return named;
+  return reported;
 }
 
 /** Returns another server that replies as master, or else a suspect that is not known to replicate from this server. */
-function mayBeMaster(known: Known, suspects: readonly Address[]): Address | undefined {
-  const { plan, now, servers } = known;
-  const told = (address: Address) => freshInfo(servers.get(address), now - 2 * CLOSER_LOOK_MS);
+function mayBeMaster(observed: ObservedState, suspects: readonly MemberAddress[]): MemberAddress | undefined {
+  const { plan, now, servers } = observed;
+  const infoOf = (address: MemberAddress) => freshInfo(servers.get(address), now - 2 * DISAGREEMENT_POLL_MS);
   return (
-    others(known).find((address) => told(address)?.role === 'master') ??
-    suspects.find((address) => told(address)?.master !== plan.me)
+    otherServers(observed).find((address) => infoOf(address)?.role === 'master') ??
+    suspects.find((address) => infoOf(address)?.master !== plan.me)
   );
 }

@@ -1,29 +1,29 @@
-import type { Address, Known, SentinelSeen } from './known.js';
 import type { Election } from './memory.js';
-import type { Needs, Order } from './orders.js';
-import { freshView, isReserved, isSentinelElected, isSilent, majority, masterOfSentinels } from './views.js';
+import type { MemberAddress, ObservedSentinel, ObservedState } from './observed-state.js';
+import type { Order, PollNeeds } from './orders.js';
+import { freshView, isOpaque, isSentinelElected, isSilent, majority, reportedMaster } from './views.js';
 
 /**
  * How long an election waits for the remaining Sentinels once a majority has replied. A live Sentinel replies within
  * this time.
  */
-const VIEWS_MS = 150;
+const VIEW_TIMEOUT_MS = 150;
 /** The timeout for each phase of an election. A Sentinel writes its vote to disk before it replies. */
-const VOTES_MS = 1000;
-const ATTEMPTS = 5;
+const VOTE_TIMEOUT_MS = 1000;
+const MAX_ELECTION_ATTEMPTS = 5;
 /**
  * How long an agent waits for a rival agent that may have won to announce its result. Each ordinal adds
- * `RIVAL_MORE_MS`, so that two agents that block each other do not retry together.
+ * `RIVAL_WAIT_PER_ORDINAL_MS`, so that two agents that block each other do not retry together.
  */
-const RIVAL_MS = 1000;
-const RIVAL_MORE_MS = 200;
+const RIVAL_WAIT_MS = 1000;
+const RIVAL_WAIT_PER_ORDINAL_MS = 200;
 /** An agent that stalls for longer than this, or than half of down-after, no longer uses its election result. */
-const STALL_MS = 1000;
+const MAX_STALL_MS = 1000;
 /**
  * The retry delay after an election is lost to a Sentinel. A Sentinel that is not elected abandons its failover after a
  * second or two.
  */
-export const FAILOVER_AGAIN_MS = 200;
+export const FAILOVER_RETRY_MS = 200;
 /** The lowest epoch of an election. Epoch 1 is reserved for the first start. */
 const FIRST_EPOCH = 2;
 
@@ -32,7 +32,7 @@ export type ElectionStep =
       readonly outcome: 'going';
       readonly election: Election;
       readonly orders: readonly Order[];
-      readonly needs: Needs;
+      readonly needs: PollNeeds;
       readonly why: string;
     }
   | { readonly outcome: 'elected'; readonly epoch: number }
@@ -44,8 +44,8 @@ export type ElectionStep =
  *
  * @param after an epoch that this agent has already won, and in which it may have promoted another replica
  */
-export function newElection(known: Known, old: Address, after = 0): Election {
-  const { now, realNow } = known;
+export function newElection(observed: ObservedState, old: MemberAddress, after = 0): Election {
+  const { now, realNow } = observed;
   return {
     phase: 'views',
     old,
@@ -61,8 +61,8 @@ export function newElection(known: Known, old: Address, after = 0): Election {
  * Whether a stall since the election began was long enough for another master to be elected in a later epoch and accept
  * writes.
  */
-export function isOverslept({ now, realNow, plan }: Known, { ahead }: Election): boolean {
-  return realNow - now - ahead > Math.min(STALL_MS, plan.downAfter / 2);
+export function hasStalledTooLong({ now, realNow, plan }: ObservedState, { ahead }: Election): boolean {
+  return realNow - now - ahead > Math.min(MAX_STALL_MS, plan.downAfter / 2);
 }
 
 /**
@@ -87,34 +87,38 @@ export function isOverslept({ now, realNow, plan }: Known, { ahead }: Election):
  * | Votes | Another agent received a vote | Return to the views after 1 s, plus 200 ms per ordinal |
  * | Votes | Otherwise | Return to the views at once |
  */
-export function stepElection(known: Known, election: Election, nextNumber: () => number): ElectionStep {
-  return election.phase === 'views' ? lookFirst(known, election, nextNumber) : countVotes(known, election);
+export function stepElection(observed: ObservedState, election: Election, nextNumber: () => number): ElectionStep {
+  return election.phase === 'views' ? awaitViews(observed, election, nextNumber) : countVotes(observed, election);
 }
 
 /**
  * Returns the master address for a vote request: `old` if given, or else the master that the Sentinel reports. A
  * Sentinel votes only on a master that it monitors.
  */
-export function inPlaceOf(old: Address | undefined, seen: SentinelSeen | undefined, me: Address): Address {
+export function masterToReplace(
+  old: MemberAddress | undefined,
+  seen: ObservedSentinel | undefined,
+  me: MemberAddress,
+): MemberAddress {
   return old ?? seen?.view?.master ?? me;
 }
 
-function lookFirst(known: Known, election: Election, nextNumber: () => number): ElectionStep {
-  const { plan, now } = known;
+function awaitViews(observed: ObservedState, election: Election, nextNumber: () => number): ElectionStep {
+  const { plan, now } = observed;
   if (now < election.since) {
     return { outcome: 'going', election, orders: [], needs: {}, why: 'another agent may have been elected' };
   }
   const quorate = majority(plan.sentinels.length);
-  const named = masterOfSentinels(known, election.since);
+  const reported = reportedMaster(observed, election.since);
   const waited = now - election.since;
   const settled = plan.sentinels.every((address) => {
-    const seen = known.sentinels.get(address);
+    const seen = observed.sentinels.get(address);
     if (freshView(seen, election.since)) return true;
-    if (isSilent(seen, now, VIEWS_MS)) return true;
-    return seen !== undefined && seen.askedAt >= election.since && (seen.contact === 'refused' || isReserved(seen));
+    if (isSilent(seen, now, VIEW_TIMEOUT_MS)) return true;
+    return seen !== undefined && seen.askedAt >= election.since && (seen.contact === 'refused' || isOpaque(seen));
   });
-  if (named.answered < quorate || (!settled && waited < VIEWS_MS)) {
-    if (waited >= VOTES_MS) return { outcome: 'lost', why: `${named.answered} Sentinels answer` };
+  if (reported.answered < quorate || (!settled && waited < VIEW_TIMEOUT_MS)) {
+    if (waited >= VOTE_TIMEOUT_MS) return { outcome: 'lost', why: `${reported.answered} Sentinels answer` };
     return {
       outcome: 'going',
       election,
@@ -123,68 +127,69 @@ function lookFirst(known: Known, election: Election, nextNumber: () => number): 
       why: 'querying the Sentinels for the master',
     };
   }
-  if (named.master !== election.old && !election.isSettling)
-    return { outcome: 'lost', why: `the Sentinels name ${named.master ?? 'two masters'}` };
-  if (isSentinelElected(known, election.since))
-    return { outcome: 'lost', why: 'a Sentinel was elected for a failover', again: FAILOVER_AGAIN_MS };
-  const epoch = Math.max(election.epoch, named.epoch + 1);
+  if (reported.master !== election.old && !election.isSettling)
+    return { outcome: 'lost', why: `the Sentinels name ${reported.master ?? 'two masters'}` };
+  if (isSentinelElected(observed, election.since))
+    return { outcome: 'lost', why: 'a Sentinel was elected for a failover', again: FAILOVER_RETRY_MS };
+  const epoch = Math.max(election.epoch, reported.epoch + 1);
   const number = nextNumber();
   return {
     outcome: 'going',
     election: { ...election, phase: 'votes', epoch, since: now, number },
     orders: [{ do: 'ask-votes', old: election.isSettling ? undefined : election.old, epoch, number }],
-    needs: WITH_VOTES,
+    needs: VOTE_NEEDS,
     why: `requesting votes in epoch ${epoch}`,
   };
 }
 
 /** The views are requested on the same connections as the votes, so they arrive together. */
-const WITH_VOTES: Needs = { sentinels: 0 };
+const VOTE_NEEDS: PollNeeds = { sentinels: 0 };
 
-function countVotes(known: Known, election: Election): ElectionStep {
-  const { plan, now } = known;
+function countVotes(observed: ObservedState, election: Election): ElectionStep {
+  const { plan, now } = observed;
   // A Sentinel votes even while it leads a failover. Its vote therefore counts only together with a view that shows
   // that it was not elected.
-  if (isSentinelElected(known, election.since))
-    return { outcome: 'lost', why: 'a Sentinel was elected before', again: FAILOVER_AGAIN_MS };
-  const { votes, answered, awaited, newest, isRivalAgent, isComplete } = count(known, election);
+  if (isSentinelElected(observed, election.since))
+    return { outcome: 'lost', why: 'a Sentinel was elected before', again: FAILOVER_RETRY_MS };
+  const { votes, answered, awaited, newest, isRivalAgent, isComplete } = tallyVotes(observed, election);
   const quorate = majority(plan.sentinels.length);
-  const favourite = sentinelVotedFor(known, election);
-  const theirView = favourite === undefined ? undefined : freshView(known.sentinels.get(favourite), election.since);
+  const preferred = sentinelVotedFor(observed, election);
+  const theirView = preferred === undefined ? undefined : freshView(observed.sentinels.get(preferred), election.since);
   if (theirView?.failoverInProgress)
-    return { outcome: 'lost', why: `a majority votes for ${favourite}`, again: FAILOVER_AGAIN_MS };
-  const awaitsIt = favourite !== undefined && !theirView && isThere(known, favourite);
-  const overslept = isOverslept(known, election);
-  if (votes >= quorate && !overslept) return { outcome: 'elected', epoch: election.epoch };
+    return { outcome: 'lost', why: `a majority votes for ${preferred}`, again: FAILOVER_RETRY_MS };
+  const awaitsIt = preferred !== undefined && !theirView && isReachable(observed, preferred);
+  const hasStalled = hasStalledTooLong(observed, election);
+  if (votes >= quorate && !hasStalled) return { outcome: 'elected', epoch: election.epoch };
   const over =
     answered === plan.sentinels.length ||
     (answered >= quorate && votes + awaited < quorate && !awaitsIt) ||
-    now - election.since >= VOTES_MS ||
-    (known.results.has(election.number) && isComplete);
-  if (!over && !overslept)
+    now - election.since >= VOTE_TIMEOUT_MS ||
+    (observed.results.has(election.number) && isComplete);
+  if (!over && !hasStalled)
     return {
       outcome: 'going',
       election,
       orders: [],
-      needs: WITH_VOTES,
+      needs: VOTE_NEEDS,
       why: `${votes} votes in epoch ${election.epoch}`,
     };
   if (answered < quorate) return { outcome: 'lost', why: `${answered} of ${plan.sentinels.length} Sentinels vote` };
-  if (election.attempt >= ATTEMPTS) return { outcome: 'lost', why: `outvoted ${ATTEMPTS} times` };
+  if (election.attempt >= MAX_ELECTION_ATTEMPTS)
+    return { outcome: 'lost', why: `outvoted ${MAX_ELECTION_ATTEMPTS} times` };
   // The views are polled again before each vote, because the higher epoch may belong to a failover that is in progress.
-  const wait = isRivalAgent ? RIVAL_MS + plan.ordinal * RIVAL_MORE_MS : 0;
+  const wait = isRivalAgent ? RIVAL_WAIT_MS + plan.ordinal * RIVAL_WAIT_PER_ORDINAL_MS : 0;
   const next: Election = {
     ...election,
-    ...newElection(known, election.old),
+    ...newElection(observed, election.old),
     epoch: newest + 1,
     attempt: election.attempt + 1,
     since: now + wait,
   };
-  const why = overslept ? 'this agent was stalled' : `outvoted in epoch ${election.epoch}`;
+  const why = hasStalled ? 'this agent was stalled' : `outvoted in epoch ${election.epoch}`;
   return { outcome: 'going', election: next, orders: [], needs: isRivalAgent ? {} : { sentinels: 0 }, why };
 }
 
-interface Count {
+interface VoteTally {
   /** The votes for this agent. */
   readonly votes: number;
   /** The number of Sentinels that replied to the vote request. */
@@ -199,16 +204,16 @@ interface Count {
   readonly isComplete: boolean;
 }
 
-function count(known: Known, election: Election): Count {
-  const { plan, now } = known;
+function tallyVotes(observed: ObservedState, election: Election): VoteTally {
+  const { plan, now } = observed;
   const counted = { votes: 0, answered: 0, awaited: 0, newest: election.epoch, isRivalAgent: false, isComplete: true };
-  for (const seen of known.sentinels.values()) {
+  for (const seen of observed.sentinels.values()) {
     const { vote } = seen;
     if (vote?.order !== election.number) {
       if (!isSilent(seen, now)) counted.awaited++;
       continue;
     }
-    if (!freshView(seen, election.since) && !isReserved(seen)) {
+    if (!freshView(seen, election.since) && !isOpaque(seen)) {
       counted.isComplete = false;
       counted.awaited++;
       continue;
@@ -217,14 +222,14 @@ function count(known: Known, election: Election): Count {
     if (vote.leader === plan.electorId && vote.epoch === election.epoch) counted.votes++;
     else if (vote.epoch >= election.epoch) {
       counted.newest = Math.max(counted.newest, vote.epoch);
-      counted.isRivalAgent ||= isAgent(known, vote.leader);
+      counted.isRivalAgent ||= isAgent(observed, vote.leader);
     }
   }
   return counted;
 }
 
 /** Whether `leader` is the ID of another agent. */
-function isAgent({ plan }: Known, leader: string): boolean {
+function isAgent({ plan }: ObservedState, leader: string): boolean {
   return leader !== '*' && leader !== plan.electorId && !plan.sentinelIds.includes(leader);
 }
 
@@ -232,7 +237,7 @@ function isAgent({ plan }: Known, leader: string): boolean {
  * Returns the Sentinel that a majority voted for in this election's epoch or a later one, if any. Those votes may be
  * old.
  */
-function sentinelVotedFor({ plan, sentinels }: Known, election: Election): Address | undefined {
+function sentinelVotedFor({ plan, sentinels }: ObservedState, election: Election): MemberAddress | undefined {
   return plan.sentinels.find((_, ordinal) => {
     let votes = 0;
     for (const { vote } of sentinels.values()) {
@@ -243,7 +248,7 @@ function sentinelVotedFor({ plan, sentinels }: Known, election: Election): Addre
   });
 }
 
-function isThere({ sentinels, now }: Known, address: Address): boolean {
+function isReachable({ sentinels, now }: ObservedState, address: MemberAddress): boolean {
   const seen = sentinels.get(address);
   return !isSilent(seen, now) && seen?.contact !== 'refused';
 }

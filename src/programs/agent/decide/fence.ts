@@ -1,44 +1,44 @@
 import { event } from '../events.js';
-import type { Known, MasterView, ServerInfo } from './known.js';
-import type { Durable, FenceMemory } from './memory.js';
+import type { DurableMemory, FenceMemory } from './memory.js';
+import type { MasterView, ObservedState, ServerInfo } from './observed-state.js';
 import type { Step } from './orders.js';
-import { freshView, isReserved, majority, masterOfSentinels, own, runningInfo } from './views.js';
+import { freshView, isOpaque, localServer, majority, reportedMaster, runningInfo } from './views.js';
 
 /** The interval at which the agent checks that replicas confirm writes. */
-export const CONFIRM_EVERY_MS = 250;
+export const CONFIRM_INTERVAL_MS = 250;
 /** How long the Sentinels have to reply before the master counts as isolated. */
-const SENTINEL_ANSWERS_MS = 250;
+const SENTINEL_REPLY_TIMEOUT_MS = 250;
 /** The maximum age of a confirmation or a Sentinel's view. */
-const STALE_MS = 1500;
+const MAX_OBSERVATION_AGE_MS = 1500;
 /**
  * A confirmation request that is pending for this long counts as confirmed by no replica. A healthy server replies
  * within 100 ms.
  */
-const OPEN_MS = 500;
+const CONFIRM_TIMEOUT_MS = 500;
 /**
  * A fence pauses writes for down-after plus this long. If the agent dies or hangs, the pause expires, but only after
  * the master has been replaced. Otherwise, if the partition healed at that moment, replicas that have not switched yet
  * would confirm writes that are then lost. Sentinels that still reach the master notice the pause only when it blocks
  * their next hello message, up to 2.5 s later.
  */
-const REPLACED_MS = 6000;
-const RENEW_MS = 1000;
+const PAUSE_MARGIN_MS = 6000;
+const PAUSE_RENEWAL_MS = 1000;
 /** The maximum lag of a replica that counts as connected. INFO reports lag in whole seconds. */
-const HEARD_MS = 1000;
+const MAX_REPLICA_LAG_MS = 1000;
 /**
  * A Sentinel pings every 500 ms. If its last reply from the master is more recent than this, its next check does not
  * consider the master down.
  */
-const PINGED_MS = 700;
+const RECENT_PING_MS = 700;
 /**
  * How long the Sentinels get to reconnect after the server has started or a partition has healed. If the replicas are
  * back for this long and no majority of the Sentinels is, the rest are assumed to be gone.
  */
-const SENTINELS_COME_BACK_MS = 5000;
+const SENTINEL_RECONNECT_GRACE_MS = 5000;
 
-export interface Fenced {
+export interface FenceState {
   readonly fence: FenceMemory;
-  readonly durable: Durable;
+  readonly durable: DurableMemory;
 }
 
 /**
@@ -65,17 +65,17 @@ export interface Fenced {
  * down a moment later and replace it. Their replies to the agent are therefore not enough: their own PINGs must have
  * succeeded.
  */
-export function decideFence(known: Known, memory: Fenced, undisturbed: boolean): Step<Fenced> {
-  const { plan, now } = known;
+export function decideFence(observed: ObservedState, memory: FenceState, undisturbed: boolean): Step<FenceState> {
+  const { plan, now } = observed;
   const { fence, durable } = memory;
   // An aborted switchover fences the master in every topology.
   if (!durable.fenced && (!(plan.strict || plan.detectNodeLoss) || plan.minReplicas === 0))
     return { memory, orders: [], needs: {}, why: 'fencing is off in this topology' };
-  const info = runningInfo(known);
+  const info = runningInfo(observed);
   if (!info) return { memory: cleared(memory), orders: [], needs: {}, why: 'no server' };
   if (info.role !== 'master') {
     if (!durable.fenced) return { memory: cleared(memory), orders: [], needs: {}, why: 'not master' };
-    return lift(memory, 'no longer master');
+    return liftFence(memory, 'no longer master');
   }
   // A switchover has its own, longer pause of writes.
   if (!undisturbed) {
@@ -86,17 +86,17 @@ export function decideFence(known: Known, memory: Fenced, undisturbed: boolean):
       why: 'a switchover is in progress',
     };
   }
-  if (durable.fenced) return whileFenced(known, memory, info);
-  const confirmed = confirming(known, info);
-  if (confirmed.replicas >= plan.minReplicas) return whileConfirmed(known, memory);
+  if (durable.fenced) return whileFenced(observed, memory, info);
+  const confirmed = confirmingReplicas(observed, info);
+  if (confirmed.replicas >= plan.minReplicas) return whileConfirmed(observed, memory);
   const { reassuredAt } = fence;
-  const needs = ASKED;
+  const needs = CONFIRM_NEEDS;
   const answers = 'too few replicas confirm writes, but a majority of the Sentinels replies';
-  if (reassuredAt !== undefined && now - reassuredAt < CONFIRM_EVERY_MS) {
-    return { memory, orders: [], needs, why: answers, again: CONFIRM_EVERY_MS - (now - reassuredAt) };
+  if (reassuredAt !== undefined && now - reassuredAt < CONFIRM_INTERVAL_MS) {
+    return { memory, orders: [], needs, why: answers, again: CONFIRM_INTERVAL_MS - (now - reassuredAt) };
   }
   const doubtSince = fence.doubtSince ?? now;
-  const answering = countAnswering(known, doubtSince);
+  const answering = countResponding(observed, doubtSince);
   if (answering >= majority(plan.sentinels.length)) {
     // The Sentinels are polled again after the interval, because a partition can start at any time.
     return {
@@ -104,19 +104,19 @@ export function decideFence(known: Known, memory: Fenced, undisturbed: boolean):
       orders: [],
       needs,
       why: answers,
-      again: CONFIRM_EVERY_MS,
+      again: CONFIRM_INTERVAL_MS,
     };
   }
-  if (now - doubtSince < SENTINEL_ANSWERS_MS || confirmed.askedAt < doubtSince) {
+  if (now - doubtSince < SENTINEL_REPLY_TIMEOUT_MS || confirmed.askedAt < doubtSince) {
     return {
       memory: { fence: { doubtSince }, durable },
       orders: [],
-      needs: { confirmed: 0, sentinels: now - doubtSince, own: CONFIRM_EVERY_MS },
+      needs: { confirmed: 0, sentinels: now - doubtSince, own: CONFIRM_INTERVAL_MS },
       why: 'too few replicas confirm writes; querying the Sentinels',
       again: 50,
     };
   }
-  return raise(known, memory, answering, 'too-few-replicas-confirm-and-no-majority-answers');
+  return raiseFence(observed, memory, answering, 'too-few-replicas-confirm-and-no-majority-answers');
 }
 
 /**
@@ -125,24 +125,30 @@ export function decideFence(known: Known, memory: Fenced, undisturbed: boolean):
  * agree, including the local one. They do not detach the replicas, so a replica that is not promoted would confirm
  * writes that are then lost. The master is therefore fenced.
  */
-function whileConfirmed(known: Known, memory: Fenced): Step<Fenced> {
-  const { plan, now, sentinels, server } = known;
-  const going = { memory: cleared(memory), orders: [], needs: ASKED, why: 'enough replicas confirm writes' };
+function whileConfirmed(observed: ObservedState, memory: FenceState): Step<FenceState> {
+  const { plan, now, sentinels, server } = observed;
+  const going = { memory: cleared(memory), orders: [], needs: CONFIRM_NEEDS, why: 'enough replicas confirm writes' };
   const isAgainst = (view?: MasterView) => view?.master === plan.me && isDown(view);
-  const isMet = now - server.since >= SENTINELS_COME_BACK_MS;
-  if (!plan.strict || !isMet || !isAgainst(freshView(sentinels.get(plan.nearest), now - STALE_MS))) return going;
-  const against = [...sentinels.values()].filter((seen) => isAgainst(freshView(seen, now - SENTINEL_ANSWERS_MS)));
-  if (against.length < plan.sentinels.length) return { ...going, needs: { ...ASKED, sentinels: 50 } };
-  return raise(known, memory, against.length, 'all-sentinels-consider-it-down');
+  const isMet = now - server.since >= SENTINEL_RECONNECT_GRACE_MS;
+  if (!plan.strict || !isMet || !isAgainst(freshView(sentinels.get(plan.nearest), now - MAX_OBSERVATION_AGE_MS)))
+    return going;
+  const against = [...sentinels.values()].filter((seen) => isAgainst(freshView(seen, now - SENTINEL_REPLY_TIMEOUT_MS)));
+  if (against.length < plan.sentinels.length) return { ...going, needs: { ...CONFIRM_NEEDS, sentinels: 50 } };
+  return raiseFence(observed, memory, against.length, 'all-sentinels-consider-it-down');
 }
 
-function raise({ plan, now }: Known, { durable }: Fenced, answering: number, reason: string): Step<Fenced> {
+function raiseFence(
+  { plan, now }: ObservedState,
+  { durable }: FenceState,
+  answering: number,
+  reason: string,
+): Step<FenceState> {
   return {
     memory: { fence: { fencedAt: now, pausedAt: now }, durable: { ...durable, fenced: true } },
-    orders: [{ do: 'pause', ms: plan.downAfter + REPLACED_MS }],
+    orders: [{ do: 'pause', ms: plan.downAfter + PAUSE_MARGIN_MS }],
     needs: PAUSED_NEEDS,
     why: 'isolated: writes are paused',
-    say: [event('fenced', { answering, of: plan.sentinels.length, reason })],
+    log: [event('fenced', { answering, of: plan.sentinels.length, reason })],
     again: 200,
   };
 }
@@ -156,37 +162,43 @@ function raise({ plan, now }: Known, { durable }: Fenced, answering: number, rea
  * If no request can be sent, because the connection is lost and the server is at its client limit, the replica lag in
  * INFO is used. It is in whole seconds, so the fence comes later.
  */
-function confirming(known: Known, info: ServerInfo): { readonly askedAt: number; readonly replicas: number } {
-  const { confirmed, now, confirmPendingSince = now } = known;
-  if (now - confirmPendingSince >= OPEN_MS) return { askedAt: now, replicas: 0 };
-  if (confirmed && now - confirmed.askedAt < STALE_MS) return confirmed;
-  const replicas = info.replicas.filter(({ online, lagMs }) => online && lagMs <= HEARD_MS).length;
-  return { askedAt: own(known)?.infoAt ?? -Infinity, replicas };
+function confirmingReplicas(
+  observed: ObservedState,
+  info: ServerInfo,
+): { readonly askedAt: number; readonly replicas: number } {
+  const { confirmed, now, confirmPendingSince = now } = observed;
+  if (now - confirmPendingSince >= CONFIRM_TIMEOUT_MS) return { askedAt: now, replicas: 0 };
+  if (confirmed && now - confirmed.askedAt < MAX_OBSERVATION_AGE_MS) return confirmed;
+  const replicas = info.replicas.filter(({ online, lagMs }) => online && lagMs <= MAX_REPLICA_LAG_MS).length;
+  return { askedAt: localServer(observed)?.infoAt ?? -Infinity, replicas };
 }
 
-const ASKED = { confirmed: CONFIRM_EVERY_MS, own: 1000 };
+const CONFIRM_NEEDS = { confirmed: CONFIRM_INTERVAL_MS, own: 1000 };
 const PAUSED_NEEDS = { own: 200, sentinels: 200 };
 
-function whileFenced(known: Known, memory: Fenced, info: ServerInfo): Step<Fenced> {
-  const { plan, now } = known;
+function whileFenced(observed: ObservedState, memory: FenceState, info: ServerInfo): Step<FenceState> {
+  const { plan, now } = observed;
   const { fencedAt = now, pausedAt } = memory.fence;
   // WAIT does not return while writes are paused, so use the replicas' acknowledgements, which arrive every second.
   // Only those from after the fence was raised count. The lag is rounded down to whole seconds, so one second is
   // subtracted.
-  const infoAt = own(known)?.infoAt ?? fencedAt;
-  const heard = info.replicas.filter(({ online, lagMs }) => online && infoAt - lagMs - HEARD_MS >= fencedAt).length;
-  const since = Math.max(fencedAt + 1, now - HEARD_MS);
-  const named = masterOfSentinels(known, since);
-  const isSafe = named.answered === 0 || (named.master === plan.me && !named.failoverInProgress);
-  const heardSince = isSafe && heard >= plan.minReplicas ? (memory.fence.heardSince ?? now) : undefined;
-  const isReassured = countReassuring(known, since) >= majority(plan.sentinels.length);
-  const isAlone = heardSince !== undefined && now - heardSince >= SENTINELS_COME_BACK_MS && !isDoubted(known, since);
+  const infoAt = localServer(observed)?.infoAt ?? fencedAt;
+  const connected = info.replicas.filter(
+    ({ online, lagMs }) => online && infoAt - lagMs - MAX_REPLICA_LAG_MS >= fencedAt,
+  ).length;
+  const since = Math.max(fencedAt + 1, now - MAX_REPLICA_LAG_MS);
+  const reported = reportedMaster(observed, since);
+  const isSafe = reported.answered === 0 || (reported.master === plan.me && !reported.failoverInProgress);
+  const heardSince = isSafe && connected >= plan.minReplicas ? (memory.fence.heardSince ?? now) : undefined;
+  const isReassured = countSentinelsSeeingUp(observed, since) >= majority(plan.sentinels.length);
+  const isAlone =
+    heardSince !== undefined && now - heardSince >= SENTINEL_RECONNECT_GRACE_MS && !isSuspectedDown(observed, since);
   const isConfirmed = memory.durable.switchoverEpoch === undefined;
-  if (isConfirmed && ((isSafe && isReassured) || isAlone)) return lift(memory, 'no longer isolated');
-  const due = pausedAt === undefined || now - pausedAt >= RENEW_MS;
+  if (isConfirmed && ((isSafe && isReassured) || isAlone)) return liftFence(memory, 'no longer isolated');
+  const due = pausedAt === undefined || now - pausedAt >= PAUSE_RENEWAL_MS;
   return {
     memory: { fence: { fencedAt, pausedAt: due ? now : pausedAt, heardSince }, durable: memory.durable },
-    orders: due ? [{ do: 'pause', ms: plan.downAfter + REPLACED_MS }] : [],
+    orders: due ? [{ do: 'pause', ms: plan.downAfter + PAUSE_MARGIN_MS }] : [],
     needs: PAUSED_NEEDS,
     why: 'isolated: writes are paused',
     again: 200,
@@ -194,8 +206,14 @@ function whileFenced(known: Known, memory: Fenced, info: ServerInfo): Step<Fence
 }
 
 /** Lifts the fence. It requests a confirmation at once, because the master may already be isolated again. */
-function lift(memory: Fenced, why: string): Step<Fenced> {
-  return { memory: lifted(memory), orders: [{ do: 'unpause' }], needs: ASKED, why, say: [event('fence-lifted')] };
+function liftFence(memory: FenceState, why: string): Step<FenceState> {
+  return {
+    memory: lifted(memory),
+    orders: [{ do: 'unpause' }],
+    needs: CONFIRM_NEEDS,
+    why,
+    log: [event('fence-lifted')],
+  };
 }
 
 /**
@@ -203,20 +221,20 @@ function lift(memory: Fenced, why: string): Step<Fenced> {
  * it down may just have voted for a leader that has not replied yet. A Sentinel that rejects the agent, for example
  * over a password, counts because it is reachable.
  */
-function countReassuring(known: Known, since: number): number {
-  const heardWithin = Math.max(PINGED_MS, known.plan.downAfter / 2);
+function countSentinelsSeeingUp(observed: ObservedState, since: number): number {
+  const maxReplyAgeMs = Math.max(RECENT_PING_MS, observed.plan.downAfter / 2);
   let count = 0;
-  for (const seen of known.sentinels.values()) {
+  for (const seen of observed.sentinels.values()) {
     const view = freshView(seen, since);
-    const hears = view !== undefined && !isDown(view) && view.heardMs <= heardWithin;
-    if (hears || (!view && isReserved(seen) && seen.askedAt >= since)) count++;
+    const seesMasterUp = view !== undefined && !isDown(view) && view.heardMs <= maxReplyAgeMs;
+    if (seesMasterUp || (!view && isOpaque(seen) && seen.askedAt >= since)) count++;
   }
   return count;
 }
 
 /** Whether any Sentinel considers the master down. */
-function isDoubted(known: Known, since: number): boolean {
-  return [...known.sentinels.values()].some((seen) => {
+function isSuspectedDown(observed: ObservedState, since: number): boolean {
+  return [...observed.sentinels.values()].some((seen) => {
     const view = freshView(seen, since);
     return view !== undefined && isDown(view);
   });
@@ -227,18 +245,18 @@ function isDown({ subjectivelyDown, objectivelyDown }: MasterView): boolean {
 }
 
 /** Counts the Sentinels that responded in any way to a request sent at or after `since`. */
-function countAnswering(known: Known, since: number): number {
+function countResponding(observed: ObservedState, since: number): number {
   let count = 0;
-  for (const { contact, askedAt } of known.sentinels.values()) {
+  for (const { contact, askedAt } of observed.sentinels.values()) {
     if (askedAt >= since && contact !== 'refused' && contact !== 'silent' && contact !== 'unknown') count++;
   }
   return count;
 }
 
-function cleared(memory: Fenced): Fenced {
+function cleared(memory: FenceState): FenceState {
   return Object.keys(memory.fence).length === 0 ? memory : { ...memory, fence: {} };
 }
 
-function lifted({ durable }: Fenced): Fenced {
+function lifted({ durable }: FenceState): FenceState {
   return { fence: {}, durable: { ...durable, fenced: false } };
 }

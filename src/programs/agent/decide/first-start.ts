@@ -1,17 +1,18 @@
 import type { StartMemory } from './memory.js';
 import type { Order, Step } from './orders.js';
 import { type StartContext, startMaster, wait } from './start-orders.js';
-import { majority, masterOfSentinels } from './views.js';
+import { majority, reportedMaster } from './views.js';
 
 /**
  * Whether server 0 may start as an empty master: the topology has never stored data, or this server began the first
  * start and exited before it had a file.
  */
-export function isFirstStart({ known, named, memory }: StartContext): boolean {
-  const { plan, data } = known;
+export function isFirstStart({ observed, reported, memory }: StartContext): boolean {
+  const { plan, data } = observed;
   if (plan.ordinal !== 0) return false;
   return (
-    named.epoch === 0 || (named.epoch === 1 && ((plan.persistent && data.firstStart) || memory.noting !== undefined))
+    reported.epoch === 0 ||
+    (reported.epoch === 1 && ((plan.persistent && data.firstStart) || memory.noting !== undefined))
   );
 }
 
@@ -20,15 +21,15 @@ export function isFirstStart({ known, named, memory }: StartContext): boolean {
  * any write is accepted. Otherwise a full outage that also loses this server's volume would be mistaken for another
  * first start.
  */
-export function noteFirstStart(context: StartContext, memory: StartMemory): Step<StartMemory> {
-  const { known, named, nextNumber } = context;
-  const { plan, now, results } = known;
+export function recordFirstStart(context: StartContext, memory: StartMemory): Step<StartMemory> {
+  const { observed, reported, nextNumber } = context;
+  const { plan, now, results } = observed;
   const { noting } = memory;
   const quorate = majority(plan.sentinels.length);
   const announce = (): Step<StartMemory> => {
     const number = nextNumber();
     const orders: Order[] = [{ do: 'announce', master: plan.me, epoch: 1, number }];
-    if (named.epoch === 0) orders.unshift({ do: 'set-fact', fact: 'first-start', holds: true });
+    if (reported.epoch === 0) orders.unshift({ do: 'set-fact', fact: 'first-start', holds: true });
     return {
       ...wait(
         { ...memory, noting: { phase: 'announce', number, since: now } },
@@ -38,7 +39,8 @@ export function noteFirstStart(context: StartContext, memory: StartMemory): Step
     };
   };
   if (!noting) {
-    if (named.epoch === 1 && named.votes >= quorate) return startMaster(context, memory, { reason: 'first-start' });
+    if (reported.epoch === 1 && reported.votes >= quorate)
+      return startMaster(context, memory, { reason: 'first-start' });
     return announce();
   }
   const late = now - noting.since > 3000;
@@ -60,11 +62,11 @@ export function noteFirstStart(context: StartContext, memory: StartMemory): Step
     );
   }
   if (noting.phase === 'look') {
-    const after = masterOfSentinels(known, noting.since);
+    const after = reportedMaster(observed, noting.since);
     if (after.epoch === 1 && after.master === plan.me && after.votes >= quorate) {
       return startMaster(context, memory, { reason: 'first-start' });
     }
     if (after.answered >= quorate && now - noting.since >= 300) return announce();
   }
-  return wait(memory, `${named.votes} Sentinels have recorded the first start, and ${quorate} are required`, 50);
+  return wait(memory, `${reported.votes} Sentinels have recorded the first start, and ${quorate} are required`, 50);
 }

@@ -1,25 +1,25 @@
 import { event } from '../events.js';
 import { newElection, stepElection } from './election.js';
-import type { Address, Known, ServerInfo } from './known.js';
 import type { Election } from './memory.js';
-import { idle, type Needs, type Step } from './orders.js';
-import { peers } from './peers.js';
-import { freshInfo, majority, masterOfSentinels, others, runningInfo } from './views.js';
+import type { MemberAddress, ObservedState, ServerInfo } from './observed-state.js';
+import { idle, type PollNeeds, type Step } from './orders.js';
+import { classifyPeers } from './peers.js';
+import { freshInfo, majority, otherServers, reportedMaster, runningInfo } from './views.js';
 
 /** Older replies of Sentinels and servers are ignored. */
 const REPLY_MAX_AGE_MS = 2500;
 /** The delay after an election, before the next one can start. */
-const RETRY_MS = 1000;
+const ELECTION_RETRY_MS = 1000;
 /** More than any scale-up adds. It bounds the memory that clients with PSYNC permission can take. */
 const MAX_NEW_REPLICAS = 32;
 /** The Sentinels demote the real master after 8 s, or promote a replica after down-after, so the repair must be quick. */
-const POLL: Needs = { sentinels: 200, servers: 200 };
+const POLL_NEEDS: PollNeeds = { sentinels: 200, servers: 200 };
 
 export interface ForeignMasterMemory {
   /** A majority of the Sentinels has named this server since it became master. */
   readonly wasNamed?: boolean;
   /** Replicas of this master that are not in the plan. During a scale-up, they are members that this agent does not know. */
-  readonly newReplicas?: readonly Address[];
+  readonly newReplicas?: readonly MemberAddress[];
   /** When the Sentinels were first seen to name a non-member. */
   readonly since?: number;
   readonly election?: Election;
@@ -42,16 +42,16 @@ export interface ForeignMasterMemory {
  * | a non-member                   | a majority, with this server, replicates from it   | election, then announcement |
  */
 export function decideForeignMaster(
-  known: Known,
+  observed: ObservedState,
   before: ForeignMasterMemory,
   undisturbed: boolean,
   nextNumber: () => number,
 ): Step<ForeignMasterMemory> {
-  const { now, plan } = known;
-  const info = runningInfo(known);
-  if (info?.role !== 'master') return idle(NOTHING, 'not master');
-  const memory = withNewReplicas(known, before, info);
-  const { master, votes } = masterOfSentinels(known, now - REPLY_MAX_AGE_MS);
+  const { now, plan } = observed;
+  const info = runningInfo(observed);
+  if (info?.role !== 'master') return idle(EMPTY_MEMORY, 'not master');
+  const memory = withNewReplicas(observed, before, info);
+  const { master, votes } = reportedMaster(observed, now - REPLY_MAX_AGE_MS);
   const { newReplicas } = memory;
   if (master === undefined || plan.servers.includes(master) || newReplicas?.includes(master) || !undisturbed) {
     const wasNamed = memory.wasNamed || (master === plan.me && votes >= majority(plan.sentinels.length));
@@ -59,17 +59,17 @@ export function decideForeignMaster(
   }
   if (!memory.wasNamed) return idle(memory, `${master} may have been promoted before this agent started`);
   if (memory.since === undefined) {
-    const say = [event('foreign-master', { master })];
-    return { ...idle({ ...memory, since: now }, `${master} is not a member`, { servers: 0 }), say, again: 50 };
+    const log = [event('foreign-master', { master })];
+    return { ...idle({ ...memory, since: now }, `${master} is not a member`, { servers: 0 }), log, again: 50 };
   }
-  const obstacle = memory.election ? undefined : obstacleToRepair(known, memory.since, memory.notBefore);
-  if (obstacle !== undefined) return { ...idle(memory, obstacle, POLL), again: 200 };
-  return repair(known, memory, master, nextNumber);
+  const obstacle = memory.election ? undefined : repairBlocker(observed, memory.since, memory.notBefore);
+  if (obstacle !== undefined) return { ...idle(memory, obstacle, POLL_NEEDS), again: 200 };
+  return repair(observed, memory, master, nextNumber);
 }
 
-const NOTHING: ForeignMasterMemory = {};
+const EMPTY_MEMORY: ForeignMasterMemory = {};
 
-function withNewReplicas({ plan }: Known, memory: ForeignMasterMemory, info: ServerInfo): ForeignMasterMemory {
+function withNewReplicas({ plan }: ObservedState, memory: ForeignMasterMemory, info: ServerInfo): ForeignMasterMemory {
   let { newReplicas } = memory;
   for (const { address } of info.replicas) {
     if (plan.servers.includes(address) || newReplicas?.includes(address)) continue;
@@ -78,36 +78,42 @@ function withNewReplicas({ plan }: Known, memory: ForeignMasterMemory, info: Ser
   return newReplicas === memory.newReplicas ? memory : { ...memory, newReplicas };
 }
 
-function obstacleToRepair(known: Known, since: number, notBefore = since): string | undefined {
-  const { now, plan } = known;
+function repairBlocker(observed: ObservedState, since: number, notBefore = since): string | undefined {
+  const { now, plan } = observed;
   if (now < notBefore) return 'waiting for the result of the last election';
   const askedSince = Math.max(since, now - REPLY_MAX_AGE_MS);
-  if (peers(known, askedSince).unknown.length > 0) return 'asking the other servers for their master';
-  const replies = others(known).flatMap((address) => freshInfo(known.servers.get(address), askedSince) ?? []);
+  if (classifyPeers(observed, askedSince).unknown.length > 0) return 'asking the other servers for their master';
+  const replies = otherServers(observed).flatMap(
+    (address) => freshInfo(observed.servers.get(address), askedSince) ?? [],
+  );
   if (replies.some(({ master }) => master !== plan.me)) return 'a server does not replicate from this one';
   const linked = replies.filter(({ linkUp }) => linkUp).length;
   return linked + 1 < majority(plan.servers.length) ? 'too few servers replicate from this one' : undefined;
 }
 
 function repair(
-  known: Known,
+  observed: ObservedState,
   memory: ForeignMasterMemory,
-  foreign: Address,
+  foreign: MemberAddress,
   nextNumber: () => number,
 ): Step<ForeignMasterMemory> {
-  const { now, plan } = known;
-  const step = stepElection(known, memory.election ?? { ...newElection(known, plan.me), isSettling: true }, nextNumber);
+  const { now, plan } = observed;
+  const step = stepElection(
+    observed,
+    memory.election ?? { ...newElection(observed, plan.me), isSettling: true },
+    nextNumber,
+  );
   if (step.outcome === 'going') {
     const { election, orders, needs, why } = step;
     return { memory: { ...memory, election }, orders, needs, why, again: 50 };
   }
-  const next = { ...memory, election: undefined, notBefore: now + RETRY_MS };
-  if (step.outcome === 'lost') return idle(next, step.why, POLL);
+  const next = { ...memory, election: undefined, notBefore: now + ELECTION_RETRY_MS };
+  if (step.outcome === 'lost') return idle(next, step.why, POLL_NEEDS);
   return {
     memory: next,
     orders: [{ do: 'announce', master: plan.me, epoch: step.epoch, number: nextNumber() }],
-    needs: POLL,
+    needs: POLL_NEEDS,
     why: `replaced ${foreign} in the Sentinels`,
-    say: [event('foreign-master-replaced', { master: foreign, epoch: step.epoch })],
+    log: [event('foreign-master-replaced', { master: foreign, epoch: step.epoch })],
   };
 }

@@ -1,24 +1,24 @@
 import { event } from '../events.js';
-import type { Known } from './known.js';
 import type { HangMemory } from './memory.js';
+import type { ObservedState } from './observed-state.js';
 import type { Step } from './orders.js';
-import { own } from './views.js';
+import { localServer } from './views.js';
 
 /** A server or Sentinel that does not reply for this long is killed. This takes the place of a liveness probe. */
-export const DEAD_MS = 60_000;
+export const HANG_TIMEOUT_MS = 60_000;
 /**
  * How long INFO, which distinguishes a hang from paused writes, must be pending before an unanswered confirmation
  * counts too.
  */
-const OPEN_MS = 500;
-const AGAIN_MS = 5000;
+const INFO_PENDING_MS = 500;
+const KILL_RETRY_MS = 5000;
 /**
  * How long the agent must have run without a stall before it kills the server. After a stall, replies may be waiting
  * unread, and a server that was frozen with the whole node is about to reply.
  */
-const RAN_MS = 50;
+const MIN_RUN_WITHOUT_STALL_MS = 50;
 /** A smaller difference between the two clocks is measurement noise, not a stall. */
-const STALL_MS = 20;
+const STALL_THRESHOLD_MS = 20;
 
 /**
  * Kills a server that has stopped replying. The Sentinels replace a hung master after down-after. If it then resumed,
@@ -37,15 +37,15 @@ const STALL_MS = 20;
  *
  * This cannot handle a hang of the whole pod, including the agent.
  */
-export function decideHang(known: Known, memory: HangMemory, seenAsMaster: boolean): Step<HangMemory> {
-  const { plan, now } = known;
-  const seen = own(known);
-  if (known.server.state !== 'running' || !seen || seen.contact === 'refused') {
+export function decideHang(observed: ObservedState, memory: HangMemory, seenAsMaster: boolean): Step<HangMemory> {
+  const { plan, now } = observed;
+  const seen = localServer(observed);
+  if (observed.server.state !== 'running' || !seen || seen.contact === 'refused') {
     return { memory, orders: [], needs: {}, why: 'the server is not listening' };
   }
   // A pause of writes blocks the confirmation's PUBLISH but never INFO, so a later INFO reply proves that the server is
   // alive.
-  const { confirmPendingSince } = known;
+  const { confirmPendingSince } = observed;
   const { answeredAt = Number.NEGATIVE_INFINITY } = seen;
   const unanswered = confirmPendingSince !== undefined && confirmPendingSince > answeredAt;
   const confirmSilence = unanswered ? now - confirmPendingSince : 0;
@@ -53,14 +53,14 @@ export function decideHang(known: Known, memory: HangMemory, seenAsMaster: boole
     return { memory, orders: [], needs: confirmSilence >= 150 ? { own: 100 } : {}, why: 'the server replies' };
   }
   const infoSilence = now - seen.pendingSince;
-  const silence = infoSilence >= OPEN_MS ? Math.max(infoSilence, confirmSilence) : infoSilence;
-  const limit = plan.strict && seenAsMaster ? plan.maxLag : DEAD_MS;
-  const due = { orders: [], needs: {}, why: "waiting for the server's reply", again: RAN_MS };
-  if (silence < limit - 2 * RAN_MS) return { ...due, memory };
-  const runs = runningSince(known, memory);
+  const silence = infoSilence >= INFO_PENDING_MS ? Math.max(infoSilence, confirmSilence) : infoSilence;
+  const limit = plan.strict && seenAsMaster ? plan.maxLag : HANG_TIMEOUT_MS;
+  const due = { orders: [], needs: {}, why: "waiting for the server's reply", again: MIN_RUN_WITHOUT_STALL_MS };
+  if (silence < limit - 2 * MIN_RUN_WITHOUT_STALL_MS) return { ...due, memory };
+  const runs = runningSince(observed, memory);
   const watching: HangMemory = { ...memory, runs };
-  if (silence < limit || now - runs.since < RAN_MS) return { ...due, memory: watching };
-  if (memory.endedAt !== undefined && now - memory.endedAt < AGAIN_MS) {
+  if (silence < limit || now - runs.since < MIN_RUN_WITHOUT_STALL_MS) return { ...due, memory: watching };
+  if (memory.endedAt !== undefined && now - memory.endedAt < KILL_RETRY_MS) {
     return { memory: watching, orders: [], needs: {}, why: 'the server was killed', again: 200 };
   }
   return {
@@ -68,12 +68,12 @@ export function decideHang(known: Known, memory: HangMemory, seenAsMaster: boole
     orders: [{ do: 'end-server' }],
     needs: {},
     why: 'the server hangs',
-    say: [event('ended-server', { silentMs: Math.round(silence), limitMs: limit, reason: 'it-hangs' })],
+    log: [event('ended-server', { silentMs: Math.round(silence), limitMs: limit, reason: 'it-hangs' })],
   };
 }
 
-function runningSince({ now, realNow }: Known, { runs }: HangMemory): NonNullable<HangMemory['runs']> {
+function runningSince({ now, realNow }: ObservedState, { runs }: HangMemory): NonNullable<HangMemory['runs']> {
   const ahead = realNow - now;
   // A record from an earlier silence still applies only if the agent has not stalled since.
-  return runs !== undefined && ahead - runs.ahead < STALL_MS ? runs : { since: now, ahead };
+  return runs !== undefined && ahead - runs.ahead < STALL_THRESHOLD_MS ? runs : { since: now, ahead };
 }

@@ -1,7 +1,7 @@
 import { event } from '../events.js';
-import { CONFIRM_EVERY_MS } from './fence.js';
-import type { Known } from './known.js';
+import { CONFIRM_INTERVAL_MS } from './fence.js';
 import type { FenceMemory, LeaseMemory } from './memory.js';
+import type { ObservedState } from './observed-state.js';
 import { idle, type Step } from './orders.js';
 import { runningInfo } from './views.js';
 
@@ -11,11 +11,11 @@ export const LEASE_MS = 700;
  * The minimum time for which the server blocks writes after the lease expires, if the agent does not return. By then
  * the master has been replaced, or `min-replicas-max-lag` rejects writes.
  */
-const REFUSE_MS = 5000;
+const MIN_WRITE_BLOCK_MS = 5000;
 /** A smaller difference between the two clocks is measurement noise, not a stall. */
-const STALL_MS = 10;
+const STALL_THRESHOLD_MS = 10;
 
-export interface Leased {
+export interface LeaseState {
   readonly lease: LeaseMemory;
   /** Whether the lease has just expired on a writable master, which must now be fenced. */
   readonly hasRunOut: boolean;
@@ -37,19 +37,19 @@ export interface Leased {
  * | The server is no longer master | End the lease and undo any refusal of writes |
  */
 export function decideLease(
-  known: Known,
+  observed: ObservedState,
   lease: LeaseMemory,
   fence: FenceMemory,
   mayWrite: boolean,
   nextNumber: () => number,
-): Step<Leased> {
-  const kept = (why: string): Step<Leased> => idle({ lease, hasRunOut: false }, why);
-  if (!known.plan.detectNodeLoss) return kept('leases are off in this topology');
-  const isMaster = runningInfo(known)?.role === 'master';
-  if (isOver(known, lease)) {
+): Step<LeaseState> {
+  const kept = (why: string): Step<LeaseState> => idle({ lease, hasRunOut: false }, why);
+  if (!observed.plan.detectNodeLoss) return kept('leases are off in this topology');
+  const isMaster = runningInfo(observed)?.role === 'master';
+  if (hasExpired(observed, lease)) {
     const hasRunOut = isMaster && mayWrite;
-    const say = hasRunOut ? [event('fenced', { reason: 'lease-ran-out' })] : [];
-    return { ...idle({ lease: { refuses: true }, hasRunOut }, 'the lease expired'), say, again: 1 };
+    const log = hasRunOut ? [event('fenced', { reason: 'lease-ran-out' })] : [];
+    return { ...idle({ lease: { refuses: true }, hasRunOut }, 'the lease expired'), log, again: 1 };
   }
   if (!isMaster || !mayWrite) {
     const why = 'not a writable master';
@@ -71,14 +71,14 @@ export function decideLease(
       again: 1,
     };
   }
-  return renew(known, lease, fence, nextNumber);
+  return renew(observed, lease, fence, nextNumber);
 }
 
 /**
  * Whether the lease has expired by the server's clock or by the agent's. Both are needed, because a stalled server
  * starts the lease late, when it reads the order.
  */
-function isOver({ results, realNow }: Known, { number, endsAt = Infinity }: LeaseMemory): boolean {
+function hasExpired({ results, realNow }: ObservedState, { number, endsAt = Infinity }: LeaseMemory): boolean {
   return number !== undefined && (results.get(number) === 'done' || realNow > endsAt);
 }
 
@@ -86,24 +86,29 @@ function isOver({ results, realNow }: Known, { number, endsAt = Infinity }: Leas
  * Renews the lease if there is a newer confirmation. The lease runs from the request and not from the reply, because
  * the master may have become isolated in between.
  */
-function renew(known: Known, lease: LeaseMemory, fence: FenceMemory, nextNumber: () => number): Step<Leased> {
-  const { confirmed, plan, now, realNow } = known;
-  const needs = { confirmed: CONFIRM_EVERY_MS };
+function renew(
+  observed: ObservedState,
+  lease: LeaseMemory,
+  fence: FenceMemory,
+  nextNumber: () => number,
+): Step<LeaseState> {
+  const { confirmed, plan, now, realNow } = observed;
+  const needs = { confirmed: CONFIRM_INTERVAL_MS };
   // `now` excludes stalls, so a confirmation from before a stall is older than it appears.
   const stalledMs = realNow - now;
-  if (lease.stalledMs === undefined || stalledMs - lease.stalledMs > STALL_MS) {
+  if (lease.stalledMs === undefined || stalledMs - lease.stalledMs > STALL_THRESHOLD_MS) {
     const memory = { lease: { ...lease, assuredAt: now - 1, stalledMs }, hasRunOut: false };
     return idle(memory, 'waiting for a new confirmation from the replicas', { confirmed: 0 });
   }
   const confirmedAt = confirmed && confirmed.replicas >= plan.minReplicas ? confirmed.askedAt : -Infinity;
   const assuredAt = Math.max(confirmedAt, fence.reassuredAt ?? -Infinity);
   const ms = Math.floor(LEASE_MS - (now - assuredAt));
-  if (assuredAt <= (lease.assuredAt ?? -Infinity) || ms < CONFIRM_EVERY_MS)
+  if (assuredAt <= (lease.assuredAt ?? -Infinity) || ms < CONFIRM_INTERVAL_MS)
     return idle({ lease, hasRunOut: false }, 'checking that the replicas confirm writes', needs);
   const number = nextNumber();
   return {
     memory: { lease: { assuredAt, number, stalledMs, endsAt: realNow + ms }, hasRunOut: false },
-    orders: [{ do: 'hold-lease', ms, refuseMs: REFUSE_MS, number }],
+    orders: [{ do: 'hold-lease', ms, refuseMs: MIN_WRITE_BLOCK_MS, number }],
     needs,
     why: 'the lease is renewed',
   };

@@ -1,42 +1,42 @@
 import type { ForeignMasterMemory } from './foreign-master.js';
-import type { HandOverMemory } from './hand-over-memory.js';
 import type { IncarnationIdMemory } from './incarnation-id.js';
-import type { Address, Position } from './known.js';
+import type { DataPosition, MemberAddress } from './observed-state.js';
 import type { ChainMemory } from './receiving/chain.js';
 import type { FeederOrderMemory } from './receiving/order-steps.js';
 import type { PromotionMemory } from './receiving/promotion.js';
 import type { StaleRoleMemory } from './stale-role.js';
 import type { ResumeMemory, SwitchoverMemory } from './switchover/memory.js';
+import type { SwitchoverPhase } from './switchover-phases.js';
 
 /** The state that the decisions carry from one round to the next. Only `durable` survives a restart of the agent. */
 export interface Memory {
-  readonly durable: Durable;
+  readonly durable: DurableMemory;
   /** The last order number that was used. */
   readonly numbers: number;
   readonly start: StartMemory;
-  readonly care: CareMemory;
-  readonly cutOff: CutOffMemory;
+  readonly care: MaintenanceMemory;
+  readonly cutOff: IsolationMemory;
   readonly fence: FenceMemory;
   readonly lease: LeaseMemory;
   readonly nodeLoss: NodeLossMemory;
-  readonly otherSide: OtherSideMemory;
+  readonly otherSide: ClientRedirectMemory;
   readonly staleRole: StaleRoleMemory;
   readonly hang: HangMemory;
   readonly busy: BusyMemory;
   readonly demotion: DemotionMemory;
   readonly crash: CrashMemory;
-  readonly proclamation: ProclamationMemory;
+  readonly proclamation: AnnouncementMemory;
   readonly disagreement: DisagreementMemory;
   readonly foreignMaster: ForeignMasterMemory;
   readonly takeover: TakeoverMemory;
-  readonly stuck: StuckMemory;
+  readonly stuck: StuckFailoverMemory;
   readonly candidacy: CandidacyMemory;
-  readonly handOver: HandOverMemory;
+  readonly handOver: SwitchoverPhase;
   readonly switchover: SwitchoverMemory;
   readonly resume: ResumeMemory;
-  readonly held: HeldConnectionsMemory;
+  readonly held: BlockedConnectionsMemory;
   readonly sentinel: SentinelMemory;
-  readonly spinning: SpinningMemory;
+  readonly spinning: BusyLoopMemory;
   readonly waiting: WaitingMemory;
   readonly incarnationId: IncarnationIdMemory;
   readonly chain: ChainMemory;
@@ -47,13 +47,13 @@ export interface Memory {
 }
 
 /** The state that survives a restart of the agent. It is stored in the pod's in-memory volume. */
-export interface Durable {
+export interface DurableMemory {
   /** Whether the server was master when it was last observed. */
   readonly seenAsMaster: boolean;
   /** Whether the replica has been in sync since it started or was last master. */
   readonly linked: boolean;
   /** Set while the server is a candidate, with the position that it publishes. */
-  readonly candidate?: { readonly position: Position };
+  readonly candidate?: { readonly position: DataPosition };
   /** Whether the replica's priority was set to 0 because it was isolated. */
   readonly cutOff?: boolean;
   /** Whether the master is fenced. */
@@ -88,10 +88,10 @@ export interface StartMemory {
   readonly startedAt?: number;
 }
 
-export interface CareMemory {
+export interface MaintenanceMemory {
   readonly role?: 'master' | 'replica';
   /** The last master that this server replicated from. */
-  readonly followed?: Address;
+  readonly followed?: MemberAddress;
   /**
    * The state of the data file. Undefined if the server was not in sync.
    * - `complete`: the file holds all data, and the volume records that.
@@ -106,14 +106,14 @@ export interface CareMemory {
   readonly mark?: {
     readonly epoch: number;
     readonly changes: number;
-    readonly replicas: readonly Address[];
+    readonly replicas: readonly MemberAddress[];
     readonly at: number;
   };
   /** When the agent last raised the replica priority. */
   readonly raisedAt?: number;
 }
 
-export interface CutOffMemory {
+export interface IsolationMemory {
   /**
    * Since when the replica has had no master and no majority of the servers or Sentinels in reach, or no link to a
    * master that replies.
@@ -152,7 +152,7 @@ export interface LeaseMemory {
 
 export interface NodeLossMemory {
   /** The master being watched, and since when. */
-  readonly master?: Address;
+  readonly master?: MemberAddress;
   readonly since?: number;
   /** The explanation of a reply to a probe. Once it is set, probing stops until the lease is renewed again. */
   readonly answer?: string;
@@ -164,7 +164,7 @@ export interface NodeLossMemory {
   readonly saidAt?: number;
 }
 
-export interface OtherSideMemory {
+export interface ClientRedirectMemory {
   /** Whether this agent has seen enough connected replicas since the server became master. */
   readonly hadReplicas?: boolean;
   /** When the agent last began to send clients away. */
@@ -184,16 +184,16 @@ export interface HangMemory {
 export interface DemotionMemory {
   /** Since when a majority of the Sentinels has reported `master`. */
   readonly since?: number;
-  readonly master?: Address;
+  readonly master?: MemberAddress;
   /** When the agent last sent REPLICAOF. */
   readonly orderedAt?: number;
   /** The local server's last promotion: its previous master, the Sentinels' epoch at that time, and the time. */
-  readonly turned?: { readonly from: Address; readonly epoch: number; readonly at: number };
+  readonly turned?: { readonly from: MemberAddress; readonly epoch: number; readonly at: number };
 }
 
 export interface Election {
   readonly phase: 'views' | 'votes';
-  readonly old: Address;
+  readonly old: MemberAddress;
   readonly epoch: number;
   readonly attempt: number;
   readonly since: number;
@@ -208,22 +208,22 @@ export interface Election {
 }
 
 /** A failover that this agent leads. */
-export interface Switch {
+export interface Failover {
   readonly phase: 'elect' | 'leave' | 'choose' | 'promote';
-  readonly heir: Address;
+  readonly heir: MemberAddress;
   readonly offset: number;
   readonly election: Election;
   readonly number: number;
   readonly since: number;
   /** The replicas to detach before the promotion, because the old master may still be alive. */
-  readonly followers: readonly Address[];
+  readonly followers: readonly MemberAddress[];
   /** The numbers of the orders that detach the replicas. */
   readonly leaving: readonly number[];
 }
 
 /** A completed promotion, which the agent keeps announcing until a majority of the Sentinels reports it. */
-export interface Promoted {
-  readonly heir: Address;
+export interface CompletedPromotion {
+  readonly heir: MemberAddress;
   readonly epoch: number;
   readonly since: number;
   readonly toldAt: number;
@@ -232,24 +232,24 @@ export interface Promoted {
 export interface CrashMemory {
   /** When the agent first saw the local server refuse connections. */
   readonly goneAt?: number;
-  readonly switching?: Switch;
-  readonly promoted?: Promoted;
+  readonly switching?: Failover;
+  readonly promoted?: CompletedPromotion;
   /** A promotion that was ordered but not confirmed. It may still take effect. */
-  readonly ordered?: { readonly heir: Address; readonly epoch: number };
+  readonly ordered?: { readonly heir: MemberAddress; readonly epoch: number };
   /** The earliest time for the next election. */
   readonly notBefore?: number;
   /** Why the last attempt failed, so that the reason is logged only once. */
   readonly lost?: string;
   /** The replicas that were slow to reply. */
-  readonly slow: readonly Address[];
+  readonly slow: readonly MemberAddress[];
   /** The time from the last crash to the promotion of a replica, in milliseconds. */
   readonly lastMs?: number;
 }
 
-export interface ProclamationMemory {
+export interface AnnouncementMemory {
   /** When the agent noticed that another process had promoted the local server to replace `old`. */
   readonly since?: number;
-  readonly old?: Address;
+  readonly old?: MemberAddress;
   readonly number?: number;
 }
 
@@ -261,7 +261,7 @@ export interface DisagreementMemory {
   readonly since?: number;
   readonly election?: Election;
   /** The result of the election, while it is being announced. */
-  readonly told?: Promoted;
+  readonly told?: CompletedPromotion;
   /** The disagreement that was last logged, so that it is logged only once. */
   readonly said?: string;
 }
@@ -271,13 +271,13 @@ export interface TakeoverMemory {
   readonly downSince?: number;
   /** Since when this agent has waited for the agent of a more up-to-date replica. */
   readonly leftSince?: number;
-  readonly switching?: Switch;
-  readonly promoted?: Promoted;
+  readonly switching?: Failover;
+  readonly promoted?: CompletedPromotion;
   readonly notBefore?: number;
   readonly lost?: string;
 }
 
-export interface StuckMemory {
+export interface StuckFailoverMemory {
   /** Whether this agent has raised down-after. It is `unknown` after the agent starts. */
   readonly raised: 'yes' | 'no' | 'unknown';
   readonly raisedAt?: number;
@@ -289,14 +289,14 @@ export interface CandidacyMemory {
   /** Since when the server has been a candidate. */
   readonly standingSince?: number;
   /** The master that the Sentinels report, and since when. */
-  readonly named?: { readonly master: Address; readonly since: number };
-  readonly switching?: Switch;
-  readonly promoted?: Promoted;
+  readonly named?: { readonly master: MemberAddress; readonly since: number };
+  readonly switching?: Failover;
+  readonly promoted?: CompletedPromotion;
   readonly notBefore?: number;
   readonly lost?: string;
 }
 
-export interface HeldConnectionsMemory {
+export interface BlockedConnectionsMemory {
   /** When the Sentinels' blocked connections were last closed, or else when the pause began. */
   readonly freedAt?: number;
   /**
@@ -308,7 +308,7 @@ export interface HeldConnectionsMemory {
 export interface SentinelMemory {
   /** Since when the agent has polled the other Sentinels for the master. The start is delayed until `heldUntil`. */
   readonly adoptingSince?: number;
-  readonly adopted?: { readonly master: Address; readonly epoch: number };
+  readonly adopted?: { readonly master: MemberAddress; readonly epoch: number };
   readonly heldUntil?: number;
   /** Whether another Sentinel has considered the master down or has been running a failover. */
   readonly seesDown?: boolean;
@@ -326,7 +326,7 @@ export interface SentinelMemory {
   readonly hadDataSigned: boolean;
 }
 
-export interface SpinningMemory {
+export interface BusyLoopMemory {
   /** Whether the previous CPU sample was above the threshold. */
   readonly isBusy?: boolean;
   readonly everyMs: number;
@@ -343,9 +343,9 @@ export interface WaitingMemory {
   readonly said?: readonly { readonly reason: string; readonly at: number }[];
 }
 
-export const SPINNING_LOOK_MS = 1000;
+export const CPU_SAMPLE_INTERVAL_MS = 1000;
 
-export function newMemory(durable: Partial<Durable> = {}): Memory {
+export function newMemory(durable: Partial<DurableMemory> = {}): Memory {
   return {
     durable: { seenAsMaster: false, linked: false, fenced: false, patient: false, ...durable },
     numbers: 0,
@@ -372,7 +372,7 @@ export function newMemory(durable: Partial<Durable> = {}): Memory {
     resume: {},
     held: {},
     sentinel: { hadDataSigned: false },
-    spinning: { everyMs: SPINNING_LOOK_MS, seenAt: -Infinity },
+    spinning: { everyMs: CPU_SAMPLE_INTERVAL_MS, seenAt: -Infinity },
     waiting: { since: -Infinity },
     incarnationId: {},
     chain: {},

@@ -1,32 +1,32 @@
 import { event } from '../events.js';
-import type { Address, Known } from './known.js';
 import { LEASE_MS } from './lease.js';
 import type { NodeLossMemory } from './memory.js';
+import type { MemberAddress, ObservedState } from './observed-state.js';
 import { idle, type Order, type Step } from './orders.js';
 import { freshView, runningInfo } from './views.js';
 
 /**
  * After this long without a lease renewal, the agent starts to probe the master's node. Renewals are due every 250 ms.
  */
-const LATE_MS = 350;
+const PROBE_AFTER_MS = 350;
 /**
  * After this long without a renewal, the master's lease has expired. The margin covers network delay and the server's
  * timer.
  */
-const SILENT_MS = LEASE_MS + 200;
+const LEASE_EXPIRED_MS = LEASE_MS + 200;
 /** Trust a master's lease only after it has been renewed for this long. */
-const STEADY_MS = 3000;
+const LEASE_TRUST_AFTER_MS = 3000;
 /**
  * The interval between connection probes. At least `MIN_PROBES` must go unanswered, because a few packets may be lost.
  */
-const PROBE_EVERY_MS = 50;
+const PROBE_INTERVAL_MS = 50;
 const MIN_PROBES = 10;
 /** A probe without a reply after this long counts as unanswered. A network round trip takes less. */
-const ANSWERS_MS = 200;
+const PROBE_TIMEOUT_MS = 200;
 /**
  * The local Sentinel's down-after once the master's node is declared lost. No topology may configure a value this low.
  */
-const DOWN_AFTER_MS = 400;
+const NODE_LOST_DOWN_AFTER_MS = 400;
 
 /**
  * Detects the loss of the master's node, if `detectNodeLoss` is set. It runs on replicas. A silent process may only be
@@ -44,41 +44,46 @@ const DOWN_AFTER_MS = 400;
  * | No renewal for 900 ms, and 10 probes are unanswered | Declare the node lost: lower the local Sentinel's down-after to 400 ms |
  * | Renewals resume, or the replica has a new master | Restore down-after, even if a previous agent process lowered it |
  */
-export function decideNodeLoss(known: Known, memory: NodeLossMemory, nextNumber: () => number): Step<NodeLossMemory> {
-  const { plan, now, lease } = known;
+export function decideNodeLoss(
+  observed: ObservedState,
+  memory: NodeLossMemory,
+  nextNumber: () => number,
+): Step<NodeLossMemory> {
+  const { plan, now, lease } = observed;
   if (!plan.detectNodeLoss) return idle(memory, 'node loss detection is off in this topology');
-  const info = runningInfo(known);
+  const info = runningInfo(observed);
   const master = info?.role === 'replica' && info.master !== plan.me ? info.master : undefined;
   const since = master === memory.master ? memory.since : now;
-  if (master === undefined || lease === undefined || master !== memory.master || now - lease.heardAt < LATE_MS) {
+  if (master === undefined || lease === undefined || master !== memory.master || now - lease.heardAt < PROBE_AFTER_MS) {
     const orders: Order[] = [];
     let { restoredAt } = memory;
-    if (isLost(memory) || isStillLowered(known, memory)) {
+    if (isNodeLost(memory) || isStillLowered(observed, memory)) {
       orders.push({ do: 'set-down-after', ms: plan.downAfter, of: 'own' });
       restoredAt = now;
     }
-    return { memory: { master, since, restoredAt }, orders, needs: WATCHING, why: 'the master is reachable' };
+    return { memory: { master, since, restoredAt }, orders, needs: WATCH_NEEDS, why: 'the master is reachable' };
   }
-  if (isLost(memory)) return idle(memory, "the master's node was reported as lost", URGENT);
+  if (isNodeLost(memory)) return idle(memory, "the master's node was reported as lost", URGENT_NEEDS);
   if (memory.answer) return idle(memory, memory.answer);
   const heldSince = Math.max(lease.steadySince, since ?? now);
-  if (lease.heardAt - heldSince < STEADY_MS) return idle(memory, 'the master has not held its lease for long enough');
-  return lookForMachine(known, memory, master, now - lease.heardAt, nextNumber);
+  if (lease.heardAt - heldSince < LEASE_TRUST_AFTER_MS)
+    return idle(memory, 'the master has not held its lease for long enough');
+  return probeNode(observed, memory, master, now - lease.heardAt, nextNumber);
 }
 
 /** Whether the local Sentinel still has the lowered down-after, because the agent restarted or an order was lost. */
-function isStillLowered({ sentinels, plan }: Known, { restoredAt = -Infinity }: NodeLossMemory): boolean {
-  return freshView(sentinels.get(plan.nearest), restoredAt + ANSWERS_MS)?.downAfter === DOWN_AFTER_MS;
+function isStillLowered({ sentinels, plan }: ObservedState, { restoredAt = -Infinity }: NodeLossMemory): boolean {
+  return freshView(sentinels.get(plan.nearest), restoredAt + PROBE_TIMEOUT_MS)?.downAfter === NODE_LOST_DOWN_AFTER_MS;
 }
 
-function lookForMachine(
-  known: Known,
+function probeNode(
+  observed: ObservedState,
   memory: NodeLossMemory,
-  master: Address,
+  master: MemberAddress,
   silent: number,
   nextNumber: () => number,
 ): Step<NodeLossMemory> {
-  const { plan, now, results } = known;
+  const { plan, now, results } = observed;
   const { probes = [] } = memory;
   const result = probes.map(({ number }) => results.get(number)).find((ended) => ended !== undefined);
   if (result !== undefined) {
@@ -86,20 +91,20 @@ function lookForMachine(
       result === 'done' ? "the master's node responds" : "the network returned an error for the master's node";
     return idle({ ...memory, answer }, answer);
   }
-  const unanswered = probes.filter(({ at }) => now - at >= ANSWERS_MS).length;
-  if (silent >= SILENT_MS && unanswered >= MIN_PROBES) {
+  const unanswered = probes.filter(({ at }) => now - at >= PROBE_TIMEOUT_MS).length;
+  if (silent >= LEASE_EXPIRED_MS && unanswered >= MIN_PROBES) {
     return {
       memory: { ...memory, saidAt: now },
-      orders: [{ do: 'set-down-after', ms: DOWN_AFTER_MS, of: 'own' }],
-      needs: URGENT,
+      orders: [{ do: 'set-down-after', ms: NODE_LOST_DOWN_AFTER_MS, of: 'own' }],
+      needs: URGENT_NEEDS,
       why: "the master's node is lost",
-      say: [event('node-lost', { master, silentMs: Math.round(silent), attempts: probes.length })],
-      again: PROBE_EVERY_MS,
+      log: [event('node-lost', { master, silentMs: Math.round(silent), attempts: probes.length })],
+      again: PROBE_INTERVAL_MS,
     };
   }
   const why = "probing the master's node";
   const last = probes.at(-1)?.at ?? Number.NEGATIVE_INFINITY;
-  if (now - last < PROBE_EVERY_MS) return { ...idle(memory, why), again: PROBE_EVERY_MS - (now - last) };
+  if (now - last < PROBE_INTERVAL_MS) return { ...idle(memory, why), again: PROBE_INTERVAL_MS - (now - last) };
   const number = nextNumber();
   // Probe the Sentinel in the master's pod, because client load cannot saturate its port.
   const machine = plan.sentinels[plan.servers.indexOf(master)] ?? master;
@@ -108,16 +113,16 @@ function lookForMachine(
     orders: [{ do: 'probe', machine, number }],
     needs: {},
     why,
-    again: PROBE_EVERY_MS,
+    again: PROBE_INTERVAL_MS,
   };
 }
 
-const WATCHING = { lease: LATE_MS };
-const URGENT = { sentinels: 50, own: 50 };
+const WATCH_NEEDS = { lease: PROBE_AFTER_MS };
+const URGENT_NEEDS = { sentinels: 50, own: 50 };
 
 /**
  * Whether this agent has declared the master's node lost. Data recently received from the master then no longer counts.
  */
-export function isLost({ saidAt }: NodeLossMemory): boolean {
+export function isNodeLost({ saidAt }: NodeLossMemory): boolean {
   return saidAt !== undefined;
 }

@@ -1,18 +1,18 @@
 import type { IncarnationRecord } from '../../../contract/receiving.js';
 import type { AgentEvent } from '../events.js';
-import type { Address, Position } from './known.js';
+import type { DataPosition, MemberAddress } from './observed-state.js';
 
 /**
  * An action that a decision requests. Each order is executed once, with a timeout, by code that makes no decisions. If
- * an order has a `number`, its result appears under that number in `Known.results`.
+ * an order has a `number`, its result appears under that number in `ObservedState.results`.
  */
 export type Order =
   /** Starts the waiting server in the given role. `setAside` first moves a damaged data file out of the way. */
   | {
       readonly do: 'start-server';
       readonly as: 'master' | 'replica' | 'candidate';
-      readonly master?: Address;
-      readonly position?: Position;
+      readonly master?: MemberAddress;
+      readonly position?: DataPosition;
       readonly setAside?: boolean;
     }
   /** Sends SIGKILL to the local server. */
@@ -21,7 +21,7 @@ export type Order =
   | { readonly do: 'end-sentinel' }
   | {
       readonly do: 'start-sentinel';
-      readonly master: Address;
+      readonly master: MemberAddress;
       readonly configEpoch: number;
       readonly leaderEpoch: number;
       readonly currentEpoch: number;
@@ -33,7 +33,7 @@ export type Order =
   /** Sets the local server's `replica-priority`. */
   | { readonly do: 'set-priority'; readonly value: number }
   /** Sends REPLICAOF to `server`. Without `master`, it promotes the server. */
-  | { readonly do: 'follow'; readonly server: Address; readonly master?: Address; readonly number?: number }
+  | { readonly do: 'follow'; readonly server: MemberAddress; readonly master?: MemberAddress; readonly number?: number }
   /** Disconnects the local server's clients, so that they look up the master again. */
   | { readonly do: 'drop-clients' }
   /** Sends CLIENT PAUSE WRITE to the local server, for `ms` milliseconds. */
@@ -50,25 +50,25 @@ export type Order =
    * Attempts a connection to a Sentinel's port. The result is `done` if the node responds, even with a refusal, and
    * `refused` if the network reports it unreachable.
    */
-  | { readonly do: 'probe'; readonly machine: Address; readonly number: number }
+  | { readonly do: 'probe'; readonly machine: MemberAddress; readonly number: number }
   /** Closes the Sentinels' connections that the pause of writes has blocked. */
   | { readonly do: 'free-sentinels' }
   /** Writes a position mark, with epoch and offset, into the append-only files. It leaves nothing in the data. */
   | { readonly do: 'mark'; readonly epoch: number; readonly offset: number; readonly id?: string }
   /** Publishes the candidate's position to the other agents. Without `position`, it withdraws it. */
-  | { readonly do: 'show-position'; readonly position?: Position }
+  | { readonly do: 'show-position'; readonly position?: DataPosition }
   /**
    * Requests every Sentinel's vote to replace `old` in `epoch`. Without `old`, each Sentinel is asked about the master
-   * that it reports. The votes appear in `SentinelSeen.vote`.
+   * that it reports. The votes appear in `ObservedSentinel.vote`.
    */
-  | { readonly do: 'ask-votes'; readonly old?: Address; readonly epoch: number; readonly number: number }
+  | { readonly do: 'ask-votes'; readonly old?: MemberAddress; readonly epoch: number; readonly number: number }
   /** Reads each Sentinel's last vote without requesting a new one. */
-  | { readonly do: 'ask-given-votes'; readonly old: Address; readonly number: number }
+  | { readonly do: 'ask-given-votes'; readonly old: MemberAddress; readonly number: number }
   /**
    * Announces `master` and `epoch` to all Sentinels in a Sentinel hello message. The result arrives when all were
    * notified.
    */
-  | { readonly do: 'announce'; readonly master: Address; readonly epoch: number; readonly number?: number }
+  | { readonly do: 'announce'; readonly master: MemberAddress; readonly epoch: number; readonly number?: number }
   /** Makes all Sentinels write their state to disk. */
   | { readonly do: 'flush-sentinels'; readonly number: number }
   /** Sends SENTINEL FAILOVER to the nearest Sentinel. */
@@ -105,7 +105,7 @@ export type VolumeFact =
  * The observations that a decision needs, each with its maximum age in milliseconds. An observation that no decision
  * needs is not polled.
  */
-export interface Needs {
+export interface PollNeeds {
   /** The local server's INFO. */
   own?: number;
   /** The other servers' INFO. */
@@ -139,7 +139,7 @@ export interface BaseStep<Memory, Does> {
   /** A short explanation of the decision, for `/status` and the log. */
   readonly why: string;
   /** The events to log. */
-  readonly say?: readonly AgentEvent[];
+  readonly log?: readonly AgentEvent[];
 }
 
 /**
@@ -147,19 +147,19 @@ export interface BaseStep<Memory, Does> {
  * decisions about passwords, certificates and stale votes run at fixed intervals instead.
  */
 export interface Step<Memory> extends BaseStep<Memory, Order> {
-  readonly needs: Needs;
+  readonly needs: PollNeeds;
   /** The longest time until the decision must run again, in milliseconds. */
   readonly again?: number;
 }
 
 /** Returns a step without orders. */
-export function idle<Memory>(memory: Memory, why: string, needs: Needs = NONE): Step<Memory> {
+export function idle<Memory>(memory: Memory, why: string, needs: PollNeeds = NO_NEEDS): Step<Memory> {
   return { memory, orders: [], needs, why };
 }
 
-const NONE: Needs = {};
+const NO_NEEDS: PollNeeds = {};
 
 /** Returns the same step with a different memory. */
-export function within<Memory>({ orders, needs, why, say, again }: Step<unknown>, memory: Memory): Step<Memory> {
-  return { memory, orders, needs, why, say, again };
+export function withMemory<Memory>({ orders, needs, why, log, again }: Step<unknown>, memory: Memory): Step<Memory> {
+  return { memory, orders, needs, why, log, again };
 }

@@ -2,7 +2,7 @@ import { type AgentEvent, event } from '../events.js';
 import type { BaseStep } from './orders.js';
 
 /** A process in the pod that has a password. */
-export type Part = 'server' | 'sentinel';
+export type PasswordProcess = 'server' | 'sentinel';
 
 /**
  * A phase of a password rotation. In `accept`, a process accepts both passwords and authenticates with the old one. In
@@ -11,7 +11,7 @@ export type Part = 'server' | 'sentinel';
 export type PasswordStepName = 'accept' | 'use';
 
 /** The result of trying a password on all servers and Sentinels. */
-export interface Survey {
+export interface PasswordSurvey {
   readonly password: string;
   readonly askedAt: number;
   /** The peers that rejected the password. */
@@ -25,11 +25,11 @@ export interface Survey {
 }
 
 /** The input of the password rotation decision. */
-export interface PasswordKnown {
+export interface PasswordObservation {
   readonly now: number;
   readonly ordinal: number;
   /** The processes that this pod runs. */
-  readonly parts: readonly Part[];
+  readonly parts: readonly PasswordProcess[];
   /** The Sentinels' down-after, in milliseconds. */
   readonly downAfter: number;
   /** The password in the mounted Secret, or the reason why it cannot be used. */
@@ -38,9 +38,9 @@ export interface PasswordKnown {
   readonly used: string;
   readonly accepted?: string;
   /** The phase that each process has applied since the passwords last changed. */
-  readonly told: ReadonlyMap<Part, PasswordStepName>;
+  readonly told: ReadonlyMap<PasswordProcess, PasswordStepName>;
   /** The latest survey. */
-  readonly survey?: Survey;
+  readonly survey?: PasswordSurvey;
 }
 
 export interface PasswordMemory {
@@ -67,7 +67,7 @@ export interface PasswordMemory {
 export type PasswordOrder =
   /** Saves both passwords, for every process that starts in this pod from now on. */
   | { readonly do: 'put-in-force'; readonly used: string; readonly accepted: string }
-  | { readonly do: 'tell'; readonly part: Part; readonly step: PasswordStepName }
+  | { readonly do: 'tell'; readonly part: PasswordProcess; readonly step: PasswordStepName }
   /** Tries the password on all servers and Sentinels. */
   | { readonly do: 'survey'; readonly password: string }
   /** Makes the local Sentinel open new connections and authenticate again. */
@@ -79,17 +79,17 @@ export type PasswordStep = BaseStep<PasswordMemory, PasswordOrder> & {
 };
 
 /** How long beyond down-after a rotation waits for a peer that does not reply. The peer is considered down by then. */
-const SILENT_MS = 10_000;
+const SILENT_PEER_GRACE_MS = 10_000;
 /** The interval at which the Secret is read. */
-const LOOK_MS = 1000;
-const LOOKS_PER_TURN = 2;
-const LOOK_EVERY = 10;
-const LOOK_FIRST = 5;
+const SECRET_POLL_MS = 1000;
+const POLLS_PER_TURN = 2;
+const SURVEY_EVERY_POLLS = 10;
+const FIRST_SURVEY_POLL = 5;
 /**
  * How long the local Sentinel may consider a reachable peer down before it is reconnected. While pods start, that is
  * normal for a second or two.
  */
-const NOTICED_MS = 5000;
+const RECONNECT_AFTER_MS = 5000;
 
 export function newPasswordMemory(): PasswordMemory {
   return { said: false, turn: 0, settled: false, refusedBy: [], looks: 0, surveyedAt: -Infinity };
@@ -115,7 +115,7 @@ export function newPasswordMemory(): PasswordMemory {
  * | All peers accept the new password | Use it after two more polls per ordinal, and keep accepting the old one |
  *
  * Pods take turns because a Sentinel reconnects when its password changes, which could cause a failover if a majority
- * did so at once. The function is called once per second, with `look` set, and whenever a survey finishes.
+ * did so at once. The function is called once per second, with `isPollDue` set, and whenever a survey finishes.
  *
  * A Sentinel keeps a connection on which authentication failed, so the agent also surveys the peers with the password
  * in use:
@@ -126,71 +126,80 @@ export function newPasswordMemory(): PasswordMemory {
  * | All peers accept it, but the local Sentinel has considered one down for 5 s | Reconnect the local Sentinel |
  * | All peers accept it, none is considered down, and down-after plus 10 s has passed | Stop the surveys |
  */
-export function decidePassword(known: PasswordKnown, memory: PasswordMemory, look: boolean): PasswordStep {
-  const { secret, used, accepted } = known;
+export function decidePassword(
+  observed: PasswordObservation,
+  memory: PasswordMemory,
+  isPollDue: boolean,
+): PasswordStep {
+  const { secret, used, accepted } = observed;
   if (secret.value === undefined) return ignore(memory, secret.fault ?? 'the Secret cannot be read');
   const listening: PasswordMemory = memory.ignored === undefined ? memory : { ...memory, ignored: undefined };
   if (secret.value !== used && secret.value !== accepted)
-    return putInForce(listening, used, secret.value, 'a new password');
-  if (secret.value === accepted) return accept(known, listening, accepted, look);
-  return use(known, listening, look);
+    return activate(listening, used, secret.value, 'a new password');
+  if (secret.value === accepted) return accept(observed, listening, accepted, isPollDue);
+  return use(observed, listening, isPollDue);
 }
 
 function ignore(memory: PasswordMemory, fault: string): PasswordStep {
   if (memory.ignored === fault) return idle(memory, 'the Secret cannot be used');
-  const say = [event('password-ignored', { reason: fault }, '; the previous password stays in use')];
-  return { memory: { ...memory, ignored: fault }, orders: [], say, why: 'the Secret cannot be used' };
+  const log = [event('password-ignored', { reason: fault }, '; the previous password stays in use')];
+  return { memory: { ...memory, ignored: fault }, orders: [], log, why: 'the Secret cannot be used' };
 }
 
-function accept(known: PasswordKnown, before: PasswordMemory, password: string, look: boolean): PasswordStep {
-  const { orders, say, memory: told } = tell(known, before, 'accept');
-  const { survey, now, ordinal, downAfter } = known;
-  if (look) orders.push({ do: 'survey', password });
-  if (survey?.password !== password || survey.askedAt <= told.surveyedAt) {
+function accept(
+  observed: PasswordObservation,
+  before: PasswordMemory,
+  password: string,
+  isPollDue: boolean,
+): PasswordStep {
+  const { orders, log, memory: applied } = applyStep(observed, before, 'accept');
+  const { survey, now, ordinal, downAfter } = observed;
+  if (isPollDue) orders.push({ do: 'survey', password });
+  if (survey?.password !== password || survey.askedAt <= applied.surveyedAt) {
     return {
-      memory: told,
+      memory: applied,
       orders,
-      say,
+      log,
       why: 'both passwords are accepted; checking that all members accept the new one',
     };
   }
-  const surveyed: PasswordMemory = { ...told, surveyedAt: survey.askedAt };
+  const surveyed: PasswordMemory = { ...applied, surveyedAt: survey.askedAt };
   if (survey.masterInsists)
-    return changeUse(known, surveyed, password, say, 'the master accepts only the new password');
-  const unansweredSince = survey.unanswered.length > 0 ? (told.unansweredSince ?? survey.askedAt) : undefined;
+    return changeUse(observed, surveyed, password, log, 'the master accepts only the new password');
+  const unansweredSince = survey.unanswered.length > 0 ? (applied.unansweredSince ?? survey.askedAt) : undefined;
   const memory: PasswordMemory = { ...surveyed, unansweredSince };
   if (survey.refusers.length > 0) {
     return {
       memory: { ...memory, turn: 0 },
       orders,
-      say,
+      log,
       why: `the new password is not accepted yet by ${survey.refusers.join(' ')}`,
     };
   }
-  if (unansweredSince !== undefined && now - unansweredSince < downAfter + SILENT_MS) {
-    return { memory, orders, say, why: `no reply from ${survey.unanswered.join(' ')}` };
+  if (unansweredSince !== undefined && now - unansweredSince < downAfter + SILENT_PEER_GRACE_MS) {
+    return { memory, orders, log, why: `no reply from ${survey.unanswered.join(' ')}` };
   }
   const turn = memory.turn + 1;
-  if (turn <= LOOKS_PER_TURN * ordinal)
-    return { memory: { ...memory, turn }, orders, say, why: "waiting for this pod's turn" };
-  return changeUse(known, memory, password, say, 'all members accept the new password');
+  if (turn <= POLLS_PER_TURN * ordinal)
+    return { memory: { ...memory, turn }, orders, log, why: "waiting for this pod's turn" };
+  return changeUse(observed, memory, password, log, 'all members accept the new password');
 }
 
-function use(known: PasswordKnown, before: PasswordMemory, look: boolean): PasswordStep {
+function use(observed: PasswordObservation, before: PasswordMemory, isPollDue: boolean): PasswordStep {
   // If the Secret was reverted, the old password is still in use. A pod that started in between has rejected it,
   // though.
   const isChangedBack = before.step === 'accept';
-  const isUnchanged = known.accepted === undefined || isChangedBack;
-  const told = isUnchanged ? { orders: [], say: [], memory: before } : tell(known, before, 'use');
-  if (told.memory.settled || !known.parts.includes('sentinel')) {
-    if (isChangedBack) return idle(told.memory, 'the Secret was changed back');
+  const isUnchanged = observed.accepted === undefined || isChangedBack;
+  const applied = isUnchanged ? { orders: [], log: [], memory: before } : applyStep(observed, before, 'use');
+  if (applied.memory.settled || !observed.parts.includes('sentinel')) {
+    if (isChangedBack) return idle(applied.memory, 'the Secret was changed back');
     return {
-      ...told,
-      isStable: known.accepted === undefined,
-      why: known.accepted === undefined ? 'one password' : 'using the new password, and still accepting the old one',
+      ...applied,
+      isStable: observed.accepted === undefined,
+      why: observed.accepted === undefined ? 'one password' : 'using the new password, and still accepting the old one',
     };
   }
-  return logInAgain(known, told, look);
+  return reconnectSentinel(observed, applied, isPollDue);
 }
 
 /**
@@ -198,77 +207,80 @@ function use(known: PasswordKnown, before: PasswordMemory, look: boolean): Passw
  * authentication failed, and considers that peer down forever. Surveys therefore run for a while after the pod starts
  * and after each change, and for as long as a peer rejects the password.
  */
-function logInAgain(
-  known: PasswordKnown,
-  told: Pick<PasswordStep, 'orders' | 'say' | 'memory'>,
-  look: boolean,
+function reconnectSentinel(
+  observed: PasswordObservation,
+  applied: Pick<PasswordStep, 'orders' | 'log' | 'memory'>,
+  isPollDue: boolean,
 ): PasswordStep {
-  const orders = [...told.orders];
-  const say = [...(told.say ?? [])];
-  const { survey, used, downAfter } = known;
-  let memory = told.memory;
-  if (look) {
+  const orders = [...applied.orders];
+  const log = [...(applied.log ?? [])];
+  const { survey, used, downAfter } = observed;
+  let memory = applied.memory;
+  if (isPollDue) {
     memory = { ...memory, looks: memory.looks + 1 };
     // Survey rarely unless something is wrong, so that an absent peer is not polled all the time.
     const due =
-      memory.refusedBy.length > 0 || memory.seesDownSince !== undefined || memory.looks % LOOK_EVERY === LOOK_FIRST;
+      memory.refusedBy.length > 0 ||
+      memory.seesDownSince !== undefined ||
+      memory.looks % SURVEY_EVERY_POLLS === FIRST_SURVEY_POLL;
     if (due) orders.push({ do: 'survey', password: used });
   }
   if (survey?.password !== used || survey.askedAt <= memory.surveyedAt)
-    return { memory, orders, say, why: 'one password', isStable: true };
+    return { memory, orders, log, why: 'one password', isStable: true };
   const { refusers, unanswered } = survey;
   const changed = memory.refusedBy.length > 0 && memory.refusedBy.join(' ') !== refusers.join(' ');
-  const allLetIn = refusers.length === 0 && unanswered.length === 0;
-  const seesDownSince = allLetIn && survey.seesDown ? (memory.seesDownSince ?? survey.askedAt) : undefined;
-  const isStuck = seesDownSince !== undefined && survey.askedAt - seesDownSince >= NOTICED_MS;
+  const allAccept = refusers.length === 0 && unanswered.length === 0;
+  const seesDownSince = allAccept && survey.seesDown ? (memory.seesDownSince ?? survey.askedAt) : undefined;
+  const isStuck = seesDownSince !== undefined && survey.askedAt - seesDownSince >= RECONNECT_AFTER_MS;
   if (changed || isStuck) {
     orders.push({ do: 'reconnect-sentinel' });
-    say.push(event('sentinel-reconnects', { reason: 'others-take-the-password-now' }));
+    log.push(event('sentinel-reconnects', { reason: 'others-take-the-password-now' }));
   }
-  const settled = allLetIn && !changed && !survey.seesDown && memory.looks * LOOK_MS > downAfter + SILENT_MS;
+  const settled =
+    allAccept && !changed && !survey.seesDown && memory.looks * SECRET_POLL_MS > downAfter + SILENT_PEER_GRACE_MS;
   const why = refusers.length > 0 ? `refused by ${refusers.join(' ')}` : 'one password';
-  const looked: PasswordMemory = {
+  const polled: PasswordMemory = {
     ...memory,
     settled,
     refusedBy: refusers,
     seesDownSince: isStuck ? undefined : seesDownSince,
     surveyedAt: survey.askedAt,
   };
-  return { memory: looked, orders, say, why, isStable: refusers.length === 0 };
+  return { memory: polled, orders, log, why, isStable: refusers.length === 0 };
 }
 
 /**
  * Orders each process that has not applied `step` to apply it, and logs once when all have. A process that is not
  * running is retried, because it may be starting with the previous passwords.
  */
-function tell(known: PasswordKnown, memory: PasswordMemory, step: PasswordStepName) {
+function applyStep(observed: PasswordObservation, memory: PasswordMemory, step: PasswordStepName) {
   const orders: PasswordOrder[] = [];
-  const say: AgentEvent[] = [];
-  for (const part of known.parts) if (known.told.get(part) !== step) orders.push({ do: 'tell', part, step });
+  const log: AgentEvent[] = [];
+  for (const part of observed.parts) if (observed.told.get(part) !== step) orders.push({ do: 'tell', part, step });
   const begun: PasswordMemory = memory.step === step ? memory : { ...memory, step, said: false };
-  if (orders.length > 0 || begun.said) return { orders, say, memory: begun };
-  const parts = known.parts.join(',');
-  say.push(
+  if (orders.length > 0 || begun.said) return { orders, log, memory: begun };
+  const parts = observed.parts.join(',');
+  log.push(
     step === 'accept'
       ? event('password-changed', { acceptedBy: parts })
       : event('password-used', { towards: 'all', by: parts }),
   );
-  return { orders, say, memory: { ...begun, said: true } };
+  return { orders, log, memory: { ...begun, said: true } };
 }
 
 function changeUse(
-  known: PasswordKnown,
+  observed: PasswordObservation,
   memory: PasswordMemory,
   used: string,
-  say: readonly AgentEvent[],
+  log: readonly AgentEvent[],
   why: string,
 ): PasswordStep {
-  const step = putInForce(memory, used, known.used, why);
-  return { ...step, say };
+  const step = activate(memory, used, observed.used, why);
+  return { ...step, log };
 }
 
 /** Changes the passwords and resets the progress of the rotation. */
-function putInForce({ surveyedAt }: PasswordMemory, used: string, accepted: string, why: string): PasswordStep {
+function activate({ surveyedAt }: PasswordMemory, used: string, accepted: string, why: string): PasswordStep {
   return {
     memory: { ...newPasswordMemory(), surveyedAt },
     orders: [{ do: 'put-in-force', used, accepted }],

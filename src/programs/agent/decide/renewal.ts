@@ -24,7 +24,7 @@ export interface SentinelCertificate {
 }
 
 /** The input of the certificate renewal decision. */
-export interface RenewalKnown {
+export interface RenewalObservation {
   /** The current time, in milliseconds. */
   readonly now: number;
   /** The ID of the certificate that is in force in this pod. */
@@ -42,7 +42,7 @@ export interface RenewalKnown {
    * Whether the local Sentinel reports a member by IP address although host names are required. It adopts that form
    * from other Sentinels.
    */
-  readonly tellsAddresses: boolean;
+  readonly announcesAddresses: boolean;
 }
 
 export interface RenewalMemory {
@@ -66,18 +66,18 @@ export type RenewalOrder =
 export type RenewalStep = BaseStep<RenewalMemory, RenewalOrder>;
 
 /** The interval at which the certificate is checked. */
-export const RENEWAL_LOOK_MS = 5000;
+export const CERTIFICATE_POLL_MS = 5000;
 /**
  * How long all Sentinels must be healthy before the next one restarts, because a Sentinel that has just started may
  * soon need to vote.
  */
-const STEADY_MS = 10_000;
+const HEALTHY_BEFORE_RESTART_MS = 10_000;
 /**
- * The wait instead of `STEADY_MS` if an unhealthy Sentinel is ignored. A restart or a failover has finished by then.
+ * The wait instead of `HEALTHY_BEFORE_RESTART_MS` if an unhealthy Sentinel is ignored. A restart or a failover has finished by then.
  */
-const SHAKEN_MS = 30_000;
+const UNHEALTHY_WAIT_MS = 30_000;
 /** The minimum interval between two restarts of the local Sentinel. Kubernetes may delay its container. */
-const ENDED_MS = 60_000;
+const MIN_RESTART_INTERVAL_MS = 60_000;
 
 export function newRenewalMemory(): RenewalMemory {
   return { lookedAt: Number.NEGATIVE_INFINITY };
@@ -115,51 +115,52 @@ export function newRenewalMemory(): RenewalMemory {
  *
  * Limitation: two renewals within a minute may restart two Sentinels at the same time.
  */
-export function decideRenewal(known: RenewalKnown, memory: RenewalMemory): RenewalStep {
-  const { current, lookedAt, now } = known;
-  if (memory.settled === current && !known.tellsAddresses) return { memory, orders: [], why: 'in use' };
+export function decideRenewal(observed: RenewalObservation, memory: RenewalMemory): RenewalStep {
+  const { current, lookedAt, now } = observed;
+  if (memory.settled === current && !observed.announcesAddresses) return { memory, orders: [], why: 'in use' };
   if (lookedAt <= memory.lookedAt) {
     return { memory, orders: [{ do: 'look' }], why: 'checking which processes use the certificate' };
   }
-  const looked: RenewalMemory = { ...memory, lookedAt };
+  const polled: RenewalMemory = { ...memory, lookedAt };
   const orders: RenewalOrder[] = [{ do: 'look' }];
-  const say: AgentEvent[] = [];
-  const serverUses = !known.hasServer || known.server === current;
-  if (known.hasServer && known.server !== undefined && !serverUses) orders.unshift({ do: 'load' });
-  const own = known.own === undefined ? undefined : known.sentinels[known.own];
-  const sentinelUses = own === undefined || (own.id === current && !known.tellsAddresses);
+  const log: AgentEvent[] = [];
+  const serverUses = !observed.hasServer || observed.server === current;
+  if (observed.hasServer && observed.server !== undefined && !serverUses) orders.unshift({ do: 'load' });
+  const own = observed.own === undefined ? undefined : observed.sentinels[observed.own];
+  const sentinelUses = own === undefined || (own.id === current && !observed.announcesAddresses);
   if (sentinelUses) {
-    if (!serverUses) return { memory: looked, orders, say, why: 'the server is loading the certificate' };
+    if (!serverUses) return { memory: polled, orders, log, why: 'the server is loading the certificate' };
     return {
       memory: { settled: current, lookedAt },
       orders: [],
-      say: [event('certificate-in-use', { id: current })],
+      log: [event('certificate-in-use', { id: current })],
       why: 'in use',
     };
   }
-  if (own.id === undefined) return { memory: looked, orders, say, why: "the local Sentinel's certificate is unknown" };
+  if (own.id === undefined) return { memory: polled, orders, log, why: "the local Sentinel's certificate is unknown" };
   const { endedAt } = memory;
-  if (endedAt !== undefined && now - endedAt < ENDED_MS)
-    return { memory: looked, orders, say, why: 'the local Sentinel is restarting' };
-  const notYet = whyNotYet(known, known.own as number);
-  if (notYet !== undefined) return { memory: { ...looked, turnSince: undefined }, orders, say, why: notYet };
+  if (endedAt !== undefined && now - endedAt < MIN_RESTART_INTERVAL_MS)
+    return { memory: polled, orders, log, why: 'the local Sentinel is restarting' };
+  const notYet = restartBlocker(observed, observed.own as number);
+  if (notYet !== undefined) return { memory: { ...polled, turnSince: undefined }, orders, log, why: notYet };
   const turnSince = memory.turnSince ?? lookedAt;
   // An agent cannot see whether other Sentinels report IP addresses, so the ordinal staggers those restarts.
-  const turnMs = own.id === current ? STEADY_MS * (1 + (known.own as number)) : STEADY_MS;
-  const areHealthy = known.sentinels.every((one, place) => place === known.own || isHealthy(one));
-  const steadyMs = areHealthy ? turnMs : SHAKEN_MS;
+  const turnMs =
+    own.id === current ? HEALTHY_BEFORE_RESTART_MS * (1 + (observed.own as number)) : HEALTHY_BEFORE_RESTART_MS;
+  const areHealthy = observed.sentinels.every((one, place) => place === observed.own || isHealthy(one));
+  const steadyMs = areHealthy ? turnMs : UNHEALTHY_WAIT_MS;
   if (lookedAt - turnSince < steadyMs)
-    return { memory: { ...looked, turnSince }, orders, say, why: 'the local Sentinel restarts next' };
+    return { memory: { ...polled, turnSince }, orders, log, why: 'the local Sentinel restarts next' };
   const reason = own.id === current ? 'tells-addresses' : 'new-certificate';
   return {
-    memory: { ...looked, turnSince: undefined, endedAt: now },
+    memory: { ...polled, turnSince: undefined, endedAt: now },
     orders: [{ do: 'end-sentinel' }, ...orders],
-    say: [event('ended-sentinel', { reason, id: current })],
+    log: [event('ended-sentinel', { reason, id: current })],
     why: 'the local Sentinel is restarting',
   };
 }
 
-function whyNotYet({ sentinels, current }: RenewalKnown, own: number): string | undefined {
+function restartBlocker({ sentinels, current }: RenewalObservation, own: number): string | undefined {
   const isAccepted = sentinels[own]?.untrusted !== true;
   // With the old certificate the local Sentinel may reach no peer, which only its restart repairs.
   const isExcused = (place: number) => place === own && sentinels[place]?.id !== current;

@@ -1,14 +1,14 @@
 import { type AgentEvent, event } from '../events.js';
 import type { Memory, WaitingMemory } from './memory.js';
-import type { Needs, Order, Step } from './orders.js';
+import type { Order, PollNeeds, Step } from './orders.js';
 
 /** The combined result of one round of decisions. */
 export interface Decision {
   readonly memory: Memory;
   readonly orders: readonly Order[];
-  readonly needs: Needs;
+  readonly needs: PollNeeds;
   /** The events to log. */
-  readonly say: readonly AgentEvent[];
+  readonly log: readonly AgentEvent[];
   /** Each decision's explanation, by decision name. */
   readonly why: Readonly<Record<string, string>>;
   /** Why and since when the pod has been waiting to start or for a master. Undefined if it is not waiting. */
@@ -18,20 +18,20 @@ export interface Decision {
 }
 
 /** The longest interval between two decisions. */
-const SAFETY_NET_MS = 1000;
+const MAX_DECISION_INTERVAL_MS = 1000;
 /** A reason for waiting is logged only after it has lasted this long. */
-const SAY_AFTER_MS = 1000;
-const SAY_AGAIN_MS = 30_000;
-const SAID_KEPT = 8;
+const LOG_WAITING_AFTER_MS = 1000;
+const LOG_REPEAT_INTERVAL_MS = 30_000;
+const MAX_LOGGED_REASONS = 8;
 
 /** Collects the steps of one round of decisions. */
 export class Round {
   private readonly orders: Order[] = [];
-  private readonly say: AgentEvent[] = [];
+  private readonly log: AgentEvent[] = [];
   private readonly needs = newNeeds();
   private readonly names: string[] = [];
   private readonly reasons: string[] = [];
-  private again = SAFETY_NET_MS;
+  private again = MAX_DECISION_INTERVAL_MS;
 
   constructor(public numbers: number) {}
 
@@ -40,14 +40,14 @@ export class Round {
     return this.numbers;
   };
 
-  take<M>(name: string, step: Step<M>): M {
+  add<M>(name: string, step: Step<M>): M {
     for (const order of step.orders) this.orders.push(order);
-    if (step.say) for (const event of step.say) this.say.push(event);
+    if (step.log) for (const event of step.log) this.log.push(event);
     for (const key in step.needs) {
-      const kind = key as keyof Needs;
+      const kind = key as keyof PollNeeds;
       const age = step.needs[kind];
-      const known = this.needs[kind];
-      if (age !== undefined && (known === undefined || age < known)) this.needs[kind] = age;
+      const observed = this.needs[kind];
+      if (age !== undefined && (observed === undefined || age < observed)) this.needs[kind] = age;
     }
     this.names.push(name);
     this.reasons.push(step.why);
@@ -63,36 +63,36 @@ export class Round {
     return this.reasons[this.names.indexOf(name)];
   }
 
-  sayWaiting(now: number, memory: WaitingMemory, reason: string | undefined): WaitingMemory {
+  logWaiting(now: number, memory: WaitingMemory, reason: string | undefined): WaitingMemory {
     if (reason === undefined) return memory.reason === undefined ? memory : { since: now };
     const since = memory.reason === undefined ? now : memory.since;
     const changedAt = memory.reason === reason ? (memory.changedAt ?? now) : now;
-    const said = memory.said ?? [];
-    const saidAt = said.find((one) => one.reason === reason)?.at ?? Number.NEGATIVE_INFINITY;
-    const isNew = now - changedAt >= SAY_AFTER_MS && now - saidAt >= SAY_AGAIN_MS;
+    const logged = memory.said ?? [];
+    const saidAt = logged.find((one) => one.reason === reason)?.at ?? Number.NEGATIVE_INFINITY;
+    const isNew = now - changedAt >= LOG_WAITING_AFTER_MS && now - saidAt >= LOG_REPEAT_INTERVAL_MS;
     // Log at intervals even if the reason keeps changing.
-    const isMute = now - (said[0]?.at ?? since) >= SAY_AGAIN_MS;
-    if (!isNew && !isMute) return { reason, since, changedAt, said };
-    this.say.push(event('waiting', {}, reason));
-    const before = said.filter((one) => one.reason !== reason).slice(0, SAID_KEPT - 1);
+    const isMute = now - (logged[0]?.at ?? since) >= LOG_REPEAT_INTERVAL_MS;
+    if (!isNew && !isMute) return { reason, since, changedAt, said: logged };
+    this.log.push(event('waiting', {}, reason));
+    const before = logged.filter((one) => one.reason !== reason).slice(0, MAX_LOGGED_REASONS - 1);
     return { reason, since, changedAt, said: [{ reason, at: now }, ...before] };
   }
 
-  end(memory: Memory): Decision {
-    const { orders, say, needs, names, reasons, again } = this;
+  finish(memory: Memory): Decision {
+    const { orders, log, needs, names, reasons, again } = this;
     const { reason, since } = memory.waiting;
     const waiting = reason === undefined ? undefined : { reason, since };
-    return new Decided(memory, orders, needs, say, waiting, again, names, reasons);
+    return new RoundResult(memory, orders, needs, log, waiting, again, names, reasons);
   }
 }
 
 /** The reasons are rarely needed, so they are only collected on request. */
-class Decided implements Decision {
+class RoundResult implements Decision {
   constructor(
     readonly memory: Memory,
     readonly orders: readonly Order[],
-    readonly needs: Needs,
-    readonly say: readonly AgentEvent[],
+    readonly needs: PollNeeds,
+    readonly log: readonly AgentEvent[],
     readonly waiting: Decision['waiting'],
     readonly again: number,
     private readonly names: readonly string[],
@@ -105,7 +105,7 @@ class Decided implements Decision {
 }
 
 /** Creates needs with every key present, so that all instances have the same shape for V8. */
-function newNeeds(): Needs {
+function newNeeds(): PollNeeds {
   return {
     own: undefined,
     servers: undefined,

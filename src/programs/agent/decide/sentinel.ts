@@ -1,29 +1,29 @@
 import { type AgentEvent, event } from '../events.js';
 import { busyDownAfter } from './busy.js';
-import { DEAD_MS } from './hang.js';
-import type { Address, Known, SentinelSeen } from './known.js';
-import type { Durable, SentinelMemory } from './memory.js';
-import type { Needs, Order, Step } from './orders.js';
-import { SENTINEL_ORDER_MS, startSentinel, type Watched } from './sentinel-start.js';
+import { HANG_TIMEOUT_MS } from './hang.js';
+import type { DurableMemory, SentinelMemory } from './memory.js';
+import type { MemberAddress, ObservedSentinel, ObservedState } from './observed-state.js';
+import type { Order, PollNeeds, Step } from './orders.js';
+import { SENTINEL_ORDER_RETRY_MS, type SentinelSupervision, startSentinel } from './sentinel-start.js';
 import { freshView } from './views.js';
 
 /** The down-after of a newly started Sentinel until it has reached the master. */
-const PATIENT_DOWN_AFTER_MS = 60_000;
+const STARTUP_DOWN_AFTER_MS = 60_000;
 /**
  * How long a new Sentinel keeps the raised down-after if the topology has had data. A replica may be up while the
  * master is not.
  */
-export const PATIENCE_ENDS_MS = 10_000;
+export const STARTUP_GRACE_MS = 10_000;
 /**
  * The lowest epoch that a failover produces. It proves that the topology had data, even if this pod's volume has no
  * record of it.
  */
-const FIRST_FAILOVER = 2;
+const FIRST_FAILOVER_EPOCH = 2;
 /**
  * If the master replies to the agent for this long but not to the local Sentinel, the Sentinel is stuck on a dead
  * connection.
  */
-const HANGS_MS = 3000;
+const STUCK_LINK_MS = 3000;
 
 /**
  * Starts and supervises the local Sentinel. It always starts with all its peers configured, and never loses an epoch.
@@ -52,18 +52,18 @@ const HANGS_MS = 3000;
  * | Has waited 10 s, the master does not reply to the agent either, and the topology has had data or a failover | Restore the normal down-after |
  * | Has not replied for 60 s | Kill it, so that it restarts |
  */
-export function decideSentinel(known: Known, memory: Watched): Step<Watched> {
-  const { plan, sentinel } = known;
+export function decideSentinel(observed: ObservedState, memory: SentinelSupervision): Step<SentinelSupervision> {
+  const { plan, sentinel } = observed;
   if (!plan.hasSentinel) return { memory, orders: [], needs: {}, why: 'no Sentinel in this pod' };
-  if (sentinel.state === 'waiting') return startSentinel(known, memory);
-  return watch(known, memory);
+  if (sentinel.state === 'waiting') return startSentinel(observed, memory);
+  return supervise(observed, memory);
 }
 
 /** Kills a hung Sentinel, unless that was ordered recently. */
-function end(known: Known, memory: Watched): Step<Watched> {
-  const { now } = known;
+function killSentinel(observed: ObservedState, memory: SentinelSupervision): Step<SentinelSupervision> {
+  const { now } = observed;
   const { endedAt } = memory.sentinel;
-  if (endedAt !== undefined && now - endedAt < SENTINEL_ORDER_MS) {
+  if (endedAt !== undefined && now - endedAt < SENTINEL_ORDER_RETRY_MS) {
     return { memory, orders: [], needs: { nearest: 1000 }, why: 'the local Sentinel was killed', again: 1000 };
   }
   return {
@@ -71,68 +71,70 @@ function end(known: Known, memory: Watched): Step<Watched> {
     orders: [{ do: 'end-sentinel' }],
     needs: { nearest: 1000 },
     why: 'the local Sentinel hangs',
-    say: [event('ended-sentinel', { limitMs: DEAD_MS, reason: 'it-hangs' })],
+    log: [event('ended-sentinel', { limitMs: HANG_TIMEOUT_MS, reason: 'it-hangs' })],
   };
 }
 
-type View = NonNullable<SentinelSeen['view']>;
+type View = NonNullable<ObservedSentinel['view']>;
 
 /** The step for a running Sentinel, which the functions below build up in turn. */
-interface Draft {
+interface StepBuilder {
   sentinel: SentinelMemory;
-  durable: Durable;
+  durable: DurableMemory;
   why: string;
   readonly orders: Order[];
-  readonly needs: Needs;
-  readonly say: AgentEvent[];
+  readonly needs: PollNeeds;
+  readonly log: AgentEvent[];
 }
 
-function watch(known: Known, memory: Watched): Step<Watched> {
-  const { now, plan, sentinel, sentinelState } = known;
-  const seen = known.sentinels.get(plan.nearest);
+function supervise(observed: ObservedState, memory: SentinelSupervision): Step<SentinelSupervision> {
+  const { now, plan, sentinel, sentinelState } = observed;
+  const seen = observed.sentinels.get(plan.nearest);
   // `contact` is not used here, because it is already `silent` after one missed reply.
   const silence = seen?.pendingSince === undefined ? 0 : now - Math.max(seen.pendingSince, sentinel.since);
-  if (sentinel.state === 'running' && silence >= DEAD_MS) return end(known, memory);
+  if (sentinel.state === 'running' && silence >= HANG_TIMEOUT_MS) return killSentinel(observed, memory);
   const view = freshView(seen, Math.max(sentinel.since, now - 2500));
   if (sentinel.state !== 'running' || !view)
     return { memory, orders: [], needs: { nearest: 200 }, why: 'the local Sentinel does not reply yet' };
   const hadData = Boolean(sentinelState.hadData || memory.sentinel.hadDataSigned);
-  const needs: Needs = hadData ? { nearest: memory.durable.patient ? 300 : 1000 } : { nearest: 300, replicas: 1000 };
-  const draft: Draft = {
+  const needs: PollNeeds = hadData
+    ? { nearest: memory.durable.patient ? 300 : 1000 }
+    : { nearest: 300, replicas: 1000 };
+  const draft: StepBuilder = {
     sentinel: memory.sentinel,
     durable: memory.durable,
     why: 'the local Sentinel is running',
     orders: [],
     needs,
-    say: [],
+    log: [],
   };
   if (!hadData && view.hasLinkedReplica) {
     draft.orders.push({ do: 'set-fact', fact: 'had-data', holds: true });
     draft.sentinel = { ...draft.sentinel, hadDataSigned: true };
   }
-  if (draft.durable.patient) awaitFirstContact(known, view, hadData, draft);
-  restoreDownAfter(known, view, heardAt(seen), draft);
+  if (draft.durable.patient) awaitFirstContact(observed, view, hadData, draft);
+  restoreDownAfter(observed, view, lastMasterReplyAt(seen), draft);
   const isUnchanged = draft.sentinel === memory.sentinel && draft.durable === memory.durable;
   const next = isUnchanged ? memory : { sentinel: draft.sentinel, durable: draft.durable };
-  return { memory: next, orders: draft.orders, needs, why: draft.why, say: draft.say };
+  return { memory: next, orders: draft.orders, needs, why: draft.why, log: draft.log };
 }
 
 /** Keeps down-after high until the Sentinel has reached the master, or the grace period has expired. */
-function awaitFirstContact(known: Known, view: View, hadData: boolean, draft: Draft): void {
-  const { now, plan } = known;
+function awaitFirstContact(observed: ObservedState, view: View, hadData: boolean, draft: StepBuilder): void {
+  const { now, plan } = observed;
   const { patientSince, answersSince } = draft.sentinel;
-  const answers = !view.met && masterAnswers(known, view.master);
+  const isResponding = !view.met && isMasterResponding(observed, view.master);
   draft.why = 'the local Sentinel has not reached the master yet';
-  if (!answers && answersSince !== undefined) draft.sentinel = { ...draft.sentinel, answersSince: undefined };
+  if (!isResponding && answersSince !== undefined) draft.sentinel = { ...draft.sentinel, answersSince: undefined };
   if (patientSince === undefined) {
-    draft.orders.push({ do: 'set-down-after', ms: PATIENT_DOWN_AFTER_MS, of: 'own' });
+    draft.orders.push({ do: 'set-down-after', ms: STARTUP_DOWN_AFTER_MS, of: 'own' });
     draft.sentinel = { ...draft.sentinel, patientSince: now };
     return;
   }
-  const hasExpired = (hadData || view.epoch >= FIRST_FAILOVER) && now - patientSince >= PATIENCE_ENDS_MS;
-  if (answers || !(view.met || hasExpired)) {
+  const hasExpired = (hadData || view.epoch >= FIRST_FAILOVER_EPOCH) && now - patientSince >= STARTUP_GRACE_MS;
+  if (isResponding || !(view.met || hasExpired)) {
     draft.needs.servers = 1000;
-    if (answers) reconnectIfStuck(now, draft);
+    if (isResponding) reconnectIfStuck(now, draft);
     return;
   }
   // A down-after that was raised for a long script stays in force.
@@ -144,19 +146,19 @@ function awaitFirstContact(known: Known, view: View, hadData: boolean, draft: Dr
 }
 
 /** Resets the Sentinel's links if it cannot reach a master that replies to this agent. */
-function reconnectIfStuck(now: number, draft: Draft): void {
-  const { answersSince, reconnectAfter = HANGS_MS } = draft.sentinel;
+function reconnectIfStuck(now: number, draft: StepBuilder): void {
+  const { answersSince, reconnectAfter = STUCK_LINK_MS } = draft.sentinel;
   if (answersSince === undefined) draft.sentinel = { ...draft.sentinel, answersSince: now };
   else if (now - answersSince >= reconnectAfter) {
     draft.orders.push({ do: 'reconnect-sentinel' });
-    draft.say.push(event('sentinel-reconnects', { reason: 'has-not-met-a-master-that-answers' }));
+    draft.log.push(event('sentinel-reconnects', { reason: 'has-not-met-a-master-that-answers' }));
     // The interval doubles, because the Sentinel may only be slow.
     draft.sentinel = { ...draft.sentinel, answersSince: now, reconnectAfter: 2 * reconnectAfter };
   }
 }
 
 /** Lowers a down-after that was raised for a long script, once the master replies to the Sentinel again. */
-function restoreDownAfter({ now, plan }: Known, view: View, repliedAt: number, draft: Draft): void {
+function restoreDownAfter({ now, plan }: ObservedState, view: View, repliedAt: number, draft: StepBuilder): void {
   const { waitsSince } = draft.sentinel;
   if (draft.durable.patient || view.downAfter !== busyDownAfter(plan)) {
     if (waitsSince !== undefined) draft.sentinel = { ...draft.sentinel, waitsSince: undefined };
@@ -166,17 +168,17 @@ function restoreDownAfter({ now, plan }: Known, view: View, repliedAt: number, d
     draft.orders.push({ do: 'set-down-after', ms: plan.downAfter, of: 'own' });
     // The order is given only once, because the next script may have started before the next reply.
     draft.sentinel = { ...draft.sentinel, waitsSince: now };
-    draft.say.push(event('sentinel-waits-no-longer', { reason: 'it-hears-the-master' }));
+    draft.log.push(event('sentinel-waits-no-longer', { reason: 'it-hears-the-master' }));
   }
 }
 
 /** Returns when the master last replied to this Sentinel. */
-function heardAt(seen: SentinelSeen | undefined): number {
+function lastMasterReplyAt(seen: ObservedSentinel | undefined): number {
   return seen?.view ? seen.viewAt - seen.view.heardMs : Number.NEGATIVE_INFINITY;
 }
 
 /** Whether the server has recently replied to this agent as master. */
-function masterAnswers({ servers, now }: Known, master: Address): boolean {
+function isMasterResponding({ servers, now }: ObservedState, master: MemberAddress): boolean {
   const seen = servers.get(master);
   return seen?.contact === 'answered' && seen.info?.role === 'master' && now - (seen.answeredAt ?? -Infinity) < 2500;
 }

@@ -1,9 +1,9 @@
 import type { ChangedSetting } from '../../../contract/agent-status.js';
 import { busyDownAfter } from './busy.js';
-import type { Plan } from './known.js';
+import type { PodConfig } from './observed-state.js';
 
 /** Values of settings, by name. */
-export type Settings = ReadonlyMap<string, string>;
+export type SettingValues = ReadonlyMap<string, string>;
 
 /** The server settings that guarantees depend on, each with the value that applies if redis.conf omits it. */
 const SERVER_DEFAULTS: Readonly<Record<string, string>> = {
@@ -22,7 +22,10 @@ const SERVER_DEFAULTS: Readonly<Record<string, string>> = {
 export const DOWN_AFTER = 'down-after-milliseconds';
 
 /** The values that the guarded settings of a server must have. */
-export function expectedOfServer(redisConf: string, { detectNodeLoss }: Pick<Plan, 'detectNodeLoss'>): Settings {
+export function expectedServerSettings(
+  redisConf: string,
+  { detectNodeLoss }: Pick<PodConfig, 'detectNodeLoss'>,
+): SettingValues {
   const expected = new Map(Object.entries(SERVER_DEFAULTS));
   for (const [, name = '', value = ''] of redisConf.matchAll(/^(\S+) "?([^\s"]+)"?$/gm)) {
     if (expected.has(name)) expected.set(name, value.toLowerCase());
@@ -33,7 +36,7 @@ export function expectedOfServer(redisConf: string, { detectNodeLoss }: Pick<Pla
 }
 
 /** The values that `SENTINEL MASTER` must report. */
-export function expectedOfSentinel(sentinelConf: string, quorum: number): Settings {
+export function expectedSentinelSettings(sentinelConf: string, quorum: number): SettingValues {
   const expected = new Map([['quorum', String(quorum)]]);
   const lines = /^sentinel (down-after-milliseconds|failover-timeout|parallel-syncs) \S+ (\d+)$/gm;
   for (const [, name = '', value = ''] of sentinelConf.matchAll(lines)) expected.set(name, value);
@@ -41,7 +44,7 @@ export function expectedOfSentinel(sentinelConf: string, quorum: number): Settin
 }
 
 /** The settings whose value is not the expected one. A setting that the engine does not report is skipped. */
-export function changedSettings(expected: Settings, actual: Settings): ChangedSetting[] {
+export function changedSettings(expected: SettingValues, actual: SettingValues): ChangedSetting[] {
   return [...expected].flatMap(([setting, value]) => {
     const found = actual.get(setting) ?? value;
     return found === value ? [] : [{ setting, found, expected: value }];
@@ -52,7 +55,7 @@ export function changedSettings(expected: Settings, actual: Settings): ChangedSe
  * Whether an agent may have changed this Sentinel's down-after on purpose. Agents do so before the Sentinel has reached the
  * master, while the master is down, and while the master runs a long script.
  */
-export function mayAdjustDownAfter(master: Settings, plan: Pick<Plan, 'downAfter'>): boolean {
+export function mayAdjustDownAfter(master: SettingValues, plan: Pick<PodConfig, 'downAfter'>): boolean {
   const isHealthy = master.get('flags') === 'master' && master.get('runid') !== '';
   return !isHealthy || master.get(DOWN_AFTER) === String(busyDownAfter(plan));
 }

@@ -1,9 +1,9 @@
 import { event } from '../events.js';
-import { type Known, REPORTED_MASTER } from './known.js';
+import { type ObservedState, REPORTED_MASTER } from './observed-state.js';
 import { idle, type Step } from './orders.js';
 
 /** The polling interval during a fence. It is much shorter than the time that the others need to promote a replica. */
-const LOOK_MS = 200;
+const FENCED_POLL_MS = 200;
 
 export interface StaleRoleMemory {
   /** Whether the Sentinel was already restarted during this fence. */
@@ -24,21 +24,25 @@ export interface StaleRoleMemory {
  * | The Sentinel lists a replica that is down and last reported the master role | Restart the Sentinel |
  * | Otherwise | Poll the Sentinel's replica list every 200 ms |
  */
-export function decideStaleRole(known: Known, memory: StaleRoleMemory, isFenced: boolean): Step<StaleRoleMemory> {
-  const { plan, now, sentinels } = known;
-  if (!isFenced || !plan.hasSentinel) return idle(NOTHING, 'not fenced');
+export function decideStaleRole(
+  observed: ObservedState,
+  memory: StaleRoleMemory,
+  isFenced: boolean,
+): Step<StaleRoleMemory> {
+  const { plan, now, sentinels } = observed;
+  if (!isFenced || !plan.hasSentinel) return idle(EMPTY_MEMORY, 'not fenced');
   if (memory.hasEnded) return idle(memory, 'the local Sentinel was killed');
   const { replicas = [], replicasAt = -Infinity } = sentinels.get(plan.nearest) ?? {};
   const [server] = [...replicas].find(([, flags]) => flags.includes('s_down') && flags.includes(REPORTED_MASTER)) ?? [];
-  if (server === undefined || now - replicasAt > 2 * LOOK_MS)
-    return idle(memory, 'the local Sentinel has no stale record of another master', { replicas: LOOK_MS });
+  if (server === undefined || now - replicasAt > 2 * FENCED_POLL_MS)
+    return idle(memory, 'the local Sentinel has no stale record of another master', { replicas: FENCED_POLL_MS });
   return {
     memory: { hasEnded: true },
     orders: [{ do: 'end-sentinel' }],
     needs: {},
     why: `the local Sentinel would demote ${server}`,
-    say: [event('ended-sentinel', { reason: 'remembers-another-master', server })],
+    log: [event('ended-sentinel', { reason: 'remembers-another-master', server })],
   };
 }
 
-const NOTHING: StaleRoleMemory = {};
+const EMPTY_MEMORY: StaleRoleMemory = {};

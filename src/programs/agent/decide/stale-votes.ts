@@ -2,7 +2,7 @@ import { event } from '../events.js';
 import type { BaseStep } from './orders.js';
 
 /** The input of the decision about stale down votes. */
-export interface StaleVotesKnown {
+export interface StaleVotesObservation {
   /** The current time, in milliseconds. */
   readonly now: number;
   /** The ordinal of the local Sentinel. */
@@ -25,16 +25,16 @@ export type StaleVotesOrder = { readonly do: 'end-sentinel' };
 export type StaleVotesStep = BaseStep<StaleVotesMemory, StaleVotesOrder>;
 
 /** The interval between checks for stale votes. */
-export const STALE_VOTES_LOOK_MS = 10_000;
+export const STALE_VOTES_POLL_MS = 10_000;
 /** How long a stale vote must persist before the Sentinel is restarted. Redis discards such a vote after 5 s. */
-const STALE_MS = 30_000;
+const STALE_VOTE_TIMEOUT_MS = 30_000;
 /**
  * Each pod waits this much longer than the previous one before it restarts its Sentinel, so Sentinels restart one at a
  * time.
  */
-const TURN_MS = 30_000;
+const RESTART_STAGGER_MS = 30_000;
 /** The minimum interval between two restarts of the local Sentinel. Kubernetes may delay its container. */
-const ENDED_MS = 60_000;
+const MIN_RESTART_INTERVAL_MS = 60_000;
 
 /**
  * Restarts a Sentinel that still counts stale `master_down` votes. A Sentinel that considers the master down asks the
@@ -52,22 +52,22 @@ const ENDED_MS = 60_000;
  * | Another Sentinel is not healthy | Wait |
  * | The stale vote has lasted 30 s, plus 30 s per ordinal | Restart the local Sentinel |
  */
-export function decideStaleVotes(known: StaleVotesKnown, memory: StaleVotesMemory): StaleVotesStep {
-  const { now, place, isCalm, others } = known;
+export function decideStaleVotes(observed: StaleVotesObservation, memory: StaleVotesMemory): StaleVotesStep {
+  const { now, place, isCalm, others } = observed;
   const { endedAt } = memory;
   const idle = (why: string, since?: number): StaleVotesStep => ({ memory: { since, endedAt }, orders: [], why });
-  if (endedAt !== undefined && now - endedAt < ENDED_MS) return idle('the local Sentinel is restarting');
+  if (endedAt !== undefined && now - endedAt < MIN_RESTART_INTERVAL_MS) return idle('the local Sentinel is restarting');
   if (!isCalm) return idle('the local Sentinel does not reply, considers the master down, or is in a failover');
   if (!others.some((flags) => flags.includes('master_down'))) return idle('the local Sentinel counts no stale vote');
   const areHealthy = others.every((flags) => flags.every((flag) => flag === 'sentinel' || flag === 'master_down'));
   if (!areHealthy) return idle('waiting for the other Sentinels to be up');
   const since = memory.since ?? now;
-  if (now - since < STALE_MS + place * TURN_MS)
+  if (now - since < STALE_VOTE_TIMEOUT_MS + place * RESTART_STAGGER_MS)
     return idle('the local Sentinel counts a stale vote, and is waiting for its turn to restart', since);
   return {
     memory: { endedAt: now },
     orders: [{ do: 'end-sentinel' }],
-    say: [event('ended-sentinel', { reason: 'counts-votes-that-are-over' })],
+    log: [event('ended-sentinel', { reason: 'counts-votes-that-are-over' })],
     why: 'the local Sentinel is restarting',
   };
 }

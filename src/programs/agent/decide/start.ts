@@ -1,23 +1,30 @@
 import { event } from '../events.js';
-import { isFirstStart, noteFirstStart } from './first-start.js';
-import type { Address, Contact, Known } from './known.js';
-import type { Durable, StartMemory } from './memory.js';
-import { type Order, type Step, within } from './orders.js';
-import { peers } from './peers.js';
+import { isFirstStart, recordFirstStart } from './first-start.js';
+import type { DurableMemory, StartMemory } from './memory.js';
+import type { Contact, MemberAddress, ObservedState } from './observed-state.js';
+import { type Order, type Step, withMemory } from './orders.js';
+import { classifyPeers } from './peers.js';
 import { hasData } from './position.js';
-import { FRESH_MS, type StartContext, setAside, startCandidate, startMaster, wait } from './start-orders.js';
-import { freshInfo, majority, masterOfSentinels } from './views.js';
+import {
+  MAX_OBSERVATION_AGE_MS,
+  type StartContext,
+  setAside,
+  startCandidate,
+  startMaster,
+  wait,
+} from './start-orders.js';
+import { freshInfo, majority, reportedMaster } from './views.js';
 
 /** How long a master waits for a silent server that may be promotable. A busy server replies within this time. */
-const SILENT_FOR_MS = 5000;
+const SILENT_PEER_WAIT_MS = 5000;
 /** The time that the other servers need to elect a master after they become candidates at `whenAbandonedAfter`. */
-const OTHERS_ELECT_MS = 20_000;
+const PEER_ELECTION_MS = 20_000;
 /** If the server has not started this long after the order, the decision is made again. */
-const ORDER_MS = 5000;
+const START_TIMEOUT_MS = 5000;
 
-export interface Started {
+export interface StartState {
   readonly start: StartMemory;
-  readonly durable: Durable;
+  readonly durable: DurableMemory;
 }
 
 /**
@@ -50,13 +57,13 @@ export interface Started {
  *
  * A server with a damaged file counts as empty, and moves the file aside when it starts.
  */
-export function decideStart(known: Known, memory: Started, nextNumber: () => number): Step<Started> {
-  const step = guard(known, memory.start, nextNumber);
-  return within(step, { start: step.memory, durable: ofTheServer(memory.durable, step.orders) });
+export function decideStart(observed: ObservedState, memory: StartState, nextNumber: () => number): Step<StartState> {
+  const step = guard(observed, memory.start, nextNumber);
+  return withMemory(step, { start: step.memory, durable: resetDurableOnStart(memory.durable, step.orders) });
 }
 
 /** Resets the durable state of the previous server process if the orders start a new one. */
-export function ofTheServer(durable: Durable, orders: readonly Order[]): Durable {
+export function resetDurableOnStart(durable: DurableMemory, orders: readonly Order[]): DurableMemory {
   for (const order of orders) {
     if (order.do !== 'start-server') continue;
     const { position } = order;
@@ -65,33 +72,33 @@ export function ofTheServer(durable: Durable, orders: readonly Order[]): Durable
   return durable;
 }
 
-function guard(known: Known, memory: StartMemory, nextNumber: () => number): Step<StartMemory> {
-  const { server, now, plan } = known;
-  if (server.state !== 'waiting') return { memory: NOTHING, orders: [], needs: {}, why: `server ${server.state}` };
+function guard(observed: ObservedState, memory: StartMemory, nextNumber: () => number): Step<StartMemory> {
+  const { server, now, plan } = observed;
+  if (server.state !== 'waiting') return { memory: EMPTY_MEMORY, orders: [], needs: {}, why: `server ${server.state}` };
   const { startedAt } = memory;
-  if (startedAt !== undefined && startedAt >= server.since && now - startedAt < ORDER_MS) {
+  if (startedAt !== undefined && startedAt >= server.since && now - startedAt < START_TIMEOUT_MS) {
     return { memory, orders: [], needs: {}, why: 'start requested', again: 100 };
   }
-  const since = Math.max(server.since, now - FRESH_MS);
-  const named = masterOfSentinels(known, since);
+  const since = Math.max(server.since, now - MAX_OBSERVATION_AGE_MS);
+  const reported = reportedMaster(observed, since);
   const quorate = majority(plan.sentinels.length);
-  const step = { known, memory, named, peers: peers(known, since), since, nextNumber };
-  if (named.answered < quorate) {
-    const denied = plan.sentinels.filter((address) => known.sentinels.get(address)?.contact === 'denied');
-    const untrusted = plan.sentinels.filter((address) => known.sentinels.get(address)?.contact === 'untrusted');
+  const step = { observed, memory, reported, peers: classifyPeers(observed, since), since, nextNumber };
+  if (reported.answered < quorate) {
+    const denied = plan.sentinels.filter((address) => observed.sentinels.get(address)?.contact === 'denied');
+    const untrusted = plan.sentinels.filter((address) => observed.sentinels.get(address)?.contact === 'untrusted');
     const more =
       (denied.length > 0 ? `; ${REFUSING} ${denied.join(' ')}` : '') +
       (untrusted.length > 0 ? `; ${UNTRUSTED} ${untrusted.join(' ')}` : '');
     return wait(
       { ...memory, abandonedSince: undefined },
-      `${named.answered} of ${plan.sentinels.length} Sentinels reply, and ${quorate} are required${more}`,
+      `${reported.answered} of ${plan.sentinels.length} Sentinels reply, and ${quorate} are required${more}`,
     );
   }
-  if (!named.master) return wait(memory, `the Sentinels report two masters in epoch ${named.epoch}`);
-  return named.master === plan.me ? asMasterOfSentinels(step) : asAnother(step, named.master);
+  if (!reported.master) return wait(memory, `the Sentinels report two masters in epoch ${reported.epoch}`);
+  return reported.master === plan.me ? asReportedMaster(step) : asNonMaster(step, reported.master);
 }
 
-const NOTHING: StartMemory = {};
+const EMPTY_MEMORY: StartMemory = {};
 const REFUSING =
   "the password has changed, and the kubelets need up to two minutes to update all pods. These members refuse this pod's password:";
 const UNTRUSTED = 'certificates are rejected between this pod and';
@@ -102,15 +109,15 @@ const RESERVED: Partial<Record<Contact, string>> = {
 };
 
 /** Explains why these servers do not report their role. */
-function reservedOnes(known: Known, addresses: readonly Address[]): string {
-  const contact = known.servers.get(addresses[0] as Address)?.contact ?? 'busy';
+function describeOpaquePeers(observed: ObservedState, addresses: readonly MemberAddress[]): string {
+  const contact = observed.servers.get(addresses[0] as MemberAddress)?.contact ?? 'busy';
   return `${RESERVED[contact]} ${addresses.join(' ')}`;
 }
 
-function asMasterOfSentinels(context: StartContext): Step<StartMemory> {
-  const { known, named, peers: seen } = context;
-  const { data, plan, now } = known;
-  const isComplete = hasData(known) && !data.outdated;
+function asReportedMaster(context: StartContext): Step<StartMemory> {
+  const { observed, reported, peers: seen } = context;
+  const { data, plan, now } = observed;
+  const isComplete = hasData(observed) && !data.outdated;
   const silentSince = seen.silent.length > 0 ? (context.memory.silentSince ?? now) : undefined;
   const nobody = !seen.master && !seen.promotable && !isComplete;
   const { emptySince: before, noting, startedAt } = context.memory;
@@ -121,27 +128,27 @@ function asMasterOfSentinels(context: StartContext): Step<StartMemory> {
     noting,
     startedAt,
   };
-  const epoch = `(epoch ${named.epoch})`;
+  const epoch = `(epoch ${reported.epoch})`;
   if (seen.master) {
     return wait(memory, `another server is master: ${seen.master}. The Sentinels do not agree on it yet ${epoch}`);
   }
   if (seen.promotable) {
     return wait(memory, `staying down so that a replica with the data is promoted: ${seen.promotable} ${epoch}`);
   }
-  if (seen.reserved.length > 0) return wait(memory, reservedOnes(known, seen.reserved));
+  if (seen.reserved.length > 0) return wait(memory, describeOpaquePeers(observed, seen.reserved));
   if (seen.unknown.length > 0) return wait(memory, `querying ${seen.unknown.join(' ')}`);
-  if (silentSince !== undefined && now - silentSince < SILENT_FOR_MS) {
-    const limit = `waiting up to ${SILENT_FOR_MS / 1000} s`;
+  if (silentSince !== undefined && now - silentSince < SILENT_PEER_WAIT_MS) {
+    const limit = `waiting up to ${SILENT_PEER_WAIT_MS / 1000} s`;
     return wait(memory, `no reply from ${seen.silent.join(' ')}, which may be eligible for promotion; ${limit}`);
   }
   if (data.there && data.foreign) return wait(memory, `${data.fault}`);
   if (isComplete) return startMaster(context, memory, { reason: 'no-other-has-the-data' });
-  if (!hasData(known) && isFirstStart(context)) return noteFirstStart(context, memory);
-  if (known.promoteOrdered) {
+  if (!hasData(observed) && isFirstStart(context)) return recordFirstStart(context, memory);
+  if (observed.promoteOrdered) {
     return startMaster(context, memory, { reason: 'ordered-by-a-person', loss: 'all-that-only-other-servers-hold' });
   }
   const emptySince = memory.emptySince ?? now;
-  if (hasData(known)) return asOutdated(context, { ...memory, emptySince }, now - emptySince);
+  if (hasData(observed)) return asOutdatedMaster(context, { ...memory, emptySince }, now - emptySince);
   if (plan.whenEmpty === 'start') {
     const after = plan.whenEmptyAfter;
     if (now - emptySince >= after) return startMaster(context, memory, { reason: 'nobody-has-data', afterMs: after });
@@ -161,14 +168,14 @@ function asMasterOfSentinels(context: StartContext): Step<StartMemory> {
  * Handles a master whose data file predates its last full sync. Its former replicas may have writes that the file
  * lacks.
  */
-function asOutdated(context: StartContext, memory: StartMemory, waited: number): Step<StartMemory> {
-  const { plan } = context.known;
+function asOutdatedMaster(context: StartContext, memory: StartMemory, waited: number): Step<StartMemory> {
+  const { plan } = context.observed;
   const file = "this master's data file is older than its last full sync";
   const others = `A majority of the other servers can elect a new master after ${plan.whenAbandonedAfter / 1000} s`;
   if (plan.whenAbandoned === 'promote-if-certain') {
     return wait(memory, `${file}. ${others}. If they do not, run promote (see the runbook)`);
   }
-  const after = plan.whenAbandonedAfter + OTHERS_ELECT_MS;
+  const after = plan.whenAbandonedAfter + PEER_ELECTION_MS;
   if (waited >= after) {
     const loss = 'what-was-written-since-its-last-full-copy';
     return startMaster(context, memory, { reason: 'nobody-else-goes-on', afterMs: after, loss });
@@ -176,9 +183,9 @@ function asOutdated(context: StartContext, memory: StartMemory, waited: number):
   return wait(memory, `${file}. ${others}. Otherwise this server starts from that file after ${after / 1000} s`);
 }
 
-function asAnother(context: StartContext, master: string): Step<StartMemory> {
-  const { known, named, peers: seen, since } = context;
-  const { data, plan, now } = known;
+function asNonMaster(context: StartContext, master: string): Step<StartMemory> {
+  const { observed, reported, peers: seen, since } = context;
+  const { data, plan, now } = observed;
   const { abandonedSince: before, noting, startedAt } = context.memory;
   const memory: StartMemory = {
     silentSince: undefined,
@@ -189,33 +196,33 @@ function asAnother(context: StartContext, master: string): Step<StartMemory> {
   };
   if (data.there && data.foreign) return wait(memory, `${data.fault}`);
   // The reported server must confirm its role. An old master that has not been demoted yet may reply as master too.
-  if (freshInfo(known.servers.get(master), since)?.role === 'master') {
+  if (freshInfo(observed.servers.get(master), since)?.role === 'master') {
     const orders: Order[] = [];
-    if (!hasData(known)) orders.push({ do: 'set-fact', fact: 'incomplete', holds: true });
+    if (!hasData(observed)) orders.push({ do: 'set-fact', fact: 'incomplete', holds: true });
     orders.push({ do: 'set-fact', fact: 'first-start', holds: false });
-    if (known.promoteOrdered) orders.push({ do: 'forget-promote' });
+    if (observed.promoteOrdered) orders.push({ do: 'forget-promote' });
     orders.push({ do: 'start-server', as: 'replica', master, setAside: data.fault !== undefined });
     return {
       memory: { startedAt: now },
       orders,
       needs: {},
       why: `starting as a replica of ${master}`,
-      say: [event('start-replica', { master, epoch: named.epoch, ...setAside(data.fault) })],
+      log: [event('start-replica', { master, epoch: reported.epoch, ...setAside(data.fault) })],
     };
   }
   if (seen.master || seen.promotable) {
     return wait(
       { ...memory, abandonedSince: undefined },
-      `${master} does not reply as master: a failover is in progress (epoch ${named.epoch})`,
+      `${master} does not reply as master: a failover is in progress (epoch ${reported.epoch})`,
     );
   }
-  if (seen.reserved.length > 0 && !known.promoteOrdered) {
-    return wait({ ...memory, abandonedSince: undefined }, reservedOnes(known, seen.reserved));
+  if (seen.reserved.length > 0 && !observed.promoteOrdered) {
+    return wait({ ...memory, abandonedSince: undefined }, describeOpaquePeers(observed, seen.reserved));
   }
   if (seen.unknown.length > 0) return wait(memory, `querying ${seen.unknown.join(' ')}`);
   const abandonedSince = memory.abandonedSince ?? now;
   const after = plan.whenAbandonedAfter;
-  if (known.promoteOrdered) return startCandidate(context, master, { reason: 'ordered-by-a-person' });
+  if (observed.promoteOrdered) return startCandidate(context, master, { reason: 'ordered-by-a-person' });
   if (now - abandonedSince >= after) {
     return startCandidate(context, master, { reason: 'master-away', afterMs: after });
   }

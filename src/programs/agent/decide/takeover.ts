@@ -1,21 +1,29 @@
 import { event } from '../events.js';
-import { bestHeir } from './heir.js';
-import type { Address, Known } from './known.js';
-import type { Promoted, Switch, TakeoverMemory } from './memory.js';
-import type { Needs, Step } from './orders.js';
-import { newPromoted, newSwitch, stepSwitch, tellAgain } from './switch.js';
-import { freshInfo, freshView, hasLeft, hearsMaster, majority, masterOfSentinels, runningInfo } from './views.js';
+import { newCompletedPromotion, newFailover, repeatAnnouncement, stepFailover } from './failover.js';
+import type { CompletedPromotion, Failover, TakeoverMemory } from './memory.js';
+import type { MemberAddress, ObservedState } from './observed-state.js';
+import type { PollNeeds, Step } from './orders.js';
+import { selectBestReplica } from './replica-selection.js';
+import {
+  freshInfo,
+  freshView,
+  isDetached,
+  majority,
+  receivesFromMaster,
+  reportedMaster,
+  runningInfo,
+} from './views.js';
 
-const FRESH_MS = 1000;
+const MAX_OBSERVATION_AGE_MS = 1000;
 /** The delay before the next attempt. A Sentinel's failover, if one is running, finishes sooner. */
-const AGAIN_MS = 1000;
+const TAKEOVER_RETRY_MS = 1000;
 /** How long the agent of the most up-to-date replica has to act before another agent acts for it. */
-const HEIR_AGENT_MS = 1000;
+const BEST_REPLICA_AGENT_WAIT_MS = 1000;
 /**
  * How long to wait for a silent replica before the nearest Sentinel's report that it is down counts. After a partition,
  * connections to live servers are back by then.
  */
-const REACHED_AGAIN_MS = 3000;
+const SILENT_REPLICA_WAIT_MS = 3000;
 
 /**
  * Leads a failover from a replica's agent when a majority of the Sentinels considers the master down. Sentinel would do
@@ -41,109 +49,116 @@ const REACHED_AGAIN_MS = 3000;
  * | Otherwise | Run an election, detach the replicas, promote the one with the highest offset, and announce it. If a replica became master during the election, announce that one |
  */
 export function decideTakeover(
-  known: Known,
+  observed: ObservedState,
   memory: TakeoverMemory,
   isLost: boolean,
   nextNumber: () => number,
 ): Step<TakeoverMemory> {
-  const { now, plan } = known;
-  if (memory.switching) return proceedTakeover(known, memory, memory.switching, 'master-down', nextNumber);
-  const info = runningInfo(known);
-  if (memory.promoted && info) return afterPromotion(known, memory, memory.promoted, nextNumber);
+  const { now, plan } = observed;
+  if (memory.switching) return stepTakeover(observed, memory, memory.switching, 'master-down', nextNumber);
+  const info = runningInfo(observed);
+  if (memory.promoted && info) return afterPromotion(observed, memory, memory.promoted, nextNumber);
   if (info?.role !== 'replica' || info.priority === 0) {
-    return { memory: NOTHING, orders: [], needs: {}, why: 'not a replica that is eligible for promotion' };
+    return { memory: EMPTY_MEMORY, orders: [], needs: {}, why: 'not a replica that is eligible for promotion' };
   }
-  if (hearsMaster(info) && !isLost) return { memory: NOTHING, orders: [], needs: {}, why: 'the master is reachable' };
-  const needs: Needs = { sentinels: 200, own: 500 };
+  if (receivesFromMaster(info) && !isLost)
+    return { memory: EMPTY_MEMORY, orders: [], needs: {}, why: 'the master is reachable' };
+  const needs: PollNeeds = { sentinels: 200, own: 500 };
   // A detached replica no longer shows its master, so use the one that the Sentinels report.
-  const old = hasLeft(info, plan.me) ? masterOfSentinels(known, now - FRESH_MS).master : info.master;
+  const old = isDetached(info, plan.me) ? reportedMaster(observed, now - MAX_OBSERVATION_AGE_MS).master : info.master;
   if (old === undefined)
-    return { memory: NOTHING, orders: [], needs, why: 'the Sentinels report no master', again: 100 };
-  const views = [...known.sentinels.values()].map((seen) => freshView(seen, now - FRESH_MS));
+    return { memory: EMPTY_MEMORY, orders: [], needs, why: 'the Sentinels report no master', again: 100 };
+  const views = [...observed.sentinels.values()].map((seen) => freshView(seen, now - MAX_OBSERVATION_AGE_MS));
   if (views.some((view) => view?.elected))
-    return { memory: NOTHING, orders: [], needs, why: 'a Sentinel was elected for a failover', again: 200 };
+    return { memory: EMPTY_MEMORY, orders: [], needs, why: 'a Sentinel was elected for a failover', again: 200 };
   const down = views.filter((view) => view?.master === old && (view.subjectivelyDown || view.objectivelyDown)).length;
   if (down < majority(plan.sentinels.length)) {
-    return { memory: NOTHING, orders: [], needs, why: `${down} Sentinels consider the master down`, again: 100 };
+    return { memory: EMPTY_MEMORY, orders: [], needs, why: `${down} Sentinels consider the master down`, again: 100 };
   }
-  return replaceMaster(known, memory, old, needs, nextNumber);
+  return replaceMaster(observed, memory, old, needs, nextNumber);
 }
 
 /** Chooses the replica to promote and starts the election. A majority of the Sentinels considers `old` down. */
 function replaceMaster(
-  known: Known,
+  observed: ObservedState,
   memory: TakeoverMemory,
-  old: Address,
-  needs: Needs,
+  old: MemberAddress,
+  needs: PollNeeds,
   nextNumber: () => number,
 ): Step<TakeoverMemory> {
-  const { now, plan } = known;
+  const { now, plan } = observed;
   const downSince = memory.downSince ?? now;
   const going: TakeoverMemory = { ...memory, downSince };
   if (memory.notBefore !== undefined && now < memory.notBefore) {
     return { memory: going, orders: [], needs, why: 'the last election failed', again: 100 };
   }
   const among = plan.servers.filter((address) => address !== old);
-  const wanted: Needs = { ...needs, servers: 50, own: 50, replicas: 300 };
-  const lately = Math.max(downSince, now - FRESH_MS);
-  if (among.some((address) => freshInfo(known.servers.get(address), lately)?.role === 'master')) {
+  const wanted: PollNeeds = { ...needs, servers: 50, own: 50, replicas: 300 };
+  const lately = Math.max(downSince, now - MAX_OBSERVATION_AGE_MS);
+  if (among.some((address) => freshInfo(observed.servers.get(address), lately)?.role === 'master')) {
     const why = 'another server is already master';
     return { memory: going, orders: [], needs: { ...needs, servers: 200 }, why, again: 200 };
   }
-  const heir = bestHeir(known, { among, since: downSince, linked: true, slow: [], downAfterMs: REACHED_AGAIN_MS });
+  const heir = selectBestReplica(observed, {
+    among,
+    since: downSince,
+    linked: true,
+    slow: [],
+    downAfterMs: SILENT_REPLICA_WAIT_MS,
+  });
   if (heir.kind === 'wait') return { memory: going, orders: [], needs: wanted, why: heir.why, again: 50 };
   if (heir.kind === 'none')
     return { memory: going, orders: [], needs: wanted, why: 'no replica is eligible for promotion', again: 200 };
   if (heir.address !== plan.me) {
     const leftSince = memory.leftSince ?? now;
     const why = `${heir.address} is more up to date`;
-    if (now - leftSince < HEIR_AGENT_MS)
+    if (now - leftSince < BEST_REPLICA_AGENT_WAIT_MS)
       return { memory: { ...going, leftSince }, orders: [], needs: wanted, why, again: 200 };
   }
-  const followers = among.filter((address) => freshInfo(known.servers.get(address), lately));
+  const followers = among.filter((address) => freshInfo(observed.servers.get(address), lately));
   // A master can be alive but considered down, as with an expired certificate. It may be the only reachable server with
   // every confirmed write.
-  const answers = freshInfo(known.servers.get(old), lately)?.role === 'master';
-  const promotable = followers.filter((address) => known.servers.get(address)?.info?.priority !== 0);
-  if (plan.strict && answers && promotable.length < majority(plan.servers.length)) {
+  const isResponding = freshInfo(observed.servers.get(old), lately)?.role === 'master';
+  const promotable = followers.filter((address) => observed.servers.get(address)?.info?.priority !== 0);
+  if (plan.strict && isResponding && promotable.length < majority(plan.servers.length)) {
     const why = 'the master still replies to this agent, and too few eligible replicas do';
     return { memory: going, orders: [], needs: { ...needs, servers: 200 }, why, again: 200 };
   }
-  const switching = newSwitch(known, old, heir.address, heir.offset, { followers });
-  return proceedTakeover(known, going, switching, 'master-down', nextNumber);
+  const switching = newFailover(observed, old, heir.address, heir.offset, { followers });
+  return stepTakeover(observed, going, switching, 'master-down', nextNumber);
 }
 
-const NOTHING: TakeoverMemory = {};
+const EMPTY_MEMORY: TakeoverMemory = {};
 
-interface Taking {
-  readonly switching?: Switch;
-  readonly promoted?: Promoted;
+interface TakeoverProgress {
+  readonly switching?: Failover;
+  readonly promoted?: CompletedPromotion;
   readonly notBefore?: number;
   readonly lost?: string;
 }
 
 /** Keeps announcing the promoted replica until the Sentinels report it. */
-export function afterPromotion<M extends Taking>(
-  known: Known,
+export function afterPromotion<M extends TakeoverProgress>(
+  observed: ObservedState,
   memory: M,
-  told: Promoted,
+  promotion: CompletedPromotion,
   nextNumber: () => number,
 ): Step<M> {
-  const { promoted, orders } = tellAgain(known, told, nextNumber);
+  const { promoted, orders } = repeatAnnouncement(observed, promotion, nextNumber);
   const needs = promoted ? { sentinels: 200 } : {};
-  return { memory: { ...memory, promoted }, orders, needs, why: `promoted ${told.heir}`, again: 200 };
+  return { memory: { ...memory, promoted }, orders, needs, why: `promoted ${promotion.heir}`, again: 200 };
 }
 
 /** Advances a failover by one step and logs its outcome. */
-export function proceedTakeover<M extends Taking>(
-  known: Known,
+export function stepTakeover<M extends TakeoverProgress>(
+  observed: ObservedState,
   memory: M,
-  switching: Switch,
+  switching: Failover,
   reason: string,
   nextNumber: () => number,
 ): Step<M> {
-  const { now } = known;
-  const step = stepSwitch(known, switching, nextNumber);
+  const { now } = observed;
+  const step = stepFailover(observed, switching, nextNumber);
   if (step.outcome === 'going') {
     return {
       memory: { ...memory, switching: step.switching },
@@ -153,26 +168,26 @@ export function proceedTakeover<M extends Taking>(
       again: 50,
     };
   }
-  const rest = { ...memory, switching: undefined, notBefore: now + AGAIN_MS };
+  const rest = { ...memory, switching: undefined, notBefore: now + TAKEOVER_RETRY_MS };
   if (step.outcome === 'lost') {
-    const notBefore = now + (step.again ?? AGAIN_MS);
+    const notBefore = now + (step.again ?? TAKEOVER_RETRY_MS);
     const why = step.why.replaceAll(' ', '-');
     return {
       memory: { ...rest, notBefore, lost: step.why },
       orders: [],
       needs: { sentinels: 200 },
       why: step.why,
-      say: memory.lost === step.why ? [] : [event('switch-lost', { to: switching.heir, reason: why })],
+      log: memory.lost === step.why ? [] : [event('switch-lost', { to: switching.heir, reason: why })],
       again: 200,
     };
   }
-  const old: Address = switching.election.old;
+  const old: MemberAddress = switching.election.old;
   return {
-    memory: { ...rest, promoted: newPromoted(known, switching.heir, step.epoch), lost: undefined },
+    memory: { ...rest, promoted: newCompletedPromotion(observed, switching.heir, step.epoch), lost: undefined },
     orders: step.orders,
     needs: { own: 0, sentinels: 100 },
     why: `promoted ${switching.heir}`,
-    say: [
+    log: [
       event('switched', { to: switching.heir, epoch: step.epoch, offset: switching.offset, reason, oldMaster: old }),
     ],
   };

@@ -1,20 +1,27 @@
-import type { Address, Known, MasterView, SentinelSeen, ServerInfo, ServerSeen } from './known.js';
+import type {
+  MasterView,
+  MemberAddress,
+  ObservedSentinel,
+  ObservedServer,
+  ObservedState,
+  ServerInfo,
+} from './observed-state.js';
 
 /** A peer that has not replied within this time counts as silent. */
-export const PATIENCE_MS = 1000;
+export const REPLY_TIMEOUT_MS = 1000;
 
 export function majority(count: number): number {
   return Math.floor(count / 2) + 1;
 }
 
 /** The master according to the Sentinels. */
-export interface Named {
+export interface ReportedMaster {
   /** The number of Sentinels with a fresh view. */
   readonly answered: number;
   /** The highest configuration epoch reported, or -1 if no Sentinel replied. */
   readonly epoch: number;
   /** The master in that epoch. Undefined if no Sentinel replied or they disagree. */
-  readonly master?: Address;
+  readonly master?: MemberAddress;
   /** The number of Sentinels that report this master in this epoch. */
   readonly votes: number;
   readonly failoverInProgress: boolean;
@@ -25,12 +32,12 @@ export interface Named {
  * in that epoch give no result. A Sentinel in a failover reports the new epoch before the new master, for a long time
  * if the promoted replica is gone. Its master therefore counts only if no settled Sentinel has that epoch.
  */
-export function masterOfSentinels(known: Known, since: number, except?: Address): Named {
+export function reportedMaster(observed: ObservedState, since: number, except?: MemberAddress): ReportedMaster {
   let answered = 0;
   let epoch = -1;
   let failoverInProgress = false;
   let isSettled = false;
-  for (const [address, seen] of known.sentinels) {
+  for (const [address, seen] of observed.sentinels) {
     const view = address === except ? undefined : freshView(seen, since);
     if (!view) continue;
     answered++;
@@ -42,9 +49,9 @@ export function masterOfSentinels(known: Known, since: number, except?: Address)
     if (view.epoch === epoch) isSettled ||= !view.failoverInProgress;
   }
   // This uses loops instead of arrays, because a simulation runs it about 10,000 times per second.
-  let master: Address | undefined;
+  let master: MemberAddress | undefined;
   let isTie = false;
-  for (const [address, seen] of known.sentinels) {
+  for (const [address, seen] of observed.sentinels) {
     const view = address === except ? undefined : freshView(seen, since);
     if (view?.epoch !== epoch || (isSettled && view.failoverInProgress)) continue;
     master ??= view.master;
@@ -52,27 +59,27 @@ export function masterOfSentinels(known: Known, since: number, except?: Address)
   }
   if (isTie) return { answered, epoch, votes: 0, failoverInProgress };
   let votes = 0;
-  for (const [address, seen] of known.sentinels) {
+  for (const [address, seen] of observed.sentinels) {
     const view = address === except ? undefined : freshView(seen, since);
     if (view?.epoch === epoch && view.master === master) votes++;
   }
   return { answered, epoch, votes, failoverInProgress, master };
 }
 
-export function freshView(seen: SentinelSeen | undefined, since: number): MasterView | undefined {
+export function freshView(seen: ObservedSentinel | undefined, since: number): MasterView | undefined {
   return seen?.view && seen.viewAt >= since ? seen.view : undefined;
 }
 
 /** Whether any Sentinel reports that it has been elected to lead a failover. */
-export function isSentinelElected(known: Known, since: number): boolean {
-  for (const seen of known.sentinels.values()) if (freshView(seen, since)?.elected) return true;
+export function isSentinelElected(observed: ObservedState, since: number): boolean {
+  for (const seen of observed.sentinels.values()) if (freshView(seen, since)?.elected) return true;
   return false;
 }
 
 /**
  * Returns the server's INFO if it was requested at or after `since` and the server has not refused a connection since.
  */
-export function freshInfo(seen: ServerSeen | undefined, since: number): ServerInfo | undefined {
+export function freshInfo(seen: ObservedServer | undefined, since: number): ServerInfo | undefined {
   return seen?.info && seen.infoAt >= since && seen.contact !== 'refused' ? seen.info : undefined;
 }
 
@@ -80,54 +87,58 @@ export function freshInfo(seen: ServerSeen | undefined, since: number): ServerIn
  * A replica counts as connected only if it received data this recently. A link to a hung or isolated master stays up
  * until `repl-timeout`.
  */
-const HEARD_MS = 2000;
+const MAX_LINK_IDLE_MS = 2000;
 
-export function hearsMaster(info: ServerInfo): boolean {
-  return info.linkUp && info.heardMs < HEARD_MS;
+export function receivesFromMaster(info: ServerInfo): boolean {
+  return info.linkUp && info.heardMs < MAX_LINK_IDLE_MS;
 }
 
 /**
- * Whether the last request timed out, or a request has been pending for `patience` milliseconds. Silence never proves
+ * Whether the last request timed out, or a request has been pending for `timeoutMs` milliseconds. Silence never proves
  * that a peer is down. A silent peer stays silent while it is polled again.
  */
-export function isSilent(seen: ServerSeen | SentinelSeen | undefined, now: number, patience = PATIENCE_MS): boolean {
+export function isSilent(
+  seen: ObservedServer | ObservedSentinel | undefined,
+  now: number,
+  timeoutMs = REPLY_TIMEOUT_MS,
+): boolean {
   if (!seen) return false;
-  if (seen.pendingSince !== undefined && now - seen.pendingSince >= patience) return true;
+  if (seen.pendingSince !== undefined && now - seen.pendingSince >= timeoutMs) return true;
   return seen.contact === 'silent';
 }
 
 /** Whether the peer is alive but returns no state, because of a password or certificate error or a long script. */
-export function isReserved(seen: ServerSeen | SentinelSeen | undefined): boolean {
+export function isOpaque(seen: ObservedServer | ObservedSentinel | undefined): boolean {
   return seen?.contact === 'denied' || seen?.contact === 'untrusted' || seen?.contact === 'busy';
 }
 
-export function own(known: Known): ServerSeen | undefined {
-  return known.servers.get(known.plan.me);
+export function localServer(observed: ObservedState): ObservedServer | undefined {
+  return observed.servers.get(observed.plan.me);
 }
 
 /**
- * Whether the server was detached from its master for an election (see switch.ts). It is a replica of itself until it
+ * Whether the server was detached from its master for an election (see failover.ts). It is a replica of itself until it
  * gets a new master.
  */
-export function hasLeft({ role, master }: ServerInfo, me: Address): boolean {
+export function isDetached({ role, master }: ServerInfo, me: MemberAddress): boolean {
   return role === 'replica' && master === me;
 }
 
 /** Returns when the local server's latest INFO was requested, or -Infinity if there is none. */
-export function infoAt(known: Known): number {
-  return own(known)?.infoAt ?? Number.NEGATIVE_INFINITY;
+export function infoAt(observed: ObservedState): number {
+  return localServer(observed)?.infoAt ?? Number.NEGATIVE_INFINITY;
 }
 
 /** Returns the local server's INFO if it comes from the process that is running now. */
-export function runningInfo(known: Known): ServerInfo | undefined {
-  return known.server.state === 'running' ? freshInfo(own(known), known.server.since) : undefined;
+export function runningInfo(observed: ObservedState): ServerInfo | undefined {
+  return observed.server.state === 'running' ? freshInfo(localServer(observed), observed.server.since) : undefined;
 }
 
 /** Whether the local server refuses connections, which means that its process is not listening. */
-export function serverIsGone(known: Known): boolean {
-  return own(known)?.contact === 'refused';
+export function isServerDown(observed: ObservedState): boolean {
+  return localServer(observed)?.contact === 'refused';
 }
 
-export function others(known: Known): Address[] {
-  return known.plan.servers.filter((address) => address !== known.plan.me);
+export function otherServers(observed: ObservedState): MemberAddress[] {
+  return observed.plan.servers.filter((address) => address !== observed.plan.me);
 }

@@ -1,23 +1,23 @@
 import type { Clock } from '../clock.js';
 import { type Decision, newMemory, decide as realDecide } from '../decide/agent.js';
-import type { Known, Plan } from '../decide/known.js';
-import type { Durable, Memory } from '../decide/memory.js';
+import type { DurableMemory, Memory } from '../decide/memory.js';
+import type { ObservedState, PodConfig } from '../decide/observed-state.js';
 import type { Order } from '../decide/orders.js';
 import type { AgentEvent } from '../events.js';
-import { HeardLeases } from './heard-leases.js';
 import { IncarnationDriver, type IncarnationHost } from './incarnation.js';
-import { Pace } from './pace.js';
-import { Peers } from './peers.js';
-import { Results } from './results.js';
-import type { Wire } from './wire.js';
+import { LeaseTracker } from './lease-tracker.js';
+import { PeerPollers } from './peers.js';
+import { OrderResults } from './results.js';
+import { Scheduler } from './scheduler.js';
+import type { Transport } from './transport.js';
 
-export type MutableKnown = { -readonly [K in keyof Known]: Known[K] };
+export type MutableObservedState = { -readonly [K in keyof ObservedState]: ObservedState[K] };
 /** The orders that a host executes. The driver executes the others itself. */
 export type HostOrder = Exclude<Order, { do: 'save-incarnation' | 'reply-to-feeder' }>;
-export type Decide = (known: Known, memory: Memory) => Decision;
+export type Decide = (observed: ObservedState, memory: Memory) => Decision;
 
 /** The fields of the observed state that the driver fills in itself. */
-type Told =
+type DriverFields =
   | 'now'
   | 'realNow'
   | 'plan'
@@ -31,34 +31,34 @@ type Told =
   | 'results';
 
 /** The environment of the driver: a real pod or the simulation. */
-export interface Host {
+export interface DriverHost {
   readonly clock: Clock;
   /** Calls `run` after the events that are already queued. */
-  soon(run: () => void): void;
+  defer(run: () => void): void;
   /** Calls `run` after `ms` milliseconds, and cancels the previous timer. */
   sleep(ms: number, run: () => void): void;
   /**
    * Updates the state that does not come from polls: containers, the volume, and requests from operators and hooks.
    * Returns when to call it again.
    */
-  look(known: MutableKnown, now: number): number;
-  carryOut(order: HostOrder): void;
+  observe(observed: MutableObservedState, now: number): number;
+  execute(order: HostOrder): void;
   /** Saves the state that must survive a restart of the agent. */
-  remember(durable: Durable, known: Known): void;
+  persist(durable: DurableMemory, observed: ObservedState): void;
   /** Logs an event. */
-  say(event: AgentEvent): void;
+  log(event: AgentEvent): void;
   /** Called after each round of decisions, once its orders have been issued. */
   decided(): void;
 }
 
-export interface DriverProps<Question> {
-  readonly host: Host;
-  readonly plan: Plan;
-  readonly wire: Wire<Question>;
+export interface DriverProps<Query> {
+  readonly host: DriverHost;
+  readonly plan: PodConfig;
+  readonly transport: Transport<Query>;
   /** The initial values of the host's part of the observed state. */
-  readonly known: Omit<Known, Told>;
+  readonly observed: Omit<ObservedState, DriverFields>;
   /** The durable state that the previous agent process saved. */
-  readonly recalled: Partial<Durable>;
+  readonly savedMemory: Partial<DurableMemory>;
   /** @default - the topology counts as active, and has no incarnation ID */
   readonly incarnation?: IncarnationHost;
   /**
@@ -72,31 +72,31 @@ export interface DriverProps<Question> {
  * The agent's main loop, in a pod and in the simulation. Replies, lost connections, files and time update the observed
  * state. The driver then runs all decisions, passes their orders to the host, and polls what they need next.
  */
-export class Driver<Question> {
-  readonly peers: Peers<Question>;
-  readonly results: Results;
-  readonly known: MutableKnown;
+export class Driver<Query> {
+  readonly peers: PeerPollers<Query>;
+  readonly results: OrderResults;
+  readonly observed: MutableObservedState;
   readonly incarnation?: IncarnationDriver;
   memory: Memory;
   decision?: Decision;
-  private readonly pace = new Pace();
-  private readonly leases = new HeardLeases();
+  private readonly scheduler = new Scheduler();
+  private readonly leases = new LeaseTracker();
   private isDue = false;
   /** When the next poll is due. */
-  private askAt = Number.POSITIVE_INFINITY;
+  private pollAt = Number.POSITIVE_INFINITY;
   /** When the current timer fires. */
   private wakesAt?: number;
 
-  constructor(private readonly props: DriverProps<Question>) {
-    const { host, plan, wire, known, recalled } = props;
+  constructor(private readonly props: DriverProps<Query>) {
+    const { host, plan, transport, observed, savedMemory } = props;
     const { clock } = host;
     const now = () => clock.now();
     const changed = () => this.changed();
-    this.results = new Results(now, changed);
-    this.peers = new Peers({ plan, wire, now, changed, unchanged: () => this.unchanged() });
-    this.incarnation = props.incarnation && new IncarnationDriver(props.incarnation, () => this.known, now, changed);
-    this.known = {
-      ...known,
+    this.results = new OrderResults(now, changed);
+    this.peers = new PeerPollers({ plan, transport, now, changed, unchanged: () => this.unchanged() });
+    this.incarnation = props.incarnation && new IncarnationDriver(props.incarnation, () => this.observed, now, changed);
+    this.observed = {
+      ...observed,
       now: now(),
       realNow: clock.realNow(),
       plan,
@@ -107,19 +107,19 @@ export class Driver<Question> {
       results: this.results.map,
       incarnation: this.incarnation?.observed,
     };
-    this.memory = newMemory(recalled);
+    this.memory = newMemory(savedMemory);
   }
 
   /** Schedules a round of decisions. Several changes in a row cause one round. */
   changed(): void {
     if (this.isDue) return;
     this.isDue = true;
-    this.props.host.soon(() => this.pass());
+    this.props.host.defer(() => this.runOnce());
   }
 
   /** Handles a reply that reports no change. In the steady state, it causes no round. */
   unchanged(): void {
-    if (!this.pace.isAtEase) this.changed();
+    if (!this.scheduler.isSteadyState) this.changed();
     else if (!this.isDue) this.sleep(this.props.host.clock.now());
   }
 
@@ -127,54 +127,54 @@ export class Driver<Question> {
   leaseRenewed(): void {
     const now = this.props.host.clock.now();
     const isInTime = this.leases.isAwaited(now);
-    this.leases.heard(now);
+    this.leases.onRenewal(now);
     if (!isInTime) this.changed();
     else if (!this.isDue) this.sleep(now);
   }
 
   /** Runs one round: observe, decide and act. */
-  pass(): void {
+  runOnce(): void {
     this.isDue = false;
     const { host, decide = realDecide } = this.props;
-    const { known, peers } = this;
+    const { observed, peers } = this;
     const now = host.clock.now();
-    known.now = now;
-    known.realNow = host.clock.realNow();
-    const due = Math.min(host.look(known, now), peers.tick(now));
-    peers.ownDoes(known.server);
-    known.confirmed = peers.confirmed;
-    known.confirmPendingSince = peers.confirmPendingSince;
-    known.busySince = peers.busySince;
-    known.lease = this.leases.lease;
-    const decision = decide(known, this.memory);
+    observed.now = now;
+    observed.realNow = host.clock.realNow();
+    const due = Math.min(host.observe(observed, now), peers.tick(now));
+    peers.setLocalProcess(observed.server);
+    observed.confirmed = peers.confirmed;
+    observed.confirmPendingSince = peers.confirmPendingSince;
+    observed.busySince = peers.busySince;
+    observed.lease = this.leases.lease;
+    const decision = decide(observed, this.memory);
     this.decision = decision;
     this.memory = decision.memory;
-    for (const event of decision.say) host.say(event);
-    for (const order of decision.orders) this.carryOut(order);
-    host.remember(this.memory.durable, known);
+    for (const event of decision.log) host.log(event);
+    for (const order of decision.orders) this.execute(order);
+    host.persist(this.memory.durable, observed);
     host.decided();
-    this.pace.decided(decision, now, due);
+    this.scheduler.decided(decision, now, due);
     this.leases.expectWithin(decision.needs.lease, now);
-    this.ask(now);
+    this.poll(now);
   }
 
-  private carryOut(order: Order): void {
+  private execute(order: Order): void {
     if (order.do === 'save-incarnation') this.incarnation?.save(order.record);
     else if (order.do === 'reply-to-feeder') this.incarnation?.reply(order.refusal);
-    else this.props.host.carryOut(order);
+    else this.props.host.execute(order);
   }
 
-  private ask(now: number): void {
-    const { needs } = this.pace;
+  private poll(now: number): void {
+    const { needs } = this.scheduler;
     const watchAt = this.incarnation?.watchPeers(needs.agents !== undefined, now) ?? Number.POSITIVE_INFINITY;
-    this.askAt = Math.min(this.peers.want(needs, now), watchAt);
+    this.pollAt = Math.min(this.peers.want(needs, now), watchAt);
     this.sleep(now);
   }
 
   private sleep(now: number): void {
     const { host } = this.props;
-    const next = Math.min(this.askAt, this.leases.lateAt);
-    const due = Math.max(now + 1, this.pace.sleepsUntil(now, next, this.peers.awaitsOwn));
+    const next = Math.min(this.pollAt, this.leases.lateAt);
+    const due = Math.max(now + 1, this.scheduler.sleepsUntil(now, next, this.peers.awaitsLocalReply));
     if (due === this.wakesAt) return;
     this.wakesAt = due;
     host.clock.expect(due);
@@ -185,7 +185,7 @@ export class Driver<Question> {
   private wake(): void {
     this.wakesAt = undefined;
     const now = this.props.host.clock.now();
-    if (now < this.leases.lateAt && this.pace.onlyAsks(now, this.peers.awaitsOwn)) this.ask(now);
-    else this.pass();
+    if (now < this.leases.lateAt && this.scheduler.onlyPolls(now, this.peers.awaitsLocalReply)) this.poll(now);
+    else this.runOnce();
   }
 }

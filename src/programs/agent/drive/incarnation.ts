@@ -5,13 +5,13 @@ import {
   type OrderReply,
   type ReceiveOrder,
 } from '../../../contract/receiving.js';
-import type { Address, Known, ObservedIncarnation, PeerReport } from '../decide/known.js';
+import type { MemberAddress, ObservedIncarnation, ObservedState, PeerReport } from '../decide/observed-state.js';
 import { isAttached } from '../decide/receiving/chain.js';
 import { otherMembers } from '../decide/receiving/state.js';
 import { runningInfo } from '../decide/views.js';
 
 /** The pause after a request that failed, or whose reply cannot be long-polled. */
-const RETRY_MS = 250;
+const REQUEST_RETRY_MS = 250;
 
 /** The volume, the network and the source of randomness: real in a pod, modeled in the simulator. */
 export interface IncarnationHost {
@@ -29,7 +29,7 @@ export interface IncarnationHost {
    * Requests the status of another member's agent. Calls `done` without a status if the request fails or times out.
    * @param after the agent delays its reply for up to 2 s while its nonce equals this value
    */
-  fetch(member: Address, after: string | undefined, done: (status?: IncarnationStatus) => void): void;
+  fetch(member: MemberAddress, after: string | undefined, done: (status?: IncarnationStatus) => void): void;
 }
 
 interface Watch {
@@ -41,8 +41,8 @@ interface Watch {
 /** Tracks this agent's incarnation record, the records of its peers, and the order that a feeder is waiting on. */
 export class IncarnationDriver {
   readonly observed: { -readonly [K in keyof ObservedIncarnation]: ObservedIncarnation[K] };
-  private readonly peers = new Map<Address, PeerReport>();
-  private readonly watches = new Map<Address, Watch>();
+  private readonly peers = new Map<MemberAddress, PeerReport>();
+  private readonly watches = new Map<MemberAddress, Watch>();
   private nonce: string;
   private openSaves = 0;
   private replyToFeeder?: (reply: OrderReply) => void;
@@ -50,7 +50,7 @@ export class IncarnationDriver {
   /** @param changed called when the decisions must be taken again */
   constructor(
     private readonly host: IncarnationHost,
-    private readonly known: () => Known,
+    private readonly observedState: () => ObservedState,
     private readonly now: () => number,
     private readonly changed: () => void,
   ) {
@@ -71,9 +71,9 @@ export class IncarnationDriver {
   get status(): IncarnationStatus | undefined {
     const { record } = this.observed;
     if (!record) return undefined;
-    const known = this.known();
-    const lacksSentinel = known.plan.hasSentinel && known.sentinel.state !== 'waiting';
-    const chain = { head: HEAD_ORDINAL, attached: isAttached(known, runningInfo(known)), lacksSentinel };
+    const observed = this.observedState();
+    const lacksSentinel = observed.plan.hasSentinel && observed.sentinel.state !== 'waiting';
+    const chain = { head: HEAD_ORDINAL, attached: isAttached(observed, runningInfo(observed)), lacksSentinel };
     return { version: 1, ...record, ...(record.phase === 'receiving' && chain), nonce: this.nonce };
   }
 
@@ -126,7 +126,7 @@ export class IncarnationDriver {
       this.peers.clear();
       return next;
     }
-    for (const member of otherMembers(this.known().plan)) {
+    for (const member of otherMembers(this.observedState().plan)) {
       const watch = this.watches.get(member) ?? { isOpen: false, retryAt: now };
       this.watches.set(member, watch);
       if (watch.isOpen) continue;
@@ -136,13 +136,13 @@ export class IncarnationDriver {
     return next;
   }
 
-  private request(member: Address, watch: Watch, askedAt: number): void {
+  private request(member: MemberAddress, watch: Watch, askedAt: number): void {
     watch.isOpen = true;
     this.host.fetch(member, watch.nonce, (status) => {
       if (this.watches.get(member) !== watch) return;
       watch.isOpen = false;
       watch.nonce = status?.nonce || undefined;
-      if (!watch.nonce) watch.retryAt = this.now() + RETRY_MS;
+      if (!watch.nonce) watch.retryAt = this.now() + REQUEST_RETRY_MS;
       if (status) {
         const { phase, id, load, promotedOffset, site } = status;
         this.peers.set(member, { record: { phase, id, load, promotedOffset, site }, askedAt });

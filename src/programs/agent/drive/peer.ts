@@ -1,16 +1,16 @@
-import type { Contact } from '../decide/known.js';
-import type { End, Line, LineEvents } from './line.js';
-import { isDue } from './rhythm.js';
+import type { Contact } from '../decide/observed-state.js';
+import type { PeerConnection, PeerConnectionEvents, RequestEnd } from './peer-connection.js';
+import { isDue } from './periodic.js';
 
 /** A connection is closed if a request has had no reply for this long. */
-const GIVE_UP_MS = 5000;
+const REQUEST_TIMEOUT_MS = 5000;
 /** The default interval between connection attempts. */
 export const RECONNECT_MS = 200;
 /** The minimum interval between two requests of one kind. */
-const MIN_PAUSE_MS = 3;
+const MIN_RECONNECT_DELAY_MS = 3;
 
-/** The part of a peer's observed state that `Peer` updates. */
-export interface MutableSeen {
+/** The part of a peer's observed state that `PeerPoller` updates. */
+export interface MutablePollState {
   contact: Contact;
   askedAt: number;
   answeredAt?: number;
@@ -19,19 +19,19 @@ export interface MutableSeen {
   busySince?: number;
 }
 
-interface Asking<Question> {
-  readonly question: Question;
+interface PollEntry<Query> {
+  readonly query: Query;
   attemptAt: number;
   inFlight: boolean;
   /** When the next request is due. A reply that arrives later triggers a round of decisions. */
   dueAt: number;
 }
 
-export interface PeerProps<Question> {
-  readonly line: (events: LineEvents) => Line<Question>;
-  readonly seen: MutableSeen;
+export interface PeerPollerProps<Query> {
+  readonly connection: (events: PeerConnectionEvents) => PeerConnection<Query>;
+  readonly seen: MutablePollState;
   /** The requests, by kind. */
-  readonly questions: Readonly<Record<string, Question>>;
+  readonly queries: Readonly<Record<string, Query>>;
   /** The agent's clock, in milliseconds. */
   now(): number;
   /** Called when the observed state has changed. */
@@ -39,10 +39,10 @@ export interface PeerProps<Question> {
   /** Called when a reply reports no change. */
   unchanged(): void;
   /**
-   * Counts silence only on an established connection, or after connecting has failed for `GIVE_UP_MS`. Without this
+   * Counts silence only on an established connection, or after connecting has failed for `REQUEST_TIMEOUT_MS`. Without this
    * option, the time spent connecting counts too.
    */
-  readonly standingOnly?: boolean;
+  readonly connectedOnly?: boolean;
   /**
    * The minimum interval between two requests of one kind, in milliseconds.
    * @default 3
@@ -61,35 +61,35 @@ export interface PeerProps<Question> {
  * Polls one server or Sentinel over one connection, and tracks whether it replies. At most one request of each kind is
  * pending.
  */
-export class Peer<Question> {
-  private readonly line: Line<Question>;
-  private readonly asking = new Map<string, Asking<Question>>();
+export class PeerPoller<Query> {
+  private readonly connection: PeerConnection<Query>;
+  private readonly polls = new Map<string, PollEntry<Query>>();
   /** The send times of the pending requests, oldest first. */
   private readonly open: number[] = [];
   /** When the peer's silence began. It persists across new connections until the peer responds. */
   private silentSince?: number;
   private connectingSince?: number;
 
-  constructor(private readonly props: PeerProps<Question>) {
-    this.line = props.line({
+  constructor(private readonly props: PeerPollerProps<Query>) {
+    this.connection = props.connection({
       onReady: () => {
         this.connectingSince = undefined;
       },
       onLost: () => props.onLost?.(),
     });
-    for (const kind in props.questions) {
-      const question = props.questions[kind] as Question;
-      this.asking.set(kind, { question, attemptAt: -Infinity, inFlight: false, dueAt: -Infinity });
+    for (const kind in props.queries) {
+      const query = props.queries[kind] as Query;
+      this.polls.set(kind, { query, attemptAt: -Infinity, inFlight: false, dueAt: -Infinity });
     }
   }
 
-  get seen(): MutableSeen {
+  get seen(): MutablePollState {
     return this.props.seen;
   }
 
   /** Whether the connection is established. */
-  get isStanding(): boolean {
-    return this.line.standingSince !== undefined;
+  get isConnected(): boolean {
+    return this.connection.connectedSince !== undefined;
   }
 
   /**
@@ -97,13 +97,16 @@ export class Peer<Question> {
    * call it again. A kind that this peer does not have is never due.
    */
   want(kind: string, age: number, now: number): number {
-    const asking = this.asking.get(kind);
+    const asking = this.polls.get(kind);
     if (!asking) return Number.POSITIVE_INFINITY;
-    const interval = Math.max(age, this.isStanding ? (this.props.minPause ?? MIN_PAUSE_MS) : this.reconnectPause(now));
+    const interval = Math.max(
+      age,
+      this.isConnected ? (this.props.minPause ?? MIN_RECONNECT_DELAY_MS) : this.reconnectPause(now),
+    );
     if (!asking.inFlight) {
       const due = asking.attemptAt + interval;
       if (!isDue(due, age, now)) return due;
-      this.ask(asking, now, true);
+      this.poll(asking, now, true);
     }
     // Record the due time, because a reply that reports no change does not trigger another call.
     asking.dueAt = asking.attemptAt + interval;
@@ -112,30 +115,32 @@ export class Peer<Question> {
 
   /** Makes the next request of this kind due at once. */
   expire(kind: string): void {
-    const asking = this.asking.get(kind);
+    const asking = this.polls.get(kind);
     if (asking) asking.attemptAt = -Infinity;
   }
 
   /** Updates `pendingSince` and closes a connection that has timed out. Returns when to call it again. */
   tick(now: number): number {
     const [oldest] = this.open;
-    const { seen, standingOnly } = this.props;
+    const { seen, connectedOnly: standingOnly } = this.props;
     if (oldest === undefined && this.silentSince === undefined && this.connectingSince === undefined) {
       seen.pendingSince = undefined;
       return Number.POSITIVE_INFINITY;
     }
-    const standing = this.line.standingSince;
-    if (oldest !== undefined && now - Math.max(oldest, standing ?? oldest) >= GIVE_UP_MS) {
+    const connectedSince = this.connection.connectedSince;
+    if (oldest !== undefined && now - Math.max(oldest, connectedSince ?? oldest) >= REQUEST_TIMEOUT_MS) {
       this.silentSince ??= this.pendingSince(now);
-      this.line.giveUp();
+      this.connection.abort();
     }
     seen.pendingSince = this.pendingSince(now);
-    if (standingOnly && standing === undefined && this.connectingSince !== undefined) {
-      const countsAsSilentAt = this.connectingSince + GIVE_UP_MS;
+    if (standingOnly && connectedSince === undefined && this.connectingSince !== undefined) {
+      const countsAsSilentAt = this.connectingSince + REQUEST_TIMEOUT_MS;
       // A time in the past would make the agent wake up continuously.
       if (countsAsSilentAt > now) return countsAsSilentAt;
     }
-    return oldest === undefined ? Number.POSITIVE_INFINITY : Math.max(oldest, standing ?? oldest) + GIVE_UP_MS;
+    return oldest === undefined
+      ? Number.POSITIVE_INFINITY
+      : Math.max(oldest, connectedSince ?? oldest) + REQUEST_TIMEOUT_MS;
   }
 
   private reconnectPause(now: number): number {
@@ -145,25 +150,25 @@ export class Peer<Question> {
   private pendingSince(now: number): number | undefined {
     if (this.silentSince !== undefined) return this.silentSince;
     const [oldest] = this.open;
-    if (!this.props.standingOnly) return oldest;
-    const standing = this.line.standingSince;
-    if (standing !== undefined) return oldest === undefined ? undefined : Math.max(oldest, standing);
-    if (this.connectingSince === undefined || now - this.connectingSince < GIVE_UP_MS) return undefined;
-    return this.connectingSince + GIVE_UP_MS;
+    if (!this.props.connectedOnly) return oldest;
+    const connectedSince = this.connection.connectedSince;
+    if (connectedSince !== undefined) return oldest === undefined ? undefined : Math.max(oldest, connectedSince);
+    if (this.connectingSince === undefined || now - this.connectingSince < REQUEST_TIMEOUT_MS) return undefined;
+    return this.connectingSince + REQUEST_TIMEOUT_MS;
   }
 
-  private ask(asking: Asking<Question>, now: number, mayAskAgain: boolean): void {
+  private poll(asking: PollEntry<Query>, now: number, mayAskAgain: boolean): void {
     asking.attemptAt = now;
     asking.inFlight = true;
-    if (!this.isStanding) this.connectingSince ??= now;
+    if (!this.isConnected) this.connectingSince ??= now;
     this.open.push(now);
     this.props.seen.pendingSince = this.pendingSince(now);
-    this.line.ask(asking.question, now, (end) => {
+    this.connection.ask(asking.query, now, (end) => {
       asking.inFlight = false;
       this.close(now);
       // After a closed connection, retry once to find out whether the peer is still listening.
-      if (end === 'again') this.ask(asking, this.props.now(), mayAskAgain);
-      else if (end === 'closed' && mayAskAgain) this.ask(asking, this.props.now(), false);
+      if (end === 'again') this.poll(asking, this.props.now(), mayAskAgain);
+      else if (end === 'closed' && mayAskAgain) this.poll(asking, this.props.now(), false);
       else this.conclude(asking, now, end);
     });
   }
@@ -174,12 +179,12 @@ export class Peer<Question> {
     else this.open.splice(this.open.indexOf(askedAt), 1);
   }
 
-  private conclude(asking: Asking<Question>, askedAt: number, end: Exclude<End, 'again'>): void {
-    const { seen, standingOnly } = this.props;
+  private conclude(asking: PollEntry<Query>, askedAt: number, end: Exclude<RequestEnd, 'again'>): void {
+    const { seen, connectedOnly: standingOnly } = this.props;
     const now = this.props.now();
     if (end === 'silent' && standingOnly) {
       // Up to a limit, the time spent connecting is no evidence about the server's health.
-      if (this.connectingSince !== undefined && now - this.connectingSince < GIVE_UP_MS) {
+      if (this.connectingSince !== undefined && now - this.connectingSince < REQUEST_TIMEOUT_MS) {
         this.props.changed();
         return;
       }
@@ -201,7 +206,7 @@ export class Peer<Question> {
   }
 }
 
-function contactOf(end: Exclude<End, 'again'>): Contact {
+function contactOf(end: Exclude<RequestEnd, 'again'>): Contact {
   if (end === 'same') return 'answered';
   // A peer that accepts and closes connections is alive, so that must not cause a failover.
   return end === 'closed' || end === 'script' ? 'busy' : end;

@@ -1,16 +1,21 @@
-import type { Address, EngineProcess, Plan } from '../decide/known.js';
-import type { Needs } from '../decide/orders.js';
-import { OWN_MIN_PAUSE_MS, OWN_SENTINEL_PAUSE_MS, ownServerPause } from './pauses.js';
-import { type MutableSeen, Peer, RECONNECT_MS } from './peer.js';
-import { type SentinelState, type ServerState, unseenSentinel, unseenServer } from './seen.js';
-import type { Confirmed, Wire } from './wire.js';
+import type { EngineProcess, MemberAddress, PodConfig } from '../decide/observed-state.js';
+import type { PollNeeds } from '../decide/orders.js';
+import { type MutablePollState, PeerPoller, RECONNECT_MS } from './peer.js';
+import {
+  initialSentinelState,
+  initialServerState,
+  type MutableSentinelState,
+  type MutableServerState,
+} from './peer-state.js';
+import { LOCAL_MIN_DELAY_MS, LOCAL_SENTINEL_DELAY_MS, localServerDelay } from './reconnect-delays.js';
+import type { ConfirmationResult, Transport } from './transport.js';
 
 /** The interval at which the local server's disconnected clients are checked. */
-const LOOK_AT_CLIENTS_MS = 15_000;
+const CLIENT_STATS_POLL_MS = 15_000;
 
-export interface PeersProps<Question> {
-  readonly plan: Plan;
-  readonly wire: Wire<Question>;
+export interface PeerPollersProps<Query> {
+  readonly plan: PodConfig;
+  readonly transport: Transport<Query>;
   /** The agent's clock, in milliseconds. */
   now(): number;
   /** Called when the observed state has changed. */
@@ -20,36 +25,36 @@ export interface PeersProps<Question> {
 }
 
 /** Polls all servers and Sentinels as often as the decisions need, and holds their observed state. */
-export class Peers<Question> {
-  readonly servers = new Map<Address, ServerState>();
-  readonly sentinels = new Map<Address, SentinelState>();
+export class PeerPollers<Query> {
+  readonly servers = new Map<MemberAddress, MutableServerState>();
+  readonly sentinels = new Map<MemberAddress, MutableSentinelState>();
   /** The result of the latest confirmation check. */
-  confirmed?: Confirmed;
+  confirmed?: ConfirmationResult;
   /** All polled connections. */
-  readonly all: readonly Peer<Question>[];
-  private readonly ofServers: readonly Peer<Question>[];
-  private readonly ofSentinels: readonly Peer<Question>[];
-  private readonly nearest?: Peer<Question>;
+  readonly all: readonly PeerPoller<Query>[];
+  private readonly serverPollers: readonly PeerPoller<Query>[];
+  private readonly sentinelPollers: readonly PeerPoller<Query>[];
+  private readonly nearest?: PeerPoller<Query>;
   /** The local server. Undefined if the pod has none. */
-  private readonly own?: Peer<Question>;
-  private readonly confirm?: Peer<Question>;
-  private readonly confirmSeen: MutableSeen = { contact: 'unknown', askedAt: -Infinity };
+  private readonly own?: PeerPoller<Query>;
+  private readonly confirm?: PeerPoller<Query>;
+  private readonly confirmSeen: MutablePollState = { contact: 'unknown', askedAt: -Infinity };
   private ownProcess: EngineProcess = { state: 'absent', since: -Infinity };
   /** Since when the local server has refused connections. */
   private goneSince?: number;
   /** Overrides the pause between attempts to connect to a Sentinel. */
   private sentinelPause?: number;
 
-  constructor(private readonly props: PeersProps<Question>) {
+  constructor(private readonly props: PeerPollersProps<Query>) {
     const { plan } = props;
-    this.ofServers = plan.servers.map((address) => this.meetServer(address));
-    this.ofSentinels = plan.sentinels.map((address) => this.meetSentinel(address));
-    this.nearest = this.ofSentinels[plan.sentinels.indexOf(plan.nearest)];
+    this.serverPollers = plan.servers.map((address) => this.addServer(address));
+    this.sentinelPollers = plan.sentinels.map((address) => this.addSentinel(address));
+    this.nearest = this.sentinelPollers[plan.sentinels.indexOf(plan.nearest)];
     if (plan.hasServer) {
-      this.own = this.ofServers[plan.servers.indexOf(plan.me)];
-      this.confirm = this.meetConfirmation();
+      this.own = this.serverPollers[plan.servers.indexOf(plan.me)];
+      this.confirm = this.addConfirmation();
     }
-    this.all = [...this.ofServers, ...this.ofSentinels, ...(this.confirm ? [this.confirm] : [])];
+    this.all = [...this.serverPollers, ...this.sentinelPollers, ...(this.confirm ? [this.confirm] : [])];
   }
 
   /** When the pending confirmation request was sent. */
@@ -70,25 +75,25 @@ export class Peers<Question> {
   }
 
   /** Whether a reply from the local server is pending. */
-  get awaitsOwn(): boolean {
+  get awaitsLocalReply(): boolean {
     return this.own?.seen.pendingSince !== undefined || this.confirmSeen.pendingSince !== undefined;
   }
 
   /** Whether the connection to the local server is established. */
-  get ownIsStanding(): boolean {
-    return this.own?.isStanding === true;
+  get isLocalConnected(): boolean {
+    return this.own?.isConnected === true;
   }
 
   /** Records the state of the local server's process. */
-  ownDoes({ state, since }: EngineProcess): void {
+  setLocalProcess({ state, since }: EngineProcess): void {
     if (state !== this.ownProcess.state && state === 'running') this.confirmed = undefined;
     // Copy it, because the caller's object may change.
     this.ownProcess = { state, since };
   }
 
   /** Makes a server's INFO due at once. */
-  expireServer(address: Address): void {
-    this.ofServers[this.props.plan.servers.indexOf(address)]?.expire('info');
+  expireServer(address: MemberAddress): void {
+    this.serverPollers[this.props.plan.servers.indexOf(address)]?.expire('info');
   }
 
   /** Makes the nearest Sentinel's view due at once, and schedules a round. */
@@ -98,8 +103,8 @@ export class Peers<Question> {
   }
 
   /** Sends the polls that are due, and returns when the next one is. */
-  want(needs: Needs, now: number): number {
-    return Math.min(this.wantOfServers(needs, now), this.wantOfSentinels(needs, now));
+  want(needs: PollNeeds, now: number): number {
+    return Math.min(this.scheduleServers(needs, now), this.scheduleSentinels(needs, now));
   }
 
   /** Handles the timeouts of all connections, and returns when to call it again. */
@@ -112,31 +117,31 @@ export class Peers<Question> {
     return next;
   }
 
-  private wantOfServers({ own, servers, positions, confirmed }: Needs, now: number): number {
+  private scheduleServers({ own, servers, positions, confirmed }: PollNeeds, now: number): number {
     let next = Number.POSITIVE_INFINITY;
-    for (const peer of this.ofServers) {
+    for (const peer of this.serverPollers) {
       if (peer === this.own) {
         // Without a connection, retry as often as the reconnect interval allows.
-        if (own !== undefined) next = Math.min(next, peer.want('info', peer.isStanding ? own : 0, now));
-        if (confirmed !== undefined && peer.isStanding) {
-          next = Math.min(next, (this.confirm as Peer<Question>).want('confirm', confirmed, now));
+        if (own !== undefined) next = Math.min(next, peer.want('info', peer.isConnected ? own : 0, now));
+        if (confirmed !== undefined && peer.isConnected) {
+          next = Math.min(next, (this.confirm as PeerPoller<Query>).want('confirm', confirmed, now));
         }
-        if (peer.isStanding) next = Math.min(next, peer.want('clients', LOOK_AT_CLIENTS_MS, now));
+        if (peer.isConnected) next = Math.min(next, peer.want('clients', CLIENT_STATS_POLL_MS, now));
       } else if (servers !== undefined) next = Math.min(next, peer.want('info', servers, now));
       if (positions !== undefined) next = Math.min(next, peer.want('position', positions, now));
     }
     return next;
   }
 
-  private wantOfSentinels(needs: Needs, now: number): number {
+  private scheduleSentinels(needs: PollNeeds, now: number): number {
     const { hasSentinel } = this.props.plan;
     this.sentinelPause = needs.reconnect;
     let next = Number.POSITIVE_INFINITY;
-    for (const peer of this.ofSentinels) {
+    for (const peer of this.sentinelPollers) {
       const isNearest = peer === this.nearest;
       const wanted = isNearest ? lower(needs.nearest, needs.sentinels) : needs.sentinels;
       // Reconnect to the local Sentinel as often as the reconnect interval allows.
-      const view = wanted !== undefined && isNearest && hasSentinel && !peer.isStanding ? 0 : wanted;
+      const view = wanted !== undefined && isNearest && hasSentinel && !peer.isConnected ? 0 : wanted;
       const replicas = isNearest ? lower(needs.replicas, needs.allReplicas) : needs.allReplicas;
       if (view !== undefined) next = Math.min(next, peer.want('view', view, now));
       if (replicas !== undefined) next = Math.min(next, peer.want('replicas', replicas, now));
@@ -145,22 +150,22 @@ export class Peers<Question> {
     return next;
   }
 
-  private meetServer(address: Address): Peer<Question> {
-    const { plan, wire, now, changed, unchanged } = this.props;
-    const seen = unseenServer();
+  private addServer(address: MemberAddress): PeerPoller<Query> {
+    const { plan, transport, now, changed, unchanged } = this.props;
+    const seen = initialServerState();
     this.servers.set(address, seen);
     const isOwn = plan.hasServer && address === plan.me;
-    const peer = new Peer<Question>({
-      line: (events) => wire.toServer(address, isOwn ? 'watch' : 'peer', events),
+    const peer = new PeerPoller<Query>({
+      connection: (events) => transport.toServer(address, isOwn ? 'watch' : 'peer', events),
       seen,
-      questions: wire.serverQuestions(address, seen) as Readonly<Record<string, Question>>,
+      queries: transport.serverQueries(address, seen) as Readonly<Record<string, Query>>,
       now,
       changed,
       unchanged,
       ...(isOwn && {
-        standingOnly: true,
-        minPause: OWN_MIN_PAUSE_MS,
-        reconnectPause: (at) => this.ownPause(at),
+        connectedOnly: true,
+        minPause: LOCAL_MIN_DELAY_MS,
+        reconnectPause: (at) => this.localDelay(at),
         onLost: () => {
           // The server may have exited, so poll it at once.
           peer.expire('info');
@@ -171,44 +176,44 @@ export class Peers<Question> {
     return peer;
   }
 
-  private meetConfirmation(): Peer<Question> {
-    const { plan, wire, now, changed, unchanged } = this.props;
-    const confirm = wire.confirmQuestion((round) => {
+  private addConfirmation(): PeerPoller<Query> {
+    const { plan, transport, now, changed, unchanged } = this.props;
+    const confirm = transport.confirmQuery((round) => {
       const isSame = round.replicas === this.confirmed?.replicas && round.replicas >= plan.minReplicas;
       this.confirmed = round;
       // Each confirmation must renew the lease.
       return isSame && !plan.detectNodeLoss;
     });
-    return new Peer<Question>({
-      line: (events) => wire.toServer(plan.me, 'confirm', events),
+    return new PeerPoller<Query>({
+      connection: (events) => transport.toServer(plan.me, 'confirm', events),
       seen: this.confirmSeen,
-      questions: { confirm },
+      queries: { confirm },
       now,
       changed,
       unchanged,
-      standingOnly: true,
-      reconnectPause: (at) => this.ownPause(at),
+      connectedOnly: true,
+      reconnectPause: (at) => this.localDelay(at),
     });
   }
 
-  private meetSentinel(address: Address): Peer<Question> {
-    const { plan, wire, now, changed, unchanged } = this.props;
-    const seen = unseenSentinel();
+  private addSentinel(address: MemberAddress): PeerPoller<Query> {
+    const { plan, transport, now, changed, unchanged } = this.props;
+    const seen = initialSentinelState();
     this.sentinels.set(address, seen);
     const isOwn = plan.hasSentinel && address === plan.nearest;
-    return new Peer<Question>({
-      line: (events) => wire.toSentinel(address, events),
+    return new PeerPoller<Query>({
+      connection: (events) => transport.toSentinel(address, events),
       seen,
-      questions: wire.sentinelQuestions(address, seen) as Readonly<Record<string, Question>>,
+      queries: transport.sentinelQueries(address, seen) as Readonly<Record<string, Query>>,
       now,
       changed,
       unchanged,
-      reconnectPause: () => this.sentinelPause ?? (isOwn ? OWN_SENTINEL_PAUSE_MS : RECONNECT_MS),
+      reconnectPause: () => this.sentinelPause ?? (isOwn ? LOCAL_SENTINEL_DELAY_MS : RECONNECT_MS),
     });
   }
 
-  private ownPause(now: number): number {
-    return ownServerPause(this.ownProcess, this.goneSince, now);
+  private localDelay(now: number): number {
+    return localServerDelay(this.ownProcess, this.goneSince, now);
   }
 }
 

@@ -1,20 +1,20 @@
-import type { Plan } from '../decide/known.js';
+import type { PodConfig } from '../decide/observed-state.js';
 import {
+  CERTIFICATE_POLL_MS,
   newRenewalMemory,
-  RENEWAL_LOOK_MS,
   type RenewalOrder,
   decideRenewal as realDecide,
   type SentinelCertificate,
 } from '../decide/renewal.js';
 import type { AgentEvent } from '../events.js';
-import { Rhythm } from './rhythm.js';
+import { Periodic } from './periodic.js';
 
 /** The environment of the certificate renewal: a real pod or the simulation. */
 export interface RenewalHost {
-  readonly plan: Pick<Plan, 'hasServer' | 'hasSentinel' | 'sentinels' | 'nearest'>;
+  readonly plan: Pick<PodConfig, 'hasServer' | 'hasSentinel' | 'sentinels' | 'nearest'>;
   readonly sentinelRuns: boolean;
   /** Whether the local Sentinel reports IP addresses instead of host names. */
-  readonly tellsAddresses: boolean;
+  readonly announcesAddresses: boolean;
   /** The agent's clock, in milliseconds. */
   now(): number;
   /** Reads the mounted certificate and puts it in force if it is valid. Returns the ID of the certificate in force. */
@@ -23,16 +23,16 @@ export interface RenewalHost {
   loadCertificate(): void;
   /** Polls which certificates the local server and the Sentinels use. The Sentinels are listed by ordinal. */
   askCertificates(done: (server: string | undefined, sentinels: readonly SentinelCertificate[]) => void): void;
-  endSentinel(): void;
-  say(event: AgentEvent): void;
+  killSentinel(): void;
+  log(event: AgentEvent): void;
 }
 
 /** Runs the certificate renewal decision at a fixed interval and executes its orders. */
 export class RenewalDriver {
   why = 'not checked yet';
   private memory = newRenewalMemory();
-  private readonly looks = new Rhythm(RENEWAL_LOOK_MS);
-  private looking = false;
+  private readonly schedule = new Periodic(CERTIFICATE_POLL_MS);
+  private isPolling = false;
   private lookedAt = Number.NEGATIVE_INFINITY;
   private server?: string;
   private sentinels: readonly SentinelCertificate[] = [];
@@ -48,36 +48,36 @@ export class RenewalDriver {
 
   /** Runs the decision if it is due, and returns the time of the next run. */
   tick(now: number): number {
-    if (this.looks.isUp(now)) this.run(this.host.refresh(now));
-    return this.looks.due;
+    if (this.schedule.isUp(now)) this.run(this.host.refresh(now));
+    return this.schedule.due;
   }
 
   private run(current: string): void {
     const { host, lookedAt, server, sentinels } = this;
     const { plan } = host;
     const own = plan.hasSentinel && host.sentinelRuns ? plan.sentinels.indexOf(plan.nearest) : undefined;
-    const tellsAddresses = own !== undefined && host.tellsAddresses;
+    const announcesAddresses = own !== undefined && host.announcesAddresses;
     const { hasServer } = plan;
-    const known = { now: host.now(), current, lookedAt, server, hasServer, sentinels, own, tellsAddresses };
-    const { memory, orders, say = [], why } = this.decide(known, this.memory);
+    const observed = { now: host.now(), current, lookedAt, server, hasServer, sentinels, own, announcesAddresses };
+    const { memory, orders, log = [], why } = this.decide(observed, this.memory);
     this.memory = memory;
     this.why = why;
-    for (const event of say) host.say(event);
-    for (const order of orders) this.carryOut(order);
+    for (const event of log) host.log(event);
+    for (const order of orders) this.execute(order);
   }
 
-  private carryOut(order: RenewalOrder): void {
+  private execute(order: RenewalOrder): void {
     if (order.do === 'load') this.host.loadCertificate();
-    else if (order.do === 'end-sentinel') this.host.endSentinel();
-    else this.look();
+    else if (order.do === 'end-sentinel') this.host.killSentinel();
+    else this.poll();
   }
 
-  private look(): void {
-    if (this.looking) return;
-    this.looking = true;
+  private poll(): void {
+    if (this.isPolling) return;
+    this.isPolling = true;
     const askedAt = this.host.now();
     this.host.askCertificates((server, sentinels) => {
-      this.looking = false;
+      this.isPolling = false;
       this.server = server;
       this.sentinels = sentinels;
       this.lookedAt = askedAt;

@@ -1,12 +1,12 @@
-import type { Result } from '../decide/known.js';
+import type { OrderResult } from '../decide/observed-state.js';
 
 /** How long a result is kept. */
-const KEPT_MS = 30_000;
-const MAX_KEPT = 200;
+const RESULT_TTL_MS = 30_000;
+const MAX_RESULTS = 200;
 
 /** The results of recently finished orders, by order number. */
-export class Results {
-  readonly map = new Map<number, Result>();
+export class OrderResults {
+  readonly map = new Map<number, OrderResult>();
   private readonly at = new Map<number, number>();
 
   constructor(
@@ -14,13 +14,13 @@ export class Results {
     private readonly changed: () => void,
   ) {}
 
-  set(number: number | undefined, result: Result): void {
+  set(number: number | undefined, result: OrderResult): void {
     if (number === undefined) return;
     const now = this.now();
     this.map.set(number, result);
     this.at.set(number, now);
     for (const [old, at] of this.at) {
-      if (this.at.size <= MAX_KEPT && now - at < KEPT_MS) break;
+      if (this.at.size <= MAX_RESULTS && now - at < RESULT_TTL_MS) break;
       this.at.delete(old);
       this.map.delete(old);
     }
@@ -30,9 +30,9 @@ export class Results {
   /**
    * Returns a callback that combines `count` results into one. It is `done` only if all are, and `failed` if any is.
    */
-  ofSeveral(number: number | undefined, count: number): (result: Result) => void {
+  ofSeveral(number: number | undefined, count: number): (result: OrderResult) => void {
     let open = count;
-    let all: Result = 'done';
+    let all: OrderResult = 'done';
     return (result) => {
       if (result !== 'done' && all !== 'failed') all = result;
       if (--open === 0) this.set(number, all);

@@ -1,23 +1,23 @@
-import type { Plan } from '../decide/known.js';
+import type { PodConfig } from '../decide/observed-state.js';
 import {
   decideStaleVotes as realDecide,
-  STALE_VOTES_LOOK_MS,
-  type StaleVotesKnown,
+  STALE_VOTES_POLL_MS,
   type StaleVotesMemory,
+  type StaleVotesObservation,
 } from '../decide/stale-votes.js';
 import type { AgentEvent } from '../events.js';
-import { Rhythm } from './rhythm.js';
+import { Periodic } from './periodic.js';
 
 /** The environment of the check for stale votes: a real pod or the simulation. */
 export interface StaleVotesHost {
-  readonly plan: Pick<Plan, 'sentinels' | 'nearest'>;
+  readonly plan: Pick<PodConfig, 'sentinels' | 'nearest'>;
   readonly sentinelRuns: boolean;
   /** The agent's clock, in milliseconds. */
   now(): number;
   /** Polls the local Sentinel about the master and the other Sentinels. `isCalm` is false if it does not reply. */
-  askVotes(done: (seen: Pick<StaleVotesKnown, 'isCalm' | 'others'>) => void): void;
-  endSentinel(): void;
-  say(event: AgentEvent): void;
+  askVotes(done: (seen: Pick<StaleVotesObservation, 'isCalm' | 'others'>) => void): void;
+  killSentinel(): void;
+  log(event: AgentEvent): void;
 }
 
 /** Runs the decision about stale votes at a fixed interval and executes its orders. */
@@ -25,7 +25,7 @@ export class StaleVotesDriver {
   /** The explanation of the last decision, for `/status`. */
   why = 'not checked yet';
   private memory: StaleVotesMemory = {};
-  private readonly looks = new Rhythm(STALE_VOTES_LOOK_MS);
+  private readonly schedule = new Periodic(STALE_VOTES_POLL_MS);
 
   /**
    * @param decide replaces the decision function, for tests
@@ -38,20 +38,20 @@ export class StaleVotesDriver {
 
   /** Runs the check if it is due, and returns the time of the next one. */
   tick(now: number): number {
-    if (this.looks.isUp(now) && this.host.sentinelRuns) this.look();
-    return this.looks.due;
+    if (this.schedule.isUp(now) && this.host.sentinelRuns) this.poll();
+    return this.schedule.due;
   }
 
-  private look(): void {
+  private poll(): void {
     const { host } = this;
     const { sentinels, nearest } = host.plan;
     host.askVotes((seen) => {
-      const known = { now: host.now(), place: sentinels.indexOf(nearest), ...seen };
-      const { memory, orders, say = [], why } = this.decide(known, this.memory);
+      const observed = { now: host.now(), place: sentinels.indexOf(nearest), ...seen };
+      const { memory, orders, log = [], why } = this.decide(observed, this.memory);
       this.memory = memory;
       this.why = why;
-      for (const event of say) host.say(event);
-      for (const order of orders) if (order.do === 'end-sentinel') host.endSentinel();
+      for (const event of log) host.log(event);
+      for (const order of orders) if (order.do === 'end-sentinel') host.killSentinel();
     });
   }
 }

@@ -2,12 +2,12 @@ import { timingSafeEqual } from 'node:crypto';
 import type { IncomingMessage } from 'node:http';
 import { signOrder } from '../../../contract/order-signature.js';
 import { MAX_ORDER_BYTES, type OrderReply, SIGNATURE_HEADER } from '../../../contract/receiving.js';
-import { derivedPassword } from '../../../redis/own-users.js';
+import { derivedPassword } from '../../../redis/internal-users.js';
 import { type HttpExchange, type HttpReply, jsonReply } from '../../runtime/http.js';
 import type { IncarnationDriver } from '../drive/incarnation.js';
-import type { InForce } from '../render/admission.js';
-import type { Held } from './held.js';
+import type { ActivePasswords } from '../render/auth-directives.js';
 import { parseOrder, readJson } from './incarnation-messages.js';
+import type { LongPolls } from './long-polls.js';
 
 /** A long poll is answered after this time even if nothing has changed, so that a dead agent is noticed. */
 const LONG_POLL_MS = 2000;
@@ -15,14 +15,14 @@ const LONG_POLL_MS = 2000;
 /** The running agent's side of the endpoint. */
 export interface IncarnationEndpoint {
   readonly driver: Pick<IncarnationDriver, 'status' | 'submit'>;
-  readonly passwords: InForce;
+  readonly passwords: ActivePasswords;
 }
 
 /** Handles `GET` and `POST` of `/incarnation`. The protocol is described in `contract/receiving.ts`. */
 export async function serveIncarnation(
   { request, query }: HttpExchange,
   endpoint: IncarnationEndpoint | undefined,
-  held: Held,
+  held: LongPolls,
 ): Promise<HttpReply> {
   if (!endpoint?.driver.status) return { status: 503, body: 'The agent has not inspected its volume yet.' };
   if (request.method === 'POST') return takeOrder(request, endpoint);
@@ -31,11 +31,11 @@ export async function serveIncarnation(
   const hasChanged = () => driver.status?.nonce !== after;
   if (!hasChanged()) {
     await new Promise<void>((resolve) => {
-      const answer = () => {
+      const reply = () => {
         if (hasChanged()) resolve();
         return hasChanged();
       };
-      request.socket.once('close', held.hold(answer, resolve, LONG_POLL_MS));
+      request.socket.once('close', held.hold(reply, resolve, LONG_POLL_MS));
     });
   }
   return jsonReply(driver.status);
@@ -60,7 +60,7 @@ async function takeOrder(request: IncomingMessage, { driver, passwords }: Incarn
 }
 
 /** During a password change, the feeder's pod may have either password. */
-function isSigned(body: string, signature: string, { used, accepted }: InForce): boolean {
+function isSigned(body: string, signature: string, { used, accepted }: ActivePasswords): boolean {
   const passwords = [used, accepted].filter((password) => password !== undefined);
   const keys = passwords.length === 0 ? [''] : passwords.flatMap((one) => [one, derivedPassword(one, 'replication')]);
   const given = Buffer.from(signature);

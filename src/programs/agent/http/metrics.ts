@@ -1,17 +1,17 @@
 import type { CertificateStatus } from '../../../contract/agent-status.js';
 import { type IncarnationRecord, PHASES } from '../../../contract/receiving.js';
-import { counter, flag, gauge, type MetricFamily, renderMetrics, type Sample } from '../../runtime/metrics.js';
+import { counter, flag, gauge, type MetricFamily, type MetricSample, renderMetrics } from '../../runtime/metrics.js';
 import type { Clock } from '../clock.js';
 import type { Decision } from '../decide/agent.js';
-import type { Known, ServerInfo } from '../decide/known.js';
 import type { Memory } from '../decide/memory.js';
-import { freshInfo, masterOfSentinels, own } from '../decide/views.js';
-import type { Room } from '../observe/room.js';
+import type { ObservedState, ServerInfo } from '../decide/observed-state.js';
+import { freshInfo, localServer, reportedMaster } from '../decide/views.js';
+import type { DiskUsage } from '../observe/disk-usage.js';
 import type { Counters } from '../report/counters.js';
 import type { WaitingFor } from '../report/log.js';
 
 export interface MetricsInput {
-  readonly known: Known;
+  readonly observed: ObservedState;
   readonly memory: Memory;
   readonly decision: Decision | undefined;
   readonly counters: Counters;
@@ -25,22 +25,22 @@ export interface MetricsInput {
   /** Reasons for waiting outside the decision loop, such as DNS, a password or a volume, by component. */
   readonly waiting: ReadonlyMap<string, WaitingFor>;
   /** The disk usage of the data volume. Undefined without a persistent volume, or before the first measurement. */
-  readonly room: Room | undefined;
+  readonly diskUsage: DiskUsage | undefined;
   readonly now: number;
 }
 
-const FRESH_MS = 5000;
+const MAX_OBSERVATION_AGE_MS = 5000;
 /** The lag up to which a replica counts as in sync if `maxLag` is not set. This is the default of Redis. */
 const DEFAULT_LAG_MS = 10_000;
 
 /** Renders the agent's Prometheus metrics. */
 export function metrics(input: MetricsInput): string {
-  const { known, memory, counters, clock, certificate, now } = input;
-  const named = masterOfSentinels(known, now - FRESH_MS);
+  const { observed, memory, counters, clock, certificate, now } = input;
+  const named = reportedMaster(observed, now - MAX_OBSERVATION_AGE_MS);
   return renderMetrics('redis_sentinel_agent_', [
     buildInfo(),
-    ...(known.plan.hasServer ? ofServer(input) : []),
-    ...ofIncarnation(known.incarnation?.record),
+    ...(observed.plan.hasServer ? serverMetrics(input) : []),
+    ...incarnationMetrics(observed.incarnation?.record),
     gauge(
       'sentinels_answering',
       'Number of Sentinels that have reported a master in the last five seconds.',
@@ -52,7 +52,7 @@ export function metrics(input: MetricsInput): string {
       named.master === undefined ? 0 : named.votes,
     ),
     gauge('config_epoch', 'The newest configuration epoch that any Sentinel reports.', Math.max(0, named.epoch)),
-    ...ofWaiting(waitingSamples(input)),
+    ...waitingMetrics(waitingSamples(input)),
     gauge(
       'last_hand_over_seconds',
       'How long writes were paused in the last switchover.',
@@ -84,7 +84,7 @@ export function metrics(input: MetricsInput): string {
     counter(
       'decisions_total',
       'Number of log events caused by decisions, by event name.',
-      [...counters.decisions].map(([decision, count]): Sample => [{ decision }, count]),
+      [...counters.decisions].map(([decision, count]): MetricSample => [{ decision }, count]),
     ),
     gauge(
       'certificate_expires_timestamp_seconds',
@@ -101,8 +101,8 @@ export function metrics(input: MetricsInput): string {
 }
 
 /** Renders the metrics that are available while the agent is still waiting to start. */
-export function metricsBefore(waiting: ReadonlyMap<string, WaitingFor>, now: number): string {
-  return renderMetrics('redis_sentinel_agent_', [buildInfo(), ...ofWaiting([...waiting].map(waitingSample(now)))]);
+export function startupMetrics(waiting: ReadonlyMap<string, WaitingFor>, now: number): string {
+  return renderMetrics('redis_sentinel_agent_', [buildInfo(), ...waitingMetrics([...waiting].map(waitingSample(now)))]);
 }
 
 function buildInfo(): MetricFamily {
@@ -111,12 +111,12 @@ function buildInfo(): MetricFamily {
   ]);
 }
 
-function ofIncarnation(record: IncarnationRecord | undefined): MetricFamily[] {
+function incarnationMetrics(record: IncarnationRecord | undefined): MetricFamily[] {
   return [
     gauge(
       'phase',
       'The phase that is recorded on the volume of this pod: 1 for the current phase.',
-      PHASES.map((phase): Sample => [{ phase }, flag(record?.phase === phase)]),
+      PHASES.map((phase): MetricSample => [{ phase }, flag(record?.phase === phase)]),
     ),
     gauge(
       'load_failed',
@@ -126,8 +126,16 @@ function ofIncarnation(record: IncarnationRecord | undefined): MetricFamily[] {
   ];
 }
 
-function ofServer({ known, memory, counters, room, clockAheadMs, memoryLimit, now }: MetricsInput): MetricFamily[] {
-  const info = freshInfo(own(known), now - FRESH_MS);
+function serverMetrics({
+  observed,
+  memory,
+  counters,
+  diskUsage,
+  clockAheadMs,
+  memoryLimit,
+  now,
+}: MetricsInput): MetricFamily[] {
+  const info = freshInfo(localServer(observed), now - MAX_OBSERVATION_AGE_MS);
   return [
     gauge('server_up', 'Whether the server of this pod replies.', flag(info !== undefined)),
     gauge('server_role', 'The role of the server of this pod: 1 for the current role.', [
@@ -145,7 +153,7 @@ function ofServer({ known, memory, counters, room, clockAheadMs, memoryLimit, no
       flag(info?.role === 'replica' && info.linkUp),
     ),
     gauge('server_offset_bytes', 'The replication offset of the server.', info?.offset),
-    ...ofReplicas(known, info),
+    ...replicaMetrics(observed, info),
     counter(
       'server_silences_total',
       'Number of times that the server did not reply for half a second.',
@@ -159,7 +167,7 @@ function ofServer({ known, memory, counters, room, clockAheadMs, memoryLimit, no
     counter(
       'server_clients_disconnected_total',
       'Number of clients that the server has disconnected or rejected, by the limit that was exceeded.',
-      Object.entries(known.clientsDisconnected ?? {}).map(([limit, { count }]): Sample => [{ limit }, count]),
+      Object.entries(observed.clientsDisconnected ?? {}).map(([limit, { count }]): MetricSample => [{ limit }, count]),
     ),
     gauge('fenced', 'Whether writes are paused because the master is isolated.', flag(memory.durable.fenced)),
     gauge(
@@ -168,20 +176,20 @@ function ofServer({ known, memory, counters, room, clockAheadMs, memoryLimit, no
       seconds(clockAheadMs),
     ),
     gauge('server_memory_limit_bytes', 'Memory limit of the server container.', memoryLimit),
-    gauge('volume_size_bytes', 'Size of the data volume.', room?.size),
-    gauge('volume_available_bytes', 'Free space on the data volume.', room?.available),
+    gauge('volume_size_bytes', 'Size of the data volume.', diskUsage?.size),
+    gauge('volume_available_bytes', 'Free space on the data volume.', diskUsage?.available),
   ];
 }
 
 /** Metrics about the replicas. Only a master reports them. */
-function ofReplicas({ plan }: Known, info: ServerInfo | undefined): MetricFamily[] {
+function replicaMetrics({ plan }: ObservedState, info: ServerInfo | undefined): MetricFamily[] {
   if (info?.role !== 'master') return [];
   const { offset, replicas } = info;
   const ofEach = (value: (replica: ServerInfo['replicas'][number]) => number) =>
-    replicas.map((each): Sample => [{ ordinal: String(plan.servers.indexOf(each.address)) }, value(each)]);
-  const inStep = replicas.filter(({ online, lagMs }) => online && lagMs <= (plan.maxLag || DEFAULT_LAG_MS));
+    replicas.map((each): MetricSample => [{ ordinal: String(plan.servers.indexOf(each.address)) }, value(each)]);
+  const inSync = replicas.filter(({ online, lagMs }) => online && lagMs <= (plan.maxLag || DEFAULT_LAG_MS));
   return [
-    gauge('replicas_in_step', 'Number of connected replicas whose lag is within the limit.', inStep.length),
+    gauge('replicas_in_step', 'Number of connected replicas whose lag is within the limit.', inSync.length),
     gauge(
       'replica_lag_seconds',
       'Time since the last acknowledgement from each replica.',
@@ -195,7 +203,7 @@ function ofReplicas({ plan }: Known, info: ServerInfo | undefined): MetricFamily
   ];
 }
 
-function ofWaiting(samples: readonly Sample[]): MetricFamily[] {
+function waitingMetrics(samples: readonly MetricSample[]): MetricFamily[] {
   return [
     gauge(
       'waiting',
@@ -206,14 +214,14 @@ function ofWaiting(samples: readonly Sample[]): MetricFamily[] {
   ];
 }
 
-function waitingSamples({ decision, waiting, now }: MetricsInput): Sample[] {
+function waitingSamples({ decision, waiting, now }: MetricsInput): MetricSample[] {
   const all: [string, WaitingFor][] = [...waiting];
   if (decision?.waiting) all.push(['server', decision.waiting]);
   return all.map(waitingSample(now));
 }
 
 function waitingSample(now: number) {
-  return ([who, { reason, since }]: readonly [string, WaitingFor]): Sample => [
+  return ([who, { reason, since }]: readonly [string, WaitingFor]): MetricSample => [
     { who, reason },
     Math.max(0, now - since) / 1000,
   ];

@@ -1,13 +1,13 @@
-import type { Known } from '../decide/known.js';
 import type { Memory } from '../decide/memory.js';
+import type { ObservedState } from '../decide/observed-state.js';
 import { hasData, hasReplicated } from '../decide/position.js';
-import { majority, masterOfSentinels } from '../decide/views.js';
+import { majority, reportedMaster } from '../decide/views.js';
 
 /** A reply older than this no longer counts for readiness. Servers and Sentinels are polled once per second. */
-const FRESH_MS = 5000;
+const MAX_OBSERVATION_AGE_MS = 5000;
 
 export const READINESS = ['redis', 'sentinel', 'master', 'replica'] as const;
-export type ReadinessOf = (typeof READINESS)[number];
+export type ReadinessKind = (typeof READINESS)[number];
 
 export interface NotReady {
   readonly reason: string;
@@ -16,42 +16,48 @@ export interface NotReady {
 }
 
 /** Returns why the pod is not ready in the given role, or undefined if it is ready. */
-export function whyNotReady(of: ReadinessOf, known: Known, memory: Memory, now: number): NotReady | undefined {
-  const phase = known.incarnation?.record?.phase;
+export function whyNotReady(
+  of: ReadinessKind,
+  observed: ObservedState,
+  memory: Memory,
+  now: number,
+): NotReady | undefined {
+  const phase = observed.incarnation?.record?.phase;
   // Proxies need not wait until the new master has written the phase to its volume.
-  const isPromoted = phase === 'promoting' && known.servers.get(known.plan.me)?.info?.role === 'master';
-  if ((phase === 'receiving' || phase === 'promoting') && !isPromoted) return whileReceiving(of, known);
-  if (of === 'sentinel') return doubt(sentinel(known, now));
-  const server = doubt(redis(known, now));
+  const isPromoted = phase === 'promoting' && observed.servers.get(observed.plan.me)?.info?.role === 'master';
+  if ((phase === 'receiving' || phase === 'promoting') && !isPromoted) return whileReceiving(of, observed);
+  if (of === 'sentinel') return uncertain(sentinel(observed, now));
+  const server = uncertain(redis(observed, now));
   // A refused connection is definite: clients cannot connect either, and the server may restart as a replica.
-  if (server) return { ...server, certain: known.servers.get(known.plan.me)?.contact === 'refused' };
+  if (server) return { ...server, certain: observed.servers.get(observed.plan.me)?.contact === 'refused' };
   if (of === 'redis') return undefined;
-  return of === 'master' ? master(known, memory, now) : replica(known, now);
+  return of === 'master' ? master(observed, memory, now) : replica(observed, now);
 }
 
 /** The pods are ready, so that their Services have endpoints before the cutover. Proxies only route reads to a standby. */
-function whileReceiving(of: ReadinessOf, known: Known): NotReady | undefined {
-  const { plan, servers } = known;
-  if (of === 'sentinel' || (of === 'replica' && servesAsStandby(known))) return undefined;
+function whileReceiving(of: ReadinessKind, observed: ObservedState): NotReady | undefined {
+  const { plan, servers } = observed;
+  if (of === 'sentinel' || (of === 'replica' && servesAsStandby(observed))) return undefined;
   if (of !== 'redis') return certain('the topology is receiving data');
   const contact = servers.get(plan.me)?.contact ?? 'unknown';
-  return contact === 'answered' ? undefined : doubt(`the server does not reply (${contact})`);
+  return contact === 'answered' ? undefined : uncertain(`the server does not reply (${contact})`);
 }
 
 /** A standby serves reads without a link too, because it is needed most when the other site is down. */
-function servesAsStandby(known: Known): boolean {
-  const { contact, info } = known.servers.get(known.plan.me) ?? {};
-  if (known.incarnation?.record?.site?.syncedAt === undefined || contact !== 'answered' || !info) return false;
-  return !info.loading && (hasReplicated(info) || hasData(known));
+function servesAsStandby(observed: ObservedState): boolean {
+  const { contact, info } = observed.servers.get(observed.plan.me) ?? {};
+  if (observed.incarnation?.record?.site?.syncedAt === undefined || contact !== 'answered' || !info) return false;
+  return !info.loading && (hasReplicated(info) || hasData(observed));
 }
 
 /** A server is ready if it replies, has loaded its data, and is a master or a replica in sync. */
-function redis({ plan, servers }: Known, now: number): string | undefined {
+function redis({ plan, servers }: ObservedState, now: number): string | undefined {
   if (!plan.hasServer) return 'there is no server in this pod';
   const seen = servers.get(plan.me);
   if (!seen?.info || seen.contact !== 'answered') return `the server does not reply (${seen?.contact ?? 'unknown'})`;
   const { info, infoAt } = seen;
-  if (now - infoAt > FRESH_MS) return `the server has not replied for ${Math.round((now - infoAt) / 1000)} s`;
+  if (now - infoAt > MAX_OBSERVATION_AGE_MS)
+    return `the server has not replied for ${Math.round((now - infoAt) / 1000)} s`;
   if (info.loading) return 'the server is loading data from disk or from a full sync';
   if (info.role === 'master') return undefined;
   if (!info.linkUp) return `the replica has no link to its master ${info.master}`;
@@ -62,49 +68,49 @@ function redis({ plan, servers }: Known, now: number): string | undefined {
  * A Sentinel is ready if it reports a master. `CKQUORUM` is not used, because it would take the remaining Sentinels
  * away from clients during an outage.
  */
-function sentinel({ plan, sentinels }: Known, now: number): string | undefined {
+function sentinel({ plan, sentinels }: ObservedState, now: number): string | undefined {
   if (!plan.hasSentinel) return 'there is no Sentinel in this pod';
   const seen = sentinels.get(plan.nearest);
   if (!seen?.view || seen.contact !== 'answered') return `the Sentinel does not reply (${seen?.contact ?? 'unknown'})`;
-  if (now - seen.viewAt > FRESH_MS)
+  if (now - seen.viewAt > MAX_OBSERVATION_AGE_MS)
     return `the Sentinel has not replied for ${Math.round((now - seen.viewAt) / 1000)} s`;
   return seen.view.master === '' ? 'the Sentinel reports no master' : undefined;
 }
 
 /** Ready if the server is a master that accepts writes, and a majority of the Sentinels report it as the master. */
-function master(known: Known, memory: Memory, now: number): NotReady | undefined {
-  const { plan } = known;
-  if (known.servers.get(plan.me)?.info?.role !== 'master') return certain('the server is a replica');
+function master(observed: ObservedState, memory: Memory, now: number): NotReady | undefined {
+  const { plan } = observed;
+  if (observed.servers.get(plan.me)?.info?.role !== 'master') return certain('the server is a replica');
   if (memory.durable.fenced) return certain('the master is isolated, and its writes are paused');
   if (memory.handOver.phase !== undefined) return certain('a switchover is in progress');
-  const named = masterOfSentinels(known, now - FRESH_MS);
+  const named = reportedMaster(observed, now - MAX_OBSERVATION_AGE_MS);
   const quorate = majority(plan.sentinels.length);
   if (named.answered < quorate)
-    return doubt(`${named.answered} of ${plan.sentinels.length} Sentinels reply, and ${quorate} are required`);
-  if (named.master === undefined) return doubt('the Sentinels report two masters');
+    return uncertain(`${named.answered} of ${plan.sentinels.length} Sentinels reply, and ${quorate} are required`);
+  if (named.master === undefined) return uncertain('the Sentinels report two masters');
   if (named.master !== plan.me) return certain(`the Sentinels report ${named.master} as master`);
   if (named.votes >= quorate) return undefined;
-  return doubt(`only ${named.votes} of ${plan.sentinels.length} Sentinels report this server as master`);
+  return uncertain(`only ${named.votes} of ${plan.sentinels.length} Sentinels report this server as master`);
 }
 
 /**
  * Ready if the server replicates from the master that the Sentinels report. A replica of a former master would never
  * catch up.
  */
-function replica(known: Known, now: number): NotReady | undefined {
-  const { plan } = known;
-  const info = known.servers.get(plan.me)?.info;
+function replica(observed: ObservedState, now: number): NotReady | undefined {
+  const { plan } = observed;
+  const info = observed.servers.get(plan.me)?.info;
   if (info?.role !== 'replica') return certain('the server is the master');
-  const named = masterOfSentinels(known, now - FRESH_MS).master;
+  const named = reportedMaster(observed, now - MAX_OBSERVATION_AGE_MS).master;
   return named === info.master
     ? undefined
-    : doubt(`the replica replicates from ${info.master}, but the Sentinels report ${named} as master`);
+    : uncertain(`the replica replicates from ${info.master}, but the Sentinels report ${named} as master`);
 }
 
 function certain(reason: string): NotReady {
   return { reason, certain: true };
 }
 
-function doubt(reason: string | undefined): NotReady | undefined {
+function uncertain(reason: string | undefined): NotReady | undefined {
   return reason === undefined ? undefined : { reason, certain: false };
 }

@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { type AddressMap, decideAddressChange, type PendingChange } from '../decide/address-change.js';
 import { readText, remove, replaceFile, writePrivate } from '../files.js';
-import { type Addresses, keep, type NamesProps, resolveName } from './names.js';
+import { type DnsProps, type MemberAddresses, resolveName, saveAddresses } from './dns.js';
 
 /** Two lookups confirm a change. With DNS caches of 30 s, that leaves 20 s of a minute for the repair. */
 const LOOKUP_INTERVAL_MS = 5000;
@@ -36,8 +36,8 @@ export function markSentinelCurrent(runDir: string): void {
  * @returns the new addresses, by DNS name
  */
 export async function awaitAddressChange(
-  props: Pick<NamesProps, 'settings' | 'resolve' | 'everyMs'>,
-  addresses: Addresses,
+  props: Pick<DnsProps, 'settings' | 'resolve' | 'everyMs'>,
+  addresses: MemberAddresses,
 ): Promise<AddressMap> {
   const { settings, resolve = resolveName, everyMs = LOOKUP_INTERVAL_MS } = props;
   const all = [...addresses.servers, ...addresses.sentinels];
@@ -62,7 +62,7 @@ export async function awaitAddressChange(
 }
 
 /** The current addresses are written last, so an agent that is killed halfway detects the same change again. */
-function save(settings: NamesProps['settings'], before: AddressMap, changed: AddressMap): void {
+function save(settings: DnsProps['settings'], before: AddressMap, changed: AddressMap): void {
   const { runDir } = settings;
   const current = { ...before, ...changed };
   const replaced = Object.keys(changed).map((name) => [before[name] as string, name] as const);
@@ -71,5 +71,5 @@ function save(settings: NamesProps['settings'], before: AddressMap, changed: Add
   replaceFile(join(runDir, FORMER_FILE), JSON.stringify(Object.fromEntries(unused)));
   writePrivate(join(runDir, OUTDATED_FILE), '');
   const addressesOf = (names: readonly string[]) => names.map((name) => current[name] as string);
-  keep(settings, { servers: addressesOf(settings.servers), sentinels: addressesOf(settings.sentinels) });
+  saveAddresses(settings, { servers: addressesOf(settings.servers), sentinels: addressesOf(settings.sentinels) });
 }

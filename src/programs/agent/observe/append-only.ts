@@ -28,11 +28,11 @@ export async function readManifest(folder: string, names: readonly string[]): Pr
 }
 
 /** The name of the AOF directory inside the server's data directory. */
-export const APPEND_ONLY = 'appendonlydir';
+export const AOF_DIR = 'appendonlydir';
 
 /** The name of the current AOF base file, or an empty string if there is none. Every rewrite changes it. */
 export async function baseOf(dataDir: string): Promise<string> {
-  const folder = join(dataDir, 'redis', APPEND_ONLY);
+  const folder = join(dataDir, 'redis', AOF_DIR);
   const names = await readdir(folder).catch(() => []);
   return (await readManifest(folder, names).catch(() => undefined))?.base ?? '';
 }

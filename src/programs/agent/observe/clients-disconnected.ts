@@ -1,5 +1,5 @@
 import { parseInfo } from '../../../redis/info.js';
-import type { ClientLimit, ClientsDisconnected } from '../decide/known.js';
+import type { ClientLimit, ClientsDisconnected } from '../decide/observed-state.js';
 
 /**
  * The `INFO stats` field that counts the clients that each limit has disconnected or rejected. Redis reports the second

@@ -1,63 +1,63 @@
 import { parseInfo } from '../../../redis/info.js';
 import type { AgentContext } from '../agent-context.js';
-import type { Address } from '../decide/known.js';
-import { isDue } from '../drive/rhythm.js';
+import type { MemberAddress } from '../decide/observed-state.js';
+import { isDue } from '../drive/periodic.js';
 import { event } from '../events.js';
-import type { Servers } from './servers.js';
+import type { ServerConnections } from './servers.js';
 
-const LOOK_MS = 60_000;
+const SKEW_CHECK_INTERVAL_MS = 60_000;
 /** The polling interval until a measurement has succeeded. */
-const FIRST_LOOK_MS = 5000;
-const ASK_MS = 1000;
+const FIRST_CHECK_DELAY_MS = 5000;
+const REQUEST_TIMEOUT_MS = 1000;
 /** Measurements with a longer round trip are discarded. The error of a measurement is at most half its round trip. */
-const ROUND_TRIP_MS = 500;
+const MAX_ROUND_TRIP_MS = 500;
 /**
  * Clock skew of at least this much is logged. It is four times the largest measurement error, and NTP keeps clocks
  * within milliseconds.
  */
-const OFF_MS = 1000;
+const SKEW_THRESHOLD_MS = 1000;
 
 /**
  * Compares the servers' clocks once a minute, and logs any skew. A promoted replica expires keys by its own node's
  * clock, so it deletes them too early if that clock is ahead, and too late if it is behind.
  */
-export class Clocks {
+export class ClockSkewMonitor {
   /**
    * How far this server's clock is ahead of the median, in milliseconds. Negative if it is behind, and undefined if
    * unknown.
    */
   aheadMs?: number;
-  private isOff = false;
+  private isSkewed = false;
   private dueAt = Number.NEGATIVE_INFINITY;
 
   constructor(
     private readonly context: AgentContext,
-    private readonly servers: Servers,
+    private readonly servers: ServerConnections,
   ) {}
 
   /** Returns the time of the next run. */
   tick(now: number): number {
-    if (isDue(this.dueAt, FIRST_LOOK_MS, now)) {
-      this.dueAt = now + (this.aheadMs === undefined ? FIRST_LOOK_MS : LOOK_MS);
+    if (isDue(this.dueAt, FIRST_CHECK_DELAY_MS, now)) {
+      this.dueAt = now + (this.aheadMs === undefined ? FIRST_CHECK_DELAY_MS : SKEW_CHECK_INTERVAL_MS);
       void this.compare();
     }
     return this.dueAt;
   }
 
   private async compare(): Promise<void> {
-    const { plan, say } = this.context;
+    const { plan, log } = this.context;
     const [own, ...others] = await Promise.all(
-      [plan.me, ...plan.servers.filter((address) => address !== plan.me)].map((address) => this.ask(address)),
+      [plan.me, ...plan.servers.filter((address) => address !== plan.me)].map((address) => this.query(address)),
     );
-    this.aheadMs = aheadOf(own, others);
-    const isOff = Math.abs(this.aheadMs ?? 0) >= OFF_MS;
-    if (isOff !== this.isOff)
-      say(isOff ? event('clock-off', { aheadMs: Math.round(this.aheadMs ?? 0) }) : event('clock-right'));
-    this.isOff = isOff;
+    this.aheadMs = skewFromMedian(own, others);
+    const isOff = Math.abs(this.aheadMs ?? 0) >= SKEW_THRESHOLD_MS;
+    if (isOff !== this.isSkewed)
+      log(isOff ? event('clock-off', { aheadMs: Math.round(this.aheadMs ?? 0) }) : event('clock-right'));
+    this.isSkewed = isOff;
   }
 
   /** Measures how far a server's clock is ahead of the agent's, in milliseconds. */
-  private ask(address: Address): Promise<number | undefined> {
+  private query(address: MemberAddress): Promise<number | undefined> {
     return new Promise((resolve) => {
       const link = this.servers.link(address);
       if (!link) return resolve(undefined);
@@ -68,10 +68,10 @@ export class Clocks {
           const answered = Date.now();
           const text = outcome.kind === 'reply' && typeof outcome.reply === 'string' ? outcome.reply : '';
           const time = Number(parseInfo(text).get('server_time_usec')) / 1000;
-          const isExact = answered >= asked && answered - asked <= ROUND_TRIP_MS;
+          const isExact = answered >= asked && answered - asked <= MAX_ROUND_TRIP_MS;
           resolve(isExact && Number.isFinite(time) ? time - (asked + answered) / 2 : undefined);
         },
-        ASK_MS,
+        REQUEST_TIMEOUT_MS,
       );
     });
   }
@@ -81,10 +81,10 @@ export class Clocks {
  * The difference between `own` and the median of all clocks. With an even number of clocks, the middle value that is
  * further away is used.
  */
-export function aheadOf(own: number | undefined, others: readonly (number | undefined)[]): number | undefined {
-  const known = others.filter((one) => one !== undefined);
-  if (own === undefined || known.length === 0) return undefined;
-  const all = [own, ...known].sort((one, other) => one - other);
+export function skewFromMedian(own: number | undefined, others: readonly (number | undefined)[]): number | undefined {
+  const observed = others.filter((one) => one !== undefined);
+  if (own === undefined || observed.length === 0) return undefined;
+  const all = [own, ...observed].sort((one, other) => one - other);
   const [low = own, high = own] = [all[(all.length - 1) >> 1], all[all.length >> 1]];
   return Math.abs(own - low) > Math.abs(own - high) ? own - low : own - high;
 }

@@ -1,19 +1,19 @@
 import { closeSync, constants, openSync, statSync, writeSync } from 'node:fs';
 import { join } from 'node:path';
-import type { EngineProcess } from '../decide/known.js';
+import type { EngineProcess } from '../decide/observed-state.js';
 import { readText } from '../files.js';
 
-export type PartName = 'redis' | 'sentinel';
+export type EngineContainerName = 'redis' | 'sentinel';
 
 /** One run of a container. The token is unique to that run. */
-export interface Life {
+export interface ContainerRun {
   readonly token: string;
   /** The engine's `--version` line. */
   readonly version: string;
 }
 
 /** The exit status of a run. */
-export interface Ended {
+export interface ContainerExit {
   readonly token: string;
   readonly status: number;
 }
@@ -23,10 +23,10 @@ export interface Ended {
  * pod's memory volume, and reads orders from a named pipe. The container counts as waiting only after `prepare` has
  * inspected its volume.
  */
-export class Container {
+export class EngineContainer {
   readonly process: { -readonly [K in keyof EngineProcess]: EngineProcess[K] };
   private readonly at: string;
-  private waiting?: Life;
+  private waiting?: ContainerRun;
   private running?: string;
   /** The token of the run for which `prepare` was last called. `prepared` is set when that call has finished. */
   private preparing?: string;
@@ -36,9 +36,9 @@ export class Container {
   /** @param prepare runs once for each container start, before the container counts as waiting */
   constructor(
     runDir: string,
-    part: PartName,
+    part: EngineContainerName,
     now: number,
-    private readonly prepare: (life: Life) => Promise<void>,
+    private readonly prepare: (run: ContainerRun) => Promise<void>,
     private readonly changed: () => void,
   ) {
     this.at = join(runDir, part);
@@ -46,7 +46,7 @@ export class Container {
   }
 
   /** Describes the container while it waits for the agent to start Redis or Sentinel in it. Otherwise undefined. */
-  get waits(): Life | undefined {
+  get waits(): ContainerRun | undefined {
     return this.process.state === 'waiting' ? this.waiting : undefined;
   }
 
@@ -55,20 +55,20 @@ export class Container {
     return this.process.state === 'running' ? this.running : undefined;
   }
 
-  ended(): Ended | undefined {
+  lastExit(): ContainerExit | undefined {
     const match = /^(\S+) (\d+)$/m.exec(readText(`${this.at}.ended`) ?? '');
     return match ? { token: match[1] as string, status: Number(match[2]) } : undefined;
   }
 
   /** Updates the state from the files. */
-  look(now: number): void {
+  poll(now: number): void {
     // Detect changes without reading the files. A file that launch.sh renames keeps its inode, and a new file has a
     // different one.
     const stamp = `${stampOf(`${this.at}.waiting`)} ${stampOf(`${this.at}.running`)}`;
     if (stamp !== this.stamp) {
       this.stamp = stamp;
-      this.waiting = readLife(`${this.at}.waiting`);
-      this.running = readLife(`${this.at}.running`)?.token;
+      this.waiting = readRun(`${this.at}.waiting`);
+      this.running = readRun(`${this.at}.running`)?.token;
       const { waiting } = this;
       if (waiting && waiting.token !== this.preparing) {
         this.preparing = waiting.token;
@@ -91,9 +91,9 @@ export class Container {
     }
   }
 
-  private async prepareFor(life: Life): Promise<void> {
-    await this.prepare(life);
-    this.prepared = life.token;
+  private async prepareFor(run: ContainerRun): Promise<void> {
+    await this.prepare(run);
+    this.prepared = run.token;
     this.changed();
   }
 
@@ -111,7 +111,7 @@ export class Container {
   }
 }
 
-function readLife(path: string): Life | undefined {
+function readRun(path: string): ContainerRun | undefined {
   const [token, version = ''] = (readText(path) ?? '').split('\n');
   return token ? { token, version } : undefined;
 }

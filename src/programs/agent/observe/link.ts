@@ -1,10 +1,10 @@
 import { Connection } from '../../../redis/connection.js';
 import type { Outcome, Reply } from '../../../redis/outcome.js';
-import { LIMITS, type Limits } from '../../../redis/parser.js';
-import type { Reach } from '../tls/trust.js';
+import { LIMITS, type ParserLimits } from '../../../redis/parser.js';
+import type { EndpointResolver } from '../tls/tls-store.js';
 
 /** The credentials of a link. They are read again for each new connection. */
-export interface Keys {
+export interface LinkCredentials {
   /**
    * The ACL user to log in as.
    * @default - the default user
@@ -18,46 +18,46 @@ export interface Keys {
 export interface LinkProps {
   readonly host: string;
   readonly port: number;
-  readonly keys: Keys;
+  readonly keys: LinkCredentials;
   /**
    * Maps the address to the endpoint to connect to.
    * @default - connect directly to the given address
    */
-  readonly reach?: Reach;
+  readonly endpointOf?: EndpointResolver;
   /** The agent's clock, in milliseconds. */
   now(): number;
   /** Commands that are sent first on each new connection. A function is called again for each connection. */
-  readonly setup?: Setup | (() => Setup);
+  readonly setup?: LinkSetup | (() => LinkSetup);
   onReady?(): void;
   /** @param stood whether the connection had been established */
   onClosed?(stood: boolean): void;
   onPush?(push: readonly Reply[]): void;
 }
 
-export type Setup = readonly (readonly string[])[];
+export type LinkSetup = readonly (readonly string[])[];
 
 /** Receives the outcome of a command. */
-export type Done = (outcome: Outcome) => void;
+export type OutcomeCallback = (outcome: Outcome) => void;
 
 /**
  * The timeout for TCP, TLS and `AUTH` together. A lost packet costs one second, so a new attempt is as fast as waiting
  * longer.
  */
-const CONNECT_MS = 1000;
+const CONNECT_TIMEOUT_MS = 1000;
 
 /**
  * The agent's reply limits. The largest expected reply is `CLIENT LIST`, about 4 MiB with 10,000 clients. The agent has
  * a heap of only 48 MiB, and a peer may be hostile.
  */
-export const AGENT_LIMITS: Limits = { ...LIMITS, replyBytes: 6 * 1024 * 1024 };
+export const AGENT_LIMITS: ParserLimits = { ...LIMITS, replyBytes: 6 * 1024 * 1024 };
 
-interface Sent {
+interface SentCommand {
   readonly args: readonly string[];
   readonly unanswered?: readonly string[];
   readonly timeoutMs?: number;
 }
 
-interface Life {
+interface LinkSession {
   readonly connection: Connection;
   readyAt?: number;
   /** The link closed this connection because the peer did not reply. */
@@ -69,15 +69,15 @@ interface Life {
  * password is rejected during a rotation, the link tries the other one.
  */
 export class Link {
-  private life?: Life;
+  private session?: LinkSession;
   /** Log in with `accepted` instead of `used`. */
   private second = false;
 
   constructor(private readonly props: LinkProps) {}
 
   /** When the current connection was established. Undefined if there is none. */
-  get standingSince(): number | undefined {
-    return this.life?.readyAt;
+  get connectedSince(): number | undefined {
+    return this.session?.readyAt;
   }
 
   /**
@@ -86,60 +86,65 @@ export class Link {
    * @param timeoutMs how long to wait for the reply
    * @default - wait until the reply arrives or the connection closes
    */
-  ask(args: readonly string[], done: Done, timeoutMs?: number, unanswered?: readonly string[]): void {
+  ask(args: readonly string[], done: OutcomeCallback, timeoutMs?: number, unanswered?: readonly string[]): void {
     const attempts = this.props.keys.accepted === undefined ? 1 : 2;
     this.send({ args, unanswered, timeoutMs }, done, attempts);
   }
 
   /** Closes the connection. Pending commands finish as `silent`. */
-  giveUp(): void {
-    const { life } = this;
-    if (!life) return;
-    life.gaveUp = true;
-    this.end(life);
-    life.connection.close();
+  abort(): void {
+    const { session } = this;
+    if (!session) return;
+    session.gaveUp = true;
+    this.end(session);
+    session.connection.close();
   }
 
-  private send(question: Sent, done: Done, attempts: number): void {
-    this.life ??= this.open();
-    const { life } = this;
-    const { args, timeoutMs, unanswered } = question;
-    void life.connection.send(args, timeoutMs, unanswered).then((outcome) => {
-      if (outcome.kind === 'denied' && life.readyAt === undefined && attempts > 1) {
-        if (this.life === undefined || this.life === life) this.second = !this.second;
-        this.end(life);
-        this.send(question, done, attempts - 1);
+  private send(query: SentCommand, done: OutcomeCallback, attempts: number): void {
+    this.session ??= this.open();
+    const { session } = this;
+    const { args, timeoutMs, unanswered } = query;
+    void session.connection.send(args, timeoutMs, unanswered).then((outcome) => {
+      if (outcome.kind === 'denied' && session.readyAt === undefined && attempts > 1) {
+        if (this.session === undefined || this.session === session) this.second = !this.second;
+        this.end(session);
+        this.send(query, done, attempts - 1);
         return;
       }
-      done(life.gaveUp ? { kind: 'silent', afterMs: 0 } : outcome);
+      done(session.gaveUp ? { kind: 'silent', afterMs: 0 } : outcome);
     });
   }
 
-  private open(): Life {
-    const { host, port, keys, reach, setup, onPush } = this.props;
+  private open(): LinkSession {
+    const { host, port, keys, endpointOf, setup, onPush } = this.props;
     const password = this.second && keys.accepted !== undefined ? keys.accepted : keys.used;
     const connection = Connection.open(
-      { ...(reach?.(host, port) ?? { host, port }), user: keys.user, password, connectTimeoutMs: CONNECT_MS },
+      {
+        ...(endpointOf?.(host, port) ?? { host, port }),
+        user: keys.user,
+        password,
+        connectTimeoutMs: CONNECT_TIMEOUT_MS,
+      },
       {
         setup: typeof setup === 'function' ? setup() : setup,
         limits: AGENT_LIMITS,
         onPush,
         onClosed: () => {
-          this.end(life);
-          this.props.onClosed?.(life.readyAt !== undefined);
+          this.end(session);
+          this.props.onClosed?.(session.readyAt !== undefined);
         },
       },
     );
-    const life: Life = { connection, gaveUp: false };
+    const session: LinkSession = { connection, gaveUp: false };
     void connection.ready.then((outcome) => {
       if (connection.state !== 'ready') return;
-      life.readyAt = this.props.now();
+      session.readyAt = this.props.now();
       if (outcome.kind === 'reply' || outcome.kind === 'error') this.props.onReady?.();
     });
-    return life;
+    return session;
   }
 
-  private end(life: Life): void {
-    if (this.life === life) this.life = undefined;
+  private end(session: LinkSession): void {
+    if (this.session === session) this.session = undefined;
   }
 }

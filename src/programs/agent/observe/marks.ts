@@ -1,8 +1,8 @@
 import { open } from 'node:fs/promises';
 import { join } from 'node:path';
 import { MARK_KEY } from '../../../contract/agent-keys.js';
-import type { Position } from '../decide/known.js';
-import { UNTOLD } from '../decide/position.js';
+import type { DataPosition } from '../decide/observed-state.js';
+import { UNKNOWN_POSITION } from '../decide/position.js';
 import type { AppendOnlyFiles } from './append-only.js';
 
 /** A master's position in its replication stream, and the incarnation that wrote it. */
@@ -33,17 +33,21 @@ export function markCommands({ epoch, offset, id }: Mark): readonly (readonly st
  * The files are parsed from their start. A search from the end could not tell a mark from the same bytes inside a value.
  * Marks of other incarnations arrive with migrated or restored data, and count as ordinary writes.
  */
-export async function readPosition(folder: string, files: AppendOnlyFiles, id: string | undefined): Promise<Position> {
+export async function readPosition(
+  folder: string,
+  files: AppendOnlyFiles,
+  id: string | undefined,
+): Promise<DataPosition> {
   const scanner = new MarkScanner(id);
   try {
     // Two files are in use while a rewrite is running.
     for (const name of files.increments.slice(-2)) await scanner.scanFile(join(folder, name));
   } catch {
     // The server will report a damaged file when it loads it.
-    return UNTOLD;
+    return UNKNOWN_POSITION;
   }
   const { mark, bytes } = scanner;
-  return mark ? { epoch: mark.epoch, offset: mark.offset, bytes } : UNTOLD;
+  return mark ? { epoch: mark.epoch, offset: mark.offset, bytes } : UNKNOWN_POSITION;
 }
 
 /** The server waits for this scan before it starts, so the scan skips values and allocates nothing per command. */

@@ -1,47 +1,47 @@
 import { join } from 'node:path';
 import type { MemoryLimitStatus } from '../../../contract/agent-status.js';
 import type { AgentContext } from '../agent-context.js';
-import { Rhythm } from '../drive/rhythm.js';
+import { Periodic } from '../drive/periodic.js';
 import { event } from '../events.js';
 import { readText } from '../files.js';
-import type { Container } from './container.js';
+import type { EngineContainer } from './container.js';
 
-const LOOK_MS = 60_000;
+const LIMIT_CHECK_INTERVAL_MS = 60_000;
 /** The largest page size. The kernel rounds a memory limit down to whole pages. */
-const PAGE = 65_536;
+const MAX_PAGE_BYTES = 65_536;
 
 /**
  * Compares the cgroup memory limit of the server's container with the planned memory. An autoscaler can lower the limit
  * while the server runs. `maxmemory` then stays the same, and the next fork can get the server killed.
  */
-export class MemoryLimit {
+export class MemoryLimitMonitor {
   /** Undefined if the container has no limit, or does not report it (gVisor, cgroup v1). */
   status?: MemoryLimitStatus;
   private isLow = false;
-  private readonly looks = new Rhythm(LOOK_MS);
+  private readonly schedule = new Periodic(LIMIT_CHECK_INTERVAL_MS);
 
   constructor(
     private readonly context: AgentContext,
     private readonly planned: number,
-    private readonly redis: Container,
+    private readonly redis: EngineContainer,
   ) {}
 
   /** Returns the time of the next run. */
   tick(now: number): number {
-    if (this.looks.isUp(now)) this.look();
-    return this.looks.due;
+    if (this.schedule.isUp(now)) this.check();
+    return this.schedule.due;
   }
 
   /** Reads the last reported limit and requests a new report. */
-  private look(): void {
-    const { settings, say } = this.context;
+  private check(): void {
+    const { settings, log } = this.context;
     const text = readText(join(settings.runDir, 'redis.limit')) ?? '';
     const { planned } = this;
     const limit = Number(text);
-    const isLowered = limit <= planned - PAGE;
+    const isLowered = limit <= planned - MAX_PAGE_BYTES;
     this.status = /^\d+\n$/.test(text) ? { limit, planned, isLowered } : undefined;
     const isLow = this.status?.isLowered === true;
-    if (isLow && !this.isLow) say(event('memory-limit-lowered', { limitBytes: limit, plannedBytes: planned }));
+    if (isLow && !this.isLow) log(event('memory-limit-lowered', { limitBytes: limit, plannedBytes: planned }));
     this.isLow = isLow;
     const token = this.redis.runs;
     if (token === undefined) return;

@@ -1,4 +1,4 @@
-import type { Engine } from '../config/agent-settings.js';
+import type { EngineProgram } from '../config/agent-settings.js';
 
 /** The format information at the start of an RDB file. */
 export interface RdbHeader {
@@ -45,7 +45,7 @@ function shortString(bytes: Buffer, at: number): { text: string; end: number } |
 
 /** The name and version of an engine binary. */
 export interface EngineVersion {
-  readonly engine: Engine;
+  readonly engine: EngineProgram;
   readonly major: number;
   readonly minor: number;
   /** For example, `Valkey 8.1.0`. */
@@ -56,7 +56,7 @@ export interface EngineVersion {
 export function parseEngineVersion(line: string): EngineVersion | undefined {
   const match = /^(Redis|Valkey) server v=((\d+)\.(\d+)\S*)/i.exec(line);
   if (!match) return undefined;
-  const engine: Engine = /^valkey/i.test(match[1] as string) ? 'valkey' : 'redis';
+  const engine: EngineProgram = /^valkey/i.test(match[1] as string) ? 'valkey' : 'redis';
   const name = `${engine === 'redis' ? 'Redis' : 'Valkey'} ${match[2]}`;
   return { engine, major: Number(match[3]), minor: Number(match[4]), name };
 }
@@ -79,7 +79,7 @@ const VALKEY_FORMAT = 80;
  * | Redis 8.2, 8.4 | unknown (12 or 13) | assumed to read every format |
  * | later versions | unknown | assumed to read every format |
  */
-function newestRead({ engine, major, minor }: EngineVersion): number {
+function newestReadableVersion({ engine, major, minor }: EngineVersion): number {
   if (engine === 'valkey') return 11;
   if (major === 8 && minor === 6) return 13;
   if (major > 8 || (major === 8 && minor > 0)) return Number.POSITIVE_INFINITY;
@@ -98,7 +98,7 @@ export function whyUnreadable(file: string, header: RdbHeader, version: EngineVe
 }
 
 function canRead({ magic, version: format }: RdbHeader, version: EngineVersion): boolean {
-  if (magic === 'REDIS') return format <= newestRead(version);
+  if (magic === 'REDIS') return format <= newestReadableVersion(version);
   if (version.engine === 'redis' || version.major < 9) return false;
   // The formats of later Valkey versions are unknown, so let the engine try.
   return version.major > 9 || format <= VALKEY_FORMAT;

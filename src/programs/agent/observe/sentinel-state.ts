@@ -1,11 +1,11 @@
 import { existsSync } from 'node:fs';
 import { readdir, rm } from 'node:fs/promises';
 import { join } from 'node:path';
-import { factPath, placesPath } from '../config/paths.js';
-import type { Address, SentinelState } from '../decide/known.js';
+import { factPath, serverAddressesPath } from '../config/paths.js';
+import type { MemberAddress, SavedSentinelState } from '../decide/observed-state.js';
 import { readText } from '../files.js';
 import { readSentinelConf } from '../render/sentinel-conf.js';
-import { type MemberNames, SAME_NAMES } from '../tls/member-names.js';
+import { IDENTITY_NAMES, type MemberNames } from '../tls/member-names.js';
 
 /**
  * Reads the state that the Sentinel saved on the volume. The master's address is translated to the current one through
@@ -14,35 +14,38 @@ import { type MemberNames, SAME_NAMES } from '../tls/member-names.js';
 export function readSentinelState(
   dataDir: string,
   masterName: string,
-  servers: readonly Address[],
-  { canonical }: MemberNames = SAME_NAMES,
-): SentinelState {
+  servers: readonly MemberAddress[],
+  { canonical }: MemberNames = IDENTITY_NAMES,
+): SavedSentinelState {
   const dir = join(dataDir, 'sentinel');
   const { master, ...epochs } = readSentinelConf(readText(join(dir, 'sentinel.conf')), masterName);
   return {
-    master: master === undefined ? undefined : addressNow(master, readText(placesPath(dataDir)), servers, canonical),
+    master:
+      master === undefined
+        ? undefined
+        : currentAddress(master, readText(serverAddressesPath(dataDir)), servers, canonical),
     ...epochs,
     hadData: existsSync(factPath(dataDir, 'had-data')),
   };
 }
 
-function addressNow(
-  old: Address,
+function currentAddress(
+  old: MemberAddress,
   places: string | undefined,
-  servers: readonly Address[],
+  servers: readonly MemberAddress[],
   canonical: MemberNames['canonical'],
-): Address | undefined {
+): MemberAddress | undefined {
   for (const line of (places ?? '').split('\n')) {
     const [ordinal, address] = line.split(' ');
     if (address === old) return servers[Number(ordinal)];
   }
   // The address is not in the list, but it may be another form of a server's address.
-  const known = canonical(old);
-  return servers.includes(known) ? known : undefined;
+  const observed = canonical(old);
+  return servers.includes(observed) ? observed : undefined;
 }
 
 /** Removes temporary files that an interrupted rewrite of `sentinel.conf` has left behind. */
-export async function removeDrafts(dataDir: string): Promise<void> {
+export async function removeTemporaryFiles(dataDir: string): Promise<void> {
   const dir = join(dataDir, 'sentinel');
   for (const name of await readdir(dir)) {
     if (/^sentinel\.conf[-.].+/.test(name)) await rm(join(dir, name), { force: true });

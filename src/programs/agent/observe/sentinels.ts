@@ -1,27 +1,27 @@
 import { join } from 'node:path';
 import { parseInfo } from '../../../redis/info.js';
 import { isList, type Reply } from '../../../redis/outcome.js';
-import { namedAddress, replicaPeers, viewOf } from '../../../redis/sentinel.js';
+import { replicaPeers, reportedAddress, viewOf } from '../../../redis/sentinel.js';
 import type { AgentContext } from '../agent-context.js';
-import { agentKeys } from '../auth/accounts.js';
-import type { Address, Known } from '../decide/known.js';
-import { REPORTED_MASTER } from '../decide/known.js';
-import { namesTheSame } from '../decide/news.js';
-import { SPINS_PERCENT } from '../decide/spinning.js';
-import type { LineEvents } from '../drive/line.js';
-import type { SentinelState } from '../drive/seen.js';
-import type { Wire } from '../drive/wire.js';
+import { agentCredentials } from '../auth/accounts.js';
+import { BUSY_LOOP_CPU_PERCENT } from '../decide/busy-loop.js';
+import type { MemberAddress, ObservedState } from '../decide/observed-state.js';
+import { REPORTED_MASTER } from '../decide/observed-state.js';
+import { isEquivalentView } from '../decide/steady-state.js';
+import type { PeerConnectionEvents } from '../drive/peer-connection.js';
+import type { MutableSentinelState } from '../drive/peer-state.js';
+import type { Transport } from '../drive/transport.js';
 import { event } from '../events.js';
 import { readText } from '../files.js';
-import { certificateIdIn } from '../tls/trust.js';
+import { certificateIdIn } from '../tls/tls-store.js';
 import type { Link } from './link.js';
-import { type Question, RespLine } from './resp-line.js';
+import { RespConnection, type RespQuery } from './resp-connection.js';
 
 /**
  * The addresses exactly as a Sentinel reports them to clients, as hostnames or IP addresses depending on how it learned
  * them.
  */
-export interface Named {
+export interface ReportedAddresses {
   master?: string;
   /** The master's port. It differs from the servers' port only after a forged hello message. */
   port?: number;
@@ -29,54 +29,54 @@ export interface Named {
 }
 
 /** The agent's connections and queries to all Sentinels. */
-export class Sentinels {
+export class SentinelConnections {
   /** The CPU usage of this pod's Sentinel. */
-  cpu?: Known['sentinelCpu'];
-  private readonly links = new Map<Address, Link>();
-  private readonly named = new Map<Address, Named>();
+  cpu?: ObservedState['sentinelCpu'];
+  private readonly links = new Map<MemberAddress, Link>();
+  private readonly reported = new Map<MemberAddress, ReportedAddresses>();
   private cpuBefore?: { readonly realAt: number; readonly ms: number };
 
   constructor(private readonly context: AgentContext) {}
 
-  line(address: Address, events: LineEvents): RespLine {
-    const { settings, sentinelPasswords, trust, reach, clock } = this.context;
+  connection(address: MemberAddress, events: PeerConnectionEvents): RespConnection {
+    const { settings, sentinelPasswords, tlsStore, endpointOf, clock } = this.context;
     const isOwn = this.isOwn(address);
     const props = {
       host: isOwn ? settings.local : address,
       port: settings.sentinelPort,
-      keys: agentKeys(settings, sentinelPasswords),
-      reach,
+      keys: agentCredentials(settings, sentinelPasswords),
+      endpointOf,
       now: () => clock.now(),
-      setup: trust && isOwn ? () => tellCertificate(settings.dataDir) : undefined,
+      setup: tlsStore && isOwn ? () => announceCertificate(settings.dataDir) : undefined,
       onReady: isOwn ? () => this.setDebug() : undefined,
     };
-    const line = new RespLine(props, events);
-    this.links.set(address, line.link);
-    return line;
+    const connection = new RespConnection(props, events);
+    this.links.set(address, connection.link);
+    return connection;
   }
 
-  link(address: Address): Link | undefined {
+  link(address: MemberAddress): Link | undefined {
     return this.links.get(address);
   }
 
   /** The addresses that a Sentinel last reported. */
-  namedBy(address: Address): Named {
-    let named = this.named.get(address);
+  reportedBy(address: MemberAddress): ReportedAddresses {
+    let named = this.reported.get(address);
     if (!named) {
       named = {};
-      this.named.set(address, named);
+      this.reported.set(address, named);
     }
     return named;
   }
 
-  private isOwn(address: Address): boolean {
+  private isOwn(address: MemberAddress): boolean {
     const { plan } = this.context;
     return plan.hasSentinel && address === plan.nearest;
   }
 
-  questions(address: Address, seen: SentinelState): ReturnType<Wire<Question>['sentinelQuestions']> {
+  queries(address: MemberAddress, seen: MutableSentinelState): ReturnType<Transport<RespQuery>['sentinelQueries']> {
     const isOwn = this.isOwn(address);
-    const named = this.namedBy(address);
+    const named = this.reportedBy(address);
     const { masterName } = this.context.settings;
     const { canonical, isFormer } = this.context.memberNames;
     const askView = ['SENTINEL', 'MASTER', masterName];
@@ -94,7 +94,7 @@ export class Sentinels {
           const isAsked = inFailover;
           inFailover = has('failover_in_progress');
           if (inFailover && !isAsked) return 'again';
-          named.master = namedAddress(name ?? null)?.host ?? master.host;
+          named.master = reportedAddress(name ?? null)?.host ?? master.host;
           named.port = master.port;
           const view = {
             master: canonical(named.master),
@@ -108,7 +108,7 @@ export class Sentinels {
             downAfter: downAfterMs,
             hasLinkedReplica: seen.view?.hasLinkedReplica,
           };
-          const isSame = namesTheSame(view, seen.view);
+          const isSame = isEquivalentView(view, seen.view);
           seen.view = view;
           seen.viewAt = askedAt;
           return isSame ? 'same' : true;
@@ -140,11 +140,11 @@ export class Sentinels {
    * Applies the `SENTINEL DEBUG` timings. A Sentinel does not persist them, so they are sent on every new connection.
    */
   private setDebug(): void {
-    const { settings, plan, sentinelPasswords, say } = this.context;
+    const { settings, plan, sentinelPasswords, log } = this.context;
     const { sentinelDebug } = settings;
     this.links.get(plan.nearest)?.ask(['SENTINEL', 'DEBUG', ...sentinelDebug], (outcome) => {
       if (outcome.kind !== 'error') return;
-      say(
+      log(
         event(
           'error',
           {},
@@ -166,7 +166,7 @@ export class Sentinels {
     if (before && this.cpuBefore.ms >= before.ms && realAt > before.realAt) {
       this.cpu = { at: clock.now(), percent: ((this.cpuBefore.ms - before.ms) / (realAt - before.realAt)) * 100 };
     }
-    return this.cpu !== undefined && this.cpu.percent < SPINS_PERCENT ? 'same' : true;
+    return this.cpu !== undefined && this.cpu.percent < BUSY_LOOP_CPU_PERCENT ? 'same' : true;
   }
 }
 
@@ -184,14 +184,14 @@ export function runningCertificate(dataDir: string): string | undefined {
  * such a name, so the connections of listed users are ignored.
  */
 export function announcedCertificate(clientList: string): string | undefined {
-  const own = clientList.split('\n').filter((line) => / user=(agent|default) /.test(line));
+  const own = clientList.split('\n').filter((connection) => / user=(agent|default) /.test(connection));
   return / name=agent-tls\.([0-9a-f]{16}) /.exec(own.join('\n'))?.[1];
 }
 
 /**
  * Puts the ID of the Sentinel's certificate in the connection name, where other agents can read it with `CLIENT LIST`.
  */
-function tellCertificate(dataDir: string): string[][] {
+function announceCertificate(dataDir: string): string[][] {
   const id = runningCertificate(dataDir);
   return id === undefined ? [] : [['CLIENT', 'SETNAME', `agent-tls.${id}`]];
 }

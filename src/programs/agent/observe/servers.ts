@@ -2,45 +2,45 @@ import { CONFIRM_CHANNEL } from '../../../contract/agent-keys.js';
 import { serverInfo } from '../../../redis/info.js';
 import { isList } from '../../../redis/outcome.js';
 import type { AgentContext } from '../agent-context.js';
-import { agentKeys } from '../auth/accounts.js';
-import type { Address, ClientsDisconnected, Plan } from '../decide/known.js';
-import { saysTheSame } from '../decide/news.js';
-import type { LineEvents } from '../drive/line.js';
-import type { ServerState } from '../drive/seen.js';
-import type { Confirmed, Purpose } from '../drive/wire.js';
+import { agentCredentials } from '../auth/accounts.js';
+import type { ClientsDisconnected, MemberAddress, PodConfig } from '../decide/observed-state.js';
+import { isEquivalentInfo } from '../decide/steady-state.js';
+import type { PeerConnectionEvents } from '../drive/peer-connection.js';
+import type { MutableServerState } from '../drive/peer-state.js';
+import type { ConfirmationResult, ConnectionPurpose } from '../drive/transport.js';
 import { parsePosition } from '../render/redis-conf.js';
 import type { MemberNames } from '../tls/member-names.js';
 import { clientsDisconnected } from './clients-disconnected.js';
 import type { Link, LinkProps } from './link.js';
-import { type Question, RespLine } from './resp-line.js';
+import { RespConnection, type RespQuery } from './resp-connection.js';
 
 /** An otherwise unused setting in which a server publishes the position of its data to other agents. */
 export const POSITION_SETTING = 'cluster-announce-hostname';
 /** The timeout of each `WAIT`. A healthy replica acknowledges within one or two milliseconds. */
-const CONFIRM_MS = 100;
+const WAIT_TIMEOUT_MS = 100;
 
 /** The agent's connections to all servers. */
-export class Servers {
+export class ServerConnections {
   /** The clients that this pod's server has disconnected because of a limit. */
   disconnected?: ClientsDisconnected;
-  private readonly links = new Map<Address, Link>();
+  private readonly links = new Map<MemberAddress, Link>();
 
   constructor(private readonly context: AgentContext) {}
 
-  line(address: Address, purpose: Purpose, events: LineEvents): RespLine {
+  connection(address: MemberAddress, purpose: ConnectionPurpose, events: PeerConnectionEvents): RespConnection {
     const { settings } = this.context;
     const host = purpose === 'peer' ? address : settings.local;
-    const line = new RespLine(serverLink(this.context, host, purpose), events);
-    if (purpose !== 'confirm') this.links.set(address, line.link);
-    return line;
+    const connection = new RespConnection(serverLink(this.context, host, purpose), events);
+    if (purpose !== 'confirm') this.links.set(address, connection.link);
+    return connection;
   }
 
-  link(address: Address): Link | undefined {
+  link(address: MemberAddress): Link | undefined {
     return this.links.get(address);
   }
 
   /** Polls the disconnect counters. They are only reported, so a change does not trigger a decision. */
-  clientsQuestion(): Question {
+  clientsQuery(): RespQuery {
     return {
       commands: () => [['INFO', 'stats']],
       take: (reply) => {
@@ -54,28 +54,32 @@ export class Servers {
 /**
  * The settings for a named connection to a server. The connection is exempt from client eviction (`maxmemory-clients`).
  */
-export function serverLink({ settings, passwords, reach, clock }: AgentContext, host: string, name: string): LinkProps {
+export function serverLink(
+  { settings, passwords, endpointOf, clock }: AgentContext,
+  host: string,
+  name: string,
+): LinkProps {
   const setup = [
     ['CLIENT', 'NO-EVICT', 'ON'],
     ['CLIENT', 'SETNAME', `agent-${name}`],
   ];
-  const keys = agentKeys(settings, passwords);
-  return { host, port: settings.redisPort, keys, reach, now: () => clock.now(), setup };
+  const keys = agentCredentials(settings, passwords);
+  return { host, port: settings.redisPort, keys, endpointOf, now: () => clock.now(), setup };
 }
 
-export function serverQuestions(
-  seen: ServerState,
+export function serverQueries(
+  seen: MutableServerState,
   { canonical }: MemberNames,
-): Readonly<Record<'info' | 'position', Question>> {
+): Readonly<Record<'info' | 'position', RespQuery>> {
   return {
     info: {
       commands: () => [['INFO', 'replication', 'persistence']],
       take: (reply, askedAt) => {
-        const told = typeof reply === 'string' ? serverInfo(reply) : undefined;
-        if (!told) return false;
-        const replicas = told.replicas.map((one) => ({ ...one, address: canonical(one.address) }));
-        const info = { ...told, master: canonical(told.master), replicas };
-        const isSame = saysTheSame(info, seen.info);
+        const parsed = typeof reply === 'string' ? serverInfo(reply) : undefined;
+        if (!parsed) return false;
+        const replicas = parsed.replicas.map((one) => ({ ...one, address: canonical(one.address) }));
+        const info = { ...parsed, master: canonical(parsed.master), replicas };
+        const isSame = isEquivalentInfo(info, seen.info);
         seen.info = info;
         seen.infoAt = askedAt;
         return isSame ? 'same' : true;
@@ -93,12 +97,12 @@ export function serverQuestions(
   };
 }
 
-export function confirmQuestion({ minReplicas }: Plan, confirmed: (round: Confirmed) => boolean): Question {
+export function confirmQuery({ minReplicas }: PodConfig, confirmed: (round: ConfirmationResult) => boolean): RespQuery {
   return {
     // `WAIT` only waits for the last command that this connection replicated, so without a new one, old
     // acknowledgements would count. `PUBLISH` is replicated but changes no data.
     unanswered: ['PUBLISH', CONFIRM_CHANNEL, '?'],
-    commands: () => [['WAIT', String(minReplicas), String(CONFIRM_MS)]],
+    commands: () => [['WAIT', String(minReplicas), String(WAIT_TIMEOUT_MS)]],
     take: (reply, askedAt) => {
       if (typeof reply !== 'number') return false;
       return confirmed({ askedAt, replicas: reply }) ? 'same' : true;

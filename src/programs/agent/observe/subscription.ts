@@ -1,8 +1,8 @@
 import { LEASE_CHANNEL } from '../../../contract/agent-keys.js';
 import type { Reply } from '../../../redis/outcome.js';
 import type { AgentContext } from '../agent-context.js';
-import { agentKeys } from '../auth/accounts.js';
-import type { Address } from '../decide/known.js';
+import { agentCredentials } from '../auth/accounts.js';
+import type { MemberAddress } from '../decide/observed-state.js';
 import type { MemberNames } from '../tls/member-names.js';
 import { Link, type LinkProps } from './link.js';
 import { serverLink } from './servers.js';
@@ -26,7 +26,7 @@ const RECONNECT_MS = 1000;
  * The interval between pings that detect a dead connection. Only a connection to another pod's Sentinel can be
  * partitioned.
  */
-const PING_MS = 10_000;
+const PING_INTERVAL_MS = 10_000;
 
 /** A Pub/Sub subscription that reconnects automatically. */
 export class Subscription {
@@ -42,9 +42,9 @@ export class Subscription {
 
   /** Returns the time of the next run. */
   tick(now: number): number {
-    const pause = this.link.standingSince === undefined ? RECONNECT_MS : PING_MS;
+    const pause = this.link.connectedSince === undefined ? RECONNECT_MS : PING_INTERVAL_MS;
     if (now < this.attemptAt + pause) return this.attemptAt + pause;
-    if (this.pinging) this.link.giveUp();
+    if (this.pinging) this.link.abort();
     this.attemptAt = now;
     this.pinging = true;
     this.link.ask(['PING'], () => {
@@ -58,23 +58,23 @@ export class Subscription {
  * Subscribes to the nearest Sentinel's events. An event only triggers an early poll, so a lost event causes nothing
  * worse than a delay.
  */
-export function sentinelEvents(context: AgentContext, told: () => void): Subscription {
-  const { settings, plan, sentinelPasswords, reach, clock } = context;
+export function sentinelEvents(context: AgentContext, notify: () => void): Subscription {
+  const { settings, plan, sentinelPasswords, endpointOf, clock } = context;
   const props = {
     host: plan.hasSentinel ? settings.local : plan.nearest,
     port: settings.sentinelPort,
-    keys: agentKeys(settings, sentinelPasswords),
-    reach,
+    keys: agentCredentials(settings, sentinelPasswords),
+    endpointOf,
     now: () => clock.now(),
   };
-  return new Subscription(props, SENTINEL_CHANNELS, told);
+  return new Subscription(props, SENTINEL_CHANNELS, notify);
 }
 
 /** Subscribes to the master's lease renewals, which reach this pod's server through replication. */
-export function leaseEvents(context: AgentContext, told: () => void): Subscription {
+export function leaseEvents(context: AgentContext, notify: () => void): Subscription {
   const { settings, plan, memberNames } = context;
   return new Subscription(serverLink(context, settings.local, 'lease-events'), [LEASE_CHANNEL], (push) => {
-    if (isLeaseRenewal(push, plan.servers, memberNames)) told();
+    if (isLeaseRenewal(push, plan.servers, memberNames)) notify();
   });
 }
 
@@ -82,7 +82,7 @@ export function leaseEvents(context: AgentContext, told: () => void): Subscripti
  * Whether a message is a member's lease renewal. The channel must be checked, because any client can send messages to this
  * connection with `CLIENT TRACKING REDIRECT`, regardless of its channel permissions.
  */
-export function isLeaseRenewal(push: readonly Reply[], servers: readonly Address[], names: MemberNames): boolean {
+export function isLeaseRenewal(push: readonly Reply[], servers: readonly MemberAddress[], names: MemberNames): boolean {
   const [, channel, sender] = push;
   return channel === LEASE_CHANNEL && typeof sender === 'string' && servers.includes(names.canonical(sender));
 }

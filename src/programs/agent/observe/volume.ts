@@ -1,15 +1,15 @@
 import { access, mkdir, readdir, readFile, rename, rm, stat, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { factPath } from '../config/paths.js';
-import type { Data } from '../decide/known.js';
-import { NO_DATA, UNTOLD } from '../decide/position.js';
-import { APPEND_ONLY, type AppendOnlyFiles, readAt, readManifest } from './append-only.js';
+import type { VolumeData } from '../decide/observed-state.js';
+import { NO_DATA, UNKNOWN_POSITION } from '../decide/position.js';
+import { AOF_DIR, type AppendOnlyFiles, readAt, readManifest } from './append-only.js';
 import { readPosition } from './marks.js';
 import { HEADER_BYTES, parseEngineVersion, readRdbHeader, whyUnreadable } from './rdb-header.js';
 
 /** The result of inspecting the volume before the server starts. */
-export interface VolumeLook {
-  readonly data: Data;
+export interface VolumeInspection {
+  readonly data: VolumeData;
   /** Changes whenever a data file changes, so that a load failure is remembered only for the files that caused it. */
   readonly fingerprint: string;
   /** The leftover files that were removed, each with its size in bytes. */
@@ -24,7 +24,7 @@ export interface LoadFailure {
 }
 
 /** The free space that a server's first file may need. A test file of this size is written before each start. */
-const ROOM_BYTES = 65_536;
+const MIN_FREE_BYTES = 65_536;
 const SNAPSHOT = 'dump.rdb';
 /**
  * Temporary files of an AOF rewrite or full sync that was killed. Each can be as large as the dataset, and the engine
@@ -36,7 +36,7 @@ const SNAPSHOT_END = 0xff;
 const SNAPSHOT_TAIL = 9;
 
 /** The server's data directory, `DATA_DIR/redis`. */
-export class Volume {
+export class DataDirectory {
   private readonly dir: string;
 
   constructor(
@@ -52,18 +52,18 @@ export class Volume {
    * Creates the data directory and checks that it is writable.
    * @throws Error if the volume is read-only or full
    */
-  async makeRoom(): Promise<void> {
-    await assertRoom(this.dir);
+  async freeSpace(): Promise<void> {
+    await assertWritable(this.dir);
   }
 
   /**
    * @param version the engine's `--version` line
    * @param incarnationId only marks with this ID determine the position
    */
-  async look(version: string, failure: LoadFailure | undefined, incarnationId?: string): Promise<VolumeLook> {
+  async inspect(version: string, failure: LoadFailure | undefined, incarnationId?: string): Promise<VolumeInspection> {
     const removed = await this.removeLeftovers();
-    if (this.snapshots) return { ...(await this.lookAtSnapshot(version, failure)), removed };
-    const folder = join(this.dir, APPEND_ONLY);
+    if (this.snapshots) return { ...(await this.inspectSnapshot(version, failure)), removed };
+    const folder = join(this.dir, AOF_DIR);
     const names = (await readdir(folder).catch(() => [])).sort();
     const fingerprint = await fingerprintOf(folder, names);
     const firstStart = await exists(factPath(this.dataDir, 'first-start'));
@@ -89,10 +89,10 @@ export class Volume {
    * Inspects a volume that uses RDB snapshots. A snapshot records no position, so all snapshots rank equally, and above
    * an empty volume.
    */
-  private async lookAtSnapshot(
+  private async inspectSnapshot(
     version: string,
     failure: LoadFailure | undefined,
-  ): Promise<Pick<VolumeLook, 'data' | 'fingerprint'>> {
+  ): Promise<Pick<VolumeInspection, 'data' | 'fingerprint'>> {
     const names = [SNAPSHOT];
     const fingerprint = await fingerprintOf(this.dir, names);
     const firstStart = await exists(join(this.dataDir, 'redis.first-start'));
@@ -102,7 +102,10 @@ export class Volume {
     const there = !(await exists(join(this.dataDir, 'redis.incomplete')));
     const file = { manifest: SNAPSHOT, base: SNAPSHOT, increments: [] };
     const fault = await faultOf(this.dir, file, version, isOf(failure, fingerprint) ? failure : undefined);
-    return { data: { there, firstStart, position: there && !fault ? UNTOLD : NO_DATA, ...fault }, fingerprint };
+    return {
+      data: { there, firstStart, position: there && !fault ? UNKNOWN_POSITION : NO_DATA, ...fault },
+      fingerprint,
+    };
   }
 
   /**
@@ -110,7 +113,7 @@ export class Volume {
    * disk space used.
    */
   async setAside(): Promise<string> {
-    const data = this.snapshots ? SNAPSHOT : APPEND_ONLY;
+    const data = this.snapshots ? SNAPSHOT : AOF_DIR;
     const damaged = join(this.dir, `${data}.damaged`);
     await rm(damaged, { recursive: true, force: true });
     await rename(join(this.dir, data), damaged);
@@ -122,8 +125,8 @@ export class Volume {
    * Undoes `setAside()` and returns the restored path. Returns undefined if nothing was set aside, or if the server has
    * since written files other than a copy of its master's data.
    */
-  async putBack(): Promise<string | undefined> {
-    const data = join(this.dir, this.snapshots ? SNAPSHOT : APPEND_ONLY);
+  async restoreSetAside(): Promise<string | undefined> {
+    const data = join(this.dir, this.snapshots ? SNAPSHOT : AOF_DIR);
     const damaged = `${data}.damaged`;
     if (!(await exists(damaged))) return undefined;
     const isCopy = await exists(factPath(this.dataDir, 'incomplete'));
@@ -135,7 +138,7 @@ export class Volume {
 
   private async removeLeftovers(): Promise<string[]> {
     const removed: string[] = [];
-    for (const folder of [this.dir, join(this.dir, APPEND_ONLY)]) {
+    for (const folder of [this.dir, join(this.dir, AOF_DIR)]) {
       for (const name of await readdir(folder).catch(() => [])) {
         // Even without persistence, the server would load a dump that an earlier full sync left behind.
         const stale = !this.persistent && folder === this.dir && name === SNAPSHOT;
@@ -151,18 +154,18 @@ export class Volume {
 }
 
 /** @throws Error if the directory cannot be created or written */
-export async function assertRoom(dir: string): Promise<void> {
-  const room = join(dir, '.room');
+export async function assertWritable(dir: string): Promise<void> {
+  const diskUsage = join(dir, '.room');
   try {
     await mkdir(dir, { recursive: true, mode: 0o700 });
-    await writeFile(room, Buffer.alloc(ROOM_BYTES));
+    await writeFile(diskUsage, Buffer.alloc(MIN_FREE_BYTES));
   } catch (error) {
     const { code } = error as NodeJS.ErrnoException;
     throw new Error(
       `volume: ${dir} cannot be written by uid ${process.getuid?.()} (${code}), so nothing was started. Check whether the volume is read-only or full, or the pod lacks fsGroup`,
     );
   } finally {
-    await rm(room, { force: true }).catch(() => {});
+    await rm(diskUsage, { force: true }).catch(() => {});
   }
 }
 
@@ -170,7 +173,7 @@ function isOf(failure: LoadFailure | undefined, fingerprint: string): boolean {
   return failure !== undefined && (failure.fingerprint ?? fingerprint) === fingerprint;
 }
 
-type Damage = Pick<Data, 'fault' | 'foreign'> | undefined;
+type Damage = Pick<VolumeData, 'fault' | 'foreign'> | undefined;
 
 async function faultOf(
   folder: string,
@@ -184,7 +187,7 @@ async function faultOf(
   }
   const foreign = base && (await foreignFault(folder, base, versionLine));
   if (foreign) return { fault: foreign, foreign: true };
-  const cut = base && (await cutShort(folder, base));
+  const cut = base && (await truncated(folder, base));
   if (cut) return { fault: cut };
   if (!failure) return undefined;
   return {
@@ -198,7 +201,7 @@ async function foreignFault(folder: string, base: string, versionLine: string): 
   return header && version ? whyUnreadable(base, header, version) : undefined;
 }
 
-async function cutShort(folder: string, base: string): Promise<string | undefined> {
+async function truncated(folder: string, base: string): Promise<string | undefined> {
   const path = join(folder, base);
   const { size } = await stat(path);
   if (size === 0) return `${base} is empty`;

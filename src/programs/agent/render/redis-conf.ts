@@ -1,7 +1,7 @@
 import type { Login } from '../auth/accounts.js';
-import type { Address, Position } from '../decide/known.js';
-import type { TlsConfig } from '../tls/trust.js';
-import { listening } from './listening.js';
+import type { DataPosition, MemberAddress } from '../decide/observed-state.js';
+import type { TlsConfig } from '../tls/tls-store.js';
+import { listenDirectives } from './listen-directives.js';
 import { quoted } from './quoted.js';
 
 /**
@@ -22,18 +22,18 @@ export interface RedisConfInput {
   /** The path of the PID file. See `pidFilePath`. */
   readonly pidFile: string;
   /** The address that the server announces to its master. */
-  readonly me: Address;
+  readonly me: MemberAddress;
   /** The authentication lines. */
-  readonly admission: readonly string[];
+  readonly authLines: readonly string[];
   /** The credentials that the server uses to replicate from a master. */
   readonly login: Login;
   /** Undefined without TLS. */
   readonly tls?: TlsConfig;
   /** The master to replicate from. If undefined, the server starts as a master. */
-  readonly master?: Address;
+  readonly master?: MemberAddress;
   /** @default - the same as `port` */
   readonly masterPort?: number;
-  readonly position?: Position;
+  readonly position?: DataPosition;
 }
 
 /**
@@ -41,13 +41,26 @@ export interface RedisConfInput {
  * empty replica. The agent raises the priority after the first sync.
  */
 export function redisConf(input: RedisConfInput): string {
-  const { common, busyReplyMs, bind, port, dir, pidFile, me, admission, login, tls, master, position } = input;
+  const {
+    common,
+    busyReplyMs,
+    bind,
+    port,
+    dir,
+    pidFile,
+    me,
+    authLines: admission,
+    login,
+    tls,
+    master,
+    position,
+  } = input;
   const lines = [
     // This line comes first, so that the user's configuration can override it.
     `busy-reply-threshold ${busyReplyMs}`,
     common.trimEnd(),
     `bind ${bind}`,
-    ...listening('redis', port, tls),
+    ...listenDirectives('redis', port, tls),
     `dir ${quoted(dir)}`,
     `pidfile ${quoted(pidFile)}`,
     `replica-announce-ip ${me}`,
@@ -56,7 +69,7 @@ export function redisConf(input: RedisConfInput): string {
     ...(login.user === undefined ? [] : [`masteruser ${login.user}`]),
     ...(login.password === undefined ? [] : [`masterauth ${quoted(login.password)}`]),
     'replica-priority 0',
-    ...(position ? [`cluster-announce-hostname ${positionText(position)}`] : []),
+    ...(position ? [`cluster-announce-hostname ${encodePosition(position)}`] : []),
     ...(master === undefined ? [] : [`replicaof ${master} ${input.masterPort ?? port}`]),
   ];
   return `${lines.join('\n')}\n`;
@@ -67,11 +80,11 @@ export function redisConf(input: RedisConfInput): string {
  * effect outside Redis Cluster, and is one of the few free-text settings that can change at runtime. It allows letters,
  * digits, dots and dashes.
  */
-export function positionText({ epoch, offset, bytes }: Position): string {
+export function encodePosition({ epoch, offset, bytes }: DataPosition): string {
   return `position.${epoch}.${offset}.${bytes}`;
 }
 
-export function parsePosition(text: string): Position | undefined {
+export function parsePosition(text: string): DataPosition | undefined {
   const match = /^position\.(\d+)\.(\d+)\.(\d+)$/.exec(text);
   return match ? { epoch: Number(match[1]), offset: Number(match[2]), bytes: Number(match[3]) } : undefined;
 }

@@ -1,8 +1,8 @@
 import { createHash } from 'node:crypto';
 import type { Login } from '../auth/accounts.js';
-import type { Address } from '../decide/known.js';
-import type { TlsConfig } from '../tls/trust.js';
-import { listening } from './listening.js';
+import type { MemberAddress } from '../decide/observed-state.js';
+import type { TlsConfig } from '../tls/tls-store.js';
+import { listenDirectives } from './listen-directives.js';
 import { quoted } from './quoted.js';
 
 export interface SentinelConfInput {
@@ -17,20 +17,20 @@ export interface SentinelConfInput {
   readonly dir: string;
   readonly masterName: string;
   readonly quorum: number;
-  readonly me: Address;
-  readonly servers: readonly Address[];
-  readonly sentinels: readonly Address[];
+  readonly me: MemberAddress;
+  readonly servers: readonly MemberAddress[];
+  readonly sentinels: readonly MemberAddress[];
   /** The Sentinels' IDs, by ordinal. */
   readonly sentinelIds: readonly string[];
   /** The authentication lines. */
-  readonly admission: readonly string[];
+  readonly authLines: readonly string[];
   /** The credentials that the Sentinel uses for the servers. */
   readonly serverLogin: Login;
   /** The credentials that the Sentinel uses for other Sentinels. */
   readonly sentinelLogin: Login;
   /** Undefined without TLS. */
   readonly tls?: TlsConfig;
-  readonly master: Address;
+  readonly master: MemberAddress;
   readonly configEpoch: number;
   readonly leaderEpoch: number;
   readonly currentEpoch: number;
@@ -44,10 +44,10 @@ export interface SentinelConfInput {
 export function sentinelConf(input: SentinelConfInput): string {
   const { masterName: name, port, redisPort, me, master, serverLogin, sentinelLogin } = input;
   const lines = [
-    ...listening('sentinel', port, input.tls),
+    ...listenDirectives('sentinel', port, input.tls),
     `bind ${input.bind}`,
     `dir ${quoted(input.dir)}`,
-    ...input.admission,
+    ...input.authLines,
     ...(sentinelLogin.user === undefined ? [] : [`sentinel sentinel-user ${sentinelLogin.user}`]),
     ...(sentinelLogin.password === undefined ? [] : [`sentinel sentinel-pass ${quoted(sentinelLogin.password)}`]),
     `sentinel myid ${input.sentinelIds[input.sentinels.indexOf(me)]}`,
@@ -79,16 +79,16 @@ export function identity(...words: readonly (string | number)[]): string {
 }
 
 /** The state that is carried over from a Sentinel's previous configuration file. */
-export interface RememberedState {
-  readonly master?: Address;
+export interface PreviousSentinelState {
+  readonly master?: MemberAddress;
   readonly configEpoch: number;
   readonly leaderEpoch: number;
   readonly currentEpoch: number;
 }
 
 /** Extracts the master and the epochs from `sentinel.conf`. A missing or invalid epoch is read as 0. */
-export function readSentinelConf(text: string | undefined, masterName: string): RememberedState {
-  let master: Address | undefined;
+export function readSentinelConf(text: string | undefined, masterName: string): PreviousSentinelState {
+  let master: MemberAddress | undefined;
   const epochs = { 'config-epoch': 0, 'leader-epoch': 0, 'current-epoch': 0 };
   for (const line of (text ?? '').split('\n')) {
     const [sentinel, key, ...rest] = line.trim().split(/\s+/);

@@ -5,13 +5,13 @@ import { formatAddress } from '../../../redis/address.js';
 import { ask } from '../../../redis/connection.js';
 import type { Endpoint } from '../../../redis/endpoint.js';
 import { describe, type Outcome } from '../../../redis/outcome.js';
-import { namedAddress } from '../../../redis/sentinel.js';
+import { reportedAddress } from '../../../redis/sentinel.js';
 import { loginOf } from '../auth/accounts.js';
 import { Passwords } from '../auth/passwords.js';
 import type { AgentSettings } from '../config/agent-settings.js';
 import { AGENT_LIMITS } from '../observe/link.js';
 import { readCertificate } from '../tls/certificate.js';
-import { demandsOf, dialsTls } from '../tls/trust.js';
+import { certificateRequirements, dialsTls } from '../tls/tls-store.js';
 
 /**
  * Opens a new connection through the Service of each member, to the master that each Sentinel returns, and through each of
@@ -32,7 +32,7 @@ export async function testConnections(settings: AgentSettings, services: readonl
   const askSentinel = async (host: string): Promise<ConnectionTest> => {
     const endpoint = { host, port: sentinelPort, ...loginOf(settings, 'agent', sentinelPassword(settings)) };
     const outcome = await send(endpoint, 'SENTINEL', 'GET-MASTER-ADDR-BY-NAME', masterName);
-    const master = outcome.kind === 'reply' ? namedAddress(outcome.reply) : undefined;
+    const master = outcome.kind === 'reply' ? reportedAddress(outcome.reply) : undefined;
     if (!master) return resultOf(host, sentinelPort, outcome);
     return { ...resultOf(host, sentinelPort, await send(master, 'PING')), master: formatAddress(master) };
   };
@@ -58,7 +58,7 @@ function sentinelPassword({ keptDir, sentinelPassword: source }: AgentSettings):
 /** Verifies the CA but not the name, because a user's certificate need not have the full name of every Service. */
 function tlsOptions(settings: AgentSettings): Endpoint['tls'] {
   if (!settings.tls || !dialsTls(settings)) return undefined;
-  const { value, fault } = readCertificate(settings.tls.dir, demandsOf(settings, settings.tls));
+  const { value, fault } = readCertificate(settings.tls.dir, certificateRequirements(settings, settings.tls));
   if (!value) throw new Error(`tls: ${fault}`);
   return { ca: value.ca, cert: value.cert, key: value.key, checkServerIdentity: () => undefined };
 }

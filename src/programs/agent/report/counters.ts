@@ -5,7 +5,7 @@ import type { AgentEvent } from '../events.js';
  * A server that has not replied for this long is counted as unresponsive. Shorter delays are normal on a busy node or a
  * slow disk.
  */
-const SILENCE_MS = 500;
+const UNRESPONSIVE_MS = 500;
 
 /**
  * The events that count as a failover: one run by an agent, or a Sentinel's promotion that was announced to all
@@ -16,7 +16,7 @@ const FAILOVERS: readonly EventName[] = ['switched', 'proclaimed'];
 /** Counters for the agent's metrics. */
 export class Counters {
   readonly decisions = new Map<EventName, number>();
-  /** How often this pod's server has left a command unanswered for at least `SILENCE_MS`. */
+  /** How often this pod's server has left a command unanswered for at least `UNRESPONSIVE_MS`. */
   silences = 0;
   longestSilenceMs = 0;
   failovers = 0;
@@ -39,7 +39,7 @@ export class Counters {
 
   silence(pendingSince: number | undefined, now: number): void {
     const ms = pendingSince === undefined ? 0 : now - pendingSince;
-    if (ms < SILENCE_MS) {
+    if (ms < UNRESPONSIVE_MS) {
       this.counted = false;
       return;
     }

@@ -1,17 +1,17 @@
 import type { AgentLogEvent } from '../../../contract/agent-events.js';
 import { createLogger } from '../../runtime/log.js';
-import { type AgentEvent, event, lineOf } from '../events.js';
+import { type AgentEvent, event, formatEvent } from '../events.js';
 
 /** The minimum interval between log lines with the same reason. */
-const AGAIN_MS = 30_000;
+const LOG_REPEAT_INTERVAL_MS = 30_000;
 /** The maximum number of reasons that are tracked for rate limiting. */
-const REMEMBERED = 32;
+const MAX_TRACKED_REASONS = 32;
 
-const log = createLogger<AgentLogEvent>('agent', process.stderr);
+const logger = createLogger<AgentLogEvent>('agent', process.stderr);
 
 /** Logs an event on standard error, because standard output carries the result of the `status` command. */
-export function say(event: AgentEvent): void {
-  log({ event: event.name, ...event.fields, message: lineOf(event) });
+export function log(event: AgentEvent): void {
+  logger({ event: event.name, ...event.fields, message: formatEvent(event) });
 }
 
 export interface WaitingFor {
@@ -23,34 +23,34 @@ export interface WaitingFor {
 /**
  * Tracks why components of the pod are waiting, for the status report and metrics. Logs each reason with a rate limit.
  */
-export class Waiting {
+export class WaitTracker {
   /** The current reason of each waiting component, such as `server`, `sentinel` or `agent`. */
   readonly reasons = new Map<string, WaitingFor>();
-  private readonly saidAt = new Map<string, number>();
+  private readonly loggedAt = new Map<string, number>();
 
   /** @param now a monotonic clock, in milliseconds */
   constructor(
     private readonly now: () => number,
-    private readonly tell: (event: AgentEvent) => void = say,
+    private readonly emit: (event: AgentEvent) => void = log,
   ) {}
 
   /**
    * Records why a component is waiting, and logs the reason unless it was logged recently.
    * @param name `error` if a person has to intervene
    */
-  because(who: string, reason: string, name: 'waiting' | 'error' = 'waiting'): void {
+  set(who: string, reason: string, name: 'waiting' | 'error' = 'waiting'): void {
     const now = this.now();
     const before = this.reasons.get(who);
     if (before?.reason !== reason) this.reasons.set(who, { reason, since: before?.since ?? now });
-    if (now - (this.saidAt.get(reason) ?? Number.NEGATIVE_INFINITY) < AGAIN_MS) return;
-    this.saidAt.delete(reason);
-    this.saidAt.set(reason, now);
-    const [oldest] = this.saidAt.keys();
-    if (this.saidAt.size > REMEMBERED && oldest !== undefined) this.saidAt.delete(oldest);
-    this.tell(event(name, {}, reason));
+    if (now - (this.loggedAt.get(reason) ?? Number.NEGATIVE_INFINITY) < LOG_REPEAT_INTERVAL_MS) return;
+    this.loggedAt.delete(reason);
+    this.loggedAt.set(reason, now);
+    const [oldest] = this.loggedAt.keys();
+    if (this.loggedAt.size > MAX_TRACKED_REASONS && oldest !== undefined) this.loggedAt.delete(oldest);
+    this.emit(event(name, {}, reason));
   }
 
-  over(who: string): void {
+  clear(who: string): void {
     this.reasons.delete(who);
   }
 

@@ -1,14 +1,14 @@
 import { createServer, type Server, type Socket } from 'node:net';
-import type { NotReady, ReadinessOf } from '../http/readiness.js';
+import type { NotReady, ReadinessKind } from '../http/readiness.js';
 
 /**
  * The role for which clients may be routed to this pod's server. `none`: do not route to it. `unsure`: there is no
  * evidence that the previous role has changed.
  */
-export type Role = 'master' | 'replica' | 'none' | 'unsure';
+export type RoutingRole = 'master' | 'replica' | 'none' | 'unsure';
 
 /** Derives the role from the same readiness checks that the proxies use. */
-export function roleOf(readyz: (of: ReadinessOf) => NotReady | undefined): Role {
+export function roleOf(readyz: (of: ReadinessKind) => NotReady | undefined): RoutingRole {
   const master = readyz('master');
   if (!master) return 'master';
   if (!readyz('replica')) return 'replica';
@@ -16,11 +16,11 @@ export function roleOf(readyz: (of: ReadinessOf) => NotReady | undefined): Role 
 }
 
 /** The interval at which an unchanged role is sent again, so that clients can detect an unresponsive node. */
-const AGAIN_MS = 5000;
+const HEARTBEAT_INTERVAL_MS = 5000;
 /** The maximum number of clients. A thousand clients use 7 MiB of the agent's memory and 0.7% of a CPU. */
 const MAX_LISTENERS = 2000;
 /** A client is disconnected if more than this many bytes are waiting to be sent to it. */
-const MAX_UNREAD = 1024;
+const MAX_UNREAD_BYTES = 1024;
 /** A client sends only newlines: a greeting for service meshes, and one for each role. Several can arrive together. */
 const KEEPALIVE = /^\n{1,64}$/;
 
@@ -34,9 +34,9 @@ const KEEPALIVE = /^\n{1,64}$/;
 export class RoleFeed {
   private readonly listeners = new Set<Socket>();
   private server?: Server;
-  private said: Role = 'unsure';
+  private lastSent: RoutingRole = 'unsure';
 
-  constructor(private readonly role: () => Role) {}
+  constructor(private readonly role: () => RoutingRole) {}
 
   /**
    * Starts listening, and rejects if that fails.
@@ -44,20 +44,20 @@ export class RoleFeed {
    */
   async serve(port: number, bind: string): Promise<void> {
     const server = createServer({ noDelay: true, keepAlive: true, keepAliveInitialDelay: 60_000 }, (socket) =>
-      this.welcome(socket),
+      this.accept(socket),
     );
     server.maxConnections = MAX_LISTENERS;
     await new Promise<void>((resolve, reject) => {
       server.once('error', reject);
       server.listen({ port, ...(bind.startsWith('*') ? {} : { host: bind.split(' ')[0] }) }, resolve);
     });
-    setInterval(() => this.tell(), AGAIN_MS).unref();
+    setInterval(() => this.send(), HEARTBEAT_INTERVAL_MS).unref();
     this.server = server;
   }
 
   /** Sends the role if it has changed. */
-  look(): void {
-    if (this.listeners.size > 0 && this.role() !== this.said) this.tell();
+  update(): void {
+    if (this.listeners.size > 0 && this.role() !== this.lastSent) this.send();
   }
 
   close(): void {
@@ -65,22 +65,22 @@ export class RoleFeed {
     for (const listener of this.listeners) listener.destroy();
   }
 
-  private tell(): void {
+  private send(): void {
     if (this.listeners.size === 0) return;
-    this.said = this.role();
+    this.lastSent = this.role();
     for (const listener of this.listeners) {
-      if (listener.writableLength > MAX_UNREAD) listener.destroy();
-      else listener.write(`${this.said}\n`);
+      if (listener.writableLength > MAX_UNREAD_BYTES) listener.destroy();
+      else listener.write(`${this.lastSent}\n`);
     }
   }
 
-  private welcome(socket: Socket): void {
+  private accept(socket: Socket): void {
     socket.on('error', () => socket.destroy());
     socket.on('close', () => this.listeners.delete(socket));
     socket.on('data', (chunk) => KEEPALIVE.test(chunk.toString('latin1')) || socket.destroy());
     this.listeners.add(socket);
     // If the role has changed, send it to the other clients too.
-    if (this.role() !== this.said) this.tell();
-    else socket.write(`${this.said}\n`);
+    if (this.role() !== this.lastSent) this.send();
+    else socket.write(`${this.lastSent}\n`);
   }
 }

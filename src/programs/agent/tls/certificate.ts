@@ -7,7 +7,7 @@ import { join } from 'node:path';
 export const TLS_FILES = { cert: 'tls.crt', key: 'tls.key', ca: 'ca.crt' } as const;
 
 /** A validated certificate with its private key and CA bundle, all in PEM format. */
-export interface Certificate {
+export interface ValidatedCertificate {
   readonly cert: string;
   readonly key: string;
   readonly ca: string;
@@ -19,13 +19,13 @@ export interface Certificate {
 
 /** A certificate read from the mounted Secret, or the reason why it cannot be used. */
 export interface MountedCertificate {
-  readonly value?: Certificate;
+  readonly value?: ValidatedCertificate;
   readonly fault?: string;
   /** One of the files does not exist. */
   readonly missing?: boolean;
 }
 
-export interface Demands {
+export interface CertificateRequirements {
   /** The hostname of this pod, which the certificate must cover. */
   readonly host: string;
   /** The certificate must also be valid for client authentication. */
@@ -43,7 +43,7 @@ const CLIENT_AUTH = '1.3.6.1.5.5.7.3.2';
  * Reads the mounted certificate, and checks that peers and clients will accept it. Error messages never contain any
  * part of the key.
  */
-export function readCertificate(dir: string, demands: Demands): MountedCertificate {
+export function readCertificate(dir: string, requirements: CertificateRequirements): MountedCertificate {
   const files: Record<string, string> = {};
   for (const [part, name] of Object.entries(TLS_FILES)) {
     try {
@@ -57,14 +57,17 @@ export function readCertificate(dir: string, demands: Demands): MountedCertifica
   }
   const { cert = '', key = '', ca = '' } = files;
   try {
-    return { value: checked({ cert, key, ca }, demands) };
+    return { value: checked({ cert, key, ca }, requirements) };
   } catch (error) {
     return { fault: (error as Error).message };
   }
 }
 
 /** @throws Error if the certificate cannot be used */
-function checked(files: Pick<Certificate, 'cert' | 'key' | 'ca'>, { host, asClient, now }: Demands): Certificate {
+function checked(
+  files: Pick<ValidatedCertificate, 'cert' | 'key' | 'ca'>,
+  { host, asClient, now }: CertificateRequirements,
+): ValidatedCertificate {
   const chain = certificatesIn(files.cert, TLS_FILES.cert);
   const authorities = certificatesIn(files.ca, TLS_FILES.ca);
   const [leaf] = chain as [X509Certificate];
@@ -73,7 +76,7 @@ function checked(files: Pick<Certificate, 'cert' | 'key' | 'ca'>, { host, asClie
       `${TLS_FILES.key} does not match the certificate in ${TLS_FILES.cert}. Use the key that the certificate was issued for`,
     );
   }
-  const path = pathToAuthority(chain, authorities);
+  const path = chainToCa(chain, authorities);
   for (const one of path) checkTime(one, now);
   checkName(leaf, host);
   checkUsage(leaf, asClient);
@@ -103,10 +106,7 @@ function privateKeyIn(text: string): KeyObject {
 }
 
 /** Builds the chain from the leaf certificate to a CA in the bundle, and throws if there is none. */
-function pathToAuthority(
-  chain: readonly X509Certificate[],
-  authorities: readonly X509Certificate[],
-): X509Certificate[] {
+function chainToCa(chain: readonly X509Certificate[], authorities: readonly X509Certificate[]): X509Certificate[] {
   const path = [chain[0] as X509Certificate];
   for (let length = 0; length <= chain.length; length++) {
     const last = path.at(-1) as X509Certificate;
@@ -140,7 +140,7 @@ function checkTime({ validFrom, validTo, subject }: X509Certificate, now: number
 }
 
 /** Whether the certificate is valid for a hostname or IP address. */
-export function isOf({ cert }: Certificate, host: string): boolean {
+export function isValidFor({ cert }: ValidatedCertificate, host: string): boolean {
   return holdsName(new X509Certificate(cert), host);
 }
 

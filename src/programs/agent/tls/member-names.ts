@@ -1,8 +1,8 @@
 import { isIP } from 'node:net';
 import type { AgentSettings } from '../config/agent-settings.js';
-import type { Address } from '../decide/known.js';
+import type { MemberAddress } from '../decide/observed-state.js';
 import type { FormerAddresses } from '../observe/address-watch.js';
-import { type Addresses, withoutDot } from '../observe/names.js';
+import { type MemberAddresses, withoutDot } from '../observe/dns.js';
 
 /**
  * Translates between the two forms of a member's address. Members are addressed by hostname with TLS and by IP address
@@ -10,16 +10,16 @@ import { type Addresses, withoutDot } from '../observe/names.js';
  */
 export interface MemberNames {
   /** Converts a reported address to the form used in the plan. An unknown address is returned unchanged. */
-  canonical(told: Address): Address;
-  /** Returns the member's hostname if `told` is a hostname, and otherwise its address in the plan. */
-  like(told: string | undefined, member: Address): Address;
+  canonical(reported: MemberAddress): MemberAddress;
+  /** Returns the member's hostname if `reported` is a hostname, and otherwise its address in the plan. */
+  like(reported: string | undefined, member: MemberAddress): MemberAddress;
   /** Whether this was a member's address before its Service got a new ClusterIP. `canonical` translates it too. */
-  isFormer(address: Address): boolean;
+  isFormer(address: MemberAddress): boolean;
 }
 
 /** Leaves all addresses unchanged. */
-export const SAME_NAMES: MemberNames = {
-  canonical: (told) => told,
+export const IDENTITY_NAMES: MemberNames = {
+  canonical: (reported) => reported,
   like: (_told, member) => member,
   isFormer: () => false,
 };
@@ -30,12 +30,12 @@ export const SAME_NAMES: MemberNames = {
  */
 export function memberNamesOf(
   settings: Pick<AgentSettings, 'servers' | 'sentinels'>,
-  located: Addresses,
-  planned: Addresses,
+  located: MemberAddresses,
+  planned: MemberAddresses,
   former: FormerAddresses = {},
 ): MemberNames {
-  const planForm = new Map<string, Address>();
-  const names = new Map<Address, string>();
+  const planForm = new Map<string, MemberAddress>();
+  const names = new Map<MemberAddress, string>();
   for (const part of ['servers', 'sentinels'] as const) {
     for (const [place, member] of planned[part].entries()) {
       const name = withoutDot(settings[part][place] as string);
@@ -47,7 +47,8 @@ export function memberNamesOf(
   for (const [address, name] of moved) planForm.set(address, planForm.get(withoutDot(name)) ?? address);
   return {
     isFormer: (address) => moved.has(address),
-    canonical: (told) => planForm.get(withoutDot(told)) ?? told,
-    like: (told, member) => (told !== undefined && isIP(told) === 0 ? (names.get(member) ?? member) : member),
+    canonical: (reported) => planForm.get(withoutDot(reported)) ?? reported,
+    like: (reported, member) =>
+      reported !== undefined && isIP(reported) === 0 ? (names.get(member) ?? member) : member,
   };
 }

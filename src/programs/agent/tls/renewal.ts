@@ -6,27 +6,27 @@ import { ask } from '../../../redis/connection.js';
 import { isList, type Outcome } from '../../../redis/outcome.js';
 import { viewOf } from '../../../redis/sentinel.js';
 import type { AgentContext } from '../agent-context.js';
-import type { Plan } from '../decide/known.js';
+import type { PodConfig } from '../decide/observed-state.js';
 import type { SentinelCertificate } from '../decide/renewal.js';
 import { RenewalDriver, type RenewalHost } from '../drive/renewal.js';
 import { type AgentEvent, event } from '../events.js';
 import { AGENT_LIMITS, type Link } from '../observe/link.js';
 import { announcedCertificate, runningCertificate } from '../observe/sentinels.js';
-import type { SocketWire } from '../observe/wire.js';
-import { certificateFiles } from '../render/listening.js';
+import type { SocketTransport } from '../observe/transport.js';
+import { certificateFiles } from '../render/listen-directives.js';
 import { readCertificate, TLS_FILES } from './certificate.js';
-import { certificateIdIn, demandsOf, type Trust } from './trust.js';
+import { certificateIdIn, certificateRequirements, type TlsStore } from './tls-store.js';
 
-const ASK_MS = 1000;
+const REQUEST_TIMEOUT_MS = 1000;
 const DAY_MS = 86_400_000;
 /** A daily warning is logged once the certificate expires within this time. */
-const WARN_MS = 14 * DAY_MS;
+const EXPIRY_WARNING_MS = 14 * DAY_MS;
 
 /**
  * Applies a renewed certificate. `RenewalDriver` decides the steps, and this class runs them against the real files,
  * server and Sentinels.
  */
-export class Renewal implements RenewalHost {
+export class CertificateRenewal implements RenewalHost {
   private readonly driver = new RenewalDriver(this);
   private ignored?: string;
   private stamp = '';
@@ -35,10 +35,10 @@ export class Renewal implements RenewalHost {
   /** @param runs whether this pod's Sentinel is running */
   constructor(
     private readonly context: AgentContext,
-    private readonly trust: Trust,
-    private readonly wire: SocketWire,
+    private readonly tlsStore: TlsStore,
+    private readonly transport: SocketTransport,
     private readonly runs: () => boolean,
-    readonly endSentinel: () => void,
+    readonly killSentinel: () => void,
   ) {
     this.stamp = this.stampNow();
   }
@@ -46,8 +46,8 @@ export class Renewal implements RenewalHost {
   get status(): CertificateStatus {
     return {
       why: this.driver.why,
-      expires: new Date(this.trust.current.expiresAt).toISOString(),
-      days: Math.floor(((this.trust.current.expiresAt - Date.now()) / DAY_MS) * 10) / 10,
+      expires: new Date(this.tlsStore.current.expiresAt).toISOString(),
+      days: Math.floor(((this.tlsStore.current.expiresAt - Date.now()) / DAY_MS) * 10) / 10,
       ...(this.ignored !== undefined && { ignored: this.ignored }),
     };
   }
@@ -59,7 +59,7 @@ export class Renewal implements RenewalHost {
 
   // The following members implement `RenewalHost` for the driver.
 
-  get plan(): Plan {
+  get plan(): PodConfig {
     return this.context.plan;
   }
 
@@ -68,9 +68,9 @@ export class Renewal implements RenewalHost {
   }
 
   /** Whether the nearest Sentinel still reports an IP address for a member that is now addressed by hostname. */
-  get tellsAddresses(): boolean {
+  get announcesAddresses(): boolean {
     const { plan, memberNames } = this.context;
-    const { master, replicas = [] } = this.wire.sentinels.namedBy(plan.nearest);
+    const { master, replicas = [] } = this.transport.sentinels.reportedBy(plan.nearest);
     const all = master === undefined ? replicas : [master, ...replicas];
     return all.some((one) => isIP(one) !== 0 && isIP(memberNames.canonical(one)) === 0);
   }
@@ -79,14 +79,14 @@ export class Renewal implements RenewalHost {
     return this.context.clock.now();
   }
 
-  say(event: AgentEvent): void {
-    this.context.say(event);
+  log(event: AgentEvent): void {
+    this.context.log(event);
   }
 
   refresh(now: number): string {
     this.readFiles();
     this.warn(now);
-    return this.trust.current.id;
+    return this.tlsStore.current.id;
   }
 
   private readFiles(): void {
@@ -94,34 +94,34 @@ export class Renewal implements RenewalHost {
     // Check a rejected certificate again even if it is unchanged, because its validity period may have begun.
     if (stamp === this.stamp && this.ignored === undefined) return;
     this.stamp = stamp;
-    const { settings, say } = this.context;
+    const { settings, log } = this.context;
     const { tls } = settings;
     if (!tls) return;
-    const { value, fault } = readCertificate(tls.dir, demandsOf(settings, tls));
+    const { value, fault } = readCertificate(tls.dir, certificateRequirements(settings, tls));
     if (!value) {
       if (fault !== this.ignored)
-        say(event('certificate-ignored', { reason: fault }, '; the previous certificate stays in use'));
+        log(event('certificate-ignored', { reason: fault }, '; the previous certificate stays in use'));
       this.ignored = fault;
       return;
     }
     this.ignored = undefined;
-    if (value.id === this.trust.current.id) return;
+    if (value.id === this.tlsStore.current.id) return;
     try {
-      this.trust.putInForce(value);
-      say(event('certificate-renewed', { id: value.id, expires: new Date(value.expiresAt).toISOString() }));
+      this.tlsStore.activate(value);
+      log(event('certificate-renewed', { id: value.id, expires: new Date(value.expiresAt).toISOString() }));
     } catch (error) {
       this.stamp = '';
-      say(event('error', {}, `certificate: ${(error as Error).message}`));
+      log(event('error', {}, `certificate: ${(error as Error).message}`));
     }
   }
 
   private warn(now: number): void {
-    const { expiresAt } = this.trust.current;
+    const { expiresAt } = this.tlsStore.current;
     const leftMs = expiresAt - Date.now();
-    if (leftMs > WARN_MS || now - this.warnedAt < DAY_MS) return;
+    if (leftMs > EXPIRY_WARNING_MS || now - this.warnedAt < DAY_MS) return;
     this.warnedAt = now;
     const days = Number((leftMs / DAY_MS).toFixed(1));
-    this.context.say(event('certificate-ends', { days, expires: new Date(expiresAt).toISOString() }));
+    this.context.log(event('certificate-ends', { days, expires: new Date(expiresAt).toISOString() }));
   }
 
   /**
@@ -129,13 +129,13 @@ export class Renewal implements RenewalHost {
    * none.
    */
   loadCertificate(): void {
-    const { plan, say } = this.context;
-    const files = Object.entries(certificateFiles(this.trust.config.dir)).flat();
+    const { plan, log } = this.context;
+    const files = Object.entries(certificateFiles(this.tlsStore.config.dir)).flat();
     const logRefusal = (outcome: Outcome) => {
       if (outcome.kind !== 'error') return;
-      say(event('error', {}, `the server rejected the new certificate: ${outcome.message}`));
+      log(event('error', {}, `the server rejected the new certificate: ${outcome.message}`));
     };
-    this.wire.servers.link(plan.me)?.ask(['CONFIG', 'SET', ...files], logRefusal, ASK_MS);
+    this.transport.servers.link(plan.me)?.ask(['CONFIG', 'SET', ...files], logRefusal, REQUEST_TIMEOUT_MS);
   }
 
   askCertificates(done: (server: string | undefined, sentinels: readonly SentinelCertificate[]) => void): void {
@@ -154,24 +154,24 @@ export class Renewal implements RenewalHost {
 
   private async askServer(): Promise<string | undefined> {
     const { plan } = this.context;
-    const link = plan.hasServer ? this.wire.servers.link(plan.me) : undefined;
+    const link = plan.hasServer ? this.transport.servers.link(plan.me) : undefined;
     const result = link && (await outcome(link, ['CONFIG', 'GET', 'tls-cert-file']));
     return result?.kind === 'reply' && isList(result.reply) ? certificateIdIn(String(result.reply[1])) : undefined;
   }
 
   /**
    * Whether other members accept the certificate of this pod's Sentinel. The agent's own connection skips verification
-   * (see `trust.ts`).
+   * (see `tls-store.ts`).
    */
   private async isOwnAccepted(): Promise<boolean> {
-    const { plan, settings, reach } = this.context;
-    if (!plan.hasSentinel || !reach) return true;
-    const endpoint = reach(plan.nearest, settings.sentinelPort);
-    return (await ask(endpoint, ['PING'], ASK_MS, AGENT_LIMITS)).kind !== 'untrusted';
+    const { plan, settings, endpointOf } = this.context;
+    if (!plan.hasSentinel || !endpointOf) return true;
+    const endpoint = endpointOf(plan.nearest, settings.sentinelPort);
+    return (await ask(endpoint, ['PING'], REQUEST_TIMEOUT_MS, AGENT_LIMITS)).kind !== 'untrusted';
   }
 
   private async askSentinel(address: string): Promise<SentinelCertificate> {
-    const link = this.wire.sentinels.link(address);
+    const link = this.transport.sentinels.link(address);
     if (!link) return { address, healthy: false, away: true };
     const [master, clients] = await Promise.all([
       outcome(link, ['SENTINEL', 'MASTER', this.context.settings.masterName]),
@@ -196,5 +196,5 @@ export class Renewal implements RenewalHost {
 }
 
 function outcome(link: Link, command: readonly string[]): Promise<Outcome> {
-  return new Promise((resolve) => link.ask(command, resolve, ASK_MS));
+  return new Promise((resolve) => link.ask(command, resolve, REQUEST_TIMEOUT_MS));
 }

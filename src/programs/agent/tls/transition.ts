@@ -1,7 +1,7 @@
 import type { AgentSettings } from '../config/agent-settings.js';
-import type { Addresses } from '../observe/names.js';
-import type { Inside } from './door.js';
-import { addressesByName, dialsTls, ownName, type Reach, type Trust } from './trust.js';
+import type { MemberAddresses } from '../observe/dns.js';
+import type { InternalEndpoint } from './dual-mode-listener.js';
+import { addressesByName, dialsTls, type EndpointResolver, ownName, type TlsStore } from './tls-store.js';
 
 /** The ports on which an engine listens inside the pod during a TLS transition. */
 export interface InnerPorts {
@@ -10,11 +10,11 @@ export interface InnerPorts {
 }
 
 /**
- * A step in turning TLS on or off. Servers and Sentinels accept plaintext and TLS on the same ports (see `door.ts`).
+ * A step in turning TLS on or off. Servers and Sentinels accept plaintext and TLS on the same ports (see `dual-mode-listener.ts`).
  * - `accept`: outgoing connections use plaintext, and IP addresses are announced.
  * - `prefer`: outgoing connections use TLS, and hostnames are announced.
  */
-export interface Transition {
+export interface TlsTransitionSettings {
   readonly stage: 'accept' | 'prefer';
   readonly redis: InnerPorts;
   readonly sentinel: InnerPorts;
@@ -29,10 +29,10 @@ export function bindOf({ tls, bind, local }: Pick<AgentSettings, 'tls' | 'bind' 
 }
 
 /** The internal address and ports of the server or Sentinel. Undefined outside a TLS transition. */
-export function insideOf(
+export function internalEndpointOf(
   { tls, local }: Pick<AgentSettings, 'tls' | 'local'>,
   part: 'redis' | 'sentinel',
-): Inside | undefined {
+): InternalEndpoint | undefined {
   return tls?.transition && { host: local, ...tls.transition[part] };
 }
 
@@ -40,12 +40,16 @@ export function insideOf(
  * Returns how this agent connects to members, or undefined without TLS. During a transition, it reaches its own engines
  * on their internal plaintext ports.
  */
-export function reachAll(settings: AgentSettings, trust: Trust | undefined, located: Addresses): Reach | undefined {
+export function endpointResolver(
+  settings: AgentSettings,
+  tlsStore: TlsStore | undefined,
+  located: MemberAddresses,
+): EndpointResolver | undefined {
   const byName = addressesByName(settings, located);
-  const secure = trust?.reach(ownName(settings), byName);
+  const secure = tlsStore?.resolver(ownName(settings), byName);
   const transition = settings.tls?.transition;
   if (!transition) return secure;
-  const plain: Reach = (address, port) => ({ host: byName.get(address) ?? address, port });
+  const plain: EndpointResolver = (address, port) => ({ host: byName.get(address) ?? address, port });
   const outside = dialsTls(settings) && secure ? secure : plain;
   const { local, redisPort } = settings;
   return (address, port) => {

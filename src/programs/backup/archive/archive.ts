@@ -1,17 +1,17 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { ArchiveStatus, BackupEvent } from '../../../contract/backup.js';
-import { type Position, SourceLink } from '../../replication/source-link.js';
+import { type ReplicationPosition, SourceLink } from '../../replication/source-link.js';
 import type { Logger } from '../../runtime/log.js';
 import { Backoff } from '../../runtime/retry.js';
 import { folderOf } from '../catalog.js';
 import type { BackupSource } from '../source.js';
 import type { Store } from '../store.js';
-import { archiveIn, partsIn } from './contents.js';
+import { archiveIn, segmentsIn } from './contents.js';
 import { timeText } from './coverage.js';
-import { Outbox } from './outbox.js';
-import type { Part } from './parts.js';
-import { findPlace } from './place.js';
 import { Recorder } from './recorder.js';
+import type { Segment } from './segments.js';
+import { findStartPoint } from './start-point.js';
+import { UploadQueue } from './upload-queue.js';
 import { WindowKeeper } from './window.js';
 
 const FIRST_RETRY_MS = 250;
@@ -22,7 +22,7 @@ const WINDOW_POLL_MS = 60_000;
 const MAX_QUEUED_BYTES = 64 * 1024 * 1024;
 const MAX_UPLOAD_DELAY_SECONDS = 30;
 
-export interface ArchiveOptions {
+export interface ArchiverOptions {
   readonly topology: string;
   readonly namespace: string;
   readonly incarnation: string;
@@ -35,22 +35,22 @@ export interface ArchiveOptions {
 }
 
 /** Uploads the writes of one incarnation every few seconds. It keeps no state, and resumes where the bucket ends. */
-export class Archive {
+export class Archiver {
   private readonly store: Store;
-  private readonly outbox: Outbox;
+  private readonly outbox: UploadQueue;
   private readonly window: WindowKeeper;
   private recorder?: Recorder;
   /** The last segment of the current chain, whether it is uploaded or queued. */
-  private last?: Part;
-  private position?: Position;
+  private last?: Segment;
+  private position?: ReplicationPosition;
   private recordingProblem = 'The archiver is starting.';
   private dumpProblem?: string;
   private isStopped = false;
 
-  constructor(private readonly options: ArchiveOptions) {
+  constructor(private readonly options: ArchiverOptions) {
     const { root, namespace, incarnation: id, log, maxQueuedBytes = MAX_QUEUED_BYTES } = options;
     this.store = archiveIn(root.within(folderOf({ namespace, id })));
-    this.outbox = new Outbox(this.store, maxQueuedBytes, log);
+    this.outbox = new UploadQueue(this.store, maxQueuedBytes, log);
     this.window = new WindowKeeper(options);
   }
 
@@ -99,7 +99,7 @@ export class Archive {
     const { source, incarnation, log } = this.options;
     if (!this.position) await this.resumeFromBucket();
     if (this.outbox.isFull) await this.outbox.drain();
-    const { endpoint, position, isFirst } = await findPlace(source, this.position);
+    const { endpoint, position, isFirst } = await findStartPoint(source, this.position);
     // The ID is checked after the replication ID is known, so another incarnation's stream never enters this folder.
     if ((await source.incarnation()) !== incarnation) this.isStopped = true;
     if (this.isStopped) return;
@@ -109,10 +109,10 @@ export class Archive {
       throw new Error('The replica refused a partial resync.');
     }
     if (isFirst) this.startChain();
-    const recorder = new Recorder(link, isFirst, (part, content) => {
-      this.last = part;
+    const recorder = new Recorder(link, isFirst, (segment, content) => {
+      this.last = segment;
       this.position = recorder.position;
-      this.outbox.add(part, content);
+      this.outbox.add(segment, content);
       if (!this.outbox.isFull) return;
       log({ event: 'waiting', message: 'The upload queue is full. Recording pauses until it is empty.' });
       recorder.stop();
@@ -125,7 +125,7 @@ export class Archive {
   }
 
   private async resumeFromBucket(): Promise<void> {
-    const [newest] = (await partsIn(this.store)).sort((one, other) => other.begin - one.begin || other.to - one.to);
+    const [newest] = (await segmentsIn(this.store)).sort((one, other) => other.begin - one.begin || other.to - one.to);
     this.last = newest;
     this.outbox.uploaded = newest;
     this.position = newest && { replicationId: newest.replicationId, offset: newest.to };
@@ -140,7 +140,7 @@ export class Archive {
     this.window.reset();
   }
 
-  private async flush(): Promise<Part | undefined> {
+  private async flush(): Promise<Segment | undefined> {
     this.recorder?.cut();
     const { last } = this;
     await this.outbox.drain();

@@ -1,5 +1,5 @@
 import type { Store } from '../store.js';
-import { dayOf, type Part, partNamed } from './parts.js';
+import { dayOf, parseSegmentName, type Segment } from './segments.js';
 
 /** Returns the archive of an incarnation's folder. It has one subfolder of segments for each day. */
 export const archiveIn = (store: Store): Store => store.within('archive');
@@ -12,13 +12,13 @@ export async function daysIn(archive: Store): Promise<string[]> {
 }
 
 /** Returns the segments of the archive. */
-export async function partsIn(archive: Store): Promise<Part[]> {
-  const parts: Part[] = [];
+export async function segmentsIn(archive: Store): Promise<Segment[]> {
+  const segments: Segment[] = [];
   for (const day of await daysIn(archive)) {
     for (const { name, bytes } of await archive.within(day).list()) {
-      const part = partNamed(name);
-      if (part && bytes !== 0 && dayOf(part) === day) parts.push(part);
+      const segment = parseSegmentName(name);
+      if (segment && bytes !== 0 && dayOf(segment) === day) segments.push(segment);
     }
   }
-  return parts;
+  return segments;
 }

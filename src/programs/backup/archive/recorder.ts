@@ -1,14 +1,14 @@
 import { CommandFramer, type Frame } from '../../replication/framer.js';
-import type { Position, SourceLink } from '../../replication/source-link.js';
-import { Draft } from './draft.js';
-import type { Part } from './parts.js';
+import type { ReplicationPosition, SourceLink } from '../../replication/source-link.js';
+import { OpenSegment } from './open-segment.js';
+import type { Segment } from './segments.js';
 
 /** A write waits at most this long for its upload. Shorter segments would mean more requests, which cost money. */
 const SEGMENT_MS = 5000;
 /** The limit for a segment that holds only the servers' own messages. */
 const IDLE_SEGMENT_MS = 60_000;
 const MAX_SEGMENT_BYTES = 8 * 1024 * 1024;
-const POLL_MS = 250;
+const SEGMENT_POLL_MS = 250;
 
 /** Commands in the replication stream that do not change data. */
 const NOT_WRITES = new Set(['PING', 'REPLCONF', 'SELECT', 'PUBLISH', 'SPUBLISH', 'MULTI', 'EXEC']);
@@ -16,26 +16,26 @@ const NOT_WRITES = new Set(['PING', 'REPLCONF', 'SELECT', 'PUBLISH', 'SPUBLISH',
 /** Cuts a replica's replication stream into segments. */
 export class Recorder {
   /** The end of the last segment. */
-  position: Position;
-  private draft: Draft;
+  position: ReplicationPosition;
+  private segment: OpenSegment;
   /** The command or transaction that has not arrived completely. Segments never split one. */
   private pending: Buffer[] = [];
-  private pendingFlush?: Part['flush'];
+  private pendingFlush?: Segment['flush'];
   private isInTransaction = false;
 
   /** @param isFirst true if the writes before the link's position were not recorded */
   constructor(
     private readonly link: SourceLink,
     private isFirst: boolean,
-    private readonly onSegment: (part: Part, content: Buffer) => void,
+    private readonly onSegment: (segment: Segment, content: Buffer) => void,
   ) {
     this.position = { replicationId: link.position.replicationId, offset: link.position.offset };
-    this.draft = this.newDraft();
+    this.segment = this.newSegment();
   }
 
   /** Records until the link closes or fails. Every complete command is in a segment by then. */
   async run(): Promise<void> {
-    const timer = setInterval(() => this.poll(), POLL_MS);
+    const timer = setInterval(() => this.poll(), SEGMENT_POLL_MS);
     const framer = new CommandFramer();
     try {
       for await (const chunk of this.link.stream()) {
@@ -53,14 +53,14 @@ export class Recorder {
   }
 
   /** Finishes the current segment, unless it is empty, and starts the next one. */
-  cut(flush?: Part['flush']): void {
-    const finished = this.draft.finish(Date.now());
+  cut(flush?: Segment['flush']): void {
+    const finished = this.segment.finish(Date.now());
     if (!finished && !flush) return;
     if (finished) {
       this.isFirst = false;
       this.position = { ...this.position, offset: finished.part.to };
     }
-    this.draft = this.newDraft(flush);
+    this.segment = this.newSegment(flush);
     if (finished) this.onSegment(finished.part, finished.content);
   }
 
@@ -68,34 +68,34 @@ export class Recorder {
     this.pending.push(bytes);
     if (name === 'MULTI' || name === 'EXEC') this.isInTransaction = name === 'MULTI';
     if (name === 'FLUSHALL' || name === 'FLUSHDB') this.pendingFlush ??= name;
-    if (!NOT_WRITES.has(name)) this.draft.firstWriteAt ??= Date.now();
+    if (!NOT_WRITES.has(name)) this.segment.firstWriteAt ??= Date.now();
     if (isLast && !this.isInTransaction) this.commit();
   }
 
   private commit(): void {
     // A flush starts a new segment, so that a restore can stop exactly before it. One such cut per second is enough.
-    const { start, startedAt } = this.draft;
+    const { start, startedAt } = this.segment;
     const isMarked = start.flush && Math.floor(startedAt / 1000) === Math.floor(Date.now() / 1000);
     if (this.pendingFlush && !isMarked) {
       this.cut(this.pendingFlush);
-      this.draft.firstWriteAt = Date.now();
+      this.segment.firstWriteAt = Date.now();
     }
-    this.draft.add(this.pending, Date.now());
+    this.segment.add(this.pending, Date.now());
     this.pending = [];
     this.pendingFlush = undefined;
-    if (this.draft.bytes >= MAX_SEGMENT_BYTES) this.cut();
+    if (this.segment.bytes >= MAX_SEGMENT_BYTES) this.cut();
   }
 
-  private newDraft(flush?: Part['flush']): Draft {
+  private newSegment(flush?: Segment['flush']): OpenSegment {
     const { replicationId, offset } = this.position;
-    const draft = new Draft(Date.now(), { replicationId, from: offset, isFirst: this.isFirst, flush });
+    const draft = new OpenSegment(Date.now(), { replicationId, from: offset, isFirst: this.isFirst, flush });
     // A write that is still arriving belongs to the new segment.
     if (this.pending.length > 0) draft.firstWriteAt = Date.now();
     return draft;
   }
 
   private poll(): void {
-    const { startedAt, firstWriteAt = Number.POSITIVE_INFINITY } = this.draft;
+    const { startedAt, firstWriteAt = Number.POSITIVE_INFINITY } = this.segment;
     const now = Date.now();
     if (now - firstWriteAt >= SEGMENT_MS || now - startedAt >= IDLE_SEGMENT_MS) this.cut();
     this.link.acknowledge(this.position.offset);

@@ -5,16 +5,16 @@ import type { ArchiveStatus } from '../../../contract/backup.js';
 import { jsonReply, probeReply, sendRequest, serveHttp } from '../../runtime/http.js';
 import { retry } from '../../runtime/retry.js';
 import { textOf } from '../store.js';
-import { Archive, type ArchiveOptions } from './archive.js';
+import { Archiver, type ArchiverOptions } from './archive.js';
 
 /** The time for the last uploads after SIGTERM. It is shorter than the pod's grace period. */
-const SHUTDOWN_MS = 8000;
+const SHUTDOWN_TIMEOUT_MS = 8000;
 const INCARNATION_POLL_MS = 1000;
 const STATUS_TIMEOUT_MS = 2000;
 
 /** Archives each incarnation of the topology into its own folder, and serves probes, until the pod is terminated. */
-export async function serveArchive(options: Omit<ArchiveOptions, 'incarnation'>, port: number): Promise<void> {
-  let archive: Archive | undefined;
+export async function serveArchive(options: Omit<ArchiverOptions, 'incarnation'>, port: number): Promise<void> {
+  let archive: Archiver | undefined;
   let isTerminating = false;
   let problem = 'The archiver is starting.';
   const status = (): ArchiveStatus => archive?.status ?? { problem };
@@ -25,7 +25,7 @@ export async function serveArchive(options: Omit<ArchiveOptions, 'incarnation'>,
   const archiveForever = async () => {
     while (!isTerminating) {
       const incarnation = await retry(() => options.source.incarnation(), { delayMs: INCARNATION_POLL_MS, onError });
-      archive = new Archive({ ...options, incarnation });
+      archive = new Archiver({ ...options, incarnation });
       await archive.run();
       await archive.stop();
       archive = undefined;
@@ -41,7 +41,7 @@ export async function serveArchive(options: Omit<ArchiveOptions, 'incarnation'>,
   });
   await Promise.race([archiveForever(), once(process, 'SIGTERM')]);
   isTerminating = true;
-  await Promise.race([archive?.stop(), sleep(SHUTDOWN_MS)]);
+  await Promise.race([archive?.stop(), sleep(SHUTDOWN_TIMEOUT_MS)]);
 }
 
 /** Asks the archiver in the same container for its status. */

@@ -2,10 +2,10 @@ import type { Backup } from '../../../contract/backups/catalog.js';
 import { folderOf, readIncarnation } from '../catalog.js';
 import { replicaDumps } from '../dump.js';
 import { takeBackup } from '../take.js';
-import type { ArchiveOptions } from './archive.js';
-import { archiveIn, partsIn } from './contents.js';
+import type { ArchiverOptions } from './archive.js';
+import { archiveIn, segmentsIn } from './contents.js';
 import { windowStart } from './coverage.js';
-import type { Part } from './parts.js';
+import type { Segment } from './segments.js';
 
 /** If one gap follows another, the replicas fork at most once in this time. */
 const MIN_DUMP_INTERVAL_MS = 10 * 60_000;
@@ -18,7 +18,7 @@ export class WindowKeeper {
   private backupNames = '';
   private gaps = 0;
 
-  constructor(private readonly options: ArchiveOptions) {}
+  constructor(private readonly options: ArchiverOptions) {}
 
   /** Starts a new window after a gap in the archive. */
   reset(): void {
@@ -27,7 +27,7 @@ export class WindowKeeper {
   }
 
   /** @param flush uploads everything that was recorded, and returns the last segment */
-  async update(flush: () => Promise<Part | undefined>): Promise<void> {
+  async update(flush: () => Promise<Segment | undefined>): Promise<void> {
     const { root, source, topology, namespace, incarnation, log } = this.options;
     const backups = await this.locate(flush);
     if (this.start !== undefined) return;
@@ -39,7 +39,7 @@ export class WindowKeeper {
     await this.locate(flush);
   }
 
-  private async locate(flush: () => Promise<Part | undefined>): Promise<readonly Backup[]> {
+  private async locate(flush: () => Promise<Segment | undefined>): Promise<readonly Backup[]> {
     const { root, namespace, incarnation: id } = this.options;
     const { gaps } = this;
     const { backups } = await readIncarnation(root, { namespace, id });
@@ -47,8 +47,8 @@ export class WindowKeeper {
     // Listing all segments is expensive, and the start only moves when backups come or go.
     if (backups.length === 0 || (this.start !== undefined && names === this.backupNames)) return backups;
     const last = await flush();
-    const parts = await partsIn(archiveIn(root.within(folderOf({ namespace, id }))));
-    if (gaps === this.gaps) this.start = last && windowStart(last, parts, backups);
+    const segments = await segmentsIn(archiveIn(root.within(folderOf({ namespace, id }))));
+    if (gaps === this.gaps) this.start = last && windowStart(last, segments, backups);
     this.backupNames = names;
     return backups;
   }

@@ -34,7 +34,7 @@ export type RestoreResult =
 /** A restarted pod or an interrupted download spoils one attempt. */
 const MAX_ATTEMPTS = 5;
 const CONNECT_TIMEOUT_MS = 30_000;
-const POLL_MS = 250;
+const STATUS_POLL_MS = 250;
 const SOURCE_PREFIX = 'restore: ';
 
 /** The state of the topology rules out this restore. */
@@ -114,7 +114,7 @@ class RestoreJob {
   }
 
   private async waitUntilSettled(topology: ReceivingTopology): Promise<IncarnationStatus> {
-    for (; ; await sleep(POLL_MS)) {
+    for (; ; await sleep(STATUS_POLL_MS)) {
       try {
         const status = await topology.status();
         if (status.phase === 'active') return status;

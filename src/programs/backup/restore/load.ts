@@ -1,15 +1,15 @@
 import { createHash } from 'node:crypto';
 import type { Endpoint } from '../../../redis/endpoint.js';
 import { commandTable } from '../../replication/command-table.js';
-import { type Engine, engineOf } from '../../replication/engine.js';
+import { engineOf, type RunningEngine } from '../../replication/engine.js';
 import { newReplicationId, type ReplicaLink } from '../../replication/feed-server.js';
-import { checkCapacity, databaseCount, type Needs } from '../../replication/preflight.js';
+import { type CapacityNeeds, checkCapacity, databaseCount } from '../../replication/preflight.js';
 import { queryInfo, totalKeys } from '../../replication/query.js';
 import { type ConvertedDump, convertDump } from '../../replication/rdb/convert.js';
-import { Malformed } from '../../replication/rdb/malformed.js';
+import { MalformedData } from '../../replication/rdb/malformed.js';
 import { CommandTranslator } from '../../replication/translate-command.js';
-import { errorCount, type VerifyOptions, verifyCopy } from '../../replication/verify-copy.js';
-import type { Part } from '../archive/parts.js';
+import { errorCount, type VerifyCopyOptions, verifyCopy } from '../../replication/verify-copy.js';
+import type { Segment } from '../archive/segments.js';
 import { BadBackup, classify } from './bad-backup.js';
 import { Replay } from './replay.js';
 
@@ -20,7 +20,7 @@ interface Folder {
 /** The archived writes to replay after a dump. */
 export interface LoadableLog {
   readonly archive: { within(name: string): Folder };
-  readonly parts: readonly Part[];
+  readonly parts: readonly Segment[];
   /** The dump's replication offset. */
   readonly after: number;
   /** The last second to replay, since 1970. */
@@ -32,11 +32,11 @@ export interface Loadable {
   readonly name: string;
   readonly store: Folder;
   readonly file: string;
-  readonly manifest?: Needs & { readonly sha256: string; readonly keys: number; readonly exactKeys?: boolean };
+  readonly manifest?: CapacityNeeds & { readonly sha256: string; readonly keys: number; readonly exactKeys?: boolean };
   readonly log?: LoadableLog;
 }
 
-export interface LoadOptions extends VerifyOptions {
+export interface LoadOptions extends VerifyCopyOptions {
   /** The server that loads the backup, followed by its replicas. */
   readonly servers: readonly Endpoint[];
   /** Makes the first server a replica of this program. It is only called after the preflight checks have passed. */
@@ -45,7 +45,7 @@ export interface LoadOptions extends VerifyOptions {
   readonly allowFunctions: boolean;
 }
 
-export interface Loaded {
+export interface LoadResult {
   /** The release that loaded the backup, for example `Redis 8.2.1`. */
   readonly engine: string;
   readonly keys: number;
@@ -58,7 +58,7 @@ export interface Loaded {
  * the restore test both use this function. The link stays open, and the caller closes it.
  * @throws BadBackup - if the backup is damaged or does not fit the target
  */
-export async function loadBackup(backup: Loadable, options: LoadOptions): Promise<Loaded> {
+export async function loadBackup(backup: Loadable, options: LoadOptions): Promise<LoadResult> {
   const download = (await backup.store.read(backup.file))[Symbol.asyncIterator]();
   try {
     return await load(backup, { [Symbol.asyncIterator]: () => download }, options);
@@ -69,7 +69,7 @@ export async function loadBackup(backup: Loadable, options: LoadOptions): Promis
   }
 }
 
-async function load(backup: Loadable, content: AsyncIterable<Buffer>, options: LoadOptions): Promise<Loaded> {
+async function load(backup: Loadable, content: AsyncIterable<Buffer>, options: LoadOptions): Promise<LoadResult> {
   const { manifest, log } = backup;
   const head = options.servers[0] as Endpoint;
   const before = await queryInfo(head);
@@ -102,7 +102,7 @@ async function load(backup: Loadable, content: AsyncIterable<Buffer>, options: L
  * A dump that matches its manifest was written by an engine, so it passes through unparsed and the target checks its CRC.
  * Other dumps are parsed, because the target would exit on a damaged dump or on data of a module that it lacks.
  */
-function openDump({ manifest }: Loadable, content: AsyncIterable<Buffer>, engine: Engine, databases: number) {
+function openDump({ manifest }: Loadable, content: AsyncIterable<Buffer>, engine: RunningEngine, databases: number) {
   const lacksModule = manifest?.modules?.some((name) => name !== 'lua' && !engine.modules.includes(name));
   const check = manifest === undefined || lacksModule;
   return convertDump(manifest ? withDigest(content, manifest.sha256) : content, engine, { check, databases });
@@ -114,7 +114,7 @@ async function* withDigest(content: AsyncIterable<Buffer>, sha256: string): Asyn
     digest.update(chunk);
     yield chunk;
   }
-  if (digest.digest('hex') !== sha256) throw new Malformed('its checksum does not match the manifest');
+  if (digest.digest('hex') !== sha256) throw new MalformedData('its checksum does not match the manifest');
 }
 
 /** A replica also loads expired keys, so the counts are exact. Engines skip the empty keys of some old foreign dumps. */

@@ -3,10 +3,10 @@ import { createGunzip, type Gunzip } from 'node:zlib';
 import { HEARTBEAT_HEADER } from '../../../contract/site.js';
 import type { CommandTable } from '../../replication/command-table.js';
 import { ANNOTATION, CommandFramer, type Frame } from '../../replication/framer.js';
-import { Malformed } from '../../replication/rdb/malformed.js';
+import { MalformedData } from '../../replication/rdb/malformed.js';
 import type { CommandTranslator } from '../../replication/translate-command.js';
-import { STAMP } from '../archive/draft.js';
-import { dayOf, nameOf, type Part } from '../archive/parts.js';
+import { TIMESTAMP_PREFIX } from '../archive/open-segment.js';
+import { dayOf, nameOf, type Segment } from '../archive/segments.js';
 import { BadBackup, classify } from './bad-backup.js';
 import type { LoadableLog } from './load.js';
 
@@ -60,7 +60,7 @@ export class Replay {
     }
   }
 
-  private open(part: Part): Gunzip {
+  private open(part: Segment): Gunzip {
     // An error is reported when the segment is read.
     const content = createGunzip({ chunkSize: 64 * 1024 }).on('error', () => {});
     this.log.archive
@@ -72,7 +72,7 @@ export class Replay {
   }
 
   /** Always reads the whole segment, because gzip's checksum is at the end. */
-  private async *readSegment(part: Part, content: AsyncIterable<Buffer>): AsyncGenerator<Buffer> {
+  private async *readSegment(part: Segment, content: AsyncIterable<Buffer>): AsyncGenerator<Buffer> {
     const framer = new CommandFramer();
     let offset = part.from;
     for await (const chunk of content) {
@@ -94,19 +94,20 @@ export class Replay {
       if (output.length > 0) yield Buffer.concat(output);
       this.isAtBoundary = isAtBoundary;
     }
-    if (!framer.isAtBoundary || this.isInTransaction) throw new Malformed('it ends inside a command or transaction');
-    if (offset !== part.to) throw new Malformed(`it ends at offset ${offset} instead of ${part.to}`);
+    if (!framer.isAtBoundary || this.isInTransaction)
+      throw new MalformedData('it ends inside a command or transaction');
+    if (offset !== part.to) throw new MalformedData(`it ends at offset ${offset} instead of ${part.to}`);
   }
 
   private readTimestamp({ bytes }: Frame): void {
     const line = bytes.toString('latin1');
-    const second = line.startsWith(STAMP) ? Number(line.slice(STAMP.length)) : Number.NaN;
-    if (Number.isNaN(second)) throw new Malformed('it has an invalid timestamp');
+    const second = line.startsWith(TIMESTAMP_PREFIX) ? Number(line.slice(TIMESTAMP_PREFIX.length)) : Number.NaN;
+    if (Number.isNaN(second)) throw new MalformedData('it has an invalid timestamp');
     if (second > this.log.until) this.isPastEnd = true;
   }
 
   /** Returns whether to send a command. */
-  private admit(frame: Frame, part: Part): boolean {
+  private admit(frame: Frame, part: Segment): boolean {
     const { name } = frame;
     const { known, writes } = this.options.commands;
     if (SKIPPED.has(name)) return false;

@@ -4,7 +4,7 @@ import { query } from '../../replication/query.js';
 import { LinkClosed } from '../../replication/replica-link.js';
 import { retry } from '../../runtime/retry.js';
 import { BadBackup } from './bad-backup.js';
-import { type Loadable, type Loaded, loadBackup } from './load.js';
+import { type Loadable, type LoadResult, loadBackup } from './load.js';
 
 const LOOPBACK = '127.0.0.1';
 const START_TIMEOUT_MS = 60_000;
@@ -21,7 +21,7 @@ export async function loadIntoScratchServer(
   backup: Loadable,
   server: Endpoint,
   allowFunctions = true,
-): Promise<Loaded> {
+): Promise<LoadResult> {
   const configure = () => query(server, 'CONFIG', 'SET', 'repl-timeout', String(REPLICATION_TIMEOUT_SECONDS));
   await retry(configure, { delayMs: 200, timeoutMs: START_TIMEOUT_MS });
   const feed = await FeedServer.listen({ host: LOOPBACK, port: 0, password: server.password });

@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { REDIS_PORT } from '../../../contract/ports.js';
 import type { Endpoint } from '../../../redis/endpoint.js';
-import { derivedPassword } from '../../../redis/own-users.js';
+import { derivedPassword } from '../../../redis/internal-users.js';
 import { type EnvironmentReader, readPasswordFile } from '../../runtime/settings.js';
 import type { RestoreSettings } from './job.js';
 

@@ -1,12 +1,12 @@
 import { externalPorts } from '../../../contract/external-ports.js';
 import { RELAY_MASTER_PORT, RELAY_READ_PORT, SENTINEL_PORT } from '../../../contract/ports.js';
-import { type Addresses, withoutDot } from '../../agent/observe/names.js';
-import type { AddressMap } from './addresses.js';
+import { type MemberAddresses, withoutDot } from '../../agent/observe/dns.js';
+import type { AddressMapper } from './addresses.js';
 
 const RELAY_PORTS = { master: RELAY_MASTER_PORT, replica: RELAY_READ_PORT, sentinel: SENTINEL_PORT } as const;
 
 /** Routes in-cluster clients of a `durable` topology to the gateway. It applies to every host, so it cannot miss one. */
-export const toRelay: AddressMap = ({ host }, role) => ({ host, port: RELAY_PORTS[role] });
+export const toRelay: AddressMapper = ({ host }, role) => ({ host, port: RELAY_PORTS[role] });
 
 export interface ExternalEndpoint {
   readonly host: string;
@@ -20,7 +20,7 @@ export interface ExternalEndpoint {
  * address.
  * @param members The names and the IP addresses of the members. Sentinel reports names with TLS, and addresses without.
  */
-export function toExternal(external: ExternalEndpoint, members: readonly Addresses[]): AddressMap {
+export function toExternal(external: ExternalEndpoint, members: readonly MemberAddresses[]): AddressMapper {
   return (address, role) => {
     const lists = members.map(({ servers, sentinels }) => (role === 'sentinel' ? sentinels : servers));
     const ordinal = Math.max(...lists.map((hosts) => hosts.findIndex((host) => withoutDot(host) === address.host)));

@@ -4,7 +4,7 @@ import { type Address, formatAddress } from '../../../redis/address.js';
 export type InstanceRole = 'master' | 'replica' | 'sentinel';
 
 /** Returns the address that a client should use for an instance. */
-export type AddressMap = (address: Address, role: InstanceRole) => Address;
+export type AddressMapper = (address: Address, role: InstanceRole) => Address;
 
 /** An IP address or a fully qualified name. Sentinel announces no short names. */
 const HOST = /^[\w.:-]*[.:][\w.:-]*$/;
@@ -21,7 +21,7 @@ const INFO_ADDRESS = /^((?:master|primary)\d+:name=[^,\n]*,status=\w+,address=)(
  * @param strings The reply's bulk strings in order, with nested arrays and maps flattened.
  * @returns The same number of strings.
  */
-export function rewriteAddresses(strings: readonly string[], map: AddressMap): string[] {
+export function rewriteAddresses(strings: readonly string[], map: AddressMapper): string[] {
   const rewritten = [...strings];
   const [first = ''] = strings;
   if (first === 'message' || first === 'pmessage') {
@@ -41,7 +41,7 @@ export function rewriteAddresses(strings: readonly string[], map: AddressMap): s
 }
 
 /** Rewrites the fields of `SENTINEL MASTER`, `MASTERS`, `REPLICAS` and `SENTINELS` in place. */
-function rewriteInstances(fields: string[], map: AddressMap): void {
+function rewriteInstances(fields: string[], map: AddressMapper): void {
   for (let at = 0; at < fields.length; at += 2) {
     if (fields[at] === 'master-host' && fields[at + 2] === 'master-port') {
       replaceAddress(fields, at + 1, at + 3, 'master', map);
@@ -59,7 +59,7 @@ function rewriteInstances(fields: string[], map: AddressMap): void {
  * instance is the master.
  * @see https://redis.io/docs/latest/operate/oss_and_stack/management/sentinel/#pubsub-messages
  */
-function rewriteEvent(channel: string | undefined, event: string, map: AddressMap): string {
+function rewriteEvent(channel: string | undefined, event: string, map: AddressMapper): string {
   const words = event.split(' ');
   if (channel === '+switch-master') {
     replaceAddress(words, 1, 2, 'master', map);
@@ -80,7 +80,7 @@ function roleOf(flags: readonly string[]): InstanceRole | undefined {
 }
 
 /** Returns the new address, or undefined if the two items are not a host and a port. */
-function replaceAddress(items: string[], hostAt: number, portAt: number, role: InstanceRole, map: AddressMap) {
+function replaceAddress(items: string[], hostAt: number, portAt: number, role: InstanceRole, map: AddressMapper) {
   const [host = '', port = ''] = [items[hostAt], items[portAt]];
   if (host.length > MAX_HOST_LENGTH || !HOST.test(host) || !PORT.test(port)) return undefined;
   const address = map({ host, port: Number(port) }, role);

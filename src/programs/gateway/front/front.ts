@@ -1,8 +1,8 @@
 import { once } from 'node:events';
 import { createServer, type Server, type Socket } from 'node:net';
 import type { Address } from '../../../redis/address.js';
-import { dial, type TlsOptions } from '../../../redis/endpoint.js';
-import { type AddressMap, rewriteAddresses } from './addresses.js';
+import { dial, type TlsConnectOptions } from '../../../redis/endpoint.js';
+import { type AddressMapper, rewriteAddresses } from './addresses.js';
 import { ReplyRewriter } from './reply-rewriter.js';
 import { TlsTerminator, type TlsTerminatorOptions } from './tls-terminator.js';
 
@@ -13,7 +13,7 @@ export interface FrontOptions {
   /** The Sentinel in this pod. */
   readonly sentinel: Address;
   /** Called once for each connection. If it throws, the connection is closed. */
-  readonly addressMap: () => AddressMap;
+  readonly addressMap: () => AddressMapper;
   /** Further connections are closed at once. */
   readonly maxConnections: number;
   /** @default - plain text only */
@@ -105,7 +105,7 @@ export class Front {
     });
   }
 
-  private forward(client: Socket, tls?: TlsOptions): void {
+  private forward(client: Socket, tls?: TlsConnectOptions): void {
     const map = this.options.addressMap();
     const rewriter = new ReplyRewriter((strings) => rewriteAddresses(strings, map));
     const sentinel = dial({ ...this.options.sentinel, tls });

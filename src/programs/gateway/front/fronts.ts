@@ -1,6 +1,6 @@
 import { EXTERNAL_FRONT_PORT, SENTINEL_PORT } from '../../../contract/ports.js';
-import { readKept } from '../../agent/observe/names.js';
-import { counter, gauge, type MetricFamily, type Sample } from '../../runtime/metrics.js';
+import { readSavedAddresses } from '../../agent/observe/dns.js';
+import { counter, gauge, type MetricFamily, type MetricSample } from '../../runtime/metrics.js';
 import { certificateReader } from '../certificate.js';
 import type { GatewaySettings } from '../settings.js';
 import { toExternal, toRelay } from './address-maps.js';
@@ -30,7 +30,7 @@ export async function startFronts(settings: GatewaySettings): Promise<Fronts> {
   }
   if (external) {
     const addressMap = () => {
-      const located = readKept({ ...members, runDir });
+      const located = readSavedAddresses({ ...members, runDir });
       if (!located) throw new Error('The agent has not yet resolved the addresses of the members.');
       return toExternal({ ...external, hasReadPorts: holdsReplies }, [members, located]);
     };
@@ -42,9 +42,9 @@ export async function startFronts(settings: GatewaySettings): Promise<Fronts> {
 }
 
 export function frontMetrics(fronts: Fronts): MetricFamily[] {
-  const connections = [...fronts].map(([clients, front]): Sample => [{ clients }, front.connections]);
+  const connections = [...fronts].map(([clients, front]): MetricSample => [{ clients }, front.connections]);
   const dropped = [...fronts].flatMap(([clients, front]) =>
-    Object.entries(front.dropped).map(([reason, count]): Sample => [{ clients, reason }, count]),
+    Object.entries(front.dropped).map(([reason, count]): MetricSample => [{ clients, reason }, count]),
   );
   return [
     gauge('front_connections', 'Open client connections to Sentinel through the front.', connections),

@@ -1,4 +1,4 @@
-import { Malformed } from '../../../redis/parser.js';
+import { ProtocolError } from '../../../redis/parser.js';
 
 /** The types that are followed by a payload: bulk string, verbatim string and bulk error. */
 const BULK_TYPES = '$=!';
@@ -39,7 +39,7 @@ export class ReplyRewriter {
 
   /**
    * Returns the replies that this chunk completes.
-   * @throws Malformed if the input is not RESP
+   * @throws ProtocolError if the input is not RESP
    */
   push(chunk: string): string {
     this.input += chunk;
@@ -92,5 +92,5 @@ export class ReplyRewriter {
 function lengthOf(header: string): number {
   const [type, length] = [header.charAt(0), header.slice(1)];
   if ((BULK_TYPES.includes(type) || type in AGGREGATE_TYPES) && LENGTH.test(length)) return Number(length);
-  throw new Malformed(`${JSON.stringify(header.slice(0, 40))} is not RESP`);
+  throw new ProtocolError(`${JSON.stringify(header.slice(0, 40))} is not RESP`);
 }

@@ -1,6 +1,6 @@
 import type { Socket } from 'node:net';
 import { createSecureContext, createServer, type Server } from 'node:tls';
-import type { TlsOptions } from '../../../redis/endpoint.js';
+import type { TlsConnectOptions } from '../../../redis/endpoint.js';
 import type { CertificateFiles } from '../certificate.js';
 
 export interface TlsTerminatorOptions {
@@ -17,7 +17,7 @@ export class TlsTerminator {
   constructor(
     private readonly options: TlsTerminatorOptions,
     private readonly handshakeTimeoutMs: number,
-    private readonly onSecure: (client: Socket, sentinelTls: TlsOptions) => void,
+    private readonly onSecure: (client: Socket, sentinelTls: TlsConnectOptions) => void,
   ) {}
 
   /** @throws Error if the agent has not yet provided a certificate */

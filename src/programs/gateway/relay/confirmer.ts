@@ -5,7 +5,7 @@ import type { ServerInfo } from '../../../contract/agent-status.js';
 import { type CloseReason, RELAY_CLIENT_NAME, type RelayAccess } from '../../../contract/relay.js';
 import type { Address } from '../../../redis/address.js';
 import { Connection } from '../../../redis/connection.js';
-import type { TlsOptions } from '../../../redis/endpoint.js';
+import type { TlsConnectOptions } from '../../../redis/endpoint.js';
 import { serverInfo } from '../../../redis/info.js';
 import { describe, isList, type Outcome, type Reply } from '../../../redis/outcome.js';
 import { confirmingPeers } from './confirming-peers.js';
@@ -113,7 +113,7 @@ function replyOf(outcome: Outcome): Reply {
 }
 
 /** The server is in the same pod, so its certificate is not verified. Clients verify it through the relay. */
-function loopbackTls(dir: string): TlsOptions {
+function loopbackTls(dir: string): TlsConnectOptions {
   const [cert, key] = ['tls.crt', 'tls.key'].map((file) => readFileSync(join(dir, file)));
   return { cert, key, rejectUnauthorized: false };
 }

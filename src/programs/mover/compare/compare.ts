@@ -5,7 +5,7 @@ import { MARKER_KEY } from '../marker.js';
 import { digestOf } from './digest.js';
 
 /** The number of random keys to compare from each side, or all keys. */
-export type Extent = number | 'all';
+export type CompareExtent = number | 'all';
 
 const CONCURRENT_KEYS = 50;
 /** A key that alternates between two values, such as a lock, can look unchanged in a single reading. */
@@ -17,12 +17,12 @@ export interface CompareOptions {
   /** The master that accepts writes. */
   readonly writer: Endpoint;
   readonly copy: Endpoint;
-  readonly extent: Extent;
+  readonly extent: CompareExtent;
   /** Resolves when the copy has every write that was accepted before the call. */
   caughtUp(): Promise<void>;
 }
 
-export interface Comparison {
+export interface KeyComparison {
   same: number;
   /** The number of keys that could not be compared because they were being written. */
   changing: number;
@@ -30,27 +30,27 @@ export interface Comparison {
   readonly different: string[];
 }
 
-interface Seen {
+interface KeySnapshot {
   readonly type: string;
   readonly digest: bigint;
   readonly expiresAt: number;
 }
 
-type Look = (key: Bytes) => Promise<Seen>;
+type KeyReading = (key: Bytes) => Promise<KeySnapshot>;
 
 /** Compares both sides by key, type, value and TTL, in all databases, while applications keep writing. */
-export async function compare(props: CompareOptions): Promise<Comparison> {
+export async function compare(props: CompareOptions): Promise<KeyComparison> {
   const [writer, copy] = [new ByteClient(props.writer), new ByteClient(props.copy)];
-  const result: Comparison = { same: 0, changing: 0, different: [] };
+  const result: KeyComparison = { same: 0, changing: 0, different: [] };
   try {
-    const looks = [await lookAt(writer), await lookAt(copy)] as const;
+    const readings = [await readKey(writer), await readKey(copy)] as const;
     for (const side of [writer, copy]) {
-      for await (const { database, keys } of chosen(side, props.extent)) {
+      for await (const { database, keys } of keysToCompare(side, props.extent)) {
         await Promise.all([writer.select(database), copy.select(database)]);
         const left = side === writer ? keys : await writer.missing(keys);
         while (left.length > 0) {
           const some = left.splice(0, CONCURRENT_KEYS);
-          const verdicts = await Promise.all(some.map((key) => judge(key, ...looks, props.caughtUp)));
+          const verdicts = await Promise.all(some.map((key) => classify(key, ...readings, props.caughtUp)));
           for (const [index, verdict] of verdicts.entries()) {
             if (verdict === 'same' || verdict === 'changing') result[verdict]++;
             else result.different.push(`${quoted(some[index] as Bytes)} of database ${database} ${verdict}`);
@@ -66,27 +66,30 @@ export async function compare(props: CompareOptions): Promise<Comparison> {
   }
 }
 
-export function describeComparison({ same, changing, different }: Comparison, extent: Extent): string {
+export function describeComparison({ same, changing, different }: KeyComparison, extent: CompareExtent): string {
   if (different.length > 0) {
     return `${different.length} of ${same + different.length} keys differ: ${different.slice(0, 5).join('; ')}.`;
   }
   const which = extent === 'all' ? `All ${same} keys` : `${same} random keys`;
-  const unjudged = changing > 0 ? ` ${changing} more were being written and could not be compared.` : '';
-  return `${which} are the same on both sides.${unjudged}`;
+  const uncompared = changing > 0 ? ` ${changing} more were being written and could not be compared.` : '';
+  return `${which} are the same on both sides.${uncompared}`;
 }
 
-async function* chosen(server: ByteClient, extent: Extent): AsyncGenerator<{ database: number; keys: Bytes[] }> {
+async function* keysToCompare(
+  server: ByteClient,
+  extent: CompareExtent,
+): AsyncGenerator<{ database: number; keys: Bytes[] }> {
   const databases = await server.databases();
   const total = [...databases.values()].reduce((sum, keys) => sum + keys, 0);
   for (const [database, size] of databases) {
     const isAll = extent === 'all' || extent >= total;
-    const pages = isAll ? server.scan(database) : drawn(server, database, Math.ceil((extent * size) / total));
+    const pages = isAll ? server.scan(database) : randomKeys(server, database, Math.ceil((extent * size) / total));
     for await (const keys of pages) yield { database, keys };
   }
 }
 
 /** Yields random keys, without repeating any. */
-async function* drawn(server: ByteClient, database: number, count: number): AsyncGenerator<Bytes[]> {
+async function* randomKeys(server: ByteClient, database: number, count: number): AsyncGenerator<Bytes[]> {
   const seen = new Set<Bytes>();
   await server.select(database);
   for (let left = count; left > 0; left -= CONCURRENT_KEYS) {
@@ -99,7 +102,7 @@ async function* drawn(server: ByteClient, database: number, count: number): Asyn
   }
 }
 
-async function lookAt(server: ByteClient): Promise<Look> {
+async function readKey(server: ByteClient): Promise<KeyReading> {
   const expiry = await expiryCommand(server);
   return async (name) => {
     const key = bufferOf(name);
@@ -117,20 +120,20 @@ async function lookAt(server: ByteClient): Promise<Look> {
 }
 
 /** A key differs only if it stays unchanged on the writer, and the copy still differs after it has caught up. */
-async function judge(key: Bytes, atWriter: Look, atCopy: Look, caughtUp: () => Promise<void>) {
-  let first: Seen | undefined;
-  for (let look = 1; ; look++) {
+async function classify(key: Bytes, atWriter: KeyReading, atCopy: KeyReading, caughtUp: () => Promise<void>) {
+  let first: KeySnapshot | undefined;
+  for (let reading = 1; ; reading++) {
     const [original, copied] = await Promise.all([atWriter(key), atCopy(key)]);
     first ??= original;
     const difference = differenceOf(original, copied);
     if (difference === undefined) return 'same';
     if (differenceOf(first, original) !== undefined) return 'changing';
-    if (look === MAX_READINGS) return difference;
+    if (reading === MAX_READINGS) return difference;
     await caughtUp();
   }
 }
 
-function differenceOf(original: Seen, copied: Seen) {
+function differenceOf(original: KeySnapshot, copied: KeySnapshot) {
   if (original.type !== copied.type) {
     if (copied.type === 'none') return 'is missing in the copy';
     return original.type === 'none' ? 'exists only in the copy' : 'has a different type';

@@ -19,7 +19,7 @@ export interface WriterRecord extends MigrationRecord, Migration {
   readonly isPending: boolean;
 }
 
-export interface KnownOwnership {
+export interface ResolvedOwnership {
   readonly kind: 'known';
   /** The topology's incarnation ID. */
   readonly id: string;
@@ -30,7 +30,7 @@ export interface KnownOwnership {
 }
 
 export type Ownership =
-  | KnownOwnership
+  | ResolvedOwnership
   | { readonly kind: 'unknown'; readonly reason: string }
   /** The topology has data that did not come from this source. The mover must not change either side. */
   | { readonly kind: 'independent' };

@@ -1,8 +1,8 @@
 import type { Endpoint } from '../../../redis/endpoint.js';
 import { isList, type Reply } from '../../../redis/outcome.js';
 import { ByteClient, type Bytes } from '../byte-client.js';
-import { unlessWithheld } from '../refusal.js';
-import { NeedsOrder } from './session.js';
+import { nullIfUnavailable } from '../refusal.js';
+import { NeedsOperator } from './session.js';
 
 /** Client tracking reports a key without its database. */
 export const ANY_DATABASE = -1;
@@ -28,7 +28,7 @@ const PROBES = [
  * Collects the names of the keys that are written on a server, with `CLIENT TRACKING` or with keyspace notifications.
  * Neither reports `SWAPDB` or the progress of consumer groups, and notifications do not report `FLUSHALL`.
  */
-export class Changes {
+export class ChangedKeys {
   private readonly client: ByteClient;
   /** How often each event was reported for the test key. */
   private readonly probed = new Map<string, number>();
@@ -50,9 +50,9 @@ export class Changes {
    * @param mayProbe the user has run `cutover`, so a test key may be written
    */
   async listen(server: ByteClient, mayProbe: boolean): Promise<void> {
-    if ((await this.track().catch(unlessWithheld)) !== null) return;
+    if ((await this.track().catch(nullIfUnavailable)) !== null) return;
     if (!mayProbe) {
-      throw new NeedsOrder(
+      throw new NeedsOperator(
         `The source refuses PSYNC and CLIENT TRACKING. ${ADVICE}, and run 'cdkrs cutover --check'. The check writes and deletes a test key, and starts the copy.`,
       );
     }

@@ -2,14 +2,14 @@ import { Untranslatable } from '../../replication/engine.js';
 import type { SourceLink } from '../../replication/source-link.js';
 import type { CommandTranslator } from '../../replication/translate-command.js';
 import type { Checkpoint, StreamPosition } from '../decide/sync-plan.js';
-import type { Server } from '../side.js';
+import type { ServerConnection } from '../side.js';
 import type { Task } from '../task.js';
 import { CommandQueue } from './command-queue.js';
 import { DirtyKeys, keyId } from './dirty-keys.js';
 import type { KeyFinder } from './key-finder.js';
 import type { KeyReader } from './key-reader.js';
 import { offsetOfWriter, type Sync } from './session.js';
-import type { Sink, TranslatedWrite, Write } from './sink.js';
+import type { Sink, StreamWrite, TranslatedWrite } from './sink.js';
 
 export interface CommandSyncOptions {
   /** A link that continues at `checkpoint.clean`. */
@@ -62,7 +62,7 @@ export class CommandSync implements Sync {
     return this.dirty.size;
   }
 
-  async catchUp(writer: Server): Promise<void> {
+  async catchUp(writer: ServerConnection): Promise<void> {
     const { repairs, options } = this;
     const offset = await offsetOfWriter(writer, this.position.replicationId);
     await options.task.until(() => this.offset >= offset);
@@ -113,12 +113,12 @@ export class CommandSync implements Sync {
     task.notify();
   }
 
-  private track({ frame, keys }: Write, isWrong: boolean, position: StreamPosition): void {
+  private track({ frame, keys }: StreamWrite, isWrong: boolean, position: StreamPosition): void {
     if (isWrong) this.dirty.add(keys, position);
     if (frame.name === 'SWAPDB') this.dirty.swap(Number(frame.args[1]), Number(frame.args[2]), position);
   }
 
-  private translate(write: Write): TranslatedWrite | undefined {
+  private translate(write: StreamWrite): TranslatedWrite | undefined {
     // The patterns of SORT read keys that are not among its arguments.
     if (write.frame.name === 'SORT') return undefined;
     try {

@@ -1,5 +1,5 @@
 import type { Argument } from '../../replication/resp.js';
-import type { Write } from './sink.js';
+import type { StreamWrite } from './sink.js';
 
 /** These commands have the same effect whether or not their keys exist. */
 const OVERWRITES = new Set(['DEL', 'UNLINK', 'MSET', 'SETEX', 'PSETEX', 'RESTORE']);
@@ -14,7 +14,7 @@ export class ExpiryProbes {
   constructor(private hasFieldTtls: boolean) {}
 
   /** Returns read commands. If any of them returns 0, the write's keys have to be copied again. */
-  before({ frame, database, keys }: Write): Argument[][] {
+  before({ frame, database, keys }: StreamWrite): Argument[][] {
     const { name, args } = frame;
     const options = name === 'SET' ? args.slice(3) : [];
     const isOverwrite =

@@ -1,26 +1,26 @@
 import type { Endpoint } from '../../../redis/endpoint.js';
 import type { Info } from '../../../redis/info.js';
-import { type Engine, engineOf, sameDialect } from '../../replication/engine.js';
+import { engineOf, type RunningEngine, sameDialect } from '../../replication/engine.js';
 import { emptyDump, newReplicationId } from '../../replication/feed-server.js';
 import { query, queryInfo, totalKeys } from '../../replication/query.js';
 import { convertDump } from '../../replication/rdb/convert.js';
 import type { Chunks } from '../../replication/rdb/header.js';
-import { type Position, SourceLink, SyncRefused } from '../../replication/source-link.js';
+import { type ReplicationPosition, SourceLink, SyncRefused } from '../../replication/source-link.js';
 import { errorCount } from '../../replication/verify-copy.js';
 import { retry } from '../../runtime/retry.js';
 import { ByteClient } from '../byte-client.js';
 import { assertCapacity, assertNotCluster } from '../capacity.js';
 import { canResume, includesHistory } from '../decide/sync-plan.js';
-import { isWithheld } from '../refusal.js';
+import { isCommandUnavailable } from '../refusal.js';
 import type { Roles } from '../roles.js';
 import type { Task } from '../task.js';
-import { Changes } from './changes.js';
+import { ChangedKeys } from './changes.js';
 import { type HeadConnector, type HeadLink, ReceivingFollower } from './head.js';
 import { KeyReader } from './key-reader.js';
 import { KeySync } from './key-sync.js';
 import { LinkSink } from './link-sink.js';
 import { MirrorSync, NeedsTranslation } from './mirror-sync.js';
-import { NeedsOrder, type Session, type SessionOptions, type Sync } from './session.js';
+import { NeedsOperator, type SessionOptions, type Sync, type SyncSession } from './session.js';
 import { checkpointOfDump, hashesWithFieldTtls, startCommandSync } from './start-command-sync.js';
 
 /** What is known about both sides when a session starts. */
@@ -29,7 +29,7 @@ interface Attempt extends SessionOptions {
   /** The server to copy from, and its INFO. */
   readonly source: Endpoint;
   readonly info: Info;
-  readonly engine: Engine;
+  readonly engine: RunningEngine;
   /** Whether a full sync would replace data without an order to discard it. */
   readonly isProtected: boolean;
 }
@@ -45,22 +45,22 @@ export class Inbound {
   /** A translated stream has its own offsets, so it can only be resumed while its link to the head stays open. */
   private translated?: { readonly sink: LinkSink; readonly replicationId: string; isOpen: boolean };
   /** The last known position of the source that the copy includes. */
-  private seen?: Position;
+  private seen?: ReplicationPosition;
 
   constructor(private readonly head: HeadConnector) {}
 
   /** Resolves when the copy is complete. */
-  async start(roles: Roles, options: SessionOptions): Promise<Session> {
+  async start(roles: Roles, options: SessionOptions): Promise<SyncSession> {
     const { task } = options;
     void task.ended.then((reason) => {
       this.needsTranslation ||= reason instanceof NeedsTranslation;
-      this.refusesReplication ||= reason instanceof SyncRefused && isWithheld(reason);
+      this.refusesReplication ||= reason instanceof SyncRefused && isCommandUnavailable(reason);
       if (reason instanceof NeedsTranslation) this.translated?.sink.link.close();
     });
     // Without arguments PSYNC starts nothing, but its error shows whether the command exists.
     const isByKey =
       this.refusesReplication ||
-      (await roles.writer.onMaster((master) => master.ask('PSYNC').then(() => false, isWithheld)));
+      (await roles.writer.onMaster((master) => master.ask('PSYNC').then(() => false, isCommandUnavailable)));
     // A managed service lists replicas that cannot be reached.
     const source = await (isByKey ? roles.writer.masterEndpoint() : roles.writer.source());
     const info = await queryInfo(source);
@@ -113,7 +113,7 @@ export class Inbound {
       ...(this.seen?.replicationId === load?.source && this.seen ? [this.seen] : []),
     ];
     if (known.some((position) => includesHistory(source, position))) return true;
-    throw new NeedsOrder(
+    throw new NeedsOperator(
       `The source has restarted or was replaced. It has ${totalKeys(source)} keys, and the mover keeps the ${keys} keys of the target. To use the target as it is, run 'cdkrs cutover --force'. To delete its data and copy the source again, run 'cdkrs cutover --discard target'.`,
     );
   }
@@ -169,7 +169,7 @@ export class Inbound {
 
   private async copyKeys({ task, source: endpoint, info, engine, mayProbe, onCopying }: Attempt): Promise<Started> {
     const source = task.own(new ByteClient(endpoint));
-    const changes = task.own(new Changes(endpoint));
+    const changes = task.own(new ChangedKeys(endpoint));
     await changes.listen(source, mayProbe);
     const runId = info.get('run_id');
     if ((await source.info('server')).get('run_id') !== runId) throw new Error('The source has restarted.');
@@ -201,7 +201,7 @@ export class Inbound {
 
 async function openSource(
   { task, source, info, isProtected, onCopying }: Attempt,
-  from?: Position,
+  from?: ReplicationPosition,
 ): Promise<SourceLink> {
   const link = task.own(await SourceLink.open(source, { from }));
   // The lineage was checked on another connection, and the source may have restarted since.
@@ -211,11 +211,11 @@ async function openSource(
   return link;
 }
 
-function positionOf(info: Info): Position {
+function positionOf(info: Info): ReplicationPosition {
   return { replicationId: info.get('master_replid') ?? '', offset: Number(info.get('master_repl_offset')) };
 }
 
 /** A Redis replica ignores HPERSIST if the field's deadline has passed on its own clock, which happens under lag. */
-function mishandledCommands({ family, hasFieldTtls }: Engine): string[] {
+function mishandledCommands({ family, hasFieldTtls }: RunningEngine): string[] {
   return family === 'redis' && hasFieldTtls ? ['HPERSIST'] : [];
 }

@@ -1,5 +1,5 @@
 import { type Info, parseInfo } from '../../../redis/info.js';
-import { type Engine, Untranslatable } from '../../replication/engine.js';
+import { type RunningEngine, Untranslatable } from '../../replication/engine.js';
 import { restoreCommands } from '../../replication/rdb/to-commands.js';
 import type { Argument } from '../../replication/resp.js';
 import { type ByteClient, type Bytes, bufferOf } from '../byte-client.js';
@@ -24,13 +24,13 @@ export class KeyReader {
   /** The number of keys to pass to the next `read()`. */
   batchSize = 1;
 
-  static async between(writer: ByteClient, follower: Engine): Promise<KeyReader> {
+  static async between(writer: ByteClient, follower: RunningEngine): Promise<KeyReader> {
     return new KeyReader(writer, follower, await expiryCommand(writer));
   }
 
   private constructor(
     private readonly writer: ByteClient,
-    private readonly follower: Engine,
+    private readonly follower: RunningEngine,
     private readonly expiry: ExpiryCommand,
   ) {}
 

@@ -1,10 +1,10 @@
 import type { Reply } from '../../../redis/outcome.js';
 import { type ByteClient, type Bytes, bufferOf } from '../byte-client.js';
 import { pairsOf } from '../compare/digest.js';
-import { unlessWithheld } from '../refusal.js';
-import type { Server } from '../side.js';
+import { nullIfUnavailable } from '../refusal.js';
+import type { ServerConnection } from '../side.js';
 import type { Task } from '../task.js';
-import { ANY_DATABASE, type Changes } from './changes.js';
+import { ANY_DATABASE, type ChangedKeys } from './changes.js';
 import { keyId } from './dirty-keys.js';
 import type { KeyRef } from './key-finder.js';
 import type { KeyReader } from './key-reader.js';
@@ -15,7 +15,7 @@ export interface KeySyncOptions {
   readonly source: ByteClient;
   /** The source's `run_id`. After a failover, the same address belongs to another server. */
   readonly runId?: string;
-  readonly changes: Changes;
+  readonly changes: ChangedKeys;
   readonly reader: KeyReader;
   /** Leads to a head that is empty. */
   readonly sink: LinkSink;
@@ -65,7 +65,7 @@ export class KeySync implements Sync {
     task.spawn(this.run().catch((error: Error) => (this.isFrozen ? undefined : Promise.reject(error))));
   }
 
-  async catchUp(writer: Server): Promise<void> {
+  async catchUp(writer: ServerConnection): Promise<void> {
     const { runId, task } = this.options;
     if ((await writer.info('server')).get('run_id') !== runId) task.stop(new Error('The source has failed over.'));
     const request = ++this.rounds.requested;
@@ -131,7 +131,7 @@ export class KeySync implements Sync {
 
   private async copyFunctions(): Promise<void> {
     const { source, sink } = this.options;
-    const listed = (await source.ask<Reply[][]>('FUNCTION', 'LIST', 'WITHCODE').catch(unlessWithheld)) ?? [];
+    const listed = (await source.ask<Reply[][]>('FUNCTION', 'LIST', 'WITHCODE').catch(nullIfUnavailable)) ?? [];
     const sources = listed.map((fields) => new Map(pairsOf(fields)).get('library_code') as Bytes).sort();
     if (JSON.stringify(sources) === this.libraries || this.isFrozen) return;
     this.libraries = JSON.stringify(sources);

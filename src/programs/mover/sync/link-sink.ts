@@ -2,7 +2,7 @@ import type { ReplicaLink } from '../../replication/replica-link.js';
 import { type Argument, encodeCommands } from '../../replication/resp.js';
 import type { Checkpoint } from '../decide/sync-plan.js';
 import type { KeyCopy } from './key-reader.js';
-import type { Sink, TranslatedWrite, Write } from './sink.js';
+import type { Sink, StreamWrite, TranslatedWrite } from './sink.js';
 
 /**
  * Sends commands to the head over its replication link. A replica never expires keys by itself, so the commands have
@@ -16,7 +16,7 @@ export class LinkSink implements Sink {
     link.keepAlive();
   }
 
-  async apply(writes: readonly TranslatedWrite[], checkpoint: Checkpoint): Promise<ReadonlySet<Write>> {
+  async apply(writes: readonly TranslatedWrite[], checkpoint: Checkpoint): Promise<ReadonlySet<StreamWrite>> {
     this.checkpoint = checkpoint;
     const parts = writes.flatMap(({ database, bytes }, index) =>
       database === writes[index - 1]?.database ? [bytes] : [encodeCommands([['SELECT', String(database)]]), bytes],

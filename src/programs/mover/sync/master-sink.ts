@@ -2,13 +2,13 @@ import type { Reply } from '../../../redis/outcome.js';
 import { CommandFramer } from '../../replication/framer.js';
 import { quoteKey } from '../../replication/rdb/refusals.js';
 import type { Argument } from '../../replication/resp.js';
-import { type ByteClient, ErrorReply } from '../byte-client.js';
+import { type ByteClient, ServerError } from '../byte-client.js';
 import type { Checkpoint, EvictionCount } from '../decide/sync-plan.js';
 import { MARKER_KEY, type Marker } from '../marker.js';
 import { errorIn } from '../pipe.js';
 import type { ExpiryProbes } from './expiry-probes.js';
 import type { KeyCopy } from './key-reader.js';
-import type { Sink, TranslatedWrite, Write } from './sink.js';
+import type { Sink, StreamWrite, TranslatedWrite } from './sink.js';
 
 /** Sends commands to a master as an ordinary client, in transactions that also update the marker. */
 export class MasterSink implements Sink {
@@ -20,7 +20,7 @@ export class MasterSink implements Sink {
     private readonly evictions: EvictionCount,
   ) {}
 
-  async apply(writes: readonly TranslatedWrite[], checkpoint: Checkpoint): Promise<ReadonlySet<Write>> {
+  async apply(writes: readonly TranslatedWrite[], checkpoint: Checkpoint): Promise<ReadonlySet<StreamWrite>> {
     // The marker is deleted first, so that SWAPDB cannot move it to another database.
     const commands: Argument[][] = [
       ['SELECT', '0'],
@@ -54,7 +54,7 @@ export class MasterSink implements Sink {
       await Promise.all([['SELECT', String(database)], ...commands].map((command) => this.client.send(command)));
       return undefined;
     } catch (error) {
-      if (error instanceof ErrorReply) return `The key ${quoteKey(key)} cannot be copied. ${error.message}`;
+      if (error instanceof ServerError) return `The key ${quoteKey(key)} cannot be copied. ${error.message}`;
       throw error;
     }
   }

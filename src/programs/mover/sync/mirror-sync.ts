@@ -2,7 +2,7 @@ import { CommandFramer } from '../../replication/framer.js';
 import type { ReplicaLink } from '../../replication/replica-link.js';
 import type { SourceLink } from '../../replication/source-link.js';
 import { silencePublish } from '../../replication/translate-command.js';
-import type { Server } from '../side.js';
+import type { ServerConnection } from '../side.js';
 import type { Task } from '../task.js';
 import { offsetOfWriter, type Sync } from './session.js';
 
@@ -29,7 +29,7 @@ export class MirrorSync implements Sync {
     return this.head.offset;
   }
 
-  async catchUp(writer: Server): Promise<void> {
+  async catchUp(writer: ServerConnection): Promise<void> {
     const offset = await offsetOfWriter(writer, this.source.position.replicationId);
     await this.task.until(() => this.offset >= offset);
   }

@@ -3,23 +3,23 @@ import { query, queryInfo } from '../../replication/query.js';
 import { peekHeader } from '../../replication/rdb/header.js';
 import { dumpToCommands } from '../../replication/rdb/to-commands.js';
 import { SourceLink } from '../../replication/source-link.js';
-import { ByteClient, bufferOf, ErrorReply } from '../byte-client.js';
+import { ByteClient, bufferOf, ServerError } from '../byte-client.js';
 import { assertCapacity, assertNotCluster } from '../capacity.js';
 import { type Checkpoint, canResume, includesHistory, planSync } from '../decide/sync-plan.js';
 import { whyNotFenceable } from '../fence.js';
 import { MARKER_KEY } from '../marker.js';
-import { unlessWithheld } from '../refusal.js';
+import { nullIfUnavailable } from '../refusal.js';
 import type { Roles } from '../roles.js';
 import type { Task } from '../task.js';
 import { evictionCount } from './evictions.js';
 import { ExpiryProbes } from './expiry-probes.js';
 import { fenceFollower, MasterFollower } from './master-follower.js';
 import { MasterSink } from './master-sink.js';
-import { NeedsOrder, type Session, type SessionOptions } from './session.js';
+import { NeedsOperator, type SessionOptions, type SyncSession } from './session.js';
 import { checkpointOfDump, hashesWithFieldTtls, startCommandSync } from './start-command-sync.js';
 
 /** Starts copying to a master. Resolves when the copy is complete. */
-export async function startOutbound(roles: Roles, options: SessionOptions): Promise<Session> {
+export async function startOutbound(roles: Roles, options: SessionOptions): Promise<SyncSession> {
   const { task, isDiscarded, onCopying } = options;
   await roles.assertDistinct();
   const master = await roles.follower.masterEndpoint();
@@ -34,7 +34,7 @@ export async function startOutbound(roles: Roles, options: SessionOptions): Prom
     isDiscarded,
   });
   if (plan.action === 'refuse')
-    throw needsOrder(roles, `The ${roles.followerName} is not a copy of the ${roles.writerName}.`);
+    throw needsOperator(roles, `The ${roles.followerName} is not a copy of the ${roles.writerName}.`);
 
   const isFenced = plan.shouldFence && (await roles.follower.onMaster(whyNotFenceable)) === undefined;
   if (isFenced) await fenceFollower(roles, observer);
@@ -51,7 +51,7 @@ export async function startOutbound(roles: Roles, options: SessionOptions): Prom
   if (plan.action === 'resume') {
     checkpoint = plan.checkpoint;
     if (checkpoint.evictions?.runId === evictions.runId) evictions = checkpoint.evictions;
-    const lost = needsOrder(
+    const lost = needsOperator(
       roles,
       `The ${roles.writerName} has restarted, or no longer has the writes that the ${roles.followerName} lacks.`,
     );
@@ -88,12 +88,12 @@ async function readMarker(client: ByteClient): Promise<unknown> {
   return (await client.ask('TYPE', MARKER_KEY)) === 'string' ? client.ask('GET', MARKER_KEY) : null;
 }
 
-function needsOrder({ ownership, followerName }: Roles, problem: string): NeedsOrder {
+function needsOperator({ ownership, followerName }: Roles, problem: string): NeedsOperator {
   const fix =
     ownership.record.writer === 'topology'
       ? `To delete the data on the ${followerName} and copy it again, run 'cdkrs cutover --discard ${followerName}'.`
       : 'A topology that has accepted writes is never loaded again, so create a new topology to copy the data into.';
-  return new NeedsOrder(`${problem} The mover leaves its data unchanged. ${fix}`);
+  return new NeedsOperator(`${problem} The mover leaves its data unchanged. ${fix}`);
 }
 
 async function load(client: ByteClient, batches: ReturnType<typeof dumpToCommands>, task: Task): Promise<void> {
@@ -102,7 +102,7 @@ async function load(client: ByteClient, batches: ReturnType<typeof dumpToCommand
     task.signal.throwIfAborted();
     const replies = batch.map((command) =>
       client.send(command).catch((error: Error) => {
-        throw error instanceof ErrorReply ? new Error(`'${command[1]}' cannot be copied. ${error.message}`) : error;
+        throw error instanceof ServerError ? new Error(`'${command[1]}' cannot be copied. ${error.message}`) : error;
       }),
     );
     await Promise.all(replies);
@@ -112,8 +112,8 @@ async function load(client: ByteClient, batches: ReturnType<typeof dumpToCommand
 async function deleteAll(client: ByteClient): Promise<void> {
   // The marker goes first, so that a partly deleted copy is never resumed.
   await client.ask('DEL', MARKER_KEY);
-  await client.ask('FUNCTION', 'FLUSH').catch(unlessWithheld);
-  if ((await client.ask('FLUSHALL', 'ASYNC').catch(unlessWithheld)) !== null) return;
+  await client.ask('FUNCTION', 'FLUSH').catch(nullIfUnavailable);
+  if ((await client.ask('FLUSHALL', 'ASYNC').catch(nullIfUnavailable)) !== null) return;
   // Some charts disable FLUSHALL.
   for (const database of (await client.databases()).keys()) {
     for await (const keys of client.scan(database)) {

@@ -1,6 +1,6 @@
 import type { Endpoint } from '../../../redis/endpoint.js';
 import type { StreamPosition } from '../decide/sync-plan.js';
-import type { Server } from '../side.js';
+import type { ServerConnection } from '../side.js';
 import type { Task } from '../task.js';
 
 /** Forwards the writes of one side to the other side. */
@@ -12,7 +12,7 @@ export interface Sync {
   /** One sentence for each key that the follower cannot hold. */
   readonly refusals: readonly string[];
   /** Waits until every write that the writer has accepted so far has been forwarded. */
-  catchUp(writer: Server): Promise<void>;
+  catchUp(writer: ServerConnection): Promise<void>;
   /** Throws if the writer has stopped reporting its writes. A replication stream needs no such check. */
   assertNotified?(): Promise<void>;
   /** Stops forwarding for good, but keeps the connections open. */
@@ -40,7 +40,7 @@ export interface Follower {
 }
 
 /** A complete copy that is being kept in sync. */
-export interface Session {
+export interface SyncSession {
   readonly sync: Sync;
   readonly follower: Follower;
 }
@@ -56,10 +56,10 @@ export interface SessionOptions {
 }
 
 /** Copying cannot continue until a person acts. The message says how. */
-export class NeedsOrder extends Error {}
+export class NeedsOperator extends Error {}
 
 /** Returns a master's replication offset. Throws if the master is not the one that is being followed. */
-export async function offsetOfWriter(writer: Server, replicationId: string): Promise<number> {
+export async function offsetOfWriter(writer: ServerConnection, replicationId: string): Promise<number> {
   const info = await writer.info('replication');
   if (info.get('role') === 'master' && info.get('master_replid') === replicationId) {
     return Number(info.get('master_repl_offset'));

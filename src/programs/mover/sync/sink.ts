@@ -4,13 +4,13 @@ import type { KeyRef } from './key-finder.js';
 import type { KeyCopy } from './key-reader.js';
 
 /** A command of the replication stream that changes data. */
-export interface Write {
+export interface StreamWrite {
   readonly frame: Frame;
   readonly database: number;
   readonly keys: readonly KeyRef[];
 }
 
-export interface TranslatedWrite extends Write {
+export interface TranslatedWrite extends StreamWrite {
   /** The equivalent commands for the follower. */
   readonly bytes: Buffer;
 }
@@ -18,7 +18,7 @@ export interface TranslatedWrite extends Write {
 /** Applies commands to the follower. */
 export interface Sink {
   /** Applies writes and saves the checkpoint atomically. Returns the writes whose result may differ from the writer's. */
-  apply(writes: readonly TranslatedWrite[], checkpoint: Checkpoint): Promise<ReadonlySet<Write>>;
+  apply(writes: readonly TranslatedWrite[], checkpoint: Checkpoint): Promise<ReadonlySet<StreamWrite>>;
   /** Replaces a key. Returns the follower's error if it refuses the value. */
   replace(copy: KeyCopy): Promise<string | undefined>;
 }

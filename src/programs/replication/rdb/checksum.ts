@@ -1,6 +1,6 @@
 import { crc64 } from './crc64.js';
 import { CHECKSUM_BYTES, END_MARK_BYTES, OPCODE } from './format.js';
-import { Malformed } from './malformed.js';
+import { MalformedData } from './malformed.js';
 
 /** Checks the checksum at the end of a dump without parsing the dump. */
 export class TailChecksum {
@@ -23,7 +23,7 @@ export class TailChecksum {
     // Some versions of `redis-cli --rdb` leave the end mark of a diskless sync in the file.
     const hasEndMark = /^[0-9a-f]{40}$/.test(this.last.subarray(-END_MARK_BYTES).toString('latin1'));
     const bytes = hasEndMark ? this.last.subarray(0, -END_MARK_BYTES) : this.last;
-    if (bytes.at(-CHECKSUM_BYTES - 1) !== OPCODE.end && !hasEndMark) throw new Malformed('the dump is truncated');
+    if (bytes.at(-CHECKSUM_BYTES - 1) !== OPCODE.end && !hasEndMark) throw new MalformedData('the dump is truncated');
     checkChecksum(bytes.subarray(-CHECKSUM_BYTES), crc64([bytes.subarray(0, -CHECKSUM_BYTES)], this.checksum));
   }
 }
@@ -31,5 +31,6 @@ export class TailChecksum {
 /** Servers with `rdbchecksum no` store a checksum of zero. */
 export function checkChecksum(stored: Buffer, computed: Buffer): void {
   const isDisabled = stored.every((byte) => byte === 0);
-  if (!isDisabled && !stored.equals(computed)) throw new Malformed('the dump is damaged: its checksum does not match');
+  if (!isDisabled && !stored.equals(computed))
+    throw new MalformedData('the dump is damaged: its checksum does not match');
 }

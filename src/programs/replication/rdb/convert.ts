@@ -1,16 +1,16 @@
-import { type Engine, isSameOrNewer, RDB_VERSION, readsRdbVersion, Untranslatable } from '../engine.js';
+import { isSameOrNewer, RDB_VERSION, type RunningEngine, readsRdbVersion, Untranslatable } from '../engine.js';
 import { databaseProblem } from '../preflight.js';
 import { checkChecksum, TailChecksum } from './checksum.js';
 import { Copier } from './copier.js';
 import { CHECKSUM_BYTES, MAGIC_BYTES, OPCODE, TYPE, UnknownRecord } from './format.js';
 import { type Chunks, type DumpHeader, peekHeader } from './header.js';
-import { Malformed } from './malformed.js';
-import type { Reading } from './reader.js';
+import { MalformedData } from './malformed.js';
+import type { Parsing } from './reader.js';
 import { readMetadata } from './records.js';
 import { refuseKey } from './refusals.js';
 import { translatedType, translateValue } from './translate-value.js';
 
-export interface ConvertOptions {
+export interface ConvertDumpOptions {
   /**
    * Also parses a dump that needs no translation, to check its checksum, modules and databases. An engine exits when it
    * cannot load a dump, so a file of unknown origin should be checked first.
@@ -24,7 +24,7 @@ export interface ConvertOptions {
 export interface ConvertedDump {
   readonly header: DumpHeader;
   readonly isTranslated: boolean;
-  /** The dump for the target. It throws `Untranslatable` or `Malformed` before it ends if the dump is refused. */
+  /** The dump for the target. It throws `Untranslatable` or `MalformedData` before it ends if the dump is refused. */
   readonly bytes: AsyncIterable<Buffer>;
   /** The number of keys, once `bytes` has ended. Undefined if the dump was not parsed to its end. */
   keys(): number | undefined;
@@ -37,7 +37,11 @@ const FIRST_VERSION_WITH_CHECKSUM = 5;
  * Prepares a dump for a target. The dump passes through unchanged if the target reads its version, and is otherwise
  * rewritten to the target's version. Memory use does not depend on the size of the dump or of its collections.
  */
-export async function convertDump(dump: Chunks, target: Engine, options: ConvertOptions = {}): Promise<ConvertedDump> {
+export async function convertDump(
+  dump: Chunks,
+  target: RunningEngine,
+  options: ConvertDumpOptions = {},
+): Promise<ConvertedDump> {
   const { header, bytes } = await peekHeader(dump);
   const { version, engine } = header;
   // The table of RDB versions does not include future releases, but each release reads the dumps of its predecessors.
@@ -54,7 +58,7 @@ class DumpParser {
 
   constructor(
     private readonly version: number,
-    private readonly target: Engine,
+    private readonly target: RunningEngine,
     private readonly isTranslated: boolean,
     private readonly databases: number,
   ) {}
@@ -87,10 +91,10 @@ class DumpParser {
       yield copier.takeOutput();
     }
     if (tail) tail.check();
-    else if (!isComplete) throw new Malformed('the dump is truncated');
+    else if (!isComplete) throw new MalformedData('the dump is truncated');
   }
 
-  private *readDump(): Reading<void> {
+  private *readDump(): Parsing<void> {
     const { copier, target } = this;
     const { reader } = copier;
     yield* this.replace(reader.skip(MAGIC_BYTES), Buffer.from(magicOf(target)));
@@ -115,7 +119,7 @@ class DumpParser {
     this.keys = keys;
   }
 
-  private *readKey(type: number): Reading<void> {
+  private *readKey(type: number): Parsing<void> {
     const { copier, target } = this;
     const { reader } = copier;
     const newType = translatedType(type, target);
@@ -135,7 +139,7 @@ class DumpParser {
   }
 
   /** Runs a parser. If the dump is translated, the bytes that the parser reads are replaced. */
-  private *replace<T>(reading: Reading<T>, replacement: Buffer): Reading<T> {
+  private *replace<T>(reading: Parsing<T>, replacement: Buffer): Parsing<T> {
     if (!this.isTranslated) return yield* reading;
     const result = yield* this.copier.drop(reading);
     this.copier.insert(replacement);
@@ -148,7 +152,7 @@ class DumpParser {
   }
 }
 
-function magicOf({ rdbVersion }: Engine): string {
+function magicOf({ rdbVersion }: RunningEngine): string {
   const digits = String(rdbVersion).padStart(3, '0');
   return rdbVersion >= RDB_VERSION.valkey ? `VALKEY${digits}` : `REDIS0${digits}`;
 }

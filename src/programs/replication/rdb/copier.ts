@@ -1,6 +1,6 @@
 import { crc64 } from './crc64.js';
 import { CHECKSUM_BYTES, encodeLength } from './format.js';
-import { Reader, type Reading } from './reader.js';
+import { type Parsing, Reader } from './reader.js';
 
 /** Copies the bytes that a parser reads to an output, except for those that the parser drops or replaces. */
 export class Copier {
@@ -14,7 +14,7 @@ export class Copier {
   }
 
   /** Runs a parser without copying the bytes that it reads. */
-  *drop<T>(reading: Reading<T>): Reading<T> {
+  *drop<T>(reading: Parsing<T>): Parsing<T> {
     this.flush();
     this.isDropping = true;
     const result = yield* reading;

@@ -2,7 +2,7 @@ import type { Argument } from '../resp.js';
 import { TYPE } from './format.js';
 import { FIELD_TTL_TYPES, readHashFields } from './hash-fields.js';
 import { elementsOf } from './listpack.js';
-import type { Reader, Reading } from './reader.js';
+import type { Parsing, Reader } from './reader.js';
 import { repeat } from './skip-value.js';
 
 export interface ElementVisitor {
@@ -14,7 +14,7 @@ export interface ElementVisitor {
 /** How to write a collection element by element. */
 export interface Collection {
   readonly command: string;
-  read(reader: Reader, visitor: ElementVisitor): Reading<void>;
+  read(reader: Reader, visitor: ElementVisitor): Parsing<void>;
 }
 
 /** A node of a list holds either a listpack or one large element. */
@@ -82,7 +82,7 @@ function hashWithTtls(type: number): Collection {
   };
 }
 
-function* readMembers(reader: Reader, { add }: ElementVisitor): Reading<void> {
+function* readMembers(reader: Reader, { add }: ElementVisitor): Parsing<void> {
   for (let left = yield* reader.length(); left > 0; left--) add(reader.stringNow() ?? (yield* reader.string()));
 }
 

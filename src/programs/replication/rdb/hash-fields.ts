@@ -1,7 +1,7 @@
 import { TYPE } from './format.js';
 import { elementsOf } from './listpack.js';
-import { Malformed } from './malformed.js';
-import type { Reader, Reading } from './reader.js';
+import { MalformedData } from './malformed.js';
+import type { Parsing, Reader } from './reader.js';
 
 export const FIELD_TTL_TYPES: readonly number[] = [
   TYPE.valkeyHashWithTtls,
@@ -17,7 +17,7 @@ export interface FieldVisitor {
 }
 
 /** Reads a hash of one of the {@link FIELD_TTL_TYPES}. */
-export function* readHashFields(reader: Reader, type: number, visitor: FieldVisitor): Reading<void> {
+export function* readHashFields(reader: Reader, type: number, visitor: FieldVisitor): Parsing<void> {
   const earliest = type === TYPE.valkeyHashWithTtls ? 0 : yield* reader.time();
   if (type === TYPE.hashListpackWithTtls) return visitListpack(yield* reader.string(), visitor);
   const count = yield* reader.length();
@@ -38,7 +38,7 @@ export function* readHashFields(reader: Reader, type: number, visitor: FieldVisi
 
 function visitListpack(listpack: Buffer, visitor: FieldVisitor): void {
   const elements = [...elementsOf(listpack)];
-  if (elements.length % 3 !== 0) throw new Malformed('a hash has an incomplete field');
+  if (elements.length % 3 !== 0) throw new MalformedData('a hash has an incomplete field');
   visitor.count?.(elements.length / 3);
   for (let at = 0; at < elements.length; at += 3) {
     visitor.field(elements[at] as Buffer, elements[at + 1] as Buffer, Number(elements[at + 2]) || undefined);

@@ -1,7 +1,7 @@
-import { type Release, releaseOf } from '../engine.js';
+import { type EngineRelease, releaseOf } from '../engine.js';
 import { MAGIC_BYTES, OPCODE } from './format.js';
-import { Malformed } from './malformed.js';
-import { Reader, type Reading } from './reader.js';
+import { MalformedData } from './malformed.js';
+import { type Parsing, Reader } from './reader.js';
 
 /** The information at the start of a dump. */
 export interface DumpHeader {
@@ -9,7 +9,7 @@ export interface DumpHeader {
   /** The auxiliary fields, such as `used-mem` and `repl-stream-db`. */
   readonly aux: ReadonlyMap<string, string>;
   /** The release that wrote the dump. Dumps older than Redis 3.2 do not record it. */
-  readonly engine?: Release;
+  readonly engine?: EngineRelease;
 }
 
 export type Chunks = AsyncIterable<Buffer> | Iterable<Buffer>;
@@ -20,7 +20,7 @@ const MAX_HEADER_BYTES = 64 * 1024;
 /**
  * Reads the header of a dump.
  * @returns the header, and the whole dump including the header
- * @throws Malformed - if the input is not an RDB file
+ * @throws MalformedData - if the input is not an RDB file
  */
 export async function peekHeader(dump: Chunks): Promise<{ header: DumpHeader; bytes: AsyncIterable<Buffer> }> {
   const rest = (async function* () {
@@ -32,7 +32,7 @@ export async function peekHeader(dump: Chunks): Promise<{ header: DumpHeader; by
   let start = Buffer.alloc(0);
   while (!reading.next().done && start.length < MAX_HEADER_BYTES) {
     const chunk = await rest.next();
-    if (chunk.done) throw new Malformed('the dump is truncated');
+    if (chunk.done) throw new MalformedData('the dump is truncated');
     start = Buffer.concat([start, chunk.value]);
     reader.feed(chunk.value);
   }
@@ -48,11 +48,11 @@ export async function peekHeader(dump: Chunks): Promise<{ header: DumpHeader; by
 /** Returns the RDB version in the first bytes of a dump. */
 export function versionIn(start: Buffer): number {
   const version = Number(/^(?:REDIS0|VALKEY)(\d{3})$/.exec(start.toString('latin1', 0, MAGIC_BYTES))?.[1]);
-  if (!(version > 0)) throw new Malformed('the file is not an RDB file');
+  if (!(version > 0)) throw new MalformedData('the file is not an RDB file');
   return version;
 }
 
-function* readAux(reader: Reader, aux: Map<string, string>): Reading<void> {
+function* readAux(reader: Reader, aux: Map<string, string>): Parsing<void> {
   versionIn(yield* reader.take(MAGIC_BYTES));
   while ((yield* reader.byte()) === OPCODE.aux) {
     const name = yield* reader.string();

@@ -1,4 +1,4 @@
-import { Malformed } from './malformed.js';
+import { MalformedData } from './malformed.js';
 
 /** A listpack starts with its size and its number of elements. */
 const HEADER = 6;
@@ -33,7 +33,7 @@ function elementAt(pack: Buffer, at: number): { value: Buffer; size: number } {
   if (first === 0xf2) return number(4, pack.readIntLE(at + 1, 3));
   if (first === 0xf3) return number(5, pack.readInt32LE(at + 1));
   if (first === 0xf4) return number(9, pack.readBigInt64LE(at + 1));
-  throw new Malformed(`invalid listpack element prefix ${first}`);
+  throw new MalformedData(`invalid listpack element prefix ${first}`);
 }
 
 /** Each element is followed by its own size, at 7 bits in each byte. */

@@ -1,11 +1,12 @@
-import { Malformed } from './malformed.js';
+import { MalformedData } from './malformed.js';
 
 /** A back-reference of 3 bytes expands to at most 264 bytes. */
 const MAX_RATIO = 88;
 
 /** Decompresses a string that was compressed with LibLZF. */
 export function decompress(input: Buffer, length: number): Buffer {
-  if (length < 0 || length > MAX_RATIO * input.length) throw new Malformed('a compressed string has an invalid length');
+  if (length < 0 || length > MAX_RATIO * input.length)
+    throw new MalformedData('a compressed string has an invalid length');
   const output = Buffer.allocUnsafe(length);
   let from = 0;
   let to = 0;
@@ -18,10 +19,10 @@ export function decompress(input: Buffer, length: number): Buffer {
     let count = control >> 5;
     if (count === 7) count += input[from++] as number;
     let back = to - ((control & 0x1f) << 8) - (input[from++] as number) - 1;
-    if (back < 0) throw new Malformed('a compressed string has an invalid back-reference');
+    if (back < 0) throw new MalformedData('a compressed string has an invalid back-reference');
     // The ranges can overlap, so the bytes must be copied one by one.
     for (let left = count + 2; left > 0; left--) output[to++] = output[back++] as number;
   }
-  if (to !== length || from !== input.length) throw new Malformed('a compressed string has an invalid length');
+  if (to !== length || from !== input.length) throw new MalformedData('a compressed string has an invalid length');
   return output;
 }

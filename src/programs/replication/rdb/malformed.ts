@@ -1,2 +1,2 @@
 /** A dump or a command stream does not follow its format. */
-export class Malformed extends Error {}
+export class MalformedData extends Error {}

@@ -1,8 +1,8 @@
 import { decompress } from './lzf.js';
-import { Malformed } from './malformed.js';
+import { MalformedData } from './malformed.js';
 
 /** A parser that yields when it runs out of input, and continues after the next `feed()`. */
-export type Reading<T> = Generator<undefined, T, undefined>;
+export type Parsing<T> = Generator<undefined, T, undefined>;
 
 /** `length()` returns a negative number for a string that is stored as an integer or compressed. */
 const INTEGER_WIDTHS: Readonly<Record<number, number>> = { [-1]: 1, [-2]: 2, [-3]: 4 };
@@ -96,18 +96,18 @@ export class Reader {
     return length;
   }
 
-  *peek(): Reading<number> {
+  *peek(): Parsing<number> {
     while (this.at === this.end) yield;
     return this.bytes[this.at] as number;
   }
 
-  *byte(): Reading<number> {
+  *byte(): Parsing<number> {
     while (this.at === this.end) yield;
     return this.bytes[this.at++] as number;
   }
 
-  *skip(count: number): Reading<void> {
-    if (count < 0) throw new Malformed('a length is negative');
+  *skip(count: number): Parsing<void> {
+    if (count < 0) throw new MalformedData('a length is negative');
     let left = count;
     while (this.end - this.at < left) {
       left -= this.end - this.at;
@@ -117,35 +117,35 @@ export class Reader {
     this.at += left;
   }
 
-  *take(count: number): Reading<Buffer> {
-    if (count < 0) throw new Malformed('a length is negative');
+  *take(count: number): Parsing<Buffer> {
+    if (count < 0) throw new MalformedData('a length is negative');
     while (this.end - this.at < count) yield;
     this.at += count;
     return this.bytes.subarray(this.at - count, this.at);
   }
 
   /** Reads a time in milliseconds since 1970. */
-  *time(): Reading<number> {
+  *time(): Parsing<number> {
     return Number((yield* this.take(8)).readBigInt64LE());
   }
 
-  *length(): Reading<number> {
+  *length(): Parsing<number> {
     const first = this.byteNow() ?? (yield* this.byte());
     if (first < 0x40) return first;
     if (first < 0x80) return ((first & 0x3f) << 8) | (this.byteNow() ?? (yield* this.byte()));
     if (first === 0x80) return (yield* this.take(4)).readUInt32BE();
     if (first === 0x81) return Number((yield* this.take(8)).readBigUInt64BE());
     if (first >= 0xc0) return -1 - (first & 0x3f);
-    throw new Malformed(`invalid length prefix ${first}`);
+    throw new MalformedData(`invalid length prefix ${first}`);
   }
 
   /** Reads a number in the encoding of a length that may need all 64 bits, such as half of a stream ID. */
-  *bigLength(): Reading<bigint> {
+  *bigLength(): Parsing<bigint> {
     if ((yield* this.peek()) !== 0x81) return BigInt(yield* this.length());
     return (yield* this.take(9)).readBigUInt64BE(1);
   }
 
-  *skipString(): Reading<void> {
+  *skipString(): Parsing<void> {
     if (this.skipStringNow() !== undefined) return;
     const length = yield* this.length();
     if (length !== COMPRESSED) return yield* this.skip(length >= 0 ? length : integerWidth(length));
@@ -154,7 +154,7 @@ export class Reader {
     yield* this.skip(compressedLength);
   }
 
-  *string(): Reading<Buffer> {
+  *string(): Parsing<Buffer> {
     const length = yield* this.length();
     if (length >= 0) return yield* this.take(length);
     if (length === COMPRESSED) {
@@ -168,16 +168,16 @@ export class Reader {
 }
 
 /** Runs a parser on input that is already complete. */
-export function readAll<T>(bytes: Buffer, read: (reader: Reader) => Reading<T>): T {
+export function readAll<T>(bytes: Buffer, read: (reader: Reader) => Parsing<T>): T {
   const reader = new Reader();
   reader.feed(bytes);
   const result = read(reader).next();
-  if (!result.done) throw new Malformed('a value is truncated');
+  if (!result.done) throw new MalformedData('a value is truncated');
   return result.value;
 }
 
 function integerWidth(encoding: number): number {
   const width = INTEGER_WIDTHS[encoding];
-  if (width === undefined) throw new Malformed(`unknown string encoding ${-1 - encoding}`);
+  if (width === undefined) throw new MalformedData(`unknown string encoding ${-1 - encoding}`);
   return width;
 }

@@ -1,11 +1,11 @@
-import type { Engine } from '../engine.js';
+import type { RunningEngine } from '../engine.js';
 import { OPCODE, UnknownRecord } from './format.js';
-import type { Reader, Reading } from './reader.js';
+import type { Parsing, Reader } from './reader.js';
 import { checkModuleType } from './refusals.js';
 import { readModuleType, skipLengths, skipModuleFields } from './skip-value.js';
 
 /** The content of a record that is not a key. Expiry, idle time and frequency apply to the next key. */
-export interface Metadata {
+export interface RecordMetadata {
   readonly database?: number;
   /** In milliseconds since 1970. */
   readonly expiresAt?: number;
@@ -21,7 +21,7 @@ export interface Metadata {
  * @throws Untranslatable - if the record belongs to a module that the target lacks
  * @throws UnknownRecord - if the opcode is unknown
  */
-export function* readMetadata(reader: Reader, target: Engine): Reading<Metadata> {
+export function* readMetadata(reader: Reader, target: RunningEngine): Parsing<RecordMetadata> {
   const opcode = yield* reader.byte();
   switch (opcode) {
     case OPCODE.database:

@@ -1,4 +1,4 @@
-import { type Engine, Untranslatable } from '../engine.js';
+import { type RunningEngine, Untranslatable } from '../engine.js';
 
 /** The only module that is built into Redis. Its data type has the same name. */
 const VECTOR_SET = 'vectorset';
@@ -9,7 +9,7 @@ export function quoteKey(key: Buffer): string {
 }
 
 /** @param reason completes the sentence "it …" */
-export function refuseKey(target: Engine, key: Buffer, reason: string): Untranslatable {
+export function refuseKey(target: RunningEngine, key: Buffer, reason: string): Untranslatable {
   return new Untranslatable(
     `${target.name} cannot hold the key ${quoteKey(key)}: it ${reason}. Delete or convert the key, or use the source's engine.`,
     key,
@@ -21,7 +21,7 @@ export function refuseKey(target: Engine, key: Buffer, reason: string): Untransl
  * module, so a target that has other modules is left to decide for itself.
  * @param key the key that holds the data, or undefined for data outside keys
  */
-export function checkModuleType(target: Engine, type: string, key?: Buffer): void {
+export function checkModuleType(target: RunningEngine, type: string, key?: Buffer): void {
   const candidates = target.modules.filter((name) => (name === VECTOR_SET) === (type === VECTOR_SET));
   if (candidates.length > 0) return;
   if (key) throw refuseKey(target, key, `has the module type ${type}`);

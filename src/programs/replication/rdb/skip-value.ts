@@ -1,6 +1,6 @@
 import { STREAM_TYPES, TYPE, UnknownRecord } from './format.js';
-import { Malformed } from './malformed.js';
-import type { Reader, Reading } from './reader.js';
+import { MalformedData } from './malformed.js';
+import type { Parsing, Reader } from './reader.js';
 
 export const STREAM_ID_BYTES = 16;
 export const TIME_BYTES = 8;
@@ -22,7 +22,7 @@ const PACKED_TYPES = new Set<number>([
  * Reads past a value without decoding it. Module values and hashes with field TTLs have their own readers.
  * @throws UnknownRecord - if the type is unknown
  */
-export function* skipValue(reader: Reader, type: number): Reading<void> {
+export function* skipValue(reader: Reader, type: number): Parsing<void> {
   if (PACKED_TYPES.has(type)) return yield* reader.skipString();
   if (STREAM_TYPES.includes(type)) return yield* skipStream(reader, type, (_, section) => section);
   switch (type) {
@@ -55,22 +55,22 @@ export function* skipValue(reader: Reader, type: number): Reading<void> {
 }
 
 /** Reads a count, and then that many items. */
-export function* repeat(reader: Reader, readItem: () => Reading<void>): Reading<void> {
+export function* repeat(reader: Reader, readItem: () => Parsing<void>): Parsing<void> {
   for (let left = yield* reader.length(); left > 0; left--) yield* readItem();
 }
 
-export function* skipLengths(reader: Reader, count: number): Reading<void> {
+export function* skipLengths(reader: Reader, count: number): Parsing<void> {
   for (let left = count; left > 0; left--) yield* reader.length();
 }
 
-function* skipStrings(reader: Reader, count: number): Reading<void> {
+function* skipStrings(reader: Reader, count: number): Parsing<void> {
   for (let left = count; left > 0; left--) if (reader.skipStringNow() === undefined) yield* reader.skipString();
 }
 
 const MODULE_NAME_CHARACTERS = 'ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789-_';
 
 /** Reads the ID that starts a module's data. It holds the data type's name in nine characters of 6 bits, and a version. */
-export function* readModuleType(reader: Reader): Reading<string> {
+export function* readModuleType(reader: Reader): Parsing<string> {
   const id = (yield* reader.bigLength()) >> 10n;
   return Array.from({ length: 9 }, (_, at) => MODULE_NAME_CHARACTERS[Number((id >> BigInt(48 - 6 * at)) & 63n)]).join(
     '',
@@ -78,13 +78,13 @@ export function* readModuleType(reader: Reader): Reading<string> {
 }
 
 /** Reads past the tagged fields that follow a module ID. */
-export function* skipModuleFields(reader: Reader): Reading<void> {
+export function* skipModuleFields(reader: Reader): Parsing<void> {
   for (let tag = yield* reader.length(); tag !== 0; tag = yield* reader.length()) {
     if (tag === 1 || tag === 2) yield* reader.length();
     else if (tag === 3) yield* reader.skip(4);
     else if (tag === 4) yield* reader.skip(8);
     else if (tag === 5) yield* reader.skipString();
-    else throw new Malformed(`invalid tag ${tag} in a module's data`);
+    else throw new MalformedData(`invalid tag ${tag} in a module's data`);
   }
 }
 
@@ -92,9 +92,9 @@ export function* skipModuleFields(reader: Reader): Reading<void> {
  * Reads a section that was added to the stream format with the type `since`.
  * The section returns true if it holds data that applications would miss.
  */
-export type StreamSectionReader = (since: number, section: Reading<unknown>) => Reading<unknown>;
+export type StreamSectionReader = (since: number, section: Parsing<unknown>) => Parsing<unknown>;
 
-export function* skipStream(reader: Reader, type: number, readSection: StreamSectionReader): Reading<void> {
+export function* skipStream(reader: Reader, type: number, readSection: StreamSectionReader): Parsing<void> {
   yield* skipStrings(reader, 2 * (yield* reader.length()));
   // The number of entries and the last ID.
   yield* skipLengths(reader, 3);
@@ -104,7 +104,7 @@ export function* skipStream(reader: Reader, type: number, readSection: StreamSec
   if (type >= TYPE.stream4) yield* readSection(TYPE.stream4, skipProducers(reader));
 }
 
-function* skipGroup(reader: Reader, type: number, readSection: StreamSectionReader): Reading<void> {
+function* skipGroup(reader: Reader, type: number, readSection: StreamSectionReader): Parsing<void> {
   yield* reader.skipString();
   yield* skipLengths(reader, 2);
   // The number of entries that the group has read.
@@ -125,14 +125,14 @@ function* skipGroup(reader: Reader, type: number, readSection: StreamSectionRead
 }
 
 /** Returns whether the list has any IDs. */
-export function* skipIds(reader: Reader): Reading<boolean> {
+export function* skipIds(reader: Reader): Parsing<boolean> {
   const count = yield* reader.length();
   yield* reader.skip(STREAM_ID_BYTES * count);
   return count > 0;
 }
 
 /** Skips the message IDs that idempotent producers sent recently. They expire after minutes, so they may be dropped. */
-export function* skipProducers(reader: Reader): Reading<void> {
+export function* skipProducers(reader: Reader): Parsing<void> {
   yield* skipLengths(reader, 2);
   yield* repeat(reader, function* () {
     yield* reader.skipString();

@@ -1,8 +1,8 @@
-import type { Engine } from '../engine.js';
+import type { RunningEngine } from '../engine.js';
 import type { Argument } from '../resp.js';
 import { TYPE } from './format.js';
 import { elementsOf } from './listpack.js';
-import type { Reader, Reading } from './reader.js';
+import type { Parsing, Reader } from './reader.js';
 import { RELEASED_ENTRIES, refuseKey } from './refusals.js';
 import { repeat, STREAM_ID_BYTES, skipIds, skipLengths, skipProducers, TIME_BYTES } from './skip-value.js';
 
@@ -11,7 +11,7 @@ export interface ValueJob {
   readonly reader: Reader;
   readonly key: Buffer;
   readonly type: number;
-  readonly target: Engine;
+  readonly target: RunningEngine;
   emit(command: Argument[]): void;
 }
 
@@ -21,7 +21,7 @@ const ENTRY_FLAG = { deleted: 1, sameFields: 2 };
  * Writes a stream entry by entry, like an AOF rewrite. Commands cannot recreate a pending entry whose message was
  * deleted, so such entries are dropped, as the next XAUTOCLAIM would drop them.
  */
-export function* streamToCommands(job: ValueJob): Reading<void> {
+export function* streamToCommands(job: ValueJob): Parsing<void> {
   const { reader, key, type, target, emit } = job;
   // This creates the key even if the stream has no entries.
   emit(['XGROUP', 'CREATE', key, 'temporary', '0', 'MKSTREAM']);
@@ -42,7 +42,7 @@ export function* streamToCommands(job: ValueJob): Reading<void> {
   if (type >= TYPE.stream4) yield* skipProducers(reader);
 }
 
-function* groupToCommands({ reader, key, type, target, emit }: ValueJob): Reading<void> {
+function* groupToCommands({ reader, key, type, target, emit }: ValueJob): Parsing<void> {
   const group = yield* reader.string();
   const create = ['XGROUP', 'CREATE', key, group, yield* readId(reader)];
   if (type >= TYPE.stream2) {
@@ -91,7 +91,7 @@ function* entriesIn(firstId: Buffer, listpack: Buffer): Generator<Argument[]> {
   }
 }
 
-function* readId(reader: Reader): Reading<string> {
+function* readId(reader: Reader): Parsing<string> {
   return `${yield* reader.bigLength()}-${yield* reader.bigLength()}`;
 }
 

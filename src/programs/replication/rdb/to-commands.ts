@@ -1,10 +1,10 @@
-import { type Engine, readsRdbVersion, Untranslatable } from '../engine.js';
+import { type RunningEngine, readsRdbVersion, Untranslatable } from '../engine.js';
 import type { Argument } from '../resp.js';
 import { CHECKSUM_BYTES, MAGIC_BYTES, OPCODE, TYPE, UnknownRecord } from './format.js';
 import { type Chunks, versionIn } from './header.js';
-import { Malformed } from './malformed.js';
-import { Reader, type Reading, readAll } from './reader.js';
-import { type Metadata, readMetadata } from './records.js';
+import { MalformedData } from './malformed.js';
+import { type Parsing, Reader, readAll } from './reader.js';
+import { type RecordMetadata, readMetadata } from './records.js';
 import { MAX_RESTORE_BYTES, restoreCommand, valueToCommands } from './value-commands.js';
 
 /** A DUMP payload ends with a version of two bytes and a checksum. */
@@ -22,8 +22,8 @@ export interface DumpedKey {
  * Returns the commands that replace a key on the target.
  * @throws Untranslatable - if the target cannot hold the value
  */
-export function restoreCommands({ key, payload, expiresAt }: DumpedKey, target: Engine): Argument[][] {
-  if (payload.length <= PAYLOAD_FOOTER_BYTES) throw new Malformed('a DUMP payload is truncated');
+export function restoreCommands({ key, payload, expiresAt }: DumpedKey, target: RunningEngine): Argument[][] {
+  if (payload.length <= PAYLOAD_FOOTER_BYTES) throw new MalformedData('a DUMP payload is truncated');
   const type = payload.readUInt8();
   const isReadable = readsRdbVersion(target, payload.readUInt16LE(payload.length - PAYLOAD_FOOTER_BYTES));
   // A type that is newer than this program can only be passed on unchanged.
@@ -41,7 +41,11 @@ export function restoreCommands({ key, payload, expiresAt }: DumpedKey, target: 
  * @param onKey called after the commands for a key have been added to a batch
  * @throws Untranslatable - if the target cannot hold a value
  */
-export async function* dumpToCommands(dump: Chunks, target: Engine, onKey?: () => void): AsyncGenerator<Argument[][]> {
+export async function* dumpToCommands(
+  dump: Chunks,
+  target: RunningEngine,
+  onKey?: () => void,
+): AsyncGenerator<Argument[][]> {
   const reader = new Reader();
   const batch: Argument[][] = [];
   const reading = readDump(reader, target, (command) => batch.push(command), onKey);
@@ -57,17 +61,17 @@ export async function* dumpToCommands(dump: Chunks, target: Engine, onKey?: () =
     }
     if (batch.length > 0) yield batch.splice(0);
   }
-  if (!isComplete) throw new Malformed('the dump is truncated');
+  if (!isComplete) throw new MalformedData('the dump is truncated');
 }
 
 function* readDump(
   reader: Reader,
-  target: Engine,
+  target: RunningEngine,
   emit: (command: Argument[]) => void,
   onKey?: () => void,
-): Reading<void> {
+): Parsing<void> {
   versionIn(yield* reader.take(MAGIC_BYTES));
-  let metadata: Metadata = {};
+  let metadata: RecordMetadata = {};
   for (let first = yield* reader.peek(); first !== OPCODE.end; first = reader.peekNow() ?? (yield* reader.peek())) {
     if (first >= OPCODE.lowest) {
       const { database, library, ...ofNextKey } = yield* readMetadata(reader, target);

@@ -1,14 +1,14 @@
-import type { Engine } from '../engine.js';
+import type { RunningEngine } from '../engine.js';
 import type { Copier } from './copier.js';
 import { encodeLength, encodeTime, STREAM_TYPES, TYPE } from './format.js';
 import { FIELD_TTL_TYPES, readHashFields } from './hash-fields.js';
 import { elementsOf } from './listpack.js';
-import type { Reading } from './reader.js';
+import type { Parsing } from './reader.js';
 import { checkModuleType, FIELD_TTLS, RELEASED_ENTRIES, refuseKey } from './refusals.js';
 import { readModuleType, skipModuleFields, skipStream, skipValue } from './skip-value.js';
 
 /** Returns the type in which the target loads a value of the given type. */
-export function translatedType(type: number, target: Engine): number {
+export function translatedType(type: number, target: RunningEngine): number {
   if (FIELD_TTL_TYPES.includes(type)) {
     if (!target.hasFieldTtls) return TYPE.hash;
     if (target.family === 'valkey') return TYPE.valkeyHashWithTtls;
@@ -23,7 +23,7 @@ export function translatedType(type: number, target: Engine): number {
  * Copies a value, and rewrites it to its {@link translatedType}.
  * @throws Untranslatable - if that would lose data
  */
-export function* translateValue(copier: Copier, key: Buffer, type: number, target: Engine): Reading<void> {
+export function* translateValue(copier: Copier, key: Buffer, type: number, target: RunningEngine): Parsing<void> {
   const { reader } = copier;
   const newType = translatedType(type, target);
   if (type === TYPE.module) {
@@ -46,7 +46,7 @@ export function* translateValue(copier: Copier, key: Buffer, type: number, targe
   }
 }
 
-function* rewriteHash(copier: Copier, key: Buffer, type: number, target: Engine): Reading<void> {
+function* rewriteHash(copier: Copier, key: Buffer, type: number, target: RunningEngine): Parsing<void> {
   const newType = translatedType(type, target);
   // Redis stores each deadline relative to this time, plus one. With a time of 1 the deadlines stay unchanged.
   if (newType === TYPE.hashWithTtls) copier.insert(encodeTime(1));

@@ -4,8 +4,8 @@ import { crc64 } from './crc64.js';
 import { COLLECTIONS, type Collection } from './elements.js';
 import { STREAM_TYPES, TYPE, UnknownRecord } from './format.js';
 import { FIELD_TTL_TYPES } from './hash-fields.js';
-import type { Reading } from './reader.js';
-import type { Metadata } from './records.js';
+import type { Parsing } from './reader.js';
+import type { RecordMetadata } from './records.js';
 import { checkModuleType, FIELD_TTLS, refuseKey } from './refusals.js';
 import { readModuleType, skipModuleFields, skipValue } from './skip-value.js';
 import { streamToCommands, type ValueJob } from './stream-commands.js';
@@ -23,7 +23,7 @@ const PAYLOAD_VERSION = Buffer.of(9, 0);
  * Emits the commands that replace a key with the value that the reader is at.
  * @throws Untranslatable - if the target cannot hold the value
  */
-export function* valueToCommands(job: ValueJob, metadata: Metadata): Reading<void> {
+export function* valueToCommands(job: ValueJob, metadata: RecordMetadata): Parsing<void> {
   const { key, type, target, emit } = job;
   const collection = COLLECTIONS[type];
   const needsCommands = collection !== undefined && (type > target.newestType || FIELD_TTL_TYPES.includes(type));
@@ -36,7 +36,11 @@ export function* valueToCommands(job: ValueJob, metadata: Metadata): Reading<voi
   if (metadata.expiresAt !== undefined) emit(['PEXPIREAT', key, String(metadata.expiresAt)]);
 }
 
-export function restoreCommand(key: Buffer, payload: Buffer, { expiresAt, idle, frequency }: Metadata): Argument[] {
+export function restoreCommand(
+  key: Buffer,
+  payload: Buffer,
+  { expiresAt, idle, frequency }: RecordMetadata,
+): Argument[] {
   const command = ['RESTORE', key, String(expiresAt ?? 0), payload, 'REPLACE', 'ABSTTL'];
   if (idle !== undefined) command.push('IDLETIME', String(idle));
   else if (frequency !== undefined) command.push('FREQ', String(frequency));
@@ -49,7 +53,7 @@ export function withFooter(...content: Buffer[]): Buffer {
 }
 
 /** Returns the encoded value, or rewinds the reader and returns undefined if the value is large and can be split. */
-function* readSmallValue(job: ValueJob): Reading<Buffer | undefined> {
+function* readSmallValue(job: ValueJob): Parsing<Buffer | undefined> {
   const { reader, type } = job;
   const canSplit = type === TYPE.string || type in COLLECTIONS || STREAM_TYPES.includes(type);
   const limit = canSplit ? reader.position + MAX_RESTORE_BYTES : Number.POSITIVE_INFINITY;
@@ -61,7 +65,7 @@ function* readSmallValue(job: ValueJob): Reading<Buffer | undefined> {
   return undefined;
 }
 
-function* skipKnownValue({ reader, key, type, target }: ValueJob): Reading<void> {
+function* skipKnownValue({ reader, key, type, target }: ValueJob): Parsing<void> {
   if (type === TYPE.module) {
     checkModuleType(target, yield* readModuleType(reader), key);
     return yield* skipModuleFields(reader);
@@ -82,7 +86,7 @@ function payloadOf({ key, type, target }: ValueJob, value: Buffer): Buffer {
   return withFooter(Buffer.of(newType), copier.takeOutput());
 }
 
-function* stringToCommands({ reader, key, emit }: ValueJob): Reading<void> {
+function* stringToCommands({ reader, key, emit }: ValueJob): Parsing<void> {
   const isCompressed = (yield* reader.peek()) >= 0xc0;
   const decompressed = isCompressed ? yield* reader.string() : undefined;
   const length = decompressed?.length ?? (yield* reader.length());
@@ -92,7 +96,7 @@ function* stringToCommands({ reader, key, emit }: ValueJob): Reading<void> {
   }
 }
 
-function* collectionToCommands({ reader, key, target, emit }: ValueJob, collection: Collection): Reading<void> {
+function* collectionToCommands({ reader, key, target, emit }: ValueJob, collection: Collection): Parsing<void> {
   let elements: Argument[] = [];
   let expiries: Argument[][] = [];
   let bytes = 0;

@@ -1,9 +1,9 @@
 import type { NamedFault } from './fault.js';
 
 /** How long a disk stays full, in milliseconds. */
-const FULL_MS = 12_000;
+const DISK_FULL_MS = 12_000;
 /** The delay that a slow disk adds to each fsync, in milliseconds. */
-const SLOW_MS = 300;
+const FSYNC_DELAY_MS = 300;
 const SLOW_FOR_MS = 10_000;
 
 /** Faults that fill or slow down a disk. */
@@ -12,28 +12,28 @@ export const DISKS: readonly NamedFault[] = [
     name: 'disk of the master full',
     does: "the master's volume is filled completely, and is freed 12 s after another server becomes master",
     persistent: true,
-    strike(target) {
+    inject(target) {
       const { master } = target;
       target.fillDisk(master);
-      target.whenReplaced(master, () => target.after(FULL_MS, () => target.freeDisk(master)));
+      target.whenReplaced(master, () => target.after(DISK_FULL_MS, () => target.freeDisk(master)));
     },
   },
   {
     name: 'disk of a replica full',
     does: "a replica's volume is filled completely for 12 s",
     persistent: true,
-    strike(target) {
+    inject(target) {
       const { replica } = target;
       target.fillDisk(replica);
-      target.after(FULL_MS, () => target.freeDisk(replica));
+      target.after(DISK_FULL_MS, () => target.freeDisk(replica));
     },
   },
   {
     name: 'slow disk',
-    does: `each fsync on the master's volume is delayed by ${SLOW_MS} ms, for ${SLOW_FOR_MS / 1000} s`,
-    strike(target) {
+    does: `each fsync on the master's volume is delayed by ${FSYNC_DELAY_MS} ms, for ${SLOW_FOR_MS / 1000} s`,
+    inject(target) {
       const { master } = target;
-      target.slowDisk(master, SLOW_MS);
+      target.slowDisk(master, FSYNC_DELAY_MS);
       target.after(SLOW_FOR_MS, () => target.slowDisk(master, 0));
     },
   },

@@ -10,7 +10,7 @@ export interface NamedFault {
   readonly persistent?: boolean;
   /** Runs shortly before the fault, for example to start an extra client. */
   readonly prepare?: (target: FaultTarget) => void;
-  strike(target: FaultTarget): void;
+  inject(target: FaultTarget): void;
 }
 
 /**

@@ -15,7 +15,7 @@ export const NODES: readonly NamedFault[] = [
     name: 'node of the master crashes',
     also: ['node lost'],
     does: "the master's node loses power, and comes back when another server is master",
-    strike(target) {
+    inject(target) {
       const { master } = target;
       const node = target.nodeOf(master);
       target.powerOff(node);
@@ -25,7 +25,7 @@ export const NODES: readonly NamedFault[] = [
   {
     name: 'node of a replica crashes',
     does: "a replica's node loses power, and comes back after 20 s",
-    strike(target) {
+    inject(target) {
       const node = target.nodeOf(target.replica);
       target.powerOff(node);
       target.after(REPLICA_AWAY_MS, () => target.powerOn(node));
@@ -36,13 +36,13 @@ export const NODES: readonly NamedFault[] = [
     also: ['master cut off with a client', 'partition'],
     does: "the master's node, and a client on it, cannot reach the others for 30 s",
     prepare: (target) => target.clientBeside(target.master),
-    strike: (target) => isolate(target, target.nodeOf(target.master)),
+    inject: (target) => isolate(target, target.nodeOf(target.master)),
   },
   {
     name: 'node of the master pauses',
     also: ['node pauses'],
     does: "the master's node freezes for a second, as in the live migration of a virtual machine",
-    strike(target) {
+    inject(target) {
       const { master } = target;
       for (const part of ['server', 'sentinel', 'agent'] as const) target.hang(part, master, PAUSE_MS);
       isolate(target, target.nodeOf(master), PAUSE_MS);
@@ -51,13 +51,13 @@ export const NODES: readonly NamedFault[] = [
   {
     name: 'node of a replica isolated',
     does: 'a replica and its Sentinel cannot reach the others for 30 s',
-    strike: (target) => isolate(target, target.nodeOf(target.replica)),
+    inject: (target) => isolate(target, target.nodeOf(target.replica)),
   },
   {
     name: 'zone of the master lost',
     also: ['zone lost'],
     does: "all nodes of the master's zone lose power, and come back after 20 s",
-    strike(target) {
+    inject(target) {
       const nodes = target.nodesOfZone(target.zoneOf(target.master));
       target.powerOff(...nodes);
       target.after(REPLICA_AWAY_MS, () => target.powerOn(...nodes));

@@ -5,7 +5,7 @@ import type { NamedFault } from './fault.js';
  * The delay between a pod becoming ready and the deletion of the next one, in milliseconds. The real `minReadySeconds`
  * is 15 s.
  */
-const READY_MS = 2000;
+const NEXT_DELETION_DELAY_MS = 2000;
 
 /** Graceful pod deletions. */
 export const PODS: readonly NamedFault[] = [
@@ -13,23 +13,23 @@ export const PODS: readonly NamedFault[] = [
     name: 'pod of the master deleted',
     also: ['master deleted', 'hand-over'],
     does: 'kubectl delete pod, as in an eviction',
-    strike: (target) => target.delete(target.master),
+    inject: (target) => target.delete(target.master),
   },
   {
     name: 'pod of a replica deleted',
     does: 'kubectl delete pod',
-    strike: (target) => target.delete(target.replica),
+    inject: (target) => target.delete(target.replica),
   },
   {
     name: 'rolling restart',
     does: 'kubectl rollout restart, until the rollout is complete',
-    strike(target) {
+    inject(target) {
       const roll = (ordinal: number) => {
         if (ordinal < 0) return;
         const recreated = () =>
           target.when(
             () => isReady(target, ordinal),
-            () => target.after(READY_MS, () => roll(ordinal - 1)),
+            () => target.after(NEXT_DELETION_DELAY_MS, () => roll(ordinal - 1)),
           );
         target.delete(ordinal, { recreated });
       };

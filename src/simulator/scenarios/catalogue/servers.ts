@@ -11,27 +11,27 @@ export const SERVERS: readonly NamedFault[] = [
   {
     name: 'master killed',
     does: "SIGKILL to the master's Redis process, as in an OOM kill",
-    strike: (target) => target.kill('server', target.master),
+    inject: (target) => target.kill('server', target.master),
   },
   {
     name: 'master hangs',
     does: "SIGSTOP to the master's Redis process for 12 s, then SIGCONT",
-    strike: (target) => target.hang('server', target.master, HANG_MS),
+    inject: (target) => target.hang('server', target.master, HANG_MS),
   },
   {
     name: 'replica killed',
     does: "SIGKILL to a replica's Redis process",
-    strike: (target) => target.kill('server', target.replica),
+    inject: (target) => target.kill('server', target.replica),
   },
   {
     name: 'replica hangs',
     does: "SIGSTOP to a replica's Redis process for 12 s, then SIGCONT",
-    strike: (target) => target.hang('server', target.replica, HANG_MS),
+    inject: (target) => target.hang('server', target.replica, HANG_MS),
   },
   {
     name: 'replica gone then master killed',
     does: 'a replica is killed and its pod is deleted; 1.2 s later the master is killed',
-    strike(target) {
+    inject(target) {
       const { master } = target;
       target.crash(target.replica);
       target.after(BETWEEN_STEPS_MS, () => target.kill('server', master));

@@ -4,34 +4,34 @@ import { HANG_MS, type NamedFault } from './fault.js';
 /** The duration of the Sentinels' stall, in milliseconds. A stall of more than 2 s puts a Sentinel into TILT mode. */
 const TILT_MS = 3000;
 /** The time until the kubelet has noticed a container's change of state, in milliseconds. */
-const REPORTED_MS = 2000;
+const KUBELET_DELAY_MS = 2000;
 
 /** Faults that affect Sentinels and agents. */
 export const SIDECARS: readonly NamedFault[] = [
   {
     name: 'sentinel killed',
     does: "SIGKILL to the master's Sentinel",
-    strike: (target) => target.kill('sentinel', sentinelBeside(target)),
+    inject: (target) => target.kill('sentinel', sentinelBeside(target)),
   },
   {
     name: 'sentinel hangs',
     does: "SIGSTOP to the master's Sentinel for 12 s, then SIGCONT",
-    strike: (target) => target.hang('sentinel', sentinelBeside(target), HANG_MS),
+    inject: (target) => target.hang('sentinel', sentinelBeside(target), HANG_MS),
   },
   {
     name: 'agent killed',
     does: "SIGKILL to the master's agent",
-    strike: (target) => target.kill('agent', target.master),
+    inject: (target) => target.kill('agent', target.master),
   },
   {
     name: 'agent hangs',
     does: "SIGSTOP to the master's agent for 12 s, then SIGCONT",
-    strike: (target) => target.hang('agent', target.master, HANG_MS),
+    inject: (target) => target.hang('agent', target.master, HANG_MS),
   },
   {
     name: 'agent hangs then master killed',
     does: "SIGSTOP to the master's agent, then SIGKILL to the master, so the failover has to wait for down-after",
-    strike(target) {
+    inject(target) {
       const { master } = target;
       target.hang('agent', master);
       target.kill('server', master);
@@ -41,17 +41,17 @@ export const SIDECARS: readonly NamedFault[] = [
   {
     name: 'Sentinels restarted twice then master killed',
     does: 'all Sentinels are killed, and killed again once they are back; then the master is killed',
-    strike(target) {
+    inject(target) {
       const round = (left: number) => {
         if (left === 0) {
           target.kill('server', target.master);
           return;
         }
         for (const { host } of target.world.sentinels) target.kill('sentinel', host);
-        target.after(REPORTED_MS, () =>
+        target.after(KUBELET_DELAY_MS, () =>
           target.when(
             () => target.world.sentinels.every(({ alive }) => alive),
-            () => target.after(REPORTED_MS, () => round(left - 1)),
+            () => target.after(KUBELET_DELAY_MS, () => round(left - 1)),
           ),
         );
       };
@@ -61,7 +61,7 @@ export const SIDECARS: readonly NamedFault[] = [
   {
     name: 'Sentinels stall then master killed',
     does: 'all Sentinels stopped for 3 s, so that they enter TILT, just before the master is killed',
-    strike(target) {
+    inject(target) {
       for (const { host } of target.world.sentinels) target.hang('sentinel', host, TILT_MS);
       target.after(TILT_MS, () => target.kill('server', target.master));
     },

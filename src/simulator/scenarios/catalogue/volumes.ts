@@ -3,12 +3,12 @@ import { HANG_MS, type NamedFault } from './fault.js';
 
 /** The `growth` factor that simulates a dataset of 1 GB. */
 const LARGE = 130;
-const SLOW_COPY_MS = 8000;
+const SLOW_FULL_SYNC_MS = 8000;
 /**
  * How long the kernel takes to free a killed server's memory before it closes the connections, in milliseconds. It was
  * measured at 150 to 175 ms for a process of 1.2 GB.
  */
-const FREEING_MS = 170;
+const MEMORY_RELEASE_MS = 170;
 
 /** Faults that involve volumes, full outages and full syncs. */
 export const VOLUMES: readonly NamedFault[] = [
@@ -16,14 +16,14 @@ export const VOLUMES: readonly NamedFault[] = [
     name: 'all pods deleted at once',
     also: ['all stopped and started'],
     does: 'all servers killed and all pods deleted',
-    strike(target) {
+    inject(target) {
       for (const pod of target.world.pods) target.crash(pod.host);
     },
   },
   {
     name: 'all pods deleted and the volume of the master lost',
     does: 'all servers killed and all pods deleted; the master comes back with an empty volume',
-    strike(target) {
+    inject(target) {
       const { master } = target;
       for (const pod of target.world.pods) target.crash(pod.host, { volumeLost: pod.host === master });
     },
@@ -31,28 +31,28 @@ export const VOLUMES: readonly NamedFault[] = [
   {
     name: 'volume of the master lost',
     does: 'the master is killed, and its pod and volume are deleted',
-    strike: (target) => target.crash(target.master, { volumeLost: true }),
+    inject: (target) => target.crash(target.master, { volumeLost: true }),
   },
   {
     name: 'master of 1 GB killed',
     does: 'SIGKILL to a master that holds 1 GB, so a full sync and loading take several seconds',
-    strike(target) {
+    inject(target) {
       const { master } = target;
       target.world.growth = LARGE;
       // The connections stay open while the kernel frees the memory.
       target.pod(master).server?.stop();
-      target.after(FREEING_MS, () => target.kill('server', master));
+      target.after(MEMORY_RELEASE_MS, () => target.kill('server', master));
     },
   },
   {
     name: 'master killed while a replica synchronises',
     does: "a replica's volume is lost, and the master is killed during that replica's full sync",
-    strike(target) {
+    inject(target) {
       const { replica } = target;
-      slowCopies(target);
+      slowFullSyncs(target);
       target.crash(replica, { volumeLost: true });
       target.when(
-        () => isSynchronising(target, replica),
+        () => isSyncing(target, replica),
         () => target.kill('server', target.master),
       );
     },
@@ -60,13 +60,13 @@ export const VOLUMES: readonly NamedFault[] = [
   {
     name: 'master killed while its only replica synchronises',
     does: "the master is killed during an empty replica's full sync, while the other replica hangs",
-    strike(target) {
+    inject(target) {
       const { master, replica, replicas } = target;
-      slowCopies(target);
+      slowFullSyncs(target);
       const others = replicas.filter((host) => host !== replica);
       target.crash(replica, { volumeLost: true });
       target.when(
-        () => isSynchronising(target, replica),
+        () => isSyncing(target, replica),
         () => {
           for (const other of others) target.hang('server', other);
           target.kill('server', master);
@@ -80,12 +80,12 @@ export const VOLUMES: readonly NamedFault[] = [
 ];
 
 /** Slows down the master's full syncs, so that a fault can be injected during one. */
-function slowCopies(target: FaultTarget): void {
+function slowFullSyncs(target: FaultTarget): void {
   const { server } = target.pod(target.master);
-  if (server) server.copyMs = SLOW_COPY_MS;
+  if (server) server.copyMs = SLOW_FULL_SYNC_MS;
 }
 
-function isSynchronising(target: FaultTarget, host: number): boolean {
+function isSyncing(target: FaultTarget, host: number): boolean {
   const { server } = target.pod(host);
   return server?.alive === true && server.link.state === 'copying';
 }

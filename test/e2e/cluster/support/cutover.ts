@@ -6,7 +6,7 @@ import type { Kubectl } from './kubectl.js';
 import { Pending, until } from './wait.js';
 
 /** A cutover in progress. */
-export interface RunningCut {
+export interface RunningCutover {
   /** The CLI process, which leads its own process group. */
   readonly child: ChildProcess;
   /** Resolves to the command's output when it exits. */
@@ -21,33 +21,33 @@ export class Cutover {
   ) {}
 
   /** Waits until the two sides are in sync. The cutover itself checks the clients, as that depends on its options. */
-  async inStep(seconds: number, ...options: string[]): Promise<void> {
+  async inSync(seconds: number, ...options: string[]): Promise<void> {
     await until('one side in step with the other', seconds, async () => {
-      const said = await this.order('--check', '--ignore-clients', ...options).catch((error: Error) => error.message);
-      return said.includes('The preflight checks have passed') ? true : new Pending(said);
+      const output = await this.order('--check', '--ignore-clients', ...options).catch((error: Error) => error.message);
+      return output.includes('The preflight checks have passed') ? true : new Pending(output);
     });
   }
 
   /** Runs a cutover, and returns how long writes were paused, in milliseconds. */
   async run(...options: string[]): Promise<number> {
-    const said = await this.order(...options);
-    console.log(said);
-    return Number(/Writes were paused for (\d+) ms/.exec(said)?.[1]);
+    const output = await this.order(...options);
+    console.log(output);
+    return Number(/Writes were paused for (\d+) ms/.exec(output)?.[1]);
   }
 
   /** Starts a cutover, and resolves once writes are paused. */
-  begin(...options: string[]): Promise<RunningCut> {
+  begin(...options: string[]): Promise<RunningCutover> {
     const child = own(spawn(process.execPath, this.words(options), { cwd: root, detached: true }));
     let text = '';
-    const said = new Promise<string>((resolve) => child.once('close', () => resolve(text)));
+    const output = new Promise<string>((resolve) => child.once('close', () => resolve(text)));
     return new Promise((resolve, reject) => {
       for (const stream of [child.stdout, child.stderr]) {
         stream.on('data', (chunk) => {
           text += chunk;
-          if (text.includes('Writes are paused on')) resolve({ child, said });
+          if (text.includes('Writes are paused on')) resolve({ child, said: output });
         });
       }
-      void said.then(() => reject(new Error(`the cut did not begin: ${text}`)));
+      void output.then(() => reject(new Error(`the cut did not begin: ${text}`)));
     });
   }
 

@@ -1,15 +1,15 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { Authority, contentOf } from '../../../../src/cli/rehearse/certificates.js';
+import { CertificateAuthority, contentOf } from '../../../../src/cli/rehearse/certificates.js';
 import { clientLabels, selector } from '../../../../src/contract/labels.js';
-import { complaints, type Expectation } from '../../../support/load/observation.js';
+import { deviations, type Expectation } from '../../../support/load/observation.js';
 import { ClientPod } from './client-pod.js';
 import { namespaceOf } from './environment.js';
 import { provideImages } from './images.js';
 import { Kubectl } from './kubectl.js';
 import { hasCondition, isReady, type Job, type KubeObject, type Pod, type Secret, type Service } from './objects.js';
 import type { RenderedTopology } from './rendered-topology.js';
-import { Hopeless, Pending, until } from './wait.js';
+import { Pending, PermanentFailure, until } from './wait.js';
 
 const POD_NAME = 'statefulset.kubernetes.io/pod-name';
 
@@ -59,7 +59,7 @@ export class Deployment {
   }
 
   /** The CA that issues the topology's certificate. Undefined without TLS. */
-  private readonly authority: Authority | undefined;
+  private readonly authority: CertificateAuthority | undefined;
 
   /** The pod that observes and writes to the servers. It must be one that the current fault does not affect. */
   client: ClientPod;
@@ -68,7 +68,7 @@ export class Deployment {
     private applied: RenderedTopology,
     readonly kubectl: Kubectl,
   ) {
-    this.authority = applied.tls === undefined ? undefined : new Authority('cluster-test');
+    this.authority = applied.tls === undefined ? undefined : new CertificateAuthority('cluster-test');
     this.client = new ClientPod(kubectl, {
       topology: applied.name,
       secret: applied.secret,
@@ -214,7 +214,7 @@ export class Deployment {
     await until(`verification Job of ${this.kubectl.namespace}`, seconds, async () => {
       const job = await this.kubectl.get<Job>('job', name);
       if (hasCondition(job.status?.conditions, 'Failed')) {
-        throw new Hopeless(
+        throw new PermanentFailure(
           `the verification Job failed: ${await this.kubectl.run(['logs', `job/${name}`, '--tail=-1'])}`,
         );
       }
@@ -240,7 +240,7 @@ export class Deployment {
     const expected = { ...(await this.expectation()), master };
     return until(`${this.kubectl.namespace} healthy`, seconds, async () => {
       const seen = await this.client.observe();
-      const wrong = complaints(seen, expected);
+      const wrong = deviations(seen, expected);
       if (wrong.length > 0) return new Pending(wrong.join('; '));
       const pods = await this.unready();
       if (pods instanceof Pending) return pods;

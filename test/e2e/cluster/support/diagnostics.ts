@@ -7,7 +7,7 @@ import type { Kubectl } from './kubectl.js';
 import { containersOf, type Pod } from './objects.js';
 
 /** Runs part of a test. If it fails, saves the pods, events and logs, and adds their location to the error. */
-export async function investigated<T>(deployments: readonly Deployment[], part: () => Promise<T>): Promise<T> {
+export async function withDiagnostics<T>(deployments: readonly Deployment[], part: () => Promise<T>): Promise<T> {
   try {
     return await part();
   } catch (error) {

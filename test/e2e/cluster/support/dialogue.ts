@@ -2,7 +2,7 @@ import { type ChildProcessWithoutNullStreams, spawn } from 'node:child_process';
 import { createInterface } from 'node:readline';
 
 /** The default reply timeout, in milliseconds. */
-const PATIENCE = 20_000;
+const TIMEOUT_MS = 20_000;
 
 /**
  * A process that replies to each input line with one output line. It is started on demand and kept running, because a
@@ -22,7 +22,7 @@ export class Dialogue {
    * Sends a line and returns the reply. Concurrent calls are queued.
    * @throws if the process exits, or does not reply within `timeout` milliseconds and is killed
    */
-  ask(question = '', timeout = PATIENCE): Promise<string> {
+  ask(question = '', timeout = TIMEOUT_MS): Promise<string> {
     const answer = this.previous.then(() => this.exchange(question, timeout));
     this.previous = answer.catch(() => {});
     return answer;
@@ -48,9 +48,9 @@ export class Dialogue {
   private start(): ChildProcessWithoutNullStreams {
     const child = spawn(this.program, this.args);
     const mine = () => this.child === child;
-    let said = '';
+    let output = '';
     child.stderr.on('data', (chunk: Buffer) => {
-      said = `${said}${chunk}`.slice(-2000);
+      output = `${output}${chunk}`.slice(-2000);
     });
     createInterface(child.stdout).on('line', (line) => mine() && this.settle?.(undefined, line));
     // The process may exit before it reads the request. Its exit code reports that.
@@ -58,7 +58,7 @@ export class Dialogue {
     const ended = (how: string) => {
       if (!mine()) return;
       this.child = undefined;
-      this.settle?.(this.problem(`${how}: ${said}`), '');
+      this.settle?.(this.problem(`${how}: ${output}`), '');
     };
     child.on('error', (error) => ended(error.message));
     child.on('close', (code, signal) => ended(`ended with ${code ?? signal}`));

@@ -24,7 +24,7 @@ export const root = join(import.meta.dirname, '../../../..');
 export const manifests = resolve(root, process.env.MANIFESTS ?? 'dist');
 
 /** Whether the tests can crash and isolate nodes. */
-export const powerOverNodes = Boolean(process.env.FAULTS);
+export const canControlNodes = Boolean(process.env.FAULTS);
 
 /** Whether the long tests are enabled. */
 export const hasTime = process.env.CLUSTER_LONG === 'yes';

@@ -151,7 +151,7 @@ export interface Series {
  * the results.
  */
 export async function underLoad(deployment: Deployment, fault: MasterFault, props: SeriesProps = {}): Promise<Series> {
-  const { times = 1, patience = 120 } = props;
+  const { times = 1, patience: timeoutMs = 120 } = props;
   let { master } = await deployment.healthy(60);
   const masters = [master];
   const load = await Load.start(deployment.client, fault.name.replaceAll(' ', '-'), props.load);
@@ -162,7 +162,7 @@ export async function underLoad(deployment: Deployment, fault: MasterFault, prop
       const from = Date.now();
       await fault.inject(pod, deployment);
       await fault.repair?.(pod, deployment);
-      ({ master } = await deployment.healthy(patience));
+      ({ master } = await deployment.healthy(timeoutMs));
       windows.push(load.clock.there(`${fault.name} ${i}`, from, Date.now()));
       masters.push(master);
       await deployment.verify();

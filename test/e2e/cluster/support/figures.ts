@@ -58,7 +58,7 @@ export function record(figure: Figure): void {
 }
 
 /** Writes all results of the run as JSON and Markdown, and returns the Markdown. */
-export function summarise(): string {
+export function summarize(): string {
   const lines = existsSync(file()) ? readFileSync(file(), 'utf8').split('\n') : [];
   const figures = lines.filter((line) => line !== '').map((line) => JSON.parse(line) as Figure);
   const table = tableOf(figures);

@@ -1,9 +1,9 @@
 import { onTestFinished } from 'vitest';
 import { Deployment } from './deployment.js';
-import { investigated } from './diagnostics.js';
+import { withDiagnostics } from './diagnostics.js';
 import type { KubeObject } from './objects.js';
 import { startTimed } from './start.js';
-import { synthesised } from './synth.js';
+import { synthesized } from './synth.js';
 
 /**
  * Deploys and verifies a fixture, and deletes it when the test finishes.
@@ -15,10 +15,10 @@ export async function startedFixture(
   others: readonly object[] = [],
   change = (object: KubeObject) => object,
 ): Promise<Deployment> {
-  const manifest = (await synthesised(`${name}.yaml`)).with(change);
+  const manifest = (await synthesized(`${name}.yaml`)).with(change);
   const topology = await Deployment.create(manifest, name);
   onTestFinished(() => topology.delete());
-  await investigated([topology], async () => {
+  await withDiagnostics([topology], async () => {
     if (others.length > 0) await topology.kubectl.create(others as KubeObject[]);
     await startTimed(topology, 'in the order of the file');
   });

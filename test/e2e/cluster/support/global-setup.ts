@@ -1,6 +1,6 @@
 import { NODE_IMAGE } from '../../../../src/constructs/kube/images.js';
 import { namespaceOf, resultsFolder, runId } from './environment.js';
-import { summarise } from './figures.js';
+import { summarize } from './figures.js';
 import { Kubectl } from './kubectl.js';
 import { NodeAgents } from './node-agents.js';
 import type { KubeObject } from './objects.js';
@@ -14,7 +14,7 @@ export default async function setup(): Promise<() => Promise<void>> {
   return async () => {
     await agents.stop();
     await deleteLeftovers();
-    console.log(`\n${summarise()}\nresults in ${resultsFolder()}`);
+    console.log(`\n${summarize()}\nresults in ${resultsFolder()}`);
   };
 }
 

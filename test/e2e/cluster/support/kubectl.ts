@@ -37,9 +37,9 @@ export class Kubectl {
       // kubectl may exit before it has read all input. Its exit code reports that.
       child.stdin.on('error', () => {});
       child.on('close', (code, signal) => {
-        const said = Buffer.concat(stderr).toString();
+        const output = Buffer.concat(stderr).toString();
         const late = signal === 'SIGKILL' ? `no answer in ${timeout} ms; ` : '';
-        resolve({ code, stdout: Buffer.concat(stdout).toString(), stderr: late + said });
+        resolve({ code, stdout: Buffer.concat(stdout).toString(), stderr: late + output });
       });
       child.stdin.end(stdin ?? '');
     });

@@ -12,14 +12,14 @@ import { sleep } from './wait.js';
 const WRITING_MS = 20_000;
 
 /** Runs a cutover while clients write through a Service. Expects no lost write and only a short pause. */
-export async function expectSeamlessCut(
+export async function expectSeamlessCutover(
   name: string,
   cutover: Cutover,
   client: ClientPod,
   service: string,
 ): Promise<void> {
   const began = Date.now();
-  await cutover.inStep(FILLING_SECONDS);
+  await cutover.inSync(FILLING_SECONDS);
   console.log(`${name}: in step after ${Math.round((Date.now() - began) / 1000)} s`);
   const load = await Load.start(client, 'cut', { writers: 6, pause: 1, wait: 0, plain: `${service}:6379` });
   await sleep(WRITING_MS);

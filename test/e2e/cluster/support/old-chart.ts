@@ -4,7 +4,7 @@ import { parseAllDocuments } from 'yaml';
 import { ClientPod } from './client-pod.js';
 import { Cutover } from './cutover.js';
 import { Deployment, PASSWORD } from './deployment.js';
-import { investigated } from './diagnostics.js';
+import { withDiagnostics } from './diagnostics.js';
 import { execute, hasTime, resultsFolder, root } from './environment.js';
 import { FILLING_SECONDS, fill } from './filling.js';
 import { provideImages } from './images.js';
@@ -31,8 +31,8 @@ export interface ChartProps {
 }
 
 /** A deployment that imitates a Helm chart, and the topology that replaces it. */
-export class OldChart {
-  static async start({ name, secret, sentinels, master, more = '' }: ChartProps): Promise<OldChart> {
+export class SourceChart {
+  static async start({ name, secret, sentinels, master, more = '' }: ChartProps): Promise<SourceChart> {
     const manifest = await converted(name, more);
     const topology = await Deployment.create(manifest, name, { secret: { [secret.key]: PASSWORD } });
     const { kubectl } = topology;
@@ -45,7 +45,7 @@ export class OldChart {
       servers: addresses,
     });
     const text = sized(readFileSync(join(root, FIXTURES, `${name}.yaml`), 'utf8'));
-    await investigated([topology], async () => {
+    await withDiagnostics([topology], async () => {
       await provideImages(text.match(/(?<=image: ).+/g) ?? []);
       await kubectl.apply(parseAllDocuments(text).map((document) => document.toJS() as KubeObject));
       // Load the data before the mover starts.
@@ -62,10 +62,10 @@ export class OldChart {
       await fill(kubectl, master);
       await topology.apply();
       const began = Date.now();
-      await new Cutover(kubectl, manifest.name).inStep(FILLING_SECONDS);
+      await new Cutover(kubectl, manifest.name).inSync(FILLING_SECONDS);
       console.log(`${name}: copied in ${Math.round((Date.now() - began) / 1000)} s`);
     });
-    return new OldChart(topology, client);
+    return new SourceChart(topology, client);
   }
 
   readonly cutover: Cutover;

@@ -10,7 +10,7 @@ const SECURE = { allowPrivilegeEscalation: false, capabilities: { drop: ['ALL'] 
 const POD = (user: number) => ({ runAsNonRoot: true, runAsUser: user, seccompProfile: { type: 'RuntimeDefault' } });
 
 /** Returns a standalone Redis with two Services: `redis-master` for applications, and `redis-old` for the mover. */
-export function oldRedis(
+export function sourceRedis(
   secret: { readonly name: string; readonly key: string },
   image: string = IMAGES.redis,
 ): KubeObject[] {

@@ -44,7 +44,7 @@ export class OtherDns {
     });
     this.before = slice;
     const { podIP } = pod.status as Pod['status'] & { readonly podIP: string };
-    await this.lead([podIP], PORT);
+    await this.route([podIP], PORT);
   }
 
   /** Whether the forwarder has received a query. */
@@ -54,11 +54,11 @@ export class OtherDns {
 
   async stop(): Promise<void> {
     const { before } = this;
-    if (before) await this.lead(before.endpoints[0]?.addresses ?? [], before.ports[0]?.port as number);
+    if (before) await this.route(before.endpoints[0]?.addresses ?? [], before.ports[0]?.port as number);
     await this.kubectl.run(['delete', 'pod', NAME, '--ignore-not-found', '--wait=false', '--grace-period=1']);
   }
 
-  private async lead(addresses: readonly string[], port: number): Promise<void> {
+  private async route(addresses: readonly string[], port: number): Promise<void> {
     const { metadata, ports } = this.before as Slice;
     const change = {
       endpoints: [{ addresses, conditions: { ready: true } }],

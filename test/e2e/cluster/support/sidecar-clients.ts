@@ -1,10 +1,10 @@
 import { expect } from 'vitest';
 import { type MasterFault, nodeOf } from './faults.js';
 import { record } from './figures.js';
-import { type Patient, SidecarJob } from './sidecar-job.js';
+import { type ClientExperience, SidecarJob } from './sidecar-job.js';
 
 /** Wraps a fault, and also measures its effect on clients behind a sidecar proxy. */
-export class MetBySidecar implements MasterFault {
+export class SidecarFault implements MasterFault {
   /** The longest client outage of each repetition, in milliseconds. */
   readonly longest: number[] = [];
   private job?: SidecarJob;
@@ -30,7 +30,7 @@ export class MetBySidecar implements MasterFault {
   };
 
   repair: MasterFault['repair'] = async (master, deployment) => {
-    let clients: Patient[] = [];
+    let clients: ClientExperience[] = [];
     try {
       clients = (await this.job?.end()) ?? [];
     } finally {

@@ -10,7 +10,7 @@ import { Pending, until } from './wait.js';
 const PROGRAM = readFileSync(join(import.meta.dirname, 'patient.cjs'), 'utf8');
 
 /** The results of one client of patient.cjs. */
-export interface Patient {
+export interface ClientExperience {
   /** The longest outage, in milliseconds. */
   readonly longest: number;
   readonly connections: number;
@@ -44,14 +44,14 @@ export class SidecarJob {
   ) {}
 
   /** Waits for the Job to complete, and returns its clients' results. */
-  async end(seconds = 60): Promise<Patient[]> {
+  async end(seconds = 60): Promise<ClientExperience[]> {
     const { kubectl } = this.deployment;
     await until(`the Job ${this.name}`, seconds, async () => {
       const { status } = await kubectl.get<Job>('job', this.name);
       return hasCondition(status?.conditions, 'Complete') ? true : new Pending('it is not complete');
     });
     const lines = (await kubectl.run(['logs', `job/${this.name}`, '-c', 'main'])).trimEnd().split('\n');
-    return JSON.parse(lines.at(-1) ?? '') as Patient[];
+    return JSON.parse(lines.at(-1) ?? '') as ClientExperience[];
   }
 }
 

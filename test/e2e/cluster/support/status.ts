@@ -4,14 +4,14 @@ import { root } from './environment.js';
 import type { Kubectl } from './kubectl.js';
 
 /** The output, exit code and duration of `cdkrs status`. */
-export interface Told {
+export interface StatusResult {
   readonly text: string;
   /** 0 for healthy, 1 for not healthy, 2 for unknown. */
   readonly code: number | null;
   readonly ms: number;
 }
 
-export function statusOf(topology: string, { namespace }: Kubectl): Told {
+export function statusOf(topology: string, { namespace }: Kubectl): StatusResult {
   const began = performance.now();
   const words = [join(root, 'build/main.js'), 'status', topology, '-n', namespace];
   const { stdout, stderr, status } = spawnSync(process.execPath, words, { encoding: 'utf8', timeout: 60_000 });

@@ -4,7 +4,7 @@ import { execute, resultsFolder, root } from './environment.js';
 import { RenderedTopology } from './rendered-topology.js';
 
 /** Synthesizes a topology file from the fixtures with the built CLI. */
-export async function synthesised(fixture: string): Promise<RenderedTopology> {
+export async function synthesized(fixture: string): Promise<RenderedTopology> {
   const out = mkdtempSync(join(resultsFolder(), 'synth-'));
   const topology = join('test/e2e/cluster/fixtures', fixture);
   await execute(process.execPath, [join('build', 'main.js'), 'synth', topology, '-o', out], { cwd: root });

@@ -1,19 +1,19 @@
-/** Polls until `look` returns something other than Pending. The timeout error includes the last pending reason. */
+/** Polls until `poll` returns something other than Pending. The timeout error includes the last pending reason. */
 export async function until<T>(
   what: string,
   seconds: number,
-  look: () => Promise<T | Pending>,
+  poll: () => Promise<T | Pending>,
   interval = 500,
 ): Promise<T> {
   const deadline = Date.now() + seconds * 1000;
   let missing = 'nothing was looked at';
   for (;;) {
     try {
-      const found = await look();
+      const found = await poll();
       if (!(found instanceof Pending)) return found;
       missing = found.missing;
     } catch (error) {
-      if (error instanceof Hopeless) throw error;
+      if (error instanceof PermanentFailure) throw error;
       // Requests can fail just after a node has died, so keep polling.
       missing = (error as Error).message;
     }
@@ -23,7 +23,7 @@ export async function until<T>(
 }
 
 /** An error that makes `until` fail immediately instead of retrying. */
-export class Hopeless extends Error {}
+export class PermanentFailure extends Error {}
 
 /** The reason why a condition is not yet met. */
 export class Pending {

@@ -1,8 +1,8 @@
 import { randomBytes } from 'node:crypto';
 import { Spread } from '../../../../src/constructs/kube/spread.js';
 import type { ClusterTarget } from '../cluster-target.js';
-import type { CatalogueFault, Promises } from '../fault.js';
-import { handedOver } from './promises.js';
+import type { CatalogueFault, Guarantees } from '../fault.js';
+import { switchedOver } from './guarantees.js';
 
 /** The timeout for a changed Secret to reach all pods. The kubelets sync once a minute. */
 const SECRET_SECONDS = 150;
@@ -14,7 +14,7 @@ async function rolled(target: ClusterTarget): Promise<void> {
   await target.kubectl(['rollout', 'status', set, `--timeout=${ROLL_SECONDS}s`], (ROLL_SECONDS + 10) * 1000);
 }
 
-const planned = (): Promises => ({ ...handedOver(), healthy: 60 });
+const planned = (): Guarantees => ({ ...switchedOver(), healthy: 60 });
 
 export const CHANGES: readonly CatalogueFault[] = [
   {

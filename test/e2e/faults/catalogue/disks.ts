@@ -1,9 +1,9 @@
 import type { Pod } from '../../cluster/support/objects.js';
 import type { ClusterTarget } from '../cluster-target.js';
 import type { Facts } from '../facts.js';
-import type { CatalogueFault, Promises } from '../fault.js';
+import type { CatalogueFault, Guarantees } from '../fault.js';
 import { SMALL_VOLUME } from '../topologies.js';
-import { silent, undisturbed } from './promises.js';
+import { silent, undisturbed } from './guarantees.js';
 
 /** How long the volume stays full. */
 const FULL_SECONDS = 12;
@@ -15,8 +15,8 @@ const free = (target: ClusterTarget, pod: Pod) => target.inPod(pod, 'sentinel', 
 
 /** Restricts a fault to persistent topologies. Recovery may take 90 s, because of the kubelet's back-off. */
 const whilePersistent =
-  (promises: (facts: Facts) => Promises) =>
-  (facts: Facts): Promises | undefined =>
+  (promises: (facts: Facts) => Guarantees) =>
+  (facts: Facts): Guarantees | undefined =>
     facts.persistent ? { ...promises(facts), healthy: 90 } : undefined;
 
 export const DISKS: readonly CatalogueFault[] = [

@@ -1,8 +1,8 @@
 import type { Pod } from '../../cluster/support/objects.js';
 import type { ClusterTarget } from '../cluster-target.js';
-import type { CatalogueFault, Promises } from '../fault.js';
+import type { CatalogueFault, Guarantees } from '../fault.js';
 import { numbered } from '../numbered.js';
-import { cutOff, undisturbed } from './promises.js';
+import { isolated, undisturbed } from './guarantees.js';
 
 /** How long each disturbance lasts. */
 export const DISTURBANCE_SECONDS = numbered('FAULT_SECONDS', 60);
@@ -16,7 +16,7 @@ const NODE_PAUSE_SECONDS = 1;
 const LARGE = { keys: 400_000, bytes: 10_000 };
 
 /** Expects no failover and no lost write, but allows this outage in milliseconds. */
-const slowed = (outage: number) => (): Promises => ({ ...undisturbed(), outage });
+const slowed = (outage: number) => (): Guarantees => ({ ...undisturbed(), outage });
 
 const lossy = (name: string, loss: number): CatalogueFault => ({
   name,
@@ -68,7 +68,7 @@ export const DISTURBANCES: readonly CatalogueFault[] = [
     does: "the master's node is silent and its programs stand still for a second, as while a virtual machine is moved",
     needs: 'nodes',
     // The guarantees of an isolated master apply, whether or not it is replaced in that second.
-    promises: (facts) => ({ ...cutOff(facts), clingingClients: undefined }),
+    promises: (facts) => ({ ...isolated(facts), clingingClients: undefined }),
     async inject(target) {
       const parts = ['redis', 'sentinel', 'agent'] as const;
       await Promise.all([

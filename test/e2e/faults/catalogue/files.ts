@@ -2,8 +2,8 @@ import type { Pod } from '../../cluster/support/objects.js';
 import { Pending, until } from '../../cluster/support/wait.js';
 import type { ClusterTarget } from '../cluster-target.js';
 import type { Facts } from '../facts.js';
-import type { CatalogueFault, Promises } from '../fault.js';
-import { killed, undisturbed } from './promises.js';
+import type { CatalogueFault, Guarantees } from '../fault.js';
+import { killed, undisturbed } from './guarantees.js';
 
 /** 2 MB of data, so that the middle of the AOF can be damaged. */
 const KEYS = 20_000;
@@ -13,8 +13,8 @@ const KEY_DELAY = 400;
 
 /** Restricts a fault to persistent topologies. Recovery may take 90 s, because of the kubelet's back-off. */
 const whilePersistent =
-  (promises: (facts: Facts) => Promises) =>
-  (facts: Facts): Promises | undefined =>
+  (promises: (facts: Facts) => Guarantees) =>
+  (facts: Facts): Guarantees | undefined =>
     facts.persistent ? { ...promises(facts), healthy: 90 } : undefined;
 
 const fill = (target: ClusterTarget) => target.inPod(target.master, 'redis', 'fill.sh', String(KEYS), String(BYTES));

@@ -1,5 +1,5 @@
 import type { CatalogueFault } from '../fault.js';
-import { killed, undisturbed } from './promises.js';
+import { killed, undisturbed } from './guarantees.js';
 
 /** Freeing such a set synchronously takes a server at least 2 s. Its hash table doubles at 8.4 million members. */
 const MEMBERS = 10_000_000;

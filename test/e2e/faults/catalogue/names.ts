@@ -2,7 +2,7 @@ import type { NetworkPolicySpec } from 'kubernetes-types/networking/v1.js';
 import type { KubeObject } from '../../cluster/support/objects.js';
 import type { ClusterTarget } from '../cluster-target.js';
 import type { CatalogueFault } from '../fault.js';
-import { killed } from './promises.js';
+import { killed } from './guarantees.js';
 
 type Policy = KubeObject & { readonly spec: Required<NetworkPolicySpec> };
 

@@ -1,6 +1,6 @@
 import type { CatalogueFault } from '../fault.js';
 import { numbered } from '../numbered.js';
-import { cutOff, silent, undisturbed } from './promises.js';
+import { isolated, silent, undisturbed } from './guarantees.js';
 
 const ISOLATION_SECONDS = numbered('FAULT_SECONDS', 30);
 
@@ -34,7 +34,7 @@ export const NODES: readonly CatalogueFault[] = [
     name: 'node of the master isolated',
     does: "the master's node, and a client on it, cannot reach the others for 30 s",
     needs: 'nodes',
-    promises: cutOff,
+    promises: isolated,
     async inject(target) {
       await target.node('isolate', target.master);
       await target.lasts(ISOLATION_SECONDS);

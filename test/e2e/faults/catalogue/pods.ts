@@ -1,6 +1,6 @@
 import type { ClusterTarget } from '../cluster-target.js';
 import type { CatalogueFault } from '../fault.js';
-import { fullOutage, handedOver, silent, undisturbed } from './promises.js';
+import { fullOutage, silent, switchedOver, undisturbed } from './guarantees.js';
 
 /** Switches over if the first server is master. */
 async function masterIsNotFirst(target: ClusterTarget): Promise<void> {
@@ -12,7 +12,7 @@ export const PODS: readonly CatalogueFault[] = [
     name: 'pod of the master deleted',
     does: 'kubectl delete pod, as an eviction does',
     needs: 'nothing',
-    promises: handedOver,
+    promises: switchedOver,
     inject: (target) => target.delete(target.master),
   },
   {
@@ -26,7 +26,7 @@ export const PODS: readonly CatalogueFault[] = [
     name: 'pod of the master deleted by force',
     does: 'kubectl delete pod --force --grace-period=0: its kubelet leaves two seconds to it',
     needs: 'nothing',
-    promises: (facts) => ({ ...silent(facts), goal: handedOver().goal }),
+    promises: (facts) => ({ ...silent(facts), goal: switchedOver().goal }),
     inject: (target) => target.deleteByForce(target.master),
   },
   {
@@ -34,7 +34,7 @@ export const PODS: readonly CatalogueFault[] = [
     does: 'kubectl rollout restart, until it is over',
     needs: 'nothing',
     // Each pod adds 15 s of minReadySeconds.
-    promises: () => ({ ...handedOver(), healthy: 60 }),
+    promises: () => ({ ...switchedOver(), healthy: 60 }),
     async inject(target) {
       const set = `statefulset/${target.deployment.manifest.name}`;
       await target.kubectl(['rollout', 'restart', set]);
@@ -45,7 +45,7 @@ export const PODS: readonly CatalogueFault[] = [
     name: 'node of the master drained',
     does: 'kubectl drain of the pods of the topology, and uncordon when they are gone',
     needs: 'nothing',
-    promises: handedOver,
+    promises: switchedOver,
     async inject(target) {
       const pods = `app.kubernetes.io/instance=${target.deployment.manifest.name}`;
       const node = target.master.spec.nodeName as string;

@@ -1,5 +1,5 @@
 import type { CatalogueFault } from '../fault.js';
-import { hung, killed, twoAtOnce, undisturbed } from './promises.js';
+import { hung, killed, twoAtOnce, undisturbed } from './guarantees.js';
 
 /** How long a server stays stopped. */
 const HANG_SECONDS = 30;

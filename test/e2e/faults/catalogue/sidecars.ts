@@ -1,5 +1,5 @@
-import type { CatalogueFault, Promises } from '../fault.js';
-import { killed, silent, undisturbed } from './promises.js';
+import type { CatalogueFault, Guarantees } from '../fault.js';
+import { killed, silent, undisturbed } from './guarantees.js';
 
 const HANG_SECONDS = 30;
 /** A stall of more than 2 s puts a Sentinel into TILT mode. */
@@ -32,7 +32,7 @@ const part = (name: 'sentinel' | 'agent'): readonly CatalogueFault[] => [
  * Kubernetes does not restart containers in a terminating pod. Writes can stay paused while the preStop hook waits for
  * the dead agent, which costs availability but no data.
  */
-const halfHandedOver = (): Promises => ({ ...undisturbed(), master: undefined, outage: 40_000, healthy: 90 });
+const halfHandedOver = (): Guarantees => ({ ...undisturbed(), master: undefined, outage: 40_000, healthy: 90 });
 
 export const SIDECARS: readonly CatalogueFault[] = [
   ...part('sentinel'),

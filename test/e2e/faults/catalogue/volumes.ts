@@ -1,8 +1,8 @@
 import { Pending, until } from '../../cluster/support/wait.js';
 import type { ClusterTarget } from '../cluster-target.js';
 import type { Facts } from '../facts.js';
-import type { CatalogueFault, Promises } from '../fault.js';
-import { cutOff, fullOutage, killed, twoAtOnce } from './promises.js';
+import type { CatalogueFault, Guarantees } from '../fault.js';
+import { fullOutage, isolated, killed, twoAtOnce } from './guarantees.js';
 
 /** The delay per key in microseconds, which makes a full sync take eight seconds. */
 const KEY_DELAY = 400;
@@ -34,9 +34,9 @@ async function synchronising(target: ClusterTarget): Promise<void> {
  * continues. Pods that are deleted together do not stop together: in one trial, the master outlived its replicas by 7
  * writes, which only its volume had.
  */
-function withoutMaster(facts: Facts): Promises | undefined {
+function withoutMaster(facts: Facts): Guarantees | undefined {
   const promised = fullOutage(facts);
-  const { lost } = cutOff(facts);
+  const { lost } = isolated(facts);
   return promised && { ...promised, lost, outage: promised.outage + facts.abandonedAfter, healthy: 240 };
 }
 

@@ -1,6 +1,6 @@
 import { Random } from '../../../../src/simulator/model/random.js';
 import { isMasterDown } from '../../../../src/simulator/model/sentinel-votes.js';
-import { takeWrite } from '../../../../src/simulator/model/server-commands.js';
+import { handleWrite } from '../../../../src/simulator/model/server-commands.js';
 import { drawSetting, type Setting } from '../../../../src/simulator/model/setting.js';
 import { World } from '../../../../src/simulator/model/world.js';
 import { EVENTS, type Scenario, type Seen, type Stage, TIMES } from './stage.js';
@@ -54,7 +54,7 @@ function settingOf(seed: number, { servers, sentinels }: Scenario): Setting {
     servers,
     separateSentinels: sentinels,
     latency: { typical: 0.05, late: 0, lateShare: 0 },
-    questionMs: 0,
+    queryMs: 0,
     copyMs: 20,
     loadMs: 5,
     rewriteMs: 20,
@@ -94,7 +94,7 @@ class ModelStage implements Stage {
     this.stopped.set(`server ${server}`, this.server(server).stop());
   }
 
-  goOn(server: number): void {
+  resume(server: number): void {
     this.stopped.get(`server ${server}`)?.();
   }
 
@@ -115,7 +115,7 @@ class ModelStage implements Stage {
 
   announce(master: number, epoch: number): void {
     for (const sentinel of this.world.sentinels) {
-      sentinel.takeHello({ currentEpoch: epoch, configEpoch: epoch, master: this.server(master) });
+      sentinel.processHello({ currentEpoch: epoch, configEpoch: epoch, master: this.server(master) });
     }
   }
 
@@ -124,14 +124,14 @@ class ModelStage implements Stage {
     if (one) this.stopped.set(`sentinel ${sentinel}`, one.stop());
   }
 
-  goOnSentinel(sentinel: number): void {
+  resumeSentinel(sentinel: number): void {
     this.stopped.get(`sentinel ${sentinel}`)?.();
   }
 
   write(server: number): void {
     const one = this.server(server);
     one.receive(() =>
-      takeWrite(one, one.clients, this.world.ledger.next(0), 1, WAIT_MS, (answer) =>
+      handleWrite(one, one.clients, this.world.ledger.next(0), 1, WAIT_MS, (answer) =>
         this.answered(answer.kind === 'ok' ? `OK ${answer.confirmed}` : answer.error),
       ),
     );

@@ -15,7 +15,7 @@ const SERVER_PORT = 6379;
 const SENTINEL_PORT = 26379;
 const MASTER = 'mymaster';
 const WAIT_MS = 200;
-const ANSWER_MS = 10_000;
+const REPLY_TIMEOUT_MS = 10_000;
 const READY_MS = 30_000;
 const SENTINEL_HOST = 100;
 
@@ -66,7 +66,7 @@ export class Engines implements Stage {
   private readonly processes = new Map<string, ChildProcess>();
   private readonly connections = new Map<string, Connection>();
   private readonly events: Connection[] = [];
-  private tell: (who: string, what: string) => void = () => {};
+  private notify: (who: string, what: string) => void = () => {};
 
   static async start(scenario: Scenario): Promise<Engines> {
     const hosts = [...Array(scenario.servers).keys()].map((index) => index + 1);
@@ -82,7 +82,7 @@ export class Engines implements Stage {
   ) {}
 
   record(tell: (who: string, what: string) => void): void {
-    this.tell = tell;
+    this.notify = tell;
   }
 
   private async begin(): Promise<void> {
@@ -157,16 +157,16 @@ export class Engines implements Stage {
     await this.ask(`sentinel ${sentinel}`, ['SENTINEL', 'DEBUG', ...words]);
     const subscription = Connection.open(
       { host: this.sentinelAddress(sentinel), port: SENTINEL_PORT },
-      { onPush: ([, channel, text]) => this.heard(sentinel, String(channel), String(text)) },
+      { onPush: ([, channel, text]) => this.onEvent(sentinel, String(channel), String(text)) },
     );
     this.events.push(subscription);
     await subscription.send(['SUBSCRIBE', ...EVENTS]);
   }
 
   /** Records a Sentinel event. Down events count only for the master. */
-  private heard(sentinel: number, event: string, text: string): void {
+  private onEvent(sentinel: number, event: string, text: string): void {
     if (event.endsWith('down') && !text.startsWith('master ')) return;
-    this.tell(`sentinel-${sentinel}`, event);
+    this.notify(`sentinel-${sentinel}`, event);
   }
 
   private spawn(name: string, args: readonly string[]): void {
@@ -224,7 +224,7 @@ export class Engines implements Stage {
     this.signal(`server ${server}`, 'SIGSTOP');
   }
 
-  goOn(server: number): void {
+  resume(server: number): void {
     this.signal(`server ${server}`, 'SIGCONT');
   }
 
@@ -232,7 +232,7 @@ export class Engines implements Stage {
     this.signal(`sentinel ${sentinel}`, 'SIGSTOP');
   }
 
-  goOnSentinel(sentinel: number): void {
+  resumeSentinel(sentinel: number): void {
     this.signal(`sentinel ${sentinel}`, 'SIGCONT');
   }
 
@@ -262,12 +262,12 @@ export class Engines implements Stage {
   write(server: number): void {
     // Each write has its own connection, so a blocked write does not delay the next one.
     const connection = Connection.open({ host: this.address(server), port: SERVER_PORT });
-    const written = connection.send(['SET', 'key', 'value'], ANSWER_MS);
-    const confirmed = connection.send(['WAIT', '1', `${WAIT_MS}`], ANSWER_MS);
+    const written = connection.send(['SET', 'key', 'value'], REPLY_TIMEOUT_MS);
+    const confirmed = connection.send(['WAIT', '1', `${WAIT_MS}`], REPLY_TIMEOUT_MS);
     void Promise.all([written, confirmed]).then(([set, wait]) => {
       connection.close();
-      if (set.kind === 'reply' && wait.kind === 'reply') this.tell('client', `OK ${wait.reply}`);
-      else if (set.kind === 'error') this.tell('client', set.message.split(' ', 1)[0] as string);
+      if (set.kind === 'reply' && wait.kind === 'reply') this.notify('client', `OK ${wait.reply}`);
+      else if (set.kind === 'error') this.notify('client', set.message.split(' ', 1)[0] as string);
     });
   }
 

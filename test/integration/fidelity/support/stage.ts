@@ -2,9 +2,9 @@
 export interface Stage {
   /** SIGKILL */
   kill(server: number): void;
-  /** Sends SIGSTOP. `goOn` sends SIGCONT. */
+  /** Sends SIGSTOP. `resume` sends SIGCONT. */
   stop(server: number): void;
-  goOn(server: number): void;
+  resume(server: number): void;
   /** Sends REPLICAOF, or REPLICAOF NO ONE if `master` is omitted. */
   follow(server: number, master?: number): void;
   /** CLIENT PAUSE … WRITE */
@@ -14,7 +14,7 @@ export interface Stage {
   /** Sends every Sentinel a hello message that names this master and epoch. */
   announce(master: number, epoch: number): void;
   stopSentinel(sentinel: number): void;
-  goOnSentinel(sentinel: number): void;
+  resumeSentinel(sentinel: number): void;
   /** Sends SET and WAIT. The result is recorded as `OK <confirming replicas>`, or as the error code. */
   write(server: number): void;
 }

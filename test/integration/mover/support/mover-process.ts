@@ -11,7 +11,7 @@ import type { Rehearsal } from '../../../../src/cli/rehearse/rehearsal.js';
 import type { MoverCommand, MoverEvent, MoverStatus } from '../../../../src/contract/mover.js';
 import { own } from '../../../support/own-processes.js';
 import { installMover } from './install-mover.js';
-import { type Reachable, SOON } from './moving.js';
+import { type Reachable, SOON } from './migration.js';
 
 /** The bundled mover, running as it does in its pod. */
 export class MoverProcess {

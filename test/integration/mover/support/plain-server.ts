@@ -31,7 +31,7 @@ export const PROGRAMS: readonly Program[] = [
   return version === undefined ? [] : [{ path, name: `${kind} ${version}` }];
 });
 
-export interface ServerChoices {
+export interface PlainServerOptions {
   readonly password?: string;
   readonly config?: readonly string[];
   /** How long the server may take to load its data. @default 20000 */
@@ -42,7 +42,7 @@ export interface ServerChoices {
 export class PlainServer {
   private process?: ReturnType<typeof spawn>;
 
-  static async start(program: Program, choices: ServerChoices = {}): Promise<PlainServer> {
+  static async start(program: Program, choices: PlainServerOptions = {}): Promise<PlainServer> {
     const server = new PlainServer(program, choices, await freePort(), mkdtempSync(join(tmpdir(), 'plain-')));
     await server.start();
     return server;
@@ -50,7 +50,7 @@ export class PlainServer {
 
   private constructor(
     readonly program: Program,
-    private readonly choices: ServerChoices,
+    private readonly choices: PlainServerOptions,
     readonly port: number,
     private readonly folder: string,
   ) {}

@@ -1,16 +1,16 @@
-import type { Outcome } from '../../../../src/cli/rehearse/container.js';
+import type { ExecResult } from '../../../../src/cli/rehearse/container.js';
 import type { Rehearsal } from '../../../../src/cli/rehearse/rehearsal.js';
 import { parseLog } from '../../../../src/contract/log.js';
 
 /** Returns the HTTP status of an agent's endpoint, or 0 if there is no response. */
-export async function asked(rehearsal: Rehearsal, pod: string, path: string): Promise<number> {
+export async function httpGet(rehearsal: Rehearsal, pod: string, path: string): Promise<number> {
   const url = `http://${rehearsal.sites.addressOf(pod)}:${rehearsal.sites.agentPort}${path}`;
   const answer = await fetch(url, { signal: AbortSignal.timeout(2000) }).catch(() => undefined);
   return answer?.status ?? 0;
 }
 
 /** Counts the messages in an agent's log that contain this text. */
-export function timesSaid(rehearsal: Rehearsal, pod: string, words: string): number {
+export function timesLogged(rehearsal: Rehearsal, pod: string, words: string): number {
   return parseLog(rehearsal.log(pod, 'agent')).filter(({ message }) => message.includes(words)).length;
 }
 
@@ -18,7 +18,7 @@ export function timesSaid(rehearsal: Rehearsal, pod: string, words: string): num
  * Waits until the agent of each pod has logged a message that contains this text.
  * @param timeoutMs per pod. Keep it below the test's timeout, so that a failure names the missing text.
  */
-export async function said(
+export async function untilLogged(
   rehearsal: Rehearsal,
   words: string,
   pods = rehearsal.pods,
@@ -26,12 +26,12 @@ export async function said(
 ): Promise<void> {
   for (const pod of pods) {
     const message = `the agent of ${pod} does not say '${words}'`;
-    await rehearsal.until(() => timesSaid(rehearsal, pod, words) > 0, message, { timeoutMs });
+    await rehearsal.until(() => timesLogged(rehearsal, pod, words) > 0, message, { timeoutMs });
   }
 }
 
 /** Runs the manual promotion command in a pod's agent container. */
-export function promote(rehearsal: Rehearsal, pod: string, ...options: string[]): Promise<Outcome> {
+export function promote(rehearsal: Rehearsal, pod: string, ...options: string[]): Promise<ExecResult> {
   const agent = rehearsal.container(pod, 'agent');
   return agent.execute([process.execPath, `${agent.plan.env.CONFIG_DIR}/agent.cjs`, 'promote', ...options], 10_000);
 }

@@ -5,7 +5,7 @@ import { createInterface } from 'node:readline';
 import { expect, onTestFinished } from 'vitest';
 import type { Rehearsal } from '../../../../src/cli/rehearse/rehearsal.js';
 import { ask } from '../../../../src/redis/connection.js';
-import { type Counting, environmentOf, type Told } from '../../../e2e/clients/counting.js';
+import { type ClientInput, type Counting, environmentOf } from '../../../e2e/clients/counting.js';
 import { root } from '../../../repository/docs/support/pages.js';
 import { own } from '../../../support/own-processes.js';
 
@@ -28,7 +28,7 @@ export class Application {
   }
 
   /** Starts the client, and kills it when the test finishes. */
-  static start(told: Told, counting: Counting): Application {
+  static start(told: ClientInput, counting: Counting): Application {
     const application = new Application();
     mkdirSync(join(root, 'build'), { recursive: true });
     // The folder is inside the repository so that Node.js finds the client libraries.
@@ -60,7 +60,7 @@ export class Application {
 
   /** Sends a signal to the master, and expects the client's later writes to be on the new master. */
   async survives(rehearsal: Rehearsal, master: string, signal: NodeJS.Signals): Promise<void> {
-    const { next, before } = await this.goesOn(rehearsal, master, signal);
+    const { next, before } = await this.resumes(rehearsal, master, signal);
     const { sites } = rehearsal;
     const { user, password, tls, redisPort: port } = sites;
     const kept = await ask({ host: sites.addressOf(next), port, user, password, tls }, ['GET', 'count']);
@@ -71,7 +71,7 @@ export class Application {
    * Sends a signal to the master, and waits until the client writes again. Returns the new master and the last value
    * before that.
    */
-  async goesOn(rehearsal: Rehearsal, master: string, signal: NodeJS.Signals) {
+  async resumes(rehearsal: Rehearsal, master: string, signal: NodeJS.Signals) {
     const { written, failed } = this;
     const hint = () => failed.slice(-5).join('\n');
     await rehearsal.until(

@@ -2,7 +2,7 @@ import { Rehearsal } from '../../../../src/cli/rehearse/rehearsal.js';
 import type { RedisSentinelProps } from '../../../../src/constructs/topology/props.js';
 import { AGENT_PORT } from '../../../../src/contract/ports.js';
 import { SentinelSource } from '../../../../src/programs/backup/source.js';
-import { endsWithTest } from '../../../support/ends-with.js';
+import { closeAfterTest } from '../../../support/test-cleanup.js';
 import { objectsOf } from './rehearsed.js';
 
 const BACKUP_LOGIN = { user: 'backup', password: 'only for backups' } as const;
@@ -13,7 +13,7 @@ export async function backedUpRehearsal(props: RedisSentinelProps = {}) {
   const stringData = { password: BACKUP_LOGIN.password };
   const secret = { apiVersion: 'v1', kind: 'Secret', metadata: { name: 'cache-backup-auth' }, stringData };
   const rehearsal = await Rehearsal.create([...objects, secret], {});
-  endsWithTest(rehearsal);
+  closeAfterTest(rehearsal);
   rehearsal.start();
   const master = await rehearsal.healthy();
   const { masterName, sentinels, sentinelPort, addressOf } = rehearsal.sites;

@@ -1,11 +1,11 @@
 import { once } from 'node:events';
 import { createServer, type Server, type Socket } from 'node:net';
 import { onTestFinished } from 'vitest';
-import type { Role } from '../../../../src/programs/agent/report/role-feed.js';
+import type { RoutingRole } from '../../../../src/programs/agent/report/role-feed.js';
 
 /** A fake server and agent whose role changes and failures the test controls. */
 export class FakePod {
-  static async at(address: string, role: Role): Promise<FakePod> {
+  static async at(address: string, role: RoutingRole): Promise<FakePod> {
     const pod = new FakePod(role);
     await Promise.all([listen(pod.agent, address, 8380), listen(pod.server, address, 6379)]);
     onTestFinished(() => {
@@ -21,7 +21,7 @@ export class FakePod {
   private readonly agent: Server;
   private readonly server: Server;
 
-  private constructor(private role: Role) {
+  private constructor(private role: RoutingRole) {
     this.agent = createServer((socket) => {
       keep(socket, this.listeners);
       // Like the proxy of a service mesh, it sends nothing until the client has sent its first bytes.
@@ -33,7 +33,7 @@ export class FakePod {
     });
   }
 
-  says(role: Role): void {
+  says(role: RoutingRole): void {
     this.role = role;
     for (const listener of this.listeners) listener.write(`${role}\n`);
   }

@@ -2,20 +2,20 @@ import { once } from 'node:events';
 import type { AddressInfo } from 'node:net';
 import { createServer } from 'node:tls';
 import { expect, onTestFinished } from 'vitest';
-import { Authority, type CertificateFiles } from '../../../../src/cli/rehearse/certificates.js';
+import { CertificateAuthority, type IssuedCertificate } from '../../../../src/cli/rehearse/certificates.js';
 import type { Counting } from '../../../e2e/clients/counting.js';
 import { Application } from './application.js';
 
-export const SAYS_NOTHING = 'sends nothing to a server whose certificate has the wrong hostname';
+export const SENDS_NOTHING = 'sends nothing to a server whose certificate has the wrong hostname';
 
 /**
  * Expects a client to reject a trusted certificate for another hostname before it sends any data, such as its password.
  */
-export async function saysNothing(counting: Counting): Promise<void> {
-  const authority = new Authority();
+export async function sendsNothing(counting: Counting): Promise<void> {
+  const authority = new CertificateAuthority();
   const { port, heard, met } = await impostor(authority.issue({ names: ['DNS:another.example'] }));
-  const told = { sentinels: [`127.0.0.1:${port}`], masterName: 'mymaster', password: 'a' };
-  const application = Application.start({ ...told, authorities: authority.certificate }, counting);
+  const received = { sentinels: [`127.0.0.1:${port}`], masterName: 'mymaster', password: 'a' };
+  const application = Application.start({ ...received, authorities: authority.certificate }, counting);
   await expect
     .poll(() => application.failed.join(' '), { timeout: 90_000 })
     .toMatch(/certificate|no master|unreachable/i);
@@ -24,7 +24,7 @@ export async function saysNothing(counting: Counting): Promise<void> {
 }
 
 /** Starts a TLS server that counts its connections and received bytes. */
-async function impostor({ certificate: cert, key }: CertificateFiles) {
+async function impostor({ certificate: cert, key }: IssuedCertificate) {
   let bytes = 0;
   let connections = 0;
   const server = createServer({ cert, key }, (socket) => {

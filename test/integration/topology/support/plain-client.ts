@@ -4,7 +4,7 @@ import type { Outcome } from '../../../../src/redis/outcome.js';
 
 const PORT = 6379;
 /** The delay before reconnecting, in milliseconds. */
-const AGAIN_MS = 5;
+const RETRY_MS = 5;
 
 export interface PlainClientProps {
   /**
@@ -46,13 +46,13 @@ export class PlainClient {
   }
 
   private async run(): Promise<void> {
-    const { patienceMs = 5000 } = this.props;
+    const { patienceMs: timeoutMs = 5000 } = this.props;
     while (!this.stopped) {
       const connection = Connection.open({ host: this.host, port: PORT, password: this.password });
       this.connections++;
-      while (!this.stopped && this.note(await connection.send(['INCR', 'plain'], patienceMs)));
+      while (!this.stopped && this.note(await connection.send(['INCR', 'plain'], timeoutMs)));
       connection.close();
-      await sleep(AGAIN_MS);
+      await sleep(RETRY_MS);
     }
   }
 

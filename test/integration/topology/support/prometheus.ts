@@ -44,7 +44,7 @@ export class RehearsedPrometheus {
     private readonly proxy?: RehearsedProxy,
   ) {
     const rules = this.one('PrometheusRule').spec.groups as RuleGroup[];
-    this.write('rules.yaml', { groups: rules.map(hastened) });
+    this.write('rules.yaml', { groups: rules.map(accelerated) });
     this.write('prometheus.yaml', {
       global: {
         scrape_interval: `${INTERVAL_MS}ms`,
@@ -158,21 +158,21 @@ export class RehearsedPrometheus {
   }
 }
 
-function hastened({ name, rules }: RuleGroup): RuleGroup {
+function accelerated({ name, rules }: RuleGroup): RuleGroup {
   return {
     name,
     rules: rules.map(({ for: lasting, expr, ...rule }) => ({
       ...rule,
       expr: expr
-        .replace(/\[([\dms]+)\]/g, (_, span) => `[${fortieth(span)}]`)
+        .replace(/\[([\dms]+)\]/g, (_, span) => `[${scaleDuration(span)}]`)
         .replace(/(waiting_seconds.*) > (\d+)$/, (_, metric, limit) => `${metric} > ${Number(limit) / SPEED}`),
-      ...(lasting !== undefined && { for: fortieth(lasting) }),
+      ...(lasting !== undefined && { for: scaleDuration(lasting) }),
     })),
   };
 }
 
 /** Divides a Prometheus duration by SPEED. */
-function fortieth(span: string): string {
+function scaleDuration(span: string): string {
   const [, minutes = '0', seconds = '0'] = /^(?:(\d+)m)?(?:(\d+)s)?$/.exec(span) ?? [];
   return `${Math.round(((Number(minutes) * 60 + Number(seconds)) * 1000) / SPEED)}ms`;
 }

@@ -9,7 +9,7 @@ import { Connection } from '../../../../src/redis/connection.js';
 import type { Outcome } from '../../../../src/redis/outcome.js';
 import { own } from '../../../support/own-processes.js';
 import type { PlainObject } from '../../../unit/constructs/synth.js';
-import { Names } from './names.js';
+import { DnsServer } from './dns-server.js';
 
 const CONFIG = 'haproxy.cfg';
 /** The HAProxy directive that selects the cluster's DNS server. */
@@ -30,7 +30,7 @@ export class RehearsedProxy {
   private constructor(
     objects: readonly KubeObject[],
     private readonly hosts: Readonly<Record<string, string>>,
-    names: Names,
+    names: DnsServer,
     readonly address: string,
   ) {
     const { data } = (objects as PlainObject[]).find(({ kind, data }) => kind === 'ConfigMap' && CONFIG in data);
@@ -53,7 +53,7 @@ export class RehearsedProxy {
     const address = sites.addressOf(first).replace(/\d+$/, '250');
     const addresses = servers.map((server) => [`${server}.cache.svc.cluster.local.`, sites.addressOf(server)] as const);
     const hosts = Object.fromEntries(addresses.map(([name], ordinal) => [`SERVER_${ordinal}`, name]));
-    const names = await Names.serve(address, known ? Object.fromEntries(addresses) : {});
+    const names = await DnsServer.serve(address, known ? Object.fromEntries(addresses) : {});
     return new RehearsedProxy(objects, hosts, names, address);
   }
 

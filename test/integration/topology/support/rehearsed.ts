@@ -4,8 +4,8 @@ import { Rehearsal } from '../../../../src/cli/rehearse/rehearsal.js';
 import type { KubeObject } from '../../../../src/cli/shared/kubernetes.js';
 import type { RedisSentinelProps } from '../../../../src/constructs/topology/props.js';
 import { RedisSentinel } from '../../../../src/constructs/topology/redis-sentinel.js';
-import { withFile } from '../../../support/changed-agent.js';
-import { endsWithTest } from '../../../support/ends-with.js';
+import { withFile } from '../../../support/patched-agent.js';
+import { closeAfterTest } from '../../../support/test-cleanup.js';
 
 export interface AgentContext extends RehearsalOptions {
   /** Overrides for environment variables that the manifest sets. */
@@ -30,7 +30,7 @@ export async function rehearsed(props?: RedisSentinelProps, testContext: AgentCo
   const objects = objectsOf(props).map((object) => withEnvironment(object, environment));
   if (secret) objects.splice(0, objects.length, ...withSecret(objects, secret));
   const rehearsal = await Rehearsal.create(agent ? withFile(objects, 'agent.cjs', agent) : objects, options);
-  endsWithTest(rehearsal);
+  closeAfterTest(rehearsal);
   return rehearsal;
 }
 

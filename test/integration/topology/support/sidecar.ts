@@ -9,7 +9,7 @@ import type { KubeObject } from '../../../../src/cli/shared/kubernetes.js';
 import { Connection } from '../../../../src/redis/connection.js';
 import { own } from '../../../support/own-processes.js';
 import type { PlainObject } from '../../../unit/constructs/synth.js';
-import { Names } from './names.js';
+import { DnsServer } from './dns-server.js';
 import { HAPROXY_PATH } from './proxy.js';
 
 const PORTS = { master: 6379, read: 6380 } as const;
@@ -58,7 +58,7 @@ export class RehearsedSidecar {
   ): Promise<RehearsedSidecar> {
     const address = sites.addressOf(servers[0] ?? '').replace(/\d+$/, String(host));
     const hosts = servers.map((server) => [`${server}.caches.svc.cluster.local.`, sites.addressOf(server)]);
-    const names = await Names.serve(address, Object.fromEntries(hosts));
+    const names = await DnsServer.serve(address, Object.fromEntries(hosts));
     const sidecar = new RehearsedSidecar(objects, address, (text) => {
       // Give each proxy its own address and DNS server. Otherwise they would share 127.0.0.1 and query the machine's
       // resolver.

@@ -2,8 +2,8 @@ import { expect } from 'vitest';
 import type { Rehearsal } from '../../../../src/cli/rehearse/rehearsal.js';
 import type { RedisSentinelProps } from '../../../../src/constructs/topology/props.js';
 import { Tls, type TlsTransition } from '../../../../src/index.js';
-import { withFile } from '../../../support/changed-agent.js';
-import { hurriedAgent } from './hurried-agent.js';
+import { withFile } from '../../../support/patched-agent.js';
+import { fastRenewalAgent } from './fast-agent.js';
 import { roll } from './passwords.js';
 import { objectsOf, withSecret } from './rehearsed.js';
 import { SECRET } from './users.js';
@@ -17,7 +17,7 @@ function tlsIn(stage: Stage): Tls | undefined {
 
 /** Applies a TLS stage with a rolling restart, and expects the verification to pass. */
 export async function enter(rehearsal: Rehearsal, stage: Stage, props: RedisSentinelProps = {}): Promise<void> {
-  const objects = withFile(objectsOf({ ...props, tls: tlsIn(stage) }), 'agent.cjs', await hurriedAgent());
+  const objects = withFile(objectsOf({ ...props, tls: tlsIn(stage) }), 'agent.cjs', await fastRenewalAgent());
   rehearsal.apply(props.auth ? withSecret(objects, SECRET) : objects);
   await roll(rehearsal, rehearsal.pods);
   await rehearsal.healthy();

@@ -1,7 +1,7 @@
-import type { Who } from './users.js';
+import type { UserName } from './users.js';
 
 interface Tried {
-  readonly who: Who;
+  readonly who: UserName;
   /** Commands whose arguments are separated by spaces. */
   readonly commands: readonly string[];
 }

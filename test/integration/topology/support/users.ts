@@ -4,8 +4,8 @@ import type { ApplicationUser } from '../../../../src/constructs/auth/users.js';
 import type { RedisSentinelProps } from '../../../../src/constructs/topology/props.js';
 import { Drill } from '../../../../src/constructs/verification/drill.js';
 import { ask } from '../../../../src/redis/connection.js';
+import { derivedPassword, type InternalUser } from '../../../../src/redis/internal-users.js';
 import type { Outcome } from '../../../../src/redis/outcome.js';
-import { derivedPassword, type OwnUser } from '../../../../src/redis/own-users.js';
 import { type AgentContext, healthyRehearsal } from './rehearsed.js';
 
 export const TOPOLOGY = String.raw`topology's "own" # \a $HOME →`;
@@ -26,10 +26,10 @@ export const startWithUsers = (props: RedisSentinelProps = {}, testContext: Agen
     { secret: SECRET, ...testContext },
   );
 
-export type Who = OwnUser | 'shop' | 'report' | 'verification' | 'default' | 'nobody';
+export type UserName = InternalUser | 'shop' | 'report' | 'verification' | 'default' | 'nobody';
 
 /** Returns a user's credentials. `nobody` has none, and `default` uses the topology's password. */
-export function loginOf(who: Who): { user?: string; password?: string } {
+export function loginOf(who: UserName): { user?: string; password?: string } {
   if (who === 'nobody') return {};
   if (who === 'default') return { password: TOPOLOGY };
   if (who === 'shop' || who === 'report' || who === 'verification') return { user: who, password: SECRET[who] };
@@ -37,7 +37,7 @@ export function loginOf(who: Who): { user?: string; password?: string } {
 }
 
 /** Sends one command to a pod's server or Sentinel with these credentials. */
-export function tell(
+export function sendAs(
   { sites }: Rehearsal,
   part: 'server' | 'sentinel',
   pod: string,
@@ -51,8 +51,8 @@ export function tell(
 /** Counts the servers and Sentinels that accept these credentials. */
 export async function admitting(rehearsal: Rehearsal, login: { user?: string; password?: string }): Promise<number> {
   const all = [
-    ...rehearsal.servers.map((pod) => tell(rehearsal, 'server', pod, login, ['PING'])),
-    ...rehearsal.sentinels.map((pod) => tell(rehearsal, 'sentinel', pod, login, ['PING'])),
+    ...rehearsal.servers.map((pod) => sendAs(rehearsal, 'server', pod, login, ['PING'])),
+    ...rehearsal.sentinels.map((pod) => sendAs(rehearsal, 'sentinel', pod, login, ['PING'])),
   ];
   return (await Promise.all(all)).filter(({ kind }) => kind === 'reply').length;
 }

@@ -4,8 +4,8 @@ import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { parseAllDocuments } from 'yaml';
 import { convert } from '../../../../src/cli/convert/convert.js';
-import { ORIGIN_IDS } from '../../../../src/cli/convert/ids.js';
-import { ORIGINS } from '../../../../src/cli/convert/source.js';
+import { SOURCE_FORMAT_IDS } from '../../../../src/cli/convert/ids.js';
+import { SOURCE_FORMATS } from '../../../../src/cli/convert/source.js';
 import { topologyManifest } from '../../../../src/cli/shared/manifests.js';
 import { parseTopology } from '../../../../src/topology-file/load.js';
 
@@ -131,7 +131,7 @@ test.each([
 });
 
 test('ORIGIN_IDS lists every supported source', () => {
-  expect(ORIGINS.map(({ id }) => id)).toEqual(ORIGIN_IDS);
+  expect(SOURCE_FORMATS.map(({ id }) => id)).toEqual(SOURCE_FORMAT_IDS);
 });
 
 /** Returns the keys of a document that the conversion report must mention. */

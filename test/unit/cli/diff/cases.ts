@@ -1,7 +1,7 @@
-import type { Finding } from '../../../../src/cli/diff/finding.js';
+import type { DiffFinding } from '../../../../src/cli/diff/finding.js';
 
 /** A title, the topology before and after, and the area, kind and text of the expected finding. */
-export type Case = readonly [string, string, string, Finding['area'], Finding['kind'], RegExp];
+export type Case = readonly [string, string, string, DiffFinding['area'], DiffFinding['kind'], RegExp];
 
 const STRICT = 'profile: strict\n';
 const DURABLE = 'profile: durable\n';
@@ -305,14 +305,7 @@ export const CASES: readonly Case[] = [
     /accepts up to 10000 connections instead of \d+/,
   ],
   // Cost.
-  [
-    'cost: CPU',
-    '',
-    'resources: { redis: { cpu: 200m } }',
-    'cost',
-    'change',
-    /request 0\.9 CPUs instead of 0\.6/,
-  ],
+  ['cost: CPU', '', 'resources: { redis: { cpu: 200m } }', 'cost', 'change', /request 0\.9 CPUs instead of 0\.6/],
   ['cost: memory', 'memory: 1Gi', 'memory: 2Gi', 'cost', 'change', /request 6432Mi of memory instead of 3360Mi/],
   ['cost: volumes', '', 'persistence: { size: 16Gi }', 'cost', 'change', /size is 48Gi instead of 24Gi/],
 ];

@@ -4,7 +4,7 @@ import { describe, expect, it, test } from 'vitest';
 import { topologyManifest } from '../../../../src/cli/shared/manifests.js';
 import { parseTopology } from '../../../../src/topology-file/load.js';
 import { folderWith, HOME, run } from '../command.js';
-import { StandIn } from '../support/stand-in.js';
+import { FakeKubectl } from '../support/fake-kubectl.js';
 
 /** For each example: the text to replace, its replacement, and the expected exit code and output. */
 const EDITS: Readonly<Record<string, readonly [string | RegExp, string, number, RegExp]>> = {
@@ -118,7 +118,7 @@ describe('diff', () => {
   test('with --cluster reads the live objects in the namespace of the file, but no Secrets', async () => {
     const text = 'memory: 1Gi\nnamespace: caches\n';
     const items = topologyManifest(parseTopology('shop.yaml', text)).objects;
-    const standIn = new StandIn({ 'get ': { out: JSON.stringify({ items }) } }, { 'shop.yaml': text });
+    const standIn = new FakeKubectl({ 'get ': { out: JSON.stringify({ items }) } }, { 'shop.yaml': text });
     expect(await standIn.run('diff', 'shop.yaml', '--cluster')).toEqual({
       status: 0,
       stdout: 'shop: no change\n',
@@ -138,7 +138,7 @@ describe('diff', () => {
         return { ...object, metadata: { ...object.metadata, labels } };
       });
     const items = [...relabelled('other', 'shop'), ...relabelled('shop', 'redis-production')];
-    const standIn = new StandIn({ 'get ': { out: JSON.stringify({ items }) } }, { 'shop.yaml': 'memory: 1Gi' });
+    const standIn = new FakeKubectl({ 'get ': { out: JSON.stringify({ items }) } }, { 'shop.yaml': 'memory: 1Gi' });
     expect(await standIn.run('diff', 'shop.yaml', '--cluster')).toMatchObject({
       status: 0,
       stdout: 'shop: no change\n',
@@ -149,7 +149,7 @@ describe('diff', () => {
     const before = 'namespace: caches\n';
     const items = topologyManifest(parseTopology('shop.yaml', before)).objects;
     const files = { 'before.yaml': before, 'shop.yaml': `${before}persistence: none\n` };
-    const standIn = new StandIn({ 'get ': { out: JSON.stringify({ items }) } }, files);
+    const standIn = new FakeKubectl({ 'get ': { out: JSON.stringify({ items }) } }, files);
     expect((await standIn.run('diff', 'before.yaml', 'shop.yaml')).stdout).toContain('--cascade=orphan -n caches\n');
     const { stdout } = await standIn.run('diff', 'shop.yaml', '--cluster', '--context', 'my cluster');
     expect(stdout).toContain("--cascade=orphan --context 'my cluster' -n caches\n");
@@ -162,7 +162,10 @@ describe('diff', () => {
   });
 
   test('exits with 2 if the cluster is unreachable', async () => {
-    const standIn = new StandIn({ 'get ': { err: 'The connection was refused\n', code: 1 } }, { 'shop.yaml': BEFORE });
+    const standIn = new FakeKubectl(
+      { 'get ': { err: 'The connection was refused\n', code: 1 } },
+      { 'shop.yaml': BEFORE },
+    );
     expect((await standIn.run('diff', 'shop.yaml', '--cluster')).status).toBe(2);
   });
 });

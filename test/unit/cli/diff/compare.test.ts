@@ -2,8 +2,8 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it, test } from 'vitest';
 import { compare, RULES } from '../../../../src/cli/diff/compare.js';
-import { templateText } from '../../../../src/cli/diff/normal.js';
-import { FIXED } from '../../../../src/cli/diff/refused.js';
+import { IMMUTABLE_FIELDS } from '../../../../src/cli/diff/immutable.js';
+import { templateText } from '../../../../src/cli/diff/normalize.js';
 import type { KubeObject } from '../../../../src/cli/shared/kubernetes.js';
 import { CASES } from './cases.js';
 import { changed, objectsOf } from './topologies.js';
@@ -71,15 +71,20 @@ describe('immutable fields', () => {
     'RoleBinding roleRef': [{ roleRef: { name: 'a' } }, { roleRef: { name: 'b' } }],
   };
 
-  it.each(FIXED.map(({ kind, field }) => `${kind} ${field}`))('a change of %s is reported as rejected', (field) => {
-    const [before, after] = (OBJECTS[field] ?? []).map((own) => [
-      { apiVersion: 'v1', kind: field.split(' ')[0] ?? '', metadata: { name: 'x' }, ...own } as KubeObject,
-    ]);
-    const refused = (from = before, to = after) =>
-      compare({ topology: 'x', before: from, after: to, given: 'x' }).findings.filter(({ kind }) => kind === 'refused');
-    expect(refused()).toMatchObject([{ field, instead: expect.any(String) }]);
-    expect(refused(before, before)).toEqual([]);
-  });
+  it.each(IMMUTABLE_FIELDS.map(({ kind, field }) => `${kind} ${field}`))(
+    'a change of %s is reported as rejected',
+    (field) => {
+      const [before, after] = (OBJECTS[field] ?? []).map((own) => [
+        { apiVersion: 'v1', kind: field.split(' ')[0] ?? '', metadata: { name: 'x' }, ...own } as KubeObject,
+      ]);
+      const refused = (from = before, to = after) =>
+        compare({ topology: 'x', before: from, after: to, given: 'x' }).findings.filter(
+          ({ kind }) => kind === 'refused',
+        );
+      expect(refused()).toMatchObject([{ field, instead: expect.any(String) }]);
+      expect(refused(before, before)).toEqual([]);
+    },
+  );
 
   it('omitting clusterIP is allowed, and so is a class on a Service that becomes a LoadBalancer', () => {
     const service = (spec: object) => [

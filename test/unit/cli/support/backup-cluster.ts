@@ -3,8 +3,8 @@ import type { Backup, Catalog, CatalogEntry } from '../../../../src/contract/bac
 import { labels as labelsOf } from '../../../../src/contract/labels.js';
 import type { Phase } from '../../../../src/contract/receiving.js';
 import { synth } from '../../constructs/synth.js';
+import type { Answers } from './fake-kubectl.js';
 import { statusOf } from './observed.js';
-import type { Answers } from './stand-in.js';
 
 export const RUNNING = 'aaaa1111aaaa1111';
 export const FLUSH_TIME = '2026-12-22T14:03:07Z';

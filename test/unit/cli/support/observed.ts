@@ -1,4 +1,4 @@
-import type { Observation, PodSeen } from '../../../../src/cli/status/observe.js';
+import type { Observation, ObservedPod } from '../../../../src/cli/status/observe.js';
 import type { AgentStatus, MasterView, ServerInfo } from '../../../../src/contract/agent-status.js';
 
 export const ADDRESSES = ['10.0.0.1', '10.0.0.2', '10.0.0.3'];
@@ -11,7 +11,7 @@ export interface Deviation {
   readonly sentinels?: Readonly<Record<number, Partial<MasterView> | null>>;
   /** The ordinals of members whose certificate the agents in other pods reject. */
   readonly untrusted?: { readonly server?: number; readonly sentinel?: number };
-  readonly pods?: Readonly<Record<number, Partial<PodSeen>>>;
+  readonly pods?: Readonly<Record<number, Partial<ObservedPod>>>;
   readonly agents?: Readonly<Record<number, Partial<AgentStatus> | null>>;
   /** The required number of replicas. Defaults to 1. */
   readonly minReplicas?: number;
@@ -65,7 +65,7 @@ export function observed(deviation: Deviation = {}): Observation {
     images: deviation.images ?? [],
     day: '2026-12-18',
     sets: [{ name: 'cache', component: 'server', replicas: 3 }],
-    pods: ADDRESSES.slice(0, there).map((_, i): PodSeen => {
+    pods: ADDRESSES.slice(0, there).map((_, i): ObservedPod => {
       const agent = agents[i] === null ? undefined : { ...statusOf(i, deviation), ...agents[i] };
       const silence = agents[i] === null ? 'no answer in 4 s' : undefined;
       return { name: `cache-${i}`, component: 'server', node: `n${i}`, ready: true, agent, silence, ...pods[i] };

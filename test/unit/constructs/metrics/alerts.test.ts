@@ -5,8 +5,8 @@ import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import type { Alert } from '../../../../src/constructs/metrics/rules/alert.js';
 import { History, MINUTES, STEP_SECONDS } from './support/history.js';
+import { alertsOf, groupsOf, MONITORED, sharedGroups } from './support/monitored-topology.js';
 import { programOf } from './support/programs.js';
-import { alertsOf, groupsOf, sharedGroups, WATCHED } from './support/watched-topology.js';
 
 const PROMTOOL = programOf('promtool');
 const AGENT = 'redis_sentinel_agent_';
@@ -273,7 +273,7 @@ function waiting(): History {
 const HEALTHY: Readonly<Record<string, History>> = {
   'nothing happens': history(),
   'one scrape of a pod fails': history().unread({ pod: 'cache-0' }, { from: 20, to: 20.5 }),
-  'a switchover whose two servers are scraped 30 seconds apart': history().handOver(20, 'cache-0', 'cache-1'),
+  'a switchover whose two servers are scraped 30 seconds apart': history().switchOver(20, 'cache-0', 'cache-1'),
   'a rolling update in which each pod is down for two minutes': rolled(),
   'a node is drained, and its pod comes back after four minutes': history().unread(
     { pod: 'cache-1' },
@@ -307,7 +307,7 @@ function rolled(): History {
     all.set(`${AGENT}sentinels_answering`, {}, { from, to: from + 2 }, 2);
     all.set(`${AGENT}sentinels_agreeing`, {}, { from, to: from + 2 }, 2);
   }
-  return all.handOver(16, 'cache-0', 'cache-1').unread({ pod: 'cache-0' }, { from: 16, to: 18 });
+  return all.switchOver(16, 'cache-0', 'cache-1').unread({ pod: 'cache-0' }, { from: 16, to: 18 });
 }
 
 function besides(namespace: string, topology: string): History {
@@ -400,7 +400,7 @@ describe.runIf(PROMTOOL)('in promtool', () => {
       .set(`${AGENT}server_up`, { namespace: 'other' }, FAULT, 0);
     const missing = { AgentsMissing: 1, ExportersMissing: 1, SentinelsMissing: 1 };
     const labels = { namespace: 'five', topology: 'cache', severity: 'warning' };
-    const { annotations } = alertsOf({ ...WATCHED, servers: 5 }).find(({ alert }) =>
+    const { annotations } = alertsOf({ ...MONITORED, servers: 5 }).find(({ alert }) =>
       alert.endsWith('SentinelsMissing'),
     ) as Alert;
     const exp_annotations = { ...annotations, summary: 'Redis five/cache has 3 of 5 Sentinels reachable' };

@@ -4,8 +4,8 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, it, onTestFinished } from 'vitest';
 import { Profile } from '../../../../src/index.js';
+import { groupsOf, MONITORED } from './support/monitored-topology.js';
 import { programOf } from './support/programs.js';
-import { groupsOf, WATCHED } from './support/watched-topology.js';
 
 const PROMTOOL = programOf('promtool');
 
@@ -20,7 +20,7 @@ const CASES = [
 it.runIf(PROMTOOL)('GatewayDown fires if only the gateway stays down', () => {
   const folder = mkdtempSync(join(tmpdir(), 'gateway-alerts-'));
   onTestFinished(() => rmSync(folder, { recursive: true }));
-  const groups = groupsOf({ ...WATCHED, profile: Profile.DURABLE }).filter(({ name }) => name.endsWith('.gateways'));
+  const groups = groupsOf({ ...MONITORED, profile: Profile.DURABLE }).filter(({ name }) => name.endsWith('.gateways'));
   const tests = CASES.map(([name, scrapes, fires]) => ({
     name,
     interval: '1m',

@@ -11,9 +11,9 @@ import { Counters } from '../../../../src/programs/agent/report/counters.js';
 import { metricsOf } from '../../../../src/programs/mover/status.js';
 import { withAlertTable } from '../../../../tools/docs/alerts.js';
 import { anchorsOf, read } from '../../../repository/docs/support/pages.js';
-import { knowing } from '../../../support/agent/knowledge.js';
+import { observedState } from '../../../support/agent/observed-state.js';
 import { synth } from '../synth.js';
-import { alertsOf, dashboardOf, dashboardQueries, metricsIn, WATCHED } from './support/watched-topology.js';
+import { alertsOf, dashboardOf, dashboardQueries, MONITORED, metricsIn } from './support/monitored-topology.js';
 
 const RULES: RedisSentinelProps = { metrics: { rules: true } };
 const namesOf = (props: RedisSentinelProps) => alertsOf(props).map(({ alert }) => alert.replace('RedisSentinel', ''));
@@ -32,17 +32,17 @@ function ofAgent(): string[] {
   counters.role('master');
   counters.count(event('switched', { reason: 'server-gone' }));
   const replica = { address: '10.0.0.1', offset: 1, lagMs: 0, online: true };
-  const known = {
-    ...knowing({ info: { replicas: [replica] } }).known,
+  const observed = {
+    ...observedState({ info: { replicas: [replica] } }).observed,
     clientsDisconnected: clientsDisconnected('', 0),
   };
   const memory = { ...newMemory(), handOver: { lastMs: 1 }, crash: { slow: [], lastMs: 1 } };
   const waiting = new Map([['server', { reason: 'r', since: 0 }]]);
-  const room = { size: 2, available: 1 };
+  const diskUsage = { size: 2, available: 1 };
   const certificate = { why: 'in use', expires: '2027-01-01T00:00:00.000Z', days: 80 };
   const clock = new Clock();
-  const told = { certificate, clockAheadMs: 1, memoryLimit: 1, waiting, room };
-  const input = { known, memory, decision: undefined, counters, clock, ...told, now: known.now };
+  const told = { certificate, clockAheadMs: 1, memoryLimit: 1, waiting, diskUsage };
+  const input = { observed, memory, decision: undefined, counters, clock, ...told, now: observed.now };
   return [...metrics(input).matchAll(/^# TYPE (\S+)/gm)].map(([, name]) => name ?? '');
 }
 
@@ -106,19 +106,24 @@ describe('alerts are omitted', () => {
   it.each<[string, RedisSentinelProps, RedisSentinelProps, string[]]>([
     [
       'for exporter metrics without an exporter',
-      WATCHED,
-      { ...WATCHED, metrics: { rules: true } },
+      MONITORED,
+      { ...MONITORED, metrics: { rules: true } },
       ['MemoryNearLimit', 'AppendOnlyFails', 'SnapshotsFail', 'ExportersMissing'],
     ],
-    ['for proxies without proxies', WATCHED, { ...WATCHED, access: {} }, ['ProxyWithoutMaster']],
-    ['for backups without backups', WATCHED, { ...WATCHED, backup: undefined }, ['BackupTooOld', 'RestoreTestTooOld']],
+    ['for proxies without proxies', MONITORED, { ...MONITORED, access: {} }, ['ProxyWithoutMaster']],
+    [
+      'for backups without backups',
+      MONITORED,
+      { ...MONITORED, backup: undefined },
+      ['BackupTooOld', 'RestoreTestTooOld'],
+    ],
     [
       'for restore tests if they are disabled',
-      WATCHED,
-      { ...WATCHED, backup: { schedule: '@daily', to: 's3:bucket', restoreTest: 'never' } },
+      MONITORED,
+      { ...MONITORED, backup: { schedule: '@daily', to: 's3:bucket', restoreTest: 'never' } },
       ['RestoreTestTooOld'],
     ],
-    ['for the fence in the default profile', { ...RULES, profile: WATCHED.profile }, RULES, ['Fenced']],
+    ['for the fence in the default profile', { ...RULES, profile: MONITORED.profile }, RULES, ['Fenced']],
     ['for volumes without persistence', RULES, { ...RULES, persistence: Persistence.none() }, ['VolumeFilling']],
     [
       'for refused writes if no replica is required',
@@ -128,14 +133,14 @@ describe('alerts are omitted', () => {
     ],
     [
       'for memory with an eviction policy',
-      WATCHED,
-      { ...WATCHED, maxmemoryPolicy: 'allkeys-lru' },
+      MONITORED,
+      { ...MONITORED, maxmemoryPolicy: 'allkeys-lru' },
       ['MemoryNearLimit'],
     ],
     [
       'for snapshots without snapshots',
-      WATCHED,
-      { ...WATCHED, persistence: Persistence.appendOnly() },
+      MONITORED,
+      { ...MONITORED, persistence: Persistence.appendOnly() },
       ['SnapshotsFail'],
     ],
   ])('%s', (_, whole, fewer, missing) => {
@@ -173,7 +178,7 @@ describe('the PrometheusRule', () => {
     [30, 60, '3m30s', '1m30s', '5m', '15m'],
   ])('waits for at least three scrapes: interval %s s, downAfter %s s', (interval, downAfter, ...times) => {
     const props: RedisSentinelProps = {
-      ...WATCHED,
+      ...MONITORED,
       failover: { downAfter: Duration.seconds(downAfter) },
       metrics: { rules: true, monitor: { interval: Duration.seconds(interval) } },
     };
@@ -207,7 +212,7 @@ describe('the dashboard', () => {
   });
 
   it('uses only agent metrics if there is no exporter', () => {
-    const props: RedisSentinelProps = { ...WATCHED, backup: undefined, metrics: { dashboard: true } };
+    const props: RedisSentinelProps = { ...MONITORED, backup: undefined, metrics: { dashboard: true } };
     const names = dashboardQueries(props).flatMap(metricsIn);
     expect(names.length).toBeGreaterThan(15);
     expect(names.filter((name) => !name.startsWith('redis_sentinel_agent_'))).toEqual([]);
@@ -217,7 +222,7 @@ describe('the dashboard', () => {
     const told = metricsOf({ phase: 'copying', text: '', behind: 0, keysBehind: 0, keys: 0 }).match(
       /(?<=^# TYPE )\S+/gm,
     );
-    const asked = dashboardQueries({ ...WATCHED, migrateFrom: ExternalRedis.server('old') }).flatMap(metricsIn);
+    const asked = dashboardQueries({ ...MONITORED, migrateFrom: ExternalRedis.server('old') }).flatMap(metricsIn);
     expect(asked.filter((name) => !KNOWN.has(name)).sort()).toEqual(told?.sort());
   });
 
@@ -237,16 +242,16 @@ describe('the dashboard', () => {
   });
 
   it('has a unique UID per topology, and the Grafana discovery label', () => {
-    const { metadata } = synth(WATCHED).one('ConfigMap', 'cache-dashboard');
+    const { metadata } = synth(MONITORED).one('ConfigMap', 'cache-dashboard');
     expect(metadata.labels.grafana_dashboard).toBe('1');
-    expect(dashboardOf({ ...WATCHED, namespace: 'search' }).uid).not.toBe(board.uid);
+    expect(dashboardOf({ ...MONITORED, namespace: 'search' }).uid).not.toBe(board.uid);
     expect(board.uid.length).toBeLessThanOrEqual(40);
   });
 
   it('has a namespace variable if the namespace is unknown', () => {
     const names = ({ templating }: typeof board) => templating.list.map(({ name }: { name: string }) => name);
     expect(names(board)).toEqual(['datasource']);
-    expect(names(dashboardOf({ ...WATCHED, namespace: undefined }))).toEqual(['datasource', 'namespace']);
+    expect(names(dashboardOf({ ...MONITORED, namespace: undefined }))).toEqual(['datasource', 'namespace']);
   });
 
   it('has the given labels and annotations', () => {

@@ -6,11 +6,11 @@ import { expect, it, onTestFinished } from 'vitest';
 import type { BridgeStatus } from '../../../../src/contract/site.js';
 import { metricsOf } from '../../../../src/programs/bridge/metrics.js';
 import { siteStatus } from '../../programs/bridge/status.js';
+import { alertsOf, dashboardQueries, groupsOf, MONITORED, metricsIn } from './support/monitored-topology.js';
 import { programOf } from './support/programs.js';
-import { alertsOf, dashboardQueries, groupsOf, metricsIn, WATCHED } from './support/watched-topology.js';
 
 const PROMTOOL = programOf('promtool');
-const SITE = { ...WATCHED, standbyOf: { server: 'west' } };
+const SITE = { ...MONITORED, standbyOf: { server: 'west' } };
 const [east, west] = [siteStatus('east'), siteStatus('west')];
 const STANDBY: BridgeStatus = { version: 1, state: 'following', text: '', site: west, peer: east, lagSeconds: 1 };
 

@@ -8,7 +8,7 @@ import {
   RedisConfig,
   type RedisConfigProps,
 } from '../../../../src/constructs/server/redis-config.js';
-import { takes, withoutUnknown } from '../../../../src/contract/engine/directives.js';
+import { supports, withoutUnknown } from '../../../../src/contract/engine/directives.js';
 import { Engine, type EngineKind } from '../../../../src/index.js';
 import { INSTALLED, withServer } from '../../../support/configured-server.js';
 
@@ -109,7 +109,7 @@ describe('redis.conf', () => {
     await withServer(engine, '', async ({ ask }) => {
       const known = MAXMEMORY_POLICIES.filter((policy) => ask('CONFIG', 'SET', 'maxmemory-policy', policy) === 'OK');
       const ours = MAXMEMORY_POLICIES.filter((policy) =>
-        takes(`maxmemory-policy ${policy}`, engine.kind, engine.version),
+        supports(`maxmemory-policy ${policy}`, engine.kind, engine.version),
       );
       expect(known).toEqual(ours);
     });

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { clientsOfSentinel, MIN_SENTINEL_MEMORY } from '../../../../src/constructs/sentinel/sentinel-memory.js';
+import { MIN_SENTINEL_MEMORY, sentinelClientCapacity } from '../../../../src/constructs/sentinel/sentinel-memory.js';
 import {
   clientLimits,
   MIN_MEMORY,
@@ -92,12 +92,12 @@ describe('the memory of a Sentinel', () => {
     { memory: 64 * MIB, survives: 2000, ends: 2700 },
     { memory: 128 * MIB, survives: 4000, ends: 5400 },
   ])('of $memory bytes is enough for $survives clients, not for $ends', ({ memory, survives, ends }) => {
-    expect(clientsOfSentinel(memory)).toBeGreaterThan(survives);
-    expect(clientsOfSentinel(memory)).toBeLessThan(ends);
+    expect(sentinelClientCapacity(memory)).toBeGreaterThan(survives);
+    expect(sentinelClientCapacity(memory)).toBeLessThan(ends);
   });
 
   test('allows at least 2,000 clients at its minimum', () => {
-    expect(clientsOfSentinel(MIN_SENTINEL_MEMORY)).toBeGreaterThanOrEqual(2000);
-    expect(clientsOfSentinel(0)).toBe(0);
+    expect(sentinelClientCapacity(MIN_SENTINEL_MEMORY)).toBeGreaterThanOrEqual(2000);
+    expect(sentinelClientCapacity(0)).toBe(0);
   });
 });

@@ -35,7 +35,7 @@ const REFUSALS: Record<string, readonly Refusal[]> = {
 };
 
 describe.each(Object.entries(REFUSALS))('%s', (_title, cases) => {
-  test.each(cases)('rejects $fault', ({ props, path, says }) => {
+  test.each(cases)('rejects $fault', ({ props, path, message: says }) => {
     const violations = checkTopology({ name: 'cache', ...props });
     expect(violations).toHaveLength(1);
     expect(violations[0]?.path).toEqual(path);

@@ -1,9 +1,9 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it, test } from 'vitest';
-import { agedImages } from '../../../../src/contract/versions/age.js';
+import { ADVISORIES, LAST_CHECKED } from '../../../../src/contract/versions/advisories.js';
 import { IMAGES, nameOf, tagOf } from '../../../../src/contract/versions/images.js';
-import { COMPARED, KNOWN } from '../../../../src/contract/versions/known.js';
+import { outdatedImages } from '../../../../src/contract/versions/outdated.js';
 
 const root = join(import.meta.dirname, '../../../..');
 const REDIS = 'docker.io/library/redis';
@@ -17,29 +17,29 @@ test.each([
 });
 
 test('the default images had no known problem on the date the table was last updated', () => {
-  expect(agedImages(Object.values(IMAGES), COMPARED)).toEqual([]);
+  expect(outdatedImages(Object.values(IMAGES), LAST_CHECKED)).toEqual([]);
 });
 
 /** Each case has an image, the current date, parts of the expected warning, and the expected remedy. */
 const CASES: [string, string, string[], string][] = [
-  [`${REDIS}:8.2.2`, COMPARED, ['redis 8.2.2', 'CVE-2026-23479', 'CVE-2025-62507'], 'upgrade to 8.2.10 or newer'],
-  ['mirror.example:5000/hub/redis:8.2.1-alpine', COMPARED, ['CVE-2025-49844'], 'upgrade to 8.2.10 or newer'],
-  [`${REDIS}:7.4.9`, COMPARED, ['CVE-2026-81934'], 'upgrade to 7.4.11 or newer'],
+  [`${REDIS}:8.2.2`, LAST_CHECKED, ['redis 8.2.2', 'CVE-2026-23479', 'CVE-2025-62507'], 'upgrade to 8.2.10 or newer'],
+  ['mirror.example:5000/hub/redis:8.2.1-alpine', LAST_CHECKED, ['CVE-2025-49844'], 'upgrade to 8.2.10 or newer'],
+  [`${REDIS}:7.4.9`, LAST_CHECKED, ['CVE-2026-81934'], 'upgrade to 7.4.11 or newer'],
   [`${REDIS}:8.0.6`, '2026-12-01', ['CVE-2026-23479'], 'upgrade to 8.2.10 or newer'],
   [`${REDIS}:8.0`, '2026-12-02', ['8.0 has had no security fixes since 2026-12-01'], 'upgrade to 8.2.10 or newer'],
-  [`${REDIS}:8.4.6`, COMPARED, ['since 2026-08-11', 'redis/redis#15673'], 'upgrade to 8.10.2 or newer'],
-  ['valkey/valkey:9.1.1', COMPARED, ['GHSA-fq2f-crmw-q97r'], `upgrade to ${tagOf(IMAGES.valkey)} or newer`],
-  ['valkey/valkey:9.1.2', COMPARED, ['CVE-2026-125944'], `upgrade to ${tagOf(IMAGES.valkey)} or newer`],
-  ['valkey/valkey:9.2.1', COMPARED, ['CVE-2026-125939'], 'upgrade to 9.2.2 or newer'],
-  ['node:20-slim', COMPARED, ['node 20 has had no security fixes since 2026-04-30'], 'upgrade to 24.24.0 or newer'],
-  ['node:24.11.1-slim', COMPARED, ['CVE-2026-111497'], 'upgrade to 24.24.0 or newer'],
-  ['haproxy:3.1.17', COMPARED, ['since 2026-03-31'], 'upgrade to 3.2.26 or newer'],
+  [`${REDIS}:8.4.6`, LAST_CHECKED, ['since 2026-08-11', 'redis/redis#15673'], 'upgrade to 8.10.2 or newer'],
+  ['valkey/valkey:9.1.1', LAST_CHECKED, ['GHSA-fq2f-crmw-q97r'], `upgrade to ${tagOf(IMAGES.valkey)} or newer`],
+  ['valkey/valkey:9.1.2', LAST_CHECKED, ['CVE-2026-125944'], `upgrade to ${tagOf(IMAGES.valkey)} or newer`],
+  ['valkey/valkey:9.2.1', LAST_CHECKED, ['CVE-2026-125939'], 'upgrade to 9.2.2 or newer'],
+  ['node:20-slim', LAST_CHECKED, ['node 20 has had no security fixes since 2026-04-30'], 'upgrade to 24.24.0 or newer'],
+  ['node:24.11.1-slim', LAST_CHECKED, ['CVE-2026-111497'], 'upgrade to 24.24.0 or newer'],
+  ['haproxy:3.1.17', LAST_CHECKED, ['since 2026-03-31'], 'upgrade to 3.2.26 or newer'],
   [IMAGES.redis, '2031-01-01', ['since 2030-09-01'], 'upgrade to 8.10.2 or newer'],
   [IMAGES.haproxy, '2031-01-01', ['since 2030-06-30'], 'update cdk8s-redis-sentinel, or choose a newer version'],
 ];
 
 test.each(CASES)('warns about %s on %s', (image, day, parts, remedy) => {
-  const [aged, ...others] = agedImages([image, image], day);
+  const [aged, ...others] = outdatedImages([image, image], day);
   expect(others).toEqual([]);
   expect(aged?.remedy).toBe(remedy);
   for (const part of parts) expect(aged?.what).toContain(part);
@@ -56,11 +56,11 @@ test.each([
   'valkey/valkey:9.0.9',
   'valkey/valkey:9.2.2',
 ])('does not warn about %s', (image) => {
-  expect(agedImages([image], COMPARED)).toEqual([]);
+  expect(outdatedImages([image], LAST_CHECKED)).toEqual([]);
 });
 
 describe('the version table', () => {
-  it.each(Object.entries(KNOWN))(
+  it.each(Object.entries(ADVISORIES))(
     'for %s has sorted release lines, a release line for each fix, and valid dates',
     (_, known) => {
       const lines = Object.keys(known.until);

@@ -2,16 +2,16 @@ import { createHash } from 'node:crypto';
 import { mkdirSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
-import { Accounts, agentKeys, listedUsers, loginOf } from '../../../../src/programs/agent/auth/accounts.js';
-import { ListedPasswords } from '../../../../src/programs/agent/auth/listed-passwords.js';
+import { Accounts, agentCredentials, listedUsers, loginOf } from '../../../../src/programs/agent/auth/accounts.js';
+import { UserPasswords } from '../../../../src/programs/agent/auth/user-passwords.js';
 import { readSettings } from '../../../../src/programs/agent/config/agent-settings.js';
-import { derivedPassword, OWN_USERS } from '../../../../src/redis/own-users.js';
+import { derivedPassword, INTERNAL_USERS } from '../../../../src/redis/internal-users.js';
 import { temporary } from '../../../support/agent/engine.js';
 import { environment } from '../../../support/agent/environment.js';
 
 const AWKWARD = String.raw` it's "quoted" # \a\\ $HOME >x ~* +@all pässwörd→`;
 const hash = (text: string) => createHash('sha256').update(text).digest('hex');
-const ofOwn = (password: string, user: (typeof OWN_USERS)[number]) => hash(derivedPassword(password, user));
+const ofOwn = (password: string, user: (typeof INTERNAL_USERS)[number]) => hash(derivedPassword(password, user));
 
 const TEMPLATE = `user default off resetpass ~* &* +@all
 user agent -@all +ping
@@ -27,14 +27,14 @@ function pod(users: Readonly<Record<string, string | Buffer>> = {}, template = T
   const give = (user: string, value: string | Buffer) => writeFileSync(join(dirs.USERS_DIR, user), value);
   for (const [user, value] of Object.entries(users)) give(user, value);
   const settings = readSettings(environment({ ...dirs, DEFAULT_USER: choice }));
-  const listed = new ListedPasswords(dirs.KEPT_DIR, dirs.USERS_DIR, listedUsers(settings));
+  const listed = new UserPasswords(dirs.KEPT_DIR, dirs.USERS_DIR, listedUsers(settings));
   return { settings, listed, give, dirs };
 }
 
 describe('the generated ACL lines', () => {
   it('contain password hashes instead of passwords', () => {
     const { settings, listed } = pod({ shop: AWKWARD });
-    listed.look();
+    listed.refresh();
     const lines = new Accounts(settings, { used: 'old', accepted: 'new' }, listed).lines('server', {});
     expect(lines).toEqual([
       'user default off resetpass ~* &* +@all',
@@ -45,7 +45,7 @@ describe('the generated ACL lines', () => {
 
   it('disable a user that has no password', () => {
     const { settings, listed } = pod();
-    listed.look();
+    listed.refresh();
     const lines = new Accounts(settings, { used: 'x' }, listed).lines('sentinel', {});
     expect(lines[2]).toBe('user shop off ~shop:* -@all +get');
   });
@@ -65,14 +65,14 @@ describe('the generated ACL lines', () => {
 
 it('sets all passwords of a user in one ACL SETUSER, so that none is briefly invalid', () => {
   const { settings, listed, give } = pod({ shop: 'first' });
-  listed.look();
+  listed.refresh();
   give('shop', 'second');
-  listed.look();
+  listed.refresh();
   const accounts = new Accounts(settings, { used: 'old', accepted: 'new' }, listed);
-  expect(accounts.admitOwn('server')).toEqual([
+  expect(accounts.internalUserCommands('server')).toEqual([
     ['ACL', 'SETUSER', 'agent', 'resetpass', 'on', `#${ofOwn('old', 'agent')}`, `#${ofOwn('new', 'agent')}`],
   ]);
-  expect(accounts.admitListed('shop')).toEqual([
+  expect(accounts.listedUserCommands('shop')).toEqual([
     'ACL',
     'SETUSER',
     'shop',
@@ -85,9 +85,9 @@ it('sets all passwords of a user in one ACL SETUSER, so that none is briefly inv
 
 describe('loginOf', () => {
   it('returns a distinct derived password for each built-in user', () => {
-    const passwords = OWN_USERS.map((user) => loginOf(pod().settings, user, AWKWARD));
-    expect(passwords.map(({ user }) => user)).toEqual([...OWN_USERS]);
-    expect(new Set(passwords.map(({ password }) => password)).size).toBe(OWN_USERS.length);
+    const passwords = INTERNAL_USERS.map((user) => loginOf(pod().settings, user, AWKWARD));
+    expect(passwords.map(({ user }) => user)).toEqual([...INTERNAL_USERS]);
+    expect(new Set(passwords.map(({ password }) => password)).size).toBe(INTERNAL_USERS.length);
     for (const { password } of passwords) expect(password).toMatch(/^[\w-]{43}$/);
   });
 
@@ -97,7 +97,7 @@ describe('loginOf', () => {
   ])('returns the default user %s', (_, make) => {
     const settings = make();
     expect(loginOf(settings, 'agent', 'x')).toEqual({ password: 'x' });
-    expect(agentKeys(settings, { used: 'x', accepted: 'y' })).toMatchObject({
+    expect(agentCredentials(settings, { used: 'x', accepted: 'y' })).toMatchObject({
       user: undefined,
       used: 'x',
       accepted: 'y',
@@ -113,18 +113,18 @@ describe('passwords of application users', () => {
   it('keep the current and the previous value as hashes, in a private file that survives an agent restart', () => {
     const { listed, give, dirs } = pod({ shop: 'first' });
     expect(listed.users).toEqual(['shop']);
-    expect(listed.look()).toEqual([{ user: 'shop', changed: true }]);
-    expect(listed.look()).toEqual([{ user: 'shop', changed: false }]);
+    expect(listed.refresh()).toEqual([{ user: 'shop', changed: true }]);
+    expect(listed.refresh()).toEqual([{ user: 'shop', changed: false }]);
     for (const [value, kept] of [
       ['second', ['second', 'first']],
       ['third', ['third', 'second']],
       ['second', ['second', 'third']],
     ] as const) {
       give('shop', value);
-      expect(listed.look()).toEqual([{ user: 'shop', changed: true }]);
+      expect(listed.refresh()).toEqual([{ user: 'shop', changed: true }]);
       expect(listed.hashesOf('shop')).toEqual(kept.map(hash));
     }
-    const again = new ListedPasswords(dirs.KEPT_DIR, dirs.USERS_DIR, ['shop']);
+    const again = new UserPasswords(dirs.KEPT_DIR, dirs.USERS_DIR, ['shop']);
     expect(again.hashesOf('shop')).toEqual(['second', 'third'].map(hash));
     const file = join(dirs.KEPT_DIR, 'user-passwords');
     expect(statSync(file).mode & 0o777).toBe(0o600);
@@ -141,7 +141,7 @@ describe('passwords of application users', () => {
     ['a string that looks like a hash', `#${'a'.repeat(64)}`],
   ])('may be %s', (_, value) => {
     const { listed } = pod({ shop: value });
-    expect(listed.look()).toEqual([{ user: 'shop', changed: true }]);
+    expect(listed.refresh()).toEqual([{ user: 'shop', changed: true }]);
     expect(listed.hashesOf('shop')).toEqual([hash(value)]);
   });
 
@@ -155,28 +155,28 @@ describe('passwords of application users', () => {
     ['invalid UTF-8', Buffer.from([0x61, 0xff]), 'not UTF-8'],
   ])('are rejected if the value is %s, and the previous password stays valid', (_, value, fault) => {
     const { listed, give } = pod({ shop: 'first' });
-    listed.look();
+    listed.refresh();
     give('shop', value);
-    expect(listed.look()).toMatchObject([{ user: 'shop', changed: false, fault: expect.stringContaining(fault) }]);
+    expect(listed.refresh()).toMatchObject([{ user: 'shop', changed: false, fault: expect.stringContaining(fault) }]);
     expect(listed.hashesOf('shop')).toEqual([hash('first')]);
   });
 
   it('report a missing Secret key, and stay valid if the key is removed', () => {
     const { listed, give, dirs } = pod();
-    expect(listed.look()).toEqual([{ user: 'shop', changed: false, fault: 'its key is not in the Secret' }]);
+    expect(listed.refresh()).toEqual([{ user: 'shop', changed: false, fault: 'its key is not in the Secret' }]);
     give('shop', 'first');
-    listed.look();
+    listed.refresh();
     rmSync(join(dirs.USERS_DIR, 'shop'));
-    expect(listed.look()[0]?.fault).toBe('its key is not in the Secret');
+    expect(listed.refresh()[0]?.fault).toBe('its key is not in the Secret');
     expect(listed.hashesOf('shop')).toEqual([hash('first')]);
   });
 
   it('stay unchanged if they cannot be saved', () => {
     const { listed, give, dirs } = pod({ shop: 'first' });
-    listed.look();
+    listed.refresh();
     rmSync(dirs.KEPT_DIR, { recursive: true });
     give('shop', 'second');
-    expect(() => listed.look()).toThrow('ENOENT');
+    expect(() => listed.refresh()).toThrow('ENOENT');
     expect(listed.hashesOf('shop')).toEqual([hash('first')]);
   });
 });

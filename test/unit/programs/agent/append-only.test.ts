@@ -3,7 +3,7 @@ import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
 import { MARK_KEY } from '../../../../src/contract/agent-keys.js';
-import { UNTOLD } from '../../../../src/programs/agent/decide/position.js';
+import { UNKNOWN_POSITION } from '../../../../src/programs/agent/decide/position.js';
 import { readManifest } from '../../../../src/programs/agent/observe/append-only.js';
 import { markCommands, readPosition } from '../../../../src/programs/agent/observe/marks.js';
 import { temporary } from '../../../support/agent/engine.js';
@@ -106,7 +106,7 @@ it.each([
   ['all marks belong to another topology', mark('99/1', 'other') + command('SET', MARK_KEY, '99/2')],
   ['the file is damaged', `${mark('4/200')}\0\0\0`],
 ])('the position is unknown if %s', async (_, file) => {
-  expect(await positionOf(file)).toEqual(UNTOLD);
+  expect(await positionOf(file)).toEqual(UNKNOWN_POSITION);
 });
 
 it('ignores directories in the file names of the manifest', async () => {

@@ -1,13 +1,13 @@
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
-import { Authority, contentOf } from '../../../../src/cli/rehearse/certificates.js';
+import { CertificateAuthority, contentOf } from '../../../../src/cli/rehearse/certificates.js';
 import {
-  type Certificate,
-  type Demands,
-  isOf,
+  type CertificateRequirements,
+  isValidFor,
   type MountedCertificate,
   readCertificate,
+  type ValidatedCertificate,
 } from '../../../../src/programs/agent/tls/certificate.js';
 import { temporary } from '../../../support/agent/engine.js';
 import { hasOpenssl } from '../../../support/openssl.js';
@@ -16,15 +16,18 @@ const HOST = 'cache-0.shop.svc.cluster.local';
 const DAY_MS = 86_400_000;
 
 describe.skipIf(!hasOpenssl())('a mounted certificate (needs openssl)', () => {
-  const authority = new Authority('ours');
-  const other = new Authority('another');
+  const authority = new CertificateAuthority('ours');
+  const other = new CertificateAuthority('another');
   const good = contentOf(authority.issue({ names: [`DNS:${HOST}`, 'IP:127.0.0.1'] }));
   const stranger = contentOf(other.issue({ names: [`DNS:${HOST}`] }));
   const serverOnly = contentOf(authority.issue({ names: [`DNS:${HOST}`], usage: 'serverAuth' }));
   const clientOnly = contentOf(authority.issue({ names: [`DNS:${HOST}`], usage: 'clientAuth' }));
   const wildcard = contentOf(authority.issue({ names: ['DNS:*.shop.svc.cluster.local'] }));
 
-  function read(files: Readonly<Record<string, string>>, demands: Partial<Demands> = {}): MountedCertificate {
+  function read(
+    files: Readonly<Record<string, string>>,
+    demands: Partial<CertificateRequirements> = {},
+  ): MountedCertificate {
     const dir = temporary();
     for (const [name, text] of Object.entries(files)) writeFileSync(join(dir, name), text);
     return readCertificate(dir, { host: HOST, asClient: false, now: Date.now(), ...demands });
@@ -34,7 +37,7 @@ describe.skipIf(!hasOpenssl())('a mounted certificate (needs openssl)', () => {
   const swapped = (file: string, text: string) => ({ ...good, [file]: text });
   const cut = (text: string) => text.replace(/^(.+\n.{20})[\s\S]*(\n-----END)/, '$1$2');
 
-  it.each<[string, Record<string, string>, Partial<Demands>, string | RegExp]>([
+  it.each<[string, Record<string, string>, Partial<CertificateRequirements>, string | RegExp]>([
     ['is missing', {}, {}, /tls\.crt is missing\. Create the Secret/],
     ['has no tls.key', without('tls.key'), {}, /tls\.key is missing/],
     ['has no ca.crt', without('ca.crt'), {}, /ca\.crt is missing/],
@@ -98,7 +101,7 @@ describe.skipIf(!hasOpenssl())('a mounted certificate (needs openssl)', () => {
     expect(fault).toMatch(/tls\.crt cannot be read \(EISDIR\)/);
   });
 
-  it.each<[string, Record<string, string>, Partial<Demands>]>([
+  it.each<[string, Record<string, string>, Partial<CertificateRequirements>]>([
     ['covers the host name', good, {}],
     ['covers the IP address', good, { host: '127.0.0.1' }],
     ['covers the host name with a wildcard', wildcard, {}],
@@ -115,8 +118,8 @@ describe.skipIf(!hasOpenssl())('a mounted certificate (needs openssl)', () => {
   });
 
   it('matches only the hosts that it covers', () => {
-    const { value } = read(good) as { value: Certificate };
-    expect([HOST, '127.0.0.1', '127.0.0.2', 'other'].map((host) => isOf(value, host))).toEqual([
+    const { value } = read(good) as { value: ValidatedCertificate };
+    expect([HOST, '127.0.0.1', '127.0.0.2', 'other'].map((host) => isValidFor(value, host))).toEqual([
       true,
       true,
       false,

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { Clock, LATE_MS } from '../../../../src/programs/agent/clock.js';
+import { Clock, STALL_THRESHOLD_MS } from '../../../../src/programs/agent/clock.js';
 
 /** Creates a clock whose real time the test controls. */
 function clockAt(start: number) {
@@ -10,8 +10,8 @@ function clockAt(start: number) {
 it('follows real time while timers fire on time', () => {
   const { time, clock } = clockAt(1000);
   clock.expect(1100);
-  time.real = 1100 + LATE_MS;
-  expect(clock.now()).toBe(1100 + LATE_MS);
+  time.real = 1100 + STALL_THRESHOLD_MS;
+  expect(clock.now()).toBe(1100 + STALL_THRESHOLD_MS);
   expect(clock.stalls).toBe(0);
 });
 
@@ -19,10 +19,10 @@ it('excludes the time by which a timer fires late', () => {
   const { time, clock } = clockAt(0);
   clock.expect(100);
   time.real = 5000;
-  expect(clock.now()).toBe(100 + LATE_MS);
+  expect(clock.now()).toBe(100 + STALL_THRESHOLD_MS);
   expect(clock.realNow()).toBe(5000);
   time.real = 5010;
-  expect(clock.now()).toBe(110 + LATE_MS);
+  expect(clock.now()).toBe(110 + STALL_THRESHOLD_MS);
   expect(clock).toMatchObject({ stalls: 1, stalledMs: 4850, longestStallMs: 4850 });
 });
 
@@ -44,7 +44,7 @@ it('detects a second stall within the same turn of the event loop', () => {
   time.real = 1000;
   const seen = clock.now();
   time.real = 2000;
-  expect(clock.now()).toBe(seen + LATE_MS);
+  expect(clock.now()).toBe(seen + STALL_THRESHOLD_MS);
   expect(clock.stalls).toBe(2);
 });
 

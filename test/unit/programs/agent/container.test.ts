@@ -2,15 +2,15 @@ import { execFileSync, spawn } from 'node:child_process';
 import { renameSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, it, onTestFinished } from 'vitest';
-import { Container, type Life } from '../../../../src/programs/agent/observe/container.js';
+import { type ContainerRun, EngineContainer } from '../../../../src/programs/agent/observe/container.js';
 import { temporary } from '../../../support/agent/engine.js';
 
-/** Creates a `Container` whose run directory the test writes, instead of the start script. */
+/** Creates a `EngineContainer` whose run directory the test writes, instead of the start script. */
 function container() {
   const runDir = temporary();
-  const prepared: Life[] = [];
+  const prepared: ContainerRun[] = [];
   let finish: () => void = () => {};
-  const redis = new Container(
+  const redis = new EngineContainer(
     runDir,
     'redis',
     0,
@@ -33,36 +33,36 @@ const settled = () => new Promise((resolve) => setImmediate(resolve));
 
 it('goes from absent to waiting to running, and starts over after a container restart', async () => {
   const { redis, runDir, prepared, write, finish } = container();
-  redis.look(10);
+  redis.poll(10);
   expect(redis.process).toEqual({ state: 'absent', since: 0 });
   write('redis.waiting', 'first\nRedis server v=7.0.15\n');
-  redis.look(20);
+  redis.poll(20);
   expect(prepared).toEqual([{ token: 'first', version: 'Redis server v=7.0.15' }]);
   expect([redis.process.state, redis.waits]).toEqual(['absent', undefined]);
   finish();
   await settled();
-  redis.look(30);
+  redis.poll(30);
   expect(redis.process).toEqual({ state: 'waiting', since: 30 });
   expect(redis.waits?.token).toBe('first');
   renameSync(join(runDir, 'redis.waiting'), join(runDir, 'redis.running'));
-  redis.look(40);
+  redis.poll(40);
   expect(redis.process).toEqual({ state: 'running', since: 40 });
   expect([redis.waits, redis.runs]).toEqual([undefined, 'first']);
-  redis.look(50);
+  redis.poll(50);
   expect(redis.process.since).toBe(40);
   write('redis.ended', 'first 137\n');
   rmSync(join(runDir, 'redis.running'));
   write('redis.waiting', 'second\nRedis server v=7.0.15\n');
-  redis.look(60);
+  redis.poll(60);
   expect(redis.process).toEqual({ state: 'absent', since: 60 });
-  expect(redis.ended()).toEqual({ token: 'first', status: 137 });
+  expect(redis.lastExit()).toEqual({ token: 'first', status: 137 });
   expect(prepared.at(-1)?.token).toBe('second');
 });
 
 it('prepares each container start only once, however often it is polled', () => {
   const { redis, write, prepared } = container();
   write('redis.waiting', 'first\nv\n');
-  for (let now = 0; now < 5; now++) redis.look(now);
+  for (let now = 0; now < 5; now++) redis.poll(now);
   expect(prepared).toHaveLength(1);
 });
 

@@ -5,7 +5,7 @@ import { describe, expect, it, onTestFinished } from 'vitest';
 import { ExporterPasswords, prepareExporter } from '../../../../src/programs/agent/auth/exporter.js';
 import { Passwords } from '../../../../src/programs/agent/auth/passwords.js';
 import { readSettings } from '../../../../src/programs/agent/config/agent-settings.js';
-import { type AgentEvent, lineOf } from '../../../../src/programs/agent/events.js';
+import { type AgentEvent, formatEvent } from '../../../../src/programs/agent/events.js';
 import { freshAddress } from '../../../support/agent/addresses.js';
 import { temporary } from '../../../support/agent/engine.js';
 import { environment } from '../../../support/agent/environment.js';
@@ -21,8 +21,8 @@ function stage() {
   );
   const passwords = Passwords.load(settings.runDir, { value: 'old "quoted"' }) as Passwords;
   const said: string[] = [];
-  const say = (event: AgentEvent) => said.push(lineOf(event));
-  return { local, file, settings, passwords, said, say, read: () => JSON.parse(readFileSync(file, 'utf8')) };
+  const log = (event: AgentEvent) => said.push(formatEvent(event));
+  return { local, file, settings, passwords, said, log, read: () => JSON.parse(readFileSync(file, 'utf8')) };
 }
 
 /** Starts a fake exporter, and returns the list in which it records its requests. */
@@ -41,36 +41,36 @@ async function exporter(host: string, status = () => 200): Promise<string[]> {
 
 describe('the password file of the exporter', () => {
   it('is an empty map at first, because the exporter exits if the file is missing', () => {
-    const { settings, read, say, file } = stage();
-    prepareExporter(settings, say);
+    const { settings, read, log, file } = stage();
+    prepareExporter(settings, log);
     expect(read()).toEqual({});
     expect(statSync(file).mode & 0o077).toBe(0);
   });
 
   it('is kept across an agent restart', () => {
-    const { settings, passwords, read, say } = stage();
-    new ExporterPasswords(settings, passwords, passwords, say).tick(0);
-    prepareExporter(settings, say);
+    const { settings, passwords, read, log } = stage();
+    new ExporterPasswords(settings, passwords, passwords, log).tick(0);
+    prepareExporter(settings, log);
     expect(Object.values(read())).toEqual(['old "quoted"', 'old "quoted"']);
   });
 
   it('is keyed by the target addresses, and omits targets without a password', () => {
-    const { settings, passwords, read, say, local } = stage();
-    new ExporterPasswords(settings, passwords, passwords, say).tick(0);
+    const { settings, passwords, read, log, local } = stage();
+    new ExporterPasswords(settings, passwords, passwords, log).tick(0);
     expect(Object.keys(read())).toEqual([`redis://${local}:6379`, `redis://${local}:26379`]);
-    new ExporterPasswords(settings, passwords, Passwords.none(), say).tick(0);
+    new ExporterPasswords(settings, passwords, Passwords.none(), log).tick(0);
     expect(Object.keys(read())).toEqual([`redis://${local}:6379`]);
   });
 
   it('is reloaded only after a change', async () => {
-    const { settings, passwords, read, say, local } = stage();
+    const { settings, passwords, read, log, local } = stage();
     const asked = await exporter(local);
-    const told = new ExporterPasswords(settings, passwords, passwords, say);
+    const told = new ExporterPasswords(settings, passwords, passwords, log);
     told.tick(0);
     await until(() => told.tick(0) === Infinity, 'the exporter is told');
     expect(asked).toEqual(['GET /-/reload']);
     expect(told.tick(60_000)).toBe(Infinity);
-    passwords.putInForce('new', 'old "quoted"');
+    passwords.activate('new', 'old "quoted"');
     told.tick(120_000);
     expect(Object.values(read())).toEqual(['new', 'new']);
     await until(() => told.tick(120_000) === Infinity, 'the exporter is told of the change');
@@ -78,9 +78,9 @@ describe('the password file of the exporter', () => {
   });
 
   it('has its reload retried once a second while the exporter is down or fails', async () => {
-    const { settings, passwords, say, local } = stage();
+    const { settings, passwords, log, local } = stage();
     let now = 0;
-    const told = new ExporterPasswords(settings, passwords, passwords, say);
+    const told = new ExporterPasswords(settings, passwords, passwords, log);
     expect(told.tick(now)).toBe(1000);
     expect(told.tick(500)).toBe(1000);
     let status = 500;
@@ -95,8 +95,8 @@ describe('the password file of the exporter', () => {
   });
 
   it('is written again after a write error', () => {
-    const { settings, passwords, read, said, say, file } = stage();
-    const told = new ExporterPasswords(settings, passwords, passwords, say);
+    const { settings, passwords, read, said, log, file } = stage();
+    const told = new ExporterPasswords(settings, passwords, passwords, log);
     rmSync(dirname(file), { recursive: true });
     expect(told.tick(0)).toBe(1000);
     expect(said).toEqual([expect.stringContaining('error volume: ')]);
@@ -106,9 +106,9 @@ describe('the password file of the exporter', () => {
   });
 
   it('is not written if there is no exporter', () => {
-    const { passwords, say } = stage();
+    const { passwords, log } = stage();
     const settings = readSettings(environment());
-    prepareExporter(settings, say);
-    expect(new ExporterPasswords(settings, passwords, passwords, say).tick(0)).toBe(Infinity);
+    prepareExporter(settings, log);
+    expect(new ExporterPasswords(settings, passwords, passwords, log).tick(0)).toBe(Infinity);
   });
 });

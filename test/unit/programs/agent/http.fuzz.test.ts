@@ -1,14 +1,14 @@
 import { connect } from 'node:net';
 import fc from 'fast-check';
 import { expect, it, onTestFinished } from 'vitest';
-import { Held } from '../../../../src/programs/agent/http/held.js';
-import { type Pages, servePages } from '../../../../src/programs/agent/http/server.js';
+import { LongPolls } from '../../../../src/programs/agent/http/long-polls.js';
+import { type AgentEndpoints, serveEndpoints } from '../../../../src/programs/agent/http/server.js';
 import { freshAddress } from '../../../support/agent/addresses.js';
 
 const PORT = 8379;
-const PAGES: Pages = {
+const PAGES: AgentEndpoints = {
   livez: () => undefined,
-  proxyAsks: () => {},
+  onProxyCheck: () => {},
   incarnation: () => undefined,
   startedz: () => undefined,
   readyz: (of) => (of === 'redis' ? undefined : { reason: 'x', certain: false }),
@@ -18,7 +18,7 @@ const PAGES: Pages = {
 
 async function serving(): Promise<string> {
   const host = freshAddress();
-  const server = await servePages({ port: PORT, bind: host, pages: PAGES, held: new Held() });
+  const server = await serveEndpoints({ port: PORT, bind: host, endpoints: PAGES, longPolls: new LongPolls() });
   onTestFinished(() => {
     server.closeAllConnections();
     server.close();

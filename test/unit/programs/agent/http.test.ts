@@ -4,15 +4,21 @@ import { describe, expect, it, onTestFinished, vi } from 'vitest';
 import { Clock } from '../../../../src/programs/agent/clock.js';
 import { newMemory } from '../../../../src/programs/agent/decide/agent.js';
 import { event } from '../../../../src/programs/agent/events.js';
-import { type Belief, beliefOf, Held, HOLD_MS, statusFor } from '../../../../src/programs/agent/http/held.js';
-import { metrics, metricsBefore } from '../../../../src/programs/agent/http/metrics.js';
-import { type NotReady, type ReadinessOf, whyNotReady } from '../../../../src/programs/agent/http/readiness.js';
-import { type Pages, servePages } from '../../../../src/programs/agent/http/server.js';
+import {
+  HOLD_MS,
+  LongPolls,
+  type ProxyState,
+  parseProxyState,
+  statusFor,
+} from '../../../../src/programs/agent/http/long-polls.js';
+import { metrics, startupMetrics } from '../../../../src/programs/agent/http/metrics.js';
+import { type NotReady, type ReadinessKind, whyNotReady } from '../../../../src/programs/agent/http/readiness.js';
+import { type AgentEndpoints, serveEndpoints } from '../../../../src/programs/agent/http/server.js';
 import { clientsDisconnected } from '../../../../src/programs/agent/observe/clients-disconnected.js';
-import { RoomGauge } from '../../../../src/programs/agent/observe/room.js';
+import { DiskUsageGauge } from '../../../../src/programs/agent/observe/disk-usage.js';
 import { Counters } from '../../../../src/programs/agent/report/counters.js';
 import { freshAddress } from '../../../support/agent/addresses.js';
-import { type Knowledge, knowing, ME, NOW, OTHER, REPLICA } from '../../../support/agent/knowledge.js';
+import { ME, NOW, OTHER, observedState, REPLICA, type StateOverrides } from '../../../support/agent/observed-state.js';
 
 const ALL_OTHER: [string, number][] = [
   [OTHER, 4],
@@ -22,7 +28,7 @@ const ALL_OTHER: [string, number][] = [
 
 describe('readiness', () => {
   const FENCED = { durable: { ...newMemory().durable, fenced: true } };
-  it.each<[ReadinessOf, string, Knowledge, RegExp | undefined]>([
+  it.each<[ReadinessKind, string, StateOverrides, RegExp | undefined]>([
     ['redis', 'a master', {}, undefined],
     ['redis', 'a replica in sync', { info: REPLICA }, undefined],
     [
@@ -109,8 +115,8 @@ describe('readiness', () => {
       /a switchover is in progress/,
     ],
   ])('for %s: %s', (of, _, input, reason) => {
-    const { known, memory } = knowing(input);
-    const why = whyNotReady(of, known, memory, NOW)?.reason;
+    const { observed, memory } = observedState(input);
+    const why = whyNotReady(of, observed, memory, NOW)?.reason;
     if (reason) expect(why).toMatch(reason);
     else expect(why).toBeUndefined();
   });
@@ -120,7 +126,7 @@ describe('the response to an HAProxy check', () => {
   const FENCED = { durable: { ...newMemory().durable, fenced: true } };
 
   // Certainty decides whether HAProxy stops sending new connections immediately, or gives the server time.
-  it.each<[ReadinessOf, string, Knowledge, boolean]>([
+  it.each<[ReadinessKind, string, StateOverrides, boolean]>([
     ['master', 'a replica', { info: REPLICA }, true],
     ['master', 'a fenced master', { memory: FENCED }, true],
     ['master', 'a master in a switchover', { memory: { handOver: { phase: 'begin', since: 0 } } }, true],
@@ -132,8 +138,8 @@ describe('the response to an HAProxy check', () => {
     ['replica', 'a replica of the previous master', { info: REPLICA }, false],
     ['replica', 'a replica in a full sync', { info: { ...REPLICA, syncing: true }, named: ALL_OTHER }, false],
   ])('distinguishes certain from uncertain failures of the %s check: %s', (of, _, input, certain) => {
-    const { known, memory } = knowing(input);
-    expect(whyNotReady(of, known, memory, NOW)?.certain).toBe(certain);
+    const { observed, memory } = observedState(input);
+    expect(whyNotReady(of, observed, memory, NOW)?.certain).toBe(certain);
   });
 
   it.each([
@@ -147,12 +153,12 @@ describe('the response to an HAProxy check', () => {
     ['MAINT', undefined],
     [undefined, undefined],
   ] as const)('depends on the server state header: %s', (header, belief) => {
-    expect(beliefOf(header)).toBe(belief);
+    expect(parseProxyState(header)).toBe(belief);
   });
 
   const CERTAIN: NotReady = { reason: 'a replica', certain: true };
   const DOUBT: NotReady = { reason: 'starting', certain: false };
-  it.each<[Belief, number | undefined, number | undefined, number | undefined]>([
+  it.each<[ProxyState, number | undefined, number | undefined, number | undefined]>([
     // The columns are the status if ready, if certainly not ready, and if uncertain. Undefined means that the check is
     // held.
     ['up', undefined, 404, 503],
@@ -166,7 +172,7 @@ describe('the response to an HAProxy check', () => {
 
 describe('the disk usage of a volume', () => {
   it('is available after the first read has triggered a measurement', async () => {
-    const gauge = new RoomGauge('/');
+    const gauge = new DiskUsageGauge('/');
     expect(gauge.read()).toBeUndefined();
     await until(() => gauge.read() !== undefined);
     const { size = 0, available = 0 } = gauge.read() ?? {};
@@ -175,7 +181,7 @@ describe('the disk usage of a volume', () => {
   });
 
   it('stays unknown for a missing path, without blocking', async () => {
-    const gauge = new RoomGauge('/nowhere');
+    const gauge = new DiskUsageGauge('/nowhere');
     gauge.read();
     await new Promise((resolve) => setTimeout(resolve, 20));
     expect(gauge.read()).toBeUndefined();
@@ -183,25 +189,25 @@ describe('the disk usage of a volume', () => {
 });
 
 describe('the metrics', () => {
-  const WITH_REPLICAS: Knowledge['info'] = {
+  const WITH_REPLICAS: StateOverrides['info'] = {
     offset: 1011,
     replicas: [
       { address: '10.0.0.1', offset: 1000, lagMs: 1000, online: true },
       { address: '10.0.0.3', offset: 900, lagMs: 60_000, online: true },
     ],
   };
-  const text = (input: Knowledge = {}, changes: Partial<Parameters<typeof metrics>[0]> = {}) => {
-    const { known, memory } = knowing(input);
+  const text = (input: StateOverrides = {}, changes: Partial<Parameters<typeof metrics>[0]> = {}) => {
+    const { observed, memory } = observedState(input);
     const counters = new Counters();
     for (const name of ['demote', 'demote', 'fenced'] as const) counters.count(event(name));
     return metrics({
-      known,
+      observed,
       memory,
       decision: undefined,
       counters,
       clock: new Clock(),
       waiting: new Map(),
-      room: undefined,
+      diskUsage: undefined,
       now: NOW,
       ...changes,
     });
@@ -263,7 +269,7 @@ describe('the metrics', () => {
     ['replicas in sync', { info: WITH_REPLICAS }, 'replicas_in_step 1'],
     ['lag of a replica', { info: WITH_REPLICAS }, 'replica_lag_seconds{ordinal="2"} 60'],
     ['lag of a replica in bytes', { info: WITH_REPLICAS }, 'replica_behind_bytes{ordinal="0"} 11'],
-  ] as [string, Knowledge, string][])('report the %s', (_, input, line) => {
+  ] as [string, StateOverrides, string][])('report the %s', (_, input, line) => {
     expect(text(input)).toContain(`\nredis_sentinel_agent_${line}\n`);
   });
 
@@ -273,12 +279,12 @@ describe('the metrics', () => {
     ['replica metrics on a replica', { info: REPLICA }, 'replica'],
     ['volume metrics without a volume', {}, 'volume'],
     ['the last failover if there was none', {}, 'last_failover'],
-  ] as [string, Knowledge, string][])('omit %s', (_, input, word) => {
+  ] as [string, StateOverrides, string][])('omit %s', (_, input, word) => {
     expect(text(input)).not.toContain(`\nredis_sentinel_agent_${word}`);
   });
 
   it('are exactly those in docs/metrics.md, with the same types', () => {
-    const { known, memory } = knowing({
+    const { observed, memory } = observedState({
       info: WITH_REPLICAS,
       memory: { handOver: { lastMs: 120 }, crash: { slow: [], lastMs: 80 } },
     });
@@ -288,14 +294,14 @@ describe('the metrics', () => {
     const everything = text(
       {},
       {
-        known: { ...known, clientsDisconnected: clientsDisconnected('evicted_clients:1', NOW, undefined) },
+        observed: { ...observed, clientsDisconnected: clientsDisconnected('evicted_clients:1', NOW, undefined) },
         memory,
         counters,
         certificate: { why: 'valid', expires: '2030-01-01T00:00:00Z', days: 100 },
         clockAheadMs: 0,
         memoryLimit: 2 ** 30,
         waiting: new Map([['server', { reason: 'no master', since: NOW }]]),
-        room: { size: 100, available: 40 },
+        diskUsage: { size: 100, available: 40 },
       },
     );
     const page = readFileSync(new URL('../../../../docs/metrics.md', import.meta.url), 'utf8');
@@ -307,7 +313,7 @@ describe('the metrics', () => {
   });
 
   it('report the size and free space of the volume', () => {
-    const lines = text({}, { room: { size: 100, available: 40 } });
+    const lines = text({}, { diskUsage: { size: 100, available: 40 } });
     expect(lines).toContain('\nredis_sentinel_agent_volume_size_bytes 100\n');
     expect(lines).toContain('\nredis_sentinel_agent_volume_available_bytes 40\n');
   });
@@ -336,18 +342,18 @@ describe('the metrics', () => {
 
   it('of an agent that is still starting report its build and what it is waiting for', () => {
     const waiting = new Map([['agent', { reason: 'no Secret', since: NOW - 1500 }]]);
-    const lines = metricsBefore(waiting, NOW);
+    const lines = startupMetrics(waiting, NOW);
     expect(lines).toContain('redis_sentinel_agent_build_info{');
     expect(lines).toContain('\nredis_sentinel_agent_waiting_seconds{who="agent",reason="no Secret"} 1.5\n');
   });
 });
 
 describe('the HTTP server', () => {
-  async function serving(pages: Partial<Pages> = {}) {
+  async function serving(pages: Partial<AgentEndpoints> = {}) {
     const host = freshAddress();
-    const all: Pages = {
+    const all: AgentEndpoints = {
       livez: () => undefined,
-      proxyAsks: () => {},
+      onProxyCheck: () => {},
       incarnation: () => undefined,
       startedz: () => undefined,
       readyz: () => undefined,
@@ -355,8 +361,8 @@ describe('the HTTP server', () => {
       status: () => ({ version: 1, waiting: {} }),
       ...pages,
     };
-    const held = new Held();
-    const server = await servePages({ port: 8379, bind: `${host} ::1`, pages: all, held });
+    const held = new LongPolls();
+    const server = await serveEndpoints({ port: 8379, bind: `${host} ::1`, endpoints: all, longPolls: held });
     onTestFinished(() => void server.close());
     const get = async (path: string, init?: RequestInit) => {
       const response = await fetch(`http://${host}:8379${path}`, init);
@@ -389,7 +395,7 @@ describe('the HTTP server', () => {
     const asked: string[] = [];
     const { get } = await serving({
       readyz: () => ({ reason: 'not', certain: false }),
-      proxyAsks: (of) => asked.push(of),
+      onProxyCheck: (of) => asked.push(of),
       incarnation: () => undefined,
     });
     await get('/readyz?of=redis');
@@ -405,10 +411,10 @@ describe('the HTTP server', () => {
     const { get, held } = await serving({ readyz: () => why });
     const answer = get('/readyz?of=master', believing('UP; name=master/cache-0'));
     await until(() => held.size === 1);
-    held.look();
+    held.recheck();
     expect(held.size).toBe(1);
     why = { reason: 'a switchover is in progress', certain: true };
-    held.look();
+    held.recheck();
     expect(await answer).toMatchObject({ status: 404, text: 'a switchover is in progress\n' });
     expect(held.size).toBe(0);
   });
@@ -441,7 +447,7 @@ describe('the HTTP server', () => {
     await new Promise((resolve) => setTimeout(resolve, 2 * HOLD_MS));
     expect(held.size).toBe(1);
     why = { reason: 'starting', certain: false };
-    held.look();
+    held.recheck();
     expect(await answer).toMatchObject({ status: 404 });
   });
 
@@ -449,7 +455,7 @@ describe('the HTTP server', () => {
   it('responds to a held check only once', () => {
     vi.useFakeTimers();
     onTestFinished(() => void vi.useRealTimers());
-    const held = new Held();
+    const held = new LongPolls();
     const answers: string[] = [];
     let isWrong = false;
     held.hold(
@@ -457,7 +463,7 @@ describe('the HTTP server', () => {
       () => answers.push('late'),
     );
     isWrong = true;
-    held.look();
+    held.recheck();
     vi.advanceTimersByTime(HOLD_MS);
     expect(answers).toEqual(['changed']);
     expect(held.size).toBe(0);

@@ -3,28 +3,28 @@ import { expect, it, onTestFinished } from 'vitest';
 import { signOrder } from '../../../../src/contract/order-signature.js';
 import { INCARNATION_PATH, type IncarnationStatus, SIGNATURE_HEADER } from '../../../../src/contract/receiving.js';
 import { IncarnationDriver } from '../../../../src/programs/agent/drive/incarnation.js';
-import { Held } from '../../../../src/programs/agent/http/held.js';
-import { type Pages, servePages } from '../../../../src/programs/agent/http/server.js';
-import type { InForce } from '../../../../src/programs/agent/render/admission.js';
-import { derivedPassword } from '../../../../src/redis/own-users.js';
-import { knowing } from '../../../support/agent/knowledge.js';
+import { LongPolls } from '../../../../src/programs/agent/http/long-polls.js';
+import { type AgentEndpoints, serveEndpoints } from '../../../../src/programs/agent/http/server.js';
+import type { ActivePasswords } from '../../../../src/programs/agent/render/auth-directives.js';
+import { derivedPassword } from '../../../../src/redis/internal-users.js';
+import { observedState } from '../../../support/agent/observed-state.js';
 
 const ORDER = { id: 'A', nonce: 'id-1', order: 'promote', offset: 1 };
 const CHANGING = { used: 'old', accepted: 'new' };
 
 /** The real endpoint and driver. The decisions are stubbed: every command with the current nonce is accepted. */
-async function endpoint(passwords: InForce = CHANGING) {
+async function endpoint(passwords: ActivePasswords = CHANGING) {
   let ids = 0;
-  const held = new Held();
+  const held = new LongPolls();
   const stored = { phase: 'receiving', id: 'A' } as const;
   const host = { mayReceive: true, stored, randomId: () => `id-${++ids}`, save() {}, fetch() {} };
   const decide = () => {
     driver.reply(driver.observed.pending?.hasCurrentNonce ? undefined : 'stale');
-    held.look();
+    held.recheck();
   };
-  const driver: IncarnationDriver = new IncarnationDriver(host, () => knowing().known, Date.now, decide);
-  const pages = { incarnation: () => ({ driver, passwords }) } as unknown as Pages;
-  const server = await servePages({ port: 0, bind: '127.0.0.1', pages, held });
+  const driver: IncarnationDriver = new IncarnationDriver(host, () => observedState().observed, Date.now, decide);
+  const pages = { incarnation: () => ({ driver, passwords }) } as unknown as AgentEndpoints;
+  const server = await serveEndpoints({ port: 0, bind: '127.0.0.1', endpoints: pages, longPolls: held });
   onTestFinished(() => void server.close());
   const url = `http://127.0.0.1:${(server.address() as AddressInfo).port}${INCARNATION_PATH}`;
   const post = async (order: unknown, key = 'old') => {
@@ -34,7 +34,7 @@ async function endpoint(passwords: InForce = CHANGING) {
   return { url, post, driver, held };
 }
 
-it.each<[string, InForce, string, number]>([
+it.each<[string, ActivePasswords, string, number]>([
   ['the password', CHANGING, 'old', 200],
   ['the next password', CHANGING, 'new', 200],
   ["the replication user's password", CHANGING, derivedPassword('new', 'replication'), 200],

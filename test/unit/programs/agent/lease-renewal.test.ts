@@ -1,11 +1,11 @@
 import { expect, it } from 'vitest';
 import { isLeaseRenewal } from '../../../../src/programs/agent/observe/subscription.js';
-import { SAME_NAMES } from '../../../../src/programs/agent/tls/member-names.js';
+import { IDENTITY_NAMES } from '../../../../src/programs/agent/tls/member-names.js';
 
 it.each([
   ['a renewal by a member', ['message', 'agent:lease', 's0'], true],
   ["an application's message on the same channel", ['message', 'agent:lease', 'hello'], false],
   ['an invalidation sent with CLIENT TRACKING REDIRECT', ['message', '__redis__:invalidate', ['s0']], false],
 ])('%s counts as a renewal: %j, %s', (_, push, expected) => {
-  expect(isLeaseRenewal(push, ['s0', 's1'], SAME_NAMES)).toBe(expected);
+  expect(isLeaseRenewal(push, ['s0', 's1'], IDENTITY_NAMES)).toBe(expected);
 });

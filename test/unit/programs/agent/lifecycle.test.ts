@@ -3,9 +3,9 @@ import { join } from 'node:path';
 import { expect, it } from 'vitest';
 import { VolumeFacts } from '../../../../src/programs/agent/act/volume-facts.js';
 import { pidFilePath } from '../../../../src/programs/agent/config/paths.js';
-import { UNTOLD } from '../../../../src/programs/agent/decide/position.js';
+import { UNKNOWN_POSITION } from '../../../../src/programs/agent/decide/position.js';
 import { Lifecycle } from '../../../../src/programs/agent/lifecycle.js';
-import { Waiting } from '../../../../src/programs/agent/report/log.js';
+import { WaitTracker } from '../../../../src/programs/agent/report/log.js';
 import { testContext } from '../../../support/agent/test-context.js';
 import { until } from '../../../support/agent/wait.js';
 
@@ -23,11 +23,11 @@ it.each<[string, string | undefined, string, boolean | undefined]>([
   const lifecycle = new Lifecycle(
     context,
     new VolumeFacts(dataDir),
-    new Waiting(() => context.clock.realNow()),
+    new WaitTracker(() => context.clock.realNow()),
     () => false,
   );
-  lifecycle.look(context.clock.now());
-  expect(lifecycle.recall().patient).toBe(patient);
+  lifecycle.poll(context.clock.now());
+  expect(lifecycle.loadState().patient).toBe(patient);
 });
 
 it.each([
@@ -46,7 +46,11 @@ it.each([
   mkdirSync(folder, { recursive: true });
   writeFileSync(join(folder, 'appendonly.aof.manifest'), 'file appendonly.aof.1.incr.aof seq 1 type i\n');
   writeFileSync(join(folder, 'appendonly.aof.1.incr.aof'), 'some commands');
-  const server = { token: 'before', loaded: false, data: { there: true, firstStart: false, position: UNTOLD } };
+  const server = {
+    token: 'before',
+    loaded: false,
+    data: { there: true, firstStart: false, position: UNKNOWN_POSITION },
+  };
   writeFileSync(join(runDir, 'agent.json'), JSON.stringify({ server }));
   writeFileSync(pidFilePath(runDir), '7\n');
   writeFileSync(join(runDir, 'redis.ended'), `before ${status}\n`);
@@ -54,10 +58,10 @@ it.each([
   const lifecycle = new Lifecycle(
     context,
     new VolumeFacts(dataDir),
-    new Waiting(() => context.clock.realNow()),
+    new WaitTracker(() => context.clock.realNow()),
     () => false,
   );
-  lifecycle.look(context.clock.now());
+  lifecycle.poll(context.clock.now());
   await until(() => lifecycle.data.there, 'the volume was not looked at');
   expect(lifecycle.data.fault?.includes(`status ${status}`) ?? false).toBe(isBlamed);
 });

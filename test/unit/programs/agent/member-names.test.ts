@@ -2,10 +2,10 @@ import { mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { readSettings } from '../../../../src/programs/agent/config/agent-settings.js';
-import { placesPath } from '../../../../src/programs/agent/config/paths.js';
+import { serverAddressesPath } from '../../../../src/programs/agent/config/paths.js';
 import { readSentinelState } from '../../../../src/programs/agent/observe/sentinel-state.js';
 import { memberNamesOf } from '../../../../src/programs/agent/tls/member-names.js';
-import { announced } from '../../../../src/programs/agent/tls/trust.js';
+import { announcedAddresses } from '../../../../src/programs/agent/tls/tls-store.js';
 import { temporary } from '../../../support/agent/engine.js';
 import { environment } from '../../../support/agent/environment.js';
 
@@ -21,7 +21,7 @@ function agentIn(stage: 'none' | 'accept' | 'prefer' | 'only') {
   const of = { SERVERS: hosts, SENTINELS: hosts, ...(stage === 'none' ? {} : { ...TLS, ...transition }) };
   const settings = readSettings(environment(of));
   const located = { servers: ADDRESSES, sentinels: ADDRESSES };
-  const planned = announced(settings, located);
+  const planned = announcedAddresses(settings, located);
   return { plan: planned.servers, memberNames: memberNamesOf(settings, located, planned) };
 }
 
@@ -64,7 +64,7 @@ describe.each([
     const dataDir = temporary();
     mkdirSync(join(dataDir, 'sentinel'));
     writeFileSync(join(dataDir, 'sentinel/sentinel.conf'), `sentinel monitor mymaster ${monitored} 6379 2\n`);
-    writeFileSync(placesPath(dataDir), places.map((place, ordinal) => `${ordinal} ${place}\n`).join(''));
+    writeFileSync(serverAddressesPath(dataDir), places.map((place, ordinal) => `${ordinal} ${place}\n`).join(''));
     expect(readSentinelState(dataDir, 'mymaster', agent.plan, agent.memberNames).master).toBe(plan[1]);
   });
 });

@@ -1,8 +1,8 @@
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
-import type { Container } from '../../../../src/programs/agent/observe/container.js';
-import { MemoryLimit } from '../../../../src/programs/agent/observe/memory-limit.js';
+import type { EngineContainer } from '../../../../src/programs/agent/observe/container.js';
+import { MemoryLimitMonitor } from '../../../../src/programs/agent/observe/memory-limit.js';
 import { testContext } from '../../../support/agent/test-context.js';
 
 const GIB = 2 ** 30;
@@ -11,7 +11,7 @@ it('reads the memory limit of the server container, and logs once that it is low
   const context = testContext(['10.0.0.1']);
   const asked: string[] = [];
   const redis = { runs: 'token', order: (what: string, token: string) => asked.push(`${what} ${token}`) };
-  const limit = new MemoryLimit(context, GIB, redis as unknown as Container);
+  const limit = new MemoryLimitMonitor(context, GIB, redis as unknown as EngineContainer);
   const now = context.clock.now();
   /** Writes the container's reply, runs the check at that minute, and returns the status. */
   const answers = (text: string, minute: number) => {

@@ -42,7 +42,7 @@ describe('the active passwords', () => {
 
   it('include both values during a rotation, in a private file that survives an agent restart', () => {
     const runDir = temporary();
-    Passwords.load(runDir, { value: 'old' })?.putInForce('new', 'old');
+    Passwords.load(runDir, { value: 'old' })?.activate('new', 'old');
     expect(Passwords.load(runDir, { value: 'x' })).toMatchObject({ used: 'new', accepted: 'old' });
     expect(readFileSync(join(runDir, 'passwords'), 'utf8')).toBe('new\nold\n');
     expect(statSync(join(runDir, 'passwords')).mode & 0o777).toBe(0o600);
@@ -53,7 +53,7 @@ describe('the active passwords', () => {
     mkdirSync(runDir);
     const passwords = Passwords.load(runDir, { value: 'old' }) as Passwords;
     rmSync(runDir, { recursive: true });
-    expect(() => passwords.putInForce('new', 'old')).toThrow('ENOENT');
+    expect(() => passwords.activate('new', 'old')).toThrow('ENOENT');
     expect(passwords.used).toBe('old');
   });
 

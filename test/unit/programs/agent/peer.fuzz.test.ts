@@ -2,27 +2,27 @@ import type { Socket } from 'node:net';
 import fc from 'fast-check';
 import { expect, it, onTestFinished } from 'vitest';
 import { Clock } from '../../../../src/programs/agent/clock.js';
-import type { Contact } from '../../../../src/programs/agent/decide/known.js';
-import { Peer } from '../../../../src/programs/agent/drive/peer.js';
-import { type ServerState, unseenServer } from '../../../../src/programs/agent/drive/seen.js';
-import { RespLine } from '../../../../src/programs/agent/observe/resp-line.js';
-import { serverQuestions } from '../../../../src/programs/agent/observe/servers.js';
-import { SAME_NAMES } from '../../../../src/programs/agent/tls/member-names.js';
+import type { Contact } from '../../../../src/programs/agent/decide/observed-state.js';
+import { PeerPoller } from '../../../../src/programs/agent/drive/peer.js';
+import { initialServerState, type MutableServerState } from '../../../../src/programs/agent/drive/peer-state.js';
+import { RespConnection } from '../../../../src/programs/agent/observe/resp-connection.js';
+import { serverQueries } from '../../../../src/programs/agent/observe/servers.js';
+import { IDENTITY_NAMES } from '../../../../src/programs/agent/tls/member-names.js';
 import { FakeServer } from '../../redis/server.js';
 
 /** Polls a fake server that responds to INFO with `answer`, and returns the observed state after the first result. */
-async function contactWith(answer: (socket: Socket) => string | undefined): Promise<ServerState> {
+async function contactWith(answer: (socket: Socket) => string | undefined): Promise<MutableServerState> {
   const server = await FakeServer.start(([command], socket) => (command === 'INFO' ? answer(socket) : '+OK\r\n'));
   onTestFinished(() => server.stop());
   const clock = new Clock();
-  const seen = unseenServer();
+  const seen = initialServerState();
   const now = () => clock.now();
   const told = new Promise<void>((resolve) => {
-    const peer = new Peer({
-      line: (events) => new RespLine({ ...server.endpoint, keys: {}, now }, events),
+    const peer = new PeerPoller({
+      connection: (events) => new RespConnection({ ...server.endpoint, keys: {}, now }, events),
       seen,
       now,
-      questions: serverQuestions(seen, SAME_NAMES),
+      queries: serverQueries(seen, IDENTITY_NAMES),
       changed: resolve,
       unchanged: resolve,
     });

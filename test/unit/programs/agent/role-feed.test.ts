@@ -2,13 +2,13 @@ import { once } from 'node:events';
 import { connect, type Socket } from 'node:net';
 import { describe, expect, it, onTestFinished, vi } from 'vitest';
 import type { NotReady } from '../../../../src/programs/agent/http/readiness.js';
-import { type Role, RoleFeed, roleOf } from '../../../../src/programs/agent/report/role-feed.js';
+import { RoleFeed, type RoutingRole, roleOf } from '../../../../src/programs/agent/report/role-feed.js';
 import { freshAddress } from '../../../support/agent/addresses.js';
 
 const CERTAINLY: NotReady = { reason: 'it is another', certain: true };
 const PERHAPS: NotReady = { reason: 'nobody answers', certain: false };
 
-it.each<[Role, NotReady | undefined, NotReady | undefined]>([
+it.each<[RoutingRole, NotReady | undefined, NotReady | undefined]>([
   ['master', undefined, CERTAINLY],
   ['replica', CERTAINLY, undefined],
   ['none', CERTAINLY, CERTAINLY],
@@ -20,13 +20,13 @@ it.each<[Role, NotReady | undefined, NotReady | undefined]>([
 
 describe('a client of the role feed', () => {
   it('receives the role on connecting and on each change, and nothing else', async () => {
-    const { feed, say, listener } = await serving('replica');
+    const { feed, log, listener } = await serving('replica');
     const early = await listener();
     await vi.waitFor(() => expect(early.heard()).toBe('replica\n'));
-    feed.look();
-    say('master');
-    feed.look();
-    feed.look();
+    feed.update();
+    log('master');
+    feed.update();
+    feed.update();
     await vi.waitFor(() => expect(early.heard()).toBe('replica\nmaster\n'));
     const late = await listener();
     await vi.waitFor(() => expect(late.heard()).toBe('master\n'));
@@ -46,7 +46,7 @@ describe('a client of the role feed', () => {
   });
 });
 
-async function serving(first: Role) {
+async function serving(first: RoutingRole) {
   let role = first;
   const feed = new RoleFeed(() => role);
   const host = freshAddress();
@@ -54,7 +54,7 @@ async function serving(first: Role) {
   onTestFinished(() => feed.close());
   return {
     feed,
-    say: (next: Role) => {
+    log: (next: RoutingRole) => {
       role = next;
     },
     async listener(): Promise<{ socket: Socket; heard: () => string }> {

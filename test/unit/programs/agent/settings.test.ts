@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { type Policy, pickPolicy, policyVariables } from '../../../../src/contract/policy.js';
 import { readSettings } from '../../../../src/programs/agent/config/agent-settings.js';
-import { planOf } from '../../../../src/programs/agent/observe/plan.js';
+import { podConfigOf } from '../../../../src/programs/agent/observe/pod-config.js';
 import { environment } from '../../../support/agent/environment.js';
 
 /** A policy whose durations all differ, so that swapped variables are detected. */
@@ -102,7 +102,7 @@ describe('the plan', () => {
   const addresses = { servers: ['10.0.0.1', '10.0.0.2', '10.0.0.3'], sentinels: ['10.1.0.1', '10.1.0.2', '10.1.0.3'] };
 
   it('of a pod with a server and a Sentinel uses the local Sentinel as the nearest', () => {
-    const { me, nearest, sentinelIds, electorId } = planOf(readSettings(environment()), addresses);
+    const { me, nearest, sentinelIds, electorId } = podConfigOf(readSettings(environment()), addresses);
     expect({ me, nearest }).toEqual({ me: '10.0.0.2', nearest: '10.1.0.2' });
     // This is the SHA-1 of shop/cache/0. A Sentinel whose ID changed in an update would count as an additional voter.
     expect(sentinelIds[0]).toBe('0f022ec5b845279205629e4d2eb3f2c885fa5e65');
@@ -114,7 +114,7 @@ describe('the plan', () => {
       environment({ PARTS: 'server', POD_NAME: 'cache-4', SERVERS: '1.1.1.1 1.1.1.2 1.1.1.3 1.1.1.4 1.1.1.5' }),
     );
     const servers = settings.servers;
-    expect(planOf(settings, { ...addresses, servers })).toMatchObject({
+    expect(podConfigOf(settings, { ...addresses, servers })).toMatchObject({
       me: '1.1.1.5',
       nearest: '10.1.0.2',
       hasSentinel: false,
@@ -123,6 +123,6 @@ describe('the plan', () => {
 
   it('of a Sentinel-only pod uses the address of that Sentinel', () => {
     const settings = readSettings(environment({ PARTS: 'sentinel' }));
-    expect(planOf(settings, addresses)).toMatchObject({ me: '10.1.0.2', nearest: '10.1.0.2', hasServer: false });
+    expect(podConfigOf(settings, addresses)).toMatchObject({ me: '10.1.0.2', nearest: '10.1.0.2', hasServer: false });
   });
 });

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import {
-  type Base,
+  type BaseDump,
   flushesOf,
   missingIn,
   planBeforeFlush,
@@ -8,7 +8,7 @@ import {
   windowStart,
   windowsOf,
 } from '../../../../src/programs/backup/archive/coverage.js';
-import { nameOf, type Part, partNamed } from '../../../../src/programs/backup/archive/parts.js';
+import { nameOf, parseSegmentName, type Segment } from '../../../../src/programs/backup/archive/segments.js';
 
 const NOON = Date.parse('2026-12-22T12:00:00Z') / 1000;
 const [A, B] = ['a'.repeat(40), 'b'.repeat(40)];
@@ -17,7 +17,7 @@ const [A, B] = ['a'.repeat(40), 'b'.repeat(40)];
  * Parses segments from the form `BEGIN-END FROM-TO ID`: seconds after noon, offsets, and one character of the
  * replication ID. A trailing `!` marks the first segment of a stream.
  */
-function parts(...texts: string[]): Part[] {
+function parts(...texts: string[]): Segment[] {
   return texts.map((text) => {
     const [, begin, end, from, to, history = '', first] = /^(\d+)-(\d+) (\d+)-(\d+) (\w)(!?)$/.exec(text) ?? [];
     return {
@@ -31,10 +31,10 @@ function parts(...texts: string[]): Part[] {
   });
 }
 
-const base = (replicationId: string, offset: number): Base => ({ replicationId, offset });
+const base = (replicationId: string, offset: number): BaseDump => ({ replicationId, offset });
 
 describe('the point-in-time recovery window', () => {
-  test.each<{ name: string; parts: Part[]; bases: Base[]; spans: [string, string][] }>([
+  test.each<{ name: string; parts: Segment[]; bases: BaseDump[]; spans: [string, string][] }>([
     {
       name: 'starts at the end of the segment in which a dump was taken',
       parts: parts('0-5 100-200 a!', '5-10 200-300 a', '10-15 300-400 a'),
@@ -90,21 +90,21 @@ test('a point in time is restored from the latest dump before it and the followi
 
 test('a missing segment is reported, and later segments need a newer dump', () => {
   const all = parts('0-5 100-200 a!', '10-15 300-400 a');
-  expect(missingIn(all)).toEqual([`the segment before ${nameOf(all[1] as Part)} is missing`]);
-  expect(windowStart(all[1] as Part, all, [base(A, 150)])).toBeUndefined();
-  expect(windowStart(all[1] as Part, all, [base(A, 350)])).toBe(NOON + 15);
+  expect(missingIn(all)).toEqual([`the segment before ${nameOf(all[1] as Segment)} is missing`]);
+  expect(windowStart(all[1] as Segment, all, [base(A, 150)])).toBeUndefined();
+  expect(windowStart(all[1] as Segment, all, [base(A, 350)])).toBe(NOON + 15);
 });
 
 test('a segment name encodes all fields, and other file names are not parsed as segments', () => {
-  for (const part of parts('0-5 100-200 a!', '7-7 200-300 b')) expect(partNamed(nameOf(part))).toEqual(part);
-  expect(nameOf(parts('3-8 1-2 a')[0] as Part)).toBe(`2026-12-22T12-00-03Z_5s_1-2_${A}.aof.gz`);
+  for (const part of parts('0-5 100-200 a!', '7-7 200-300 b')) expect(parseSegmentName(nameOf(part))).toEqual(part);
+  expect(nameOf(parts('3-8 1-2 a')[0] as Segment)).toBe(`2026-12-22T12-00-03Z_5s_1-2_${A}.aof.gz`);
   for (const name of ['2026-12-22T12-00-03Z.rdb', `2026-12-22T12-00-03Z_5s_1-2_${A}.aof.gz.tmp`]) {
-    expect(partNamed(name)).toBeUndefined();
+    expect(parseSegmentName(name)).toBeUndefined();
   }
 });
 
 test('handles two weeks of segments', () => {
-  const all = Array.from({ length: 14 * 17_280 }, (_, index): Part => {
+  const all = Array.from({ length: 14 * 17_280 }, (_, index): Segment => {
     const [begin, from] = [NOON + 5 * index, 100 * index];
     return { begin, end: begin + 5, from, to: from + 100, replicationId: A as string, isFirst: index === 0 };
   });
@@ -116,7 +116,7 @@ test('handles two weeks of segments', () => {
 
 test('a restore before a flush ignores later dumps, and stops at the end of the previous segment', () => {
   const [first, second, flushed, last] = parts('0-5 100-200 a!', '5-8 200-300 a', '8-13 300-400 a', '13-18 400-500 a');
-  const all = [first, second, { ...flushed, flush: 'FLUSHALL' }, last] as Part[];
+  const all = [first, second, { ...flushed, flush: 'FLUSHALL' }, last] as Segment[];
   const bases = [base(A, 350), base(A, 150)];
   expect(flushesOf(all, bases)).toEqual([{ command: 'FLUSHALL', time: '2026-12-22T12:00:08Z' }]);
   expect(planBeforeFlush(NOON + 8, all, bases)).toEqual({ base: bases[1], parts: [first, second] });

@@ -2,14 +2,14 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
-import { Authority, contentOf } from '../../../../src/cli/rehearse/certificates.js';
-import { PolledConnection } from '../../../../src/programs/bridge/polled.js';
+import { CertificateAuthority, contentOf } from '../../../../src/cli/rehearse/certificates.js';
+import { PolledConnection } from '../../../../src/programs/bridge/polled-connection.js';
 import { readSettings } from '../../../../src/programs/bridge/settings.js';
 import { FeedServer } from '../../../../src/programs/replication/feed-server.js';
 import { freePort } from '../../../support/free-port.js';
 
 const FILES = {
-  ...contentOf(new Authority('sites').issue({ names: ['DNS:cache-bridge'] })),
+  ...contentOf(new CertificateAuthority('sites').issue({ names: ['DNS:cache-bridge'] })),
   password: 'a',
   other: 'b',
 };

@@ -2,7 +2,7 @@ import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { rewriteAddresses } from '../../../../src/programs/gateway/front/addresses.js';
 import { ReplyRewriter } from '../../../../src/programs/gateway/front/reply-rewriter.js';
-import { Malformed } from '../../../../src/redis/parser.js';
+import { ProtocolError } from '../../../../src/redis/parser.js';
 
 /** A RESP value that renders its bulk strings through a function. */
 type Value = (change: (text: string) => string) => string;
@@ -47,7 +47,7 @@ test('changes only bulk strings and emits every complete reply, however the stre
 });
 
 test.each(['HTTP/1.1 400\r\n', '$x\r\n', '*-2\r\n', '\r\n', '$99999999999\r\n'])('rejects %j', (input) => {
-  expect(() => new ReplyRewriter((strings) => strings).push(input)).toThrow(Malformed);
+  expect(() => new ReplyRewriter((strings) => strings).push(input)).toThrow(ProtocolError);
 });
 
 test('keeps the number of strings of any reply', () => {

@@ -1,7 +1,7 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import { expect, test } from 'vitest';
 import type { IncarnationStatus } from '../../../../src/contract/receiving.js';
-import type { KnownOwnership } from '../../../../src/programs/mover/decide/ownership.js';
+import type { ResolvedOwnership } from '../../../../src/programs/mover/decide/ownership.js';
 import { type Agents, Ledger } from '../../../../src/programs/mover/ledger.js';
 
 test('the promotion does not collide with an earlier command that the head is still executing', async () => {
@@ -18,6 +18,6 @@ test('the promotion does not collide with an earlier command that the head is st
     },
   };
   const ledger = new Ledger(agents, 3, { direction: 'from', external: 'redis' });
-  const pending = await ledger.begin((await ledger.read()) as KnownOwnership);
+  const pending = await ledger.begin((await ledger.read()) as ResolvedOwnership);
   await expect(ledger.commit(pending, 0)).resolves.toBeUndefined();
 });

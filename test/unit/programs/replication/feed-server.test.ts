@@ -1,11 +1,11 @@
 import { once } from 'node:events';
 import { connect } from 'node:net';
 import { expect, onTestFinished, test } from 'vitest';
-import { Authority, contentOf } from '../../../../src/cli/rehearse/certificates.js';
+import { CertificateAuthority, contentOf } from '../../../../src/cli/rehearse/certificates.js';
 import { FeedServer } from '../../../../src/programs/replication/feed-server.js';
 import { Connection } from '../../../../src/redis/connection.js';
 
-const files = contentOf(new Authority('feed').issue({ names: ['IP:127.0.0.1'] }));
+const files = contentOf(new CertificateAuthority('feed').issue({ names: ['IP:127.0.0.1'] }));
 const TLS = { ca: files['ca.crt'], cert: files['tls.crt'], key: files['tls.key'] };
 
 test.each([

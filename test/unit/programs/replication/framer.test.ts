@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { CommandFramer, type Frame, MAX_FRAME_BYTES } from '../../../../src/programs/replication/framer.js';
-import { Malformed } from '../../../../src/programs/replication/rdb/malformed.js';
+import { MalformedData } from '../../../../src/programs/replication/rdb/malformed.js';
 import { encodeCommands } from '../../../../src/programs/replication/resp.js';
 import { silencePublish } from '../../../../src/programs/replication/translate-command.js';
 
@@ -43,7 +43,7 @@ describe('the command framer', () => {
     '*1\r\n$\r\n',
     '*1\r1\r\n',
     '*1\r\n$1\r\n#\r\n',
-  ])('rejects %j', (text) => expect(() => new CommandFramer().push(Buffer.from(text))).toThrow(Malformed));
+  ])('rejects %j', (text) => expect(() => new CommandFramer().push(Buffer.from(text))).toThrow(MalformedData));
 });
 
 describe('silencePublish', () => {

@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
-import { runAgain } from '../../../../src/simulator/scenarios/again.js';
 import { CATALOGUE, findFault } from '../../../../src/simulator/scenarios/catalogue.js';
-import { measure, type Result } from '../../../../src/simulator/scenarios/measure.js';
-import { why } from '../../../../src/simulator/scenarios/why.js';
+import { explainRun } from '../../../../src/simulator/scenarios/explain.js';
+import { type FaultResult, measure } from '../../../../src/simulator/scenarios/measure.js';
+import { rerun } from '../../../../src/simulator/scenarios/rerun.js';
 import { CATALOGUE as ON_CLUSTER } from '../../../e2e/faults/catalogue.js';
 import { CONFIRMED, shape, UNCONFIRMED } from './support.js';
 
@@ -10,12 +10,12 @@ const strict = shape('profile: strict');
 const byDefault = shape('profile: default');
 const cache = shape('profile: cache');
 
-const seeds = (of: typeof strict, fault: string, load = UNCONFIRMED): Result[] =>
+const seeds = (of: typeof strict, fault: string, load = UNCONFIRMED): FaultResult[] =>
   [1, 2, 3].map((seed) => measure({ shape: of, fault, load }, seed));
 
 it('gives the same result and the same events for the same seed', () => {
-  const once = runAgain({ shape: strict, fault: 'master killed', load: CONFIRMED }, 7);
-  const again = runAgain({ shape: strict, fault: 'master killed', load: CONFIRMED }, 7);
+  const once = rerun({ shape: strict, fault: 'master killed', load: CONFIRMED }, 7);
+  const again = rerun({ shape: strict, fault: 'master killed', load: CONFIRMED }, 7);
   expect(once.notes.length).toBeGreaterThan(30);
   expect(again).toEqual(once);
 });
@@ -86,8 +86,8 @@ describe('the names of the faults', () => {
 
 describe('the explanation of a result', () => {
   const told = (of: typeof strict, fault: string) => {
-    const { result, notes } = runAgain({ shape: of, fault, load: UNCONFIRMED }, 1);
-    return why(of, result, notes);
+    const { result, notes } = rerun({ shape: of, fault, load: UNCONFIRMED }, 1);
+    return explainRun(of, result, notes);
   };
 
   it.each([

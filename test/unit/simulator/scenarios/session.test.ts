@@ -1,19 +1,19 @@
 import { describe, expect, it } from 'vitest';
 import { runSeed } from '../../../../src/simulator/random/run.js';
 import { line } from '../../../../src/simulator/random/timeline.js';
-import { DEFAULT_ADDRESS, readAddress } from '../../../../src/simulator/scenarios/address.js';
-import { runAgain } from '../../../../src/simulator/scenarios/again.js';
-import { Session } from '../../../../src/simulator/scenarios/session.js';
-import { addressOfRun } from '../../../../src/simulator/scenarios/show.js';
-import { STORIES, toldAt } from '../../../../src/simulator/scenarios/stories.js';
+import { rerun } from '../../../../src/simulator/scenarios/rerun.js';
+import { InteractiveSession } from '../../../../src/simulator/scenarios/session.js';
+import { urlStateOfRun } from '../../../../src/simulator/scenarios/show.js';
+import { narrationAt, STORIES } from '../../../../src/simulator/scenarios/stories.js';
+import { DEFAULT_URL_STATE, parseUrlState } from '../../../../src/simulator/scenarios/url-state.js';
 import { ledgerOf, viewOf } from '../../../../src/simulator/scenarios/view.js';
 import { shape, UNCONFIRMED } from './support.js';
 
-const KILLED = { ...DEFAULT_ADDRESS, acts: [{ at: 9000, act: 'kill-server:0' }], time: 12_000 };
+const KILLED = { ...DEFAULT_URL_STATE, acts: [{ at: 9000, act: 'kill-server:0' }], time: 12_000 };
 
 describe('a session', () => {
   it('rewinds, and then produces the same events again', () => {
-    const session = new Session(KILLED);
+    const session = new InteractiveSession(KILLED);
     const { lines } = session;
     session.seek(8000);
     expect(session.lines.length).toBeLessThan(lines.length);
@@ -22,15 +22,15 @@ describe('a session', () => {
   });
 
   it('produces the same events for an interactive fault as for one in the URL', () => {
-    const session = new Session({ ...DEFAULT_ADDRESS, time: 9000 });
+    const session = new InteractiveSession({ ...DEFAULT_URL_STATE, time: 9000 });
     session.act('kill-server:0');
     session.seek(12_000);
     expect(session.address.acts).toEqual(KILLED.acts);
-    expect(session.lines).toEqual(new Session(KILLED).lines);
+    expect(session.lines).toEqual(new InteractiveSession(KILLED).lines);
   });
 
   it('steps forward to the next event, and back', () => {
-    const session = new Session({ ...KILLED, time: 8500 });
+    const session = new InteractiveSession({ ...KILLED, time: 8500 });
     const before = session.notes.length;
     session.stepForward(5000);
     expect(session.notes.length).toBeGreaterThan(before);
@@ -43,25 +43,26 @@ describe('a session', () => {
 
   it('reproduces a run of the CLI, event by event', () => {
     const strict = shape('name: strict\nprofile: strict');
-    const { notes } = runAgain({ shape: strict, fault: 'node lost', load: UNCONFIRMED }, 4);
-    const { address } = readAddress(addressOfRun({ profile: 'strict' }, 'node lost', 4));
+    const { notes } = rerun({ shape: strict, fault: 'node lost', load: UNCONFIRMED }, 4);
+    const { address } = parseUrlState(urlStateOfRun({ profile: 'strict' }, 'node lost', 4));
     const last = notes.at(-1)?.at as number;
-    expect(new Session({ ...address, time: last }).notes).toEqual(notes);
+    expect(new InteractiveSession({ ...address, time: last }).notes).toEqual(notes);
   });
 
   it('reproduces a schedule of npm run simulate, event by event', () => {
     const lines: string[] = [];
     const { virtualMs } = runSeed(42, { severity: 'many', listener: (at, note) => lines.push(line(at, note)) });
     expect(
-      new Session({ ...DEFAULT_ADDRESS, profile: undefined, seed: 42, test: 'many', time: virtualMs }).lines,
+      new InteractiveSession({ ...DEFAULT_URL_STATE, profile: undefined, seed: 42, test: 'many', time: virtualMs })
+        .lines,
     ).toEqual(lines);
   });
 
   it('accepts the YAML of a topology file, and reports the same validation errors', () => {
-    expect(new Session({ ...DEFAULT_ADDRESS, yaml: 'servers: 5\nfailover: { downAfter: 1s }' }).description).toMatch(
-      /5 servers.*downAfter 1 s/,
-    );
-    expect(() => new Session({ ...DEFAULT_ADDRESS, yaml: 'servers: 4' })).toThrow(
+    expect(
+      new InteractiveSession({ ...DEFAULT_URL_STATE, yaml: 'servers: 5\nfailover: { downAfter: 1s }' }).description,
+    ).toMatch(/5 servers.*downAfter 1 s/);
+    expect(() => new InteractiveSession({ ...DEFAULT_URL_STATE, yaml: 'servers: 4' })).toThrow(
       /^topology\.yaml:1:10: 'servers' must be an odd number/,
     );
   });
@@ -69,7 +70,7 @@ describe('a session', () => {
 
 describe('the view', () => {
   const partsAt = (time: number) => {
-    const { play } = new Session({ ...KILLED, time });
+    const { play } = new InteractiveSession({ ...KILLED, time });
     return viewOf(play).nodes.flatMap(({ pods }) => pods);
   };
 
@@ -87,7 +88,7 @@ describe('the view', () => {
   });
 
   it('has a ledger that counts the lost writes', () => {
-    const { play } = new Session({
+    const { play } = new InteractiveSession({
       ...(STORIES.find(({ name }) => name === 'default') as (typeof STORIES)[0]).address,
       time: 45_000,
     });
@@ -102,7 +103,7 @@ describe('the view', () => {
 describe('the stories', () => {
   const lossOf = (name: string) => {
     const story = STORIES.find((one) => one.name === name) as (typeof STORIES)[0];
-    return ledgerOf(new Session({ ...story.address, time: 45_000 }).play, 9000);
+    return ledgerOf(new InteractiveSession({ ...story.address, time: 45_000 }).play, 9000);
   };
 
   it('are accurate: a partition loses fewer writes in strict than in default, and a switchover loses none', () => {
@@ -118,6 +119,6 @@ describe('the stories', () => {
   });
 
   it.each(STORIES)('$title has a narration from its start', (story) => {
-    expect(toldAt(story, story.address.time)).not.toBe('');
+    expect(narrationAt(story, story.address.time)).not.toBe('');
   });
 });

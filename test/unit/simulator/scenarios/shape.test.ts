@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { TRIED } from '../../../../src/simulator/scenarios/measured.js';
-import { podsInZone, podsOnNode } from '../../../../src/simulator/scenarios/places.js';
+import { MEASURED_TOPOLOGIES } from '../../../../src/simulator/scenarios/measured.js';
+import { podsInZone, podsOnNode } from '../../../../src/simulator/scenarios/placement.js';
 import { describeShape } from '../../../../src/simulator/scenarios/shape.js';
 import { shape } from './support.js';
 
@@ -8,7 +8,7 @@ describe('the simulated settings of a topology', () => {
   it.each(['strict', 'default', 'cache'] as const)(
     'match the profile %s as it was tested on the cluster',
     (profile) => {
-      expect(shape(`profile: ${profile}`)).toMatchObject({ profile, ...TRIED[profile] });
+      expect(shape(`profile: ${profile}`)).toMatchObject({ profile, ...MEASURED_TOPOLOGIES[profile] });
     },
   );
 

@@ -1,10 +1,10 @@
 import { Topology } from '../../../../src/constructs/topology/topology.js';
-import type { Room } from '../../../../src/simulator/scenarios/places.js';
+import type { ClusterSize } from '../../../../src/simulator/scenarios/placement.js';
 import { type Shape, shapeOf } from '../../../../src/simulator/scenarios/shape.js';
 import { parseTopology } from '../../../../src/topology-file/load.js';
 
 /** Returns the simulated settings for the YAML of a topology file. */
-export function shape(text: string, room: Room = {}): Shape {
+export function shape(text: string, room: ClusterSize = {}): Shape {
   const { settings } = Topology.resolve(parseTopology('cache.yaml', text).props);
   if (!settings) throw new Error(`unhealthy: ${text}`);
   return shapeOf(settings, room);

@@ -1,12 +1,12 @@
 import axe from 'axe-core';
 import type { Page } from 'playwright-core';
 import { describe, expect, it } from 'vitest';
-import { DEFAULT_ADDRESS, readAddress, writeAddress } from '../../../../src/simulator/scenarios/address.js';
-import { Session } from '../../../../src/simulator/scenarios/session.js';
+import { InteractiveSession } from '../../../../src/simulator/scenarios/session.js';
 import { STORIES } from '../../../../src/simulator/scenarios/stories.js';
+import { DEFAULT_URL_STATE, formatUrlState, parseUrlState } from '../../../../src/simulator/scenarios/url-state.js';
 import { browserOfFile, hasChromium } from './support.js';
 
-const KILLED = writeAddress({ ...DEFAULT_ADDRESS, acts: [{ at: 9000, act: 'master-killed' }], time: 12_000 });
+const KILLED = formatUrlState({ ...DEFAULT_URL_STATE, acts: [{ at: 9000, act: 'master-killed' }], time: 12_000 });
 
 describe.skipIf(!hasChromium)('the page, in Chromium', () => {
   const open = browserOfFile();
@@ -15,11 +15,11 @@ describe.skipIf(!hasChromium)('the page, in Chromium', () => {
 
   it.each([
     ['a failover', KILLED],
-    ['a partition', writeAddress({ ...(STORIES[1] as (typeof STORIES)[0]).address, time: 20_000 })],
+    ['a partition', formatUrlState({ ...(STORIES[1] as (typeof STORIES)[0]).address, time: 20_000 })],
     [
       'a custom topology',
-      writeAddress({
-        ...DEFAULT_ADDRESS,
+      formatUrlState({
+        ...DEFAULT_URL_STATE,
         yaml: 'profile: cache\nservers: 5',
         seed: 3,
         time: 15_000,
@@ -29,7 +29,7 @@ describe.skipIf(!hasChromium)('the page, in Chromium', () => {
     ['a schedule from the test suite', 'test=many&seed=42&t=30000'],
   ])('produces the same events as Node.js: %s', { tags: 'long' }, async (_, hash) => {
     const { page, errors } = await open(hash);
-    const session = new Session(readAddress(hash).address);
+    const session = new InteractiveSession(parseUrlState(hash).address);
     const expected = session.notes
       .slice(-200)
       .reverse()
@@ -94,7 +94,7 @@ describe.skipIf(!hasChromium)('the page, in Chromium', () => {
   });
 
   it('plays a story, and the ledger shows the writes that default loses in a partition', { tags: 'long' }, async () => {
-    const { page } = await open(writeAddress({ ...(STORIES[1] as (typeof STORIES)[0]).address, time: 45_000 }));
+    const { page } = await open(formatUrlState({ ...(STORIES[1] as (typeof STORIES)[0]).address, time: 45_000 }));
     const value = (name: string) =>
       page
         .locator('dl.ledger div', { has: page.getByText(name, { exact: true }) })
@@ -117,7 +117,7 @@ describe.skipIf(!hasChromium)('the page, in Chromium', () => {
 
   it.each(LOOKS)('has no axe accessibility violations: %s', { tags: 'long' }, async (_, look) => {
     const { page } = await open(
-      writeAddress({ ...DEFAULT_ADDRESS, acts: [{ at: 9000, act: 'partition' }], time: 14_000 }),
+      formatUrlState({ ...DEFAULT_URL_STATE, acts: [{ at: 9000, act: 'partition' }], time: 14_000 }),
       look,
     );
     await page.evaluate(axe.source);
@@ -137,7 +137,7 @@ describe.skipIf(!hasChromium)('the page, in Chromium', () => {
     tags: 'long',
   }, async () => {
     const { page } = await open(
-      writeAddress({ ...DEFAULT_ADDRESS, yaml: 'servers: 5', acts: [{ at: 9000, act: 'partition' }], time: 9500 }),
+      formatUrlState({ ...DEFAULT_URL_STATE, yaml: 'servers: 5', acts: [{ at: 9000, act: 'partition' }], time: 9500 }),
     );
     await page.getByRole('button', { name: 'Run (space)' }).click();
     // Unlike the time between frames, the main thread's CPU time does not depend on the tests that run beside this one.

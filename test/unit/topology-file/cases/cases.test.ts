@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import { CASES } from './cases.js';
-import { lookAt } from './look.js';
+import { inspect } from './inspect.js';
 
 test('there are 32 real-world cases', () => {
   expect(Object.keys(CASES)).toHaveLength(32);
@@ -8,6 +8,6 @@ test('there are 32 real-world cases', () => {
 
 describe.each(Object.entries(CASES))('%s', (_, { topology, found, expected }) => {
   test('has the requested settings in its manifest', () => {
-    expect(found(lookAt(topology))).toEqual(expected);
+    expect(found(inspect(topology))).toEqual(expected);
   });
 });

@@ -1,5 +1,5 @@
 import { REDIS_VERSION } from '../../../../src/contract/versions/images.js';
-import type { Look } from './look.js';
+import type { Inspection } from './inspect.js';
 
 /** A real configuration from a public repository, expressed as a topology file. */
 export interface Case {
@@ -7,13 +7,13 @@ export interface Case {
   readonly asked: string;
   readonly topology: string;
   /** Extracts the values to compare with `expected`. */
-  found(look: Look): unknown;
+  found(look: Inspection): unknown;
   readonly expected: unknown;
 }
 
 const EXPORTER = 'metrics: { exporter: true, monitor: { kind: ServiceMonitor, interval: 30s } }\n';
 /** Extracts the exporter command and the scraped endpoints. */
-const scraped = ({ all, pod }: Look) => ({
+const scraped = ({ all, pod }: Inspection) => ({
   exporter: pod.containers[1]?.command[0],
   monitor: all('ServiceMonitor')[0]?.spec.endpoints.map(
     ({ path, interval }: { path: string; interval: string }) => `${path} ${interval}`,
@@ -26,12 +26,12 @@ const SCRAPED = {
 const MASTER = 'access: { master: true }\n';
 /** The expected result for a master Service with the default proxies. */
 const PROXIED = { port: 'master', proxies: 2 };
-const proxied = ({ all }: Look) => ({
+const proxied = ({ all }: Inspection) => ({
   port: all('Service').find(({ metadata }) => metadata.name === 'cache-master')?.spec.ports[0].targetPort,
   proxies: all('Deployment')[0]?.spec.replicas,
 });
 
-const open = ({ env, servers }: Look) => ({
+const open = ({ env, servers }: Inspection) => ({
   file: env.PASSWORD_FILE,
   secrets: servers.spec.template.spec.volumes.filter(({ secret }: { secret?: object }) => secret).length,
 });

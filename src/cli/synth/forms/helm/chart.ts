@@ -2,11 +2,11 @@ import { contentHash } from '../../../../constructs/kube/hash.js';
 import { COMPONENT } from '../../../../contract/labels.js';
 import { tagOf } from '../../../../contract/versions/images.js';
 import { TopologyManifest } from '../../../diff/topology-manifest.js';
-import { MADE_BY } from '../../../shared/dist.js';
+import { GENERATED_MARK } from '../../../shared/dist.js';
 import type { KubeObject } from '../../../shared/kubernetes.js';
 import type { ManifestFile } from '../../../shared/manifests.js';
 import { encode } from '../../../shared/yaml.js';
-import { type FormFile, objectFiles } from '../form.js';
+import { type OutputFile, objectFiles } from '../form.js';
 import { templateObjects } from './names.js';
 import { notesText } from './notes.js';
 import { included, useValues, withOptionalLines } from './values.js';
@@ -17,7 +17,7 @@ import { valuesSchema, valuesText } from './values-files.js';
  * except for three Helm annotations.
  * @param version the version of this package, with which the chart's version starts
  */
-export function helmFiles(manifest: ManifestFile, split: boolean, version: string): FormFile[] {
+export function helmFiles(manifest: ManifestFile, split: boolean, version: string): OutputFile[] {
   const { name } = manifest;
   const objects = templateObjects(manifest);
   const values = useValues(objects, name);
@@ -34,7 +34,7 @@ export function helmFiles(manifest: ManifestFile, split: boolean, version: strin
   const content = contentHash(files.map(({ path, bytes }) => [path, bytes.toString()]));
   return [text('Chart.yaml', chartText(manifest, `${version}+${content}`)), ...files];
 
-  function text(path: string, content: string): FormFile {
+  function text(path: string, content: string): OutputFile {
     return { path: `${name}/${path}`, bytes: Buffer.from(content) };
   }
 }
@@ -42,7 +42,7 @@ export function helmFiles(manifest: ManifestFile, split: boolean, version: strin
 function chartText({ name, objects }: ManifestFile, version: string): string {
   const topology = new TopologyManifest(name, objects);
   const [, engineVersion = version] = /^v?(\d[\w.]*)/.exec(tagOf(topology.container('redis')?.image ?? '')) ?? [];
-  return `# ${MADE_BY}. The version ends in a hash of the chart's content; override it with helm package --version.
+  return `# ${GENERATED_MARK}. The version ends in a hash of the chart's content; override it with helm package --version.
 apiVersion: v2
 name: ${name}
 description: A topology of ${topology.setting('ENGINE') === 'valkey' ? 'Valkey' : 'Redis'} with Sentinel
@@ -54,7 +54,7 @@ kubeVersion: ">=1.29.0-0"
 }
 
 function helpersText(chart: string): string {
-  return `{{- /* ${MADE_BY}. */ -}}
+  return `{{- /* ${GENERATED_MARK}. */ -}}
 {{- /* The registry for all images, followed by a slash. The argument is the root context and the image's own prefix. */ -}}
 {{- define "${chart}.registry" -}}
 {{- $values := (first .).Values -}}

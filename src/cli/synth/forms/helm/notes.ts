@@ -1,5 +1,5 @@
 import { COMPONENT, TOPOLOGY } from '../../../../contract/labels.js';
-import { MADE_BY } from '../../../shared/dist.js';
+import { GENERATED_MARK } from '../../../shared/dist.js';
 import type { KubeObject } from '../../../shared/kubernetes.js';
 import { NAME } from './names.js';
 
@@ -7,7 +7,7 @@ import { NAME } from './names.js';
 export function notesText(objects: readonly KubeObject[]): string {
   const hasTest = objects.some(({ kind, metadata }) => kind === 'Job' && /-verify-/.test(metadata.name));
   return [
-    `{{- /* ${MADE_BY}. */ -}}`,
+    `{{- /* ${GENERATED_MARK}. */ -}}`,
     `The topology ${NAME} is being started in the namespace {{ .Release.Namespace }}.`,
     ...clientLines(objects),
     ...(hasTest ? ['', 'When its pods are ready, verify it and read the report:', ...verifyLines()] : []),

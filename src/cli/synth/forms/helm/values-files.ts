@@ -1,6 +1,6 @@
 import { GROUPS } from '../../../../constructs/topology/keys.js';
-import { LONGEST_TOPOLOGY_NAME } from '../../../../contract/names.js';
-import { MADE_BY } from '../../../shared/dist.js';
+import { MAX_TOPOLOGY_NAME_LENGTH } from '../../../../contract/names.js';
+import { GENERATED_MARK } from '../../../shared/dist.js';
 import type { Values } from './values.js';
 
 const QUANTITY = '^[0-9]+(\\.[0-9]+)?(m|k|Ki|M|Mi|G|Gi|T|Ti|P|Pi|E|Ei)?$';
@@ -9,7 +9,7 @@ const REGISTRY = { type: 'string', pattern: '^[A-Za-z0-9._:/-]*$' };
 /** The text of values.yaml. */
 export function valuesText({ name, cpu, storage }: Values): string {
   return [
-    `# ${MADE_BY}. Override values with -f or --set, because synth overwrites this file.`,
+    `# ${GENERATED_MARK}. Override values with -f or --set, because synth overwrites this file.`,
     '# For all other settings, edit the topology file and run synth again, which validates them.',
     '',
     '# The prefix of every object name. Changing it creates a new topology with empty volumes.',
@@ -49,7 +49,7 @@ export function valuesText({ name, cpu, storage }: Values): string {
 export function valuesSchema({ cpu, storage }: Values): object {
   const amount = { type: ['string', 'number'], pattern: QUANTITY };
   const own = {
-    name: { type: 'string', pattern: '^[a-z]([-a-z0-9]*[a-z0-9])?$', maxLength: LONGEST_TOPOLOGY_NAME },
+    name: { type: 'string', pattern: '^[a-z]([-a-z0-9]*[a-z0-9])?$', maxLength: MAX_TOPOLOGY_NAME_LENGTH },
     imageRegistry: REGISTRY,
     // A parent chart's `condition: NAME.enabled` reads this value.
     enabled: { type: 'boolean' },
@@ -66,7 +66,7 @@ export function valuesSchema({ cpu, storage }: Values): object {
   };
   return {
     $schema: 'http://json-schema.org/draft-07/schema#',
-    $comment: `${MADE_BY}.`,
+    $comment: `${GENERATED_MARK}.`,
     ...object({ ...refusals(), ...own }),
   };
 }

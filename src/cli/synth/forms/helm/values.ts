@@ -1,6 +1,6 @@
 import type { Container } from 'kubernetes-types/core/v1.js';
 import { COMPONENT } from '../../../../contract/labels.js';
-import { type Claim, containersOf, type KubeObject, podSpecsIn, type Workload } from '../../../shared/kubernetes.js';
+import { containersOf, type KubeObject, type Pvc, podSpecsIn, type Workload } from '../../../shared/kubernetes.js';
 
 /** The default values of the generated chart. */
 export interface Values {
@@ -14,7 +14,7 @@ export interface Values {
 type Tree<T> = Readonly<Record<string, Readonly<Record<string, T>>>>;
 
 /** The long-running components, whose CPU can be set through values. */
-const LASTING = ['server', 'sentinel', 'proxy'];
+const LONG_RUNNING = ['server', 'sentinel', 'proxy'];
 
 /**
  * Replaces the registry, CPU and storage settings in `objects` with template expressions, in place. Returns the
@@ -27,7 +27,7 @@ export function useValues(objects: readonly KubeObject[], name: string): Values 
     const component = object.metadata.labels?.[COMPONENT] ?? '';
     for (const container of podSpecsIn(object).flatMap(containersOf)) {
       container.image = container.image && imageFrom(container.image, name);
-      if (LASTING.includes(component)) useCpu(container, component, cpu);
+      if (LONG_RUNNING.includes(component)) useCpu(container, component, cpu);
     }
     if (object.kind !== 'StatefulSet') continue;
     for (const claim of (object as Workload).spec.volumeClaimTemplates ?? [])
@@ -61,7 +61,7 @@ function useCpu(
   if (Object.keys(given).length > 0) found[component] = { ...found[component], [name]: given };
 }
 
-function useStorage({ spec }: Claim, component: string): { size: string; className: string } {
+function useStorage({ spec }: Pvc, component: string): { size: string; className: string } {
   const { requests = {} } = spec.resources ?? {};
   const given = { size: requests.storage ?? '', className: spec.storageClassName ?? '' };
   requests.storage = `{{ ${place('storage', component, 'size')} }}`;

@@ -1,10 +1,10 @@
 import { event } from '../../events.js';
-import type { ServerInfo } from '../known.js';
+import type { ServerInfo } from '../observed-state.js';
 import { idle, type Order, type Step } from '../orders.js';
 import { hasData } from '../position.js';
 import { setAside } from '../start-orders.js';
 import { freshInfo, infoAt, runningInfo } from '../views.js';
-import { headOf, isHead, type ReceivingKnown, unconfirmedMembers } from './state.js';
+import { headOf, isHead, type ReceivingState, unconfirmedMembers } from './state.js';
 
 /** An order to start or to follow is not repeated sooner. */
 const REPEAT_ORDER_MS = 5000;
@@ -35,24 +35,24 @@ export interface ChainMemory {
  * | is a master, or follows the wrong server | all peers are still `new` or `receiving`   | rejoins the chain         |
  * | is the head                              | no link to the feeder for 30 s             | detaches from the feeder  |
  */
-export function decideChain(known: ReceivingKnown, memory: ChainMemory): Step<ChainMemory> {
-  const { now, plan, server } = known;
+export function decideChain(observed: ReceivingState, memory: ChainMemory): Step<ChainMemory> {
+  const { now, plan, server } = observed;
   const { orderedAt = Number.NEGATIVE_INFINITY } = memory;
-  const info = runningInfo(known);
-  const role = known.incarnation.record?.site?.role;
-  if (info?.role === 'master' && (role === 'demoted' || role === 'fenced')) return stopWrites(known, memory, role);
+  const info = runningInfo(observed);
+  const role = observed.incarnation.record?.site?.role;
+  if (info?.role === 'master' && (role === 'demoted' || role === 'fenced')) return stopWrites(observed, memory, role);
   if (orderedAt >= server.since && now - orderedAt < REPEAT_ORDER_MS) return idle(memory, 'an order is under way');
-  if (server.state === 'waiting') return startReplica(known);
+  if (server.state === 'waiting') return startReplica(observed);
   if (!info || info.loading) return idle({}, 'the server is not available');
-  const isMisplaced = info.role === 'master' || (info.master !== headOf(plan) && !isAttached(known, info));
+  const isMisplaced = info.role === 'master' || (info.master !== headOf(plan) && !isAttached(observed, info));
   // A feeder that attaches again restarts the timeout.
-  const hasLostFeeder = isAttached(known, info) && !info.linkUp && !info.syncing && !known.incarnation.pending;
+  const hasLostFeeder = isAttached(observed, info) && !info.linkUp && !info.syncing && !observed.incarnation.pending;
   if (!isMisplaced && !hasLostFeeder) return idle({}, 'the server is in the chain');
   const faultySince = memory.faultySince ?? now;
   if (isMisplaced) {
-    if (role && isDraining(known, info, faultySince)) return idle({ faultySince }, 'draining', { servers: 200 });
-    const missing = unconfirmedMembers(known, faultySince);
-    if (missing.length > 0 || infoAt(known) < faultySince) return idle({ faultySince }, 'asking for a promotion');
+    if (role && isDraining(observed, info, faultySince)) return idle({ faultySince }, 'draining', { servers: 200 });
+    const missing = unconfirmedMembers(observed, faultySince);
+    if (missing.length > 0 || infoAt(observed) < faultySince) return idle({ faultySince }, 'asking for a promotion');
   } else if (now - faultySince < FEEDER_TIMEOUT_MS) return idle({ faultySince }, 'waiting for the feeder');
   const reason = isMisplaced ? 'not-promoted' : 'feeder-lost';
   return {
@@ -60,12 +60,12 @@ export function decideChain(known: ReceivingKnown, memory: ChainMemory): Step<Ch
     orders: [{ do: 'follow', server: plan.me, master: headOf(plan) }],
     needs: {},
     why: reason,
-    say: [event('follow', { master: headOf(plan), reason })],
+    log: [event('follow', { master: headOf(plan), reason })],
   };
 }
 
 /** A master that becomes a replica keeps its replicas connected, so they still receive its last writes. */
-function stopWrites({ now, plan }: ReceivingKnown, memory: ChainMemory, role: string): Step<ChainMemory> {
+function stopWrites({ now, plan }: ReceivingState, memory: ChainMemory, role: string): Step<ChainMemory> {
   const { stoppedAt = Number.NEGATIVE_INFINITY } = memory;
   const step = { ...idle(memory, 'stopping writes', { own: 20 }), again: 20 };
   if (now - stoppedAt < REPEAT_STOP_MS) return step;
@@ -73,7 +73,7 @@ function stopWrites({ now, plan }: ReceivingKnown, memory: ChainMemory, role: st
     ...step,
     memory: { stoppedAt: now },
     orders: [{ do: 'follow', server: plan.me, master: plan.me }, { do: 'drop-clients' }, { do: 'unpause' }],
-    say: [event('demote', { reason: `site-${role}` })],
+    log: [event('demote', { reason: `site-${role}` })],
   };
 }
 
@@ -81,8 +81,8 @@ function stopWrites({ now, plan }: ReceivingKnown, memory: ChainMemory, role: st
  * Whether it is too early to rejoin the chain after a demotion. A replica first needs all writes of its old master, and a
  * head that still replicates from a member could overwrite that member with a full sync.
  */
-function isDraining(known: ReceivingKnown, info: ServerInfo, since: number): boolean {
-  const { plan, servers } = known;
+function isDraining(observed: ReceivingState, info: ServerInfo, since: number): boolean {
+  const { plan, servers } = observed;
   const master = freshInfo(servers.get(info.master), since);
   if (info.linkUp && (!master || master.role === 'master' || master.offset > info.offset)) return true;
   if (isHead(plan) || info.role === 'master') return false;
@@ -91,21 +91,21 @@ function isDraining(known: ReceivingKnown, info: ServerInfo, since: number): boo
 }
 
 /** Whether the server is the head and dials a feeder. A detached head follows its own address. */
-export function isAttached({ plan }: Pick<ReceivingKnown, 'plan'>, info: ServerInfo | undefined): boolean {
+export function isAttached({ plan }: Pick<ReceivingState, 'plan'>, info: ServerInfo | undefined): boolean {
   return isHead(plan) && info?.role === 'replica' && !plan.servers.includes(info.master);
 }
 
-function startReplica(known: ReceivingKnown): Step<ChainMemory> {
-  const { data, plan, now } = known;
+function startReplica(observed: ReceivingState): Step<ChainMemory> {
+  const { data, plan, now } = observed;
   if (data.there && data.foreign) return idle({}, `${data.fault}`);
   const master = headOf(plan);
-  const orders: Order[] = hasData(known) ? [] : [{ do: 'set-fact', fact: 'incomplete', holds: true }];
+  const orders: Order[] = hasData(observed) ? [] : [{ do: 'set-fact', fact: 'incomplete', holds: true }];
   orders.push({ do: 'start-server', as: 'replica', master, setAside: data.fault !== undefined });
   return {
     memory: { orderedAt: now },
     orders,
     needs: {},
     why: 'starts as a replica',
-    say: [event('start-replica', { master, reason: 'receiving', ...setAside(data.fault) })],
+    log: [event('start-replica', { master, reason: 'receiving', ...setAside(data.fault) })],
   };
 }

@@ -1,8 +1,8 @@
 import type { IncarnationRecord, LoadRecord, ReceiveOrder } from '../../../../contract/receiving.js';
 import { event } from '../../events.js';
-import type { PendingOrder, ServerInfo } from '../known.js';
+import type { PendingOrder, ServerInfo } from '../observed-state.js';
 import { idle } from '../orders.js';
-import { freshInfo, others, own } from '../views.js';
+import { freshInfo, localServer, otherServers } from '../views.js';
 import { isAttached } from './chain.js';
 import {
   type FeederOrderMemory,
@@ -16,7 +16,7 @@ import {
 } from './order-steps.js';
 import { save } from './phase.js';
 import { executeSiteOrder, isSiteOrder } from './site-orders.js';
-import { isHead, isPastReceiving, type ReceivingKnown } from './state.js';
+import { isHead, isPastReceiving, type ReceivingState } from './state.js';
 
 /** A promotion that takes longer gets the reply `promoting`, and the feeder repeats its order. */
 const REPLY_TIMEOUT_MS = 4000;
@@ -41,32 +41,32 @@ const NO_FEEDER = 'Server 0 has no link to the feeder.';
  * | `promote` |                                                                  | detaches, checks again, then records `promoting` |
  */
 export function decideFeederOrder(
-  known: ReceivingKnown,
+  observed: ReceivingState,
   memory: FeederOrderMemory,
   nextNumber: () => number,
 ): OrderStep {
-  const { pending, record, isSaving } = known.incarnation;
+  const { pending, record, isSaving } = observed.incarnation;
   if (!pending || !record) return idle({}, 'no order');
   const { order, receivedAt } = pending;
-  const isOverdue = known.now - receivedAt >= REPLY_TIMEOUT_MS;
+  const isOverdue = observed.now - receivedAt >= REPLY_TIMEOUT_MS;
   // A reply must not overtake a record that is being written, even if the disk is slow.
   if (isSaving) return idle(memory, 'writing to the volume');
   if (order.order === 'promote' && order.id === record.id && record.promotedOffset === order.offset) {
     return record.phase === 'active' || isOverdue ? reply(order) : { ...idle({}, 'promoting'), again: 100 };
   }
-  const refusal = whyRefused(known, record, pending);
+  const refusal = whyRefused(observed, record, pending);
   if (refusal) return reply(order, refusal);
-  const step = execute({ known, record, memory, receivedAt, nextNumber }, order);
+  const step = execute({ observed, record, memory, receivedAt, nextNumber }, order);
   return isOverdue && step.orders[0]?.do !== 'reply-to-feeder' ? reply(order, 'The order timed out.') : step;
 }
 
-function whyRefused(known: ReceivingKnown, record: IncarnationRecord, pending: PendingOrder): string | undefined {
+function whyRefused(observed: ReceivingState, record: IncarnationRecord, pending: PendingOrder): string | undefined {
   const { order, hasCurrentNonce } = pending;
   const isMigration = order.order === 'migration' && (record.phase === 'active' || record.phase === 'receiving');
   if (!isMigration && !isSiteOrder(order)) {
     if (record.phase !== 'receiving') return `The topology is ${record.phase}. Only a receiving topology accepts data.`;
-    if (!isHead(known.plan)) return 'Only the agent of server 0 accepts this order.';
-    const [active] = [...known.incarnation.peers].find(([, peer]) => isPastReceiving(peer.record)) ?? [];
+    if (!isHead(observed.plan)) return 'Only the agent of server 0 accepts this order.';
+    const [active] = [...observed.incarnation.peers].find(([, peer]) => isPastReceiving(peer.record)) ?? [];
     if (active) return `The member at ${active} is active, so it may hold live data.`;
     const { site } = record;
     if (site && !(order.order === 'attach' && site.role === 'standby' && order.source === site.follows)) {
@@ -109,53 +109,53 @@ function attach(context: OrderContext, order: OrderOf<'attach'>): OrderStep {
 }
 
 function followFeeder(context: OrderContext, order: OrderOf<'attach'>): OrderStep {
-  const { known, memory } = context;
+  const { observed, memory } = context;
   const { host, port } = order;
   if (!memory.command) {
-    const info = freshInfo(own(known), context.receivedAt);
+    const info = freshInfo(localServer(observed), context.receivedAt);
     if (!info || info.loading) return waitOrRefuse(context, order, 'Server 0 is not running, or is loading its files.');
     return send(context, (number) => ({ do: 'follow-feeder', host, port, number }));
   }
-  const result = known.results.get(memory.command.number);
+  const result = observed.results.get(memory.command.number);
   if (result !== undefined && result !== 'done') return reply(order, 'Server 0 did not accept REPLICAOF.');
-  const isSeen = result === 'done' && isAttached(known, freshInfo(own(known), memory.command.sentAt));
+  const isSeen = result === 'done' && isAttached(observed, freshInfo(localServer(observed), memory.command.sentAt));
   return isSeen ? reply(order) : poll(memory, 'attaching');
 }
 
 function recordLoad(context: OrderContext, order: OrderOf<'record'>): OrderStep {
-  const { known, record, receivedAt } = context;
+  const { observed, record, receivedAt } = context;
   if (JSON.stringify(order.load) === JSON.stringify(record.load)) return reply(order);
   if (order.load.state === 'complete' && record.load?.state !== 'complete') {
-    const info = freshInfo(own(known), receivedAt);
+    const info = freshInfo(localServer(observed), receivedAt);
     if (!info || !isInSync(info)) return waitOrRefuse(context, order, NO_FEEDER);
   }
   return saveLoad(record, order.load);
 }
 
 function promote(context: OrderContext, order: OrderOf<'promote'>): OrderStep {
-  const { known, record, memory, receivedAt } = context;
-  const { me } = known.plan;
+  const { observed, record, memory, receivedAt } = context;
+  const { me } = observed.plan;
   if (record.load?.state !== 'complete') return reply(order, 'The load is not complete.');
   if (!memory.command) {
-    const info = freshInfo(own(known), receivedAt);
-    const problem = info && isInSync(info) ? whyBehind(known, info, order.offset, receivedAt) : NO_FEEDER;
+    const info = freshInfo(localServer(observed), receivedAt);
+    const problem = info && isInSync(info) ? whyBehind(observed, info, order.offset, receivedAt) : NO_FEEDER;
     if (problem) return waitOrRefuse(context, order, problem);
     // From here on the feeder cannot start another full sync, so the second check stays true.
     return send(context, (number) => ({ do: 'follow', server: me, master: me, number }));
   }
-  const info = freshInfo(own(known), memory.command.sentAt);
-  if (!info || isAttached(known, info)) return poll(memory, 'detaching from the feeder');
-  const problem = whyBehind(known, info, order.offset, receivedAt);
+  const info = freshInfo(localServer(observed), memory.command.sentAt);
+  if (!info || isAttached(observed, info)) return poll(memory, 'detaching from the feeder');
+  const problem = whyBehind(observed, info, order.offset, receivedAt);
   if (problem) return reply(order, problem);
   return { ...save({ ...record, phase: 'promoting', promotedOffset: order.offset }, 'ordered-by-the-feeder'), memory };
 }
 
 /** Every server must hold the whole load, because any of them may be elected if the head fails during the promotion. */
-function whyBehind(known: ReceivingKnown, head: ServerInfo, offset: number, since: number): string | undefined {
-  const { plan } = known;
+function whyBehind(observed: ReceivingState, head: ServerInfo, offset: number, since: number): string | undefined {
+  const { plan } = observed;
   if (head.loading || head.offset < offset) return `Server 0 has not reached offset ${offset}.`;
-  for (const address of others(known)) {
-    const info = freshInfo(known.servers.get(address), since);
+  for (const address of otherServers(observed)) {
+    const info = freshInfo(observed.servers.get(address), since);
     const isListed = head.replicas.some((replica) => replica.address === address && replica.online);
     if (!isListed || !info || !isInSync(info) || info.offset < offset || info.priority <= 0) {
       return `Server ${plan.servers.indexOf(address)} is not in sync at offset ${offset}.`;
@@ -169,12 +169,12 @@ function isInSync({ linkUp, syncing, loading }: ServerInfo): boolean {
 }
 
 function saveLoad(record: IncarnationRecord, load: LoadRecord): OrderStep {
-  const say = [event('load', { state: load.state, source: load.source }, load.problem)];
+  const log = [event('load', { state: load.state, source: load.source }, load.problem)];
   return {
     memory: {},
     orders: [{ do: 'save-incarnation', record: { ...record, load } }],
     needs: {},
     why: 'saving',
-    say,
+    log,
   };
 }

@@ -7,7 +7,7 @@ import {
   isPastReceiving,
   newestSite,
   otherMembers,
-  type ReceivingKnown,
+  type ReceivingState,
   unconfirmedMembers,
   WATCH_PEERS,
 } from './state.js';
@@ -28,13 +28,13 @@ import {
  * | `receiving`    | a peer with the same ID, or every peer, is `promoting` or `active` | `active`; the head becomes `promoting` |
  * | `receiving`, not the head | the head has another load record              | copies it                          |
  */
-export function decidePhase(known: ReceivingKnown): Step<undefined> {
-  const { record, isSaving } = known.incarnation;
+export function decidePhase(observed: ReceivingState): Step<undefined> {
+  const { record, isSaving } = observed.incarnation;
   if (isSaving) return idle(undefined, 'writing the phase to the volume', WATCH_PEERS);
-  if (record?.phase === 'receiving') return whileReceiving(known, record);
-  if (hasHistory(known)) return save({ phase: 'active' }, 'volume-in-use');
-  if (record) return whileNew(known, record);
-  const isInspected = !known.plan.hasServer || known.server.state === 'waiting';
+  if (record?.phase === 'receiving') return whileReceiving(observed, record);
+  if (hasHistory(observed)) return save({ phase: 'active' }, 'volume-in-use');
+  if (record) return whileNew(observed, record);
+  const isInspected = !observed.plan.hasServer || observed.server.state === 'waiting';
   return isInspected ? save({ phase: 'new' }, 'empty-volume') : idle(undefined, 'inspecting the volume', WATCH_PEERS);
 }
 
@@ -42,25 +42,26 @@ export function decidePhase(known: ReceivingKnown): Step<undefined> {
  * Whether an empty volume must learn the phase before it starts anything. Peers count too, so that removing
  * `migrateFrom` or `restore` from the file does not end the receiving phase.
  */
-export function expectsToReceive({ incarnation }: ReceivingKnown): boolean {
+export function expectsToReceive({ incarnation }: ReceivingState): boolean {
   const records = [incarnation.record, ...[...incarnation.peers.values()].map(({ record }) => record)];
   return incarnation.mayReceive || records.some((record) => record?.id !== undefined && !isPastReceiving(record));
 }
 
-function hasHistory({ data, server, sentinelState }: ReceivingKnown): boolean {
+function hasHistory({ data, server, sentinelState }: ReceivingState): boolean {
   return data.there || server.state === 'running' || sentinelState.configEpoch > 0 || sentinelState.hadData;
 }
 
-function whileNew(known: ReceivingKnown, record: IncarnationRecord): Step<undefined> {
-  const { plan, incarnation } = known;
+function whileNew(observed: ReceivingState, record: IncarnationRecord): Step<undefined> {
+  const { plan, incarnation } = observed;
   const peers = [...incarnation.peers.values()].map((report) => report.record);
   const promoted = peers.find(isPastReceiving);
   if (promoted) return save({ ...promoted, phase: 'active', hasReceived: undefined }, 'peer-is-active');
-  if (!expectsToReceive(known)) return idle(undefined, 'no data is expected', WATCH_PEERS);
-  const missing = unconfirmedMembers(known);
+  if (!expectsToReceive(observed)) return idle(undefined, 'no data is expected', WATCH_PEERS);
+  const missing = unconfirmedMembers(observed);
   if (missing.length > 0)
     return wait(`the volume is empty, and the agents at ${missing.join(' ')} must report the phase`);
-  if (!isHead(plan)) return joinHead(known, record) ?? wait('the agent of server 0 has not proposed an incarnation ID');
+  if (!isHead(plan))
+    return joinHead(observed, record) ?? wait('the agent of server 0 has not proposed an incarnation ID');
   if (record.id === undefined) return save({ phase: 'new', id: incarnation.unusedId }, 'proposed');
   // A member that repeats the new ID can no longer receive a delayed promotion from the head's previous volume.
   const behind = otherMembers(plan).filter((address) => incarnation.peers.get(address)?.record.id !== record.id);
@@ -71,8 +72,8 @@ function whileNew(known: ReceivingKnown, record: IncarnationRecord): Step<undefi
   return save({ phase: 'receiving', id: record.id, load, hasReceived: true, site }, 'all-members-agree');
 }
 
-function whileReceiving(known: ReceivingKnown, record: IncarnationRecord): Step<undefined> {
-  const { plan, incarnation } = known;
+function whileReceiving(observed: ReceivingState, record: IncarnationRecord): Step<undefined> {
+  const { plan, incarnation } = observed;
   const promoted = [...incarnation.peers.values()].map((report) => report.record).filter(isPastReceiving);
   // A volume that is left over from another incarnation must not promote this one. But the ID may have changed
   // since the promotion, so all other members together count too.
@@ -89,14 +90,14 @@ function whileReceiving(known: ReceivingKnown, record: IncarnationRecord): Step<
     head.id === record.id &&
     JSON.stringify(head.load) !== JSON.stringify(record.load)
   ) {
-    return { ...save({ ...record, load: head.load }, 'copying the load record'), say: [] };
+    return { ...save({ ...record, load: head.load }, 'copying the load record'), log: [] };
   }
-  return joinHead(known, record) ?? idle(undefined, 'receiving', WATCH_PEERS);
+  return joinHead(observed, record) ?? idle(undefined, 'receiving', WATCH_PEERS);
 }
 
-function joinHead(known: ReceivingKnown, record: IncarnationRecord): Step<undefined> | undefined {
-  const head = known.incarnation.peers.get(headOf(known.plan))?.record;
-  if (head?.id === undefined || head.id === record.id || unconfirmedMembers(known).length > 0) return undefined;
+function joinHead(observed: ReceivingState, record: IncarnationRecord): Step<undefined> | undefined {
+  const head = observed.incarnation.peers.get(headOf(observed.plan))?.record;
+  if (head?.id === undefined || head.id === record.id || unconfirmedMembers(observed).length > 0) return undefined;
   const [load, site] = [head.load ?? record.load, newestSite([head, record])];
   return save({ phase: 'receiving', id: head.id, load, hasReceived: true, site }, 'joins-the-head');
 }
@@ -112,6 +113,6 @@ export function save(record: IncarnationRecord, reason: string): Step<undefined>
     orders: [{ do: 'save-incarnation', record }],
     needs: WATCH_PEERS,
     why: reason,
-    say: [event('incarnation', { phase: record.phase, id: record.id, reason })],
+    log: [event('incarnation', { phase: record.phase, id: record.id, reason })],
   };
 }

@@ -1,13 +1,13 @@
 import type { IncarnationRecord } from '../../../../contract/receiving.js';
 import { event } from '../../events.js';
-import type { Address, Known, ServerInfo } from '../known.js';
-import { idle, type Needs, type Order, type Step } from '../orders.js';
+import type { MemberAddress, ObservedState, ServerInfo } from '../observed-state.js';
+import { idle, type Order, type PollNeeds, type Step } from '../orders.js';
 import { hasData, hasReplicated } from '../position.js';
-import { freshInfo, freshView, infoAt, majority, others, own, runningInfo } from '../views.js';
+import { freshInfo, freshView, infoAt, localServer, majority, otherServers, runningInfo } from '../views.js';
 import { isAttached } from './chain.js';
 import { save } from './phase.js';
 import { asPromoting } from './site-orders.js';
-import { headOf, isHead, otherMembers, type ReceivingKnown, WATCH_PEERS } from './state.js';
+import { headOf, isHead, otherMembers, type ReceivingState, WATCH_PEERS } from './state.js';
 
 /** Epochs 0 and 1 would allow server 0 to start empty, so a promotion counts as the first failover. */
 const PROMOTION_EPOCH = 2;
@@ -17,7 +17,7 @@ const EPOCHS_PER_TERM = 1_000_000;
 const VIEW_MAX_AGE_MS = 500;
 const REPEAT_ORDER_MS = 1000;
 /** Clients are paused during a cutover, so the Sentinels are polled quickly while they start. */
-const POLL: Needs = { ...WATCH_PEERS, own: 0, sentinels: 10, reconnect: 10 };
+const POLL_NEEDS: PollNeeds = { ...WATCH_PEERS, own: 0, sentinels: 10, reconnect: 10 };
 
 export interface PromotionMemory {
   readonly last?: { readonly order: Order['do']; readonly at: number };
@@ -40,56 +40,57 @@ export interface PromotionMemory {
  * @param hasSynced the running server has been in sync with a feeder
  */
 export function decidePromotion(
-  known: ReceivingKnown,
+  observed: ReceivingState,
   record: IncarnationRecord,
   memory: PromotionMemory,
   hasSynced: boolean,
 ): Step<PromotionMemory> {
-  const { plan, now } = known;
-  const needs = record.site ? { ...POLL, servers: 100 } : POLL;
+  const { plan, now } = observed;
+  const needs = record.site ? { ...POLL_NEEDS, servers: 100 } : POLL_NEEDS;
   const wait = (why: string): Step<PromotionMemory> => ({ ...idle(memory, why, needs), again: 20 });
   const give = (order: Order, why: string): Step<PromotionMemory> => {
     const { last } = memory;
     if (last?.order === order.do && now - last.at < REPEAT_ORDER_MS) return wait(why);
-    const say = order.do === 'end-server' ? [event('ended-server', { reason: why })] : [];
-    return { ...wait(why), memory: { last: { order: order.do, at: now } }, orders: [order], say };
+    const log = order.do === 'end-server' ? [event('ended-server', { reason: why })] : [];
+    return { ...wait(why), memory: { last: { order: order.do, at: now } }, orders: [order], log };
   };
   const activate = (reason: string) => ({ ...save({ ...record, phase: 'active' }, reason), memory });
   // Once the topology is active, the same file would mean that data may be lost.
-  if (known.promoteOrdered) return { ...wait('promoting'), orders: [{ do: 'forget-promote' }] };
-  if (known.incarnation.isSaving) return wait('writing the phase to the volume');
-  const info = runningInfo(known);
+  if (observed.promoteOrdered) return { ...wait('promoting'), orders: [{ do: 'forget-promote' }] };
+  if (observed.incarnation.isSaving) return wait('writing the phase to the volume');
+  const info = runningInfo(observed);
   // A master needs the usual decisions at once, above all if it has just been cut off from its peers.
   if (info?.role === 'master') return activate('promoted');
-  if (!isRecordedByMajority(known)) {
+  if (!isRecordedByMajority(observed)) {
     return idle(memory, 'a majority of the members must record the promotion', WATCH_PEERS);
   }
-  if (known.server.state !== 'running') return activate('promoted-without-the-head');
+  if (observed.server.state !== 'running') return activate('promoted-without-the-head');
   const since = now - VIEW_MAX_AGE_MS;
-  const views = plan.sentinels.flatMap((address) => freshView(known.sentinels.get(address), since) ?? []);
+  const views = plan.sentinels.flatMap((address) => freshView(observed.sentinels.get(address), since) ?? []);
   if (views.some((view) => view.master !== plan.me || view.subjectivelyDown || view.failoverInProgress)) {
     return give({ do: 'end-server' }, 'failover-during-promotion');
   }
-  if (!info || info.loading || infoAt(known) < since) return wait('the server is not available');
-  const holdsLoad = record.load === undefined || hasSynced || holdsNewestData(known, info);
+  if (!info || info.loading || infoAt(observed) < since) return wait('the server is not available');
+  const holdsLoad = record.load === undefined || hasSynced || holdsNewestData(observed, info);
   // A server that fails to load a dump is left empty and without an offset, even if it was in sync before.
-  const isEmptied = record.site !== undefined && !hasReplicated(info) && isBehindReplica(known, info);
-  if (!holdsLoad || isEmptied || isAttached(known, info)) return give({ do: 'end-server' }, 'does-not-hold-the-load');
+  const isEmptied = record.site !== undefined && !hasReplicated(info) && isBehindReplica(observed, info);
+  if (!holdsLoad || isEmptied || isAttached(observed, info))
+    return give({ do: 'end-server' }, 'does-not-hold-the-load');
   if (views.length < majority(plan.sentinels.length)) return wait('a majority of the Sentinels must start');
   return give({ do: 'follow', server: plan.me }, 'promoting');
 }
 
 /** For a head that has not been in sync since it started, or since it was master. */
-function holdsNewestData(known: ReceivingKnown, info: ServerInfo): boolean {
-  if (known.incarnation.record?.site) {
-    if (isBehindReplica(known, info)) return false;
+function holdsNewestData(observed: ReceivingState, info: ServerInfo): boolean {
+  if (observed.incarnation.record?.site) {
+    if (isBehindReplica(observed, info)) return false;
     if (hasReplicated(info)) return true;
   }
-  return hasData(known) && !known.data.outdated;
+  return hasData(observed) && !observed.data.outdated;
 }
 
-function isBehindReplica(known: ReceivingKnown, head: ServerInfo): boolean {
-  const replicas = others(known).flatMap((address) => known.servers.get(address)?.info ?? []);
+function isBehindReplica(observed: ReceivingState, head: ServerInfo): boolean {
+  const replicas = otherServers(observed).flatMap((address) => observed.servers.get(address)?.info ?? []);
   return replicas.some(({ priority, offset }) => priority > 0 && offset > head.offset);
 }
 
@@ -97,9 +98,9 @@ function isBehindReplica(known: ReceivingKnown, head: ServerInfo): boolean {
  * Whether a majority of the servers, or of all members, has recorded the promotion. Separate Sentinels count, so that
  * one of two servers can finish a promotion without the other. The caller has recorded it itself.
  */
-export function isRecordedByMajority(known: ReceivingKnown): boolean {
-  const isActive = (address: Address) => known.incarnation.peers.get(address)?.record.phase === 'active';
-  return [others(known), otherMembers(known.plan)].some(
+export function isRecordedByMajority(observed: ReceivingState): boolean {
+  const isActive = (address: MemberAddress) => observed.incarnation.peers.get(address)?.record.phase === 'active';
+  return [otherServers(observed), otherMembers(observed.plan)].some(
     (peers) => peers.filter(isActive).length + 1 >= majority(peers.length + 1),
   );
 }
@@ -108,17 +109,17 @@ export function isRecordedByMajority(known: ReceivingKnown): boolean {
  * A person's `promote` ends the receiving phase with the data that the servers hold. It is refused while a feeder is
  * connected, because the source may still accept writes.
  */
-export function decideManualPromotion(known: ReceivingKnown, record: IncarnationRecord): Step<undefined> {
-  const { plan, incarnation, now } = known;
-  if (!known.promoteOrdered || incarnation.isSaving || incarnation.pending) return idle(undefined, 'not ordered');
-  const info = freshInfo(own(known), now - VIEW_MAX_AGE_MS);
+export function decideManualPromotion(observed: ReceivingState, record: IncarnationRecord): Step<undefined> {
+  const { plan, incarnation, now } = observed;
+  if (!observed.promoteOrdered || incarnation.isSaving || incarnation.pending) return idle(undefined, 'not ordered');
+  const info = freshInfo(localServer(observed), now - VIEW_MAX_AGE_MS);
   const wait = { ...idle(undefined, 'promoting', { own: 20 }), again: 20 };
   if (!isHead(plan) || info?.linkUp || info?.syncing) {
-    const say = [event('order-refused', { order: 'promote' }, 'This is not server 0, or a feeder is connected.')];
-    return { ...wait, orders: [{ do: 'forget-promote' }], say };
+    const log = [event('order-refused', { order: 'promote' }, 'This is not server 0, or a feeder is connected.')];
+    return { ...wait, orders: [{ do: 'forget-promote' }], log };
   }
-  if (known.server.state === 'running' && (!info || info.loading)) return wait;
-  if (isAttached(known, info)) return { ...wait, orders: [{ do: 'follow', server: plan.me, master: plan.me }] };
+  if (observed.server.state === 'running' && (!info || info.loading)) return wait;
+  if (isAttached(observed, info)) return { ...wait, orders: [{ do: 'follow', server: plan.me, master: plan.me }] };
   const { site } = record;
   if (!site) return save({ ...record, phase: 'promoting' }, 'ordered-by-a-person');
   const promoted = { version: site.version + 1, role: 'active', term: site.term + 1, pair: site.pair } as const;
@@ -129,11 +130,11 @@ export function decideManualPromotion(known: ReceivingKnown, record: Incarnation
  * Sets the master and epoch for a Sentinel that has not run since the topology was promoted. Such a Sentinel cannot
  * have voted, so it can start without waiting for the others.
  */
-export function withPromotedSentinel(known: Known): Known {
-  const { sentinelState, incarnation, plan } = known;
-  if (!incarnation?.record?.hasReceived) return known;
+export function withPromotedSentinel(observed: ObservedState): ObservedState {
+  const { sentinelState, incarnation, plan } = observed;
+  if (!incarnation?.record?.hasReceived) return observed;
   const firstOfTerm = EPOCHS_PER_TERM * ((incarnation.record.site?.term ?? 1) - 1);
-  if (sentinelState.configEpoch > firstOfTerm) return known;
+  if (sentinelState.configEpoch > firstOfTerm) return observed;
   const configEpoch = firstOfTerm + PROMOTION_EPOCH;
-  return { ...known, sentinelState: { ...sentinelState, master: headOf(plan), configEpoch } };
+  return { ...observed, sentinelState: { ...sentinelState, master: headOf(plan), configEpoch } };
 }

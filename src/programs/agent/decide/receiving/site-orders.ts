@@ -1,6 +1,6 @@
 import type { IncarnationRecord, ReceiveOrder } from '../../../../contract/receiving.js';
 import type { SiteRecord } from '../../../../contract/site.js';
-import { freshInfo, own } from '../views.js';
+import { freshInfo, localServer } from '../views.js';
 import { type OrderContext, type OrderOf, type OrderStep, poll, reply, send, waitOrRefuse } from './order-steps.js';
 import { save } from './phase.js';
 import { isHead } from './state.js';
@@ -27,13 +27,13 @@ export function isSiteOrder(order: ReceiveOrder): order is SiteOrder {
  * | `keep-dump`   |                                                             | gives `dump.rdb` a second name          |
  */
 export function executeSiteOrder(context: OrderContext, order: SiteOrder): OrderStep {
-  if (!context.known.incarnation.isSite) return reply(order, "This pod's topology has no 'standbyOf'.");
+  if (!context.observed.incarnation.isSite) return reply(order, "This pod's topology has no 'standbyOf'.");
   if (order.order === 'site') return changeSite(context, order);
   return order.order === 'keep-dump' ? keepDump(context, order) : reply(order);
 }
 
 function changeSite(context: OrderContext, order: OrderOf<'site'>): OrderStep {
-  const { known, record } = context;
+  const { observed, record } = context;
   const { site } = order;
   if (JSON.stringify(site) === JSON.stringify(record.site)) return reply(order);
   if (site.version !== (record.site?.version ?? 0) + 1) return reply(order, 'The site has changed in the meantime.');
@@ -43,19 +43,19 @@ function changeSite(context: OrderContext, order: OrderOf<'site'>): OrderStep {
     const isFirst = site.role === 'active' && !record.site;
     return isFirst ? store({ ...record, site }) : reply(order, 'An active site can only be demoted or fenced.');
   }
-  if (record.phase !== 'receiving' || !isHead(known.plan)) {
+  if (record.phase !== 'receiving' || !isHead(observed.plan)) {
     return reply(order, 'Only the agent of server 0 changes the role of a read-only site.');
   }
   if (site.role === 'active') return detach(context, order) ?? store(asPromoting(record, site));
   // The time of the last sync changes every 10 s, which is not worth a line in the log.
-  return { ...store({ ...record, site }), ...(site.role === record.site?.role && { say: [] }) };
+  return { ...store({ ...record, site }), ...(site.role === record.site?.role && { log: [] }) };
 }
 
 /** @returns undefined once the head is detached, so that no full sync can start during the promotion */
 function detach(context: OrderContext, order: SiteOrder): OrderStep | undefined {
-  const { known, memory, receivedAt } = context;
-  const { me } = known.plan;
-  const info = freshInfo(own(known), memory.command?.sentAt ?? receivedAt);
+  const { observed, memory, receivedAt } = context;
+  const { me } = observed.plan;
+  const info = freshInfo(localServer(observed), memory.command?.sentAt ?? receivedAt);
   if (info?.master === me && !info.loading) return undefined;
   if (memory.command) return poll(memory, 'detaching from the bridge');
   if (!info || info.loading) return waitOrRefuse(context, order, 'Server 0 is not running, or is loading its data.');
@@ -63,10 +63,10 @@ function detach(context: OrderContext, order: SiteOrder): OrderStep | undefined 
 }
 
 function keepDump(context: OrderContext, order: OrderOf<'keep-dump'>): OrderStep {
-  const { known, record, memory } = context;
+  const { observed, record, memory } = context;
   if (record.phase !== 'receiving') return reply(order, 'The site is not read-only.');
   if (!memory.command) return send(context, (number) => ({ do: 'keep-dump', file: order.file, number }));
-  const result = known.results.get(memory.command.number);
+  const result = observed.results.get(memory.command.number);
   if (result === undefined) return poll(memory, 'keeping the dump');
   return reply(order, result === 'done' ? undefined : "The dump could not be kept. See the agent's log.");
 }

@@ -1,10 +1,10 @@
 import type { IncarnationRecord } from '../../../../contract/receiving.js';
-import type { Known } from '../known.js';
+import type { ObservedState } from '../observed-state.js';
 import { idle, type Step } from '../orders.js';
-import { freshInfo, others } from '../views.js';
+import { freshInfo, otherServers } from '../views.js';
 import { save } from './phase.js';
 import { asReadOnly } from './site-orders.js';
-import { isHead, isPastReceiving, newestSite, type ReceivingKnown, WATCH_PEERS } from './state.js';
+import { isHead, isPastReceiving, newestSite, type ReceivingState, WATCH_PEERS } from './state.js';
 
 /** After a full outage, the bridge's pod gets this long to start and to reach the other site. */
 const BRIDGE_TIMEOUT_MS = 30_000;
@@ -23,47 +23,48 @@ const LACKS_STANDBY_OF =
  * | with a read-only role     | `active` or `promoting`  | `receiving`, only if the file has `standbyOf`   |
  * | any other                 |                          | copies it                                       |
  */
-export function decideSite(known: ReceivingKnown): Step<undefined> {
-  const { record, isSaving, isSite } = known.incarnation;
-  const nothing = idle(undefined, 'no newer site record', isSite ? WATCH_PEERS : undefined);
-  if (!record || record.phase === 'new' || isSaving) return nothing;
-  const peers = relatives(known, record);
+export function decideSite(observed: ReceivingState): Step<undefined> {
+  const { record, isSaving, isSite } = observed.incarnation;
+  const noAction = idle(undefined, 'no newer site record', isSite ? WATCH_PEERS : undefined);
+  if (!record || record.phase === 'new' || isSaving) return noAction;
+  const peers = relatedPeers(observed, record);
   const site = newestSite([record, ...peers]);
-  if (!site || site === record.site) return nothing;
+  if (!site || site === record.site) return noAction;
   const reason = `site-${site.role}`;
-  if ((site.role === 'active') === isPastReceiving(record)) return { ...save({ ...record, site }, reason), say: [] };
-  if (site.role !== 'active') return isSite ? save(asReadOnly(record, site), reason) : nothing;
+  if ((site.role === 'active') === isPastReceiving(record)) return { ...save({ ...record, site }, reason), log: [] };
+  if (site.role !== 'active') return isSite ? save(asReadOnly(record, site), reason) : noAction;
   const { load } = peers.find((peer) => peer.site === site) ?? {};
-  return save({ ...record, phase: isHead(known.plan) ? 'promoting' : 'active', load, site }, reason);
+  return save({ ...record, phase: isHead(observed.plan) ? 'promoting' : 'active', load, site }, reason);
 }
 
-function relatives({ incarnation }: ReceivingKnown, { id, site }: IncarnationRecord): IncarnationRecord[] {
+function relatedPeers({ incarnation }: ReceivingState, { id, site }: IncarnationRecord): IncarnationRecord[] {
   const records = [...incarnation.peers.values()].map(({ record }) => record);
   return records.filter((peer) => peer.id === id || (site?.pair !== undefined && peer.site?.pair === site.pair));
 }
 
 /** Treats members that have missed a demotion as if they did not reply, so that their phase cannot undo it. */
-export function withoutOutdatedPeers(known: ReceivingKnown): ReceivingKnown {
-  const { record, peers } = known.incarnation;
+export function withoutOutdatedPeers(observed: ReceivingState): ReceivingState {
+  const { record, peers } = observed.incarnation;
   const newest = newestSite([record, ...[...peers.values()].map((peer) => peer.record)]);
-  if (!newest) return known;
+  if (!newest) return observed;
   const isCurrent = (peer: IncarnationRecord) => newest.role === 'active' || !isPastReceiving(peer);
   const current = new Map([...peers].filter(([, peer]) => isCurrent(peer.record)));
-  return { ...known, incarnation: { ...known.incarnation, peers: current } };
+  return { ...observed, incarnation: { ...observed.incarnation, peers: current } };
 }
 
 /**
  * Keeps the server of an active site from starting while the other site may have been promoted.
  * @returns undefined if the usual start decision applies
  */
-export function holdStart<Memory>(known: Known, memory: Memory): Step<Memory> | undefined {
-  const { incarnation, server, now } = known;
+export function holdStart<Memory>(observed: ObservedState, memory: Memory): Step<Memory> | undefined {
+  const { incarnation, server, now } = observed;
   if (!incarnation?.record?.site || incarnation.isFormerSite || server.state !== 'waiting') return undefined;
   // A GitOps tool may have applied a file from before `standbyOf`, which has no bridge that could fence this site.
   if (!incarnation.isSite) return { ...idle(memory, LACKS_STANDBY_OF), again: 1000 };
   const { startAllowedAt = Number.NEGATIVE_INFINITY } = incarnation;
   if (startAllowedAt >= server.since || now - server.since >= BRIDGE_TIMEOUT_MS) return undefined;
-  if (others(known).some((address) => freshInfo(known.servers.get(address), now - REPLY_MAX_AGE_MS))) return undefined;
+  if (otherServers(observed).some((address) => freshInfo(observed.servers.get(address), now - REPLY_MAX_AGE_MS)))
+    return undefined;
   const why = `all servers are down, so the bridge gets ${BRIDGE_TIMEOUT_MS / 1000} s to check the term of the other site`;
   return { ...idle(memory, why, { servers: 200 }), again: 100 };
 }

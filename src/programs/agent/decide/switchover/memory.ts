@@ -1,6 +1,6 @@
 import type { SwitchoverResult } from '../../../../contract/switchover.js';
-import type { ReceivedSwitchover } from '../known.js';
-import type { Election, Promoted } from '../memory.js';
+import type { CompletedPromotion, Election } from '../memory.js';
+import type { ReceivedSwitchover } from '../observed-state.js';
 
 export interface SwitchoverMemory {
   /** The request that is in progress. */
@@ -24,5 +24,5 @@ export interface ResumeMemory {
   /** The earliest time for the next election. */
   readonly notBefore?: number;
   /** The announcement that this server is still the master. */
-  readonly announced?: Promoted;
+  readonly announced?: CompletedPromotion;
 }

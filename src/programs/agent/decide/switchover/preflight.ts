@@ -1,6 +1,6 @@
 import { SWITCHOVER_EXPIRY_MS } from '../../../../contract/switchover.js';
-import type { Address, Known, ReceivedSwitchover } from '../known.js';
-import { freshInfo, majority, masterOfSentinels, others, own } from '../views.js';
+import type { MemberAddress, ObservedState, ReceivedSwitchover } from '../observed-state.js';
+import { freshInfo, localServer, majority, otherServers, reportedMaster } from '../views.js';
 import type { Preflight } from './memory.js';
 
 /** How long to wait for replies, and for a replica to catch up. Writes continue in the meantime. */
@@ -9,36 +9,40 @@ const PREFLIGHT_TIMEOUT_MS = 3000;
 const MAX_LAG_MS = 100;
 
 export type PreflightStep =
-  | { readonly outcome: 'passed'; readonly candidates: readonly Address[] }
+  | { readonly outcome: 'passed'; readonly candidates: readonly MemberAddress[] }
   | { readonly outcome: 'waiting'; readonly preflight: Preflight; readonly reason: string }
   | { readonly outcome: 'refused'; readonly reason: string };
 
 /** Checks that a switchover can succeed, without changing anything. */
-export function stepPreflight(known: Known, request: ReceivedSwitchover, preflight: Preflight): PreflightStep {
-  const { now, plan } = known;
+export function stepPreflight(
+  observed: ObservedState,
+  request: ReceivedSwitchover,
+  preflight: Preflight,
+): PreflightStep {
+  const { now, plan } = observed;
   const { since } = preflight;
   const wait = (reason: string, next = preflight): PreflightStep =>
     now - since < PREFLIGHT_TIMEOUT_MS ? { outcome: 'waiting', preflight: next, reason } : refuse(reason);
-  if (known.realNow - request.madeAt > SWITCHOVER_EXPIRY_MS) return refuse('the request has expired');
+  if (observed.realNow - request.madeAt > SWITCHOVER_EXPIRY_MS) return refuse('the request has expired');
   const target = request.to === undefined ? undefined : plan.servers[request.to];
   if (request.to !== undefined && target === undefined) return refuse(`there is no server ${request.to}`);
   if (target === plan.me) return refuse(`server ${request.to} cannot switch over to itself`);
 
-  const master = own(known);
+  const master = localServer(observed);
   const info = freshInfo(master, since);
   if (!master || !info) return wait('the master does not reply');
   if (info.role !== 'master') return refuse('this server is no longer the master');
-  const named = masterOfSentinels(known, since);
-  if (named.answered < majority(plan.sentinels.length)) return wait('no majority of the Sentinels replies');
-  if (named.master !== plan.me || named.epoch !== request.epoch || named.failoverInProgress) {
+  const reported = reportedMaster(observed, since);
+  if (reported.answered < majority(plan.sentinels.length)) return wait('no majority of the Sentinels replies');
+  if (reported.master !== plan.me || reported.epoch !== request.epoch || reported.failoverInProgress) {
     return refuse('a failover or another switchover has started since the request was made');
   }
 
   const { checkpoint: previous } = preflight;
   const isRecent = previous !== undefined && now - previous.at <= MAX_LAG_MS;
   const checkpoint = isRecent ? previous : { offset: info.offset, at: master.infoAt };
-  const replicas = target === undefined ? others(known) : [target];
-  const problems = replicas.map((address) => problemOf(known, address, since, checkpoint.offset));
+  const replicas = target === undefined ? otherServers(observed) : [target];
+  const problems = replicas.map((address) => problemOf(observed, address, since, checkpoint.offset));
   const candidates = replicas.filter((_, index) => problems[index] === undefined);
   if (candidates.length > 0) return { outcome: 'passed', candidates };
   return wait(problems.join(', and '), { since, checkpoint });
@@ -49,7 +53,12 @@ function refuse(reason: string): PreflightStep {
 }
 
 /** Returns the reason why a replica cannot be promoted now, or undefined if it can. */
-function problemOf({ plan, servers }: Known, address: Address, since: number, offset: number): string | undefined {
+function problemOf(
+  { plan, servers }: ObservedState,
+  address: MemberAddress,
+  since: number,
+  offset: number,
+): string | undefined {
   const server = `server ${plan.servers.indexOf(address)}`;
   const info = freshInfo(servers.get(address), since);
   if (!info) return `${server} does not reply`;

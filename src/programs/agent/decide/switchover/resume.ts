@@ -1,13 +1,13 @@
 import { event } from '../../events.js';
 import { newElection, stepElection } from '../election.js';
-import type { Known } from '../known.js';
+import { newCompletedPromotion, repeatAnnouncement } from '../failover.js';
 import type { Memory } from '../memory.js';
+import type { ObservedState } from '../observed-state.js';
 import { idle, type Step } from '../orders.js';
-import { newPromoted, tellAgain } from '../switch.js';
-import { majority, masterOfSentinels, runningInfo } from '../views.js';
+import { majority, reportedMaster, runningInfo } from '../views.js';
 
 const ELECTION_RETRY_MS = 500;
-const POLL_MS = 50;
+const RESUME_POLL_MS = 50;
 
 export type ResumeState = Pick<Memory, 'resume' | 'durable'>;
 
@@ -25,27 +25,27 @@ export type ResumeState = Pick<Memory, 'resume' | 'durable'>;
  * | is master, and the Sentinels report it in the new epoch | allows the fence to be lifted |
  */
 export function decideResume(
-  known: Known,
+  observed: ObservedState,
   state: ResumeState,
   isSwitchingOver: boolean,
   nextNumber: () => number,
 ): Step<ResumeState> {
   const { switchoverEpoch } = state.durable;
   if (switchoverEpoch === undefined) return idle(state, 'no switchover has paused writes');
-  const role = runningInfo(known)?.role;
-  if (role === 'replica') return unpause(known, state, nextNumber);
+  const role = runningInfo(observed)?.role;
+  if (role === 'replica') return unpause(observed, state, nextNumber);
   if (role === undefined || isSwitchingOver) return idle({ ...state, resume: {} }, 'writes stay paused');
   const fenced = state.durable.fenced ? state : { ...state, durable: { ...state.durable, fenced: true } };
-  return confirmMaster(known, fenced, switchoverEpoch, nextNumber);
+  return confirmMaster(observed, fenced, switchoverEpoch, nextNumber);
 }
 
-function unpause(known: Known, state: ResumeState, nextNumber: () => number): Step<ResumeState> {
+function unpause(observed: ObservedState, state: ResumeState, nextNumber: () => number): Step<ResumeState> {
   const { unpause: pending } = state.resume;
-  const result = pending === undefined ? undefined : known.results.get(pending);
+  const result = pending === undefined ? undefined : observed.results.get(pending);
   if (result === 'done') return idle(resumed(state), 'the pause has ended');
   if (pending !== undefined) {
     const next = result === undefined ? state : { ...state, resume: {} };
-    return { ...idle(next, 'ending the pause'), again: POLL_MS };
+    return { ...idle(next, 'ending the pause'), again: RESUME_POLL_MS };
   }
   const number = nextNumber();
   return {
@@ -54,29 +54,34 @@ function unpause(known: Known, state: ResumeState, nextNumber: () => number): St
   };
 }
 
-function confirmMaster(known: Known, state: ResumeState, after: number, nextNumber: () => number): Step<ResumeState> {
-  const { now, plan } = known;
+function confirmMaster(
+  observed: ObservedState,
+  state: ResumeState,
+  after: number,
+  nextNumber: () => number,
+): Step<ResumeState> {
+  const { now, plan } = observed;
   const { election, notBefore = now, announced } = state.resume;
   const waiting = (resume: ResumeState['resume'], why: string): Step<ResumeState> => ({
-    ...idle({ ...state, resume }, why, { sentinels: POLL_MS }),
-    again: POLL_MS,
+    ...idle({ ...state, resume }, why, { sentinels: RESUME_POLL_MS }),
+    again: RESUME_POLL_MS,
   });
   if (announced) {
-    const { master, epoch, votes } = masterOfSentinels(known, announced.since);
+    const { master, epoch, votes } = reportedMaster(observed, announced.since);
     if (master === plan.me && epoch >= announced.epoch && votes >= majority(plan.sentinels.length)) {
-      return { ...idle(resumed(state), 'still the master'), say: [event('switchover-rolled-back', { epoch })] };
+      return { ...idle(resumed(state), 'still the master'), log: [event('switchover-rolled-back', { epoch })] };
     }
-    const { promoted, orders } = tellAgain(known, announced, nextNumber);
+    const { promoted, orders } = repeatAnnouncement(observed, announced, nextNumber);
     return { ...waiting({ announced: promoted }, 'announcing this server'), orders };
   }
   if (now < notBefore) return waiting(state.resume, 'waiting for another election');
-  const step = stepElection(known, election ?? newElection(known, plan.me, after), nextNumber);
+  const step = stepElection(observed, election ?? newElection(observed, plan.me, after), nextNumber);
   if (step.outcome === 'lost') return waiting({ notBefore: now + ELECTION_RETRY_MS }, step.why);
   if (step.outcome === 'going') {
     return { ...waiting({ election: step.election }, step.why), orders: step.orders, needs: step.needs };
   }
   return {
-    ...waiting({ announced: newPromoted(known, plan.me, step.epoch) }, 'announcing this server'),
+    ...waiting({ announced: newCompletedPromotion(observed, plan.me, step.epoch) }, 'announcing this server'),
     orders: [{ do: 'announce', master: plan.me, epoch: step.epoch, number: nextNumber() }],
   };
 }

@@ -1,17 +1,17 @@
 import type { SwitchoverResult } from '../../../../contract/switchover.js';
 import { event } from '../../events.js';
-import { startElection, stepHandOver } from '../hand-over.js';
-import type { HandOverMemory } from '../hand-over-memory.js';
-import type { Known, ReceivedSwitchover } from '../known.js';
 import type { Memory } from '../memory.js';
-import { idle, type Step, within } from '../orders.js';
-import { masterOfSentinels } from '../views.js';
+import type { ObservedState, ReceivedSwitchover } from '../observed-state.js';
+import { idle, type Step, withMemory } from '../orders.js';
+import type { SwitchoverPhase } from '../switchover-phases.js';
+import { startElection, stepSwitchover } from '../switchover-steps.js';
+import { reportedMaster } from '../views.js';
 import type { Preflight } from './memory.js';
 import { stepPreflight } from './preflight.js';
 
 /** The preflight checks found the replica in sync, so a longer wait with writes paused means that it has failed. */
 const CATCH_UP_TIMEOUT_MS = 1000;
-const RESULTS_KEPT = 4;
+const MAX_RESULTS = 4;
 
 export type SwitchoverState = Pick<Memory, 'switchover' | 'handOver' | 'durable'>;
 
@@ -30,50 +30,50 @@ export type SwitchoverState = Pick<Memory, 'switchover' | 'handOver' | 'durable'
  * | is in progress | the replica does not catch up in 1 s, or its promotion is not confirmed | aborts it |
  */
 export function decideSwitchover(
-  known: Known,
+  observed: ObservedState,
   state: SwitchoverState,
   nextNumber: () => number,
 ): Step<SwitchoverState> {
   const { switchover } = state;
   const { request, preflight, results } = switchover;
-  const received = known.switchover;
+  const received = observed.switchover;
   if (received && received.id !== request?.id && !results?.some(({ id }) => id === received.id)) {
-    const reason = request ? 'another switchover is in progress' : whyUnavailable(known, state);
+    const reason = request ? 'another switchover is in progress' : whyUnavailable(observed, state);
     if (reason !== undefined) return report(state, { id: received.id, outcome: 'refused', reason });
-    const accepted = { ...state, switchover: { results, request: received, preflight: { since: known.now } } };
-    return check(known, accepted, received, accepted.switchover.preflight);
+    const accepted = { ...state, switchover: { results, request: received, preflight: { since: observed.now } } };
+    return check(observed, accepted, received, accepted.switchover.preflight);
   }
   if (!request) return idle(state, 'no request');
-  return preflight ? check(known, state, request, preflight) : proceed(known, state, request, nextNumber);
+  return preflight ? check(observed, state, request, preflight) : proceed(observed, state, request, nextNumber);
 }
 
-function whyUnavailable(known: Known, { durable }: SwitchoverState): string | undefined {
-  if (known.handOverAsked !== undefined) return 'the pod is stopping, and switches over by itself';
+function whyUnavailable(observed: ObservedState, { durable }: SwitchoverState): string | undefined {
+  if (observed.handOverAsked !== undefined) return 'the pod is stopping, and switches over by itself';
   return durable.fenced || durable.switchoverEpoch !== undefined ? 'writes are paused on this server' : undefined;
 }
 
 function check(
-  known: Known,
+  observed: ObservedState,
   state: SwitchoverState,
   request: ReceivedSwitchover,
   preflight: Preflight,
 ): Step<SwitchoverState> {
   const { id } = request;
-  const unavailable = whyUnavailable(known, state);
+  const unavailable = whyUnavailable(observed, state);
   if (unavailable !== undefined) return finish(state, { id, outcome: 'refused', reason: unavailable });
-  const step = stepPreflight(known, request, preflight);
+  const step = stepPreflight(observed, request, preflight);
   if (step.outcome === 'refused') return finish(state, { id, outcome: 'refused', reason: step.reason });
   if (step.outcome === 'waiting') {
     const next = { ...state, switchover: { ...state.switchover, preflight: step.preflight } };
     return { ...idle(next, step.reason, { own: 20, servers: 20, sentinels: 20 }), again: 20 };
   }
-  const started = startElection(known, state.handOver, step.candidates);
+  const started = startElection(observed, state.handOver, step.candidates);
   const switchover = { ...state.switchover, preflight: undefined };
-  return within(started, { ...state, switchover, handOver: started.memory });
+  return withMemory(started, { ...state, switchover, handOver: started.memory });
 }
 
 function proceed(
-  known: Known,
+  observed: ObservedState,
   state: SwitchoverState,
   { id }: ReceivedSwitchover,
   nextNumber: () => number,
@@ -81,27 +81,27 @@ function proceed(
   const before = state.handOver;
   const fail = (reason: string) =>
     finish(state, { id, outcome: before.phase === 'elect' ? 'refused' : 'aborted', reason });
-  if (before.phase === 'catch-up' && known.now - before.since >= CATCH_UP_TIMEOUT_MS) {
+  if (before.phase === 'catch-up' && observed.now - before.since >= CATCH_UP_TIMEOUT_MS) {
     return fail(`the replica did not catch up within ${CATCH_UP_TIMEOUT_MS / 1000} s`);
   }
-  const step = stepHandOver(known, before, nextNumber);
+  const step = stepSwitchover(observed, before, nextNumber);
   const after = step.memory;
   if (after.phase === 'by-sentinel') return fail('the promotion was not confirmed in time');
   if (after.phase === 'over') {
-    const result = resultOf(known, id, before);
-    return result ? { ...finish(state, result), say: step.say } : fail(step.why);
+    const result = resultOf(observed, id, before);
+    return result ? { ...finish(state, result), log: step.log } : fail(step.why);
   }
-  if (after.phase !== 'pause' || before.phase === 'pause') return within(step, { ...state, handOver: after });
+  if (after.phase !== 'pause' || before.phase === 'pause') return withMemory(step, { ...state, handOver: after });
   if (after.epoch === undefined) return fail('the Sentinels did not elect this agent');
-  return within(step, { ...state, handOver: after, durable: { ...state.durable, switchoverEpoch: after.epoch } });
+  return withMemory(step, { ...state, handOver: after, durable: { ...state.durable, switchoverEpoch: after.epoch } });
 }
 
 /** Returns a result only if a majority of the Sentinels reports the promoted replica as master. */
-function resultOf(known: Known, id: string, last: HandOverMemory): SwitchoverResult | undefined {
+function resultOf(observed: ObservedState, id: string, last: SwitchoverPhase): SwitchoverResult | undefined {
   if (last.phase !== 'agree') return undefined;
-  const { servers, sentinels } = known.plan;
-  const named = masterOfSentinels(known, last.since);
-  if (named.master !== last.heir || named.votes <= sentinels.length / 2) return undefined;
+  const { servers, sentinels } = observed.plan;
+  const reported = reportedMaster(observed, last.since);
+  if (reported.master !== last.heir || reported.votes <= sentinels.length / 2) return undefined;
   return { id, outcome: 'switched', master: servers.indexOf(last.heir), writesPausedMs: last.lastMs ?? 0 };
 }
 
@@ -113,7 +113,7 @@ function finish({ switchover, handOver, durable }: SwitchoverState, result: Swit
 }
 
 function report(state: SwitchoverState, result: SwitchoverResult): Step<SwitchoverState> {
-  const results = [result, ...(state.switchover.results ?? [])].slice(0, RESULTS_KEPT);
-  const say = result.outcome === 'switched' ? [] : [event(`switchover-${result.outcome}`, {}, result.reason)];
-  return { ...idle({ ...state, switchover: { ...state.switchover, results } }, result.outcome), say, again: 1 };
+  const results = [result, ...(state.switchover.results ?? [])].slice(0, MAX_RESULTS);
+  const log = result.outcome === 'switched' ? [] : [event(`switchover-${result.outcome}`, {}, result.reason)];
+  return { ...idle({ ...state, switchover: { ...state.switchover, results } }, result.outcome), log, again: 1 };
 }

@@ -120,7 +120,7 @@ export class History {
   }
 
   /** Simulates a switchover between two pods at minute `at`. */
-  handOver(at: number, from: string, to: string): this {
+  switchOver(at: number, from: string, to: string): this {
     const pods = { [from]: 0, [to]: 1 };
     for (const [pod, isMaster] of Object.entries(pods)) {
       // The new master is scraped 30 seconds later than the old one.

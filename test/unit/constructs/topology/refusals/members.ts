@@ -8,49 +8,52 @@ export const MEMBERS: readonly Refusal[] = [
     fault: 'one server',
     props: { servers: 1, sentinels: separate(3), writeSafety: { minReplicasToWrite: 0 } },
     path: ['servers'],
-    says: "'servers' must be a whole number of at least 2, got 1. Use 3, or 2 with separate Sentinels. A failover needs a replica to promote.",
+    message:
+      "'servers' must be a whole number of at least 2, got 1. Use 3, or 2 with separate Sentinels. A failover needs a replica to promote.",
   },
   {
     fault: 'a fractional number of servers',
     props: { servers: 3.5 },
     path: ['servers'],
-    says: /whole number .* got 3\.5/,
+    message: /whole number .* got 3\.5/,
   },
   {
     fault: 'four servers with a Sentinel each',
     props: { servers: 4 },
     path: ['servers'],
-    says: /^'servers' must be an odd number of at least 3, got 4\. Use 5 servers.* a majority of them must survive the loss of one pod/,
+    message:
+      /^'servers' must be an odd number of at least 3, got 4\. Use 5 servers.* a majority of them must survive the loss of one pod/,
   },
   {
     fault: 'two separate Sentinels',
     props: { sentinels: separate(2) },
     path: ['sentinels', 'separate', 'count'],
-    says: "'sentinels' must be an odd number of at least 3, got 2. Use 3. A majority must survive the loss of one Sentinel",
+    message:
+      "'sentinels' must be an odd number of at least 3, got 2. Use 3. A majority must survive the loss of one Sentinel",
   },
   {
     fault: 'six separate Sentinels',
     props: { sentinels: separate(6) },
     path: ['sentinels', 'separate', 'count'],
-    says: /got 6\. Use 7/,
+    message: /got 6\. Use 7/,
   },
   {
     fault: 'one separate Sentinel',
     props: { sentinels: separate(1) },
     path: ['sentinels', 'separate', 'count'],
-    says: /got 1\. Use 3/,
+    message: /got 1\. Use 3/,
   },
   {
     fault: 'a quorum below a majority',
     props: { servers: 5, quorum: 2 },
     path: ['quorum'],
-    says: /must be a majority of the 5 Sentinels \(3 to 5\), got 2/,
+    message: /must be a majority of the 5 Sentinels \(3 to 5\), got 2/,
   },
   {
     fault: 'a quorum above the number of Sentinels',
     props: { quorum: 4 },
     path: ['quorum'],
-    says: /\(2 to 3\), got 4/,
+    message: /\(2 to 3\), got 4/,
   },
-  { fault: 'a fractional quorum', props: { quorum: 2.5 }, path: ['quorum'], says: /got 2\.5/ },
+  { fault: 'a fractional quorum', props: { quorum: 2.5 }, path: ['quorum'], message: /got 2\.5/ },
 ];

@@ -5,5 +5,5 @@ export interface Refusal {
   readonly fault: string;
   readonly props: RedisSentinelProps;
   readonly path: readonly (string | number)[];
-  readonly says: string | RegExp;
+  readonly message: string | RegExp;
 }

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { Scene } from './known.js';
 import { playAgent } from './play.js';
+import { Scene } from './scene.js';
 
 /** How long the agent runs before the measurement starts, in milliseconds. */
 const SETTLE_MS = 5000;
@@ -9,7 +9,7 @@ function idle(me: string, props = {}) {
   const scene = new Scene({ me, ...props });
   const play = playAgent(scene, { seenAsMaster: me === 's0', linked: me !== 's0' }).run(SETTLE_MS);
   play.given.length = 0;
-  play.said.length = 0;
+  play.logged.length = 0;
   play.decisions = 0;
   for (const kind in scene.asked) scene.asked[kind] = 0;
   play.run(60_000);
@@ -32,7 +32,7 @@ describe('an idle, healthy topology', () => {
       expect(play.orders()).toEqual(marks);
       // An idle master still writes marks, so that its file has a position even after an AOF rewrite.
       expect(marks.length).toBeLessThanOrEqual(me === 's0' ? 6 : 0);
-      expect(play.said).toEqual([]);
+      expect(play.logged).toEqual([]);
       for (const [kind, count] of Object.entries(asked)) {
         expect(scene.asked[kind] ?? 0, kind).toBeLessThanOrEqual(count + 2);
         if (count > 0) expect(scene.asked[kind] ?? 0, kind).toBeGreaterThanOrEqual(count * 0.9);

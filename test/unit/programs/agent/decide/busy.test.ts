@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
 import { busyDownAfter, busyReplyMs, decideBusy } from '../../../../../src/programs/agent/decide/busy.js';
 import type { BusyMemory } from '../../../../../src/programs/agent/decide/memory.js';
-import { counter, Scene, type SceneProps } from './known.js';
 import { Play, playAgent } from './play.js';
+import { counter, Scene, type SceneProps } from './scene.js';
 
 /** Creates a scenario in which the local server replies BUSY. */
 function busy(props: SceneProps = {}, seenAsMaster = true): Play<BusyMemory> {
@@ -11,7 +11,7 @@ function busy(props: SceneProps = {}, seenAsMaster = true): Play<BusyMemory> {
   scene.runsScript = true;
   scene.ask('info', scene.plan.me);
   const next = counter();
-  return new Play<BusyMemory>(scene, {}, (known, memory) => decideBusy(known, memory, seenAsMaster, next));
+  return new Play<BusyMemory>(scene, {}, (observed, memory) => decideBusy(observed, memory, seenAsMaster, next));
 }
 
 /** Lists the issued commands, each with its time in seconds. */

@@ -1,23 +1,27 @@
 import { describe, expect, it } from 'vitest';
-import { decideCandidacy, STAND_FOR_MS, type Standing } from '../../../../../src/programs/agent/decide/candidacy.js';
-import type { Position } from '../../../../../src/programs/agent/decide/known.js';
-import type { Durable } from '../../../../../src/programs/agent/decide/memory.js';
-import { UNTOLD } from '../../../../../src/programs/agent/decide/position.js';
-import { counter, EPOCH, NEVER_LET_IN, Scene, type SceneProps } from './known.js';
+import {
+  CANDIDACY_WAIT_MS,
+  type CandidacyState,
+  decideCandidacy,
+} from '../../../../../src/programs/agent/decide/candidacy.js';
+import type { DurableMemory } from '../../../../../src/programs/agent/decide/memory.js';
+import type { DataPosition } from '../../../../../src/programs/agent/decide/observed-state.js';
+import { UNKNOWN_POSITION } from '../../../../../src/programs/agent/decide/position.js';
 import { Play, playAgent } from './play.js';
+import { counter, EPOCH, NEVER_AUTHENTICATED, Scene, type SceneProps } from './scene.js';
 
 const WAIT_MS = 30_000;
-const POSITION: Position = { epoch: EPOCH, offset: 1000, bytes: 50 };
-const NOTHING: Position = { epoch: 0, offset: 0, bytes: 0 };
+const POSITION: DataPosition = { epoch: EPOCH, offset: 1000, bytes: 50 };
+const NOTHING: DataPosition = { epoch: 0, offset: 0, bytes: 0 };
 
-function play(scene: Scene, durable: Partial<Durable> = {}): Play<Standing> {
+function play(scene: Scene, durable: Partial<DurableMemory> = {}): Play<CandidacyState> {
   const next = counter();
-  const memory: Standing = {
+  const memory: CandidacyState = {
     candidacy: {},
     durable: { seenAsMaster: false, linked: false, fenced: false, patient: false, ...durable },
   };
-  return new Play(scene, memory, (known, before) => {
-    const step = decideCandidacy(known, before, next);
+  return new Play(scene, memory, (observed, before) => {
+    const step = decideCandidacy(observed, before, next);
     return { ...step, needs: { own: 1000, ...step.needs } };
   });
 }
@@ -29,18 +33,18 @@ function play(scene: Scene, durable: Partial<Durable> = {}): Play<Standing> {
 function abandoned(props: SceneProps = {}): Scene {
   return new Scene({ me: 's1', ...props })
     .says('s0', 'refused')
-    .says('s1', NEVER_LET_IN)
-    .says('s2', NEVER_LET_IN)
+    .says('s1', NEVER_AUTHENTICATED)
+    .says('s2', NEVER_AUTHENTICATED)
     .forget()
     .advance(10);
 }
 
 /** Creates a scenario in which s1 and s2 are both candidates. */
 function standing(
-  mine: Position = POSITION,
-  scenario: Position | undefined = POSITION,
+  mine: DataPosition = POSITION,
+  scenario: DataPosition | undefined = POSITION,
   props: SceneProps = {},
-): Play<Standing> {
+): Play<CandidacyState> {
   const scene = abandoned(props).shows('s1', mine).shows('s2', scenario);
   return play(scene, { candidate: { position: mine } });
 }
@@ -52,7 +56,7 @@ describe('a replica that has never synced', () => {
     expect(scenario.at).toBeGreaterThanOrEqual(WAIT_MS);
     expect(scenario.at).toBeLessThan(WAIT_MS + 1500);
     expect(scenario.orders()).toEqual([{ do: 'show-position', position: POSITION }]);
-    expect(scenario.said).toEqual(['candidate master=s0 position=5/1000/50 reason=never-let-in afterMs=30000']);
+    expect(scenario.logged).toEqual(['candidate master=s0 position=5/1000/50 reason=never-let-in afterMs=30000']);
   });
 
   it.each<[string, (scene: Scene) => void]>([
@@ -99,7 +103,7 @@ describe('a replica that has never synced', () => {
     const scenario = play(scene);
     scenario.until(() => scenario.memory.durable.candidate !== undefined, 5000);
     expect(scenario.at).toBeLessThan(1500);
-    expect(scenario.said[0]).toBe('candidate master=s0 position=5/1000/50 reason=ordered-by-a-person');
+    expect(scenario.logged[0]).toBe('candidate master=s0 position=5/1000/50 reason=ordered-by-a-person');
   });
 
   it('does not become a candidate on manual promotion if its master is alive but busy', () => {
@@ -108,8 +112,8 @@ describe('a replica that has never synced', () => {
     expect(play(scene).run(60_000).orders()).toEqual([]);
   });
 
-  it.each<[string, SceneProps, Position]>([
-    ['publishes an unknown position if its file predates a full sync', {}, UNTOLD],
+  it.each<[string, SceneProps, DataPosition]>([
+    ['publishes an unknown position if its file predates a full sync', {}, UNKNOWN_POSITION],
     ['publishes the position of an outdated file if whenAbandoned is promote', { whenAbandoned: 'promote' }, POSITION],
   ])('%s', (_, props, position) => {
     const scene = abandoned(props);
@@ -133,19 +137,19 @@ describe('a candidate', () => {
   it('that is the most up to date is elected after 10 s, promotes itself and announces the result', () => {
     const scenario = standing();
     scenario.until(() => scenario.orders('announce').length > 0, 60_000);
-    expect(scenario.at).toBeGreaterThanOrEqual(STAND_FOR_MS);
-    expect(scenario.at).toBeLessThan(STAND_FOR_MS + 1500);
+    expect(scenario.at).toBeGreaterThanOrEqual(CANDIDACY_WAIT_MS);
+    expect(scenario.at).toBeLessThan(CANDIDACY_WAIT_MS + 1500);
     expect(scenario.orders().slice(0, 3)).toMatchObject([
       { do: 'ask-votes', old: 's0', epoch: 6 },
       { do: 'follow', server: 's1' },
       { do: 'announce', master: 's1', epoch: 6 },
     ]);
-    expect(scenario.said[0]).toBe(
+    expect(scenario.logged[0]).toBe(
       'candidate-chosen reason=most-up-to-date position=5/1000/50 loss=what-only-servers-that-are-away-hold',
     );
   });
 
-  it.each<[string, Position, Position]>([
+  it.each<[string, DataPosition, DataPosition]>([
     ['a newer epoch', { epoch: 4, offset: 9000, bytes: 900 }, { epoch: 5, offset: 10, bytes: 0 }],
     ['a later mark', { epoch: 5, offset: 1000, bytes: 900 }, { epoch: 5, offset: 1001, bytes: 0 }],
     ['more bytes after the mark', { epoch: 5, offset: 1000, bytes: 50 }, { epoch: 5, offset: 1000, bytes: 51 }],
@@ -165,7 +169,7 @@ describe('a candidate', () => {
     );
   });
 
-  it.each<[string, (scenario: Play<Standing>) => void, string]>([
+  it.each<[string, (scenario: Play<CandidacyState>) => void, string]>([
     ['the candidates are not a majority', ({ scene }) => scene.shows('s2', undefined), '1 of 3 servers are up'],
     ['the other candidate is down', ({ scene }) => scene.says('s2', 'refused'), '1 of 3 servers are up'],
     ['the other candidate does not reply', ({ scene }) => scene.says('s2', 'silent'), '1 of 3 servers are up'],
@@ -184,7 +188,7 @@ describe('a candidate', () => {
     expect(scenario.why).toContain(why);
   });
 
-  it.each<[string, Position, Position, number, boolean]>([
+  it.each<[string, DataPosition, DataPosition, number, boolean]>([
     ['all positions are known and in the latest epoch', POSITION, POSITION, EPOCH, true],
     ['one position is unknown', POSITION, NOTHING, EPOCH, false],
     ['the Sentinels report a newer epoch', POSITION, POSITION, EPOCH + 1, false],
@@ -205,7 +209,7 @@ describe('a candidate', () => {
     scenario.scene.promoteOrdered = true;
     scenario.until(() => scenario.orders('announce').length > 0, 30_000);
     expect(scenario.at).toBeLessThan(2500);
-    expect(scenario.said[0]).toContain('candidate-chosen reason=ordered');
+    expect(scenario.logged[0]).toContain('candidate-chosen reason=ordered');
   });
 
   it('is not promoted manually while another server is master', () => {
@@ -217,20 +221,20 @@ describe('a candidate', () => {
   it('waits for INFO from the server that the Sentinels now report, even if that server has withdrawn its candidacy', () => {
     const further = { ...POSITION, bytes: POSITION.bytes + 1 };
     const standingNow = standing(POSITION, further, { whenAbandoned: 'promote' });
-    standingNow.scene.shows('s0', NOTHING).says('s0', NEVER_LET_IN);
-    const { scene, memory } = standingNow.run(STAND_FOR_MS + 500);
+    standingNow.scene.shows('s0', NOTHING).says('s0', NEVER_AUTHENTICATED);
+    const { scene, memory } = standingNow.run(CANDIDACY_WAIT_MS + 500);
     scene
       .says('s2', { role: 'master' })
       .shows('s2', undefined)
       .sentinelsSay({ master: 's2', epoch: EPOCH + 1 });
     for (const sentinel of scene.plan.sentinels) scene.ask('view', sentinel);
-    const named = decideCandidacy(scene.advance(10).known(), memory, counter());
+    const named = decideCandidacy(scene.advance(10).observed(), memory, counter());
     for (const server of scene.plan.servers) scene.ask('position', server);
-    const scenario = decideCandidacy(scene.advance(10).known(), named.memory, counter());
+    const scenario = decideCandidacy(scene.advance(10).observed(), named.memory, counter());
     expect(scenario.orders).toEqual([]);
     expect(scenario.why).toBe('querying s2, which the Sentinels report as master');
     scene.ask('info', 's2');
-    expect(decideCandidacy(scene.advance(10).known(), scenario.memory, counter()).why).toBe('s2 is master');
+    expect(decideCandidacy(scene.advance(10).observed(), scenario.memory, counter()).why).toBe('s2 is master');
   });
 
   it('withdraws when its master is back and the replication link is up', () => {
@@ -242,7 +246,7 @@ describe('a candidate', () => {
   });
 
   it('does not count a candidate that has just exited', () => {
-    const scenario = standing().run(STAND_FOR_MS - 1000);
+    const scenario = standing().run(CANDIDACY_WAIT_MS - 1000);
     scenario.scene.says('s2', 'refused');
     expect(scenario.run(2000).orders()).toEqual([]);
   });
@@ -252,7 +256,7 @@ describe('a candidate', () => {
     scenario.votes = () => undefined;
     scenario.run(20_000);
     expect(scenario.orders('ask-votes').length).toBeGreaterThanOrEqual(3);
-    expect(scenario.said.filter((line) => line.startsWith('switch-lost'))).toHaveLength(1);
+    expect(scenario.logged.filter((line) => line.startsWith('switch-lost'))).toHaveLength(1);
   });
 
   it('sends few requests while it waits for an operator', () => {
@@ -270,7 +274,7 @@ describe('candidacy in the complete agent', () => {
     const scenario = playAgent(scene).run(5000);
     scene.shows('s2', POSITION);
     scenario.until(() => scenario.orders('announce').length > 0, 120_000);
-    expect(scenario.at).toBeLessThan(WAIT_MS + STAND_FOR_MS + 5000);
+    expect(scenario.at).toBeLessThan(WAIT_MS + CANDIDACY_WAIT_MS + 5000);
     scenario.run(2000);
     expect(scenario.memory.durable).toMatchObject({ seenAsMaster: true, candidate: undefined });
   });
@@ -286,14 +290,14 @@ describe('candidacy in the complete agent', () => {
     };
     scenario.until(() => scenario.orders('announce').length > 0, 120_000);
     expect(scenario.orders('start-server')).toMatchObject([{ as: 'candidate' }]);
-    expect(scenario.at).toBeLessThan(WAIT_MS + STAND_FOR_MS + 5000);
+    expect(scenario.at).toBeLessThan(WAIT_MS + CANDIDACY_WAIT_MS + 5000);
   });
 
   it('makes a demoted master a candidate if the new master fails before the first sync', () => {
     const scene = new Scene({ me: 's1' }).says('s1', { role: 'master' }).sentinelsSay({ master: 's1' }).askAll();
     const scenario = playAgent(scene, { linked: true }).run(2000);
-    scene.says('s2', NEVER_LET_IN).says('s0', 'refused').sentinelsSay({ master: 's0', epoch: 6 });
-    scene.says('s1', { ...NEVER_LET_IN, master: 's0' });
+    scene.says('s2', NEVER_AUTHENTICATED).says('s0', 'refused').sentinelsSay({ master: 's0', epoch: 6 });
+    scene.says('s1', { ...NEVER_AUTHENTICATED, master: 's0' });
     scenario.run(WAIT_MS + 5000);
     expect(scenario.orders('show-position')).toHaveLength(1);
   });
@@ -301,7 +305,7 @@ describe('candidacy in the complete agent', () => {
   it('logs every 30 s why it is waiting for an operator', () => {
     const scene = abandoned().shows('s1', POSITION).shows('s2', NOTHING);
     const scenario = playAgent(scene, { candidate: { position: POSITION } }).run(95_000);
-    const lines = scenario.said.filter((line) => line.includes('Bring the last master back'));
+    const lines = scenario.logged.filter((line) => line.includes('Bring the last master back'));
     expect(lines.length).toBeGreaterThanOrEqual(3);
     expect(lines.length).toBeLessThanOrEqual(4);
   });

@@ -1,13 +1,13 @@
 import { describe, expect, it } from 'vitest';
 import { decideCrash } from '../../../../../src/programs/agent/decide/crash.js';
 import type { CrashMemory } from '../../../../../src/programs/agent/decide/memory.js';
-import { counter, ORPHAN, Scene, type SceneProps } from './known.js';
 import { Play, playAgent } from './play.js';
+import { counter, ORPHAN, Scene, type SceneProps } from './scene.js';
 
 function play(scene: Scene, isHandedOver = false): Play<CrashMemory> {
   const next = counter();
-  return new Play<CrashMemory>(scene, { slow: [] }, (known, memory) => {
-    const step = decideCrash(known, memory, next, isHandedOver);
+  return new Play<CrashMemory>(scene, { slow: [] }, (observed, memory) => {
+    const step = decideCrash(observed, memory, next, isHandedOver);
     return { ...step, needs: { own: 200, ...step.needs } };
   });
 }
@@ -37,7 +37,7 @@ describe('a crashed server that Sentinel still reports as master', () => {
       { server: 's1', master: 's2' },
     ]);
     expect(scenario.orders('announce')).toMatchObject([{ master: 's2', epoch: 6 }]);
-    expect(scenario.said).toEqual([
+    expect(scenario.logged).toEqual([
       expect.stringMatching(/^switched to=s2 epoch=6 offset=1001 reason=server-gone afterMs=\d+$/),
     ]);
     expect(scenario.memory.lastMs).toBeLessThan(300);
@@ -88,7 +88,7 @@ describe('a crashed server that Sentinel still reports as master', () => {
     const scene = crashed().sentinelsSay({ master: 's1', epoch: 6 });
     const scenario = play(scene).run(1000);
     expect(scenario.orders()).toEqual([]);
-    expect(scenario.said).toEqual([]);
+    expect(scenario.logged).toEqual([]);
   });
 
   it('is not replaced until every replication link is down, because only then are the offsets final', () => {
@@ -134,7 +134,7 @@ describe('a crashed server that Sentinel still reports as master', () => {
     scenario.votes = () => undefined;
     scenario.run(4000);
     expect(scenario.orders('ask-votes').length).toBeGreaterThanOrEqual(2);
-    expect(scenario.said).toEqual(['switch-lost to=s1 reason=0-of-3-Sentinels-vote']);
+    expect(scenario.logged).toEqual(['switch-lost to=s1 reason=0-of-3-Sentinels-vote']);
   });
 });
 
@@ -209,7 +209,7 @@ describe('the promotion', () => {
     expect(scenario.orders('announce')).toEqual([]);
     scenario.run(3000);
     expect(scenario.orders('announce')).toEqual([]);
-    expect(scenario.said[0]).toBe(
+    expect(scenario.logged[0]).toBe(
       `switch-lost to=s1 reason=${result === 'refused' ? 's1-refuses-to-be-promoted' : 's1-does-not-answer'}`,
     );
   });

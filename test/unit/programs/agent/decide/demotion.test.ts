@@ -1,13 +1,13 @@
 import { describe, expect, it } from 'vitest';
 import { decideDemotion } from '../../../../../src/programs/agent/decide/demotion.js';
 import type { DemotionMemory } from '../../../../../src/programs/agent/decide/memory.js';
-import { ORPHAN, Scene } from './known.js';
 import { Play, playAgent } from './play.js';
+import { ORPHAN, Scene } from './scene.js';
 
 /** Runs only the demotion decision, with the polling that the rest of a master's agent requests. */
 function play(scene: Scene, undisturbed = true): Play<DemotionMemory> {
-  return new Play<DemotionMemory>(scene, {}, (known, memory) => {
-    const step = decideDemotion(known, memory, undisturbed);
+  return new Play<DemotionMemory>(scene, {}, (observed, memory) => {
+    const step = decideDemotion(observed, memory, undisturbed);
     return { ...step, needs: { own: 1000, sentinels: 1000, ...step.needs } };
   });
 }
@@ -26,7 +26,7 @@ describe('a master that was replaced', () => {
   it('replicates from the new master and disconnects its clients', () => {
     const scenario = play(replaced()).run(3000);
     expect(scenario.orders()).toEqual(FOLLOWS);
-    expect(scenario.said).toEqual(['demote newMaster=s1 epoch=6']);
+    expect(scenario.logged).toEqual(['demote newMaster=s1 epoch=6']);
   });
 
   it('is demoted within 0.5 s, but only after two Sentinel polls 0.2 s apart', () => {
@@ -128,8 +128,8 @@ describe('a replica', () => {
 
   /** Runs only the demotion decision, with a replica's polling. */
   function playReplica(scene: Scene): Play<DemotionMemory> {
-    return new Play<DemotionMemory>(scene, {}, (known, memory) => {
-      const step = decideDemotion(known, memory, true);
+    return new Play<DemotionMemory>(scene, {}, (observed, memory) => {
+      const step = decideDemotion(observed, memory, true);
       return { ...step, needs: { own: 1000, nearest: 1000, ...step.needs } };
     });
   }
@@ -137,7 +137,7 @@ describe('a replica', () => {
   it('that missed the failover follows the new master and keeps its clients', () => {
     const scenario = playReplica(untold()).run(3000);
     expect(scenario.orders()).toEqual([{ do: 'follow', server: 's2', master: 's1' }]);
-    expect(scenario.said).toEqual(['follow newMaster=s1 epoch=6']);
+    expect(scenario.logged).toEqual(['follow newMaster=s1 epoch=6']);
   });
 
   it.each<[string, () => Scene]>([
@@ -203,7 +203,7 @@ describe('a replica that has detached from its master for an election', () => {
   /** Creates a scenario in which s2 has detached by replicating from itself. */
   const left = (followed?: string) => {
     const scene = new Scene({ me: 's2' }).says('s2', { ...ORPHAN, master: 's2' }).askAll();
-    return new Play<DemotionMemory>(scene, {}, (known, memory) => decideDemotion(known, memory, true, followed));
+    return new Play<DemotionMemory>(scene, {}, (observed, memory) => decideDemotion(observed, memory, true, followed));
   };
 
   it.each([

@@ -1,13 +1,13 @@
 import { describe, expect, it } from 'vitest';
 import { decideDisagreement } from '../../../../../src/programs/agent/decide/disagreement.js';
 import type { DisagreementMemory } from '../../../../../src/programs/agent/decide/memory.js';
-import { counter, EPOCH, Scene, type SceneProps } from './known.js';
 import { Play, playAgent } from './play.js';
+import { counter, EPOCH, Scene, type SceneProps } from './scene.js';
 
 function play(scene: Scene, undisturbed = true): Play<DisagreementMemory> {
   const next = counter();
-  return new Play<DisagreementMemory>(scene, {}, (known, memory) => {
-    const step = decideDisagreement(known, memory, undisturbed, next);
+  return new Play<DisagreementMemory>(scene, {}, (observed, memory) => {
+    const step = decideDisagreement(observed, memory, undisturbed, next);
     return { ...step, needs: { own: 1000, ...step.needs } };
   });
 }
@@ -39,7 +39,7 @@ describe('a master when the Sentinels report two masters in one epoch', () => {
     scenario.run(20_000);
     expect(scenario.orders()).toMatchObject(SETTLES);
     expect(scenario.orders('ask-votes')[0]).not.toHaveProperty('old', expect.anything());
-    expect(scenario.said).toEqual([`settled-disagreement epoch=${EPOCH + 1} named=s0,s1`]);
+    expect(scenario.logged).toEqual([`settled-disagreement epoch=${EPOCH + 1} named=s0,s1`]);
     for (const sentinel of scene.plan.sentinels) expect(scene.viewOf(sentinel)).toMatchObject({ master: 's0' });
   });
 
@@ -71,7 +71,7 @@ describe('a master when the Sentinels report two masters in one epoch', () => {
   it('logs once and waits for an operator if the other server is also master', () => {
     const scenario = play(torn(['q2']).says('s1', { role: 'master' })).run(60_000);
     expect(scenario.orders()).toEqual([]);
-    expect(scenario.said).toEqual(['sentinels-disagree named=s0,s1 reason=s1-may-be-master']);
+    expect(scenario.logged).toEqual(['sentinels-disagree named=s0,s1 reason=s1-may-be-master']);
   });
 
   it.each<[string, (scene: Scene) => Scene]>([
@@ -81,7 +81,7 @@ describe('a master when the Sentinels report two masters in one epoch', () => {
   ])('waits for an operator if it has no majority and the other server %s', (_, change) => {
     const scenario = play(change(torn(['q1', 'q2']))).run(30_000);
     expect(scenario.orders()).toEqual([]);
-    expect(scenario.said).toHaveLength(1);
+    expect(scenario.logged).toHaveLength(1);
   });
 
   it('does not wait for a reply from the other server if it has a majority', () => {

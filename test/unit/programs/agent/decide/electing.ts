@@ -1,7 +1,7 @@
 import { type ElectionStep, newElection, stepElection } from '../../../../../src/programs/agent/decide/election.js';
 import type { Election } from '../../../../../src/programs/agent/decide/memory.js';
-import { counter, type Scene } from './known.js';
 import { Play } from './play.js';
+import { counter, type Scene } from './scene.js';
 
 export interface Electing {
   readonly election: Election;
@@ -10,10 +10,10 @@ export interface Electing {
 
 export function play(scene: Scene): Play<Electing> {
   const next = counter();
-  const memory: Electing = { election: newElection(scene.known(), 's0') };
-  return new Play(scene, memory, (known, before) => {
+  const memory: Electing = { election: newElection(scene.observed(), 's0') };
+  return new Play(scene, memory, (observed, before) => {
     if (before.outcome) return { memory: before, orders: [], needs: {}, why: '' };
-    const step = stepElection(known, before.election, next);
+    const step = stepElection(observed, before.election, next);
     if (step.outcome !== 'going') return { memory: { ...before, outcome: step }, orders: [], needs: {}, why: '' };
     return { ...step, memory: { election: step.election }, again: 20 };
   });

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { MINE, NOBODY, outcomeOf, play } from './electing.js';
-import { Scene } from './known.js';
+import { Scene } from './scene.js';
 
 describe('an outvoted agent', () => {
   it('retries in the epoch after the later epoch that a Sentinel has voted in', () => {

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { MINE, outcomeOf, play } from './electing.js';
-import { Scene, type SceneProps } from './known.js';
+import { Scene, type SceneProps } from './scene.js';
 
 describe('an election by an agent', () => {
   it('requests votes from all Sentinels in the next epoch, and is won with a majority', () => {

@@ -1,17 +1,17 @@
 import { describe, expect, it } from 'vitest';
-import { decideFence, type Fenced } from '../../../../../src/programs/agent/decide/fence.js';
-import type { Durable } from '../../../../../src/programs/agent/decide/memory.js';
-import { EPOCH, OFFSET, Scene, type SceneProps } from './known.js';
+import { decideFence, type FenceState } from '../../../../../src/programs/agent/decide/fence.js';
+import type { DurableMemory } from '../../../../../src/programs/agent/decide/memory.js';
 import { Play, playAgent } from './play.js';
+import { EPOCH, OFFSET, Scene, type SceneProps } from './scene.js';
 
 const BUSY_REPLICA_MS = 30_000;
 
-function play(scene: Scene, durable: Partial<Durable> = {}, undisturbed = true): Play<Fenced> {
-  const memory: Fenced = {
+function play(scene: Scene, durable: Partial<DurableMemory> = {}, undisturbed = true): Play<FenceState> {
+  const memory: FenceState = {
     fence: {},
     durable: { seenAsMaster: true, linked: false, fenced: false, patient: false, ...durable },
   };
-  return new Play(scene, memory, (known, before) => decideFence(known, before, undisturbed));
+  return new Play(scene, memory, (observed, before) => decideFence(observed, before, undisturbed));
 }
 
 /**
@@ -55,7 +55,7 @@ describe('the fence of a strict master', () => {
     const scenario = play(scene).run(6000);
     scene.sentinelsSay({ subjectivelyDown: true }, sentinels);
     scene.askAll();
-    expect(scenario.run(1000).said).toEqual(said);
+    expect(scenario.run(1000).logged).toEqual(said);
   });
 
   it.each<[string, (scene: Scene) => void, boolean]>([
@@ -93,7 +93,7 @@ describe('the fence of a strict master', () => {
     scenario.run(3000);
     expect(scenario.orders('pause').length > 0).toBe(fenced);
     expect(scenario.memory.durable.fenced).toBe(fenced);
-    expect(scenario.said).toEqual(
+    expect(scenario.logged).toEqual(
       fenced ? ['fenced answering=1 of=3 reason=too-few-replicas-confirm-and-no-majority-answers'] : [],
     );
   });
@@ -225,13 +225,13 @@ describe('the fence of a strict master', () => {
 });
 
 describe('paused writes', () => {
-  function fenced(): Play<Fenced> {
+  function fenced(): Play<FenceState> {
     const scene = new Scene();
     const scenario = play(scene).run(2000);
     cutOff(scene);
     scenario.until(() => scenario.memory.durable.fenced, 3000);
     scenario.given.length = 0;
-    scenario.said.length = 0;
+    scenario.logged.length = 0;
     return scenario;
   }
 
@@ -241,7 +241,7 @@ describe('paused writes', () => {
     expect(scenario.orders().length).toBeLessThanOrEqual(10);
     expect(new Set(scenario.orders().map((order) => order.do))).toEqual(new Set(['pause']));
     expect(scenario.orders('pause')[0]).toEqual({ do: 'pause', ms: 9000 });
-    expect(scenario.said).toEqual([]);
+    expect(scenario.logged).toEqual([]);
   });
 
   it('are not resumed by replica acknowledgements from just before the partition', () => {
@@ -254,7 +254,7 @@ describe('paused writes', () => {
     scenario.scene.sentinelsSay({}, ['q1']);
     scenario.run(1500);
     expect(scenario.orders('unpause')).toHaveLength(1);
-    expect(scenario.said).toEqual(['fence-lifted']);
+    expect(scenario.logged).toEqual(['fence-lifted']);
     expect(scenario.memory.durable.fenced).toBe(false);
   });
 
@@ -334,7 +334,7 @@ describe('paused writes', () => {
     scenario.scene.says('s0', { role: 'replica', master: 's1' });
     scenario.run(5000);
     expect(scenario.orders('unpause')).toHaveLength(1);
-    expect(scenario.said).toEqual(['fence-lifted']);
+    expect(scenario.logged).toEqual(['fence-lifted']);
   });
 
   it('are taken over by a switchover, which pauses them for longer', () => {

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { EPOCH, follower, Scene, type SceneProps } from './known.js';
 import { playAgent } from './play.js';
+import { EPOCH, follower, Scene, type SceneProps } from './scene.js';
 
 const FORGED = { master: 'stranger', epoch: 100 };
 const REPAIR = [
@@ -33,7 +33,7 @@ describe('when Sentinels report a non-member as master', () => {
     play.run(20_000);
     expect(orders()).toHaveLength(2);
     for (const sentinel of scene.plan.sentinels) expect(scene.viewOf(sentinel)).toMatchObject({ master: 's0' });
-    expect(play.said).toContain('foreign-master-replaced master=stranger epoch=101');
+    expect(play.logged).toContain('foreign-master-replaced master=stranger epoch=101');
   });
 
   it.each<[string, Change]>([

@@ -1,15 +1,15 @@
 import { describe, expect, it } from 'vitest';
-import { DEAD_MS, decideHang } from '../../../../../src/programs/agent/decide/hang.js';
+import { decideHang, HANG_TIMEOUT_MS } from '../../../../../src/programs/agent/decide/hang.js';
 import type { HangMemory } from '../../../../../src/programs/agent/decide/memory.js';
-import { Scene, type SceneProps } from './known.js';
 import { Play, playAgent } from './play.js';
+import { Scene, type SceneProps } from './scene.js';
 
 const LIMIT = 2000;
 
 /** Runs only the hang decision, with the polling that the rest of the agent requests. */
 function play(scene: Scene, seenAsMaster = true): Play<HangMemory> {
-  return new Play<HangMemory>(scene, {}, (known, memory) => {
-    const step = decideHang(known, memory, seenAsMaster);
+  return new Play<HangMemory>(scene, {}, (observed, memory) => {
+    const step = decideHang(observed, memory, seenAsMaster);
     return { ...step, needs: { own: 1000, ...(seenAsMaster && { confirmed: 250 }), ...step.needs } };
   });
 }
@@ -39,9 +39,9 @@ function endedAfter(scenario: Play<HangMemory>, ms: number): number | undefined 
 describe('an unresponsive server', () => {
   it.each<[string, SceneProps, boolean, number]>([
     ['a strict master, after max-lag', {}, true, LIMIT],
-    ['a strict server that has never replied as master, after 60 s', {}, false, DEAD_MS],
-    ['a master that is not strict, after 60 s', { strict: false }, true, DEAD_MS],
-    ['a strict replica, after 60 s', { me: 's1' }, false, DEAD_MS],
+    ['a strict server that has never replied as master, after 60 s', {}, false, HANG_TIMEOUT_MS],
+    ['a master that is not strict, after 60 s', { strict: false }, true, HANG_TIMEOUT_MS],
+    ['a strict replica, after 60 s', { me: 's1' }, false, HANG_TIMEOUT_MS],
   ])('is killed: %s', (_, props, seenAsMaster, limit) => {
     const after = endedAfter(play(new Scene(props), seenAsMaster), 100_000) as number;
     expect(after).toBeGreaterThanOrEqual(limit - 50);
@@ -79,8 +79,8 @@ describe('an unresponsive server', () => {
   ])('in strict is killed after $silence ms without a reply: $ended', ({ silence, ended }) => {
     const scene = new Scene();
     scene.says('s0', 'silent').ask('info', 's0');
-    const { memory } = decideHang(scene.advance(silence - 60).known(), {}, true);
-    const { orders } = decideHang(scene.advance(60).known(), memory, true);
+    const { memory } = decideHang(scene.advance(silence - 60).observed(), {}, true);
+    const { orders } = decideHang(scene.advance(60).observed(), memory, true);
     expect(orders).toEqual(ended ? [{ do: 'end-server' }] : []);
   });
 
@@ -96,7 +96,7 @@ describe('an unresponsive server', () => {
   it('is logged with the time without a reply and the timeout', () => {
     const scenario = play(new Scene());
     endedAfter(scenario, 10_000);
-    expect(scenario.said).toEqual([
+    expect(scenario.logged).toEqual([
       expect.stringMatching(/^ended-server silentMs=2\d\d\d limitMs=2000 reason=it-hangs$/),
     ]);
   });
@@ -171,7 +171,7 @@ describe('a server is not killed', () => {
     scene.ask('info', 's0');
     scene.advance(90_000);
     scene.server = { state: 'waiting', since: scene.now };
-    expect(decideHang(scene.known(), {}, true).orders).toEqual([]);
+    expect(decideHang(scene.observed(), {}, true).orders).toEqual([]);
   });
 });
 

@@ -1,16 +1,16 @@
 import { Clock } from '../../../../../src/programs/agent/clock.js';
-import type { Known } from '../../../../../src/programs/agent/decide/known.js';
+import type { ObservedState } from '../../../../../src/programs/agent/decide/observed-state.js';
 import {
   type Decide,
   Driver,
-  type Host,
+  type DriverHost,
   type HostOrder,
-  type MutableKnown,
+  type MutableObservedState,
 } from '../../../../../src/programs/agent/drive/driver.js';
-import { LOOK_AT_FILES_MS } from '../../../../../src/programs/agent/drive/rhythm.js';
+import { FILE_CHECK_INTERVAL_MS } from '../../../../../src/programs/agent/drive/periodic.js';
 import type { AgentEvent } from '../../../../../src/programs/agent/events.js';
-import type { Question } from './line.js';
-import { WorldWire } from './wire.js';
+import type { Query } from './connection.js';
+import { WorldTransport } from './transport.js';
 import type { World } from './world.js';
 
 /**
@@ -25,38 +25,38 @@ interface Timer {
 }
 
 /** The test's side of the driver: it makes the decisions, and receives the commands and log events. */
-export interface Player extends Pick<Host, 'carryOut' | 'say'> {
+export interface Player extends Pick<DriverHost, 'execute' | 'log'> {
   readonly decide: Decide;
 }
 
 /** The decision that is used while no player is attached. */
-const decideNothing: Decide = (_, memory) => ({ memory, orders: [], needs: {}, say: [], why: {}, again: Infinity });
+const decideNothing: Decide = (_, memory) => ({ memory, orders: [], needs: {}, log: [], why: {}, again: Infinity });
 
 /** Runs the production driver against a scripted `World`, on simulated time. */
-export class WorldHost implements Host {
+export class WorldHost implements DriverHost {
   readonly clock: Clock;
-  readonly wire: WorldWire;
-  readonly driver: Driver<Question>;
+  readonly transport: WorldTransport;
+  readonly driver: Driver<Query>;
   player?: Player;
-  private readonly timers = new Map<'soon' | 'sleep', Timer>();
+  private readonly timers = new Map<'defer' | 'sleep', Timer>();
 
   constructor(private readonly world: World) {
     this.clock = new WorldClock(world);
-    this.wire = new WorldWire(world);
+    this.transport = new WorldTransport(world);
     this.driver = new Driver({
       host: this,
       plan: world.plan,
-      wire: this.wire,
-      known: this.files(),
-      recalled: {},
-      decide: (known, memory) => (this.player?.decide ?? decideNothing)(known, memory),
+      transport: this.transport,
+      observed: this.files(),
+      savedMemory: {},
+      decide: (observed, memory) => (this.player?.decide ?? decideNothing)(observed, memory),
     });
-    this.driver.pass();
+    this.driver.runOnce();
   }
 
   /** The time of the next timer or network event. */
   get dueAt(): number {
-    return Math.min(this.wire.dueAt, ...[...this.timers.values()].map(({ at }) => at));
+    return Math.min(this.transport.dueAt, ...[...this.timers.values()].map(({ at }) => at));
   }
 
   /** Delivers the replies and runs the timers that are due. */
@@ -70,33 +70,33 @@ export class WorldHost implements Host {
     }
   }
 
-  soon(run: () => void): void {
-    this.timers.set('soon', { at: this.world.now + SOON_MS, run });
+  defer(run: () => void): void {
+    this.timers.set('defer', { at: this.world.now + SOON_MS, run });
   }
 
   sleep(ms: number, run: () => void): void {
     this.timers.set('sleep', { at: this.world.now + ms, run });
   }
 
-  look(known: MutableKnown, now: number): number {
-    Object.assign(known, this.files());
-    return now + LOOK_AT_FILES_MS;
+  observe(observed: MutableObservedState, now: number): number {
+    Object.assign(observed, this.files());
+    return now + FILE_CHECK_INTERVAL_MS;
   }
 
-  carryOut(order: HostOrder): void {
-    this.player?.carryOut(order);
+  execute(order: HostOrder): void {
+    this.player?.execute(order);
   }
 
-  say(event: AgentEvent): void {
-    this.player?.say(event);
+  log(event: AgentEvent): void {
+    this.player?.log(event);
   }
 
-  remember(): void {}
+  persist(): void {}
 
   decided(): void {}
 
   private takeIn(): void {
-    this.wire.deliver();
+    this.transport.deliver();
     // In a pod, a file watcher wakes the driver.
     if (this.haveFilesChanged()) this.driver.changed();
   }
@@ -108,8 +108,9 @@ export class WorldHost implements Host {
   }
 
   private haveFilesChanged(): boolean {
-    const files: Partial<Known> = this.files();
-    for (const key in files) if (files[key as keyof Known] !== this.driver.known[key as keyof Known]) return true;
+    const files: Partial<ObservedState> = this.files();
+    for (const key in files)
+      if (files[key as keyof ObservedState] !== this.driver.observed[key as keyof ObservedState]) return true;
     return false;
   }
 }

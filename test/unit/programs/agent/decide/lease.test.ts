@@ -1,13 +1,13 @@
 import { describe, expect, it } from 'vitest';
 import { decideLease, LEASE_MS } from '../../../../../src/programs/agent/decide/lease.js';
 import type { LeaseMemory } from '../../../../../src/programs/agent/decide/memory.js';
-import { counter, Scene, type SceneProps } from './known.js';
 import { Play, playAgent } from './play.js';
+import { counter, Scene, type SceneProps } from './scene.js';
 
 function play(props: SceneProps = {}, mayWrite = () => true): Play<LeaseMemory> {
   const next = counter();
-  return new Play<LeaseMemory>(new Scene({ detectNodeLoss: true, ...props }), {}, (known, memory) => {
-    const step = decideLease(known, memory, {}, mayWrite(), next);
+  return new Play<LeaseMemory>(new Scene({ detectNodeLoss: true, ...props }), {}, (observed, memory) => {
+    const step = decideLease(observed, memory, {}, mayWrite(), next);
     return { ...step, memory: step.memory.lease, needs: { own: 1000, ...step.needs } };
   });
 }
@@ -34,17 +34,17 @@ describe('the lease of a master', () => {
     ['is not renewed by a confirmation from before an agent stall', { now: 1, realNow: 300 }, []],
   ])('%s', (_, later, expected) => {
     const { scene, memory } = play().run(1100);
-    const asked = scene.known();
+    const asked = scene.observed();
     const confirmed = { askedAt: asked.now, replicas: 1 };
-    const known = { ...asked, confirmed, now: asked.now + later.now, realNow: asked.realNow + later.realNow };
-    const { orders } = decideLease(known, memory, {}, true, counter());
+    const observed = { ...asked, confirmed, now: asked.now + later.now, realNow: asked.realNow + later.realNow };
+    const { orders } = decideLease(observed, memory, {}, true, counter());
     expect(orders).toMatchObject(expected.map((ms) => ({ do: 'hold-lease', ms })));
   });
 
   it('counts as expired after the whole pod stalled, even if the server only starts it now', () => {
     const { scene, memory } = play().run(1100);
-    const known = scene.known();
-    const step = decideLease({ ...known, realNow: known.realNow + LEASE_MS }, memory, {}, true, counter());
+    const observed = scene.observed();
+    const step = decideLease({ ...observed, realNow: observed.realNow + LEASE_MS }, memory, {}, true, counter());
     expect(step.memory.hasRunOut).toBe(true);
   });
 
@@ -87,7 +87,7 @@ describe('the lease of a master', () => {
     scenario.scene.results.set(held?.do === 'hold-lease' ? held.number : 0, 'done');
     scenario.run(5000);
     expect(scenario.orders('unpause')).toHaveLength(1);
-    expect(scenario.said.slice(-2)).toEqual(['fenced reason=lease-ran-out', 'fence-lifted']);
+    expect(scenario.logged.slice(-2)).toEqual(['fenced reason=lease-ran-out', 'fence-lifted']);
     expect(scenario.orders('end-lease')).toEqual([{ do: 'end-lease', mayWrite: true }]);
     // A new lease is held afterwards.
     expect(scenario.orders().at(-1)?.do).toBe('hold-lease');

@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
 import type { NodeLossMemory } from '../../../../../src/programs/agent/decide/memory.js';
 import { decideNodeLoss } from '../../../../../src/programs/agent/decide/node-loss.js';
-import { counter, Scene, type SceneProps } from './known.js';
 import { Play } from './play.js';
+import { counter, Scene, type SceneProps } from './scene.js';
 
 /**
  * Runs the node loss decision of a replica. The master renews its lease while `heard.goesOn` is true, and its host
@@ -18,8 +18,8 @@ function play(props: SceneProps = {}) {
     renewedAt = scene.now;
     scene.driver.leaseRenewed();
   };
-  const scenario = new Play<NodeLossMemory>(scene, {}, (known, memory) => {
-    const step = decideNodeLoss(known, memory, next);
+  const scenario = new Play<NodeLossMemory>(scene, {}, (observed, memory) => {
+    const step = decideNodeLoss(observed, memory, next);
     return { ...step, needs: { own: 1000, nearest: 1000, ...step.needs } };
   });
   scenario.onOrder = (order) => {
@@ -37,10 +37,10 @@ describe('a replica whose master stops renewing its lease', () => {
     scenario.run(5000);
     expect(scenario.orders()).toEqual([]);
     heard.goesOn = false;
-    scenario.until(() => scenario.said.length > 0, 3000);
+    scenario.until(() => scenario.logged.length > 0, 3000);
     expect(scenario.at - 5000).toBeLessThanOrEqual(1100);
     expect(scenario.orders('set-down-after')).toEqual([LOST]);
-    expect(scenario.said[0]).toMatch(/^node-lost master=s0 silentMs=\d+ attempts=1\d$/);
+    expect(scenario.logged[0]).toMatch(/^node-lost master=s0 silentMs=\d+ attempts=1\d$/);
   });
 
   it('restores down-after when the renewals resume', () => {
@@ -105,7 +105,7 @@ describe('a replica whose master stops renewing its lease', () => {
       // The driver discards old results.
       scene.results.map.clear();
     }
-    expect(scenario.said).toEqual([]);
+    expect(scenario.logged).toEqual([]);
     expect(scenario.run(30_000).orders('set-down-after')).toEqual([]);
   });
 

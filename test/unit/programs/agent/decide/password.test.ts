@@ -2,16 +2,16 @@ import { describe, expect, it } from 'vitest';
 import {
   decidePassword,
   newPasswordMemory,
-  type PasswordKnown,
   type PasswordMemory,
-  type Survey,
+  type PasswordObservation,
+  type PasswordSurvey,
 } from '../../../../../src/programs/agent/decide/password.js';
-import { lineOf } from '../../../../../src/programs/agent/events.js';
+import { formatEvent } from '../../../../../src/programs/agent/events.js';
 
 const OLD = 's3cret-1';
 const NEW = 's3cret-2';
 
-function known(changes: Partial<PasswordKnown> = {}): PasswordKnown {
+function observed(changes: Partial<PasswordObservation> = {}): PasswordObservation {
   return {
     now: 100_000,
     ordinal: 0,
@@ -25,8 +25,8 @@ function known(changes: Partial<PasswordKnown> = {}): PasswordKnown {
 }
 
 /** The state of a pod that uses the old password, and whose server and Sentinel also accept the new one. */
-const accepting = (changes: Partial<PasswordKnown> = {}) =>
-  known({
+const accepting = (changes: Partial<PasswordObservation> = {}) =>
+  observed({
     secret: { value: NEW },
     accepted: NEW,
     told: new Map([
@@ -38,7 +38,7 @@ const accepting = (changes: Partial<PasswordKnown> = {}) =>
 
 const memory = (changes: Partial<PasswordMemory> = {}): PasswordMemory => ({ ...newPasswordMemory(), ...changes });
 
-const survey = (changes: Partial<Survey> = {}): Survey => ({
+const survey = (changes: Partial<PasswordSurvey> = {}): PasswordSurvey => ({
   password: NEW,
   askedAt: 99_000,
   refusers: [],
@@ -52,11 +52,11 @@ const PUT = { do: 'put-in-force', used: NEW, accepted: OLD };
 
 describe('a pod', () => {
   it.each([
-    ['does nothing if its Secret holds the current password', known(), []],
-    ['does nothing if its Secret is invalid', known({ secret: { fault: 'it is empty' } }), []],
+    ['does nothing if its Secret holds the current password', observed(), []],
+    ['does nothing if its Secret is invalid', observed({ secret: { fault: 'it is empty' } }), []],
     [
       'also accepts a new password from its Secret',
-      known({ secret: { value: NEW } }),
+      observed({ secret: { value: NEW } }),
       [{ do: 'put-in-force', used: OLD, accepted: NEW }],
     ],
     [
@@ -99,7 +99,7 @@ describe('a pod', () => {
     ],
     [
       'that uses the new password configures its server and Sentinel',
-      known({ secret: { value: NEW }, used: NEW, accepted: OLD }),
+      observed({ secret: { value: NEW }, used: NEW, accepted: OLD }),
       [
         { do: 'tell', part: 'server', step: 'use' },
         { do: 'tell', part: 'sentinel', step: 'use' },
@@ -165,19 +165,21 @@ describe('a pod', () => {
 
 describe('the log', () => {
   it('reports an invalid Secret once, and again if it was valid in between', () => {
-    const faulty = known({ secret: { fault: 'it is empty' } });
+    const faulty = observed({ secret: { fault: 'it is empty' } });
     const once = decidePassword(faulty, memory(), true);
-    expect(once.say?.map(lineOf)).toEqual(['password-ignored reason=it is empty; the previous password stays in use']);
-    expect(decidePassword(faulty, once.memory, true).say).toBeUndefined();
-    const well = decidePassword(known(), once.memory, true);
-    expect(decidePassword(faulty, well.memory, true).say).toHaveLength(1);
+    expect(once.log?.map(formatEvent)).toEqual([
+      'password-ignored reason=it is empty; the previous password stays in use',
+    ]);
+    expect(decidePassword(faulty, once.memory, true).log).toBeUndefined();
+    const well = decidePassword(observed(), once.memory, true);
+    expect(decidePassword(faulty, well.memory, true).log).toHaveLength(1);
   });
 
   it('reports once that all processes accept the password, and once that all use it', () => {
     const accepted = decidePassword(accepting(), memory(), true);
-    expect(accepted.say?.map(lineOf)).toEqual(['password-changed acceptedBy=server,sentinel']);
-    expect(decidePassword(accepting(), accepted.memory, true).say).toEqual([]);
-    const using = known({
+    expect(accepted.log?.map(formatEvent)).toEqual(['password-changed acceptedBy=server,sentinel']);
+    expect(decidePassword(accepting(), accepted.memory, true).log).toEqual([]);
+    const using = observed({
       secret: { value: NEW },
       used: NEW,
       accepted: OLD,
@@ -186,28 +188,32 @@ describe('the log', () => {
         ['sentinel', 'use'],
       ]),
     });
-    expect(decidePassword(using, memory(), true).say?.map(lineOf)).toEqual([
+    expect(decidePassword(using, memory(), true).log?.map(formatEvent)).toEqual([
       'password-used towards=all by=server,sentinel',
     ]);
   });
 
   it('contains no password', () => {
-    const inputs = [accepting({ survey: survey() }), known({ secret: { value: NEW } }), accepting({ told: new Map() })];
+    const inputs = [
+      accepting({ survey: survey() }),
+      observed({ secret: { value: NEW } }),
+      accepting({ told: new Map() }),
+    ];
     for (const input of inputs) {
-      const { say = [], why } = decidePassword(input, memory(), true);
-      expect([...say.map(lineOf), why].join(' ')).not.toContain('s3cret');
+      const { log = [], why } = decidePassword(input, memory(), true);
+      expect([...log.map(formatEvent), why].join(' ')).not.toContain('s3cret');
     }
   });
 });
 
 describe('a Sentinel whose password may have been rejected', () => {
-  const own = (changes: Partial<Survey> = {}) => known({ survey: survey({ password: OLD, ...changes }) });
+  const own = (changes: Partial<PasswordSurvey> = {}) => observed({ survey: survey({ password: OLD, ...changes }) });
 
   it('triggers a survey at the fifth poll, and then at every tenth', () => {
     let state = memory();
     const asked: number[] = [];
     for (let look = 1; look <= 26; look++) {
-      const step = decidePassword(known(), state, true);
+      const step = decidePassword(observed(), state, true);
       if (step.orders.length > 0) asked.push(look);
       state = step.memory;
     }
@@ -249,11 +255,11 @@ describe('a Sentinel whose password may have been rejected', () => {
     expect(early.settled).toBe(false);
     const late = decidePassword(own(), memory({ looks: 15 }), false).memory;
     expect(late.settled).toBe(true);
-    expect(decidePassword(known(), { ...late, looks: 24 }, true).orders).toEqual([]);
+    expect(decidePassword(observed(), { ...late, looks: 24 }, true).orders).toEqual([]);
   });
 
   it('triggers no survey in a pod without a Sentinel', () => {
-    const alone = known({ parts: ['server'] });
+    const alone = observed({ parts: ['server'] });
     expect(decidePassword(alone, memory({ looks: 4 }), true).orders).toEqual([]);
   });
 });

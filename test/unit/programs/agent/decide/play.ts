@@ -1,10 +1,10 @@
 import { type Decision, decide, newMemory } from '../../../../../src/programs/agent/decide/agent.js';
-import type { Known, Vote } from '../../../../../src/programs/agent/decide/known.js';
-import type { Durable, Memory } from '../../../../../src/programs/agent/decide/memory.js';
-import type { Needs, Order, Step } from '../../../../../src/programs/agent/decide/orders.js';
-import { lineOf } from '../../../../../src/programs/agent/events.js';
+import type { DurableMemory, Memory } from '../../../../../src/programs/agent/decide/memory.js';
+import type { ObservedState, Vote } from '../../../../../src/programs/agent/decide/observed-state.js';
+import type { Order, PollNeeds, Step } from '../../../../../src/programs/agent/decide/orders.js';
+import { formatEvent } from '../../../../../src/programs/agent/events.js';
 import type { Player } from './host.js';
-import type { Scene } from './known.js';
+import type { Scene } from './scene.js';
 
 const UP = { subjectivelyDown: false, objectivelyDown: false, failoverInProgress: false };
 
@@ -22,9 +22,9 @@ type Stepped<M> = Omit<Step<M>, 'why'> & { readonly why: unknown };
  */
 export class Play<M> {
   readonly given: Given[] = [];
-  readonly said: string[] = [];
+  readonly logged: string[] = [];
   decisions = 0;
-  needs: Needs = {};
+  needs: PollNeeds = {};
   why: unknown;
   /** Called for each command. Return true to suppress the command's default effect. */
   onOrder: (order: Order) => boolean | undefined = () => undefined;
@@ -37,9 +37,9 @@ export class Play<M> {
   /** The latest decision that this scenario made. */
   private decision?: Decision;
   private readonly player: Player = {
-    decide: (known, memory) => this.decide(known, memory),
-    say: (event) => this.said.push(lineOf(event)),
-    carryOut: (order) => {
+    decide: (observed, memory) => this.decide(observed, memory),
+    log: (event) => this.logged.push(formatEvent(event)),
+    execute: (order) => {
       this.given.push({ at: this.at, order });
       if (!this.onOrder(order)) this.obey(order);
     },
@@ -48,7 +48,7 @@ export class Play<M> {
   constructor(
     readonly scene: Scene,
     public memory: M,
-    private readonly step: (known: Known, memory: M) => Stepped<M>,
+    private readonly step: (observed: ObservedState, memory: M) => Stepped<M>,
   ) {
     this.began = scene.now;
   }
@@ -87,13 +87,13 @@ export class Play<M> {
    * Adapts the step under test to the driver. The step's memory is kept here, and the driver's memory is returned
    * unchanged.
    */
-  private decide(known: Known, driversMemory: Memory): Decision {
-    const { memory, orders, needs, say = [], why, again = Infinity } = this.step(known, this.memory);
+  private decide(observed: ObservedState, driversMemory: Memory): Decision {
+    const { memory, orders, needs, log = [], why, again = Infinity } = this.step(observed, this.memory);
     this.memory = memory;
     this.needs = needs;
     this.why = why;
     this.decisions++;
-    this.decision = { memory: driversMemory, orders, needs, say, why: {}, again };
+    this.decision = { memory: driversMemory, orders, needs, log, why: {}, again };
     return this.decision;
   }
 
@@ -161,6 +161,6 @@ function infoAfter({ server, master }: Extract<Order, { do: 'follow' }>): Parame
 }
 
 /** Runs the complete agent, with all decisions. */
-export function playAgent(scene: Scene, durable: Partial<Durable> = {}): Play<Memory> {
+export function playAgent(scene: Scene, durable: Partial<DurableMemory> = {}): Play<Memory> {
   return new Play<Memory>(scene, newMemory(durable), decide);
 }

@@ -1,17 +1,17 @@
 import { describe, expect, it } from 'vitest';
 import {
+  CERTIFICATE_POLL_MS,
   decideRenewal,
   newRenewalMemory,
-  RENEWAL_LOOK_MS,
-  type RenewalKnown,
   type RenewalMemory,
+  type RenewalObservation,
   type SentinelCertificate,
 } from '../../../../../src/programs/agent/decide/renewal.js';
 
 const OLD = 'a'.repeat(16);
 const NEW = 'b'.repeat(16);
 
-type Look = Pick<RenewalKnown, 'server' | 'sentinels'> & Partial<Pick<RenewalKnown, 'tellsAddresses'>>;
+type Look = Pick<RenewalObservation, 'server' | 'sentinels'> & Partial<Pick<RenewalObservation, 'announcesAddresses'>>;
 
 /**
  * Runs the decision once for each observation, and returns its commands each time, or 'waits' or 'settled' if there are
@@ -20,7 +20,7 @@ type Look = Pick<RenewalKnown, 'server' | 'sentinels'> & Partial<Pick<RenewalKno
 function done(looks: readonly Look[], own: number | 'none' = 0, hasServer = true): string[] {
   let memory: RenewalMemory = newRenewalMemory();
   return looks.map((look, count) => {
-    const now = 1000 + count * RENEWAL_LOOK_MS;
+    const now = 1000 + count * CERTIFICATE_POLL_MS;
     const step = decideRenewal(
       {
         now,
@@ -28,7 +28,7 @@ function done(looks: readonly Look[], own: number | 'none' = 0, hasServer = true
         lookedAt: now - 1,
         hasServer,
         own: own === 'none' ? undefined : own,
-        tellsAddresses: false,
+        announcesAddresses: false,
         ...look,
       },
       memory,
@@ -219,7 +219,7 @@ describe('after a certificate renewal', () => {
         lookedAt: Number.NEGATIVE_INFINITY,
         hasServer: true,
         own: 0,
-        tellsAddresses: false,
+        announcesAddresses: false,
         sentinels: [],
       },
       newRenewalMemory(),
@@ -231,7 +231,7 @@ describe('after a certificate renewal', () => {
       lookedAt: 1,
       server: OLD,
       hasServer: true,
-      tellsAddresses: false,
+      announcesAddresses: false,
       own: 0,
       sentinels: sentinels('ooo'),
     };
@@ -256,13 +256,22 @@ function playMesh(
   let maxDown = 0;
   for (let now = 0; now < 300_000; now += 100) {
     for (const [own, memory] of memories.entries()) {
-      if ((now + own * apart) % RENEWAL_LOOK_MS !== 0) continue;
+      if ((now + own * apart) % CERTIFICATE_POLL_MS !== 0) continue;
       const all = ids.map((id, each) => ({
         address: `${each}`,
         ...seen(id, now >= (downUntil[each] as number) + 1000, each === own),
       }));
       const step = decideRenewal(
-        { now, current: NEW, lookedAt: now, server: NEW, hasServer: true, own, tellsAddresses: false, sentinels: all },
+        {
+          now,
+          current: NEW,
+          lookedAt: now,
+          server: NEW,
+          hasServer: true,
+          own,
+          announcesAddresses: false,
+          sentinels: all,
+        },
         memory,
       );
       memories[own] = step.memory;
@@ -297,7 +306,7 @@ describe('a Sentinel with the current certificate that announces IP addresses in
   const tells = (over: Partial<Look> = {}) => ({
     server: NEW,
     sentinels: sentinels('nnn'),
-    tellsAddresses: true,
+    announcesAddresses: true,
     ...over,
   });
   it.each<[string, number, readonly Look[], string]>([
@@ -305,13 +314,18 @@ describe('a Sentinel with the current certificate that announces IP addresses in
     ['waits for its turn by ordinal', 1, three(tells(), 4), 'waits'],
     ['restarts 10 s after the previous ordinal', 1, three(tells(), 5), 'end-sentinel'],
     ['waits while another Sentinel is unhealthy', 0, three(tells({ sentinels: sentinels('nnn', 2) }), 9), 'waits'],
-    ['is not restarted if it announces host names again', 0, [tells(), tells({ tellsAddresses: false })], 'settled'],
+    [
+      'is not restarted if it announces host names again',
+      0,
+      [tells(), tells({ announcesAddresses: false })],
+      'settled',
+    ],
   ])('%s', (_, own, looks, last) => {
     expect(done(looks, own).at(-1)).toBe(last);
   });
 
   it('is also detected after the certificate renewal has completed', () => {
-    const settled = tells({ tellsAddresses: false });
+    const settled = tells({ announcesAddresses: false });
     expect(done([settled, settled, ...three(tells(), 4)])).toContain('end-sentinel');
   });
 });

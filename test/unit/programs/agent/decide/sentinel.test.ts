@@ -1,13 +1,13 @@
 import { describe, expect, it } from 'vitest';
 import { newMemory } from '../../../../../src/programs/agent/decide/memory.js';
 import { decideSentinel } from '../../../../../src/programs/agent/decide/sentinel.js';
-import type { Watched } from '../../../../../src/programs/agent/decide/sentinel-start.js';
-import { Scene, type SceneProps } from './known.js';
+import type { SentinelSupervision } from '../../../../../src/programs/agent/decide/sentinel-start.js';
 import { Play, playAgent } from './play.js';
+import { Scene, type SceneProps } from './scene.js';
 
 const NO_FILE = { configEpoch: 0, leaderEpoch: 0, currentEpoch: 0, hadData: false };
 
-function play(scene: Scene, patient = false, hadDataSigned = false): Play<Watched> {
+function play(scene: Scene, patient = false, hadDataSigned = false): Play<SentinelSupervision> {
   const { sentinel, durable } = newMemory({ patient });
   return new Play(scene, { sentinel: { ...sentinel, hadDataSigned }, durable }, decideSentinel);
 }
@@ -28,7 +28,7 @@ describe('a Sentinel that waits to start', () => {
     expect(scenario.orders()).toEqual([
       { do: 'start-sentinel', master: 's2', configEpoch: 7, leaderEpoch: 8, currentEpoch: 9 },
     ]);
-    expect(scenario.said).toEqual(['remembered master=s2 epoch=7', 'start-sentinel master=s2 epoch=7']);
+    expect(scenario.logged).toEqual(['remembered master=s2 epoch=7', 'start-sentinel master=s2 epoch=7']);
   });
 
   it('adopts the latest state of the other Sentinels', () => {
@@ -38,7 +38,7 @@ describe('a Sentinel that waits to start', () => {
     expect(scenario.orders()).toEqual([
       { do: 'start-sentinel', master: 's2', configEpoch: 7, leaderEpoch: 7, currentEpoch: 7 },
     ]);
-    expect(scenario.said[0]).toBe('adopted master=s2 epoch=7 answering=2');
+    expect(scenario.logged[0]).toBe('adopted master=s2 epoch=7 answering=2');
   });
 
   it('starts with server 0 in epoch 0 on the first start, when no other Sentinel is up', () => {
@@ -68,7 +68,7 @@ describe('a Sentinel that waits to start', () => {
     expect(scenario.at).toBeGreaterThanOrEqual(11_000);
     expect(scenario.at).toBeLessThan(14_000);
     expect(scenario.orders()).toMatchObject([{ do: 'start-sentinel', master: 's0', configEpoch: 5 }]);
-    expect(scenario.said[0]).toBe('holding-back seconds=11 reason=a-vote-may-be-forgotten');
+    expect(scenario.logged[0]).toBe('holding-back seconds=11 reason=a-vote-may-be-forgotten');
   });
 
   it('waits less if failover-timeout is shorter', () => {
@@ -142,7 +142,7 @@ describe('a Sentinel that waits to start', () => {
   it('logs why it is waiting, also in a pod without a server', () => {
     const scene = waiting({ hasServer: false, me: 'q0' }).sentinelsSay('silent', ['q2']);
     const scenario = playAgent(scene).run(8000);
-    expect(scenario.said).toContainEqual(expect.stringContaining('waiting delaying the start'));
+    expect(scenario.logged).toContainEqual(expect.stringContaining('waiting delaying the start'));
   });
 });
 
@@ -246,7 +246,7 @@ describe('a running Sentinel', () => {
     scene.sentinelsSay('silent', ['q0']);
     scenario.run(silence);
     expect(scenario.orders('end-sentinel')).toHaveLength(ended);
-    expect(scenario.said).toHaveLength(ended);
+    expect(scenario.logged).toHaveLength(ended);
   });
 
   it('gets a new reply timeout after a restart', () => {
@@ -275,7 +275,7 @@ describe('a hung Sentinel', () => {
     expect(scenario.orders()).toEqual([]);
     scenario.run(6000);
     expect(scenario.orders()).toEqual([{ do: 'end-sentinel' }]);
-    expect(scenario.said).toEqual(['ended-sentinel limitMs=60000 reason=it-hangs']);
+    expect(scenario.logged).toEqual(['ended-sentinel limitMs=60000 reason=it-hangs']);
   });
 
   it('is not killed if it refuses connections, because its container restarts it', () => {

@@ -3,7 +3,7 @@ import { busyDownAfter } from '../../../../../src/programs/agent/decide/busy.js'
 import {
   changedSettings,
   DOWN_AFTER,
-  expectedOfServer,
+  expectedServerSettings,
   mayAdjustDownAfter,
 } from '../../../../../src/programs/agent/decide/settings.js';
 
@@ -16,13 +16,13 @@ it.each([
   ['a value that differs from the default', 'replica-read-only', 'no', true],
   ['a setting that no guarantee depends on', 'hz', '10', false],
 ])('%s: %s %s counts as changed: %s', (_, name, value, isChanged) => {
-  const changed = changedSettings(expectedOfServer(CONFIG, { detectNodeLoss: false }), new Map([[name, value]]));
+  const changed = changedSettings(expectedServerSettings(CONFIG, { detectNodeLoss: false }), new Map([[name, value]]));
   expect(changed.map(({ setting }) => setting)).toEqual(isChanged ? [name] : []);
 });
 
 it('never lifts the fence of an expired lease', () => {
   const fenced = new Map([['min-replicas-to-write', '999']]);
-  expect(changedSettings(expectedOfServer(CONFIG, { detectNodeLoss: true }), fenced)).toEqual([]);
+  expect(changedSettings(expectedServerSettings(CONFIG, { detectNodeLoss: true }), fenced)).toEqual([]);
 });
 
 it.each([

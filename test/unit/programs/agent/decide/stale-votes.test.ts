@@ -1,30 +1,30 @@
 import { describe, expect, it } from 'vitest';
 import {
   decideStaleVotes,
-  STALE_VOTES_LOOK_MS,
-  type StaleVotesKnown,
+  STALE_VOTES_POLL_MS,
   type StaleVotesMemory,
+  type StaleVotesObservation,
 } from '../../../../../src/programs/agent/decide/stale-votes.js';
-import { lineOf } from '../../../../../src/programs/agent/events.js';
+import { formatEvent } from '../../../../../src/programs/agent/events.js';
 
 const UP = ['sentinel'];
 const COUNTED = ['sentinel', 'master_down'];
 const DOWN = ['s_down', 'sentinel', 'disconnected'];
 
-type Look = Pick<StaleVotesKnown, 'isCalm' | 'others'>;
+type Look = Pick<StaleVotesObservation, 'isCalm' | 'others'>;
 
 /** Runs the decision once for each observation, and returns the indexes at which it kills the Sentinel at `place`. */
 function ended(place: number, looks: readonly Look[]): number[] {
   let memory: StaleVotesMemory = {};
   return looks.flatMap((look, count) => {
-    const step = decideStaleVotes({ now: 1000 + count * STALE_VOTES_LOOK_MS, place, ...look }, memory);
+    const step = decideStaleVotes({ now: 1000 + count * STALE_VOTES_POLL_MS, place, ...look }, memory);
     memory = step.memory;
     if (step.orders.length === 0) {
-      expect(step.say).toBeUndefined();
+      expect(step.log).toBeUndefined();
       return [];
     }
     expect(step.orders).toEqual([{ do: 'end-sentinel' }]);
-    expect(step.say?.map(lineOf)).toEqual(['ended-sentinel reason=counts-votes-that-are-over']);
+    expect(step.log?.map(formatEvent)).toEqual(['ended-sentinel reason=counts-votes-that-are-over']);
     return [count];
   });
 }
@@ -67,7 +67,7 @@ it('two Sentinels are never down at once, and eventually none has stale votes', 
   let max = 0;
   for (let now = 0; now < 400_000; now += 500) {
     for (const [place, memory] of memories.entries()) {
-      if ((now + place * 3000) % STALE_VOTES_LOOK_MS !== 0) continue;
+      if ((now + place * 3000) % STALE_VOTES_POLL_MS !== 0) continue;
       const others = [0, 1, 2]
         .filter((other) => other !== place)
         .map((other) => {

@@ -1,10 +1,10 @@
 import { beforeEach, describe, expect, it } from 'vitest';
-import type { ServerInfo } from '../../../../../src/programs/agent/decide/known.js';
 import type { Memory } from '../../../../../src/programs/agent/decide/memory.js';
+import type { ServerInfo } from '../../../../../src/programs/agent/decide/observed-state.js';
 import type { Order } from '../../../../../src/programs/agent/decide/orders.js';
-import { decideStart, type Started } from '../../../../../src/programs/agent/decide/start.js';
-import { counter, type Mute, ORPHAN, Scene, type SceneProps } from './known.js';
+import { decideStart, type StartState } from '../../../../../src/programs/agent/decide/start.js';
 import { Play, playAgent } from './play.js';
+import { counter, type Mute, ORPHAN, Scene, type SceneProps } from './scene.js';
 
 const NO_DATA = { there: false, firstStart: false, position: { epoch: 0, offset: 0, bytes: 0 } };
 const DURABLE = { seenAsMaster: true, linked: true, fenced: true, patient: false };
@@ -50,9 +50,9 @@ function sceneOf({ named = 's0', epoch, s0, s1, s2, ...rest }: Case) {
   return scene.forget();
 }
 
-function play(scene: Scene): Play<Started> {
+function play(scene: Scene): Play<StartState> {
   const next = counter();
-  return new Play(scene, { start: {}, durable: DURABLE }, (known, memory) => decideStart(known, memory, next));
+  return new Play(scene, { start: {}, durable: DURABLE }, (observed, memory) => decideStart(observed, memory, next));
 }
 
 function startOf(orders: readonly Order[]) {
@@ -177,7 +177,7 @@ describe('the start guard', () => {
   it('ignores replies from before the server exited', () => {
     const scene = sceneOf({}).askAll().advance(10);
     scene.serverIs('waiting');
-    const { memory, orders, needs } = decideStart(scene.known(), { start: {}, durable: DURABLE }, counter());
+    const { memory, orders, needs } = decideStart(scene.observed(), { start: {}, durable: DURABLE }, counter());
     expect(startOf(orders)).toBeUndefined();
     expect(needs).toMatchObject({ sentinels: 200, servers: 200 });
     expect(memory.start.startedAt).toBeUndefined();
@@ -191,7 +191,7 @@ describe('the start guard', () => {
     for (const sentinel of scene.plan.sentinels) scene.ask('view', sentinel);
     scene.ask('info', 's0');
     scene.advance(0);
-    const { orders } = decideStart(scene.known(), { start: {}, durable: DURABLE }, counter());
+    const { orders } = decideStart(scene.observed(), { start: {}, durable: DURABLE }, counter());
     expect(orders).toEqual([]);
   });
 
@@ -383,7 +383,7 @@ describe('a server start', () => {
 
   it('logs in one line that a damaged file was set aside', () => {
     const scenario = play(sceneOf({ me: 's1', damaged: true, s0: { role: 'master' } })).run(1500);
-    expect(scenario.said).toEqual(['start-replica master=s0 epoch=5 putAside=damaged-file (base.rdb is cut short)']);
+    expect(scenario.logged).toEqual(['start-replica master=s0 epoch=5 putAside=damaged-file (base.rdb is cut short)']);
   });
 });
 
@@ -404,7 +404,7 @@ describe('the first start of a topology', () => {
     ]);
     expect(scenario.orders()[0]).toEqual({ do: 'set-fact', fact: 'first-start', holds: true });
     expect(scenario.orders('announce')).toMatchObject([{ master: 's0', epoch: 1 }]);
-    expect(scenario.said).toEqual(['start-master epoch=1 reason=first-start']);
+    expect(scenario.logged).toEqual(['start-master epoch=1 reason=first-start']);
   });
 
   it('takes less than 1 s', () => {
@@ -499,9 +499,9 @@ describe('a recreated pod', () => {
   it('logs why it is waiting after a second, and then every 30 s', () => {
     const scenario = playAgent(sceneOf({ empty: true }), {} as Partial<Memory['durable']>);
     scenario.run(900);
-    expect(scenario.said).toEqual([]);
+    expect(scenario.logged).toEqual([]);
     scenario.run(70_000);
-    const waits = scenario.said.filter((line) => line.startsWith('waiting this master has lost its data'));
+    const waits = scenario.logged.filter((line) => line.startsWith('waiting this master has lost its data'));
     expect(waits).toHaveLength(3);
   });
 
@@ -512,7 +512,7 @@ describe('a recreated pod', () => {
       scene.sentinelsSay({ master: turn % 2 === 0 ? 's2' : 's0' }, ['q1']);
       scenario.run(500);
     }
-    const waits = scenario.said.filter((line) => line.startsWith('waiting'));
+    const waits = scenario.logged.filter((line) => line.startsWith('waiting'));
     expect(waits).toHaveLength(1);
   });
 });

@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
-import type { ReceivedSwitchover } from '../../../../../src/programs/agent/decide/known.js';
-import { promotions } from './handing-over.js';
-import { EPOCH, OFFSET, Scene } from './known.js';
+import type { ReceivedSwitchover } from '../../../../../src/programs/agent/decide/observed-state.js';
 import { playAgent } from './play.js';
+import { EPOCH, OFFSET, Scene } from './scene.js';
+import { promotions } from './switching-over.js';
 
 function requested(scene: Scene, changes: Partial<ReceivedSwitchover> = {}) {
   scene.advance(10).switchover = { id: 'a', to: 2, epoch: EPOCH, madeAt: scene.now, ...changes };

@@ -1,15 +1,15 @@
 import { describe, expect, it } from 'vitest';
-import type { ServerInfo } from '../../../../../src/programs/agent/decide/known.js';
 import type { TakeoverMemory } from '../../../../../src/programs/agent/decide/memory.js';
+import type { ServerInfo } from '../../../../../src/programs/agent/decide/observed-state.js';
 import { decideTakeover } from '../../../../../src/programs/agent/decide/takeover.js';
-import { counter, type Mute, OFFSET, ORPHAN, Scene, type SceneProps } from './known.js';
 import { Play, playAgent } from './play.js';
+import { counter, type Mute, OFFSET, ORPHAN, Scene, type SceneProps } from './scene.js';
 
 /** Runs only the takeover decision, with the local server polled once a second. */
 function play(scene: Scene): Play<TakeoverMemory> {
   const next = counter();
-  return new Play<TakeoverMemory>(scene, {}, (known, memory) => {
-    const step = decideTakeover(known, memory, false, next);
+  return new Play<TakeoverMemory>(scene, {}, (observed, memory) => {
+    const step = decideTakeover(observed, memory, false, next);
     return { ...step, needs: { own: 1000, ...step.needs } };
   });
 }
@@ -55,7 +55,7 @@ describe('a replica whose master a majority of Sentinels marks down', () => {
   it('is elected and promotes itself if it is the most up to date', () => {
     const scenario = play(lost({ s1: { offset: 1001 } })).run(3000);
     expect(scenario.orders()).toMatchObject(TAKES_OVER);
-    expect(scenario.said).toEqual(['switched to=s1 epoch=6 offset=1001 reason=master-down oldMaster=s0']);
+    expect(scenario.logged).toEqual(['switched to=s1 epoch=6 offset=1001 reason=master-down oldMaster=s0']);
   });
 
   it('takes over within 0.4 s if each request takes 5 ms', () => {
@@ -118,7 +118,7 @@ describe('a replica whose master a majority of Sentinels marks down', () => {
     scenario.onOrder = (order) => order.do === 'follow' && order.server === 's2';
     scenario.run(3000);
     expect(scenario.orders('announce')).toEqual([]);
-    expect(scenario.said[0]).toBe('switch-lost to=s1 reason=a-replica-does-not-say-that-it-has-left-the-old-master');
+    expect(scenario.logged[0]).toBe('switch-lost to=s1 reason=a-replica-does-not-say-that-it-has-left-the-old-master');
   });
 
   it('announces nothing if another replica became master after the vote', () => {
@@ -181,7 +181,7 @@ describe('a replica whose master a majority of Sentinels marks down', () => {
     const scene = lost().sentinelsSay({ failoverInProgress: true, elected: true }, ['q2']);
     const scenario = play(scene).run(5000);
     expect(scenario.orders()).toEqual([]);
-    expect(scenario.said).toEqual([]);
+    expect(scenario.logged).toEqual([]);
     scene.sentinelsSay({ failoverInProgress: false, elected: false }, ['q2']);
     scenario.run(2000);
     expect(scenario.orders()).toMatchObject(TAKES_OVER);
@@ -192,7 +192,7 @@ describe('a replica whose master a majority of Sentinels marks down', () => {
     const before = play(lost().askAll().sentinelsSay('silent').advance(1010)).run(5000);
     for (const scenario of [other, before]) {
       expect(scenario.orders()).toEqual([]);
-      expect(scenario.said).toEqual([]);
+      expect(scenario.logged).toEqual([]);
     }
   });
 
@@ -217,7 +217,7 @@ describe('a replica whose master a majority of Sentinels marks down', () => {
     scenario.run(10_000);
     expect(scenario.orders('ask-votes').length).toBeGreaterThanOrEqual(4);
     expect(scenario.orders('ask-votes').length).toBeLessThanOrEqual(6);
-    expect(scenario.said).toEqual(['switch-lost to=s1 reason=0-of-3-Sentinels-vote']);
+    expect(scenario.logged).toEqual(['switch-lost to=s1 reason=0-of-3-Sentinels-vote']);
   });
 
   it('retries immediately when the Sentinel failover that blocked its election is aborted', () => {
@@ -226,8 +226,8 @@ describe('a replica whose master a majority of Sentinels marks down', () => {
     const scenario = play(scene);
     scenario.until(() => scenario.why === 'querying the Sentinels for the master', 5000);
     scene.sentinelsSay({ failoverInProgress: true, elected: true }, ['q2']);
-    scenario.until(() => scenario.said.length > 0, 2000);
-    expect(scenario.said).toEqual(['switch-lost to=s1 reason=a-Sentinel-was-elected-for-a-failover']);
+    scenario.until(() => scenario.logged.length > 0, 2000);
+    expect(scenario.logged).toEqual(['switch-lost to=s1 reason=a-Sentinel-was-elected-for-a-failover']);
     const lostAt = scenario.at;
     scene.sentinelsSay({ failoverInProgress: false, elected: false }, ['q2']);
     scenario.until(() => scenario.orders('ask-votes').length > 0, 3000);

@@ -1,14 +1,14 @@
 import { describe, expect, it } from 'vitest';
-import type { MasterView } from '../../../../../src/programs/agent/decide/known.js';
-import { isSilent, majority, masterOfSentinels } from '../../../../../src/programs/agent/decide/views.js';
-import { type Mute, Scene } from './known.js';
+import type { MasterView } from '../../../../../src/programs/agent/decide/observed-state.js';
+import { isSilent, majority, reportedMaster } from '../../../../../src/programs/agent/decide/views.js';
+import { type Mute, Scene } from './scene.js';
 
 type Said = Partial<MasterView> | Mute;
 
 function named(...said: Said[]) {
   const scene = new Scene({ sentinels: said.length });
   for (const [place, what] of said.entries()) scene.sentinelsSay(what, [`q${place}`]);
-  const { votes, master, answered, epoch } = masterOfSentinels(scene.forget().askAll().known(), scene.now);
+  const { votes, master, answered, epoch } = reportedMaster(scene.forget().askAll().observed(), scene.now);
   return { votes, master, answered, epoch };
 }
 
@@ -71,12 +71,12 @@ describe('the master according to the Sentinels', () => {
   it('uses only replies since the given time', () => {
     const scene = new Scene();
     scene.advance(10);
-    expect(masterOfSentinels(scene.known(), scene.now).answered).toBe(0);
-    expect(masterOfSentinels(scene.known(), scene.now - 10).answered).toBe(3);
+    expect(reportedMaster(scene.observed(), scene.now).answered).toBe(0);
+    expect(reportedMaster(scene.observed(), scene.now - 10).answered).toBe(3);
   });
 
   it('can exclude one Sentinel', () => {
-    expect(masterOfSentinels(new Scene().known(), 0, 'q0').answered).toBe(2);
+    expect(reportedMaster(new Scene().observed(), 0, 'q0').answered).toBe(2);
   });
 });
 

@@ -1,15 +1,15 @@
 import type {
-  Address,
   Contact,
-  Data,
+  DataPosition,
   EngineProcess,
-  Known,
   MasterView,
-  Plan,
-  Position,
-  SentinelState,
+  MemberAddress,
+  ObservedState,
+  PodConfig,
+  SavedSentinelState,
   ServerInfo,
-} from '../../../../../src/programs/agent/decide/known.js';
+  VolumeData,
+} from '../../../../../src/programs/agent/decide/observed-state.js';
 
 /** The ways in which a member can fail to reply normally. */
 export type Mute = Exclude<Contact, 'answered' | 'unknown'>;
@@ -21,12 +21,12 @@ const RAN_FOR_MS = 600_000;
 export const EPOCH = 5;
 export const OFFSET = 1000;
 
-export interface SceneProps extends Partial<Omit<Plan, 'servers' | 'sentinels'>> {
+export interface SceneProps extends Partial<Omit<PodConfig, 'servers' | 'sentinels'>> {
   /**
    * The address of the agent's server.
    * @default 's0'
    */
-  readonly me?: Address;
+  readonly me?: MemberAddress;
   /** @default 3 */
   readonly servers?: number;
   /** @default 3 */
@@ -41,11 +41,11 @@ export class World {
   now = BEGIN;
   /** How far real time is ahead of the agent's time because of stalls, in milliseconds. */
   ahead = 0;
-  readonly plan: Plan;
+  readonly plan: PodConfig;
   server: EngineProcess = { state: 'running', since: BEGIN - RAN_FOR_MS };
   sentinel: EngineProcess = { state: 'running', since: BEGIN - RAN_FOR_MS };
-  data: Data = { there: true, firstStart: false, position: { epoch: EPOCH, offset: OFFSET, bytes: 50 } };
-  sentinelState: SentinelState = {
+  data: VolumeData = { there: true, firstStart: false, position: { epoch: EPOCH, offset: OFFSET, bytes: 50 } };
+  sentinelState: SavedSentinelState = {
     master: 's0',
     configEpoch: EPOCH,
     leaderEpoch: EPOCH,
@@ -56,19 +56,19 @@ export class World {
   runsScript = false;
   handOverAsked?: number;
   promoteOrdered = false;
-  switchover?: Known['switchover'];
+  switchover?: ObservedState['switchover'];
   isProxied = false;
-  cpu?: Known['sentinelCpu'];
+  cpu?: ObservedState['sentinelCpu'];
   /** How many replicas confirm a write. Undefined means that WAIT gets no reply. */
   confirms: number | undefined;
   /** The latency of each reply, in milliseconds. */
   latency = 0;
   /** The number of requests sent so far, by kind. */
   readonly asked: Record<string, number> = {};
-  private readonly infos = new Map<Address, ServerInfo | Mute>();
-  private readonly positions = new Map<Address, Position>();
-  private readonly views = new Map<Address, MasterView | Mute>();
-  private readonly flags = new Map<Address, Map<Address, string>>();
+  private readonly infos = new Map<MemberAddress, ServerInfo | Mute>();
+  private readonly positions = new Map<MemberAddress, DataPosition>();
+  private readonly views = new Map<MemberAddress, MasterView | Mute>();
+  private readonly flags = new Map<MemberAddress, Map<MemberAddress, string>>();
 
   constructor(props: SceneProps = {}) {
     this.plan = planOf(props);
@@ -86,7 +86,7 @@ export class World {
    * Sets how a server replies from now on: with changed INFO fields, or with a failure. A role change resets the other
    * fields to that role's defaults.
    */
-  says(address: Address, what: Partial<ServerInfo> | Mute): this {
+  says(address: MemberAddress, what: Partial<ServerInfo> | Mute): this {
     if (typeof what === 'string') {
       this.infos.set(address, what);
       return this;
@@ -99,19 +99,19 @@ export class World {
   }
 
   /** Returns a server's INFO, or undefined if the server does not reply normally. */
-  infoOf(address: Address): ServerInfo | undefined {
+  infoOf(address: MemberAddress): ServerInfo | undefined {
     const info = this.infos.get(address);
     return typeof info === 'object' ? info : undefined;
   }
 
-  shows(address: Address, position: Position | undefined): this {
+  shows(address: MemberAddress, position: DataPosition | undefined): this {
     if (position) this.positions.set(address, position);
     else this.positions.delete(address);
     return this;
   }
 
   /** Sets how the given Sentinels (by default all) reply from now on. */
-  sentinelsSay(what: Partial<MasterView> | Mute, addresses: readonly Address[] = this.plan.sentinels): this {
+  sentinelsSay(what: Partial<MasterView> | Mute, addresses: readonly MemberAddress[] = this.plan.sentinels): this {
     for (const address of addresses) {
       const before = this.views.get(address);
       const base = typeof before === 'object' ? before : view();
@@ -120,27 +120,27 @@ export class World {
     return this;
   }
 
-  viewOf(address: Address): MasterView | undefined {
+  viewOf(address: MemberAddress): MasterView | undefined {
     const said = this.views.get(address);
     return typeof said === 'object' ? said : undefined;
   }
 
   /** Sets the flags that a Sentinel reports for a replica. */
-  flag(sentinel: Address, server: Address, flags: string): this {
+  flag(sentinel: MemberAddress, server: MemberAddress, flags: string): this {
     this.flags.get(sentinel)?.set(server, flags);
     return this;
   }
 
-  flagsOf(sentinel: Address): ReadonlyMap<Address, string> {
+  flagsOf(sentinel: MemberAddress): ReadonlyMap<MemberAddress, string> {
     return new Map(this.flags.get(sentinel));
   }
 
-  positionOf(address: Address): Position | undefined {
+  positionOf(address: MemberAddress): DataPosition | undefined {
     return this.positions.get(address);
   }
 
   /** Returns how a server or Sentinel fails, or undefined if it replies normally. */
-  muteOf(address: Address): Mute | undefined {
+  muteOf(address: MemberAddress): Mute | undefined {
     const said = this.infos.get(address) ?? this.views.get(address);
     return typeof said === 'string' ? said : undefined;
   }
@@ -159,7 +159,7 @@ export class World {
   }
 }
 
-function planOf(props: SceneProps): Plan {
+function planOf(props: SceneProps): PodConfig {
   const { servers = 3, sentinels = 3, ...rest } = props;
   const addresses = Array.from({ length: servers }, (_, ordinal) => `s${ordinal}`);
   const observers = Array.from({ length: sentinels }, (_, ordinal) => `q${ordinal}`);
@@ -217,7 +217,7 @@ export function replica(): ServerInfo {
 /** The INFO of a replica that has just lost its master. */
 export const ORPHAN: Partial<ServerInfo> = { role: 'replica', linkUp: false, heardMs: Infinity, linkDownMs: 0 };
 /** The INFO of a replica that has never synced since it started. */
-export const NEVER_LET_IN: Partial<ServerInfo> = { ...ORPHAN, priority: 0, linkDownMs: Infinity };
+export const NEVER_AUTHENTICATED: Partial<ServerInfo> = { ...ORPHAN, priority: 0, linkDownMs: Infinity };
 
 function view(): MasterView {
   return {

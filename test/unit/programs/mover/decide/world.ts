@@ -1,6 +1,6 @@
 import type { IncarnationStatus } from '../../../../../src/contract/receiving.js';
 import type { CutoverStep, StepResult } from '../../../../../src/programs/mover/decide/cutover.js';
-import type { KnownOwnership, Migration } from '../../../../../src/programs/mover/decide/ownership.js';
+import type { Migration, ResolvedOwnership } from '../../../../../src/programs/mover/decide/ownership.js';
 import { type Agents, Ledger } from '../../../../../src/programs/mover/ledger.js';
 import type { UnsignedOrder } from '../../../../../src/programs/replication/receiving-topology.js';
 
@@ -70,7 +70,7 @@ export class World {
   readonly acknowledged: number[] = [];
   hadTwoWriters = false;
   hasMarker = false;
-  private ownership?: KnownOwnership;
+  private ownership?: ResolvedOwnership;
 
   constructor(direction: Migration['direction']) {
     this.agents = new ModelAgents(direction === 'from' ? 'receiving' : 'active', this.target);
@@ -87,14 +87,14 @@ export class World {
   }
 
   /** What a mover knows when it starts. */
-  async read(): Promise<KnownOwnership> {
-    this.ownership = (await this.ledger.read()) as KnownOwnership;
+  async read(): Promise<ResolvedOwnership> {
+    this.ownership = (await this.ledger.read()) as ResolvedOwnership;
     return this.ownership;
   }
 
   async perform(step: CutoverStep): Promise<StepResult> {
     try {
-      const before = this.ownership as KnownOwnership;
+      const before = this.ownership as ResolvedOwnership;
       if (step !== 'resolve') await this.act(step, before);
       if (step !== 'resolve') return { result: 'succeeded' };
       this.ownership = await this.ledger.resolve();
@@ -104,7 +104,7 @@ export class World {
     }
   }
 
-  private async act(step: Exclude<CutoverStep, 'resolve'>, ownership: KnownOwnership): Promise<void> {
+  private async act(step: Exclude<CutoverStep, 'resolve'>, ownership: ResolvedOwnership): Promise<void> {
     const { source, target, ledger } = this;
     const copy = () => target.reached.data.splice(0, Number.POSITIVE_INFINITY, ...source.reached.data);
     const actions = {

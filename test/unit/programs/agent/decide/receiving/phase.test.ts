@@ -10,7 +10,7 @@ const SENTINEL = 'start Sentinel in epoch 0';
 describe('an empty volume', () => {
   it.each<[string, Scene, string[]]>([
     ['is recorded as new', {}, ['save new']],
-    ['is not judged before it was inspected', { known: { server: { state: 'absent', since: 0 } } }, []],
+    ['is not judged before it was inspected', { observed: { server: { state: 'absent', since: 0 } } }, []],
     ['waits for a peer that does not reply', { record: NEW, peers: [NEW] }, []],
     ['is active if one peer is', { record: NEW, peers: [RECEIVING, ACTIVE] }, ['save active A old complete']],
     [
@@ -34,19 +34,19 @@ describe('an empty volume', () => {
       ['save receiving A old complete'],
     ],
   ])('%s', (_, scene, orders) => {
-    expect(ordersAfter({ known: WAITING, ...scene })).toEqual(orders);
+    expect(ordersAfter({ observed: WAITING, ...scene })).toEqual(orders);
   });
 });
 
-it.each<[string, Scene['known']]>([
+it.each<[string, Scene['observed']]>([
   ['data', WITH_DATA],
   ['a running server', {}],
   [
     'a Sentinel epoch',
     { ...WAITING, sentinelState: { configEpoch: 1, leaderEpoch: 0, currentEpoch: 1, hadData: false } },
   ],
-])('a volume with %s and no record is active, regardless of the topology file', (_, known) => {
-  expect(ordersAfter({ known })).toEqual(['save active']);
+])('a volume with %s and no record is active, regardless of the topology file', (_, observed) => {
+  expect(ordersAfter({ observed })).toEqual(['save active']);
 });
 
 describe('a receiving member', () => {
@@ -56,10 +56,10 @@ describe('a receiving member', () => {
     ['keeps receiving if the key is removed from the topology file', { mayReceive: false }, []],
     [
       'kills a Sentinel that was started too early',
-      { known: { sentinel: { state: 'running', since: 0 } } },
+      { observed: { sentinel: { state: 'running', since: 0 } } },
       ['end-sentinel'],
     ],
-    ['starts its server as a replica', { known: WITH_DATA }, ['start replica']],
+    ['starts its server as a replica', { observed: WITH_DATA }, ['start replica']],
     ['copies the load record of the head', { peers: [COMPLETE] }, ['save receiving A old complete']],
     ['records the promotion of the head', { peers: [PROMOTING] }, ['save active A old complete']],
     ['learns of the promotion from any peer', { peers: [undefined, ACTIVE] }, ['save active A old complete']],
@@ -122,14 +122,14 @@ describe('the ID of an active server', () => {
   it.each([
     ['is replaced before an empty master starts', WAITING, ['forget-promote', 'save active B', 'start master']],
     ['is kept if the master has data', WITH_DATA, ['forget-promote', 'start master']],
-  ])('%s', (_, known, orders) => {
+  ])('%s', (_, observed, orders) => {
     const servers = { 1: { priority: 0 }, 2: { priority: 0 } };
     const sentinel = { state: 'running', since: 0 } as const;
     const scene = {
       record: ACTIVE,
       servers,
       sentinels: [{}, {}, {}],
-      known: { ...known, sentinel, promoteOrdered: true },
+      observed: { ...observed, sentinel, promoteOrdered: true },
     };
     expect(ordersAfter(scene)).toEqual(orders);
   });

@@ -126,7 +126,7 @@ describe('a head that has recorded the promotion', () => {
     ['becomes master', { sentinels: [{}, {}] }, ['follow no one', SENTINEL]],
     ['is active once it is master', { servers: { 0: { role: 'master' } } }, [ACTIVATE, SENTINEL]],
     ['is active as an isolated master', { peers: [], servers: { 0: { role: 'master' } } }, [ACTIVATE]],
-    ['never starts its server itself', { known: WAITING }, [ACTIVATE, SENTINEL]],
+    ['never starts its server itself', { observed: WAITING }, [ACTIVATE, SENTINEL]],
     ['yields to a failover', { sentinels: [{}, { failoverInProgress: true }] }, ['end-server', SENTINEL]],
     ['yields to a new master', { sentinels: [{}, {}, { master: SECOND }] }, ['end-server', SENTINEL]],
   ])('%s', (_, scene, orders) => {
@@ -153,5 +153,5 @@ it.each<[string, Scene, string[]]>([
   ['is dropped on another server', { ordinal: 1, servers: { 1: { linkUp: false } } }, ['forget-promote']],
   ['is dropped when the receiving phase ends', { record: PROMOTING, servers: DETACHED }, ['forget-promote']],
 ])('a manual promotion %s', (_, scene, orders) => {
-  expect(ordersAfter({ record: COMPLETE, known: { promoteOrdered: true }, ...scene })).toEqual(orders);
+  expect(ordersAfter({ record: COMPLETE, observed: { promoteOrdered: true }, ...scene })).toEqual(orders);
 });

@@ -1,9 +1,14 @@
 import type { IncarnationRecord, ReceiveOrder } from '../../../../../../src/contract/receiving.js';
 import { decide } from '../../../../../../src/programs/agent/decide/agent.js';
-import type { Known, MasterView, ServerInfo, ServerSeen } from '../../../../../../src/programs/agent/decide/known.js';
 import { type Memory, newMemory } from '../../../../../../src/programs/agent/decide/memory.js';
+import type {
+  MasterView,
+  ObservedServer,
+  ObservedState,
+  ServerInfo,
+} from '../../../../../../src/programs/agent/decide/observed-state.js';
 import type { Order } from '../../../../../../src/programs/agent/decide/orders.js';
-import { ADDRESSES, knowing, NOW, REPLICA } from '../../../../../support/agent/knowledge.js';
+import { ADDRESSES, NOW, observedState, REPLICA } from '../../../../../support/agent/observed-state.js';
 
 export const [HEAD = '', SECOND = '', THIRD = ''] = ADDRESSES;
 export const OFFSET = 4711;
@@ -32,19 +37,19 @@ export interface Scene {
   readonly sentinels?: readonly Partial<MasterView>[];
   /** The time since the order arrived. */
   readonly afterMs?: number;
-  readonly known?: Partial<Known>;
+  readonly observed?: Partial<ObservedState>;
 }
 
-export const WAITING: Partial<Known> = { server: { state: 'waiting', since: 0 } };
+export const WAITING: Partial<ObservedState> = { server: { state: 'waiting', since: 0 } };
 
-function knownOf(scene: Scene): Known {
+function observedOf(scene: Scene): ObservedState {
   const { ordinal = 0, record, peers = [record, record], order, afterMs = 0, sentinels = [] } = scene;
-  const base = knowing().known;
+  const base = observedState().observed;
   const me = ADDRESSES[ordinal] as string;
   const now = NOW + afterMs;
-  const [template] = [...base.servers.values()] as [ServerSeen];
+  const [template] = [...base.servers.values()] as [ObservedServer];
   const replicas = [SECOND, THIRD].map((address) => ({ address, offset: OFFSET, lagMs: 0, online: true }));
-  const serverOf = (at: number): ServerSeen => {
+  const serverOf = (at: number): ObservedServer => {
     const place = at === 0 ? { master: 'feeder', replicas } : { master: HEAD };
     const info = { ...template.info, ...REPLICA, ...place, ...scene.servers?.[at] } as ServerInfo;
     return { ...template, info, infoAt: now, askedAt: now };
@@ -80,7 +85,7 @@ function knownOf(scene: Scene): Known {
         hasCurrentNonce: scene.hasCurrentNonce ?? true,
       },
     },
-    ...scene.known,
+    ...scene.observed,
   };
 }
 
@@ -88,13 +93,13 @@ function knownOf(scene: Scene): Known {
 export function ordersAfter(...scenes: readonly Scene[]): string[] {
   let memory: Memory = newMemory();
   let orders: readonly Order[] = [];
-  for (const scene of scenes) ({ memory, orders } = decide(knownOf(scene), memory));
+  for (const scene of scenes) ({ memory, orders } = decide(observedOf(scene), memory));
   return orders.flatMap(describe);
 }
 
 /** The reasons of all decisions in one scene, by the name of the decision. */
 export function whyAfter(scene: Scene): Readonly<Record<string, string>> {
-  return decide(knownOf(scene), newMemory()).why;
+  return decide(observedOf(scene), newMemory()).why;
 }
 
 function describe(order: Order): string[] {

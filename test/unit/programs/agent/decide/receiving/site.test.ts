@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import type { IncarnationRecord } from '../../../../../../src/contract/receiving.js';
 import type { SiteRecord, SiteRole } from '../../../../../../src/contract/site.js';
-import { NOW } from '../../../../../support/agent/knowledge.js';
+import { NOW } from '../../../../../support/agent/observed-state.js';
 import { HEAD, OFFSET, ordersAfter, type Scene, SECOND, WAITING, whyAfter } from './scene.js';
 
 const site = (role: SiteRole, version: number, term = 1): SiteRecord => ({
@@ -76,7 +76,7 @@ test.each<[string, Scene, string | undefined]>([
   ],
   [
     'an empty volume does not copy an outdated member',
-    { record: { phase: 'new' }, peers: [ACTIVE, DEMOTED], known: WAITING },
+    { record: { phase: 'new' }, peers: [ACTIVE, DEMOTED], observed: WAITING },
     undefined,
   ],
 ])('%s', (_, scene, expected) => {
@@ -84,7 +84,13 @@ test.each<[string, Scene, string | undefined]>([
 });
 
 test('the master of a demoted site stops accepting writes without waiting for its peers', () => {
-  const scene = { record: DEMOTED, ordinal: 1, peers: [], servers: { 1: { role: 'master' } }, known: RUNNING } as const;
+  const scene = {
+    record: DEMOTED,
+    ordinal: 1,
+    peers: [],
+    servers: { 1: { role: 'master' } },
+    observed: RUNNING,
+  } as const;
   expect(orders(scene)).toBe(`end-sentinel, follow ${SECOND}, drop-clients, unpause`);
 });
 
@@ -107,17 +113,17 @@ test('the old master does not follow a head that still follows it', () => {
 
 test('the Sentinels of a promoted site start in an epoch above all epochs of earlier terms', () => {
   const sentinelState = { master: SECOND, configEpoch: 57, leaderEpoch: 57, currentEpoch: 57, hadData: true };
-  const scene = { record: record('active', site('active', 3, 2)), ordinal: 1, known: { sentinelState } };
+  const scene = { record: record('active', site('active', 3, 2)), ordinal: 1, observed: { sentinelState } };
   expect(orders(scene)).toContain('start Sentinel in epoch 1000002');
 });
 
 test('after a full outage, the master of an active site waits for the bridge, or for 30 s', () => {
-  const known = {
+  const observed = {
     server: { state: 'waiting', since: NOW } as const,
     servers: new Map(),
     data: { there: true, firstStart: false, position: { epoch: 1, offset: 1, bytes: 1 } },
   };
-  const reason = (scene: Scene) => whyAfter({ record: ACTIVE, isSite: true, known, ...scene }).start;
+  const reason = (scene: Scene) => whyAfter({ record: ACTIVE, isSite: true, observed, ...scene }).start;
   expect(reason({})).toContain('the bridge gets 30 s');
   for (const scene of [{ startAllowedAt: NOW }, { afterMs: 30_000 }, { isSite: false, isFormerSite: true }])
     expect(reason(scene)).not.toContain('bridge');
@@ -135,7 +141,7 @@ test('a head without an offset is not promoted while another server of the site 
 });
 
 test('a server of an active site does not start from a file that lacks standbyOf', () => {
-  const scene = { record: ACTIVE, ordinal: 1, isSite: false, afterMs: 3_600_000, known: WAITING };
+  const scene = { record: ACTIVE, ordinal: 1, isSite: false, afterMs: 3_600_000, observed: WAITING };
   const running = { ...scene, servers: { 0: { role: 'master' } }, sentinels: [{}, {}, {}] } as const;
   expect(orders(running)).not.toContain('start replica');
   expect(whyAfter(running).start).toContain("'standbyOf: none'");

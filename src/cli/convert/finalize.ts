@@ -1,0 +1,68 @@
+import { ReadContext } from '../../constructs/schema/read-context.js';
+import { topologyKeys } from '../../constructs/topology/keys.js';
+import type { NamedProps } from '../../constructs/topology/props.js';
+import type { TopologySettings } from '../../constructs/topology/settings.js';
+import { Topology } from '../../constructs/topology/topology.js';
+import type { KeyPath, TopologyDraft } from './draft.js';
+
+/** The maximum number of validation rounds, which guards against an endless loop. */
+const MAX_ROUNDS = 100;
+
+/**
+ * Makes the draft a valid, minimal topology. Values that fail validation are dropped and reported with the validation
+ * message. Values that equal the defaults are then removed.
+ */
+export function finalize(draft: TopologyDraft, name: string): TopologySettings {
+  for (let round = 0; round < MAX_ROUNDS; round++) {
+    const { settings, faults } = validate(draft.topology(), name);
+    if (settings) return withoutDefaults(draft, name, settings);
+    for (const { path, message } of faults) {
+      if (path[0] === 'name') throw new Error(message);
+      const place = nearest(draft, path);
+      if (place === undefined) continue;
+      draft.drop(place, `not valid in a topology: ${message}`);
+      // Keep a feature enabled if its last setting was dropped.
+      const holder = SWITCHES.find((one) => place.startsWith(`${one}.`));
+      if (holder !== undefined && !draft.paths.some((one) => one.startsWith(holder))) draft.assume(holder, true);
+    }
+  }
+  throw new Error('The values could not be converted to a valid topology. This is a bug in the converter.');
+}
+
+/** Keys that accept either `true` or an object of settings. */
+const SWITCHES = ['access.master', 'access.read', 'metrics.rules'];
+
+interface Validation {
+  readonly settings?: TopologySettings;
+  readonly faults: readonly { readonly path: readonly PropertyKey[]; readonly message: string }[];
+}
+
+function validate(topology: object, name: string): Validation {
+  const reading = ReadContext.begin();
+  const props = { ...topologyKeys.read(topology, reading), name } as NamedProps;
+  if (reading.faults.length > 0) {
+    return { faults: reading.faults.map(({ path, message }) => ({ path, message: `'${path.join('.')}' ${message}` })) };
+  }
+  const { settings, violations = [] } = Topology.resolve(props);
+  return { settings, faults: violations };
+}
+
+/** Finds the entry that is closest to the path of a validation error. Falls back to the last entry. */
+function nearest(draft: TopologyDraft, path: readonly PropertyKey[]): KeyPath | undefined {
+  for (let length = path.length; length > 0; length--) {
+    const part = path.slice(0, length).join('.');
+    const found =
+      draft.paths.find((place) => place === part) ?? draft.paths.find((place) => place.startsWith(`${part}.`));
+    if (found !== undefined) return found;
+  }
+  return draft.paths.at(-1);
+}
+
+function withoutDefaults(draft: TopologyDraft, name: string, settings: TopologySettings): TopologySettings {
+  const whole = JSON.stringify(settings);
+  for (const place of [...draft.paths].reverse()) {
+    const { settings: without } = validate(draft.topology(place), name);
+    if (without && JSON.stringify(without) === whole) draft.drop(place);
+  }
+  return settings;
+}

@@ -1,0 +1,163 @@
+import { amountOf, sizeText } from '../../constructs/schema/quantities.js';
+import { isMapping } from '../../constructs/schema/value-kind.js';
+import type { ConflictResolver, KeyPath, TopologyDraft } from './draft.js';
+
+/**
+ * The conversion rule for one source key. It writes to the draft and returns undefined, or returns the reason why the
+ * key cannot be converted.
+ */
+export type ConversionRule = (draft: TopologyDraft, value: unknown, key: string) => string | undefined;
+
+/** Conversion rules by the dotted path of their source key. A rule also handles everything nested under its key. */
+export type RuleTable = Readonly<Record<string, ConversionRule>>;
+
+interface Kind {
+  /** Converts a foreign value for a topology file. Returns undefined if it is invalid. */
+  readonly read: (value: unknown) => unknown;
+  readonly wins?: ConflictResolver;
+  /** The expected type of value, for error messages. */
+  readonly what: string;
+}
+
+const to =
+  ({ read, wins, what }: Kind) =>
+  (place: KeyPath): ConversionRule =>
+  (draft, value, key) => {
+    const ours = read(value);
+    if (ours === undefined) return `the value is a template, or is not ${what}; set '${place.replace('$', '')}'`;
+    draft.put(place, ours, key, wins);
+    return undefined;
+  };
+
+/** Converts a scalar to a string. Returns undefined for other values, templates and variable references. */
+export function plainText(value: unknown): string | undefined {
+  if (typeof value === 'number' || typeof value === 'boolean') return String(value);
+  return typeof value === 'string' && !/\{\{|\$\{|\$\(/.test(value) ? value.trim() : undefined;
+}
+
+export function wholeNumber(value: unknown): number | undefined {
+  const text = plainText(value);
+  return text !== undefined && /^\d{1,15}$/.test(text) ? Number(text) : undefined;
+}
+
+const UNITS: Readonly<Record<string, number>> = { '': 1, m: 1e-3, k: 1e3, K: 1e3, M: 1e6, G: 1e9, T: 1e12 };
+const BINARY_UNITS: Readonly<Record<string, number>> = { Ki: 2 ** 10, Mi: 2 ** 20, Gi: 2 ** 30, Ti: 2 ** 40 };
+
+/** Parses a Kubernetes quantity into bytes. Returns NaN if the quantity is invalid. */
+export function bytesIn(value: unknown): number {
+  const [, amount = '', unit = ''] = /^(\d+(?:\.\d+)?(?:e\d+)?)([a-zA-Z]{0,2})$/.exec(plainText(value) ?? '') ?? [];
+  return amount === '' ? Number.NaN : Number(amount) * (UNITS[unit] ?? BINARY_UNITS[unit] ?? Number.NaN);
+}
+
+/** Converts a Kubernetes quantity to a size for a topology file, keeping the original spelling if possible. */
+function sizeIn(value: unknown): string | undefined {
+  const bytes = bytesIn(value);
+  if (!(bytes >= 1)) return undefined;
+  const text = String(plainText(value));
+  return /^\d{1,9}(\.\d{1,3})?([kMGT]|[KMGT]i)$/.test(text) ? text : sizeText(Math.ceil(bytes / 1024) * 1024);
+}
+
+function cpuIn(value: unknown): string | number | undefined {
+  const text = plainText(value) ?? '';
+  if (!/^(\d+m|\d+(\.\d{1,3})?)$/.test(text) || amountOf(text) === 0) return undefined;
+  return text.endsWith('m') ? text : Number(text);
+}
+
+/** Formats a duration in the largest unit that gives a whole number: `2m`, `5s` or `1500ms`. */
+export function timeOf(milliseconds: number): string {
+  if (milliseconds % 1000 !== 0) return `${milliseconds}ms`;
+  return milliseconds % 60_000 === 0 ? `${milliseconds / 60_000}m` : `${milliseconds / 1000}s`;
+}
+
+function textsIn(value: unknown): unknown {
+  if (!isMapping(value)) return undefined;
+  const texts = Object.entries(value).map(([name, one]) => [name, plainText(one)] as const);
+  return texts.some(([, one]) => one === undefined) ? undefined : Object.fromEntries(texts);
+}
+
+/** Reads a list of names or of `{ name }` objects. */
+function namesIn(value: unknown): unknown {
+  if (!Array.isArray(value)) return undefined;
+  const names = value.map((one) => plainText(isMapping(one) ? one.name : one));
+  return names.includes(undefined) ? undefined : names;
+}
+
+export const text = to({ read: plainText, what: 'text' });
+export const count = to({
+  read: wholeNumber,
+  what: 'a whole number',
+  wins: (one, other) => Number(one) >= Number(other),
+});
+export const size = to({
+  read: sizeIn,
+  what: 'an amount of bytes',
+  wins: (one, other) => bytesIn(one) >= bytesIn(other),
+});
+export const cpu = to({
+  read: cpuIn,
+  what: 'an amount of CPU',
+  wins: (one, other) => Number(amountOf(one)) >= Number(amountOf(other)),
+});
+export const texts = to({ read: textsIn, what: 'a map of strings' });
+export const names = to({ read: namesIn, what: 'a list of names' });
+/** A rule that copies a Kubernetes structure unchanged, unless it contains a template. */
+export const object = to({
+  read: (value) => (hasTemplate(value) ? undefined : value),
+  what: 'a Kubernetes object',
+});
+const timeInUnits = (unitMs: number, what: string) =>
+  to({
+    read: (value) => {
+      const number = wholeNumber(value);
+      return number === undefined || number === 0 ? undefined : timeOf(number * unitMs);
+    },
+    what,
+  });
+export const milliseconds = timeInUnits(1, 'a number of milliseconds');
+export const seconds = timeInUnits(1000, 'a number of seconds');
+
+function hasTemplate(value: unknown): boolean {
+  return /\{\{|\$\{/.test(JSON.stringify(value));
+}
+
+/** A row that accepts any value. @param convert turns the foreign value into the value of `place` */
+export function sets(
+  place: KeyPath,
+  convert: (value: unknown, key: string) => unknown,
+  wins?: ConflictResolver,
+): ConversionRule {
+  return (draft, value, key) => {
+    draft.put(place, convert(value, key), key, wins);
+    return undefined;
+  };
+}
+
+/** Creates rules for a boolean key that set `place` to `value` only if the key equals `wanted`. */
+const onlyIf =
+  (wanted: boolean) =>
+  (place: KeyPath, value: unknown = true): ConversionRule =>
+  (draft, given, key) => {
+    if (!['true', 'false'].includes(String(given))) return 'the value is a template, or is not true or false';
+    if (String(given) === String(wanted)) draft.put(place, value, key);
+    return undefined;
+  };
+
+export const ifTrue = onlyIf(true);
+export const ifFalse = onlyIf(false);
+
+/** A rule that accepts only `value`, which matches the topology's behavior, and rejects other values with `reason`. */
+export const is =
+  (value: unknown, reason: string): ConversionRule =>
+  (_, given) =>
+    String(given) === String(value) ? undefined : reason;
+
+/** A rule for a key that is never converted. */
+export const not =
+  (reason: string): ConversionRule =>
+  () =>
+    reason;
+
+/** Nests the rules of a table under `key`. */
+export function below(key: string, table: RuleTable): RuleTable {
+  return Object.fromEntries(Object.entries(table).map(([path, row]) => [`${key}.${path}`, row]));
+}

@@ -1,0 +1,189 @@
+import { isMapping } from '../../constructs/schema/value-kind.js';
+import type { KeyPath, TopologyDraft } from './draft.js';
+import {
+  type ConversionRule,
+  cpu,
+  ifFalse,
+  ifTrue,
+  is,
+  names,
+  not,
+  object,
+  type RuleTable,
+  seconds,
+  sets,
+  size,
+  text,
+  texts,
+  wholeNumber,
+} from './rules.js';
+
+const RESTRICTED = 'not needed: the containers always meet the restricted Pod Security Standard';
+export const PULL_POLICY = not(
+  'not needed: the Kubernetes default applies, which is IfNotPresent for any tag but latest',
+);
+export const WITHOUT_POLICY =
+  "a NetworkPolicy is created by default; set 'network: open' to allow all clients, or 'network: none' to omit it";
+const ONE_WRITER = is('ReadWriteOnce', 'not needed: each server has its own ReadWriteOnce volume');
+
+export const OWN_NAME = not(
+  'the topology is named after its file; in the same namespace, choose a new name so that the Services do not collide',
+);
+
+/**
+ * The rules for a container's `resources`, which store the requests and limits under `place`. For servers, `place` is
+ * `$redis`, because their memory has its own topology key.
+ */
+export function resources(place: KeyPath): RuleTable {
+  const ephemeral = not('not needed: the pods write only to their volumes');
+  return {
+    'requests.cpu': cpu(`${place}.requests.cpu`),
+    'requests.memory': size(`${place}.requests.memory`),
+    'requests.ephemeral-storage': ephemeral,
+    'limits.cpu': cpu(`${place}.limits.cpu`),
+    'limits.memory': size(`${place}.limits.memory`),
+    'limits.ephemeral-storage': ephemeral,
+  };
+}
+
+/** The rules for a pod's `affinity`. Pod anti-affinity is converted to `spread`. */
+export const AFFINITY: RuleTable = {
+  nodeAffinity: (draft, value, key) => object('pod.affinity.nodeAffinity')(draft, value, key),
+  'podAntiAffinity.requiredDuringSchedulingIgnoredDuringExecution': spread(() => true),
+  'podAntiAffinity.preferredDuringSchedulingIgnoredDuringExecution': spread(() => false),
+};
+
+/** Sets `spread`. If several keys disagree, `required` wins. */
+export function spread(isRequired: (value: unknown) => boolean): ConversionRule {
+  return sets(
+    'spread',
+    (value) => (isRequired(value) ? 'required' : 'preferred'),
+    (one) => one === 'required',
+  );
+}
+
+/** Records the key of a plain-text password. The password itself is never copied. */
+export const password = sets('$plainPassword', (_, key) => key);
+
+/** @param tokenKey the chart's key for mounting the token */
+export function serviceAccount(tokenKey: string): RuleTable {
+  const noToken = 'not needed: the pods do not use the Kubernetes API, so no token is mounted';
+  return { create: ifFalse('$ownAccount', true), [tokenKey]: is(false, noToken), name: text('$account') };
+}
+
+/** A chart's settings for the PVCs of the servers. */
+export const VOLUME: RuleTable = {
+  enabled: ifFalse('$noVolume', true),
+  size: size('persistence.size'),
+  storageClass: text('persistence.storageClass'),
+  accessModes: ONE_WRITER,
+  labels: texts('persistence.claim.labels'),
+  annotations: texts('persistence.claim.annotations'),
+};
+
+export const IMAGE: RuleTable = {
+  registry: text('$image.registry'),
+  repository: text('$image.repository'),
+  tag: text('$image.tag'),
+  pullPolicy: PULL_POLICY,
+};
+
+/** Copies tolerations, provided that they are a list. */
+const tolerations: ConversionRule = (draft, value, key) =>
+  Array.isArray(value) ? object('pod.tolerations')(draft, value, key) : 'the value is not a list of tolerations';
+
+/**
+ * The rules for a pod's or container's security context. User and group IDs are copied only if they are not among the
+ * source's `defaultIds`.
+ */
+export function securityContext(defaultIds: readonly number[]): RuleTable {
+  const number =
+    (name: string): ConversionRule =>
+    (draft, value, key) => {
+      const given = wholeNumber(value);
+      if (given === undefined) return "the value is not a number; set 'pod: { securityContext: { … } }'";
+      if (!defaultIds.includes(given)) draft.put(`pod.securityContext.${name}`, given, key);
+      return undefined;
+    };
+  const stricter = not(RESTRICTED);
+  return {
+    enabled: ifFalse('pod.securityContext', 'none'),
+    runAsUser: number('runAsUser'),
+    runAsGroup: number('runAsGroup'),
+    fsGroup: number('fsGroup'),
+    runAsNonRoot: is(true, RESTRICTED),
+    allowPrivilegeEscalation: is(false, RESTRICTED),
+    readOnlyRootFilesystem: is(true, RESTRICTED),
+    privileged: is(false, RESTRICTED),
+    capabilities: stricter,
+    seccompProfile: stricter,
+    seLinuxOptions: stricter,
+    fsGroupChangePolicy: not('not needed: the policy is OnRootMismatch'),
+  };
+}
+
+/** The pod settings that most charts and operators name the same way. */
+export const POD: RuleTable = {
+  nodeSelector: texts('pod.nodeSelector'),
+  tolerations,
+  priorityClassName: text('pod.priorityClassName'),
+  runtimeClassName: text('pod.runtimeClassName'),
+  schedulerName: text('pod.schedulerName'),
+  podLabels: texts('pod.labels'),
+  podAnnotations: texts('pod.annotations'),
+  imagePullSecrets: names('pod.imagePullSecrets'),
+  terminationGracePeriodSeconds: seconds('pod.terminationGracePeriod'),
+  serviceAccountName: text('pod.serviceAccountName'),
+};
+
+export function service(place: KeyPath): RuleTable {
+  return {
+    type: (draft, value, key) => (value === 'ClusterIP' ? undefined : text(`${place}.type`)(draft, value, key)),
+    annotations: texts(`${place}.annotations`),
+    loadBalancerClass: text(`${place}.loadBalancerClass`),
+    loadBalancerSourceRanges: object(`${place}.loadBalancerSourceRanges`),
+  };
+}
+
+/** The rules for a chart's ServiceMonitor or PodMonitor section. */
+export function monitor(kind: 'ServiceMonitor' | 'PodMonitor'): RuleTable {
+  return {
+    enabled: ifTrue('metrics.monitor.kind', kind),
+    interval: text('metrics.monitor.interval'),
+    // The monitor stays in the topology's namespace. The chart's value shows where Prometheus runs, so allow that namespace.
+    namespace: sets('network.metrics.namespaces', (value) => [value]),
+    additionalLabels: texts('metrics.monitor.labels'),
+    labels: texts('metrics.monitor.labels'),
+    selector: texts('metrics.monitor.labels'),
+  };
+}
+
+/** The rules for an operator's PVC template. */
+export const CLAIM: RuleTable = {
+  'spec.storageClassName': text('persistence.storageClass'),
+  'spec.resources.requests.storage': size('persistence.size'),
+  'spec.accessModes': ONE_WRITER,
+  'spec.volumeMode': is('Filesystem', 'the servers need a file system'),
+  'metadata.labels': texts('persistence.claim.labels'),
+  'metadata.annotations': texts('persistence.claim.annotations'),
+  'metadata.name': not('not needed: PVCs are named after the pods'),
+  'metadata.creationTimestamp': not('not needed: Kubernetes writes this field'),
+  status: not('not needed: Kubernetes writes this field'),
+};
+
+/** The rules for a custom resource's `metadata`. */
+export const METADATA: RuleTable = {
+  name: OWN_NAME,
+  namespace: text('namespace'),
+  labels: (draft, value, key) => withoutToolMetadata('labels', draft, value, key),
+  annotations: (draft, value, key) => withoutToolMetadata('annotations', draft, value, key),
+};
+
+/** Matches the labels and annotations that Kubernetes and deployment tools add. */
+const TOOL_METADATA = /^([\w.-]*\.)?(kubernetes\.io|k8s\.io|helm\.sh|argoproj\.io|fluxcd\.io|cattle\.io)\//;
+
+function withoutToolMetadata(place: KeyPath, draft: TopologyDraft, value: unknown, key: string): string | undefined {
+  const kept = Object.entries(isMapping(value) ? value : {}).filter(([name]) => !TOOL_METADATA.test(name));
+  if (kept.length === 0) return 'not needed: deployment tools write these entries';
+  return texts(place)(draft, Object.fromEntries(kept), key);
+}

@@ -1,0 +1,79 @@
+import type { KubeObject } from '../shared/kubernetes.js';
+import type { DiffFinding, RuleFinding } from './finding.js';
+import { textOf } from './normalize.js';
+
+/** An immutable field of a Kubernetes object, and how to change it anyway. */
+export interface ImmutableField {
+  readonly kind: string;
+  readonly field: string;
+  /** The condition under which the field is immutable. @default - always */
+  readonly when?: (before: KubeObject, after: KubeObject) => boolean;
+  readonly remedy: (name: string) => Pick<RuleFinding, 'instead' | 'commands'>;
+}
+
+const KEEP_PODS = 'Delete the StatefulSet without its pods, and apply. The new StatefulSet adopts the pods';
+const withoutPods = (name: string) => ({
+  instead: KEEP_PODS,
+  commands: [`kubectl delete statefulset ${name} --cascade=orphan`],
+});
+const again = (kind: string, meanwhile: string) => (name: string) => ({
+  instead: `Delete it, and apply: ${meanwhile}`,
+  commands: [`kubectl delete ${kind} ${name}`],
+});
+
+/**
+ * The fields that the API server refuses to change, as tested in test/e2e/cluster/refused.test.ts. Editing a topology
+ * file cannot change them, but a TypeScript chart, a patch or another version of this project can.
+ * `volumeClaimTemplates` is handled in volumes.ts, because the remedy depends on which part changes.
+ */
+export const IMMUTABLE_FIELDS: readonly ImmutableField[] = [
+  { kind: 'StatefulSet', field: 'spec.serviceName', remedy: withoutPods },
+  { kind: 'StatefulSet', field: 'spec.podManagementPolicy', remedy: withoutPods },
+  {
+    kind: 'StatefulSet',
+    field: 'spec.selector',
+    remedy: () => ({
+      instead: 'Keep the old selector. A StatefulSet does not adopt pods that do not match its selector',
+    }),
+  },
+  { kind: 'Deployment', field: 'spec.selector', remedy: again('deployment', 'its pods are gone until then') },
+  { kind: 'Job', field: 'spec.template', remedy: again('job', 'it runs again') },
+  { kind: 'Job', field: 'spec.selector', remedy: again('job', 'it runs again') },
+  {
+    kind: 'Service',
+    field: 'spec.clusterIP',
+    // If the new manifest omits the address, the Service keeps its current one.
+    when: (_, after) => fieldOf(after, 'spec.clusterIP') !== undefined,
+    remedy: again('service', 'it gets a new IP address, which clients and peers must resolve again'),
+  },
+  {
+    kind: 'Service',
+    field: 'spec.loadBalancerClass',
+    when: (before, after) => [before, after].every((service) => fieldOf(service, 'spec.type') === 'LoadBalancer'),
+    remedy: again('service', 'it gets a new IP address'),
+  },
+  {
+    kind: 'ConfigMap',
+    field: 'data',
+    when: (before) => before.immutable === true,
+    remedy: again('configmap', 'pods that start meanwhile wait for it'),
+  },
+  { kind: 'Secret', field: 'type', remedy: again('secret', 'pods that start meanwhile wait for it') },
+  { kind: 'RoleBinding', field: 'roleRef', remedy: again('rolebinding', 'its permissions are missing until then') },
+];
+
+/** Reports the changes to an object that Kubernetes refuses. A new object has none. */
+export function immutableFieldFindings(before: KubeObject | undefined, after: KubeObject): DiffFinding[] {
+  if (!before) return [];
+  return IMMUTABLE_FIELDS.filter(({ kind }) => kind === after.kind).flatMap(({ kind, field, when, remedy }) => {
+    if (textOf(fieldOf(before, field)) === textOf(fieldOf(after, field))) return [];
+    if (when && !when(before, after)) return [];
+    const { name } = after.metadata;
+    const what = `Kubernetes refuses to change \`${field}\` in the ${kind} ${name}`;
+    return [{ area: 'topology', kind: 'refused', field: `${kind} ${field}`, what, ...remedy(name) }];
+  });
+}
+
+function fieldOf(object: KubeObject, path: string): unknown {
+  return path.split('.').reduce<unknown>((value, key) => (value as Record<string, unknown> | undefined)?.[key], object);
+}

@@ -1,0 +1,72 @@
+import type { Backup, Catalog, CatalogEntry } from '../../contract/backups/catalog.js';
+import {
+  checkIsLatest,
+  chooseBackup,
+  chooseIncarnation,
+  type RestoreSelector,
+} from '../../contract/backups/selection.js';
+
+/** A selector that names its incarnation, so that it means the same in every Job and on every later run. */
+export interface PinnedSelector {
+  readonly selector: RestoreSelector;
+  readonly description: string;
+}
+
+/**
+ * Checks a selector against the catalog, and pins it.
+ * @param running the ID of the incarnation that is running, or that was running when the restore started
+ * @throws Error that lists the alternatives
+ */
+export function pinSelector(catalog: Catalog, wanted: RestoreSelector, running?: string): PinnedSelector {
+  if (wanted.backup?.endsWith('.rdb')) {
+    return { selector: { backup: wanted.backup }, description: `the dump ${wanted.backup}` };
+  }
+  const entry = chooseIncarnation(catalog.incarnations, wanted, { namespace: catalog.namespace, running });
+  const { selector, description } = pinPoint(entry, wanted, entry.id === running);
+  return {
+    selector: { incarnation: entry.folder, ...selector },
+    description: `incarnation ${entry.id} of the namespace ${entry.namespace}, ${description}`,
+  };
+}
+
+function pinPoint(
+  entry: CatalogEntry,
+  { backup, time, beforeFlush }: RestoreSelector,
+  isRunning: boolean,
+): PinnedSelector {
+  const { windows, flushes } = entry;
+  if (beforeFlush !== undefined) {
+    const flush = flushes.find((one) => one.time === beforeFlush);
+    if (flush) return { selector: { beforeFlush }, description: `just before the ${flush.command} at ${beforeFlush}` };
+    const times = flushes.slice(-10).map((one) => one.time);
+    const hint = times.length > 0 ? `Its flushes: ${times.join(', ')}.` : 'Choose a backup with --backup.';
+    throw new Error(`The archive of ${entry.folder} has no flush at ${beforeFlush}. ${hint}`);
+  }
+  if (time !== undefined) {
+    if (windows.some(({ from, to }) => from <= time && time <= to)) {
+      return { selector: { time }, description: `as it was at the end of ${time}` };
+    }
+    const known = windows.map(({ from, to }) => `${from} to ${to}`).join(', ') || "none, which needs 'continuous'";
+    throw new Error(`${time} is not in a recovery window of ${entry.folder}. Its windows: ${known}.`);
+  }
+  if (backup === undefined) return pinLatest(entry, isRunning);
+  const chosen = chooseBackup(entry, backup);
+  return { selector: { backup: chosen.name }, description: dumpText(chosen) };
+}
+
+function pinLatest(entry: CatalogEntry, isRunning: boolean): PinnedSelector {
+  const chosen = chooseBackup(entry);
+  const end = entry.windows.at(-1)?.to;
+  if (end === undefined || Date.parse(end) < Date.parse(chosen.time)) {
+    checkIsLatest(entry, chosen.time);
+    // An incarnation that has stopped may have a last segment that is too short to form a window.
+    return { selector: isRunning ? { backup: chosen.name } : {}, description: dumpText(chosen) };
+  }
+  checkIsLatest(entry, end);
+  // The latest state of a running incarnation keeps changing, so the test and the restore would load different data.
+  return { selector: isRunning ? { time: end } : {}, description: `${dumpText(chosen)} and the archive until ${end}` };
+}
+
+function dumpText({ name, keys }: Backup): string {
+  return `the backup ${name} with ${keys} keys`;
+}

@@ -1,0 +1,209 @@
+import type { MasterView, ServerInfo, TopologyStatus } from '../../contract/agent-status.js';
+import { type AgentView, type CombinedInfo, infoOf, NO_REPORT, viewOf } from './agent-views.js';
+import { backupFindings, describeBackups } from './backup-findings.js';
+import type { Evaluation, Finding, SentinelRow, ServerRow, StatusVerdict, Wait } from './evaluation.js';
+import {
+  certificateFindings,
+  clientFindings,
+  clockFindings,
+  imageFindings,
+  memoryFindings,
+  transitionFindings,
+  trustFindings,
+  versionFindings,
+} from './findings.js';
+import { objectFindings } from './object-findings.js';
+import type { Observation, ObservedPod } from './observe.js';
+import { passwordFindings, passwordRows } from './passwords.js';
+import { podFindings, unexplainedPodFindings, waitFindings } from './pod-findings.js';
+import { incarnationOf, isReceiving, receivingFindings } from './receiving.js';
+import {
+  masterFindings,
+  replicaFindings,
+  sentinelFindings,
+  serverFindings,
+  switchoverFindings,
+} from './replication-findings.js';
+import { rootCauses, withTarget } from './root-causes.js';
+import { connectionFindings, deploymentFindings, serviceFindings } from './routing-findings.js';
+import { settingFindings } from './setting-findings.js';
+import { siteFindings, siteOf } from './site.js';
+import { switchedServiceFindings } from './switched-services.js';
+import { transferFindings } from './transfer.js';
+
+/** Evaluates an observation into a verdict, table rows and findings. It does no I/O. */
+export function evaluate(observation: Observation): Evaluation {
+  const { topology, pods, sets, objects } = observation;
+  const agents = normalizeAddresses(
+    pods.flatMap((pod): AgentView[] => (pod.agent?.known ? [{ pod, known: pod.agent.known }] : [])),
+  );
+  const plan = agents[0]?.known.plan;
+  const podOf = podNames(topology, observation, agents);
+  const views = (plan?.sentinels ?? []).map((address) => viewOf(address, agents));
+  const infos = (plan?.servers ?? []).map((address) => infoOf(address, agents));
+  const master = onlyMaster(infos);
+  const servers = (plan?.servers ?? []).map((address, i) =>
+    serverRow(podOf(address, 'server'), infos[i] ?? NO_REPORT, master, address, pods),
+  );
+  const sentinels = (plan?.sentinels ?? []).map((address, i): SentinelRow => {
+    const view = views[i]?.view;
+    const pod = podOf(address, 'sentinel');
+    return view
+      ? { pod, names: podOf(view.master, 'server'), epoch: view.epoch, flags: flagsOf(view) }
+      : { pod, flags: [] };
+  });
+  const waiting = pods.flatMap(waitsOf);
+  const passwords = passwordRows(pods);
+  const incarnation = incarnationOf(pods);
+  const activeFindings = () => [
+    ...(plan ? masterFindings(servers, master) : []),
+    ...sentinelFindings(sentinels, views, servers),
+    ...(plan ? replicaFindings(servers, infos, master, plan, podOf) : []),
+  ];
+  const named = servers.filter(({ role }) => role === 'master');
+  const masterPod = named.length === 1 ? named[0]?.pod : undefined;
+  // Causes come before their symptoms.
+  const findings = rootCauses([
+    ...(objects ? objectFindings(topology, objects) : []),
+    ...podFindings(pods, sets),
+    ...waitFindings(waiting),
+    ...serverFindings(servers),
+    ...(isReceiving(incarnation) ? receivingFindings(incarnation, servers) : activeFindings()),
+    ...switchoverFindings(pods),
+    ...unexplainedPodFindings(pods, waiting),
+    ...(objects ? [...deploymentFindings(objects), ...serviceFindings(topology, objects)] : []),
+    ...connectionFindings(observation.connections, objects, masterPod),
+    ...clientFindings(agents),
+    ...transferFindings(observation.moving),
+    ...siteFindings(topology, observation.bridge, incarnation?.site),
+    ...(isReceiving(incarnation) && !incarnation?.site
+      ? []
+      : backupFindings(topology, observation.backups, incarnation?.id)),
+    ...switchedServiceFindings(observation.topology, observation.revertedServices),
+    ...clockFindings(pods),
+    ...memoryFindings(pods),
+    ...settingFindings(pods),
+    ...versionFindings(observation),
+    ...certificateFindings(pods),
+    ...trustFindings(agents, podOf),
+    ...transitionFindings(pods),
+    ...passwordFindings(passwords),
+    ...imageFindings(observation),
+  ]);
+  const verdict = verdictOf(findings, agents.length > 0);
+  return {
+    topology,
+    verdict,
+    incarnation,
+    moving: observation.moving?.text,
+    movingPhase: observation.moving?.phase,
+    site: siteOf(observation.bridge),
+    backups: observation.backups && describeBackups(observation.backups),
+    master: masterPod,
+    ...certificateOf(pods),
+    servers,
+    sentinels: isReceiving(incarnation) ? [] : sentinels,
+    waiting,
+    passwords,
+    findings: withTarget(findings, observation.target),
+  };
+}
+
+function verdictOf(findings: readonly Finding[], hasAgents: boolean): StatusVerdict {
+  const has = (kind: Finding['kind']) => findings.some((finding) => finding.kind === kind);
+  if (has('wrong')) return 'unhealthy';
+  if (has('unclear') || !hasAgents) return 'unknown';
+  return has('degraded') ? 'degraded' : 'healthy';
+}
+
+/**
+ * Translates all agents' addresses to the form that the first agent uses. While TLS is being turned on or off, some
+ * agents use IP addresses and others use host names.
+ */
+function normalizeAddresses(agents: readonly AgentView[]): AgentView[] {
+  const first = agents[0]?.known.plan;
+  const all = ({ servers, sentinels }: TopologyStatus['plan']) => [...servers, ...sentinels];
+  return agents.map(({ pod, known }) => {
+    if (!first || all(known.plan).join() === all(first).join()) return { pod, known };
+    const ours = new Map(all(known.plan).map((address, place) => [address, all(first)[place] ?? address]));
+    return { pod, known: renamed(known, ours) };
+  });
+}
+
+/** Recursively replaces the strings and keys that occur in `names`. */
+function renamed<T>(value: T, names: ReadonlyMap<string, string>): T {
+  const rename = (text: string) => names.get(text) ?? text;
+  if (typeof value === 'string') return rename(value) as T;
+  if (typeof value !== 'object' || value === null) return value;
+  if (Array.isArray(value)) return value.map((one) => renamed(one, names)) as T;
+  return Object.fromEntries(Object.entries(value).map(([key, one]) => [rename(key), renamed(one, names)])) as T;
+}
+
+/** The earliest expiry date among the pods' certificates. */
+function certificateOf(pods: readonly ObservedPod[]): Pick<Evaluation, 'certificateExpires'> {
+  const [certificateExpires] = pods.flatMap(({ agent }) => agent?.certificate?.expires ?? []).sort();
+  return certificateExpires === undefined ? {} : { certificateExpires };
+}
+
+/** Returns a function that maps the address of a server or Sentinel to its pod's name. */
+function podNames(topology: string, { sets }: Observation, agents: readonly AgentView[]) {
+  const plan = agents[0]?.known.plan;
+  const separate = sets.some(({ component }) => component === 'sentinel');
+  return (address: string, kind: 'server' | 'sentinel'): string => {
+    const list = kind === 'server' ? plan?.servers : plan?.sentinels;
+    const ordinal = list?.indexOf(address) ?? -1;
+    if (ordinal < 0) return address === '' ? 'any master' : address;
+    return `${topology}${kind === 'sentinel' && separate ? '-sentinel' : ''}-${ordinal}`;
+  };
+}
+
+function flagsOf({ subjectivelyDown, objectivelyDown, failoverInProgress }: MasterView): string[] {
+  return [
+    ...(subjectivelyDown ? ['s_down'] : []),
+    ...(objectivelyDown ? ['o_down'] : []),
+    ...(failoverInProgress ? ['failover'] : []),
+  ];
+}
+
+function onlyMaster(infos: readonly CombinedInfo[]): ServerInfo | undefined {
+  const masters = infos.filter(({ info }) => info?.role === 'master');
+  return masters.length === 1 ? masters[0]?.info : undefined;
+}
+
+function serverRow(
+  pod: string,
+  { info, down }: CombinedInfo,
+  master: ServerInfo | undefined,
+  address: string,
+  pods: readonly ObservedPod[],
+): ServerRow {
+  const seen = pods.find(({ name }) => name === pod);
+  const fenced = seen?.agent?.fenced ?? false;
+  const base = { pod, node: seen?.node, fenced };
+  if (!info) return { ...base, role: down ? 'down' : 'unknown' };
+  if (info.role === 'master') return { ...base, role: 'master', offset: info.offset };
+  const lag = master?.replicas.find((replica) => replica.address === address);
+  return {
+    ...base,
+    role: 'replica',
+    offset: info.offset,
+    behind: master && Math.max(0, master.offset - info.offset),
+    lagMs: lag?.lagMs,
+    link: info.syncing || info.loading ? 'copying' : info.linkUp ? 'up' : 'down',
+    priority: info.priority,
+  };
+}
+
+function waitsOf({ name, agent }: ObservedPod): Wait[] {
+  if (!agent) return [];
+  const { waiting, known } = agent;
+  return Object.entries(waiting).flatMap(([part, wait]): Wait[] => {
+    // The agent's decision logic reports its waits as `server`. In a pod without a server, they concern the Sentinel.
+    const decided = part === 'server';
+    const who = decided && known?.plan.hasServer === false ? 'sentinel' : part;
+    if (!known) return [{ pod: name, who, reason: wait.reason }];
+    // Decisions are timed with a clock that pauses while the agent is stalled. All other waits use real time.
+    const since = (decided ? known.now : known.realNow) - wait.since;
+    return [{ pod: name, who, reason: wait.reason, seconds: Math.max(0, Math.round(since / 1000)) }];
+  });
+}

@@ -1,0 +1,64 @@
+import type { BackupEvent } from '../../contract/backup.js';
+import { COMPONENT } from '../../contract/labels.js';
+import { checkVersion, parseLogLine } from '../../contract/log.js';
+import { MOVER_STATUS_VERSION, type MoverCommand, type MoverEvent, type MoverStatus } from '../../contract/mover.js';
+import { MOVER_PROGRAM } from '../../contract/paths.js';
+import type { Kubectl, RunOptions } from '../shared/kubectl.js';
+import type { Pod } from '../shared/kubernetes.js';
+import type { Finding } from './evaluation.js';
+
+/** The observed state of a migration or restore. */
+export interface ObservedTransfer extends Pick<MoverStatus, 'phase' | 'text'> {
+  /** The pod that copies the data. */
+  readonly pod: string;
+}
+
+type Query = (...command: string[]) => Promise<{ readonly isReply: boolean; readonly line: string }>;
+
+const STATUS: MoverCommand = { command: 'status' };
+
+/** Reads the state of the newest unfinished restore, or else of the mover. Returns undefined if there is neither. */
+export async function observeTransfer(
+  items: readonly Pod[],
+  kubectl: Kubectl,
+  options: RunOptions,
+): Promise<ObservedTransfer | undefined> {
+  const ask: Query = async (...command) => {
+    const { code, stdout, stderr } = await kubectl.attempt(command, options);
+    if (code === 0) return { isReply: true, line: stdout.split('\n')[0] ?? '' };
+    return { isReply: false, line: stderr.trim().split('\n').at(-1) || 'no reply' };
+  };
+  const created = ({ metadata }: Pod) => metadata.creationTimestamp ?? '';
+  const newestFirst = items.toSorted((a, b) => created(b).localeCompare(created(a)));
+  const restore = newestFirst.find(({ spec }) => spec.containers?.some(({ command }) => command?.includes('restore')));
+  if (restore && restore.status?.phase !== 'Succeeded') return queryRestore(restore, ask);
+  const mover = newestFirst.find(({ metadata }) => metadata.labels?.[COMPONENT] === 'mover');
+  return mover && queryMover(mover.metadata.name, ask);
+}
+
+/** A stalled copy is a warning, because the topology's own servers are not affected. */
+export function* transferFindings(seen: ObservedTransfer | undefined): Generator<Finding> {
+  if (seen?.phase !== 'waiting') return;
+  yield {
+    kind: 'warning',
+    what: `data is not being copied: ${seen.text}`,
+    fix: `The pod keeps retrying. For earlier errors, run kubectl logs ${seen.pod}`,
+  };
+}
+
+async function queryMover(pod: string, ask: Query): Promise<ObservedTransfer> {
+  const { line } = await ask('exec', pod, '-c', 'mover', '--', 'node', MOVER_PROGRAM, JSON.stringify(STATUS));
+  const event = parseLogLine<MoverEvent>(line);
+  if (event?.event === 'status') return { ...checkVersion(event.status, MOVER_STATUS_VERSION), pod };
+  return { pod, phase: 'waiting', text: line };
+}
+
+/** A Job has no status endpoint, so its state is the last event in its log. */
+async function queryRestore({ metadata: { name: pod }, status }: Pod, ask: Query): Promise<ObservedTransfer> {
+  const { isReply: isAnswer, line } = await ask('logs', pod, '-c', 'backup', '--tail=1');
+  const last = parseLogLine<BackupEvent>(line);
+  const message = last?.message ?? line;
+  const isHeldUp = !isAnswer || status?.phase === 'Failed' || last?.event === 'waiting';
+  const text = `the backup is not restored yet, so clients cannot write${message === '' ? '' : `; last message: ${message}`}`;
+  return { pod, phase: isHeldUp ? 'waiting' : 'copying', text };
+}

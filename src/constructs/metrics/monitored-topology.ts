@@ -1,0 +1,79 @@
+/** The settings of a topology that its alerts and dashboard depend on. */
+export interface MonitoredTopology {
+  /** Set for the rules and the dashboard that serve all topologies. */
+  readonly isShared?: true;
+  readonly topology: string;
+  /**
+   * Undefined if the namespace is not known at synth time. The queries then match topologies of this name in every
+   * namespace.
+   */
+  readonly namespace?: string;
+  readonly servers: number;
+  readonly sentinels: number;
+  /** The number of server and Sentinel pods, each of which has an agent. */
+  readonly pods: number;
+  readonly minReplicasToWrite: number;
+  /** The topology's `downAfter`, in seconds. */
+  readonly downAfter: number;
+  /** Whether an isolated master pauses writes. */
+  readonly fence: boolean;
+  /** Whether the servers have persistent volumes. */
+  readonly hasVolumes: boolean;
+  readonly appendOnly: boolean;
+  readonly snapshots: boolean;
+  /** Whether a full server evicts keys instead of rejecting writes. */
+  readonly evicts: boolean;
+  /** The memory limit of a server, in bytes. */
+  readonly memory: number;
+  /** The size of the replication backlog, in bytes. */
+  readonly backlog: number;
+  /** Whether the servers have exporters. */
+  readonly exporter: boolean;
+  /** Whether the topology has a TLS certificate. */
+  readonly tls: boolean;
+  /** Whether proxies route clients to the master. */
+  readonly masterProxies: boolean;
+  /** Whether the topology has `migrateFrom` or `migrateTo`. */
+  readonly hasMover: boolean;
+  /** Whether pods run the gateway. @default false */
+  readonly hasGateway?: boolean;
+  /** Whether the topology has `standbyOf`. @default false */
+  readonly isSite?: boolean;
+  /**
+   * The ages in seconds at which the last backup and the last restore test are overdue. Undefined if there are no
+   * backups.
+   */
+  readonly backup?: { readonly lateAfter: number; readonly testLateAfter?: number };
+  /** The scrape interval, in seconds. */
+  readonly interval: number;
+}
+
+/** Returns the PromQL label selector for the topology's series, with any additional labels. */
+export function selectorOf(
+  { topology, namespace, isShared }: MonitoredTopology,
+  further: Readonly<Record<string, string>> = {},
+): string {
+  // The shared dashboard selects one topology by variables, and the shared rules select all.
+  const isAny = isShared && namespace === undefined;
+  const labels = { ...(namespace !== undefined && { namespace }), ...(!isAny && { topology }), ...further };
+  const pairs = Object.entries(labels).map(([name, value]) => `${name}="${value}"`);
+  return `{${[...(isAny ? ['topology!=""'] : []), ...pairs].join(', ')}}`;
+}
+
+/** Builds PromQL selectors for a topology's metrics. */
+export class SeriesSelectors {
+  constructor(
+    private readonly monitored: MonitoredTopology,
+    private readonly further: Readonly<Record<string, string>> = {},
+  ) {}
+
+  /** Selects an agent's metric. The name omits the prefix `redis_sentinel_agent_`. */
+  agent(name: string, labels: Readonly<Record<string, string>> = {}): string {
+    return this.other(`redis_sentinel_agent_${name}`, labels);
+  }
+
+  /** Selects a metric by its full name. */
+  other(name: string, labels: Readonly<Record<string, string>> = {}): string {
+    return `${name}${selectorOf(this.monitored, { ...this.further, ...labels })}`;
+  }
+}

@@ -1,0 +1,97 @@
+import type { Component } from '../../contract/labels.js';
+import {
+  AGENT_PORT,
+  BRIDGE_STATUS_PORT,
+  EXPORTER_PORT,
+  GATEWAY_PORT,
+  MOVER_PORT,
+  PROXY_STATUS_PORT,
+} from '../../contract/ports.js';
+import { EXPORTER } from '../kube/container.js';
+import { exporterTarget } from './exporter-container.js';
+
+/** An HTTP endpoint that Prometheus scrapes. */
+export interface ScrapeEndpoint {
+  /**
+   * The process that the metrics describe, such as `agent` or `redis`. It becomes the label `endpoint`, which separates
+   * two paths on the same port.
+   */
+  readonly of: string;
+  /** The name of the container's port. */
+  readonly port: string;
+  /** The number of the port. */
+  readonly number: number;
+  /** The URL path of the metrics. */
+  readonly path: string;
+  /** The URL query parameters. */
+  readonly params?: Readonly<Record<string, readonly string[]>>;
+}
+
+/** The metrics endpoints of one component's pods. */
+export interface ScrapeTarget {
+  /** The component whose pods are scraped. */
+  readonly component: Component;
+  /** The endpoints of each pod. */
+  readonly endpoints: readonly ScrapeEndpoint[];
+}
+
+const AGENT_ENDPOINT: ScrapeEndpoint = { of: 'agent', port: 'agent', number: AGENT_PORT, path: '/metrics' };
+const GATEWAY_ENDPOINT: ScrapeEndpoint = { of: 'gateway', port: 'gateway', number: GATEWAY_PORT, path: '/metrics' };
+
+/** The metrics of the proxies. */
+export const PROXY_TARGET: ScrapeTarget = {
+  component: 'proxy',
+  endpoints: [{ of: 'haproxy', port: 'status', number: PROXY_STATUS_PORT, path: '/metrics' }],
+};
+
+/** The metrics of the mover. */
+export const MOVER_TARGET: ScrapeTarget = {
+  component: 'mover',
+  endpoints: [{ of: 'mover', port: 'mover', number: MOVER_PORT, path: '/metrics' }],
+};
+
+/** The metrics of the bridge. */
+export const BRIDGE_TARGET: ScrapeTarget = {
+  component: 'bridge',
+  endpoints: [{ of: 'bridge', port: 'bridge', number: BRIDGE_STATUS_PORT, path: '/metrics' }],
+};
+
+const EXPORTER_ENDPOINT = { port: EXPORTER, number: EXPORTER_PORT };
+const SERVER_ENDPOINT: ScrapeEndpoint = { ...EXPORTER_ENDPOINT, of: 'redis', path: '/metrics' };
+/** The metrics of a separate Sentinel, which has its own exporter. */
+const SENTINEL_ENDPOINT: ScrapeEndpoint = { ...EXPORTER_ENDPOINT, of: 'sentinel', path: '/metrics' };
+/** Returns the endpoint of a Sentinel in a server's pod. The server's exporter scrapes it. */
+function colocatedSentinelEndpoint({ sentinelPort, tls }: MembersProps): ScrapeEndpoint {
+  return {
+    ...EXPORTER_ENDPOINT,
+    of: 'sentinel',
+    path: '/scrape',
+    params: { target: [exporterTarget(sentinelPort, tls)] },
+  };
+}
+
+export interface MembersProps {
+  readonly hasSeparateSentinels: boolean;
+  /** Undefined if there are no exporters. */
+  readonly exporter?: { readonly sentinels: boolean };
+  readonly tls: boolean;
+  readonly sentinelPort: number;
+  /** Whether each Sentinel's pod has a gateway. */
+  readonly hasGateway: boolean;
+}
+
+/** Returns the endpoints of the server and Sentinel pods. */
+export function memberTargets(props: MembersProps): ScrapeTarget[] {
+  const { hasSeparateSentinels, exporter, hasGateway } = props;
+  const ofServer = exporter ? [SERVER_ENDPOINT] : [];
+  const ofGateway = hasGateway ? [GATEWAY_ENDPOINT] : [];
+  if (!hasSeparateSentinels) {
+    const ofSentinel = exporter?.sentinels ? [colocatedSentinelEndpoint(props)] : [];
+    return [{ component: 'server', endpoints: [AGENT_ENDPOINT, ...ofServer, ...ofGateway, ...ofSentinel] }];
+  }
+  const ofSentinel = exporter?.sentinels ? [SENTINEL_ENDPOINT] : [];
+  return [
+    { component: 'server', endpoints: [AGENT_ENDPOINT, ...ofServer] },
+    { component: 'sentinel', endpoints: [AGENT_ENDPOINT, ...ofGateway, ...ofSentinel] },
+  ];
+}

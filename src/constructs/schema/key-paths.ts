@@ -1,0 +1,26 @@
+import { type AnyEntries, entriesOf } from './mappings.js';
+import { sameKey } from './nearest.js';
+
+/** Returns the path of every key, including nested keys. */
+export function pathsOf(entries: AnyEntries, above: readonly string[] = []): string[][] {
+  return Object.entries(entries).flatMap(([name, kind]) => {
+    const path = [...above, name];
+    return [path, ...pathsOf(entriesOf(kind), path)];
+  });
+}
+
+/**
+ * Returns the valid path for a key that is in the wrong place, or undefined if no key has its name. It prefers the path
+ * with the longest common prefix, and then the shortest.
+ */
+export function correctPathOf(entries: AnyEntries, path: readonly string[]): readonly string[] | undefined {
+  const key = path.at(-1) ?? '';
+  const shared = (other: readonly string[]) => {
+    const end = other.findIndex((step, i) => step !== path[i]);
+    return end < 0 ? other.length : end;
+  };
+  const [best] = pathsOf(entries)
+    .filter((other) => sameKey(other.at(-1) ?? '', key))
+    .sort((a, b) => shared(b) - shared(a) || a.length - b.length);
+  return best;
+}

@@ -1,0 +1,83 @@
+export type Path = readonly (string | number)[];
+
+/** An error in the structure or type of a value, found while reading a topology file. */
+export interface ReadError {
+  readonly path: Path;
+  /** Whether the error is in the key instead of its value. */
+  readonly ofKey: boolean;
+  /** The rest of a sentence that starts with the key's name. */
+  readonly message: string;
+}
+
+/** Optional sources of hints for error messages. */
+export interface HintSources {
+  /**
+   * Returns a value as it was written in the file, such as `8.10`, which YAML reads as 8.1.
+   * @default - the original text is unknown
+   */
+  typed?(path: Path): string | undefined;
+  /** Returns advice for a key that another chart or operator has at this path. @default - no advice */
+  foreign?(path: Path): string | undefined;
+  /** Returns advice for a key that is valid at another path. @default - no advice */
+  elsewhere?(path: Path): string | undefined;
+  /** Returns advice for a key that another chart or operator has at any path. @default - no advice */
+  foreignAnywhere?(path: Path): string | undefined;
+}
+
+/** A position in the input that is being read. All positions add their errors to one shared list. */
+export class ReadContext {
+  static begin(background: HintSources = {}): ReadContext {
+    return new ReadContext([], background);
+  }
+
+  private constructor(
+    readonly faults: ReadError[],
+    private readonly background: HintSources,
+    private readonly parent?: ReadContext,
+    private readonly key: string | number = '',
+  ) {}
+
+  get path(): Path {
+    return this.parent ? [...this.parent.path, this.key] : [];
+  }
+
+  /** The value at this position as it was written in the file. */
+  get typed(): string | undefined {
+    return this.background.typed?.(this.path);
+  }
+
+  /** Advice if this key belongs to another chart or operator. */
+  get foreign(): string | undefined {
+    return this.background.foreign?.(this.path);
+  }
+
+  /** Advice if this key is valid at another path. */
+  get elsewhere(): string | undefined {
+    return this.background.elsewhere?.(this.path);
+  }
+
+  get foreignAnywhere(): string | undefined {
+    return this.background.foreignAnywhere?.(this.path);
+  }
+
+  at(key: string | number): ReadContext {
+    return new ReadContext(this.faults, this.background, this, key);
+  }
+
+  /** Records an error. Returns undefined, so that a reader can return the call. */
+  error(message: string): undefined {
+    this.faults.push({ path: this.path, ofKey: false, message });
+  }
+
+  /** Records an error. Returns undefined, so that a reader can return the call. */
+  unknown(message: string): undefined {
+    this.faults.push({ path: this.path, ofKey: true, message });
+  }
+
+  /** Returns the result of `read`, or undefined if it recorded an error. */
+  valid<T>(read: () => T | undefined): T | undefined {
+    const before = this.faults.length;
+    const value = read();
+    return this.faults.length > before ? undefined : value;
+  }
+}

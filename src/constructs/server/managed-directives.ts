@@ -1,0 +1,187 @@
+import type { EngineKind } from '../../contract/engine/engine.js';
+
+/**
+ * The directives that `redisConfig` may not set, each with the reason or the alternative. The agent manages them,
+ * another prop sets them, or a different value would break the topology's guarantees.
+ */
+const MANAGED_DIRECTIVES: Readonly<Record<string, string>> = {
+  bind: "Use 'network' to restrict who can connect.",
+  'bind-source-addr': 'The agent configures the addresses.',
+  port: 'The other servers, the Services and the NetworkPolicies expect port 6379.',
+  ...tlsDirectives(),
+  unixsocket: 'The root file system of the containers is read-only.',
+  dir: 'The agent sets it to the data volume.',
+  dbfilename: 'The agent expects the default name of the RDB file.',
+  appenddirname: 'The agent expects the default names of the append-only files.',
+  appendfilename: 'The agent expects the default names of the append-only files.',
+  daemonize: 'The launcher runs the server in the foreground and supervises it.',
+  supervised: 'The launcher runs the server in the foreground and supervises it.',
+  pidfile: 'The launcher runs the server in the foreground and supervises it.',
+  logfile: "The server writes to the container's log.",
+  'syslog-enabled': "The server writes to the container's log.",
+  include: "Put the directives directly in 'redisConfig', because the pod has no other configuration files.",
+  'protected-mode':
+    "Use 'network' to restrict who can connect. Without a password, protected mode would reject all other pods.",
+  requirepass: "Set 'auth' instead.",
+  masterauth: "Set 'auth' instead.",
+  masteruser: "Set 'auth' instead.",
+  user: "Set 'auth.users' instead.",
+  aclfile: "Set 'auth.users' instead.",
+  'acl-pubsub-default': "Set 'channels' for each of the 'auth.users' instead.",
+  replicaof:
+    "Sentinel and the agent choose the master. To replicate from outside the topology, set 'migrateFrom' or 'standbyOf'.",
+  'replica-priority': 'The agent adjusts it so that a replica without data is never promoted.',
+  'replica-announced': 'Sentinel must list every replica.',
+  'replica-announce-ip': "The agent sets it to the address of the server's Service.",
+  'replica-announce-port': "The agent sets it to the port of the server's Service.",
+  'replica-read-only': 'Writes to a replica would be lost silently.',
+  'replica-serve-stale-data': 'The agent must be able to query replicas that are disconnected from the master.',
+  'replica-ignore-disk-write-errors': 'A replica that cannot write to its disk could be promoted.',
+  'cluster-enabled': 'A topology uses Sentinel, not Redis Cluster.',
+  'cluster-announce-hostname': 'The agent uses it to store the replication offset of a failover candidate.',
+  databases: 'A topology has the standard 16 databases. Servers with default settings cannot load data that uses more.',
+  maxmemory: "Set the top-level 'maxmemory' instead, which is checked against 'memory'.",
+  'maxmemory-policy': "Set 'maxmemoryPolicy' instead.",
+  'maxmemory-clients': "Increase 'memory' or change 'maxmemory' instead. The value is derived from the memory budget.",
+  'client-output-buffer-limit':
+    "Increase 'memory' or change 'maxmemory' instead. The value is derived from the memory budget.",
+  'repl-backlog-size': "Increase 'memory' instead. The value is derived from the memory budget.",
+  'replica-full-sync-buffer-limit': "Increase 'memory' instead. The value is derived from the memory budget.",
+  'repl-diskless-sync': "A full sync streams directly to the replica, without an RDB file on the master's disk.",
+  'repl-diskless-sync-delay':
+    'A full sync starts without delay, because a master cannot fail over until it has a replica.',
+  'repl-diskless-load': 'With diskless loading, an interrupted full sync can leave a replica without data.',
+  'repl-rdb-channel': 'Without it, a full sync under load may never finish.',
+  'dual-channel-replication-enabled':
+    'Without it, a full sync under load may never finish. It is not enabled on older versions, because it is unsafe there.',
+  'repl-timeout': 'The agent relies on a replication timeout of 20 seconds.',
+  'repl-ping-replica-period': 'The master must ping its replicas often enough for them to count as connected.',
+  'min-replicas-to-write': "Set 'writeSafety.minReplicasToWrite' instead.",
+  'min-replicas-max-lag': "Set 'writeSafety.maxLag' instead.",
+  appendonly: "Set 'persistence: { appendOnly: {} }' or 'persistence: none' instead.",
+  appendfsync: "Set 'persistence.appendOnly.fsync' instead.",
+  'aof-load-truncated': 'A server must be able to start after a crash has truncated its append-only file.',
+  'aof-use-rdb-preamble': 'An append-only file with an RDB preamble loads several times faster.',
+  save: "Set 'persistence.snapshots.save' instead.",
+  rdbcompression: 'The agent reads the header and the trailer of the RDB file.',
+  rdbchecksum: 'The agent reads the header and the trailer of the RDB file.',
+  'shutdown-timeout': "Set 'pod.terminationGracePeriod' instead. The timeout is part of the pod's grace period.",
+  'shutdown-on-sigterm': 'Every write must be on the volume after all servers have shut down.',
+  loadmodule: "Set 'modules' instead.",
+  'enable-debug-command': 'Any client with the password could crash the server.',
+  'enable-module-command': 'Any client with the password could run arbitrary code.',
+  'enable-protected-configs': 'Any client with the password could write arbitrary files.',
+};
+
+/** The fixed values of managed directives. `redisConfig` may repeat these values. */
+const FIXED_VALUES: Readonly<Record<string, string>> = {
+  port: '6379',
+  dbfilename: 'dump.rdb',
+  appenddirname: 'appendonlydir',
+  appendfilename: 'appendonly.aof',
+  daemonize: 'no',
+  'syslog-enabled': 'no',
+  'protected-mode': 'no',
+  'replica-announced': 'yes',
+  'replica-read-only': 'yes',
+  'replica-serve-stale-data': 'yes',
+  'replica-ignore-disk-write-errors': 'no',
+  'cluster-enabled': 'no',
+  databases: '16',
+  'repl-diskless-sync': 'yes',
+  'repl-diskless-sync-delay': '0',
+  'repl-diskless-load': 'disabled',
+  'repl-timeout': '20',
+  'aof-load-truncated': 'yes',
+  'aof-use-rdb-preamble': 'yes',
+  rdbcompression: 'yes',
+  rdbchecksum: 'yes',
+  'enable-debug-command': 'no',
+  'enable-module-command': 'no',
+  'enable-protected-configs': 'no',
+};
+
+/**
+ * Returns the directives for certificate files and client authentication. The user may still configure ciphers and
+ * sessions.
+ */
+function tlsDirectives(): Record<string, string> {
+  const names = [
+    ...['port', 'cert-file', 'key-file', 'key-file-pass', 'client-cert-file', 'client-key-file'],
+    ...['client-key-file-pass', 'ca-cert-file', 'ca-cert-dir', 'auth-clients', 'replication', 'cluster', 'protocols'],
+  ];
+  return Object.fromEntries(names.map((name) => [`tls-${name}`, "Set 'tls' instead."]));
+}
+
+/** The commands that the topology's own components send, which `rename-command` must not change. */
+const NEEDED_COMMANDS: ReadonlySet<string> = new Set([
+  ...[
+    'acl',
+    'auth',
+    'client',
+    'config',
+    'debug',
+    'del',
+    'exec',
+    'failover',
+    'get',
+    'hello',
+    'info',
+    'latency',
+    'multi',
+  ],
+  ...['ping', 'psync', 'publish', 'replconf', 'replicaof', 'role', 'select', 'set', 'shutdown', 'slaveof', 'subscribe'],
+  ...['sync', 'time', 'ttl', 'wait', 'waitaof'],
+]);
+
+/** The name under which a directive is listed here. Redis also accepts `slave` for `replica`, and Valkey `primary` for `master`. */
+export function canonicalDirective(directive: string): string {
+  return directive.replace('slave', 'replica').replace('primary', 'master');
+}
+
+/** Returns the reason why `redisConfig` may not set a directive, or undefined if it may. */
+export function whyManaged(directive: string): string | undefined {
+  const name = canonicalDirective(directive);
+  return Object.hasOwn(MANAGED_DIRECTIVES, name) ? MANAGED_DIRECTIVES[name] : undefined;
+}
+
+/**
+ * Whether a managed directive is set to the value that it has anyway. This is allowed, so that users need not remove it
+ * from an existing configuration.
+ * @param chosen the directives that other props set, with their values
+ */
+export function repeatsFixedValue(directive: string, value: string, chosen: Readonly<Record<string, string>>): boolean {
+  return value.toLowerCase() === (chosen[directive] ?? FIXED_VALUES[canonicalDirective(directive)]);
+}
+
+/** Returns the command that a `rename-command` value renames, if the topology needs that command. */
+export function neededCommand(renamed: string): string | undefined {
+  const [command = ''] = renamed.trim().toLowerCase().split(/\s+/);
+  return NEEDED_COMMANDS.has(command) ? command.toUpperCase() : undefined;
+}
+
+/** The modules in the official Redis 8 image, and their file names. */
+export const MODULES = {
+  redisbloom: 'redisbloom.so',
+  redisearch: 'redisearch.so',
+  redisjson: 'rejson.so',
+  redistimeseries: 'redistimeseries.so',
+} as const;
+
+/**
+ * A module that is included in Redis 8.
+ * @useDeclaredType
+ */
+export type RedisModule = keyof typeof MODULES;
+
+const MODULE_DIR = '/usr/local/lib/redis/modules';
+
+export function modulePath(module: RedisModule): string {
+  return `${MODULE_DIR}/${MODULES[module]}`;
+}
+
+/** The first version whose official image includes the modules. */
+export const MODULES_SINCE: { readonly engine: EngineKind; readonly version: string } = {
+  engine: 'redis',
+  version: '8.0',
+};

@@ -1,0 +1,176 @@
+import { CONFIRM_CHANNEL, LEASE_CHANNEL, MARK_KEY } from '../../contract/agent-keys.js';
+import { BACKUP_USER } from '../../redis/internal-users.js';
+import { allowsPublish, HELLO_CHANNEL, keyRules, publishExceptControlChannels } from '../auth/control-names.js';
+import { type ApplicationUser, type DefaultUser, VERIFICATION_USER } from '../auth/users.js';
+import type { Drill } from '../verification/drill.js';
+
+/** The settings that determine the ACL users and their permissions. */
+export interface AclProps {
+  /** @default - applications and the topology use the default user, and only `backup` is added */
+  readonly users?: readonly ApplicationUser[];
+  readonly defaultUser: DefaultUser;
+  readonly engine: 'redis' | 'valkey';
+  /**
+   * The verification Job, which gets its own user.
+   * @default - there is no verification
+   */
+  readonly verification?: { readonly drill?: Pick<Drill, 'mode'> };
+  /**
+   * Whether a migration, restore or standby copies data into or out of the topology. This adds the user `mover`, which
+   * has all permissions on the servers.
+   * @default false
+   */
+  readonly isMoved?: boolean;
+  /** Whether the user `backup` is added. @default false */
+  readonly isBackedUp?: boolean;
+  /** Whether a relay confirms replies, as the user `gateway`. @default false */
+  readonly holdsReplies?: boolean;
+}
+
+/**
+ * An application's default commands. Function libraries are shared, so replacing one would run code as another user.
+ * `SCRIPT DEBUG` is not in `@dangerous`, but it blocks the server or forks it once for each connection.
+ */
+const DEFAULT_COMMANDS: readonly string[] = [
+  '+@all',
+  '-@admin',
+  '-@dangerous',
+  '-function',
+  '-script|debug',
+  '+info',
+  '+role',
+];
+
+/** The pattern of the keys that the verification Job writes. */
+const VERIFICATION_KEYS = 'redis-sentinel:verification:*';
+
+/**
+ * Returns the ACL rules for the servers, one user per line. The agents add the passwords.
+ *
+ * The default user keeps all permissions even if it is disabled. A server replays its append-only file as that user,
+ * and would silently drop every transaction with a command that the user may not run.
+ */
+export function serverUsers(props: AclProps): string {
+  const { users, engine, verification, isMoved, isBackedUp } = props;
+  // The backup user reads all data through replication, and can write nothing.
+  const backup = isBackedUp && { [BACKUP_USER]: commands('ping info role psync replconf') };
+  if (!users) return lines({ ...backup });
+  return lines({
+    default: [...defaultUser(props), '~*', '&*', '+@all'],
+    agent: [
+      `~${MARK_KEY}`,
+      `&${CONFIRM_CHANNEL}`,
+      `&${LEASE_CHANNEL}`,
+      ...commands(
+        'ping info wait publish subscribe multi exec set del replicaof acl|setuser config|get config|set',
+        'client|setname client|no-evict client|reply client|list client|kill client|pause client|unpause',
+      ),
+    ],
+    ...(props.holdsReplies && {
+      gateway: [`&${CONFIRM_CHANNEL}`, ...commands('info role spublish wait client|setname client|no-evict')],
+    }),
+    replication: commands('ping psync sync replconf'),
+    sentinel: [
+      `&${HELLO_CHANNEL}`,
+      ...commands(
+        'ping info role publish subscribe multi exec slaveof config|rewrite script|kill client|setname client|kill',
+        // From Valkey 9 on, a Sentinel uses this command for a requested failover.
+        ...(engine === 'valkey' ? ['failover'] : []),
+      ),
+    ],
+    exporter: commands('ping info slowlog|get slowlog|len latency|latest latency|histogram client|setname'),
+    ...(isMoved && { mover: ['~*', '&*', '+@all'] }),
+    ...backup,
+    ...(verification && {
+      [VERIFICATION_USER]: [
+        `~${VERIFICATION_KEYS}`,
+        ...commands(
+          'ping info role hello set get del ttl wait config|get client|setname',
+          ...(props.holdsReplies ? ['client|list'] : []),
+          ...(verification.drill ? ['mget unlink'] : []),
+          ...(isSwitching(verification) ? ['replicaof client|pause client|unpause client|kill'] : []),
+        ),
+      ],
+    }),
+    ...Object.fromEntries(users.map((user) => [user.name, applicationPermissions(user)])),
+  });
+}
+
+/**
+ * Returns the ACL rules for the Sentinels, one user per line. Applications may look up servers and subscribe to events.
+ * They may not use `PUBLISH`, because a Sentinel trusts the messages that it receives that way.
+ */
+export function sentinelUsers(props: AclProps): string {
+  const { users, verification, isMoved, isBackedUp } = props;
+  const backup = isBackedUp && { [BACKUP_USER]: commands('ping sentinel|get-master-addr-by-name') };
+  if (!users) return lines({ ...backup });
+  const asking = commands(
+    'subscribe psubscribe unsubscribe punsubscribe info role sentinel|get-master-addr-by-name',
+    'sentinel|master sentinel|masters sentinel|replicas sentinel|slaves sentinel|sentinels sentinel|myid',
+    'sentinel|ckquorum',
+  );
+  const application = ['&*', '-@all', '+@connection', '-@admin', '-@dangerous', ...asking.slice(1)];
+  return lines({
+    default: [...defaultUser(props), '~*', '&*', '+@all'],
+    agent: [
+      '&*',
+      ...commands(
+        'ping info publish subscribe acl|setuser sentinel|get-master-addr-by-name sentinel|master sentinel|replicas',
+        'sentinel|sentinels sentinel|is-master-down-by-addr sentinel|debug sentinel|set sentinel|config',
+        'sentinel|failover sentinel|flushconfig client|setname client|list',
+      ),
+    ],
+    sentinel: [
+      `&${HELLO_CHANNEL}`,
+      ...commands('ping info publish subscribe client|setname sentinel|is-master-down-by-addr'),
+    ],
+    exporter: commands(
+      'ping info client|setname sentinel|masters sentinel|replicas sentinel|slaves sentinel|sentinels',
+      'sentinel|ckquorum',
+    ),
+    ...(isMoved && { mover: application }),
+    ...backup,
+    ...(verification && {
+      [VERIFICATION_USER]: [...application, ...(isSwitching(verification) ? ['+sentinel|failover'] : [])],
+    }),
+    ...Object.fromEntries(users.map(({ name }) => [name, application])),
+  });
+}
+
+/**
+ * Returns the rules that disable the default user if it is `closed`. Otherwise, the agents give it the topology's
+ * password.
+ */
+function defaultUser({ defaultUser: choice }: AclProps): string[] {
+  return choice === 'closed' ? ['off', 'resetpass'] : [];
+}
+
+function applicationPermissions({
+  keys = ['*'],
+  channels = ['*'],
+  commands: chosen = DEFAULT_COMMANDS,
+}: ApplicationUser): string[] {
+  return [
+    ...keys.flatMap(keyRules),
+    ...channels.map((pattern) => `&${pattern}`),
+    '-@all',
+    ...chosen,
+    // Any other pattern that matches a control channel is a validation error.
+    ...(channels.includes('*') && allowsPublish(chosen) ? publishExceptControlChannels() : []),
+  ];
+}
+
+function isSwitching({ drill }: NonNullable<AclProps['verification']>): boolean {
+  return drill?.mode === 'switchover';
+}
+
+/** Returns ACL rules that allow only these commands. Each argument is a space-separated list. */
+function commands(...names: readonly string[]): string[] {
+  return ['-@all', ...names.flatMap((some) => some.split(' ')).map((name) => `+${name}`)];
+}
+
+function lines(users: Readonly<Record<string, readonly string[]>>): string {
+  return Object.entries(users)
+    .map(([name, rights]) => `user ${name} ${rights.join(' ')}\n`)
+    .join('');
+}

@@ -1,0 +1,46 @@
+import { Schedule } from '../kube/schedule.js';
+import type { MonitoredTopology } from '../metrics/monitored-topology.js';
+import { memoryBudget } from '../server/memory-budget.js';
+import { hasGateway } from './members.js';
+import type { TopologySettings } from './settings.js';
+import { bytes, seconds } from './units.js';
+
+/** The scrape interval in seconds that the alerts assume if none is set. It is Prometheus' default. */
+const DEFAULT_INTERVAL = 60;
+
+/** Returns the settings that the alerts and the dashboard depend on. */
+export function monitoredTopologyOf(settings: TopologySettings): MonitoredTopology {
+  const { name, namespace, servers, sentinels, hasSeparateSentinels, metrics, storage, fsync, save, access } = settings;
+  return {
+    topology: name,
+    namespace,
+    servers,
+    sentinels,
+    pods: servers + (hasSeparateSentinels ? sentinels : 0),
+    minReplicasToWrite: settings.minReplicasToWrite,
+    downAfter: seconds(settings.downAfter),
+    fence: settings.profile.values.fence,
+    hasVolumes: storage !== undefined,
+    appendOnly: storage !== undefined && fsync !== 'none',
+    snapshots: storage !== undefined && save.length > 0,
+    evicts: settings.maxmemoryPolicy !== 'noeviction',
+    memory: bytes(settings.memory),
+    backlog: memoryBudget(bytes(settings.memory), settings.maxmemory).backlog,
+    exporter: metrics.exporter !== undefined,
+    tls: settings.tls !== undefined,
+    masterProxies: access.master !== undefined,
+    hasMover: (settings.migrateFrom ?? settings.migrateTo) !== undefined,
+    hasGateway: hasGateway(settings),
+    isSite: settings.standbyOf !== undefined,
+    backup: settings.backup && {
+      lateAfter: lateAfter(settings.backup.schedule),
+      testLateAfter: settings.backup.restoreTest === undefined ? undefined : lateAfter(settings.backup.restoreTest),
+    },
+    interval: metrics.monitor?.interval ? seconds(metrics.monitor.interval) : DEFAULT_INTERVAL,
+  };
+}
+
+/** Returns the number of seconds after which a run of this schedule is overdue. */
+function lateAfter(schedule: string): number {
+  return Schedule.parse(schedule)?.lateAfter ?? Number.POSITIVE_INFINITY;
+}

@@ -1,0 +1,153 @@
+/** A product whose versions are tracked. The value is the last segment of its image's name. */
+export type Product = 'redis' | 'valkey' | 'node' | 'haproxy';
+
+/** One or more vulnerabilities that were fixed together. */
+export interface Vulnerability {
+  /** The CVE IDs, or other references if there are none. */
+  readonly ids: readonly string[];
+  /** The impact, as a phrase that follows the IDs in a sentence. */
+  readonly effect: string;
+  /** The first affected version. If undefined, all versions before the fix are affected. */
+  readonly since?: string;
+  /** The first fixed version of each release line, in ascending order. An older line that is not listed has no fix. */
+  readonly fixedIn: readonly string[];
+}
+
+export interface Maintenance {
+  /** The last day of security fixes for each release line, as `YYYY-MM-DD`. Undefined if no date has been announced. */
+  readonly until: Readonly<Record<string, string | undefined>>;
+  /**
+   * The most severe vulnerabilities of the last year, newest first. A version that fixes all of these also fixes the
+   * older ones.
+   */
+  readonly holes: readonly Vulnerability[];
+  /** The URL of the vendor's support schedule. */
+  readonly source: string;
+}
+
+/** The date on which this table was last checked against its sources. CONTRIBUTING.md describes the procedure. */
+export const LAST_CHECKED = '2026-12-18';
+
+export const ADVISORIES: Readonly<Record<Product, Maintenance>> = {
+  redis: {
+    // Redis lists "TBD" for 8.4 and later. These dates follow its rule of six months after the next minor version.
+    until: {
+      '7.2': '2029-12-01',
+      '7.4': '2029-12-01',
+      '8.0': '2026-12-01',
+      '8.2': '2030-09-01',
+      '8.4': '2026-08-11',
+      '8.6': '2026-11-25',
+      '8.8': '2027-01-29',
+      '8.10': undefined,
+    },
+    holes: [
+      {
+        ids: ['redis/redis#15673'],
+        effect: 'lets a transaction access keys after its user has lost permission for them',
+        since: '8.2.0',
+        fixedIn: ['8.2.10', '8.6.7', '8.8.3', '8.10.2'],
+      },
+      {
+        ids: ['CVE-2026-81934'],
+        effect: 'lets any client that can connect to a TLS port run code on the server',
+        fixedIn: ['7.2.16', '7.4.11', '8.2.9', '8.4.6', '8.6.6', '8.8.2', '8.10.1'],
+      },
+      {
+        ids: ['CVE-2026-23479', 'CVE-2026-25243', 'CVE-2026-23631'],
+        effect: 'let a client with a password run code on the server',
+        fixedIn: ['7.2.14', '7.4.9', '8.2.6', '8.4.3', '8.6.3'],
+      },
+      {
+        ids: ['CVE-2025-62507'],
+        effect: 'lets a client with a password run code on the server through XACKDEL',
+        since: '8.2.0',
+        fixedIn: ['8.2.3'],
+      },
+      {
+        ids: ['CVE-2025-49844', 'CVE-2025-46817', 'CVE-2025-46818'],
+        effect: 'let a client with scripting permissions run code on the server',
+        fixedIn: ['7.2.11', '7.4.6', '8.0.4', '8.2.2'],
+      },
+    ],
+    source: 'https://redis.io/docs/latest/operate/oss_and_stack/install/version-mgmt/',
+  },
+  valkey: {
+    until: { '8.0': '2027-09-15', '8.1': '2030-03-31', '9.0': '2028-10-21', '9.1': undefined, '9.2': undefined },
+    holes: [
+      {
+        ids: [
+          'CVE-2026-125939',
+          'CVE-2026-125940',
+          'CVE-2026-125941',
+          'CVE-2026-125942',
+          'CVE-2026-125943',
+          'CVE-2026-125944',
+        ],
+        effect:
+          "let a client with a password corrupt the server's memory, or make a Sentinel disclose the master's password",
+        // The 8.x lines may be affected too, but the versions that fix them could not be confirmed.
+        since: '9.0.0',
+        fixedIn: ['9.0.9', '9.1.5', '9.2.2'],
+      },
+      {
+        ids: ['GHSA-fq2f-crmw-q97r'],
+        effect: 'lets any client that can connect trigger a use-after-free',
+        since: '9.1.0',
+        fixedIn: ['9.1.2'],
+      },
+      {
+        ids: ['CVE-2026-56684', 'CVE-2026-63639'],
+        effect: 'let a client with a password run code on the server',
+        fixedIn: ['8.0.10', '8.1.9', '9.0.5', '9.1.1'],
+      },
+      {
+        ids: ['CVE-2026-23479', 'CVE-2026-25243', 'CVE-2026-23631'],
+        effect: 'let a client with a password run code on the server',
+        fixedIn: ['8.0.9', '8.1.7', '9.0.4'],
+      },
+      {
+        ids: ['CVE-2025-49844', 'CVE-2025-46817', 'CVE-2025-46818'],
+        effect: 'let a client with scripting permissions run code on the server',
+        fixedIn: ['8.0.6', '8.1.4'],
+      },
+    ],
+    source: 'https://valkey.io/topics/releases/',
+  },
+  node: {
+    until: {
+      '20': '2026-04-30',
+      '21': '2024-06-01',
+      '22': '2027-04-30',
+      '23': '2025-06-01',
+      '24': '2028-04-30',
+      '25': '2026-06-01',
+      '26': '2029-04-30',
+    },
+    holes: [
+      {
+        ids: ['CVE-2026-111497', 'CVE-2026-105482', 'CVE-2026-106069'],
+        effect: 'let a server bypass TLS host name verification, or allow code execution',
+        fixedIn: ['22.23.4', '24.22.1', '26.12.1'],
+      },
+    ],
+    source: 'https://nodejs.org/en/about/previous-releases',
+  },
+  haproxy: {
+    // HAProxy announces quarters, so these dates are the last day of each quarter.
+    until: {
+      '2.6': '2027-06-30',
+      '2.7': '2024-03-31',
+      '2.8': '2028-06-30',
+      '2.9': '2025-03-31',
+      '3.0': '2029-06-30',
+      '3.1': '2026-03-31',
+      '3.2': '2030-06-30',
+      '3.3': '2027-03-31',
+      '3.4': '2031-06-30',
+    },
+    // List only vulnerabilities that clients of a TCP proxy can reach. Most of HAProxy's are in HTTP and QUIC.
+    holes: [],
+    source: 'https://www.haproxy.org/',
+  },
+};

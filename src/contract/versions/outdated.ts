@@ -1,0 +1,71 @@
+import { ADVISORIES, type Maintenance, type Product, type Vulnerability } from './advisories.js';
+import { IMAGES, nameOf, tagOf } from './images.js';
+import { isAtLeast } from './version.js';
+
+/** An image whose version is out of date. */
+export interface OutdatedImage {
+  readonly image: string;
+  /** The version and the reasons why it is out of date, as a message for the user. */
+  readonly what: string;
+  readonly remedy: string;
+}
+
+/**
+ * Returns the images whose version has reached its end of life or has a known vulnerability.
+ *
+ * An image is skipped if its name and tag do not identify the product and version. A tag such as `redis:8.2` is not
+ * checked for vulnerabilities, because it pulls the newest patch.
+ * @param today the date, such as `2026-12-18`. A version is still maintained on its last day of support.
+ */
+export function outdatedImages(images: readonly string[], today: string): OutdatedImage[] {
+  return [...new Set(images)].flatMap((image) => {
+    const product = nameOf(image).split('/').at(-1) as Product;
+    const [version] = /^v?\d+(\.\d+)*/.exec(tagOf(image)) ?? [];
+    return version !== undefined && Object.hasOwn(ADVISORIES, product)
+      ? againstVersion(image, product, version, today)
+      : [];
+  });
+}
+
+function againstVersion(image: string, product: Product, version: string, today: string): OutdatedImage[] {
+  const known = ADVISORIES[product];
+  const line = lineOf(known, version);
+  const end = line === undefined ? undefined : known.until[line];
+  const isOver = end !== undefined && end < today;
+  const open = version.split('.').length < 3 ? [] : known.holes.filter((hole) => isOpen(hole, known, version));
+  const reasons = [
+    ...(isOver ? [`${product} ${line} has had no security fixes since ${end}`] : []),
+    ...open.map(({ ids, effect }) => `${ids.join(', ')} ${effect}`),
+  ];
+  if (reasons.length === 0) return [];
+  const next = upgradeTarget(product, version, isOver);
+  const remedy =
+    next === undefined ? 'update cdk8s-redis-sentinel, or choose a newer version' : `upgrade to ${next} or newer`;
+  return [{ image, what: `${product} ${version} is out of date: ${reasons.join('; ')}`, remedy }];
+}
+
+function isOpen({ since, fixedIn }: Vulnerability, known: Maintenance, version: string): boolean {
+  if (since !== undefined && !isAtLeast(version, since)) return false;
+  const line = lineOf(known, version);
+  const fix = fixedIn.find((fixed) => lineOf(known, fixed) === line);
+  return !isAtLeast(version, fix ?? fixedIn.at(-1) ?? version);
+}
+
+/**
+ * Returns the version to upgrade to, from the same release line if that is still maintained. It is never an older
+ * version, because a server cannot read the files of a newer one.
+ */
+function upgradeTarget(product: Product, version: string, isOver: boolean): string | undefined {
+  const known = ADVISORIES[product];
+  const [ours = ''] = tagOf(IMAGES[product]).split('-', 1);
+  const newer = [...known.holes.flatMap(({ fixedIn }) => fixedIn), ours].filter((other) => !isAtLeast(version, other));
+  const ofLine = isOver ? [] : newer.filter((other) => lineOf(known, other) === lineOf(known, version));
+  if (ofLine.length === 0 && newer.includes(ours)) return ours;
+  const [newest] = (ofLine.length > 0 ? ofLine : newer).sort((one, other) => (isAtLeast(one, other) ? -1 : 1));
+  return newest;
+}
+
+/** Returns the release line of a version, such as `8.2` for `8.2.10`, or undefined if the line is unknown. */
+function lineOf({ until }: Maintenance, version: string): string | undefined {
+  return Object.keys(until).find((line) => version === line || version.startsWith(`${line}.`));
+}

@@ -1,0 +1,200 @@
+import { link as hardLink } from 'node:fs/promises';
+import { join } from 'node:path';
+import type { AgentContext } from '../agent-context.js';
+import type { MemberAddress } from '../decide/observed-state.js';
+import type { Order, VolumeFact } from '../decide/orders.js';
+import type { HostOrder } from '../drive/driver.js';
+import type { OrderResults } from '../drive/results.js';
+import { event } from '../events.js';
+import { remove, syncDirectory, writePrivate } from '../files.js';
+import { Link } from '../observe/link.js';
+import { type Mark, markCommands } from '../observe/marks.js';
+import { POSITION_SETTING, type ServerConnections, serverLink } from '../observe/servers.js';
+import { drainRelay } from '../relay.js';
+import { CLOSED_PORT, encodePosition } from '../render/redis-conf.js';
+import { blockedSentinels } from './blocked-clients.js';
+import type { Engines } from './engines.js';
+import { Lease } from './lease.js';
+import { probe } from './probe.js';
+import { resultOf } from './result-of.js';
+import type { SentinelOrders } from './sentinel-orders.js';
+import type { VolumeFacts } from './volume-facts.js';
+
+/** The timeout for a command to a server. */
+const COMMAND_TIMEOUT_MS = 1000;
+
+/** Executes orders, each with a timeout, and records the results of the numbered ones. It makes no decisions. */
+export class Executor {
+  /** A separate connection for position marks, because a pause of writes would block every command behind a mark. */
+  private readonly marks: Link;
+  private readonly lease: Lease;
+  /**
+   * The queue of writes to the volume. They run in the order decided, so that a fact is on disk before a server starts.
+   */
+  private files: Promise<void> = Promise.resolve();
+  private readonly unwritten = new Set<VolumeFact>();
+
+  constructor(
+    private readonly context: AgentContext,
+    private readonly servers: ServerConnections,
+    private readonly sentinels: SentinelOrders,
+    private readonly engines: Engines,
+    private readonly facts: VolumeFacts,
+    private readonly results: OrderResults,
+    /** Makes the agent poll a server again at once. */
+    private readonly expire: (server: MemberAddress) => void,
+  ) {
+    this.lease = new Lease(context, results);
+    this.marks = new Link(serverLink(context, context.settings.local, 'mark'));
+  }
+
+  execute(order: HostOrder): void {
+    (this.byKind[order.do] as (order: Order) => void)(order);
+  }
+
+  private readonly byKind: { readonly [Kind in HostOrder['do']]: (order: Extract<Order, { do: Kind }>) => void } = {
+    'start-server': (order) => this.inFiles(order.do, () => this.startServer(order)),
+    'start-sentinel': (order) => this.inFiles(order.do, () => this.engines.startSentinel(order)),
+    'end-server': (order) => this.attempt(order.do, () => this.engines.killServer()),
+    'end-sentinel': (order) => this.attempt(order.do, () => this.engines.killSentinel()),
+    'set-fact': ({ fact, holds }) => this.inFiles(`set-fact ${fact}`, () => this.setFact(fact, holds)),
+    'forget-promote': (order) => this.attempt(order.do, () => remove(join(this.context.settings.runDir, 'promote'))),
+    'release-hook': (order) =>
+      this.attempt(order.do, () => writePrivate(join(this.context.settings.runDir, 'hand-over.done'), '')),
+    'set-priority': ({ value }) => this.sendToLocal(['CONFIG', 'SET', 'replica-priority', String(value)]),
+    follow: ({ server, master, number }) => this.follow(server, master, number),
+    'follow-feeder': ({ host, port, number }) => this.sendToLocal(['REPLICAOF', host, String(port)], number),
+    'keep-dump': ({ file, number }) => this.inFiles('keep-dump', () => this.keepDump(file, number)),
+    'drop-clients': () => this.sendToLocal(['CLIENT', 'KILL', 'TYPE', 'normal', 'SKIPME', 'yes']),
+    pause: ({ ms, number }) => this.pause(ms, number),
+    'hold-lease': (order) => this.lease.hold(order),
+    'end-lease': ({ mayWrite }) => this.lease.end(mayWrite),
+    probe: ({ machine, number }) => this.probe(machine, number),
+    'free-sentinels': () => this.closeBlockedSentinels(),
+    unpause: ({ number }) => this.sendToLocal(['CLIENT', 'UNPAUSE'], number),
+    mark: (order) => this.mark(order),
+    'show-position': ({ position }) =>
+      this.sendToLocal(['CONFIG', 'SET', POSITION_SETTING, position ? encodePosition(position) : '']),
+    'ask-votes': ({ old, epoch, number }) => this.sentinels.requestVotes(old, epoch, number),
+    'ask-given-votes': ({ old, number }) => this.sentinels.readVotes(old, number),
+    announce: ({ master, epoch, number }) => this.sentinels.announce(master, epoch, number),
+    'flush-sentinels': ({ number }) => this.sentinels.flush(number),
+    'ask-failover': () => this.sentinels.requestFailover(),
+    'set-down-after': ({ ms, of, number }) => this.sentinels.setDownAfter(ms, of, number),
+    'reconnect-sentinel': () => this.sentinels.reconnect(),
+  };
+
+  /** Starts the server, unless a fact could not be written to disk and so might be lost. */
+  private async startServer(order: Extract<Order, { do: 'start-server' }>): Promise<void> {
+    if (this.unwritten.size > 0)
+      throw new Error(`${[...this.unwritten].join(', ')} cannot be written, so the server was not started`);
+    await this.engines.startServer(order);
+  }
+
+  private async setFact(fact: VolumeFact, holds: boolean): Promise<void> {
+    // `had-data` belongs to the Sentinel, so it does not block the server's start.
+    if (fact !== 'had-data') this.unwritten.add(fact);
+    await this.facts.write(fact, holds);
+    this.unwritten.delete(fact);
+  }
+
+  /** A server replaces `dump.rdb` by renaming another file, so the link keeps the old content. */
+  private async keepDump(file: string, number: number): Promise<void> {
+    const folder = join(this.context.settings.dataDir, 'redis');
+    try {
+      await hardLink(join(folder, 'dump.rdb'), join(folder, file));
+      await syncDirectory(folder);
+      this.results.set(number, 'done');
+    } catch (error) {
+      this.results.set(number, 'failed');
+      throw error;
+    }
+  }
+
+  private sendToLocal(command: readonly string[], number?: number): void {
+    this.send(this.context.plan.me, command, number);
+  }
+
+  /** Only a switchover waits for the result of its pause. The fence must not wait for the relay. */
+  private pause(ms: number, number: number | undefined): void {
+    const { local, gatewayPort } = this.context.settings;
+    const pause = () => this.sendToLocal(['CLIENT', 'PAUSE', String(ms), 'WRITE'], number);
+    if (gatewayPort === undefined || number === undefined) pause();
+    else drainRelay(local, gatewayPort, pause);
+  }
+
+  private follow(server: MemberAddress, master: MemberAddress | undefined, number: number | undefined): void {
+    const port = master === server ? CLOSED_PORT : this.context.settings.redisPort;
+    const whom = master === undefined ? ['NO', 'ONE'] : [master, String(port)];
+    this.send(server, ['REPLICAOF', ...whom], number);
+  }
+
+  private send(server: MemberAddress, command: readonly string[], number?: number): void {
+    // Only members have a link, so the agent's password is never sent to another address.
+    const link = this.servers.link(server);
+    if (!link) {
+      this.results.set(number, 'refused');
+      return;
+    }
+    link.ask(
+      command,
+      (outcome) => {
+        this.expire(server);
+        this.results.set(number, resultOf(outcome));
+        this.context.changed();
+      },
+      COMMAND_TIMEOUT_MS,
+    );
+  }
+
+  private probe(machine: MemberAddress, number: number): void {
+    const { endpointOf, settings } = this.context;
+    const { host } = endpointOf?.(machine, settings.sentinelPort) ?? { host: machine };
+    probe(host, settings.sentinelPort, (result) => this.results.set(number, result));
+  }
+
+  private closeBlockedSentinels(): void {
+    const link = this.servers.link(this.context.plan.me);
+    link?.ask(
+      ['CLIENT', 'LIST', 'TYPE', 'normal'],
+      (outcome) => {
+        if (outcome.kind !== 'reply') return;
+        for (const id of blockedSentinels(String(outcome.reply))) {
+          link.ask(['CLIENT', 'KILL', 'ID', id], () => {}, COMMAND_TIMEOUT_MS);
+        }
+      },
+      COMMAND_TIMEOUT_MS,
+    );
+  }
+
+  private mark(mark: Mark, again = true): void {
+    for (const command of markCommands(mark)) {
+      this.marks.ask(
+        command,
+        ({ kind }) => {
+          // The connection may just have been closed, as when all clients are disconnected, so retry once.
+          if (kind === 'refused' && again && command[0] === 'EXEC') this.mark(mark, false);
+        },
+        COMMAND_TIMEOUT_MS,
+      );
+    }
+  }
+
+  /** Runs a job after all earlier jobs that write to the volume. */
+  inFiles(what: string, job: () => Promise<void>): void {
+    this.files = this.files.then(job).catch((error: Error) => this.failed(what, error));
+  }
+
+  /** Runs a job on the pod's in-memory volume at once, and logs its error. */
+  private attempt(what: string, job: () => void): void {
+    try {
+      job();
+    } catch (error) {
+      this.failed(what, error as Error);
+    }
+  }
+
+  private failed(what: string, error: Error): void {
+    this.context.log(event('error', {}, `volume: ${what}: ${error.message}`));
+  }
+}

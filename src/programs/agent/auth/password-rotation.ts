@@ -1,0 +1,210 @@
+import type { PasswordStatus } from '../../../contract/agent-status.js';
+import { ask } from '../../../redis/connection.js';
+import type { Outcome, OutcomeKind } from '../../../redis/outcome.js';
+import { replicaPeers, sentinelPeers, viewOf } from '../../../redis/sentinel.js';
+import type { SentinelOrders } from '../act/sentinel-orders.js';
+import type { AgentContext } from '../agent-context.js';
+import type { MemberAddress, PodConfig } from '../decide/observed-state.js';
+import type { PasswordProcess, PasswordStepName } from '../decide/password.js';
+import { PasswordDriver, type PasswordHost, type PasswordReply } from '../drive/password.js';
+import type { MutableSentinelState } from '../drive/peer-state.js';
+import { type AgentEvent, event } from '../events.js';
+import { AGENT_LIMITS, type Link } from '../observe/link.js';
+import type { SocketTransport } from '../observe/transport.js';
+import { loginOf } from './accounts.js';
+import { type MountedPassword, type Passwords, readSecret } from './passwords.js';
+
+const REQUEST_TIMEOUT_MS = 1000;
+
+type Command = readonly string[];
+
+/** A password that can be rotated, and the processes that it protects. */
+export interface RotatablePassword {
+  readonly of: 'all' | 'servers' | 'sentinels';
+  /** The path of the mounted Secret key. */
+  readonly file: string;
+  readonly active: Passwords;
+}
+
+/** Lists the topology's distinct passwords: none, one or two. */
+export function rotatablePasswords({ settings, passwords, sentinelPasswords }: AgentContext): RotatablePassword[] {
+  const { passwordFile, sentinelPassword } = settings;
+  const isOne = sentinelPassword === 'same';
+  const changes: RotatablePassword[] = [];
+  if (passwordFile !== undefined) {
+    changes.push({ of: isOne ? 'all' : 'servers', file: passwordFile, active: passwords });
+  }
+  if (typeof sentinelPassword === 'object') {
+    changes.push({ of: 'sentinels', file: sentinelPassword.file, active: sentinelPasswords });
+  }
+  return changes;
+}
+
+/**
+ * Rotates one password. `PasswordDriver` decides the steps, and this class runs them against the real servers and
+ * Sentinels.
+ */
+export class PasswordRotation implements PasswordHost {
+  private readonly driver = new PasswordDriver(this);
+
+  constructor(
+    private readonly context: AgentContext,
+    private readonly changing: RotatablePassword,
+    private readonly transport: SocketTransport,
+    private readonly seen: ReadonlyMap<MemberAddress, MutableSentinelState>,
+    private readonly sentinelOrders: SentinelOrders,
+  ) {}
+
+  /** The name of this password in the status report. */
+  get of(): string {
+    return { all: 'the topology', servers: 'the servers', sentinels: 'the Sentinels' }[this.changing.of];
+  }
+
+  get status(): PasswordStatus {
+    return this.driver.status;
+  }
+
+  /** Returns the time of the next run. */
+  tick(now: number): number {
+    return this.driver.tick(now);
+  }
+
+  // The following members implement `PasswordHost` for the driver.
+
+  get plan(): PodConfig {
+    return this.context.plan;
+  }
+
+  get secret(): MountedPassword {
+    return readSecret(this.changing.file);
+  }
+
+  get active(): { readonly used: string; readonly accepted?: string } {
+    const { used = '', accepted } = this.changing.active;
+    return { used, accepted };
+  }
+
+  get parts(): PasswordProcess[] {
+    const { hasServer, hasSentinel } = this.plan;
+    const ofServer = hasServer && this.changing.of !== 'sentinels';
+    return [...(ofServer ? (['server'] as const) : []), ...(hasSentinel ? (['sentinel'] as const) : [])];
+  }
+
+  now(): number {
+    return this.context.clock.now();
+  }
+
+  log(event: AgentEvent): void {
+    this.context.log(event);
+  }
+
+  activate(used: string, accepted: string): boolean {
+    try {
+      this.changing.active.activate(used, accepted);
+      return true;
+    } catch {
+      const { keptDir } = this.context.settings;
+      const text = `volume: the passwords in ${keptDir} cannot be written, so the previous password stays in use`;
+      this.log(event('error', {}, text));
+      return false;
+    }
+  }
+
+  reconnectSentinel(): void {
+    this.sentinelOrders.reconnect();
+  }
+
+  apply(part: PasswordProcess, step: PasswordStepName, done: (isCarriedOut: boolean) => void): void {
+    const link = this.linkOf(part);
+    const commands = this.commands(part, step);
+    if (!link || commands.length === 0) {
+      done(link !== undefined);
+      return;
+    }
+    const kinds: OutcomeKind[] = [];
+    const collect = ({ kind }: Outcome) => {
+      if (kinds.push(kind) === commands.length) done(kinds.every((one) => one === 'reply'));
+    };
+    for (const command of commands) link.ask(command, collect, REQUEST_TIMEOUT_MS);
+  }
+
+  /**
+   * The commands for one rotation step. Never use a bare `resetpass` or `CONFIG SET requirepass`, because both remove
+   * the other password.
+   */
+  private commands(part: PasswordProcess, step: PasswordStepName): Command[] {
+    const { settings, accounts } = this.context;
+    const { of } = this.changing;
+    const { used, accepted } = this.active;
+    const login = (user: 'replication' | 'sentinel') => loginOf(settings, user, used).password ?? '';
+    const both = [`>${used}`, ...(accepted === undefined ? [] : [`>${accepted}`])];
+    // A Sentinel with its own password sends the servers' password, but does not accept it from clients.
+    const admits = part === 'server' || of !== 'servers';
+    const admitting = settings.users ? accounts.internalUserCommands(part) : [['ACL', 'SETUSER', 'default', ...both]];
+    const commands: Command[] = admits ? admitting : [];
+    if (step === 'use' && part === 'server') commands.push(['CONFIG', 'SET', 'masterauth', login('replication')]);
+    if (step === 'use' && part === 'sentinel') {
+      if (of !== 'servers') commands.push(['SENTINEL', 'CONFIG', 'SET', 'sentinel-pass', login('sentinel')]);
+      if (of !== 'sentinels') commands.push(['SENTINEL', 'SET', settings.masterName, 'auth-pass', login('sentinel')]);
+    }
+    return commands;
+  }
+
+  private linkOf(part: PasswordProcess): Link | undefined {
+    const { plan } = this.context;
+    return part === 'server' ? this.transport.servers.link(plan.me) : this.transport.sentinels.link(plan.nearest);
+  }
+
+  askAll(password: string, done: (answers: readonly PasswordReply[]) => void): void {
+    const { plan, settings } = this.context;
+    const { of } = this.changing;
+    const master = this.seen.get(plan.nearest)?.view?.master;
+    const servers = of === 'sentinels' ? [] : plan.servers;
+    const sentinels = of === 'servers' ? [] : plan.sentinels;
+    const ask = async (host: string, port: number, isMaster: boolean): Promise<PasswordReply> => {
+      return { who: `${host}:${port}`, kind: await this.ping(host, port, password), isMaster };
+    };
+    const asked = [
+      ...servers.map((host) => ask(host, settings.redisPort, host === master)),
+      ...sentinels.map((host) => ask(host, settings.sentinelPort, false)),
+    ];
+    void Promise.all(asked).then(done);
+  }
+
+  askMaster(password: string, done: (kind: OutcomeKind) => void): void {
+    const { plan, settings } = this.context;
+    const master = this.seen.get(plan.nearest)?.view?.master;
+    if (master === undefined) done('silent');
+    else void this.ping(master, settings.redisPort, password).then(done);
+  }
+
+  private async ping(host: string, port: number, password: string): Promise<OutcomeKind> {
+    const { settings, endpointOf } = this.context;
+    const endpoint = { ...(endpointOf?.(host, port) ?? { host, port }), ...loginOf(settings, 'agent', password) };
+    return (await ask(endpoint, ['PING'], REQUEST_TIMEOUT_MS, AGENT_LIMITS)).kind;
+  }
+
+  askSeesDown(done: (seesDown: boolean) => void): void {
+    const link = this.linkOf('sentinel');
+    if (!link || !this.plan.hasSentinel) {
+      done(false);
+      return;
+    }
+    const { masterName } = this.context.settings;
+    const flags = (what: string, read: typeof sentinelPeers) =>
+      new Promise<readonly string[]>((resolve) => {
+        const command = ['SENTINEL', what, masterName];
+        link.ask(
+          command,
+          (outcome) => resolve(outcome.kind === 'reply' ? read(outcome.reply).flatMap((peer) => peer.flags) : []),
+          REQUEST_TIMEOUT_MS,
+        );
+      });
+    const all = [
+      flags('MASTER', (reply) => [viewOf(reply).master]),
+      flags('REPLICAS', replicaPeers),
+      flags('SENTINELS', sentinelPeers),
+    ];
+    void Promise.all(all).then((told) => done(told.flat().includes('s_down')));
+  }
+}

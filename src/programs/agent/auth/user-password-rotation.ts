@@ -1,0 +1,106 @@
+import type { PasswordStatus } from '../../../contract/agent-status.js';
+import type { AgentContext } from '../agent-context.js';
+import type { PasswordProcess } from '../decide/password.js';
+import { Periodic } from '../drive/periodic.js';
+import { event } from '../events.js';
+import type { SocketTransport } from '../observe/transport.js';
+import type { Accounts } from './accounts.js';
+import type { UserPasswords } from './user-passwords.js';
+
+/** The interval at which the users' mounted Secrets are read. */
+const SECRET_POLL_MS = 1000;
+const REQUEST_TIMEOUT_MS = 1000;
+
+/**
+ * Applies password changes of users that have their own Secret to this pod's server and Sentinel. The new password is
+ * accepted in addition to the previous one. No further step is needed, because the pod never logs in as these users.
+ */
+export class UserPasswordRotation {
+  private readonly schedule = new Periodic(SECRET_POLL_MS);
+  /** The users whose current passwords the server or the Sentinel has not yet acknowledged. */
+  private readonly pending: Readonly<Record<PasswordProcess, Set<string>>> = { server: new Set(), sentinel: new Set() };
+  private readonly faults = new Map<string, string | undefined>();
+
+  constructor(
+    private readonly context: AgentContext,
+    private readonly listed: UserPasswords,
+    private readonly accounts: Accounts,
+    private readonly transport: SocketTransport,
+  ) {
+    this.poll();
+  }
+
+  /** The rotation state, by user. */
+  get states(): Readonly<Record<string, PasswordStatus>> {
+    return Object.fromEntries(this.listed.users.map((user) => [user, this.stateOf(user)]));
+  }
+
+  /** Returns the time of the next run. */
+  tick(now: number): number {
+    if (this.schedule.isUp(now)) {
+      this.poll();
+      for (const part of this.parts()) this.apply(part);
+    }
+    return this.schedule.due;
+  }
+
+  private stateOf(user: string): PasswordStatus {
+    const count = this.listed.hashesOf(user).length;
+    if (count === 0) return { state: 'missing', text: 'no password' };
+    if (count === 1) return { state: 'stable', text: 'one password' };
+    const isPending = this.parts().some((part) => this.pending[part].has(user));
+    return { state: 'rotating', text: isPending ? 'two passwords, not applied yet' : 'two passwords' };
+  }
+
+  private poll(): void {
+    const { log, settings } = this.context;
+    try {
+      for (const { user, changed, fault } of this.listed.refresh()) {
+        this.logProblem(user, fault);
+        if (!changed) continue;
+        for (const part of this.parts()) this.pending[part].add(user);
+        if (this.listed.hashesOf(user).length > 1) log(event('user-password-changed', { user, accepted: 'both' }));
+      }
+    } catch {
+      log(
+        event(
+          'error',
+          {},
+          `volume: the passwords in ${settings.keptDir} cannot be written, so the previous passwords stay in use`,
+        ),
+      );
+    }
+  }
+
+  /** Logs each problem once. */
+  private logProblem(user: string, fault: string | undefined): void {
+    if (this.faults.get(user) === fault) return;
+    this.faults.set(user, fault);
+    if (fault === undefined) return;
+    const rest =
+      this.listed.hashesOf(user).length === 0 ? 'the user cannot log in' : 'the previous password stays in use';
+    this.context.log(event('user-password-ignored', { user, reason: fault }, `; ${rest}`));
+  }
+
+  private parts(): PasswordProcess[] {
+    const { hasServer, hasSentinel } = this.context.plan;
+    return [...(hasServer ? (['server'] as const) : []), ...(hasSentinel ? (['sentinel'] as const) : [])];
+  }
+
+  /** Sends the pending changes. A change that is not acknowledged is sent again on the next tick. */
+  private apply(part: PasswordProcess): void {
+    const { plan } = this.context;
+    const link = part === 'server' ? this.transport.servers.link(plan.me) : this.transport.sentinels.link(plan.nearest);
+    for (const user of this.pending[part]) {
+      const command = this.accounts.listedUserCommands(user);
+      link?.ask(
+        command,
+        ({ kind }) => {
+          if (kind === 'reply' && command.join() === this.accounts.listedUserCommands(user).join())
+            this.pending[part].delete(user);
+        },
+        REQUEST_TIMEOUT_MS,
+      );
+    }
+  }
+}

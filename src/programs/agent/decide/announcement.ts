@@ -1,0 +1,121 @@
+import { event } from '../events.js';
+import { announceMaster } from './failover.js';
+import type { AnnouncementMemory } from './memory.js';
+import type { MemberAddress, ObservedState } from './observed-state.js';
+import type { Step } from './orders.js';
+import { freshInfo, isSilent, majority, reportedMaster, runningInfo } from './views.js';
+
+/** An agent announces its promotion at once. If it has not after this long, it is assumed to have died. */
+const AGENT_ANNOUNCE_TIMEOUT_MS = 500;
+/** After this long, the announcement is left to the Sentinels, which notice a promotion within a second or two. */
+const ANNOUNCE_DEADLINE_MS = 3000;
+
+/**
+ * Announces the local server as master when another process has promoted it. An elected Sentinel notices the promotion
+ * only with its next INFO, up to a second later, and clients are not notified until then.
+ *
+ * This makes no decision of its own. A majority has elected the Sentinel in one epoch, and that Sentinel lists this
+ * server as promoted, so the announcement is the one that it would make. An elected agent promotes one server per epoch
+ * and announces it itself. If that agent dies in between, the promoted server's agent does it.
+ *
+ * The first matching row applies.
+ *
+ * | Condition | Action |
+ * |---|---|
+ * | The local server has changed from replica to master, and this agent did not promote it | Read the Sentinels' last votes |
+ * | 3 s have passed | Leave the announcement to the Sentinels |
+ * | No leader has a majority of the votes | Wait |
+ * | The leader is a Sentinel that lists this server as `promoted` | Announce this server in the leader's epoch |
+ * | The leader is a Sentinel that does not | Wait |
+ * | The leader is an agent, and a Sentinel already reports its epoch | None |
+ * | The leader is an agent, 500 ms have passed, and the old master is down or no longer master | Announce this server in the leader's epoch |
+ * | Otherwise | Wait |
+ */
+export function decideAnnouncement(
+  observed: ObservedState,
+  memory: AnnouncementMemory,
+  wasFollowing: MemberAddress | undefined,
+  switching: boolean,
+  nextNumber: () => number,
+): Step<AnnouncementMemory> {
+  const { plan, now } = observed;
+  if (runningInfo(observed)?.role !== 'master' || switching)
+    return { memory: {}, orders: [], needs: {}, why: 'no promotion by a Sentinel' };
+  if (memory.since === undefined) {
+    if (wasFollowing === undefined) return { memory: {}, orders: [], needs: {}, why: 'no promotion by a Sentinel' };
+    const number = nextNumber();
+    return {
+      memory: { since: now, old: wasFollowing, number },
+      orders: [{ do: 'ask-given-votes', old: wasFollowing, number }],
+      needs: { allReplicas: 0 },
+      why: "promoted; querying the Sentinels' votes",
+      again: 50,
+    };
+  }
+  const { since, old, number } = memory as Required<AnnouncementMemory>;
+  if (now - since > ANNOUNCE_DEADLINE_MS)
+    return { memory: {}, orders: [], needs: {}, why: 'leaving the Sentinels to detect the promotion' };
+  const counted = new Map<string, { votes: number; leader: string; epoch: number }>();
+  for (const { vote } of observed.sentinels.values()) {
+    if (vote?.order !== number || vote.epoch <= 0 || vote.leader === '*') continue;
+    const key = `${vote.leader} ${vote.epoch}`;
+    const entry = counted.get(key) ?? { votes: 0, leader: vote.leader, epoch: vote.epoch };
+    entry.votes++;
+    counted.set(key, entry);
+  }
+  const elected = [...counted.values()].find(({ votes }) => votes >= majority(plan.sentinels.length));
+  if (!elected) {
+    return { memory, orders: [], needs: {}, why: 'no majority has voted yet', again: 100 };
+  }
+  const ordinal = plan.sentinelIds.indexOf(elected.leader);
+  const elector = ordinal < 0 ? undefined : observed.sentinels.get(plan.sentinels[ordinal] ?? '');
+  if (!elector) return isPromotedByAgent(observed, memory as Required<AnnouncementMemory>, elected.epoch, nextNumber);
+  if (elector.replicasAt < since)
+    return { memory, orders: [], needs: { allReplicas: 0 }, why: 'querying the elected Sentinel', again: 50 };
+  if (!(elector.replicas?.get(plan.me) ?? '').includes('promoted')) {
+    return {
+      memory,
+      orders: [],
+      needs: { allReplicas: 100 },
+      why: 'the elected Sentinel is promoting another replica',
+      again: 100,
+    };
+  }
+  return {
+    memory: {},
+    orders: announceMaster(observed, plan.me, elected.epoch, nextNumber()),
+    needs: { sentinels: 100 },
+    why: 'proclaimed',
+    log: [event('proclaimed', { epoch: elected.epoch, elected: `${ordinal}`, oldMaster: old })],
+  };
+}
+
+function isPromotedByAgent(
+  observed: ObservedState,
+  memory: Required<AnnouncementMemory>,
+  epoch: number,
+  nextNumber: () => number,
+): Step<AnnouncementMemory> {
+  const { plan, now } = observed;
+  const { since, old } = memory;
+  const needs = { sentinels: 100, servers: 100 };
+  const wait = (why: string): Step<AnnouncementMemory> => ({ memory, orders: [], needs, why, again: 100 });
+  const reported = reportedMaster(observed, since);
+  if (reported.epoch >= epoch)
+    return { memory: {}, orders: [], needs: {}, why: 'the promotion has already been announced' };
+  if (now - since < AGENT_ANNOUNCE_TIMEOUT_MS || reported.answered < majority(plan.sentinels.length))
+    return wait('promoted by an agent');
+  const seen = observed.servers.get(old);
+  // Sentinels remember their votes forever, so a manual promotion must not be mistaken for the result of an agent's old
+  // election.
+  if (freshInfo(seen, since)?.role === 'master') return wait('the old master is still up');
+  const isAway = isSilent(seen, now) || (seen?.contact === 'refused' && seen.askedAt >= since);
+  if (!freshInfo(seen, since) && !isAway) return wait(`querying ${old}`);
+  return {
+    memory: {},
+    orders: announceMaster(observed, plan.me, epoch, nextNumber()),
+    needs: { sentinels: 100 },
+    why: 'announced the promotion, because the promoting agent did not',
+    log: [event('proclaimed', { epoch, elected: 'agent', oldMaster: old })],
+  };
+}

@@ -1,0 +1,51 @@
+import type { BlockedConnectionsMemory } from './memory.js';
+import type { ObservedState } from './observed-state.js';
+import type { Step } from './orders.js';
+import type { SwitchoverPhase } from './switchover-phases.js';
+import { localServer } from './views.js';
+
+/** The interval at which blocked connections are closed: half of the shortest down-after that a topology may have. */
+const CLOSE_INTERVAL_MS = 500;
+
+/**
+ * Keeps a master with paused writes from appearing down.
+ *
+ * Sentinels publish their hello messages on the master, and the pause blocks PUBLISH. The PINGs on that connection then
+ * get no reply either. After down-after, the Sentinels would promote a replica that may lack writes. This lost writes
+ * on Redis 8.0 and Valkey 8.1, when all replicas hung while the master was stopping. A Sentinel reopens a closed
+ * connection at once and sends PING first.
+ *
+ * | Condition | Action |
+ * |---|---|
+ * | The master is fenced | Close the Sentinels' blocked connections every 500 ms |
+ * | A switchover waits for a replica or for a Sentinel failover | Close them every 500 ms |
+ * | A switchover has ended, and the same process is still master | Close them every 500 ms |
+ * | Otherwise | None |
+ */
+export function decideBlockedConnections(
+  observed: ObservedState,
+  memory: BlockedConnectionsMemory,
+  { phase }: Pick<SwitchoverPhase, 'phase'>,
+  fenced: boolean,
+): Step<BlockedConnectionsMemory> {
+  const { now } = observed;
+  const { state, since } = observed.server;
+  // The request is withdrawn when the switchover ends, and only then does the server start to shut down.
+  const stopping = phase === 'over' ? since : memory.stopping;
+  const waits = fenced || phase === 'catch-up' || phase === 'by-sentinel' || stopping === since;
+  if (!waits || state !== 'running' || localServer(observed)?.info?.role !== 'master') {
+    const isSame = memory.freedAt === undefined && memory.stopping === stopping;
+    return { memory: isSame ? memory : { stopping }, orders: [], needs: {}, why: 'writes are not paused' };
+  }
+  // Wait one interval first, because a switchover has usually ended by then.
+  const freedAt = memory.freedAt ?? now;
+  const left = freedAt + CLOSE_INTERVAL_MS - now;
+  if (left > 0) return { memory: { freedAt, stopping }, orders: [], needs: {}, why: 'writes are paused', again: left };
+  return {
+    memory: { freedAt: now, stopping },
+    orders: [{ do: 'free-sentinels' }],
+    needs: {},
+    why: 'writes are paused',
+    again: CLOSE_INTERVAL_MS,
+  };
+}

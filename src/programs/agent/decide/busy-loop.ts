@@ -1,0 +1,58 @@
+import { event } from '../events.js';
+import { type BusyLoopMemory, CPU_SAMPLE_INTERVAL_MS } from './memory.js';
+import type { ObservedState } from './observed-state.js';
+import type { Step } from './orders.js';
+
+/** The longest interval between CPU samples. */
+const MAX_SAMPLE_INTERVAL_MS = 8000;
+/** The CPU usage, in percent of one core, from which a Sentinel may be in a busy loop. About 2% is normal. */
+export const BUSY_LOOP_CPU_PERCENT = 25;
+
+/**
+ * Detects a Sentinel in a busy loop by its CPU usage, and resets its connections.
+ *
+ * While a pod is down, its Service has no endpoint, and an ICMP message rejects connection attempts. Linux queues that
+ * error on the socket. If the pod returns before the attempt times out, the next SYN succeeds, but the socket keeps
+ * reporting the error. Sentinel never reads it, so its event loop spins and uses a whole core. This was seen after most
+ * pod replacements on Linux 6.18, with Redis 8.0.2 and Valkey 8.1.1.
+ *
+ * A reset takes about 100 ms, far less than down-after. The interval doubles so that a Sentinel that is busy for
+ * another reason is not reset all the time. A starting Sentinel is busy too, but not for two samples in a row.
+ *
+ * | CPU usage | Action |
+ * |---|---|
+ * | Below 25% | Sample again in 1 s |
+ * | At least 25% in one sample | Wait for the next sample |
+ * | At least 25% in consecutive samples | Reconnect the Sentinel, and double the sampling interval, up to 8 s |
+ */
+export function decideBusyLoop(observed: ObservedState, memory: BusyLoopMemory): Step<BusyLoopMemory> {
+  const cpu = observed.sentinelCpu;
+  const needs = { cpu: memory.everyMs };
+  if (!observed.plan.hasSentinel || observed.sentinel.state !== 'running')
+    return { memory, orders: [], needs: {}, why: 'no Sentinel is running' };
+  if (!cpu || cpu.at <= memory.seenAt) return { memory, orders: [], needs, why: 'no new CPU sample' };
+  if (cpu.percent < BUSY_LOOP_CPU_PERCENT) {
+    return {
+      memory: { everyMs: CPU_SAMPLE_INTERVAL_MS, seenAt: cpu.at },
+      orders: [],
+      needs: { cpu: CPU_SAMPLE_INTERVAL_MS },
+      why: 'CPU usage is normal',
+    };
+  }
+  if (!memory.isBusy) {
+    return {
+      memory: { ...memory, isBusy: true, seenAt: cpu.at },
+      orders: [],
+      needs,
+      why: 'CPU usage is high; the Sentinel may be in a busy loop',
+    };
+  }
+  const everyMs = Math.min(MAX_SAMPLE_INTERVAL_MS, memory.everyMs * 2);
+  return {
+    memory: { everyMs, seenAt: cpu.at, isBusy: true },
+    orders: [{ do: 'reconnect-sentinel' }],
+    needs: { cpu: everyMs },
+    why: 'the Sentinel is in a busy loop',
+    log: [event('sentinel-reconnects', { reason: 'spins', cpuPercent: Math.round(cpu.percent) })],
+  };
+}

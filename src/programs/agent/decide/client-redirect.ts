@@ -1,0 +1,88 @@
+import { event } from '../events.js';
+import type { ClientRedirectMemory } from './memory.js';
+import type { ObservedState } from './observed-state.js';
+import { idle, type Order, type Step } from './orders.js';
+import { isSilent, majority, runningInfo } from './views.js';
+
+/** The time beyond down-after within which the other side of a partition has elected a master. */
+const REMOTE_ELECTION_MS = 1000;
+/** How long the local Sentinel stays down. Client libraries have tried another Sentinel by then. */
+const SENTINEL_DOWNTIME_MS = 10_000;
+/** The interval between disconnects, for clients that came back through a Sentinel that still reported this master. */
+const DISCONNECT_INTERVAL_MS = 2000;
+/**
+ * The minimum interval between two such Sentinel restarts. The kubelet delays a container that exits twice in ten
+ * minutes.
+ */
+const MIN_RESTART_INTERVAL_MS = 600_000;
+/** The Sentinel polling interval while too few replicas are connected. */
+const SENTINEL_POLL_MS = 500;
+
+/**
+ * Sends the clients of an isolated master to the other side of a network partition. A client may reach both sides. This
+ * master rejects its writes and the local Sentinel keeps reporting this master, while the other side has a writable
+ * one.
+ *
+ * The agent cannot tell whether another side exists or the other nodes are dead, so it stops the Sentinel for only a
+ * few seconds. A client that reaches another Sentinel stays with it. A client that does not comes back and can still
+ * read.
+ *
+ * The first matching row applies.
+ *
+ * | Condition | Action |
+ * |---|---|
+ * | The server is not master, or `minReplicasToWrite` is 0 | None |
+ * | Enough replicas acknowledged within down-after plus 1 s, or it never had enough | None |
+ * | A majority of the Sentinels replies or refuses connections | None: the master is not isolated |
+ * | This was already done in the last 10 minutes | None |
+ * | Otherwise | For 10 s, keep the local Sentinel down and disconnect clients every 2 s |
+ */
+export function decideClientRedirect(
+  observed: ObservedState,
+  memory: ClientRedirectMemory,
+): Step<ClientRedirectMemory> {
+  const { now, plan } = observed;
+  const info = runningInfo(observed);
+  if (info?.role !== 'master' || plan.minReplicas === 0)
+    return idle(EMPTY_MEMORY, 'not a master that needs replicas to accept writes');
+  const limit = plan.downAfter + REMOTE_ELECTION_MS;
+  const connected = info.replicas.filter(({ online, lagMs }) => online && lagMs < limit).length;
+  if (connected >= plan.minReplicas) {
+    return idle(withoutRedirect(memory, true), 'enough replicas are connected');
+  }
+  // While the topology is starting, no other side exists yet.
+  if (!memory.hadReplicas) return idle(memory, 'no replica has connected yet');
+  const needs = { own: 1000, sentinels: SENTINEL_POLL_MS };
+  const there = plan.sentinels.filter((address) => !isSilent(observed.sentinels.get(address), now)).length;
+  if (there >= majority(plan.sentinels.length))
+    return idle(withoutRedirect(memory), 'a majority of the Sentinels is reachable', needs);
+  const { sentAt, droppedAt = Number.NEGATIVE_INFINITY } = memory;
+  const isNew = sentAt === undefined || now - sentAt >= MIN_RESTART_INTERVAL_MS;
+  if (!isNew && now - sentAt >= SENTINEL_DOWNTIME_MS)
+    return idle(withoutRedirect(memory), 'isolated: clients were redirected to the other side of the partition', needs);
+  const orders: Order[] = isNew && plan.hasSentinel ? [{ do: 'end-sentinel' }] : [];
+  const drops = now - droppedAt >= DISCONNECT_INTERVAL_MS;
+  if (drops) orders.push({ do: 'drop-clients' });
+  return {
+    memory: { hadReplicas: true, sentAt: isNew ? now : sentAt, droppedAt: drops ? now : droppedAt, isAway: true },
+    orders,
+    needs,
+    why: 'isolated: redirecting clients to the other side of the partition',
+    log: isNew
+      ? [
+          event('clients-sent-away', {
+            seconds: SENTINEL_DOWNTIME_MS / 1000,
+            reason: 'cut-off-and-others-may-have-a-master',
+          }),
+        ]
+      : undefined,
+    again: SENTINEL_POLL_MS,
+  };
+}
+
+const EMPTY_MEMORY: ClientRedirectMemory = {};
+
+/** Returns the memory for the state in which the Sentinel may run and clients may stay. */
+function withoutRedirect(memory: ClientRedirectMemory, hadReplicas = memory.hadReplicas): ClientRedirectMemory {
+  return memory.isAway || hadReplicas !== memory.hadReplicas ? { hadReplicas, sentAt: memory.sentAt } : memory;
+}

@@ -1,0 +1,209 @@
+import { FAILOVER_RETRY_MS, hasStalledTooLong, newElection, stepElection } from './election.js';
+import type { CompletedPromotion, Failover } from './memory.js';
+import type { MemberAddress, ObservedState } from './observed-state.js';
+import type { Order, PollNeeds } from './orders.js';
+import { selectBestReplica } from './replica-selection.js';
+import { freshInfo, isSentinelElected, majority, reportedMaster } from './views.js';
+
+const PROMOTION_TIMEOUT_MS = 2000;
+/** The timeout for detaching the replicas, and again for comparing their offsets. */
+const DETACH_TIMEOUT_MS = 1000;
+/**
+ * How long a replica stays detached before its own agent reattaches it. By then, that election can no longer promote a
+ * replica.
+ */
+export const REATTACH_AFTER_MS = 5000;
+/**
+ * The interval at which the announcement is repeated. Sentinels apply a hello message at once, so all have replied by
+ * then.
+ */
+const ANNOUNCE_INTERVAL_MS = 500;
+/** How long the announcement is repeated. After that, the Sentinels spread it among themselves. */
+const ANNOUNCE_TIMEOUT_MS = 10_000;
+
+export type FailoverStep =
+  | {
+      readonly outcome: 'going';
+      readonly switching: Failover;
+      readonly orders: readonly Order[];
+      readonly needs: PollNeeds;
+      readonly why: string;
+    }
+  /** The replica is master. The orders announce it to the Sentinels and the servers. */
+  | { readonly outcome: 'promoted'; readonly epoch: number; readonly orders: readonly Order[] }
+  /** The failover failed. `again` is the suggested delay before a retry, in milliseconds. */
+  | { readonly outcome: 'lost'; readonly why: string; readonly again?: number };
+
+/**
+ * Creates a failover from `old` to `heir`.
+ *
+ * @param followers the replicas that may still confirm the old master's writes. Empty if its process is known to be
+ *   dead.
+ * @param after an epoch that this agent has already won, and in which it may have promoted another replica
+ */
+export function newFailover(
+  observed: ObservedState,
+  old: MemberAddress,
+  heir: MemberAddress,
+  offset: number,
+  { followers = [], after }: { readonly followers?: readonly MemberAddress[]; readonly after?: number } = {},
+): Failover {
+  const election = newElection(observed, old, after);
+  return { phase: 'elect', heir, offset, election, number: 0, since: observed.now, followers, leaving: [] };
+}
+
+/**
+ * Advances a failover that this agent leads, after a crash or instead of a Sentinel's slower failover:
+ * 1. `elect`: win an epoch from the Sentinels.
+ * 2. `leave`: detach the replicas from the old master.
+ * 3. `choose`: compare their offsets, which are now final.
+ * 4. `promote`: promote the replica with the highest offset, and announce it to the servers and the Sentinels.
+ *
+ * An old master that is only silent may return at any moment, and writes that a replica then confirmed would be lost.
+ * The replicas are therefore detached before their offsets are compared. Raft has the same rule: a node that has voted
+ * accepts nothing more from the previous leader. Steps 2 and 3 are skipped without `followers`.
+ */
+export function stepFailover(observed: ObservedState, switching: Failover, nextNumber: () => number): FailoverStep {
+  if (switching.phase === 'elect') {
+    const step = stepElection(observed, switching.election, nextNumber);
+    if (step.outcome === 'lost') return step;
+    if (step.outcome === 'going') {
+      const needs = switching.followers.length > 0 ? { servers: 100, ...step.needs } : step.needs;
+      return { ...step, needs, switching: { ...switching, election: step.election } };
+    }
+    const election = { ...switching.election, epoch: step.epoch };
+    return detachReplicas(observed, { ...switching, election }, nextNumber);
+  }
+  if (hasStalledTooLong(observed, switching.election)) {
+    // Never announce an election that may be outdated. If it was still valid, a new election promotes the same replica.
+    const { old, epoch } = switching.election;
+    const again: Failover = { ...switching, phase: 'elect', election: newElection(observed, old, epoch) };
+    return inProgress(again, 'this agent was stalled', { sentinels: 0 });
+  }
+  if (switching.phase === 'leave') return awaitDetached(observed, switching);
+  if (switching.phase === 'choose') return choose(observed, switching, nextNumber);
+  return awaitPromotion(observed, switching, nextNumber);
+}
+
+function inProgress(
+  switching: Failover,
+  why: string,
+  needs: PollNeeds = {},
+  orders: readonly Order[] = [],
+): FailoverStep {
+  return { outcome: 'going', switching, orders, needs, why };
+}
+
+/**
+ * Detaches each replica by making it a replica of itself. It then has no master, keeps its data, and can do a partial
+ * resync later.
+ */
+function detachReplicas(observed: ObservedState, switching: Failover, nextNumber: () => number): FailoverStep {
+  const { followers } = switching;
+  if (followers.length === 0) return promote(observed, switching, nextNumber);
+  // An agent that was elected earlier may have promoted a replica. That server may have accepted writes, so it must not
+  // be demoted.
+  const heir = followers.find(
+    (address) => freshInfo(observed.servers.get(address), switching.since)?.role === 'master',
+  );
+  if (heir !== undefined) return promote(observed, { ...switching, heir }, nextNumber);
+  const orders = followers.map((server) => ({ do: 'follow', server, master: server, number: nextNumber() }) as const);
+  const leaving = orders.map(({ number }) => number);
+  return inProgress(
+    { ...switching, phase: 'leave', since: observed.now, leaving },
+    'detaching the replicas from the old master',
+    {},
+    orders,
+  );
+}
+
+function awaitDetached(observed: ObservedState, switching: Failover): FailoverStep {
+  const { now, results } = observed;
+  const ended = switching.leaving.map((number) => results.get(number));
+  // A refusal is acceptable: that replica is loading, so it confirms no writes.
+  if (ended.includes('failed') || now - switching.since >= DETACH_TIMEOUT_MS)
+    return { outcome: 'lost', why: 'a replica does not say that it has left the old master' };
+  if (ended.includes(undefined)) return inProgress(switching, 'detaching the replicas from the old master');
+  return inProgress({ ...switching, phase: 'choose', since: now }, 'comparing replication offsets', OFFSET_NEEDS);
+}
+
+const OFFSET_NEEDS: PollNeeds = { own: 0, servers: 0, sentinels: 0 };
+
+function choose(observed: ObservedState, switching: Failover, nextNumber: () => number): FailoverStep {
+  const { since, followers } = switching;
+  const isPromoted = followers.some((address) => freshInfo(observed.servers.get(address), since)?.role === 'master');
+  // SENTINEL FAILOVER, from an operator or a stopping pod, needs no votes and can start at any time.
+  if (isPromoted || isSentinelElected(observed, since))
+    return { outcome: 'lost', why: 'a Sentinel was elected meanwhile', again: FAILOVER_RETRY_MS };
+  const found = selectBestReplica(observed, { among: followers, since, linked: true, slow: [] });
+  const hasMajorityReplied = reportedMaster(observed, since).answered >= majority(observed.plan.sentinels.length);
+  if (found.kind === 'found' && hasMajorityReplied)
+    return promote(observed, { ...switching, heir: found.address, offset: found.offset }, nextNumber);
+  if (found.kind === 'none') return { outcome: 'lost', why: 'none may be promoted' };
+  const why = found.kind === 'wait' ? found.why : 'asking the Sentinels once more';
+  return observed.now - since >= DETACH_TIMEOUT_MS
+    ? { outcome: 'lost', why }
+    : inProgress(switching, why, OFFSET_NEEDS);
+}
+
+function promote(observed: ObservedState, switching: Failover, nextNumber: () => number): FailoverStep {
+  const { heir } = switching;
+  const number = nextNumber();
+  const next: Failover = { ...switching, phase: 'promote', number, since: observed.now };
+  return inProgress(next, `promoting ${heir}`, {}, [{ do: 'follow', server: heir, number }]);
+}
+
+function awaitPromotion(observed: ObservedState, switching: Failover, nextNumber: () => number): FailoverStep {
+  const result = observed.results.get(switching.number);
+  // The reply to the promotion may be lost, so the replica's role counts too.
+  const heir = freshInfo(observed.servers.get(switching.heir), switching.since);
+  if (result === 'done' || heir?.role === 'master') {
+    const { epoch } = switching.election;
+    return { outcome: 'promoted', epoch, orders: announceMaster(observed, switching.heir, epoch, nextNumber()) };
+  }
+  if (result === 'refused') return { outcome: 'lost', why: `${switching.heir} refuses to be promoted` };
+  if (observed.now - switching.since >= PROMOTION_TIMEOUT_MS) {
+    return { outcome: 'lost', why: `${switching.heir} does not answer` };
+  }
+  const needs: PollNeeds = switching.heir === observed.plan.me ? { own: 100 } : { servers: 100 };
+  return inProgress(switching, `promoting ${switching.heir}`, needs);
+}
+
+/**
+ * Announces the new master to the Sentinels and to the other servers at once, because a strict master accepts no write until
+ * it has a replica. Only members get the order: any client with PSYNC can put an address into INFO, and a login there would
+ * reveal the agent's password. A server that a scale-up has added is reconfigured by its own agent.
+ */
+export function announceMaster({ plan }: ObservedState, heir: MemberAddress, epoch: number, number: number): Order[] {
+  const followers = plan.servers.filter((server) => server !== heir);
+  return [
+    { do: 'announce', master: heir, epoch, number },
+    ...followers.map((server): Order => ({ do: 'follow', server, master: heir })),
+  ];
+}
+
+export function newCompletedPromotion(observed: ObservedState, heir: MemberAddress, epoch: number): CompletedPromotion {
+  return { heir, epoch, since: observed.now, toldAt: observed.now };
+}
+
+/**
+ * Repeats the announcement until a majority of the Sentinels reports the epoch, or the timeout expires. The result then
+ * has no `promoted`. Only the Sentinels are notified again: they ignore an outdated epoch, whereas a server obeys any
+ * REPLICAOF.
+ */
+export function repeatAnnouncement(
+  observed: ObservedState,
+  promoted: CompletedPromotion,
+  nextNumber: () => number,
+): { readonly promoted?: CompletedPromotion; readonly orders: readonly Order[] } {
+  const { now, plan } = observed;
+  const { heir, epoch, since, toldAt } = promoted;
+  const reported = reportedMaster(observed, since);
+  const agreed = reported.epoch >= epoch && reported.votes >= majority(plan.sentinels.length);
+  if (agreed || now - since >= ANNOUNCE_TIMEOUT_MS) return { orders: [] };
+  if (now - toldAt < ANNOUNCE_INTERVAL_MS) return { promoted, orders: [] };
+  return {
+    promoted: { ...promoted, toldAt: now },
+    orders: [{ do: 'announce', master: heir, epoch, number: nextNumber() }],
+  };
+}

@@ -1,0 +1,145 @@
+import { event } from '../events.js';
+import { PROMOTABLE_PRIORITY } from './maintenance.js';
+import type { DurableMemory, IsolationMemory } from './memory.js';
+import type { ObservedState, PollState, ServerInfo } from './observed-state.js';
+import { idle, type Step } from './orders.js';
+import { freshInfo, infoAt, majority, otherServers, receivesFromMaster, runningInfo } from './views.js';
+
+/**
+ * How long a peer must be silent to count as unreachable, and how long the isolation must last before the priority is
+ * lowered. It is longer than a connection attempt that loses one packet.
+ */
+const ISOLATION_TIMEOUT_MS = 2000;
+/** The polling interval while the replica receives nothing from its master. */
+const ISOLATION_POLL_MS = 500;
+/** How long a reconnected replica waits for a majority of the servers. A running server has replied by then. */
+const REJOIN_WAIT_MS = 5000;
+
+export interface IsolationState {
+  readonly cutOff: IsolationMemory;
+  readonly durable: DurableMemory;
+}
+
+/**
+ * Makes an isolated replica unpromotable, because it misses writes. If the master dies before the replica is back, the
+ * replica's Sentinel may not have discovered any other replica yet, and would promote this one. An isolated replica
+ * cannot tell whether it is cut off or the last survivor, so that is decided when it reaches the others again.
+ *
+ * A replica that cannot connect to a live master falls behind in the same way. With an expired certificate, the
+ * Sentinels consider that master down and would promote any replica that they reach.
+ *
+ * | Condition | Action |
+ * |---|---|
+ * | The server is not a replica, is a candidate, or receives data from its master | Clear the isolated state |
+ * | Nothing from the master, and for 2 s neither a majority of the Sentinels nor of the servers is reachable | Mark as isolated: set priority 0 |
+ * | `strict`: the link has been down for 2 s although the master replies to the agent | Mark as isolated: set priority 0 |
+ * | Isolated, and no majority of the Sentinels is reachable | Keep priority 0 |
+ * | Isolated, and another server is master or has a higher offset | Keep priority 0 |
+ * | Isolated, and it has the highest offset among a majority of the servers | Restore priority 100 |
+ * | Isolated, and for 5 s too few servers reply, none with a higher offset | Restore priority 100 |
+ */
+export function decideIsolation(observed: ObservedState, { cutOff, durable }: IsolationState): Step<IsolationState> {
+  if (observed.server.state !== 'running' || durable.candidate)
+    return idle(endIsolation(durable), 'no replica is running');
+  const info = runningInfo(observed);
+  // A restarted agent has no INFO yet. It must keep the durable isolated state until it has one.
+  if (!info) return idle({ cutOff: EMPTY_MEMORY, durable }, 'querying the local server');
+  if (info.role !== 'replica') return idle(endIsolation(durable), 'not a replica');
+  if (receivesFromMaster(info)) return idle(endIsolation(durable), 'the master is reachable');
+  const needs = { own: ISOLATION_POLL_MS, servers: ISOLATION_POLL_MS, sentinels: ISOLATION_POLL_MS };
+  const step = durable.cutOff ? whileIsolated : whileConnected;
+  return { ...step(observed, { cutOff, durable }, info), needs };
+}
+
+function whileConnected(
+  observed: ObservedState,
+  { cutOff, durable }: IsolationState,
+  info: ServerInfo,
+): Step<IsolationState> {
+  const { now, plan } = observed;
+  const isAlone =
+    countReachable(observed, 'sentinels') < majority(plan.sentinels.length) &&
+    countReachable(observed, 'servers') < majority(plan.servers.length);
+  const isLeftOut =
+    plan.strict &&
+    !info.linkUp &&
+    freshInfo(observed.servers.get(info.master), now - 2 * ISOLATION_POLL_MS)?.role === 'master';
+  if (!(isAlone || isLeftOut) || info.priority === 0)
+    return idle({ cutOff: EMPTY_MEMORY, durable }, 'the master is unreachable');
+  const aloneSince = cutOff.aloneSince ?? now;
+  if (now - aloneSince < ISOLATION_TIMEOUT_MS)
+    return {
+      ...idle(
+        { cutOff: { aloneSince }, durable },
+        isAlone ? 'no other member replies' : 'the master replies, but the replication link is down',
+      ),
+      again: ISOLATION_POLL_MS,
+    };
+  return setPriority(observed, 0, EMPTY_MEMORY, { ...durable, cutOff: true }, 'cut-off');
+}
+
+function whileIsolated(
+  observed: ObservedState,
+  { cutOff, durable }: IsolationState,
+  info: ServerInfo,
+): Step<IsolationState> {
+  const { now, plan } = observed;
+  const { orderedAt } = cutOff;
+  // Only an INFO from after the last order shows whether that order took effect.
+  const isSeen = orderedAt === undefined || infoAt(observed) - orderedAt >= ISOLATION_POLL_MS;
+  const stayOut = (why: string, backSince?: number): Step<IsolationState> =>
+    info.priority > 0 && isSeen
+      ? setPriority(observed, 0, { backSince }, durable, 'cut-off')
+      : { ...idle({ cutOff: { orderedAt, backSince }, durable }, why), again: ISOLATION_POLL_MS };
+  if (countReachable(observed, 'sentinels') < majority(plan.sentinels.length)) return stayOut('isolated');
+  const all = otherServers(observed).map((address) =>
+    freshInfo(observed.servers.get(address), now - ISOLATION_TIMEOUT_MS),
+  );
+  const isBetter = all.some((other) => other && (other.role === 'master' || other.offset > info.offset));
+  if (isBetter) return stayOut('was isolated, and another server is more up to date');
+  const backSince = cutOff.backSince ?? now;
+  const isBest = all.filter((other) => other !== undefined).length + 1 >= majority(plan.servers.length);
+  if (!isBest && now - backSince < REJOIN_WAIT_MS)
+    return stayOut('was isolated, and is waiting for servers that may be more up to date', backSince);
+  const why = isBest ? 'most-up-to-date' : 'nobody-else';
+  if (!isSeen) return { ...idle({ cutOff: { orderedAt, backSince }, durable }, why), again: ISOLATION_POLL_MS };
+  return info.priority > 0
+    ? idle(endIsolation(durable), why)
+    : setPriority(observed, PROMOTABLE_PRIORITY, { backSince }, durable, why);
+}
+
+/**
+ * Returns a step that sets the replica priority. The order is repeated until INFO confirms it, because nothing else
+ * would correct the priority.
+ */
+function setPriority(
+  observed: ObservedState,
+  value: number,
+  cutOff: IsolationMemory,
+  durable: DurableMemory,
+  reason: string,
+): Step<IsolationState> {
+  return {
+    memory: { cutOff: { ...cutOff, orderedAt: observed.now }, durable },
+    orders: [{ do: 'set-priority', value }],
+    needs: {},
+    why: reason,
+    log: [event('priority', { value, reason })],
+    again: ISOLATION_POLL_MS,
+  };
+}
+
+const EMPTY_MEMORY: IsolationMemory = {};
+
+function endIsolation(durable: DurableMemory): IsolationState {
+  return { cutOff: EMPTY_MEMORY, durable: durable.cutOff ? { ...durable, cutOff: undefined } : durable };
+}
+
+/** Counts the servers or Sentinels that replied recently, including this pod's. */
+function countReachable(observed: ObservedState, kind: 'servers' | 'sentinels'): number {
+  let count = 0;
+  for (const seen of (observed[kind] as ReadonlyMap<string, PollState>).values()) {
+    if (seen.contact !== 'refused' && (seen.answeredAt ?? -Infinity) >= observed.now - ISOLATION_TIMEOUT_MS) count++;
+  }
+  return count;
+}

@@ -1,0 +1,215 @@
+import { type AgentEvent, event } from '../events.js';
+import type { DurableMemory, MaintenanceMemory } from './memory.js';
+import type { ObservedState, PodConfig, ServerInfo } from './observed-state.js';
+import type { Order, PollNeeds, Step } from './orders.js';
+import { freshView, infoAt, isDetached, majority, reportedMaster, runningInfo } from './views.js';
+
+/** The `replica-priority` of a promotable replica, which is Redis's default. */
+export const PROMOTABLE_PRIORITY = 100;
+/** The polling interval in the steady state. Urgent changes arrive as events. */
+const STEADY_POLL_MS = 1000;
+/**
+ * The polling interval for a replica that is not in sync yet. It is short so that the replica becomes promotable soon.
+ */
+const CATCH_UP_POLL_MS = 200;
+/**
+ * The Sentinel polling interval while some Sentinels do not report the new master yet. `/readyz?of=master` waits for
+ * their replies.
+ */
+const PROPAGATION_POLL_MS = 50;
+/** The interval between position marks on a master that receives no writes. */
+const IDLE_MARK_MS = 10_000;
+/** A mark sets a key and deletes it (observe/marks.ts): two changes. */
+export const MARK_CHANGES = 2;
+/**
+ * The shortest gap between two regular polls, as a fraction of the interval. A poll may run early (see
+ * drive/periodic.ts), but an even earlier one was requested by another decision.
+ */
+const MIN_POLL_GAP_FRACTION = 0.7;
+/** The maximum age of a Sentinel's reply that still counts. */
+const VIEW_MAX_AGE_MS = 2500;
+
+export interface MaintenanceState {
+  readonly care: MaintenanceMemory;
+  readonly durable: DurableMemory;
+}
+
+/**
+ * Maintains a running server: its replica priority, the position marks that make its file's position readable, and the
+ * facts recorded on its volume.
+ *
+ * | Condition | Action |
+ * |---|---|
+ * | The server has become master | Set its priority to 0, so that it is not promotable after a demotion until it is in sync. End its candidacy |
+ * | Persistent master that a majority of the Sentinels reports, with no switchover or fence | Write a position mark when the epoch, the data or the set of replicas changes, and at least every 10 s |
+ * | Replica in sync | Set its priority to 100, unless it is marked as isolated. End its candidacy |
+ * | Persistent replica that loads a full sync | Record on the volume that the data file is outdated |
+ * | Master or replica in sync, and no rewrite of the data file is in progress | Record on the volume that the data file is complete |
+ * | Replica that is not in sync | Poll it every 200 ms, and leave its priority unchanged |
+ * | Replica that its Sentinel reports as master | Poll it at once |
+ * | Master that some Sentinels do not report yet | Poll the Sentinels every 50 ms |
+ */
+export function decideMaintenance(
+  observed: ObservedState,
+  memory: MaintenanceState,
+  undisturbed: boolean,
+): Step<MaintenanceState> {
+  const info = runningInfo(observed);
+  if (!info) {
+    const care = memory.care.role === undefined ? memory.care : { ...memory.care, role: undefined, file: undefined };
+    return {
+      memory: { care, durable: memory.durable },
+      orders: [],
+      needs: { own: CATCH_UP_POLL_MS },
+      why: 'no server is running',
+    };
+  }
+  return info.role === 'master'
+    ? maintainMaster(observed, memory, info, undisturbed)
+    : maintainReplica(observed, memory, info);
+}
+
+function maintainMaster(
+  observed: ObservedState,
+  { care, durable }: MaintenanceState,
+  info: ServerInfo,
+  undisturbed: boolean,
+): Step<MaintenanceState> {
+  const orders: Order[] = [];
+  const log: AgentEvent[] = [];
+  const file = trackDataFile(observed.plan, care, info, true, false);
+  orders.push(...file.orders);
+  if (care.role !== 'master') {
+    orders.push({ do: 'set-fact', fact: 'first-start', holds: false });
+    if (durable.candidate) orders.push({ do: 'show-position' });
+    if (info.priority !== 0) {
+      orders.push({ do: 'set-priority', value: 0 });
+      log.push(event('priority', { value: 0, reason: 'master' }));
+    }
+  }
+  if (observed.promoteOrdered) orders.push({ do: 'forget-promote' });
+  let mark = care.mark;
+  let why = 'master';
+  if (observed.plan.persistent && undisturbed && !info.loading) {
+    const reported = reportedMaster(observed, observed.now - VIEW_MAX_AGE_MS);
+    const mine = reported.master === observed.plan.me && reported.votes >= majority(observed.plan.sentinels.length);
+    // The time before the first election counts as epoch 1, as it does for Sentinels that have seen data.
+    const epoch = Math.max(1, reported.epoch);
+    // Only an INFO from after the last mark shows whether the data has changed since.
+    const newer = mark && infoAt(observed) - mark.at >= STEADY_POLL_MS * MIN_POLL_GAP_FRACTION;
+    // After a full sync or a rewrite, a file contains no mark until the next one is written.
+    const replicas = info.replicas.filter(({ online }) => online).map(({ address }) => address);
+    const others = mark?.replicas.length !== replicas.length || replicas.some((one) => !mark?.replicas.includes(one));
+    const idle = mark && observed.now - mark.at >= IDLE_MARK_MS;
+    const due = !mark || mark.epoch !== epoch || (newer && (info.changes !== mark.changes || others)) || idle;
+    if (mine && due) {
+      orders.push({ do: 'mark', epoch, offset: info.offset, id: observed.incarnation?.record?.id });
+      mark = { epoch, changes: info.changes + MARK_CHANGES, replicas, at: observed.now };
+      why = 'master, position mark written';
+    }
+  }
+  // `linked` is cleared because, after a demotion, the server must first sync with its new master.
+  const settled = durable.seenAsMaster && !durable.candidate && !durable.linked;
+  const memory: MaintenanceState = {
+    care: { role: 'master', followed: care.followed, file: file.holds, mark },
+    durable: settled ? durable : { ...durable, seenAsMaster: true, candidate: undefined, linked: false },
+  };
+  const sentinels = isEpochPropagating(observed) ? PROPAGATION_POLL_MS : STEADY_POLL_MS;
+  return { memory, orders, needs: { own: STEADY_POLL_MS, sentinels }, why, log };
+}
+
+/** Whether the nearest Sentinel reports this server as master while another Sentinel still has an older epoch. */
+function isEpochPropagating({ now, plan, sentinels }: ObservedState): boolean {
+  const nearest = freshView(sentinels.get(plan.nearest), now - VIEW_MAX_AGE_MS);
+  if (nearest?.master !== plan.me) return false;
+  return [...sentinels.values()].some((seen) => {
+    const view = freshView(seen, now - VIEW_MAX_AGE_MS);
+    return view !== undefined && view.epoch < nearest.epoch;
+  });
+}
+
+function maintainReplica(
+  observed: ObservedState,
+  { care, durable }: MaintenanceState,
+  info: ServerInfo,
+): Step<MaintenanceState> {
+  const orders: Order[] = [];
+  const log: AgentEvent[] = [];
+  const inSync = info.linkUp && !info.syncing && !info.loading;
+  const pollMs = inSync || durable.candidate ? STEADY_POLL_MS : CATCH_UP_POLL_MS;
+  const needs: PollNeeds = { own: isReportedAsMaster(observed) ? 0 : pollMs, nearest: STEADY_POLL_MS };
+  let { raisedAt } = care;
+  // In these cases a full sync may have finished between two polls.
+  const isNew = durable.seenAsMaster || !durable.linked || (care.role === 'replica' && care.file === undefined);
+  const file = trackDataFile(observed.plan, care, info, inSync, isNew);
+  orders.push(...file.orders);
+  if (inSync) {
+    if (durable.candidate) orders.push({ do: 'show-position' });
+    if (observed.promoteOrdered) orders.push({ do: 'forget-promote' });
+    // An INFO from before the last order would still show priority 0.
+    if (
+      info.priority === 0 &&
+      !durable.cutOff &&
+      (raisedAt === undefined || infoAt(observed) - raisedAt >= STEADY_POLL_MS / 2)
+    ) {
+      orders.push({ do: 'set-priority', value: PROMOTABLE_PRIORITY });
+      log.push(event('priority', { value: PROMOTABLE_PRIORITY, reason: 'in-step' }));
+      raisedAt = observed.now;
+    }
+  }
+  const changed = durable.seenAsMaster || (inSync && (!durable.linked || durable.candidate));
+  const memory: MaintenanceState = {
+    care: {
+      role: 'replica',
+      followed: isDetached(info, observed.plan.me) ? care.followed : info.master,
+      file: file.holds,
+      raisedAt,
+    },
+    durable: changed
+      ? {
+          ...durable,
+          seenAsMaster: false,
+          linked: durable.linked || inSync,
+          candidate: inSync ? undefined : durable.candidate,
+        }
+      : durable,
+  };
+  return { memory, orders, needs, why: inSync ? 'replica in sync' : 'replica not in sync', log };
+}
+
+/**
+ * Tracks whether the data file matches the data in memory, and updates the facts on the volume. After a full sync, the
+ * file holds the old data until its rewrite has finished. A server that exits in between restarts with the old data,
+ * although it has confirmed newer writes.
+ *
+ * @param isReady whether the server is a master or in sync
+ * @param isNew whether a full sync may have happened since the last poll
+ */
+function trackDataFile(
+  { persistent }: PodConfig,
+  { file }: MaintenanceMemory,
+  info: ServerInfo,
+  isReady: boolean,
+  isNew: boolean,
+): { orders: Order[]; holds: MaintenanceMemory['file'] } {
+  const isCopying = info.loading && info.syncing;
+  const isOutdated = file === 'copying' || file === 'outdated';
+  if (persistent && (isCopying || (isReady && info.rewriting && isNew && !isOutdated))) {
+    const orders: Order[] = file === 'copying' ? [] : [{ do: 'set-fact', fact: 'outdated', holds: true }];
+    return { orders, holds: isCopying ? 'copying' : 'outdated' };
+  }
+  if (isOutdated && (!isReady || info.rewriting)) return { orders: [], holds: 'outdated' };
+  if (!isReady) return { orders: [], holds: undefined };
+  if (file === 'complete' || info.rewriting) return { orders: [], holds: file ?? 'unknown' };
+  const facts = ['incomplete', 'outdated'] as const;
+  return { orders: facts.map((fact) => ({ do: 'set-fact', fact, holds: false })), holds: 'complete' };
+}
+
+/**
+ * Whether the nearest Sentinel has reported this server as master since its last INFO, which means that another pod's
+ * agent has promoted it.
+ */
+function isReportedAsMaster(observed: ObservedState): boolean {
+  const nearest = observed.sentinels.get(observed.plan.nearest);
+  return nearest?.view?.master === observed.plan.me && nearest.viewAt >= infoAt(observed);
+}

@@ -1,0 +1,84 @@
+import type { MemberAddress, ObservedState } from './observed-state.js';
+import { freshInfo, isSilent } from './views.js';
+
+/** A replica that does not reply within this time counts as slow, and loses a tie. */
+const SLOW_REPLY_MS = 400;
+/**
+ * The maximum age of an INFO that is used to choose a replica. After a failed attempt, a replica may have exited or
+ * been promoted.
+ */
+const INFO_MAX_AGE_MS = 2000;
+
+export type ReplicaSelection =
+  /** The promotable replica with the highest offset. */
+  | { readonly kind: 'found'; readonly address: MemberAddress; readonly offset: number }
+  /** No replica is promotable. */
+  | { readonly kind: 'none' }
+  /** The choice needs more replies. */
+  | { readonly kind: 'wait'; readonly why: string; readonly slow: readonly MemberAddress[] };
+
+export interface SelectionCriteria {
+  readonly among: readonly MemberAddress[];
+  /** Only replies to requests sent at or after this time count. */
+  readonly since: number;
+  /**
+   * Whether a replica counts while its link to the old master is up. The link to a dead process closes after its last
+   * byte is read, and only then is the offset final. The link to a lost node stays up.
+   */
+  readonly linked: boolean;
+  readonly slow: readonly MemberAddress[];
+  /**
+   * How long after `since` a silent replica may be skipped because the nearest Sentinel considers it down, in
+   * milliseconds. After this pod was isolated, its Sentinel briefly still reports all others as down.
+   * @default 0
+   */
+  readonly downAfterMs?: number;
+}
+
+/**
+ * Chooses the promotable replica with the highest offset. A silent server may be the only one that confirmed a write,
+ * so the choice waits until it replies, refuses connections, or has been considered down by a Sentinel after
+ * down-after.
+ */
+export function selectBestReplica(
+  observed: ObservedState,
+  { among, since, linked, slow, downAfterMs = 0 }: SelectionCriteria,
+): ReplicaSelection {
+  const slowNow = new Set(slow);
+  const lately = Math.max(since, observed.now - INFO_MAX_AGE_MS);
+  let waiting: string | undefined;
+  let best: { address: MemberAddress; offset: number } | undefined;
+  for (const address of among) {
+    const seen = observed.servers.get(address);
+    const info = freshInfo(seen, lately);
+    if (!info) {
+      if (observed.now - since >= SLOW_REPLY_MS && isSilent(seen, observed.now, SLOW_REPLY_MS)) slowNow.add(address);
+      if (isDown(observed, address, lately, observed.now - since >= downAfterMs)) continue;
+      waiting ??= `no answer from ${address} yet`;
+      continue;
+    }
+    if (info.role !== 'replica' || info.priority === 0) continue;
+    if (!linked && info.linkUp) {
+      waiting ??= `${address} still reads from the old master`;
+      continue;
+    }
+    const better = !best || info.offset > best.offset;
+    const quicker = best && info.offset === best.offset && slowNow.has(best.address) && !slowNow.has(address);
+    if (better || quicker) best = { address, offset: info.offset };
+  }
+  if (waiting !== undefined) return { kind: 'wait', why: waiting, slow: [...slowNow] };
+  return best ? { kind: 'found', ...best } : { kind: 'none' };
+}
+
+/** Whether the server refuses connections or, with `bySentinel`, the nearest Sentinel considers it down. */
+function isDown(observed: ObservedState, address: MemberAddress, since: number, bySentinel: boolean): boolean {
+  const seen = observed.servers.get(address);
+  if (seen?.contact === 'refused' && seen.askedAt >= since) return true;
+  const nearest = observed.sentinels.get(observed.plan.nearest);
+  return (
+    bySentinel &&
+    nearest !== undefined &&
+    nearest.replicasAt >= since &&
+    (nearest.replicas?.get(address) ?? '').includes('down')
+  );
+}

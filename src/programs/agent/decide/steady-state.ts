@@ -1,0 +1,60 @@
+import type { ConnectedReplica, MasterView, ServerInfo } from './observed-state.js';
+import type { PollNeeds } from './orders.js';
+import { receivesFromMaster } from './views.js';
+
+/** Polling intervals of at least this length count as the steady state. */
+const STEADY_STATE_POLL_MS = 1000;
+/** The maximum lag of a replica that is on time. Replicas acknowledge every second, and INFO reports whole seconds. */
+const MAX_ON_TIME_LAG_MS = 1000;
+
+/**
+ * Whether the decisions are in the steady state, in which they only monitor. A reply that reports no change then
+ * triggers no extra round, which would take most of an idle agent's CPU time.
+ *
+ * @param again the time until the next scheduled round, in milliseconds
+ */
+export function isSteadyState(needs: PollNeeds, again: number): boolean {
+  if (again < STEADY_STATE_POLL_MS) return false;
+  for (const kind in needs) {
+    const age = needs[kind as keyof PollNeeds];
+    // These two are frequent even in the steady state. The driver checks whether they have changed.
+    if (age !== undefined && age < STEADY_STATE_POLL_MS && kind !== 'confirmed' && kind !== 'lease') return false;
+  }
+  return true;
+}
+
+/** Whether two INFO replies are equivalent for the decisions in the steady state. Offsets and counters are ignored. */
+export function isEquivalentInfo(info: ServerInfo, before: ServerInfo | undefined): boolean {
+  return (
+    before !== undefined &&
+    info.role === before.role &&
+    info.loading === before.loading &&
+    info.priority === before.priority &&
+    info.master === before.master &&
+    info.linkUp === before.linkUp &&
+    info.syncing === before.syncing &&
+    info.rewriting === before.rewriting &&
+    (info.role === 'master' || (receivesFromMaster(info) && receivesFromMaster(before))) &&
+    info.replicas.length === before.replicas.length &&
+    info.replicas.every((replica, index) => {
+      const other = before.replicas[index] as ConnectedReplica;
+      const reports = replica.lagMs <= MAX_ON_TIME_LAG_MS === other.lagMs <= MAX_ON_TIME_LAG_MS;
+      return replica.address === other.address && replica.online === other.online && reports;
+    })
+  );
+}
+
+export function isEquivalentView(view: MasterView, before: MasterView | undefined): boolean {
+  return (
+    before !== undefined &&
+    view.master === before.master &&
+    view.epoch === before.epoch &&
+    view.subjectivelyDown === before.subjectivelyDown &&
+    view.objectivelyDown === before.objectivelyDown &&
+    view.failoverInProgress === before.failoverInProgress &&
+    view.elected === before.elected &&
+    view.met === before.met &&
+    view.downAfter === before.downAfter &&
+    view.hasLinkedReplica === before.hasLinkedReplica
+  );
+}

@@ -1,0 +1,208 @@
+// The last phases of a switchover (see switchover-steps.ts): announcing the new master, and falling back to a Sentinel
+// failover.
+
+import { type AgentEvent, event } from '../events.js';
+import { announceMaster, newCompletedPromotion, repeatAnnouncement } from './failover.js';
+import type { MemberAddress, ObservedState } from './observed-state.js';
+import type { Order, Step } from './orders.js';
+import type {
+  SwitchoverAgreeing,
+  SwitchoverBySentinel,
+  SwitchoverCatchingUp,
+  SwitchoverPhase,
+  SwitchoverPromoting,
+} from './switchover-phases.js';
+import { freshInfo, majority, otherServers, type ReportedMaster, reportedMaster } from './views.js';
+
+/** How long to wait for the Sentinels to report the new master. A Sentinel failover normally takes two seconds. */
+const AGREEMENT_TIMEOUT_MS = 15_000;
+const FAILOVER_REQUEST_INTERVAL_MS = 2000;
+/**
+ * The time that proxies need to find the new master: their 100 ms check interval
+ * (src/constructs/access/proxy-config.ts), plus 50 ms for the reply.
+ */
+const PROXY_DISCOVERY_MS = 150;
+
+/** Announces the promoted replica to the Sentinels and the servers, and disconnects the old master's clients. */
+export function announceNewMaster(
+  observed: ObservedState,
+  memory: SwitchoverPromoting | (SwitchoverBySentinel & { readonly epoch: number }),
+  nextNumber: () => number,
+): Step<SwitchoverPhase> {
+  const { now, plan } = observed;
+  const { heir, epoch, pausedAt } = memory;
+  const lastMs = Math.round(observed.realNow - pausedAt);
+  const retiresAt = observed.isProxied ? now + PROXY_DISCOVERY_MS : undefined;
+  const all = announceMaster(observed, heir, epoch, nextNumber());
+  const announcement =
+    retiresAt === undefined ? demoteFirst(all, plan.me) : all.filter((order) => !isLocalDemotion(order, plan.me));
+  return {
+    memory: {
+      ...memory,
+      phase: 'agree',
+      epoch,
+      since: now,
+      lastMs,
+      retiresAt,
+      promoted: newCompletedPromotion(observed, heir, epoch),
+    },
+    orders: [...announcement, { do: 'drop-clients' }],
+    needs: { sentinels: 0, servers: 0 },
+    why: 'announcing the new master',
+    again: 20,
+  };
+}
+
+export function awaitAgreement(
+  observed: ObservedState,
+  memory: SwitchoverAgreeing,
+  nextNumber: () => number,
+): Step<SwitchoverPhase> {
+  const { since, retiresAt, heir } = memory;
+  if (retiresAt !== undefined) {
+    const why = 'waiting for the proxies to detect the new master';
+    if (observed.now < retiresAt) return { memory, orders: [], needs: {}, why, again: retiresAt - observed.now };
+    const demotion: Order = { do: 'follow', server: observed.plan.me, master: heir };
+    return {
+      memory: { ...memory, retiresAt: undefined },
+      orders: [demotion, { do: 'drop-clients' }],
+      needs: { sentinels: 0, servers: 0 },
+      why: 'replicating from the new master',
+      again: 20,
+    };
+  }
+  const master = confirmedNewMaster(observed, since);
+  if (master) {
+    return finishSwitchover(memory, 'switchover complete', [
+      event('handed-over', { to: master, epoch: memory.epoch, writesPausedMs: memory.lastMs }),
+    ]);
+  }
+  if (observed.now - since < AGREEMENT_TIMEOUT_MS) {
+    const announcement = memory.promoted && repeatAnnouncement(observed, memory.promoted, nextNumber);
+    return {
+      memory: { ...memory, promoted: announcement?.promoted },
+      orders: announcement?.orders ?? [],
+      needs: { sentinels: 50, servers: 50 },
+      why: 'waiting for the Sentinels to report the new master',
+      again: 20,
+    };
+  }
+  return finishSwitchover(memory, 'the Sentinels do not agree', [
+    event(
+      'hand-over-unconfirmed',
+      { reason: `the-Sentinels-do-not-name-${memory.heir}` },
+      ', although it is the new master. Writes to this server stay paused',
+    ),
+  ]);
+}
+
+/** Falls back to a Sentinel failover. Writes stay paused. */
+export function requestSentinelFailover(
+  observed: ObservedState,
+  memory: SwitchoverCatchingUp | SwitchoverPromoting,
+  heir: MemberAddress,
+  reason: string,
+): Step<SwitchoverPhase> {
+  return {
+    memory: { ...memory, phase: 'by-sentinel', heir, since: observed.now },
+    orders: [],
+    needs: { sentinels: 0, servers: 0 },
+    why: 'querying the Sentinels for the master',
+    log: [event('failover-wanted', { reason })],
+    again: 20,
+  };
+}
+
+export function awaitSentinelFailover(
+  observed: ObservedState,
+  memory: SwitchoverBySentinel,
+  nextNumber: () => number,
+): Step<SwitchoverPhase> {
+  const { now, plan } = observed;
+  const { since } = memory;
+  const master = confirmedNewMaster(observed, since);
+  if (master) {
+    const lastMs = Math.round(observed.realNow - memory.pausedAt);
+    const done = finishSwitchover({ lastMs }, 'switchover complete', [
+      event('handed-over', { to: master, by: 'sentinel', writesPausedMs: lastMs }),
+    ]);
+    return { ...done, orders: [{ do: 'follow', server: plan.me, master }, { do: 'drop-clients' }, ...done.orders] };
+  }
+  if (now - since >= AGREEMENT_TIMEOUT_MS) {
+    return finishSwitchover(memory, 'the Sentinels did not agree', [
+      event(
+        'hand-over-failed',
+        { reason: 'the-Sentinels-did-not-agree' },
+        '; writes stay paused, and the shutdown waits for the replicas',
+      ),
+    ]);
+  }
+  const reported = reportedMaster(observed, since);
+  if (mayStillAnnounce(observed, memory, reported)) return announceNewMaster(observed, memory, nextNumber);
+  const { askedFailoverAt } = memory;
+  const due = askedFailoverAt === undefined || now - askedFailoverAt >= FAILOVER_REQUEST_INTERVAL_MS;
+  const ask = due && reported.master === plan.me;
+  return {
+    memory: ask ? { ...memory, askedFailoverAt: now } : memory,
+    orders: ask ? [{ do: 'ask-failover' }] : [],
+    needs: { sentinels: 100, servers: 100 },
+    why: 'waiting for a Sentinel to complete the failover',
+    again: 100,
+  };
+}
+
+/**
+ * Whether the agent may still announce its promotion after a stall, during which another failover could have overtaken
+ * it. None has if the pause has held, the replying majority of the Sentinels still has an older epoch and runs no
+ * failover, and no third server is master. A Sentinel failover would then only prolong the pause.
+ */
+function mayStillAnnounce(
+  observed: ObservedState,
+  memory: SwitchoverBySentinel,
+  reported: ReportedMaster,
+): memory is SwitchoverBySentinel & { readonly epoch: number } {
+  const { heir, epoch, since, pausedUntil } = memory;
+  const { plan } = observed;
+  if (epoch === undefined || observed.realNow >= pausedUntil) return false;
+  if (reported.answered < majority(plan.sentinels.length) || reported.epoch >= epoch || reported.failoverInProgress)
+    return false;
+  const roleOf = (address: MemberAddress) => freshInfo(observed.servers.get(address), since)?.role;
+  return (
+    roleOf(heir) === 'master' &&
+    otherServers(observed).every((address) => address === heir || roleOf(address) !== 'master')
+  );
+}
+
+/** Returns the new master once a majority of the Sentinels reports it and it replies as master. */
+function confirmedNewMaster(observed: ObservedState, since: number): MemberAddress | undefined {
+  const reported = reportedMaster(observed, since);
+  if (
+    reported.votes < majority(observed.plan.sentinels.length) ||
+    !reported.master ||
+    reported.master === observed.plan.me
+  )
+    return undefined;
+  return freshInfo(observed.servers.get(reported.master), since)?.role === 'master' ? reported.master : undefined;
+}
+
+export function finishSwitchover(
+  { lastMs }: Pick<SwitchoverPhase, 'lastMs'>,
+  why: string,
+  log: readonly AgentEvent[] = [],
+): Step<SwitchoverPhase> {
+  return { memory: { phase: 'over', lastMs }, orders: [{ do: 'release-hook' }], needs: {}, why, log };
+}
+
+function isLocalDemotion(order: Order, me: MemberAddress): boolean {
+  return order.do === 'follow' && order.server === me;
+}
+
+/**
+ * Demotes the local server before the other servers are reconfigured, so that its clients start to look for the new
+ * master.
+ */
+function demoteFirst(orders: readonly Order[], me: MemberAddress): Order[] {
+  const [announcement, ...rest] = orders.filter((order) => !isLocalDemotion(order, me));
+  const own = orders.filter((order) => isLocalDemotion(order, me));
+  return [...(announcement ? [announcement] : []), ...own, ...rest];
+}

@@ -1,0 +1,96 @@
+import type { CompletedPromotion, Election } from './memory.js';
+import type { MemberAddress } from './observed-state.js';
+
+/** The state of a switchover, with one type per phase. */
+export type SwitchoverPhase =
+  | SwitchoverIdle
+  | SwitchoverBegun
+  | SwitchoverElecting
+  | SwitchoverPausing
+  | SwitchoverCatchingUp
+  | SwitchoverPromoting
+  | SwitchoverAgreeing
+  | SwitchoverBySentinel
+  | SwitchoverEnded;
+
+interface LastDuration {
+  /** How long the last switchover paused writes, in milliseconds. */
+  readonly lastMs?: number;
+}
+
+/** No switchover is in progress. */
+export interface SwitchoverIdle extends LastDuration {
+  readonly phase?: undefined;
+}
+
+/** The switchover has ended, and the pod may stop. */
+export interface SwitchoverEnded extends LastDuration {
+  readonly phase: 'over';
+}
+
+/** The agent checks that the server is master, and looks for promotable replicas. */
+export interface SwitchoverBegun extends LastDuration {
+  readonly phase: 'begin';
+  /** When the current phase began. */
+  readonly since: number;
+}
+
+interface ElectionProgress extends LastDuration {
+  readonly since: number;
+  /** The promotable replicas, in order of preference. */
+  readonly candidates: readonly MemberAddress[];
+  readonly election: Election;
+}
+
+export interface SwitchoverElecting extends ElectionProgress {
+  readonly phase: 'elect';
+}
+
+interface PauseProgress extends ElectionProgress {
+  /** The epoch that the agent won. Undefined if it lost the election. */
+  readonly epoch?: number;
+  /** When the pause of writes was ordered. This and `pausedUntil` use the `realNow` clock. */
+  readonly pausedAt: number;
+  readonly pausedUntil: number;
+}
+
+/** The agent waits for the server to confirm the pause of writes. */
+export interface SwitchoverPausing extends PauseProgress {
+  readonly phase: 'pause';
+  /** The number of the order whose result is awaited. */
+  readonly number: number;
+}
+
+/** Writes are paused, and the agent waits for a replica to catch up. */
+export interface SwitchoverCatchingUp extends PauseProgress {
+  readonly phase: 'catch-up';
+}
+
+/** The agent waits for the chosen replica to confirm its promotion. */
+export interface SwitchoverPromoting extends PauseProgress {
+  readonly phase: 'promote';
+  readonly heir: MemberAddress;
+  readonly epoch: number;
+  /** The number of the order whose result is awaited. */
+  readonly number: number;
+}
+
+/** The replica is promoted, and the agent waits for the Sentinels to report it. */
+export interface SwitchoverAgreeing extends PauseProgress {
+  readonly phase: 'agree';
+  readonly heir: MemberAddress;
+  readonly epoch: number;
+  readonly promoted?: CompletedPromotion;
+  /**
+   * When to demote the old master, if that is delayed for the proxies. Until then it stays a master with paused writes.
+   */
+  readonly retiresAt?: number;
+}
+
+/** The switchover has fallen back to a Sentinel failover. */
+export interface SwitchoverBySentinel extends PauseProgress {
+  readonly phase: 'by-sentinel';
+  /** The replica that has caught up. It may already have been promoted. */
+  readonly heir: MemberAddress;
+  readonly askedFailoverAt?: number;
+}

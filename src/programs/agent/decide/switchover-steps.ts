@@ -1,0 +1,317 @@
+import { event } from '../events.js';
+import { hasStalledTooLong, newElection, stepElection } from './election.js';
+import type { MemberAddress, ObservedServer, ObservedState, ServerInfo } from './observed-state.js';
+import type { PollNeeds, Step } from './orders.js';
+import {
+  announceNewMaster,
+  awaitAgreement,
+  awaitSentinelFailover,
+  finishSwitchover,
+  requestSentinelFailover,
+} from './switchover-completion.js';
+import type {
+  SwitchoverBegun,
+  SwitchoverCatchingUp,
+  SwitchoverElecting,
+  SwitchoverPausing,
+  SwitchoverPhase,
+  SwitchoverPromoting,
+} from './switchover-phases.js';
+import { freshInfo, isOpaque, isServerDown, isSilent, localServer, otherServers } from './views.js';
+
+/** How long to wait for a replica to catch up. A replica that is in sync is only a few milliseconds behind. */
+const CATCH_UP_TIMEOUT_MS = 5000;
+/** How long to wait for the preferred replica before any replica that has caught up is chosen. */
+const PREFERRED_REPLICA_WAIT_MS = 150;
+/** A replica that does not reply within this time is skipped. */
+const REPLICA_REPLY_TIMEOUT_MS = 500;
+/** The timeout for a reply from the local server. */
+const LOCAL_REPLY_TIMEOUT_MS = 2000;
+/**
+ * The part of the termination grace period that is reserved for the server's shutdown. It is also the shortest pause.
+ */
+const SHUTDOWN_RESERVE_MS = 10_000;
+/** No replica is promoted if less than this remains of the pause. */
+const MIN_REMAINING_PAUSE_MS = 3000;
+
+/**
+ * Performs a switchover before the master's pod stops, without losing an acknowledged write. SENTINEL FAILOVER by
+ * itself lets the old master accept writes until it is demoted, and those are lost. It also notices the promotion up to
+ * a second late.
+ *
+ * Clients are unaffected until the pause. No data changes until the promotion, and by then the chosen replica has every
+ * write. Every phase has a timeout. If the switchover fails after the pause, writes stay paused and the SIGTERM that
+ * follows waits for the replicas (`shutdown-timeout`), which costs availability but no data.
+ *
+ * | Phase | Action | If that fails |
+ * |---|---|---|
+ * | `begin` | Check within 2 s that the server is master, and find the connected, promotable replicas | Stop without a switchover |
+ * | `elect` | Win an epoch from the Sentinels | Continue, and use `by-sentinel` instead of `promote` |
+ * | `pause` | Pause writes | Stop without a switchover |
+ * | `catch-up` | Wait up to 5 s for a replica to reach the master's offset. Prefer the lowest ordinal, which a rolling update replaces last | Stop with writes paused |
+ * | `promote` | Promote that replica | Continue with `by-sentinel`, also if the agent has stalled since the election |
+ * | `agree` | Announce the new master, reconfigure all servers, disconnect clients, and wait up to 15 s for a majority of the Sentinels | Stop with writes paused |
+ * | `by-sentinel` | With writes still paused, request a Sentinel failover every 2 s for up to 15 s, unless the chosen replica is already master | Stop with writes paused |
+ *
+ * If the server dies before the promotion, `decideCrash` takes over. If it dies later, the switchover continues.
+ *
+ * Proxies find the new master slightly later than clients that ask the Sentinels, and a demoted server would reject
+ * their writes with READONLY. Behind a proxy, the old master therefore keeps its role and its pause until the proxies
+ * have switched, and then disconnects its clients again.
+ */
+export function decidePlannedStop(
+  observed: ObservedState,
+  memory: SwitchoverPhase,
+  nextNumber: () => number,
+): Step<SwitchoverPhase> {
+  if (observed.handOverAsked === undefined) {
+    const { phase, lastMs } = memory;
+    return {
+      memory: phase === undefined ? memory : { lastMs },
+      orders: [],
+      needs: {},
+      why: 'no switchover was requested',
+    };
+  }
+  return stepSwitchover(observed, memory, nextNumber);
+}
+
+/** Advances a switchover by one step, whether a planned stop or a request has started it. */
+export function stepSwitchover(
+  observed: ObservedState,
+  memory: SwitchoverPhase,
+  nextNumber: () => number,
+): Step<SwitchoverPhase> {
+  const { now } = observed;
+  if (memory.phase === 'over') return { memory, orders: [], needs: {}, why: 'the pod may stop' };
+  const going = memory.phase === undefined ? { phase: 'begin' as const, since: now, lastMs: memory.lastMs } : memory;
+  if (!isPromoting(going) && going.phase !== 'by-sentinel' && isServerDown(observed)) {
+    return finishSwitchover(
+      going,
+      'the server has exited',
+      going.phase === 'begin' ? [] : [event('hand-over-ended', { reason: 'server-gone' })],
+    );
+  }
+  switch (going.phase) {
+    case 'begin':
+      return begin(observed, going);
+    case 'elect':
+      return elect(observed, going, nextNumber);
+    case 'pause':
+      return awaitPause(observed, going);
+    case 'catch-up':
+      return catchUp(observed, going, nextNumber);
+    case 'promote':
+      return awaitPromotion(observed, going, nextNumber);
+    case 'agree':
+      return awaitAgreement(observed, going, nextNumber);
+    case 'by-sentinel':
+      return awaitSentinelFailover(observed, going, nextNumber);
+  }
+}
+
+/** Whether a switchover is past its initial checks or has ended. Other decisions then leave the master unchanged. */
+export function isSwitchingOver({ phase }: SwitchoverPhase): boolean {
+  return phase !== undefined && phase !== 'begin';
+}
+
+/** Whether the switchover has ordered a promotion, so that it must finish even if the old master exits. */
+export function isPromoting({ phase }: SwitchoverPhase): boolean {
+  return phase === 'promote' || phase === 'agree';
+}
+
+function begin(observed: ObservedState, memory: SwitchoverBegun): Step<SwitchoverPhase> {
+  const { now, plan } = observed;
+  const { since } = memory;
+  const info = freshInfo(localServer(observed), since);
+  const needs: PollNeeds = { own: 20, servers: 20, sentinels: 0 };
+  if (!info) {
+    if (now - since < LOCAL_REPLY_TIMEOUT_MS)
+      return { memory, orders: [], needs, why: 'querying the local server', again: 50 };
+    return finishSwitchover(memory, 'the server does not reply', [
+      event('hand-over-impossible', { reason: 'server-does-not-answer' }, '; stopping without a switchover'),
+    ]);
+  }
+  if (info.role !== 'master') return finishSwitchover(memory, 'not master');
+  const candidates: MemberAddress[] = [];
+  for (const address of otherServers(observed)) {
+    const seen = observed.servers.get(address);
+    const theirInfo = freshInfo(seen, since);
+    if (theirInfo) {
+      if (isPromotableReplica(theirInfo, plan.me) && theirInfo.linkUp && !theirInfo.syncing) candidates.push(address);
+    } else if (!isSkippable(seen, now, since) && now - since < LOCAL_REPLY_TIMEOUT_MS) {
+      return { memory, orders: [], needs, why: `querying ${address}`, again: 50 };
+    }
+  }
+  if (candidates.length === 0) {
+    return finishSwitchover(memory, 'no replica to promote', [
+      event('no-heir', {}, ': no replica is connected and eligible for promotion; stopping without a switchover'),
+    ]);
+  }
+  return startElection(observed, memory, candidates);
+}
+
+/** Starts the election. It comes before the pause of writes, because a Sentinel that is down delays it. */
+export function startElection(
+  observed: ObservedState,
+  { lastMs }: SwitchoverPhase,
+  candidates: readonly MemberAddress[],
+): Step<SwitchoverPhase> {
+  const { now, plan } = observed;
+  return {
+    memory: { lastMs, phase: 'elect', since: now, candidates, election: newElection(observed, plan.me) },
+    orders: [],
+    needs: { sentinels: 0 },
+    why: 'electing',
+    log: [event('hand-over', { from: plan.me, to: candidates.join(',') })],
+    again: 20,
+  };
+}
+
+/** Whether the server is a promotable replica of `master`. Offsets from another master are not comparable. */
+function isPromotableReplica(info: ServerInfo, master: MemberAddress): boolean {
+  return info.role === 'replica' && info.priority > 0 && info.master === master;
+}
+
+/**
+ * Whether a replica can be skipped because it is silent, refuses connections or rejects the agent. Only requests made
+ * for this switchover count, because an earlier failure may be an hour old.
+ */
+function isSkippable(seen: ObservedServer | undefined, now: number, since: number): boolean {
+  if (now - since >= REPLICA_REPLY_TIMEOUT_MS && isSilent(seen, now, REPLICA_REPLY_TIMEOUT_MS)) return true;
+  return seen !== undefined && seen.askedAt >= since && (isOpaque(seen) || seen.contact === 'refused');
+}
+
+function elect(observed: ObservedState, memory: SwitchoverElecting, nextNumber: () => number): Step<SwitchoverPhase> {
+  const step = stepElection(observed, memory.election, nextNumber);
+  if (step.outcome === 'going') {
+    return {
+      memory: { ...memory, election: step.election },
+      orders: step.orders,
+      needs: step.needs,
+      why: step.why,
+      again: 20,
+    };
+  }
+  const number = nextNumber();
+  const epoch = step.outcome === 'elected' ? step.epoch : undefined;
+  const ms = Math.max(SHUTDOWN_RESERVE_MS, observed.plan.grace - SHUTDOWN_RESERVE_MS);
+  return {
+    memory: {
+      ...memory,
+      phase: 'pause',
+      epoch,
+      number,
+      since: observed.now,
+      pausedAt: observed.realNow,
+      pausedUntil: observed.realNow + ms,
+    },
+    orders: [{ do: 'pause', ms, number }],
+    needs: {},
+    why: 'pausing writes',
+    ...(step.outcome === 'lost' && {
+      log: [event('hand-over-not-elected', { reason: step.why.replaceAll(' ', '-') })],
+    }),
+    again: 20,
+  };
+}
+
+function awaitPause(observed: ObservedState, memory: SwitchoverPausing): Step<SwitchoverPhase> {
+  const result = observed.results.get(memory.number);
+  if (result === 'done') {
+    return {
+      memory: { ...memory, phase: 'catch-up', since: observed.now },
+      orders: [],
+      needs: { own: 0, servers: 0 },
+      why: 'writes are paused',
+      again: 5,
+    };
+  }
+  if (result === undefined && observed.now - memory.since < LOCAL_REPLY_TIMEOUT_MS) {
+    return { memory, orders: [], needs: {}, why: 'pausing writes', again: 20 };
+  }
+  const reason = result === 'refused' ? 'pause-was-refused' : 'pause-was-not-confirmed';
+  return finishSwitchover(memory, 'writes cannot be paused', [
+    event('hand-over-impossible', { reason }, '; stopping without a switchover'),
+  ]);
+}
+
+function catchUp(
+  observed: ObservedState,
+  memory: SwitchoverCatchingUp,
+  nextNumber: () => number,
+): Step<SwitchoverPhase> {
+  const { now } = observed;
+  const { since, candidates, epoch } = memory;
+  // Writes are paused, so any offset that was read since then is final.
+  const mine = freshInfo(localServer(observed), since);
+  const waited = now - since;
+  const going: Step<SwitchoverPhase> = {
+    memory,
+    orders: [],
+    needs: { own: 0, servers: 0 },
+    why: 'waiting for a replica to catch up',
+    again: 10,
+  };
+  if (!mine) {
+    return waited < CATCH_UP_TIMEOUT_MS
+      ? going
+      : finishSwitchover(memory, 'the server does not reply', [
+          event('hand-over-failed', { reason: 'server-does-not-answer' }),
+        ]);
+  }
+  // Poll each replica directly, because the master's record of its offset is up to a second old.
+  const ready = candidates.filter((address) => {
+    const theirInfo = freshInfo(observed.servers.get(address), since);
+    return (
+      theirInfo !== undefined && isPromotableReplica(theirInfo, observed.plan.me) && theirInfo.offset >= mine.offset
+    );
+  });
+  const heir = ready.includes(candidates[0] as string) || waited >= PREFERRED_REPLICA_WAIT_MS ? ready[0] : undefined;
+  if (!heir) {
+    if (waited < CATCH_UP_TIMEOUT_MS) return going;
+    const log = [
+      event(
+        'hand-over-failed',
+        { reason: 'no-replica-caught-up' },
+        '; writes stay paused, and the shutdown waits for the replicas',
+      ),
+    ];
+    return finishSwitchover(memory, 'no replica caught up', log);
+  }
+  if (observed.realNow >= memory.pausedUntil - MIN_REMAINING_PAUSE_MS) {
+    return finishSwitchover(memory, 'the write pause is about to expire', [
+      event('hand-over-failed', { reason: 'the-pause-runs-out' }),
+    ]);
+  }
+  if (epoch === undefined || hasStalledTooLong(observed, memory.election)) {
+    return requestSentinelFailover(observed, memory, heir, 'not-elected');
+  }
+  const number = nextNumber();
+  return {
+    memory: { ...memory, phase: 'promote', heir, epoch, number, since: now },
+    orders: [{ do: 'follow', server: heir, number }],
+    needs: {},
+    why: `promoting ${heir}`,
+    again: 20,
+  };
+}
+
+function awaitPromotion(
+  observed: ObservedState,
+  memory: SwitchoverPromoting,
+  nextNumber: () => number,
+): Step<SwitchoverPhase> {
+  const { now, results } = observed;
+  const { heir, since } = memory;
+  const result = results.get(memory.number);
+  // The reply to the promotion may be lost, so the replica's role counts too.
+  const isMaster = freshInfo(observed.servers.get(heir), since)?.role === 'master';
+  if (hasStalledTooLong(observed, memory.election))
+    return requestSentinelFailover(observed, memory, heir, 'this-agent-did-not-run');
+  if (result === 'done' || isMaster) return announceNewMaster(observed, memory, nextNumber);
+  if (now - since < 2000 && result !== 'refused') {
+    return { memory, orders: [], needs: { servers: 50 }, why: `promoting ${heir}`, again: 20 };
+  }
+  return requestSentinelFailover(observed, memory, heir, 'heir-was-not-promoted');
+}

@@ -1,0 +1,52 @@
+/**
+ * Batches periodic work. An idle agent's cost is its wake-ups, about 0.5 ms of CPU time each. Tasks that are due soon
+ * therefore run with those that are due now, and all tasks that run once per second converge on one wake-up.
+ */
+
+/** The most by which a task may run early. A master's agent wakes up at this interval anyway. */
+const MAX_EARLY_MS = 250;
+/**
+ * The largest fraction of its period by which a task may run early, so that frequent polls do not become much more
+ * frequent.
+ */
+const MAX_EARLY_FRACTION = 1 / 4;
+
+/**
+ * The longest sleep while a reply from the local server is pending. It lets the agent detect its own stall and exclude
+ * it from the server's silence. It is no shorter than a master's polling interval, because even a timer that is reset
+ * before it fires wakes the process.
+ */
+export const MAX_SLEEP_WHILE_PENDING_MS = MAX_EARLY_MS;
+
+/** The fallback interval for checking the pod's in-memory volume. The kernel normally reports changes at once. */
+export const FILE_CHECK_INTERVAL_MS = 1000;
+
+/** Whether a task with this period is due, or nearly due. */
+export function isDue(due: number, period: number, now: number): boolean {
+  return due - now <= Math.min(MAX_EARLY_MS, period * MAX_EARLY_FRACTION);
+}
+
+/** The schedule of a periodic task. */
+export class Periodic {
+  private doneAt = Number.NEGATIVE_INFINITY;
+
+  /** @param period the interval in milliseconds */
+  constructor(private readonly period: number) {}
+
+  /** When the task is next due. */
+  get due(): number {
+    return this.doneAt + this.period;
+  }
+
+  /** Returns whether the task should run now, and if so starts the next period. */
+  isUp(now: number): boolean {
+    if (!isDue(this.due, this.period, now)) return false;
+    this.doneAt = now;
+    return true;
+  }
+
+  /** Makes the task due at once. */
+  makeDue(): void {
+    this.doneAt = Number.NEGATIVE_INFINITY;
+  }
+}

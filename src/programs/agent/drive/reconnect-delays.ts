@@ -1,0 +1,34 @@
+import type { EngineProcess } from '../decide/observed-state.js';
+
+/**
+ * The minimum interval between polls of the local server. It gives the other servers, which are polled next, time to
+ * reply.
+ */
+export const LOCAL_MIN_DELAY_MS = 10;
+/**
+ * The interval between attempts to connect to the local Sentinel. Attempts are cheap, and a starting pod waits for it.
+ */
+export const LOCAL_SENTINEL_DELAY_MS = 50;
+
+/**
+ * The intervals between attempts to connect to the local server. They are short so that its exit and its return are
+ * noticed at once.
+ */
+const DELAY_AFTER_START_MS = 10;
+const DELAY_AFTER_EXIT_MS = 50;
+const DELAY_WHILE_DOWN_MS = 200;
+const DELAY_WHILE_WAITING_MS = 500;
+/** How long a server counts as just started, or as just gone. */
+const RECENT_START_MS = 2000;
+const RECENT_EXIT_MS = 1000;
+
+/**
+ * Returns the interval between attempts to connect to the local server, in milliseconds.
+ *
+ * @param goneSince since when the server has refused connections, or undefined if it does not
+ */
+export function localServerDelay({ state, since }: EngineProcess, goneSince: number | undefined, now: number): number {
+  if (state === 'waiting') return DELAY_WHILE_WAITING_MS;
+  if (state === 'running' && now - since < RECENT_START_MS) return DELAY_AFTER_START_MS;
+  return goneSince === undefined || now - goneSince < RECENT_EXIT_MS ? DELAY_AFTER_EXIT_MS : DELAY_WHILE_DOWN_MS;
+}

@@ -1,0 +1,102 @@
+import type { NotReady } from './readiness.js';
+
+/** HAProxy's current view of this server, which it sends with every health check (`http-check send-state`). */
+export type ProxyState =
+  | 'up'
+  /** Up, but a recent check has failed. */
+  | 'doubted'
+  /** Draining (`http-check disable-on-404`): the server gets no new connections. */
+  | 'stopping'
+  | 'down';
+
+/**
+ * The longest time that a health check is held, in milliseconds. It is short, so that the proxy notices a dead agent
+ * quickly.
+ */
+export const HOLD_MS = 250;
+
+/**
+ * The hold time, in milliseconds, for health checks that tolerate an unresponsive agent (`unsure=404`). A longer hold
+ * means fewer requests. It must stay below the HTTP server's idle timeout of 5 s.
+ */
+export const LONG_HOLD_MS = 4000;
+
+/**
+ * Parses the `X-Haproxy-Server-State` header, such as `UP 2/4; name=…`. Returns undefined if the request is not from
+ * HAProxy.
+ */
+export function parseProxyState(header: string | readonly string[] | undefined): ProxyState | undefined {
+  const [, state, health, full] = /^(UP|NOLB|DOWN)\b(?: (\d+)\/(\d+))?/.exec(String(header ?? '')) ?? [];
+  switch (state) {
+    case 'UP':
+      return health === full ? 'up' : 'doubted';
+    case 'NOLB':
+      return 'stopping';
+    case 'DOWN':
+      return 'down';
+    default:
+      return undefined;
+  }
+}
+
+/**
+ * Returns the HTTP status for HAProxy's health check, or undefined to hold the request. A request is held while
+ * HAProxy's view is correct, so that HAProxy learns of a change immediately instead of at its next check.
+ *
+ * | HAProxy's view | ready | definitely not ready | readiness unknown |
+ * |---|---|---|---|
+ * | up | hold | 404 (no new connections) | 503 |
+ * | doubted | 200 | 404 | 503 |
+ * | stopping | 200 | 503 | 503 |
+ * | down | 200 | hold | hold |
+ *
+ * HAProxy marks a server as down and closes its sessions only after several 503s in a row. A restarted agent that has
+ * no state yet therefore does not disturb clients.
+ */
+export function statusFor(proxyState: ProxyState, why: NotReady | undefined): number | undefined {
+  if (!why) return proxyState === 'up' ? undefined : 200;
+  if (proxyState === 'down') return undefined;
+  return why.certain && proxyState !== 'stopping' ? 404 : 503;
+}
+
+interface Waiting {
+  /** Replies if possible, and returns whether it did. */
+  readonly attempt: () => boolean;
+  readonly timer: NodeJS.Timeout;
+}
+
+/** HTTP requests that are held until their result changes (long polling). */
+export class LongPolls {
+  private readonly waiting = new Set<Waiting>();
+
+  /** The number of held requests. */
+  get size(): number {
+    return this.waiting.size;
+  }
+
+  /**
+   * Holds a request. Returns a function that releases it without a reply.
+   * @param answer called on every `recheck()`; returns true once it has replied
+   * @param otherwise called if there was no reply within `forMs`
+   */
+  hold(answer: () => boolean, otherwise: () => void, forMs = HOLD_MS): () => void {
+    const timer = setTimeout(() => {
+      this.waiting.delete(one);
+      otherwise();
+    }, forMs);
+    const one: Waiting = { attempt: answer, timer };
+    this.waiting.add(one);
+    return () => this.end(one);
+  }
+
+  /** Re-evaluates all held requests. */
+  recheck(): void {
+    for (const one of this.waiting) if (one.attempt()) this.end(one);
+  }
+
+  /** Stops holding a request, so that it gets only one reply even if its connection stays open. */
+  private end(one: Waiting): void {
+    clearTimeout(one.timer);
+    this.waiting.delete(one);
+  }
+}

@@ -1,0 +1,116 @@
+import { lookup } from 'node:dns/promises';
+import { readFileSync, rmdirSync, statSync, writeFileSync } from 'node:fs';
+import { isIP } from 'node:net';
+import { join } from 'node:path';
+import { setTimeout as sleep } from 'node:timers/promises';
+import type { AgentSettings } from '../config/agent-settings.js';
+import { replaceFile } from '../files.js';
+
+/** The addresses of the members' Services, by ordinal. They outlive the pods. */
+export interface MemberAddresses {
+  readonly servers: readonly string[];
+  readonly sentinels: readonly string[];
+}
+
+/** The name of the hosts file on the pod's memory volume. */
+const HOSTS = 'hosts';
+const LOOKUP_RETRY_MS = 500;
+
+export interface DnsProps {
+  readonly settings: Pick<AgentSettings, 'servers' | 'sentinels' | 'runDir'>;
+  waiting(reason: string): void;
+  /**
+   * Resolves a hostname to an IP address.
+   * @default - the system's resolver
+   */
+  readonly resolve?: (name: string) => Promise<string>;
+  /**
+   * The interval between attempts, in milliseconds.
+   * @default 500
+   */
+  readonly everyMs?: number;
+}
+
+/**
+ * Waits until all names resolve, and saves the addresses in the pod's memory volume. A restarted agent uses the saved
+ * addresses, so it does not depend on DNS. `awaitAddressChange` keeps them up to date.
+ */
+export async function resolveMembers(props: DnsProps): Promise<MemberAddresses> {
+  const { settings, resolve = resolveName, everyMs = LOOKUP_RETRY_MS } = props;
+  const kept = readSavedAddresses(settings);
+  if (kept) return kept;
+  const names = [...new Set([...settings.servers, ...settings.sentinels])];
+  const found = new Map<string, string>();
+  const asked = new Set<string>();
+  const ask = async (name: string) => {
+    if (asked.has(name) || found.has(name)) return;
+    asked.add(name);
+    // A failed lookup is repeated in the next round. A result that arrives after its round still counts.
+    await resolve(name).then(
+      (one) => found.set(name, one),
+      () => {},
+    );
+    asked.delete(name);
+  };
+  for (;;) {
+    const pause = sleep(everyMs);
+    await Promise.race([Promise.all(names.map(ask)), pause]);
+    const missing = names.filter((name) => !found.has(name));
+    if (missing.length === 0) break;
+    props.waiting(
+      `names do not resolve: ${missing.join(' ')} (check that the Service exists, that DNS works, and that the NetworkPolicies allow DNS)`,
+    );
+    await pause;
+  }
+  const of = (list: readonly string[]) => list.map((name) => found.get(name) as string);
+  const addresses = { servers: of(settings.servers), sentinels: of(settings.sentinels) };
+  saveAddresses(settings, addresses);
+  return addresses;
+}
+
+export function saveAddresses(settings: DnsProps['settings'], { servers, sentinels }: MemberAddresses): void {
+  replaceFile(parseSaved(settings), `${servers.join(' ')}\n${sentinels.join(' ')}\n`);
+}
+
+export async function resolveName(name: string): Promise<string> {
+  return isIP(name) !== 0 ? name : (await lookup(name)).address;
+}
+
+/**
+ * Writes the file that the engine containers mount as `/etc/hosts`. With TLS, members are addressed by hostname, and
+ * the engines must never block on DNS. The file is written in place, because the containers mount the file itself.
+ */
+export function writeHosts({ servers, sentinels, runDir }: DnsProps['settings'], found: MemberAddresses): void {
+  const all = new Map([...pairs(servers, found.servers), ...pairs(sentinels, found.sentinels)]);
+  const lines = [...all].filter(([name]) => isIP(name) === 0).map(([name, one]) => `${one} ${withoutDot(name)}`);
+  const path = join(runDir, HOSTS);
+  // The kubelet creates a directory here if it mounts the path before the agent has written the file.
+  if (statSync(path, { throwIfNoEntry: false })?.isDirectory()) rmdirSync(path);
+  writeFileSync(path, `${['127.0.0.1 localhost', '::1 localhost', ...lines].join('\n')}\n`, { mode: 0o644 });
+}
+
+function pairs(names: readonly string[], addresses: readonly string[]): [string, string][] {
+  return names.map((name, place) => [name, addresses[place] as string]);
+}
+
+/** Removes the trailing dot of a fully qualified name, to match the form in a certificate. */
+export function withoutDot(name: string): string {
+  return name.replace(/\.$/, '');
+}
+
+/** Returns the saved addresses, or undefined if they are missing or do not match the number of members. */
+export function readSavedAddresses(settings: DnsProps['settings']): MemberAddresses | undefined {
+  try {
+    const [servers = [], sentinels = []] = readFileSync(parseSaved(settings), 'utf8')
+      .split('\n')
+      .map((line) => line.split(' ').filter((word) => isIP(word) !== 0));
+    const fits = servers.length === settings.servers.length && sentinels.length === settings.sentinels.length;
+    return fits ? { servers, sentinels } : undefined;
+  } catch {
+    return undefined;
+  }
+}
+
+function parseSaved({ runDir }: Pick<AgentSettings, 'runDir'>): string {
+  return join(runDir, 'located');
+}

@@ -1,0 +1,23 @@
+import { pickPolicy } from '../../../contract/policy.js';
+import type { AgentSettings } from '../config/agent-settings.js';
+import type { PodConfig } from '../decide/observed-state.js';
+import { identity } from '../render/sentinel-conf.js';
+import type { MemberAddresses } from './dns.js';
+
+/** Builds the static input of the decision loop from the settings and the members' addresses. */
+export function podConfigOf(settings: AgentSettings, { servers, sentinels }: MemberAddresses): PodConfig {
+  const { namespace, topology, ordinal, hasServer, hasSentinel } = settings;
+  return {
+    ...pickPolicy(settings),
+    ordinal,
+    hasServer,
+    hasSentinel,
+    me: (hasServer ? servers : sentinels)[ordinal] as string,
+    servers,
+    sentinels,
+    nearest: sentinels[hasSentinel ? ordinal : ordinal % sentinels.length] as string,
+    electorId: identity(namespace, topology, 'agent', ordinal),
+    sentinelIds: sentinels.map((_, place) => identity(namespace, topology, place)),
+    persistent: settings.persistent,
+  };
+}

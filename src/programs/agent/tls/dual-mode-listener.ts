@@ -1,0 +1,327 @@
+import { connect, createServer, type Server, type Socket } from 'node:net';
+import { type AgentEvent, event } from '../events.js';
+
+/** The engine's internal address and ports. */
+export interface InternalEndpoint {
+  readonly host: string;
+  readonly plain: number;
+  readonly tls: number;
+}
+
+export interface DualModeListenerProps {
+  readonly of: 'redis' | 'sentinel';
+  readonly port: number;
+  /** The value of the `bind` directive. Only the first address is used, and `*` means all addresses. */
+  readonly bind: string;
+  readonly inside: InternalEndpoint;
+  /**
+   * After a stall of the agent this long, in milliseconds, another master may have been elected, so all connections are
+   * closed.
+   */
+  readonly staleMs: number;
+  /** Called when such a stall is detected, before any more data is forwarded. */
+  stalled(): void;
+  /** Whether clients may be connected to the engine now. */
+  mayOpen(): boolean;
+  log(event: AgentEvent): void;
+  /**
+   * Overrides for individual limits.
+   * @default - see LIMITS
+   */
+  readonly limits?: Partial<ListenerLimits>;
+}
+
+export interface ListenerLimits {
+  /**
+   * The maximum number of concurrent connections. At the default, idle connections use 11 MiB of the agent's 48 MiB
+   * heap.
+   */
+  readonly connections: number;
+  /** How long a client may take to send its first byte, in milliseconds. Redis clients always send first. */
+  readonly firstByteMs: number;
+  /** The maximum number of bytes buffered across all connections. The connection that exceeds it is closed. */
+  readonly waitingBytes: number;
+  /** How long a client may take to read remaining data after the engine has closed the connection, in milliseconds. */
+  readonly lingerMs: number;
+  /** The interval between attempts to open the listener, in milliseconds. */
+  readonly retryMs: number;
+}
+
+const LIMITS: ListenerLimits = {
+  connections: 2000,
+  firstByteMs: 10_000,
+  waitingBytes: 24 * 1024 * 1024,
+  lingerMs: 10_000,
+  retryMs: 50,
+};
+
+/** The first byte of a TLS handshake. No RESP command starts with it. */
+const TLS_HANDSHAKE = 0x16;
+/** Matches the default `tcp-keepalive` of Redis. The engine's own keepalive only covers the loopback connection. */
+const KEEP_ALIVE_MS = 300_000;
+/** The number of stall checks per `staleMs`. */
+const STALL_CHECKS = 4;
+/** Matches the default `tcp-backlog` of Redis. */
+const BACKLOG = 511;
+
+/**
+ * A listener that accepts both plaintext and TLS on one port during a TLS transition. The engine has a loopback port
+ * for each, and the first byte of a connection selects the port. Nothing is decrypted.
+ *
+ * Other members use this port to assess the engine's health, so it must behave like the engine:
+ * - It listens only while the engine does. If the engine closes a connection and is no longer listening, the port is
+ *   closed before the connections, so a client that reconnects is refused.
+ * - If the engine hangs, connections are accepted and get no reply.
+ * - After a long stall of the agent, all connections are closed, because buffered writes may be meant for a former
+ *   master. The port opens again once the server may be reached.
+ *
+ * The connections do not survive a restart of the agent.
+ */
+export class DualModeListener {
+  private server?: Server;
+  private readonly limits: ListenerLimits;
+  private readonly pairs = new Set<ConnectionPair>();
+  private waitingBytes = 0;
+  private timer?: NodeJS.Timeout;
+  private probing?: Promise<boolean>;
+  private ended = false;
+  private fault?: string;
+  /** The time of the last stall check. */
+  private ranAt = performance.now();
+  private readonly heartbeat: NodeJS.Timeout;
+
+  constructor(private readonly props: DualModeListenerProps) {
+    this.limits = { ...LIMITS, ...props.limits };
+    this.heartbeat = setInterval(() => this.closeIfStalled(), props.staleMs / STALL_CHECKS);
+  }
+
+  /** Opens the listener as soon as the engine may be reached. */
+  start(): void {
+    void this.tryToOpen();
+  }
+
+  get of(): DualModeListenerProps['of'] {
+    return this.props.of;
+  }
+
+  get isOpen(): boolean {
+    return this.server?.listening === true;
+  }
+
+  get status() {
+    return { open: this.isOpen, connections: this.pairs.size };
+  }
+
+  end(): void {
+    this.ended = true;
+    clearTimeout(this.timer);
+    clearInterval(this.heartbeat);
+    this.close();
+  }
+
+  /**
+   * Closes all connections if the agent has stalled, and returns whether it has. Both the timer and incoming data call
+   * this, because either can run first after a stall.
+   */
+  private closeIfStalled(): boolean {
+    const now = performance.now();
+    const isStale = now - this.ranAt > this.props.staleMs;
+    this.ranAt = now;
+    if (!isStale) return false;
+    this.props.stalled();
+    if (this.server) {
+      this.close();
+      void this.tryToOpen();
+    }
+    return true;
+  }
+
+  private async tryToOpen(): Promise<void> {
+    if (this.ended || this.server) return;
+    if (this.props.mayOpen() && (await this.engineListens())) await this.open();
+    if (!this.server && !this.ended) this.timer = setTimeout(() => this.tryToOpen(), this.limits.retryMs);
+  }
+
+  private open(): Promise<void> {
+    const { port, bind } = this.props;
+    const options = { allowHalfOpen: true, noDelay: true, keepAlive: true, keepAliveInitialDelay: KEEP_ALIVE_MS };
+    const server = createServer(options, (outer) => this.admit(outer));
+    server.maxConnections = this.limits.connections;
+    this.server = server;
+    return new Promise((resolve) => {
+      server.on('error', (error) => {
+        this.logError(error.message);
+        // A failed accept, for example for lack of file descriptors, leaves the listener usable.
+        if (server.listening) return;
+        if (this.server === server) this.server = undefined;
+        resolve();
+      });
+      const host = bind.startsWith('*') ? {} : { host: bind.split(' ')[0] };
+      server.listen({ port, backlog: BACKLOG, ...host }, () => {
+        this.fault = undefined;
+        resolve();
+      });
+    });
+  }
+
+  /** Logs an error unless it repeats the previous one. */
+  private logError(fault: string): void {
+    if (fault !== this.fault) this.props.log(event('error', {}, `door of=${this.props.of} ${fault}`));
+    this.fault = fault;
+  }
+
+  /** Closes the listener before the connections, so that a client that reconnects is refused. */
+  private close(): void {
+    const { server } = this;
+    this.server = undefined;
+    if (server?.listening) server.close();
+    else server?.once('listening', () => server.close());
+    for (const pair of this.pairs) pair.destroy();
+  }
+
+  private admit(outer: Socket): void {
+    const { inside } = this.props;
+    const pair = new ConnectionPair(outer, inside, this.limits, {
+      ended: () => this.pairs.delete(pair),
+      engineEnded: () => this.checkEngine(),
+      closeIfStalled: () => this.closeIfStalled(),
+      waits: (bytes) => {
+        this.waitingBytes += bytes;
+      },
+      isFull: () => this.waitingBytes > this.limits.waitingBytes,
+    });
+    this.pairs.add(pair);
+  }
+
+  /** Closes the listener if the engine is no longer listening. Called when the engine closes a connection. */
+  private async checkEngine(): Promise<void> {
+    if ((await this.engineListens()) || !this.server) return;
+    this.close();
+    await this.tryToOpen();
+  }
+
+  /**
+   * Probes the engine's plaintext port, which opens and closes together with its TLS port. Concurrent callers share one
+   * probe.
+   */
+  private engineListens(): Promise<boolean> {
+    this.probing ??= listens(this.props.inside).finally(() => {
+      this.probing = undefined;
+    });
+    return this.probing;
+  }
+}
+
+/**
+ * Only a refused or reset connection shows that the engine is not listening. A timeout can also mean a full backlog.
+ */
+function listens({ host, plain }: InternalEndpoint): Promise<boolean> {
+  return new Promise((resolve) => {
+    const socket = connect({ host, port: plain });
+    const settle = (does: boolean) => {
+      clearTimeout(timer);
+      socket.destroy();
+      resolve(does);
+    };
+    const timer = setTimeout(() => settle(true), 1000);
+    socket.once('connect', () => settle(true));
+    socket.once('error', ({ code }: NodeJS.ErrnoException) => settle(code !== 'ECONNREFUSED' && code !== 'ECONNRESET'));
+  });
+}
+
+interface ConnectionPairEvents {
+  ended(): void;
+  /** Closes all connections if the agent has stalled, and returns whether it has. */
+  closeIfStalled(): boolean;
+  /** Reports that the engine closed the connection. Resolves after the engine's port has been probed. */
+  engineEnded(): Promise<void>;
+  /** Adds to the total of buffered bytes. A negative number subtracts from it. */
+  waits(bytes: number): void;
+  /** Whether the total of buffered bytes exceeds the limit. */
+  isFull(): boolean;
+}
+
+/** A client connection and its corresponding connection to the engine. */
+class ConnectionPair {
+  private inner?: Socket;
+  private readonly timer: NodeJS.Timeout;
+  private waiting = 0;
+  private isOver = false;
+  private isLeaving = false;
+
+  constructor(
+    private readonly outer: Socket,
+    private readonly inside: InternalEndpoint,
+    private readonly limits: ListenerLimits,
+    private readonly events: ConnectionPairEvents,
+  ) {
+    this.timer = setTimeout(() => this.destroy(), limits.firstByteMs);
+    outer.on('error', () => this.destroy());
+    outer.once('close', () => this.destroy());
+    // A client that closes before it has sent anything has no engine connection to wait for.
+    outer.once('end', () => {
+      if (!this.inner) this.destroy();
+    });
+    outer.once('data', (first: Buffer) => this.route(first));
+  }
+
+  destroy(): void {
+    if (this.isOver) return;
+    this.isOver = true;
+    clearTimeout(this.timer);
+    this.outer.destroy();
+    this.inner?.destroy();
+    this.events.waits(-this.waiting);
+    this.events.ended();
+  }
+
+  private route(first: Buffer): void {
+    clearTimeout(this.timer);
+    const { host, plain, tls } = this.inside;
+    const { outer } = this;
+    const port = first[0] === TLS_HANDSHAKE ? tls : plain;
+    const inner = connect({ host, port, noDelay: true, allowHalfOpen: true });
+    this.inner = inner;
+    inner.on('error', () => this.onEngineClosed());
+    inner.once('end', () => this.onEngineClosed());
+    inner.once('close', () => this.onEngineClosed());
+    this.forward(inner, first, outer);
+    outer.on('data', (chunk: Buffer) => this.forward(inner, chunk, outer));
+    outer.once('end', () => inner.end());
+    inner.on('data', (chunk: Buffer) => this.forward(outer, chunk, inner));
+  }
+
+  /** Forwards a chunk, and pauses the sender while the receiver's buffer is full. */
+  private forward(to: Socket, chunk: Buffer, from: Socket): void {
+    if (this.events.closeIfStalled() || to.write(chunk)) return;
+    from.pause();
+    const bytes = to.writableLength;
+    this.waiting += bytes;
+    this.events.waits(bytes);
+    if (this.events.isFull()) {
+      this.destroy();
+      return;
+    }
+    to.once('drain', () => {
+      if (this.isOver) return;
+      this.waiting -= bytes;
+      this.events.waits(-bytes);
+      from.resume();
+    });
+  }
+
+  /** Closes the client connection after sending the remaining data, unless the engine is down. */
+  private onEngineClosed(): void {
+    if (this.isOver || this.isLeaving) return;
+    this.isLeaving = true;
+    const { outer } = this;
+    // If the client closed the connection first, there is no need to probe the engine.
+    const checked = outer.readableEnded ? Promise.resolve() : this.events.engineEnded();
+    void checked.then(() => {
+      if (this.isOver) return;
+      const late = setTimeout(() => this.destroy(), this.limits.lingerMs);
+      outer.once('close', () => clearTimeout(late));
+      outer.destroySoon();
+    });
+  }
+}

@@ -1,0 +1,49 @@
+import type { Flush } from '../../../contract/backups/catalog.js';
+import { nameAt } from '../manifest.js';
+
+/** A segment of the replication stream in the archive. All fields are encoded in the file's name. */
+export interface Segment {
+  /** When recording started and ended, in seconds since 1970. The next segment may also have writes of second `end`. */
+  readonly begin: number;
+  readonly end: number;
+  /** The replication offsets at the start and at the end. */
+  readonly from: number;
+  readonly to: number;
+  readonly replicationId: string;
+  /** True if the writes just before this segment were not recorded. */
+  readonly isFirst: boolean;
+  /** Set if the segment starts with this command, or with a transaction that contains it. */
+  readonly flush?: Flush['command'];
+}
+
+const NAME =
+  /^(\d{4}-\d\d-\d\d)T(\d\d)-(\d\d)-(\d\d)Z_(\d{1,9})s_(\d{1,15})-(\d{1,15})_([0-9a-f]{40})(_first)?(?:_(FLUSHALL|FLUSHDB))?\.aof\.gz$/;
+
+/** An rclone filter that matches the names of segments. */
+export const SEGMENT_PATTERN = '*Z_*s_*-*_*.aof.gz';
+
+export function nameOf({ begin, end, from, to, replicationId, isFirst, flush }: Segment): string {
+  const marks = `${isFirst ? '_first' : ''}${flush ? `_${flush}` : ''}`;
+  return `${nameAt(new Date(begin * 1000))}_${end - begin}s_${from}-${to}_${replicationId}${marks}.aof.gz`;
+}
+
+/** Parses a file name. @returns undefined if the file is not a segment */
+export function parseSegmentName(name: string): Segment | undefined {
+  const [, day, hour, minute, second, duration, from, to, replicationId, first, flush] = NAME.exec(name) ?? [];
+  const begin = Date.parse(`${day}T${hour}:${minute}:${second}Z`) / 1000;
+  if (replicationId === undefined || Number.isNaN(begin) || Number(to) <= Number(from)) return undefined;
+  return {
+    begin,
+    end: begin + Number(duration),
+    from: Number(from),
+    to: Number(to),
+    replicationId,
+    isFirst: first !== undefined,
+    flush: flush as Segment['flush'],
+  };
+}
+
+/** Returns the segment's folder, which is the day on which it begins. */
+export function dayOf({ begin }: Segment): string {
+  return new Date(begin * 1000).toISOString().slice(0, 10);
+}

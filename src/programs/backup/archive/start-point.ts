@@ -1,0 +1,52 @@
+import type { Endpoint } from '../../../redis/endpoint.js';
+import type { Info } from '../../../redis/info.js';
+import { queryInfo } from '../../replication/query.js';
+import type { ReplicationPosition } from '../../replication/source-link.js';
+import type { BackupSource } from '../source.js';
+
+/** The replica to record from, and the position to start at. */
+export interface StartPoint {
+  readonly endpoint: Endpoint;
+  readonly position: ReplicationPosition;
+  /** True if recording starts at the replica's current offset, because earlier writes are not available. */
+  readonly isFirst: boolean;
+}
+
+/**
+ * Finds a replica whose backlog continues at `previous`, or else any replica at its current offset. INFO shows whether
+ * a partial resync is possible, so no replica is made to fork.
+ * @throws Error if no replica can be used at the moment
+ */
+export async function findStartPoint(
+  source: BackupSource,
+  previous: ReplicationPosition | undefined,
+): Promise<StartPoint> {
+  const position = previous && renamed(previous, await queryInfo(await source.master()));
+  let fallback: StartPoint | undefined;
+  let isBehind = false;
+  for (const endpoint of await source.replicas()) {
+    const info = await queryInfo(endpoint);
+    if (info.get('repl_backlog_active') !== '1') continue;
+    const replicationId = info.get('master_replid') ?? '';
+    const offset = Number(info.get('master_repl_offset'));
+    const backlogStart = Number(info.get('repl_backlog_first_byte_offset'));
+    if (position?.replicationId === replicationId && position.offset + 1 >= backlogStart) {
+      if (position.offset <= offset) return { endpoint, position, isFirst: false };
+      isBehind = true;
+    }
+    fallback ??= { endpoint, position: { replicationId, offset }, isFirst: true };
+  }
+  if (isBehind) throw new Error('No replica has reached the end of the archive yet.');
+  if (!fallback) throw new Error('No replica has a replication backlog.');
+  return fallback;
+}
+
+/** Returns the position under the master's current replication ID, or undefined if the master's history lacks it. */
+function renamed(position: ReplicationPosition, master: Info): ReplicationPosition | undefined {
+  const replicationId = master.get('master_replid') ?? '';
+  if (position.replicationId === replicationId) return position;
+  const isPast =
+    position.replicationId === master.get('master_replid2') &&
+    position.offset < Number(master.get('second_repl_offset'));
+  return isPast ? { ...position, replicationId } : undefined;
+}

@@ -1,0 +1,68 @@
+import { setTimeout as sleep } from 'node:timers/promises';
+import { gzipSync } from 'node:zlib';
+import type { BackupEvent } from '../../../contract/backup.js';
+import type { Logger } from '../../runtime/log.js';
+import { retry } from '../../runtime/retry.js';
+import type { Store } from '../store.js';
+import { dayOf, nameOf, type Segment } from './segments.js';
+
+const FIRST_RETRY_MS = 500;
+const LAST_RETRY_MS = 10_000;
+const EMPTY_POLL_MS = 50;
+
+/** Uploads segments one at a time and in order, so that the archive never has a hole. */
+export class UploadQueue {
+  /** The last segment that was uploaded. */
+  uploaded?: Segment;
+  /** Why the current upload is failing. */
+  problem?: string;
+  private readonly queue: { readonly part: Segment; readonly content: Buffer }[] = [];
+  private bytes = 0;
+
+  constructor(
+    private readonly store: Store,
+    private readonly maxBytes: number,
+    private readonly log: Logger<BackupEvent>,
+  ) {}
+
+  get isFull(): boolean {
+    return this.bytes >= this.maxBytes;
+  }
+
+  /** How long the oldest segment has been waiting. */
+  get delaySeconds(): number {
+    const [first] = this.queue;
+    return first ? Date.now() / 1000 - first.part.end : 0;
+  }
+
+  add(segment: Segment, raw: Buffer): void {
+    const content = gzipSync(raw, { level: 1 });
+    this.bytes += content.length;
+    if (this.queue.push({ part: segment, content }) === 1) void this.send();
+  }
+
+  /** Waits until the segments that are queued now have been uploaded. */
+  async drain(): Promise<void> {
+    const last = this.queue.at(-1);
+    while (last && this.queue.includes(last)) await sleep(EMPTY_POLL_MS);
+  }
+
+  private async send(): Promise<void> {
+    for (let first = this.queue[0]; first; first = this.queue[0]) {
+      const { part: segment, content } = first;
+      await retry(() => this.store.within(dayOf(segment)).write(nameOf(segment), [content]), {
+        delayMs: FIRST_RETRY_MS,
+        maxDelayMs: LAST_RETRY_MS,
+        onError: ({ message }) => {
+          if (this.problem === undefined) this.log({ event: 'waiting', message });
+          this.problem = message;
+        },
+      });
+      if (this.problem !== undefined) this.log({ event: 'progress', message: 'Uploads have resumed.' });
+      this.problem = undefined;
+      this.uploaded = segment;
+      this.queue.shift();
+      this.bytes -= content.length;
+    }
+  }
+}

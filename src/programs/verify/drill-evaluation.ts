@@ -1,0 +1,108 @@
+// Computes a drill's measurements and verdict from the recorded writes. These functions do no I/O.
+import type { DrillMeasurements } from '../../contract/verification.js';
+import { longestGap } from '../../redis/outages.js';
+import type { DrillSettings } from './job-settings.js';
+import type { DrillAck, DrillHistory } from './load.js';
+
+/** The course of a drill. Times are from `performance.now()`, in milliseconds. */
+export interface DrillTimeline {
+  readonly from: string;
+  /** The new master. Undefined if the master did not change. */
+  readonly to?: string;
+  /** When the writers started. */
+  readonly began: number;
+  /** When the switchover began. Undefined if the drill only observes a failover. */
+  readonly orderedAt?: number;
+  readonly pausedMs?: number;
+  /** When the topology was healthy again. Undefined if it did not recover in time. */
+  readonly healthyAt?: number;
+  /** When the writers stopped. */
+  readonly ended: number;
+}
+
+/** The outage counts as ongoing if no write was acknowledged for this long before the end. */
+const OPEN_OUTAGE_MS = 2000;
+
+export function measure(
+  timeline: DrillTimeline,
+  history: DrillHistory,
+  found: ReadonlyMap<string, string | null>,
+  writers: number,
+): DrillMeasurements {
+  const { acks } = history;
+  const lost = lostOf(acks, found);
+  // The start and the end of the load also delimit a gap.
+  const outage = longestGap(
+    acks.map(({ at }) => at),
+    { from: timeline.began, to: timeline.ended },
+  );
+  const { from, to = null, pausedMs = null, healthyAt } = timeline;
+  return {
+    from,
+    to,
+    outageMs: Math.round(outage.ms),
+    healthyMs: healthyAt === undefined ? null : Math.round(healthyAt - (timeline.orderedAt ?? outage.from)),
+    pausedMs: pausedMs === null ? null : Math.round(pausedMs),
+    writers,
+    acknowledged: acks.length,
+    lost: lost.length,
+    confirmed: acks.filter(({ confirmed }) => confirmed).length,
+    lostConfirmed: lost.filter(({ confirmed }) => confirmed).length,
+    refused: history.refused,
+    unanswered: history.unanswered,
+  };
+}
+
+export interface DrillFailure {
+  readonly found: string;
+  readonly fix: string;
+}
+
+/** Returns the drill's failures: writes that must not have been lost, an ongoing outage, or no recovery in time. */
+export function evaluateDrill(
+  timeline: DrillTimeline,
+  { acks }: DrillHistory,
+  found: ReadonlyMap<string, string | null>,
+  drill: DrillSettings,
+): DrillFailure[] {
+  const faults: DrillFailure[] = [];
+  const lost = lostOf(acks, found);
+  const lostConfirmed = lost.filter(({ confirmed }) => confirmed);
+  // A crash may lose unconfirmed writes, except in the durable profile. A switchover must lose none.
+  if (lostConfirmed.length > 0 || ((drill.mode === 'switchover' || drill.isLossless) && lost.length > 0)) {
+    faults.push({
+      found: `${lost.length} acknowledged writes lost, ${lostConfirmed.length} of them confirmed by WAIT`,
+      fix: 'check the logs of the Sentinels and agents for a split brain, or for a FAILOVER that did not pause writes. If memory is full, evicted keys also count as lost',
+    });
+  }
+  const silentMs = timeline.ended - acks.reduce((last, { at }) => Math.max(last, at), timeline.began);
+  if (silentMs > OPEN_OUTAGE_MS) {
+    const fix =
+      "find the master and check its reply to a SET. If the failover was only slow, raise the drill's 'limit'";
+    faults.push({ found: `no write acknowledged in the last ${seconds(silentMs)}`, fix });
+  } else if (timeline.to !== undefined && timeline.healthyAt === undefined) {
+    const fix = "run the verification for details. If the recovery was only slow, raise the drill's 'limit'";
+    faults.push({ found: `the topology did not recover within ${drill.limitSeconds} s`, fix });
+  }
+  return faults;
+}
+
+/** Summarizes the measurements in one line. */
+export function describe(figures: DrillMeasurements): string {
+  const { from, to, outageMs, healthyMs, acknowledged, lost, confirmed, lostConfirmed } = figures;
+  return [
+    to === null ? `${from} is still master` : `from ${from} to ${to}`,
+    `no write acknowledged for ${outageMs} ms`,
+    ...(healthyMs === null ? [] : [`healthy after ${seconds(healthyMs)}`]),
+    `${acknowledged} writes acknowledged, ${lost} lost`,
+    `${confirmed} confirmed by WAIT, ${lostConfirmed} of them lost`,
+  ].join(', ');
+}
+
+function lostOf(acks: readonly DrillAck[], found: ReadonlyMap<string, string | null>): DrillAck[] {
+  return acks.filter(({ key, value }) => found.get(key) !== value);
+}
+
+function seconds(ms: number): string {
+  return `${(ms / 1000).toFixed(1)} s`;
+}

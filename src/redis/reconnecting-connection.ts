@@ -1,0 +1,151 @@
+import { setTimeout as sleep } from 'node:timers/promises';
+import { Connection } from './connection.js';
+import type { Endpoint } from './endpoint.js';
+import { type Discovery, findMaster } from './find-master.js';
+import { describe, type Failure, type Outcome } from './outcome.js';
+import type { MasterWatch } from './watch-master.js';
+
+/**
+ * `ready`: connected, and `detail` is the address. `close`: the connection was lost. `error`: an attempt failed. For
+ * the last two, `detail` is the reason.
+ */
+export type ReconnectEvent = 'ready' | 'close' | 'error';
+
+export interface ReconnectOptions {
+  /**
+   * The delay between attempts to connect, in milliseconds.
+   * @default 20 - adds little to a measured outage
+   */
+  readonly retryMs?: number;
+  /**
+   * Whether to reconnect when a command times out. Clients without Sentinel support do this, because nothing else
+   * reveals that a proxy has disappeared.
+   * @default false
+   */
+  readonly closeOnTimeout?: boolean;
+  /** Receives connection events, for logging. */
+  onEvent?(event: ReconnectEvent, detail: string): void;
+}
+
+/** A connection that reconnects until it is closed. Commands are never resent, because that would hide a lost write. */
+export class ReconnectingConnection {
+  /** The current connection. Undefined while reconnecting. */
+  current?: Connection;
+  /** Why the last connection was lost or the last attempt failed. */
+  lastFailure = 'none';
+  private ended = false;
+  private waiting: ((connection: Connection | undefined) => void)[] = [];
+  private cleanUp = () => {};
+
+  /**
+   * Connects to the master through the Sentinels, as an application does. Reconnects after `READONLY`, and when a
+   * Sentinel announces another master, which is the only way to leave a hung one.
+   *
+   * `options.first` is the Sentinel to ask first. Vary it between clients, so that they do not all wait for the same
+   * dead node.
+   */
+  static toMaster(
+    discovery: Discovery,
+    watch: MasterWatch,
+    options: ReconnectOptions & { readonly first?: number } = {},
+  ): ReconnectingConnection {
+    const { first = 0 } = options;
+    const find = (attempt: number) => findMaster(discovery, first + attempt, watch.ask);
+    const lasting = new ReconnectingConnection(find, options);
+    const move = (host: string) => {
+      const { current } = lasting;
+      if (current && current.endpoint.host !== host) lasting.leave(`a Sentinel reports ${host} as master`);
+    };
+    watch.on('change', move);
+    lasting.cleanUp = () => watch.off('change', move);
+    return lasting;
+  }
+
+  /** Connects to one fixed endpoint. */
+  static toServer(endpoint: () => Endpoint, options: ReconnectOptions = {}): ReconnectingConnection {
+    return new ReconnectingConnection(async () => {
+      const connection = Connection.open(endpoint());
+      await connection.ready;
+      return connection.state === 'ready' ? connection : connection.closed;
+    }, options);
+  }
+
+  private constructor(
+    private readonly find: (attempt: number) => Promise<Connection | Failure>,
+    private readonly options: ReconnectOptions,
+  ) {
+    void this.reconnect();
+  }
+
+  /** Sends a command on the current connection. */
+  async send(args: readonly string[], timeoutMs: number): Promise<Outcome> {
+    const connection = this.current;
+    if (!connection) return { kind: 'refused', message: `not connected: ${this.lastFailure}` };
+    const outcome = await connection.send(args, timeoutMs);
+    if (outcome.kind === 'error' && outcome.message.startsWith('READONLY')) {
+      this.leave(outcome.message, connection);
+    } else if (outcome.kind === 'silent' && this.options.closeOnTimeout) {
+      this.leave(describe(outcome), connection);
+    }
+    return outcome;
+  }
+
+  /** Waits for a connection. Resolves with undefined after `close()`. */
+  found(): Promise<Connection | undefined> {
+    if (this.current || this.ended) return Promise.resolve(this.current);
+    return new Promise((resolve) => this.waiting.push(resolve));
+  }
+
+  /** Closes a connection, and reconnects if it was the current one. */
+  leave(why: string, connection = this.current): void {
+    if (!connection) return;
+    this.onLost(connection, why);
+    connection.close();
+  }
+
+  close(): void {
+    if (this.ended) return;
+    this.ended = true;
+    this.cleanUp();
+    this.current?.close();
+    this.current = undefined;
+    this.settle(undefined);
+  }
+
+  private async reconnect(): Promise<void> {
+    const { retryMs = 20, onEvent: tell } = this.options;
+    for (let attempt = 0; !this.ended; attempt++) {
+      const found = await this.find(attempt);
+      if (found instanceof Connection) {
+        this.take(found);
+        return;
+      }
+      this.lastFailure = describe(found);
+      tell?.('error', this.lastFailure);
+      await sleep(retryMs);
+    }
+  }
+
+  private take(connection: Connection): void {
+    if (this.ended) {
+      connection.close();
+      return;
+    }
+    this.current = connection;
+    this.options.onEvent?.('ready', connection.remoteAddress ?? connection.endpoint.host);
+    void connection.closed.then((outcome) => this.onLost(connection, describe(outcome)));
+    this.settle(connection);
+  }
+
+  private onLost(connection: Connection, why: string): void {
+    if (connection !== this.current) return;
+    this.current = undefined;
+    this.lastFailure = why;
+    this.options.onEvent?.('close', why);
+    void this.reconnect();
+  }
+
+  private settle(connection: Connection | undefined): void {
+    for (const resolve of this.waiting.splice(0)) resolve(connection);
+  }
+}

@@ -1,0 +1,176 @@
+import type { OrderResult } from '../../programs/agent/decide/observed-state.js';
+import type {
+  PeerConnection as DriversLine,
+  PeerConnectionEvents,
+  RequestEnd,
+} from '../../programs/agent/drive/peer-connection.js';
+import type { SimulatedAgent } from './agent.js';
+import type { Process } from './process.js';
+
+/** As in a pod (src/programs/agent/observe/link.ts), ms. */
+const CONNECT_TIMEOUT_MS = 1000;
+
+/**
+ * Sends a reply to the agent. `take` runs when the reply arrives, and returns `'same'` if nothing changed. Pass `false`
+ * for an error reply.
+ */
+export type Respond = (take: (() => unknown) | false) => void;
+/** A request, which runs in the receiving process. */
+export type SimulatedQuery = (answer: Respond, askedAt: number) => void;
+
+/** One TCP connection. */
+interface TcpSession {
+  /** The run (`life`) of the process that accepted the connection, or 0 until one has. */
+  process: number;
+  /** When the first reply arrived, on the agent's clock. */
+  readyAt?: number;
+  since: number;
+  ended: boolean;
+  readonly open: ((end: RequestEnd) => void)[];
+}
+
+/** An agent's simulated connection to a server or Sentinel. It connects on demand. */
+export class SimulatedConnection implements DriversLine<SimulatedQuery> {
+  private session?: TcpSession;
+
+  constructor(
+    private readonly agent: SimulatedAgent,
+    private readonly process: Process,
+    private readonly events: PeerConnectionEvents,
+  ) {}
+
+  get connectedSince(): number | undefined {
+    return this.session?.readyAt;
+  }
+
+  ask(query: SimulatedQuery, askedAt: number, done: (end: RequestEnd) => void): void {
+    this.send((answer) => query(answer, askedAt), done);
+  }
+
+  /** Sends a command. `done` is called once, with the reply or after `timeout` milliseconds. */
+  order(query: (answer: Respond) => void, timeout: number, done: (result: OrderResult, end: RequestEnd) => void): void {
+    let ended = false;
+    const once = (end: RequestEnd) => {
+      if (ended) return;
+      ended = true;
+      done(resultOf(end), end);
+    };
+    this.agent.later(timeout, () => once('silent'));
+    this.send(query, once);
+  }
+
+  /** Evaluates `read` in the other process. `done` receives the value, or undefined if no reply arrives in time. */
+  query<T>(read: () => T, timeout: number, done: (value: T | undefined, end: RequestEnd) => void): void {
+    let received: T | undefined;
+    const query = (answer: Respond) => {
+      const value = read();
+      answer(() => {
+        received = value;
+      });
+    };
+    this.order(query, timeout, (_, end) => done(received, end));
+  }
+
+  abort(): void {
+    if (this.session) this.finish(this.session, 'silent');
+  }
+
+  /** Handles a close by the other side, because run `life` of the process exited or disconnected its clients. */
+  closed(process: Process, session: number): void {
+    if (this.session && process === this.process && this.session.process === session)
+      this.finish(this.session, 'closed');
+  }
+
+  private send(query: (answer: Respond) => void, done: (end: RequestEnd) => void): void {
+    this.session ??= this.connect();
+    const { session, agent, process } = this;
+    session.open.push(done);
+    const arrive = () => {
+      if (session.ended) return;
+      process.receive(
+        () => {
+          query((take) =>
+            agent.answered(process, session.since, () => {
+              if (session.ended || !takeOut(session.open, done)) return;
+              this.authenticate(session);
+              done(take === false ? 'busy' : take() === 'same' ? 'same' : 'answered');
+            }),
+          );
+        },
+        () => agent.answered(process, session.since, () => this.finish(session, 'closed')),
+        session.process,
+      );
+    };
+    const { queryMs: questionMs } = agent.world.setting;
+    const go = () => {
+      if (session.process !== 0) agent.world.network.send(agent.host, process.host, arrive, session.since);
+      else agent.world.network.connect(agent.host, process.host, () => this.accepted(session, arrive));
+    };
+    if (questionMs > 0) agent.world.events.after(questionMs, go);
+    else go();
+  }
+
+  private accepted(session: TcpSession, arrive: () => void): void {
+    const { process, agent } = this;
+    if (session.ended) return;
+    if (!process.alive) {
+      agent.answered(process, session.since, () => this.finish(session, 'refused'));
+      return;
+    }
+    if (session.process === 0) {
+      const greeting = process.handshake(agent.pod.active.passwords, process.host === agent.host);
+      if (greeting !== 'in') {
+        process.receive(() => agent.answered(process, session.since, () => this.finish(session, greeting)));
+        return;
+      }
+      session.process = process.life;
+      session.since = agent.world.events.now;
+    }
+    arrive();
+  }
+
+  private connect(): TcpSession {
+    const { agent } = this;
+    const session: TcpSession = {
+      process: 0,
+      since: agent.world.events.now,
+      readyAt: undefined,
+      ended: false,
+      open: [],
+    };
+    agent.later(CONNECT_TIMEOUT_MS + agent.world.setting.queryMs, () => {
+      if (session.readyAt === undefined) this.finish(session, 'silent');
+    });
+    return session;
+  }
+
+  private authenticate(session: TcpSession): void {
+    if (session.readyAt !== undefined) return;
+    session.readyAt = this.agent.now();
+    this.events.onReady();
+  }
+
+  /** Closes a connection and completes all its pending requests with `end`. */
+  private finish(session: TcpSession, end: RequestEnd): void {
+    if (session.ended) return;
+    session.ended = true;
+    if (this.session === session) this.session = undefined;
+    const stood = session.readyAt !== undefined;
+    for (const done of session.open.splice(0)) done(end);
+    if (stood && end === 'closed') this.events.onLost();
+  }
+}
+
+function takeOut<T>(all: T[], one: T): boolean {
+  const index = all.indexOf(one);
+  // Fast path for the usual case of a single element.
+  if (index === 0 && all.length === 1) all.pop();
+  else if (index >= 0) all.splice(index, 1);
+  return index >= 0;
+}
+
+/** As in a pod (src/programs/agent/act/result-of.ts): `refused` was certainly not carried out. */
+function resultOf(end: RequestEnd): OrderResult {
+  if (end === 'answered' || end === 'same') return 'done';
+  return end === 'silent' || end === 'closed' ? 'failed' : 'refused';
+}

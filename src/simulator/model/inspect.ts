@@ -1,0 +1,44 @@
+import type { DurableMemory } from '../../programs/agent/decide/memory.js';
+import type {
+  PodConfig,
+  ReceivedSwitchover,
+  SavedSentinelState,
+  VolumeData,
+} from '../../programs/agent/decide/observed-state.js';
+import { NO_DATA, UNKNOWN_POSITION } from '../../programs/agent/decide/position.js';
+import { depthOf, lastMark } from './history.js';
+import type { SimulatedVolume } from './volume.js';
+import type { World } from './world.js';
+
+/** The pod's in-memory volume. It survives container restarts, but not the pod. */
+export interface RunDir {
+  /** The agent's saved state, with the change counters of both containers when it was saved. */
+  remembered?: { readonly durable: DurableMemory; readonly server: number; readonly sentinel: number };
+  handOverAsked: boolean;
+  promoteOrdered: boolean;
+  /** A switchover request that no agent has read yet. */
+  switchover?: ReceivedSwitchover;
+}
+
+export const NO_VOLUME_DATA: VolumeData = { there: false, firstStart: false, position: NO_DATA };
+export const NO_STATE: SavedSentinelState = { configEpoch: 0, leaderEpoch: 0, currentEpoch: 0, hadData: false };
+
+/** What lies on the volume, as the agent's driver reads it (src/programs/agent/observe/volume.ts). */
+export function dataOn(volume: SimulatedVolume, plan: PodConfig): VolumeData {
+  const firstStart = volume.facts.has('first-start');
+  const { aof } = volume;
+  if (!plan.persistent || aof === undefined) return { there: false, firstStart, position: NO_DATA };
+  const there = volume.copied === 'written' || !volume.facts.has('incomplete');
+  if (volume.damaged) return { there, firstStart, position: NO_DATA, fault: 'a file is damaged' };
+  if (!there) return { there, firstStart, position: NO_DATA };
+  const position = lastMark(aof.written, Math.min(aof.base, depthOf(aof.written))) ?? UNKNOWN_POSITION;
+  return { there, firstStart, position, ...(volume.copied === 'outdated' && { outdated: true }) };
+}
+
+/** What the Sentinel's file remembers (src/programs/agent/observe/sentinel-state.ts). */
+export function stateOn({ sentinel, facts }: SimulatedVolume, { servers }: World): SavedSentinelState {
+  const hadData = facts.has('had-data');
+  if (sentinel === undefined) return { ...NO_STATE, hadData };
+  const { master, ...epochs } = sentinel;
+  return { ...epochs, master: servers[master]?.address, hadData };
+}

@@ -1,0 +1,100 @@
+import type { MasterView } from '../../programs/agent/decide/observed-state.js';
+import { isEquivalentInfo, isEquivalentView } from '../../programs/agent/decide/steady-state.js';
+import type { MutableSentinelState, MutableServerState } from '../../programs/agent/drive/peer-state.js';
+import type { ConfirmationResult } from '../../programs/agent/drive/transport.js';
+import type { SimulatedQuery } from './connection.js';
+import type { Sentinel } from './sentinel.js';
+import { flagsOfReplicas, hasLinkedReplica, viewOf } from './sentinel-replies.js';
+import type { SimulatedServer } from './server.js';
+import { infoOf, publish } from './server-commands.js';
+
+/** As in a pod (src/programs/agent/observe/servers.ts). */
+const WAIT_TIMEOUT_MS = 100;
+const CONFIRM_BYTES = 60;
+
+/** Returns the queries that an agent sends to a server. Their replies update `seen`. */
+export function serverQueries(
+  server: SimulatedServer,
+  seen: MutableServerState,
+): Record<'info' | 'position', SimulatedQuery> {
+  return {
+    info: (answer, askedAt) => {
+      const info = infoOf(server);
+      answer(() => {
+        const isSame = isEquivalentInfo(info, seen.info);
+        seen.info = info;
+        seen.infoAt = askedAt;
+        return isSame && 'same';
+      });
+    },
+    position: (answer, askedAt) => {
+      const { position } = server;
+      answer(() => {
+        seen.position = position;
+        seen.positionAt = askedAt;
+      });
+    },
+  };
+}
+
+/** Returns the query that checks how many replicas acknowledge the master: a PUBLISH followed by `WAIT`. */
+export function confirmQuery(
+  server: SimulatedServer,
+  minReplicas: number,
+  confirmed: (round: ConfirmationResult) => boolean,
+): SimulatedQuery {
+  return (answer, askedAt) => {
+    publish(server, CONFIRM_BYTES, () => {
+      if (server.role !== 'master' || server.loading) return answer(false);
+      server.feed.wait(server.offset, minReplicas, WAIT_TIMEOUT_MS, (replicas) => {
+        if (replicas < 0) return answer(false);
+        answer(() => confirmed({ askedAt, replicas }) && 'same');
+      });
+    });
+  };
+}
+
+/** Returns the queries that an agent sends to a Sentinel. Their replies update `seen`. */
+export function sentinelQueries(
+  sentinel: Sentinel,
+  seen: MutableSentinelState,
+  isOwn: boolean,
+): Record<'view' | 'replicas', SimulatedQuery> {
+  return {
+    view: (answer, askedAt) => {
+      const view = viewOf(sentinel);
+      answer(() => {
+        const reported = withLink(view, seen.view?.hasLinkedReplica);
+        const isSame = isEquivalentView(reported, seen.view);
+        seen.view = reported;
+        seen.viewAt = askedAt;
+        return isSame && 'same';
+      });
+    },
+    replicas: (answer, askedAt) => {
+      const flags = flagsOfReplicas(sentinel);
+      const linked = hasLinkedReplica(sentinel);
+      answer(() => {
+        seen.replicas = flags;
+        seen.replicasAt = askedAt;
+        if (isOwn && seen.view) seen.view = withLink(seen.view, linked);
+      });
+    },
+  };
+}
+
+function withLink(view: MasterView, hasLinkedReplica: boolean | undefined): MasterView {
+  const { master, epoch, subjectivelyDown, objectivelyDown, failoverInProgress, elected, met, heardMs } = view;
+  return {
+    master,
+    epoch,
+    subjectivelyDown,
+    objectivelyDown,
+    failoverInProgress,
+    elected,
+    met,
+    heardMs,
+    downAfter: view.downAfter,
+    hasLinkedReplica,
+  };
+}

@@ -1,0 +1,245 @@
+import { bothWays } from '../model/fault-injector.js';
+import type { Impairment } from '../model/network.js';
+import { detailsOf, type Random } from '../model/random.js';
+import { SimulatedWriter } from '../model/writer.js';
+import { FAULTS_END, type Fault, type FaultKind, type SecretChange } from './faults.js';
+import type { FaultSchedule } from './schedule.js';
+
+/** The mean pause of a virtual machine during a live migration, ms. */
+const NODE_PAUSE_MS = 1000;
+/** Each pause is as long as a lease. */
+const AGENTS_PAUSE = { ms: 700, every: 3000 };
+/** A rolling restart that has not finished by this time is abandoned, ms. */
+const ROLLOUT_DEADLINE = FAULTS_END + 20_000;
+/** A forged hello message counts as a failure of the whole topology for this long, ms. */
+const REPAIR_MS = 3000;
+const PARTS = ['agent', 'server', 'sentinel'] as const;
+
+type FaultEffect = (schedule: FaultSchedule, host: number, fault: Fault) => void;
+
+/** The effect of each kind of fault on the pod `host`. */
+export const FAULT_EFFECTS: Readonly<Record<Exclude<FaultKind, SecretChange>, FaultEffect>> = {
+  'kill-server': killServer,
+  'kill-server-twice'(schedule, host, { kind, chance }) {
+    killServer(schedule, host);
+    schedule.after(200 + 4000 * chance, () => {
+      if (schedule.victims.mayInject(host, kind)) killServer(schedule, host);
+    });
+  },
+  'hang-server'(schedule, host, { lasts }) {
+    if (!schedule.pod(host).server?.alive) return;
+    schedule.disturb(host, lasts);
+    schedule.stall('server', host, lasts);
+  },
+  'kill-sentinel': (schedule, host) => schedule.kill('sentinel', host),
+  'hang-sentinel': (schedule, host, { lasts }) => schedule.stall('sentinel', host, lasts),
+  'kill-agent'(schedule, host) {
+    if (schedule.pod(host).server?.pauses.isOn) schedule.disturb(host, 1);
+    schedule.kill('agent', host);
+  },
+  'hang-agent'(schedule, host, { lasts }) {
+    // A master whose writes are paused stays paused without its agent, so a failover is justified.
+    if (schedule.pod(host).server?.pauses.isOn) schedule.disturb(host, lasts);
+    schedule.stall('agent', host, lasts);
+  },
+  'kill-containers'(schedule, host) {
+    schedule.disturb(host, 1);
+    for (const part of PARTS) schedule.kill(part, host);
+  },
+  'freeze-pod': (schedule, host, { lasts }) => freeze(schedule, host, lasts, () => schedule.world.checks.notPromised()),
+  'starve-pod'(schedule, host, { lasts, chance }) {
+    schedule.disturb(host, lasts);
+    starve(schedule, host, schedule.now + lasts, detailsOf(chance, 'starve'));
+  },
+  'slow-disk'(schedule, host, { lasts, chance }) {
+    if (schedule.world.disks[host]?.slowness !== 0) return;
+    schedule.disturb(host, lasts);
+    // Two such fsyncs in a row still fit within max-lag.
+    schedule.slowDisk(host, 50 + 650 * chance);
+    schedule.after(lasts, () => schedule.slowDisk(host, 0));
+  },
+  'delete-pod': (schedule, host, { chance }) => deletePod(schedule, host, 1000 + 4000 * chance),
+  'kill-pod': (schedule, host, { chance }) => killPod(schedule, host, 1000 + 4000 * chance),
+  'lose-volume': (schedule, host, { chance }) => killPod(schedule, host, 300 + 4000 * chance, true),
+  'damage-file'(schedule, host) {
+    const { volume } = schedule.pod(host);
+    if (volume.aof) volume.damaged = true;
+    killServer(schedule, host);
+  },
+  'crash-node': crashNode,
+  'isolate-node': isolateNode,
+  'cut-pair': cutPair,
+  'pause-node'(schedule, host, fault) {
+    const lasts = NODE_PAUSE_MS * (0.5 + fault.chance);
+    isolateNode(schedule, host, { ...fault, lasts });
+    freeze(schedule, host, lasts, () => schedule.world.checks.thawed(host));
+  },
+  'pause-agents'(schedule, _, { lasts }) {
+    const pause = () => {
+      for (const { host } of schedule.world.pods) schedule.stall('agent', host, AGENTS_PAUSE.ms);
+    };
+    for (let at = 0; at < lasts; at += AGENTS_PAUSE.every) schedule.after(at, pause);
+  },
+  'lose-packets': impair((chance) => ({ loss: 0.05 + 0.15 * chance, delay: 0 })),
+  'delay-packets': impair((chance) => ({ loss: 0, delay: 50 + 100 * chance })),
+  'forge-hello'(schedule, host, { chance }) {
+    const { world, victims } = schedule;
+    victims.spareUntil = world.events.now + REPAIR_MS;
+    const { server, agent } = schedule.pod(host);
+    // Only the master's agent repairs the Sentinels. While it hangs, they fail over from the forged master to a replica.
+    if (agent?.stopped) schedule.disturb(host, REPAIR_MS);
+    if (server) world.hostileClient?.forgeHello(server, chance < 0.5);
+  },
+  'announce-replica'(schedule, host, { lasts }) {
+    const { server } = schedule.pod(host);
+    const close = server && schedule.world.hostileClient?.announceReplica(server);
+    if (close) schedule.after(lasts, close);
+  },
+  switchover: requestSwitchover,
+  'stop-all': stopAll,
+  'roll-all': (schedule) => rollOut(schedule, schedule.world.setting.servers - 1),
+  'kill-sentinels'(schedule) {
+    for (const { host } of schedule.world.sentinels) schedule.kill('sentinel', host);
+  },
+};
+
+function killServer(schedule: FaultSchedule, host: number): void {
+  schedule.disturb(host, 1);
+  schedule.kill('server', host);
+}
+
+/** Requests a switchover to a random server, healthy or not. Some requests are sent twice. */
+function requestSwitchover(schedule: FaultSchedule, host: number, { at, chance }: Fault): void {
+  const { sentinels, servers, checks } = schedule.world;
+  const random = detailsOf(chance, 'switchover');
+  const to = random.chance(0.8) ? random.below(servers.length) : undefined;
+  const epoch = Math.max(...sentinels.map((sentinel) => (sentinel.alive ? sentinel.helloMessage().configEpoch : 0)));
+  const send = (id: string) => {
+    const pod = schedule.pod(host);
+    checks.plannedSwitchover(host);
+    pod.run.switchover = { id, to, epoch, madeAt: schedule.now };
+    pod.agent?.changed();
+  };
+  send(`${at}`);
+  if (random.chance(0.3)) schedule.after(random.scaled(1, 1000), () => send(`${at} again`));
+}
+
+function freeze(schedule: FaultSchedule, host: number, ms: number, thawed: () => void): void {
+  schedule.disturb(host, ms);
+  const resumes = PARTS.map((part) => schedule.pod(host)[part]?.stop());
+  schedule.after(ms, () => {
+    thawed();
+    for (const resume of resumes) resume?.();
+  });
+}
+
+/** Stalls the pod's processes repeatedly, as CPU throttling does. */
+function starve(schedule: FaultSchedule, host: number, until: number, random: Random): void {
+  if (schedule.now >= until) return;
+  for (const part of PARTS) {
+    const resume = schedule.stop(part, host);
+    if (resume) schedule.after(random.between(30, 400), resume);
+  }
+  schedule.after(random.between(400, 700), () => starve(schedule, host, until, random));
+}
+
+function deletePod(schedule: FaultSchedule, host: number, awayMs: number, volumeLost = false): void {
+  if (schedule.pod(host).state !== 'running') return;
+  const { checks } = schedule.world;
+  checks.disturbed(host);
+  schedule.delete(host, { awayMs, volumeLost, recreated: () => checks.undisturbed(host) });
+}
+
+function killPod(schedule: FaultSchedule, host: number, awayMs: number, volumeLost = false): void {
+  if (schedule.pod(host).state !== 'running') return;
+  schedule.disturb(host, awayMs);
+  schedule.crash(host, { awayMs, volumeLost });
+}
+
+function crashNode(schedule: FaultSchedule, host: number, { lasts, chance }: Fault): void {
+  const pod = schedule.pod(host);
+  if (pod.state === 'gone') return;
+  // The interrupted deletion will never finish, so its disturbance ends here.
+  if (pod.state === 'deleting') schedule.world.checks.undisturbed(host);
+  const heal = schedule.isolate([host]);
+  schedule.cutPower(host);
+  schedule.disturb(host, lasts);
+  if (lasts === Number.POSITIVE_INFINITY) schedule.victims.lost.add(host);
+  schedule.after(Math.max(lasts, 2000), () => {
+    heal();
+    if (chance < 0.1) pod.loseVolume();
+    pod.create();
+  });
+}
+
+/** Isolates the pod, in half of the cases together with a client. */
+function isolateNode(schedule: FaultSchedule, host: number, { lasts, chance }: Fault): void {
+  const heal = schedule.isolate([host]);
+  schedule.disturb(host, lasts);
+  const { sentinel } = schedule.pod(host);
+  const client = chance < 0.5 && sentinel ? new SimulatedWriter(schedule.world, host, 100 + host, sentinel) : undefined;
+  client?.begin();
+  if (lasts === Number.POSITIVE_INFINITY) schedule.victims.lost.add(host);
+  schedule.after(lasts, () => {
+    heal();
+    if (client) client.stopped = true;
+  });
+}
+
+function cutPair(schedule: FaultSchedule, host: number, { lasts, chance }: Fault): void {
+  const others = schedule.world.pods.filter((pod) => pod.host !== host);
+  const other = others[Math.floor(chance * others.length)]?.host;
+  if (other === undefined) return;
+  const isOneWay = detailsOf(chance, 'cut-pair').chance(0.3);
+  const heal = schedule.cut(isOneWay ? [[host, other]] : bothWays(host, other));
+  schedule.disturb(host, lasts);
+  schedule.disturb(other, lasts);
+  schedule.after(lasts, heal);
+}
+
+function impair(draw: (chance: number) => Impairment): FaultEffect {
+  return (schedule, host, { lasts, chance }) => {
+    const { impairments } = schedule.world.network;
+    impairments.set(host, draw(chance));
+    schedule.disturb(host, lasts);
+    schedule.after(lasts, () => impairments.delete(host));
+  };
+}
+
+/** A full outage. Sometimes the pod `master` returns without its volume, or does not return. */
+function stopAll(schedule: FaultSchedule, master: number, { lasts, chance }: Fault): void {
+  const { pods, setting } = schedule.world;
+  const { lost } = schedule.victims;
+  const isGraceful = chance < 0.4;
+  const random = detailsOf(chance, 'stop-all');
+  const fate = random.next();
+  // With `strict` the server that has every confirmed write is then unknown, and one of two servers is no majority.
+  const needsOperator = setting.policy.strict || setting.servers === 2;
+  for (const pod of pods) {
+    const awayMs = 500 + random.between(0, Math.min(lasts, 6000));
+    const isMaster = pod.host === master && pod.server !== undefined;
+    const volumeLost = isMaster && fate < 0.15 && setting.profile !== 'cache';
+    if (isGraceful) deletePod(schedule, pod.host, awayMs, volumeLost);
+    else if (isMaster && fate > 0.85) {
+      schedule.disturb(pod.host, Number.POSITIVE_INFINITY);
+      pod.killAll();
+      lost.add(pod.host);
+    } else {
+      pod.server?.end();
+      if (fate > 0.4) pod.volume.losePower();
+      killPod(schedule, pod.host, awayMs, volumeLost);
+    }
+    if (volumeLost || lost.has(pod.host)) schedule.needsOperator ||= needsOperator;
+  }
+}
+
+/** A rolling restart from the highest ordinal down. Each pod is deleted when the previous pod is healthy again. */
+function rollOut(schedule: FaultSchedule, ordinal: number): void {
+  if (ordinal < 0 || schedule.now > ROLLOUT_DEADLINE) return;
+  const poll = () => {
+    if (schedule.victims.isHealthy(ordinal)) rollOut(schedule, ordinal - 1);
+    else if (schedule.now < ROLLOUT_DEADLINE) schedule.after(500, poll);
+  };
+  deletePod(schedule, ordinal, 1000);
+  schedule.after(1500, poll);
+}

@@ -1,0 +1,118 @@
+import { drawSetting, type SettingOptions } from '../model/setting.js';
+import { type Note, World } from '../model/world.js';
+import { drawFaults } from '../random/faults.js';
+import { findHealthProblem } from '../random/health.js';
+import { FaultSchedule } from '../random/schedule.js';
+import { Victims } from '../random/victims.js';
+import { parseAction, type TimedAction } from './actions.js';
+import { type Load, settingOf } from './conditions.js';
+import { FaultTarget } from './fault-target.js';
+import { type Placement, placementOf } from './placement.js';
+import type { Shape } from './shape.js';
+
+type Listener = (at: number, note: Note) => void;
+
+export interface ScenarioRunProps {
+  readonly shape: Shape;
+  readonly seed: number;
+  readonly load: Load;
+  readonly acts: readonly TimedAction[];
+  /**
+   * When the clients go from a quarter of the write rate to the full rate, in milliseconds.
+   * @default - 1 s before the first act
+   */
+  readonly awakeAt?: number;
+  readonly listener?: Listener;
+}
+
+export interface ScheduleProps extends SettingOptions {
+  readonly seed: number;
+  readonly acts: readonly TimedAction[];
+  readonly listener?: Listener;
+}
+
+/** How long before the first act the clients start writing at the full rate, in milliseconds. */
+export const FULL_RATE_LEAD_MS = 1000;
+/** How long before a fault its `prepare` step runs, in milliseconds. */
+const PREPARE_LEAD_MS = 2000;
+
+interface Step {
+  readonly at: number;
+  readonly run: () => void;
+}
+
+/**
+ * A scenario in progress: a simulated world, and the acts to apply to it. Acts are applied only between events, so the
+ * same world, seed and acts give the same events regardless of how the run is stepped.
+ */
+export class ScenarioRun {
+  readonly target: FaultTarget;
+  private readonly victims: Victims;
+  private readonly steps: Step[];
+  private next = 0;
+
+  /** Creates a scenario for a given topology and load. */
+  static of({ shape, seed, load, acts, awakeAt, listener }: ScenarioRunProps): ScenarioRun {
+    const world = new World(settingOf(shape, seed, load), {}, listener);
+    return new ScenarioRun(
+      world,
+      shape.places,
+      acts,
+      awakeAt ?? Math.min(...acts.map(({ at }) => at)) - FULL_RATE_LEAD_MS,
+    );
+  }
+
+  /** Creates a scenario that replays a seed of `npm run simulate`, with its setting and fault schedule. */
+  static ofSchedule({ seed, acts, listener, ...choice }: ScheduleProps): ScenarioRun {
+    const setting = drawSetting(seed, choice);
+    const world = new World(setting, {}, listener);
+    new FaultSchedule(world, drawFaults(setting));
+    return new ScenarioRun(
+      world,
+      placementOf(setting.servers, setting.separateSentinels),
+      acts,
+      Number.POSITIVE_INFINITY,
+    );
+  }
+
+  private constructor(
+    readonly world: World,
+    readonly places: Placement,
+    acts: readonly TimedAction[],
+    awakeAt: number,
+  ) {
+    this.target = new FaultTarget(world, places);
+    this.victims = new Victims(world);
+    const { target } = this;
+    const wake = () => {
+      world.isQuiet = false;
+    };
+    this.steps = acts
+      .flatMap(({ at, act }): Step[] => {
+        const { prepare, inject } = parseAction(act);
+        const struck = { at, run: () => inject(target) };
+        return prepare ? [{ at: Math.max(0, at - PREPARE_LEAD_MS), run: () => prepare(target) }, struck] : [struck];
+      })
+      .concat({ at: Math.max(0, awakeAt), run: wake })
+      .sort((one, other) => one.at - other.at);
+    world.begin();
+  }
+
+  get now(): number {
+    return this.world.events.now;
+  }
+
+  /** Advances to `time`, applying the acts that are due. */
+  runTo(time: number): void {
+    for (let step = this.steps[this.next]; step !== undefined && step.at <= time; step = this.steps[++this.next]) {
+      this.world.events.runUntil(step.at);
+      step.run();
+    }
+    this.world.events.runUntil(time);
+  }
+
+  /** The reason why the topology is unhealthy, or an empty string. */
+  get broken(): string {
+    return findHealthProblem(this.world, this.victims);
+  }
+}

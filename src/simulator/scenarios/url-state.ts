@@ -1,0 +1,135 @@
+import type { FaultSeverity, ProfileName } from '../model/setting.js';
+import { parseAction, type TimedAction } from './actions.js';
+
+/** The state of the web simulator as stored in the URL fragment. It is enough to reproduce a run exactly. */
+export interface UrlState {
+  /** The profile. With `test`, it is drawn from the seed if omitted. */
+  readonly profile?: ProfileName;
+  /** The contents of a topology file, which take precedence over `profile`. */
+  readonly yaml?: string;
+  readonly seed: number;
+  readonly rate: number;
+  readonly confirmed: boolean;
+  readonly nodes?: number;
+  readonly zones?: number;
+  readonly acts: readonly TimedAction[];
+  /**
+   * When the clients start writing at the full rate, in milliseconds.
+   * @default - before the first moment that the page shows
+   */
+  readonly awake?: number;
+  /** The simulated time to show, in milliseconds. */
+  readonly time: number;
+  /**
+   * Replays this seed of `npm run simulate` with the given severity, or with the seed's own for `drawn`. Only `seed`,
+   * `profile` and `acts` then affect the run.
+   */
+  readonly test?: FaultSeverity | 'drawn';
+  readonly story?: string;
+}
+
+/** The time by which a new topology is healthy, in milliseconds. */
+export const HEALTHY_AT_MS = 8000;
+export const DEFAULT_URL_STATE: UrlState = {
+  profile: 'strict',
+  seed: 1,
+  rate: 200,
+  confirmed: false,
+  acts: [],
+  time: HEALTHY_AT_MS,
+};
+
+const PROFILES: readonly string[] = ['strict', 'durable', 'default', 'cache'];
+const SEVERITIES: readonly string[] = ['few', 'many', 'beyond', 'drawn'];
+const MAX_RATE = 2000;
+/** The longest simulated time in the web simulator, in milliseconds. Longer runs would take too long to replay. */
+export const MAX_SIMULATED_MS = 600_000;
+
+/** Serializes the state as a URL fragment, without the `#`. */
+export function formatUrlState(address: UrlState): string {
+  const { profile, yaml, seed, rate, confirmed, nodes, zones, acts, awake, time, test, story } = address;
+  const parameters = [
+    ...(profile === undefined ? [] : [`profile=${profile}`]),
+    `seed=${seed}`,
+    ...(test === undefined ? [] : [`test=${test}`]),
+    ...(rate === DEFAULT_URL_STATE.rate ? [] : [`load=${rate}`]),
+    ...(confirmed ? ['confirmed=yes'] : []),
+    ...(nodes === undefined ? [] : [`nodes=${nodes}`]),
+    ...(zones === undefined ? [] : [`zones=${zones}`]),
+    ...(acts.length === 0 ? [] : [`faults=${acts.map(({ act, at }) => `${act}@${at}`).join(',')}`]),
+    ...(awake === undefined ? [] : [`awake=${awake}`]),
+    `t=${Math.round(time)}`,
+    ...(story === undefined ? [] : [`story=${story}`]),
+    ...(yaml === undefined ? [] : [`yaml=${encodeURIComponent(yaml)}`]),
+  ];
+  return parameters.join('&');
+}
+
+/** Parses a URL fragment. Invalid values fall back to their defaults and are reported in `problems`. */
+export function parseUrlState(hash: string): { address: UrlState; problems: string[] } {
+  const problems: string[] = [];
+  const parameters = new Map<string, string>();
+  for (const parameter of hash.replace(/^#/, '').split('&')) {
+    const [, name = '', value = ''] = /^([^=]*)=?(.*)$/s.exec(parameter) ?? [];
+    if (name !== '') parameters.set(name, value);
+  }
+  const number = (name: string, min: number, max: number): number | undefined => {
+    const value = parameters.get(name);
+    if (value === undefined) return undefined;
+    if (/^\d{1,9}$/.test(value) && Number(value) >= min && Number(value) <= max) return Number(value);
+    problems.push(`'${name}' must be a whole number from ${min} to ${max}, got '${value}'`);
+    return undefined;
+  };
+  const oneOf = (name: string, allowed: readonly string[]): string | undefined => {
+    const value = parameters.get(name);
+    if (value === undefined || allowed.includes(value)) return value;
+    problems.push(`'${name}' must be ${allowed.join(', ')}, got '${value}'`);
+    return undefined;
+  };
+  const test = oneOf('test', SEVERITIES) as UrlState['test'];
+  const address: UrlState = {
+    profile: (oneOf('profile', PROFILES) as ProfileName | undefined) ?? (test ? undefined : DEFAULT_URL_STATE.profile),
+    seed: number('seed', 0, 999_999_999) ?? DEFAULT_URL_STATE.seed,
+    rate: number('load', 1, MAX_RATE) ?? DEFAULT_URL_STATE.rate,
+    confirmed: oneOf('confirmed', ['yes', 'no']) === 'yes',
+    nodes: number('nodes', 1, 99),
+    zones: number('zones', 1, 26),
+    acts: parseActions(parameters.get('faults') ?? '', problems),
+    awake: number('awake', 0, MAX_SIMULATED_MS),
+    time: number('t', 0, MAX_SIMULATED_MS) ?? DEFAULT_URL_STATE.time,
+    test,
+    story: parameters.get('story'),
+    yaml: decoded('yaml', parameters.get('yaml'), problems),
+  };
+  return { address, problems };
+}
+
+function parseActions(text: string, problems: string[]): TimedAction[] {
+  if (text === '') return [];
+  return text.split(',').flatMap((encoded) => {
+    const text = decoded('faults', encoded, problems);
+    if (text === undefined) return [];
+    const [, act = '', at = ''] = /^(.+)@(\d{1,9})$/.exec(text) ?? [];
+    if (act === '' || Number(at) > MAX_SIMULATED_MS) {
+      problems.push(`'faults' must be a comma-separated list of FAULT@MS, got '${text}'`);
+      return [];
+    }
+    try {
+      parseAction(act);
+    } catch (error) {
+      problems.push((error as Error).message);
+      return [];
+    }
+    return [{ act, at: Number(at) }];
+  });
+}
+
+function decoded(name: string, text: string | undefined, problems: string[]): string | undefined {
+  if (text === undefined) return undefined;
+  try {
+    return decodeURIComponent(text);
+  } catch {
+    problems.push(`'${name}' is not percent-encoded, got '${text}'`);
+    return undefined;
+  }
+}

@@ -1,0 +1,43 @@
+import type { InteractiveSession } from '../scenarios/session.js';
+import { h, section } from './dom.js';
+
+/** The maximum number of log entries shown. */
+const MAX_ENTRIES = 200;
+
+/** The event log on the page, newest entry first. */
+export class EventLog {
+  /** Each agent's latest log message. */
+  readonly entries = new Map<string, string>();
+  private readonly list = h('ol', {
+    class: 'events',
+    tabindex: 0,
+    'aria-label': 'Events, newest first',
+  });
+  readonly root = section('events', 'Events', this.list);
+  private shown = 0;
+
+  /** Clears the log before a replay. */
+  clear(): void {
+    this.shown = 0;
+    this.entries.clear();
+    this.list.replaceChildren();
+  }
+
+  /** Adds the entries that are not shown yet. */
+  show({ notes }: InteractiveSession): void {
+    if (notes.length === this.shown) return;
+    const fresh = notes.slice(this.shown);
+    this.shown = notes.length;
+    for (const {
+      note: [who, what],
+    } of fresh) {
+      if (who.startsWith('agent-')) this.entries.set(who, what);
+    }
+    const items = fresh.slice(-MAX_ENTRIES).map(({ at, note: [who, what] }) => {
+      const isFault = who === 'FAULT' || who === 'VIOLATION';
+      return h('li', { class: isFault ? 'fault' : '' }, `${(at / 1000).toFixed(3)} ${who}: ${what}`);
+    });
+    this.list.prepend(...items.reverse());
+    while (this.list.childElementCount > MAX_ENTRIES) this.list.lastElementChild?.remove();
+  }
+}

@@ -1,0 +1,102 @@
+import { connect, type Socket } from 'node:net';
+import { setTimeout as sleep } from 'node:timers/promises';
+import { expect, it } from 'vitest';
+import { Profile } from '../../../src/constructs/topology/profile.js';
+import { timesLogged } from './support/agent.js';
+import { ALL, fill, kept } from './support/data.js';
+import { acknowledged, masterTerms } from './support/master-terms.js';
+import { healthyRehearsal, rehearsed } from './support/rehearsed.js';
+import { addToConfiguration } from './support/volume.js';
+
+it('moves the master at most twice in a rolling restart, and loses nothing', async () => {
+  const { rehearsal } = await healthyRehearsal({ profile: Profile.STRICT });
+  const writer = rehearsal.writer();
+  await acknowledged(rehearsal, writer, 100);
+  // A StatefulSet replaces its pods in reverse order.
+  for (const pod of [...rehearsal.servers].reverse()) {
+    await rehearsal.replacePod(pod);
+    await rehearsal.healthy();
+  }
+  await acknowledged(rehearsal, writer, 100);
+  expect(await writer.report()).toMatchObject({ lost: 0 });
+  expect(masterTerms(writer.acks).length).toBeLessThanOrEqual(3);
+}, 120_000);
+
+it('switches over even if the master has reached maxclients', { tags: 'long' }, async () => {
+  const rehearsal = await rehearsed();
+  rehearsal.start();
+  // The limit leaves room for the agent, the replicas and the Sentinels. The test fills the remaining slots.
+  for (const pod of rehearsal.servers) addToConfiguration(rehearsal, pod, 'maxclients 60');
+  const master = await rehearsal.healthy();
+  await fill(rehearsal, master);
+  const fillers = await Promise.all(
+    Array.from({ length: 80 }, () => filler(rehearsal.sites.addressOf(master), rehearsal.sites.redisPort)),
+  );
+  const refused = await rehearsal.view.redis(master, 'PING').catch((error: Error) => error.message);
+  expect(refused).toContain('max number of clients');
+  await rehearsal.replacePod(master);
+  for (const socket of fillers) socket.destroy();
+  const heir = await rehearsal.healthy();
+  expect(heir).not.toBe(master);
+  expect(timesLogged(rehearsal, master, 'handed-over')).toBe(1);
+  expect(await kept(rehearsal, heir)).toBe(ALL);
+});
+
+it('stops a replica as soon as it has written its initial AOF, without a switchover', {
+  tags: 'long',
+}, async () => {
+  const { rehearsal, master } = await healthyRehearsal();
+  await fill(rehearsal, master);
+  const replica = rehearsal.servers.find((pod) => pod !== master) ?? '';
+  // Start an initial AOF write, as after a full sync, that takes 3 s (100 keys at 30 ms). Redis refuses SIGTERM during
+  // it.
+  await rehearsal.view.redis(replica, 'CONFIG', 'SET', 'rdb-key-save-delay', '30000');
+  await rehearsal.view.redis(replica, 'CONFIG', 'SET', 'appendonly', 'no');
+  await rehearsal.view.redis(replica, 'CONFIG', 'SET', 'appendonly', 'yes');
+  const started = performance.now();
+  await rehearsal.deletePod(replica);
+  expect(rehearsal.log(replica, 'redis')).toContain("Writing initial AOF, can't exit");
+  // The pod must not need its whole grace period of 60 s.
+  expect(performance.now() - started).toBeLessThan(30_000);
+  expect(await rehearsal.view.role(master)).toBe('master');
+  expect(timesLogged(rehearsal, replica, 'hand-over from=')).toBe(0);
+  rehearsal.start([replica]);
+  expect(await rehearsal.healthy()).toBe(master);
+  expect(await kept(rehearsal, ...rehearsal.servers)).toBe(ALL);
+});
+
+it('waits for lagging replicas despite repeated SIGTERMs, and logs that no replica can take over', {
+  tags: 'long',
+}, async () => {
+  const { rehearsal, master } = await healthyRehearsal();
+  const replicas = rehearsal.servers.filter((pod) => pod !== master);
+  for (const pod of replicas) rehearsal.killServer(pod, 'SIGSTOP');
+  // The value is much larger than the socket buffers, so the replicas can receive it only while the master is running.
+  const size = 32_000_000;
+  const script = "redis.call('SET', 'late', string.rep('x', ARGV[1]))";
+  // The request can time out on a busy machine.
+  await rehearsal.view.redis(master, 'EVAL', script, '0', String(size)).catch(() => undefined);
+  await rehearsal.until(async () => (await rehearsal.view.redis(master, 'STRLEN', 'late')) === size, 'not written');
+  // Count only later events. On a slow machine, creating the value blocks the server for more than 3 s.
+  const consideredDown = () =>
+    rehearsal.servers.map((pod) => rehearsal.log(pod, 'sentinel').split('+sdown master').length - 1);
+  const before = consideredDown();
+  const gone = rehearsal.deletePod(master);
+  await rehearsal.until(() => timesLogged(rehearsal, master, 'no-heir') > 0, 'it hands over');
+  // The launcher repeats SIGTERM every second. Meanwhile, the Sentinels could mark the master as down after 3 s,
+  // because the write pause blocks their PUBLISH.
+  await sleep(7000);
+  expect(consideredDown()).toEqual(before);
+  for (const pod of replicas) rehearsal.killServer(pod, 'SIGCONT');
+  await gone;
+  for (const pod of replicas) expect(await rehearsal.view.redis(pod, 'STRLEN', 'late')).toBe(size);
+});
+
+/** Opens an idle connection that occupies a client slot. */
+function filler(host: string, port: number): Promise<Socket> {
+  return new Promise((resolve) => {
+    const socket = connect(port, host);
+    socket.on('error', () => {});
+    socket.on('connect', () => resolve(socket));
+  });
+}

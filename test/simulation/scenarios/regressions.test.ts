@@ -1,0 +1,271 @@
+import { describe, expect, it } from 'vitest';
+import type { Sentinel } from '../../../src/simulator/model/sentinel.js';
+import { drawSetting } from '../../../src/simulator/model/setting.js';
+import type { Fault } from '../../../src/simulator/random/faults.js';
+import { runSeed } from '../../../src/simulator/random/run.js';
+import { share } from '../../support/long.js';
+import { SimulatedTopology } from '../support/simulated-topology.js';
+
+/**
+ * These are regression tests for bugs that random schedules found. Each runs with several seeds, which vary the timing.
+ */
+const SEEDS = Array.from({ length: share(40) }, (_, index) => index + 1);
+
+function expectNothingLost(topology: SimulatedTopology): void {
+  const story = topology.lines.join('\n');
+  expect(topology.violations, story).toEqual([]);
+  if (topology.master) expect(topology.lost.confirmed, story).toBe(0);
+}
+
+describe('the first start', () => {
+  it('causes no failover, regardless of which member connects to the master first', () => {
+    for (const seed of SEEDS) {
+      const topology = new SimulatedTopology(seed, { profile: 'cache' });
+      topology.run(15_000);
+      expect(topology.failovers, topology.lines.join('\n')).toBe(0);
+    }
+  });
+});
+
+describe('a replica', () => {
+  it('that returns from a partition after the master has crashed is not promoted instead of the in-sync replica', () => {
+    for (const seed of SEEDS) {
+      const topology = SimulatedTopology.healthy(seed, { profile: 'strict' });
+      topology.isolate(1, 12_000);
+      topology.run(6000);
+      topology.crash(0);
+      topology.run(20_000);
+      expectNothingLost(topology);
+    }
+  });
+
+  it('that was killed during a partition is in sync again within 15 s, whichever stage its sync had reached', () => {
+    for (const seed of SEEDS) {
+      for (const ms of [3300, 4300, 5300, 6300]) {
+        const topology = SimulatedTopology.healthy(seed, { profile: 'strict' }, { copyMs: 500, loadMs: 300 });
+        topology.killPod(1, 600);
+        topology.until('it starts', () => topology.server(1).alive);
+        topology.isolate(1, ms);
+        topology.run(2500);
+        topology.kill(1);
+        topology.run(ms - 2500);
+        expect(topology.becomesHealthy(), topology.lines.join('\n')).toBeLessThan(15_000);
+      }
+    }
+  });
+
+  // A replica that reaches no other member cannot know whether it is isolated or the last survivor.
+  it.each(['strict', 'default'] as const)(
+    'that was isolated is not promoted instead of the replica that stayed connected (%s)',
+    (profile) => {
+      // Without the fix, a returning Sentinel promoted its local replica with these seeds.
+      for (const seed of [13, 17, 19, 20, 23, 29, 41, 48]) {
+        for (let ms = 1000; ms < 12_000; ms += 1100) {
+          const scene = SimulatedTopology.healthy(seed, { profile });
+          scene.isolate(1, 12_000);
+          scene.run(ms);
+          scene.crash(0);
+          scene.run(52_000 - ms);
+          expect(scene.master, scene.lines.join('\n')).toBeDefined();
+          expectNothingLost(scene);
+        }
+      }
+    },
+  );
+});
+
+describe('a master', () => {
+  // The replicas reconnected to the old master before they learned of the new one, and confirmed writes that were then
+  // lost.
+  it('that is isolated for the duration of an election while its agent hangs loses no confirmed write', () => {
+    const chance = 0.5;
+    const faults: Fault[] = [
+      { at: 22_579, kind: 'isolate-node', victim: 'master', lasts: 2998, chance },
+      { at: 23_177, kind: 'hang-agent', victim: 'master', lasts: 3104, chance },
+    ];
+    // These seeds lost confirmed writes when the Sentinels ran the failover themselves.
+    for (const seed of [700_013, 700_014, 700_022, 700_041, 700_043, 700_049, 700_056]) {
+      const setting = { ...drawSetting(436, { profile: 'strict', severity: 'many' }), seed };
+      expect(runSeed(seed, { setting, faults }).violations).toEqual([]);
+    }
+  });
+
+  // This happens if the storage network fails too. Confirmations are then late, and the fence used to ignore late ones.
+  it('that is isolated while its disk is slow accepts no write after the new master has', () => {
+    // Without the fix, the old master accepted writes with these seeds.
+    for (const seed of [202, 312, 351, 367, 417, 427, 516, 548]) {
+      const isolatedAt = 20_000 + ((seed * 7919) % 9000);
+      const faults: Fault[] = [
+        { kind: 'slow-disk', victim: 'master', at: 14_730, lasts: 16_926, chance: (seed * 0.618034) % 1 },
+        { kind: 'isolate-node', victim: 'master', at: isolatedAt, lasts: 40_000, chance: (seed * 0.31415926) % 1 },
+      ];
+      expect(runSeed(seed, { severity: 'many', profile: 'strict', faults }).violations, `${seed}`).toEqual([]);
+    }
+  });
+
+  it('whose agent hangs during a partition does not resume writes before the replicas have moved to the new master', () => {
+    // When a pause lasted only 3 s, these seeds lost confirmed writes.
+    for (const seed of [4, 19, 41, 57]) {
+      const chance = (seed * 0.31415926) % 1;
+      const faults: Fault[] = [
+        { kind: 'isolate-node', victim: 'master', at: 22_000, lasts: 3000, chance },
+        { kind: 'hang-agent', victim: 'master', at: 22_800, lasts: 3500, chance },
+      ];
+      expect(runSeed(seed, { severity: 'many', profile: 'strict', faults }).violations, `${seed}`).toEqual([]);
+    }
+  });
+
+  it('whose partition has healed does not resume writes while a new master is being elected', () => {
+    for (const seed of SEEDS) {
+      for (let ms = 2800; ms <= 3700; ms += 100) {
+        const topology = SimulatedTopology.healthy(
+          seed,
+          { profile: 'strict' },
+          { writers: 4, writeEveryMs: 60, waitShare: 1 },
+        );
+        topology.isolate(0, ms);
+        topology.run(ms);
+        topology.becomesHealthy();
+        expectNothingLost(topology);
+      }
+    }
+  });
+});
+
+describe('a client that can reach both sides of a partition', () => {
+  // Without the fix, the client stays on a master that rejects its writes until the partition heals.
+  it.each(['strict', 'default'] as const)('moves to the master on the majority side within 10 s (%s)', (profile) => {
+    for (const seed of SEEDS.slice(0, 8)) {
+      const topology = SimulatedTopology.healthy(seed, { profile }, { writers: 2, waitShare: 0 });
+      const others = [topology.server(1), topology.server(2)];
+      topology.cutFromOthers(0, 40_000);
+      const { writers } = topology.world;
+      const haveMoved = () => writers.every(({ writesTo }) => writesTo && others.includes(writesTo));
+      topology.until('all clients have moved', haveMoved, 10_000);
+      topology.run(60_000);
+      topology.becomesHealthy();
+      expectNothingLost(topology);
+    }
+  });
+});
+
+describe('a Sentinel', () => {
+  it('that lost its state does not adopt the old master with the new epoch from a Sentinel that is running a failover', () => {
+    for (const seed of SEEDS) {
+      const topology = SimulatedTopology.healthy(seed, { profile: 'default' });
+      for (const ordinal of [1, 2]) topology.pod(ordinal).killAgent();
+      topology.killPod(0, 500);
+      topology.pod(0).loseVolume();
+      for (let round = 0; round < 10; round++) {
+        topology.run(400);
+        for (const ordinal of [1, 2]) topology.pod(ordinal).killAgent();
+      }
+      topology.run(40_000);
+      expectNothingLost(topology);
+    }
+  });
+
+  it('whose start was delayed does not reintroduce an epoch that all other Sentinels have lost', () => {
+    for (const seed of SEEDS) {
+      const topology = SimulatedTopology.healthy(seed, { profile: 'cache' });
+      topology.kill(0);
+      topology.becomesHealthy();
+      topology.killPod(0, 600);
+      topology.killPod(2, 900);
+      topology.run(2200);
+      topology.killPod(1, 900);
+      topology.run(50_000);
+      expect(
+        topology.violations.filter((invariant) => invariant !== 'an empty server became master'),
+        topology.lines.join('\n'),
+      ).toEqual([]);
+    }
+  });
+});
+
+describe.each(['strict', 'default', 'cache'] as const)(
+  'Sentinels that report two masters in one epoch (%s)',
+  (profile) => {
+    it.each<[string, readonly number[], readonly number[]]>([
+      ['one of three disagrees', [0, 1, 2], [2]],
+      ["the master's local Sentinel disagrees", [0, 1, 2], [0]],
+      ['two disagree and the third is down', [0, 1], [1]],
+    ])('converge without a failover, and can fail over afterwards: %s', (_, there, astray) => {
+      for (const seed of SEEDS) {
+        const topology = SimulatedTopology.healthy(seed, { profile });
+        const sentinels = there.map((ordinal) => topology.pod(ordinal).sentinel as Sentinel);
+        if (!there.includes(2)) topology.crash(2);
+        topology.run(5000);
+        const epoch = (sentinels[0] as Sentinel).configEpoch + 1;
+        for (const [ordinal, sentinel] of sentinels.entries()) {
+          const master = topology.server(astray.includes(ordinal) ? 1 : 0);
+          sentinel.processHello({ currentEpoch: epoch, master, configEpoch: epoch });
+        }
+        topology.run(20_000);
+        topology.becomesHealthy(undefined, there.includes(2) ? [] : [2]);
+        expect(topology.failovers, topology.lines.join('\n')).toBe(0);
+        expect(topology.logged('settled-disagreement'), topology.lines.join('\n')).toBe(1);
+        if (there.includes(2)) {
+          topology.kill(0);
+          expect(topology.writesResume(), topology.lines.join('\n')).toBeLessThan(1000);
+          topology.becomesHealthy();
+        }
+        // The test itself creates two masters in one epoch.
+        expect(topology.violations.filter((invariant) => invariant !== 'two masters in one epoch')).toEqual([]);
+        expect(topology.lost.confirmed).toBe(0);
+      }
+    });
+  },
+);
+
+describe('an agent', () => {
+  it('that stalls after the promotion in a switchover does not cause a second promotion', () => {
+    expect(runSeed(100_138, { severity: 'many' }).violations).toEqual([]);
+  });
+});
+
+// The first six seeds no longer reproduce their bugs, because the model now drops traffic to deleted pods. Those bugs
+// are covered by the candidacy, hang and sentinel tests in test/unit/programs/agent/decide, and by network.test.ts.
+describe('regression schedules', () => {
+  it.each([
+    ['a candidate ran next to a server that had just been promoted', 1_006_291, 'few'],
+    ['a candidate ran next to a server that had just been promoted, in another profile', 1_010_281, 'many'],
+    ['an agent stalled together with its server', 1_001_248, 'many'],
+    ['an agent stalled and then decided before reading its sockets', 1_017_560, 'many'],
+    ['Sentinels restarted without their files while the master was down', 1_014_140, 'many'],
+    ['a command was still in flight from a deleted pod', 1_000_346, 'many'],
+    ['a server stalled and then waited for a slow disk', 1_032_795, 'many'],
+    ['a replica did not notice that its master restarted during the full sync', 1_064_864, 'many'],
+    ['Sentinels hung on a connection to a master whose pod had been deleted', 1_061_479, 'few'],
+    ['a fence was lifted just as the Sentinels marked the master as down', 1_075_204, 'few'],
+    ['a fence was lifted on the evidence of replicas only, during a failover', 1_067_100, 'many'],
+    ['an agent was killed just after it started its Sentinel', 1_077_683, 'many'],
+    ['a master with appendfsync everysec lost its first second of writes in a power failure', 1_133_737, 'many'],
+  ] as const)('no violation: %s', (_, seed, severity) => {
+    expect(runSeed(seed, { severity }).violations).toEqual([]);
+  });
+});
+
+describe('regression schedules with node loss detection', () => {
+  it.each([
+    ['a pod started while a password change was being rolled back', 2_012_818, 'many'],
+    ['packets held by a partition overtook a retransmitted packet', 2_072_660, 'many'],
+    ['a master with a slow disk never replied to commands that a pause had blocked', 2_085_489, 'few'],
+    ['an expired certificate caused repeated failovers until only a stale replica was left', 2_110_555, 'many'],
+    ['a server hung while it was still waiting for a slow disk', 2_120_520, 'many'],
+    ['the agent that was elected second demoted the server that the first had promoted', 2_150_879, 'many'],
+    ['Sentinels replaced a master with an expired certificate that replicas still confirmed', 2_184_211, 'many'],
+  ] as const)('no violation: %s', (_, seed, severity) => {
+    expect(runSeed(seed, { severity, detectNodeLoss: true }).violations).toEqual([]);
+  });
+});
+
+describe('regression schedules in which an expired certificate lost confirmed writes in the strict profile', () => {
+  it.each([
+    ['Sentinels promoted a replica that had never connected to the new master', 5_086_916, false],
+    ['Sentinels promoted a replica that had never connected to the new master, after two failovers', 4_153_235, true],
+    ['the model delayed hello messages on a connection that was opened after the partition', 4_075_149, true],
+  ] as const)('no violation: %s', (_, seed, detectNodeLoss) => {
+    expect(runSeed(seed, { profile: 'strict', severity: 'many', detectNodeLoss }).violations).toEqual([]);
+  });
+});

@@ -1,0 +1,28 @@
+import { mkdirSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { onTestFinished } from 'vitest';
+import type { Rehearsal } from '../../src/cli/rehearse/rehearsal.js';
+
+/** The number of lines of each log that are printed after a failure. */
+const LOG_TAIL_LINES = 60;
+
+/**
+ * Closes the rehearsal when the test finishes. If the test failed, prints the end of each log, and saves the full logs
+ * in the folder FAILED_LOGS if that variable is set.
+ */
+export function closeAfterTest(rehearsal: Rehearsal): void {
+  onTestFinished(async ({ task }) => {
+    if (task.result?.state === 'fail') {
+      console.error(rehearsal.tails(LOG_TAIL_LINES));
+      keep(task.name, rehearsal.tails(Number.POSITIVE_INFINITY));
+    }
+    await rehearsal.close();
+  });
+}
+
+function keep(test: string, logs: string): void {
+  const folder = process.env.FAILED_LOGS;
+  if (!folder) return;
+  mkdirSync(folder, { recursive: true });
+  writeFileSync(join(folder, `${test.replaceAll(/[^\w.-]+/g, '-').slice(0, 120)}.log`), logs);
+}

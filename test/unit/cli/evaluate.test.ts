@@ -1,0 +1,499 @@
+import { expect, test } from 'vitest';
+import type { Pod } from '../../../src/cli/shared/kubernetes.js';
+import { evaluate } from '../../../src/cli/status/evaluate.js';
+import { described, podProblem } from '../../../src/cli/status/pod-problem.js';
+import { evaluationText } from '../../../src/cli/status/table.js';
+import { parseAgentStatus } from '../../../src/contract/agent-status.js';
+import type { Verdict } from '../../../src/contract/verification.js';
+import { ADDRESSES, type Deviation, observed, statusOf } from './support/observed.js';
+
+const [, SECOND = ''] = ADDRESSES;
+const known = (ordinal: number, deviation: Deviation = {}) => statusOf(ordinal, deviation).known as never;
+
+test('a healthy topology has no findings and complete table rows', () => {
+  const { verdict, master, servers, sentinels, findings, waiting } = evaluate(observed());
+  expect({ verdict, master, findings, waiting }).toEqual({
+    verdict: 'healthy',
+    master: 'cache-0',
+    findings: [],
+    waiting: [],
+  });
+  expect(servers).toMatchObject([
+    { pod: 'cache-0', role: 'master', offset: 5000, node: 'n0' },
+    { pod: 'cache-1', role: 'replica', offset: 4900, behind: 100, lagMs: 0, link: 'up', priority: 100 },
+    { pod: 'cache-2', role: 'replica' },
+  ]);
+  expect(sentinels).toEqual([0, 1, 2].map((i) => ({ pod: `cache-${i}`, names: 'cache-0', epoch: 4, flags: [] })));
+});
+
+test('an outdated version is a warning and does not change the verdict', () => {
+  const image = 'docker.io/library/redis:8.2.2';
+  const evaluation = evaluate(observed({ images: [image, image, 'docker.io/library/node:24'] }));
+  expect(evaluation).toMatchObject({
+    verdict: 'healthy',
+    findings: [{ kind: 'warning', fix: expect.stringContaining('or newer') }],
+  });
+  expect(evaluationText(evaluation)).toContain('warning  redis 8.2.2 is out of date: ');
+});
+
+/** A title, the deviation from a healthy topology, and the expected verdict and findings. */
+const CASES: [string, Deviation, Verdict, string[]][] = [
+  [
+    'a replica without a link',
+    { servers: { 1: { linkUp: false } } },
+    'unhealthy',
+    ['Replica cache-1 is not connected to cache-0.'],
+  ],
+  [
+    'a full sync',
+    { servers: { 1: { syncing: true, linkUp: false } } },
+    'unhealthy',
+    ['Replica cache-1 is receiving a full sync.'],
+  ],
+  [
+    'a replica of another server',
+    { servers: { 2: { master: SECOND } } },
+    'unhealthy',
+    ['Replica cache-2 replicates from cache-1 instead of cache-0.'],
+  ],
+  [
+    'a replica that cannot be promoted',
+    { servers: { 2: { priority: 0 } } },
+    'unhealthy',
+    ['Replica cache-2 cannot be promoted yet (priority 0).'],
+  ],
+  [
+    'lagging replicas',
+    {
+      servers: {
+        0: { replicas: ADDRESSES.slice(1).map((address) => ({ address, offset: 1, lagMs: 4000, online: true })) },
+      },
+    },
+    'unhealthy',
+    [
+      'Replica cache-1 lags by 4 s. The limit is 3 s.',
+      'Replica cache-2 lags by 4 s. The limit is 3 s.',
+      'The master refuses writes with NOREPLICAS: 0 replicas are in sync, and it needs 1.',
+    ],
+  ],
+  [
+    'an expiring certificate with an invalid replacement',
+    {
+      agents: {
+        0: { certificate: { expires: '2027-01-02T03:04:05.000Z', days: 3.4, why: 'in use' } },
+        1: {
+          certificate: {
+            expires: '2027-01-02T03:04:05.000Z',
+            days: 3.4,
+            ignored: 'tls.key has a passphrase',
+            why: 'in use',
+          },
+        },
+        2: { certificate: { expires: '2027-03-02T03:04:05.000Z', days: 62, why: 'in use' } },
+      },
+    },
+    'unhealthy',
+    [
+      'The certificate of cache-0, cache-1 expires in 3.4 days, on 2027-01-02.',
+      'The certificate of cache-1 was not replaced, because the new one in the Secret is invalid: tls.key has a passphrase.',
+    ],
+  ],
+  [
+    'an unfinished TLS transition',
+    { agents: { 0: { transition: 'accept' }, 1: { transition: 'prefer' }, 2: { transition: 'prefer' } } },
+    'unhealthy',
+    [
+      'Plain text is still accepted by cache-0 (tls.transition: accept).',
+      'Plain text is still accepted by cache-1, cache-2 (tls.transition: prefer).',
+    ],
+  ],
+  [
+    'clock skew',
+    { agents: { 0: { clockAheadMs: -3 }, 1: { clockAheadMs: 300_000 }, 2: { clockAheadMs: -2000 } } },
+    'unhealthy',
+    [
+      'The clock of cache-1 is 300.0 s ahead of the other servers.',
+      'The clock of cache-2 is 2.0 s behind the other servers.',
+    ],
+  ],
+  [
+    'a memory limit that was lowered',
+    {
+      agents: {
+        0: { memoryLimit: { limit: 2 ** 30, planned: 2 ** 30, isLowered: false } },
+        1: { memoryLimit: { limit: 2 ** 29, planned: 2 ** 30, isLowered: true } },
+      },
+    },
+    'unhealthy',
+    ['The memory limit of cache-1 was lowered from 1024Mi to 512Mi, so its next fork may be OOM-killed.'],
+  ],
+  [
+    'a setting that the agent has restored',
+    { agents: { 1: { settingChanges: [{ setting: 'quorum', found: '1', expected: '2', isRestored: true }] } } },
+    'healthy',
+    ['a client changed quorum to 1 in cache-1, and the agent restored 2'],
+  ],
+  [
+    'a setting that the agent has not restored',
+    { agents: { 1: { settingChanges: [{ setting: 'quorum', found: '1', expected: '2', isRestored: false }] } } },
+    'unhealthy',
+    ['quorum is 1 instead of 2 in cache-1, so the guarantees do not apply'],
+  ],
+  [
+    'a certificate that is not about to expire',
+    { agents: { 0: { certificate: { expires: '2027-03-02T03:04:05.000Z', days: 62, why: 'in use' } } } },
+    'healthy',
+    [],
+  ],
+  [
+    'a Sentinel whose certificate only its own agent accepts',
+    { untrusted: { sentinel: 2 } },
+    'unhealthy',
+    ["The Sentinel of cache-2 and the agents of cache-0, cache-1 reject each other's certificates."],
+  ],
+  [
+    'a server whose certificate the others do not accept',
+    { untrusted: { server: 1 }, there: 2 },
+    'unhealthy',
+    [
+      'StatefulSet cache has not created the pod cache-2.',
+      "The server of cache-1 and the agent of cache-0 reject each other's certificates.",
+    ],
+  ],
+  [
+    'a server with recent and old client disconnections',
+    {
+      agents: {
+        0: {
+          known: {
+            ...statusOf(0).known,
+            now: 1_000_000,
+            clientsDisconnected: {
+              'maxmemory-clients': { count: 3, at: 50_000 },
+              'client-output-buffer-limit': { count: 1, at: 900_000 },
+              maxclients: { count: 7 },
+            },
+          } as never,
+        },
+      },
+    },
+    'unhealthy',
+    [
+      'The server of cache-0 has disconnected or rejected clients in the last 2 min because of client-output-buffer-limit.',
+    ],
+  ],
+  ['no replicas if none is required', { minReplicas: 0, servers: { 0: { replicas: [] } } }, 'healthy', []],
+  ['a server that does not reply', { servers: { 1: null } }, 'unhealthy', ['The server of cache-1 is down.']],
+  [
+    'no master',
+    { servers: { 0: { role: 'replica', priority: 100, linkUp: false } } },
+    'unhealthy',
+    ['There is no master.', 'Replica cache-0 is not connected to any master.'],
+  ],
+  [
+    'split brain',
+    { servers: { 1: { role: 'master' } } },
+    'unhealthy',
+    ['Split brain: cache-0 and cache-1 are both masters.'],
+  ],
+  [
+    'a Sentinel that reports another master',
+    { sentinels: { 2: { master: SECOND } } },
+    'unhealthy',
+    ['The Sentinel of cache-2 reports cache-1 as the master instead of cache-0.'],
+  ],
+  [
+    'a Sentinel that does not reply',
+    { sentinels: { 2: null } },
+    'unhealthy',
+    ['The Sentinel of cache-2 does not reply.'],
+  ],
+  [
+    'a master considered down',
+    { sentinels: { 0: { subjectivelyDown: true } } },
+    'unhealthy',
+    ['The Sentinel of cache-0 reports the master cache-0 as down.'],
+  ],
+  [
+    'a failover in progress',
+    { sentinels: { 1: { objectivelyDown: true, failoverInProgress: true } } },
+    'unhealthy',
+    ['The Sentinel of cache-1 reports the master cache-0 as down by quorum and failing over.'],
+  ],
+  [
+    'a fenced master',
+    { agents: { 0: { fenced: true } } },
+    'unhealthy',
+    ['Writes on cache-0 are paused, because it cannot reach its replicas or the Sentinels.'],
+  ],
+  [
+    'a switchover',
+    { agents: { 0: { isSwitchingOver: true } } },
+    'unhealthy',
+    ['A switchover from cache-0 is in progress.'],
+  ],
+  ['a finished switchover', { agents: { 0: { isSwitchingOver: false } } }, 'healthy', []],
+  [
+    'a candidate for promotion',
+    { agents: { 1: { isCandidate: true } } },
+    'unhealthy',
+    ['cache-1 has no master and is a candidate for promotion.'],
+  ],
+  [
+    'a server that is waiting to start',
+    { agents: { 1: { waiting: { server: { reason: 'no master is named', since: 88_000 } } } } },
+    'unhealthy',
+    ['The server of cache-1 has waited for 12 s: no master is named.'],
+  ],
+  [
+    'an agent that waits for its password',
+    { agents: { 1: { known: undefined, waiting: { agent: { reason: 'there is no password', since: 0 } } } } },
+    'unhealthy',
+    ['The agent of cache-1 is waiting: there is no password.'],
+  ],
+  [
+    'an agent that is starting',
+    { agents: { 1: { known: undefined } } },
+    'unknown',
+    ['The agent of cache-1 is starting.'],
+  ],
+  [
+    'an unresponsive agent whose server other agents can reach',
+    { agents: { 1: null } },
+    'unknown',
+    ['The agent of cache-1 did not report its status: no answer in 4 s.'],
+  ],
+  [
+    'a pod that is missing',
+    { there: 2, servers: { 2: null }, sentinels: { 2: null } },
+    'unhealthy',
+    ['StatefulSet cache has not created the pod cache-2.'],
+  ],
+  [
+    'an unschedulable pod',
+    { pods: { 2: { ready: false, problem: { kind: 'without-node', why: '0/2 nodes are available' } } } },
+    'unhealthy',
+    ['Pod cache-2 cannot be scheduled: 0/2 nodes are available.'],
+  ],
+  [
+    'agents with only stale observations',
+    { stale: true },
+    'unknown',
+    [
+      ...[0, 1, 2].map((i) => `No agent reports on the server of cache-${i}.`),
+      'No master was found among the servers that replied.',
+      ...[0, 1, 2].map((i) => `No agent reports on the Sentinel of cache-${i}.`),
+    ],
+  ],
+  [
+    'no agent replies',
+    { agents: { 0: null, 1: null, 2: null } },
+    'unknown',
+    [0, 1, 2].map((i) => `The agent of cache-${i} did not report its status: no answer in 4 s.`),
+  ],
+];
+
+test.each(CASES)('%s', (_, deviation, verdict, what) => {
+  const evaluation = evaluate(observed(deviation));
+  expect(evaluation.findings.map((finding) => finding.what)).toEqual(what);
+  expect(evaluation.verdict).toBe(verdict);
+  expect(evaluation.findings.filter(({ fix }) => fix === '')).toEqual([]);
+});
+
+test("a server's own agent takes precedence over the other agents", () => {
+  const others = { servers: { 1: { role: 'master' } } } as const;
+  const { servers } = evaluate(
+    observed({ agents: { 0: { known: known(0, others) }, 2: { known: known(2, others) } } }),
+  );
+  expect(servers[1]).toMatchObject({ role: 'replica' });
+});
+
+test('separate Sentinels are listed by their own pod names', () => {
+  const sentinels = ['10.0.1.1', '10.0.1.2', '10.0.1.3'];
+  const { pods, sets, topology } = observed();
+  const view = statusOf(0).known?.sentinels[ADDRESSES[0] ?? ''];
+  const apart = (me: string, own: boolean, ordinal: number) => {
+    const known = statusOf(ordinal).known;
+    const plan = { ...known?.plan, sentinels, hasSentinel: own, hasServer: !own, me, nearest: own ? me : sentinels[0] };
+    return { waiting: {}, known: { ...known, plan, sentinels: Object.fromEntries(sentinels.map((at) => [at, view])) } };
+  };
+  const evaluation = evaluate({
+    ...observed(),
+    topology,
+    sets: [...sets, { name: 'cache-sentinel', component: 'sentinel', replicas: 3 }],
+    pods: [
+      ...pods.map((pod, i) => ({ ...pod, agent: apart(ADDRESSES[i] ?? '', false, i) as never })),
+      ...sentinels.map((at, i) => ({
+        name: `cache-sentinel-${i}`,
+        component: 'sentinel' as const,
+        ready: true,
+        agent: apart(at, true, i) as never,
+      })),
+    ],
+  });
+  expect(evaluation).toMatchObject({ verdict: 'healthy', master: 'cache-0' });
+  expect(evaluation.sentinels.map(({ pod, names }) => [pod, names])).toEqual(
+    [0, 1, 2].map((i) => [`cache-sentinel-${i}`, 'cache-0']),
+  );
+});
+
+test('other agents supply the state of a pod whose agent does not reply', () => {
+  const { servers, sentinels } = evaluate(observed({ agents: { 1: null } }));
+  expect(servers[1]).toMatchObject({ role: 'replica', link: 'up' });
+  expect(sentinels[1]).toMatchObject({ names: 'cache-0' });
+});
+
+test("parses infinite timestamps in an agent's status, and rejects unknown formats", () => {
+  expect(parseAgentStatus('{"version":1,"known":{"at":"-Infinity","text":"x"}}')).toEqual({
+    version: 1,
+    known: { at: -Infinity, text: 'x' },
+  });
+  expect(() => parseAgentStatus('<html>')).toThrow();
+  expect(() => parseAgentStatus('{"version":2}')).toThrow('format version 2');
+});
+
+const STARTED = { image: 'redis', imageID: '', restartCount: 0 };
+
+const pod = (status: Pod['status'], deletionTimestamp?: string): Pod => ({
+  apiVersion: 'v1',
+  kind: 'Pod',
+  metadata: { name: 'cache-0', deletionTimestamp },
+  spec: { containers: [] },
+  status,
+});
+
+test.each<[string, Pod, boolean, string?, RegExp?]>([
+  ['a ready pod', pod({}), true],
+  ['a terminating pod', pod({}, '2026-01-01'), true, 'is terminating', /^Wait/],
+  [
+    'an unschedulable pod',
+    pod({ conditions: [{ type: 'PodScheduled', status: 'False', reason: 'Unschedulable', message: 'no room' }] }),
+    false,
+    'cannot be scheduled: no room',
+    /^kubectl describe pod/,
+  ],
+  [
+    'an image that cannot be pulled',
+    pod({
+      initContainerStatuses: [
+        { ...STARTED, name: 'agent', ready: false, state: { waiting: { reason: 'ImagePullBackOff' } } },
+      ],
+    }),
+    false,
+    'cannot start its container agent: ImagePullBackOff',
+    /^Correct the topology's image/,
+  ],
+  [
+    'a crash-looping container, regardless of its message',
+    pod({
+      containerStatuses: [
+        {
+          ...STARTED,
+          name: 'redis',
+          ready: false,
+          state: { waiting: { reason: 'CrashLoopBackOff', message: 'see the ImagePullSecrets' } },
+        },
+      ],
+    }),
+    false,
+    'cannot start its container redis: CrashLoopBackOff, see the ImagePullSecrets',
+    /^kubectl logs cache-0 -c redis --previous$/,
+  ],
+  [
+    'a starting pod',
+    pod({
+      containerStatuses: [
+        { ...STARTED, name: 'redis', ready: false, state: { waiting: { reason: 'PodInitializing' } } },
+      ],
+    }),
+    false,
+    'is not ready (containers: redis)',
+    /^kubectl describe pod cache-0$/,
+  ],
+  [
+    'a pod whose node is gone',
+    pod({ containerStatuses: [{ ...STARTED, name: 'redis', ready: true }] }),
+    false,
+    'is not ready (its node may be gone)',
+    /^kubectl describe/,
+  ],
+])('gives the problem and fix, if any, for %s', (_, item, ready, what, fix) => {
+  const problem = podProblem(item, ready);
+  expect(problem && described('cache-0', problem)).toEqual(what && { what, fix: expect.stringMatching(fix ?? '') });
+});
+
+test('the text output has a table of servers, a table of Sentinels, and the findings', () => {
+  const text = evaluationText(evaluate(observed({ servers: { 1: { linkUp: false } } })));
+  expect(text).toBe(`cache: unhealthy; cache-0 is master
+
+SERVER   ROLE     LINK  OFFSET  BEHIND  LAG  PRIORITY  NODE
+cache-0  master   -     5000    -       -    -         n0
+cache-1  replica  down  4900    100 B   0 s  100       n1
+cache-2  replica  up    4900    100 B   0 s  100       n2
+
+SENTINEL  MASTER   EPOCH  MASTER STATE
+cache-0   cache-0  4      up
+cache-1   cache-0  4      up
+cache-2   cache-0  4      up
+
+wrong  Replica cache-1 is not connected to cache-0.
+  to fix: kubectl logs cache-1 -c redis --tail=20`);
+});
+
+test('a password rotation is shown while in progress, and a user without a password is unhealthy', () => {
+  const states = {
+    'no password': { state: 'missing', text: 'any wording' },
+    'one password': { state: 'stable', text: 'settled' },
+    'two passwords': { state: 'rotating', text: 'two passwords' },
+  } as const;
+  const of = (shop: keyof typeof states) => ({
+    passwords: { 'the topology': states['one password'], shop: states[shop] },
+  });
+  const calm = evaluate(observed({ agents: { 0: of('one password'), 1: of('one password'), 2: of('one password') } }));
+  expect(evaluationText(calm)).not.toContain('PASSWORD');
+  const amid = evaluate(
+    observed({ agents: { 0: of('two passwords'), 1: of('one password'), 2: of('two passwords') } }),
+  );
+  expect(amid.verdict).toBe('healthy');
+  expect(evaluationText(amid)).toMatch(/shop +two passwords +cache-0, cache-2\nshop +settled +cache-1/);
+  const lacking = evaluate(
+    observed({ agents: { 0: of('no password'), 1: of('one password'), 2: of('one password') } }),
+  );
+  expect(lacking.verdict).toBe('unhealthy');
+  expect(lacking.findings.map(({ what }) => what)).toEqual([
+    "The user 'shop' has no password on cache-0, so it cannot log in.",
+  ]);
+});
+
+test('agents that use host names can be combined with agents that use IP addresses', () => {
+  const byName = (ordinal: number) =>
+    ADDRESSES.reduce(
+      (text, address, place) => text.replaceAll(`"${address}"`, `"cache-${place}.shop.svc.cluster.local"`),
+      JSON.stringify(statusOf(ordinal)),
+    );
+  const mixed = observed({ agents: { 1: JSON.parse(byName(1)), 2: JSON.parse(byName(2)) } });
+  expect(mixed.pods[1]?.agent?.known?.plan.me).toBe('cache-1.shop.svc.cluster.local');
+  const { findings, servers, sentinels } = evaluate(mixed);
+  expect(findings).toEqual([]);
+  expect({ servers, sentinels }).toEqual({
+    servers: evaluate(observed()).servers,
+    sentinels: evaluate(observed()).sentinels,
+  });
+});
+
+test.each([
+  ['v1.35.0', true, 1],
+  ['v1.35.3+k3s1', true, 1],
+  ['v1.35.4', true, 0],
+  ['v1.35.30', true, 0],
+  ['v1.34.2', true, 0],
+  ['v1.35.2', false, 0],
+  [undefined, true, 0],
+])(
+  'Kubernetes %s, TLS %s: %i warnings about kubelets that do not restart a crashed server',
+  (kubernetes, tls, times) => {
+    const certificate = { expires: '2027-03-02T03:04:05.000Z', days: 62, why: 'in use' };
+    const { findings } = evaluate({ ...observed({ agents: { 0: tls ? { certificate } : {} } }), kubernetes });
+    expect(findings.filter(({ what }) => what.includes('kubelet'))).toHaveLength(times);
+  },
+);

@@ -1,0 +1,63 @@
+import { chartSvg, seriesOf, type TimedText } from '../../src/simulator/scenarios/chart.js';
+import { InteractiveSession } from '../../src/simulator/scenarios/session.js';
+import { DEFAULT_URL_STATE, type UrlState } from '../../src/simulator/scenarios/url-state.js';
+
+export interface DocsChart {
+  /** The file name in docs/pictures, without the extension. */
+  readonly name: string;
+  readonly title: string;
+  readonly address: UrlState;
+  /** How much time to show before the fault, in milliseconds. */
+  readonly before: number;
+  readonly after: number;
+  readonly slotMs: number;
+}
+
+const FAULT_AT_MS = 9000;
+const acts = (act: string): UrlState['acts'] => [{ at: FAULT_AT_MS, act }];
+/** A higher write rate, so that short time slots still contain writes. */
+const BUSY: UrlState = { ...DEFAULT_URL_STATE, rate: 1000 };
+
+/** The charts in the documentation, each drawn from a simulated run. */
+export const CHARTS: readonly DocsChart[] = [
+  {
+    name: 'failover',
+    title: 'A failover: the master is killed, and a replica promoted by its agent',
+    address: { ...BUSY, acts: acts('master-killed') },
+    before: 150,
+    after: 350,
+    slotMs: 5,
+  },
+  {
+    name: 'hand-over',
+    title: 'A hand-over: the pod of the master is deleted, and loses no write',
+    address: { ...BUSY, acts: acts('pod-of-the-master-deleted') },
+    before: 150,
+    after: 350,
+    slotMs: 5,
+  },
+  {
+    name: 'partition',
+    title: 'A partition in the profile default: for some seconds the cut-off master takes writes that will be lost',
+    address: { ...DEFAULT_URL_STATE, profile: 'default', acts: acts('node-of-the-master-isolated') },
+    before: 1000,
+    after: 8000,
+    slotMs: 50,
+  },
+];
+
+const WIDTH = 720;
+
+export function renderChart({ title, address, before, after, slotMs }: DocsChart): string {
+  const to = FAULT_AT_MS + after;
+  const session = new InteractiveSession({ ...address, time: to });
+  return chartSvg(seriesOf(session.play.world, FAULT_AT_MS - before, to, slotMs, marksOf(session)), WIDTH, title);
+}
+
+/** The chart's markers: injected faults and promotions. */
+function marksOf({ notes }: InteractiveSession): TimedText[] {
+  return notes.flatMap(({ at, note: [who, what, event] }) => {
+    if (who === 'FAULT') return [{ at, text: what }];
+    return event?.name === 'became-master' ? [{ at, text: `${who} is master` }] : [];
+  });
+}
