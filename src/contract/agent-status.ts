@@ -98,7 +98,7 @@ export interface CertificateStatus {
  *  - `denied`     the process is running, and rejects the password
  *  - `untrusted`  the process is running, and a certificate is rejected
  *  - `busy`       the process is running, and replies with LOADING, BUSY or another error
- *  - `silent`     the request timed out
+ *  - `silent`     the request timed out, or a new connection to another pod was closed without a reply
  */
 export type Contact = 'unknown' | 'answered' | 'refused' | 'denied' | 'untrusted' | 'busy' | 'silent';
 

@@ -241,3 +241,13 @@ describe('another server', () => {
     await until(() => seen(candidate.host).position === undefined, 'it takes it back');
   });
 });
+
+it('a server in another pod is silent if its connections are accepted and closed, as by a proxy', async () => {
+  const [own, other] = [freshAddress(), freshAddress()];
+  const proxy = createServer((socket) => socket.destroy()).listen(PORT, other);
+  onTestFinished(() => void proxy.close());
+  const { seen } = watched(testContext([own, other]), { servers: 20 });
+  await until(() => seen(other).contact !== 'unknown', 'a request has ended');
+  expect(seen(other).contact).toBe('silent');
+  expect(seen(other).answeredAt).toBeUndefined();
+});

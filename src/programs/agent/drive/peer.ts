@@ -44,6 +44,11 @@ export interface PeerPollerProps<Query> {
    */
   readonly connectedOnly?: boolean;
   /**
+   * True if the peer is in another pod. A service mesh's proxy accepts and closes connections while such a peer is down or
+   * unreachable, so a closed connection counts as silence instead of a sign of life.
+   */
+  readonly isRemote?: boolean;
+  /**
    * The minimum interval between two requests of one kind, in milliseconds.
    * @default 3
    */
@@ -169,7 +174,7 @@ export class PeerPoller<Query> {
       // After a closed connection, retry once to find out whether the peer is still listening.
       if (end === 'again') this.poll(asking, this.props.now(), mayAskAgain);
       else if (end === 'closed' && mayAskAgain) this.poll(asking, this.props.now(), false);
-      else this.conclude(asking, now, end);
+      else this.conclude(asking, now, end === 'closed' && this.props.isRemote ? 'silent' : end);
     });
   }
 
@@ -208,6 +213,6 @@ export class PeerPoller<Query> {
 
 function contactOf(end: Exclude<RequestEnd, 'again'>): Contact {
   if (end === 'same') return 'answered';
-  // A peer that accepts and closes connections is alive, so that must not cause a failover.
+  // A local peer that accepts and closes connections is alive, so that must not cause a failover.
   return end === 'closed' || end === 'script' ? 'busy' : end;
 }

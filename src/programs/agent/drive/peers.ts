@@ -162,6 +162,7 @@ export class PeerPollers<Query> {
       now,
       changed,
       unchanged,
+      isRemote: !isOwn,
       ...(isOwn && {
         connectedOnly: true,
         minPause: LOCAL_MIN_DELAY_MS,
@@ -208,6 +209,7 @@ export class PeerPollers<Query> {
       now,
       changed,
       unchanged,
+      isRemote: !isOwn,
       reconnectPause: () => this.sentinelPause ?? (isOwn ? LOCAL_SENTINEL_DELAY_MS : RECONNECT_MS),
     });
   }
