@@ -863,9 +863,9 @@ spec:
               - configMap:
                   name: application-config-89355a29
               - configMap:
-                  name: application-agent-b600efbc
+                  name: application-agent-78215ddb
               - configMap:
-                  name: application-agent-cfab2e03
+                  name: application-agent-5090848e
         - name: auth
           secret:
             defaultMode: 288

@@ -182,7 +182,7 @@ metadata:
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
     redis-sentinel.cdk8s.io/topology: cache
-  name: cache-auth-6abd8fb8
+  name: cache-auth-8d0cf9e5
 spec:
   backoffLimit: 6
   podFailurePolicy:
@@ -255,7 +255,7 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: cache-auth-04522e78
+                  name: cache-auth-44766a06
 ---
 apiVersion: v1
 kind: Service
@@ -995,9 +995,9 @@ spec:
               - configMap:
                   name: cache-config-6c9524b3
               - configMap:
-                  name: cache-agent-b600efbc
+                  name: cache-agent-78215ddb
               - configMap:
-                  name: cache-agent-cfab2e03
+                  name: cache-agent-5090848e
         - name: auth
           secret:
             defaultMode: 288
@@ -1215,7 +1215,7 @@ metadata:
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
     redis-sentinel.cdk8s.io/topology: cache
-  name: cache-verify-e02de566
+  name: cache-verify-e5a29ad6
 spec:
   activeDeadlineSeconds: 480
   backoffLimit: 0
@@ -1303,9 +1303,9 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: cache-verify-ef342daa
+                  name: cache-verify-35b0c326
               - configMap:
-                  name: cache-verify-d2aeefce
+                  name: cache-verify-11560add
         - name: password
           secret:
             defaultMode: 288

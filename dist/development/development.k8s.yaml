@@ -881,9 +881,9 @@ spec:
               - configMap:
                   name: development-config-8d0b7a28
               - configMap:
-                  name: development-agent-b600efbc
+                  name: development-agent-78215ddb
               - configMap:
-                  name: development-agent-cfab2e03
+                  name: development-agent-5090848e
         - name: auth
           secret:
             defaultMode: 288
@@ -1084,7 +1084,7 @@ metadata:
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
     redis-sentinel.cdk8s.io/topology: development
-  name: development-verify-5f852872
+  name: development-verify-115ff6a1
 spec:
   activeDeadlineSeconds: 480
   backoffLimit: 0
@@ -1172,9 +1172,9 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: development-verify-ef342daa
+                  name: development-verify-35b0c326
               - configMap:
-                  name: development-verify-d2aeefce
+                  name: development-verify-11560add
         - name: password
           secret:
             defaultMode: 288

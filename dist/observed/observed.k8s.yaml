@@ -985,9 +985,9 @@ spec:
               - configMap:
                   name: observed-config-76871ecf
               - configMap:
-                  name: observed-agent-b600efbc
+                  name: observed-agent-78215ddb
               - configMap:
-                  name: observed-agent-cfab2e03
+                  name: observed-agent-5090848e
         - name: auth
           secret:
             defaultMode: 288
@@ -3809,7 +3809,7 @@ metadata:
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
     redis-sentinel.cdk8s.io/topology: observed
-  name: observed-verify-445fa8dd
+  name: observed-verify-a507b43d
 spec:
   activeDeadlineSeconds: 480
   backoffLimit: 0
@@ -3901,9 +3901,9 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: observed-verify-ef342daa
+                  name: observed-verify-35b0c326
               - configMap:
-                  name: observed-verify-d2aeefce
+                  name: observed-verify-11560add
         - name: password
           secret:
             defaultMode: 288

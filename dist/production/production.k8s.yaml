@@ -896,9 +896,9 @@ spec:
               - configMap:
                   name: production-config-0a8a3e49
               - configMap:
-                  name: production-agent-b600efbc
+                  name: production-agent-78215ddb
               - configMap:
-                  name: production-agent-cfab2e03
+                  name: production-agent-5090848e
         - name: auth
           secret:
             defaultMode: 288
@@ -1121,7 +1121,7 @@ metadata:
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
     redis-sentinel.cdk8s.io/topology: production
-  name: production-verify-c3553319
+  name: production-verify-f41ceae4
 spec:
   activeDeadlineSeconds: 480
   backoffLimit: 0
@@ -1209,9 +1209,9 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: production-verify-ef342daa
+                  name: production-verify-35b0c326
               - configMap:
-                  name: production-verify-d2aeefce
+                  name: production-verify-11560add
         - name: password
           secret:
             defaultMode: 288

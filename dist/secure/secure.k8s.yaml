@@ -19,7 +19,7 @@ metadata:
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
     redis-sentinel.cdk8s.io/topology: secure
-  name: secure-config-62b5d301
+  name: secure-config-6367a5ae
 data:
   hand-over.sh: |
     #!/bin/sh
@@ -140,7 +140,7 @@ data:
     user sentinel &__sentinel__:hello -@all +ping +info +role +publish +subscribe +multi +exec +slaveof +config|rewrite +script|kill +client|setname +client|kill
     user exporter -@all +ping +info +slowlog|get +slowlog|len +latency|latest +latency|histogram +client|setname
     user verification ~redis-sentinel:verification:* -@all +ping +info +role +hello +set +get +del +ttl +wait +config|get +client|setname
-    user shop ~shop:* &shop:* -@all +@all -@admin -@dangerous -function +info +role
+    user shop ~shop:* &shop:* -@all +@all -@admin -@dangerous -function -script|debug +info +role
 immutable: true
 ---
 apiVersion: v1
@@ -997,11 +997,11 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: secure-config-62b5d301
+                  name: secure-config-6367a5ae
               - configMap:
-                  name: secure-agent-b600efbc
+                  name: secure-agent-78215ddb
               - configMap:
-                  name: secure-agent-cfab2e03
+                  name: secure-agent-5090848e
         - name: auth
           secret:
             defaultMode: 288
@@ -1256,7 +1256,7 @@ metadata:
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
     redis-sentinel.cdk8s.io/topology: secure
-  name: secure-verify-154c31af
+  name: secure-verify-047715d3
 spec:
   activeDeadlineSeconds: 480
   backoffLimit: 0
@@ -1355,9 +1355,9 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: secure-verify-ef342daa
+                  name: secure-verify-35b0c326
               - configMap:
-                  name: secure-verify-d2aeefce
+                  name: secure-verify-11560add
         - name: password
           secret:
             defaultMode: 288
