@@ -1,4 +1,4 @@
-// bench:durable [--seconds 1] [--rounds 3] [--switches 3]
+// bench:durable [--seconds 1] [--rounds 5] [--switches 5]
 //   Rehearses a strict and a durable topology side by side, and alternates between them. Prints the medians of the rounds.
 //   Exits with 1 if durable misses a goal against strict with WAIT. Progress goes to stderr.
 import { readFileSync } from 'node:fs';
@@ -44,7 +44,7 @@ interface Result {
 
 export async function main(args: readonly string[]): Promise<number> {
   const option = (value: string) => ({ type: 'string', default: value }) as const;
-  const options = { seconds: option('1'), rounds: option('3'), switches: option('3') };
+  const options = { seconds: option('1'), rounds: option('5'), switches: option('5') };
   const { values } = parseArgs({ args: [...args], options });
   progress('starting both topologies');
   const [strict, durable] = await Promise.all([start(Profile.STRICT), start(Profile.DURABLE)]);

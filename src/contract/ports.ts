@@ -51,5 +51,5 @@ export const RELAY_MASTER_PORT = 6380;
 export const RELAY_READ_PORT = 6381;
 /** Sentinel's own port in the durable profile, in which the gateway serves clients on `SENTINEL_PORT`. */
 export const MEMBER_SENTINEL_PORT = 26380;
-/** The gateway's HTTP port, for probes, metrics and the agent's drain request. */
+/** The gateway's HTTP port, for probes, metrics and drain requests. */
 export const GATEWAY_PORT = 8385;

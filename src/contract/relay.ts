@@ -20,8 +20,23 @@ export interface RelayAccess {
 /** The gateway's HTTP path to which the agent POSTs before it pauses the master for a switchover. */
 export const DRAIN_PATH = '/drain';
 
-/** The name of the relay's own connection in `CLIENT LIST`. */
-export const RELAY_CLIENT_NAME = 'relay-confirm';
+/**
+ * The prefix of the name of the relay's own connection in `CLIENT LIST`. A random token follows it, with which other pods
+ * can POST to `DRAIN_PATH/TOKEN`. Only clients that may run this administrative command can therefore drain the relay.
+ */
+export const RELAY_CLIENT_PREFIX = 'relay-confirm-';
+
+/**
+ * The relay connects to its server from loopback addresses with this prefix, on which a durable server does not listen.
+ * A master lists a relayed replica under such an address. If Sentinel could reach the master there, it would take the
+ * master for that replica, and make it replicate from itself.
+ */
+export const RELAY_SOURCE_PREFIX = '127.0.2.';
+
+/** Whether an IP address, with or without a port, is one from which the relay connects to its server. */
+export function isRelaySource(address: string): boolean {
+  return address.replace(/^::ffff:/, '').startsWith(RELAY_SOURCE_PREFIX);
+}
 
 /** The reasons for which the relay closes a client's connection without sending its replies. */
 export const CLOSE_REASONS = ['unconfirmed', 'server-unavailable', 'role-changed', 'not-master', 'overflow'] as const;

@@ -32,7 +32,7 @@ const SOURCES: Readonly<Record<string, string>> = {
   agents: 'agents',
   servers: 'exporter',
   proxies: 'HAProxy',
-  gateways: 'Prometheus',
+  gateways: 'gateway',
   sites: 'bridge',
   backups: 'kube-state-metrics',
 };

@@ -1,5 +1,6 @@
 import type { ConnectionTest } from '../../contract/connection-test.js';
 import { COMPONENT } from '../../contract/labels.js';
+import { RELAY_READ_PORT } from '../../contract/ports.js';
 import type { Workload } from '../shared/kubernetes.js';
 import type { Service } from '../shared/switched-service.js';
 import type { Finding } from './evaluation.js';
@@ -83,6 +84,10 @@ export function* connectionFindings(
     const object = objects?.found.find(({ kind, metadata }) => kind === 'Service' && metadata.name === service);
     const component = (object as Service | undefined)?.spec.selector?.[COMPONENT];
     const isOfOnePod = /-\d+$/.test(service);
+    if (isOfOnePod && port === RELAY_READ_PORT) {
+      yield relayFinding(service, `${problem}`);
+      continue;
+    }
     yield {
       kind: 'wrong',
       what: `A new connection from ${seen.pod} to Service ${service}, port ${port}, failed: ${problem}.`,
@@ -98,5 +103,15 @@ export function* connectionFindings(
     what: `The Sentinel of ${stale.service} sends clients to ${stale.master}, where new connections fail: ${stale.problem}.`,
     fix: `If Service ${master} was recreated, wait a minute while the agents move to its new ClusterIP: kubectl logs ${stale.service} -c agent --follow`,
     about: [master],
+  };
+}
+
+function relayFinding(pod: string, problem: string): Finding {
+  return {
+    kind: 'wrong',
+    what: `The gateway of ${pod} serves no clients: ${problem}. It is hung or unreachable, or its relay cannot confirm replies.`,
+    fix: `Run kubectl logs ${pod} -c gateway, and see docs/runbooks.md#redissentinelgatewaydown`,
+    about: [pod],
+    explains: [pod],
   };
 }

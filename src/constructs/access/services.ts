@@ -2,6 +2,7 @@ import { Construct } from 'constructs';
 import { type Component, type Labels, POD_NAME_LABEL, selector } from '../../contract/labels.js';
 import {
   AGENT_PORT,
+  GATEWAY_PORT,
   MEMBER_SENTINEL_PORT,
   REDIS_PORT,
   RELAY_MASTER_PORT,
@@ -27,13 +28,14 @@ const PORTS = {
   master: { name: 'master', port: RELAY_MASTER_PORT, targetPort: 'redis' },
   read: { name: 'read', port: RELAY_READ_PORT, targetPort: RELAY_READ_PORT },
   members: { name: 'members', port: MEMBER_SENTINEL_PORT, targetPort: 'sentinel' },
+  drain: { name: 'drain', port: GATEWAY_PORT, targetPort: GATEWAY_PORT },
 } satisfies Record<string, ServicePort>;
 
 /** Returns the ports of each server's Service. */
 export function serverServicePorts(profile: Profile, hasSeparateSentinels: boolean): (keyof typeof PORTS)[] {
   const { fence, holdsReplies } = profile.values;
-  if (fence)
-    return ['server', 'role', 'front', 'agent', 'master', 'members', ...(holdsReplies ? ['read' as const] : [])];
+  const ofRelay = holdsReplies ? (['read', 'drain'] as const) : [];
+  if (fence) return ['server', 'role', 'front', 'agent', 'master', 'members', ...ofRelay];
   return ['redis', 'role', ...(hasSeparateSentinels ? [] : ['sentinel' as const]), 'agent'];
 }
 

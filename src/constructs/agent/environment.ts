@@ -90,6 +90,7 @@ export function agentEnvironment(facts: AgentFacts, parts: PodProcesses): EnvVar
   return [
     { name: 'NAMESPACE', valueFrom: { fieldRef: { fieldPath: 'metadata.namespace' } } },
     { name: 'POD_NAME', valueFrom: { fieldRef: { fieldPath: 'metadata.name' } } },
+    ...(facts.holdsReplies ? [{ name: 'POD_IPS', valueFrom: { fieldRef: { fieldPath: 'status.podIPs' } } }] : []),
     ...variables({
       TOPOLOGY: facts.topology,
       MASTER_NAME: facts.masterName,

@@ -67,7 +67,10 @@ export function serverUsers(props: AclProps): string {
       ),
     ],
     ...(props.holdsReplies && {
-      gateway: [`&${CONFIRM_CHANNEL}`, ...commands('info role spublish wait client|setname client|no-evict')],
+      gateway: [
+        `&${CONFIRM_CHANNEL}`,
+        ...commands('info role spublish wait client|setname client|no-evict client|list'),
+      ],
     }),
     replication: commands('ping psync sync replconf'),
     sentinel: [

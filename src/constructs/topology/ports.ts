@@ -48,7 +48,8 @@ const THROUGH_GATEWAY: readonly Listener[] = [
   // This name is the relay's port in a durable pod. During a switch to durable, it is the server's port in an old pod.
   { port: 'redis', audience: ['members', 'proxies', 'clients'] },
   { port: SENTINEL_PORT, audience: ['members', 'clients'] },
-  { port: GATEWAY_PORT, audience: ['metrics'] },
+  // The verification's switchover drill drains the relay.
+  { port: GATEWAY_PORT, audience: ['metrics', 'feeders'] },
 ];
 
 /** Returns the ports of the servers and Sentinels, and the pods that may connect to each. */

@@ -1,13 +1,12 @@
-import { request } from 'node:http';
 import { join } from 'node:path';
-import { DRAIN_PATH, RELAY_ACCESS_FILE, type RelayAccess } from '../../contract/relay.js';
+import { RELAY_ACCESS_FILE, type RelayAccess } from '../../contract/relay.js';
 import type { AgentContext } from './agent-context.js';
 import { loginOf } from './auth/accounts.js';
+import type { AgentSettings } from './config/agent-settings.js';
 import { event } from './events.js';
 import { replaceFile } from './files.js';
+import { bindOf } from './tls/transition.js';
 
-/** A relay that has not drained by then does not delay the switchover any longer. Its clients get errors instead. */
-const DRAIN_TIMEOUT_MS = 100;
 const WRITE_RETRY_MS = 1000;
 
 /** Keeps the relay's access file up to date with the password and the certificate in force. */
@@ -46,11 +45,15 @@ export class RelayAccessWriter {
   }
 }
 
-/** Asks the relay to release the replies that it holds, and calls `done` once, whether or not that succeeded. */
-export function drainRelay(host: string, port: number, done: () => void): void {
-  const signal = AbortSignal.timeout(DRAIN_TIMEOUT_MS);
-  request({ host, port, path: DRAIN_PATH, method: 'POST', agent: false, signal }, (response) => response.resume())
-    .on('error', () => {})
-    .once('close', done)
-    .end();
+/** The server's `bind` directive. A durable server must not listen on the addresses with `RELAY_SOURCE_PREFIX`. */
+export function serverBindOf(settings: Pick<AgentSettings, 'tls' | 'bind' | 'local' | 'podIps'>): string {
+  return settings.podIps ? [...new Set([settings.local, ...settings.podIps])].join(' ') : bindOf(settings);
+}
+
+/**
+ * The ACL rules that all users of the server get. After `CLIENT CAPA redirect`, a Valkey replica would redirect its
+ * client to the master's own port, which bypasses the relay.
+ */
+export function commonAclRules({ engine, gatewayPort }: Pick<AgentSettings, 'engine' | 'gatewayPort'>): string[] {
+  return engine === 'valkey' && gatewayPort !== undefined ? ['-client|capa'] : [];
 }

@@ -4,7 +4,7 @@
 import { join } from 'node:path';
 import { GATEWAY_PORT, REDIS_PORT, RELAY_MASTER_PORT, RELAY_READ_PORT } from '../../contract/ports.js';
 import { DRAIN_PATH, RELAY_ACCESS_FILE } from '../../contract/relay.js';
-import { metricsReply, probeReply, sendReply, serveHttp } from '../runtime/http.js';
+import { type HttpHandler, metricsReply, probeReply, sendReply, serveHttp } from '../runtime/http.js';
 import { createLogger } from '../runtime/log.js';
 import { renderMetrics } from '../runtime/metrics.js';
 import { frontMetrics, startFronts } from './front/fronts.js';
@@ -18,6 +18,10 @@ async function main(): Promise<void> {
   const fronts = await startFronts(settings);
   const relay = settings.holdsReplies ? await startRelay(relaySettings(settings), createLogger('gateway')) : undefined;
   const metrics = () => [...frontMetrics(fronts), ...(relay?.metrics() ?? [])];
+  const drain: HttpHandler = ({ response }) => {
+    void relay?.drain().then(() => sendReply(response, { status: 200, body: 'drained' }));
+    return undefined;
+  };
   await serveHttp({
     port: GATEWAY_PORT,
     host: settings.bind,
@@ -25,11 +29,8 @@ async function main(): Promise<void> {
       '/livez': () => probeReply(),
       '/metrics': () => metricsReply(renderMetrics('redis_sentinel_gateway_', metrics())),
     },
-    post: ({ path, response }) => {
-      if (!relay || path !== DRAIN_PATH) return { status: 404, body: 'not found' };
-      void relay.drain().then(() => sendReply(response, { status: 200, body: 'drained' }));
-      return undefined;
-    },
+    signedPost: relay && { [`${DRAIN_PATH}/${relay.drainToken}`]: drain },
+    post: (exchange) => (relay && exchange.path === DRAIN_PATH ? drain(exchange) : { status: 404, body: 'not found' }),
   });
 }
 

@@ -1,4 +1,5 @@
 import { setTimeout as sleep } from 'node:timers/promises';
+import { isRelaySource } from '../../contract/relay.js';
 import { isList } from '../../redis/outcome.js';
 import { USER_PREFIX } from './fence.js';
 import { nullIfUnavailable } from './refusal.js';
@@ -28,7 +29,7 @@ export async function clientAddresses(side: Side): Promise<string[]> {
     }
   };
   await Promise.all([side.onServers(collect), side.sentinels().then((sentinels) => onEach(sentinels, collect))]);
-  return [...addresses].filter((address) => !ownAddresses.has(address)).sort();
+  return [...addresses].filter((address) => !ownAddresses.has(address) && !isRelaySource(address)).sort();
 }
 
 /** Closes the connections of all applications to a side, so that they look for the master again. */

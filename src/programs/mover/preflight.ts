@@ -18,7 +18,7 @@ export async function assertReady(roles: Roles, session: SyncSession, request: C
   const { writerName, followerName } = roles;
   await roles.writer.onMaster(async (master) => {
     await roles.fence.assertNoOther(master);
-    const reason = request.writersStopped ? undefined : await whyNotFenceable(master);
+    const reason = request.writersStopped ? undefined : await whyNotPausable(master);
     if (reason !== undefined) {
       throw new Error(
         `The mover cannot stop writes on the ${writerName}, because ${reason}. Stop all writers, and add --writers-stopped.`,
@@ -77,6 +77,12 @@ export async function inspect(
   });
   const addresses = await clientAddresses(roles.writer);
   log({ event: 'clients', addresses, message: `The ${writerName} has clients at ${addresses.length} addresses.` });
+}
+
+async function whyNotPausable(master: ServerConnection): Promise<string | undefined> {
+  if (await master.isRelayed())
+    return 'it has the durable profile, whose relay sends no replies while writes are paused';
+  return whyNotFenceable(master);
 }
 
 function catchUp({ followerName }: Roles, { sync, follower }: SyncSession, master: ServerConnection): Promise<void> {

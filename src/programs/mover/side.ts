@@ -1,8 +1,10 @@
+import { RELAY_READ_PORT } from '../../contract/ports.js';
+import { isRelaySource } from '../../contract/relay.js';
 import type { Address } from '../../redis/address.js';
 import { Connection } from '../../redis/connection.js';
 import type { Endpoint } from '../../redis/endpoint.js';
 import { findMaster } from '../../redis/find-master.js';
-import { type Info, parseInfo, replicasIn } from '../../redis/info.js';
+import { type Info, type ListedReplica, parseInfo, replicasIn } from '../../redis/info.js';
 import { describe, type Reply } from '../../redis/outcome.js';
 import { sentinelPeers } from '../../redis/sentinel.js';
 
@@ -78,8 +80,8 @@ export class Side {
    */
   source(): Promise<Endpoint> {
     return this.onMaster(async (master) => {
-      const replicas = replicasIn(await master.info('replication')).filter(
-        ({ state, port, lagMs }) => state === 'online' && port > 0 && lagMs <= MAX_REPLICA_LAG_MS,
+      const replicas = (await replicasOf(master)).filter(
+        ({ state, lagMs }) => state === 'online' && lagMs <= MAX_REPLICA_LAG_MS,
       );
       const replica = replicas[this.replicaTurn++ % replicas.length];
       if (replica) return this.endpoint(replica);
@@ -91,11 +93,10 @@ export class Side {
   /** Connects to the master and to all replicas that it lists. The caller must close the connections. */
   async servers(): Promise<[ServerConnection, ...ServerConnection[]]> {
     const master = await this.master();
-    const info = await master.info('replication').catch((error: Error) => {
+    const replicas = await replicasOf(master).catch((error: Error) => {
       master.close();
       throw error;
     });
-    const replicas = replicasIn(info).filter(({ port }) => port > 0);
     return [master, ...replicas.map((replica) => ServerConnection.at(this.endpoint(replica)))];
   }
 
@@ -134,6 +135,14 @@ export class Side {
   }
 }
 
+/** Returns the replicas that accept connections. The relay's clients can reach them only through their own relays. */
+async function replicasOf(master: ServerConnection): Promise<ListedReplica[]> {
+  const [info, isRelayed] = await Promise.all([master.info('replication'), master.isRelayed()]);
+  return replicasIn(info)
+    .filter(({ host, port }) => port > 0 && !isRelaySource(host))
+    .map((replica) => (isRelayed ? { ...replica, port: RELAY_READ_PORT } : replica));
+}
+
 /** A connection to one server or Sentinel, for commands whose arguments and replies are text. */
 export class ServerConnection {
   static at(endpoint: Endpoint): ServerConnection {
@@ -159,6 +168,12 @@ export class ServerConnection {
 
   async info(section: string): Promise<Info> {
     return parseInfo(String(await this.ask('INFO', section)));
+  }
+
+  /** Whether this connection passes through the relay of a durable topology. Old and managed servers refuse the query. */
+  async isRelayed(): Promise<boolean> {
+    const client = await this.ask('CLIENT', 'INFO').catch(() => '');
+    return isRelaySource(/ addr=(\S+)/.exec(String(client))?.[1] ?? '');
   }
 
   close(): void {

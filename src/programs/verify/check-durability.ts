@@ -1,6 +1,7 @@
 // The checks of the durable profile: clients are sent to the relay, it holds their replies, and no client bypasses it.
 
 import { RELAY_MASTER_PORT, RELAY_READ_PORT } from '../../contract/ports.js';
+import { isRelaySource } from '../../contract/relay.js';
 import { OPERATION_TIMEOUT_MS } from '../../contract/verification-limits.js';
 import { formatAddress, parseAddress } from '../../redis/address.js';
 import { parseInfo, replicasIn } from '../../redis/info.js';
@@ -90,7 +91,7 @@ function directClients(clientList: string): string[] {
         cmd === 'client|list',
     }));
   const own = new Set(['127.0.0.1', ...clients.filter(({ isOwn }) => isOwn).map(({ host }) => host)]);
-  return [...new Set(clients.map(({ host }) => host))].filter((host) => !own.has(host));
+  return [...new Set(clients.map(({ host }) => host))].filter((host) => !own.has(host) && !isRelaySource(host));
 }
 
 async function replicationInfo(connection: CommandTarget) {

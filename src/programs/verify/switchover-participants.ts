@@ -1,15 +1,20 @@
 import { setTimeout as sleep } from 'node:timers/promises';
+import { GATEWAY_PORT } from '../../contract/ports.js';
+import { RELAY_CLIENT_PREFIX } from '../../contract/relay.js';
 import { DRILL_STEPS_MS } from '../../contract/verification-limits.js';
 import { type Address, formatAddress, parseAddress } from '../../redis/address.js';
 import { type Info, parseInfo } from '../../redis/info.js';
 import type { Reply } from '../../redis/outcome.js';
 import { type SentinelView, viewOf } from '../../redis/sentinel.js';
+import { drainRelay } from '../runtime/drain-relay.js';
 import { CheckConnection, isReplyError, withConnection } from './connection.js';
 import { messageOf, Unknown } from './finding.js';
 import type { ProgramSettings } from './job-settings.js';
 import { mastersOf, type Survey } from './survey.js';
 
 const MAX_PAUSE_MS = 5000;
+/** The relay resumes requests 250 ms after the start of a drain, so waiting any longer would be useless. */
+const DRAIN_TIMEOUT_MS = 250;
 
 /**
  * The steps of a drill's switchover, as commands to the servers and Sentinels. Each request uses a new connection,
@@ -41,9 +46,17 @@ export class Participants {
     return (await this.asSeenBy(sentinel)).downAfterMs;
   }
 
-  /** Pauses writes on the master. The pause expires by itself if this process dies. */
+  /**
+   * Pauses writes on the master. The pause expires by itself if this process dies. A durable master's relay is drained
+   * first, because it cannot confirm the last writes during the pause.
+   */
   pause(ms: number): Promise<unknown> {
-    return this.ask(this.master, 'CLIENT', 'PAUSE', Math.round(Math.min(ms, MAX_PAUSE_MS)), 'WRITE');
+    return withConnection(CheckConnection.to(this.master, this.settings), async (master) => {
+      const clients = this.settings.fronts ? String(await master.call('CLIENT', 'LIST')) : '';
+      const token = new RegExp(` name=${RELAY_CLIENT_PREFIX}([\\w-]+) `).exec(clients)?.[1];
+      if (token) await drainRelay({ host: this.master.host, port: GATEWAY_PORT }, DRAIN_TIMEOUT_MS, token);
+      return master.call('CLIENT', ...pauseArguments(ms));
+    });
   }
 
   unpause(): Promise<unknown> {
@@ -89,7 +102,8 @@ export class Participants {
   async promoted(sentinel: Address, downAfter: number): Promise<Address | undefined> {
     const renewal = Math.min(MAX_PAUSE_MS, downAfter);
     // Renew the pause on a separate timer, because a query to a hung server can take longer than the pause.
-    const renewing = setInterval(() => this.pause(renewal).catch(() => {}), renewal / 3);
+    const renew = () => this.ask(this.master, 'CLIENT', ...pauseArguments(renewal)).catch(() => {});
+    const renewing = setInterval(renew, renewal / 3);
     try {
       return await this.promotedBy(sentinel, performance.now() + DRILL_STEPS_MS.promoted);
     } finally {
@@ -142,6 +156,10 @@ export class Participants {
     const password = settings.sentinels.includes(address) ? settings.sentinelPassword : settings.password;
     return withConnection(CheckConnection.to(address, { ...settings, password }), (one) => one.call(command, ...args));
   }
+}
+
+function pauseArguments(ms: number): (string | number)[] {
+  return ['PAUSE', Math.round(Math.min(ms, MAX_PAUSE_MS)), 'WRITE'];
 }
 
 function addressOf(text: string): Address {

@@ -1,64 +1,14 @@
 import { once } from 'node:events';
-import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { connect } from 'node:net';
-import { tmpdir } from 'node:os';
-import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
-import { describe, expect, it, onTestFinished, vi } from 'vitest';
-import type { RelayAccess, RelayEvent } from '../../../src/contract/relay.js';
-import { startRelay } from '../../../src/programs/gateway/relay/start.js';
-import { Connection, type ConnectionOptions, encode } from '../../../src/redis/connection.js';
+import { describe, expect, it, onTestFinished } from 'vitest';
+import { Connection, encode } from '../../../src/redis/connection.js';
 import type { Reply } from '../../../src/redis/outcome.js';
-import { freePort } from '../../support/free-port.js';
 import { server } from '../backup/servers.js';
-import { type PlainServer, PROGRAMS, type Program } from '../mover/support/plain-server.js';
+import { PROGRAMS } from '../mover/support/plain-server.js';
+import { host, relayedMaster, relayTo, replicaOf, resume, stall, until } from './relayed-servers.js';
 
-const host = '127.0.0.1';
 const MIB = 2 ** 20;
-const until = (check: () => unknown) => vi.waitFor(check, { timeout: 20_000, interval: 10 });
-
-/** Starts a replica that announces `name`, and returns once it acknowledges writes. */
-async function replicaOf(master: PlainServer, name: string): Promise<PlainServer> {
-  const config = ['--replicaof', host, String(master.port), '--replica-announce-ip', name];
-  const replica = await server(master.program, { config });
-  await until(async () => {
-    await master.ask('SET', 'linked', name);
-    expect(await replica.ask('GET', 'linked')).toBe(name);
-  });
-  return replica;
-}
-
-/** A paused replica applies and acknowledges nothing. */
-const stall = (replica: PlainServer) => replica.ask('CLIENT', 'PAUSE', '60000', 'WRITE');
-const resume = (replica: PlainServer) => replica.ask('CLIENT', 'UNPAUSE');
-
-async function relayTo({ port }: PlainServer, access: Partial<RelayAccess> = {}) {
-  const folder = mkdtempSync(join(tmpdir(), 'relay-'));
-  const accessFile = join(folder, 'relay.json');
-  const defaults: RelayAccess = { password: 'secret', peers: ['a', 'b'], required: 1, timeoutMs: 20_000 };
-  writeFileSync(accessFile, JSON.stringify({ ...defaults, ...access }));
-  const ports = { master: await freePort(), read: await freePort() };
-  const events: RelayEvent[] = [];
-  const relay = await startRelay({ server: { host, port }, host, ports, accessFile }, (event) => events.push(event));
-  onTestFinished(() => {
-    relay.close();
-    rmSync(folder, { recursive: true });
-  });
-  const client = (role: 'master' | 'read' = 'master', options?: ConnectionOptions) =>
-    Connection.open({ host, port: ports[role], password: 'secret', connectTimeoutMs: 20_000 }, options);
-  const metric = (name: string) => relay.metrics().find((family) => family.name === name)?.samples[0]?.[1] ?? 0;
-  const reasons = () => events.map(({ reason }) => reason);
-  return { relay, ports, client, reasons, heldBytes: () => metric('relay_held_bytes') };
-}
-
-async function relayedMaster(program?: Program, access?: Partial<RelayAccess>) {
-  const master = await server(program);
-  const replica = await replicaOf(master, 'a');
-  const relayed = await relayTo(master, access);
-  const connection = relayed.client();
-  expect(await connection.ready).toMatchObject({ kind: 'reply' });
-  return { master, replica, connection, ...relayed };
-}
 
 const isPending = (reply: Promise<unknown>) => Promise.race([reply.then(() => false), sleep(150, true)]);
 

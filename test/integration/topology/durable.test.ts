@@ -3,9 +3,17 @@ import { readFileSync } from 'node:fs';
 import { connect } from 'node:net';
 import { join } from 'node:path';
 import { expect, it, onTestFinished } from 'vitest';
-import { GATEWAY_PORT } from '../../../src/contract/ports.js';
+import { signalAll } from '../../../src/cli/rehearse/processes.js';
+import { rootCauses } from '../../../src/cli/status/root-causes.js';
+import { connectionFindings } from '../../../src/cli/status/routing-findings.js';
+import { GATEWAY_PORT, RELAY_READ_PORT } from '../../../src/contract/ports.js';
 import { RELAY_ACCESS_FILE } from '../../../src/contract/relay.js';
-import { Profile, Tls } from '../../../src/index.js';
+import { Drill, Engine, Profile, Tls } from '../../../src/index.js';
+import { readSettings } from '../../../src/programs/agent/config/agent-settings.js';
+import { testConnections } from '../../../src/programs/agent/report/connections.js';
+import { Connection } from '../../../src/redis/connection.js';
+import { hasEngine } from '../../support/agent/engine.js';
+import { podOf, RunningMover, receivingTopology, topologySide } from '../mover/support/migration.js';
 import { acknowledged } from './support/master-terms.js';
 import { healthyRehearsal } from './support/rehearsed.js';
 import { SHOP, startWithUsers } from './support/users.js';
@@ -56,4 +64,61 @@ it('fails its verification while a client bypasses the relay', { tags: 'long' },
   onTestFinished(() => void socket.destroy());
   await once(socket, 'connect');
   expect(await rehearsal.verify()).toMatchObject({ code: 1, output: expect.stringContaining('127.9.9.9 connected') });
+});
+
+it('reports every executed write as done in a switchover drill', { tags: 'long', timeout: 120_000 }, async () => {
+  const { rehearsal, master } = await healthyRehearsal({ ...DURABLE, verification: { drill: Drill.switchover() } });
+  const writer = rehearsal.writer({ perSecond: 0, writers: 8, timeoutMs: 10_000 });
+  const verified = await rehearsal.verify();
+  expect(verified?.code, verified?.output).toBe(0);
+  const report = await writer.report();
+  const heir = await rehearsal.masterOtherThan(master);
+  const executed = await rehearsal.view.redis(heir, 'EVAL', "return #redis.call('KEYS', 'rehearsal:*')", '0');
+  expect(report).toMatchObject({ lost: 0, acknowledged: executed });
+});
+
+it('has status report a hung gateway once', { tags: 'long' }, async () => {
+  const { rehearsal, master } = await healthyRehearsal(DURABLE);
+  const settings = readSettings(rehearsal.container(master, 'agent').plan.env);
+  const findings = async () => {
+    // In a rehearsal, addresses stand in for the names of the pods' Services.
+    const tests = (await testConnections(settings, [])).map((test) => ({
+      ...test,
+      service: rehearsal.sites.podAt(test.service) ?? test.service,
+    }));
+    return rootCauses([...connectionFindings({ pod: master, tests }, undefined, master)]).map(({ what }) => what);
+  };
+  expect(await findings()).toEqual([]);
+  signalAll(rehearsal.container(master, 'gateway').processes, 'SIGSTOP');
+  expect(await findings()).toEqual([expect.stringContaining(`The gateway of ${master} serves no clients`)]);
+});
+
+it.runIf(hasEngine('valkey'))('never redirects a client of Valkey past the relay', { tags: 'long' }, async () => {
+  const { rehearsal, master } = await healthyRehearsal({ ...DURABLE, engine: Engine.valkey() });
+  const { addressOf, password } = rehearsal.sites;
+  const replica = rehearsal.servers.find((pod) => pod !== master) as string;
+  const client = Connection.open({
+    host: addressOf(replica),
+    port: RELAY_READ_PORT,
+    password,
+    connectTimeoutMs: 20_000,
+  });
+  onTestFinished(() => client.close());
+  const replies = [await client.send(['CLIENT', 'CAPA', 'redirect']), await client.send(['SET', 'key', '1'])];
+  expect(JSON.stringify(replies)).toMatch(/NOPERM.*READONLY/);
+});
+
+it('can be migrated through its relay once the writers are stopped', { tags: 'long', timeout: 120_000 }, async () => {
+  const [{ rehearsal: source, master }, target] = await Promise.all([healthyRehearsal(DURABLE), receivingTopology()]);
+  await podOf(source, master).ask('SET', 'key', 'moved');
+  const side = topologySide('source', source);
+  const migration = await new RunningMover(target, side).until('following');
+  await expect(migration.cutOver()).rejects.toThrow(/durable profile.*--writers-stopped/);
+  expect(await side.source()).toMatchObject({ port: RELAY_READ_PORT });
+  // An idle master's agent writes a position mark every 10 s, which the mover would take for a client's write.
+  const changes = async () => (await source.view.info(master, 'persistence')).rdb_changes_since_last_save;
+  const before = await changes();
+  await source.until(async () => (await changes()) !== before, 'the agent wrote no mark');
+  await migration.cutOver('target', { writersStopped: true });
+  expect(await podOf(target).ask('GETSET', 'key', 'new')).toBe('moved');
 });

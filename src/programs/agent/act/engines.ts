@@ -13,6 +13,7 @@ import { remove, replaceFile, replaceFileOnDisk } from '../files.js';
 import { markSentinelCurrent } from '../observe/address-watch.js';
 import type { EngineContainer } from '../observe/container.js';
 import type { DataDirectory } from '../observe/volume.js';
+import { commonAclRules, serverBindOf } from '../relay.js';
 import { CLOSED_PORT, redisConf } from '../render/redis-conf.js';
 import { sentinelConf } from '../render/sentinel-conf.js';
 import { ownName } from '../tls/tls-store.js';
@@ -49,14 +50,14 @@ export class Engines {
       // The image may contain a different engine version than the manifest states.
       common: withoutUnknown(common, settings.engine, versionIn(run.version) ?? ''),
       busyReplyMs: busyReplyMs(plan),
-      bind: bindOf(settings),
+      bind: serverBindOf(settings),
       port: settings.redisPort,
       dir: join(settings.dataDir, 'redis'),
       pidFile,
       // The server announces its host name from the first stage of a TLS transition, so that no Sentinel of the next
       // stage sees it under both its name and its address.
       me: settings.tls ? ownName(settings) : plan.me,
-      authLines: accounts.lines('server', passwords),
+      authLines: accounts.lines('server', passwords, commonAclRules(settings)),
       login: loginOf(settings, 'replication', passwords.used),
       tls: tlsStore?.config,
       master,

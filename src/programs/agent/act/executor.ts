@@ -1,5 +1,6 @@
 import { link as hardLink } from 'node:fs/promises';
 import { join } from 'node:path';
+import { drainRelay } from '../../runtime/drain-relay.js';
 import type { AgentContext } from '../agent-context.js';
 import type { MemberAddress } from '../decide/observed-state.js';
 import type { Order, VolumeFact } from '../decide/orders.js';
@@ -10,7 +11,6 @@ import { remove, syncDirectory, writePrivate } from '../files.js';
 import { Link } from '../observe/link.js';
 import { type Mark, markCommands } from '../observe/marks.js';
 import { POSITION_SETTING, type ServerConnections, serverLink } from '../observe/servers.js';
-import { drainRelay } from '../relay.js';
 import { CLOSED_PORT, encodePosition } from '../render/redis-conf.js';
 import { blockedSentinels } from './blocked-clients.js';
 import type { Engines } from './engines.js';
@@ -19,6 +19,9 @@ import { probe } from './probe.js';
 import { resultOf } from './result-of.js';
 import type { SentinelOrders } from './sentinel-orders.js';
 import type { VolumeFacts } from './volume-facts.js';
+
+/** The longest time for which the relay's drain delays a switchover. */
+const DRAIN_TIMEOUT_MS = 100;
 
 /** The timeout for a command to a server. */
 const COMMAND_TIMEOUT_MS = 1000;
@@ -120,7 +123,7 @@ export class Executor {
     const { local, gatewayPort } = this.context.settings;
     const pause = () => this.sendToLocal(['CLIENT', 'PAUSE', String(ms), 'WRITE'], number);
     if (gatewayPort === undefined || number === undefined) pause();
-    else drainRelay(local, gatewayPort, pause);
+    else void drainRelay({ host: local, port: gatewayPort }, DRAIN_TIMEOUT_MS).then(pause);
   }
 
   private follow(server: MemberAddress, master: MemberAddress | undefined, number: number | undefined): void {

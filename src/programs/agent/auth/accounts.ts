@@ -57,10 +57,11 @@ export class Accounts {
   /**
    * The authentication lines for the configuration file of the server or the Sentinel.
    * @param passwords the passwords of that process, used only if `users` is not set
+   * @param rules ACL rules that are added to the permissions of the users
    */
-  lines(part: PasswordProcess, passwords: ActivePasswords): string[] {
-    if (this.settings.users) return this.userLines(part);
-    return [...authDirectives(passwords), ...(this.listed ? this.userLines(part) : [])];
+  lines(part: PasswordProcess, passwords: ActivePasswords, rules: readonly string[] = []): string[] {
+    if (this.settings.users) return this.userLines(part).map((line) => [line, ...rules].join(' '));
+    return [...authDirectives(passwords, rules), ...(this.listed ? this.userLines(part) : [])];
   }
 
   private userLines(part: PasswordProcess): string[] {

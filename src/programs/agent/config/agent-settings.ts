@@ -25,6 +25,8 @@ export interface AgentSettings extends Policy {
   readonly rolePort: number;
   /** The HTTP port of the gateway whose relay holds this server's replies. Undefined unless the profile is durable. */
   readonly gatewayPort?: number;
+  /** The pod's IP address in each address family. Undefined unless the profile is durable. */
+  readonly podIps?: readonly string[];
   /** The value of the `bind` directive. */
   readonly bind: string;
   /** The address at which the agent reaches the server and the Sentinel in its own pod. */
@@ -123,6 +125,7 @@ function agentSettings(read: EnvironmentReader): AgentSettings {
     agentPort: read.port('AGENT_PORT'),
     rolePort: read.port('ROLE_PORT'),
     gatewayPort: read.has('GATEWAY_PORT') ? read.port('GATEWAY_PORT') : undefined,
+    podIps: read.has('GATEWAY_PORT') ? read.text('POD_IPS').split(',') : undefined,
     bind: read.text('BIND'),
     local: read.text('LOCAL'),
     servers,

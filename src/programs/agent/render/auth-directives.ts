@@ -11,10 +11,12 @@ export interface ActivePasswords {
 /**
  * The configuration lines that set the passwords of the `default` user. With two passwords, the user must keep all
  * permissions. Otherwise the server silently drops transactions from its own AOF at the next start.
+ * @param rules ACL rules that remove permissions, but none that an AOF needs
  */
-export function authDirectives({ used, accepted }: ActivePasswords): string[] {
-  if (used === undefined) return [];
+export function authDirectives({ used, accepted }: ActivePasswords, rules: readonly string[] = []): string[] {
+  const user = (...passwords: string[]) => ['user default on', ...passwords, '~* &* +@all', ...rules].join(' ');
+  if (used === undefined) return rules.length === 0 ? [] : [user('nopass')];
   const one = `requirepass ${quoted(used)}`;
-  if (accepted === undefined) return [one];
-  return [one, `user default on ${quoted(`>${used}`)} ${quoted(`>${accepted}`)} ~* &* +@all`];
+  if (accepted !== undefined) return [one, user(quoted(`>${used}`), quoted(`>${accepted}`))];
+  return rules.length === 0 ? [one] : [one, user(quoted(`>${used}`))];
 }

@@ -1,6 +1,6 @@
 import { isIP } from 'node:net';
 import { CONNECTION_TEST_TIMEOUT_MS, type ConnectionTest } from '../../../contract/connection-test.js';
-import { SENTINEL_PORT } from '../../../contract/ports.js';
+import { RELAY_READ_PORT, SENTINEL_PORT } from '../../../contract/ports.js';
 import { formatAddress } from '../../../redis/address.js';
 import { ask } from '../../../redis/connection.js';
 import type { Endpoint } from '../../../redis/endpoint.js';
@@ -39,6 +39,8 @@ export async function testConnections(settings: AgentSettings, services: readonl
   const domain = servers[0]?.replace(/^[^.]*/, '') ?? '';
   return Promise.all([
     ...servers.map((host) => ping(host, redisPort)),
+    // This port replies on a master and on a replica, but only if the relay can confirm the reply.
+    ...(settings.gatewayPort === undefined ? [] : servers.map((host) => ping(host, RELAY_READ_PORT))),
     ...sentinels.map(askSentinel),
     ...services.map((service) => service.split(':')).map(([name, port]) => ping(`${name}${domain}`, Number(port))),
   ]);

@@ -2,10 +2,10 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { CONFIRM_CHANNEL } from '../../../contract/agent-keys.js';
 import type { ServerInfo } from '../../../contract/agent-status.js';
-import { type CloseReason, RELAY_CLIENT_NAME, type RelayAccess } from '../../../contract/relay.js';
+import { type CloseReason, RELAY_CLIENT_PREFIX, type RelayAccess } from '../../../contract/relay.js';
 import type { Address } from '../../../redis/address.js';
 import { Connection } from '../../../redis/connection.js';
-import type { TlsConnectOptions } from '../../../redis/endpoint.js';
+import type { Endpoint, TlsConnectOptions } from '../../../redis/endpoint.js';
 import { serverInfo } from '../../../redis/info.js';
 import { describe, isList, type Outcome, type Reply } from '../../../redis/outcome.js';
 import { confirmingPeers } from './confirming-peers.js';
@@ -42,14 +42,13 @@ export class Confirmer {
   constructor(
     server: Address,
     readonly access: RelayAccess,
+    drainToken: string,
   ) {
-    const { user, password, tlsDir, timeoutMs } = access;
-    const tls = tlsDir === undefined ? undefined : loopbackTls(tlsDir);
     const setup = [
       ['CLIENT', 'NO-EVICT', 'ON'],
-      ['CLIENT', 'SETNAME', RELAY_CLIENT_NAME],
+      ['CLIENT', 'SETNAME', RELAY_CLIENT_PREFIX + drainToken],
     ];
-    this.connection = Connection.open({ ...server, user, password, tls, connectTimeoutMs: timeoutMs }, { setup });
+    this.connection = Connection.open(relayEndpoint(server, access), { setup });
     const keepAlive = setInterval(() => void this.connection.send(['ROLE']), KEEP_ALIVE_INTERVAL_MS).unref();
     void this.connection.closed.then(() => clearInterval(keepAlive));
   }
@@ -105,6 +104,12 @@ export class Confirmer {
     this.role = info.role;
     return { info, term: `${info.role} ${replicationId}` };
   }
+}
+
+/** Returns the server's endpoint with the relay's own credentials. */
+export function relayEndpoint(server: Address, { user, password, tlsDir, timeoutMs }: RelayAccess): Endpoint {
+  const tls = tlsDir === undefined ? undefined : loopbackTls(tlsDir);
+  return { ...server, user, password, tls, connectTimeoutMs: timeoutMs };
 }
 
 function replyOf(outcome: Outcome): Reply {

@@ -1,10 +1,13 @@
+import { randomUUID } from 'node:crypto';
 import type { Socket } from 'node:net';
 import { setImmediate as nextTurn } from 'node:timers/promises';
-import type { CloseReason, RelayAccess } from '../../../contract/relay.js';
+import { type CloseReason, isRelaySource, type RelayAccess } from '../../../contract/relay.js';
 import type { Address } from '../../../redis/address.js';
-import { type Confirmation, Confirmer, NotConfirmed } from './confirmer.js';
+import { type Confirmation, Confirmer, NotConfirmed, relayEndpoint } from './confirmer.js';
+import { EchoDetector } from './echo-detector.js';
 import type { RelayReport } from './report.js';
 import { Session, type SessionOwner } from './session.js';
+import { sourceAddress } from './source-address.js';
 
 /** Above this total, each session reads only one chunk at a time. Above twice this total, the largest is closed. */
 const TOTAL_BYTES = 16 * 1024 * 1024;
@@ -39,6 +42,11 @@ interface Batch {
 export class Relay implements SessionOwner {
   bufferedBytes = 0;
   readonly sessions = new Set<Session>();
+  readonly drainToken = randomUUID();
+  private readonly echoes = new EchoDetector(this.sessions, () =>
+    relayEndpoint(this.options.server, this.options.access()),
+  );
+  private admitted = 0;
   private confirmer?: Confirmer;
   private term?: string;
   private next?: Batch;
@@ -50,7 +58,9 @@ export class Relay implements SessionOwner {
   /** @param client a socket that is paused and allows half-open connections */
   accept(client: Socket, port: RelayPort): void {
     client.on('error', () => client.destroy());
-    this.nextBatch().newClients.set(client, port);
+    // Sentinel connects to this address if a relayed replica has announced one of the relay's ports.
+    if (isRelaySource(client.localAddress ?? '')) client.destroy();
+    else this.nextBatch().newClients.set(client, port);
   }
 
   /**
@@ -119,7 +129,7 @@ export class Relay implements SessionOwner {
       const { role, term } = await this.confirm(since);
       if (term !== this.term) this.closeSessions('role-changed', 'the role or the replication ID has changed');
       this.term = term;
-      for (const session of sessions) session.release();
+      for (const session of sessions) this.release(session);
       if (role === 'master') report.confirmed((performance.now() - since) / 1000);
       for (const [client, port] of newClients) this.admit(client, port, role);
     } catch (error) {
@@ -132,10 +142,16 @@ export class Relay implements SessionOwner {
     }
   }
 
+  private release(session: Session): void {
+    session.release();
+    // A client that waits for each reply has received nothing during its confirmation, so it never causes a check.
+    if (session.isHolding || session.isEchoing) this.echoes.check();
+  }
+
   private async confirm(since: number): Promise<Confirmation> {
     if (this.confirmer?.isClosed !== false) {
       this.closeSessions('server-unavailable', "the relay's connection to the server was closed");
-      this.confirmer = new Confirmer(this.options.server, this.options.access());
+      this.confirmer = new Confirmer(this.options.server, this.options.access(), this.drainToken);
     }
     const { confirmer } = this;
     const { required, timeoutMs } = confirmer.access;
@@ -162,7 +178,8 @@ export class Relay implements SessionOwner {
       this.options.report.closed('not-master', 1, 'a client connected to the master port of a replica');
       return;
     }
-    const session = new Session(client, this.options.server, this);
+    const localAddress = sourceAddress(this.admitted++);
+    const session = new Session(client, { ...this.options.server, localAddress }, this);
     this.sessions.add(session);
     if (this.draining) session.suspend(true);
   }

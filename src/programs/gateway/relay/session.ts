@@ -1,10 +1,12 @@
-import { connect, type Socket } from 'node:net';
-import type { Address } from '../../../redis/address.js';
+import { connect, type Socket, type TcpNetConnectOpts } from 'node:net';
 
 /** A session stops reading from the server while it buffers this many bytes. */
 const SESSION_BYTES = 1024 * 1024;
 /** The time that a client has to read its last replies after its connection was closed. */
 const LINGER_MS = 10_000;
+/** An echoing session asks for a confirmation only after this time, unless it buffers `ECHO_BYTES`, as in a full sync. */
+const ECHO_DELAY_MS = 100;
+const ECHO_BYTES = 16 * 1024;
 
 /** All sessions read into this buffer and copy from it, which is cheaper than Node's allocation for each read. */
 const READ_BUFFER = Buffer.allocUnsafe(64 * 1024);
@@ -26,7 +28,10 @@ export interface SessionOwner {
 export class Session {
   /** The bytes that are held, or are released but not yet written to the client's socket. */
   bufferedBytes = 0;
+  /** Whether the client is a monitor or a replica, which receives the commands of each confirmation. */
+  isEchoing = false;
   private readonly server: Socket;
+  private echoTimer?: NodeJS.Timeout;
   private held: Buffer[] = [];
   /** The number of chunks at the start of `held` that the running confirmation covers. */
   private covered = 0;
@@ -37,7 +42,7 @@ export class Session {
 
   constructor(
     private readonly client: Socket,
-    server: Address,
+    server: TcpNetConnectOpts,
     private readonly owner: SessionOwner,
   ) {
     const onread = { buffer: READ_BUFFER, callback: (length: number) => this.hold(length) };
@@ -49,6 +54,16 @@ export class Session {
     client.on('end', () => this.server.end());
     client.on('close', () => this.destroy());
     client.resume();
+  }
+
+  /** The address under which the server lists this client. */
+  get source(): string {
+    return `${this.server.localAddress}:${this.server.localPort}`;
+  }
+
+  /** Whether replies wait for a confirmation. */
+  get isHolding(): boolean {
+    return this.held.length > 0;
   }
 
   /** Marks the replies held so far as covered by the confirmation that is about to begin. */
@@ -102,10 +117,21 @@ export class Session {
   /** Returns whether to read on. */
   private hold(length: number): boolean {
     this.held.push(Buffer.from(READ_BUFFER.subarray(0, length)));
-    this.owner.holds(this);
+    this.requestConfirmation(this.bufferedBytes + length);
     this.account(length);
     this.isThrottled = this.isOverLimit;
     return !this.isThrottled;
+  }
+
+  private requestConfirmation(bytes: number): void {
+    if (!this.isEchoing || bytes >= ECHO_BYTES) {
+      this.owner.holds(this);
+      return;
+    }
+    this.echoTimer ??= setTimeout(() => {
+      this.echoTimer = undefined;
+      if (this.isHolding) this.owner.holds(this);
+    }, ECHO_DELAY_MS);
   }
 
   private endOfReplies(): void {

@@ -23,6 +23,8 @@ export interface RelaySettings {
 }
 
 export interface RunningRelay {
+  /** The secret with which other pods can request a drain. */
+  readonly drainToken: string;
   drain(): Promise<void>;
   metrics(): MetricFamily[];
   close(): void;
@@ -47,6 +49,7 @@ export async function startRelay(settings: RelaySettings, log: Logger<RelayEvent
   });
   await Promise.all(listeners.map((listener) => once(listener, 'listening')));
   return {
+    drainToken: relay.drainToken,
     drain: () => relay.drain(),
     metrics: () => [
       gauge('relay_connections', 'Open client connections.', relay.sessions.size),

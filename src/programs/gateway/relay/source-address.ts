@@ -1,0 +1,13 @@
+import { RELAY_SOURCE_PREFIX } from '../../../contract/relay.js';
+
+/**
+ * A socket that is bound to a source address cannot reuse a port in TIME_WAIT, so one address would run out of ports at
+ * 470 connections per second. The address changes rarely, because Sentinels keep every address of a replica.
+ */
+const CONNECTIONS_PER_ADDRESS = 5000;
+const ADDRESSES = 128;
+
+/** Returns the source address of the relay's nth connection to its server, counted from 0. */
+export function sourceAddress(connection: number): string {
+  return `${RELAY_SOURCE_PREFIX}${1 + (Math.floor(connection / CONNECTIONS_PER_ADDRESS) % ADDRESSES)}`;
+}

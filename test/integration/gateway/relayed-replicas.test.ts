@@ -1,0 +1,98 @@
+import { spawn } from 'node:child_process';
+import { writeFileSync } from 'node:fs';
+import { connect } from 'node:net';
+import { join } from 'node:path';
+import { setTimeout as sleep } from 'node:timers/promises';
+import { describe, expect, it, onTestFinished } from 'vitest';
+import { serverBindOf } from '../../../src/programs/agent/relay.js';
+import { ask, encode } from '../../../src/redis/connection.js';
+import { replicaPeers } from '../../../src/redis/sentinel.js';
+import { freshAddress } from '../../support/agent/addresses.js';
+import { temporary } from '../../support/agent/engine.js';
+import { freePort } from '../../support/free-port.js';
+import { own } from '../../support/own-processes.js';
+import { server } from '../backup/servers.js';
+import { type PlainServer, PROGRAMS } from '../mover/support/plain-server.js';
+import { host, relayedMaster, relayTo, replicaOf, stall, until } from './relayed-servers.js';
+
+/** Starts a Sentinel that reconfigures a false replica after 0.4 s instead of 8 s. Returns a query for its replicas. */
+async function startSentinel(master: PlainServer, masterHost: string) {
+  const port = await freePort();
+  const file = join(temporary(), 'sentinel.conf');
+  const monitor = `sentinel monitor cache ${masterHost} ${master.port} 2\nsentinel auth-pass cache secret`;
+  writeFileSync(file, `bind ${host}\nport ${port}\n${monitor}\n`);
+  const sentinel = own(spawn(master.program.path, [file, '--sentinel'], { stdio: 'ignore' }));
+  onTestFinished(() => void sentinel.kill('SIGKILL'));
+  const debug = ['SENTINEL', 'DEBUG', 'INFO-PERIOD', '100', 'PUBLISH-PERIOD', '100'];
+  await until(async () => expect(await ask({ host, port }, debug)).toMatchObject({ reply: 'OK' }));
+  return async () => {
+    const outcome = await ask({ host, port }, ['SENTINEL', 'REPLICAS', 'cache']);
+    return outcome.kind === 'reply' ? replicaPeers(outcome.reply) : [];
+  };
+}
+
+async function confirmations(master: PlainServer): Promise<number> {
+  return Number(/^cmdstat_spublish:calls=(\d+)/m.exec(String(await master.ask('INFO', 'commandstats')))?.[1]);
+}
+
+/** An echoing session may cause 10 confirmations per second. A loop causes about one for each round trip of the test. */
+function untilCalm(master: PlainServer) {
+  return until(async () => {
+    const start = performance.now();
+    const before = await confirmations(master);
+    for (let trip = 0; trip < 200; trip++) await master.ask('ROLE');
+    expect((await confirmations(master)) - before).toBeLessThan(4 + (performance.now() - start) / 100);
+  });
+}
+
+describe.each(PROGRAMS.map((program) => [program.name, program] as const))('the relay with %s', (_, program) => {
+  const tags = program === PROGRAMS[0] ? [] : ['long'];
+
+  it('never lets Sentinel take the master for a relayed replica', { tags }, async () => {
+    const podIp = freshAddress();
+    const bind = serverBindOf({ bind: '* -::*', local: host, podIps: [podIp] });
+    const master = await server(program, { config: ['--bind', ...bind.split(' ')] });
+    await replicaOf(master, 'a');
+    const { ports } = await relayTo(master, {}, '0.0.0.0');
+    const announced = [master.port, ports.master];
+    const config = (port: number) => ['--replicaof', host, `${ports.master}`, '--replica-announce-port', `${port}`];
+    const strangers = await Promise.all(announced.map((port) => server(program, { config: config(port) })));
+    const replicas = await startSentinel(master, podIp);
+    const listed = async () => (await replicas()).filter(({ port }) => announced.includes(port));
+    await until(async () => expect(await listed()).toHaveLength(2));
+    await sleep(1500);
+    expect(await master.ask('INFO', 'replication')).toContain('role:master');
+    await master.ask('SET', 'key', 'copied');
+    for (const stranger of strangers) await until(async () => expect(await stranger.ask('GET', 'key')).toBe('copied'));
+  });
+
+  it('serves a replica without a loop of confirmations', { tags }, async () => {
+    const { master, connection, ports } = await relayedMaster(program);
+    const stranger = await server(program, { config: ['--replicaof', host, `${ports.master}`] });
+    await until(async () => expect(await stranger.ask('GET', 'linked')).toBe('a'));
+    await connection.send(['SET', 'key', 'copied']);
+    await until(async () => expect(await stranger.ask('GET', 'key')).toBe('copied'));
+    await untilCalm(master);
+  });
+
+  it('serves MONITOR without a loop of confirmations, and still holds its replies', { tags }, async () => {
+    const { master, replica, connection, ports } = await relayedMaster(program);
+    let received = '';
+    const monitor = connect({ host, port: ports.master }).on('error', () => {});
+    onTestFinished(() => void monitor.destroy());
+    monitor.on('data', (chunk) => {
+      received += chunk;
+    });
+    monitor.write(encode(['AUTH', 'secret']) + encode(['MONITOR']));
+    await until(() => expect(received).toContain('+OK\r\n+OK\r\n'));
+    await untilCalm(master);
+    await connection.send(['GET', 'watched']);
+    await until(() => expect(received).toContain('"watched"'));
+
+    await stall(replica);
+    monitor.write(encode(['RESET']) + encode(['AUTH', 'secret']) + encode(['INCRBY', 'counter', '77']));
+    await until(async () => expect(await master.ask('GET', 'counter')).toBe('77'));
+    await sleep(300);
+    expect(received).not.toContain(':77\r\n');
+  });
+});

@@ -1,0 +1,58 @@
+import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { expect, onTestFinished, vi } from 'vitest';
+import type { RelayAccess, RelayEvent } from '../../../src/contract/relay.js';
+import { startRelay } from '../../../src/programs/gateway/relay/start.js';
+import { Connection, type ConnectionOptions } from '../../../src/redis/connection.js';
+import { freePort } from '../../support/free-port.js';
+import { server } from '../backup/servers.js';
+import type { PlainServer, Program } from '../mover/support/plain-server.js';
+
+export const host = '127.0.0.1';
+export const until = (check: () => unknown) => vi.waitFor(check, { timeout: 20_000, interval: 10 });
+
+/** Starts a replica that announces `name`, and returns once it acknowledges writes. */
+export async function replicaOf(master: PlainServer, name: string): Promise<PlainServer> {
+  const config = ['--replicaof', host, String(master.port), '--replica-announce-ip', name];
+  const replica = await server(master.program, { config });
+  await until(async () => {
+    await master.ask('SET', 'linked', name);
+    expect(await replica.ask('GET', 'linked')).toBe(name);
+  });
+  return replica;
+}
+
+/** A paused replica applies and acknowledges nothing. */
+export const stall = (replica: PlainServer) => replica.ask('CLIENT', 'PAUSE', '60000', 'WRITE');
+export const resume = (replica: PlainServer) => replica.ask('CLIENT', 'UNPAUSE');
+
+export async function relayTo({ port }: PlainServer, access: Partial<RelayAccess> = {}, bind = host) {
+  const folder = mkdtempSync(join(tmpdir(), 'relay-'));
+  const accessFile = join(folder, 'relay.json');
+  const defaults: RelayAccess = { password: 'secret', peers: ['a', 'b'], required: 1, timeoutMs: 20_000 };
+  writeFileSync(accessFile, JSON.stringify({ ...defaults, ...access }));
+  const ports = { master: await freePort(), read: await freePort() };
+  const events: RelayEvent[] = [];
+  const relay = await startRelay({ server: { host, port }, host: bind, ports, accessFile }, (event) =>
+    events.push(event),
+  );
+  onTestFinished(() => {
+    relay.close();
+    rmSync(folder, { recursive: true });
+  });
+  const client = (role: 'master' | 'read' = 'master', options?: ConnectionOptions) =>
+    Connection.open({ host, port: ports[role], password: 'secret', connectTimeoutMs: 20_000 }, options);
+  const metric = (name: string) => relay.metrics().find((family) => family.name === name)?.samples[0]?.[1] ?? 0;
+  const reasons = () => events.map(({ reason }) => reason);
+  return { relay, ports, client, reasons, heldBytes: () => metric('relay_held_bytes') };
+}
+
+export async function relayedMaster(program?: Program, access?: Partial<RelayAccess>) {
+  const master = await server(program);
+  const replica = await replicaOf(master, 'a');
+  const relayed = await relayTo(master, access);
+  const connection = relayed.client();
+  expect(await connection.ready).toMatchObject({ kind: 'reply' });
+  return { master, replica, connection, ...relayed };
+}
