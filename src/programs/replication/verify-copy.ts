@@ -54,7 +54,7 @@ export async function verifyCopy(
     const reasons = infos.map((info) => (info instanceof Error ? info.message : waitReason(info, expected.position)));
     const waiting = reasons.findIndex((reason) => reason !== undefined);
     if (waiting < 0) return checkCopy(head, infos as Info[], expected);
-    onWait?.(`server ${waiting}: ${reasons[waiting]}`);
+    onWait?.(`Waiting for server ${waiting}: ${reasons[waiting]}`);
     await sleep(delay, undefined, { signal });
   }
 }

@@ -42,7 +42,12 @@ export type Ownership =
 export function ownershipOf(agents: readonly (IncarnationRecord | undefined)[], migration: Migration): Ownership {
   const withId = (id?: string) => agents.flatMap((agent) => (id !== undefined && agent?.id === id ? [agent] : []));
   const id = agents.find((agent) => withId(agent?.id).length > agents.length / 2)?.id;
-  if (id === undefined) return { kind: 'unknown', reason: "A majority of the topology's servers is not available." };
+  if (id === undefined) {
+    return {
+      kind: 'unknown',
+      reason: "A majority of the topology's servers is not available. If they are still starting, wait for them.",
+    };
+  }
   const members = withId(id);
   const isActive = members.some(({ phase }) => phase === 'active');
   if (!isActive && (migration.direction === 'to' || members.some(({ phase }) => phase !== 'receiving'))) {

@@ -56,6 +56,11 @@ test.each([
   expect(ownership.kind === 'known' ? ownership.record.writer : ownership.kind).toBe(expected);
 });
 
+test('the reason for a missing majority tells the user to wait if the servers are starting', () => {
+  const ownership = ownershipOf([undefined, undefined, undefined], FROM);
+  expect(ownership).toMatchObject({ reason: expect.stringContaining('If they are still starting, wait') });
+});
+
 const position = { replicationId: 'a', offset: 1, database: 0 };
 const checkpoint = { applied: position, clean: position };
 
