@@ -1,8 +1,9 @@
-import { dirname } from 'node:path';
+import { dirname, join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { Size } from 'cdk8s';
 import { Rehearsal } from '../../src/cli/rehearse/rehearsal.js';
 import { Auth } from '../../src/constructs/auth/auth.js';
+import type { Persistence } from '../../src/constructs/topology/persistence.js';
 import { Engine } from '../../src/contract/engine/engine.js';
 import { queryInfo } from '../../src/programs/replication/query.js';
 import { PlainServer, type Program } from '../../test/integration/mover/support/plain-server.js';
@@ -17,17 +18,19 @@ export async function timed<Result>(run: () => Promise<Result>): Promise<{ resul
   return { result, seconds: Math.round((performance.now() - started) / 100) / 10 };
 }
 
-/** Runs three servers with their agents on this machine, in the receiving phase. They write append-only files. */
+/** Runs three servers with their agents on this machine, in the receiving phase. By default, they write append-only files. */
 export async function withReceivingTopology<T>(
   program: Program,
   gigabytes: number,
   use: (rehearsal: Rehearsal) => Promise<T>,
+  persistence?: Persistence,
 ): Promise<T> {
   const [kind, version] = program.name.split(' ');
   const objects = objectsOf({
     ...RECEIVING,
     engine: kind === 'valkey' ? Engine.valkey(version) : Engine.redis(version),
     auth: Auth.none(),
+    persistence,
     memory: Size.gibibytes(Math.ceil(3 * gigabytes)),
   });
   const rehearsal = await Rehearsal.create(objects, { searchPath: `${dirname(program.path)}:${process.env.PATH}` });
@@ -43,15 +46,16 @@ export async function withReceivingTopology<T>(
 /**
  * Restores by hand: a server starts from `dump.rdb` in the folder, and two replicas sync from it.
  * @param isDurable also waits until all three servers have written the data to an append-only file, as a restore does
- * @returns the duration in seconds
+ * @returns the duration in seconds. The servers append their logs to `servers.log` in the folder.
  */
 export async function restoreByHand(program: Program, folder: string, isDurable: boolean): Promise<number> {
-  const config = isDurable ? ['--appendonly', 'yes'] : [];
+  const logging = ['--logfile', join(folder, 'servers.log')];
+  const config = [...logging, '--appendonly', isDurable ? 'yes' : 'no'];
   const replicas = await Promise.all([config, config].map((own) => PlainServer.start(program, { config: own })));
   const servers = [...replicas];
   try {
     const { seconds } = await timed(async () => {
-      const master = await PlainServer.start(program, { config: ['--dir', folder], startTimeoutMs: LOAD_TIMEOUT_MS });
+      const master = await PlainServer.start(program, { config: [...logging, '--dir', folder], startTimeoutMs: LOAD_TIMEOUT_MS });
       servers.push(master);
       // Both replicas share one fork.
       await master.ask('CONFIG', 'SET', 'repl-diskless-sync-delay', '5', 'repl-diskless-sync-max-replicas', '2');
