@@ -12,6 +12,7 @@ import { errorCount, type VerifyCopyOptions, verifyCopy } from '../../replicatio
 import type { Segment } from '../archive/segments.js';
 import { BadBackup, classify } from './bad-backup.js';
 import { Replay } from './replay.js';
+import { withSharedFork } from './shared-fork.js';
 
 interface Folder {
   read(name: string): Promise<AsyncIterable<Buffer>>;
@@ -80,22 +81,24 @@ async function load(backup: Loadable, content: AsyncIterable<Buffer>, options: L
   if (problems.length > 0) throw new BadBackup(problems.join(' '));
 
   const link = await options.connect();
-  const replicationId = newReplicationId();
-  await link.fullSync({ replicationId, offset: 0 }, dump.bytes);
-  let replay: Replay | undefined;
-  link.keepAlive(() => replay?.isAtBoundary ?? true);
-  checkKeyCount(backup, dump, totalKeys(await queryInfo(head)));
+  return withSharedFork(options.servers, async () => {
+    const replicationId = newReplicationId();
+    await link.fullSync({ replicationId, offset: 0 }, dump.bytes);
+    let replay: Replay | undefined;
+    link.keepAlive(() => replay?.isAtBoundary ?? true);
+    checkKeyCount(backup, dump, totalKeys(await queryInfo(head)));
 
-  if (log) {
-    const commands = await commandTable(head);
-    const translator = new CommandTranslator(engine, commands.known);
-    const { allowFunctions } = options;
-    replay = new Replay(log, { commands, allowFunctions, translator });
-    for await (const bytes of replay.bytes()) await link.write(bytes);
-  }
-  const { offset } = link;
-  const expected = { position: { replicationId, offset }, errors: errorCount(before) };
-  return { engine: engine.name, offset, keys: await verifyCopy(options.servers, expected, options) };
+    if (log) {
+      const commands = await commandTable(head);
+      const translator = new CommandTranslator(engine, commands.known);
+      const { allowFunctions } = options;
+      replay = new Replay(log, { commands, allowFunctions, translator });
+      for await (const bytes of replay.bytes()) await link.write(bytes);
+    }
+    const { offset } = link;
+    const expected = { position: { replicationId, offset }, errors: errorCount(before) };
+    return { engine: engine.name, offset, keys: await verifyCopy(options.servers, expected, options) };
+  });
 }
 
 /**
