@@ -61,7 +61,8 @@ export async function main(args: readonly string[]): Promise<number> {
   );
   const program = PROGRAMS.at(-1);
   if (!program || !gigabytes || !bytes || !rate || !seconds) throw new Error('there is no server, or a number is none');
-  if (!values.persistence.every((name) => PERSISTENCE.includes(name))) throw new Error('--persistence must be aof or none.');
+  if (!values.persistence.every((name) => PERSISTENCE.includes(name)))
+    throw new Error('--persistence must be aof or none.');
   const folder = mkdtempSync(join(tmpdir(), 'backup-speed-'));
   const pin = (cpu: number) => values.apart && execFileSync('taskset', ['-pc', `${cpu}`, `${process.pid}`]);
   // Child processes inherit the CPU affinity.
@@ -99,7 +100,9 @@ export async function main(args: readonly string[]): Promise<number> {
     const [dumped, besideCli] = await Promise.all([timed(() => execute(cli, words)), application()]);
     rmSync(file);
     console.log(`and ${besideCli} ms during redis-cli --rdb`);
-    console.log(`a backup of ${taken.result.bytes} bytes takes ${taken.seconds} s, redis-cli --rdb ${dumped.seconds} s`);
+    console.log(
+      `a backup of ${taken.result.bytes} bytes takes ${taken.seconds} s, redis-cli --rdb ${dumped.seconds} s`,
+    );
     return taken.result;
   };
 
@@ -116,7 +119,14 @@ export async function main(args: readonly string[]): Promise<number> {
     await Promise.all(servers.map((server) => server.remove()));
     const dump = join(store.folder, FOLDER, dumpOf(name));
     for (const persistence of values.persistence) {
-      await compareRestore({ program, gigabytes, bucket, dump, isDurable: persistence === 'aof', printsLogs: values.logs });
+      await compareRestore({
+        program,
+        gigabytes,
+        bucket,
+        dump,
+        isDurable: persistence === 'aof',
+        printsLogs: values.logs,
+      });
     }
     return 0;
   } finally {

@@ -55,7 +55,10 @@ export async function restoreByHand(program: Program, folder: string, isDurable:
   const servers = [...replicas];
   try {
     const { seconds } = await timed(async () => {
-      const master = await PlainServer.start(program, { config: [...logging, '--dir', folder], startTimeoutMs: LOAD_TIMEOUT_MS });
+      const master = await PlainServer.start(program, {
+        config: [...logging, '--dir', folder],
+        startTimeoutMs: LOAD_TIMEOUT_MS,
+      });
       servers.push(master);
       // Both replicas share one fork.
       await master.ask('CONFIG', 'SET', 'repl-diskless-sync-delay', '5', 'repl-diskless-sync-max-replicas', '2');
