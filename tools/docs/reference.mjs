@@ -34,7 +34,7 @@ try {
 function flattenInterfaces(project) {
   for (const type of project.getReflectionsByKind(ReflectionKind.Interface)) {
     // A pod spec's hundreds of Kubernetes fields are documented by Kubernetes.
-    if (type.extendedTypes?.some(({ name }) => name === 'Manifest')) {
+    if (type.extendedTypes?.some(({ name }) => name === 'PlainManifest')) {
       for (const member of type.children.filter(({ inheritedFrom }) => inheritedFrom)) project.removeReflection(member);
     }
     type.extendedTypes = type.extendedBy = type.typeHierarchy = undefined;
