@@ -55,7 +55,7 @@ export interface ProxiesProps extends PartProps {
 /**
  * The time for an endpoint change to reach every node. A terminating proxy keeps accepting connections for this long.
  */
-const PRE_STOP_SECONDS = 5;
+export const PRE_STOP_SECONDS = 5;
 /** The part of the grace period that is reserved for HAProxy to exit. */
 const EXIT_RESERVE_SECONDS = 5;
 /** The time that a new proxy waits for the topology to have a master, before it is restarted. */

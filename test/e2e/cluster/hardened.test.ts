@@ -1,6 +1,7 @@
 // @module-tag long
 import { expect, it } from 'vitest';
 import { podSpecsIn } from '../../../src/cli/shared/kubernetes.js';
+import { PRE_STOP_SECONDS } from '../../../src/constructs/access/proxies.js';
 import { RELEASE_FILES } from '../../../src/constructs/kube/release-files.js';
 import { RELEASE_DIR } from '../../../src/contract/release.js';
 import { CPU_QUOTA } from './support/admission.js';
@@ -50,8 +51,12 @@ it.each([
     await kubectl.run(['rollout', 'status', `deployment/${fixture}-proxy`]);
     const shell = new Shell(kubectl.namespace, {});
     expect(await shell.must(`cdkrs verify-programs ${fixture}`)).toMatch(/\d+ files match/);
-    await kubectl.run(['delete', 'pod', '-l', 'app.kubernetes.io/component=proxy'], { timeout: 90_000 });
     const failedHooks = await kubectl.run(['get', 'events', '--field-selector=reason=FailedPreStopHook']);
     expect(failedHooks).toBe('');
+
+    // A proxy's hook is killed when HAProxy exits, so it is always reported as failed. Its delay shows that it ran.
+    const deletedAt = performance.now();
+    await kubectl.run(['delete', 'pod', '-l', 'app.kubernetes.io/component=proxy'], { timeout: 90_000 });
+    expect(performance.now() - deletedAt).toBeGreaterThan(1000 * PRE_STOP_SECONDS);
   },
 );
