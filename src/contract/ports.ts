@@ -40,9 +40,15 @@ export const BRIDGE_STATUS_PORT = 8391;
 
 /** The metrics port of redis_exporter. */
 export const EXPORTER_PORT = 9121;
-/** The ports of a proxy pod: for the master, for the replicas, and for probes and metrics. */
-export const MASTER_PROXY_PORT = 6379;
-export const READ_PROXY_PORT = 6380;
+/**
+ * The ports of a proxy pod: for the master, for the replicas, and for probes and metrics.
+ *
+ * They must differ from the usual ports of a Redis server. A replica that connects through a proxy is listed under the
+ * proxy's IP and the replica's own port. If that address reached the master, Sentinel would make the master replicate from
+ * itself.
+ */
+export const MASTER_PROXY_PORT = 8402;
+export const READ_PROXY_PORT = 8403;
 export const PROXY_STATUS_PORT = 8404;
 
 /** The relay's port for clients of the master, in the durable profile. On a replica, the relay closes these connections. */

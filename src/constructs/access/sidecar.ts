@@ -1,7 +1,7 @@
 import { type Duration, Size } from 'cdk8s';
 import { Names } from '../../contract/names.js';
 import { PROXY_DIR } from '../../contract/paths.js';
-import { MASTER_PROXY_PORT, READ_PROXY_PORT } from '../../contract/ports.js';
+import { REDIS_PORT } from '../../contract/ports.js';
 import { bytes } from '../kube/bytes.js';
 import { variables } from '../kube/container.js';
 import { contentHash } from '../kube/hash.js';
@@ -181,8 +181,8 @@ export class Sidecar {
  * Returns the sidecar's ports, with defaults filled in.
  * @throws Error if a port is out of range, or if both are the same.
  */
-export function portsOf({ port = MASTER_PROXY_PORT, readPort }: SidecarOptions) {
-  const ports = { port, readPort: readPort ?? (port === MASTER_PROXY_PORT ? READ_PROXY_PORT : port + 1) };
+export function portsOf({ port = REDIS_PORT, readPort }: SidecarOptions) {
+  const ports = { port, readPort: readPort ?? port + 1 };
   for (const [name, value] of Object.entries(ports)) {
     // Only root may listen on ports below 1024.
     if (Number.isInteger(value) && value >= 1024 && value <= MAX_PORT) continue;

@@ -1,6 +1,7 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import { describe, expect, it } from 'vitest';
 import { Profile } from '../../../src/constructs/topology/profile.js';
+import { MASTER_PROXY_PORT, READ_PROXY_PORT } from '../../../src/contract/ports.js';
 import { PlainClient } from './support/plain-client.js';
 import { hasHaproxy, RehearsedProxy } from './support/proxy.js';
 import { healthyRehearsal, objectsOf, rehearsed } from './support/rehearsed.js';
@@ -36,9 +37,19 @@ async function proxied() {
   };
   await rehearsal.until(settled, 'the proxy does not know the roles');
   const { password } = rehearsal.sites;
-  const client = (props = {}) => new PlainClient(proxy.address, password, props);
+  const client = (props = {}) => new PlainClient(proxy.address, password, { ...props, port: MASTER_PROXY_PORT });
   return { rehearsal, master, proxy, client };
 }
+
+it.skipIf(!hasHaproxy)('a replica that connects through a proxy is not listed at an address of the master', async () => {
+  const { rehearsal, proxy } = await proxied();
+  const { password } = rehearsal.sites;
+  expect(await proxy.ask(['PING'], MASTER_PROXY_PORT, password)).toMatchObject({ reply: 'PONG' });
+  // The master lists such a replica under the proxy's IP and the replica's own port.
+  for (const port of [6379, 6380]) {
+    expect(await proxy.ask(['PING'], port, password)).toMatchObject({ kind: 'refused', nobodyListens: true });
+  }
+});
 
 describe.skipIf(!hasHaproxy)('a client without Sentinel support', () => {
   it('reaches the new master about as fast as a Sentinel client, after a crash and after a planned stop', {
@@ -163,7 +174,7 @@ describe.skipIf(!hasHaproxy)('a client without Sentinel support', () => {
 
   it('reads from replicas, or from the master if no replica is available', { tags: 'long' }, async () => {
     const { rehearsal, master, proxy } = await proxied();
-    const roleRead = () => proxy.ask(['ROLE'], 6380, rehearsal.sites.password);
+    const roleRead = () => proxy.ask(['ROLE'], READ_PROXY_PORT, rehearsal.sites.password);
     expect(await roleRead()).toMatchObject({
       kind: 'reply',
       reply: ['slave', expect.anything(), 6379, 'connected', expect.anything()],
@@ -193,7 +204,7 @@ describe.skipIf(!hasHaproxy)('a proxy', () => {
     await rehearsal.until(async () => (await proxy.get('/livez')).status === 200, 'the proxy does not run');
     await rehearsal.until(async () => (await proxy.get('/startedz')).status === 503, 'it leads somewhere');
     expect((await proxy.get('/metrics')).text).toContain('haproxy_server_status{proxy="master",server="cache-0"');
-    expect(await proxy.ask(['PING'], 6379)).toMatchObject({ kind: 'refused' });
+    expect(await proxy.ask(['PING'], MASTER_PROXY_PORT)).toMatchObject({ kind: 'refused' });
   });
 
   it('starts even if no hostname resolves', async () => {
@@ -209,7 +220,7 @@ describe.skipIf(!hasHaproxy)('a proxy', () => {
     const plain = client();
     await rehearsal.until(() => plain.acks.length > 10, 'nothing is written');
     proxy.signal('SIGUSR1');
-    await rehearsal.until(async () => (await proxy.ask(['PING'], 6379)).kind === 'refused', 'it takes others');
+    await rehearsal.until(async () => (await proxy.ask(['PING'], MASTER_PROXY_PORT)).kind === 'refused', 'it takes others');
     const count = plain.acks.length;
     await rehearsal.until(() => plain.acks.length > count + 100, 'its client was cut off');
     expect(plain.connections).toBe(1);

@@ -292,7 +292,7 @@ describe('the NetworkPolicies', () => {
     const { ingress, egress, podSelector } = policy('cache-proxy', { ...BOTH, network });
     const toServers = policy('cache', { ...BOTH, network }).ingress[0].from;
     expect(podSelector).toEqual(proxies.podSelector);
-    expect(ingress[0].ports).toEqual(ports(6379, 6380));
+    expect(ingress[0].ports).toEqual(ports(8402, 8403));
     // The members are admitted for the connection tests of `status`.
     expect(ingress[0].from).toEqual([toServers[0], ...toServers.slice(2)]);
     expect(ingress[1].ports).toEqual(ports(8404));

@@ -74,7 +74,7 @@ function flows(manifest: { objects: PlainObject[]; all(kind: string): PlainObjec
     return rules.some((rule) => isFor(rule, side, other) && rule.ports.some((one: PlainObject) => one.port === port));
   };
   const source = peers[from] as Peer;
-  const ports = [53, 443, 6379, 6380, 8080, 8379, 8404, 9121, 26379];
+  const ports = [53, 443, 6379, 6380, 8080, 8379, 8402, 8403, 8404, 9121, 26379];
   return Object.entries(peers).flatMap(([name, target]) =>
     ports
       .filter((port) => allows(source, 'egress', 'to', target, port) && allows(target, 'ingress', 'from', source, port))
@@ -88,7 +88,7 @@ const ofParts = (found: readonly string[]) => found.filter((flow) => PARTS.inclu
 describe('the NetworkPolicies of a topology with all components', () => {
   const manifest = synth(EVERYTHING);
   const members = [6379, 8379, 26379].flatMap((port) => [`server:${port}`, `sentinel:${port}`]);
-  const proxies = ['proxy:6379', 'proxy:6380'];
+  const proxies = ['proxy:8402', 'proxy:8403'];
 
   it.each([
     ['server', [...members, ...proxies, 'dns:53']],
@@ -104,7 +104,7 @@ describe('the NetworkPolicies of a topology with all components', () => {
     expect(new Set(flows(manifest, 'secret').map((flow) => flow.split(':')[1]))).toEqual(new Set(['443']));
   });
 
-  const forClients = ['server:6379', 'sentinel:6379', 'server:26379', 'sentinel:26379', 'proxy:6379', 'proxy:6380'];
+  const forClients = ['server:6379', 'sentinel:6379', 'server:26379', 'sentinel:26379', 'proxy:8402', 'proxy:8403'];
   it.each([
     ['client', forClients],
     ['client of shop', forClients],

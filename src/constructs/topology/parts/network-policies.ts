@@ -74,7 +74,7 @@ export function clientPorts({ settings, proxyRoles }: TopologyContext): (number 
   const ports = memberListeners(settings)
     .filter(({ audience }) => audience.includes('clients') || audience.includes('sidecars'))
     .map(({ port }) => port);
-  // The proxies' ports are given by name. Their numbers would also open port 6379 of a durable server, which bypasses the relay.
+  // The proxies' ports are given by name, so that the rule opens them only on the proxy pods.
   return [...ports, ...proxyRoles];
 }
 

@@ -12,6 +12,8 @@ export interface PlainClientProps {
    * @default 5000
    */
   readonly patienceMs?: number;
+  /** @default 6379 */
+  readonly port?: number;
 }
 
 /** A client without Sentinel support. It writes to one address, and reconnects when the connection fails. */
@@ -46,9 +48,9 @@ export class PlainClient {
   }
 
   private async run(): Promise<void> {
-    const { patienceMs: timeoutMs = 5000 } = this.props;
+    const { patienceMs: timeoutMs = 5000, port = PORT } = this.props;
     while (!this.stopped) {
-      const connection = Connection.open({ host: this.host, port: PORT, password: this.password });
+      const connection = Connection.open({ host: this.host, port, password: this.password });
       this.connections++;
       while (!this.stopped && this.note(await connection.send(['INCR', 'plain'], timeoutMs)));
       connection.close();
