@@ -4,17 +4,24 @@ import type { Engine } from '../../contract/engine/engine.js';
 const KIB = 2 ** 10;
 const MIB = 2 ** 20;
 
-/** The default `maxmemory`, as a fraction of the memory limit. */
-const MAXMEMORY_SHARE = 0.65;
-/** Enough for a replica to avoid a full sync after a minute's absence at 1 MiB/s of writes. */
-const DEFAULT_BACKLOG = 64 * MIB;
 /**
- * The largest backlog, as a fraction of the memory limit. A small server needs the room for data, and its full sync is
+ * The default `maxmemory` is this fraction of the memory limit, minus `MAXMEMORY_RESERVE`. The empty process and the
+ * writes during a fork do not shrink with the limit, so a small server needs a larger share for them. Check a change
+ * to either constant with `npm run bench:memory`.
+ */
+const MAXMEMORY_SHARE = 0.76;
+const MAXMEMORY_RESERVE = 28 * MIB;
+/**
+ * The default backlog, as a fraction of the memory limit. A small server needs the room for data, and its full sync is
  * cheap.
  */
-const MAX_BACKLOG_SHARE = 0.25;
+const BACKLOG_SHARE = 1 / 32;
+/** Enough for a replica to avoid a full sync after a minute's absence at 1 MiB/s of writes. */
+const AMPLE_BACKLOG = 64 * MIB;
+/** The full sync of a large server is expensive, so its backlog grows beyond `AMPLE_BACKLOG` with this fraction. */
+const MIN_BACKLOG_SHARE = 0.01;
 /**
- * The fraction of the memory limit that a custom `maxmemory` must leave for a fork, and again for replicas. With less,
+ * The fraction of the memory limit that `maxmemory` must leave for a fork, and again for replicas. With less,
  * a full sync or AOF rewrite would exceed the limit.
  */
 const MIN_FORK_SHARE = 0.05;
@@ -48,6 +55,9 @@ const CLIENT_BYTES_BEFORE_8 = 23 * KIB;
  * the master does not run out of memory.
  */
 const REPLICAS_SHARE = 0.2;
+/** On a small server, that fraction grows up to `MAX_REPLICAS_SHARE`, to hold about 30 s of writes at 2 MiB/s. */
+const AMPLE_REPLICA_BUFFER = 64 * MIB;
+const MAX_REPLICAS_SHARE = 0.25;
 /** An empty server uses 14 MiB, measured with Redis 8.0 and Valkey 8.1. */
 const EMPTY_PROCESS_BYTES = 16 * MIB;
 /**
@@ -78,8 +88,8 @@ export interface MemoryBudget {
   /** The part of `maxmemory` that is left for data if the backlog and the clients use all of their budgets. */
   readonly data: number;
   /**
-   * The replication backlog (`repl-backlog-size`), for partial resyncs. It is 64 MiB, but at most 25% and at least 1%
-   * of `memory`.
+   * The replication backlog (`repl-backlog-size`), for partial resyncs. By default, it is 1/32 of `memory`, but at most
+   * 64 MiB and at least 1% of `memory`.
    */
   readonly backlog: number;
   /**
@@ -98,14 +108,14 @@ export interface MemoryBudget {
 
 /**
  * Divides a memory limit in bytes.
- * @param maxmemory the `maxmemory` limit in bytes. @default - 65 % of memory
+ * @param maxmemory the `maxmemory` limit in bytes. @default - 76% of memory, minus 28 MiB
  */
-export function memoryBudget(memory: number, maxmemory = Math.floor(memory * MAXMEMORY_SHARE)): MemoryBudget {
-  const backlog = Math.max(Math.min(DEFAULT_BACKLOG, Math.floor(memory * MAX_BACKLOG_SHARE)), Math.floor(memory / 100));
+export function memoryBudget(memory: number, maxmemory = defaultMaxmemory(memory)): MemoryBudget {
+  const backlog = defaultBacklog(memory);
   const clients = clientsBudget(maxmemory);
   const process = EMPTY_PROCESS_BYTES + Math.floor(maxmemory * FRAGMENTATION);
   const left = memory - maxmemory - process - Math.floor(memory * MIN_FORK_SHARE);
-  const replicas = Math.max(0, Math.min(Math.floor(memory * REPLICAS_SHARE) - backlog, left));
+  const replicas = Math.max(0, Math.min(replicaBuffer(memory) - backlog, left));
   return {
     memory,
     maxmemory,
@@ -142,6 +152,19 @@ export function maxmemoryBounds(memory: number): { readonly min: number; readonl
   const { backlog } = memoryBudget(memory);
   const max = (memory * (1 - 2 * MIN_FORK_SHARE) - EMPTY_PROCESS_BYTES) / (1 + FRAGMENTATION);
   return { min: Math.ceil((2 * backlog) / (1 - MIN_CLIENTS_SHARE)), max: Math.floor(max) };
+}
+
+function defaultMaxmemory(memory: number): number {
+  return Math.max(0, Math.floor(memory * MAXMEMORY_SHARE) - MAXMEMORY_RESERVE);
+}
+
+function defaultBacklog(memory: number): number {
+  return Math.floor(Math.max(memory * MIN_BACKLOG_SHARE, Math.min(memory * BACKLOG_SHARE, AMPLE_BACKLOG)));
+}
+
+/** The buffer that replicas should get during a full sync, including the backlog, if the memory limit has room. */
+function replicaBuffer(memory: number): number {
+  return Math.floor(Math.max(memory * REPLICAS_SHARE, Math.min(memory * MAX_REPLICAS_SHARE, AMPLE_REPLICA_BUFFER)));
 }
 
 function clientsBudget(maxmemory: number): number {
