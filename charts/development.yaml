@@ -8,7 +8,7 @@
 engine: redis
 servers: 3
 
-# Of each server. Redis fills at most 65 % of it; the rest is for its copies and buffers.
+# The memory of each server. docs/sizing.md shows how much data it holds.
 memory: 256Mi
 
 # A literal password is readable in the manifests, so it has to be allowed explicitly.

@@ -18,10 +18,7 @@ import { tryFault } from '../../test/e2e/faults/trial.js';
 
 const FAULTS = 'master killed,pod of the master deleted,node of the master crashes';
 const VALUE_BYTES = 10_000;
-/**
- * A server's memory limit as a multiple of the data size. maxmemory is 65% of the limit, and includes the backlog and
- * client buffers.
- */
+/** The servers' memory, as a multiple of the data. */
 const MEMORY = 2;
 /** The extra recovery time allowed per gigabyte of data, in seconds. */
 const SECONDS_PER_GB = 60;

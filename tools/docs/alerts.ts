@@ -1,6 +1,7 @@
 import type { MonitoredTopology } from '../../src/constructs/metrics/monitored-topology.js';
 import { ALERT_PREFIX, type Alert } from '../../src/constructs/metrics/rules/alert.js';
 import { alertGroups } from '../../src/constructs/metrics/rules/alerts.js';
+import { memoryBudget } from '../../src/constructs/server/memory-budget.js';
 
 const MARKED = /<!-- alerts -->[\s\S]*?<!-- end -->/;
 
@@ -18,7 +19,7 @@ const EVERYTHING: MonitoredTopology = {
   snapshots: true,
   evicts: false,
   memory: 2 ** 30,
-  backlog: 64 * 2 ** 20,
+  backlog: memoryBudget(2 ** 30).backlog,
   exporter: true,
   tls: true,
   masterProxies: true,

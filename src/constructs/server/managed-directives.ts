@@ -45,7 +45,7 @@ const MANAGED_DIRECTIVES: Readonly<Record<string, string>> = {
   'maxmemory-clients': "Increase 'memory' or change 'maxmemory' instead. The value is derived from the memory budget.",
   'client-output-buffer-limit':
     "Increase 'memory' or change 'maxmemory' instead. The value is derived from the memory budget.",
-  'repl-backlog-size': "Increase 'memory' instead. The value is derived from the memory budget.",
+  'repl-backlog-size': "Set 'replicationBacklog' instead, which is checked against 'memory'.",
   'replica-full-sync-buffer-limit': "Increase 'memory' instead. The value is derived from the memory budget.",
   'repl-diskless-sync': "A full sync streams directly to the replica, without an RDB file on the master's disk.",
   'repl-diskless-sync-delay':

@@ -20,6 +20,10 @@ const BACKLOG_SHARE = 1 / 32;
 const AMPLE_BACKLOG = 64 * MIB;
 /** The full sync of a large server is expensive, so its backlog grows beyond `AMPLE_BACKLOG` with this fraction. */
 const MIN_BACKLOG_SHARE = 0.01;
+/** The largest backlog, as a fraction of `maxmemory`. It is half of what the smallest budget for clients leaves. */
+const MAX_BACKLOG_SHARE = 0.45;
+/** The smallest custom `maxmemory`. Its budget for client buffers lets about 600 clients reconnect at once. */
+const MIN_MAXMEMORY = 64 * MIB;
 /**
  * The fraction of the memory limit that `maxmemory` must leave for a fork, and again for replicas. With less,
  * a full sync or AOF rewrite would exceed the limit.
@@ -68,7 +72,7 @@ const FRAGMENTATION = 0.05;
 /** `memoryForData` rounds up to a multiple of this size. */
 const MEMORY_STEP = 64 * MIB;
 
-/** The minimum memory limit of a server. With less, under a sixth of it would be left for forks and full syncs. */
+/** The minimum memory limit of a server. With less, the default `maxmemory` would soon fall below `MIN_MAXMEMORY`. */
 export const MIN_MEMORY = 128 * MIB;
 
 /**
@@ -106,12 +110,17 @@ export interface MemoryBudget {
   readonly process: number;
 }
 
-/**
- * Divides a memory limit in bytes.
- * @param maxmemory the `maxmemory` limit in bytes. @default - 76% of memory, minus 28 MiB
- */
-export function memoryBudget(memory: number, maxmemory = defaultMaxmemory(memory)): MemoryBudget {
-  const backlog = defaultBacklog(memory);
+/** The parts of the memory budget that users can set. */
+export interface BudgetOptions {
+  /** The `maxmemory` limit in bytes. @default - derived from the memory limit */
+  readonly maxmemory?: number;
+  /** The replication backlog in bytes. @default - derived from the memory limit */
+  readonly replicationBacklog?: number;
+}
+
+/** Divides a memory limit in bytes. */
+export function memoryBudget(memory: number, options: BudgetOptions = {}): MemoryBudget {
+  const { maxmemory = defaultMaxmemory(memory), replicationBacklog: backlog = defaultBacklog(memory) } = options;
   const clients = clientsBudget(maxmemory);
   const process = EMPTY_PROCESS_BYTES + Math.floor(maxmemory * FRAGMENTATION);
   const left = memory - maxmemory - process - Math.floor(memory * MIN_FORK_SHARE);
@@ -128,11 +137,15 @@ export function memoryBudget(memory: number, maxmemory = defaultMaxmemory(memory
   };
 }
 
-/** The smallest memory limit, in steps of 64 MiB, whose default budget holds `data` bytes of data. */
-export function memoryForData(data: number): number {
+/** The smallest memory limit, in steps of 64 MiB, whose default `maxmemory` holds `data` bytes and the backlog. */
+export function memoryForData(data: number, replicationBacklog?: number): number {
+  const shortfall = (memory: number) => {
+    const budget = memoryBudget(memory, { replicationBacklog });
+    return Math.max(data - budget.data, budget.backlog - largestBacklog(budget));
+  };
   let memory = MIN_MEMORY;
   // Each byte of memory adds less than one byte of data, so adding the shortfall never skips a sufficient step.
-  for (let missing = data - memoryBudget(memory).data; missing > 0; missing = data - memoryBudget(memory).data) {
+  for (let missing = shortfall(memory); missing > 0; missing = shortfall(memory)) {
     memory += Math.ceil(missing / MEMORY_STEP) * MEMORY_STEP;
   }
   return memory;
@@ -140,18 +153,23 @@ export function memoryForData(data: number): number {
 
 /** Returns the memory of a server that is full of data, but has no replicas and does not fork. */
 export function dataMemory(memory: number, given?: number): Size {
-  const { maxmemory, process } = memoryBudget(memory, given);
+  const { maxmemory, process } = memoryBudget(memory, { maxmemory: given });
   return Size.mebibytes(Math.ceil((maxmemory + process) / MIB));
 }
 
 /**
- * Returns the allowed range of `maxmemory` in bytes. The minimum fits the clients and twice the backlog. The maximum
- * leaves room for replicas and forks.
+ * Returns the allowed range of `maxmemory` in bytes. The minimum has room for the default backlog. The maximum leaves
+ * room for replicas and forks.
  */
 export function maxmemoryBounds(memory: number): { readonly min: number; readonly max: number } {
-  const { backlog } = memoryBudget(memory);
+  const min = Math.max(MIN_MAXMEMORY, defaultBacklog(memory) / MAX_BACKLOG_SHARE);
   const max = (memory * (1 - 2 * MIN_FORK_SHARE) - EMPTY_PROCESS_BYTES) / (1 + FRAGMENTATION);
-  return { min: Math.ceil((2 * backlog) / (1 - MIN_CLIENTS_SHARE)), max: Math.floor(max) };
+  return { min: Math.ceil(min), max: Math.floor(max) };
+}
+
+/** The largest replication backlog that a budget's `maxmemory` allows, in bytes. */
+export function largestBacklog({ maxmemory }: MemoryBudget): number {
+  return Math.floor(maxmemory * MAX_BACKLOG_SHARE);
 }
 
 function defaultMaxmemory(memory: number): number {

@@ -3,7 +3,7 @@ import { supports } from '../../contract/engine/directives.js';
 import type { Engine } from '../../contract/engine/engine.js';
 import { bytes } from '../kube/bytes.js';
 import { modulePath, type RedisModule, whyManaged } from './managed-directives.js';
-import { clientLimits, type MemoryBudget, memoryBudget } from './memory-budget.js';
+import { type BudgetOptions, clientLimits, type MemoryBudget, memoryBudget } from './memory-budget.js';
 
 /**
  * The eviction policy that applies when a server reaches `maxmemory`.
@@ -35,12 +35,10 @@ export type RedisDirectives = Readonly<Record<string, DirectiveValue>>;
 /** The value of a `redis.conf` directive. A list repeats the directive, once for each item. */
 export type DirectiveValue = string | number | boolean | readonly (string | number)[];
 
-export interface RedisConfigProps {
+export interface RedisConfigProps extends BudgetOptions {
   readonly engine: Engine;
   /** The memory limit of the server's container. */
   readonly memory: Size;
-  /** The `maxmemory` limit in bytes. @default - 65 % of memory */
-  readonly maxmemory?: number;
   readonly maxmemoryPolicy: MaxmemoryPolicy;
   /** The `appendfsync` policy, or `none` for no append-only file. */
   readonly fsync: 'always' | 'everysec' | 'none';
@@ -64,7 +62,7 @@ export class RedisConfig {
   readonly budget: MemoryBudget;
 
   constructor(private readonly props: RedisConfigProps) {
-    this.budget = memoryBudget(bytes(props.memory), props.maxmemory);
+    this.budget = memoryBudget(bytes(props.memory), props);
   }
 
   render(): string {
@@ -190,8 +188,8 @@ export class RedisConfig {
    * restarts, endlessly under a steady load.
    *
    * The writes during a sync may fill the buffers of both sides. In Redis, that is `replica-full-sync-buffer-limit`
-   * plus the master's limit (129 MiB with 256 MiB of memory, 514 MiB with 1 GiB). In Valkey, it is twice the master's
-   * limit (128 and 410 MiB). A syncing replica does not fork and has no replicas, so it can use both of those reserves.
+   * plus the master's limit. In Valkey, it is twice the master's limit. docs/sizing.md has the figures. A syncing
+   * replica does not fork and has no replicas, so it can use both of those reserves.
    */
   private fullSync(): Directive[] {
     return [

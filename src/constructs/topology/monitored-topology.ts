@@ -25,7 +25,7 @@ export function monitoredTopologyOf(settings: TopologySettings): MonitoredTopolo
     snapshots: storage !== undefined && save.length > 0,
     evicts: settings.maxmemoryPolicy !== 'noeviction',
     memory: bytes(settings.memory),
-    backlog: memoryBudget(bytes(settings.memory), settings.maxmemory).backlog,
+    backlog: memoryBudget(bytes(settings.memory), settings).backlog,
     exporter: metrics.exporter !== undefined,
     tls: settings.tls !== undefined,
     masterProxies: access.master !== undefined,

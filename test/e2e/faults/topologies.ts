@@ -58,7 +58,7 @@ export const SMALL_VOLUME = 24;
 
 /** Synthesizes the topology under test. */
 export function topologyOf(profile: ProfileName, engine: EngineKind, shape: Shape = {}): RenderedTopology {
-  // The fault with 1 GB of data must fit in 65% of this memory.
+  // The fault with 1 GB of data must fit in this memory.
   const { memory = 2, servers = 3 } = shape;
   const chart = new Chart(new App(), 'faults');
   new RedisSentinel(chart, 'cache', {

@@ -3,6 +3,7 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { Duration, Size } from 'cdk8s';
 import { expect, it } from 'vitest';
 import type { Rehearsal } from '../../../src/cli/rehearse/rehearsal.js';
+import { Maxmemory } from '../../../src/constructs/server/maxmemory.js';
 import { Profile } from '../../../src/constructs/topology/profile.js';
 import type { RedisSentinelProps } from '../../../src/constructs/topology/props.js';
 import { dashboardQueries, metricsIn } from '../../unit/constructs/metrics/support/monitored-topology.js';
@@ -15,6 +16,9 @@ const PROPS: RedisSentinelProps = {
   namespace: 'shop',
   profile: Profile.STRICT,
   memory: Size.mebibytes(128),
+  // `writeMuch` is sized for these two limits.
+  maxmemory: Maxmemory.percent(65),
+  replicationBacklog: Size.mebibytes(32),
   metrics: {
     exporter: true,
     monitor: { kind: 'PodMonitor', interval: Duration.seconds(30) },

@@ -44,6 +44,7 @@ export const CHANGES: Readonly<Record<string, string | readonly [without: string
   dataSize: 'dataSize: 2Gi',
   maxmemory: 'maxmemory: 50%',
   maxmemoryPolicy: 'maxmemoryPolicy: allkeys-lfu',
+  replicationBacklog: 'replicationBacklog: 100Mi',
   redisConfig: 'redisConfig: { hz: 20 }',
   modules: 'modules: [redisbloom]',
   ...ofAnotherRedis('migrateFrom'),

@@ -138,6 +138,7 @@ describe('a topology that sets every prop', () => {
     expect(lines).toEqual(
       expect.arrayContaining([
         `maxmemory ${5 * 2 ** 30}`,
+        `repl-backlog-size ${200 * 2 ** 20}`,
         'save 900 1',
         'save 60 1000',
         'slowlog-max-len 512',

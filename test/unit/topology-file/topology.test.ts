@@ -58,6 +58,7 @@ failover:
 spread: { nodes: preferred, zones: required }
 maxmemoryPolicy: volatile-lru
 maxmemory: 70%
+replicationBacklog: 100Mi
 redisConfig: { hz: 20, activedefrag: true, notify-keyspace-events: Ex, rename-command: ['FLUSHALL ""'] }
 modules: [redisjson, redisearch]
 migrateFrom:
@@ -155,6 +156,7 @@ annotations: { contact: shop@example.com }
       dashboard: { labels: { grafana_dashboard: 'yes-please' }, annotations: { grafana_folder: 'Redis' } },
     },
     maxmemory: Maxmemory.percent(70),
+    replicationBacklog: Size.mebibytes(100),
     redisConfig: {
       hz: 20,
       activedefrag: true,

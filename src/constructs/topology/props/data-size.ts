@@ -1,9 +1,10 @@
 import { Size } from 'cdk8s';
 import type { EntriesOf } from '../../schema/mappings.js';
 import { size, sizeText } from '../../schema/quantities.js';
-import { memoryBudget, memoryForData } from '../../server/memory-budget.js';
+import { type BudgetOptions, memoryBudget, memoryForData } from '../../server/memory-budget.js';
 import { bytes } from '../units.js';
 import { type Violation, violation } from '../violation.js';
+import { type BacklogProps, backlogBytes } from './backlog.js';
 
 const MIB = 2 ** 20;
 
@@ -21,19 +22,19 @@ export interface DataSizeProps {
 export const dataSizeKeys: EntriesOf<DataSizeProps> = { dataSize: size('2Gi') };
 
 /** The servers' memory for `dataSize`. Undefined if it is not set. */
-export function memoryOfDataSize({ dataSize }: DataSizeProps): Size | undefined {
-  if (dataSize === undefined) return undefined;
-  const mebibytes = memoryForData(bytes(dataSize)) / MIB;
+export function memoryOfDataSize(props: DataSizeProps & BacklogProps): Size | undefined {
+  if (props.dataSize === undefined) return undefined;
+  const mebibytes = memoryForData(bytes(props.dataSize), backlogBytes(props)) / MIB;
   return mebibytes % 1024 === 0 ? Size.gibibytes(mebibytes / 1024) : Size.mebibytes(mebibytes);
 }
 
 export function* dataSizeRules(
-  { memory, maxmemory }: { readonly memory: Size; readonly maxmemory?: number },
+  { memory, maxmemory, replicationBacklog }: BudgetOptions & { readonly memory: Size },
   { dataSize }: DataSizeProps,
 ): Generator<Violation> {
-  const { data } = memoryBudget(bytes(memory), maxmemory);
+  const { data } = memoryBudget(bytes(memory), { maxmemory, replicationBacklog });
   if (dataSize === undefined || bytes(dataSize) <= data) return;
-  const needed = sizeText(memoryForData(bytes(dataSize)));
+  const needed = sizeText(memoryForData(bytes(dataSize), replicationBacklog));
   const fix =
     maxmemory === undefined
       ? `Set 'memory' to at least ${needed}, or remove 'memory'.`

@@ -119,8 +119,8 @@ export function* persistenceRules(
 ): Generator<Violation> {
   const { storageClass, claim = {}, snapshots } = props.persistence?.props ?? {};
   if (settings.storage) {
-    // The volume must hold two base files of up to 65% of memory each, and as much again in appended writes before a
-    // rewrite starts.
+    // The volume must hold the old base file, as much again in appended writes, and the new base file. The data that
+    // the default budget guarantees is up to about two thirds of the memory.
     const why =
       settings.fsync === 'none'
         ? "A new snapshot is written next to the old one, which needs up to twice 'memory'."

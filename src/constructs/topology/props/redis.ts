@@ -21,17 +21,18 @@ import {
 } from '../../server/redis-config.js';
 import { bytes } from '../units.js';
 import { type Violation, violation } from '../violation.js';
+import { type BacklogProps, backlogBytes, backlogKeys, backlogRules } from './backlog.js';
 import type { EngineSettings } from './engine.js';
 import type { PersistenceSettings } from './persistence.js';
 import type { ProfileSettings } from './profile.js';
 import type { ResourceSettings } from './resources.js';
 
 /** The props for the Redis configuration. */
-export interface RedisProps {
+export interface RedisProps extends BacklogProps {
   /**
    * The Redis `maxmemory` limit, as a percentage of `memory` or as a size. It covers data, the replication backlog and
    * client buffers.
-   * @default Maxmemory.percent(65)
+   * @default - 76% of `memory`, minus 28Mi
    * @example
    * Maxmemory.of(Size.mebibytes(256))
    * @see https://redis.io/docs/latest/develop/reference/eviction/
@@ -57,16 +58,14 @@ export interface RedisProps {
   readonly modules?: readonly RedisModule[];
 }
 
-export interface RedisSettings extends Required<Omit<RedisProps, 'maxmemory'>> {
-  /** The `maxmemory` limit in bytes. If undefined, the memory budget sets the limit. */
-  readonly maxmemory?: number;
-}
+export interface RedisSettings extends Required<Omit<RedisProps, keyof BudgetOptions>>, BudgetOptions {}
 
 const NAMES = Object.keys(MODULES) as RedisModule[];
 
 export const redisKeys: EntriesOf<RedisProps> = {
   maxmemory: share(),
   maxmemoryPolicy: choice(...MAXMEMORY_POLICIES),
+  ...backlogKeys,
   redisConfig: directives('{ notify-keyspace-events: Ex, slowlog-max-len: 512 }'),
   modules: listOf(choice(...NAMES), '[redisjson, redisearch]'),
 };
@@ -126,6 +125,7 @@ export function resolveRedis(
   return {
     maxmemory: props.maxmemory?.bytesOf(bytes(memory)),
     maxmemoryPolicy: props.maxmemoryPolicy ?? profile.values.maxmemoryPolicy,
+    replicationBacklog: backlogBytes(props),
     redisConfig: props.redisConfig ?? {},
     modules: props.modules ?? [],
   };
@@ -135,7 +135,7 @@ export function* redisRules(
   settings: RedisSettings & ResourceSettings & EngineSettings & PersistenceSettings,
   props: RedisProps,
 ): Generator<Violation> {
-  yield* maxmemoryRules(settings, props);
+  yield* budgetRules(settings, props);
   yield* policyRules(settings);
   const chosen = chosenDirectives(settings);
   for (const [name, value] of Object.entries(settings.redisConfig)) yield* directiveRules(name, value, chosen);
@@ -161,22 +161,23 @@ function* policyRules({ maxmemoryPolicy, engine }: RedisSettings & EngineSetting
   }
 }
 
-function* maxmemoryRules(
-  { maxmemory, memory }: RedisSettings & ResourceSettings,
-  props: RedisProps,
-): Generator<Violation> {
+function* budgetRules(settings: RedisSettings & ResourceSettings, props: RedisProps): Generator<Violation> {
+  const { maxmemory, memory } = settings;
   // If `memory` is too small, resourceRules reports that instead.
-  if (maxmemory === undefined || bytes(memory) < MIN_MEMORY) return;
+  if (bytes(memory) < MIN_MEMORY) return;
   const { min, max } = maxmemoryBounds(bytes(memory));
-  if (maxmemory >= min && maxmemory <= max) return;
+  if (maxmemory === undefined || (maxmemory >= min && maxmemory <= max)) {
+    yield* backlogRules(settings, props);
+    return;
+  }
   const mebibytes = (amount: number) => `${Math.floor(amount / 2 ** 20)}Mi`;
   const why =
     maxmemory > max
       ? `A full server would be OOM-killed during a fork or a full sync, because it typically also needs ${describeBudget(memoryBudget(bytes(memory)))}.`
-      : 'The replication backlog and client buffers would leave no room for data.';
+      : 'The replication backlog and client buffers would leave too little room for data.';
   yield {
     path: ['maxmemory'],
-    message: `'maxmemory' must be ${mebibytes(min + 2 ** 20 - 1)} to ${mebibytes(max)} with ${sizeText(bytes(memory))} of memory, got ${props.maxmemory} (${mebibytes(maxmemory)}). Remove it to use 65%. ${why}`,
+    message: `'maxmemory' must be ${mebibytes(min + 2 ** 20 - 1)} to ${mebibytes(max)} with ${sizeText(bytes(memory))} of memory, got ${props.maxmemory} (${mebibytes(maxmemory)}). Remove it to use the default. ${why}`,
   };
 }
 

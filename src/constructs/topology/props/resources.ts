@@ -8,6 +8,7 @@ import { MIN_SENTINEL_MEMORY, sentinelClientCapacity } from '../../sentinel/sent
 import { describeBudget, MIN_MEMORY, memoryBudget } from '../../server/memory-budget.js';
 import { bytes } from '../units.js';
 import type { Violation } from '../violation.js';
+import type { BacklogProps } from './backlog.js';
 import { type DataSizeProps, dataSizeKeys, memoryOfDataSize } from './data-size.js';
 import type { TlsProps } from './tls.js';
 
@@ -188,7 +189,7 @@ const EXPORTER_DEFAULTS = { cpu: '10m', memory: Size.mebibytes(64) };
 /** Enough for Node.js with a heap of 256 MiB, and for the buffers of a replication stream. */
 const DATA_COPY_DEFAULTS = { cpu: '100m', memory: Size.mebibytes(512) };
 
-export function resolveResources(props: ResourceProps & TlsProps): ResourceSettings {
+export function resolveResources(props: ResourceProps & BacklogProps & TlsProps): ResourceSettings {
   const { memory, resources = {}, tls } = props;
   const defaultMemory = memoryOfDataSize(props) ?? Size.gibibytes(1);
   const redis = resolveContainer({ ...resources.redis, memory }, { cpu: '100m', memory: defaultMemory });

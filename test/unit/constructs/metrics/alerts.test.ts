@@ -103,7 +103,7 @@ const FAULTS: readonly Case[] = [
     fires: [[25, { ReplicaOutOfSync: 1 }]],
   },
   {
-    what: 'a master writes 4 MiB/s, and its backlog holds 64 MiB',
+    what: 'a master writes 4 MiB/s, which fills its backlog in under a minute',
     history: agents('server_offset_bytes', { pod: 'cache-0' }, (minutes) => 1e9 + minutes * 60 * 4 * 2 ** 20),
     fires: [
       [34, {}],

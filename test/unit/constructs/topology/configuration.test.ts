@@ -22,6 +22,7 @@ const DEFAULTS: RedisConfigProps = {
   minReplicasToWrite: 1,
   maxLag: Duration.seconds(3),
 };
+const BUDGET = new RedisConfig(DEFAULTS).budget;
 
 /** The directives that the agent adds for each pod. */
 const OF_THE_AGENT =
@@ -31,28 +32,20 @@ describe('redis.conf', () => {
   test.each([
     {
       memory: Size.mebibytes(256),
-      replica: 64 * MIB,
-      full: 68_451_042,
-      normal: 30_534_533,
-      pubsub: '30534533 7633633 60',
+      pubsub: (clients: number) => `${Math.floor(clients / 2)} ${Math.floor(clients / 8)}`,
     },
-    {
-      memory: Size.gibibytes(1),
-      replica: 214_748_364,
-      full: 324_135_814,
-      normal: 38_912_000,
-      pubsub: '33554432 8388608 60',
-    },
-  ])('keeps buffers within the memory: $memory.amount', ({ memory, replica, full, normal, pubsub }) => {
+    { memory: Size.gibibytes(1), pubsub: () => `${32 * MIB} ${8 * MIB}` },
+  ])('keeps buffers within the memory: $memory.amount', ({ memory, pubsub }) => {
     const config = new RedisConfig({ ...DEFAULTS, memory });
     const lines = config.render().split('\n');
-    expect(lines).toContain(`maxmemory ${config.budget.maxmemory}`);
-    expect(lines).toContain(`maxmemory-clients ${config.budget.clients}`);
-    expect(lines).toContain(`repl-backlog-size ${config.budget.backlog}`);
-    expect(lines).toContain(`client-output-buffer-limit normal ${normal} 0 0`);
-    expect(lines).toContain(`client-output-buffer-limit pubsub ${pubsub}`);
-    expect(lines).toContain(`client-output-buffer-limit replica ${replica} 0 0`);
-    expect(lines).toContain(`replica-full-sync-buffer-limit ${full}`);
+    const { maxmemory, clients, backlog, replicas, fork } = config.budget;
+    expect(lines).toContain(`maxmemory ${maxmemory}`);
+    expect(lines).toContain(`maxmemory-clients ${clients}`);
+    expect(lines).toContain(`repl-backlog-size ${backlog}`);
+    expect(lines).toContain(`client-output-buffer-limit normal ${Math.floor(clients / 2)} 0 0`);
+    expect(lines).toContain(`client-output-buffer-limit pubsub ${pubsub(clients)} 60`);
+    expect(lines).toContain(`client-output-buffer-limit replica ${backlog + replicas} 0 0`);
+    expect(lines).toContain(`replica-full-sync-buffer-limit ${replicas + fork}`);
   });
 
   test.each<[EngineKind, string, string[]]>([
@@ -91,10 +84,10 @@ describe('redis.conf', () => {
         'min-replicas-max-lag': '3',
         'repl-timeout': '20',
         'repl-diskless-sync-delay': '0',
-        'repl-backlog-size': String(64 * MIB),
+        'repl-backlog-size': String(BUDGET.backlog),
         'shutdown-timeout': '20',
         'tcp-keepalive': '60',
-        'client-output-buffer-limit': expect.stringContaining('slave 214748364 0 0'),
+        'client-output-buffer-limit': expect.stringContaining(`slave ${BUDGET.backlog + BUDGET.replicas} 0 0`),
       },
     },
   ] as const)('is applied as intended by a real server: $title', async ({ props, expected }) => {
@@ -121,7 +114,7 @@ describe('redis.conf', () => {
       for (const other of [Engine.redis('8.2.2'), Engine.valkey('9.1.2')]) {
         const made = new RedisConfig({ ...DEFAULTS, engine: other }).render();
         await withServer(engine, withoutUnknown(made, engine.kind, engine.version), async ({ config }) => {
-          expect(config('repl-backlog-size')).toBe(String(64 * MIB));
+          expect(config('repl-backlog-size')).toBe(String(BUDGET.backlog));
         });
       }
     },

@@ -2,6 +2,7 @@ import { describe, expect, test } from 'vitest';
 import { MIN_SENTINEL_MEMORY, sentinelClientCapacity } from '../../../../src/constructs/sentinel/sentinel-memory.js';
 import {
   clientLimits,
+  largestBacklog,
   MIN_MEMORY,
   maxmemoryBounds,
   memoryBudget,
@@ -20,21 +21,43 @@ describe('the memory budget of a server', () => {
     for (const part of [data, backlog, clients, replicas, fork, process]) expect(part).toBeGreaterThanOrEqual(0);
   });
 
+  // A full sync at 2,000 writes/s of 1,000 bytes may take 30 s with 256Mi, and 100 s with 1Gi.
   test.each([
-    { memory: 256 * MIB, data: 44, backlog: 64, clients: 58, replicas: 0, fork: 65, process: 24 },
-    { memory: GIB, data: 527, backlog: 64, clients: 74, replicas: 140, fork: 168, process: 49 },
-    { memory: 16 * GIB, data: 9420, backlog: 163, clients: 1064, replicas: 3112, fork: 2072, process: 548 },
-  ])('of $memory bytes leaves $data MiB for data', ({ memory, ...expected }) => {
-    const budget = memoryBudget(memory);
-    expect(budget.maxmemory).toBe(Math.floor(memory * 0.65));
-    const parts = Object.keys(expected) as (keyof typeof expected)[];
-    expect(Object.fromEntries(parts.map((part) => [part, Math.floor(budget[part] / MIB)]))).toEqual(expected);
+    { memory: 256, data: 100, replicaBuffer: 60 },
+    { memory: 1024, data: 640, replicaBuffer: 200 },
+  ])('of $memory MiB holds $data MiB of data, and buffers $replicaBuffer MiB for a full sync', (goal) => {
+    const { data, backlog, replicas } = memoryBudget(goal.memory * MIB);
+    expect(data / MIB).toBeGreaterThanOrEqual(goal.data);
+    expect((backlog + replicas) / MIB).toBeGreaterThanOrEqual(goal.replicaBuffer);
   });
 
-  test('leaves a sixth each for data and forks at the minimum memory, and less for forks below it', () => {
-    expect(memoryBudget(MIN_MEMORY).data).toBeGreaterThan(MIN_MEMORY / 6);
-    expect(memoryBudget(MIN_MEMORY).fork).toBeGreaterThan(MIN_MEMORY / 6);
-    expect(memoryBudget(MIN_MEMORY - 32 * MIB).fork).toBeLessThan((MIN_MEMORY - 32 * MIB) / 6);
+  test.each([
+    { memory: 256, backlog: 8 },
+    { memory: 4096, backlog: 64 },
+    { memory: 25_600, backlog: 256 },
+  ])('of $memory MiB has a default backlog of $backlog MiB', ({ memory, backlog }) => {
+    expect(memoryBudget(memory * MIB).backlog).toBe(backlog * MIB);
+  });
+
+  test('takes a larger backlog from the data, and never shrinks the buffer for a full sync', () => {
+    const usual = memoryBudget(GIB);
+    for (const extra of [32 * MIB, 256 * MIB]) {
+      const larger = memoryBudget(GIB, { replicationBacklog: usual.backlog + extra });
+      expect(larger).toMatchObject({ maxmemory: usual.maxmemory, data: usual.data - extra });
+      expect(larger.backlog + larger.replicas).toBeGreaterThanOrEqual(usual.backlog + usual.replicas);
+    }
+  });
+
+  test.each([
+    { data: 600 * MIB, replicationBacklog: 200 * MIB },
+    { data: MIB, replicationBacklog: GIB },
+  ])('for $data bytes of data and a backlog of $replicationBacklog is the smallest step that holds both', (needs) => {
+    const holdsBoth = (memory: number) => {
+      const budget = memoryBudget(memory, needs);
+      return budget.data >= needs.data && budget.backlog <= largestBacklog(budget);
+    };
+    const memory = memoryForData(needs.data, needs.replicationBacklog);
+    expect([holdsBoth(memory - 64 * MIB), holdsBoth(memory)]).toEqual([false, true]);
   });
 
   test('for a data size is the smallest step that holds the data', () => {
@@ -50,10 +73,10 @@ describe('the memory budget of a server', () => {
     'of %i bytes adds up exactly at both maxmemory bounds',
     (memory) => {
       const { min, max } = maxmemoryBounds(memory);
-      expect(min).toBeLessThan(memory * 0.65);
-      expect(max).toBeGreaterThan(memory * 0.65);
+      expect(min).toBeLessThan(memoryBudget(memory).maxmemory);
+      expect(max).toBeGreaterThan(memoryBudget(memory).maxmemory);
       for (const maxmemory of [min, max]) {
-        const { data, backlog, clients, replicas, fork, process } = memoryBudget(memory, maxmemory);
+        const { data, backlog, clients, replicas, fork, process } = memoryBudget(memory, { maxmemory });
         expect(maxmemory + replicas + fork + process).toBe(memory);
         expect(data + backlog + clients).toBe(maxmemory);
         for (const part of [data, backlog, clients, replicas, process]) expect(part).toBeGreaterThanOrEqual(0);

@@ -1,32 +1,60 @@
 import { Size } from 'cdk8s';
+import { describeBudget, memoryBudget } from '../../../../../src/constructs/server/memory-budget.js';
 import { Maxmemory, Persistence, Sentinels } from '../../../../../src/index.js';
 import type { Refusal } from './refusal.js';
+
+const MIB = 2 ** 20;
+
+const dataOf = (mebibytes: number) => `${Math.floor(memoryBudget(mebibytes * MIB).data / MIB)}Mi`;
 
 export const SIZES: readonly Refusal[] = [
   {
     fault: 'memory below the minimum',
     props: { memory: Size.mebibytes(100) },
     path: ['memory'],
-    message:
-      "'memory' must be at least 128Mi, got 100Mi. Increase it. The server needs 25Mi for the replication backlog, 23Mi for client buffers, 16Mi for full syncs and copy-on-write, and 19Mi for the process, which leaves 17Mi for data.",
+    message: `'memory' must be at least 128Mi, got 100Mi. Increase it. The server needs ${describeBudget(memoryBudget(100 * MIB))}, which leaves ${dataOf(100)} for data.`,
   },
   {
     fault: 'memory far below the minimum',
-    props: { memory: Size.mebibytes(32) },
+    props: { memory: Size.mebibytes(16) },
     path: ['memory'],
-    message: /got 32Mi\. .* leaves 5Mi for data/,
+    message: /got 16Mi\. .* leaves 0Mi for data/,
   },
   {
     fault: 'more data than the memory holds',
     props: { memory: Size.mebibytes(256), dataSize: Size.mebibytes(600) },
     path: ['dataSize'],
-    message: /at most 44Mi with 256Mi of memory, got '600Mi'\. Set 'memory' to at least 1152Mi/,
+    message: new RegExp(`at most ${dataOf(256)} with 256Mi of memory, got '600Mi'. Set 'memory' to at least 1Gi`),
   },
   {
     fault: 'more data than a custom maxmemory holds',
-    props: { dataSize: Size.mebibytes(600), maxmemory: Maxmemory.percent(50) },
+    props: { memory: Size.gibibytes(1), dataSize: Size.mebibytes(600), maxmemory: Maxmemory.percent(50) },
     path: ['dataSize'],
-    message: /at most 437Mi with 1152Mi of memory, .* Increase 'memory' or 'maxmemory'/,
+    message: /at most 405Mi with 1Gi of memory, .* Increase 'memory' or 'maxmemory'/,
+  },
+  {
+    fault: 'data that does not fit beside a custom backlog',
+    props: { memory: Size.gibibytes(1), dataSize: Size.mebibytes(600), replicationBacklog: Size.mebibytes(200) },
+    path: ['dataSize'],
+    message: /at most 4\d\dMi with 1Gi of memory, .* Set 'memory' to at least 12\d\dMi/,
+  },
+  {
+    fault: 'a backlog that leaves too little room for data',
+    props: { memory: Size.mebibytes(256), replicationBacklog: Size.mebibytes(128) },
+    path: ['replicationBacklog'],
+    message: /must be 1Mi to \d\dMi with 256Mi of memory, got '128Mi'\. Choose a smaller backlog, or increase 'memory'/,
+  },
+  {
+    fault: 'a backlog that is too large for a custom maxmemory',
+    props: { maxmemory: Maxmemory.of(Size.mebibytes(200)), replicationBacklog: Size.mebibytes(91) },
+    path: ['replicationBacklog'],
+    message: /must be 1Mi to 90Mi .* increase 'maxmemory'/,
+  },
+  {
+    fault: "a backlog below Redis' default",
+    props: { replicationBacklog: Size.kibibytes(64) },
+    path: ['replicationBacklog'],
+    message: /must be 1Mi to .* got '64Ki'\. Increase it/,
   },
   {
     fault: 'a volume too small for a rewrite',

@@ -1,0 +1,47 @@
+import type { Size } from 'cdk8s';
+import type { EntriesOf } from '../../schema/mappings.js';
+import { size } from '../../schema/quantities.js';
+import { largestBacklog, memoryBudget } from '../../server/memory-budget.js';
+import { bytes } from '../units.js';
+import { type Violation, violation } from '../violation.js';
+
+const MIB = 2 ** 20;
+/** Redis' default for `repl-backlog-size`. */
+const MIN_BACKLOG = MIB;
+
+/** The prop that sizes the replication backlog. */
+export interface BacklogProps {
+  /**
+   * The size of each server's replication backlog (`repl-backlog-size`). A replica or a standby that misses more writes
+   * than this needs a full sync. The backlog counts towards `maxmemory`, so a larger one leaves less room for data. It
+   * must be at least 1Mi, and at most 45% of `maxmemory`.
+   * @default - 1/32 of `memory`, but at most 64Mi and at least 1% of `memory`
+   */
+  readonly replicationBacklog?: Size;
+}
+
+export const backlogKeys: EntriesOf<BacklogProps> = { replicationBacklog: size('64Mi') };
+
+/** The backlog in bytes. Undefined if the memory budget sets it. */
+export function backlogBytes({ replicationBacklog }: BacklogProps): number | undefined {
+  return replicationBacklog && bytes(replicationBacklog);
+}
+
+export function* backlogRules(
+  { memory, maxmemory }: { readonly memory: Size; readonly maxmemory?: number },
+  { replicationBacklog }: BacklogProps,
+): Generator<Violation> {
+  if (replicationBacklog === undefined) return;
+  const max = largestBacklog(memoryBudget(bytes(memory), { maxmemory }));
+  const given = bytes(replicationBacklog);
+  if (given >= MIN_BACKLOG && given <= max) return;
+  const limit = maxmemory === undefined ? 'memory' : 'maxmemory';
+  yield violation(
+    ['replicationBacklog'],
+    `'replicationBacklog' must be 1Mi to ${Math.floor(max / MIB)}Mi with ${memory.asString()} of memory`,
+    replicationBacklog.asString(),
+    given > max
+      ? `Choose a smaller backlog, or increase '${limit}'. The backlog would leave too little room for data.`
+      : 'Increase it, or remove it to use the default.',
+  );
+}
