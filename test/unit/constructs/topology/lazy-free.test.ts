@@ -63,7 +63,8 @@ describe.each(INSTALLED)('$kind $version frees a large key in the background', (
         fill(replica.ask, 'large');
         expect(replica.ask('REPLICAOF', block.address(1), '6379')).toBe('OK');
         await expect.poll(() => replica.ask('GET', 'small'), { timeout: 20_000 }).toBe('1');
-        expect(freed(replica.ask)).toBe(1);
+        // The background thread can finish after the sync.
+        await expect.poll(() => freed(replica.ask), { timeout: 5000 }).toBe(1);
       });
     });
   });
