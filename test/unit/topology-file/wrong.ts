@@ -329,7 +329,8 @@ export const WRONG: readonly Wrong[] = [
   {
     topology: 'memory: 64Mi',
     by: 'rules',
-    message: "1:9: 'memory' must be at least 128Mi, got 64Mi. Increase it. The server needs 2Mi for the replication backlog, 7Mi for client buffers, 26Mi for full syncs and copy-on-write, and 17Mi for the process, which leaves 11Mi for data.",
+    message:
+      "1:9: 'memory' must be at least 128Mi, got 64Mi. Increase it. The server needs 2Mi for the replication backlog, 7Mi for client buffers, 26Mi for full syncs and copy-on-write, and 17Mi for the process, which leaves 11Mi for data.",
   },
   {
     topology: 'memory: 1.5G i',
@@ -472,12 +473,14 @@ export const WRONG: readonly Wrong[] = [
   {
     topology: 'maxmemory: 95%',
     by: 'rules',
-    message: "1:12: 'maxmemory' must be 72Mi to 862Mi with 1Gi of memory, got 95% (972Mi). Remove it to use the default. A full server would be OOM-killed during a fork or a full sync, because it typically also needs 32Mi for the replication backlog, 75Mi for client buffers, 220Mi for full syncs and copy-on-write, and 54Mi for the process.",
+    message:
+      "1:12: 'maxmemory' must be 72Mi to 862Mi with 1Gi of memory, got 95% (972Mi). Remove it to use the default. A full server would be OOM-killed during a fork or a full sync, because it typically also needs 32Mi for the replication backlog, 75Mi for client buffers, 220Mi for full syncs and copy-on-write, and 54Mi for the process.",
   },
   {
     topology: 'maxmemory: 10Mi',
     by: 'rules',
-    message: "1:12: 'maxmemory' must be 72Mi to 862Mi with 1Gi of memory, got 10Mi (10Mi). Remove it to use the default. The replication backlog and client buffers would leave too little room for data.",
+    message:
+      "1:12: 'maxmemory' must be 72Mi to 862Mi with 1Gi of memory, got 10Mi (10Mi). Remove it to use the default. The replication backlog and client buffers would leave too little room for data.",
   },
   {
     topology: 'maxmemory: 0',
@@ -493,7 +496,8 @@ export const WRONG: readonly Wrong[] = [
   {
     topology: 'maxmemory: 2Gi',
     by: 'rules',
-    message: "1:12: 'maxmemory' must be 72Mi to 862Mi with 1Gi of memory, got 2Gi (2048Mi). Remove it to use the default. A full server would be OOM-killed during a fork or a full sync, because it typically also needs 32Mi for the replication backlog, 75Mi for client buffers, 220Mi for full syncs and copy-on-write, and 54Mi for the process.",
+    message:
+      "1:12: 'maxmemory' must be 72Mi to 862Mi with 1Gi of memory, got 2Gi (2048Mi). Remove it to use the default. A full server would be OOM-killed during a fork or a full sync, because it typically also needs 32Mi for the replication backlog, 75Mi for client buffers, 220Mi for full syncs and copy-on-write, and 54Mi for the process.",
   },
   {
     topology: 'redisConfig: { maxmemory: 1gb }',

@@ -12,7 +12,13 @@ import {
   whyManaged,
 } from '../../server/managed-directives.js';
 import { Maxmemory } from '../../server/maxmemory.js';
-import { describeBudget, MIN_MEMORY, maxmemoryBounds, memoryBudget } from '../../server/memory-budget.js';
+import {
+  type BudgetOptions,
+  describeBudget,
+  MIN_MEMORY,
+  maxmemoryBounds,
+  memoryBudget,
+} from '../../server/memory-budget.js';
 import {
   type DirectiveValue,
   MAXMEMORY_POLICIES,
