@@ -19,7 +19,7 @@ metadata:
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
     redis-sentinel.cdk8s.io/topology: application
-  name: application-config-89355a29
+  name: application-config-4ef8622a
 data:
   hand-over.sh: |
     #!/bin/sh
@@ -95,23 +95,23 @@ data:
     lazyfree-lazy-user-del yes
     lazyfree-lazy-user-flush yes
     replica-lazy-flush yes
-    maxmemory 697932185
+    maxmemory 786683658
     maxmemory-policy noeviction
-    maxmemory-clients 77824000
+    maxmemory-clients 78668365
     maxclients 10000
-    client-output-buffer-limit normal 38912000 0 0
-    proto-max-bulk-len 31129600
+    client-output-buffer-limit normal 39334182 0 0
+    proto-max-bulk-len 31467345
     client-output-buffer-limit pubsub 33554432 8388608 60
-    client-output-buffer-limit replica 214748364 0 0
+    client-output-buffer-limit replica 210814109 0 0
     save ""
     appendonly yes
     appendfsync everysec
     aof-use-rdb-preamble yes
-    repl-backlog-size 67108864
+    repl-backlog-size 33554432
     repl-diskless-sync yes
     repl-diskless-sync-delay 0
     repl-rdb-channel yes
-    replica-full-sync-buffer-limit 324135814
+    replica-full-sync-buffer-limit 230946768
     repl-timeout 20
     replica-serve-stale-data yes
     min-replicas-to-write 1
@@ -861,11 +861,11 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: application-config-89355a29
+                  name: application-config-4ef8622a
               - configMap:
-                  name: application-agent-78215ddb
+                  name: application-agent-34ae1b75
               - configMap:
-                  name: application-agent-5090848e
+                  name: application-agent-c1347cb9
         - name: auth
           secret:
             defaultMode: 288

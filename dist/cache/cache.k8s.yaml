@@ -19,7 +19,7 @@ metadata:
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
     redis-sentinel.cdk8s.io/topology: cache
-  name: cache-config-6c9524b3
+  name: cache-config-1b0c65a4
 data:
   hand-over.sh: |
     #!/bin/sh
@@ -95,7 +95,7 @@ data:
     lazyfree-lazy-user-del yes
     lazyfree-lazy-user-flush yes
     replica-lazy-flush yes
-    maxmemory 348966092
+    maxmemory 378661765
     maxmemory-policy allkeys-lru
     maxmemory-clients 77824000
     maxclients 10000
@@ -106,7 +106,7 @@ data:
     save ""
     appendonly no
     rdb-del-sync-files yes
-    repl-backlog-size 67108864
+    repl-backlog-size 16777216
     repl-diskless-sync yes
     repl-diskless-sync-delay 0
     dual-channel-replication-enabled yes
@@ -993,11 +993,11 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: cache-config-6c9524b3
+                  name: cache-config-1b0c65a4
               - configMap:
-                  name: cache-agent-78215ddb
+                  name: cache-agent-34ae1b75
               - configMap:
-                  name: cache-agent-5090848e
+                  name: cache-agent-c1347cb9
         - name: auth
           secret:
             defaultMode: 288
@@ -1215,7 +1215,7 @@ metadata:
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
     redis-sentinel.cdk8s.io/topology: cache
-  name: cache-verify-e5a29ad6
+  name: cache-verify-91dfc131
 spec:
   activeDeadlineSeconds: 480
   backoffLimit: 0
@@ -1303,9 +1303,9 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: cache-verify-35b0c326
+                  name: cache-verify-f6dc12ce
               - configMap:
-                  name: cache-verify-11560add
+                  name: cache-verify-e8ec41a0
         - name: password
           secret:
             defaultMode: 288

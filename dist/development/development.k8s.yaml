@@ -19,7 +19,7 @@ metadata:
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
     redis-sentinel.cdk8s.io/topology: development
-  name: development-config-8d0b7a28
+  name: development-config-dcd1e63d
 data:
   hand-over.sh: |
     #!/bin/sh
@@ -95,23 +95,23 @@ data:
     lazyfree-lazy-user-del yes
     lazyfree-lazy-user-flush yes
     replica-lazy-flush yes
-    maxmemory 174483046
+    maxmemory 174650818
     maxmemory-policy noeviction
-    maxmemory-clients 61069066
+    maxmemory-clients 61127786
     maxclients 10000
-    client-output-buffer-limit normal 30534533 0 0
-    proto-max-bulk-len 24427626
-    client-output-buffer-limit pubsub 30534533 7633633 60
-    client-output-buffer-limit replica 67108864 0 0
+    client-output-buffer-limit normal 30563893 0 0
+    proto-max-bulk-len 24451114
+    client-output-buffer-limit pubsub 30563893 7640973 60
+    client-output-buffer-limit replica 63241718 0 0
     save ""
     appendonly yes
     appendfsync everysec
     aof-use-rdb-preamble yes
-    repl-backlog-size 67108864
+    repl-backlog-size 8388608
     repl-diskless-sync yes
     repl-diskless-sync-delay 0
     repl-rdb-channel yes
-    replica-full-sync-buffer-limit 68451042
+    replica-full-sync-buffer-limit 68274882
     repl-timeout 20
     replica-serve-stale-data yes
     min-replicas-to-write 1
@@ -879,11 +879,11 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: development-config-8d0b7a28
+                  name: development-config-dcd1e63d
               - configMap:
-                  name: development-agent-78215ddb
+                  name: development-agent-34ae1b75
               - configMap:
-                  name: development-agent-5090848e
+                  name: development-agent-c1347cb9
         - name: auth
           secret:
             defaultMode: 288
@@ -1084,7 +1084,7 @@ metadata:
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
     redis-sentinel.cdk8s.io/topology: development
-  name: development-verify-115ff6a1
+  name: development-verify-e0169c5b
 spec:
   activeDeadlineSeconds: 480
   backoffLimit: 0
@@ -1172,9 +1172,9 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: development-verify-35b0c326
+                  name: development-verify-f6dc12ce
               - configMap:
-                  name: development-verify-11560add
+                  name: development-verify-e8ec41a0
         - name: password
           secret:
             defaultMode: 288

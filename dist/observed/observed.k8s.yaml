@@ -19,7 +19,7 @@ metadata:
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
     redis-sentinel.cdk8s.io/topology: observed
-  name: observed-config-76871ecf
+  name: observed-config-56bfc637
 data:
   hand-over.sh: |
     #!/bin/sh
@@ -95,7 +95,7 @@ data:
     lazyfree-lazy-user-del yes
     lazyfree-lazy-user-flush yes
     replica-lazy-flush yes
-    maxmemory 348966092
+    maxmemory 378661765
     maxmemory-policy noeviction
     maxmemory-clients 77824000
     maxclients 10000
@@ -107,7 +107,7 @@ data:
     appendonly yes
     appendfsync always
     aof-use-rdb-preamble yes
-    repl-backlog-size 67108864
+    repl-backlog-size 16777216
     repl-diskless-sync yes
     repl-diskless-sync-delay 0
     repl-timeout 20
@@ -983,11 +983,11 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: observed-config-76871ecf
+                  name: observed-config-56bfc637
               - configMap:
-                  name: observed-agent-78215ddb
+                  name: observed-agent-34ae1b75
               - configMap:
-                  name: observed-agent-5090848e
+                  name: observed-agent-c1347cb9
         - name: auth
           secret:
             defaultMode: 288
@@ -1052,7 +1052,7 @@ metadata:
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
     redis-sentinel.cdk8s.io/topology: observed
-  name: observed-proxy-124ebc0d
+  name: observed-proxy-c1486dd3
 data:
   drain.sh: |
     #!/bin/sh
@@ -1096,14 +1096,14 @@ data:
       hold other 24d
 
     frontend to-master
-      bind "${POD_IP}:6379"
-      bind "${LOCAL}:6379"
+      bind "${POD_IP}:8402"
+      bind "${LOCAL}:8402"
       maxconn 1228
       default_backend master
 
     frontend to-read
-      bind "${POD_IP}:6380"
-      bind "${LOCAL}:6380"
+      bind "${POD_IP}:8403"
+      bind "${LOCAL}:8403"
       maxconn 1228
       default_backend read
 
@@ -1240,9 +1240,9 @@ spec:
             timeoutSeconds: 5
           name: haproxy
           ports:
-            - containerPort: 6379
+            - containerPort: 8402
               name: master
-            - containerPort: 6380
+            - containerPort: 8403
               name: read
             - containerPort: 8404
               name: status
@@ -1313,7 +1313,7 @@ spec:
           whenUnsatisfiable: ScheduleAnyway
       volumes:
         - configMap:
-            name: observed-proxy-124ebc0d
+            name: observed-proxy-c1486dd3
           name: config
 ---
 apiVersion: policy/v1
@@ -1369,9 +1369,9 @@ spec:
               app.kubernetes.io/instance: observed
               app.kubernetes.io/name: redis-sentinel
     - ports:
-        - port: 6379
+        - port: 8402
           protocol: TCP
-        - port: 6380
+        - port: 8403
           protocol: TCP
       to:
         - podSelector:
@@ -1598,9 +1598,9 @@ spec:
             matchLabels:
               redis-sentinel.cdk8s.io/client-observed: "true"
       ports:
-        - port: 6379
+        - port: 8402
           protocol: TCP
-        - port: 6380
+        - port: 8403
           protocol: TCP
     - from:
         - namespaceSelector:
@@ -1847,12 +1847,12 @@ spec:
             severity: warning
         - alert: RedisSentinelBacklogTooSmall
           annotations:
-            description: The master writes more in 60 s than the replication backlog holds (64 MiB). A replica that is disconnected for that long, for example during a rolling update, needs a full sync.
+            description: The master writes more in 60 s than the replication backlog holds (16 MiB). A replica that is disconnected for that long, for example during a rolling update, needs a full sync.
             runbook: |-
               The replication backlog holds less than a minute of writes, so a short disconnection causes a full sync. Raise
-              `memory`, which determines the backlog's size, or rewrite large values less often.
+              `replicationBacklog`, and `memory` by enough to keep the room for data. Or rewrite large values less often.
             summary: Redis {{ $labels.namespace }}/{{ $labels.pod }} writes {{ $value | humanize1024 }}B in 60 s, more than its backlog holds
-          expr: (max by (namespace, topology, pod) (rate(redis_sentinel_agent_server_offset_bytes{topology="observed"}[5m])) and max by (namespace, topology, pod) (redis_sentinel_agent_server_role{topology="observed", role="master"}) == 1) * 60 > 67108864
+          expr: (max by (namespace, topology, pod) (rate(redis_sentinel_agent_server_offset_bytes{topology="observed"}[5m])) and max by (namespace, topology, pod) (redis_sentinel_agent_server_role{topology="observed", role="master"}) == 1) * 60 > 16777216
           for: 15m
           labels:
             severity: warning
@@ -3768,9 +3768,9 @@ spec:
               app.kubernetes.io/instance: observed
               app.kubernetes.io/name: redis-sentinel
     - ports:
-        - port: 6379
+        - port: 8402
           protocol: TCP
-        - port: 6380
+        - port: 8403
           protocol: TCP
       to:
         - podSelector:
@@ -3809,7 +3809,7 @@ metadata:
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
     redis-sentinel.cdk8s.io/topology: observed
-  name: observed-verify-a507b43d
+  name: observed-verify-6a60c1cf
 spec:
   activeDeadlineSeconds: 480
   backoffLimit: 0
@@ -3901,9 +3901,9 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: observed-verify-35b0c326
+                  name: observed-verify-f6dc12ce
               - configMap:
-                  name: observed-verify-11560add
+                  name: observed-verify-e8ec41a0
         - name: password
           secret:
             defaultMode: 288

@@ -19,7 +19,7 @@ metadata:
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
     redis-sentinel.cdk8s.io/topology: production
-  name: production-config-0a8a3e49
+  name: production-config-d0b017c4
 data:
   hand-over.sh: |
     #!/bin/sh
@@ -95,23 +95,23 @@ data:
     lazyfree-lazy-user-del yes
     lazyfree-lazy-user-flush yes
     replica-lazy-flush yes
-    maxmemory 697932185
+    maxmemory 786683658
     maxmemory-policy noeviction
-    maxmemory-clients 77824000
+    maxmemory-clients 78668365
     maxclients 10000
-    client-output-buffer-limit normal 38912000 0 0
-    proto-max-bulk-len 31129600
+    client-output-buffer-limit normal 39334182 0 0
+    proto-max-bulk-len 31467345
     client-output-buffer-limit pubsub 33554432 8388608 60
-    client-output-buffer-limit replica 214748364 0 0
+    client-output-buffer-limit replica 210814109 0 0
     save ""
     appendonly yes
     appendfsync always
     aof-use-rdb-preamble yes
-    repl-backlog-size 67108864
+    repl-backlog-size 33554432
     repl-diskless-sync yes
     repl-diskless-sync-delay 0
     repl-rdb-channel yes
-    replica-full-sync-buffer-limit 324135814
+    replica-full-sync-buffer-limit 230946768
     repl-timeout 20
     replica-serve-stale-data yes
     min-replicas-to-write 1
@@ -894,11 +894,11 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: production-config-0a8a3e49
+                  name: production-config-d0b017c4
               - configMap:
-                  name: production-agent-78215ddb
+                  name: production-agent-34ae1b75
               - configMap:
-                  name: production-agent-5090848e
+                  name: production-agent-c1347cb9
         - name: auth
           secret:
             defaultMode: 288
@@ -1121,7 +1121,7 @@ metadata:
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
     redis-sentinel.cdk8s.io/topology: production
-  name: production-verify-f41ceae4
+  name: production-verify-7b1957af
 spec:
   activeDeadlineSeconds: 480
   backoffLimit: 0
@@ -1209,9 +1209,9 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: production-verify-35b0c326
+                  name: production-verify-f6dc12ce
               - configMap:
-                  name: production-verify-11560add
+                  name: production-verify-e8ec41a0
         - name: password
           secret:
             defaultMode: 288

@@ -19,7 +19,7 @@ metadata:
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
     redis-sentinel.cdk8s.io/topology: secure
-  name: secure-config-6367a5ae
+  name: secure-config-4a5acc7f
 data:
   hand-over.sh: |
     #!/bin/sh
@@ -95,23 +95,23 @@ data:
     lazyfree-lazy-user-del yes
     lazyfree-lazy-user-flush yes
     replica-lazy-flush yes
-    maxmemory 697932185
+    maxmemory 786683658
     maxmemory-policy noeviction
-    maxmemory-clients 77824000
+    maxmemory-clients 78668365
     maxclients 10000
-    client-output-buffer-limit normal 38912000 0 0
-    proto-max-bulk-len 31129600
+    client-output-buffer-limit normal 39334182 0 0
+    proto-max-bulk-len 31467345
     client-output-buffer-limit pubsub 33554432 8388608 60
-    client-output-buffer-limit replica 214748364 0 0
+    client-output-buffer-limit replica 210814109 0 0
     save ""
     appendonly yes
     appendfsync always
     aof-use-rdb-preamble yes
-    repl-backlog-size 67108864
+    repl-backlog-size 33554432
     repl-diskless-sync yes
     repl-diskless-sync-delay 0
     repl-rdb-channel yes
-    replica-full-sync-buffer-limit 324135814
+    replica-full-sync-buffer-limit 230946768
     repl-timeout 20
     replica-serve-stale-data yes
     min-replicas-to-write 1
@@ -997,11 +997,11 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: secure-config-6367a5ae
+                  name: secure-config-4a5acc7f
               - configMap:
-                  name: secure-agent-78215ddb
+                  name: secure-agent-34ae1b75
               - configMap:
-                  name: secure-agent-5090848e
+                  name: secure-agent-c1347cb9
         - name: auth
           secret:
             defaultMode: 288
@@ -1256,7 +1256,7 @@ metadata:
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
     redis-sentinel.cdk8s.io/topology: secure
-  name: secure-verify-047715d3
+  name: secure-verify-45474026
 spec:
   activeDeadlineSeconds: 480
   backoffLimit: 0
@@ -1355,9 +1355,9 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: secure-verify-35b0c326
+                  name: secure-verify-f6dc12ce
               - configMap:
-                  name: secure-verify-11560add
+                  name: secure-verify-e8ec41a0
         - name: password
           secret:
             defaultMode: 288
