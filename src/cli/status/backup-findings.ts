@@ -52,7 +52,7 @@ export function* backupFindings(
       kind: 'degraded',
       what: `Recent writes are not archived: ${archive.problem}`,
       fix,
-      about: [componentSubject('archive'), MISSING_WORKLOAD],
+      about: [componentSubject('archive'), componentSubject('server'), MISSING_WORKLOAD],
     };
   }
   if (archive?.isSilent) {
