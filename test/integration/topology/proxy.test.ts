@@ -41,15 +41,18 @@ async function proxied() {
   return { rehearsal, master, proxy, client };
 }
 
-it.skipIf(!hasHaproxy)('a replica that connects through a proxy is not listed at an address of the master', async () => {
-  const { rehearsal, proxy } = await proxied();
-  const { password } = rehearsal.sites;
-  expect(await proxy.ask(['PING'], MASTER_PROXY_PORT, password)).toMatchObject({ reply: 'PONG' });
-  // The master lists such a replica under the proxy's IP and the replica's own port.
-  for (const port of [6379, 6380]) {
-    expect(await proxy.ask(['PING'], port, password)).toMatchObject({ kind: 'refused', nobodyListens: true });
-  }
-});
+it.skipIf(!hasHaproxy)(
+  'a replica that connects through a proxy is not listed at an address of the master',
+  async () => {
+    const { rehearsal, proxy } = await proxied();
+    const { password } = rehearsal.sites;
+    expect(await proxy.ask(['PING'], MASTER_PROXY_PORT, password)).toMatchObject({ reply: 'PONG' });
+    // The master lists such a replica under the proxy's IP and the replica's own port.
+    for (const port of [6379, 6380]) {
+      expect(await proxy.ask(['PING'], port, password)).toMatchObject({ kind: 'refused', nobodyListens: true });
+    }
+  },
+);
 
 describe.skipIf(!hasHaproxy)('a client without Sentinel support', () => {
   it('reaches the new master about as fast as a Sentinel client, after a crash and after a planned stop', {
@@ -220,7 +223,10 @@ describe.skipIf(!hasHaproxy)('a proxy', () => {
     const plain = client();
     await rehearsal.until(() => plain.acks.length > 10, 'nothing is written');
     proxy.signal('SIGUSR1');
-    await rehearsal.until(async () => (await proxy.ask(['PING'], MASTER_PROXY_PORT)).kind === 'refused', 'it takes others');
+    await rehearsal.until(
+      async () => (await proxy.ask(['PING'], MASTER_PROXY_PORT)).kind === 'refused',
+      'it takes others',
+    );
     const count = plain.acks.length;
     await rehearsal.until(() => plain.acks.length > count + 100, 'its client was cut off');
     expect(plain.connections).toBe(1);

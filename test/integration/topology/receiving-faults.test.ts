@@ -6,13 +6,13 @@ import { Auth } from '../../../src/constructs/auth/auth.js';
 import { Tls } from '../../../src/constructs/tls/tls.js';
 import { Profile } from '../../../src/constructs/topology/profile.js';
 import { Sentinels } from '../../../src/constructs/topology/sentinels.js';
+import { MASTER_PROXY_PORT } from '../../../src/contract/ports.js';
 import { derivedPassword } from '../../../src/redis/internal-users.js';
 import { incarnationOf, RECEIVING, sendOrder, untilPhase } from '../../support/feeder-client.js';
 import { freePort } from '../../support/free-port.js';
 import { hasOpenssl } from '../../support/openssl.js';
 import { promote, untilLogged } from './support/agent.js';
 import { NEW, OLD } from './support/passwords.js';
-import { MASTER_PROXY_PORT } from '../../../src/contract/ports.js';
 import { hasHaproxy, RehearsedProxy } from './support/proxy.js';
 import { attachOrder, keyCounts, LOADED_KEYS, load, receivingRehearsal, startFeeder } from './support/receiving.js';
 import { healthyRehearsal, objectsOf } from './support/rehearsed.js';
@@ -108,7 +108,8 @@ it.skipIf(!hasHaproxy)('has proxies that start early, and route clients only aft
     (await proxy.checks('receiving', 'head')).passing && (await proxy.states('master'))['cache-0'] === 'DOWN';
   await rehearsal.until(isChecked, 'the proxy has not checked the head');
   expect((await proxy.get('/startedz')).status).toBe(200);
-  const write = async () => (await proxy.ask(['SET', 'a', '1'], MASTER_PROXY_PORT, rehearsal.sites.password)).kind === 'reply';
+  const write = async () =>
+    (await proxy.ask(['SET', 'a', '1'], MASTER_PROXY_PORT, rehearsal.sites.password)).kind === 'reply';
   expect(await write()).toBe(false);
   await sendOrder(rehearsal, { order: 'promote', offset });
   await rehearsal.until(write, 'the proxy routes no write');
