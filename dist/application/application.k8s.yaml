@@ -863,7 +863,7 @@ spec:
               - configMap:
                   name: application-config-4ef8622a
               - configMap:
-                  name: application-agent-34ae1b75
+                  name: application-agent-bd27f9db
               - configMap:
                   name: application-agent-c1347cb9
         - name: auth

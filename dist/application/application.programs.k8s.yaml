@@ -8,10 +8,10 @@ metadata:
     app.kubernetes.io/managed-by: cdk8s-redis-sentinel
     app.kubernetes.io/name: redis-sentinel
     redis-sentinel.cdk8s.io/topology: application
-  name: application-agent-34ae1b75
+  name: application-agent-bd27f9db
 data:
   agent.cjs: |
-    // Joins and runs the 2 parts of program b27f16e5, which is too large for one ConfigMap.
+    // Joins and runs the 2 parts of program d1a70d7e, which is too large for one ConfigMap.
     const read = (_, index) => require('node:fs').readFileSync(__filename + '.part' + (index + 1), 'utf8');
     const scope = { exports, require, module, __filename, __dirname };
     require('node:vm')
@@ -1063,7 +1063,7 @@ data:
     `)?n:`${n}
     `)}function Fr(t){return{status:t===void 0?200:503,body:t??"ok"}}function hl(t){return{status:200,body:t,contentType:"text/plain; version=0.0.4; charset=utf-8"}}
     function $r(t){return{status:200,body:JSON.stringify(t),contentType:"application/json"}}function Ur(t,e){return new Promise((n,r)=>{t.on("timeout",()=>t.destroy(
-    new Error(`the request to ${t.host} timed out`))),t.on("error",r).on("response",n).end(e)})}var yl=["active","standby","demoted","fenced"],Ig="redis_sentinel_heartbeat",HO=`#!lua name=${Ig}
+    new Error(`the request to ${t.host} timed out`))),t.on("error",r).on("response",n).end(e)})}var yl=["active","standby","demoted","fenced"];var Ig="redis_sentinel_heartbeat",HO=`#!lua name=${Ig}
     `;var an=/^[\w-]{1,64}$/,Tg=/^[\w.:-]{1,253}$/,_g=/^diverged-\w{1,32}\.rdb$/,xg=["loading","complete","failed"],kg=1e8,Ng=2*8192+1024;async function Br(t){let e=Buffer.
     alloc(0);for await(let r of t)if(e=Buffer.concat([e,r]),e.length>Ng)throw new Error("the message is too large");let n=e.toString("utf8");return{text:n,value:JSON.
     parse(n)}}function gl(t){let e=xt(t),n={id:ce(e,"id",an),nonce:ce(e,"nonce")},r=Hr(e,"order",["attach","record","promote","migration","site","allow-start","keep\

@@ -995,7 +995,7 @@ spec:
               - configMap:
                   name: cache-config-1b0c65a4
               - configMap:
-                  name: cache-agent-34ae1b75
+                  name: cache-agent-bd27f9db
               - configMap:
                   name: cache-agent-c1347cb9
         - name: auth

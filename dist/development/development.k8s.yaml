@@ -881,7 +881,7 @@ spec:
               - configMap:
                   name: development-config-dcd1e63d
               - configMap:
-                  name: development-agent-34ae1b75
+                  name: development-agent-bd27f9db
               - configMap:
                   name: development-agent-c1347cb9
         - name: auth

@@ -985,7 +985,7 @@ spec:
               - configMap:
                   name: observed-config-56bfc637
               - configMap:
-                  name: observed-agent-34ae1b75
+                  name: observed-agent-bd27f9db
               - configMap:
                   name: observed-agent-c1347cb9
         - name: auth

@@ -896,7 +896,7 @@ spec:
               - configMap:
                   name: production-config-d0b017c4
               - configMap:
-                  name: production-agent-34ae1b75
+                  name: production-agent-bd27f9db
               - configMap:
                   name: production-agent-c1347cb9
         - name: auth

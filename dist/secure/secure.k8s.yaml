@@ -999,7 +999,7 @@ spec:
               - configMap:
                   name: secure-config-4a5acc7f
               - configMap:
-                  name: secure-agent-34ae1b75
+                  name: secure-agent-bd27f9db
               - configMap:
                   name: secure-agent-c1347cb9
         - name: auth

@@ -44,6 +44,11 @@ export interface SitePosition {
 /** The last heartbeat of one replication stream: the start of its replication ID, and the time in seconds since 1970. */
 export type SiteHeartbeat = readonly [stream: string, second: number];
 
+/** The time of the newest heartbeat, or 0 if there is none. */
+export function lastSecond(heartbeats: readonly SiteHeartbeat[]): number {
+  return heartbeats.at(-1)?.[1] ?? 0;
+}
+
 /** The function library that holds a site's heartbeats. It is replicated and persisted with the data, but is not a key. */
 export const HEARTBEAT_LIBRARY = 'redis_sentinel_heartbeat';
 

@@ -1,6 +1,6 @@
 // The bridge of the active site writes a heartbeat into the data every second. Replication IDs do not survive a restart,
 // so only the heartbeats distinguish a site that has restarted from one that was restored from old files.
-import { HEARTBEAT_HEADER, HEARTBEAT_LIBRARY, type SiteHeartbeat } from '../../contract/site.js';
+import { HEARTBEAT_HEADER, HEARTBEAT_LIBRARY, lastSecond, type SiteHeartbeat } from '../../contract/site.js';
 import { infoIn } from '../replication/query.js';
 import type { PolledConnection } from './polled-connection.js';
 
@@ -26,9 +26,4 @@ export async function writeHeartbeat(master: PolledConnection): Promise<void> {
   // A library must register a function.
   const code = `${HEARTBEAT_HEADER}${comments}redis.register_function('${HEARTBEAT_LIBRARY}', function() end)`;
   await master.ask('FUNCTION', 'LOAD', 'REPLACE', code);
-}
-
-/** The time of the newest heartbeat, or 0 if there is none. */
-export function lastSecond(heartbeats: readonly SiteHeartbeat[]): number {
-  return heartbeats.at(-1)?.[1] ?? 0;
 }

@@ -1,5 +1,6 @@
 import { HEAD_ORDINAL, type IncarnationStatus } from '../../contract/receiving.js';
 import {
+  lastSecond,
   SITE_STATUS_VERSION,
   type SiteHeartbeat,
   type SitePosition,
@@ -10,7 +11,6 @@ import type { Info } from '../../redis/info.js';
 import { engineOf } from '../replication/engine.js';
 import { dataMemory } from '../replication/preflight.js';
 import { keyCounts, totalKeys } from '../replication/query.js';
-import { lastSecond } from './heartbeat.js';
 
 /** The replies of a site's agents and servers, by ordinal. Undefined stands for no reply. */
 export interface SiteReplies {

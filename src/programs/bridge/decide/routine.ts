@@ -1,5 +1,10 @@
-import { type BridgeState, includesPosition, type SiteRecord, type SiteStatus } from '../../../contract/site.js';
-import { lastSecond } from '../heartbeat.js';
+import {
+  type BridgeState,
+  includesPosition,
+  lastSecond,
+  type SiteRecord,
+  type SiteStatus,
+} from '../../../contract/site.js';
 
 /** The next version of a site's record. */
 export type SiteChange = Omit<SiteRecord, 'version'>;
