@@ -168,7 +168,7 @@ it('accepts a manual promotion only if the server can be promoted', async () => 
   writeFileSync(join(replica.runDir, 'redis.waiting'), 'token\nversion\n');
   expect(promoted(replica)).toMatchObject({
     status: 0,
-    stderr: expect.stringContaining('promote pod=cache-1: ordered'),
+    stderr: expect.stringContaining('promote pod=cache-1: requested'),
   });
   expect(existsSync(join(replica.runDir, 'promote'))).toBe(true);
   rmSync(join(replica.runDir, 'located'));

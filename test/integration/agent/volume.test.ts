@@ -150,7 +150,7 @@ describe('a volume', () => {
     const blocker = join(temporary(), 'file');
     writeFileSync(blocker, '');
     await expect(new DataDirectory(blocker, true).freeSpace()).rejects.toThrow(
-      /volume: .*\/redis cannot be written by uid \d+: .*fsGroup/,
+      /volume: .*\/redis cannot be written by uid \d+ \(ENOTDIR\).*fsGroup/,
     );
   });
 

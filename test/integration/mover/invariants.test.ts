@@ -19,7 +19,9 @@ const WITH_VECTOR_SETS = PROGRAMS.find(({ name }) => /^redis ([89]|\d\d)/.test(n
 /** Everything that a write, a pause or a change of permissions would alter. */
 async function fingerprint(source: PlainServer) {
   const changes = /rdb_changes_since_last_save:\d+/.exec(String(await source.ask('INFO', 'persistence')))?.[0];
-  const commands = String(await source.ask('INFO', 'commandstats')).match(/cmdstat_(client|acl\|setuser|flush|del)/g);
+  const statistics = String(await source.ask('INFO', 'commandstats'));
+  // CLIENT INFO only reads. The mover uses it to detect the relay of a durable source.
+  const commands = statistics.match(/cmdstat_(client\|(?!info:)|acl\|setuser|flush|del)/g);
   return { changes, commands, users: await source.ask('ACL', 'LIST') };
 }
 

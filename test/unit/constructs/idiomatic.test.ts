@@ -3,7 +3,7 @@ import * as oldest from 'cdk8s-plus-27';
 import * as newest from 'cdk8s-plus-34';
 import { Construct } from 'constructs';
 import { describe, expect, test } from 'vitest';
-import { REDIS_PORT, ROLE_PORT, SENTINEL_PORT } from '../../../src/contract/ports.js';
+import { MASTER_PROXY_PORT, REDIS_PORT, ROLE_PORT, SENTINEL_PORT } from '../../../src/contract/ports.js';
 import {
   Auth,
   Network,
@@ -115,7 +115,8 @@ describe.each([
     const [egress] = objectsOf(chart, 'NetworkPolicy').flatMap(({ spec }) => spec.egress ?? []);
     const ports = egress.ports.map(({ port }: PlainObject) => port);
     const [proxy] = objectsOf(Chart.of(cache), 'Deployment')[0].spec.template.spec.containers;
-    expect(ports).toContain(proxy.ports.find(({ containerPort }: PlainObject) => containerPort === REDIS_PORT).name);
+    const master = proxy.ports.find(({ containerPort }: PlainObject) => containerPort === MASTER_PROXY_PORT);
+    expect(ports).toContain(master.name);
     expect(ports).not.toContain(REDIS_PORT);
   });
 
