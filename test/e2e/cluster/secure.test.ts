@@ -8,6 +8,7 @@ import { encode } from '../../../src/redis/connection.js';
 import { REFUSED_BY_SENTINELS, REFUSED_BY_SERVERS } from '../../integration/topology/support/users-refused.js';
 import { Deployment } from './support/deployment.js';
 import { withDiagnostics } from './support/diagnostics.js';
+import { Shell } from './support/documented.js';
 import { RenderedTopology } from './support/rendered-topology.js';
 import { START_LIMIT } from './support/start.js';
 import { Pending, until } from './support/wait.js';
@@ -24,9 +25,18 @@ it('dist/secure starts and passes the verification with hostnames and an ACL use
     await withUsers.ready(START_LIMIT);
     await withUsers.verified(START_LIMIT);
     await tellsOf(withUsers);
+    await expectCliLogsIn(withUsers);
     await refusesWhoMayNot(withUsers);
   });
 });
+
+/** Expects `cdkrs cli` to connect to the master and to a Sentinel with TLS, as the requested user. */
+async function expectCliLogsIn({ kubectl }: Deployment): Promise<void> {
+  const shell = new Shell(kubectl.namespace, {});
+  expect(await shell.must('cdkrs cli secure --user shop -- SET shop:cli 1')).toContain('OK');
+  expect((await shell.run('cdkrs cli secure --user shop -- SET other 1')).code).toBe(1);
+  expect(await shell.must('cdkrs cli secure --sentinel -- SENTINEL MASTERS')).toContain('mymaster');
+}
 
 /**
  * Expects each exporter to serve server and Sentinel metrics. The exporters connect with TLS and their own ACL user.
