@@ -7,7 +7,7 @@ import type {
 import type { SimulatedAgent } from './agent.js';
 import type { Process } from './process.js';
 
-/** As in a pod (src/programs/agent/observe/link.ts), ms. */
+/** The timeout for connecting, in milliseconds. It matches src/programs/agent/observe/link.ts. */
 const CONNECT_TIMEOUT_MS = 1000;
 
 /**
@@ -169,7 +169,7 @@ function takeOut<T>(all: T[], one: T): boolean {
   return index >= 0;
 }
 
-/** As in a pod (src/programs/agent/act/result-of.ts): `refused` was certainly not carried out. */
+/** Classifies an order like src/programs/agent/act/result-of.ts. A `refused` order was certainly not executed. */
 function resultOf(end: RequestEnd): OrderResult {
   if (end === 'answered' || end === 'same') return 'done';
   return end === 'silent' || end === 'closed' ? 'failed' : 'refused';

@@ -62,8 +62,8 @@ export interface Fault {
 }
 
 export function describeFault({ at, kind, victim, lasts }: Fault): string {
-  const whom = typeof victim === 'number' ? `pod ${victim}` : `the ${victim}`;
-  return `at ${(at / 1000).toFixed(3)} s ${kind}, ${whom}, ${lasts === Number.POSITIVE_INFINITY ? 'permanently' : `${lasts} ms`}`;
+  const target = typeof victim === 'number' ? `pod ${victim}` : `the ${victim}`;
+  return `at ${(at / 1000).toFixed(3)} s ${kind}, ${target}, ${lasts === Number.POSITIVE_INFINITY ? 'permanently' : `${lasts} ms`}`;
 }
 
 /** The end of the fault period, in milliseconds. */

@@ -128,8 +128,8 @@ export class Executor {
 
   private follow(server: MemberAddress, master: MemberAddress | undefined, number: number | undefined): void {
     const port = master === server ? CLOSED_PORT : this.context.settings.redisPort;
-    const whom = master === undefined ? ['NO', 'ONE'] : [master, String(port)];
-    this.send(server, ['REPLICAOF', ...whom], number);
+    const target = master === undefined ? ['NO', 'ONE'] : [master, String(port)];
+    this.send(server, ['REPLICAOF', ...target], number);
   }
 
   private send(server: MemberAddress, command: readonly string[], number?: number): void {

@@ -237,8 +237,8 @@ export class Engines implements Stage {
   }
 
   follow(server: number, master?: number): void {
-    const whom = master === undefined ? ['NO', 'ONE'] : [this.address(master), `${SERVER_PORT}`];
-    void this.ask(`server ${server}`, ['REPLICAOF', ...whom]);
+    const target = master === undefined ? ['NO', 'ONE'] : [this.address(master), `${SERVER_PORT}`];
+    void this.ask(`server ${server}`, ['REPLICAOF', ...target]);
   }
 
   pause(server: number, ms: number): void {
