@@ -86,6 +86,16 @@ test.each(['StatefulSet cache', 'Deployment cache-proxy', 'Deployment cache-arch
   },
 );
 
+test('an archiver that finds no master is reported, unless the servers are scaled to zero', async () => {
+  const backups = {
+    backup: { isSuspended: false, isOverdue: false },
+    archive: { problem: 'No master was found' },
+  } as Observation['backups'];
+  expect(await texts(unchanged, { backups })).toEqual(['Recent writes are not archived: No master was found']);
+  const scaledDown = patched('StatefulSet cache', { replicas: 0 });
+  expect(await texts(scaledDown, { backups })).toEqual(['StatefulSet cache is scaled to 0.']);
+});
+
 test('a missing Secret hides the pods that wait for it, and comes with the command that creates it', async () => {
   const agent = { known: undefined, waiting: { agent: { reason: 'there is no password', since: 0 } } };
   const pod = { ready: false, problem: { kind: 'not-ready', containers: ['redis'] } } as const;
