@@ -2,10 +2,17 @@ import { type Backup, type Catalog, type CatalogEntry, protectedCollapses } from
 import { ageText } from '../shared/age-text.js';
 import { alignColumns } from '../shared/print.js';
 
-/** An application that flushes regularly would bury the rest of the output. */
+/**
+ * The number of recent FLUSHALL and FLUSHDB commands to list. Without a limit, an application that flushes regularly
+ * would bury the rest of the output.
+ */
 const MAX_FLUSHES = 10;
 
-/** Formats the backups of all incarnations, the most recently active one first. @param running the running ID */
+/**
+ * Formats the list of backups, grouped by incarnation (one lifetime of a topology's data). The incarnation with the
+ * newest backup comes first.
+ * @param running the incarnation ID of the running topology
+ */
 export function catalogText({ namespace, incarnations }: Catalog, running: string | undefined, now: number): string {
   if (incarnations.length === 0) return 'There are no backups yet.';
   const isRunning = (entry: CatalogEntry) => entry.id === running && entry.namespace === namespace;

@@ -22,7 +22,7 @@ const WITH_PASSWORD = [
   /^(-\S+ (\S+ )?)*(AUTH|(HELLO|MIGRATE)( .*)? AUTH2?|ACL SETUSER .* [<>]\S+)( |$)/i,
   /(^| )(CONFIG SET|SENTINEL SET) (.* )?(requirepass|masterauth|primaryauth|auth-pass|sentinel-pass) /i,
 ];
-/** The options with which redis-cli reads standard input although it has arguments. */
+/** The options that make redis-cli read standard input even if a command is given as arguments. */
 const READS_INPUT = ['-x', '-X', '--pipe'];
 
 /** Runs redis-cli in a pod, attached to this process's standard streams. Returns its exit status. */
@@ -41,7 +41,7 @@ export async function runCli(target: Target, options: CliOptions): Promise<numbe
     printError(`Logged in as '${login.user}', which can only read statistics. Use --user to read or write keys.`);
   }
   const isInteractive = process.stdin.isTTY && process.stdout.isTTY;
-  // In a shell loop, a command that needs no input must not consume the loop's.
+  // Forward standard input only if redis-cli needs it. Otherwise kubectl would consume the input of a shell loop.
   const readsInput = args.length === 0 || args.some((arg) => READS_INPUT.includes(arg));
   const streams = isInteractive ? ['-it'] : readsInput ? ['-i'] : [];
   const cliArgs = [...login.options, ...(args.length > 0 ? ['-e'] : []), ...(json ? ['--json'] : []), ...args];

@@ -8,7 +8,7 @@ export function completionScript(shell: Shell, commands: readonly Command[]): st
   return { bash, zsh, fish }[shell](commands);
 }
 
-/** The options and fixed operands that can follow a command. */
+/** Returns the words to complete after a command: its options, and the allowed values of its arguments. */
 function wordsOf({ options, operands }: Command): string[] {
   const names = [...options, ...COMMON_OPTIONS].flatMap(({ short, name }) => (short ? [short, name] : [name]));
   return [...names, ...(operands.choices ?? [])];

@@ -211,7 +211,7 @@ const NETWORK: RuleTable = {
   'metrics.allowExternal': not("to allow scraping, set 'network: { metrics: { namespaces: […] } }'"),
 };
 
-/** Keys of chart versions before 13. */
+/** The conversion rules for the keys of chart versions before 13. */
 const LEGACY_KEYS: RuleTable = {
   'cluster.enabled': ifFalse('$standalone', true),
   'cluster.slaveCount': count('$replicas'),

@@ -7,8 +7,8 @@ const NO_MASTER_SERVICE =
   "the chart creates no master Service if Sentinel is enabled; set 'access: { master: true }' to get one";
 
 /**
- * Derives the number of servers and applies the chart's defaults. Without Sentinel, the replica count excludes the
- * master, and clients use the Service `<name>-master`, so the topology needs a master Service too.
+ * Derives the number of servers and applies the chart's defaults. If the chart runs without Sentinel, its replica count
+ * excludes the master. Its clients then use the Service `<name>-master`, so the topology also gets a master Service.
  */
 function prepare(draft: TopologyDraft): void {
   const hasSentinel = draft.get('$sentinel') === true || draft.get('masterName') !== undefined;
@@ -67,10 +67,13 @@ const common = {
   headless: (name: string) => `${name}-headless`,
 };
 
-/** The chart's `fullname` for a release. */
+/** Returns a function that computes the chart's `fullname`, the base name of its objects, from a release name. */
 const objects = (chart: string) => (release: string) => (release.includes(chart) ? release : `${release}-${chart}`);
 
-/** @param master the chart's word for the master */
+/**
+ * Returns a function that lists the chart's Services.
+ * @param master the chart's word for the master: `master` or `primary`
+ */
 function services(master: string): SourceFormat['services'] {
   return (name) => [
     { old: name, leads: 'sentinel' },
@@ -80,7 +83,7 @@ function services(master: string): SourceFormat['services'] {
   ];
 }
 
-/** The keys by which both charts are recognized. */
+/** The keys that identify a values file as belonging to Bitnami's Redis or Valkey chart. */
 const SIGNATURE_KEYS = [
   ...['architecture', 'replica', 'replica.replicaCount', 'sentinel.enabled', 'commonConfiguration', 'metrics.enabled'],
   ...['auth.enabled', 'auth.sentinel', 'auth.password', 'auth.existingSecret'],

@@ -35,15 +35,15 @@ export interface Conversion {
   /** The ways in which the topology's defaults differ from the source's behavior. */
   readonly differences: readonly string[];
   /**
-   * Maps each converted source key to the topology key that it set. The value is empty if the source key has no direct
-   * counterpart.
+   * Maps each converted key of the source file to the topology key that it set. The value is an empty string if the
+   * source key has no direct counterpart.
    */
   readonly taken: Readonly<Record<string, string>>;
   readonly notTaken: readonly UnconvertedKeys[];
   /** Shell commands that copy the password into the topology's Secret. Empty if none are needed. */
   readonly secret: readonly string[];
   readonly addresses: readonly ServiceReplacement[];
-  /** The line of the topology file that migrates the data. */
+  /** The `migrateFrom` line that the user can add to the topology file to copy the data from the old installation. */
   readonly migrateFrom: string;
   /** The label that client pods need. */
   readonly clientLabel: string;
@@ -108,7 +108,7 @@ function network(draft: TopologyDraft, { metrics }: TopologySettings, name: stri
   ];
 }
 
-/** The full path of a key in the source file, in which the values may be nested under a parent chart's key. */
+/** Returns the full path of a key in the source file, including the parent chart's key if the values are nested. */
 function inFile({ below }: SourceFile, key: string): string {
   return below === '' ? key : `${below}.${key}`;
 }
@@ -153,8 +153,8 @@ function parentOf(
 }
 
 /**
- * Shell commands that copy the password to the topology's own Secret, because the source's Secret is deleted with its
- * release.
+ * Returns shell commands that copy the password to the topology's own Secret. The old Secret is not reused, because it
+ * is deleted when the old release is uninstalled.
  */
 function secretCommands({ format, release }: SourceFile, name: string, { namespace }: TopologySettings): string[] {
   const where = namespace === undefined ? '' : ` -n ${namespace}`;

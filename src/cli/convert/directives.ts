@@ -6,8 +6,8 @@ import { type ConversionRule, count, milliseconds, plainText, sets, wholeNumber 
 type Directive = readonly [name: string, value: string];
 
 /**
- * Converts redis.conf directives or the equivalent command-line flags. A directive with its own topology key sets that
- * key. The others go to `redisConfig`, unless they are managed.
+ * Converts redis.conf directives or the equivalent command-line flags. If a topology key exists for a directive, that
+ * key is set. Other directives go to `redisConfig`, except those that this library sets itself.
  */
 export const redisConf: ConversionRule = (draft, value, key) => {
   const directives = directivesIn(value);
@@ -21,7 +21,7 @@ export const redisConf: ConversionRule = (draft, value, key) => {
   return undefined;
 };
 
-/** The name comes from the converted file, so it can be `__proto__` or `constructor`. */
+/** Looks up a rule by name. Ignores inherited properties, because the user's file can contain `__proto__`. */
 function ruleIn(rows: Readonly<Record<string, ConversionRule>>, name: string): ConversionRule | undefined {
   return Object.hasOwn(rows, name) ? rows[name] : undefined;
 }
@@ -59,7 +59,7 @@ const isYes = (value: unknown) => value === 'yes' || value === 'true';
 const minReplicas = sets('writeSafety.minReplicasToWrite', (value) => wholeNumber(value) ?? 0);
 const maxLag = sets('writeSafety.maxLag', (value) => `${wholeNumber(value) ?? 0}s`);
 
-/** The directives that need special handling, mostly because they have their own topology key. */
+/** The rules for directives that are not copied to `redisConfig` as is, mostly because a topology key exists. */
 const SPECIAL_DIRECTIVES: Readonly<Record<string, ConversionRule>> = {
   maxmemory(draft, value, key) {
     const bytes = bytesInConf(String(value));
@@ -90,7 +90,7 @@ const SPECIAL_DIRECTIVES: Readonly<Record<string, ConversionRule>> = {
   'rename-command': (draft, value, key) => rename(draft, String(value), key),
 };
 
-/** Adds a `rename-command` line. Returns a reason if the command cannot be renamed. */
+/** Adds a `rename-command` line to the draft. If the command cannot be renamed, returns the reason instead. */
 export function rename(draft: TopologyDraft, line: string, key: string): string | undefined {
   const needed = neededCommand(line);
   if (needed !== undefined)

@@ -6,7 +6,7 @@ export type KeyPath = string;
 
 interface Entry {
   readonly value: unknown;
-  /** The source keys that the value came from. */
+  /** The keys in the source file that the value came from. */
   readonly keys: readonly string[];
 }
 
@@ -14,8 +14,8 @@ interface Entry {
 export type ConflictResolver = (one: unknown, other: unknown) => boolean;
 
 /**
- * A topology under construction. It tracks which source keys each value came from, so that every source key can be
- * reported as converted or not converted.
+ * The topology that `convert` is building. The draft tracks which keys of the input file (source keys) each value came
+ * from, so that every source key can be reported as converted or not converted.
  */
 export class TopologyDraft {
   private readonly entries = new Map<KeyPath, Entry>();
@@ -32,7 +32,7 @@ export class TopologyDraft {
     return new Map(all.filter(([key]) => !this.notTaken.has(key)));
   }
 
-  /** The topology keys that are set, excluding intermediate values. */
+  /** The dotted paths of the topology keys that are set, excluding intermediate values (prefix `$`). */
   get paths(): readonly KeyPath[] {
     return [...this.entries.keys()].filter((place) => !place.startsWith('$'));
   }
@@ -58,8 +58,8 @@ export class TopologyDraft {
   }
 
   /**
-   * Sets a topology key from the source key `key`. If it already has a different value, the source keys of the losing
-   * value are reported as not converted.
+   * Sets the topology key `place` from the source key `key`. If `place` already has a different value, one value is
+   * discarded, and its source keys are reported as not converted.
    * @param wins decides which value is kept @default - the first value
    */
   put(place: KeyPath, value: unknown, key: string, wins: ConflictResolver = () => true): void {
@@ -82,12 +82,12 @@ export class TopologyDraft {
     return inside.flatMap(([, { keys }]) => keys);
   }
 
-  /** Replaces a value and adds `key` to its source keys. */
+  /** Replaces the value at `place`, and records `key` as another source key that contributed to it. */
   extend(place: KeyPath, value: unknown, key: string): void {
     this.entries.set(place, { value, keys: [...this.keysOf(place), key] });
   }
 
-  /** Sets a value that has no source key, unless the topology key is already set. */
+  /** Sets the topology key `place` unless it is already set. For values that do not come from the source file. */
   assume(place: KeyPath, value: unknown): void {
     if (!this.entries.has(place)) this.entries.set(place, { value, keys: [] });
   }
@@ -107,15 +107,15 @@ export class TopologyDraft {
     }
   }
 
-  /** Replaces a value and keeps its source keys. */
+  /** Replaces the value at `place`, and keeps the record of which source keys it came from. */
   change(place: KeyPath, value: unknown): void {
     this.entries.set(place, { value, keys: this.keysOf(place) });
   }
 
   /**
-   * Removes an entry.
-   * @param reason why its source keys were not converted @default - they count as converted, because the topology
-   *   behaves that way without the entry
+   * Removes the value at `place`.
+   * @param reason if given, the value's source keys are reported as not converted, with this reason
+   * @default - the source keys count as converted, because the topology behaves the same without the value
    */
   drop(place: KeyPath, reason?: string): void {
     for (const key of this.keysOf(place)) {

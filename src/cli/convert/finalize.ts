@@ -29,7 +29,7 @@ export function finalize(draft: TopologyDraft, name: string): TopologySettings {
   throw new Error('The values could not be converted to a valid topology. This is a bug in the converter.');
 }
 
-/** Keys that accept either `true` or an object of settings. */
+/** The topology keys that accept either `true` or an object of settings. */
 const SWITCHES = ['access.master', 'access.read', 'metrics.rules'];
 
 interface Validation {
@@ -47,7 +47,7 @@ function validate(topology: object, name: string): Validation {
   return { settings, faults: violations };
 }
 
-/** Finds the entry that is closest to the path of a validation error. Falls back to the last entry. */
+/** Returns the draft's key that best matches the path of a validation error, or its last key if none matches. */
 function nearest(draft: TopologyDraft, path: readonly PropertyKey[]): KeyPath | undefined {
   for (let length = path.length; length > 0; length--) {
     const part = path.slice(0, length).join('.');

@@ -1,6 +1,6 @@
 /**
- * The values of `convert --from`. They are in a separate module so that the help can list them without loading the
- * converter.
+ * The allowed values of `convert --from`. They are in a separate module so that the help can list them without loading
+ * the converter.
  */
 export const SOURCE_FORMAT_IDS = [
   'bitnami-redis',

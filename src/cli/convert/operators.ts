@@ -78,7 +78,7 @@ const SPOTAHOME: RuleTable = {
   'spec.bootstrapNode': not('to bring existing data into the topology, see docs/migration.md'),
 };
 
-/** The differing defaults, which are the same for both operators. */
+/** Describes how the topology's defaults differ from the operator's. Used for both Spotahome and Opstree. */
 function differences(draft: TopologyDraft, ours: TopologySettings): string[] {
   return [
     ...memoryDifference(draft, ours, 'the operator set no limit'),

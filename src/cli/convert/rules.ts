@@ -3,8 +3,8 @@ import { isMapping } from '../../constructs/schema/value-kind.js';
 import type { ConflictResolver, KeyPath, TopologyDraft } from './draft.js';
 
 /**
- * The conversion rule for one source key. It writes to the draft and returns undefined, or returns the reason why the
- * key cannot be converted.
+ * The conversion rule for one key of the source file. On success, the rule writes to the draft and returns undefined.
+ * Otherwise it returns the reason why the key cannot be converted.
  */
 export type ConversionRule = (draft: TopologyDraft, value: unknown, key: string) => string | undefined;
 
@@ -12,7 +12,7 @@ export type ConversionRule = (draft: TopologyDraft, value: unknown, key: string)
 export type RuleTable = Readonly<Record<string, ConversionRule>>;
 
 interface Kind {
-  /** Converts a foreign value for a topology file. Returns undefined if it is invalid. */
+  /** Converts a value from the source file to its form in a topology file. Returns undefined if it is invalid. */
   readonly read: (value: unknown) => unknown;
   readonly wins?: ConflictResolver;
   /** The expected type of value, for error messages. */
@@ -120,7 +120,10 @@ function hasTemplate(value: unknown): boolean {
   return /\{\{|\$\{/.test(JSON.stringify(value));
 }
 
-/** A row that accepts any value. @param convert turns the foreign value into the value of `place` */
+/**
+ * Creates a conversion rule that accepts any value and stores it at the topology key `place`.
+ * @param convert computes the value to store from the source file's value
+ */
 export function sets(
   place: KeyPath,
   convert: (value: unknown, key: string) => unknown,
@@ -132,7 +135,7 @@ export function sets(
   };
 }
 
-/** Creates rules for a boolean key that set `place` to `value` only if the key equals `wanted`. */
+/** Returns a factory of rules for boolean keys. Each rule sets `place` to `value` if the key equals `wanted`. */
 const onlyIf =
   (wanted: boolean) =>
   (place: KeyPath, value: unknown = true): ConversionRule =>
@@ -145,19 +148,19 @@ const onlyIf =
 export const ifTrue = onlyIf(true);
 export const ifFalse = onlyIf(false);
 
-/** A rule that accepts only `value`, which matches the topology's behavior, and rejects other values with `reason`. */
+/** Creates a rule for a setting that is fixed in a topology. It accepts `value`, and rejects others with `reason`. */
 export const is =
   (value: unknown, reason: string): ConversionRule =>
   (_, given) =>
     String(given) === String(value) ? undefined : reason;
 
-/** A rule for a key that is never converted. */
+/** Creates a rule that always reports its key as not converted, with `reason`. */
 export const not =
   (reason: string): ConversionRule =>
   () =>
     reason;
 
-/** Nests the rules of a table under `key`. */
+/** Returns a copy of a rule table in which every path is prefixed with `key` and a dot. */
 export function below(key: string, table: RuleTable): RuleTable {
   return Object.fromEntries(Object.entries(table).map(([path, row]) => [`${key}.${path}`, row]));
 }

@@ -27,7 +27,7 @@ export interface ConversionOutput extends Conversion {
   readonly file?: string;
 }
 
-/** The name of the topology if there is no output file to name it after. */
+/** The topology's name if `--output` is not given. Otherwise the topology is named after the output file. */
 const NAME = 'cache';
 
 /**

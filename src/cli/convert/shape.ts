@@ -8,8 +8,8 @@ import { bytesIn } from './rules.js';
 import type { SourceFormat } from './source-format.js';
 
 /**
- * Turns the draft's intermediate (`$`) values into topology keys, and adjusts values to a topology's constraints. These
- * steps are the same for all source formats.
+ * Completes the draft after the source file has been read. Turns intermediate values (paths that start with `$`) into
+ * topology keys, and adjusts values that a topology would reject. These steps are the same for all source formats.
  */
 export function shape(draft: TopologyDraft, { secretKey }: SourceFormat): void {
   members(draft);
@@ -55,8 +55,8 @@ function members(draft: TopologyDraft): void {
 }
 
 /**
- * Uses the short form `{ memory, cpu }` for containers whose memory request equals the limit and that have no CPU
- * limit.
+ * Rewrites a container's `resources` to the short form `{ memory, cpu }` if its memory request equals its memory limit
+ * and it has no CPU limit.
  */
 function containers(draft: TopologyDraft): void {
   for (const container of ['sentinel', 'exporter', 'proxy']) {
@@ -163,8 +163,8 @@ const OFFICIAL = /^(docker\.io\/)?((library\/)?redis|valkey\/valkey)$/;
 const CHART_IMAGES = /bitnami|opstree/;
 
 /**
- * Derives the engine and its version from the source's image. A custom image is kept, and a chart's or operator's image
- * is replaced with the official one.
+ * Derives the engine (Redis or Valkey) and its version from the source file's image. A custom image is kept. An image
+ * that was built for the chart or operator is replaced with the official image.
  */
 function engine(draft: TopologyDraft): void {
   const { repository, tag } = imageOf(draft);
@@ -222,7 +222,7 @@ function tls(draft: TopologyDraft): void {
   if (draft.get('$tlsClients') === 'required') draft.move('$tlsClients', 'tls.clients');
 }
 
-/** Sets each requested feature to `true` unless it already has settings. */
+/** Sets `access.master`, `access.read` and `metrics.rules` to `true` if they are wanted but have no settings. */
 function services(draft: TopologyDraft): void {
   for (const [fact, place] of [
     ['$wantsMaster', 'access.master'],

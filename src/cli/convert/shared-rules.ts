@@ -31,8 +31,8 @@ export const OWN_NAME = not(
 );
 
 /**
- * The rules for a container's `resources`, which store the requests and limits under `place`. For servers, `place` is
- * `$redis`, because their memory has its own topology key.
+ * Returns the rules for a container's `resources`, which store the requests and limits under `place`. For the Redis
+ * container, `place` is the intermediate path `$redis`, because its memory limit later moves to the key `memory`.
  */
 export function resources(place: KeyPath): RuleTable {
   const ephemeral = not('not needed: the pods write only to their volumes');
@@ -53,7 +53,7 @@ export const AFFINITY: RuleTable = {
   'podAntiAffinity.preferredDuringSchedulingIgnoredDuringExecution': spread(() => false),
 };
 
-/** Sets `spread`. If several keys disagree, `required` wins. */
+/** Creates a rule that sets `spread` to `required` or `preferred`. If source keys disagree, `required` wins. */
 export function spread(isRequired: (value: unknown) => boolean): ConversionRule {
   return sets(
     'spread',
@@ -65,13 +65,16 @@ export function spread(isRequired: (value: unknown) => boolean): ConversionRule 
 /** Records the key of a plain-text password. The password itself is never copied. */
 export const password = sets('$plainPassword', (_, key) => key);
 
-/** @param tokenKey the chart's key for mounting the token */
+/**
+ * Returns the conversion rules for a chart's `serviceAccount` section.
+ * @param tokenKey the chart's key for mounting the token
+ */
 export function serviceAccount(tokenKey: string): RuleTable {
   const noToken = 'not needed: the pods do not use the Kubernetes API, so no token is mounted';
   return { create: ifFalse('$ownAccount', true), [tokenKey]: is(false, noToken), name: text('$account') };
 }
 
-/** A chart's settings for the PVCs of the servers. */
+/** The conversion rules for a chart's settings for the servers' PVCs. */
 export const VOLUME: RuleTable = {
   enabled: ifFalse('$noVolume', true),
   size: size('persistence.size'),
@@ -93,8 +96,8 @@ const tolerations: ConversionRule = (draft, value, key) =>
   Array.isArray(value) ? object('pod.tolerations')(draft, value, key) : 'the value is not a list of tolerations';
 
 /**
- * The rules for a pod's or container's security context. User and group IDs are copied only if they are not among the
- * source's `defaultIds`.
+ * Returns the conversion rules for a pod's or container's security context.
+ * @param defaultIds the default user and group IDs of the chart or operator, which are not copied
  */
 export function securityContext(defaultIds: readonly number[]): RuleTable {
   const number =
@@ -122,7 +125,7 @@ export function securityContext(defaultIds: readonly number[]): RuleTable {
   };
 }
 
-/** The pod settings that most charts and operators name the same way. */
+/** The conversion rules for pod settings that have the same name in most charts and operators. */
 export const POD: RuleTable = {
   nodeSelector: texts('pod.nodeSelector'),
   tolerations,
@@ -150,7 +153,8 @@ export function monitor(kind: 'ServiceMonitor' | 'PodMonitor'): RuleTable {
   return {
     enabled: ifTrue('metrics.monitor.kind', kind),
     interval: text('metrics.monitor.interval'),
-    // The monitor stays in the topology's namespace. The chart's value shows where Prometheus runs, so allow that namespace.
+    // The monitor stays in the topology's namespace. The chart's value shows where Prometheus runs, so the
+    // NetworkPolicy must allow that namespace.
     namespace: sets('network.metrics.namespaces', (value) => [value]),
     additionalLabels: texts('metrics.monitor.labels'),
     labels: texts('metrics.monitor.labels'),

@@ -10,29 +10,33 @@ export type ServiceTarget = 'master' | 'read' | 'sentinel' | 'server';
 export interface SourceFormat {
   /** The value of `--from`. */
   readonly id: SourceFormatId;
-  /** A description that completes the sentence "Made from …". */
+  /** A description of the format that completes the sentence "Converted from …". */
   readonly title: string;
   /** The conversion rule for each source key. */
   readonly table: RuleTable;
-  /** The keys, or an operator's resource kinds, by which the format is detected. */
+  /** The keys that identify a file as being in this format. For an operator, the kinds of its custom resources. */
   readonly marks: readonly string[];
   /**
-   * The top-level keys to convert first, in order of precedence. If two sections conflict, the one that the chart
-   * itself uses should win.
+   * The top-level keys to convert first, in order of precedence. List first the section that the chart itself prefers,
+   * so that its values win a conflict.
    */
   readonly order: readonly string[];
   /**
-   * The chart's default values by key. Users often copy the whole values file, so a value that equals its default is
-   * not treated as a choice and is not converted.
+   * The chart's default values by key. Values that equal these defaults are not converted: users often copy the whole
+   * values file, so they probably did not choose them.
    */
   readonly defaults: Readonly<Record<string, unknown>>;
   /** The sections that have no effect unless their `enabled` key is true. */
   readonly offByDefault: readonly string[];
   /** Whether the chart runs Sentinels only if the values enable them. @default false */
   readonly sentinelsAreOptional?: boolean;
-  /** The default key of the password in the source's Secret. */
+  /** The key that holds the password in the Secret of the chart or operator, by default. */
   readonly secretKey: string;
-  /** The name of that Secret, from the name of the chart's objects. @default - the same name */
+  /**
+   * Returns the name of the Secret with the password.
+   * @param objects the base name of the chart's objects
+   * @default - the Secret has the base name
+   */
   secret?(objects: string): string;
   /**
    * Applies the source's defaults and resolves settings that depend on several keys. Runs after all keys have been
@@ -50,18 +54,25 @@ export interface SourceFormat {
    */
   services(objects: string, sentinels?: string): readonly { readonly old: string; readonly leads: ServiceTarget }[];
   /**
-   * The name of the Service through which the mover reaches the source's servers and Sentinels. Applications must not
-   * use it, so that their Service can be switched to the topology. @default - the Service that applications use
+   * Returns the name of the Service to use in `migrateFrom`, through which the migration reaches the old servers and
+   * Sentinels. Applications must use a different Service, so that `cutover` can point that Service at the topology.
+   * @default - the Service that applications use
    */
   headless?(objects: string): string;
 }
 
-/** Reports the default `memory` if the foreign file set none. @param before the behavior of the chart or operator */
+/**
+ * Describes the topology's default memory limit. Returns an empty list if the source file set a limit.
+ * @param before a clause that describes the default of the chart or operator
+ */
 export function memoryDifference(draft: TopologyDraft, { memory }: TopologySettings, before: string): string[] {
   return draft.unlessSet('memory', `the memory limit of a server is ${memory.asString()} (\`memory\`); ${before}`);
 }
 
-/** Reports the default `downAfter` if the foreign file set none. @param before the behavior of the chart or operator */
+/**
+ * Describes the topology's default `failover.downAfter`. Returns an empty list if the source file set a value.
+ * @param before a clause that describes the default of the chart or operator
+ */
 export function downAfterDifference(draft: TopologyDraft, { downAfter }: TopologySettings, before: string): string[] {
   const silence = timeOf(downAfter.toMilliseconds());
   return draft.unlessSet(

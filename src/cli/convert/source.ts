@@ -27,10 +27,10 @@ export interface SourceFile {
   readonly below: string;
   /** The name of the Helm release or custom resource, if the file contains it. */
   readonly release?: string;
-  /** The name of the RedisSentinel resource, if there is one. */
+  /** The name of the Opstree operator's `RedisSentinel` resource, if the file contains one. */
   readonly sentinels?: string;
   readonly namespace?: string;
-  /** The file's other objects and keys, each with the reason why it is not converted. */
+  /** The objects and keys in the file that are outside `values`, each with the reason why it is not converted. */
   readonly others: ReadonlyMap<string, string>;
 }
 
@@ -49,7 +49,10 @@ export function sourceOf(text: string, from?: string): SourceFile {
   return { ...source, release: validName(source.release), sentinels: validName(source.sentinels) };
 }
 
-/** Names end up in shell commands and YAML that the user pastes, so anything but a Kubernetes name is dropped. */
+/**
+ * Returns `name` if it is a valid Kubernetes name, and undefined otherwise. Names end up in shell commands and YAML
+ * that the user pastes, so they must not contain special characters.
+ */
 function validName(name: unknown): string | undefined {
   return typeof name === 'string' && /^[a-z0-9][-a-z0-9.]*$/.test(name) ? name : undefined;
 }
@@ -135,7 +138,7 @@ function idOfChart({ chart, source }: Values, values: Values): SourceFormatId | 
   const ofFlux = isMapping(chart) && isMapping(chart.spec) ? chart.spec.chart : undefined;
   const name = String(ofFlux ?? (isMapping(source) ? source.chart : ''));
   if (name === 'redis-cluster') throw new Error(NO_CLUSTER);
-  // Bitnami's chart of Valkey has the same name as the official one.
+  // Bitnami's Valkey chart has the same name as the official Valkey chart.
   if (name === 'valkey' && signatureKeysIn(values, VALKEY) > 0) return VALKEY.id;
   return Object.hasOwn(CHARTS, name) ? CHARTS[name] : undefined;
 }
@@ -201,7 +204,7 @@ function nested(top: Values, formats: readonly SourceFormat[], above = ''): Cand
 /** Top-level keys that identify the values of Argo CD's chart. */
 const ARGO_KEYS = ['server', 'repoServer', 'controller', 'configs', 'applicationSet'];
 
-/** The parent chart's keys, which are those outside the path `below`. */
+/** Returns the keys of a parent chart's values that are outside the subchart's section at the path `below`. */
 function keysBeside(top: Values, below: string): string[] {
   const [first = '', second] = below.split('.');
   const inside = second === undefined ? [] : Object.keys(top[first] as Values).filter((key) => key !== second);
@@ -225,7 +228,10 @@ function signatureKeysIn(values: Values, { marks }: SourceFormat): number {
   return marks.filter((mark) => has(values, mark.split('.'))).length;
 }
 
-/** Bitnami's two charts and the official Valkey chart share many keys, so further evidence decides between them. */
+/**
+ * Returns extra points for a format's detection score, from the image name and a few distinctive keys. Bitnami's two
+ * charts and the official Valkey chart share too many keys to be detected otherwise.
+ */
 function hint(values: Values, format: SourceFormat): number {
   const isOfficialValkey = ['replica.enabled', 'auth.aclUsers'].some((key) => has(values, key.split('.')));
   if (isOfficialValkey && !has(values, ['architecture'])) return format === VALKEY ? 10 : 0;

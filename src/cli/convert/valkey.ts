@@ -37,7 +37,10 @@ import { memoryDifference, type SourceFormat } from './source-format.js';
 /** The chart's default user and group ID. */
 const USER = [1000];
 
-/** ACL users need three rolling updates and their own review, so only the default user is converted. */
+/**
+ * Converts the `default` user in `auth.aclUsers`. Other users are reported as not converted, because adding them takes
+ * three rolling updates and needs a separate review.
+ */
 const aclUsers: ConversionRule = (draft, users, key) => {
   if (!isMapping(users)) return 'the value is not a map of users';
   for (const [name, user] of Object.entries(users)) {
@@ -74,7 +77,7 @@ const SENTINEL: RuleTable = {
   ...below('resources', resources('resources.sentinel')),
 };
 
-/** Chart 1.0 renamed these keys and refuses the old names, so they identify a 0.x file. */
+/** The rules for keys of chart versions 0.x. Version 1.0 rejects these keys, so they reveal the file's version. */
 const BEFORE_1_0: RuleTable = {
   valkeyConfig: redisConf,
   'dataStorage.enabled': ifTrue('$volume'),
@@ -161,7 +164,7 @@ function differences(draft: TopologyDraft, ours: TopologySettings): string[] {
   ];
 }
 
-/** The Valkey project's chart, valkey-io/valkey-helm. It has had Sentinel since 1.0.0. */
+/** The source format for the official chart, valkey-io/valkey-helm. The chart supports Sentinel since 1.0.0. */
 export const VALKEY: SourceFormat = {
   id: 'valkey',
   title: 'the values of the official Valkey chart',

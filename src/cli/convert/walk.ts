@@ -11,8 +11,9 @@ const UNKNOWN =
 const NO_CHOICE = "this is the chart's default value, so the topology's default is used instead";
 
 /**
- * Applies the source format's rules to all values, and records each non-empty key in the draft as converted or not
- * converted. Returns the paths of all non-empty leaf keys.
+ * Applies the source format's conversion rules to all values. Each non-empty key is recorded in the draft as converted
+ * or not converted.
+ * @returns the paths of all non-empty leaf keys
  */
 export function walk(values: Readonly<Record<string, unknown>>, format: SourceFormat, draft: TopologyDraft): string[] {
   const leaves: string[] = [];
@@ -70,7 +71,7 @@ function inOrder(value: Readonly<Record<string, unknown>>, order: readonly strin
   return Object.entries(value).sort(([one], [other]) => rank(one) - rank(other));
 }
 
-/** Returns the reason why a section has no effect, or undefined if it is enabled. */
+/** If a section of the values is disabled, returns a message that explains why. Otherwise returns undefined. */
 function disabledReason(
   value: Readonly<Record<string, unknown>>,
   key: string,
@@ -84,7 +85,7 @@ function disabledReason(
   return `\`${key}.enabled\` is ${isOff ? 'false' : 'not true'}, so the key had no effect`;
 }
 
-/** The parent paths of all paths: `a` and `a.b` for `a.b.c`. */
+/** Returns all proper prefixes of the dotted paths. For example, `a.b.c` gives `a` and `a.b`. */
 function parentPaths(paths: readonly string[]): Set<string> {
   const parts = new Set<string>();
   for (const path of paths) {

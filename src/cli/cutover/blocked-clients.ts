@@ -9,14 +9,16 @@ import type { Service } from '../shared/switched-service.js';
 import type { MoverPod } from './mover-pod.js';
 
 export interface ClientCheck {
-  /** Names the pods that the topology's NetworkPolicy would block, and the fix. */
+  /** An error message with the pods that the topology's NetworkPolicy would block, and the fix. Undefined if none. */
   readonly problem?: string;
   readonly warnings: readonly string[];
 }
 
 /**
- * Checks whether the pods that are connected to the old writer could also connect to the topology.
- * @param switched Services whose current pods, such as proxies, are replaced by the cutover
+ * Checks that the topology's NetworkPolicy admits the client pods that use the old master before a cutover.
+ * @param addresses the IP addresses of those clients
+ * @param switched the Services that the cutover points at the topology. Their current pods, such as proxies, are not
+ * checked.
  */
 export async function checkClients(
   kubectl: Kubectl,
@@ -68,7 +70,7 @@ function describeBlocked(pods: readonly Pod[], { topology, namespace }: MoverPod
   return `The topology's NetworkPolicy would block these clients: ${names}. Add the label ${label} to their pod templates${others}. If they do not need the topology, add --ignore-clients.`;
 }
 
-/** Movers, backups and proxies of a topology are not applications. */
+/** Whether a pod is part of a topology, such as a migration, backup or proxy pod, instead of an application. */
 function isOurs({ metadata }: Pod): boolean {
   const { labels = {} } = metadata;
   return COMPONENT in labels && labels['app.kubernetes.io/managed-by'] === 'cdk8s-redis-sentinel';

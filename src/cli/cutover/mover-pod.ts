@@ -3,12 +3,12 @@ import { FeederPod } from '../shared/feeder-pod.js';
 import type { Kubectl } from '../shared/kubectl.js';
 import { containersOf, type Workload } from '../shared/kubernetes.js';
 
-/** The mover of a topology in a cluster. */
+/** Sends commands with `kubectl exec` to the mover, the pod that copies a topology's data during a migration. */
 export class MoverPod {
   readonly namespace: string;
-  /** Whether the topology has `migrateFrom` or `migrateTo`. */
+  /** `from` if the topology sets `migrateFrom`, and `to` if it sets `migrateTo`. */
   readonly direction: 'from' | 'to';
-  /** The host names by which the mover reaches the external Redis. */
+  /** The host names of the Redis installation outside the topology, as set in `migrateFrom` or `migrateTo`. */
   readonly externalHosts: readonly string[];
 
   static async find(kubectl: Kubectl, topology: string): Promise<MoverPod> {
@@ -33,13 +33,16 @@ export class MoverPod {
     this.externalHosts = addresses.split(',').map((address) => address.replace(/:\d+$/, ''));
   }
 
-  /** Names a side for people. */
+  /** Describes the migration's source or target for a message, such as "the topology cache". */
   describe(side: MigrationSide): string {
     const isTopology = (side === 'target') === (this.direction === 'from');
     return isTopology ? `the topology ${this.topology}` : `the Redis at ${this.externalHosts[0]}`;
   }
 
-  /** Returns the side that accepts writes, or undefined if the mover cannot be reached or cannot determine it. */
+  /**
+   * Returns whether the migration's source or its target accepts writes. Undefined if the migration pod is unreachable
+   * or cannot determine the answer.
+   */
   async writer(): Promise<MigrationSide | undefined> {
     let writer: MigrationSide | undefined;
     const onEvent = (event: MoverEvent) => {
@@ -52,7 +55,8 @@ export class MoverPod {
   /** Runs a command in the mover's container. Throws if the command fails. */
   async send(command: MoverCommand, onEvent: (event: MoverEvent) => void): Promise<void> {
     const isCutover = command.command === 'cutover';
-    // A comparison takes as long as the data needs, and a cutover may first wait for the copy to catch up.
+    // A comparison has no timeout, because its duration depends on the data. A cutover may first wait for the receiving
+    // side to catch up.
     const timeout = command.command === 'check' ? Number.POSITIVE_INFINITY : isCutover ? 180_000 : undefined;
     const undisturbed = isCutover || command.command === 'disconnect-clients';
     await this.pod.send(command, onEvent, { timeout, undisturbed });

@@ -12,23 +12,26 @@ export interface CutoverOptions {
   readonly request: CutoverRequest;
   /** Only run the preflight checks. */
   readonly isCheck: boolean;
-  /** Replace this side's data instead of cutting over. */
+  /** If set, no cutover happens. Instead, this side's data is deleted and copied again from the other side. */
   readonly discard?: MigrationSide;
   readonly compare: number | 'all';
   readonly ignoreClients: boolean;
-  /** The Services to point at the side that accepts writes. */
+  /** The names of the Services to point at the new master (`--switch-service`). */
   readonly services: readonly string[];
   readonly isConfirmed: boolean;
   readonly report: (line: string) => void;
 }
 
-/** How long the nodes may take to apply a changed Service. */
+/** How long to wait for the nodes to apply a changed Service, before its old clients are disconnected. */
 const SERVICE_DELAY_MS = 1000;
-/** How long to wait for a mover that was lost during a cutover to report the outcome. */
+/** How long to keep asking the migration pod which side accepts writes, after the cutover command has failed. */
 const OUTCOME_TIMEOUT_MS = 60_000;
 const OUTCOME_POLL_MS = 250;
 
-/** Runs `cutover`, and throws if it fails. If the writes have already moved, it only switches the Services. */
+/**
+ * Runs the `cutover` command, and throws if it fails. If the destination already accepts writes, only the Services are
+ * switched.
+ */
 export async function cutOverInCluster(target: Target, options: CutoverOptions): Promise<void> {
   const kubectl = new Kubectl(target.kubectl);
   await new Cutover(kubectl, await MoverPod.find(kubectl, target.name), options).run();
@@ -127,7 +130,10 @@ class Cutover {
       );
   }
 
-  /** @param onMoved called as early as possible, because applications are waiting for the Services */
+  /**
+   * Has the migration pod move the writes to the other side.
+   * @param onMoved called as soon as the writes have moved, because applications wait until the Services are switched
+   */
   private async cutOver(onMoved: () => void, signal: AbortSignal): Promise<void> {
     const { request, report } = this.options;
     const onEvent = (event: MoverEvent) => {
@@ -137,7 +143,7 @@ class Cutover {
     try {
       await this.mover.send({ command: 'cutover', ...request }, onEvent);
     } catch (error) {
-      // A cutover that was interrupted after its commit is completed by the next mover.
+      // If the mover was interrupted after it committed the cutover, its replacement completes the cutover.
       const writer = await this.outcome(signal);
       const { message } = error as Error;
       if (writer === undefined)

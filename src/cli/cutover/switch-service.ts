@@ -16,10 +16,13 @@ export interface ServiceSwitch {
   readonly patch: readonly object[];
 }
 
-/** Longer than a cutover, including the wait for one that was interrupted. */
+/**
+ * The timeout for `kubectl patch`, which starts before the cutover and waits for it. The timeout must cover the
+ * cutover, including any wait for an earlier, interrupted cutover.
+ */
 const PATCH_TIMEOUT_MS = 300_000;
 
-/** The labels and annotations by which tools mark the objects that they manage. The first match counts. */
+/** The label and annotation keys that show which tool manages an object. The first match is used. */
 const OWNERS: readonly (readonly [tool: string, key: RegExp])[] = [
   ['Argo CD', /^argocd\.argoproj\.io\/(instance|tracking-id)$/],
   ['Flux', /^(kustomize|helm)\.toolkit\.fluxcd\.io\/name$/],
@@ -27,7 +30,10 @@ const OWNERS: readonly (readonly [tool: string, key: RegExp])[] = [
   ['kubectl apply', /^kubectl\.kubernetes\.io\/last-applied-configuration$/],
 ];
 
-/** Computes the change to a Service. Throws if the Service cannot be switched. */
+/**
+ * Computes the patch that points a Service at the topology, or that restores the Service if `isBack` is true. Throws if
+ * the Service cannot be switched.
+ */
 export async function planSwitch(
   kubectl: Kubectl,
   mover: MoverPod,
@@ -60,7 +66,7 @@ export async function planSwitch(
   };
 }
 
-/** Returns a warning if a tool manages the Service, and would therefore revert the switch. */
+/** Returns a warning if a tool such as Argo CD or Helm manages the Service, because it would revert the patch. */
 export function ownerWarning({ metadata }: Service): string | undefined {
   const keys = Object.keys({ ...metadata.labels, ...metadata.annotations });
   const operator = metadata.ownerReferences?.find(({ controller }) => controller);
@@ -72,8 +78,8 @@ export function ownerWarning({ metadata }: Service): string | undefined {
 }
 
 /**
- * Patches a Service as soon as the writes have moved. kubectl is started beforehand and waits for its input, because
- * its start takes longer than the whole cutover.
+ * Patches a Service as soon as `moved` resolves to true, which means that the cutover has succeeded. kubectl is started
+ * in advance and waits for its input, because starting kubectl takes longer than the whole cutover.
  * @returns whether the Service was patched
  */
 export async function applySwitch(

@@ -104,7 +104,7 @@ export const CLIENTS: readonly DiffRule[] = [
   },
 ];
 
-/** A rule that compares one variable of the client ConfigMap. */
+/** Creates a `diff` rule that compares one variable in the ConfigMap of client connection settings. */
 function variableRule(
   name: string,
   describe: (to: string | undefined, from: string | undefined) => string | undefined,

@@ -35,18 +35,19 @@ export interface TopologyPair {
   readonly before?: readonly KubeObject[];
   /** The objects after the change. @default - the topology was removed */
   readonly after?: readonly KubeObject[];
-  /** The operand that identifies the topology in suggested commands. */
+  /** The command-line argument, such as a file name, that identifies the topology in suggested commands. */
   readonly given: string;
   /**
-   * Whether `before` was read from the API server, which returns more objects and fields than were applied. If so, only
-   * the rules are evaluated, and objects are not compared as a whole. @default false
+   * Whether `before` was read from the cluster. The API server returns more objects and fields than were applied, so in
+   * that case only the diff rules run, and whole objects are not compared.
+   * @default false
    */
   readonly isLive?: boolean;
   /** The namespace and context to add to suggested commands. @default - the namespace in the manifests */
   readonly place?: KubectlProps;
 }
 
-/** The rules that describe a change to a topology. Changes that Kubernetes refuses for any object are in immutable.ts. */
+/** All rules with which `diff` describes a change. Immutable Kubernetes fields are checked in immutable.ts instead. */
 export const RULES: readonly DiffRule[] = [
   ...TOPOLOGY,
   ...NEW_TOPOLOGY_ONLY,

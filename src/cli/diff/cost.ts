@@ -36,7 +36,7 @@ function sum({ workloads }: TopologyManifest, each: (workload: Workload) => numb
   return Math.round(total * 1000) / 1000;
 }
 
-/** Init containers that exit before the others start do not count. */
+/** Returns one pod's total request, in CPUs or bytes. Sidecars count, but other init containers do not. */
 function requested({ spec }: Workload, what: 'cpu' | 'memory'): number {
   const { initContainers = [], containers } = spec.template.spec;
   const all = [...initContainers.filter(({ restartPolicy }) => restartPolicy === 'Always'), ...containers];

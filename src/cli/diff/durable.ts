@@ -4,7 +4,7 @@ import type { TopologyManifest } from './topology-manifest.js';
 
 const RESTART_SIDECARS = 'Restart the pods that have the sidecar proxy, because it reads its ports only at startup';
 
-/** The consequences of switching a running topology to or from the durable profile. */
+/** The `diff` rules that describe the effects of switching a running topology to or from `profile: durable`. */
 export const DURABLE: readonly DiffRule[] = [
   {
     area: 'guarantees',

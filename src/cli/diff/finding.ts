@@ -1,10 +1,10 @@
 import type { TopologyManifest } from './topology-manifest.js';
 
-/** The categories of findings, in the order in which they are shown. */
+/** The categories of the effects that `diff` reports, in the order in which they are shown. */
 export const AREAS = ['topology', 'pods', 'volumes', 'guarantees', 'clients', 'cost'] as const;
 export type Area = (typeof AREAS)[number];
 
-/** One effect of a change. */
+/** One effect of a change to a topology, as reported by `diff`. */
 export interface DiffFinding {
   readonly area: Area;
   /**
@@ -24,13 +24,13 @@ export interface DiffFinding {
   readonly commands?: readonly string[];
 }
 
-/** A finding as a rule returns it. The rule's `area` and `field` are added, and `kind` defaults to `change`. */
+/** The result of a `diff` rule. `area` and `field` are later copied from the rule. `kind` defaults to `change`. */
 export type RuleFinding = Omit<DiffFinding, 'area' | 'field' | 'kind'> & { readonly kind?: DiffFinding['kind'] };
 
 export interface DiffSides {
   readonly before: TopologyManifest;
   readonly after: TopologyManifest;
-  /** The operand that identifies the topology in suggested commands. */
+  /** The command-line argument, such as a file name, that identifies the topology in suggested commands. */
   readonly given: string;
 }
 
@@ -45,7 +45,7 @@ export interface DiffRule {
   describe(to: string | undefined, from: string | undefined, sides: DiffSides): string | RuleFinding | undefined;
 }
 
-/** Wraps the `describe` of a rule that applies only if the value exists both before and after the change. */
+/** Wraps a rule's `describe` function, so that it runs only if the value exists both before and after the change. */
 export function ifBoth(
   describe: (to: string, from: string, sides: DiffSides) => string | RuleFinding,
 ): DiffRule['describe'] {

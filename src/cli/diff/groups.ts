@@ -2,10 +2,10 @@ import { posix } from 'node:path';
 import type { Comparison } from './compare.js';
 import type { DiffFinding } from './finding.js';
 
-/** Fewer topologies are easier to read one by one, with their real names. */
+/** The minimum number of topologies that `diff` shows as one group. Fewer are easier to read individually. */
 const MIN_GROUP_SIZE = 4;
 
-/** One topology's comparison, or one that stands for several topologies with the same change. */
+/** An entry in the output of `diff`: either one topology's changes, or the same changes in several topologies. */
 export interface Group extends Comparison {
   /** The topologies of a group, such as `dev/*, prod/shop`. Undefined for a single topology. */
   readonly members?: string;
@@ -30,7 +30,7 @@ export function grouped(all: readonly Comparison[]): Group[] {
 }
 
 function withPlaceholders({ topology, change, findings, objects }: Comparison): Omit<Comparison, 'topology'> {
-  // A name such as `cache` is an ordinary word too, so it is only replaced in the places that hold an object's name.
+  // A name such as `cache` is also an ordinary word, so it is replaced only if it is used as an object's name.
   const name = posix.basename(topology).replaceAll(/[^\w-]/g, '\\$&');
   const inText = new RegExp(
     `(?<![a-z0-9])${name}(?=-[a-z0-9])|(?<=['\`]|name: |[A-Z][a-z]+(?:Set|Map) )${name}(?![\\w-])`,
@@ -61,7 +61,10 @@ function withPlaceholders({ topology, change, findings, objects }: Comparison): 
   };
 }
 
-/** Lists IDs by folder, as `prod/*`, `prod/* except shop` or `prod/shop, prod/mail`, whichever is shorter. */
+/**
+ * Lists the topology IDs in `members` by folder, in the shortest of these forms: `prod/*`, `prod/* except shop` or
+ * `prod/shop, prod/mail`. Returns `all` if every topology is a member.
+ */
 function membersText(members: readonly string[], all: readonly string[]): string {
   if (members.length === all.length) return 'all';
   const folders = [...new Set(members.map((id) => posix.dirname(id)))];

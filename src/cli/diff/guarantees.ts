@@ -7,7 +7,7 @@ function rule(field: string, read: DiffRule['read'], describe: (to: string, from
   return { area: 'guarantees', field, read, describe: ifBoth(describe) };
 }
 
-/** A rule about one environment variable of the agent. */
+/** Creates a `diff` rule that compares one environment variable of the agent container. */
 function settingRule(name: string, describe: (to: string, from: string) => string): DiffRule {
   return rule(`agent ${name}`, (topology) => topology.setting(name), describe);
 }
@@ -71,8 +71,8 @@ export const GUARANTEES: readonly DiffRule[] = [
 ];
 
 /**
- * The seconds beyond `MAX_LAG` for which an isolated master may still accept writes, because Redis measures the lag in
- * whole seconds and checks it once a second (see docs/guarantees.md).
+ * An isolated master may accept writes for this many seconds longer than `min-replicas-max-lag`. The reason is that
+ * Redis measures the lag in whole seconds and checks it once a second (see docs/guarantees.md).
  */
 const LAG_MARGIN_SECONDS = 2;
 

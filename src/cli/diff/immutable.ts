@@ -62,7 +62,7 @@ export const IMMUTABLE_FIELDS: readonly ImmutableField[] = [
   { kind: 'RoleBinding', field: 'roleRef', remedy: again('rolebinding', 'its permissions are missing until then') },
 ];
 
-/** Reports the changes to an object that Kubernetes refuses. A new object has none. */
+/** Returns a finding for each immutable field that differs between two versions of an object. */
 export function immutableFieldFindings(before: KubeObject | undefined, after: KubeObject): DiffFinding[] {
   if (!before) return [];
   return IMMUTABLE_FIELDS.filter(({ kind }) => kind === after.kind).flatMap(({ kind, field, when, remedy }) => {

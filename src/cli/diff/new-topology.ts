@@ -8,7 +8,7 @@ import type { TopologyManifest } from './topology-manifest.js';
 
 const RESTORE_IN_PLACE = 'To replace the data of a running topology, run `cdkrs restore`';
 
-/** Changes that Kubernetes accepts, but that only have their intended effect on a new topology. */
+/** The `diff` rules for changes that Kubernetes accepts, but that work as intended only on a new topology. */
 export const NEW_TOPOLOGY_ONLY: readonly DiffRule[] = [
   {
     area: 'topology',

@@ -33,8 +33,8 @@ function ordered(value: unknown): unknown {
 }
 
 /**
- * Whether a value is undefined, null or `{}`. An empty list does not count, because Kubernetes may treat it differently
- * from an absent one.
+ * Whether a value is undefined, null or `{}`. Returns false for `[]`, because Kubernetes may treat an empty list
+ * differently from a missing field.
  */
 function isEmpty(value: unknown): boolean {
   if (value === undefined || value === null) return true;

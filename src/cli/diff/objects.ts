@@ -2,12 +2,15 @@ import { parseAllDocuments } from 'yaml';
 import { COMPONENT, MANAGED_BY, topologyOf } from '../../contract/labels.js';
 import type { KubeObject } from '../shared/kubernetes.js';
 
-/** The objects of each topology, by its name. If the name is not unique, a folder or a namespace comes first: `prod/shop`. */
+/**
+ * The old or new version in a comparison: the Kubernetes objects of each topology, keyed by the topology's name. If the
+ * name is not unique, the key has a folder or a namespace as its prefix, such as `prod/shop`.
+ */
 export type DiffSide = ReadonlyMap<string, readonly KubeObject[]>;
 
 /**
  * Groups objects by topology, using their labels and namespace. An object that matches no topology is assigned to the
- * first one.
+ * first topology.
  */
 export function topologiesIn(objects: readonly KubeObject[]): DiffSide {
   const sets = objects.filter(isServerSet).map(({ metadata }) => metadata);
@@ -29,8 +32,8 @@ export function isServerSet({ kind, metadata: { labels = {} } }: KubeObject): bo
 }
 
 /**
- * Parses the Kubernetes objects in YAML or JSON text, including the items of a `List`. Returns none for other text,
- * such as a topology file.
+ * Parses the Kubernetes objects in YAML or JSON text, including the items of a `List`. Returns an empty array for other
+ * text, such as a topology file.
  */
 export function objectsIn(text: string): KubeObject[] {
   if (!/^(apiVersion:|\{)/m.test(text)) return [];
@@ -42,7 +45,8 @@ export function objectsIn(text: string): KubeObject[] {
 }
 
 /**
- * Parses the files of one folder. If one of them is a Kustomization with a namespace, all objects get that namespace.
+ * Parses the Kubernetes objects in the texts of one folder's files. If the folder has a Kustomization that sets a
+ * namespace, all objects get that namespace.
  */
 export function objectsTogether(texts: readonly string[]): KubeObject[] {
   const kustomization = texts.find((text) => /^kind: Kustomization$/m.test(text)) ?? '';

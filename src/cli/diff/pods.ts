@@ -55,11 +55,11 @@ function replaced(component: Component, sides: DiffSides): string {
 }
 
 /**
- * Describes the switchovers during a rolling update, with the recorded write downtime for the topology's profile.
+ * Describes the switchovers during a rolling update, with the measured write downtime for the topology's profile.
  *
- * Pod 0 is replaced last, so a master there switches over once. Any other master switches over to the most up-to-date
- * replica, or to the lowest ordinal in a tie, which later has to switch over again. All recorded rolling restarts
- * behaved this way.
+ * Pod 0 is replaced last, so if it is the master, there is one switchover. Any other master switches over to the most
+ * up-to-date replica (the lowest ordinal in a tie), and replacing that pod later causes a second switchover. All
+ * measured rolling restarts behaved this way.
  */
 function switchovers({ after }: DiffSides, first: string): string {
   const { gap, maxGap, runs } = recorded('rolling restart', after.profile);

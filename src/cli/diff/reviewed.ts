@@ -3,9 +3,10 @@ import { join } from 'node:path';
 import { namesIn } from '../shared/charts.js';
 
 /**
- * Reads the manifests in an output folder, except those with the bundled programs. They are returned as text because
- * parsing is slower than synthesis, and most are unchanged. Returns none for a Helm chart, whose templates cannot be
- * compared.
+ * Reads the manifest files in an output folder, except the files with the bundled programs. Returns an empty array for
+ * a Helm chart, whose templates cannot be compared.
+ *
+ * The files are returned as text, because parsing is slower than synthesis and most files are unchanged.
  */
 export function reviewed(folder: string): string[] {
   const names = namesIn(folder).filter((name) => name.endsWith('.yaml') && !name.includes('.programs.'));

@@ -11,7 +11,7 @@ import { type Comparison, compare } from './compare.js';
 import { type DiffSide, withoutNamespace } from './objects.js';
 import { running, sideOf, written } from './sides.js';
 
-/** Chooses the two sides from the command line, and compares each topology in them. */
+/** Loads the old and new versions that the arguments of `diff` select, and compares them for each topology. */
 export async function comparisons(call: Call, signal: AbortSignal): Promise<Comparison[]> {
   const { operands } = call;
   const [first, second] = operands;
@@ -44,7 +44,10 @@ async function comparedOperand(operand: string, call: Call, signal: AbortSignal)
   return compared(new Map([...before].filter(([id]) => after.has(id))), after, () => operand);
 }
 
-/** Gives each topology the key of its counterpart, if only one of the two sides needs a folder or a namespace in its keys. */
+/**
+ * Returns `side` with its keys changed to match those of the same topologies in `other`. The keys can differ because
+ * only one side has a folder or namespace prefix, such as `shop` and `prod/shop`.
+ */
 function withKeysOf(other: DiffSide, side: DiffSide): DiffSide {
   const candidates = [...other].filter(([key]) => !side.has(key));
   const keyOf = (key: string, objects: readonly KubeObject[]) => {
@@ -89,7 +92,7 @@ export function namespaceOf(objects: readonly KubeObject[], given?: string): str
   throw new UsageError(`--namespace is '${given}', but the topology sets '${named}'. Remove --namespace.`);
 }
 
-/** The operand for suggested commands. Standard input is replaced with the topology's name. */
+/** Returns the argument to use in suggested commands: `given`, or the topology's name if `given` is `-` (stdin). */
 function nameable(given: string, topology: string): string {
   return given === '-' ? topology : given;
 }

@@ -12,10 +12,9 @@ import { topologyManifest } from '../shared/manifests.js';
 import { type DiffSide, objectsIn, topologiesIn } from './objects.js';
 
 /**
- * Loads one side of a comparison from a topology's name or file, a file or folder of manifests, or `-` for standard
- * input.
- * @param as the name for a topology whose file does not set `name`, so that a copy under another file name can be
- *   compared
+ * Loads the old or new version of the topologies to compare.
+ * @param given a topology's name or file, a file or folder of manifests, or `-` for standard input
+ * @param as the topology's name if its file does not set `name`. This allows comparing files with different names.
  * @throws TopologyFileError if the file is invalid, or UsageError if the operand contains no topology
  */
 export function sideOf(given: string, as?: string): DiffSide {
@@ -41,8 +40,8 @@ function objectsOf(path: string, as: string | undefined): readonly KubeObject[] 
 }
 
 /**
- * The topologies that `synth` wrote to dist/, by their IDs.
- * @param ids @default - all, except those of TypeScript charts
+ * Reads the manifests that `synth` wrote to dist/, keyed by topology ID, such as `prod/shop`.
+ * @param ids the topologies to read @default - all, except those of TypeScript charts
  */
 export function written(ids: readonly string[] = writtenIds(DIST), root = DIST): DiffSide {
   const inFolder = (id: string) => [...topologiesIn(objectsBelow(join(root, id)))];
@@ -51,7 +50,7 @@ export function written(ids: readonly string[] = writtenIds(DIST), root = DIST):
   );
 }
 
-/** The topologies of a folder of manifests. Their IDs distinguish namesakes in different environments. */
+/** Reads the topologies in a folder of manifests. If names repeat, the keys include the subfolder: `prod/shop`. */
 function topologiesBelow(folder: string): DiffSide {
   const ids = writtenIds(folder);
   const hasNamesakes = new Set(ids.map((id) => basename(id))).size < ids.length;
@@ -64,9 +63,9 @@ function topologiesBelow(folder: string): DiffSide {
  */
 const KINDS = ['statefulsets', 'deployments', 'services', 'configmaps', 'networkpolicies'];
 
-/** Fetches a topology's objects from the cluster. Returns none if it is not deployed. */
+/** Fetches a topology's objects from the cluster. Returns an empty array if the topology is not deployed. */
 export async function running(name: string, kubectl: Kubectl, signal?: AbortSignal): Promise<readonly KubeObject[]> {
   const items = await kubectl.listTopology(KINDS.join(','), name, { signal });
-  // Objects that remain without the servers' StatefulSet do not count as a topology.
+  // Leftover objects do not count as a topology if the servers' StatefulSet is gone.
   return topologiesIn(items).get(name) ?? [];
 }

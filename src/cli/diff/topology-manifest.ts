@@ -44,8 +44,8 @@ export class TopologyManifest {
   }
 
   /**
-   * The non-empty lines of a configuration file. Only the ConfigMaps that the server pods mount are read, because a
-   * cluster also has older ones.
+   * Returns the non-empty lines of a configuration file, such as redis.conf. Only the ConfigMaps that the server pods
+   * mount are read, because a cluster also has ConfigMaps from earlier versions.
    */
   configuration(file: string): readonly string[] {
     const volumes = this.workload('server')?.spec.template.spec.volumes ?? [];
@@ -64,7 +64,7 @@ export class TopologyManifest {
     return line?.slice(name.length + 1);
   }
 
-  /** The value of a variable in the client ConfigMap. */
+  /** Returns the value of a variable in the ConfigMap of client connection settings. */
   clientVariable(name: string): string | undefined {
     return (this.find('ConfigMap', this.names.client)?.data as Record<string, string> | undefined)?.[name];
   }
@@ -73,7 +73,7 @@ export class TopologyManifest {
     return this.workload('server')?.spec.replicas ?? 0;
   }
 
-  /** The profile that best matches the agent's settings. */
+  /** The value of `profile` that best matches the agent's environment variables. */
   get profile(): 'strict' | 'default' | 'cache' {
     if (this.setting('FENCE') === 'yes') return 'strict';
     return this.setting('MIN_REPLICAS') === '0' ? 'cache' : 'default';

@@ -6,7 +6,7 @@ import type { TopologyManifest } from './topology-manifest.js';
 /** The first Redis version whose data files Valkey cannot read. */
 const FIRST_INCOMPATIBLE_REDIS = '7.4';
 
-/** The rules for changes to the topology as a whole, several of which cannot be applied in one rolling update. */
+/** The `diff` rules for changes to the whole topology. Several such changes need more than one rolling update. */
 export const TOPOLOGY: readonly DiffRule[] = [
   {
     area: 'topology',
@@ -74,7 +74,11 @@ export const TOPOLOGY: readonly DiffRule[] = [
 
 type Setting = (name: string) => string | undefined;
 
-/** Creates a rule for a transition that must go through its stages one at a time. */
+/**
+ * Creates a `diff` rule for a setting that must be changed one stage at a time, such as turning on TLS.
+ * @param names the descriptions of the stages, in order
+ * @param section the heading in docs/day-2.md that explains the procedure
+ */
 function stages(field: string, names: readonly string[], stageOf: (of: Setting) => number, section: string): DiffRule {
   const read = (topology: TopologyManifest) =>
     topology.setting('TOPOLOGY') && String(stageOf((name) => topology.setting(name)));
@@ -102,8 +106,8 @@ function engineOf(topology: TopologyManifest): string | undefined {
 }
 
 /**
- * Describes an engine change. It is dangerous if the new engine cannot read the existing data files. See "Upgrade Redis
- * or Valkey" in docs/day-2.md.
+ * Describes a change of the Redis or Valkey version, or a switch between the two. The change is reported as dangerous
+ * if the new server cannot read the existing data files. See "Upgrade Redis or Valkey" in docs/day-2.md.
  */
 function otherEngine(to: string, from: string): string | RuleFinding {
   const [kind = '', version = ''] = to.split(' ');

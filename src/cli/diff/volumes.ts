@@ -10,7 +10,7 @@ const FIELD = 'StatefulSet spec.volumeClaimTemplates';
 const OWNER_NAMES = { server: 'server', sentinel: 'Sentinel' } as const;
 type Kept = keyof typeof OWNER_NAMES;
 
-/** A component's PVC template. It has at most one. */
+/** Returns the PVC template of the servers or the Sentinels, if any. Each has at most one template. */
 function claimOf(topology: TopologyManifest, component: Component): Pvc | undefined {
   const [claim] = claimsOf(topology.workload(component)).values();
   return claim;

@@ -4,8 +4,8 @@ import { compare } from './compare.js';
 import { objectsTogether, topologiesIn } from './objects.js';
 
 /**
- * The warnings that `synth` prints if the change from the previous manifests is dangerous or would be rejected by
- * Kubernetes.
+ * Returns the warnings that `synth` prints for changes that are dangerous or that Kubernetes would reject.
+ * @param before the texts of the previously generated manifest files
  */
 export function warnings(before: readonly string[], { source, objects }: ManifestFile): string[] {
   const old = topologiesIn(objectsTogether(before));

@@ -121,8 +121,8 @@ interface Step {
 }
 
 /**
- * Formats the siblings that an example of `key` needs: the required keys and, if the parent needs one of several
- * alternatives, the first of those.
+ * Formats the sibling keys that an example of `key` needs to be valid. These are the parent's required keys, plus its
+ * first alternative if the parent requires one of several alternatives and `key` is not among them.
  */
 function companion(key: string, above: ValueKind<unknown> | undefined): string | undefined {
   if (!above) return undefined;

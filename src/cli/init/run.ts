@@ -9,8 +9,8 @@ import { wrapped } from '../shared/print.js';
 
 export interface InitOptions {
   /**
-   * The file to write, the name of a topology, or `-` to return the text without writing it. @default - a topology
-   * called `topology`
+   * The file to write, the name of a topology, or `-` to return the text without writing it.
+   * @default - a topology called `topology`
    */
   readonly file?: string;
   /** Whether to overwrite an existing file. */
@@ -19,7 +19,7 @@ export interface InitOptions {
   readonly home: string;
 }
 
-/** The settings in a new topology file. Those without `stands` are written as comments. */
+/** The settings in a new topology file. A setting is commented out unless its `stands` is true. */
 const TEMPLATE_SETTINGS: readonly { readonly key: string; readonly line: string; readonly stands?: true }[] = [
   { key: 'profile', line: 'profile: default', stands: true },
   { key: 'memory', line: 'memory: 1Gi', stands: true },
@@ -77,7 +77,10 @@ export function fileOf(given: string): string {
   return existsSync(CHARTS) ? join(CHARTS, `${given}.yaml`) : `${given}.yaml`;
 }
 
-/** The path for a new topology file. @throws Error if it has no YAML extension */
+/**
+ * Turns a topology name or a path into the path of a new topology file.
+ * @throws Error if the path has no YAML extension
+ */
 export function newFileOf(given: string): string {
   const file = fileOf(given);
   if (/\.ya?ml$/.test(file)) return file;

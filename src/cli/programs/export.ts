@@ -6,8 +6,8 @@ import { IMAGES } from '../../contract/versions/images.js';
 import { UsageError } from '../shared/command.js';
 
 /**
- * Writes the build context of an image for `images.programs`. The folder appears complete or not at all.
- * @returns the digest that the manifests expect of the image's files
+ * Writes the Docker build context of an image for `images.programs`. The folder is created atomically.
+ * @returns the digest of the image's files, which the generated manifests check at pod startup
  * @throws UsageError if the folder is not empty
  */
 export function writeBuildContext(folder: string, version: string): string {
@@ -29,7 +29,10 @@ export function writeBuildContext(folder: string, version: string): string {
   return releaseDigest();
 }
 
-/** The mode is set because the pods run as several users, and a strict umask would make the files unreadable. */
+/**
+ * Returns the Dockerfile for an image with the in-pod programs. It sets the file mode explicitly, because the pods run
+ * as several users and a strict umask would make the files unreadable.
+ */
 function dockerfile(version: string): string {
   return `# The programs of cdk8s-redis-sentinel ${version}. The base can be any image with Node.js 20 or newer.
 ARG BASE=${IMAGES.node}

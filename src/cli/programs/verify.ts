@@ -7,24 +7,25 @@ import { Kubectl } from '../shared/kubectl.js';
 import { containersOf, type KubeObject, type Pod, podSpecsIn } from '../shared/kubernetes.js';
 import type { Target } from '../shared/target.js';
 
-/** The result for one file, or for one source of files that could not be read. */
+/** The result of comparing one program file with this release, or of failing to read a ConfigMap or container. */
 export interface ProgramCheck {
   readonly source: string;
-  /** Undefined if the file matches the release. */
+  /** A description of the mismatch or read error. Undefined if the file matches the release. */
   readonly problem?: string;
 }
 
-/** Node.js also runs `.js` and `.mjs` files, which no release has. */
+/** Matches the names of files with code. Releases have no `.js` or `.mjs` files, but Node.js would run them too. */
 const CODE = /\.([cm]?js|sh)(\.part\d+)?$/;
 
-/** Prints `[[name, SHA-256], …]` for the files in the given directories. It runs without a shell. */
+/** A Node.js script that prints `[[name, SHA-256], …]` for the files in the given directories. Needs no shell. */
 const HASH_FILES = `const fs = require('node:fs');
 const hash = (path) => require('node:crypto').createHash('sha256').update(fs.readFileSync(path)).digest('hex');
 const files = (dir) => fs.readdirSync(dir).filter((name) => fs.statSync(dir + '/' + name).isFile()).map((name) => [name, hash(dir + '/' + name)]);
 console.log(JSON.stringify(process.argv.slice(1).flatMap(files)));`;
 
 /**
- * Compares the programs of a topology's running pods, and of the pods that its workloads would start, with this release.
+ * Checks that a topology's programs and scripts match this release. Covers the files in running pods, and the files
+ * that new pods of its workloads would mount.
  * @throws Error if the topology does not exist
  */
 export async function checkPrograms({ name, kubectl: place }: Target): Promise<ProgramCheck[]> {
@@ -58,14 +59,20 @@ export async function checkPrograms({ name, kubectl: place }: Target): Promise<P
   return checks.length > 0 ? checks : [{ source: name, problem: 'no programs were found' }];
 }
 
-/** A large program is stored whole in an image, and as a loader with parts in ConfigMaps. */
+/**
+ * Returns `FILE SHA-256` for each file of this release. A large program is included in both of its forms: whole, as in
+ * an image, and split into a loader and parts, as in ConfigMaps.
+ */
 function releaseChecksums(): Set<string> {
   const parts = Object.entries(RELEASE_FILES).flatMap(([file, text]) => configMapData({ file, text }));
   const files = [RELEASE_FILES, ...parts].flatMap((data) => Object.entries(data));
   return new Set(files.map(([file, text]) => `${file} ${sha256(text)}`));
 }
 
-/** With `images.programs`, an init container refuses an image whose files do not have the digest in its command. */
+/**
+ * Checks that an object's init containers expect the digest of this release's programs. With `images.programs`, an init
+ * container verifies the image's files against the digest in its command.
+ */
 function checkInstallers(object: KubeObject): ProgramCheck[] {
   return podSpecsIn(object)
     .flatMap(containersOf)
@@ -100,14 +107,17 @@ function phaseOf(object: KubeObject): string | undefined {
   return object.kind === 'Pod' ? (object as Pod).status?.phase : undefined;
 }
 
-/** Kubernetes adds the ConfigMap `kube-root-ca.crt` to pods with a token. It holds no code, so it adds no check. */
+/**
+ * Returns the names of the ConfigMaps that a pod mounts. This can include `kube-root-ca.crt`, which Kubernetes adds to
+ * pods with a token. That is harmless, because only files with code are checked.
+ */
 function configMapsOf({ volumes = [] }: PodSpec): string[] {
   return volumes
     .flatMap(({ configMap, projected }) => [configMap, ...(projected?.sources ?? []).map((one) => one.configMap)])
     .flatMap((source) => source?.name ?? []);
 }
 
-/** Returns the directories with programs that a Node.js container mounts. */
+/** Returns a container's mount paths that hold programs. Empty unless the container runs Node.js. */
 function programDirsOf({ command, volumeMounts = [] }: Container): string[] {
   if (command?.[0] !== 'node') return [];
   return volumeMounts.map(({ mountPath }) => mountPath).filter((path) => path === CONFIG_DIR || path === PROGRAM_DIR);

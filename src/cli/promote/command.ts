@@ -48,7 +48,10 @@ export const promote: Command = {
   },
 };
 
-/** @throws UsageError if the command can neither ask for confirmation nor has `--yes` */
+/**
+ * Checks that the user can confirm the command, on a terminal or with `--yes`. Returns `call` unchanged.
+ * @throws UsageError if confirmation is not possible
+ */
 export function confirmable(call: Call): Call {
   if (call.has('--yes') || (process.stdin.isTTY && !call.json)) return call;
   throw new UsageError('This command asks for confirmation on a terminal. In a script, or with --json, add --yes.');

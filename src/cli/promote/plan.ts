@@ -1,19 +1,26 @@
 import { type BridgeStatus, type SiteStatus, whyNotPromotable } from '../../contract/site.js';
 
-/** The next step of a planned switch. `reactivate` is a switch in the other direction. */
+/**
+ * The next step of `promote`, which swaps the roles of the active site and the standby. `reactivate` makes a demoted
+ * site active again, so that the standby can catch up before the next attempt.
+ */
 export type SiteSwitchStep =
   | { readonly do: 'finish' | 'switch' | 'reactivate' }
   | { readonly do: 'wait'; readonly reason: string }
   | { readonly do: 'refuse'; readonly reason: string };
 
-/** Writes are paused until the standby has caught up, so it must be close before the switch starts. */
+/**
+ * The maximum replication lag of the standby at which a planned promotion starts. Writes are paused until the standby
+ * has caught up, so the lag must be small.
+ */
 const MAX_LAG_SECONDS = 3;
 
 const SAME_SITE =
   'The site to promote and the site to demote are the same site, or copies of the same volumes. Check --context and --from-context.';
 
 /**
- * Plans a switch from the state of both sites, so a repeated command continues an interrupted one.
+ * Returns the next step to promote the site `target` and demote the site `source`. The step depends only on the current
+ * state of both sites, so repeating `promote` resumes an interrupted run.
  *
  * | source    | target                                   | step                                                      |
  * |-----------|------------------------------------------|-----------------------------------------------------------|
@@ -63,7 +70,7 @@ function wait(reason: string): SiteSwitchStep {
   return { do: 'wait', reason };
 }
 
-/** Describes what a forced promotion of this site loses. */
+/** Describes the writes that could be lost if this standby is promoted with `--force`. */
 export function describeLoss({ state, site, peer, lagSeconds }: BridgeStatus): string {
   const sentences = [`This site has ${site?.keys ?? 0} keys.`];
   if (lagSeconds === undefined) sentences.push("It is not known to have the other site's data.");
@@ -79,7 +86,10 @@ export function describeLoss({ state, site, peer, lagSeconds }: BridgeStatus): s
   return sentences.join(' ');
 }
 
-/** Describes what `follow` replaces. Both numbers of keys are shown, so that a person notices swapped contexts. */
+/**
+ * Describes the data that the `follow` command would overwrite. The text shows the key counts of both sites, so that
+ * the user notices a swapped `--context`.
+ */
 export function describeReplacement({ site, peer }: BridgeStatus, name: string): string {
   const other = peer?.hasMaster ? `the ${peer.keys} keys` : 'the data';
   return `This replaces the ${site?.keys ?? 0} keys of ${name} with ${other} of the other site.`;

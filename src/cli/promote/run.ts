@@ -12,7 +12,7 @@ type SiteOperation =
   | { readonly do: 'force' }
   | { readonly do: 'follow'; readonly skipDump: boolean };
 
-/** Runs `promote` or `follow` on the site that the command line names. Throws if it fails. */
+/** Runs `promote` or `follow` on the disaster recovery site that the command line selects. Throws if it fails. */
 export async function runOnSite({ operands, json, value, has }: Call, operation: SiteOperation): Promise<void> {
   const target = targetOf(operands[0] ?? '', value('--namespace'), value('--context'));
   const bridge = new BridgePod(new Kubectl(target.kubectl), target.name);

@@ -5,17 +5,23 @@ import { planSwitch, type SiteSwitchStep } from './plan.js';
 
 export interface SwitchOptions {
   readonly report: (line: string) => void;
-  /** Called once, before the first change. It throws to cancel. */
+  /** Asks the user for confirmation, and throws to cancel. Called once, before the first change. */
   confirm(): Promise<void>;
   /** How long to wait for both sites to become ready for the next step. @default 60 s */
   readonly timeoutMs?: number;
 }
 
 const SITE_POLL_MS = 500;
-/** There is one more reactivation than attempts, so that a failed switch leaves the source active. */
+/**
+ * The maximum number of attempts to promote the standby (`switch`), and to make the demoted site active again
+ * (`reactivate`). The second limit is higher, so that the original site is active if all attempts fail.
+ */
 const MAX_STEPS = { switch: 2, reactivate: 3 };
 
-/** Makes `target` the active site without losing a write. Throws unless it has a master afterwards. */
+/**
+ * Promotes the standby `target` and demotes the active site `source`, without losing a write. Throws unless `target`
+ * has a master afterwards.
+ */
 export async function switchSites(target: SiteBridge, source: SiteBridge, options: SwitchOptions): Promise<void> {
   const { report } = options;
   const taken = { switch: 0, reactivate: 0 };
@@ -56,7 +62,10 @@ async function nextStep(target: SiteBridge, source: SiteBridge, options: SwitchO
   }
 }
 
-/** The promotion is ordered first and waits for the demotion, so that writes are not paused while kubectl starts. */
+/**
+ * Promotes `to` and demotes `from`. The promote command is sent first and waits for the demotion, so that the pause of
+ * writes does not include kubectl's startup time.
+ */
 async function switchRoles(to: SiteBridge, from: SiteBridge, report: (line: string) => void): Promise<void> {
   const show = progressTo(report);
   let demotion: Promise<void> | undefined;

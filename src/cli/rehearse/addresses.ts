@@ -3,15 +3,16 @@ import { once } from 'node:events';
 import { createServer, type Server } from 'node:net';
 
 /**
- * Returns a host name for a loopback address, such as `0x7f.64.0.1`. It is not a dotted-decimal IP address, but the
- * system resolver accepts it without DNS or /etc/hosts.
+ * Returns a loopback address in a form that counts as a host name, such as `0x7f.64.0.1` for `127.64.0.1`. The system
+ * resolver resolves this form without DNS or /etc/hosts.
  */
 export function nameOf(address: string): string {
   return address.replace(/^127/, '0x7f');
 }
 
 /**
- * A /24 block of loopback addresses that is reserved for one rehearsal, so that each pod can use the standard ports.
+ * A /24 block of loopback addresses that is reserved for one local run of a topology. Each pod gets its own address, so
+ * that all pods can use the standard ports.
  */
 export interface AddressBlock {
   /** The address in the block whose last octet is `host`, from 1 to 253. */
@@ -19,7 +20,7 @@ export interface AddressBlock {
   release(): void;
 }
 
-/** Listening on this port at a block's address .254 reserves the block. */
+/** The port that serves as a lock: a process reserves a /24 address block by listening on its address .254. */
 const CLAIM_PORT = 26378;
 const MAX_ATTEMPTS = 30;
 

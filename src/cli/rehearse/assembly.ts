@@ -17,13 +17,13 @@ import { REHEARSAL_USER, type SecretValue } from './pod-files.js';
 import { FOLDER_PREFIX, own, sweep } from './sweep.js';
 import type { RehearsalEndpoints } from './view.js';
 
-/** The last address octet of the first separate Sentinel. Servers start at 1. */
+/** The last octet of the loopback address of the first dedicated Sentinel pod. Server pods start at 1. */
 const FIRST_SENTINEL_HOST = 101;
 const VERIFICATION_HOST = 201;
 
 /**
- * Reserves a temporary folder and addresses, and prepares the manifest's pods without starting them. Releases both on
- * failure.
+ * Prepares a local run of a topology: creates a temporary folder, reserves loopback addresses, and sets up the pods
+ * without starting them. On failure, the folder and the addresses are released.
  */
 export async function assemble(objects: readonly KubeObject[], options: RehearsalOptions): Promise<Assembly> {
   sweep();
@@ -41,7 +41,7 @@ export async function assemble(objects: readonly KubeObject[], options: Rehearsa
   }
 }
 
-/** The resources of a rehearsal: its folder, addresses, binaries, credentials and pods. */
+/** The resources of a rehearsal (a local run of a topology): its folder, addresses, binaries, credentials and pods. */
 export class Assembly {
   readonly engine: EngineName;
   readonly binaries: Binaries;
@@ -52,7 +52,7 @@ export class Assembly {
   readonly secret: SecretValue = { standIn: randomBytes(18).toString('base64url'), changed: new Map() };
   /** The pod of the verification Job, if the manifest has one. */
   verification?: LocalPod;
-  /** The rehearsal's own CA. Undefined unless the topology uses TLS and the manifest lacks the certificate's Secret. */
+  /** The temporary CA that signs the pods' certificate. Undefined if TLS is off or the manifest has the TLS Secret. */
   authority?: CertificateAuthority;
   private applied: RehearsedManifest;
   private readonly hosts: ReadonlyMap<string, number>;
@@ -127,7 +127,7 @@ export class Assembly {
     );
   }
 
-  /** Builds the connection details. Credentials are read on each access, because they can change during a rehearsal. */
+  /** Builds the pods' connection details. Credentials are read on each access, because they can be rotated. */
   private sitesOfPods(): RehearsalEndpoints {
     const { manifest, pods, hosts, secret, addressOf } = this;
     const userOf = (pod = '') =>
@@ -183,8 +183,8 @@ function portsOf(manifest: RehearsedManifest) {
 }
 
 /**
- * Reads the server or Sentinel password from the first pod that has the password file. Returns undefined if none has
- * it.
+ * Reads the server or Sentinel password from the first pod that has a password file. Returns undefined if no pod has
+ * such a file.
  */
 function passwordOf(pods: Iterable<LocalPod | undefined>, part: 'server' | 'sentinel'): string | undefined {
   const containers = [...pods].flatMap((pod) => pod?.containers ?? []);

@@ -23,8 +23,8 @@ export interface CertificateOptions {
 const NEW_KEY = ['-newkey', 'ec', '-pkeyopt', 'ec_paramgen_curve:P-256', '-nodes'];
 
 /**
- * A temporary CA for rehearsals and tests. It uses the `openssl` command, because Node.js cannot sign certificates.
- * Keys are kept in memory, and are on disk only briefly, in a private folder.
+ * A temporary CA for local runs of a topology and for tests. It uses the `openssl` command, because Node.js cannot sign
+ * certificates. Keys are kept in memory, and are on disk only briefly, in a private folder.
  */
 export class CertificateAuthority {
   private readonly key: string;
@@ -82,7 +82,10 @@ export function contentOf(files: IssuedCertificate): Record<string, string> {
   };
 }
 
-/** Runs `make` in a temporary folder that contains `files`, and returns the contents of the files that `make` names. */
+/**
+ * Runs `make` in a temporary folder that contains `files`. `make` returns a list of file names, and this function
+ * returns the contents of those files.
+ */
 function inFolder(
   make: (openssl: (...words: string[]) => void) => readonly string[],
   files: Readonly<Record<string, string>> = {},

@@ -3,7 +3,7 @@ import { within } from '../../redis/timer.js';
 import type { ProbeKind, ProbePlan } from './probe.js';
 import { handlesTerm, killSession, sessionMembers, signalAll, spawnSession } from './processes.js';
 
-/** A container spec with its paths and addresses translated for this machine. */
+/** A container spec whose paths and addresses are translated, so that it can run as a local process. */
 export interface ContainerPlan {
   /** The name, as `pod/container`. */
   readonly title: string;
@@ -22,12 +22,12 @@ export interface ExecResult {
   readonly code: number;
 }
 
-/** The restart backoff is reset if a container ran for longer than this. The kubelet uses 10 minutes. */
+/** The restart backoff is reset if a container ran for longer than this time. The real kubelet uses 10 minutes. */
 const BACKOFF_RESET_MS = 10_000;
 
 /**
- * Emulates a container with a session of local processes. When the main process exits, the remaining processes are
- * killed and the container is restarted with a backoff.
+ * Emulates a container with local processes in their own Linux session (`setsid`). When the main process exits, the
+ * remaining processes are killed and the container is restarted with a backoff.
  */
 export class LocalContainer {
   restarts = 0;
@@ -68,7 +68,7 @@ export class LocalContainer {
     clearTimeout(this.timer);
   }
 
-  /** Ends a `hold`, and starts the container if it should be running. */
+  /** Undoes `hold()`, and starts the container if it should be running. */
   release(): void {
     this.held = false;
     if (this.wanted && !this.running) this.spawn();

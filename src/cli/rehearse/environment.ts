@@ -1,15 +1,18 @@
 import type { Container as ContainerSpec, EnvVar } from 'kubernetes-types/core/v1.js';
 import type { PodPlan, RehearsedManifest } from './manifest.js';
 
-/** A pod's spec and the addresses of its rehearsal. */
+/** A locally emulated pod's spec and address, and functions that look up the addresses of the other pods. */
 export interface PodContext {
   readonly plan: PodPlan;
   readonly manifest: RehearsedManifest;
   /** The pod's IP address. */
   readonly address: string;
-  /** The IP address of any pod in the rehearsal. */
+  /** Returns the loopback address of any locally emulated pod, by the pod's name. */
   addressOf(pod: string): string;
-  /** The host that replaces the DNS name of a pod's Service: the pod's address, or a host name if `named` is set. */
+  /**
+   * Returns the host to use instead of the DNS name of a pod's Service. This is the pod's IP address, or a host name if
+   * `RehearsalOptions.named` is set.
+   */
   hostOf(pod: string): string;
 }
 
@@ -32,9 +35,9 @@ export function environmentOf(
 ): Record<string, string> {
   const environment: Record<string, string> = {};
   for (const variable of container.env ?? []) {
-    // An optional ConfigMap only exists during a recovery in a cluster.
+    // Skip variables from an optional ConfigMap, which exists only during an in-place restore in a cluster.
     if (variable.valueFrom?.configMapKeyRef?.optional) continue;
-    // The verification connects through these Services, which need kube-proxy.
+    // Skip the Service addresses that the verification Job would test, because they need kube-proxy.
     if (/^(SENTINEL|MASTER|READ)_SERVICE$/.test(variable.name)) continue;
     environment[variable.name] = expand(valueOfVariable(variable, container, context), environment);
   }

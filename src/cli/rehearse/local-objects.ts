@@ -3,7 +3,10 @@ import { filesOf } from '../shared/charts.js';
 import type { KubeObject } from '../shared/kubernetes.js';
 import { topologyManifest } from '../shared/manifests.js';
 
-/** Returns a topology's objects without the init containers that copy from images, because a rehearsal has no images. */
+/**
+ * Synthesizes a topology file for a local run. Leaves out the init containers that copy files from images, because a
+ * local run has no images.
+ */
 export function localObjects(file: string): readonly KubeObject[] {
   const [topology] = loadTopologies(filesOf([file]));
   if (!topology) return [];

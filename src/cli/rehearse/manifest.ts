@@ -15,15 +15,15 @@ export interface PodPlan {
 /** The file name of the server configuration in its ConfigMap. */
 export const SERVER_CONFIGURATION = 'redis.conf';
 
-/** Reads the pods, ConfigMaps and Secrets that a rehearsal needs from a topology's manifest. */
+/** Reads the pods, ConfigMaps and Secrets from a topology's manifest, in order to run them as local processes. */
 export class RehearsedManifest {
   /** The name of the topology. */
   readonly topology: string;
   /** The namespace of the topology. @default 'default' - as `kubectl` does */
   readonly namespace: string;
   /**
-   * Whether the pods have exporter containers. A rehearsal does not run them, because the exporter exists only in its
-   * image.
+   * Whether the pods have metrics exporter containers. They are not run locally, because the exporter's binary exists
+   * only in its image.
    */
   readonly hasExporters: boolean;
   /** The server pods, in ordinal order. */
@@ -53,7 +53,10 @@ export class RehearsedManifest {
     return job && { ...template(job), name: job.metadata.name, claims: [] };
   }
 
-  /** The plain value of a variable in the servers' containers, or else in those of separate Sentinels. */
+  /**
+   * Returns the literal value of an environment variable, or `otherwise` if it has none. The server pods' containers
+   * are searched first, then those of dedicated Sentinel pods.
+   */
   declared(name: string, otherwise: string): string {
     const found = [this.servers[0], this.separateSentinels[0]]
       .flatMap((pod) => containersOf(pod?.spec))
@@ -79,12 +82,12 @@ export class RehearsedManifest {
     return { ...Object.fromEntries(data.map(([key, value]) => [key, Buffer.from(value, 'base64')])), ...plain };
   }
 
-  /** The password Secrets that the pods mount but the manifest does not contain. */
+  /** The names of the password Secrets that are mounted by the pods but missing from the manifest. */
   get missingSecrets(): string[] {
     return this.missing((volume) => volume !== VOLUMES.tls);
   }
 
-  /** The name of the TLS Secret, if the pods mount one that the manifest does not contain. */
+  /** The name of the TLS Secret, if it is mounted by the pods but missing from the manifest. */
   get missingCertificate(): string | undefined {
     return this.missing((volume) => volume === VOLUMES.tls)[0];
   }

@@ -24,7 +24,7 @@ export class Modules {
     });
   }
 
-  /** One note per module that names its local file or warns that it is missing. */
+  /** Returns one message for each `loadmodule` line: the module's local path, or a warning that it is missing. */
   notesOn(configuration: string): string[] {
     return [...configuration.matchAll(LINE)].map(([, module = '']) => {
       const file = this.find(module);

@@ -8,19 +8,19 @@ import type { Modules } from './modules.js';
 
 type MountedFile = [name: string, content: string | Buffer];
 
-/** The current Secret contents of a rehearsal, shared by all its pods. */
+/** The current contents of the Secrets in a local run of a topology. All pods share this object. */
 export interface SecretValue {
-  /** A random string from which the passwords of missing Secrets are derived. */
+  /** A random string from which passwords are derived for Secrets that are not in the manifest. */
   readonly standIn: string;
-  /** Changed passwords by Secret key. The empty key applies to all other keys. */
+  /** The passwords that were changed during the run, by Secret key. The entry for `''` applies to all unlisted keys. */
   readonly changed: Map<string, string>;
   /** The certificate to use if the manifest does not contain the TLS Secret. */
   certificate?: IssuedCertificate;
 }
 
 /**
- * An ACL user with all permissions that a rehearsal adds for itself if the topology has ACL users. The other users'
- * permissions are unchanged.
+ * The name of the ACL user with which a local run connects to the pods. It has all permissions, and is added only if
+ * the topology has ACL users. The other users' permissions are unchanged.
  */
 export const REHEARSAL_USER = 'rehearsal';
 const USER_FILES = ['users.acl', 'sentinel-users.acl'];

@@ -8,7 +8,7 @@ import { PodFiles, type SecretValue } from './pod-files.js';
 import { type ProbeKind, planProbe, runProbe } from './probe.js';
 import { signalAll } from './processes.js';
 
-/** The settings that all pods of a rehearsal share. */
+/** The settings that are shared by all pods in a local run of a topology. */
 export interface SharedPodSettings {
   /** The program that replaces `/bin/sh`. */
   readonly shell: string;

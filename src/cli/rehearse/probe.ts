@@ -4,7 +4,7 @@ import type { LocalContainer } from './container.js';
 
 export type ProbeKind = 'startup' | 'liveness' | 'readiness';
 
-/** An exec or HTTP probe, translated for this machine. */
+/** An exec or HTTP probe whose command or URL has been translated for a locally emulated pod. */
 export type ProbePlan = { readonly timeoutMs: number } & ({ readonly command: string[] } | { readonly url: string });
 
 /** The pod's address and a function that translates commands for this machine. */
@@ -13,7 +13,7 @@ export interface ProbeContext {
   command(words: readonly string[]): string[];
 }
 
-/** Translates a probe for this machine. Returns undefined unless it is an exec or HTTP probe. */
+/** Translates a probe for a locally emulated pod. Returns undefined unless it is an exec or HTTP probe. */
 export function planProbe(
   probe: Probe | undefined,
   container: ContainerSpec,

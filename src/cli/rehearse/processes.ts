@@ -12,10 +12,10 @@ export interface ProcessInfo {
 }
 
 /**
- * The live processes of a session, parents first.
+ * Returns the live processes of a Linux session, parents first.
  *
- * Each container runs in its own session. A process group would not be enough, because `timeout` moves its command into
- * a new group.
+ * Each emulated container runs in its own session. A process group would not be enough, because `timeout` moves its
+ * command into a new group.
  */
 export function sessionMembers(session: number): ProcessInfo[] {
   return parentsFirst(processes().filter((found) => found.session === session));
@@ -45,7 +45,7 @@ export function killSession(session: number): void {
   }
 }
 
-/** Blocks the thread. Exit handlers need this because they cannot wait for timers. */
+/** Sleeps by blocking the thread. For exit handlers, which cannot wait for timers. */
 function sleepSync(ms: number): void {
   Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, ms);
 }
@@ -66,7 +66,7 @@ export function isAlive(pid: number): boolean {
   return read(pid) !== undefined;
 }
 
-/** The processes whose working directory is in `folder`. This identifies the leftovers of a killed rehearsal. */
+/** Returns the processes whose working directory is in `folder`, such as the leftovers of a killed local run. */
 export function processesInside(folder: string): ProcessInfo[] {
   return processes().filter(({ pid }) => {
     try {
@@ -78,8 +78,8 @@ export function processesInside(folder: string): ProcessInfo[] {
 }
 
 /**
- * Whether a process has a SIGTERM handler. The kernel does not deliver SIGTERM to a container's PID 1 unless it has
- * one, and a rehearsal emulates that.
+ * Whether a process has a SIGTERM handler. Needed to emulate a container's PID 1, to which the kernel delivers SIGTERM
+ * only if there is a handler.
  */
 export function handlesTerm(pid: number): boolean {
   try {

@@ -89,7 +89,7 @@ export class Rehearsal {
     return this.assembly.engine;
   }
 
-  /** Notes on how the rehearsal differs from the manifest, such as substituted Secrets and missing modules. */
+  /** Messages on how the local run differs from the manifest, such as substituted Secrets and missing modules. */
   get notes(): readonly string[] {
     return this.assembly.notes;
   }
@@ -122,8 +122,8 @@ export class Rehearsal {
   }
 
   /**
-   * Applies a new manifest with the same pods. The verification uses it immediately, and a pod uses it after
-   * `replacePod`.
+   * Replaces the manifest with a new version that has the same pods. The verification Job uses the new manifest
+   * immediately. Each pod uses it only after `replacePod`.
    */
   apply(objects: readonly KubeObject[]): void {
     this.assembly.apply(objects);
@@ -162,7 +162,7 @@ export class Rehearsal {
   }
 
   /**
-   * The CA that the rehearsal created for its certificate.
+   * The temporary CA that signed the pods' generated certificate.
    * @throws if the rehearsal did not create a certificate
    */
   get authority(): CertificateAuthority {
@@ -187,8 +187,8 @@ export class Rehearsal {
   }
 
   /**
-   * Sends a signal to only the Redis or Valkey process of a container, not to its launch script. SIGKILL simulates a
-   * crash or an OOM kill, and SIGSTOP a hang until SIGCONT.
+   * Sends a signal to the Redis or Valkey process of a container, but not to its launch script. Use SIGKILL to simulate
+   * a crash or an OOM kill, and SIGSTOP to simulate a hang until SIGCONT.
    * @param container `sentinel` to signal the pod's Sentinel
    * @returns the time of the signal, from `performance.now()`
    */
@@ -200,7 +200,7 @@ export class Rehearsal {
     return performance.now();
   }
 
-  /** Sends a signal to a pod's agent. SIGKILL simulates a crash, and SIGSTOP a stall until SIGCONT. */
+  /** Sends a signal to a pod's agent. Use SIGKILL to simulate a crash, and SIGSTOP to simulate a stall. */
   signalAgent(pod: string, signal: NodeJS.Signals): void {
     signalAll(this.container(pod, 'agent').processes, signal);
   }
@@ -220,7 +220,7 @@ export class Rehearsal {
     return this.sites.ready(pod);
   }
 
-  /** Waits until `view.faults()` finds no problems, and returns the name of the master pod. */
+  /** Waits until `view.problems()` is empty, and returns the name of the master pod. */
   async healthy(timeoutMs = DEFAULT_TIMEOUT_MS): Promise<string> {
     let faults: string[] = [];
     const isHealthy = async () => {

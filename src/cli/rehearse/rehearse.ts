@@ -14,7 +14,7 @@ export interface RehearseOptions extends RehearsalOptions {
   readonly event?: (event: RehearsalEvent) => void;
 }
 
-/** The measurements that belong to an event. */
+/** The measurements that are reported with a step of the `rehearse` command. */
 interface RehearsalFigures {
   /** The promoted pod. */
   readonly master?: string;
@@ -36,7 +36,10 @@ export interface RehearsalEvent extends RehearsalFigures {
 /** How long the clients write before a fault is injected. */
 const WRITE_BEFORE_FAULT_MS = 1000;
 
-/** A rehearsal runs no mover and no restore Job, so a topology that waited for their data would never get a master. */
+/**
+ * Returns the objects with `RECEIVE=no`, so that the servers do not wait for data from a migration or a restore. A
+ * local run has no pod that would send this data, so the topology would never get a master.
+ */
 function withoutReceiving(objects: readonly KubeObject[]): KubeObject[] {
   return JSON.parse(JSON.stringify(objects), (_, value) =>
     value?.name === 'RECEIVE' ? { name: 'RECEIVE', value: 'no' } : value,

@@ -3,23 +3,23 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { isAlive, processesInside, signalAll } from './processes.js';
 
-/** The name prefix of rehearsal folders in the temporary directory. */
+/** The name prefix of the temporary folders that hold the volumes and logs of local runs. */
 export const FOLDER_PREFIX = 'redis-sentinel-rehearsal-';
 const OWNER = 'owner';
 
-/** Records this process as the owner of a rehearsal folder. */
+/** Writes this process's PID into a local run's folder, so that `sweep()` can detect if the folder is abandoned. */
 export function own(folder: string): void {
   writeFileSync(join(folder, OWNER), `${process.pid} ${processNamespace()}`);
 }
 
-/** Removes the owner record, so that `sweep` keeps the folder. */
+/** Removes the PID file that `own()` wrote, so that `sweep()` never deletes the folder. */
 export function disown(folder: string): void {
   rmSync(join(folder, OWNER), { force: true });
 }
 
 /**
- * Cleans up after rehearsals whose owner died without cleaning up, for example from SIGKILL. Kills their remaining
- * processes and deletes their folders. Folders without an owner record are kept.
+ * Cleans up after local runs whose process died without cleaning up, for example from SIGKILL. Kills their remaining
+ * processes and deletes their folders. Folders without the PID file from `own()` are kept.
  */
 export function sweep(): void {
   for (const name of readdirSync(tmpdir()).filter((entry) => entry.startsWith(FOLDER_PREFIX))) {

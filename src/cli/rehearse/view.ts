@@ -5,7 +5,7 @@ import { parseInfo } from '../../redis/info.js';
 import { describe, isList, type Reply } from '../../redis/outcome.js';
 import { type ReplicaPeer, replicaPeers, type SentinelView, viewOf } from '../../redis/sentinel.js';
 
-/** The addresses, ports and credentials for connecting to a rehearsal's servers and Sentinels. */
+/** The addresses, ports and credentials for connecting to servers and Sentinels that run as local processes. */
 export interface RehearsalEndpoints {
   readonly masterName: string;
   /** The ACL user to authenticate as. @default - the default user */
@@ -22,7 +22,10 @@ export interface RehearsalEndpoints {
   podAt(host: string): string | undefined;
   readonly redisPort: number;
   readonly sentinelPort: number;
-  /** The gateway's port for Sentinel clients, in the durable profile. @default - clients use `sentinelPort` */
+  /**
+   * The port on which the gateway sidecar serves Sentinel clients. Set only with `profile: durable`.
+   * @default - clients use `sentinelPort`
+   */
   readonly frontPort?: number;
   /** The agent's HTTP port. */
   readonly agentPort: number;
@@ -71,7 +74,7 @@ export function discoveryOf(sites: RehearsalEndpoints, connectTimeoutMs: number,
   };
 }
 
-/** Queries a rehearsal's servers and Sentinels directly, by pod name. */
+/** Sends commands directly to locally running servers and Sentinels, which are selected by pod name. */
 export class RehearsalView {
   constructor(private readonly sites: RehearsalEndpoints) {}
 

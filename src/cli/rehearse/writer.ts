@@ -10,15 +10,15 @@ export interface WriterOptions extends ClientLogin {
   /** The number of concurrent clients. @default 4 */
   readonly writers?: number;
   /**
-   * The writes per second of each client, or 0 for no limit. @default 100 - with four clients, this measures gaps to
-   * about 3 ms at negligible load
+   * The writes per second of each client, or 0 for no limit.
+   * @default 100 - with four clients, this measures outages to within about 3 ms and causes negligible load
    */
   readonly perSecond?: number;
   /** Whether to follow each write with `WAIT 1` and record whether a replica confirmed it. @default false */
   readonly confirm?: boolean;
   /**
-   * How long a client waits for a connection or a reply before it looks up the master again, in milliseconds. @default
-   * 1000
+   * How long a client waits for a connection or a reply before it looks up the master again, in milliseconds.
+   * @default 1000
    */
   readonly timeoutMs?: number;
   /** The prefix of the keys that are written. @default rehearsal: */

@@ -17,8 +17,8 @@ export type ResizeStep =
     };
 
 /**
- * The field manager of a StatefulSet. The replacement is created under the same manager to avoid conflicts on the next
- * apply.
+ * The field manager of a StatefulSet. `resize` recreates the StatefulSet under the same manager, to avoid conflicts on
+ * the next apply.
  */
 export interface FieldManager {
   readonly name: string;
@@ -159,7 +159,10 @@ function managerOf({ metadata }: Workload): FieldManager {
   return { name: found?.manager ?? 'kubectl', isApplied: found?.operation === 'Apply' };
 }
 
-/** The command that replaces a pod's volume. The PVC is removed only after its pod is, hence `--wait=false`. */
+/**
+ * Returns the command that replaces a pod's volume by deleting its PVC and then the pod. The command needs
+ * `--wait=false`, because Kubernetes removes a PVC only after its pod is gone.
+ */
 function newVolume(claim: string, volume: string): string {
   return `kubectl delete pvc ${claim} --wait=false && kubectl delete pod ${claim.slice(volume.length + 1)}`;
 }

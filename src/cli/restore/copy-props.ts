@@ -3,9 +3,10 @@ import { readSummary, runningObjects } from '../shared/summary.js';
 import type { Target } from '../shared/target.js';
 
 /**
- * Returns the `restore` prop for a second topology, if the first one has no topology file to copy. Manifests do not record
- * every prop, so a file derived from them could silently lack modules, users or TLS.
- * @param select is called once the source has been checked
+ * Returns the `restore` prop for a new topology that starts from a backup of `source`. Used if `source` has no topology
+ * file to copy. A file is not generated from its manifests, because they do not record every prop, so modules, users or
+ * TLS could silently be missing.
+ * @param select returns the backup or time to restore. It is called only after `source` has been validated.
  * @throws Error if the source has no `backup`
  */
 export async function restoreProp(source: Target, allowFunctions: boolean, select: () => Promise<RestoreSelector>) {

@@ -17,20 +17,20 @@ export interface CopyOptions {
   readonly force: boolean;
 }
 
-/** Returns the path at which an operand's topology file is expected. */
+/** Returns the expected path of the topology file for a command-line argument, which is a name or a path. */
 export function sourceFileOf(operand: string): string {
   const found = pathOf(operand);
   return isName(found) ? fileOf(found) : found;
 }
 
 /**
- * Writes the file of a second topology that starts from a backup of the first one, and shares its Secrets.
- * @param select is called once the arguments have been checked
+ * Writes the file of a new topology that starts from a backup of `options.source` and shares its Secrets.
+ * @param select returns the backup or time to restore. It is called only after `options` has been validated.
  * @throws Error if the source has no `backup`, the name is not usable, or the file exists
  */
 export async function writeCopy(options: CopyOptions, select: () => Promise<RestoreSelector>) {
   const source = sourceFileOf(options.source);
-  // The keys that are edited below may come from a base file, so the copy gets all of them.
+  // The keys that are edited below may come from an `extends` base, so merge the bases into the copy.
   const original = standaloneText(source);
   const { name: oldName, props } = parseTopology(source, original);
   const { backup } = props;
@@ -56,7 +56,10 @@ export async function writeCopy(options: CopyOptions, select: () => Promise<Rest
   return { file, name, text };
 }
 
-/** @throws Error if the second topology's objects would collide with those of the first */
+/**
+ * Checks the name of a new topology that is restored from a backup of the topology `oldName`.
+ * @throws Error if the objects of the two topologies would have the same names
+ */
 export function checkCopyName(name: string, oldName: string): void {
   if (name === oldName) throw new Error(`To restore ${oldName} under its own name, leave out --output.`);
   if (topologyOfService(name) === oldName) {
@@ -64,7 +67,10 @@ export function checkCopyName(name: string, oldName: string): void {
   }
 }
 
-/** Objects that were found by the old topology's name are named explicitly, so applications keep their password. */
+/**
+ * Edits the new topology's file so that it uses the old topology's Secrets and backup ServiceAccount, whose default
+ * names depend on the topology's name. As a result, applications keep their password.
+ */
 function shareSecrets(document: Document, old: Names, backup: BackupOptions): void {
   if (backup.config === undefined && backup.claim === undefined) document.setIn(['backup', 'config'], old.backup);
   if (backup.serviceAccount?.name === undefined) {

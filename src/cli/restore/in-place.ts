@@ -9,7 +9,10 @@ import { removeRecoveryConfigMap, replacedByRecovery, wipe } from './wipe.js';
 
 export interface InPlaceOptions {
   readonly selector: RestoreSelector;
-  /** The ID of the running incarnation, which is the order to discard its data. */
+  /**
+   * The value of `--replace`: the ID of the running data set (its incarnation). By giving this ID, the user confirms
+   * that the data may be discarded. If undefined, nothing is changed.
+   */
   readonly replace?: string;
   readonly allowFunctions: boolean;
   readonly skipTest: boolean;
@@ -22,7 +25,7 @@ export type InPlaceResult = PinnedSelector &
     | { readonly outcome: 'restored'; readonly message: string; readonly previousData?: string }
   );
 
-/** These are checked first, so that a missing permission cannot stop the restore halfway. */
+/** The RBAC permissions that an in-place restore needs. They are checked first, so that it cannot stop halfway. */
 const NEEDED_PERMISSIONS = [
   ['create', 'configmaps'],
   ['delete', 'configmaps'],
@@ -33,9 +36,13 @@ const NEEDED_PERMISSIONS = [
 /**
  * Replaces a topology's data with a backup, under the same name, addresses and password.
  *
- * An active topology is never loaded again, so this discards it and loads a new incarnation. Nothing is deleted until
- * the user has named the running incarnation, the backup has passed a test restore, and the current data is backed up.
- * If the topology is already receiving, as after an interrupted run, only the restore itself is left to do.
+ * A backup can only be loaded into a topology that has never accepted writes. So the pods and volumes are deleted, and
+ * the backup is loaded as a new data set (incarnation). Nothing is deleted until:
+ * - the user has given the running incarnation's ID with `--replace`,
+ * - the backup has passed a test restore, and
+ * - the current data is backed up.
+ *
+ * If the topology is already waiting for data, as after an interrupted run, only the backup is loaded.
  */
 export async function restoreInPlace(jobs: BackupJobs, options: InPlaceOptions): Promise<InPlaceResult> {
   const { replace } = options;
@@ -76,7 +83,12 @@ function namesPoint({ backup, time, beforeFlush }: RestoreSelector): boolean {
   return (backup ?? time ?? beforeFlush) !== undefined;
 }
 
-/** The restore Job can outlive a command that was killed. Its ConfigMap would make every later empty start read-only. */
+/**
+ * Throws an error because `--replace` does not match the ID of the running data set (incarnation).
+ *
+ * The cause can be an earlier `restore` command that was killed while its Job went on to finish. In that case, the
+ * leftover ConfigMap is deleted first. Otherwise the topology would be read-only after every later start without data.
+ */
 async function refuseOtherIncarnation(jobs: BackupJobs, running: string, replace: string): Promise<never> {
   const mismatch = `The running incarnation is ${running}, not ${replace}.`;
   if ((await replacedByRecovery(jobs)) !== replace) {
@@ -88,7 +100,11 @@ async function refuseOtherIncarnation(jobs: BackupJobs, running: string, replace
   );
 }
 
-/** Runs every step that can refuse the restore without damage. @returns the backup of the current data */
+/**
+ * Runs the steps before any data is deleted: the permission check, a test restore, and a backup of the current data.
+ * Throws if a step fails.
+ * @returns the name of that backup, or undefined with `--skip-backup`
+ */
 async function prepare(jobs: BackupJobs, running: string, env: Record<string, string>, options: InPlaceOptions) {
   const unchanged = (what: string) => (error: Error) => {
     jobs.signal.throwIfAborted();
@@ -115,7 +131,10 @@ async function prepare(jobs: BackupJobs, running: string, env: Record<string, st
   return backup;
 }
 
-/** An incarnation that is not active is receiving, and so has accepted no writes. */
+/**
+ * Returns the ID of the running data set (incarnation), and whether it is active. If it is not active, the topology is
+ * waiting for data and has accepted no writes. Throws if the topology is not ready for a restore.
+ */
 async function currentIncarnation({ names, kubectl, signal }: BackupJobs): Promise<{ id: string; isActive: boolean }> {
   const { sets, pods, allPods } = await observeMembers(names.topology, kubectl, signal);
   if (allPods.some(({ metadata }) => metadata.labels?.[COMPONENT] === 'mover')) {
@@ -135,13 +154,13 @@ async function currentIncarnation({ names, kubectl, signal }: BackupJobs): Promi
   }
   const incarnations = incarnationsOf(pods);
   const id = runningId(pods);
-  // Any value of --replace confirms the restore of a receiving topology, which may have no common ID yet.
+  // A topology that is waiting for data may have no common ID yet, so any value of --replace confirms its restore.
   if (incarnations.every(({ phase }) => phase === 'receiving')) return { id: id ?? 'receiving', isActive: false };
   if (id !== undefined && incarnations.some(({ phase }) => phase === 'active')) return { id, isActive: true };
   throw new Error('The servers have not agreed on an incarnation yet. Try again in a few seconds.');
 }
 
-/** The data is restored at this point, so a failure is only a warning. */
+/** Takes the first backup after a restore. A failure is only a warning, because the data is already restored. */
 async function takeFirstBackup(jobs: BackupJobs): Promise<void> {
   jobs.report('The topology accepts writes. Taking the first backup of the new incarnation.');
   await jobs.backUp().catch((error: Error) => jobs.report(`Warning: the first backup failed. ${error.message}`));

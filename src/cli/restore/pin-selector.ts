@@ -6,16 +6,19 @@ import {
   type RestoreSelector,
 } from '../../contract/backups/selection.js';
 
-/** A selector that names its incarnation, so that it means the same in every Job and on every later run. */
+/**
+ * A choice of what to restore that includes the backup folder (incarnation), so that it selects the same data in every
+ * Job and when the command is repeated.
+ */
 export interface PinnedSelector {
   readonly selector: RestoreSelector;
   readonly description: string;
 }
 
 /**
- * Checks a selector against the catalog, and pins it.
- * @param running the ID of the incarnation that is running, or that was running when the restore started
- * @throws Error that lists the alternatives
+ * Checks the user's choice of a backup or time against the list of backups, and resolves it to an exact restore point.
+ * @param running the ID of the data set (incarnation) that is running, or that was running when the restore started
+ * @throws Error if the choice is not available. The message lists the alternatives.
  */
 export function pinSelector(catalog: Catalog, wanted: RestoreSelector, running?: string): PinnedSelector {
   if (wanted.backup?.endsWith('.rdb')) {
@@ -59,7 +62,8 @@ function pinLatest(entry: CatalogEntry, isRunning: boolean): PinnedSelector {
   const end = entry.windows.at(-1)?.to;
   if (end === undefined || Date.parse(end) < Date.parse(chosen.time)) {
     checkIsLatest(entry, chosen.time);
-    // An incarnation that has stopped may have a last segment that is too short to form a window.
+    // If the incarnation is no longer running, its last archived writes may be too few to form a recovery window. An
+    // empty selector restores them too.
     return { selector: isRunning ? { backup: chosen.name } : {}, description: dumpText(chosen) };
   }
   checkIsLatest(entry, end);

@@ -73,7 +73,10 @@ function selectorOf({ value, has }: Call): RestoreSelector {
   return Object.fromEntries(given.map(([field, option]) => [field, value(option)]));
 }
 
-/** If the incarnation is named, the cluster is not needed. It may be the thing that was lost. */
+/**
+ * Resolves the restore point for a new topology (`restore --output`). If the user gave `--incarnation`, the cluster is
+ * not contacted, because the cluster may have been lost.
+ */
 async function pinForCopy(jobs: BackupJobs, selector: RestoreSelector): Promise<RestoreSelector> {
   if (selector.incarnation !== undefined) return selector;
   const { pods } = await observeMembers(jobs.names.topology, jobs.kubectl, jobs.signal);

@@ -9,10 +9,12 @@ const POD_POLL_MS = 1000;
 const START_TIMEOUT_MS = 15 * 60_000;
 
 /**
- * Deletes the volumes and pods of all servers and Sentinels. The StatefulSets recreate them empty and in the receiving
- * phase, because the agents read the recovery ConfigMap. No object of the manifests changes, so GitOps has nothing to
- * revert, and the Services keep their addresses.
- * @param replaces the ID of the incarnation that is deleted
+ * Deletes the volumes and pods of all servers and Sentinels, for an in-place restore.
+ *
+ * The StatefulSets recreate the pods with empty volumes. A temporary ConfigMap makes the new pods wait for data instead
+ * of accepting writes. No object from the manifests changes, so GitOps has nothing to revert, and the Services keep
+ * their addresses.
+ * @param replaces the ID of the data set (incarnation) that is deleted
  */
 export async function wipe(jobs: BackupJobs, replaces: string): Promise<void> {
   const { kubectl, names } = jobs;
@@ -31,12 +33,15 @@ export async function wipe(jobs: BackupJobs, replaces: string): Promise<void> {
   await waitUntilReceiving(jobs, new Set(old.map(({ metadata }) => metadata.uid)));
 }
 
-/** Ends a recovery. Pods that lose their volumes later start as usual again. */
+/** Deletes the temporary ConfigMap of an in-place restore, so that empty pods no longer wait for a backup. */
 export async function removeRecoveryConfigMap({ kubectl, names }: BackupJobs): Promise<void> {
   await kubectl.run(['delete', 'configmap', names.recovery, '--ignore-not-found'], { undisturbed: true });
 }
 
-/** Returns the ID of the incarnation that an unfinished recovery replaces, or an empty text. */
+/**
+ * Returns the ID of the data set (incarnation) that an unfinished in-place restore is replacing. Returns an empty
+ * string if there is no such restore.
+ */
 export async function replacedByRecovery({ kubectl, names, signal }: BackupJobs): Promise<string> {
   const command = ['get', 'configmap', names.recovery, '--ignore-not-found', '-o', 'jsonpath={.data.replaces}'];
   return (await kubectl.run(command, { signal })).trim();
@@ -58,7 +63,10 @@ async function waitUntilReceiving(jobs: BackupJobs, oldUids: ReadonlySet<string 
   throw new Error(`The new pods did not start within ${START_TIMEOUT_MS / 60_000} minutes.`);
 }
 
-/** A pod that was recreated while its old claim was being deleted may never get a new claim. */
+/**
+ * Returns the unscheduled pods whose PVC does not exist. If a pod was recreated while its old PVC was being deleted, it
+ * may never get a new PVC.
+ */
 function podsWithoutClaim(objects: readonly KubeObject[]): KubeObject[] {
   const claims = objects.filter(({ kind }) => kind === 'PersistentVolumeClaim').map(({ metadata }) => metadata.name);
   return (objects.filter(({ kind }) => kind === 'Pod') as Pod[]).filter(({ metadata, spec }) => {

@@ -2,7 +2,7 @@ import { AGENT, type ObservedPod, observeMembers } from '../status/observe.js';
 import { UsageError } from './command.js';
 import type { Kubectl } from './kubectl.js';
 
-/** A pod on a lost node never replies, and must not delay a command for long. */
+/** The timeout for reading an agent's status. A pod on a lost node never replies, and must not hold up a command. */
 const STATUS_TIMEOUT_MS = 10_000;
 
 /**
@@ -16,8 +16,8 @@ export async function observeRunning(name: string, kubectl: Kubectl): Promise<Ob
 }
 
 /**
- * Finds the pod whose server is master and is reported as master in the newest epoch.
- * @param advice a sentence for the error
+ * Finds the master's pod: its server has the role `master`, and a Sentinel with the highest epoch agrees.
+ * @param advice a sentence to append to the error message
  * @throws Error if there is no such pod
  */
 export function findMaster(pods: readonly ObservedPod[], advice: string): { pod: ObservedPod; epoch: number } {
@@ -51,8 +51,9 @@ export function ordinalOf(pod: string): number {
 }
 
 /**
- * Runs a subcommand of the agent's program in a pod, and parses the JSON that it prints.
- * @throws Error with the subcommand's own message, or kubectl's
+ * Runs a subcommand of the agent sidecar with `kubectl exec`, and parses the JSON that the subcommand prints.
+ * @param timeout in milliseconds
+ * @throws Error with the subcommand's error message, or with kubectl's
  */
 export async function runInAgent<T>(
   kubectl: Kubectl,

@@ -6,7 +6,7 @@ export interface ParsedArguments {
   readonly call: Call;
 }
 
-/** Options that act as a command if they come first. */
+/** Maps options such as `--help` to the command that they run when they are the first argument. */
 const COMMAND_OPTIONS: Readonly<Record<string, string>> = {
   '-h': 'help',
   '--help': 'help',

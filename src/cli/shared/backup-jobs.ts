@@ -19,21 +19,27 @@ export const BACKUP_CONTAINER = 'backup';
 
 const JOB_POLL_MS = 500;
 const LIST_TIMEOUT_SECONDS = 300;
-/** Kubernetes deletes a finished Job after this time if the CLI was killed before it could do so. */
+/** The `ttlSecondsAfterFinished` of a temporary Job, in case the CLI is killed before it deletes the Job. */
 const JOB_TTL_SECONDS = 3600;
 
 interface JobRequest {
   readonly cronJob: string;
-  /** Replaces the command of the backup program. */
+  /** The subcommand of the backup program, such as `list`. Replaces the subcommand in the CronJob's template. */
   readonly command?: string;
-  /** Sets variables, or removes those whose value is undefined. */
+  /** The environment variables to set in the backup container. A value of undefined removes the variable. */
   readonly env?: Readonly<Record<string, string | undefined>>;
   readonly spec?: Partial<JobSpec>;
-  /** Makes the Job one of the CronJob's own runs, which `status` and the alerts count, and which stays in its history. */
+  /**
+   * Whether the CronJob owns the Job. An owned Job is treated like a scheduled backup: `status` and the alerts count
+   * it, and it stays in the CronJob's history.
+   */
   readonly isOwned?: boolean;
 }
 
-/** Runs the backup program in Jobs made from the CronJobs' templates. Only the cluster has the bucket's credentials. */
+/**
+ * Runs the backup program in Jobs that are created from the templates of a topology's CronJobs. The CLI cannot access
+ * the bucket itself, because the credentials are only in the cluster.
+ */
 export class BackupJobs {
   readonly names: Names;
 
@@ -59,9 +65,9 @@ export class BackupJobs {
   }
 
   /**
-   * Creates a Job and waits for it.
-   * @returns its final event
-   * @throws Error with the cause, unless the Job completes with the expected event
+   * Creates a Job and waits for it to finish.
+   * @returns the last event in the Job's log
+   * @throws Error with the cause, if the Job fails or its last event is not `expected`
    */
   async run<Name extends BackupEvent['event']>(expected: Name, request: JobRequest) {
     const job = jobFrom(await this.cronJob(request.cronJob), request);
@@ -78,7 +84,10 @@ export class BackupJobs {
     }
   }
 
-  /** @throws Error if the topology has no `backup` */
+  /**
+   * Gets a CronJob from the cluster.
+   * @throws Error if the CronJob does not exist, which means that the topology does not set `backup`
+   */
   async cronJob(name: string): Promise<CronJob> {
     const text = await this.kubectl.run(['get', 'cronjob', name, '--ignore-not-found', '-o', 'json'], {
       signal: this.signal,
@@ -163,13 +172,16 @@ export function outcomeOf({ status }: BackupJob) {
   );
 }
 
-/** Explains a failed Job. @param problem the last message of its pod */
+/**
+ * Returns the error message for a failed Job, given its `Failed` condition.
+ * @param problem the last message from the Job's pod
+ */
 export function failureText({ reason, message }: { reason?: string; message?: string }, problem?: string): string {
   if (reason === 'DeadlineExceeded') return `The Job exceeded its deadline. ${problem ?? ''}`.trim();
   return problem ?? message ?? 'The Job failed.';
 }
 
-/** Returns the event in the termination message of a pod's backup program. */
+/** Returns the backup container's last log event, from its termination message. Undefined until it has exited. */
 export function finalEventOf({ status }: Pod): BackupEvent | undefined {
   const ended = status?.containerStatuses?.find(({ name }) => name === BACKUP_CONTAINER)?.state?.terminated;
   if (!ended) return undefined;

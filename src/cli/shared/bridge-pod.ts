@@ -4,14 +4,14 @@ import { contextOf } from './confirm.js';
 import { FeederPod } from './feeder-pod.js';
 import type { Kubectl, RunOptions } from './kubectl.js';
 
-/** A site's bridge, as the commands use it. */
+/** A client for the bridge, the pod that connects a topology to its disaster recovery peer (`standbyOf`). */
 export interface SiteBridge {
   status(): Promise<BridgeStatus>;
-  /** Runs a command. Throws if it fails. */
+  /** Runs a command in the bridge and passes its log events to `onEvent`. Throws if the command fails. */
   send(command: BridgeCommand, onEvent: (event: BridgeEvent) => void, options?: RunOptions): Promise<void>;
 }
 
-/** The bridge of a topology in a cluster. */
+/** Sends commands with `kubectl exec` to the bridge, the pod that connects a topology to its `standbyOf` peer. */
 export class BridgePod implements SiteBridge {
   private readonly pod: FeederPod;
 
@@ -22,7 +22,7 @@ export class BridgePod implements SiteBridge {
     this.pod = new FeederPod(kubectl, topology, 'bridge');
   }
 
-  /** Names the site for people, by its context and namespace. */
+  /** Returns the topology's name, kubectl context and namespace for messages. Throws if it has no bridge pod. */
   async describe(): Promise<string> {
     const { kubectl, topology } = this;
     const [context, found] = await Promise.all([contextOf(kubectl), this.pod.deployment()]);
@@ -47,7 +47,7 @@ export class BridgePod implements SiteBridge {
   }
 }
 
-/** Returns a listener that reports only the progress of a command. */
+/** Returns an event listener that passes the messages of `progress` events to `report`, and ignores other events. */
 export function progressTo(report: (line: string) => void): (event: BridgeEvent) => void {
   return ({ event, message }) => {
     if (event === 'progress') report(message);

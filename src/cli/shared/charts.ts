@@ -8,15 +8,21 @@ import { UsageError } from './command.js';
 export const CHARTS = 'charts';
 export const DIST = 'dist';
 
-/** Files and folders that start with an underscore are bases for `extends`, not topologies. */
+/** Matches the names in charts/ that are not topologies: hidden files, and bases for `extends` (prefix `_`). */
 const IGNORED = /^[._]/;
 
-/** Whether charts/NAME.ts exists. That chart's own cdk8s app writes dist/NAME, so the CLI leaves the folder alone. */
+/**
+ * Whether charts/NAME.ts exists. That file is a cdk8s app that writes dist/NAME itself, so the CLI must not change that
+ * folder.
+ */
 export function isTypeScriptChart(name: string): boolean {
   return existsSync(join(CHARTS, `${name}.ts`));
 }
 
-/** A topology's ID, which is also its folder below dist/: `prod/shop` for topology `shop` in charts/prod, and otherwise its name. */
+/**
+ * Returns a topology's ID: its name, prefixed with its subfolder of charts/ if it has one. For example, the topology
+ * `shop` in charts/prod has the ID `prod/shop`. The ID is also the path of the output folder in dist/.
+ */
 export function idOf({ file, name }: { readonly file: string; readonly name: string }): string {
   return posix.join(belowCharts(dirname(file)) ?? '', name);
 }
@@ -60,13 +66,13 @@ function topologyFilesIn(folder: string): string[] {
     });
 }
 
-/** Whether an operand is a topology's name or ID, such as `shop` or `prod/shop`, and not a path. */
+/** Whether a command-line argument is a topology's name (`shop`) or ID (`prod/shop`) instead of a path. */
 export function isName(given: string): boolean {
   if (/[.:]/.test(given) || given === '-') return false;
   return !given.includes('/') || (isFolder(join(CHARTS, dirname(given))) && !existsSync(given));
 }
 
-/** The topologies in charts/ that have this ID. If there is none, those that have this name. */
+/** Returns the topologies in charts/ whose ID is `given`. If no ID matches, searches by name instead. */
 function findTopologies(given: string) {
   const all = topologiesInCharts();
   const exact = all.filter((topology) => idOf(topology) === given);
@@ -74,7 +80,7 @@ function findTopologies(given: string) {
 }
 
 /**
- * The namespace that charts/ sets for a topology, if any.
+ * Returns the namespace that a topology's file in charts/ sets, if any. `given` is the topology's name or ID.
  * @throws UsageError if topologies of that name are in different namespaces
  */
 export function namespaceOfTopology(given: string): string | undefined {
@@ -83,7 +89,10 @@ export function namespaceOfTopology(given: string): string | undefined {
   return found[0]?.namespace;
 }
 
-/** @throws UsageError if several topologies have that name */
+/**
+ * Returns the file in charts/ that defines the topology with this name or ID, if any.
+ * @throws UsageError if several topologies have that name
+ */
 export function findFile(given: string): string | undefined {
   const found = findTopologies(given);
   if (found.length > 1) throw ambiguous(given, found);
@@ -94,7 +103,10 @@ function ambiguous(given: string, found: readonly { file: string; name: string }
   return new UsageError(`Several topologies are called '${given}'. Use one of: ${found.map(idOf).join(', ')}.`);
 }
 
-/** The file of charts/ that holds the topology of that name or ID. */
+/**
+ * Returns the file in charts/ that defines the topology with this name or ID.
+ * @throws UsageError unless exactly one topology matches
+ */
 export function fileOfTopology(name: string): string {
   const found = findFile(name);
   if (found) return found;
@@ -105,8 +117,8 @@ export function fileOfTopology(name: string): string {
 }
 
 /**
- * All topologies in charts/. An invalid file is listed under its file name, so that the command that loads it reports
- * the errors.
+ * Lists all topologies in charts/. An invalid file is listed too, named after the file, so that a command can select it
+ * and report its errors.
  */
 function topologiesInCharts(): { file: string; name: string; namespace?: string }[] {
   return topologyFilesIn(CHARTS).flatMap((file) => {
@@ -123,7 +135,7 @@ export function pathOf(given: string): string {
   return isName(given) && !existsSync(given) ? (findFile(given) ?? given) : given;
 }
 
-/** Resolves operands to topology files, expanding folders and topology names. */
+/** Resolves command-line arguments (files, folders or topology names) to the paths of topology files. */
 export function filesOf(given: readonly string[]): string[] {
   return given.flatMap((path) => (isFolder(path) ? findSources(path) : [pathOf(path)]));
 }

@@ -2,11 +2,11 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { join, posix } from 'node:path';
 import { isFolder, isTypeScriptChart } from './charts.js';
 
-/** The mark in every generated file that is not a Kubernetes object, such as a kustomization. */
+/** The text that identifies a file as generated if it is not a Kubernetes object, such as a kustomization. */
 export const GENERATED_MARK = 'Made by cdk8s-redis-sentinel';
 const MANAGED_BY = 'app.kubernetes.io/managed-by: cdk8s-redis-sentinel';
 
-/** Whether `synth` wrote a file with this content. */
+/** Whether a file's content shows that `synth` generated the file. */
 export function isGenerated(content: Buffer | undefined): boolean {
   return [MANAGED_BY, GENERATED_MARK].some((mark) => content?.includes(mark));
 }

@@ -6,7 +6,10 @@ import type { Workload } from './kubernetes.js';
 
 const PROGRAMS = { mover: MOVER_PROGRAM, bridge: BRIDGE_PROGRAM };
 
-/** The pod of a topology's mover or bridge, which accepts commands through `kubectl exec`. */
+/**
+ * Runs commands with `kubectl exec` in a pod that copies data to or from a topology. That pod is either the mover (for
+ * migrations) or the bridge (for disaster recovery).
+ */
 export class FeederPod {
   private readonly name: string;
 

@@ -4,7 +4,8 @@ import { containersOf, type KubeObject, type Workload } from './kubernetes.js';
 import type { ManifestFile } from './manifests.js';
 
 /**
- * Warnings about outdated images in the manifests, one per image. Unlike the manifests, they depend on the date.
+ * Returns one warning for each outdated image in the manifests. The result depends on the date, although the manifests
+ * do not.
  * @param today the date as YYYY-MM-DD
  */
 export function imageWarnings(manifests: readonly Pick<ManifestFile, 'source' | 'objects'>[], today: string): string[] {

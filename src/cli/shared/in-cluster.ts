@@ -18,19 +18,19 @@ export const IN_CLUSTER: readonly Option[] = [
   },
 ];
 
-/** The options of commands that read a running topology only on request. */
+/** The options of commands that read from the cluster only if `--cluster` is given. */
 export const FROM_CLUSTER: readonly Option[] = [
   { name: '--cluster', meaning: 'read the running topology through your kubectl (or KUBECTL); nothing is changed' },
   ...IN_CLUSTER,
 ];
 
-/** The help text for an operand that may be manifests. */
+/** The help text for a command-line argument that can be the path of generated manifests. */
 export const MANIFESTS_NOTE =
   'MANIFESTS is the output of a cdk8s app or of synth: a file, or a folder such as dist/. If it holds several topologies, select one with dist/:NAME or dist/:NAMESPACE/NAME.';
 
 /**
- * Returns the cluster that `--cluster` selects, or undefined without that option.
- * @throws UsageError if `--namespace` or `--context` is given without it
+ * Returns the kubectl context and namespace if `--cluster` is given, and undefined otherwise.
+ * @throws UsageError if `--namespace` or `--context` is given without `--cluster`
  */
 export function clusterOf({ has, value }: Call): KubectlProps | undefined {
   if (has('--cluster')) return { namespace: value('--namespace'), context: value('--context') };

@@ -1,4 +1,4 @@
-/** Maps the items with at most `limit` calls in progress. The results are in the order of the items. */
+/** Calls `map` on each item, with at most `limit` concurrent calls. The results are in the order of the items. */
 export async function inParallel<T, U>(items: readonly T[], limit: number, map: (item: T) => Promise<U>): Promise<U[]> {
   const results: U[] = [];
   const queue = items.entries();

@@ -1,6 +1,6 @@
 import { constants } from 'node:os';
 
-/** The signals with which a user or a closed terminal stops the CLI. */
+/** The signals that the CLI receives when the user stops it or closes the terminal. */
 const SIGNALS = ['SIGINT', 'SIGTERM', 'SIGHUP'] as const;
 
 /** Thrown when a signal, such as Ctrl-C, interrupts a command. */
@@ -37,8 +37,9 @@ export async function interruptible<T>(work: (signal: AbortSignal) => Promise<T>
 }
 
 /**
- * Registers a synchronous cleanup function that runs when the process exits or receives SIGINT, SIGTERM or SIGHUP. The
- * signal is then raised again, unless another handler is installed. Returns a function that unregisters the cleanup.
+ * Registers a synchronous cleanup function that runs when the process exits or receives SIGINT, SIGTERM or SIGHUP.
+ * After the cleanup, the signal is raised again, unless another handler is installed.
+ * @returns a function that unregisters the cleanup
  */
 export function onExit(end: () => void): () => void {
   const onSignal = (signal: NodeJS.Signals) => {

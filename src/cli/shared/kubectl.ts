@@ -11,7 +11,7 @@ export interface KubectlProps {
 }
 
 export interface RunOptions {
-  /** The text for standard input. With a promise, standard input stays open until it resolves. */
+  /** The text for standard input. If this is a promise, standard input stays open until the promise resolves. */
   readonly stdin?: string | Promise<string>;
   /** Terminates kubectl when aborted. @default - kubectl cannot be aborted */
   readonly signal?: AbortSignal;

@@ -2,7 +2,7 @@ import type { StatefulSetSpec } from 'kubernetes-types/apps/v1.js';
 import type { Container, PersistentVolumeClaimSpec, PodSpec, PodStatus } from 'kubernetes-types/core/v1.js';
 import type { ObjectMeta } from 'kubernetes-types/meta/v1.js';
 
-/** Any Kubernetes object. The published types make every field optional, but the objects that we read always have these. */
+/** Any Kubernetes object. Unlike in the published Kubernetes types, the identifying fields are required. */
 export interface KubeObject {
   readonly apiVersion: string;
   readonly kind: string;
@@ -19,7 +19,7 @@ export interface Resource<Spec, Status = unknown> extends KubeObject {
 export type Pod = Resource<PodSpec, PodStatus>;
 export type Pvc = Resource<PersistentVolumeClaimSpec>;
 
-/** A StatefulSet, or a Deployment or Job as far as its fields are the same. */
+/** A StatefulSet. Also used for Deployments and Jobs, to read the fields that they share with a StatefulSet. */
 export type Workload = Resource<
   Omit<StatefulSetSpec, 'volumeClaimTemplates'> & { template: { spec: PodSpec }; volumeClaimTemplates?: Pvc[] }
 >;

@@ -8,12 +8,18 @@ import { UsageError } from './command.js';
 import { isGenerated } from './dist.js';
 import type { KubeObject } from './kubernetes.js';
 
-/** A topology takes about 0.5 MiB with its programs, and one chart of a cdk8s app may hold a whole fleet. */
+/**
+ * The size limit for a manifest file. A topology takes about 0.5 MiB, including its embedded programs, and one file
+ * from a cdk8s app may contain many topologies.
+ */
 export const MAX_MANIFEST_BYTES = 64 * 2 ** 20;
 
 const YAML_FILE = /\.ya?ml$/;
 
-/** Returns the objects of a file, a folder or standard input. Undefined if the operand is not manifests of a topology. */
+/**
+ * Reads the Kubernetes objects from a file, a folder or standard input (`-`). Returns undefined if `path` is something
+ * other than generated manifests, such as a topology file or a topology's name.
+ */
 export function manifestsAt(path: string): KubeObject[] | undefined {
   if (isName(path) && (!existsSync(path) || findFile(path))) return undefined;
   const objects = isFolder(path) ? objectsOfFolder(path) : objectsOfFile(path);
@@ -38,8 +44,9 @@ function objectsOfFile(path: string): KubeObject[] {
 }
 
 /**
- * Returns the servers' StatefulSet of the topology that `PATH`, `PATH:NAME` or `PATH:NAMESPACE/NAME` selects.
- * Undefined if the path is not manifests.
+ * Reads generated manifests and returns the StatefulSet of one topology's servers. Returns undefined if the path does
+ * not contain generated manifests.
+ * @param operand `PATH`, `PATH:NAME` or `PATH:NAMESPACE/NAME`
  * @throws UsageError unless exactly one topology matches
  */
 export function serverSetAt(operand: string): KubeObject | undefined {

@@ -9,17 +9,17 @@ import type { KubeObject } from './kubernetes.js';
 /** The Kubernetes objects of one topology, before they are written in an output format. */
 export interface ManifestFile {
   readonly name: string;
-  /** The name with its folder below charts/, such as `prod/shop`. */
+  /** The topology's name, prefixed with its subfolder of charts/ if it has one, such as `prod/shop`. */
   readonly id: string;
   /** The path of the topology file. */
   readonly source: string;
   readonly objects: readonly KubeObject[];
   /**
-   * Synthesizes the topology again under another name, and in another namespace if it sets one. Used to find where the
-   * name and namespace occur in the objects.
+   * Synthesizes the topology again under another name. If the topology sets a namespace, `namespace` replaces it.
+   * Comparing the results shows where the name and the namespace occur in the objects.
    */
   readonly renamed: (name: string, namespace?: string) => readonly KubeObject[];
-  /** Settings that are valid, but are unlikely to work as intended. */
+  /** Warnings about settings that are valid, but are unlikely to work as intended. */
   readonly warnings: readonly string[];
   /** The namespace that the topology file sets. @default - none */
   readonly namespace?: string;

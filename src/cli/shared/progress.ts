@@ -6,15 +6,16 @@ const CLEAR_LINE = '\r\x1b[K';
 const SECOND_MS = 1000;
 
 export interface ProgressOptions {
-  /** Whether to show the elapsed time. @default onTerminal() */
+  /** Whether to show a counter of the seconds since the last printed line. @default onTerminal() */
   readonly live?: boolean;
-  /** Writes the live output. @default - standard output */
+  /** Writes to the terminal if `live` is true. @default - standard output */
   readonly write?: (text: string) => void;
 }
 
 /**
- * Runs a long command. On a terminal, the time since the last reported line is shown below that line.
- * @param json suppresses all progress, because standard output is for the result
+ * Runs `work` with a function that prints progress lines. On a terminal, a counter shows the seconds since the last
+ * line.
+ * @param json if true, no progress is printed, because standard output is reserved for the JSON result
  */
 export async function withProgress<T>(json: boolean, work: (report: (line: string) => void) => Promise<T>): Promise<T> {
   if (json) return work(() => {});

@@ -14,8 +14,8 @@ export function withTargetFlags({ context, namespace }: KubectlProps, line: stri
 }
 
 /**
- * Prefixes a suggested CLI command with `npx` if the CLI was started through npx, because it may not be in the user's
- * `PATH`.
+ * Prefixes a suggested CLI command with `npx` if the CLI was started through npx. In that case, the CLI may not be in
+ * the user's `PATH`.
  */
 export function asInvoked(command: string): string {
   const { npm_lifecycle_event: event, npm_lifecycle_script: script = '' } = process.env;
@@ -23,7 +23,7 @@ export function asInvoked(command: string): string {
   return isNpx && command.startsWith('cdk8s-redis-sentinel ') ? `npx ${command}` : command;
 }
 
-/** Quotes a word for a shell, unless it needs no quotes. */
+/** Quotes a word for a shell if it contains special characters. */
 export function shellQuote(text: string): string {
   return /^[\w@:/.-]+$/.test(text) ? text : `'${text.replaceAll("'", "'\\''")}'`;
 }

@@ -5,8 +5,8 @@ import type { KubeObject } from './kubernetes.js';
 import type { Target } from './target.js';
 
 /**
- * Reads the summary from the servers' StatefulSet.
- * @throws Error if it is missing, or is not in this release's format
+ * Reads the summary of a topology's settings, which is stored as a JSON annotation on the servers' StatefulSet.
+ * @throws Error if the annotation is missing, or is not in this release's format
  */
 export function readSummary({ metadata }: KubeObject): TopologySummary {
   let summary: TopologySummary | undefined;

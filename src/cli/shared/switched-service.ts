@@ -4,16 +4,19 @@ import type { Resource } from './kubernetes.js';
 
 export type Service = Resource<ServiceSpec>;
 
-/** The label of a Service that `cutover --switch-service` has pointed at a topology. Its value is the topology's name. */
+/**
+ * The label that `cutover --switch-service` adds to a Service when it points the Service at a topology. The value is
+ * the topology's name.
+ */
 export const SWITCHED_LABEL = 'redis-sentinel.cdk8s.io/switched-to';
 
-/** The annotation that holds a switched Service's {@link SwitchRecord} as JSON. */
+/** The annotation in which `cutover --switch-service` records its change to a Service ({@link SwitchRecord}). */
 export const SWITCH_ANNOTATION = 'redis-sentinel.cdk8s.io/switch';
 
 export interface SwitchRecord {
-  /** What a rollback restores. */
+  /** The Service's original selector and ports, which `cutover --back` restores. */
   readonly before: Pick<ServiceSpec, 'selector' | 'ports'>;
-  /** The selector that the cutover has set. */
+  /** The selector that `cutover --switch-service` set on the Service. */
   readonly selector?: Labels;
 }
 
@@ -22,7 +25,10 @@ export function switchOf({ metadata }: Service): SwitchRecord | undefined {
   return text === undefined ? undefined : JSON.parse(text);
 }
 
-/** Whether the selector has changed since the cutover, as it does when the old manifest is applied again. */
+/**
+ * Whether a Service's selector has changed since `cutover --switch-service` set it. This happens when the Service's old
+ * manifest is applied again.
+ */
 export function isReverted(service: Service): boolean {
   const sorted = (labels: Labels = {}) => JSON.stringify(Object.entries(labels).sort());
   const expected = switchOf(service)?.selector;

@@ -7,13 +7,16 @@ import type { KubectlProps } from './kubectl.js';
 import type { KubeObject } from './kubernetes.js';
 import { serverSetAt } from './manifest-input.js';
 
-/** A topology in a cluster that a command acts on. */
+/** The topology that a command acts on, with its kubectl context and namespace. */
 export interface Target {
   readonly name: string;
   readonly kubectl: KubectlProps;
-  /** The topology's settings, if it was given as a file. @default - the topology was given by name */
+  /**
+   * The topology's settings, if the command-line argument is a topology file.
+   * @default - the topology was given by name, or as manifests
+   */
   readonly props?: NamedProps;
-  /** The servers' StatefulSet. Undefined unless the operand is manifests. */
+  /** The servers' StatefulSet. Undefined unless the command-line argument is the path of generated manifests. */
   readonly serverSet?: KubeObject;
 }
 

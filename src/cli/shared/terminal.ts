@@ -8,7 +8,7 @@ export function onTerminal(stream: Stream = 1): boolean {
   return process.env.TERM !== 'dumb' && isTerminal(stream);
 }
 
-/** Loads `node:tty` only for a character device, to keep the startup fast when output is piped. */
+/** Whether a stream is a TTY. Loads `node:tty` only for a character device, so that piped commands start faster. */
 function isTerminal(stream: Stream): boolean {
   try {
     return fstatSync(stream).isCharacterDevice() && process.getBuiltinModule('node:tty').isatty(stream);
@@ -39,8 +39,8 @@ export function escapeControls(text: string): string {
 }
 
 /**
- * Escapes the control characters with which a name from a cluster, a bucket or a file could control the terminal. Line
- * breaks, tabs and the colours of `colored` are kept.
+ * Escapes control characters, so that text from a cluster, a bucket or a file cannot control the terminal. Keeps line
+ * breaks, tabs and the color codes that `colored()` adds.
  */
 export function printable(text: string): string {
   const isKept = (index: number) => index % 2 === 1;
@@ -53,7 +53,7 @@ export function printable(text: string): string {
 /** Clears the screen and moves the cursor to the top left. */
 export const CLEAR = '\x1b[H\x1b[2J';
 
-/** A status line on standard error that is overwritten in place. Does nothing unless standard error is a terminal. */
+/** Creates a status line that is overwritten in place. The line is shown only if standard error is a terminal. */
 export function progressLine(): { show(text: string): void; clear(): void } {
   if (!onTerminal(2)) return { show: () => {}, clear: () => {} };
   return {

@@ -1,6 +1,6 @@
 import { UsageError } from './command.js';
 
-/** Longer than any sensible wait, and far below the maximum of `setTimeout`. */
+/** The largest `--timeout`: longer than any sensible wait, and far below the maximum of `setTimeout`. */
 const MAX_SECONDS = 86_400;
 
 /**

@@ -11,16 +11,19 @@ import { targetOf } from './target.js';
 
 /** A topology from a topology file, from manifests or from a cluster. */
 export interface TopologyInput {
-  /** Only the settings for failover and the proxy sidecar are reliable. Without a topology file, all others are defaults. */
+  /**
+   * The topology's settings. If they come from manifests or a cluster, only the settings for failover and the proxy
+   * sidecar are the real values, and all others are defaults.
+   */
   readonly settings: TopologySettings;
   readonly client: ClientFacts;
-  /** Returns a topology file that resolves to `settings`. */
+  /** Returns the YAML text of a topology file that produces `settings`. */
   text(): string;
 }
 
 /**
- * Resolves a command's operand: a topology file, a name in charts/, or manifests.
- * @param cluster if set, the settings come from the running topology that the operand names
+ * Loads a topology from a command-line argument: a topology file, a name in charts/, or generated manifests.
+ * @param cluster if set, the settings are read from the running topology in this cluster instead
  * @throws TopologyFileError, UsageError, or kubectl's error
  */
 export async function resolveTopology(operand: string, cluster?: KubectlProps): Promise<TopologyInput> {
@@ -33,7 +36,10 @@ export async function resolveTopology(operand: string, cluster?: KubectlProps): 
   return { settings, client: clientFacts(settings), text: () => standaloneText(file) };
 }
 
-/** Resolves the summary on a servers' StatefulSet. @throws TopologyFileError if it breaks a rule of this release */
+/**
+ * Rebuilds a topology's settings from the summary annotation on its servers' StatefulSet.
+ * @throws TopologyFileError if the settings are invalid in this release
+ */
 export function summarized(serverSet: KubeObject): TopologyInput {
   const { topology, client } = readSummary(serverSet);
   const text = stringify(topology, { lineWidth: 0 });

@@ -34,7 +34,7 @@ const DEFAULT_RATE = 200;
 const MAX_RATE = 2000;
 const PROFILES = ['strict', 'durable', 'default', 'cache'];
 
-/** A topology to simulate. A profile has no file, and so no `text`. */
+/** A topology to simulate. `text` is undefined if the user named a profile instead of a file. */
 type Simulated = Pick<TopologyInput, 'settings'> & Partial<Pick<TopologyInput, 'text'>>;
 
 export async function runSimulation(call: Call): Promise<void> {

@@ -1,12 +1,12 @@
 import type { MasterView, ServerInfo, TopologyStatus } from '../../contract/agent-status.js';
 import type { ObservedPod } from './observe.js';
 
-/** An agent's information about a server or Sentinel is ignored if it is older than this. */
+/** The maximum age of an agent's information about a server or Sentinel. Older information is ignored. */
 const MAX_REPORT_AGE_MS = 5000;
 
 export type AgentView = { readonly pod: ObservedPod; readonly known: TopologyStatus };
 
-/** The agents' combined view of one server. If `info` is absent and `down` is false, the state is unknown. */
+/** The state of one server, combined from all agents' reports. Unknown if `info` is absent and `down` is false. */
 export interface CombinedInfo {
   readonly info?: ServerInfo;
   /** Whether an agent reports the server as stopped or unreachable. */

@@ -8,7 +8,7 @@ import type { Evaluation } from './evaluation.js';
 import { observe } from './observe.js';
 import { EXIT_CODES, type ShowOptions } from './show.js';
 
-/** Each topology runs several kubectl processes at once. */
+/** How many topologies `status -A` checks in parallel. Kept low, because each runs several kubectl processes. */
 const CONCURRENT_TOPOLOGIES = 4;
 
 type Row = { readonly namespace: string } & Pick<

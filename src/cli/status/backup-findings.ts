@@ -23,7 +23,10 @@ function testText(test: ObservedSchedule | undefined): string {
   return passed ?? (test?.isSuspended === false ? 'none yet' : 'not scheduled');
 }
 
-/** @param running the ID of the running incarnation */
+/**
+ * Reports problems with a topology's backups, restore tests and continuous archiving.
+ * @param running the ID of the running data set (incarnation), to detect a last backup that is from older data
+ */
 export function* backupFindings(
   topology: string,
   seen: ObservedBackups | BackupsUnreadable | undefined,

@@ -23,7 +23,7 @@ export interface ObservedSchedule {
   readonly isSuspended: boolean;
   /** The time since the last success, as text. Undefined if no run has succeeded. */
   readonly successAge?: string;
-  /** The final event of that run, if its pod still exists. */
+  /** The last log event of the most recent successful Job, if its pod still exists. */
   readonly success?: BackupEvent;
   readonly isOverdue: boolean;
   /** Why the latest run failed or is stuck. */
@@ -38,7 +38,7 @@ interface ObservedArchive extends ArchiveStatus {
 export interface ObservedBackups {
   readonly backup: ObservedSchedule;
   readonly restoreTest?: ObservedSchedule;
-  /** Undefined without `continuous`. */
+  /** The state of the pod that continuously uploads writes. Undefined unless `backup.continuous` is set. */
   readonly archive?: ObservedArchive;
 }
 
@@ -47,10 +47,10 @@ export interface BackupsUnreadable {
   readonly error: string;
 }
 
-/** A pod may have to wait this long for a node or a volume. */
+/** How long a backup pod may stay Pending, for example for a node or a volume, before it counts as a problem. */
 const START_GRACE_MS = 5 * 60_000;
 
-/** @returns undefined if the topology has no backups */
+/** Reads the state of a topology's backups from the cluster. Returns undefined if backups are not configured. */
 export async function observeBackups(
   topology: string,
   pods: readonly Pod[],
@@ -100,7 +100,10 @@ function observedSchedule(
   };
 }
 
-/** A running Job that is in trouble comes first, because it blocks the schedule. Otherwise the last result counts. */
+/**
+ * Describes why a CronJob is failing, if it is. A stuck running Job is reported first, because it blocks the schedule.
+ * Otherwise the result of the last finished Job is used.
+ */
 function problemOf(jobs: readonly BackupJob[], pods: readonly Pod[], now: number): string | undefined {
   const troubleOf = (job: BackupJob) => ownedBy(job, pods).flatMap((pod) => podFailure(pod, now) ?? [])[0];
   const [blocked] = jobs.filter((job) => !outcomeOf(job)).flatMap((job) => troubleOf(job) ?? []);

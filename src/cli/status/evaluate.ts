@@ -31,7 +31,7 @@ import { siteFindings, siteOf } from './site.js';
 import { switchedServiceFindings } from './switched-services.js';
 import { transferFindings } from './transfer.js';
 
-/** Evaluates an observation into a verdict, table rows and findings. It does no I/O. */
+/** Computes the result of `status` (health, table rows and problems) from the observed state. It does no I/O. */
 export function evaluate(observation: Observation): Evaluation {
   const { topology, pods, sets, objects } = observation;
   const agents = normalizeAddresses(
@@ -198,7 +198,8 @@ function waitsOf({ name, agent }: ObservedPod): Wait[] {
   if (!agent) return [];
   const { waiting, known } = agent;
   return Object.entries(waiting).flatMap(([part, wait]): Wait[] => {
-    // The agent's decision logic reports its waits as `server`. In a pod without a server, they concern the Sentinel.
+    // The agent reports all waits of its decision logic under the key `server`. In a pod without a server, those waits
+    // concern the Sentinel.
     const decided = part === 'server';
     const who = decided && known?.plan.hasServer === false ? 'sentinel' : part;
     if (!known) return [{ pod: name, who, reason: wait.reason }];

@@ -4,7 +4,10 @@ import type { IncarnationStatus } from '../../contract/receiving.js';
 import type { BridgeStatus, SiteRecord } from '../../contract/site.js';
 import type { Verdict } from '../../contract/verification.js';
 
-/** `degraded` means that the topology serves clients normally, but its backups or its standby are failing. */
+/**
+ * The overall health of a topology. `degraded` means that clients are served normally, but the backups or the standby
+ * site are failing.
+ */
 export type StatusVerdict = Verdict | 'degraded';
 
 export interface ServerRow {
@@ -21,15 +24,15 @@ export interface ServerRow {
   readonly link?: 'up' | 'down' | 'copying';
   /** The replica priority. Sentinel never promotes a replica with priority 0. */
   readonly priority?: number;
-  /** Whether the agent has fenced the server, so that it does not accept writes. */
+  /** Whether the agent has paused writes on this server because it is an isolated master. */
   readonly fenced: boolean;
 }
 
 export interface SentinelRow {
   readonly pod: string;
   /**
-   * The pod that this Sentinel reports as master, or the address if it is not a known pod. @default - the Sentinel does
-   * not reply
+   * The pod that this Sentinel reports as master, or the master's address if it is not a known pod.
+   * @default - the Sentinel does not reply
    */
   readonly names?: string;
   readonly epoch?: number;
@@ -37,7 +40,7 @@ export interface SentinelRow {
   readonly flags: readonly string[];
 }
 
-/** A part of a pod that is waiting, and the reason that its agent reports. */
+/** A report from an agent that a component of its pod, such as the server or the Sentinel, is waiting, and why. */
 export interface Wait {
   readonly pod: string;
   readonly who: string;
@@ -56,25 +59,38 @@ export interface PasswordRow {
 
 export interface Finding {
   /**
-   * The effect on the verdict: `wrong` makes it unhealthy, `unclear` unknown, and `degraded` degraded. A `warning` has
-   * no effect.
+   * The effect on the topology's overall health:
+   * - `wrong` makes it unhealthy.
+   * - `unclear` makes it unknown.
+   * - `degraded` makes it degraded.
+   * - `warning` has no effect.
    */
   readonly kind: 'wrong' | 'degraded' | 'unclear' | 'warning';
   readonly what: string;
   readonly fix: string;
-  /** The finding is left out if an earlier one explains any of these pods, Services or components. See `rootCauses`. */
+  /**
+   * The pods, Services or components that this problem concerns. If an earlier problem lists any of them in `explains`,
+   * this problem is only a symptom and is hidden. See `rootCauses`.
+   */
   readonly about?: readonly string[];
   readonly explains?: readonly string[];
-  /** The problem is normal shortly after `kubectl apply`, so `verify` waits for it to disappear. */
+  /** Whether the problem is normal shortly after `kubectl apply`. If so, `verify` waits for it to disappear. */
   readonly isTransient?: boolean;
 }
 
 export interface Evaluation {
   readonly topology: string;
   readonly verdict: StatusVerdict;
-  /** The phase, the incarnation ID and the state of the load. @default - no agent reports them */
+  /**
+   * The state of the topology's data set: its ID, whether it accepts writes or is still receiving data, and the
+   * progress of loading that data.
+   * @default - no agent reports this state
+   */
   readonly incarnation?: Pick<IncarnationStatus, 'phase' | 'id' | 'load' | 'attached' | 'site'>;
-  /** The role and the lag of a site. @default - the topology has no bridge, or it does not reply */
+  /**
+   * The topology's disaster recovery role (such as active or standby) and its lag behind the other site.
+   * @default - the topology has no bridge pod to another site, or that pod does not reply
+   */
   readonly site?: Pick<BridgeStatus, 'state' | 'text' | 'lagSeconds'> & Partial<Pick<SiteRecord, 'role' | 'term'>>;
   /** The pod whose server reports the master role. @default - there is no master, or more than one */
   readonly master?: string;

@@ -3,7 +3,7 @@ import type { AgentView } from './agent-views.js';
 import type { Finding } from './evaluation.js';
 import type { Observation, ObservedPod } from './observe.js';
 
-/** How long disconnected clients are reported. The alert uses the same time. */
+/** How long `status` keeps reporting that a server disconnected clients. The Prometheus alert uses the same time. */
 const DISCONNECT_REPORT_MS = 900_000;
 
 export function* clientFindings(agents: readonly AgentView[]): Generator<Finding> {
@@ -20,7 +20,10 @@ export function* clientFindings(agents: readonly AgentView[]): Generator<Finding
   }
 }
 
-/** A forgotten transition leaves plain text enabled, and nothing else reports that. */
+/**
+ * Reports pods that still accept plain text because `tls.transition` is set. Nothing else would reveal a forgotten
+ * transition.
+ */
 export function* transitionFindings(pods: readonly ObservedPod[]): Generator<Finding> {
   const found = new Map<string, string[]>();
   for (const { name, agent } of pods) {
@@ -37,12 +40,12 @@ export function* transitionFindings(pods: readonly ObservedPod[]): Generator<Fin
 }
 
 /**
- * The Kubernetes versions whose kubelet, after a restart, loses track of a started sidecar that has a startup probe
- * (kubernetes#136910).
+ * Matches the Kubernetes versions with the bug kubernetes#136910: after a restart, the kubelet loses track of running
+ * sidecars that have a startup probe.
  */
 const AFFECTED_KUBERNETES_VERSIONS = /^v1\.35\.[0-3](?!\d)/;
 
-/** Reports a Kubernetes version with that bug. Only topologies with TLS are affected. */
+/** Reports a Kubernetes version with the sidecar bug kubernetes#136910, which affects only topologies with TLS. */
 export function* versionFindings({ kubernetes = '', pods }: Observation): Generator<Finding> {
   if (!AFFECTED_KUBERNETES_VERSIONS.test(kubernetes) || !pods.some(({ agent }) => agent?.certificate)) return;
   yield {
@@ -68,8 +71,8 @@ export function* memoryFindings(pods: readonly ObservedPod[]): Generator<Finding
 }
 
 /**
- * The clock offset between servers that counts as a problem. The agents measure offsets to about 250 ms, and NTP keeps
- * them within milliseconds.
+ * The clock offset between servers at which `status` reports a problem. The agents measure offsets to within about 250
+ * ms, and NTP normally keeps them within milliseconds.
  */
 const MAX_CLOCK_OFFSET_MS = 1000;
 
@@ -86,11 +89,17 @@ export function* clockFindings(pods: readonly ObservedPod[]): Generator<Finding>
   }
 }
 
-/** Automatic renewal happens weeks before expiry, so less than this means that it has failed. */
+/**
+ * `status` reports a certificate that expires in fewer days than this. Automatic renewal happens weeks before expiry,
+ * so by then it has failed.
+ */
 const MIN_VALIDITY_DAYS = 14;
 const RENEWAL_PAGE = 'docs/day-2.md#renew-the-certificate';
 
-/** A pod's own agent does not verify its certificate, so only the other agents can report a rejected one. */
+/**
+ * Reports servers and Sentinels whose TLS certificate is rejected by agents in other pods. An agent does not verify the
+ * certificate of its own pod.
+ */
 export function* trustFindings(
   agents: readonly AgentView[],
   podOf: (address: string, kind: 'server' | 'sentinel') => string,
@@ -111,7 +120,7 @@ export function* trustFindings(
   }
 }
 
-/** Reports each problem once, with all pods that have it. */
+/** Reports expired, expiring or invalid TLS certificates. Pods with the same problem are listed together. */
 export function* certificateFindings(pods: readonly ObservedPod[]): Generator<Finding> {
   const found = new Map<string, string[]>();
   const note = (text: string, pod: string) => found.set(text, [...(found.get(text) ?? []), pod]);
@@ -132,7 +141,7 @@ export function* certificateFindings(pods: readonly ObservedPod[]): Generator<Fi
   }
 }
 
-/** An outdated image still works, so it does not change the verdict. */
+/** Reports outdated images. These are only warnings, because an outdated image still works. */
 export function imageFindings({ images, day }: Observation): Finding[] {
   return outdatedImages(images, day).map(({ what, remedy }) => ({
     kind: 'warning',

@@ -7,12 +7,15 @@ import { isReady } from './pod-problem.js';
 import { type Reference, referencesOf, templateOf } from './references.js';
 import { componentSubject, MISSING_WORKLOAD } from './root-causes.js';
 
-/** The command for an object that differs from the topology's manifests. */
+/** Returns the advice to apply the manifests again, for an object that is missing or differs from them. */
 export function applyAgain(topology: string): string {
   return `Apply the manifests again: kubectl apply -f dist/${topology}/`;
 }
 
-/** Clients are not affected if only backups fail. */
+/**
+ * Returns the severity of a problem with these components: `degraded` if all of them are backup components, because
+ * clients are not affected, and `wrong` otherwise.
+ */
 export function severityOf(components: readonly (string | undefined)[]): Finding['kind'] {
   return components.every((component) => component === 'backup' || component === 'archive') ? 'degraded' : 'wrong';
 }
@@ -21,7 +24,10 @@ export function componentOf({ metadata }: KubeObject): string | undefined {
   return metadata.labels?.[COMPONENT];
 }
 
-/** Reports objects that are missing, incomplete or scaled to zero. These cause most other findings, so they come first. */
+/**
+ * Reports Kubernetes objects that are missing, incomplete or scaled down. `status` lists these problems first, because
+ * they cause most other problems.
+ */
 export function objectFindings(topology: string, seen: ObservedObjects): Finding[] {
   return [
     ...missingFindings(topology, seen),
@@ -35,7 +41,7 @@ function isMissing(entry: InventoryEntry, { found, unreadable }: ObservedObjects
   return !findObject(found, entry) && unreadable[entry.kind] === undefined;
 }
 
-/** The names of the pods that are not ready, and so may be waiting for an object. */
+/** Returns the names of these components' pods that are not ready. They may be waiting for a missing object. */
 function unreadyPods({ pods }: ObservedObjects, components: readonly (string | undefined)[]): string[] {
   const affected = pods.filter((pod) => !isReady(pod) && components.includes(componentOf(pod)));
   return affected.map(({ metadata }) => metadata.name);
@@ -45,7 +51,7 @@ function* missingFindings(topology: string, seen: ObservedObjects): Generator<Fi
   const missing = seen.inventory.filter((entry) => isMissing(entry, seen));
   if (missing.length === 0) return;
   const namesOf = (...kinds: string[]) => missing.filter(({ kind }) => kinds.includes(kind)).map(({ name }) => name);
-  // An agent does not start until the Service of every member resolves.
+  // An agent does not start until the Services of all server and Sentinel pods resolve in DNS.
   const blocksAgents = namesOf('Service').some((name) => /-\d+$/.test(name));
   yield {
     kind: 'wrong',
@@ -64,7 +70,8 @@ function* scaleFindings(topology: string, { found, inventory }: ObservedObjects)
   for (const workload of found as Workload[]) {
     const { kind, metadata, spec } = workload;
     if (kind !== 'StatefulSet' && kind !== 'Deployment') continue;
-    // Each pod of a StatefulSet has a Service of the same name. A Deployment may have an autoscaler, so only 0 is wrong.
+    // Each pod of a StatefulSet has a Service of the same name, which gives the expected number of pods. A Deployment
+    // may have an autoscaler, so only 0 replicas is a problem.
     const isMember = ({ kind, name }: InventoryEntry) =>
       kind === 'Service' && name.replace(/-\d+$/, '') === metadata.name;
     const members = inventory.filter((entry) => isMember(entry) && entry.name !== metadata.name);
@@ -92,7 +99,8 @@ function* referenceFindings(topology: string, seen: ObservedObjects): Generator<
     if (!problem) continue;
     const components = all.map(({ user }) => componentOf(user));
     const explains = [...unreadyPods(seen, components), ...components.map(componentSubject)];
-    // `missingFindings` has reported an object of the inventory, so this finding only hides its symptoms.
+    // If the object is in the manifests, `missingFindings` has already reported it. This finding then serves only to
+    // hide the symptoms.
     const isReported = isMissing(first, seen) && seen.inventory.some((entry) => isSame(entry, first));
     yield {
       kind: severityOf(components),
@@ -137,7 +145,10 @@ function secretFix(topology: string, { name, keys }: Reference, { inventory }: O
   return { fix: `kubectl create secret generic ${name} ${files.join(' ')}` };
 }
 
-/** Missing permissions leave the verdict unchanged, because the connection tests still find an outage. */
+/**
+ * Reports the kinds of objects that could not be read. A missing permission is only a warning, because the connection
+ * tests would still detect an outage.
+ */
 function* unreadableFindings({ unreadable }: ObservedObjects): Generator<Finding> {
   const kinds = Object.keys(unreadable).sort();
   const forbidden = kinds.filter((kind) => /forbidden/i.test(unreadable[kind] ?? ''));

@@ -6,9 +6,12 @@ import { referencesOf, templateOf } from './references.js';
 
 /** The Kubernetes objects of a topology. */
 export interface ObservedObjects {
-  /** The objects that the topology's manifests contain. */
+  /** The kinds and names of the objects in the topology's manifests. */
   readonly inventory: readonly InventoryEntry[];
-  /** The existing objects of the inventory, and the objects that their pods need. `data` has only the non-empty keys. */
+  /**
+   * The objects from `inventory` that exist in the cluster, plus the existing objects that their pods refer to. For
+   * Secrets and ConfigMaps, `data` holds only the keys. A Secret's keys with empty values are left out.
+   */
   readonly found: readonly KubeObject[];
   /** The kinds that could not be read, each with kubectl's error. */
   readonly unreadable: Readonly<Record<string, string>>;
@@ -17,8 +20,9 @@ export interface ObservedObjects {
 }
 
 /**
+ * Fetches a topology's objects from the cluster, and the Secrets and other objects that its pods refer to.
  * @param listed the topology's pods and StatefulSets
- * @param planned objects that are about to be created, and count as existing
+ * @param planned objects that are about to be created, and are treated as if they existed
  */
 export async function observeObjects(
   topology: string,
@@ -58,7 +62,10 @@ export function findObject(objects: readonly KubeObject[], { kind, name }: Inven
   return objects.find((object) => object.kind === kind && object.metadata.name === name);
 }
 
-/** Without the StatefulSet, its headless Service shows whether the topology is broken or was never deployed. */
+/**
+ * Returns the objects that a topology should have, from an annotation on the servers' StatefulSet. If the StatefulSet
+ * is missing, returns it and its headless Service. Whether that Service exists shows if the topology was ever deployed.
+ */
 function inventoryOf(names: Names, sets: readonly KubeObject[]): InventoryEntry[] {
   const servers = { kind: 'StatefulSet', group: 'apps', name: names.servers };
   const set = findObject(sets, servers);

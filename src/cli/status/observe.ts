@@ -39,22 +39,22 @@ export interface ObservedStatefulSet {
 /** Everything that `status` reads from the cluster, as input for `evaluate`. */
 export interface Observation {
   readonly topology: string;
-  /** The context and the namespace, for the commands in findings. */
+  /** The kubectl context and namespace, which are added to suggested commands. */
   readonly target?: KubectlProps;
   readonly objects?: ObservedObjects;
-  /** Undefined if no agent can test connections. */
+  /** The results of test connections through the Services. Undefined if no agent can run the tests. */
   readonly connections?: ObservedConnections;
   /** The API server's version, such as `v1.35.2`. It is read only for topologies with TLS. */
   readonly kubernetes?: string;
   readonly sets: readonly ObservedStatefulSet[];
   readonly pods: readonly ObservedPod[];
-  /** Undefined unless a migration or restore is in progress. */
+  /** The state of the migration or restore in progress, if any. */
   readonly moving?: ObservedTransfer;
-  /** Undefined unless the topology has `standbyOf`. */
+  /** The status of the pod that connects to the other disaster recovery site. Undefined without `standbyOf`. */
   readonly bridge?: ObservedBridge;
-  /** Undefined if the topology has no backups. */
+  /** The state of the backup CronJobs. Undefined if the topology has no backups. */
   readonly backups?: ObservedBackups | BackupsUnreadable;
-  /** The Services that a cutover has pointed at the topology, and whose selectors have changed since. */
+  /** The Services that `cutover --switch-service` pointed at the topology, but whose selectors have since changed. */
   readonly revertedServices?: readonly string[];
   /** The images of all containers in the topology's pods. */
   readonly images: readonly string[];
@@ -62,19 +62,32 @@ export interface Observation {
   readonly day: string;
 }
 
-/** A cluster normally replies within a second, but `exec` into a pod whose node is gone hangs for half a minute. */
+/**
+ * The minimum for the default request timeout of `status`. A cluster normally replies within a second, but `kubectl
+ * exec` hangs for half a minute if the pod's node is gone.
+ */
 const MIN_TIMEOUT_MS = 4000;
-/** `exec` takes several round trips and starts a process, so it may take this many times as long as the first request. */
+/**
+ * The default request timeout of `status`, as a multiple of the time that its first request took. `kubectl exec` needs
+ * this margin, because it takes several round trips and starts a process.
+ */
 const SLOW_CLUSTER_FACTOR = 5;
-/** The timeout of the first request, and of a restore, which has to work on an overloaded cluster. */
+/**
+ * The maximum for the default request timeout of `status`. A restore always uses this timeout, because it has to work
+ * on an overloaded cluster.
+ */
 const SLOW_TIMEOUT_MS = 30_000;
 const CONCURRENT_EXECS = 8;
 
-/** V8 gets as little memory as possible, because the process counts towards the agent's memory limit. */
+/**
+ * The command that runs the agent's program through `kubectl exec`. The flags minimize V8's memory, because the process
+ * counts towards the agent container's memory limit.
+ */
 export const AGENT = ['node', '--max-semi-space-size=1', '--v8-pool-size=1', `${CONFIG_DIR}/agent.cjs`];
 
 /**
- * Reads the topology's objects and asks all agents for their status. It uses `exec`, which NetworkPolicies cannot block.
+ * Reads the topology's objects and queries all agents for their status. The queries use `kubectl exec`, which
+ * NetworkPolicies cannot block.
  * @param options `timeout` applies to each request. By default, it adapts to the speed of the API server.
  * @throws Error if the cluster does not reply, or has no such topology
  */
@@ -141,7 +154,10 @@ function queryAgents(pods: readonly ObservedPod[], kubectl: Kubectl, options: Re
   });
 }
 
-/** Has one agent open new connections through the Services. A receiving topology has no master to connect to. */
+/**
+ * Tests the Services by having one agent open new connections through them. Returns undefined if the test is skipped,
+ * for example because the topology is still loading data and has no master.
+ */
 async function observeConnections(
   names: Names,
   pods: readonly ObservedPod[],
@@ -190,7 +206,7 @@ function byName(a: ObservedPod, b: ObservedPod): number {
   return a.name.localeCompare(b.name, 'en', { numeric: true });
 }
 
-/** An object's component. Undefined unless it is a server or a Sentinel. */
+/** Returns whether an object's label assigns it to the servers or the Sentinels. Undefined for other components. */
 function componentOf({ metadata }: KubeObject): 'server' | 'sentinel' | undefined {
   const component = metadata.labels?.[COMPONENT];
   return component === 'server' || component === 'sentinel' ? component : undefined;

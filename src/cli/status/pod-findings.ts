@@ -45,7 +45,10 @@ export function waitFindings(waiting: readonly Wait[]): Finding[] {
   }));
 }
 
-/** Reports pods that are not ready, and agents that did not reply. Most other findings are more specific, so these come last. */
+/**
+ * Reports pods that are not ready, and agents that did not reply. `status` lists these problems late, because most
+ * other findings are more specific.
+ */
 export function* unexplainedPodFindings(pods: readonly ObservedPod[], waiting: readonly Wait[]): Generator<Finding> {
   for (const { name, problem, silence, agent } of pods) {
     const about = [name];

@@ -30,7 +30,7 @@ export function podProblem({ metadata, status }: Pod, ready: boolean): PodProble
   return { kind: 'not-ready', containers: containers.filter((one) => !one.ready).map(({ name }) => name) };
 }
 
-/** Returns the rest of a sentence that starts with `Pod NAME`, and the fix. */
+/** Describes a pod's problem and its fix. `what` is the rest of a sentence that starts with `Pod NAME`. */
 export function described(name: string, problem: PodProblem): { readonly what: string; readonly fix: string } {
   const describe = `kubectl describe pod ${name}`;
   switch (problem.kind) {
@@ -40,7 +40,7 @@ export function described(name: string, problem: PodProblem): { readonly what: s
         fix: 'Wait for its replacement. If its node is gone, see docs/runbooks.md#a-lost-node',
       };
     case 'without-node': {
-      // The scheduler appends what preemption could not do, which never names the cause.
+      // Remove the scheduler's remark about preemption, which never names the cause.
       const why = (problem.why ?? 'no reason was given').replace(
         /\.? (no new claims to deallocate, )?preemption: .*|\.$/s,
         '',
@@ -63,8 +63,10 @@ export function described(name: string, problem: PodProblem): { readonly what: s
 }
 
 /**
- * Fixes by the scheduler's message, which gives one reason for each node. The reasons of nodes that nearly fit come first,
- * because most clusters also have nodes that are tainted or not selected on purpose.
+ * The advice for an unschedulable pod, by a pattern in the scheduler's message. The first match is used.
+ *
+ * The message gives one reason for each node. Taints and selectors come late in this list, because most clusters have
+ * nodes that exclude the pod on purpose.
  */
 const SCHEDULING: readonly (readonly [RegExp, string])[] = [
   [
@@ -81,7 +83,7 @@ const SCHEDULING: readonly (readonly [RegExp, string])[] = [
   [/unschedulable/, 'Uncordon a node: kubectl uncordon NODE'],
 ];
 
-/** Fixes by the kubelet's reason. */
+/** The advice for a container that cannot start, by a pattern in the waiting reason that the kubelet reports. */
 const WAITING: readonly (readonly [RegExp, (pod: string, container: string) => string])[] = [
   [/^(ErrImage|ImagePull|InvalidImage)/, () => "Correct the topology's image, `registry` or `pod.imagePullSecrets`."],
   [/^CrashLoop/, (pod, container) => `kubectl logs ${pod} -c ${container} --previous`],

@@ -2,7 +2,10 @@ import { HEAD_ORDINAL, type IncarnationStatus } from '../../contract/receiving.j
 import type { Evaluation, Finding, ServerRow } from './evaluation.js';
 import type { ObservedPod } from './observe.js';
 
-/** The phase of the topology. One active member makes it active, and until then the head's record is the newest. */
+/**
+ * Returns the state of the topology's data set (incarnation), from the agent that reports the most advanced phase. One
+ * active pod makes the whole topology active. Before that, server 0 has the newest state.
+ */
 export function incarnationOf(pods: readonly ObservedPod[]): Evaluation['incarnation'] {
   const statuses = pods.flatMap(({ agent }) => agent?.incarnation ?? []);
   const inPhase = (phase: IncarnationStatus['phase']) => statuses.filter((status) => status.phase === phase);
@@ -12,12 +15,18 @@ export function incarnationOf(pods: readonly ObservedPod[]): Evaluation['incarna
   return { phase, id, load, attached, site };
 }
 
-/** Whether the topology is read-only by design, without a master and without Sentinels. */
+/**
+ * Whether the topology is loading data, as in a migration, a restore or a standby. It is then read-only by design, and
+ * has no master and no running Sentinels.
+ */
 export function isReceiving(incarnation: Evaluation['incarnation']): boolean {
   return incarnation?.phase === 'receiving' || incarnation?.phase === 'promoting';
 }
 
-/** Replaces the findings about masters, Sentinels and replicas while the topology is receiving data. */
+/**
+ * Reports problems of a read-only topology that is loading data. Used instead of the checks of the master, the
+ * Sentinels and the replicas.
+ */
 export function* receivingFindings(
   incarnation: Evaluation['incarnation'],
   servers: readonly ServerRow[],

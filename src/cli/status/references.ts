@@ -49,7 +49,10 @@ interface Source {
   readonly items?: readonly { readonly key: string }[];
 }
 
-/** Passwords and certificates are mounted as optional only so that the agent can start and report them. They have `items`. */
+/**
+ * Returns references to the objects in `sources` that a pod needs. Optional sources are skipped, unless they have
+ * `items`. Those are passwords and certificates, which are optional only so that the agent can start and report them.
+ */
 function required(kind: string, sources: readonly (Source | undefined)[]): Reference[] {
   return sources.flatMap(({ name, optional, key, items } = {}) => {
     if (name === undefined || (optional && !items)) return [];

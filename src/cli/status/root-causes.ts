@@ -2,17 +2,23 @@ import type { KubectlProps } from '../shared/kubectl.js';
 import { shellQuote } from '../shared/suggested.js';
 import type { Finding } from './evaluation.js';
 
-/** The subject that stands for all pods of a component. Pods and Services are subjects under their own names. */
+/**
+ * Returns the name that stands for all pods of a component in a finding's `about` and `explains` lists. Single pods and
+ * Services appear in these lists under their own names.
+ */
 export function componentSubject(component: string | undefined): string {
   return `component:${component}`;
 }
 
-/** The subject of a deleted workload, whose component is not known. */
+/**
+ * The name that stands for a deleted StatefulSet or Deployment in a finding's `about` and `explains` lists. It is
+ * generic because the component of a deleted workload is not known.
+ */
 export const MISSING_WORKLOAD = 'workload:missing';
 
 export const NO_MASTER = 'master:missing';
 
-/** Removes each finding that is a symptom of an earlier one. */
+/** Removes the findings that are only symptoms: those whose `about` overlaps an earlier finding's `explains`. */
 export function rootCauses(findings: readonly Finding[]): Finding[] {
   const explained = new Set<string>();
   return findings.flatMap(({ about = [], explains = [], ...finding }) => {

@@ -9,13 +9,13 @@ import type { ObservedObjects } from './objects.js';
 import { described, isReady, podProblem } from './pod-problem.js';
 import { componentSubject, MISSING_WORKLOAD, NO_MASTER } from './root-causes.js';
 
-/** The new connections that one pod has opened, or the reason why it could not test any. */
+/** The results of one pod's test connections through the Services, or the reason why the tests could not run. */
 export type ObservedConnections = { readonly pod: string } & (
   | { readonly tests: readonly ConnectionTest[] }
   | { readonly error: string }
 );
 
-/** Reports Deployments, such as those of the proxies and the mover, that have too few ready pods. */
+/** Reports Deployments that have too few ready pods, such as the Deployment of the proxies. */
 export function* deploymentFindings({ found, pods }: ObservedObjects): Generator<Finding> {
   for (const deployment of found.filter(({ kind }) => kind === 'Deployment') as Workload[]) {
     const { name } = deployment.metadata;
@@ -67,7 +67,7 @@ export function* serviceFindings(topology: string, { found, pods }: ObservedObje
   }
 }
 
-/** Reports the failed connections that no other finding explains. */
+/** Reports failed test connections through the Services. `rootCauses` later hides those that have a known cause. */
 export function* connectionFindings(
   seen: ObservedConnections | undefined,
   objects: ObservedObjects | undefined,

@@ -59,7 +59,7 @@ function textOf(shown: Evaluation | Error, json: boolean): string {
   return failed ? `error: ${shown.message}` : evaluationText(shown);
 }
 
-/** A summary for detecting changes, which leaves out values that change constantly, such as offsets. */
+/** Returns a string for detecting a change of the status. It omits values that always change, such as offsets. */
 function changeKey(shown: Evaluation | Error): string {
   if (shown instanceof Error) return shown.message;
   const { verdict, servers, sentinels, waiting, passwords, movingPhase, incarnation } = shown;
@@ -70,7 +70,7 @@ function changeKey(shown: Evaluation | Error): string {
     waiting.map(({ pod, who, reason }) => [pod, who, reason]),
     passwords,
     movingPhase,
-    // The site record changes every 10 s.
+    // Compare only the site's state, because the full site record changes every 10 s.
     { ...incarnation, site: shown.site?.state },
     shown.findings.map(({ kind, fix }) => [kind, fix]),
   ]);

@@ -6,10 +6,15 @@ import type { Kubectl, RunOptions } from '../shared/kubectl.js';
 import type { Pod } from '../shared/kubernetes.js';
 import type { Evaluation, Finding } from './evaluation.js';
 
-/** The status of the bridge, or why it has not replied. */
+/**
+ * The status of the bridge (the pod that connects to the other disaster recovery site), or the error from querying it.
+ */
 export type ObservedBridge = BridgeStatus | { readonly error: string };
 
-/** @returns undefined if the topology has no bridge */
+/**
+ * Queries the bridge, the pod that connects to the other disaster recovery site. Returns undefined if the topology has
+ * no such pod.
+ */
 export async function observeBridge(
   topology: string,
   pods: readonly Pod[],
@@ -27,7 +32,10 @@ export function siteOf(bridge: ObservedBridge | undefined): Evaluation['site'] {
   return { state, role: site?.record.role, term: site?.record.term, lagSeconds, text: `${text}${lag}` };
 }
 
-/** @param record the site record that the agents report */
+/**
+ * Reports problems with disaster recovery, such as an unreachable site or a lagging standby.
+ * @param record this site's role, as stored by its agents
+ */
 export function* siteFindings(
   topology: string,
   bridge: ObservedBridge | undefined,

@@ -2,7 +2,10 @@ import type { Kubectl, RunOptions } from '../shared/kubectl.js';
 import { isReverted, type Service, SWITCHED_LABEL } from '../shared/switched-service.js';
 import type { Finding } from './evaluation.js';
 
-/** Returns the names of the switched Services that no longer route to the topology. */
+/**
+ * Returns the names of the Services that `cutover --switch-service` pointed at the topology, but whose selectors have
+ * since changed.
+ */
 export async function observeSwitchedServices(
   topology: string,
   kubectl: Kubectl,

@@ -17,7 +17,10 @@ type Query = (...command: string[]) => Promise<{ readonly isReply: boolean; read
 
 const STATUS: MoverCommand = { command: 'status' };
 
-/** Reads the state of the newest unfinished restore, or else of the mover. Returns undefined if there is neither. */
+/**
+ * Reads the progress of an unfinished restore Job or, if there is none, of the migration pod (the mover). Returns
+ * undefined if there is neither.
+ */
 export async function observeTransfer(
   items: readonly Pod[],
   kubectl: Kubectl,
@@ -36,7 +39,7 @@ export async function observeTransfer(
   return mover && queryMover(mover.metadata.name, ask);
 }
 
-/** A stalled copy is a warning, because the topology's own servers are not affected. */
+/** Reports a stalled migration or restore. It is only a warning, because the topology's servers are not affected. */
 export function* transferFindings(seen: ObservedTransfer | undefined): Generator<Finding> {
   if (seen?.phase !== 'waiting') return;
   yield {
@@ -53,7 +56,7 @@ async function queryMover(pod: string, ask: Query): Promise<ObservedTransfer> {
   return { pod, phase: 'waiting', text: line };
 }
 
-/** A Job has no status endpoint, so its state is the last event in its log. */
+/** Reads the progress of a restore from the last event in its pod's log, because a Job has no status endpoint. */
 async function queryRestore({ metadata: { name: pod }, status }: Pod, ask: Query): Promise<ObservedTransfer> {
   const { isReply: isAnswer, line } = await ask('logs', pod, '-c', 'backup', '--tail=1');
   const last = parseLogLine<BackupEvent>(line);

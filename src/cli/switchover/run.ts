@@ -3,7 +3,7 @@ import { findMaster, findPod, observeRunning, ordinalOf, runInAgent } from '../s
 import { Kubectl } from '../shared/kubectl.js';
 import type { Target } from '../shared/target.js';
 
-/** This is longer than the agent's own timeout, so that its message arrives. */
+/** The timeout for the switchover command. It exceeds the agent's own timeout, so that the agent's error is shown. */
 const SWITCHOVER_TIMEOUT_MS = 60_000;
 
 export interface SwitchoverSummary {

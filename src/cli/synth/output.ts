@@ -19,7 +19,7 @@ import { isGenerated } from '../shared/dist.js';
 export type FileChange = 'new' | 'changed' | 'unchanged' | 'removed';
 
 const STAGING = '.synth-';
-/** No run takes this long, so an older staging folder was left by a killed run. */
+/** The age at which a staging folder is deleted as the leftover of a killed `synth`. No run takes this long. */
 const HOUR_MS = 3_600_000;
 
 /**
@@ -60,17 +60,17 @@ export class Output {
   }
 
   /**
-   * Schedules the removal of generated files that were not added in this run. `commit` removes them, and the folders that
-   * become empty.
-   * @param managed The topologies' folders to clean up, relative to the output folder.
-   * @returns The names of the folders that will be removed completely.
+   * Schedules the removal of generated files that were not added in this run. `commit` removes these files, and any
+   * folders that become empty.
+   * @param managed the topologies' folders to clean up, relative to the output folder
+   * @returns the names of the folders that will be removed completely
    */
   removeOthers(managed: readonly string[]): string[] {
     const exists = (folder: string) => lstatSync(join(this.folder, folder), { throwIfNoEntry: false })?.isDirectory();
     const kept = [...this.kept];
     return [...new Set(managed)].sort().filter((folder) => {
       if (!exists(folder)) return false;
-      // A topology's old folder may have become the folder of an environment, with other topologies inside.
+      // A topology's old folder may now be the parent folder of other topologies, as in prod/shop.
       const nested = managed.filter((other) => isInside(other, folder));
       const isOwn = (file: string) => isInside(file, folder) && !nested.some((other) => isInside(file, other));
       const files = filesBelow(this.folder, folder, DEPTH).filter(isOwn);

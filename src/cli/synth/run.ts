@@ -36,9 +36,11 @@ function findFolderConflicts(topologies: readonly LoadedTopology[]): Problem[] {
 }
 
 /**
- * Reports each pair of topologies that generate the same object, because applying one would silently overwrite the other's.
- * For example, topology `x` with separate Sentinels has a StatefulSet `x-sentinel`, and so does topology `x-sentinel`.
- * Each folder directly below charts/ may be another cluster, so only topologies within one such folder are compared.
+ * Reports each pair of topologies that generate the same object, because applying one would silently overwrite the
+ * other. For example, both topology `x` with separate Sentinels and topology `x-sentinel` have a StatefulSet
+ * `x-sentinel`.
+ *
+ * Topologies in different top-level subfolders of charts/ are not compared, because they may be for different clusters.
  */
 function findCollisions(built: readonly ManifestFile[]): Problem[] {
   const owners = new Map<string, ManifestFile>();

@@ -6,8 +6,8 @@ import type { OutputFile } from './forms/form.js';
 import { type FileChange, Output } from './output.js';
 
 /**
- * The `output` folder in cdk8s.yaml. `cdk8s synth` empties it before it starts the app, so it cannot be dist/, whose
- * files must survive a failed run.
+ * The `output` folder that is set in cdk8s.yaml. `cdk8s synth` empties this folder before it starts the app. So the
+ * folder cannot be dist/, whose files must survive a failed run.
  */
 const CDK8S_STAGING = 'build/synth';
 
@@ -42,7 +42,7 @@ export interface WrittenFolder {
 export function writeFolders(folders: readonly TopologyFolder[], { output, prune }: WriteOptions): WrittenFolder[] {
   const [shown = DIST, ...further] = targets(output);
   const outputs: Output[] = [];
-  // A signal handler cannot run during this synchronous work, so having one keeps Ctrl-C from leaving partial output.
+  // Install a signal handler, so that Ctrl-C cannot leave partial output. It runs only after this synchronous work.
   const release = onExit(() => {});
   try {
     for (const folder of [shown, ...further]) outputs.push(openOutput(folder));
@@ -74,8 +74,8 @@ export function writeFolders(folders: readonly TopologyFolder[], { output, prune
 }
 
 /**
- * The error for a likely rename: a topology with volumes is removed while another is added. The new one would start
- * empty, and pruning would delete the old one.
+ * Returns the error message for a likely rename: a topology with volumes is removed while another is added. The new
+ * topology would start empty, and GitOps pruning would delete the old topology.
  */
 function renamed({ name, path }: Pick<WrittenFolder, 'name' | 'path'>, begun: readonly string[]): string {
   return `${path} would be removed while ${begun.join(', ')} is new. If '${name}' was renamed, the new topology starts empty, and a GitOps tool that prunes (Argo CD, Flux) deletes the servers of '${name}'.

@@ -16,7 +16,7 @@ import { manifests } from '../synth/run.js';
 
 type Validated = Pick<ManifestFile, 'name' | 'source' | 'objects' | 'warnings'>;
 
-/** The suffix of the immutable ConfigMaps, which the inventory does not list. */
+/** Matches the hash suffix of immutable ConfigMaps. The StatefulSet's inventory annotation does not list those. */
 const CONTENT_HASH = /-[0-9a-f]{8}$/;
 
 /**
@@ -32,7 +32,7 @@ export async function validated(operands: readonly string[], cluster?: KubectlPr
   const inputs = operands.map((source) => ({ source, objects: manifestsAt(source) }));
   const files = inputs.filter(({ objects }) => !objects).map(({ source }) => source);
   if (files.length === operands.length) return manifests(files);
-  // The programs may be in another operand than their topology, as in `validate dist/*.yaml`.
+  // A topology's programs may be in a different file than its other objects, as in `validate dist/*.yaml`.
   const all = inputs.flatMap(({ objects = [] }) => objects);
   const found = inputs.flatMap(({ source, objects = [] }) =>
     objects.filter(isServerSet).map((set) => ({ source, set })),

@@ -25,7 +25,7 @@ export class JobLogFollower {
     private readonly options: { readonly signal: AbortSignal; readonly line: (text: string) => void },
   ) {}
 
-  /** @returns the report, or the reason why there is none */
+  /** Prints the Job's log until the Job ends. Returns its report, or the reason why there is no report. */
   async follow(): Promise<{ readonly report?: VerificationReport; readonly why?: string }> {
     const { signal, line } = this.options;
     for (;;) {
@@ -43,7 +43,10 @@ export class JobLogFollower {
     }
   }
 
-  /** A pod that is evicted reports `unknown`, which says nothing about the topology. */
+  /**
+   * Prints a pod's log and returns the report in it. An `unknown` report is discarded if the pod was evicted and the
+   * Job continues, because the eviction caused that result.
+   */
   private async readReport(pod: string): Promise<VerificationReport | undefined> {
     await this.readLog(pod);
     this.options.signal.throwIfAborted();
@@ -54,7 +57,10 @@ export class JobLogFollower {
     return state.phase === 'ended' || state.pod === pod ? report : undefined;
   }
 
-  /** A log that was interrupted is read again from its start, so the lines that were already printed are skipped. */
+  /**
+   * Prints a pod's log until it ends. After an interruption, the log is read from the start again, and the lines that
+   * were already printed are skipped.
+   */
   private async readLog(pod: string): Promise<void> {
     let count = 0;
     await this.kubectl.attempt(['logs', '--follow', `pod/${pod}`], {

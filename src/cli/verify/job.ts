@@ -10,11 +10,11 @@ import { topologyManifest } from '../shared/manifests.js';
 /** A verification Job and the objects that it depends on. */
 export interface Verification {
   readonly job: KubeObject;
-  /** The Job's ConfigMap and NetworkPolicy, which are created if they are missing from the cluster. */
+  /** The Job's ConfigMap and NetworkPolicy. `verify` creates them if they are missing from the cluster. */
   readonly needs: readonly KubeObject[];
 }
 
-/** The label that identifies the Job and the pod of one verification run. */
+/** The label that identifies a Job that the CLI created, and the Job's pods. The value is the Job's name. */
 export const RUN_LABEL = 'redis-sentinel.cdk8s.io/run';
 
 /** Synthesizes a topology's verification Job, even if its file does not enable `verification`. */
@@ -47,7 +47,7 @@ export function readyTimeoutOf(job: KubeObject): number {
   return 1000 * Number(readyTimeoutVariable(job)?.value ?? DEFAULT_READY_TIMEOUT_SECONDS);
 }
 
-/** Returns a copy of the Job that waits `ms` for the topology, with its deadline moved by the same amount. */
+/** Returns a copy of the verification Job that waits `ms` for readiness. Its deadline is adjusted to match. */
 export function withReadyTimeout(job: KubeObject, ms: number): KubeObject {
   const copy = structuredClone(job);
   const spec = copy.spec as JobSpec;

@@ -23,7 +23,8 @@ export interface ObjectCheckOptions {
 }
 
 /**
- * Checks the topology's Kubernetes objects, which the Job cannot do because it has no access to the API server.
+ * Checks the topology's Kubernetes objects. The verification Job cannot do this, because it has no access to the API
+ * server.
  * @returns a failed check for each root cause
  */
 export async function checkObjects(

@@ -19,7 +19,7 @@ export interface VerifyOptions {
 }
 
 export interface VerifyResult {
-  /** Undefined if the topology's objects are broken, so that no Job was created. */
+  /** The name of the verification Job. Undefined if no Job was created because the topology's objects are broken. */
   readonly job?: string;
   readonly exitCode: number;
   /** The verification's report. @default - the Job ended without a report */

@@ -13,8 +13,8 @@ export interface OutputFile {
 }
 
 /**
- * Distributes objects over files. With `split`, each object gets its own file. Otherwise the bundled programs go in one
- * file and everything else in another, which keeps the latter easy to review.
+ * Distributes objects over files. With `split`, each object gets its own file. Otherwise the bundled programs get a
+ * file of their own, so that the file with all other objects stays easy to review.
  * @param texts serializes the objects of one file
  * @param written the objects to write instead of `objects`, in the same order, such as Helm templates
  */

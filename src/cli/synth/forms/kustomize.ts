@@ -9,9 +9,10 @@ const FIXED = 'fixed.yaml';
  * apply patches.
  *
  * An overlay must not use `namePrefix`, `nameSuffix` or `replicas`, because the names and the number of servers also
- * appear in configuration text that Kustomize does not update. Kustomize cannot forbid this, so fixed.yaml makes these
- * transformers also write to a field for which the API server rejects the result. That configuration applies to the
- * whole overlay, so the field is one that few other StatefulSets have.
+ * appear in configuration text that Kustomize does not update. Kustomize cannot forbid these transformers. Instead,
+ * fixed.yaml makes them also overwrite the `restartPolicy` of init containers, so that the API server rejects the
+ * result. This field was chosen because fixed.yaml applies to the whole overlay, and few other StatefulSets have the
+ * field.
  */
 export function kustomizeFiles(manifest: ManifestFile, split: boolean): OutputFile[] {
   const { name } = manifest;
@@ -27,9 +28,9 @@ export function kustomizeFiles(manifest: ManifestFile, split: boolean): OutputFi
 }
 
 /**
- * Synthesizes the objects without a namespace and returns the namespace separately, for the kustomization. An overlay
- * can then change it, although Kustomize does not update text such as the Sentinels' addresses. If the namespace is
- * fixed, the objects keep it.
+ * Synthesizes the objects without a namespace, and returns the namespace separately for kustomization.yaml. This lets
+ * an overlay change the namespace. Otherwise the namespace would be in text that Kustomize does not update, such as the
+ * Sentinels' addresses. If a Certificate depends on the namespace, the objects keep their namespace.
  */
 export function withoutNamespace(manifest: ManifestFile): Pick<ManifestFile, 'namespace' | 'objects'> {
   const { name, namespace, renamed, objects } = manifest;

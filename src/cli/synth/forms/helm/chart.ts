@@ -69,8 +69,8 @@ function helpersText(chart: string): string {
 }
 
 /**
- * Adapts an object for Helm. The verification Job becomes a `helm test` hook, and the names of other Jobs depend on the
- * registry.
+ * Adapts an object for Helm. The verification Job becomes a `helm test` hook. The names of other Jobs change with the
+ * image registry, because a Job's pod template is immutable.
  */
 function adapted(object: KubeObject, all: readonly KubeObject[], chart: string): KubeObject {
   const { kind, metadata } = object;

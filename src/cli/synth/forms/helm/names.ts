@@ -7,7 +7,7 @@ export const NAME = '{{ .Values.name }}';
 /** The template expression for the namespace. */
 const NAMESPACE = '{{ .Release.Namespace }}';
 
-/** Placeholders for the name and the namespace, which occur nowhere else in a manifest. */
+/** Placeholders for the topology's name and namespace. These strings occur nowhere else in a manifest. */
 const OTHER_NAME = 'in-place-of-the-name';
 const OTHER_NAMESPACE = 'in-place-of-the-namespace';
 const OTHERS = new RegExp(`${OTHER_NAMESPACE}|${OTHER_NAME}`, 'g');

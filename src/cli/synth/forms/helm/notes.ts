@@ -27,7 +27,7 @@ function verifyLines(): string[] {
   ];
 }
 
-/** The connection details from the client ConfigMap. */
+/** Returns the lines of NOTES.txt that explain how clients connect, from the ConfigMap of connection settings. */
 function clientLines(objects: readonly KubeObject[]): string[] {
   const config = objects.find(({ kind, metadata }) => kind === 'ConfigMap' && metadata.name.endsWith('-client'));
   const data = config?.data as Readonly<Record<string, string>> | undefined;

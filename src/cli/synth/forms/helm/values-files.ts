@@ -75,7 +75,7 @@ const MEMORY = refused(
   'memory also determines settings in redis.conf: set `memory` or `resources` in the topology file, and run synth again',
 );
 
-/** Schemas that reject keys that users are likely to try, each with an explanation. */
+/** Returns JSON schemas for keys that users may mistake for Helm values. Each rejects its key with an explanation. */
 function refusals(): Record<string, object> {
   const keys = GROUPS.flatMap((group) => Object.keys(group.keys));
   const inFile = (key: string) =>
@@ -92,7 +92,10 @@ function refusals(): Record<string, object> {
   };
 }
 
-/** A schema that rejects a key. The reason is the only allowed value, so that Helm's error message shows it. */
+/**
+ * Returns a JSON schema that rejects a key. The text of `reason` is the only allowed value, so that Helm's error
+ * message shows that text.
+ */
 function refused(reason: string): { readonly description: string; readonly enum: readonly string[] } {
   return { description: reason, enum: [reason] };
 }

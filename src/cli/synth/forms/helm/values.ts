@@ -41,7 +41,10 @@ function imageFrom(image: string, chart: string): string {
   return `${included(`${chart}.registry`, registry)}${image.slice(registry.length)}`;
 }
 
-/** Calls a named template of `_helpers.tpl`, which returns `byDefault` unless a registry is set. */
+/**
+ * Returns a Helm expression that calls a named template from `_helpers.tpl`. The expression evaluates to `byDefault`
+ * unless the chart's values set an image registry.
+ */
 export function included(template: string, byDefault: string): string {
   return `{{ include \`${template}\` (list . \`${byDefault}\`) }}`;
 }
@@ -69,7 +72,7 @@ function useStorage({ spec }: Pvc, component: string): { size: string; className
   return given;
 }
 
-/** The template expression for a value. It uses `index` if a key has characters such as a hyphen. */
+/** Returns the Helm expression for the value at a path. It uses `index` if a key contains a hyphen or similar. */
 function place(...keys: readonly string[]): string {
   if (keys.every((key) => /^\w+$/.test(key))) return `.Values.${keys.join('.')}`;
   return `index .Values ${keys.map((key) => `\`${key}\``).join(' ')}`;
