@@ -15,8 +15,9 @@ interface Scan {
 type OpenBracket = Place & { readonly bracket: string };
 
 /**
- * Finds the end of a value in brackets or quotes. An unclosed bracket or quote is reported at its opening position.
- * @param ends whether a line can no longer be part of a value that is still open
+ * Finds the end of a YAML value in brackets or quotes. An unclosed bracket or quote is reported at its opening
+ * position.
+ * @param ends returns true for a line that cannot continue the value
  */
 export function unclosed(lines: readonly string[], start: Place, ends: (line: string) => boolean): Scan {
   const open: OpenBracket[] = [];
@@ -56,7 +57,7 @@ function scanLine(text: string, { line, column: first }: Place, open: OpenBracke
   return undefined;
 }
 
-/** Only a comment may follow a value in its line. */
+/** Ends the scan of a value at this position, with an error if anything but a comment follows on the line. */
 function endOfValue(text: string, { line, column }: Place): Scan {
   const behind = /^\s*([^\s#].*)$/.exec(text.slice(column))?.[1];
   if (behind === undefined) return { end: line };

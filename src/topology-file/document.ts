@@ -23,7 +23,10 @@ export class TopologyDocument {
   private readonly lines = new LineCounter();
   private readonly document: Document;
 
-  /** @param isKnown whether a path is a valid key. It is used to suggest the right indentation. */
+  /**
+   * Parses the text of a YAML file.
+   * @param isKnown returns whether a path is a valid key, so that errors can suggest the right indentation
+   */
   constructor(text: string, isKnown?: (path: readonly string[]) => boolean) {
     // Merge keys (`<<: *default`) are from YAML 1.1, but users expect them.
     this.document = parseDocument(text, { lineCounter: this.lines, prettyErrors: false, merge: true });
@@ -42,7 +45,10 @@ export class TopologyDocument {
     }
   }
 
-  /** The position of the key or the value at a path. If the path does not exist, the position of its deepest ancestor. */
+  /**
+   * Returns the position of the key or the value at a path. If the path does not exist, returns the position of its
+   * deepest existing ancestor.
+   */
   positionOf(part: 'key' | 'value', path: Path): FilePosition {
     let offset = 0;
     let node: unknown = this.document.contents;
@@ -55,7 +61,7 @@ export class TopologyDocument {
     return this.position(offset);
   }
 
-  /** Returns the scalar at a path as it was written, such as `8.10`. */
+  /** Returns the source text of the scalar at a path, such as `8.10` instead of the number 8.1. */
   typed(path: Path): string | undefined {
     let node: unknown = this.document.contents;
     for (const key of path) node = findChild(node, key)?.value;
@@ -94,8 +100,10 @@ export class TopologyDocument {
   }
 
   /**
-   * Finds keys that validation would miss, because they are not strings or exist on every JavaScript object. Also finds
-   * aliases without an anchor, in one pass, because the library's `resolve` searches the whole document for each alias.
+   * Returns errors for keys that schema validation would miss: keys that are not strings, and keys such as `__proto__`.
+   *
+   * Also reports aliases that have no anchor. This is done here in one pass, because the YAML library's `resolve`
+   * searches the whole document for each alias.
    */
   private findUnsupported(): LayoutError[] {
     const faults: LayoutError[] = [];

@@ -1,7 +1,7 @@
 import { USE_EXTERNAL_ACCESS } from '../constructs/topology/props/external-access.js';
 import { REDIS_VERSION } from '../contract/versions/images.js';
 
-/** A key from another chart or operator, and the advice for a user who writes it. */
+/** A key from another chart or operator, and the advice to show if a user writes that key in a topology file. */
 interface Advice {
   /** The key's name or dotted path. */
   readonly key: string;
@@ -13,8 +13,8 @@ const advise = (ours: string) => `Use ${ours}.`;
 const notOffered = (way: string) => `This is not supported. ${way}`;
 
 /**
- * Keys from bitnami/redis, bitnami/valkey, redis-ha, the OT and Spotahome operators, and Docker Compose files. Each has
- * its equivalent here, or advice if there is none.
+ * Advice for keys from bitnami/redis, bitnami/valkey, redis-ha, the Opstree and Spotahome operators, and Docker Compose
+ * files. Each entry names the equivalent topology key or, if there is none, explains what to do.
  */
 const ADVICE: readonly Advice[] = [
   {
@@ -23,7 +23,7 @@ const ADVICE: readonly Advice[] = [
   },
   { key: 'origin', advice: advise("'migrateFrom'") },
   { key: 'successor', advice: advise("'migrateTo'") },
-  // Names and members.
+  // Names, servers and Sentinels.
   ...same(
     ['replicaCount', 'replicas', 'clusterSize', 'size', 'replica.replicaCount', 'nodes'],
     advise("'servers', which includes the master"),
@@ -373,7 +373,7 @@ export const FOREIGN_KEYS = {
     return BY_KEY.get(path.join('.'));
   },
 
-  /** Returns the advice for the last two keys of the path, or for its last key. */
+  /** Returns the advice for the last two keys of the path or, if there is none, for its last key. */
   answerAnywhere(path: readonly (string | number)[]): string | undefined {
     return BY_KEY.get(path.slice(-2).join('.')) ?? BY_KEY.get(String(path.at(-1)));
   },

@@ -25,7 +25,7 @@ export function topologyJsonSchema(): JsonSchema {
   };
 }
 
-/** This key exists only in files, so it has no prop to take its description from. */
+/** The JSON Schema of `extends`. Its description is written here, because no construct prop corresponds to it. */
 const EXTENDS: JsonSchema = {
   description:
     'The base file that this file overrides, relative to this file, or a list of them. Mappings are merged, and lists are replaced.',

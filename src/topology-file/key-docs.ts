@@ -1,17 +1,20 @@
 import docstrings from 'docstrings:props';
 
-/** The documentation of a key in a topology file. Its only source is the docstring of the prop. */
+/** The documentation of a key in a topology file, taken from the docstring of the corresponding construct prop. */
 export interface KeyDocs {
   readonly description: string;
   /** The first sentence of the description. */
   readonly summary: string;
-  /** The default for display: the value, a remark, or both. */
+  /** The default as shown to users: its value, a remark about it, or both. */
   readonly default?: string;
   /** The default as YAML, if the docstring states a value. A test checks it against the manifests. */
   readonly defaultValue?: string;
 }
 
-/** @throws Error if the prop has no docstring */
+/**
+ * Returns the documentation of the key at a path in a topology file.
+ * @throws Error if the corresponding prop has no docstring
+ */
 export function keyDocs(path: readonly string[]): KeyDocs {
   const { description, defaultTag = '' } = docstrings[path.join('.')] ?? {};
   if (!description) throw new Error(`The key '${path.join('.')}' has no description. Add a docstring to its prop.`);
@@ -36,7 +39,10 @@ const UNITS: Readonly<Record<string, string>> = {
   percent: '%',
 };
 
-/** Converts `Duration.seconds(3)` to `3s`, `Profile.DEFAULT` to `default` and `Sentinels.withServers()` to `with-servers`. */
+/**
+ * Converts a TypeScript default to YAML. For example, `Duration.seconds(3)` becomes `3s`, `Profile.DEFAULT` becomes
+ * `default`, and `Sentinels.withServers()` becomes `with-servers`.
+ */
 function toYaml(expression: string): string {
   return expression.replaceAll(/\b[A-Z]\w+\.(\w+)(?:\((\d*)\))?/g, (_, member: string, amount?: string) =>
     amount ? `${amount}${UNITS[member]}` : member.replaceAll(/(?<=[a-z])(?=[A-Z])/g, '-').toLowerCase(),

@@ -9,9 +9,15 @@ import { readTopologyText } from './read.js';
 
 type Values = Readonly<Record<string, unknown>>;
 
-/** The limit bounds the work for a hostile file, also if symbolic links hide a cycle. */
+/**
+ * The maximum number of base files that a topology may include through `extends`. The limit bounds the work for a
+ * malicious file, even if symbolic links hide a cycle.
+ */
 const MAX_FILES = 20;
-/** A base's `image` or `digest` belongs to the base's version, so this key is never merged. */
+/**
+ * The key whose value replaces the value in a base file, instead of being merged with it. Merging would combine a new
+ * version with the base's `image` or `digest`, which belong to the old version.
+ */
 const REPLACED_KEY = 'engine';
 
 interface Layer {
@@ -21,7 +27,7 @@ interface Layer {
   readonly values: Values;
 }
 
-/** A topology file merged with the base files that it extends. Each value can be traced to its file, line and column. */
+/** A topology file merged with the base files that it extends. Each value can be traced to its file and position. */
 export class LayeredTopology {
   readonly values: Values;
   /** The bases in the order in which they apply, and then the file itself. */
@@ -39,13 +45,16 @@ export class LayeredTopology {
     return this.layers.length > 1;
   }
 
-  /** The place of a key or its value in the last file that sets it. For an unset key, the place of its nearest ancestor. */
+  /**
+   * Returns the file and position of a key or its value, in the last file that sets the key. If the key is not set,
+   * returns the location of its nearest ancestor.
+   */
   locationOf(part: 'key' | 'value', path: Path): Required<Omit<Problem, 'message'>> {
     const { file, document } = this.layerOf(path);
     return { file, position: document.positionOf(part, path) };
   }
 
-  /** A scalar as it was typed. */
+  /** Returns the source text of the scalar at a path, such as `8.10` instead of the number 8.1. */
   typed(path: Path): string | undefined {
     return this.layerOf(path).document.typed(path);
   }
@@ -72,7 +81,8 @@ export class LayeredTopology {
       if (chain.some((other) => resolve(other) === resolve(baseFile))) {
         throw fail(`forms a cycle: ${[...chain, baseFile].join(' → ')}. Remove one of these references.`);
       }
-      // A base that is shared by two other bases applies once, so that it does not undo the overrides of the first.
+      // If two bases extend the same file, apply that file only once. A second time would undo the first base's
+      // overrides.
       if (this.layers.some((layer) => resolve(layer.file) === resolve(baseFile))) continue;
       this.add(baseFile, readBase(baseFile, fail), chain);
     }
@@ -111,7 +121,7 @@ function merge(base: Values, override: Values, layer: Layer, path: readonly stri
   for (const [key, value] of Object.entries(override)) {
     const inner = [...path, key];
     const inherited = merged.get(key);
-    // A key without any value is more likely a mistake in the indentation, and remains an error.
+    // Only an explicit `null` removes a key. An empty value is probably an indentation mistake, and remains an error.
     if (value === null && merged.has(key) && layer.document.typed(inner)) merged.delete(key);
     else if (!isMapping(value) || !isMapping(inherited) || inner.join() === REPLACED_KEY) merged.set(key, value);
     else merged.set(key, merge(inherited, value, layer, inner));
@@ -124,7 +134,7 @@ function alternativesAt(path: readonly string[]): readonly string[] {
   return kind && 'alternatives' in kind ? (kind.alternatives as readonly string[]) : [];
 }
 
-/** The number of steps of a path that exist in a value. */
+/** Returns how many leading keys of a path exist in a nested value. */
 function depthOf(value: unknown, [key, ...rest]: Path): number {
   const exists = key !== undefined && typeof value === 'object' && value !== null && Object.hasOwn(value, key);
   return exists ? 1 + depthOf((value as Values)[key], rest) : 0;

@@ -27,7 +27,10 @@ export function beginsWithKey(text: string): boolean {
   return KEY.test(text);
 }
 
-/** Returns the entries of a line, or undefined if it starts with neither a key nor `-`. `- name: a` has two entries. */
+/**
+ * Parses the keys and list items that start on one line. For example, `- name: a` has a list item and a key. Returns
+ * undefined if the line starts with neither.
+ */
 export function entriesOf(content: string, indent: number, line: number): Entry[] | undefined {
   const [item] = /^-(?:\s+|$)/.exec(content) ?? [];
   if (item === undefined) {
@@ -93,7 +96,7 @@ function isShallow(line: string, indent: number): boolean {
   return line.trim() !== '' && line.length - line.trimStart().length <= indent;
 }
 
-/** Creates an error from a line and column that start at 0. */
+/** Creates a syntax error at a position. `line` and `column` start at 0. */
 export function layoutError(line: number, column: number, message: string): LayoutError {
   return { position: { line: line + 1, column: column + 1 }, message };
 }

@@ -46,7 +46,7 @@ export function loadTopologies(files: readonly string[]): LoadedTopology[] {
   return topologies;
 }
 
-/** Reports a problem in a base file once, and names the topologies that it affects. */
+/** Merges identical errors from a shared base file into one error, which names the affected topologies. */
 function withoutDuplicates(problems: readonly (Problem & { topology?: string })[]): Problem[] {
   const affected = new Map<string, { problem: Problem; topologies: string[] }>();
   for (const { topology, ...problem } of problems) {
@@ -62,7 +62,7 @@ function withoutDuplicates(problems: readonly (Problem & { topology?: string })[
   });
 }
 
-/** The text of a topology file that works without its bases. A file without `extends` is returned unchanged. */
+/** Returns a topology file's text with its `extends` bases merged in. A file without bases is returned unchanged. */
 export function standaloneText(file: string): string {
   const text = readTopologyText(file);
   const { hasBase, values } = new LayeredTopology(file, text);

@@ -2,12 +2,14 @@ import { isUtf8 } from 'node:buffer';
 import { readFileSync, readSync, statSync } from 'node:fs';
 
 /**
- * The maximum size of a topology file. A file with every key takes about 3 kB, so a larger file is of another kind, or
- * malicious.
+ * The maximum size of a topology file. A file with every key takes about 3 kB, so a file above this limit is not a
+ * topology file, or is malicious.
  */
 const MAX_BYTES = 64 * 1024;
 
-/** The maximum size of another chart's values file. With all defaults and comments, such a file takes about 110 kB. */
+/**
+ * The maximum size of the Helm values file that `convert` reads. With all defaults and comments, one is about 110 kB.
+ */
 export const MAX_FOREIGN_BYTES = 512 * 1024;
 
 /** The file name that stands for standard input. */
@@ -48,7 +50,10 @@ function readBytes(path: string): Buffer {
   }
 }
 
-/** The bytes read from standard input so far. A command may read it twice, first as manifests and then as a topology file. */
+/**
+ * A cache of the bytes read from standard input. A command may need the input twice: first to try it as manifests, and
+ * then as a topology file.
+ */
 const standardInput = { chunks: [] as Buffer[], size: 0, hasEnded: false };
 
 /** Reads standard input to its end, or until it exceeds `max` bytes. */
