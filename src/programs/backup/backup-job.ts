@@ -8,14 +8,17 @@ import type { Store } from './store.js';
 import { type DumpSource, type TakeBackupOptions, takeBackup } from './take.js';
 
 export interface BackupJobOptions extends TakeBackupOptions {
-  /** @default - nothing is deleted */
+  /**
+   * Which backups to keep.
+   * @default - nothing is deleted
+   */
   readonly retention?: RetentionPolicy;
   readonly log: Logger<BackupEvent>;
 }
 
 /**
- * Takes a backup, reads it back from the catalog, and applies the retention policy.
- * @param root the folder of the topology name
+ * Takes a backup, checks that it is listed in the bucket, and deletes old backups according to the retention policy.
+ * @param root the bucket folder for all topologies with this name
  * @returns the Job's final event
  */
 export async function runBackup(source: DumpSource, root: Store, options: BackupJobOptions): Promise<BackupEvent> {
@@ -40,7 +43,10 @@ export async function runBackup(source: DumpSource, root: Store, options: Backup
   return { event: 'taken', backup: name, incarnation, keys, bytes, seconds, warnings, message };
 }
 
-/** An object lock or a key without delete permission is deliberate, so a failure here does not fail the backup. */
+/**
+ * Deletes old backups, and returns a warning if that fails. A failure does not fail the backup, because an object lock
+ * or an access key without delete permission may be deliberate.
+ */
 async function applyRetention(
   root: Store,
   taken: BackupManifest,

@@ -7,18 +7,28 @@ import {
 import { backupNameOf, dumpOf, manifestOf, nameAt, parseManifest, parseTestResult, testOf } from './manifest.js';
 import { type Store, textOf } from './store.js';
 
-/** Manifests and test results have less than 2 KiB. Larger files are not downloaded. */
+/** The size limit for downloading a backup's manifest or test result. Valid files have less than 2 KiB. */
 const MAX_JSON_BYTES = 64 * 1024;
 
-/** The namespace is part of the name because a copy of the volumes in another namespace has the same ID. */
+/**
+ * Matches the name of a backup folder: `<namespace>_<incarnation ID>`. The name includes the namespace, because a copy
+ * of the topology's volumes in another namespace has the same ID.
+ */
 const INCARNATION_FOLDER = /^([a-z0-9-]{1,63})_([A-Za-z0-9-]{1,64})$/;
 
-/** The incarnation that owns a folder. */
+/**
+ * Identifies the topology that owns a backup folder, by its namespace and incarnation ID. A recreated topology has a
+ * new ID.
+ */
 export type FolderOwner = Pick<IncarnationBackups, 'namespace' | 'id'>;
 
 export const folderOf = ({ namespace, id }: FolderOwner) => `${namespace}_${id}`;
 
-/** Reads the backups of every incarnation. @param root the folder of a topology name */
+/**
+ * Reads the backups of every incarnation of a topology. Each time a topology is recreated, it is a new incarnation with
+ * its own folder.
+ * @param root the bucket folder for all topologies with this name
+ */
 export async function readIncarnations(root: Store): Promise<IncarnationBackups[]> {
   const incarnations: IncarnationBackups[] = [];
   for (const folder of (await root.folders()).sort()) {
@@ -29,7 +39,7 @@ export async function readIncarnations(root: Store): Promise<IncarnationBackups[
 }
 
 /**
- * Reads the backups of one incarnation.
+ * Reads the backups in the folder that belongs to `owner`.
  * @throws Error if a file cannot be read, so that an outage never makes a good backup look invalid
  */
 export async function readIncarnation(root: Store, owner: FolderOwner): Promise<IncarnationBackups> {
@@ -54,7 +64,10 @@ export async function readIncarnation(root: Store, owner: FolderOwner): Promise<
   return { folder, namespace: owner.namespace, id: owner.id, backups: backups.sort(newestFirst), invalid };
 }
 
-/** @returns the manifest, or why it does not describe a backup of this folder */
+/**
+ * Checks that a manifest matches its folder, its file name and the size of its dump.
+ * @returns the manifest, or the reason why it is invalid
+ */
 function checked(
   manifest: BackupManifest | string,
   name: string,
@@ -75,7 +88,10 @@ function checked(
   return manifest;
 }
 
-/** @returns undefined if the file does not exist, and an empty text if it is too large */
+/**
+ * Downloads a manifest or a test result.
+ * @returns undefined if the file does not exist, and an empty text if it is too large
+ */
 async function readSmallFile(store: Store, file: string, sizes: ReadonlyMap<string, number>) {
   const bytes = sizes.get(file);
   if (bytes === undefined) return undefined;

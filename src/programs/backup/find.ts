@@ -22,36 +22,41 @@ import type { Store } from './store.js';
 export interface ArchiveRange {
   readonly archive: Store;
   readonly parts: readonly Segment[];
-  /** The dump's offset. Commands up to it are skipped. */
+  /** The dump's replication offset. Commands up to this offset are skipped. */
   readonly after: number;
-  /** The last second to replay, since 1970. Infinity replays the segments to their end. */
+  /**
+   * The time up to which writes are replayed, inclusive, in seconds since 1970. Infinity replays the segments to their
+   * end.
+   */
   readonly until: number;
 }
 
-/** A dump and the writes that follow it. */
+/** The files to restore: a dump, and optionally the archived writes that follow it. */
 export interface Restorable {
-  /** The name of the backup, or of the foreign dump. */
+  /** The name of the backup, or the file name of an RDB file that this program did not create. */
   readonly name: string;
   /** The folder that holds the dump. */
   readonly store: Store;
   readonly file: string;
-  /** Undefined for a foreign dump. */
+  /** The backup's manifest. Undefined for an RDB file that this program did not create. */
   readonly manifest?: BackupManifest;
   readonly log?: ArchiveRange;
-  /** The restored point in words, for logs. */
+  /** A description of the backup and of the point in time that is restored, for logs. */
   readonly description: string;
 }
 
 export interface FindOptions {
   /** The namespace of the topology that is being restored. */
   readonly namespace: string;
-  /** The folder to which that topology writes its own backups, if this pod can read it. */
+  /**
+   * The folder to which the restored topology writes its own backups. Undefined if this pod cannot read that folder.
+   */
   readonly ownRoot?: Store;
 }
 
 /**
- * Resolves a selector to files in the bucket.
- * @param root the folder of a topology name
+ * Finds the dump and the archived writes in the bucket that `selector` asks for.
+ * @param root the bucket folder for all topologies with one name
  * @throws Error that lists the alternatives, if nothing matches or the choice is ambiguous
  */
 export async function findBackup(root: Store, selector: RestoreSelector, options: FindOptions): Promise<Restorable> {
@@ -66,7 +71,7 @@ export async function findBackup(root: Store, selector: RestoreSelector, options
   return restorable;
 }
 
-/** Resolves the point in time of a selector within one incarnation. */
+/** Finds the dump and the archived writes that `selector` asks for, among the backups in one incarnation's folder. */
 export async function findInIncarnation(root: Store, incarnation: IncarnationBackups, selector: RestoreSelector) {
   const store = root.within(incarnation.folder);
   const archive = archiveIn(store);
@@ -116,7 +121,10 @@ function notCovered(time: string, parts: readonly Segment[], backups: readonly B
   return new Error(`${time} is not in a recovery window. ${facts.join('; ')}.`);
 }
 
-/** A `restore` key that stayed in the file must not bring back old data after a second disaster. */
+/**
+ * Throws if the topology has a newer backup of its own than the selected one. Otherwise a `restore` key that was left
+ * in the topology file would bring back old data after a second disaster.
+ */
 async function refuseStaleRestore(
   selector: RestoreSelector,
   options: FindOptions,
@@ -134,7 +142,7 @@ async function refuseStaleRestore(
   }
 }
 
-/** Lists the backups, recovery windows and flushes of every incarnation. */
+/** Lists the backups, recovery windows and archived flush commands in all subfolders of `root`. */
 export async function readCatalog(root: Store, namespace: string): Promise<Catalog> {
   const incarnations = [];
   for (const incarnation of await readIncarnations(root)) {

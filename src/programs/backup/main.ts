@@ -24,15 +24,21 @@ import { activeIncarnation } from './source.js';
 
 /** Kubernetes copies this file into the pod's status, where `status` reads it. */
 const TERMINATION_LOG = '/dev/termination-log';
-/** Kubernetes truncates termination messages at 4096 bytes, or sooner in a pod with many containers. */
+/**
+ * The maximum number of characters of a message in the termination log. Kubernetes truncates that log at 4096 bytes, or
+ * sooner in a pod with many containers.
+ */
 const MAX_TERMINATION_TEXT = 900;
-/** A failover takes seconds, and the kubelet needs up to two minutes to mount the backup user's new Secret. */
+/**
+ * How to retry while the topology is unavailable. A failover takes seconds, and the kubelet needs up to two minutes to
+ * mount the backup user's new Secret.
+ */
 const SOURCE_RETRY = { delayMs: 1000, timeoutMs: 150_000 };
 
 const log = createLogger<BackupEvent>('backup');
 const settings = <T>(build: (read: EnvironmentReader) => T) => readEnvironment(process.env, build);
 
-/** Each command returns its final event. */
+/** The program's subcommands, by name. Each returns the last event to log. */
 const COMMANDS: Readonly<Record<string, () => Promise<BackupEvent>>> = {
   async take() {
     const { root, namespace } = await openBucket();

@@ -1,6 +1,9 @@
 import type { BackupManifest, RestoreTestResult } from '../../contract/backups/catalog.js';
 
-/** Sequence numbers stop growing here, so that a forged one cannot make the next manifest invalid. */
+/**
+ * The highest sequence number of a backup. Numbers stop growing here, so that a forged manifest with a huge number
+ * cannot make the next manifest invalid.
+ */
 export const MAX_SEQUENCE = 2 ** 48;
 
 export const dumpOf = (name: string) => `${name}.rdb`;
@@ -24,7 +27,10 @@ type Check = (value: unknown) => boolean;
 const isCount: Check = (value) => Number.isSafeInteger(value) && (value as number) >= 0;
 const isFlag: Check = (value) => typeof value === 'boolean';
 const matches = (pattern: RegExp) => (value: unknown) => typeof value === 'string' && pattern.test(value);
-/** These texts are printed on terminals, so they must not hold control characters. */
+/**
+ * Accepts 1 to 200 printable ASCII characters. Manifest fields are printed on terminals, so they must not hold control
+ * characters.
+ */
 const isText = matches(/^[ -~]{1,200}$/);
 const isTime: Check = (value) => typeof value === 'string' && new Date(value).toJSON() === value;
 
@@ -67,7 +73,7 @@ export function parseTestResult(text: string): RestoreTestResult | undefined {
   return { ...result, problem: result.problem?.replace(/\p{Cc}/gu, ' ') };
 }
 
-/** Copies only the known fields. */
+/** Parses a JSON object, and keeps only the listed `fields`. Returns the reason if the text or a field is invalid. */
 function parse<T>(text: string, fields: Readonly<Record<string, Check>>): T | string {
   let input: Record<string, unknown> | null;
   try {

@@ -9,13 +9,17 @@ import type { Store } from './store.js';
 
 /** A dump without a manifest is left alone for this long, because another Job may still be uploading it. */
 const UNFINISHED_UPLOAD_GRACE_MS = 24 * 60 * 60 * 1000;
-/** The segment that covers a backup can start before midnight when the backup starts after it. */
+/**
+ * How much of the archive is kept from before a backup's time. A backup from just after midnight may need an archive
+ * segment in the previous day's folder.
+ */
 const SEGMENT_MARGIN_MS = 60 * 60 * 1000;
 
 /**
- * Applies the retention policy to the folder of the backup that was just taken. Unknown and invalid files are left alone.
- * @param root the folder of the topology name
- * @returns the names of the deleted backups and days of the archive
+ * Applies the retention policy to the folder of the backup that was just taken. Unknown and invalid files are left
+ * alone.
+ * @param root the bucket folder for all topologies with this name
+ * @returns the names of the deleted backups, and of the deleted daily folders of the archive
  */
 export async function prune(root: Store, taken: BackupManifest, policy: RetentionPolicy): Promise<string[]> {
   const { folder, backups } = await readIncarnation(root, { namespace: taken.namespace, id: taken.incarnation });
@@ -33,7 +37,10 @@ export async function prune(root: Store, taken: BackupManifest, policy: Retentio
   return [...names, ...(await pruneArchive(archiveIn(store), plan))];
 }
 
-/** The age is measured against the two newest backups, so that one wrong clock cannot make an upload look old. */
+/**
+ * Returns the names of old uploads that never got a manifest. Their age is measured against the two newest backups, so
+ * that one wrong clock cannot make an upload look old.
+ */
 function unfinishedUploads(files: ReadonlySet<string>, backups: readonly Backup[]): string[] {
   if (backups.length < 2) return [];
   const now = Math.min(...backups.slice(0, 2).map(({ time }) => Date.parse(time)));
@@ -42,7 +49,11 @@ function unfinishedUploads(files: ReadonlySet<string>, backups: readonly Backup[
   return [...names].filter((name) => name < cutoff && !files.has(manifestOf(name)));
 }
 
-/** Keeps the days since the oldest recent backup, the days of each protected collapse, and the day in progress. */
+/**
+ * Deletes the archive's daily folders that are no longer needed, and returns their names. It keeps the newest folder,
+ * all days since the oldest backup in `recent`, and the days around each collapse (a sudden drop in the amount of
+ * data).
+ */
 async function pruneArchive(archive: Store, { recent, collapses }: RetentionPlan): Promise<string[]> {
   const firstDayOf = ({ time }: Backup) => new Date(Date.parse(time) - SEGMENT_MARGIN_MS).toISOString().slice(0, 10);
   const isNeeded = (day: string) =>

@@ -7,7 +7,10 @@ import { type Store, type StoredFile, textOf } from './store.js';
 
 type Content = AsyncIterable<Buffer> | Iterable<Buffer>;
 
-/** A server sends its dump in pieces of 16 KiB. Larger blocks wake rclone less often. */
+/**
+ * The size of the blocks that are sent to rclone. A server sends its dump in pieces of 16 KiB. Larger blocks wake
+ * rclone less often.
+ */
 const BLOCK_BYTES = 512 * 1024;
 const START_TIMEOUT_MS = 30_000;
 const START_POLL_MS = 100;
@@ -112,7 +115,10 @@ async function* multipart(name: string, content: Content, boundary: string): Asy
   yield Buffer.concat([...block, Buffer.from(`\r\n--${boundary}--\r\n`)]);
 }
 
-/** The API returns errors as JSON, and the file server returns them as plain text. */
+/**
+ * Extracts the message from an error response of rclone. Its API returns errors as JSON, and its file server as plain
+ * text.
+ */
 function errorIn(text: string): string {
   try {
     return String((JSON.parse(text) as { error?: unknown }).error);

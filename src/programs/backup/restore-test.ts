@@ -10,8 +10,9 @@ import { type Store, writeJson } from './store.js';
 export type TestLoader = (backup: Restorable) => Promise<{ readonly keys: number }>;
 
 /**
- * Restores an incarnation's newest backup and all writes archived after it, and records the result next to the backup.
- * @param root the folder of the topology name
+ * Tests a restore of the newest backup of `owner` and of all writes archived after it. Stores the result next to the
+ * backup.
+ * @param root the bucket folder for all topologies with this name
  * @throws Error if the test failed. Nothing is recorded if the cause is not the backup, for example a bucket outage.
  */
 export async function testLatest(root: Store, owner: FolderOwner, load: TestLoader): Promise<BackupEvent> {
@@ -29,7 +30,10 @@ export async function testLatest(root: Store, owner: FolderOwner, load: TestLoad
   return event;
 }
 
-/** Restores any backup into a disposable server. It writes nothing, because the backup may be another incarnation's. */
+/**
+ * Tests a backup by restoring it into a disposable server. The result is not stored in the bucket, because the backup
+ * may belong to another topology.
+ */
 export async function testRestore(backup: Restorable, load: TestLoader): Promise<BackupEvent> {
   const started = performance.now();
   const { keys } = await load(backup);

@@ -18,14 +18,18 @@ const PERIODS = {
 
 export interface RetentionPlan {
   readonly remove: readonly Backup[];
-  /** The backups that `last` keeps. The archive is kept back to the oldest of them. */
+  /**
+   * The most recent backups, which the policy's `last` keeps. Archived writes are kept back to the oldest of these
+   * backups.
+   */
   readonly recent: readonly Backup[];
   readonly collapses: readonly Collapse[];
 }
 
 /**
- * Decides which backups to delete. Rules count backups and never compare ages, so a wrong clock cannot expire them all.
- * @param backups the valid backups of one incarnation
+ * Decides which backups to delete. The rules count backups and never compare ages, so a wrong clock cannot make all
+ * backups expire.
+ * @param backups the valid backups in one topology's folder
  * @param taken the backup that this Job has just taken
  */
 export function planRetention(
@@ -39,14 +43,16 @@ export function planRetention(
   const counted = past.filter((one) => !one.forArchive && !hasFailedTest(one));
   const recent = counted.slice(0, policy.last);
   const oldestRecent = recent.at(-1) ?? taken;
-  // If the last backup before a collapse failed its test, the one before it is needed too.
+  // A collapse is a sudden drop in the amount of data. If the last backup before a collapse failed its restore test, an
+  // earlier backup is needed too.
   const collapses = [...protectedCollapses(sorted), ...protectedCollapses(sorted.filter((one) => !hasFailedTest(one)))];
   const keep = new Set([
     ...past.filter((one) => newestFirst(one, oldestRecent) <= 0),
     ...newestPerPeriod(counted, PERIODS.daily, policy.daily),
     ...newestPerPeriod(counted, PERIODS.weekly, policy.weekly),
     ...newestPerPeriod(counted, PERIODS.monthly, policy.monthly),
-    // A concurrent Job that has not seen the newest result may be deleting that backup, so the previous one stays too.
+    // The two newest backups that passed a restore test stay. One is not enough, because a concurrent Job that has not
+    // seen the latest test result may be deleting that backup.
     ...sorted.filter((one) => one.tested && !hasFailedTest(one)).slice(0, 2),
     // The backup after a collapse stays as well, because later runs detect the collapse by comparing the two.
     ...collapses.flatMap(({ before, after }) => [before, after]),

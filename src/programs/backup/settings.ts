@@ -7,7 +7,7 @@ import { type EnvironmentReader, readPasswordFile } from '../runtime/settings.js
 import { RcloneStore } from './rclone-store.js';
 import { SentinelSource } from './source.js';
 
-/** Returns the folder that a variable names. */
+/** Returns the bucket folder that an environment variable names. */
 export function readStore(read: EnvironmentReader, variable = 'FOLDER'): RcloneStore {
   return new RcloneStore(read.path('RCLONE_SOCKET'), read.text(variable));
 }
@@ -16,7 +16,10 @@ export function readSelector(read: EnvironmentReader): RestoreSelector {
   return JSON.parse(read.optional(SELECTOR_VARIABLE) ?? '{}');
 }
 
-/** @returns undefined if nothing may be deleted */
+/**
+ * Reads the retention policy from the environment.
+ * @returns undefined if nothing may be deleted
+ */
 export function readRetention(read: EnvironmentReader): RetentionPolicy | undefined {
   if (!read.has('KEEP')) return undefined;
   const optional = (name: string) => (read.has(name) ? read.number(name, 0) : undefined);

@@ -17,7 +17,10 @@ const MAX_STATUS_BYTES = 64 * 1024;
 
 /** The topology that is backed up. */
 export interface BackupSource {
-  /** Returns the ID of its incarnation. @throws Error unless the topology is active or a standby */
+  /**
+   * Returns the topology's incarnation ID, which changes when the topology is recreated.
+   * @throws Error unless the topology is active or a standby
+   */
   incarnation(): Promise<string>;
   master(): Promise<Endpoint>;
   /** Returns the replicas that are in sync. @throws Error if there is none */
@@ -28,9 +31,12 @@ export interface SentinelSourceOptions {
   readonly masterName: string;
   readonly sentinels: readonly Address[];
   readonly agentPort: number;
-  /** Server 0, which takes the master's place while the topology is a standby. @default - it is never a standby */
+  /**
+   * The address of server 0. It is used instead of the master while the topology is the standby of another site.
+   * @default - the topology is never a standby
+   */
   readonly standbyHead?: Address;
-  /** Called for each connection, because passwords and certificates can change. */
+  /** Returns the credentials. It is called for each connection, because passwords and certificates can change. */
   login(): Pick<Endpoint, 'user' | 'password' | 'tls'>;
 }
 
@@ -38,7 +44,10 @@ export interface SentinelSourceOptions {
 export class SentinelSource implements BackupSource {
   constructor(private readonly options: SentinelSourceOptions) {}
 
-  /** Asks the master's agent, because the replicas' agents adopt a new ID slightly later. */
+  /**
+   * Returns the topology's incarnation ID. It asks the master's agent, because the replicas' agents adopt a new ID
+   * slightly later.
+   */
   async incarnation(): Promise<string> {
     const { host } = await this.master();
     return incarnationAt({ host, port: this.options.agentPort });
@@ -65,7 +74,10 @@ export class SentinelSource implements BackupSource {
     throw new Error(`No master was found: ${failure}`);
   }
 
-  /** The master is never used. Sentinels would take the backup for one of its replicas, and never forget it. */
+  /**
+   * Returns the replicas that are in sync. Backups never replicate from the master, because the Sentinels would
+   * register the backup program as a replica and never remove it.
+   */
   async replicas(): Promise<[Endpoint, ...Endpoint[]]> {
     const inSync = replicasIn(await queryInfo(await this.master())).filter(
       ({ state, port, lagMs }) => state === 'online' && port > 0 && lagMs <= MAX_LAG_MS,
@@ -80,7 +92,10 @@ export class SentinelSource implements BackupSource {
   }
 }
 
-/** Returns the incarnation ID from the first of these agents that reports one. */
+/**
+ * Returns the topology's incarnation ID, which changes when the topology is recreated. It uses the first of `agents`
+ * that reports an ID.
+ */
 export function activeIncarnation(agents: readonly Address[]): Promise<string> {
   return Promise.any(agents.map(incarnationAt)).catch(({ errors }: AggregateError) => Promise.reject(errors[0]));
 }

@@ -1,7 +1,7 @@
 /** A file in a bucket. */
 export interface StoredFile {
   readonly name: string;
-  /** The size, or -1 if the remote does not report sizes. */
+  /** The size in bytes, or -1 if the remote does not report sizes. */
   readonly bytes: number;
 }
 

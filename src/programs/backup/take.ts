@@ -10,14 +10,17 @@ export interface Dump {
     BackupManifest,
     'engine' | 'keys' | 'exactKeys' | 'databases' | 'modules' | 'usedMemory' | 'replicationId' | 'offset'
   >;
-  /** The RDB file. It throws if the transfer is incomplete. */
+  /** The bytes of the RDB file. Reading them throws if the transfer is incomplete. */
   readonly content: AsyncIterable<Buffer>;
   close(): void;
 }
 
-/** A replica of the topology. */
+/** Provides dumps from a replica of the topology. */
 export interface DumpSource {
-  /** Returns the ID of the replica's incarnation. @throws Error unless the topology is active */
+  /**
+   * Returns the topology's incarnation ID, which changes when the topology is recreated.
+   * @throws Error unless the topology is active
+   */
   incarnation(): Promise<string>;
   dump(): Promise<Dump>;
 }
@@ -25,17 +28,28 @@ export interface DumpSource {
 export interface TakeBackupOptions {
   readonly topology: string;
   readonly namespace: string;
-  /** Whether the archiver is taking the backup. @default false */
+  /**
+   * Whether the backup is taken as a starting point for archived writes, and not by the backup Job.
+   * @default false
+   */
   readonly forArchive?: boolean;
-  /** @default - the current time */
+  /**
+   * The time of the backup.
+   * @default - the current time
+   */
   readonly now?: Date;
-  /** Four hexadecimal digits that keep two backups of the same second apart. @default - random */
+  /**
+   * Four hexadecimal digits at the end of the backup's name, so that two backups in the same second get different
+   * names.
+   * @default - random
+   */
   readonly suffix?: string;
 }
 
 /**
- * Streams a replica's dump into the folder of its incarnation. The dump is not parsed, so any type of value works.
- * @param root the folder of the topology name
+ * Uploads a replica's dump to the topology's backup folder, and then writes the manifest. The dump is not parsed, so
+ * any type of value works.
+ * @param root the bucket folder for all topologies with this name
  */
 export async function takeBackup(source: DumpSource, root: Store, options: TakeBackupOptions): Promise<BackupManifest> {
   const {

@@ -16,7 +16,10 @@ import { WindowKeeper } from './window.js';
 
 const FIRST_RETRY_MS = 250;
 const LAST_RETRY_MS = 5000;
-/** Replicas in sync can be 2 s apart. A dump taken sooner than this could be older than the first segment. */
+/**
+ * How often the archiver checks whether it must take a dump. The first check also waits this long, because replicas can
+ * be 2 s apart, and an earlier dump could be older than the first archived write.
+ */
 const DUMP_POLL_MS = 2500;
 const WINDOW_POLL_MS = 60_000;
 const MAX_QUEUED_BYTES = 64 * 1024 * 1024;
@@ -27,20 +30,26 @@ export interface ArchiverOptions {
   readonly namespace: string;
   readonly incarnation: string;
   readonly source: BackupSource;
-  /** The folder of the topology name. */
+  /** The bucket folder that holds all backups of topologies with this name. */
   readonly root: Store;
   readonly log: Logger<BackupEvent>;
-  /** How many compressed bytes to hold while the bucket is unavailable. @default - 64 MiB */
+  /**
+   * How many bytes of compressed writes to keep in memory while the bucket is unavailable.
+   * @default - 64 MiB
+   */
   readonly maxQueuedBytes?: number;
 }
 
-/** Uploads the writes of one incarnation every few seconds. It keeps no state, and resumes where the bucket ends. */
+/**
+ * Uploads a topology's writes to the bucket every few seconds, for point-in-time recovery. It keeps no state of its
+ * own: after a restart, it resumes after the last uploaded write.
+ */
 export class Archiver {
   private readonly store: Store;
   private readonly outbox: UploadQueue;
   private readonly window: WindowKeeper;
   private recorder?: Recorder;
-  /** The last segment of the current chain, whether it is uploaded or queued. */
+  /** The last segment that was recorded since the last gap in the archive. It may still be queued for upload. */
   private last?: Segment;
   private position?: ReplicationPosition;
   private recordingProblem = 'The archiver is starting.';
@@ -70,7 +79,7 @@ export class Archiver {
     return this.dumpProblem ?? 'The archive is waiting for a backup to start its recovery window.';
   }
 
-  /** Runs until `stop()` is called or the topology has a new incarnation. */
+  /** Records writes until `stop()` is called or the topology is recreated, which gives it a new incarnation ID. */
   async run(): Promise<void> {
     void this.keepWindow();
     const backoff = new Backoff(FIRST_RETRY_MS, LAST_RETRY_MS);
@@ -100,7 +109,8 @@ export class Archiver {
     if (!this.position) await this.resumeFromBucket();
     if (this.outbox.isFull) await this.outbox.drain();
     const { endpoint, position, isFirst } = await findStartPoint(source, this.position);
-    // The ID is checked after the replication ID is known, so another incarnation's stream never enters this folder.
+    // The incarnation ID is checked after the replication ID is known. This keeps the writes of a recreated topology
+    // out of the old topology's folder.
     if ((await source.incarnation()) !== incarnation) this.isStopped = true;
     if (this.isStopped) return;
     const link = await SourceLink.open(endpoint, { from: position });

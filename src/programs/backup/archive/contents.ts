@@ -1,7 +1,10 @@
 import type { Store } from '../store.js';
 import { dayOf, parseSegmentName, type Segment } from './segments.js';
 
-/** Returns the archive of an incarnation's folder. It has one subfolder of segments for each day. */
+/**
+ * Returns the `archive` subfolder of a topology's backup folder. It holds the archived writes, in one subfolder for
+ * each day.
+ */
 export const archiveIn = (store: Store): Store => store.within('archive');
 
 const DAY = /^\d{4}-\d\d-\d\d$/;
@@ -11,7 +14,7 @@ export async function daysIn(archive: Store): Promise<string[]> {
   return (await archive.folders()).filter((name) => DAY.test(name)).sort();
 }
 
-/** Returns the segments of the archive. */
+/** Lists the segments of all days. A segment is a file that holds a part of the replication stream. */
 export async function segmentsIn(archive: Store): Promise<Segment[]> {
   const segments: Segment[] = [];
   for (const day of await daysIn(archive)) {

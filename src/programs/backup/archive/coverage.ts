@@ -4,7 +4,9 @@ import { nameOf, type Segment } from './segments.js';
 /** A dump's position in the replication stream. */
 export type BaseDump = Pick<BackupManifest, 'replicationId' | 'offset'>;
 
-/** A dump, and the segments to replay after it. */
+/**
+ * The files that a restore needs: a dump (`base`), and the segments of archived writes to replay after it (`parts`).
+ */
 export interface RestorePlan<B extends BaseDump> {
   readonly base: B;
   readonly parts: readonly Segment[];
@@ -17,8 +19,9 @@ const isIn = (segment: Segment) => (base: BaseDump) =>
 export const timeText = (second: number): string => new Date(second * 1000).toISOString().replace('.000', '');
 
 /**
- * Groups segments into chains without gaps. The newest chain comes first, and each chain starts with its oldest segment.
- * Chains are built backwards, because a segment has one predecessor but may have two successors after a split brain.
+ * Groups the archive's segments into chains, which are runs without gaps. The newest chain comes first, and each chain
+ * starts with its oldest segment. Chains are built backwards, because a segment has one predecessor but may have two
+ * successors after a split brain.
  */
 function chainsOf(segments: readonly Segment[]): Segment[][] {
   const newestFirst = segments.toSorted((one, other) => other.begin - one.begin || other.to - one.to);
@@ -42,7 +45,10 @@ function chainsOf(segments: readonly Segment[]): Segment[][] {
   return chains;
 }
 
-/** Returns the first second that can be restored in the chain of `last`, or undefined if that chain has no dump. */
+/**
+ * Returns the earliest restorable time in the gapless run of segments that contains `last`, in seconds since 1970.
+ * Returns undefined if no dump was taken during that run.
+ */
 export function windowStart(
   last: Segment,
   segments: readonly Segment[],
@@ -52,12 +58,15 @@ export function windowStart(
   return firstSecond(chainsOf(segments).find((chain) => chain.some(isLast)) ?? [], bases);
 }
 
-/** The name of a segment does not show when the dump was taken within it, so a window starts at the segment's end. */
+/**
+ * Returns the earliest restorable time in a gapless run of segments, in seconds since 1970. That is the end of the
+ * first segment during which a dump was taken, because the dump's exact time within the segment is not known.
+ */
 function firstSecond(chain: readonly Segment[], bases: readonly BaseDump[]): number | undefined {
   return chain.find((segment) => bases.some(isIn(segment)))?.end;
 }
 
-/** Returns the recovery windows, oldest first. */
+/** Returns the time ranges to which a point-in-time recovery is possible, oldest first. */
 export function windowsOf(segments: readonly Segment[], bases: readonly BaseDump[]): RecoveryWindow[] {
   return chainsOf(segments)
     .flatMap((chain) => {
@@ -68,7 +77,10 @@ export function windowsOf(segments: readonly Segment[], bases: readonly BaseDump
     .sort((one, other) => one.from.localeCompare(other.from));
 }
 
-/** Returns the flushes that have a dump before them in their chain, oldest first. */
+/**
+ * Lists the archived `FLUSHALL` and `FLUSHDB` commands that a restore can undo, oldest first. That needs an earlier
+ * dump, and no gap in the archive between the dump and the flush.
+ */
 export function flushesOf(segments: readonly Segment[], bases: readonly BaseDump[]): Flush[] {
   const flushes: Flush[] = [];
   for (const chain of chainsOf(segments)) {
@@ -81,7 +93,10 @@ export function flushesOf(segments: readonly Segment[], bases: readonly BaseDump
   return flushes.sort((one, other) => one.time.localeCompare(other.time));
 }
 
-/** Plans a restore up to the end of a second. @returns undefined if no recovery window covers it */
+/**
+ * Chooses the dump and the segments for a restore up to the end of `second`, which counts from 1970.
+ * @returns undefined if no recovery window covers that second
+ */
 export function planFor<B extends BaseDump>(second: number, segments: readonly Segment[], bases: readonly B[]) {
   for (const chain of chainsOf(segments)) {
     const last = chain.findIndex(({ end }) => end > second);
@@ -91,7 +106,11 @@ export function planFor<B extends BaseDump>(second: number, segments: readonly S
   return undefined;
 }
 
-/** Plans a restore that stops just before the first flush of a second. @returns undefined if that is not possible */
+/**
+ * Chooses the dump and the segments for a restore that stops just before the first `FLUSHALL` or `FLUSHDB` in `second`,
+ * which counts from 1970.
+ * @returns undefined if that is not possible
+ */
 export function planBeforeFlush<B extends BaseDump>(second: number, segments: readonly Segment[], bases: readonly B[]) {
   for (const chain of chainsOf(segments)) {
     const flush = chain.findIndex((segment) => segment.flush && segment.begin === second);
@@ -102,8 +121,9 @@ export function planBeforeFlush<B extends BaseDump>(second: number, segments: re
 }
 
 /**
- * Plans a restore of everything that was saved. A dump from just before a failover can match no segment, because the
- * archive continued under another replication ID. An older dump and the archive then reach further than the newest dump.
+ * Chooses the dump and the segments for a restore of the latest data. This is normally the newest dump. But a dump from
+ * just before a failover may match no segment, because the archive continued under another replication ID. An older
+ * dump plus the archive then has more recent data.
  */
 export function planLatest(
   newest: BackupManifest,
@@ -122,7 +142,10 @@ export function planLatest(
   return last.end > ownEnd && !isDumpAhead ? other : own;
 }
 
-/** Starts from the latest dump in the chain, so that as little as possible is replayed. */
+/**
+ * Plans a restore to the end of `chain`, a gapless run of segments. It starts from the latest dump in that run, so that
+ * as little as possible is replayed.
+ */
 function planUpTo<B extends BaseDump>(chain: readonly Segment[], bases: readonly B[]): RestorePlan<B> | undefined {
   for (let index = chain.length - 1; index >= 0; index--) {
     const base = bases.find(isIn(chain[index] as Segment));
@@ -131,7 +154,10 @@ function planUpTo<B extends BaseDump>(chain: readonly Segment[], bases: readonly
   return undefined;
 }
 
-/** Describes the segments that were uploaded but are gone. @param since only reports holes that end after this second */
+/**
+ * Returns a message for each hole in the archive: a segment that was uploaded but no longer exists.
+ * @param since a time in seconds since 1970. Only holes that end after it are reported.
+ */
 export function missingIn(segments: readonly Segment[], since?: number): string[] {
   const ends = new Set(segments.map(({ to }) => to));
   const oldest = since ?? segments.reduce((least, { begin }) => Math.min(least, begin), Number.POSITIVE_INFINITY);

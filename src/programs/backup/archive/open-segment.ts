@@ -1,18 +1,24 @@
 import type { Segment } from './segments.js';
 
-/** Starts a line with the time of the commands that follow, as in an append-only file with `aof-timestamp-enabled`. */
+/**
+ * The prefix of a timestamp line, which gives the time of the commands that follow. Redis uses the same format in an
+ * append-only file with `aof-timestamp-enabled`.
+ */
 export const TIMESTAMP_PREFIX = '#TS:';
 
-/** A segment that is being recorded: an append-only file with a timestamp before the first command of each second. */
+/**
+ * A part of the replication stream that is still being recorded. It has the format of an append-only file, with a
+ * timestamp before the first command of each second.
+ */
 export class OpenSegment {
   private readonly pieces: Buffer[] = [];
   private second = 0;
-  /** The length of the commands, without timestamps. */
+  /** The size of the recorded commands in bytes, without the timestamps. */
   bytes = 0;
   /** When the first write arrived, in ms since 1970. */
   firstWriteAt?: number;
 
-  /** @param startedAt in ms since 1970 */
+  /** @param startedAt when recording started, in ms since 1970 */
   constructor(
     readonly startedAt: number,
     readonly start: Pick<Segment, 'replicationId' | 'from' | 'isFirst' | 'flush'>,
@@ -29,7 +35,10 @@ export class OpenSegment {
     }
   }
 
-  /** @returns undefined if nothing was recorded */
+  /**
+   * Returns the description and the content of the finished segment.
+   * @returns undefined if nothing was recorded
+   */
   finish(now: number): { readonly part: Segment; readonly content: Buffer } | undefined {
     if (this.bytes === 0) return undefined;
     const begin = Math.floor(this.startedAt / 1000);

@@ -3,9 +3,12 @@ import type { ReplicationPosition, SourceLink } from '../../replication/source-l
 import { OpenSegment } from './open-segment.js';
 import type { Segment } from './segments.js';
 
-/** A write waits at most this long for its upload. Shorter segments would mean more requests, which cost money. */
+/**
+ * How long after its first write a segment is closed and queued for upload. Shorter segments would mean more requests,
+ * which cost money.
+ */
 const SEGMENT_MS = 5000;
-/** The limit for a segment that holds only the servers' own messages. */
+/** How long a segment stays open if it holds no writes, but only the servers' own messages, such as `PING`. */
 const IDLE_SEGMENT_MS = 60_000;
 const MAX_SEGMENT_BYTES = 8 * 1024 * 1024;
 const SEGMENT_POLL_MS = 250;
@@ -13,9 +16,9 @@ const SEGMENT_POLL_MS = 250;
 /** Commands in the replication stream that do not change data. */
 const NOT_WRITES = new Set(['PING', 'REPLCONF', 'SELECT', 'PUBLISH', 'SPUBLISH', 'MULTI', 'EXEC']);
 
-/** Cuts a replica's replication stream into segments. */
+/** Splits a replica's replication stream into segments, which are the files of the archive. */
 export class Recorder {
-  /** The end of the last segment. */
+  /** The position in the replication stream at which the last finished segment ends. */
   position: ReplicationPosition;
   private segment: OpenSegment;
   /** The command or transaction that has not arrived completely. Segments never split one. */
@@ -33,7 +36,7 @@ export class Recorder {
     this.segment = this.newSegment();
   }
 
-  /** Records until the link closes or fails. Every complete command is in a segment by then. */
+  /** Records until the replication link closes or fails. Every complete command has then been passed to `onSegment`. */
   async run(): Promise<void> {
     const timer = setInterval(() => this.poll(), SEGMENT_POLL_MS);
     const framer = new CommandFramer();
@@ -73,7 +76,8 @@ export class Recorder {
   }
 
   private commit(): void {
-    // A flush starts a new segment, so that a restore can stop exactly before it. One such cut per second is enough.
+    // A flush starts a new segment, so that a restore can stop exactly before it. Only the first flush of each second
+    // does this.
     const { start, startedAt } = this.segment;
     const isMarked = start.flush && Math.floor(startedAt / 1000) === Math.floor(Date.now() / 1000);
     if (this.pendingFlush && !isMarked) {

@@ -1,9 +1,12 @@
 import type { Flush } from '../../../contract/backups/catalog.js';
 import { nameAt } from '../manifest.js';
 
-/** A segment of the replication stream in the archive. All fields are encoded in the file's name. */
+/** One file of the archive, which holds a part of the replication stream. All fields are encoded in the file's name. */
 export interface Segment {
-  /** When recording started and ended, in seconds since 1970. The next segment may also have writes of second `end`. */
+  /**
+   * When recording started (`begin`) and ended (`end`), in seconds since 1970. The writes of the second `end` may
+   * continue in the next segment.
+   */
   readonly begin: number;
   readonly end: number;
   /** The replication offsets at the start and at the end. */
@@ -12,7 +15,7 @@ export interface Segment {
   readonly replicationId: string;
   /** True if the writes just before this segment were not recorded. */
   readonly isFirst: boolean;
-  /** Set if the segment starts with this command, or with a transaction that contains it. */
+  /** `FLUSHALL` or `FLUSHDB`, if the segment starts with that command or with a transaction that contains it. */
   readonly flush?: Flush['command'];
 }
 
@@ -43,7 +46,7 @@ export function parseSegmentName(name: string): Segment | undefined {
   };
 }
 
-/** Returns the segment's folder, which is the day on which it begins. */
+/** Returns the name of the segment's folder: the day on which the segment begins, as `YYYY-MM-DD` in UTC. */
 export function dayOf({ begin }: Segment): string {
   return new Date(begin * 1000).toISOString().slice(0, 10);
 }

@@ -7,12 +7,15 @@ import { retry } from '../../runtime/retry.js';
 import { textOf } from '../store.js';
 import { Archiver, type ArchiverOptions } from './archive.js';
 
-/** The time for the last uploads after SIGTERM. It is shorter than the pod's grace period. */
+/** How long the last uploads may take after SIGTERM. This is shorter than the pod's grace period. */
 const SHUTDOWN_TIMEOUT_MS = 8000;
 const INCARNATION_POLL_MS = 1000;
 const STATUS_TIMEOUT_MS = 2000;
 
-/** Archives each incarnation of the topology into its own folder, and serves probes, until the pod is terminated. */
+/**
+ * Archives the topology's writes and serves HTTP probes until the pod is terminated. If the topology is recreated,
+ * archiving continues in a new folder.
+ */
 export async function serveArchive(options: Omit<ArchiverOptions, 'incarnation'>, port: number): Promise<void> {
   let archive: Archiver | undefined;
   let isTerminating = false;

@@ -13,8 +13,9 @@ export interface StartPoint {
 }
 
 /**
- * Finds a replica whose backlog continues at `previous`, or else any replica at its current offset. INFO shows whether
- * a partial resync is possible, so no replica is made to fork.
+ * Chooses the replica and the position from which to record writes. It prefers a replica whose backlog still covers
+ * `previous`, and otherwise starts at any replica's current offset. It reads the backlog's range from `INFO`, so it
+ * never triggers a full sync, which would make the replica fork.
  * @throws Error if no replica can be used at the moment
  */
 export async function findStartPoint(
@@ -41,7 +42,10 @@ export async function findStartPoint(
   return fallback;
 }
 
-/** Returns the position under the master's current replication ID, or undefined if the master's history lacks it. */
+/**
+ * Converts a position to the master's current replication ID, which changes with a failover. Returns undefined if the
+ * position is not part of the master's replication history.
+ */
 function renamed(position: ReplicationPosition, master: Info): ReplicationPosition | undefined {
   const replicationId = master.get('master_replid') ?? '';
   if (position.replicationId === replicationId) return position;

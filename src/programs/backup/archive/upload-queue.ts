@@ -29,7 +29,7 @@ export class UploadQueue {
     return this.bytes >= this.maxBytes;
   }
 
-  /** How long the oldest segment has been waiting. */
+  /** How long the oldest queued segment has been waiting for its upload. */
   get delaySeconds(): number {
     const [first] = this.queue;
     return first ? Date.now() / 1000 - first.part.end : 0;

@@ -7,12 +7,20 @@ import { archiveIn, segmentsIn } from './contents.js';
 import { windowStart } from './coverage.js';
 import type { Segment } from './segments.js';
 
-/** If one gap follows another, the replicas fork at most once in this time. */
+/**
+ * The minimum time between the dumps that the archiver takes after gaps in the archive. Each dump makes a replica fork.
+ */
 const MIN_DUMP_INTERVAL_MS = 10 * 60_000;
 
-/** Tracks where the current recovery window starts. Segments are useless without a dump, so it takes one if needed. */
+/**
+ * Tracks the earliest time to which a point-in-time recovery is possible since the last gap in the archive. Archived
+ * writes can only be replayed on top of a dump, so this class takes a dump if there is none.
+ */
 export class WindowKeeper {
-  /** The first second of the window, since 1970. Undefined until the current chain of segments has a dump. */
+  /**
+   * The earliest restorable time, in seconds since 1970. Undefined until there is a dump from after the last gap in the
+   * archive.
+   */
   start?: number;
   /** The names of the backups from which `start` was computed. */
   private backupNames = '';
@@ -20,13 +28,16 @@ export class WindowKeeper {
 
   constructor(private readonly options: ArchiverOptions) {}
 
-  /** Starts a new window after a gap in the archive. */
+  /** Clears `start` after a gap in the archive, so that a new recovery window begins with the next dump. */
   reset(): void {
     this.start = undefined;
     this.gaps++;
   }
 
-  /** @param flush uploads everything that was recorded, and returns the last segment */
+  /**
+   * Recomputes `start`, and takes a backup if the archived writes have no dump to start from.
+   * @param flush uploads everything that was recorded, and returns the last segment
+   */
   async update(flush: () => Promise<Segment | undefined>): Promise<void> {
     const { root, source, topology, namespace, incarnation, log } = this.options;
     const backups = await this.locate(flush);

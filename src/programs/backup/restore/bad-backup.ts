@@ -2,10 +2,13 @@ import { Untranslatable } from '../../replication/engine.js';
 import { MalformedData } from '../../replication/rdb/malformed.js';
 import { BadCopy } from '../../replication/verify-copy.js';
 
-/** The backup cannot be restored into this target, however often that is tried. */
+/** The backup cannot be restored into this target, and retrying does not help. */
 export class BadBackup extends Error {}
 
-/** Distinguishes problems of the backup from problems of the network, the bucket or a pod, which are returned as they are. */
+/**
+ * Converts an error to `BadBackup` if the backup's content caused it. Errors of the network, the bucket or a pod are
+ * returned unchanged.
+ */
 export function classify(error: Error, file: string): Error {
   if (error instanceof Untranslatable || error instanceof BadCopy) return new BadBackup(error.message);
   const isDamaged = error instanceof MalformedData || (error as NodeJS.ErrnoException).code?.startsWith('Z_');

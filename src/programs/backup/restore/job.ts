@@ -11,7 +11,7 @@ import { type Loadable, loadBackup } from './load.js';
 export interface RestoreSettings {
   readonly topology: ReceivingTopologyOptions;
   readonly feed: FeedServerOptions;
-  /** The address at which the head reaches the feed server. */
+  /** The IP address at which server 0 reaches this Job to replicate the backup from it. */
   readonly host: string;
   readonly allowFunctions: boolean;
 }
@@ -19,19 +19,22 @@ export interface RestoreSettings {
 export interface RestoreJobOptions extends RestoreSettings {
   /** The user's request as one line. It must be the same whenever the same Job runs again. */
   readonly request: string;
-  /** Resolves the request. It is not called if the topology is already active. */
+  /** Finds the requested backup in the bucket. It is not called if the topology already accepts writes. */
   find(): Promise<Loadable>;
   onWait(reason: string): void;
-  /** @default 2000 */
+  /**
+   * The delay between attempts, in milliseconds.
+   * @default 2000
+   */
   readonly retryDelayMs?: number;
 }
 
-/** `skipped` means that an earlier run has completed the same request. */
+/** The result of the restore Job. `skipped` means that an earlier run has completed the same request. */
 export type RestoreResult =
   | { readonly outcome: 'restored'; readonly backup: string; readonly keys: number }
   | { readonly outcome: 'skipped' };
 
-/** A restarted pod or an interrupted download spoils one attempt. */
+/** How many times the restore is tried. A restarted pod or an interrupted download makes an attempt fail. */
 const MAX_ATTEMPTS = 5;
 const CONNECT_TIMEOUT_MS = 30_000;
 const STATUS_POLL_MS = 250;
@@ -41,8 +44,9 @@ const SOURCE_PREFIX = 'restore: ';
 class RestoreRefused extends Error {}
 
 /**
- * Restores a backup into a receiving topology, and promotes the topology. It waits as long as the topology takes to start.
- * It never changes an active topology.
+ * Loads a backup into a topology that is waiting for its data, and then promotes the topology so that it accepts
+ * writes. It waits without a timeout for the topology to start. It never changes a topology that already accepts
+ * writes.
  * @throws Error - if the topology does not hold the requested backup at the end
  */
 export async function runRestoreJob(options: RestoreJobOptions): Promise<RestoreResult> {
@@ -60,7 +64,9 @@ class RestoreJob {
   private readonly source: string;
   private backup?: Loadable;
   private hasAttached = false;
-  /** Set once the copy is verified, because the reply to the promotion can get lost. */
+  /**
+   * The result to report. It is set before the promotion is requested, because the reply to that request can get lost.
+   */
   private result?: RestoreResult;
   private lastReason?: string;
 
@@ -97,7 +103,7 @@ class RestoreJob {
       allowFunctions: options.allowFunctions,
       onWait: (reason) => this.wait(reason),
       connect: async () => {
-        // Whatever an earlier restore has loaded is still in the bucket.
+        // Data from an earlier restore can be discarded, because it is still in the bucket.
         await topology.attach({ host: options.host, port: feed.port, source, discard: true });
         this.hasAttached = true;
         return feed.accept(AbortSignal.timeout(CONNECT_TIMEOUT_MS)).catch(() => {
@@ -134,7 +140,10 @@ class RestoreJob {
     );
   }
 
-  /** Makes `status` show the problem, unless that would overwrite another load's record or a verified copy. */
+  /**
+   * Stores the failure at the agents, so that `cdkrs status` shows it. Does nothing if that would overwrite the status
+   * of a verified copy, or of another load that has taken over.
+   */
   private async recordFailure(topology: ReceivingTopology, { message }: Error): Promise<void> {
     try {
       const status = await topology.status();

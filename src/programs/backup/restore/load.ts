@@ -24,7 +24,7 @@ export interface LoadableLog {
   readonly parts: readonly Segment[];
   /** The dump's replication offset. */
   readonly after: number;
-  /** The last second to replay, since 1970. */
+  /** The time up to which writes are replayed, inclusive, in seconds since 1970. */
   readonly until: number;
 }
 
@@ -42,12 +42,12 @@ export interface LoadOptions extends VerifyCopyOptions {
   readonly servers: readonly Endpoint[];
   /** Makes the first server a replica of this program. It is only called after the preflight checks have passed. */
   connect(): Promise<ReplicaLink>;
-  /** Accepts FUNCTION LOAD and FUNCTION RESTORE in the archive. */
+  /** Whether the archived writes may include `FUNCTION LOAD` and `FUNCTION RESTORE`. */
   readonly allowFunctions: boolean;
 }
 
 export interface LoadResult {
-  /** The release that loaded the backup, for example `Redis 8.2.1`. */
+  /** The engine and version of the server that loaded the backup, for example `Redis 8.2.1`. */
   readonly engine: string;
   readonly keys: number;
   /** The replication offset that all servers have reached. */
@@ -102,8 +102,9 @@ async function load(backup: Loadable, content: AsyncIterable<Buffer>, options: L
 }
 
 /**
- * A dump that matches its manifest was written by an engine, so it passes through unparsed and the target checks its CRC.
- * Other dumps are parsed, because the target would exit on a damaged dump or on data of a module that it lacks.
+ * Prepares a backup's dump for the target server. A dump with a manifest was written by an engine, so it normally
+ * passes through unparsed, and the target checks its CRC. It is parsed first if it has no manifest or if the target
+ * lacks one of its modules, because the target would exit on data that it cannot load.
  */
 function openDump({ manifest }: Loadable, content: AsyncIterable<Buffer>, engine: RunningEngine, databases: number) {
   const lacksModule = manifest?.modules?.some((name) => name !== 'lua' && !engine.modules.includes(name));
@@ -120,7 +121,11 @@ async function* withDigest(content: AsyncIterable<Buffer>, sha256: string): Asyn
   if (digest.digest('hex') !== sha256) throw new MalformedData('its checksum does not match the manifest');
 }
 
-/** A replica also loads expired keys, so the counts are exact. Engines skip the empty keys of some old foreign dumps. */
+/**
+ * Throws if the server has loaded a different number of keys than the backup has. The counts must match exactly,
+ * because a replica also loads expired keys. An untranslated dump without a manifest is not checked, because engines
+ * skip the empty keys of some old dumps.
+ */
 function checkKeyCount({ manifest }: Loadable, dump: ConvertedDump, loaded: number): void {
   const counted = manifest || dump.isTranslated ? dump.keys() : undefined;
   const expected = manifest?.exactKeys ? manifest.keys : counted;

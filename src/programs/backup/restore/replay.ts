@@ -11,13 +11,13 @@ import { BadBackup, classify } from './bad-backup.js';
 import type { LoadableLog } from './load.js';
 
 export interface ReplayOptions {
-  /** The target's commands. */
+  /** The commands that the target server supports. */
   readonly commands: CommandTable;
   readonly allowFunctions: boolean;
   readonly translator: CommandTranslator;
 }
 
-/** Segments are requested ahead, because each request to a bucket has a high latency. */
+/** How many archive segments are downloaded ahead, because each request to a bucket has a high latency. */
 const PREFETCHED_SEGMENTS = 8;
 
 /** Commands in a replication stream that change no data. */
@@ -25,8 +25,8 @@ const SKIPPED = new Set(['', 'PING', 'REPLCONF', 'PUBLISH', 'SPUBLISH']);
 const STRUCTURE = new Set(['SELECT', 'MULTI', 'EXEC']);
 
 /**
- * Reads the archive's writes from the dump's offset until the requested second. A replication link has all permissions
- * and the bucket is not trusted, so only commands that write data pass.
+ * Reads the archived writes from the dump's offset up to the requested time. It only passes on commands that write
+ * data, because the bucket is not trusted and a replication link has all permissions.
  */
 export class Replay {
   /** False while the bytes that were returned so far end inside a command. */
@@ -40,7 +40,10 @@ export class Replay {
     private readonly options: ReplayOptions,
   ) {}
 
-  /** @throws BadBackup - if a segment is damaged or forged, or if the target lacks one of its commands */
+  /**
+   * Yields the commands to send to the target, encoded in RESP.
+   * @throws BadBackup - if a segment is damaged or forged, or if the target lacks one of its commands
+   */
   async *bytes(): AsyncGenerator<Buffer> {
     const { parts } = this.log;
     const opened: Gunzip[] = [];
@@ -71,7 +74,10 @@ export class Replay {
     return content;
   }
 
-  /** Always reads the whole segment, because gzip's checksum is at the end. */
+  /**
+   * Yields the commands to replay from one segment. It always reads the whole segment, because gzip's checksum is at
+   * the end.
+   */
   private async *readSegment(part: Segment, content: AsyncIterable<Buffer>): AsyncGenerator<Buffer> {
     const framer = new CommandFramer();
     let offset = part.from;
@@ -121,7 +127,8 @@ export class Replay {
         `The segment ${nameOf(part)} contains ${name}, which no server replicates. The bucket may have been tampered with. Restore to an earlier time.`,
       );
     }
-    // The heartbeats of a site are not application code, so they need no permission and are left out.
+    // With `standbyOf`, the bridge stores its heartbeats as a function library. That is not application code, so it is
+    // skipped and does not need `allowFunctions`.
     if (String(frame.args[3]).startsWith(HEARTBEAT_HEADER)) return false;
     if (this.options.allowFunctions) return true;
     throw new BadBackup(

@@ -8,12 +8,15 @@ import { type Loadable, type LoadResult, loadBackup } from './load.js';
 
 const LOOPBACK = '127.0.0.1';
 const START_TIMEOUT_MS = 60_000;
-/** With this timeout a slow bucket does not break the link, so a closed link means that the server has exited. */
+/**
+ * The `repl-timeout` of the disposable server. It is too long for a slow bucket to break the replication link, so a
+ * closed link means that the server has exited.
+ */
 const REPLICATION_TIMEOUT_SECONDS = 24 * 3600;
 
 /**
- * Restores a backup into a disposable server on this host, in the same way as into a topology. The server's data is lost.
- * Functions are accepted by default, because the server has no credentials and no clients.
+ * Restores a backup into a disposable server on this host, in the same way as into a topology. This replaces the
+ * server's data. Functions are accepted by default, because the server has no credentials and no clients.
  * @throws BadBackup - if the backup cannot be restored
  * @throws Error - if the test itself failed, which says nothing about the backup
  */

@@ -5,7 +5,9 @@ import { derivedPassword } from '../../../redis/internal-users.js';
 import { type EnvironmentReader, readPasswordFile } from '../../runtime/settings.js';
 import type { RestoreSettings } from './job.js';
 
-/** Reads the restore Job's environment. Passwords and certificates are read for each use, because they can be rotated. */
+/**
+ * Reads the restore Job's environment. Passwords and certificates are read for each use, because they can be rotated.
+ */
 export function restoreSettings(read: EnvironmentReader): RestoreSettings {
   const addresses = read.addresses('TOPOLOGY_SERVERS', REDIS_PORT);
   const agentPort = read.port('AGENT_PORT');

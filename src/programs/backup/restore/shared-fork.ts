@@ -1,13 +1,16 @@
 import type { Endpoint } from '../../../redis/endpoint.js';
 import { query } from '../../replication/query.js';
 
-/** Replicas reconnect once a second, so this delay only runs out if one of them is down. */
+/**
+ * The longest time that server 0 waits for all its replicas before it forks. Replicas reconnect once a second, so
+ * server 0 only waits this long if a replica is down.
+ */
 const MAX_DELAY_SECONDS = 5;
 
 /**
- * Makes the head serve all its replicas with one fork while `load` runs. A topology has no `repl-diskless-sync-delay`,
- * so the second replica would otherwise wait until the first one has received the whole dump.
- * @param servers the head, followed by its replicas
+ * Runs `load` while server 0 delays full syncs, so that one fork serves all its replicas. A topology normally has no
+ * `repl-diskless-sync-delay`, so the second replica would wait until the first has received the whole dump.
+ * @param servers server 0, followed by its replicas
  * @throws Error - if the delay cannot be removed afterwards, because a master must start a full sync at once
  */
 export async function withSharedFork<T>(servers: readonly Endpoint[], load: () => Promise<T>): Promise<T> {
