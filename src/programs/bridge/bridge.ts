@@ -25,16 +25,24 @@ import { Replication } from './replication.js';
 
 export interface BridgeOptions extends ReplicationOptions {
   readonly topology: ReceivingTopologyOptions;
-  /** The port for the other site. */
+  /** The settings of the port to which the other site's bridge connects. */
   readonly listener: FeedServerOptions;
 }
 
 const SITE_POLL_MS = 500;
-/** Writes are paused during a switch, so both sites are polled quickly while a request is open. */
+/**
+ * The polling interval while a user's command, such as `promote`, is running. It is short because writes are paused
+ * while the sites switch roles.
+ */
 const REQUEST_POLL_MS = 10;
-/** The other bridge needs a second if one of its pods is down. */
+/**
+ * The timeout for the status of the other site. Its bridge takes a second to reply if one of that site's pods is down.
+ */
 const PEER_TIMEOUT_MS = 3000;
-/** A request expires, so that it cannot take effect long after the person has given up. */
+/**
+ * How long a user's command may go without progress before it fails. This keeps it from taking effect long after the
+ * user has given up.
+ */
 const REQUEST_TIMEOUT_MS = 15_000;
 const STORE_SYNC_TIME_MS = 10_000;
 
@@ -45,7 +53,10 @@ interface OpenRequest {
   deadline: number;
 }
 
-/** Connects a site to the other site. One loop makes all changes, so a request never overlaps with a routine step. */
+/**
+ * Connects this site to the other site for disaster recovery. A single loop makes all changes, so a user's command
+ * never overlaps with an automatic change.
+ */
 export class Bridge {
   private readonly local: LocalSite;
   private readonly peerServer: PeerServer;
@@ -95,7 +106,10 @@ export class Bridge {
     this.wake();
   }
 
-  /** Replaces any open request. Resolves with the result for people, and rejects if the request fails. */
+  /**
+   * Runs a user's command, such as `promote`, and cancels any command that is still running. Resolves with a message
+   * for the user, and rejects if the command fails.
+   */
   submit(request: SiteRequest, report: Logger<BridgeEvent>): Promise<string> {
     this.open?.outcome.reject(new Error('Another command has replaced this one.'));
     const open = { request, report, outcome: deferred<string>(), deadline: performance.now() + REQUEST_TIMEOUT_MS };
@@ -156,7 +170,7 @@ export class Bridge {
       if (step?.do !== 'save') await this.runRoutine(observed);
     } catch (error) {
       problem = (error as Error).message;
-      // Each repetition of `follow` would make a server fork, and could leave another dump.
+      // A failed `follow` is not retried, because each retry would make a server fork, and could leave another dump.
       if (open?.request.command === 'follow') open.outcome.reject(error as Error);
       if (!open) this.describe({ state: 'starting', text: problem });
     }
@@ -166,7 +180,7 @@ export class Bridge {
   private measure({ status, infos }: ObservedSite): void {
     this.site = status;
     const head = infos[HEAD_ORDINAL];
-    // A site without a record is new, or has lost its volumes while the bridge kept running.
+    // A site without a stored role (version 0) is new, or has lost its volumes while the bridge kept running.
     if (status.record.role !== 'standby' || status.record.version === 0) this.lag = { pending: [] };
     else if (!head || errorCount(head) === 0) this.lag = withPosition(this.lag, status.position);
     else if (this.replication.phase === 'streaming') {
@@ -180,7 +194,8 @@ export class Bridge {
     if (step.do === 'refuse') open.outcome.reject(new Error(step.text));
     if (step.do !== 'save' || this.open !== open) return step;
     if (step.needsDump) open.report({ event: 'progress', message: await this.local.keepDump(observed) });
-    // The nonces are stale after a dump, but the version still shows whether the site has changed.
+    // After a dump, the agents' nonces are stale and must be read again. The version of the site's record is still the
+    // old one, so a change of the site in the meantime is detected.
     const { agents } = step.needsDump ? await this.local.observe() : observed;
     if (this.open !== open) return step;
     await this.save({ ...observed, agents }, step.record);

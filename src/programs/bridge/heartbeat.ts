@@ -1,10 +1,14 @@
-// The bridge of the active site writes a heartbeat into the data every second. Replication IDs do not survive a restart,
-// so only the heartbeats distinguish a site that has restarted from one that was restored from old files.
+// The bridge of the active site writes a heartbeat (a timestamp) into the data every second. Replication IDs do not
+// survive a restart, so only the heartbeats distinguish a site that has restarted from one that was restored from old
+// files.
 import { HEARTBEAT_HEADER, HEARTBEAT_LIBRARY, lastSecond, type SiteHeartbeat } from '../../contract/site.js';
 import { infoIn } from '../replication/query.js';
 import type { PolledConnection } from './polled-connection.js';
 
-/** Each failover or restart of the master begins a stream. A standby that has missed more of them waits for a person. */
+/**
+ * For how many replication IDs the last heartbeat is kept. Each failover or restart of the master creates a new ID. A
+ * standby that has missed more IDs than this waits for a user to decide.
+ */
 const MAX_STREAMS = 16;
 const STREAM_ID_LENGTH = 8;
 
@@ -13,7 +17,10 @@ export async function readHeartbeats(server: PolledConnection): Promise<SiteHear
   return [...library.matchAll(/^-- (\w+) (\d+)$/gm)].map(([, stream = '', second]) => [stream, Number(second)]);
 }
 
-/** All commands use one connection, so a master that restarts in between cannot get the heartbeats of newer data. */
+/**
+ * Adds the current time to the heartbeats in the master's data. All commands use one connection. Otherwise, if the
+ * master restarted in between with older data, it could be given the heartbeats of the data that it has lost.
+ */
 export async function writeHeartbeat(master: PolledConnection): Promise<void> {
   const stream = infoIn(await master.ask('INFO', 'replication'))
     .get('master_replid')

@@ -13,14 +13,14 @@ import { readHeartbeats, writeHeartbeat } from './heartbeat.js';
 import { PolledConnection } from './polled-connection.js';
 import { positionOf, recordOf, type SiteReplies, summarize } from './summary.js';
 
-/** A pod that is down delays each observation by this time. */
+/** The timeout for a reply from an agent or a server. A pod that is down delays each poll of the site by this long. */
 const REPLY_TIMEOUT_MS = 1000;
 const HEARTBEAT_INTERVAL_MS = 1000;
 const DUMP_POLL_MS = 100;
-/** A server runs one background save or rewrite at a time. */
+/** How long `BGSAVE` is retried. A server refuses it while another background save or AOF rewrite is running. */
 const DUMP_START_TIMEOUT_MS = 60_000;
 
-/** One observation of a site. */
+/** The result of polling a site once: the replies of its agents and servers, and the status derived from them. */
 export interface ObservedSite extends SiteReplies {
   readonly status: SiteStatus;
 }
@@ -29,7 +29,10 @@ export interface ObservedSite extends SiteReplies {
 export class LocalSite {
   readonly topology: ReceivingTopology;
   private readonly connections: readonly PolledConnection[];
-  /** A master that has paused its writes blocks the connection of a heartbeat, which must not delay an observation. */
+  /**
+   * Separate connections for writing heartbeats. A master that has paused its writes blocks such a connection, and that
+   * must not delay the polling.
+   */
   private readonly heartbeatConnections: readonly PolledConnection[];
   private master = -1;
   private nextHeartbeatAt = 0;
@@ -45,7 +48,10 @@ export class LocalSite {
     return this.options.servers[ordinal] as Endpoint;
   }
 
-  /** @throws Error - if no agent reports the phase */
+  /**
+   * Polls all agents and servers of this site.
+   * @throws Error - if no agent reports the topology's phase
+   */
   async observe(): Promise<ObservedSite> {
     const { connections, topology } = this;
     const orNothing = <T>(reply: Promise<T>) => within(REPLY_TIMEOUT_MS, reply).catch(() => undefined);
@@ -68,7 +74,10 @@ export class LocalSite {
     return { agents, infos, status };
   }
 
-  /** Writes a heartbeat if one is due, and if the last observation has found an active site with a master. */
+  /**
+   * Writes a heartbeat (a timestamp) into the master's data if one is due. Does nothing unless the last `observe()`
+   * found an active site with a master.
+   */
   async beat(): Promise<void> {
     const connection = this.heartbeatConnections[this.master];
     if (!connection || performance.now() < this.nextHeartbeatAt) return;
@@ -77,8 +86,8 @@ export class LocalSite {
   }
 
   /**
-   * Stores the next record at one agent, from which the others copy it. The agent refuses if the site has changed since
-   * it was observed.
+   * Stores the site's new role and term at one agent, from which the other agents copy them. The agent refuses if the
+   * site has changed since it was observed.
    */
   async save({ agents, infos, status }: ObservedSite, change: SiteChange): Promise<void> {
     const { version, role } = status.record;
@@ -121,7 +130,10 @@ function masterIn(infos: SiteReplies['infos']): number {
   return infos.findIndex((info) => info?.get('role') === 'master');
 }
 
-/** After a restart the offsets are lost, and the number of keys is the only hint. */
+/**
+ * Orders two servers by how much data they have. It compares their replication offsets, and then their numbers of keys,
+ * because a restart loses the offsets.
+ */
 function compareData(one: Info | undefined, other: Info | undefined): number {
   const offset = (info?: Info) => positionOf(info)?.offset ?? -1;
   const keys = (info?: Info) => (info ? totalKeys(info) : -1);

@@ -35,7 +35,7 @@ async function run(settings: BridgeSettings): Promise<void> {
       '/metrics': () => metricsReply(metricsOf(bridge.status)),
     },
   });
-  // Every change of a site is one order to an agent, so the bridge can exit at any time.
+  // Every change of a site is a single request to an agent, so the bridge can safely exit at any time.
   process.once('SIGTERM', () => process.exit(0));
   await bridge.run();
 }

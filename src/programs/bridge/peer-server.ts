@@ -8,13 +8,17 @@ import { type ReplicationPosition, SourceLink } from '../replication/source-link
 import { retry } from '../runtime/retry.js';
 import type { LocalSite } from './local-site.js';
 
-/** After a failover, the replica that can continue the stream gets this long to reconnect before a full sync is used. */
+/**
+ * How long to wait after a failover for a replica that can serve a partial resync to reconnect to its master. After
+ * that, the other site gets a full sync.
+ */
 const RESUME_TIMEOUT_MS = 5000;
 const RETRY_MS = 100;
 
 /**
- * The port that the other site connects to. It reports this site's status, and passes on the stream of a replica.
- * A master never sees the other site, so neither WAIT nor the Sentinels count it.
+ * The server to which the other site's bridge connects. It reports this site's status, and forwards the replication
+ * stream of one of this site's replicas. The master never sees the other site as a replica, so neither `WAIT` nor the
+ * Sentinels count it.
  */
 export class PeerServer {
   private feed?: { readonly server: FeedServer; readonly task: Task; readonly certificate: string };
@@ -42,7 +46,10 @@ export class PeerServer {
     this.session?.stop();
   }
 
-  /** There is one standby, so a new link replaces one that a network fault has left open. */
+  /**
+   * Accepts replication links from the other site. There is only one standby, so each new link closes the previous
+   * link, which a network fault may have left open.
+   */
   private async accept(server: FeedServer, { signal }: Task): Promise<void> {
     for (;;) {
       const link = await server.accept(signal);
@@ -74,8 +81,10 @@ export class PeerServer {
 }
 
 /**
- * Chooses a replica that is in sync, and prefers one that can continue at `requested`. It never chooses a master.
- * @param mayWait returns undefined instead of causing a full sync, if a replica may be able to continue soon
+ * Returns the ordinal of the replica that should serve the other site. It must be in sync, and is never a master. A
+ * replica that can serve a partial resync from `requested` is preferred.
+ * @param mayWait if true, and a replica may soon be able to serve the partial resync, the result is undefined instead
+ *   of a replica that needs a full sync
  */
 export function chooseReplica(
   infos: readonly (Info | undefined)[],

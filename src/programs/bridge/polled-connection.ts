@@ -12,7 +12,10 @@ export class PolledConnection {
     private readonly timeoutMs: number,
   ) {}
 
-  /** @throws Error - if there is no reply in time, or the reply is an error */
+  /**
+   * Sends a command, and returns its reply as text.
+   * @throws Error - if there is no reply in time, or the reply is an error
+   */
   async ask(...command: string[]): Promise<string> {
     if (!this.connection || this.connection.state === 'closed') {
       this.connection = Connection.open({ ...this.endpoint(), connectTimeoutMs: this.timeoutMs });

@@ -16,13 +16,14 @@ export interface ReplicationOptions {
   /** The address at which server 0 reaches this pod. */
   readonly host: string;
   readonly feed: FeedServerOptions;
-  /** The other site's bridge. It is called for each connection. */
+  /** Returns the endpoint of the other site's bridge. It is called for each connection. */
   peer(): Endpoint;
 }
 
 /**
- * Connects server 0 to the other site. Resolves once writes are flowing, which continues until the task stops.
- * @param peer the status from which it was decided that a full sync is safe
+ * Makes server 0 replicate from the other site, through this bridge. Resolves once writes are flowing. Replication
+ * continues until `task` stops.
+ * @param peer the other site's status at the time when the caller found a full sync to be safe
  * @param onFullSync called before a full sync starts
  */
 export async function replicate(
@@ -42,7 +43,7 @@ export async function replicate(
   const problem = `Server 0 does not connect to the bridge at ${host}:${feed.port}. Check the NetworkPolicies.`;
   const link = task.own(await withTimeout(feed.accept(task.signal), CONNECT_TIMEOUT_MS, problem));
   task.spawn(link.closed.then((reason) => Promise.reject(reason)));
-  // A failed command leaves the data wrong for good, so only a full sync may continue from there.
+  // If a replicated command has failed, the data stays wrong, so a full sync is requested instead of a partial resync.
   const hasErrors = errorCount(info) > 0;
   const source = task.own(await SourceLink.open(options.peer(), { from: hasErrors ? undefined : link.requested }));
   if (source.isFullSync) {

@@ -4,11 +4,14 @@ import type { ReceivingTopology } from '../replication/receiving-topology.js';
 import type { Logger } from '../runtime/log.js';
 import { type ReplicationOptions, replicate } from './replicate.js';
 
-/** A full sync makes a replica of the other site fork, so one that has failed is repeated slowly. */
+/**
+ * The first delay before a failed full sync is retried. Retries are slow, because each makes a replica of the other
+ * site fork.
+ */
 const FIRST_RETRY_MS = 1000;
 const MAX_RETRY_MS = 60_000;
 
-/** The standby's replication link, across its reconnections. */
+/** Manages the standby's replication link to the other site, and tracks its state from one attempt to the next. */
 export class Replication {
   phase: 'idle' | 'connecting' | 'full-sync' | 'streaming' = 'idle';
   /** Why the last attempt has ended. It is cleared when writes flow again. */
@@ -23,7 +26,7 @@ export class Replication {
     private readonly log: Logger<BridgeEvent>,
   ) {}
 
-  /** Starts an attempt in the background, unless one is running or it is too early. */
+  /** Starts replicating in the background, unless replication is already running or the retry delay has not passed. */
   ensure(peer: SiteStatus): void {
     if (this.task || performance.now() < this.retryAt) return;
     const task = new Task();
@@ -47,7 +50,10 @@ export class Replication {
     void task.ended.then((reason) => this.onEnded(reason));
   }
 
-  /** @param role a sentence about the site's role */
+  /**
+   * Returns the state of the replication for the bridge's status.
+   * @param role a sentence about the site's role
+   */
   describe(role: string): Pick<BridgeStatus, 'state' | 'text'> {
     if (this.phase === 'streaming') return { state: 'following', text: role };
     const progress = this.phase === 'full-sync' ? 'A full sync is running.' : (this.failure ?? 'It is connecting.');

@@ -12,7 +12,11 @@ export interface BridgeSettings {
   readonly bridge: BridgeOptions;
 }
 
-/** Passwords and certificates are read for each use, because they can be rotated. Throws a `SettingsError`. */
+/**
+ * Reads the bridge's settings from the environment. Passwords and certificates are read for each use, because they can
+ * be rotated.
+ * @throws SettingsError if a variable is missing or invalid
+ */
 export function readSettings(environment: Environment): BridgeSettings {
   return readEnvironment(environment, (read) => {
     const { host, topology, feed } = feederOptions(read);

@@ -19,6 +19,7 @@ export interface SiteReplies {
 }
 
 /**
+ * Combines the replies of a site's agents and servers into the site's status.
  * @param heartbeats the heartbeats in each server's data, by ordinal
  * @returns undefined unless an agent reports its phase and incarnation ID
  */
@@ -58,7 +59,10 @@ export function summarize(
   };
 }
 
-/** A topology gets its first record from its bridge. Until then its phase determines its role. */
+/**
+ * Returns the site's role and term as stored at an agent. Until the bridge has stored them, the role is `standby` if
+ * the topology is receiving data, and `active` otherwise.
+ */
 export function recordOf({ site, phase }: IncarnationStatus): SiteRecord {
   return site ?? { version: 0, role: phase === 'receiving' ? 'standby' : 'active', term: 0 };
 }
@@ -67,12 +71,18 @@ function isActive({ role }: SiteRecord): boolean {
   return role === 'active';
 }
 
-/** The Sentinels of a demoted site are restarting, which must not delay the promotion of the other site. */
+/**
+ * Whether a standby still waits for this pod's Sentinel. A demoted site does not wait, because the restart of its
+ * Sentinels must not delay the promotion of the other site.
+ */
 function needsSentinel({ role }: SiteRecord, { lacksSentinel = false }: IncarnationStatus): boolean {
   return role === 'standby' && lacksSentinel;
 }
 
-/** A replica that has restarted from its append-only file has data, but no position. */
+/**
+ * Returns a server's position in the replication stream, or undefined if it has none. For example, a replica that has
+ * restarted from its append-only file has data, but no position.
+ */
 export function positionOf(info: Info | undefined): SitePosition | undefined {
   if (info?.get('loading') !== '0') return undefined;
   const isMaster = info.get('role') === 'master';
@@ -85,7 +95,10 @@ export function positionOf(info: Info | undefined): SitePosition | undefined {
   };
 }
 
-/** Sorts the known positions by offset. Offsets of different streams cannot be compared, so the result is empty then. */
+/**
+ * Sorts the known positions by offset. Returns an empty list if their replication IDs differ, because the offsets
+ * cannot be compared then.
+ */
 function inOneStream(positions: readonly (SitePosition | undefined)[]): SitePosition[] {
   const known = positions.filter((position) => position !== undefined);
   const isOneStream = known.every(({ replicationId }) => replicationId === known[0]?.replicationId);

@@ -1,16 +1,22 @@
 import { includesPosition, type SitePosition } from '../../../contract/site.js';
 
-/** The other site had no write beyond `position` at the time `askedAt`. */
+/**
+ * One observation of the other site: at the time `askedAt` (ms since 1970), its replication stream had not gone beyond
+ * `position`.
+ */
 export interface LagSample {
   readonly askedAt: number;
   readonly position: SitePosition;
 }
 
-/** All times are from this site's clock, so the lag does not depend on the other site's clock. */
+/**
+ * The state from which the standby's lag is computed. All times are from this site's clock, so the lag does not depend
+ * on the other site's clock.
+ */
 export interface LagMemory {
-  /** This site has every write that was accepted before this time. */
+  /** This site has every write that was accepted before this time, in ms since 1970. */
   readonly syncedAt?: number;
-  /** The samples that this site has not reached yet, oldest first. */
+  /** The observed positions of the other site that this site has not replicated up to yet, oldest first. */
   readonly pending: readonly LagSample[];
 }
 
@@ -22,7 +28,7 @@ export function withSample({ syncedAt, pending }: LagMemory, sample: LagSample):
   return { syncedAt, pending: [...kept, sample] };
 }
 
-/** Advances `syncedAt` to the newest sample that the site has reached. */
+/** Advances `syncedAt` to the time of the newest sample that this site's `position` includes. */
 export function withPosition(memory: LagMemory, position: SitePosition | undefined): LagMemory {
   const reached = memory.pending.findLastIndex((sample) => includesPosition(position, sample.position));
   if (reached < 0) return memory;

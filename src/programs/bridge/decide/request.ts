@@ -1,7 +1,10 @@
 import { type SiteRequest, type SiteStatus, whyNotPromotable } from '../../../contract/site.js';
 import { fenced, following, outranks, riskOfFollowing, type SiteChange } from './routine.js';
 
-/** The next step of a person's request. After `save`, the request is decided again. */
+/**
+ * The next step of a user's command, such as `promote`. `save` stores a new role or term for the site, and
+ * `decideRequest` is then called again.
+ */
 export type RequestStep =
   | { readonly do: 'finish' | 'wait' | 'refuse'; readonly text: string }
   | { readonly do: 'save'; readonly text: string; readonly record: SiteChange; readonly needsDump?: boolean };
@@ -10,25 +13,27 @@ const UNREACHABLE = 'The other site cannot be reached.';
 const BOTH_ACTIVE = "The other site is still active too. Check with 'cdkrs status' that it gets fenced.";
 
 /**
- * Decides a person's request. A planned switch is `promote` on one site and `demote` on the other, in any order.
+ * Decides the next step of a user's command. To switch sites in a planned way, the user runs `promote` on one site and
+ * `demote` on the other, in any order.
  *
- * A site is only promoted without force while the other site is read-only in a higher term, and it takes that term. So the
- * other site cannot be promoted in turn before this one has been demoted, and two requests can never both succeed.
+ * A term is a counter that orders promotions. `demote` makes a site read-only and raises its term. `promote` waits
+ * until the other site is read-only and has the higher term, and then copies that term. The terms are then equal, so
+ * `promote` cannot also succeed on the other site until this site has been demoted.
  *
- * | request         | condition                                                      | result                           |
- * |-----------------|----------------------------------------------------------------|----------------------------------|
- * | `demote`        | active, and the standby is not ready                           | refused                          |
- * | `demote`        | active                                                         | `demoted`, in a new term         |
- * | `demote`        | read-only, in a term that is not higher than the other site's  | a new term                       |
- * | `promote`       | the other site is not read-only in a higher term               | waits                            |
- * | `promote`       | this site lacks writes                                         | waits                            |
- * | `promote`       |                                                                | `active`, in the other's term    |
- * | `force-promote` | this site is empty, and the other site is not                  | refused                          |
- * | `force-promote` |                                                                | `active`, in a new term          |
- * | `follow`        | the other site is not active, or is about to be fenced         | refused                          |
- * | `follow`        | active                                                         | `fenced`                         |
- * | `follow`        | read-only, and a server is missing for the dump                | waits                            |
- * | `follow`        | read-only                                                      | keeps a dump, then `standby`     |
+ * | request         | condition                                                      | result                         |
+ * |-----------------|----------------------------------------------------------------|--------------------------------|
+ * | `demote`        | active, and the standby is not ready                           | refused                        |
+ * | `demote`        | active                                                         | `demoted`, in a new term       |
+ * | `demote`        | read-only, in a term that is not higher than the other site's  | a new term                     |
+ * | `promote`       | the other site is not read-only in a higher term               | waits                          |
+ * | `promote`       | this site lacks writes                                         | waits                          |
+ * | `promote`       |                                                                | `active`, in the other's term  |
+ * | `force-promote` | this site is empty, and the other site is not                  | refused                        |
+ * | `force-promote` |                                                                | `active`, in a new term        |
+ * | `follow`        | the other site is not active, or is about to be fenced         | refused                        |
+ * | `follow`        | active                                                         | `fenced`                       |
+ * | `follow`        | read-only, and a server is missing for the dump                | waits                          |
+ * | `follow`        | read-only                                                      | keeps a dump, then `standby`   |
  *
  * @param now in ms since 1970
  */

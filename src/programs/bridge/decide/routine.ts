@@ -6,10 +6,10 @@ import {
   type SiteStatus,
 } from '../../../contract/site.js';
 
-/** The next version of a site's record. */
+/** The new role and term to store for a site. The version number is added when the change is saved. */
 export type SiteChange = Omit<SiteRecord, 'version'>;
 
-/** What a bridge does without a person's request. */
+/** The next action of a bridge when no user's command is running, and the state to report. */
 export interface RoutineStep {
   readonly state: BridgeState;
   readonly text: string;
@@ -18,8 +18,9 @@ export interface RoutineStep {
 }
 
 /**
- * A failover or a crash can lose the last 2 s of writes (`appendfsync everysec`), and heartbeats are up to 1.5 s apart.
- * The standby gives up such writes too.
+ * How many seconds of writes the active site may have lost before the standby refuses to replicate from it. A failover
+ * or a crash can lose the last 2 s (`appendfsync everysec`), and the heartbeats that measure the loss are up to 1.5 s
+ * apart. Up to this limit, the standby discards the lost writes too.
  */
 const MAX_LOST_SECONDS = 5;
 
@@ -27,7 +28,8 @@ const HOW_TO_DECIDE =
   "To replace this site's data, run 'cdkrs follow'. To make this site the active one, run 'cdkrs promote --force'.";
 
 /**
- * Decides from the status of both sites. It never promotes, and waits for a person if the other site has lost data.
+ * Decides the bridge's next automatic action from the status of both sites. It never promotes a site. If the other site
+ * has lost data, it waits for a user to decide.
  *
  * | this site | the other site                                            | result                          |
  * |-----------|-----------------------------------------------------------|---------------------------------|
@@ -74,7 +76,10 @@ function whileReadOnly(site: SiteStatus, peer: SiteStatus | undefined): RoutineS
   return isRecorded ? { ...step, action: 'replicate' } : { ...step, save: { ...following(site, peer), syncedAt } };
 }
 
-/** Returns why a full sync from the active site could delete data that only this site has. */
+/**
+ * Checks whether a full sync from the active site (`peer`) could delete data that only this site has. Returns the
+ * reason, or undefined if the sync is safe.
+ */
 export function riskOfFollowing(site: SiteStatus, peer: SiteStatus): string | undefined {
   const { role, follows, syncedAt } = site.record;
   if (site.isSettled && site.keys === 0) return undefined;
@@ -83,14 +88,17 @@ export function riskOfFollowing(site: SiteStatus, peer: SiteStatus): string | un
   if (role === 'demoted' && peer.record.isForced) return 'The other site was promoted without the last writes.';
   // The other site's status is older than this site's, so a standby that receives writes is often ahead of it.
   const isAhead = includesPosition(site.position, peer.position);
-  // After a person's `follow`, the record has no time of a sync, so any data is accepted.
+  // The user's command `follow` clears `syncedAt`, so that any data is accepted.
   const loss = isAhead || syncedAt === undefined ? undefined : describeRollback(site, peer);
   if (loss) return `${loss} It has ${peer.keys} keys, and this site has ${site.keys}.`;
   if (follows === peer.id) return undefined;
   return `The other site has lost its data, or is another topology. This site keeps its ${site.keys} keys.`;
 }
 
-/** Finds the last heartbeat that the data of both sites has. Returns undefined if this site's data ends soon after it. */
+/**
+ * Returns a message if the other site may have lost data that this site has. It compares the heartbeats, which are
+ * timestamps in the data of both sites. A loss of up to `MAX_LOST_SECONDS` is tolerated.
+ */
 function describeRollback(site: SiteStatus, peer: SiteStatus): string | undefined {
   const ofPeer = new Map(peer.heartbeats);
   const shared = Math.max(0, ...site.heartbeats.map(([stream, second]) => Math.min(second, ofPeer.get(stream) ?? 0)));
@@ -99,18 +107,21 @@ function describeRollback(site: SiteStatus, peer: SiteStatus): string | undefine
   return lost > MAX_LOST_SECONDS ? `The other site lacks the last ${lost} s of this site's data.` : undefined;
 }
 
-/** Whether `other` must stop accepting writes for `site`. If the terms are equal, both bridges choose the same site by its ID. */
+/**
+ * Whether `site` takes precedence over `other` if both accept writes. The higher term wins. With equal terms the higher
+ * ID wins, so both bridges choose the same site. Always false for sites that have never replicated from each other.
+ */
 export function outranks(site: SiteStatus, other: SiteStatus): boolean {
   if (site.record.pair !== other.record.pair) return false;
   return site.record.term === other.record.term ? site.id > other.id : site.record.term > other.record.term;
 }
 
-/** The record of a site that replicates from `peer`. */
+/** Returns the role and term to store when this site becomes the standby of `peer`. */
 export function following({ record }: SiteStatus, peer: SiteStatus): SiteChange {
   return { role: 'standby', term: Math.max(record.term, peer.record.term), pair: peer.record.pair, follows: peer.id };
 }
 
-/** The record of a site that stops accepting writes, and keeps its data. */
+/** Returns the role and term to store when this site is fenced: it stops accepting writes, but keeps its data. */
 export function fenced({ record }: SiteStatus, peer: SiteStatus): SiteChange {
   return { role: 'fenced', term: Math.max(record.term, peer.record.term), pair: record.pair };
 }
