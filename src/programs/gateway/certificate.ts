@@ -7,7 +7,7 @@ import { TLS_FILES } from '../agent/tls/certificate.js';
 export type CertificateFiles = Readonly<Record<keyof typeof TLS_FILES, string>>;
 
 /**
- * Returns a function that reads the certificate that the agent has validated and put in force. The function returns the
+ * Returns a function that reads the pod's current certificate, which the agent has validated. The function returns the
  * same object until the certificate is renewed, and throws if the agent has not yet provided one.
  */
 export function certificateReader(runDir: string): () => CertificateFiles {

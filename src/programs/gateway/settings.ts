@@ -7,10 +7,10 @@ export interface GatewaySettings {
   /** The address at which the pod's own server and Sentinel are reached. */
   readonly local: string;
   readonly runDir: string;
-  /** Whether the topology has the `durable` profile. */
+  /** Whether the gateway holds replies until replicas have confirmed them, which it does in the `durable` profile. */
   readonly holdsReplies: boolean;
   readonly tls?: { readonly clients: 'none' | 'optional' | 'required'; readonly transition?: 'accept' | 'prefer' };
-  /** Undefined in a pod without a Sentinel. */
+  /** The settings of the proxy in front of the pod's Sentinel. Undefined in a pod without a Sentinel. */
   readonly front?: FrontSettings;
 }
 
@@ -18,12 +18,15 @@ export interface FrontSettings {
   /** The port of the Sentinel process itself. */
   readonly sentinelPort: number;
   readonly maxConnections: number;
-  /** The names of the members' Services, by ordinal. */
+  /** The hostnames of the Services of all servers and Sentinels, by ordinal. */
   readonly members: MemberAddresses;
   readonly external?: { readonly host: string; readonly firstPort: number; readonly maxConnections: number };
 }
 
-/** @throws SettingsError if a variable is missing or invalid */
+/**
+ * Reads the gateway's settings from the environment.
+ * @throws SettingsError if a variable is missing or invalid
+ */
 export function readSettings(environment: Environment): GatewaySettings {
   return readEnvironment(environment, (read) => {
     const bind = read.text('BIND');

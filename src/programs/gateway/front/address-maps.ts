@@ -5,7 +5,10 @@ import type { AddressMapper } from './addresses.js';
 
 const RELAY_PORTS = { master: RELAY_MASTER_PORT, replica: RELAY_READ_PORT, sentinel: SENTINEL_PORT } as const;
 
-/** Routes in-cluster clients of a `durable` topology to the gateway. It applies to every host, so it cannot miss one. */
+/**
+ * Replaces the port in an address that Sentinel reports with the gateway's port, for in-cluster clients of a `durable`
+ * topology. It applies to every host, so that no server can be missed.
+ */
 export const toRelay: AddressMapper = ({ host }, role) => ({ host, port: RELAY_PORTS[role] });
 
 export interface ExternalEndpoint {
@@ -16,9 +19,10 @@ export interface ExternalEndpoint {
 }
 
 /**
- * Maps each member to its port on the external host. Other instances, such as a backup's replication link, keep their
- * address.
- * @param members The names and the IP addresses of the members. Sentinel reports names with TLS, and addresses without.
+ * Returns a function that maps each server and Sentinel of the topology to its port on the external host. Other
+ * instances, such as a backup's replication link, keep their address.
+ * @param members The hostnames and the IP addresses of the servers and Sentinels. Sentinel reports hostnames if TLS is
+ *   on, and IP addresses otherwise.
  */
 export function toExternal(external: ExternalEndpoint, members: readonly MemberAddresses[]): AddressMapper {
   return (address, role) => {

@@ -15,8 +15,8 @@ const PORT = /^\d{1,5}$/;
 const INFO_ADDRESS = /^((?:master|primary)\d+:name=[^,\n]*,status=\w+,address=)([^,\n]+):(\d+)(?=,)/gm;
 
 /**
- * Replaces the addresses in one Sentinel reply or event. The reply's shape identifies the command, so requests are never
- * parsed.
+ * Replaces the addresses in one Sentinel reply or event. The reply's shape identifies the command, so requests are
+ * never parsed.
  *
  * @param strings The reply's bulk strings in order, with nested arrays and maps flattened.
  * @returns The same number of strings.
@@ -55,8 +55,8 @@ function rewriteInstances(fields: string[], map: AddressMapper): void {
 }
 
 /**
- * Most events start with `<type> <name> <host> <port>`, followed by `@ <name> <host> <port>` of the master unless the
- * instance is the master.
+ * Replaces the addresses in a Sentinel event. Most events start with `<type> <name> <host> <port>`. If that instance is
+ * not the master, the master's `@ <name> <host> <port>` follows.
  * @see https://redis.io/docs/latest/operate/oss_and_stack/management/sentinel/#pubsub-messages
  */
 function rewriteEvent(channel: string | undefined, event: string, map: AddressMapper): string {
@@ -79,7 +79,10 @@ function roleOf(flags: readonly string[]): InstanceRole | undefined {
   return flags.includes('sentinel') ? 'sentinel' : undefined;
 }
 
-/** Returns the new address, or undefined if the two items are not a host and a port. */
+/**
+ * Replaces the host and the port at the given indexes of `items` in place. Returns the new address, or undefined if the
+ * two items are not a host and a port.
+ */
 function replaceAddress(items: string[], hostAt: number, portAt: number, role: InstanceRole, map: AddressMapper) {
   const [host = '', port = ''] = [items[hostAt], items[portAt]];
   if (host.length > MAX_HOST_LENGTH || !HOST.test(host) || !PORT.test(port)) return undefined;

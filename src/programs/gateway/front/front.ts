@@ -8,27 +8,42 @@ import { TlsTerminator, type TlsTerminatorOptions } from './tls-terminator.js';
 
 export interface FrontOptions {
   readonly port: number;
-  /** @default - all addresses */
+  /**
+   * The address to listen on.
+   * @default - all addresses
+   */
   readonly host?: string;
   /** The Sentinel in this pod. */
   readonly sentinel: Address;
-  /** Called once for each connection. If it throws, the connection is closed. */
+  /**
+   * Returns the function that rewrites the addresses for a new connection. If `addressMap` throws, the connection is
+   * closed.
+   */
   readonly addressMap: () => AddressMapper;
-  /** Further connections are closed at once. */
+  /** The maximum number of client connections. Further connections are closed at once. */
   readonly maxConnections: number;
-  /** @default - plain text only */
+  /**
+   * The TLS settings for client connections.
+   * @default - plain text only
+   */
   readonly tls?: TlsTerminatorOptions & { readonly acceptsPlainText: boolean };
   /** A connection that sends nothing, or does not finish its handshake, is closed after this time. @default 10000 */
   readonly greetingTimeoutMs?: number;
 }
 
-/** Why the front closed a connection. */
+/** Why the proxy in front of Sentinel closed a client's connection. */
 export type DropReason = 'connection-limit' | 'buffer-limit' | 'error';
 
 const GREETING_TIMEOUT_MS = 10_000;
-/** The same as Sentinel's `tcp-keepalive`, which now only covers the connection inside the pod. */
+/**
+ * The TCP keepalive time for client connections. It equals Sentinel's `tcp-keepalive`, which only covers the connection
+ * from this proxy to Sentinel.
+ */
 const KEEP_ALIVE_MS = 300_000;
-/** The limit for all connections together. The largest reply, `CLIENT LIST` with 10,000 clients, has about 3 MiB. */
+/**
+ * The limit for the buffers of all connections together. The largest reply, `CLIENT LIST` with 10,000 clients, has
+ * about 3 MiB.
+ */
 const MAX_BUFFERED_BYTES = 8 * 1024 * 1024;
 /** The first byte of a TLS handshake. No Redis command starts with it. */
 const TLS_HANDSHAKE = 0x16;
@@ -43,10 +58,10 @@ interface Session {
 
 /**
  * A proxy for one Sentinel that rewrites the addresses in its replies and events. Requests pass unchanged, so Sentinel
- * still authenticates each client, and the front needs no password.
+ * still authenticates each client, and the proxy needs no password.
  *
- * Sentinel's traffic is so small that the kernel's buffers only fill if a peer stops reading. The front therefore applies
- * no backpressure. When its memory limit is reached, it closes the connections with the largest buffers.
+ * Sentinel's traffic is so small that the kernel's buffers only fill if a peer stops reading. The proxy therefore
+ * applies no backpressure. When its memory limit is reached, it closes the connections with the largest buffers.
  */
 export class Front {
   readonly dropped: Record<DropReason, number> = { 'connection-limit': 0, 'buffer-limit': 0, error: 0 };
@@ -71,7 +86,7 @@ export class Front {
     return this.sessions.size;
   }
 
-  /** Rejects if the port cannot be opened. */
+  /** Starts listening. Rejects if the port cannot be opened. */
   async listen(): Promise<void> {
     const { port, host } = this.options;
     await once(this.server.listen({ port, host }), 'listening');
@@ -88,7 +103,10 @@ export class Front {
     return this.options.greetingTimeoutMs ?? GREETING_TIMEOUT_MS;
   }
 
-  /** Waits for the first byte, so that port scans and load balancers' health checks do not reach Sentinel. */
+  /**
+   * Handles a new client. It connects to Sentinel only after the client's first byte, so that port scans and load
+   * balancers' health checks do not reach Sentinel.
+   */
   private accept(client: Socket): void {
     const timer = setTimeout(() => client.destroy(), this.greetingTimeoutMs);
     client.on('error', () => client.destroy()).once('close', () => clearTimeout(timer));

@@ -6,10 +6,16 @@ import type { GatewaySettings } from '../settings.js';
 import { toExternal, toRelay } from './address-maps.js';
 import { Front } from './front.js';
 
-/** The fronts of a pod, by the clients that they serve. */
+/**
+ * The proxies in front of a pod's Sentinel: one for in-cluster clients, and one for external clients. Either may be
+ * absent.
+ */
 export type Fronts = ReadonlyMap<'internal' | 'external', Front>;
 
-/** Starts a front for in-cluster clients in the `durable` profile, and one for external clients with `access.external`. */
+/**
+ * Starts the proxies in front of the pod's Sentinel. The `durable` profile needs one for in-cluster clients, and
+ * `access.external` needs one for external clients.
+ */
 export async function startFronts(settings: GatewaySettings): Promise<Fronts> {
   const { front, bind: host, local, runDir, holdsReplies } = settings;
   const fronts = new Map<'internal' | 'external', Front>();

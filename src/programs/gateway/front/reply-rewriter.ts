@@ -3,10 +3,10 @@ import { ProtocolError } from '../../../redis/parser.js';
 /** The types that are followed by a payload: bulk string, verbatim string and bulk error. */
 const BULK_TYPES = '$=!';
 const SCALAR_TYPES = '+-:_,#(';
-/** The number of values per announced element. Sentinel sends no attributes. */
+/** The RESP aggregate types, each with the number of values per element (2 for a map). Sentinel sends no attributes. */
 const AGGREGATE_TYPES: Readonly<Record<string, number>> = { '*': 1, '~': 1, '>': 1, '%': 2 };
 const LENGTH = /^(-1|\d{1,9})$/;
-/** A verbatim string starts with its format, such as `txt:`. */
+/** The length of the format prefix of a verbatim string, such as `txt:`. */
 const FORMAT_LENGTH = 4;
 
 /** The position of a bulk string in the input, including its header and its final CRLF. */
@@ -23,13 +23,13 @@ interface BulkString {
  * this, because it does not preserve types. All text is latin1, which maps each byte to one character.
  */
 export class ReplyRewriter {
-  /** The input from the start of the current reply. */
+  /** The buffered input, starting at the first byte of the current reply. */
   private input = '';
   private position = 0;
   private missingValues = 1;
   private strings: BulkString[] = [];
 
-  /** @param rewrite Receives the bulk strings of one complete reply, and returns as many. */
+  /** @param rewrite Receives the bulk strings of one complete reply, and returns the same number of strings. */
   constructor(private readonly rewrite: (strings: readonly string[]) => readonly string[]) {}
 
   /** The size of the incomplete reply. The caller must limit it. */
@@ -38,7 +38,7 @@ export class ReplyRewriter {
   }
 
   /**
-   * Returns the replies that this chunk completes.
+   * Adds a chunk of input, and returns the rewritten text of all replies that are now complete.
    * @throws ProtocolError if the input is not RESP
    */
   push(chunk: string): string {

@@ -20,7 +20,10 @@ export class TlsTerminator {
     private readonly onSecure: (client: Socket, sentinelTls: TlsConnectOptions) => void,
   ) {}
 
-  /** @throws Error if the agent has not yet provided a certificate */
+  /**
+   * Starts the TLS handshake with a client.
+   * @throws Error if the agent has not yet provided a certificate
+   */
   accept(client: Socket): void {
     const certificate = this.options.certificate();
     // A new server has new session ticket keys, so a client of a removed CA cannot resume its session.

@@ -12,13 +12,19 @@ import { confirmingPeers } from './confirming-peers.js';
 
 /** The timeout of one `WAIT`, after which the acknowledgements are counted again. */
 const WAIT_MS = 50;
-/** The server's `timeout` setting would close an idle confirmer, and with it the sessions of all blocked clients. */
+/**
+ * How often a command is sent to keep the relay's own connection to the server open. Otherwise the server's `timeout`
+ * setting would close it when idle, and the relay would then disconnect all blocked clients.
+ */
 const KEEP_ALIVE_INTERVAL_MS = 1000;
 
-/** Proof that all replies received before the confirmation began may be sent. */
+/** The result of `Confirmer.confirm()`. The relay may now send all replies that it received before that call. */
 export interface Confirmation {
   readonly role: ServerInfo['role'];
-  /** Changes with the server's role and replication ID. A reply from another term may describe discarded data. */
+  /**
+   * The server's role and replication ID as one string. A reply that was received under another value may describe data
+   * that has since been discarded.
+   */
   readonly term: string;
 }
 
@@ -32,8 +38,8 @@ export class NotConfirmed extends Error {
 }
 
 /**
- * The relay's own connection to the server in its pod. It never reconnects, so all its confirmations come from one
- * server process.
+ * Checks that the server's replies are safe to send to clients, over the relay's own connection to the server in its
+ * pod. It never reconnects, so all its results come from one server process.
  */
 export class Confirmer {
   private readonly connection: Connection;
@@ -62,8 +68,8 @@ export class Confirmer {
   }
 
   /**
-   * On a master, waits until enough peers have everything that it has done so far. On a replica, checks that it is
-   * connected to its master.
+   * On a master, waits until enough of the topology's replicas have acknowledged all writes so far. On a replica,
+   * checks that it is connected to its master.
    * @throws NotConfirmed if that is impossible. There is no timeout: `close()` aborts the wait.
    */
   async confirm(): Promise<Confirmation> {
@@ -80,8 +86,9 @@ export class Confirmer {
     const { connection } = this;
     const { peers, required } = this.access;
     const start = connection.send(['ROLE']);
-    // WAIT only waits for what its own connection has replicated. SPUBLISH is replicated and changes no data.
-    // Unlike PUBLISH, it does not reach `PSUBSCRIBE *`, whose message would need another confirmation, and so on forever.
+    // WAIT only waits for what its own connection has replicated, so send SPUBLISH, which is replicated and changes no
+    // data. PUBLISH would reach clients that run `PSUBSCRIBE *`. Each such message would need another confirmation, and
+    // so on forever.
     const published = connection.send(['SPUBLISH', CONFIRM_CHANNEL, '']);
     for (let awaited = required; ; ) {
       const waited = connection.send(['WAIT', String(awaited), String(WAIT_MS)]);
@@ -117,7 +124,10 @@ function replyOf(outcome: Outcome): Reply {
   throw new NotConfirmed('server-unavailable', describe(outcome));
 }
 
-/** The server is in the same pod, so its certificate is not verified. Clients verify it through the relay. */
+/**
+ * Returns the TLS options for connecting to the server in this pod. The relay does not verify the server's certificate.
+ * Clients verify it themselves, because their TLS connections pass through the relay.
+ */
 function loopbackTls(dir: string): TlsConnectOptions {
   const [cert, key] = ['tls.crt', 'tls.key'].map((file) => readFileSync(join(dir, file)));
   return { cert, key, rejectUnauthorized: false };

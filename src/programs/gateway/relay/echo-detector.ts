@@ -4,15 +4,20 @@ import { LIMITS } from '../../../redis/parser.js';
 import type { Session } from './session.js';
 
 const MIN_INTERVAL_MS = 1000;
-/** `CLIENT LIST` blocks the server for microseconds per client, so this keeps its cost far below 1% of the server's time. */
+/**
+ * The time between two `CLIENT LIST` commands, per client connection. The command blocks the server for microseconds
+ * per client, so it takes far less than 1% of the server's time.
+ */
 const INTERVAL_PER_SESSION_MS = 10;
-/** Enough for 10,000 clients, whose lines have about 500 bytes. */
+/** The size limit for the reply to `CLIENT LIST`. It is enough for 10,000 clients at about 500 bytes each. */
 const LIST_LIMITS = { ...LIMITS, replyBytes: 8 * 1024 * 1024 };
 
 /**
- * Finds the sessions of monitors and replicas. They receive the relay's own commands, so each confirmation would cause
- * the next one. The relay cannot read encrypted requests, so it asks the server. It uses a separate connection, because an
- * oversized reply must not close the confirmer's.
+ * Finds the relay's clients that are replicas or run `MONITOR`. The server echoes the relay's own commands to such
+ * clients. Each echo is a reply that needs confirming, which would cause more commands and more echoes.
+ *
+ * The relay cannot read encrypted requests, so this class asks the server with `CLIENT LIST`. It uses a separate
+ * connection, because an oversized reply must not close the connection of `Confirmer`.
  */
 export class EchoDetector {
   private dueAt = 0;
@@ -22,7 +27,9 @@ export class EchoDetector {
     private readonly endpoint: () => Endpoint,
   ) {}
 
-  /** Updates `isEchoing` of all sessions in the background, unless that was done recently. A failure changes nothing. */
+  /**
+   * Updates `isEchoing` of all sessions in the background, unless that was done recently. A failure changes nothing.
+   */
   check(): void {
     const now = performance.now();
     if (now < this.dueAt) return;

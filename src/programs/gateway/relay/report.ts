@@ -4,7 +4,10 @@ import { counter, Histogram, type MetricFamily } from '../../runtime/metrics.js'
 
 const LOG_INTERVAL_MS = 1000;
 
-/** Counts and logs the relay's confirmations and failures. */
+/**
+ * Collects the relay's metrics: how long replies were held, and how many client connections were closed. Also logs why
+ * they were closed.
+ */
 export class RelayReport {
   private readonly latency = new Histogram([0.00025, 0.0005, 0.001, 0.0025, 0.005, 0.01, 0.025, 0.1, 0.5, 2.5]);
   private readonly closedCounts = new Map<CloseReason, number>();

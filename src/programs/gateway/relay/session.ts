@@ -4,7 +4,10 @@ import { connect, type Socket, type TcpNetConnectOpts } from 'node:net';
 const SESSION_BYTES = 1024 * 1024;
 /** The time that a client has to read its last replies after its connection was closed. */
 const LINGER_MS = 10_000;
-/** An echoing session asks for a confirmation only after this time, unless it buffers `ECHO_BYTES`, as in a full sync. */
+/**
+ * How long output for a replica or a `MONITOR` client is collected before the relay starts to confirm it. There is no
+ * delay once `ECHO_BYTES` are buffered, as in a full sync.
+ */
 const ECHO_DELAY_MS = 100;
 const ECHO_BYTES = 16 * 1024;
 
@@ -12,9 +15,9 @@ const ECHO_BYTES = 16 * 1024;
 const READ_BUFFER = Buffer.allocUnsafe(64 * 1024);
 
 export interface SessionOwner {
-  /** Called when the session holds a reply that needs a confirmation. */
+  /** Called when the session holds a reply that must be confirmed before it is sent to the client. */
   holds(session: Session): void;
-  /** Called with each change of `Session.bufferedBytes`. */
+  /** Called whenever `Session.bufferedBytes` changes, with the difference in bytes. */
   buffered(bytes: number): void;
   /** Whether all sessions together buffer so much that each should stop reading. */
   isFull(): boolean;
@@ -22,18 +25,28 @@ export interface SessionOwner {
 }
 
 /**
- * One client's connection and its connection to the server. Requests pass at once, and replies are held until they are
- * released. Nothing is parsed or decrypted, so every protocol feature and TLS work unchanged.
+ * One client's connection to the relay, paired with a connection to the server. Requests are forwarded at once, and
+ * replies are held until `release()` is called. Nothing is parsed or decrypted, so every protocol feature and TLS work
+ * unchanged.
  */
 export class Session {
-  /** The bytes that are held, or are released but not yet written to the client's socket. */
+  /**
+   * The size of the replies that are still held, plus those that are released but not yet written to the client's
+   * socket.
+   */
   bufferedBytes = 0;
-  /** Whether the client is a monitor or a replica, which receives the commands of each confirmation. */
+  /**
+   * Whether the client is a replica or runs `MONITOR`. The server then echoes to it the commands that the relay sends
+   * to confirm replies.
+   */
   isEchoing = false;
   private readonly server: Socket;
   private echoTimer?: NodeJS.Timeout;
   private held: Buffer[] = [];
-  /** The number of chunks at the start of `held` that the running confirmation covers. */
+  /**
+   * The number of chunks at the start of `held` that arrived before the current confirmation began. `release()` sends
+   * only these.
+   */
   private covered = 0;
   private serverEnded = false;
   private isThrottled = false;
@@ -56,22 +69,25 @@ export class Session {
     client.resume();
   }
 
-  /** The address under which the server lists this client. */
+  /** The address of this session in the server's `CLIENT LIST`. */
   get source(): string {
     return `${this.server.localAddress}:${this.server.localPort}`;
   }
 
-  /** Whether replies wait for a confirmation. */
+  /** Whether any replies are held back until they are confirmed. */
   get isHolding(): boolean {
     return this.held.length > 0;
   }
 
-  /** Marks the replies held so far as covered by the confirmation that is about to begin. */
+  /**
+   * Marks the replies that are held now as the ones that the next `release()` sends. Call this just before a
+   * confirmation begins.
+   */
   cover(): void {
     this.covered = this.held.length;
   }
 
-  /** Sends the covered replies to the client. */
+  /** Sends the replies that `cover()` has marked to the client. */
   release(): void {
     if (this.isClosed) return;
     const chunks = this.held.splice(0, this.covered);
@@ -91,7 +107,10 @@ export class Session {
     else if (!this.server.writableNeedDrain) this.client.resume();
   }
 
-  /** Discards the held replies, and closes the connection after the released ones. Returns false if it was closed. */
+  /**
+   * Discards the held replies, and closes the connection once the released replies have been sent. Returns false if the
+   * session was already closed.
+   */
   close(): boolean {
     if (this.isClosed) return false;
     this.isClosed = true;
@@ -114,7 +133,7 @@ export class Session {
     this.owner.ended(this);
   }
 
-  /** Returns whether to read on. */
+  /** Holds the bytes that were just read from the server. Returns false if reading must pause. */
   private hold(length: number): boolean {
     this.held.push(Buffer.from(READ_BUFFER.subarray(0, length)));
     this.requestConfirmation(this.bufferedBytes + length);

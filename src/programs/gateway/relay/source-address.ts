@@ -1,8 +1,9 @@
 import { RELAY_SOURCE_PREFIX } from '../../../contract/relay.js';
 
 /**
- * A socket that is bound to a source address cannot reuse a port in TIME_WAIT, so one address would run out of ports at
- * 470 connections per second. The address changes rarely, because Sentinels keep every address of a replica.
+ * How many connections the relay opens from one source address before it uses the next. A bound socket cannot reuse a
+ * port in TIME_WAIT, so a single address would run out of ports at 470 connections per second. The address should not
+ * change more often, because Sentinels remember every address of a replica.
  */
 const CONNECTIONS_PER_ADDRESS = 5000;
 const ADDRESSES = 128;

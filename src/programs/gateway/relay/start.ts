@@ -8,9 +8,12 @@ import { gauge, type MetricFamily } from '../../runtime/metrics.js';
 import { Relay, type RelayPort } from './relay.js';
 import { RelayReport } from './report.js';
 
-/** The server's own keepalive only reaches the relay, so the relay detects dead clients. */
+/**
+ * The TCP keepalive time for client connections. The relay must detect dead clients itself, because the server's
+ * keepalive only reaches the relay.
+ */
 const KEEP_ALIVE_MS = 60_000;
-/** The limit for each port. It is the servers' default `maxclients`. */
+/** The maximum number of client connections on each port. It is the servers' default `maxclients`. */
 const MAX_CONNECTIONS = 10_000;
 
 export interface RelaySettings {
@@ -18,19 +21,25 @@ export interface RelaySettings {
   /** The address to listen on. @default - all addresses */
   readonly host?: string;
   readonly ports: Readonly<Record<RelayPort, number>>;
-  /** The path of the file in which the agent keeps the `RelayAccess`. */
+  /**
+   * The path of the file in which the agent writes the relay's credentials and the list of replicas, as a
+   * `RelayAccess`.
+   */
   readonly accessFile: string;
 }
 
 export interface RunningRelay {
-  /** The secret with which other pods can request a drain. */
+  /**
+   * The secret with which other pods can ask the relay to drain, that is, to deliver its held replies before a
+   * switchover.
+   */
   readonly drainToken: string;
   drain(): Promise<void>;
   metrics(): MetricFamily[];
   close(): void;
 }
 
-/** Starts the relay. It closes every new connection until the server is up and the agent has written the access file. */
+/** Starts the relay. It closes every new connection until the server is up and the agent has written `accessFile`. */
 export async function startRelay(settings: RelaySettings, log: Logger<RelayEvent>): Promise<RunningRelay> {
   const { server, host, ports, accessFile } = settings;
   const report = new RelayReport(log);
