@@ -4,21 +4,27 @@ import type { Roles } from './roles.js';
 import type { SyncSession } from './sync/session.js';
 import { Task } from './task.js';
 
-/** One try at keeping the follower in sync. It lasts until something fails or a cutover changes the roles. */
+/**
+ * One attempt to keep the copy in sync with the side that accepts writes. It lasts until something fails, or until a
+ * cutover swaps the roles of the two sides.
+ */
 export class Attempt {
   readonly task = new Task();
-  /** Known once the agents have replied and the writer is open. */
+  /**
+   * Which side accepts writes, and which holds the copy. Undefined until the agents have replied and the writing side
+   * is known to be writable.
+   */
   roles?: Roles;
-  /** Set while the copy is complete and in sync. */
+  /** The running sync. It is only set while the copy is complete and in sync. */
   session?: SyncSession;
   isCopying = false;
-  /** The number of keys on the follower, and its lag in bytes, at the last measurement. */
+  /** The number of keys in the copy, and the copy's lag in bytes, at the last `measure()`. */
   measured = { keys: 0, behind: 0 };
   private readonly copying = deferred<void>();
   /** Resolves when a full sync starts. */
   readonly copyStarted = this.copying.promise;
 
-  /** @param isDiscarded a person has ordered that the follower's data be replaced */
+  /** @param isDiscarded whether a user has asked to delete the copy and start again */
   constructor(readonly isDiscarded: boolean) {}
 
   onCopying(): void {
@@ -26,7 +32,7 @@ export class Attempt {
     this.copying.resolve();
   }
 
-  /** Updates the figures that the status shows. */
+  /** Updates `measured`, the key count and the lag that the status shows. */
   async measure(): Promise<void> {
     const { roles, session } = this;
     if (!roles || !(session || this.isCopying)) return;

@@ -27,7 +27,10 @@ export class ByteClient {
     this.pipe = new Pipe(endpoint, (reason) => this.close(reason), { onMessage });
   }
 
-  /** Returns the reply, whose strings are `Bytes`. Throws an `ServerError`, or the reason why the connection has closed. */
+  /**
+   * Sends a command and returns the reply, whose strings are `Bytes`. Throws a `ServerError` for an error reply, or the
+   * reason why the connection has closed.
+   */
   ask<T extends Reply = Reply>(...command: Argument[]): Promise<T> {
     return this.send(command) as Promise<T>;
   }
@@ -46,13 +49,16 @@ export class ByteClient {
     });
   }
 
-  /** Returns the reply to each command, which may be an error. Returns null if a watched key has changed. */
+  /**
+   * Runs the commands in a transaction, and returns the reply to each, including error replies. Returns null if a
+   * watched key has changed.
+   */
   async tryTransaction(commands: readonly (readonly Argument[])[]): Promise<readonly Reply[] | null> {
     const replies = await Promise.all([['MULTI'], ...commands, ['EXEC']].map((command) => this.send(command)));
     return replies.at(-1) as readonly Reply[] | null;
   }
 
-  /** Returns the reply to each command. Throws if any of them fails. */
+  /** Runs the commands in a transaction, and returns the reply to each. Throws if any command fails. */
   async transaction(commands: readonly (readonly Argument[])[]): Promise<readonly Reply[]> {
     const replies = (await this.tryTransaction(commands)) ?? [];
     const error = errorIn(replies);
@@ -74,7 +80,7 @@ export class ByteClient {
     await this.ask('SELECT', String(database));
   }
 
-  /** Yields the keys of a database in pages, without the marker. A key can appear twice. */
+  /** Yields the keys of a database in pages, except for the mover's own checkpoint key. A key can appear twice. */
   async *scan(database: number): AsyncGenerator<Bytes[]> {
     let cursor = '0';
     do {

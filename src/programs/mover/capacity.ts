@@ -5,8 +5,9 @@ import { keyCounts, query, queryInfo } from '../replication/query.js';
 import type { Roles } from './roles.js';
 
 /**
- * Throws if the follower cannot hold the writer's data. The message includes the fix.
- * @param writer the writer's INFO
+ * Throws if the server that receives the copy has too little memory or too few databases for the data. The message
+ * includes the fix.
+ * @param writer the `INFO` of the side that accepts writes
  */
 export async function assertCapacity(roles: Roles, writer: Info, follower: Endpoint): Promise<void> {
   const needs = { usedMemory: dataMemory(writer), databases: Math.max(0, ...keyCounts(writer).keys()) + 1 };
@@ -24,7 +25,10 @@ export function assertNotCluster(name: string, info: Info): void {
   );
 }
 
-/** An external Redis may refuse CONFIG, and is not configured by the topology file. */
+/**
+ * Returns the reasons why an external Redis cannot hold the data. Unlike `checkCapacity`, it does not use `CONFIG`,
+ * which the server may refuse, and its fixes do not refer to the topology file.
+ */
 async function externalProblems(name: string, needs: { usedMemory: number; databases: number }, server: Endpoint) {
   const { usedMemory, databases } = needs;
   const info = await queryInfo(server);

@@ -5,7 +5,7 @@ import { USER_PREFIX } from './fence.js';
 import { nullIfUnavailable } from './refusal.js';
 import type { ServerConnection, Side } from './side.js';
 
-/** How long a switched Service may still route new connections to the old writer. */
+/** How long after a cutover a Service may still route new connections to the side that used to accept writes. */
 const SERVICE_DELAY_MS = 3000;
 const DISCONNECT_INTERVAL_MS = 150;
 
@@ -41,8 +41,8 @@ export async function disconnectClients(side: Side): Promise<void> {
 }
 
 /**
- * For a few seconds after a cutover, disconnects clients that still write to the old writer or query its Sentinels.
- * Most client libraries would otherwise keep such a connection forever. Readers stay connected.
+ * For a few seconds after a cutover, disconnects clients that still write to `side` or query its Sentinels. Most client
+ * libraries would otherwise keep such a connection forever. Readers stay connected.
  * @param signal aborted when another cutover starts
  */
 export async function disconnectWriters(side: Side, signal: AbortSignal): Promise<void> {
@@ -68,7 +68,10 @@ function queriesMaster(client: Client): boolean {
   return (client.get('flags') ?? '').includes('P') || MASTER_QUERY.test(client.get('cmd') ?? '');
 }
 
-/** An unreachable server must not delay or prevent the work on the others. */
+/**
+ * Runs `work` on all servers concurrently, and closes their connections. Failures are ignored, so that an unreachable
+ * server does not affect the others.
+ */
 async function onEach(
   servers: readonly ServerConnection[],
   work: (server: ServerConnection) => Promise<void>,

@@ -4,10 +4,13 @@ import type { CommandHandler } from '../runtime/command-socket.js';
 import type { Logger } from '../runtime/log.js';
 import type { Mover } from './mover.js';
 
-/** How long the command `writer` waits for the mover to read the agents' record. */
+/** How long the `writer` command waits for the mover to find out from the agents which side accepts writes. */
 const WRITER_TIMEOUT_MS = 1000;
 
-/** Runs a command, and also writes the events of one that changes a side to the pod's log. */
+/**
+ * Returns the handler for the CLI's commands to the mover. The events of `cutover` and `discard` are also written to
+ * the pod's log, because these commands change a side.
+ */
 export function commandHandler(mover: Mover, podLog: Logger<MoverEvent>): CommandHandler<MoverCommand> {
   return (command, reply) =>
     execute(mover, command, (event) => {

@@ -2,7 +2,7 @@ import type { Reply } from '../../redis/outcome.js';
 
 /** An entry in the reply to `COMMAND`. */
 export interface CommandSpec {
-  /** In lower case. A subcommand is named `xgroup|create`. */
+  /** The command's name in lower case. A subcommand is named `xgroup|create`. */
   readonly name: string;
   readonly flags: readonly string[];
   /** The indexes of the first and the last key among the arguments, and the distance between keys. */

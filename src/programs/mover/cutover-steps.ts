@@ -15,26 +15,35 @@ import { type Task, withTimeout } from './task.js';
 import { pausingHold, type WriteHold, watchingHold } from './write-hold.js';
 
 export interface CutoverContext {
-  /** The roles before the cutover. */
+  /** Which side accepts writes and which holds the copy, before the cutover. */
   readonly roles: Roles;
   readonly ledger: Ledger;
   readonly request?: CutoverRequest;
-  /** Undefined during a recovery, and in a forced cutover that has no working source. */
+  /**
+   * The running sync. Undefined when an interrupted cutover is recovered, and in a forced cutover that has no working
+   * source.
+   */
   readonly session?: SyncSession;
-  /** The offset that a receiving topology has reached, if there is no session. */
+  /**
+   * The replication offset that the topology's copy has reached. It is used for the promotion if `session` is
+   * undefined.
+   */
   readonly offset?: number;
-  /** Closes the connections when the cutover has finished. */
+  /** The task that owns the cutover's connections, and closes them when the cutover has finished. */
   readonly connections: Task;
   readonly log: Logger<MoverEvent>;
 }
 
-/** Waiting for replicas and for an append-only file is done before the pause, so it may take long. */
+/**
+ * The timeout for the copy's replicas and append-only files to catch up. It can be long, because writes are not paused
+ * yet.
+ */
 const PREPARE_TIMEOUT_MS = 60_000;
 const OPEN_TIMEOUT_MS = 15_000;
 
 /** Performs the steps that `decide/cutover.ts` chooses. */
 export class CutoverSteps {
-  /** Whether the session has stopped forwarding writes. */
+  /** Whether the cutover has stopped the forwarding of writes to the copy. */
   isFrozen = false;
   private ownership: ResolvedOwnership;
   private prepared?: {
@@ -99,7 +108,7 @@ export class CutoverSteps {
     const { session } = this;
     const verify = async () => {
       await session.sync.catchUp(writer);
-      // Of two cutovers that start at once, at least one sees the other's user by now.
+      // If two migrations start a cutover at once, at least one of them sees the other's ACL user by now.
       await Promise.all([hold.assertHeld(), this.context.roles.fence.assertNoOther(writer)]);
       if (session.sync.refusals.length > 0) throw new Error(session.sync.refusals[0]);
       await session.follower.verify();

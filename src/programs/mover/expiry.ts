@@ -9,7 +9,10 @@ export interface ExpiryCommand {
   toTime(reply: number): number;
 }
 
-/** `PEXPIRETIME` is exact, but servers before Redis 7 only return the remaining time. */
+/**
+ * Chooses the command for reading TTLs on a server. `PEXPIRETIME` is exact, but servers before Redis 7 only have
+ * `PTTL`.
+ */
 export async function expiryCommand(server: ByteClient): Promise<ExpiryCommand> {
   const isExact = (await server.ask('PEXPIRETIME', MARKER_KEY).catch(nullIfUnavailable)) !== null;
   if (isExact) return { name: 'PEXPIRETIME', toTime: (reply) => reply };

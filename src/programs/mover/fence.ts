@@ -17,18 +17,21 @@ import type { ServerConnection } from './side.js';
 /** The names of all ACL users that a mover creates start with this prefix. */
 export const USER_PREFIX = 'cdk8s-redis-sentinel:';
 
-/** The mover sets this password whenever it fences a server, so it need not outlive the process. */
+/**
+ * The password of the mover's own ACL user. The mover sets it whenever it makes a server read-only, so it need not
+ * outlive the process.
+ */
 const PASSWORD = randomBytes(32).toString('hex');
 
 /**
- * Makes servers read-only by removing the write permissions of their ACL users. The removed permissions are saved on the
- * same server as disabled users, so that another mover process can restore them.
+ * Makes servers read-only by removing the write permissions of their ACL users. The removed permissions are saved on
+ * the same server as disabled users, so that another mover process can restore them.
  */
 export class Fence {
-  /** The user as which the mover writes to a fenced server. */
+  /** The name of the mover's own ACL user, which can still write when the other users are read-only. */
   private readonly owner: string;
 
-  /** @param id the topology's incarnation ID, which keeps the fences of different migrations apart */
+  /** @param id the topology's incarnation ID, which gives each migration its own ACL users */
   constructor(id: string) {
     this.owner = `${USER_PREFIX}${id}`;
   }
@@ -41,7 +44,10 @@ export class Fence {
     return { ...endpoint, user: this.owner, password: PASSWORD };
   }
 
-  /** Saves the permissions, which does not affect clients. Returns a function that fences the server in one round trip. */
+  /**
+   * Creates the mover's own ACL user, and saves the write permissions of the other users. Clients are not affected yet.
+   * Returns a function that makes the server read-only in one round trip.
+   */
   async prepare(server: ServerConnection): Promise<() => Promise<void>> {
     const [users, writes] = await Promise.all([usersOf(server), writeCommandsOf(server)]);
     await server.ask('ACL', 'SETUSER', this.owner, 'reset', 'on', `>${PASSWORD}`, '~*', '+@all');
@@ -74,8 +80,8 @@ export class Fence {
   }
 
   /**
-   * Throws if another migration has fenced the server, or is about to. Such a server only holds a copy, so moving its
-   * writes would leave two sides writable.
+   * Throws if another migration has made the server read-only, or is about to. The writes then go to that migration's
+   * other side, so a second cutover from this server would leave two sides writable.
    */
   async assertNoOther(server: ServerConnection): Promise<void> {
     const names = await server.ask('ACL', 'USERS').catch(nullIfUnavailable);
@@ -98,7 +104,10 @@ async function writeCommandsOf(server: ServerConnection): Promise<WriteCommands>
   return new Map(writes.map(({ name, categories }) => [name, categories]));
 }
 
-/** These commands change nothing, but their replies show whether the server allows them. */
+/**
+ * Harmless variants of the commands that a cutover needs. They change nothing, but their replies show whether the
+ * server allows them.
+ */
 const PROBES = [
   ['ACL', 'LIST'],
   ['ACL', 'SETUSER', USER_PREFIX, 'no-such-rule'],
@@ -106,7 +115,7 @@ const PROBES = [
   ['CLIENT', 'KILL', 'ID', 'no-id'],
 ] as const;
 
-/** Returns the reason why the mover cannot pause and fence a master, or undefined if it can. */
+/** Returns the reason why the mover cannot pause a master's writes and make it read-only, or undefined if it can. */
 export async function whyNotFenceable(master: ServerConnection): Promise<string | undefined> {
   const version = (await master.info('server')).get('redis_version') ?? '';
   if (Number.parseFloat(version) < 6.2) return `it runs Redis ${version}, and pausing writes needs 6.2`;

@@ -4,8 +4,8 @@ import type { ServerConnection } from './side.js';
 import { hashesWithFieldTtls } from './sync/start-command-sync.js';
 
 /**
- * Throws unless both servers have the same number of keys in each database. Keys with a TTL are not counted, because each
- * master expires them at its own time.
+ * Checks that both servers have the same number of keys in each database, and returns the total. Throws if they differ.
+ * Keys with a TTL are not counted, because each master expires them at its own time.
  */
 export async function assertSameKeyCounts(writer: ServerConnection, follower: ServerConnection): Promise<number> {
   const [ours, theirs] = await Promise.all([countKeys(writer), countKeys(follower)]);

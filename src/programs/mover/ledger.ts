@@ -16,10 +16,13 @@ import {
 /** How long a read waits for the remaining agents after a majority has replied. */
 const STRAGGLER_TIMEOUT_MS = 300;
 
-/** The agents' part of `ReceivingTopology`. */
+/** The methods of `ReceivingTopology` that send requests to the agents. */
 export type Agents = Pick<ReceivingTopology, 'status' | 'order'>;
 
-/** Reads and writes the record of which side accepts writes. A write counts once a majority of the agents has stored it. */
+/**
+ * Reads and writes the record of which side accepts writes. An update takes effect once a majority of the agents has
+ * stored it.
+ */
 export class Ledger {
   private readonly ordinals: readonly number[];
   private readonly lastOrders = new Map<number, Promise<unknown>>();
@@ -32,7 +35,10 @@ export class Ledger {
     this.ordinals = Array.from({ length: count }, (_, ordinal) => ordinal);
   }
 
-  /** Returns the current ownership, and copies its record to the agents that lack it. */
+  /**
+   * Asks the agents which side accepts writes. If some agents have an outdated record of that, it sends them the
+   * newest.
+   */
   async read(): Promise<Ownership> {
     const statuses: (IncarnationStatus | undefined)[] = this.ordinals.map(() => undefined);
     const replies = this.ordinals.map(async (ordinal) => {
@@ -52,13 +58,15 @@ export class Ledger {
   async begin(ownership: ResolvedOwnership): Promise<ResolvedOwnership> {
     const record = pending(ownership.record, this.migration);
     await this.store(ownership, record);
-    // Otherwise the promotion would wait for this write while applications are paused.
+    // Wait until the agent of server 0 has stored the record. Otherwise the promotion would wait for that while
+    // applications are paused.
     if (ownership.isReceiving) await this.lastOrders.get(HEAD_ORDINAL);
     return { ...ownership, record };
   }
 
   /**
-   * Makes the other side the writer. If this throws, the commit may still have taken effect.
+   * Commits the cutover: records that the other side accepts writes, or promotes a topology that is receiving data. If
+   * this throws, the commit may still have taken effect.
    * @param offset the replication offset that a receiving topology must have reached
    */
   async commit(ownership: ResolvedOwnership, offset: number): Promise<void> {
@@ -67,18 +75,19 @@ export class Ledger {
     if (phase !== 'active') throw new Error('The promotion has not finished yet.');
   }
 
-  /** Ends a pending cutover whose commit was never sent. */
+  /** Records that a pending cutover is aborted. Use this only if `commit()` was never called. */
   cancel(ownership: ResolvedOwnership): Promise<void> {
     return this.store(ownership, aborted(ownership.record));
   }
 
-  /** Aborts a pending cutover unless it was committed. Returns the ownership, which is no longer pending. */
+  /** Aborts a pending cutover unless it was committed. Returns which side accepts writes afterwards. */
   async resolve(): Promise<ResolvedOwnership> {
     const ownership = await this.read();
     if (ownership.kind !== 'known') throw new Error("The topology's agents do not report which side accepts writes.");
     if (!ownership.record.isPending) return ownership;
     const record = aborted(ownership.record);
-    // The first round changes the nonces, so a delayed commit can no longer overtake an abort that some agents have stored.
+    // The first round stores the unchanged record, which only changes the agents' nonces. That invalidates a delayed
+    // commit before any agent stores the abort in the second round.
     for (const step of [ownership.record, record]) {
       const order = { order: 'migration', record: step } as const;
       await Promise.all(ownership.witnesses.map((ordinal) => this.send(ordinal, ownership, step.version, order)));
@@ -87,7 +96,7 @@ export class Ledger {
     return { ...ownership, record };
   }
 
-  /** Sends an order about the load to the head. */
+  /** Sends an order about the loading of data to the agent of server 0. */
   async orderHead(order: UnsignedOrder): Promise<void> {
     const { agents } = this;
     await this.inTurn(HEAD_ORDINAL, async () => agents.order(HEAD_ORDINAL, await agents.status(HEAD_ORDINAL), order));
@@ -102,7 +111,10 @@ export class Ledger {
     await majorityOf(this.ordinals.map((ordinal) => this.send(ordinal, ownership, newestVersion, order)));
   }
 
-  /** The nonce makes the check and the order one atomic step, so a mover that was replaced cannot undo a newer decision. */
+  /**
+   * Sends an order to one agent, after checking that the agent's state has not changed. The agent's nonce makes the
+   * check and the order one atomic step, so a mover that was replaced cannot undo a newer decision.
+   */
   private send(ordinal: number, { id, isReceiving }: ResolvedOwnership, newestVersion: number, order: UnsignedOrder) {
     return this.inTurn(ordinal, async () => {
       const status = await this.agents.status(ordinal);
@@ -114,7 +126,10 @@ export class Ledger {
     });
   }
 
-  /** An agent refuses an order while it executes another one, and a write returns before the slowest agent has replied. */
+  /**
+   * Runs `work` after all earlier orders to the same agent have finished. An agent refuses an order while it executes
+   * another, and `store()` returns before the slowest agent has replied.
+   */
   private inTurn<T>(ordinal: number, work: () => Promise<T>): Promise<T> {
     const result = (this.lastOrders.get(ordinal) ?? Promise.resolve()).then(work, work);
     this.lastOrders.set(ordinal, result);

@@ -13,7 +13,10 @@ import { Mover } from './mover.js';
 import { type MoverSettings, readSettings } from './settings.js';
 import { metricsOf } from './status.js';
 
-/** All processes of the container exit with this one, so a command's last output needs time to reach kubectl. */
+/**
+ * The delay before the mover exits after SIGTERM. Its exit kills all processes in the container, and the last output of
+ * a `kubectl exec` command needs time to reach the user.
+ */
 const EXIT_DELAY_MS = 300;
 
 async function run(settings: MoverSettings): Promise<void> {

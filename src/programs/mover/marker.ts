@@ -3,20 +3,23 @@ import type { Migration, Party } from './decide/ownership.js';
 import type { Checkpoint } from './decide/sync-plan.js';
 
 /**
- * The key in which a master that the mover writes to keeps its checkpoint. It is written in the same transaction as the
- * data, so a failover or a restart of that master rolls both back together.
+ * The key that holds the checkpoint from which copying resumes, on the master that the mover copies to. It is written
+ * in the same transaction as the data, so a failover or a restart of that master rolls both back together.
  */
 export const MARKER_KEY = 'cdk8s-redis-sentinel:checkpoint';
 
-/** The migration and the side that a marker is valid for. */
+/** The migration and the side for which a stored checkpoint is valid. */
 export interface MarkerScope extends Migration {
-  /** The topology's incarnation ID. */
+  /** The topology's incarnation ID, which changes when the topology is recreated. */
   readonly topology: string;
   readonly follower: Party;
   readonly epoch: number;
 }
 
-/** Signs and verifies markers. A marker only says where to resume: the agents' record decides which side follows. */
+/**
+ * Signs and verifies the checkpoint in `MARKER_KEY`. The checkpoint only determines where copying resumes. The
+ * direction of the copy comes from the agents' record.
+ */
 export class Marker {
   /** @param secret returns the signing key, which changes with the topology's password */
   constructor(
@@ -30,7 +33,10 @@ export class Marker {
     return `${createHmac('sha256', this.secret()).update(`marker ${body}`).digest('hex')} ${body}`;
   }
 
-  /** Returns undefined unless the value is a marker that was signed for this scope. */
+  /**
+   * Returns the checkpoint in a value of `MARKER_KEY`, or undefined if the value was not signed for this migration and
+   * side.
+   */
   decode(value: unknown): Checkpoint | undefined {
     if (typeof value !== 'string') return undefined;
     try {

@@ -21,7 +21,7 @@ import { Task } from './task.js';
 
 const MONITOR_INTERVAL_MS = 2000;
 
-/** The mover ended an attempt on purpose, and starts the next one at once. */
+/** Signals that the mover has stopped syncing on purpose, and should start again at once. */
 class Restart extends Error {}
 
 /** Keeps one side of a migration in sync with the other, and moves the writes between them on request. */
@@ -32,11 +32,13 @@ export class Mover {
   private attempt = new Attempt(false);
   private nextAttempt = new Attempt(false);
   private failure?: Error;
-  /** The roles as the agents last reported them. */
+  /** Which side accepts writes and which holds the copy, as the agents last reported it. */
   private roles?: Roles;
-  /** The work of the current attempt that changes a side. A cutover waits for it. */
+  /**
+   * The running background operation that may change either side, such as the start of a sync. A cutover waits for it.
+   */
   private work: Promise<unknown> = Promise.resolve();
-  /** The running cutover. The next attempt waits for it. */
+  /** The running cutover, if any. The mover does not restart the sync until it has finished. */
   private cutover?: Promise<unknown>;
   private disconnecting = new AbortController();
   private delay = new AbortController();
@@ -59,7 +61,7 @@ export class Mover {
 
   /** Runs until `stop()` is called. */
   async run(): Promise<void> {
-    // A full sync makes the writer fork, so it is repeated more slowly than a connection.
+    // A full sync makes the server that is copied from fork, so it is retried more slowly than a failed connection.
     const backoffs = { connecting: new Backoff(50, 1000), copying: new Backoff(1000, 60_000) };
     while (!this.isStopped) {
       const attempt = this.nextAttempt;
@@ -109,7 +111,10 @@ export class Mover {
     await this.cutover;
   }
 
-  /** Replaces the data of the side that follows with a new copy. Resolves when the copy has started. */
+  /**
+   * Replaces the data of `side` with a new copy. That side must not be the one that accepts writes. Resolves when
+   * copying has started.
+   */
   async discard(side: MigrationSide): Promise<void> {
     const { roles } = this;
     if (!roles || this.cutover) throw new Error(this.status.text);
@@ -152,7 +157,7 @@ export class Mover {
     }
   }
 
-  /** Completes or undoes an interrupted cutover, and makes sure that the writer accepts writes. */
+  /** Completes or undoes an interrupted cutover, and makes sure that the side that should accept writes does so. */
   private async recover(): Promise<Roles> {
     const ownership = await this.ledger.read();
     if (!isSameEpoch(ownership, this.roles)) this.roles = undefined;
@@ -163,7 +168,7 @@ export class Mover {
       const { outcome, failure } = await this.runSteps(RECOVERY, { roles, log: this.log });
       throw outcome === 'undecided' ? new Error(`A cutover was interrupted. ${failure}`) : new Restart();
     }
-    // A writer that is down does not change the roles, and a forced cutover needs them.
+    // Keep the roles even if the side that accepts writes is down, because a forced cutover needs them.
     await roles.openWriter().finally(() => {
       this.roles = roles;
     });
@@ -174,7 +179,7 @@ export class Mover {
     const ownership = await this.ledger.read();
     if (ownership.kind === 'unknown') return;
     if (ownership.kind === 'independent' || !isSameEpoch(ownership, roles)) throw new Restart();
-    // A replica that was unreachable when its fence was lifted can become the master later.
+    // A replica that was unreachable when its write permissions were restored can become the master later.
     await new Roles(this.options, ownership).openWriter().catch(() => {});
     await session.follower.monitor(session.sync);
   }
@@ -204,7 +209,10 @@ export class Mover {
     }
   }
 
-  /** An aborted cutover has changed the record's version since the session started. */
+  /**
+   * Reads from the agents again which side accepts writes, and throws if that has changed. This gets the current
+   * version of their record, which an aborted cutover may have raised since the sync started.
+   */
   private async freshRoles(before: Roles): Promise<Roles> {
     const ownership = await this.ledger.read();
     if (ownership.kind !== 'known' || !isSameEpoch(ownership, before))
@@ -273,7 +281,9 @@ export class Mover {
   }
 }
 
-/** Whether the roles still hold: the incarnation is the same, and no cutover has started or finished since. */
+/**
+ * Whether `roles` is still valid: the topology has not been recreated, and no cutover has started or finished since.
+ */
 function isSameEpoch(ownership: Ownership, roles: Roles | undefined): boolean {
   if (ownership.kind !== 'known' || ownership.record.isPending || !roles) return false;
   return ownership.id === roles.ownership.id && ownership.record.epoch === roles.ownership.record.epoch;

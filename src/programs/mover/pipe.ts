@@ -8,7 +8,10 @@ type ReplyHandler = (reply: Reply) => void;
 /** The timeout for a reply. It is long because the server may be serializing a large value. */
 const REPLY_TIMEOUT_MS = 20_000;
 
-/** A reply can be a whole value, and becomes a string. This is about the longest string that Node.js supports. */
+/**
+ * The parser's limits for replies that can hold a whole value. A reply becomes a string, and 500 MiB is about the
+ * longest string that Node.js supports.
+ */
 const BINARY_LIMITS = { ...LIMITS, replyBytes: 500 * 1024 * 1024 };
 
 export interface PipeOptions {
@@ -16,11 +19,17 @@ export interface PipeOptions {
   readonly onMessage?: (channel: string, message: Reply) => void;
 }
 
-/** A pipelined connection whose replies have one character for each byte. It closes at the first failure. */
+/**
+ * A pipelined connection for binary data: the strings in its replies have one character for each byte. It closes at the
+ * first failure.
+ */
 export class Pipe {
   private readonly socket;
   private readonly handlers: ReplyHandler[] = [];
-  /** The number of handlers that have been called. They are removed in bulk, because `shift()` copies a long array. */
+  /**
+   * The number of handlers that have been called. Called handlers are removed in bulk, because `shift()` copies a long
+   * array.
+   */
   private handled = 0;
   private readonly unsent: (readonly Argument[])[] = [];
   private isClosed = false;
@@ -56,7 +65,10 @@ export class Pipe {
     });
   }
 
-  /** Commands that are sent in the same turn of the event loop go out in one write. */
+  /**
+   * Sends a command, and passes its reply to `handler`. Commands that are sent in the same turn of the event loop go
+   * out in one write.
+   */
   send(command: readonly Argument[], handler: ReplyHandler): void {
     if (this.unsent.length === 0) process.nextTick(() => this.flush());
     this.unsent.push(command);

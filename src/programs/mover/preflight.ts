@@ -13,7 +13,7 @@ import { withTimeout } from './task.js';
 
 const CATCH_UP_TIMEOUT_MS = 15_000;
 
-/** Throws the first reason why a cutover cannot start. It changes no data. */
+/** Runs the preflight checks of a cutover, and throws at the first one that fails. It changes no data. */
 export async function assertReady(roles: Roles, session: SyncSession, request: CutoverRequest): Promise<void> {
   const { writerName, followerName } = roles;
   await roles.writer.onMaster(async (master) => {
@@ -43,7 +43,10 @@ export async function assertReady(roles: Roles, session: SyncSession, request: C
     throw new Error(`${refusals.slice(0, 5).join(' ')} Delete or convert such keys on the ${writerName}.`);
 }
 
-/** Runs the checks that take too long for a cutover, and reports what the CLI has to check in the cluster. */
+/**
+ * Runs the checks that are too slow to be part of a cutover, such as comparing keys. Also logs the addresses of the
+ * connected applications, for the CLI to check in the cluster.
+ */
 export async function inspect(
   roles: Roles,
   session: SyncSession,

@@ -11,12 +11,12 @@ export interface MoverOptions {
   readonly migration: Migration;
   readonly sides: Readonly<Record<Party, Side>>;
   readonly topology: ReceivingTopologyOptions;
-  /** The address at which the head reaches the mover. */
+  /** The IP address at which server 0 reaches the mover to replicate from it. */
   readonly host: string;
   readonly feed: FeedServerOptions;
 }
 
-/** The roles of the two sides during one epoch. */
+/** The roles of the two sides until the next cutover. The `writer` accepts writes, and the `follower` holds a copy. */
 export class Roles {
   readonly writer: Side;
   readonly follower: Side;
@@ -37,7 +37,7 @@ export class Roles {
     this.fence = new Fence(ownership.id);
   }
 
-  /** The marker of the side that follows in this epoch. */
+  /** Signs and verifies the checkpoint on the side that currently holds the copy. */
   get marker(): Marker {
     const { migration, topology } = this.options;
     const { id, record } = this.ownership;
@@ -45,7 +45,10 @@ export class Roles {
     return new Marker(scope, () => topology.password ?? '');
   }
 
-  /** Removes what a cutover has left on the writer. Before the first cutover there is nothing, so nothing is sent. */
+  /**
+   * Restores the write permissions on the side that should accept writes, and deletes the mover's checkpoint key there.
+   * Does nothing before the first cutover.
+   */
   async openWriter(): Promise<void> {
     const { id, record } = this.ownership;
     if (record.version === 0) return;

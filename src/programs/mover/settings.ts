@@ -14,7 +14,11 @@ export interface MoverSettings {
   readonly mover: MoverOptions;
 }
 
-/** Passwords and certificates are read for each use, because they can be rotated. Throws a `SettingsError`. */
+/**
+ * Reads the mover's settings from the environment. Passwords and certificates are read for each use, because they can
+ * be rotated.
+ * @throws SettingsError if a variable is missing or invalid
+ */
 export function readSettings(environment: Environment): MoverSettings {
   return readEnvironment(environment, (read) => ({
     port: read.port('PORT'),
@@ -36,7 +40,10 @@ function moverOptions(read: EnvironmentReader): MoverOptions {
   };
 }
 
-/** How a pod reaches the agents and servers of its topology, and how server 0 reaches the pod. */
+/**
+ * Reads the settings of a pod that sends data to a topology: how it reaches the agents and servers, and how server 0
+ * reaches the pod.
+ */
 export function feederOptions(read: EnvironmentReader): Pick<MoverOptions, 'host' | 'topology' | 'feed'> {
   const servers = read.addresses('TOPOLOGY_SERVERS', REDIS_PORT);
   const [agentPort, feedPort] = [read.port('AGENT_PORT'), read.port('FEED_PORT')];
@@ -63,7 +70,7 @@ export function feederOptions(read: EnvironmentReader): Pick<MoverOptions, 'host
   };
 }
 
-/** The variables of both sides have the same names after their prefix. */
+/** Reads how to reach one side of the migration, from the environment variables that start with `prefix`. */
 function sideOptions(read: EnvironmentReader, prefix: string, name: string): SideOptions {
   const value = (key: string) => read.optional(`${prefix}_${key}`);
   const login = (file?: string) => loginOf(read, prefix, file);

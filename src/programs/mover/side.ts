@@ -19,16 +19,19 @@ export interface SideOptions {
   readonly masterName: string;
   /** The master or one of its replicas, if there are no Sentinels. */
   readonly server?: Address;
-  /** Called for each connection, because passwords and certificates can change. */
+  /** Returns the credentials. It is called for each connection, because passwords and certificates can change. */
   login(): SideLogin;
 }
 
 const REPLY_TIMEOUT_MS = 2000;
-/** A Service in front of several Sentinels routes each connection to a different one. */
+/**
+ * The minimum number of attempts to query a Sentinel. Retrying helps even with one address, because a Service can route
+ * each connection to a different Sentinel.
+ */
 const MIN_SENTINEL_ATTEMPTS = 3;
 const MAX_REPLICA_LAG_MS = 2000;
 
-/** A master and its replicas. */
+/** One side of a migration: a master and its replicas. */
 export class Side {
   private sentinelTurn = 0;
   private replicaTurn = 0;
@@ -75,8 +78,9 @@ export class Side {
   }
 
   /**
-   * Chooses the server to replicate from: a different replica each time, or the master if there is none. Sentinels would
-   * take a replica of the master for a failover candidate, so with Sentinels the master is never chosen.
+   * Chooses the server to replicate from. It uses the replicas in turn, and the master if no replica is in sync. If the
+   * side has Sentinels, it throws instead of choosing the master, because the Sentinels would treat the mover as a
+   * failover candidate.
    */
   source(): Promise<Endpoint> {
     return this.onMaster(async (master) => {
@@ -135,7 +139,10 @@ export class Side {
   }
 }
 
-/** Returns the replicas that accept connections. The relay's clients can reach them only through their own relays. */
+/**
+ * Returns the master's replicas that accept connections. If the master is reached through the relay of a `durable`
+ * topology, the replicas are returned with their relay's port, because their own port is not reachable.
+ */
 async function replicasOf(master: ServerConnection): Promise<ListedReplica[]> {
   const [info, isRelayed] = await Promise.all([master.info('replication'), master.isRelayed()]);
   return replicasIn(info)
@@ -159,7 +166,7 @@ export class ServerConnection {
     return `${this.endpoint.host}:${this.endpoint.port}`;
   }
 
-  /** Throws if the server replies with an error, or does not reply in time. */
+  /** Sends a command, and returns its reply. Throws if the server replies with an error, or does not reply in time. */
   async ask(...command: string[]): Promise<Reply> {
     const outcome = await this.connection.send(command, REPLY_TIMEOUT_MS);
     if (outcome.kind === 'reply') return outcome.reply;
@@ -170,7 +177,10 @@ export class ServerConnection {
     return parseInfo(String(await this.ask('INFO', section)));
   }
 
-  /** Whether this connection passes through the relay of a durable topology. Old and managed servers refuse the query. */
+  /**
+   * Whether this connection passes through the relay of a durable topology. False if the server refuses `CLIENT INFO`,
+   * as old and managed servers do.
+   */
   async isRelayed(): Promise<boolean> {
     const client = await this.ask('CLIENT', 'INFO').catch(() => '');
     return isRelaySource(/ addr=(\S+)/.exec(String(client))?.[1] ?? '');

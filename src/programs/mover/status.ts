@@ -9,7 +9,10 @@ export class Independent extends Error {
   }
 }
 
-/** @param failure why the previous attempt has ended, unless that was expected */
+/**
+ * Returns the mover's status for the CLI and for the metrics.
+ * @param failure why the previous attempt to sync has ended. Undefined if it was ended on purpose.
+ */
 export function statusOf(attempt: Attempt, failure: Error | undefined): MoverStatus {
   const { session, measured } = attempt;
   const keysBehind = session?.sync.keysBehind ?? 0;

@@ -3,7 +3,7 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { within } from '../../redis/timer.js';
 import { deferred } from '../runtime/deferred.js';
 
-/** The lifetime of a group of loops and connections. The first failure stops all of them. */
+/** A group of background loops and connections that stop together. The first failure stops all of them. */
 export class Task {
   private readonly controller = new AbortController();
   private readonly events = new EventEmitter().setMaxListeners(0);
@@ -21,7 +21,10 @@ export class Task {
     this.notify();
   }
 
-  /** Closes a resource when the task stops. Throws if the task has already stopped. */
+  /**
+   * Registers a resource to be closed when the task stops, and returns the resource. Throws if the task has already
+   * stopped.
+   */
   own<T extends { close(): void }>(resource: T): T {
     if (this.signal.aborted) resource.close();
     this.signal.throwIfAborted();
@@ -29,7 +32,7 @@ export class Task {
     return resource;
   }
 
-  /** Stops the task if the work fails. */
+  /** Lets `work` run in the background, and stops the task if it fails. */
   spawn(work: Promise<unknown>): void {
     work.catch((error: Error) => this.stop(error));
   }
@@ -54,7 +57,7 @@ export class Task {
     this.own({ close: () => clearInterval(timer) });
   }
 
-  /** Throws the reason if the task stops during the delay. */
+  /** Waits for `ms` milliseconds. If the task stops in the meantime, throws the reason why it stopped. */
   async sleep(ms: number): Promise<void> {
     await sleep(ms, undefined, { signal: this.signal }).catch(() => this.signal.throwIfAborted());
   }

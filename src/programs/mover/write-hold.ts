@@ -3,28 +3,38 @@ import type { Endpoint } from '../../redis/endpoint.js';
 import type { Fence } from './fence.js';
 import type { ServerConnection } from './side.js';
 
-/** Keeps applications from writing to the old writer during a cutover. */
+/** Keeps applications from writing during a cutover, on the side that has accepted writes so far. */
 export interface WriteHold {
   /** The endpoint through which the mover can still write. */
   readonly bypass: Endpoint;
-  /** How long the last writes may take to arrive. */
+  /** How long the last writes may take to reach the other side. */
   readonly drainTimeoutMs: number;
   prepare(): Promise<void>;
   pause(): Promise<void>;
   fence(): Promise<void>;
-  /** Throws if the writer may have accepted a write since `pause()` that the fence would not prevent. */
+  /**
+   * Throws if the master has accepted writes since `pause()`. Only needed if a user has stopped the applications by
+   * hand, because `fence()` otherwise blocks all further writes.
+   */
   assertHeld(): Promise<void>;
   /** Makes waiting clients reconnect. Otherwise they would receive errors when the pause ends. */
   disconnect(): Promise<void>;
   unpause(): Promise<void>;
 }
 
-/** The master resumes writes by itself after this time, even if the mover has died. */
+/** The duration of `CLIENT PAUSE`. The master resumes writes by itself after this time, even if the mover has died. */
 const WRITE_PAUSE_MS = 3000;
-/** How long a master must have no writes if its writers were stopped by hand. */
+/**
+ * How long the master must go without writes before the mover accepts that a user has stopped all applications that
+ * write.
+ */
 const NO_WRITES_MS = 1000;
 
-/** Pauses writes, and then removes the write permissions. @param servers the master, followed by its replicas */
+/**
+ * Returns a `WriteHold` that pauses writes with `CLIENT PAUSE`, and then removes the write permissions of the ACL
+ * users.
+ * @param servers the master, followed by its replicas
+ */
 export function pausingHold(servers: readonly [ServerConnection, ...ServerConnection[]], fence: Fence): WriteHold {
   const [master] = servers;
   let fences: (() => Promise<void>)[] = [];
@@ -38,7 +48,8 @@ export function pausingHold(servers: readonly [ServerConnection, ...ServerConnec
       await master.ask('CLIENT', 'PAUSE', String(WRITE_PAUSE_MS), 'WRITE');
     },
     async fence() {
-      // An undo must not overtake a command that is still on its way to another server.
+      // Wait for all servers even if one fails. Otherwise the permissions could be restored on a server before their
+      // removal arrives there.
       const results = await Promise.allSettled(fences.map((apply) => apply()));
       for (const result of results) if (result.status === 'rejected') throw result.reason;
     },
@@ -52,7 +63,10 @@ export function pausingHold(servers: readonly [ServerConnection, ...ServerConnec
   };
 }
 
-/** Changes nothing, and verifies that a person has stopped all writers. */
+/**
+ * Returns a `WriteHold` for `--writers-stopped`. It changes nothing on the server, and only verifies that no more
+ * writes arrive.
+ */
 export function watchingHold(master: ServerConnection): WriteHold {
   let before: string | undefined;
   const nothing = async () => {};
@@ -76,7 +90,10 @@ export function watchingHold(master: ServerConnection): WriteHold {
   };
 }
 
-/** Unlike the replication offset, this value does not change when a key expires or the master pings a replica. */
+/**
+ * Returns a value that changes with every write to the master. Unlike the replication offset, it does not change when a
+ * key expires or the master pings a replica.
+ */
 async function changeCounter(master: ServerConnection): Promise<string> {
   const info = await master.info('persistence');
   const changes = info.get('rdb_changes_since_last_save');

@@ -4,11 +4,14 @@ import { expiryCommand } from '../expiry.js';
 import { MARKER_KEY } from '../marker.js';
 import { digestOf } from './digest.js';
 
-/** The number of random keys to compare from each side, or all keys. */
+/** How many keys to compare: a number of random keys from each side, or `all`. */
 export type CompareExtent = number | 'all';
 
 const CONCURRENT_KEYS = 50;
-/** A key that alternates between two values, such as a lock, can look unchanged in a single reading. */
+/**
+ * How many times a key is read before it counts as different. One repetition is not enough, because a key that
+ * alternates between two values, such as a lock, can look unchanged.
+ */
 const MAX_READINGS = 8;
 const MAX_DIFFERENT = 100;
 const EXPIRY_TOLERANCE_MS = 1000;
@@ -111,7 +114,7 @@ async function readKey(server: ByteClient): Promise<KeyReading> {
       server.ask<number>(expiry.name, key).then(expiry.toTime),
     ]);
     const digest = await digestOf(server, key, type).catch((error: Error) => {
-      // The key was replaced in the meantime, which the next reading shows.
+      // The key was replaced in the meantime. The next read detects that.
       if (/WRONGTYPE|no such key/.test(error.message)) return -1n;
       throw error;
     });
@@ -119,7 +122,10 @@ async function readKey(server: ByteClient): Promise<KeyReading> {
   };
 }
 
-/** A key differs only if it stays unchanged on the writer, and the copy still differs after it has caught up. */
+/**
+ * Compares one key on both sides. Returns `same`, `changing` if the original is being written, or a description of the
+ * difference. A difference is only reported if it remains after the copy has caught up.
+ */
 async function classify(key: Bytes, atWriter: KeyReading, atCopy: KeyReading, caughtUp: () => Promise<void>) {
   let first: KeySnapshot | undefined;
   for (let reading = 1; ; reading++) {

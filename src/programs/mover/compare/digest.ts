@@ -3,11 +3,16 @@ import type { Reply } from '../../../redis/outcome.js';
 import { PAYLOAD_FOOTER_BYTES } from '../../replication/rdb/to-commands.js';
 import type { ByteClient, Bytes } from '../byte-client.js';
 
-/** A large value is read in parts, so that it blocks neither the server nor the mover. */
+/**
+ * The number of elements per read. A large value is read in parts, so that it blocks neither the server nor the mover.
+ */
 const ELEMENTS = 200;
 const BYTES = 256 * 1024;
 
-/** Yields a value's elements in batches. If their order matters, they include their position. */
+/**
+ * Yields a value's elements in batches. For strings and lists, each batch includes its position, because the order
+ * matters.
+ */
 type Read = (server: ByteClient, key: Buffer) => AsyncGenerator<readonly Reply[]>;
 
 /** Returns a hash of a whole value that does not depend on the engine or the encoding. */
@@ -65,7 +70,10 @@ function scanned(command: string, elementsIn: (flat: Bytes[]) => Reply[]): Read 
   };
 }
 
-/** Reads any other type with `DUMP`, the only command that works for the values of all modules. */
+/**
+ * Reads a value whose type has no entry in `READ`. It uses `DUMP`, the only command that works for the values of all
+ * modules.
+ */
 async function* dumped(server: ByteClient, key: Buffer): ReturnType<Read> {
   yield [(await server.ask<Bytes | null>('DUMP', key))?.slice(0, -PAYLOAD_FOOTER_BYTES) ?? null];
 }

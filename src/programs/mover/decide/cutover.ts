@@ -1,5 +1,6 @@
 /**
- * The steps of a cutover from the old writer to the new one.
+ * The steps of a cutover. The old writer is the side that accepts writes before the cutover, and the new writer is the
+ * side that accepts them afterwards.
  *
  * | step      | action                                                                    | if it fails |
  * |-----------|---------------------------------------------------------------------------|-------------|
@@ -14,13 +15,17 @@
  * | `open`    | restores the write permissions on the new writer                          | undecided   |
  * | `undo`    | restores the write permissions on the old writer                          | undecided   |
  *
- * The mover repeats an undecided cutover from `resolve`, and so does a mover that starts after another one was killed.
+ * If a cutover ends undecided, the mover repeats it from `resolve`. A mover that starts after its predecessor was
+ * killed during a cutover does the same.
  */
 export type CutoverStep = (typeof FORWARD)[number] | 'resolve' | 'undo';
 
 const FORWARD = ['prepare', 'pause', 'drain', 'fence', 'confirm', 'mark', 'commit', 'open'] as const;
 
-/** A forced cutover continues if one of these steps fails, because they need the old writer. */
+/**
+ * The steps whose failure does not stop a forced cutover. They need the side that has accepted writes so far, which may
+ * be down.
+ */
 const OPTIONAL_IF_FORCED: readonly CutoverStep[] = ['pause', 'drain', 'fence', 'confirm', 'mark'];
 
 export interface RunningCutover {
@@ -51,7 +56,7 @@ export function startCutover(isForced: boolean): RunningCutover {
 /** The state from which an interrupted cutover is completed or undone. */
 export const RECOVERY: RunningCutover = { step: 'resolve', isForced: false };
 
-/** Returns the state that follows when the current step has ended. */
+/** Returns the cutover's next state, given the result of the current step. */
 export function next(state: RunningCutover, event: StepResult): CutoverState {
   switch (event.result) {
     case 'resolved':
@@ -69,7 +74,8 @@ function advance(state: RunningCutover): CutoverState {
   if (step === 'open') return { step: 'finished', outcome: 'moved', failure };
   if (step === 'undo') return { step: 'finished', outcome: 'aborted', failure };
   if (step === 'resolve') return state;
-  // A marker promises that both sides hold the same data, which is unknown after a failure.
+  // Skip `mark` after a failure. The checkpoint that it stores asserts that both sides hold the same data, which is
+  // then unknown.
   if (step === 'confirm' && failure !== undefined) return { ...state, step: 'commit' };
   return { ...state, step: FORWARD[FORWARD.indexOf(step) + 1] as CutoverStep };
 }

@@ -1,9 +1,12 @@
 import { HEAD_ORDINAL, type IncarnationRecord, type MigrationRecord } from '../../../contract/receiving.js';
 
-/** The topology that the mover belongs to, or the Redis that `migrateFrom` or `migrateTo` names. */
+/**
+ * One side of a migration: the topology that the mover belongs to, or the external Redis in `migrateFrom` or
+ * `migrateTo`.
+ */
 export type Party = 'topology' | 'external';
 
-/** What the topology file asks for. */
+/** The migration that `migrateFrom` or `migrateTo` configures in the topology file. */
 export interface Migration {
   readonly direction: 'from' | 'to';
   /** The address of the external Redis, as it is written in the file. */
@@ -13,19 +16,24 @@ export interface Migration {
 /** Records which side accepts writes. The agents store it on their volumes, out of the reach of applications. */
 export interface WriterRecord extends MigrationRecord, Migration {
   readonly writer: Party;
-  /** Identifies the cutover that chose the writer. It is 0 before the first cutover. */
+  /** A number that identifies the last completed cutover. It is 0 before the first cutover. */
   readonly epoch: number;
-  /** A cutover away from `writer` has started, and may have been committed. */
+  /**
+   * Whether a cutover has started to move the writes away from `writer`. That cutover may already have been committed.
+   */
   readonly isPending: boolean;
 }
 
 export interface ResolvedOwnership {
   readonly kind: 'known';
-  /** The topology's incarnation ID. */
+  /** The topology's incarnation ID, which changes when the topology is recreated. */
   readonly id: string;
   readonly record: WriterRecord;
   readonly isReceiving: boolean;
-  /** The ordinals of the agents that could hold a commit which the other agents have not seen. */
+  /**
+   * The ordinals of the agents that must reply before a pending cutover can be aborted. Each of them could be the only
+   * agent that has stored the cutover's commit.
+   */
   readonly witnesses: readonly number[];
 }
 
@@ -37,7 +45,7 @@ export type Ownership =
 
 /**
  * Determines which side accepts writes.
- * @param agents the record of each server's agent, by ordinal; undefined if the agent did not reply
+ * @param agents the stored state of each server's agent, by ordinal; undefined if the agent did not reply
  */
 export function ownershipOf(agents: readonly (IncarnationRecord | undefined)[], migration: Migration): Ownership {
   const withId = (id?: string) => agents.flatMap((agent) => (id !== undefined && agent?.id === id ? [agent] : []));
@@ -55,7 +63,8 @@ export function ownershipOf(agents: readonly (IncarnationRecord | undefined)[], 
   }
   const record = currentRecord(members, isActive, migration);
   if (isActive && migration.direction === 'from' && record.epoch === 0) return { kind: 'independent' };
-  // The record only describes the address that the writes were moved to. Another server may hold anything.
+  // The agents' record only applies to the address that the writes were moved to. A server at another address may hold
+  // unrelated data.
   if (record.epoch > 0 && !record.isPending && !isSameMigration(record, migration)) {
     const key = record.direction === 'from' ? 'migrateFrom' : 'migrateTo';
     return {

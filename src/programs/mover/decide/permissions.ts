@@ -1,4 +1,4 @@
-/** A user's root permissions, or one of its selectors. */
+/** An ACL user's root permissions, or one of its selectors. */
 export interface PermissionSet {
   /** The rules for keys and channels. They identify a selector. */
   readonly scope: readonly string[];
@@ -52,7 +52,10 @@ export function grantingRules(user: AclUser, saved: AclUser, writes: WriteComman
   });
 }
 
-/** The rules for a disabled user that holds only the write permissions of `users`. It has no password. */
+/**
+ * Returns the `ACL SETUSER` rules for a placeholder user that saves the write permissions of `users`, so that they can
+ * be restored later. The placeholder is disabled and has no password.
+ */
 export function savingRules(users: readonly AclUser[], writes: WriteCommands): string[] {
   const granted = (set: PermissionSet) => rulesFor(allowedWrites(set, writes), writes);
   const selectors = users.flatMap(({ selectors }) => selectors.map((set) => selectorRule(set.scope, granted(set))));
@@ -74,7 +77,7 @@ function hasSameScope(one: PermissionSet, other: PermissionSet): boolean {
   return one.scope.join(' ') === other.scope.join(' ');
 }
 
-/** The last rule that matches a command decides. */
+/** Returns the write commands that a set of ACL rules allows. The last rule that matches a command decides. */
 function allowedWrites({ commands }: PermissionSet, writes: WriteCommands): string[] {
   return [...writes].flatMap(([name, categories]) => {
     const subjects = ['@all', name, name.split('|')[0], ...categories];

@@ -15,23 +15,29 @@ export interface EvictionCount {
   readonly keys: number;
 }
 
-/** How far a copy has come. */
+/** The positions in the replication stream from which copying can resume. */
 export interface Checkpoint {
   /** Every command up to this position has been applied. */
   readonly applied: StreamPosition;
   /** Keys that were written between this position and `applied` may be wrong, and have to be copied again. */
   readonly clean: StreamPosition;
-  /** The follower's evictions before the mover first wrote to it. Later evictions are missing from the copy. */
+  /**
+   * The eviction count of the server that holds the copy, from before the mover first wrote to it. Keys that were
+   * evicted later are missing from the copy.
+   */
   readonly evictions?: EvictionCount;
 }
 
-/** What the mover observes on a master that it has to keep in sync by sending commands. */
+/** The state of a master that is to hold a copy, which the mover keeps in sync by sending it commands. */
 export interface FollowerObservation {
   readonly record: WriterRecord;
-  /** The content of the follower's marker, if that is authentic and belongs to the current epoch. */
+  /**
+   * The checkpoint that is stored in a key on that master. Undefined unless its signature is valid and it was written
+   * for the current direction of the copy.
+   */
   readonly checkpoint?: Checkpoint;
   readonly hasData: boolean;
-  /** A person has ordered that the follower's data be deleted. */
+  /** Whether a user has asked to delete the master's data and copy it again. */
   readonly isDiscarded: boolean;
 }
 
@@ -41,8 +47,8 @@ export type SyncPlan =
   | { readonly action: 'refuse' };
 
 /**
- * Decides whether the mover may write to a master. It fences that master only if the agents have recorded a cutover,
- * and it never deletes data without an order.
+ * Decides how to bring the copy on a master in sync: resume it, copy everything, or refuse. The master is only fenced
+ * (made read-only for applications) after a cutover. Its data is only deleted if a user has asked for that.
  */
 export function planSync({ record, checkpoint, hasData, isDiscarded }: FollowerObservation): SyncPlan {
   const isAfterCutover = record.epoch > 0;
@@ -66,7 +72,10 @@ export function includesHistory(info: Info, { replicationId, offset }: Position)
   return info.get('master_replid2') === replicationId && offset < Number(info.get('second_repl_offset'));
 }
 
-/** Whether a server would grant a partial resync. Trying it is costly, because a refusal starts a full sync. */
+/**
+ * Whether a server would grant a partial resync. Simply sending `PSYNC` would be costly, because the server would
+ * otherwise start a full sync.
+ */
 export function canResume(info: Info, position: Position): boolean {
   return (
     includesHistory(info, position) &&

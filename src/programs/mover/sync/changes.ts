@@ -4,7 +4,7 @@ import { ByteClient, type Bytes } from '../byte-client.js';
 import { nullIfUnavailable } from '../refusal.js';
 import { NeedsOperator } from './session.js';
 
-/** Client tracking reports a key without its database. */
+/** The database number for a changed key whose database is unknown. `CLIENT TRACKING` does not report databases. */
 export const ANY_DATABASE = -1;
 
 /** The memory limit for the keys that wait to be copied. */
@@ -14,7 +14,10 @@ const KEY_OVERHEAD_BYTES = 64;
 const PROBE_KEY = 'cdk8s-redis-sentinel:probe';
 const ADVICE = 'Set its parameter notify-keyspace-events to EA';
 
-/** One write for each class of keyspace events. Each event has the name of its command. */
+/**
+ * The test writes that show whether keyspace notifications are enabled, one for each data type. Each write causes an
+ * event that has the name of its command.
+ */
 const PROBES = [
   ['set', 'x'],
   ['rpush', 'x'],
@@ -47,7 +50,7 @@ export class ChangedKeys {
   /**
    * Subscribes to the changes. Throws if the server does not report every write.
    * @param server another connection to the same server
-   * @param mayProbe the user has run `cutover`, so a test key may be written
+   * @param mayProbe whether a test key may be written, which is allowed once the user has run `cutover`
    */
   async listen(server: ByteClient, mayProbe: boolean): Promise<void> {
     if ((await this.track().catch(nullIfUnavailable)) !== null) return;
@@ -64,7 +67,8 @@ export class ChangedKeys {
   /** Throws if keyspace notifications are needed, but do not cover every write. The setting can change at any time. */
   async assertNotified(server: ByteClient): Promise<void> {
     if (!this.usesNotifications) return;
-    // Such services also refuse CONFIG, so only a write shows which notifications are enabled.
+    // A managed service that refuses CLIENT TRACKING also refuses CONFIG, so only a write shows which notifications are
+    // enabled.
     const writes = PROBES.flatMap(([name, ...rest]) => [
       [name, PROBE_KEY, ...rest],
       ['del', PROBE_KEY],
@@ -103,7 +107,10 @@ export class ChangedKeys {
     await this.client.ask('SUBSCRIBE', '__redis__:invalidate');
   }
 
-  /** Invalidations are sent at the end of the server's event loop iteration, which can be after the first reply. */
+  /**
+   * Waits until the changes so far have been reported. This takes two round trips, because the server sends
+   * invalidations at the end of its event loop iteration, which can be after the first reply.
+   */
   private async flush(): Promise<void> {
     await this.client.ask('PING');
     await this.client.ask('PING');

@@ -13,7 +13,10 @@ export interface StreamCommand {
 /** Reading from the source pauses while this many bytes are queued. */
 const MAX_QUEUED_BYTES = 4 * 1024 * 1024;
 
-/** A batch becomes one transaction, during which the follower serves no other client. */
+/**
+ * The maximum number of commands in a batch. Each batch runs as one transaction, during which the receiving server
+ * serves no other client.
+ */
 const MAX_BATCH_COMMANDS = 2000;
 const MAX_BATCH_BYTES = 1024 * 1024;
 
@@ -53,7 +56,7 @@ export class CommandQueue {
     }
   }
 
-  /** Removes and returns the next batch. It contains no command that ends after `limit`. */
+  /** Removes and returns the next batch. It contains no command that ends after the replication offset `limit`. */
   take(limit: number): StreamCommand[] {
     let count = 0;
     let bytes = 0;
@@ -70,7 +73,10 @@ export class CommandQueue {
   }
 }
 
-/** The framer passes a large command on in parts, but all of its keys are needed here. */
+/**
+ * Joins the frames of a large command into one frame. `CommandFramer` splits such commands, but the mover needs all of
+ * their keys.
+ */
 function joined(parts: readonly Frame[]): Frame {
   const [first] = parts as [Frame];
   if (parts.length === 1) return first;

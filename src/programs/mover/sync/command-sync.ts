@@ -12,7 +12,7 @@ import { offsetOfWriter, type Sync } from './session.js';
 import type { Sink, StreamWrite, TranslatedWrite } from './sink.js';
 
 export interface CommandSyncOptions {
-  /** A link that continues at `checkpoint.clean`. */
+  /** The replication link to the side that accepts writes. Its stream starts at `checkpoint.clean`. */
   readonly link: SourceLink;
   readonly checkpoint: Checkpoint;
   readonly sink: Sink;
@@ -26,13 +26,18 @@ const NOT_DATA = new Set(['', 'PING', 'REPLCONF', 'PUBLISH', 'SPUBLISH', 'MULTI'
 /** A key that is written all the time is copied at most once in this interval. */
 const REPAIR_INTERVAL_MS = 100;
 const REFUSED_INTERVAL_MS = 2000;
-/** The stream also advances without writes. An old checkpoint would drop out of the writer's replication backlog. */
+/**
+ * How often the checkpoint is saved even without writes. The replication stream still advances then, so an old
+ * checkpoint would drop out of the replication backlog.
+ */
 const CHECKPOINT_INTERVAL_MS = 1000;
 
 /**
- * Forwards a replication stream command by command. If a command cannot be translated, or may have had a different
- * effect on the follower, its keys become dirty. Later commands on a dirty key are skipped, and make their other keys
- * dirty too. Dirty keys are copied whole, at exactly the stream position at which they were read.
+ * Forwards a replication stream command by command to the side that holds the copy.
+ *
+ * If a command cannot be translated, or may have had a different effect on the copy, its keys become dirty. Later
+ * commands on a dirty key are skipped, and make their other keys dirty too. To repair a dirty key, its whole value is
+ * read from the master, and written to the copy at exactly the stream position at which it was read.
  */
 export class CommandSync implements Sync {
   private readonly queue: CommandQueue;
@@ -49,7 +54,8 @@ export class CommandSync implements Sync {
     this.queue = new CommandQueue(this.position, task);
     task.tick(REPAIR_INTERVAL_MS);
     for (const loop of [this.queue.read(link), this.run()]) {
-      // The promotion needs the link to the head, even if the source has failed by then.
+      // Ignore errors after `freeze()`. They would close the link to server 0, which the promotion needs even if the
+      // source has failed.
       task.spawn(loop.catch((error: Error) => (this.isFrozen ? undefined : Promise.reject(error))));
     }
   }

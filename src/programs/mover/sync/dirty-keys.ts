@@ -2,10 +2,13 @@ import { bufferOf } from '../byte-client.js';
 import type { StreamPosition } from '../decide/sync-plan.js';
 import type { KeyRef } from './key-finder.js';
 
-/** More keys would not fit into the mover's memory. */
+/** The maximum number of keys that can wait to be copied again. More would not fit into the mover's memory. */
 const MAX_DIRTY_KEYS = 1_000_000;
 
-/** The keys that may be wrong on the follower, each with a stream position from before it went wrong. */
+/**
+ * The keys whose value in the copy may be wrong, and that must be copied again. Each key has a position in the
+ * replication stream at which its value was still correct.
+ */
 export class DirtyKeys {
   private readonly positions = new Map<string, StreamPosition>();
 
@@ -13,7 +16,10 @@ export class DirtyKeys {
     return this.positions.size;
   }
 
-  /** Keys are added in the order of the stream, so the first one has the oldest position. */
+  /**
+   * The earliest position of any dirty key. It is that of the first key, because keys are added in the order of the
+   * stream.
+   */
   get oldestPosition(): StreamPosition | undefined {
     return this.positions.values().next().value;
   }
@@ -37,7 +43,10 @@ export class DirtyKeys {
     if (this.size > MAX_DIRTY_KEYS) throw new Error('Keys are written faster than the mover can copy them.');
   }
 
-  /** Accounts for `SWAPDB`, which moves the wrong values to the other database. */
+  /**
+   * Marks the dirty keys of two databases as dirty in the other database too, because `SWAPDB` has moved their wrong
+   * values there.
+   */
   swap(one: number, other: number, position: StreamPosition): void {
     const affected = [...this.positions.keys()].map(keyOf).filter(({ database }) => [one, other].includes(database));
     const swapped = affected.map(({ database, key }) => ({ database: database === one ? other : one, key }));

@@ -6,14 +6,18 @@ const OVERWRITES = new Set(['DEL', 'UNLINK', 'MSET', 'SETEX', 'PSETEX', 'RESTORE
 const CHANGES_FIELD_TTLS = /^H(PERSIST|P?EXPIRE(AT)?|GETEX)$/;
 
 /**
- * A master expires keys by its own clock. A command that was in time on the writer can therefore arrive after its key has
- * expired on the follower, and then has a different effect. The probes run just before the command, and detect this.
+ * Detects writes whose key has already expired in the copy. The master that holds the copy expires keys by its own
+ * clock. A forwarded command can therefore find its key gone, and have a different effect than it had originally. The
+ * probes are `EXISTS` and `HEXISTS` commands that run just before the write.
  */
 export class ExpiryProbes {
   /** @param hasFieldTtls whether any hash has fields with a TTL */
   constructor(private hasFieldTtls: boolean) {}
 
-  /** Returns read commands. If any of them returns 0, the write's keys have to be copied again. */
+  /**
+   * Returns the commands to run just before a write. If any of them returns 0, the write's keys have to be copied
+   * again.
+   */
   before({ frame, database, keys }: StreamWrite): Argument[][] {
     const { name, args } = frame;
     const options = name === 'SET' ? args.slice(3) : [];

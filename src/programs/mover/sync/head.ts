@@ -24,7 +24,10 @@ export class HeadConnector {
     private readonly ledger: Ledger,
   ) {}
 
-  /** Makes the head connect, and returns its link. This closes the previous link, and does not change any data. */
+  /**
+   * Makes server 0 connect to the mover as a replica, and returns that replication link. This closes the previous link,
+   * and does not change any data.
+   */
   async connect(task: Task): Promise<ReplicaLink> {
     this.close();
     // A new listener picks up a renewed certificate.
@@ -46,16 +49,21 @@ export class HeadConnector {
   }
 }
 
-/** What a link to the head carries. */
+/** The replication link from the mover to server 0, with the replication IDs of its stream. */
 export interface HeadLink {
   readonly link: ReplicaLink;
-  /** The replication ID on the link. It is the source's only if the stream passes through unchanged. */
+  /**
+   * The replication ID that the mover announces to server 0. It equals the source's ID only if the stream passes
+   * through unchanged.
+   */
   readonly replicationId: string;
   /** The source's replication ID. */
   readonly source: string;
 }
 
-/** A topology that receives data. All of its servers are replicas. */
+/**
+ * The side that holds the copy, if that is a topology that has not been promoted yet. All of its servers are replicas.
+ */
 export class ReceivingFollower implements Follower {
   readonly isFenced = true;
   private recorded?: string;
@@ -79,7 +87,7 @@ export class ReceivingFollower implements Follower {
     await this.head.topology.verify({ position: await this.position(), errors: 0 }, { signal: this.task.signal });
   }
 
-  /** Replicas do not evict keys. */
+  /** Returns 0, because replicas do not evict keys. */
   async evictedKeys(): Promise<number> {
     return 0;
   }
@@ -88,12 +96,15 @@ export class ReceivingFollower implements Follower {
     return this.monitor(sync);
   }
 
-  /** A promoted server selects a database before its first write, so the database here does not matter. */
+  /**
+   * Returns the position that has been sent to server 0. Its `database` is always 0, which is harmless because a
+   * promoted server sends `SELECT` before its first write.
+   */
   async position(): Promise<StreamPosition> {
     return { replicationId: this.headLink.replicationId, offset: this.headLink.link.offset, database: 0 };
   }
 
-  /** Stores at the agents whether the copy is complete. They refuse to promote any other copy. */
+  /** Reports to the agents whether the copy is complete or has failed. The agents only promote a complete copy. */
   async monitor({ refusals: [refusal] }: Sync): Promise<void> {
     const errors = errorCount(await queryInfo(this.endpoint));
     const failure = `${errors} replicated commands failed. Search the log of server 0 for CRITICAL to see them.`;

@@ -23,14 +23,14 @@ import { MirrorSync, NeedsTranslation } from './mirror-sync.js';
 import { NeedsOperator, type SessionOptions, type Sync, type SyncSession } from './session.js';
 import { checkpointOfDump, hashesWithFieldTtls, startCommandSync } from './start-command-sync.js';
 
-/** What is known about both sides when a session starts. */
+/** The state of both sides at the start of an attempt to sync. */
 interface Attempt extends SessionOptions {
   readonly roles: Roles;
   /** The server to copy from, and its INFO. */
   readonly source: Endpoint;
   readonly info: Info;
   readonly engine: RunningEngine;
-  /** Whether a full sync would replace data without an order to discard it. */
+  /** Whether the topology already has data, and no user has asked to discard it. */
   readonly isProtected: boolean;
 }
 
@@ -42,14 +42,17 @@ type Started = HeadLink & { readonly sync: Sync };
 export class Inbound {
   private refusesReplication = false;
   private needsTranslation = false;
-  /** A translated stream has its own offsets, so it can only be resumed while its link to the head stays open. */
+  /**
+   * The link to server 0, if the mover translates the source's commands. A translated stream has its own offsets, so it
+   * can only be resumed while this link stays open.
+   */
   private translated?: { readonly sink: LinkSink; readonly replicationId: string; isOpen: boolean };
-  /** The last known position of the source that the copy includes. */
+  /** The last known position in the source's replication stream up to which the copy is complete. */
   private seen?: ReplicationPosition;
 
   constructor(private readonly head: HeadConnector) {}
 
-  /** Resolves when the copy is complete. */
+  /** Starts or resumes copying into the topology. Resolves when the copy is complete. */
   async start(roles: Roles, options: SessionOptions): Promise<SyncSession> {
     const { task } = options;
     void task.ended.then((reason) => {
@@ -79,7 +82,10 @@ export class Inbound {
     return { sync, follower };
   }
 
-  /** Gives the head a link without a source, because the agents only promote a head that has a link. Returns its offset. */
+  /**
+   * Connects server 0 to the mover without contacting the source, and returns the replication offset of server 0. A
+   * forced cutover needs this, because the agents only promote server 0 while it has a replication link.
+   */
   async reconnect(roles: Roles, task: Task): Promise<number> {
     const { load } = await this.head.topology.status();
     if (load?.state !== 'complete') throw new Error(`The copy is not complete. ${load?.problem ?? ''}`.trim());
@@ -142,7 +148,10 @@ export class Inbound {
     return { ...headLink, sync: new MirrorSync(source, link, mishandledCommands(engine), task) };
   }
 
-  /** @param check looks for module data in the dump, even if the head can read its format */
+  /**
+   * Starts a sync that translates the source's dump and commands for the topology's engine.
+   * @param check whether to search the dump for module data, even if server 0 can read the dump's format
+   */
   private async translate(attempt: Attempt, check: boolean): Promise<Started> {
     const { task, info, engine, roles, isDiscarded } = attempt;
     const saved = this.translated?.isOpen && !isDiscarded ? this.translated.sink.checkpoint : undefined;
@@ -186,7 +195,10 @@ export class Inbound {
     return { link: await this.head.connect(task), replicationId: newReplicationId(), source };
   }
 
-  /** The head keeps its old data until the whole dump has arrived, so the old copy counts as complete until then. */
+  /**
+   * Sends a dump to server 0 as a full sync. The copy is only reported as `loading` at the end of the transfer, because
+   * server 0 keeps its old data until the whole dump has arrived.
+   */
   private async load({ link, replicationId, source }: HeadLink, offset: number, dump: Chunks): Promise<void> {
     const { head } = this;
     async function* bytes() {
@@ -204,7 +216,8 @@ async function openSource(
   from?: ReplicationPosition,
 ): Promise<SourceLink> {
   const link = task.own(await SourceLink.open(source, { from }));
-  // The lineage was checked on another connection, and the source may have restarted since.
+  // The check that the source has all of the topology's writes used another connection, and the source may have
+  // restarted since.
   if (isProtected && link.position.replicationId !== info.get('master_replid'))
     throw new Error('The source has restarted.');
   if (link.isFullSync) onCopying();
@@ -215,7 +228,10 @@ function positionOf(info: Info): ReplicationPosition {
   return { replicationId: info.get('master_replid') ?? '', offset: Number(info.get('master_repl_offset')) };
 }
 
-/** A Redis replica ignores HPERSIST if the field's deadline has passed on its own clock, which happens under lag. */
+/**
+ * Returns the commands that a replica of this engine may apply incorrectly. A lagging Redis replica ignores `HPERSIST`
+ * if the field has already expired by the replica's own clock.
+ */
 function mishandledCommands({ family, hasFieldTtls }: RunningEngine): string[] {
   return family === 'redis' && hasFieldTtls ? ['HPERSIST'] : [];
 }

@@ -7,7 +7,10 @@ export interface KeyRef {
   readonly key: Buffer;
 }
 
-/** Finds the keys of a command, with the help of the server that sent it. */
+/**
+ * Finds the keys among a command's arguments, using `COMMAND` and `COMMAND GETKEYS` on the server that sent the
+ * command.
+ */
 export class KeyFinder {
   private readonly specs: ReadonlyMap<string, CommandSpec>;
 

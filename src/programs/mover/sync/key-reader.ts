@@ -6,20 +6,26 @@ import { type ByteClient, type Bytes, bufferOf } from '../byte-client.js';
 import { type ExpiryCommand, expiryCommand } from '../expiry.js';
 import type { KeyRef } from './key-finder.js';
 
-/** A key as it is on the writer. */
+/** A key that was read from the side that accepts writes, ready to be written to the copy. */
 export interface KeyCopy extends KeyRef {
-  /** The commands that replace the key on the follower. */
+  /** The commands that replace the key in the copy. */
   readonly commands: Argument[][];
-  /** Why the follower cannot hold the value. */
+  /** Why the server that holds the copy cannot store the value. Undefined if it can. */
   readonly refusal?: string;
   readonly type: string;
 }
 
-/** The size of a value is unknown until it has been read, so each batch is sized by the previous one. */
+/**
+ * The target size of a batch of keys. The number of keys is estimated from the previous batch, because the size of a
+ * value is unknown until it has been read.
+ */
 const BATCH_BYTES = 2 * 1024 * 1024;
 const MAX_BATCH_KEYS = 250;
 
-/** Reads whole keys from the writer, and converts them to commands that the follower understands. */
+/**
+ * Reads whole keys from the side that accepts writes, and converts them to commands that the other side's engine
+ * supports.
+ */
 export class KeyReader {
   /** The number of keys to pass to the next `read()`. */
   batchSize = 1;
@@ -34,7 +40,10 @@ export class KeyReader {
     private readonly expiry: ExpiryCommand,
   ) {}
 
-  /** Reads the keys and `INFO replication` in one transaction, so the values belong to exactly that offset. */
+  /**
+   * Reads the keys and `INFO replication` in one transaction, so the values are exactly those at the reported
+   * replication offset.
+   */
   async read(keys: readonly KeyRef[]): Promise<{ copies: KeyCopy[]; info: Info }> {
     const reads = keys.flatMap(({ database, key }) => [
       ['SELECT', String(database)],

@@ -17,19 +17,19 @@ export interface KeySyncOptions {
   readonly runId?: string;
   readonly changes: ChangedKeys;
   readonly reader: KeyReader;
-  /** Leads to a head that is empty. */
+  /** Sends the commands to server 0, which must be empty at the start. */
   readonly sink: LinkSink;
   readonly task: Task;
 }
 
 /** A key that is written all the time is copied once in this interval. */
 const ROUND_INTERVAL_MS = 100;
-/** These commands change keys without naming them. */
+/** The commands that change keys without naming them. */
 const BULK_COMMANDS = ['flushall', 'flushdb', 'swapdb'];
 
 /**
- * Follows a master that refuses replication. It copies every key, and copies a key again whenever it is written.
- * The copy is consistent only after writes have stopped.
+ * Keeps a copy in sync with a master that refuses replication. It copies every key, and copies a key again whenever it
+ * is written. The copy is consistent only after writes have stopped.
  */
 export class KeySync implements Sync {
   private readonly databases = new Set<number>();
@@ -50,7 +50,7 @@ export class KeySync implements Sync {
     return [...this.refused.values()];
   }
 
-  /** Resolves when every key has been copied once. Changes are copied from then on. */
+  /** Copies every key once, and then resolves. Changed keys are copied in the background from then on. */
   async start(): Promise<void> {
     const { source, task } = this.options;
     await this.inspect();
@@ -91,7 +91,8 @@ export class KeySync implements Sync {
     while (!this.isFrozen) {
       const request = rounds.requested;
       if (request > rounds.finished) {
-        // Changes to consumer groups and functions are not reported.
+        // The source does not report changes to consumer groups and functions, so all streams and functions are copied
+        // again.
         await this.copy([...this.streams.values()]);
         await this.copyFunctions();
       }
@@ -138,7 +139,10 @@ export class KeySync implements Sync {
     await sink.send([['FUNCTION', 'FLUSH'], ...sources.map((code) => ['FUNCTION', 'LOAD', bufferOf(code)])]);
   }
 
-  /** Finds new databases. Throws if something has happened that needs a new full sync. */
+  /**
+   * Adds the source's new databases to `databases`. Throws if the source has failed over, or has flushed or swapped a
+   * database, because all keys must then be copied again.
+   */
   private async inspect(): Promise<void> {
     const { source } = this.options;
     const [databases, replication, statistics] = await Promise.all([

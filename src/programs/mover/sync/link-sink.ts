@@ -5,11 +5,11 @@ import type { KeyCopy } from './key-reader.js';
 import type { Sink, StreamWrite, TranslatedWrite } from './sink.js';
 
 /**
- * Sends commands to the head over its replication link. A replica never expires keys by itself, so the commands have
+ * Sends commands to server 0 over its replication link. A replica never expires keys by itself, so the commands have
  * the same effect there however late they arrive.
  */
 export class LinkSink implements Sink {
-  /** Valid for as long as the link is open. */
+  /** The position up to which commands have been sent. It is only valid while the link is open. */
   checkpoint?: Checkpoint;
 
   constructor(readonly link: ReplicaLink) {

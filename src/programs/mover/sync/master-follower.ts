@@ -9,11 +9,14 @@ import type { Follower } from './session.js';
 
 const REPLICA_TIMEOUT_MS = 1000;
 
-/** A master that the mover writes to as a client: an external Redis, or a topology that has been promoted. */
+/**
+ * The side that holds the copy, if that is a master to which the mover writes as a client: an external Redis, or a
+ * topology that has been promoted.
+ */
 export class MasterFollower implements Follower {
   /**
    * @param client the connection that writes the data
-   * @param evictions the evictions that happened before the copy
+   * @param evictions the master's eviction count from before copying started
    */
   constructor(
     private readonly roles: Roles,
@@ -23,12 +26,13 @@ export class MasterFollower implements Follower {
     private readonly evictions: EvictionCount,
   ) {}
 
-  /** A command counts as forwarded only after the master has replied. */
+  /** Returns at once, because a command only counts as forwarded after the master has replied to it. */
   async applied(): Promise<void> {}
 
   async verify(): Promise<void> {
     if (!this.roles.follower.hasSentinels) return;
-    // Otherwise a failover right after the cutover could lose writes that the old writer's replicas had confirmed.
+    // Wait for a replica. Otherwise a failover right after the cutover could lose writes that replicas on the other
+    // side had confirmed.
     const replicas = await this.client.ask('WAIT', '1', String(REPLICA_TIMEOUT_MS));
     if (replicas === 0) throw new Error(`The ${this.roles.followerName} has no replica that is in sync.`);
   }
@@ -37,7 +41,10 @@ export class MasterFollower implements Follower {
     return (await evictionCount(this.client)).keys - this.evictions.keys;
   }
 
-  /** A master has no replication offset until its first replica connects, and a rollback needs one. */
+  /**
+   * Makes the master create its replication backlog, by briefly connecting as a replica. Without a backlog the master
+   * has no replication offset, and rolling back the cutover needs one.
+   */
   async prepare(): Promise<void> {
     if ((await this.client.info('replication')).get('repl_backlog_active') === '1') return;
     // A managed service refuses this. The cutover then works, but cannot be rolled back.
@@ -60,7 +67,10 @@ export class MasterFollower implements Follower {
     };
   }
 
-  /** A server forgets the fence when it restarts, and an administrator may have added a user. */
+  /**
+   * Removes the applications' write permissions again if this side should be read-only. A restart of a server restores
+   * them, and an administrator may have added a user.
+   */
   async monitor(): Promise<void> {
     if (!this.isFenced) return;
     const { roles } = this;
@@ -70,8 +80,9 @@ export class MasterFollower implements Follower {
 }
 
 /**
- * Fences the follower, unless its master has been replaced. A server that has restarted may hold unrelated data.
- * @param client the connection on which the marker was verified
+ * Makes the servers that hold the copy read-only for applications. Throws if their master has restarted or changed
+ * since `client` connected, because the new master may hold unrelated data.
+ * @param client the connection on which the master's stored checkpoint was verified
  */
 export async function fenceFollower({ follower, fence }: Roles, client: ByteClient): Promise<void> {
   const servers = await follower.servers();

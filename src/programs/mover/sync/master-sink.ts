@@ -10,9 +10,11 @@ import type { ExpiryProbes } from './expiry-probes.js';
 import type { KeyCopy } from './key-reader.js';
 import type { Sink, StreamWrite, TranslatedWrite } from './sink.js';
 
-/** Sends commands to a master as an ordinary client, in transactions that also update the marker. */
+/**
+ * Sends commands to a master as an ordinary client, in transactions that also update the checkpoint in `MARKER_KEY`.
+ */
 export class MasterSink implements Sink {
-  /** @param client has run `WATCH` on the marker before it read or wrote the marker */
+  /** @param client a connection that ran `WATCH` on `MARKER_KEY` before it last read or wrote that key */
   constructor(
     private readonly client: ByteClient,
     private readonly marker: Marker,
@@ -21,7 +23,7 @@ export class MasterSink implements Sink {
   ) {}
 
   async apply(writes: readonly TranslatedWrite[], checkpoint: Checkpoint): Promise<ReadonlySet<StreamWrite>> {
-    // The marker is deleted first, so that SWAPDB cannot move it to another database.
+    // MARKER_KEY is deleted first, so that SWAPDB cannot move it to another database.
     const commands: Argument[][] = [
       ['SELECT', '0'],
       ['DEL', MARKER_KEY],
@@ -48,7 +50,8 @@ export class MasterSink implements Sink {
   }
 
   async replace({ database, key, commands }: KeyCopy): Promise<string | undefined> {
-    // Every transaction overwrites the marker, and a write outside of one would cancel the next transaction.
+    // Skip MARKER_KEY. Every transaction overwrites it anyway, and it is watched, so writing it here would cancel the
+    // next transaction.
     if (database === 0 && String(key) === MARKER_KEY) return undefined;
     try {
       await Promise.all([['SELECT', String(database)], ...commands].map((command) => this.client.send(command)));

@@ -6,16 +6,24 @@ import type { ServerConnection } from '../side.js';
 import type { Task } from '../task.js';
 import { offsetOfWriter, type Sync } from './session.js';
 
-/** The stream cannot be passed on unchanged, so the next full sync has to translate it. */
+/**
+ * The source's replication stream cannot be passed on unchanged. The mover has to start a new full sync, and translate
+ * the commands.
+ */
 export class NeedsTranslation extends Error {}
 
-/** Passes the source's replication stream to the head byte for byte, so both have the same replication offsets. */
+/**
+ * Passes the source's replication stream on to a replica byte for byte, so both ends have the same replication offsets.
+ */
 export class MirrorSync implements Sync {
   readonly keysBehind = 0;
   readonly refusals = [];
   private isFrozen = false;
 
-  /** @param translated commands that the head does not apply correctly without translation */
+  /**
+   * @param translated the commands that server 0 would apply incorrectly. If the source sends one of them, the sync
+   *   stops with `NeedsTranslation`.
+   */
   constructor(
     private readonly source: SourceLink,
     private readonly head: ReplicaLink,
@@ -54,7 +62,8 @@ export class MirrorSync implements Sync {
         task.notify();
       }
     } catch (error) {
-      // The promotion needs the link to the head, even if the source has failed by then.
+      // Ignore errors after `freeze()`. They would close the link to server 0, which the promotion needs even if the
+      // source has failed.
       if (!this.isFrozen) throw error;
     }
   }

@@ -39,7 +39,8 @@ export async function startOutbound(roles: Roles, options: SessionOptions): Prom
   const isFenced = plan.shouldFence && (await roles.follower.onMaster(whyNotFenceable)) === undefined;
   if (isFenced) await fenceFollower(roles, observer);
   const client = task.own(new ByteClient(isFenced ? roles.fence.bypass(master) : master));
-  // Every transaction is conditional on the marker, so two movers can never both apply the same commands.
+  // Every transaction fails if another client has changed MARKER_KEY, so two movers can never both apply the same
+  // commands.
   await client.ask('WATCH', MARKER_KEY);
   if ((await readMarker(client)) !== marker) throw new Error(`Another client has changed the key ${MARKER_KEY}.`);
 
@@ -78,7 +79,10 @@ export async function startOutbound(roles: Roles, options: SessionOptions): Prom
   return { sync, follower: new MasterFollower(roles, master, client, isFenced, evictions) };
 }
 
-/** Whether a master holds a complete copy from the current epoch, however far behind that copy is. */
+/**
+ * Whether the side that does not accept writes has a valid checkpoint, which means that its copy is complete. The copy
+ * may be far behind.
+ */
 export async function hasCompleteCopy(roles: Roles): Promise<boolean> {
   return roles.marker.decode(await query(await roles.follower.masterEndpoint(), 'GET', MARKER_KEY)) !== undefined;
 }
@@ -110,7 +114,7 @@ async function load(client: ByteClient, batches: ReturnType<typeof dumpToCommand
 }
 
 async function deleteAll(client: ByteClient): Promise<void> {
-  // The marker goes first, so that a partly deleted copy is never resumed.
+  // The checkpoint is deleted first, so that a partly deleted copy is never resumed.
   await client.ask('DEL', MARKER_KEY);
   await client.ask('FUNCTION', 'FLUSH').catch(nullIfUnavailable);
   if ((await client.ask('FLUSHALL', 'ASYNC').catch(nullIfUnavailable)) !== null) return;

@@ -5,15 +5,18 @@ import type { Task } from '../task.js';
 
 /** Forwards the writes of one side to the other side. */
 export interface Sync {
-  /** The offset of the writer's replication stream that has been forwarded. Undefined when copying key by key. */
+  /** The offset up to which the replication stream has been forwarded. Undefined when copying key by key. */
   readonly offset?: number;
   /** The number of keys that have to be copied again. */
   readonly keysBehind: number;
-  /** One sentence for each key that the follower cannot hold. */
+  /** An error message for each key that the receiving side cannot store. */
   readonly refusals: readonly string[];
-  /** Waits until every write that the writer has accepted so far has been forwarded. */
+  /** Waits until every write that the master `writer` has accepted so far has been forwarded. */
   catchUp(writer: ServerConnection): Promise<void>;
-  /** Throws if the writer has stopped reporting its writes. A replication stream needs no such check. */
+  /**
+   * Throws if the source no longer sends keyspace notifications for all writes. A sync that uses replication does not
+   * need this method.
+   */
   assertNotified?(): Promise<void>;
   /** Stops forwarding for good, but keeps the connections open. */
   freeze(): void;
@@ -25,17 +28,20 @@ export interface Follower {
   readonly endpoint: Endpoint;
   /** Whether applications are prevented from writing to it. */
   readonly isFenced: boolean;
-  /** Waits until that server has applied everything that was forwarded. */
+  /** Waits until the server at `endpoint` has applied everything that was forwarded. */
   applied(): Promise<void>;
-  /** Waits for the follower's replicas. Throws if any server has failed to apply a write. */
+  /** Waits until this side's replicas have caught up. Throws if any server has failed to apply a write. */
   verify(): Promise<void>;
   /** The number of keys that the server has evicted from the copy. */
   evictedKeys(): Promise<number>;
   /** Does the slow part of a cutover's preparation, before writes are paused. */
   prepare(sync: Sync): Promise<void>;
-  /** The position in the follower's own replication stream from which the other side can follow it. */
+  /**
+   * Returns the current position in this side's own replication stream. After a cutover, copying in the opposite
+   * direction starts there.
+   */
   position(): Promise<StreamPosition>;
-  /** Called every few seconds. Throws if the copy has become invalid. */
+  /** Checks the copy, and throws if it has become invalid. It is called every few seconds. */
   monitor(sync: Sync): Promise<void>;
 }
 
@@ -47,18 +53,18 @@ export interface SyncSession {
 
 export interface SessionOptions {
   readonly task: Task;
-  /** A person has ordered that the follower's data be replaced. */
+  /** Whether a user has asked to delete the copy and start again. */
   readonly isDiscarded: boolean;
-  /** A person has run `cutover`, so the mover may write a test key to the source. */
+  /** Whether the mover may write a test key to the source. This is allowed once a user has run `cutover`. */
   readonly mayProbe: boolean;
   /** Called when a full sync starts. */
   onCopying(): void;
 }
 
-/** Copying cannot continue until a person acts. The message says how. */
+/** Copying cannot continue until a user acts. The message describes what to do. */
 export class NeedsOperator extends Error {}
 
-/** Returns a master's replication offset. Throws if the master is not the one that is being followed. */
+/** Returns a master's replication offset. Throws if the server is no longer a master with this `replicationId`. */
 export async function offsetOfWriter(writer: ServerConnection, replicationId: string): Promise<number> {
   const info = await writer.info('replication');
   if (info.get('role') === 'master' && info.get('master_replid') === replicationId) {

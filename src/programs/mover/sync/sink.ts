@@ -11,14 +11,17 @@ export interface StreamWrite {
 }
 
 export interface TranslatedWrite extends StreamWrite {
-  /** The equivalent commands for the follower. */
+  /** The equivalent commands for the receiving server's engine, encoded in RESP. */
   readonly bytes: Buffer;
 }
 
-/** Applies commands to the follower. */
+/** Applies commands to the side that holds the copy. */
 export interface Sink {
-  /** Applies writes and saves the checkpoint atomically. Returns the writes whose result may differ from the writer's. */
+  /**
+   * Applies writes and saves the checkpoint atomically. Returns the writes that may have had a different effect on the
+   * copy than on the original.
+   */
   apply(writes: readonly TranslatedWrite[], checkpoint: Checkpoint): Promise<ReadonlySet<StreamWrite>>;
-  /** Replaces a key. Returns the follower's error if it refuses the value. */
+  /** Replaces a key in the copy. Returns the server's error if it refuses the value. */
   replace(copy: KeyCopy): Promise<string | undefined>;
 }

@@ -29,7 +29,10 @@ export async function startCommandSync(roles: Roles, follower: Endpoint, options
   return new CommandSync({ ...options, translator: new CommandTranslator(engine, known), finder, reader });
 }
 
-/** The checkpoint of a dump that has been loaded. A replica's dump names the database that its stream has selected. */
+/**
+ * Returns the checkpoint from which copying continues after a dump has been loaded. The database that the replication
+ * stream has selected comes from the dump's field `repl-stream-db`.
+ */
 export function checkpointOfDump(link: SourceLink, aux: ReadonlyMap<string, string>): Checkpoint {
   const position = { ...link.position, database: Math.max(0, Number(aux.get('repl-stream-db') ?? 0)) };
   return { applied: position, clean: position };
