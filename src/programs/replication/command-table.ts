@@ -4,7 +4,10 @@ import { query } from './query.js';
 /** The commands of a server, including those of its modules, in upper case. */
 export interface CommandTable {
   readonly known: ReadonlySet<string>;
-  /** The commands that only change the server's own data, and that a master can replicate. */
+  /**
+   * The write commands that a master can replicate. Commands that affect anything but the server's own data are
+   * excluded.
+   */
   readonly writes: ReadonlySet<string>;
 }
 

@@ -3,7 +3,7 @@ import { TYPE } from './rdb/format.js';
 
 /** A release of Redis or Valkey. */
 export interface EngineRelease {
-  /** For messages, for example `Redis 7.2.4`. */
+  /** The engine and its version for messages, for example `Redis 7.2.4`. */
   readonly name: string;
   readonly family: 'redis' | 'valkey';
   readonly version: string;
@@ -14,7 +14,7 @@ export interface RunningEngine extends EngineRelease {
   readonly modules: readonly string[];
   /** The newest RDB version that the server is known to load. */
   readonly rdbVersion: number;
-  /** The newest of Redis' value types that the server is known to load. */
+  /** The highest number of an RDB value type that the server is known to load, in Redis' numbering. */
   readonly newestType: number;
   readonly hasFieldTtls: boolean;
 }
@@ -29,7 +29,10 @@ export class Untranslatable extends Error {
   }
 }
 
-/** Valkey forked at RDB version 11, and continues at 80. The versions in between belong to Redis. */
+/**
+ * The RDB versions at which Redis and Valkey diverge. Valkey forked at RDB version 11, and continues at 80. The
+ * versions in between belong to Redis.
+ */
 export const RDB_VERSION = { fork: 11, valkey: 80 } as const;
 
 const FORMATS = {
@@ -47,14 +50,20 @@ const FORMATS = {
 };
 const OLDEST_FORMAT = { rdbVersion: 9, newestType: TYPE.stream, hasFieldTtls: false };
 
-/** Valkey also reports a Redis version for the sake of old clients, so its own version takes precedence. */
+/**
+ * Identifies the engine and version from the two versions in `INFO` or in a dump. Valkey also reports a Redis version
+ * for old clients, so `valkeyVersion` takes precedence.
+ */
 export function releaseOf(redisVersion: string, valkeyVersion?: string): EngineRelease {
   return valkeyVersion === undefined
     ? { name: `Redis ${redisVersion}`, family: 'redis', version: redisVersion }
     : { name: `Valkey ${valkeyVersion}`, family: 'valkey', version: valkeyVersion };
 }
 
-/** @param info the result of `queryInfo` */
+/**
+ * Returns a server's engine, version, modules and supported data formats.
+ * @param info the result of `queryInfo`
+ */
 export function engineOf(info: Info): RunningEngine {
   const release = releaseOf(info.get('redis_version') ?? '0.0', info.get('valkey_version'));
   const { rdbVersion, newestType, hasFieldTtls } =
@@ -64,7 +73,10 @@ export function engineOf(info: Info): RunningEngine {
   return { ...release, modules, rdbVersion, newestType, hasFieldTtls };
 }
 
-/** Compares only the major and minor version, because patch releases do not change formats or commands. */
+/**
+ * Whether a release has at least the given version. Patch versions are ignored, because they do not change formats or
+ * commands.
+ */
 export function isAtLeast(release: EngineRelease, version: string): boolean {
   const [major = 0, minor = 0] = release.version.split('.').map(Number);
   const [neededMajor = 0, neededMinor = 0] = version.split('.').map(Number);

@@ -12,13 +12,26 @@ export type { ReplicaLink };
 export interface FeedServerOptions {
   /** The TCP port, or 0 for any free port. */
   readonly port: number;
-  /** @default - all interfaces */
+  /**
+   * The address to listen on.
+   * @default - all interfaces
+   */
   readonly host?: string;
-  /** The replication password. A function is called for each login. @default - no password is required */
+  /**
+   * The replication password. If it is a function, it is called for each login.
+   * @default - no password is required
+   */
   readonly password?: string | (() => string | undefined);
-  /** @default - no TLS */
+  /**
+   * The TLS settings of the port.
+   * @default - no TLS
+   */
   readonly tls?: Pick<TlsOptions, 'cert' | 'key' | 'ca' | 'requestCert'>;
-  /** Further commands by name, for clients that have logged in and send one at a time. @default - none */
+  /**
+   * Handlers for additional commands, by command name. A client must have logged in, and must send one such command at
+   * a time.
+   * @default - none
+   */
   readonly queries?: Readonly<Record<string, () => Promise<string>>>;
 }
 
@@ -30,11 +43,17 @@ export function newReplicationId(): string {
   return randomBytes(20).toString('hex');
 }
 
-/** Listens for the head of a receiving topology, and plays the master's part in the replication handshake. */
+/**
+ * A server that poses as a master, so that a real server can replicate from this program. It performs the replication
+ * handshake, and `accept()` returns the resulting link.
+ */
 export class FeedServer {
   private readonly server: Server;
   private readonly sockets = new Set<Socket>();
-  /** The connections that have logged in, by remote address and port. A TLS socket does not expose its TCP socket. */
+  /**
+   * The remote address and port of each connection that has logged in. Addresses are used instead of sockets, because a
+   * TLS socket does not expose its TCP socket.
+   */
   private readonly loggedIn = new Set<string>();
   private readonly events = new EventEmitter();
   /** The newest replica that has sent PSYNC and has not been accepted yet. */
@@ -126,7 +145,10 @@ export class FeedServer {
     socket.write(await query().then(bulk, ({ message }: Error) => `-ERR ${message.replace(/\s+/g, ' ')}\r\n`));
   }
 
-  /** @param nextOffset PSYNC names the first byte that the replica lacks, counted from 1 */
+  /**
+   * Creates the link for a replica that has sent PSYNC, and offers it to `accept()`.
+   * @param nextOffset the offset from PSYNC: the first byte that the replica lacks, counted from 1
+   */
   private enqueue(socket: Socket, replicationId: string, nextOffset: number): ReplicaLink {
     this.waiting?.close();
     const link = new ReplicaLink(socket, nextOffset > 0 ? { replicationId, offset: nextOffset - 1 } : undefined);

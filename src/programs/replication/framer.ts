@@ -1,6 +1,9 @@
 import { MalformedData } from './rdb/malformed.js';
 
-/** A larger command is passed on in several frames instead of being buffered. */
+/**
+ * The size up to which a command is buffered as one frame. A larger command is passed on in several frames instead of
+ * being buffered.
+ */
 export const MAX_FRAME_BYTES = 4 * 1024 * 1024;
 
 /** The name of a frame that holds an annotation of an append-only file, such as `#TS:1700000000`. */
@@ -25,7 +28,10 @@ export class Frame {
     private readonly bounds: readonly number[] = [],
   ) {}
 
-  /** The name and the arguments, as views of `bytes`. A large command has only its leading ones, in its first frame. */
+  /**
+   * The command's name and arguments, as views of `bytes`. If a command is split into several frames, the first frame
+   * has the leading arguments, and the other frames have none.
+   */
   get args(): Buffer[] {
     const { bytes, bounds } = this;
     this.parsed ??= Array.from({ length: bounds.length / 2 }, (_, at) =>
@@ -49,7 +55,7 @@ export class CommandFramer {
   /** The name of the current command, if its first frame has been returned already. */
   private continued?: string;
   private argumentsLeft = 0;
-  /** The bytes left of the current argument, including its CRLF. */
+  /** The number of bytes of the current argument that are still to be read, including its CRLF. */
   private bytesLeft = 0;
   /** The first byte of the line that is being read, or 0 between lines. */
   private lineType = 0;
@@ -62,7 +68,10 @@ export class CommandFramer {
     return this.buffered === 0 && this.continued === undefined;
   }
 
-  /** @throws MalformedData - if the input is not a sequence of commands */
+  /**
+   * Adds a chunk of input, and returns the frames that are now complete.
+   * @throws MalformedData - if the input is not a sequence of commands
+   */
   push(chunk: Buffer): Frame[] {
     const frames: Frame[] = [];
     let start = 0;
@@ -89,7 +98,8 @@ export class CommandFramer {
   }
 
   /**
-   * Parses as strictly as the engines do, so that a filter and an engine never see different commands in the same bytes.
+   * Reads one byte of a header line, such as `*3` or `$5`, or of an annotation. It is as strict as the engines' parser,
+   * so that code that filters frames sees the same commands as the server does.
    * @param position the offset after the byte in the current frame
    * @returns whether the byte ends a frame
    */

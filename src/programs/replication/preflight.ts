@@ -5,7 +5,7 @@ import { query, queryInfo } from './query.js';
 
 /** What a data set needs from its target. Unknown needs are not checked. */
 export interface CapacityNeeds {
-  /** In bytes. See {@link dataMemory}. */
+  /** The memory that the data uses, in bytes. See {@link dataMemory}. */
   readonly usedMemory?: number;
   /** The highest database index that is in use, plus one. */
   readonly databases?: number;
@@ -14,7 +14,10 @@ export interface CapacityNeeds {
 
 const MIB = 2 ** 20;
 
-/** A full cache stays slightly above `maxmemory`, and must still fit into a topology of the same size. */
+/**
+ * The factor by which the data may exceed `maxmemory`. A full cache stays slightly above `maxmemory`, and must still
+ * fit into a topology of the same size.
+ */
 const MEMORY_TOLERANCE = 1.05;
 
 /** The memory that a server uses, in bytes, without the buffers for clients, replicas and the append-only file. */
@@ -47,7 +50,10 @@ export function databaseProblem(needed: number, available: number): string | und
   return `The data uses database ${needed - 1}, but the topology has only ${available} databases. Set redisConfig.databases to at least ${needed}.`;
 }
 
-/** A replica ignores `maxmemory`, so too much data would get it killed, or be evicted after the promotion. */
+/**
+ * Returns an error message if `needed` bytes exceed the target's `maxmemory`. A replica ignores that limit while it
+ * loads data. It would then be killed for lack of memory, or evict keys after its promotion.
+ */
 export function memoryProblem(needed: number, target: Info): string | undefined {
   const maxmemory = Number(target.get('maxmemory'));
   if (!(maxmemory > 0) || needed <= maxmemory * MEMORY_TOLERANCE) return undefined;

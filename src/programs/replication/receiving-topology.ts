@@ -18,27 +18,36 @@ import { type ExpectedCopy, type VerifyCopyOptions, verifyCopy } from './verify-
 export interface ReceivingTopologyOptions {
   /** The agents' HTTP addresses, by ordinal. */
   readonly agents: readonly Address[];
-  /** The servers, by ordinal. It is read for each use, so a getter can return new credentials. */
+  /** The servers, by ordinal. This property is read for each use, so a getter can return new credentials. */
   readonly servers: readonly Endpoint[];
-  /** The key that signs orders. It is read for each order. Undefined if the topology has no password. */
+  /**
+   * The topology's password, which signs the orders to the agents. It is read for each order. Undefined if the topology
+   * has no password.
+   */
   readonly password?: string;
 }
 
 type WithoutNonce<Order> = Order extends unknown ? Omit<Order, 'id' | 'nonce'> : never;
 export type UnsignedOrder = WithoutNonce<ReceiveOrder>;
 
-/** Agents reply within 4 seconds. */
+/** The timeout for a request to an agent. Agents reply within 4 seconds. */
 const AGENT_TIMEOUT_MS = 6000;
 const MAX_PROBLEM_LENGTH = 1000;
 
-/** A feeder's client for the agents and servers of a receiving topology. */
+/**
+ * A client for the agents and servers of a topology that is receiving data. It is used by the programs that feed in
+ * that data: the mover, the restore Job and the bridge.
+ */
 export class ReceivingTopology {
-  /** The head's reply to this client's last order. Its nonce is stale if another feeder has sent an order since. */
+  /**
+   * The reply of server 0's agent to this client's last order. The next order repeats its nonce, and is refused if
+   * another program has sent an order in between.
+   */
   private last?: IncarnationStatus;
 
   constructor(private readonly options: ReceivingTopologyOptions) {}
 
-  /** The server that replicates from the feeder. */
+  /** Returns server 0, which replicates directly from the program that feeds in the data. */
   head(): Endpoint {
     return this.options.servers[HEAD_ORDINAL] as Endpoint;
   }
@@ -47,7 +56,9 @@ export class ReceivingTopology {
     return this.exchange(ordinal);
   }
 
-  /** Makes the head replicate from the feeder. It takes over from any other feeder. */
+  /**
+   * Makes server 0 replicate from the address in `feeder`, instead of from any other program that was feeding in data.
+   */
   async attach(feeder: Omit<Extract<UnsignedOrder, { order: 'attach' }>, 'order'>): Promise<IncarnationStatus> {
     this.last = await this.status();
     return this.orderHead({ order: 'attach', ...feeder });
@@ -57,14 +68,17 @@ export class ReceivingTopology {
     return this.orderHead({ order: 'record', load: { ...load, problem: problem?.slice(0, MAX_PROBLEM_LENGTH) } });
   }
 
-  /** See {@link verifyCopy}. */
+  /**
+   * Waits until all servers have the expected data, checks it, and returns the number of keys. See {@link verifyCopy}.
+   */
   verify(expected: ExpectedCopy, options?: VerifyCopyOptions): Promise<number> {
     return verifyCopy(this.options.servers, expected, options);
   }
 
   /**
-   * Orders the promotion. It is final if the returned phase is `active`; repeat the call while it is `promoting`.
-   * After an error, the outcome may be unknown.
+   * Asks the agent of server 0 to promote the topology, so that it accepts writes. The promotion is final if the
+   * returned phase is `active`. Repeat the call while the phase is `promoting`. After an error, the outcome may be
+   * unknown.
    */
   promote(offset: number): Promise<IncarnationStatus> {
     return this.orderHead({ order: 'promote', offset });
@@ -72,7 +86,7 @@ export class ReceivingTopology {
 
   /**
    * Sends an order to one agent.
-   * @param after the status whose ID and nonce the order repeats
+   * @param status the agent's latest status. The order repeats its ID and nonce.
    * @throws Error - if the agent refuses the order or does not reply
    */
   async order(ordinal: number, { id, nonce }: IncarnationStatus, order: UnsignedOrder): Promise<IncarnationStatus> {

@@ -7,7 +7,10 @@ import type { ReplicationPosition } from './source-link.js';
 
 const KEEP_ALIVE_INTERVAL_MS = 1000;
 
-/** A replica sends an acknowledgement every second, but none while it flushes its old data or runs a slow command. */
+/**
+ * How long the link may be idle before it is closed. A replica acknowledges every second, but not while it flushes its
+ * old data or runs a slow command.
+ */
 const SILENCE_TIMEOUT_MS = 300_000;
 
 /** The replica closed the connection, exited or stopped responding. */
@@ -46,8 +49,8 @@ export class ReplicaLink {
   }
 
   /**
-   * Replaces the replica's data with a dump, and waits until the replica has loaded it.
-   * The replica loads nothing before the end mark, so it keeps its old data if reading `dump` throws.
+   * Replaces the replica's data with a dump, and waits until the replica has loaded it. The replica loads nothing
+   * before the end of the transfer, so it keeps its old data if reading `dump` throws.
    */
   async fullSync(position: ReplicationPosition, dump: Chunks): Promise<void> {
     const mark = randomBytes(END_MARK_BYTES / 2).toString('hex');
@@ -64,7 +67,8 @@ export class ReplicaLink {
       throw error;
     }
     await this.send(Buffer.from(mark));
-    // The replica only finds the mark at the end of its input, so nothing may follow before it has acknowledged the dump.
+    // The replica only recognizes the end mark if it is the last input received. So nothing else may be sent until the
+    // replica has acknowledged the dump.
     await this.waitUntil(() => this.acknowledged >= position.offset);
   }
 
@@ -95,7 +99,7 @@ export class ReplicaLink {
     this.socket.destroy();
   }
 
-  /** Called by the feed server for each `REPLCONF ACK`. */
+  /** Records the offset that the replica has acknowledged. `FeedServer` calls this for each `REPLCONF ACK`. */
   onAcknowledged(offset: number): void {
     this.acknowledged = offset;
     this.wake();

@@ -6,17 +6,26 @@ import type { Argument } from './resp.js';
 export interface RewriteContext {
   readonly target: RunningEngine;
   readonly known: ReadonlySet<string>;
-  /** False if the command is too large for one frame. A rewrite may then only change the leading arguments. */
+  /**
+   * Whether the rewrite sees all arguments. False for a very large command, in which only the leading arguments may be
+   * changed.
+   */
   readonly isWhole: boolean;
 }
 
-/** Returns the commands that have the same effect on the target, or a verdict. */
+/**
+ * Translates a command for the target. Returns commands with the same effect, `unchanged` if no translation is needed,
+ * or `refused` if none is possible.
+ */
 export type Rewrite = (args: readonly Buffer[], context: RewriteContext) => Argument[][] | 'unchanged' | 'refused';
 
-/** The latest deadline that Redis accepts for a hash field, in milliseconds since 1970. */
+/** The latest expiry time that Redis accepts for a hash field, in milliseconds since 1970. */
 const LATEST_FIELD_DEADLINE = String(2 ** 46 - 1);
 
-/** A master replicates a conditional command only if the condition held, so the rewrites drop all conditions. */
+/**
+ * The translations for commands that differ between engines or versions, by command name. They drop conditions such as
+ * `NX`, because a master only replicates a conditional command if its condition held.
+ */
 export const REWRITES: Readonly<Record<string, Rewrite>> = {
   SET(args) {
     const at = args.findIndex((arg, index) => index > 2 && /^IFD?(EQ|NE)$/.test(word(arg)));
@@ -49,7 +58,8 @@ export const REWRITES: Readonly<Record<string, Rewrite>> = {
 
   HGETDEL: (args) => [['HDEL', ...args.slice(1, 2), ...args.slice(4)]],
 
-  // A Redis replica ignores HPERSIST if the field's deadline has passed on its own clock, but it accepts a new deadline.
+  // A Redis replica ignores HPERSIST if the field has expired by the replica's own clock. It does accept a new expiry
+  // time, so the time is extended first.
   HPERSIST(args, { target, isWhole }) {
     if (target.family !== 'redis' || !target.hasFieldTtls || !isWhole) return 'unchanged';
     return [['HPEXPIREAT', ...args.slice(1, 2), LATEST_FIELD_DEADLINE, ...args.slice(2)], [...args]];
@@ -70,7 +80,7 @@ export const REWRITES: Readonly<Record<string, Rewrite>> = {
   XCFGSET: (_, { known }) => (known.has('XCFGSET') ? 'unchanged' : []),
   XIDMPRECORD: (_, { known }) => (known.has('XIDMPRECORD') ? 'unchanged' : []),
 
-  // The other operators were added in the same release as XDELEX.
+  // Operators other than these four were added in the same release as XDELEX.
   BITOP: (args, { known }) =>
     known.has('XDELEX') || /^(AND|OR|XOR|NOT)$/.test(word(args[1])) ? 'unchanged' : 'refused',
 
@@ -114,7 +124,10 @@ function removeStreamOptions(args: readonly Buffer[], { known }: RewriteContext)
   return kept.length === at ? 'unchanged' : [[...kept, ...args.slice(at)]];
 }
 
-/** An option or a number in upper case. Longer arguments are values, and are cut off. */
+/**
+ * Returns an argument as upper-case text, to read an option or a number. It is cut off after 24 bytes, because longer
+ * arguments can only be values.
+ */
 function word(arg: Buffer | undefined): string {
   return arg?.toString('latin1', 0, 24).toUpperCase() ?? '';
 }

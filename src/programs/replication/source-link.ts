@@ -14,7 +14,10 @@ export interface ReplicationPosition {
 export interface SourceLinkOptions {
   /** Requests a partial resync from this position. The source may still reply with a full sync. */
   readonly from?: ReplicationPosition;
-  /** Requests only the dump, so that the source does not buffer writes for this link. @default false */
+  /**
+   * Whether to request only the dump, so that the source does not buffer writes for this link.
+   * @default false
+   */
   readonly dumpOnly?: boolean;
 }
 
@@ -22,19 +25,25 @@ export interface SourceLinkOptions {
 export class SyncRefused extends Error {}
 
 const HANDSHAKE_TIMEOUT_MS = 5000;
-/** A master sends a PING every 10 seconds by default. */
+/** The timeout for data on the command stream. A master sends a PING every 10 seconds by default. */
 const STREAM_TIMEOUT_MS = 25_000;
-/** A source is silent while it serves a slower replica from the same fork. This is the default of `repl-timeout`. */
+/**
+ * The timeout for data during a full sync, equal to the default of `repl-timeout`. A source sends nothing while it
+ * waits for a slower replica that shares the same fork.
+ */
 const DUMP_TIMEOUT_MS = 60_000;
 const ACK_INTERVAL_MS = 1000;
 const MAX_LINE_BYTES = 64 * 1024;
 
-/** Valkey refuses to send hash field TTLs to a replica that announces no version. Redis rejects the option harmlessly. */
+/**
+ * The version that this program announces with `REPLCONF version`. Valkey refuses to send hash field TTLs to a replica
+ * that announces no version. Redis rejects the option harmlessly.
+ */
 const VALKEY_VERSION = '9.0.0';
 
 /**
- * A connection on which this program acts as a replica. The source counts it for WAIT, so it acknowledges only the
- * offsets that are passed to `acknowledge()`. Reading applies backpressure.
+ * A connection on which this program acts as a replica. The source counts the link for `WAIT`, so the link acknowledges
+ * only the offsets that are passed to `acknowledge()`. A slow reader slows down the source's sending (backpressure).
  */
 export class SourceLink {
   /** The position of the dump, or the position at which a partial resync continues. */
@@ -46,7 +55,10 @@ export class SourceLink {
   private acknowledged = 0;
   private ackTimer?: NodeJS.Timeout;
 
-  /** @throws SyncRefused - if the source rejects the credentials or the sync */
+  /**
+   * Connects to a server, and performs the replication handshake.
+   * @throws SyncRefused - if the source rejects the credentials or the sync
+   */
   static async open(source: Endpoint, options: SourceLinkOptions = {}): Promise<SourceLink> {
     const link = new SourceLink(source, options);
     try {
@@ -68,7 +80,7 @@ export class SourceLink {
     this.chunks = this.socket[Symbol.asyncIterator]();
   }
 
-  /** The bytes of the dump of a full sync. It throws if the transfer is incomplete. */
+  /** Yields the dump of a full sync. Throws if the transfer is incomplete. */
   async *dump(): AsyncGenerator<Buffer> {
     const line = await this.readLine(DUMP_TIMEOUT_MS);
     if (/^\$EOF:.{40}$/.test(line)) yield* this.readUntil(Buffer.from(line.slice('$EOF:'.length), 'latin1'));
@@ -78,7 +90,7 @@ export class SourceLink {
     else this.startAcknowledging();
   }
 
-  /** The bytes of the command stream after `position`. It ends only by throwing. */
+  /** Yields the bytes of the command stream after `position`. It never returns, and throws when the link is lost. */
   async *stream(): AsyncGenerator<Buffer> {
     for (;;) yield await this.read(STREAM_TIMEOUT_MS);
   }
@@ -124,7 +136,10 @@ export class SourceLink {
     return new SyncRefused(`${this.name} refused replication: ${reply.replace(/^-/, '')}`);
   }
 
-  /** After a diskless sync the source waits for the first acknowledgement before it sends commands. */
+  /**
+   * Sends an acknowledgement now, and then every second. After a diskless sync, the source sends no commands until it
+   * has received the first one.
+   */
   private startAcknowledging(): void {
     if (this.socket.destroyed) return;
     this.sendAck();
@@ -140,7 +155,7 @@ export class SourceLink {
     return this.readLine(HANDSHAKE_TIMEOUT_MS);
   }
 
-  /** Skips the empty lines that a source sends as keep-alives while it prepares the dump. */
+  /** Reads one line. Skips the empty lines that a source sends as keep-alives while it prepares the dump. */
   private async readLine(timeoutMs: number): Promise<string> {
     let bytes: Buffer = Buffer.alloc(0);
     while (!bytes.includes('\n')) {
@@ -163,7 +178,10 @@ export class SourceLink {
     }
   }
 
-  /** The source sends nothing after the mark until it is acknowledged, so the mark is always at the end of a chunk. */
+  /**
+   * Yields the dump of a diskless sync, which ends with the random bytes `mark`. These are always at the end of a
+   * chunk, because the source sends nothing more until the dump is acknowledged.
+   */
   private async *readUntil(mark: Buffer): AsyncGenerator<Buffer> {
     let held: Buffer = Buffer.alloc(0);
     while (!held.subarray(-mark.length).equals(mark)) {

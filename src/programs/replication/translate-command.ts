@@ -5,8 +5,9 @@ import { encodeCommands } from './resp.js';
 import { REWRITES } from './rewrites.js';
 
 /**
- * Overwrites the channel of a PUBLISH or SPUBLISH in place, so that replication offsets stay the same. Otherwise a lagging
- * replica could deliver an old message of the source's Sentinels or agents to ours.
+ * Overwrites the channel name of a PUBLISH or SPUBLISH with dashes. Otherwise a lagging replica could deliver an old
+ * message from the source's Sentinels or agents to those of this topology. The length stays the same, and so do the
+ * replication offsets.
  */
 export function silencePublish(frame: Frame): void {
   if (frame.name === 'PUBLISH' || frame.name === 'SPUBLISH') frame.args[1]?.fill('-');
@@ -21,7 +22,7 @@ export class CommandTranslator {
   ) {}
 
   /**
-   * Returns the bytes to send instead of the frame. They may hold no command or several.
+   * Returns the bytes to send instead of the frame. They can hold any number of commands, including none.
    * @throws Untranslatable - if the target has no equivalent of the command
    */
   translate(frame: Frame): Buffer {

@@ -8,11 +8,14 @@ import type { ReplicationPosition } from './source-link.js';
 
 /** What the servers of a receiving topology must hold. */
 export interface ExpectedCopy {
-  /** The position on the feeder's link that every server must have applied. */
+  /** The position in the replication stream up to which every server must have applied the commands. */
   readonly position: ReplicationPosition;
-  /** The number of keys in all databases at that position. @default - the servers are only compared with each other */
+  /**
+   * The expected number of keys in all databases, once a server has applied the stream up to `position`.
+   * @default - the servers are only compared with each other
+   */
   readonly keys?: number;
-  /** The result of {@link errorCount} for the head before the load. */
+  /** The result of {@link errorCount} for server 0, from before the data was loaded. */
   readonly errors: number;
 }
 
@@ -22,23 +25,26 @@ export interface VerifyCopyOptions {
   onWait?(reason: string): void;
 }
 
-/** The servers have applied all data, and it is not what it should be. Waiting does not fix this. */
+/** The servers have applied all commands, but their data is wrong or too large. Waiting does not fix this. */
 export class BadCopy extends Error {}
 
 const FIRST_POLL_MS = 2;
 const MAX_POLL_MS = 100;
 
-/** A replica never replies to its master, so this counter is the only sign that a replicated command failed. */
+/**
+ * Returns how many replicated commands have failed on a server. A replica never replies to its master, so this counter
+ * is the only sign of such a failure.
+ */
 export function errorCount(info: Info): number {
   return Number(info.get('unexpected_error_replies'));
 }
 
 /**
  * Waits until all servers have applied and persisted the data, and then checks it.
- * @param servers the head, followed by its replicas
+ * @param servers server 0, followed by its replicas
  * @returns the number of keys
  * @throws BadCopy - if a command failed, a key count differs or the data exceeds `maxmemory`
- * @throws LinkClosed - if the head no longer replicates from the feeder
+ * @throws LinkClosed - if server 0 no longer replicates from this program
  */
 export async function verifyCopy(
   servers: readonly Endpoint[],

@@ -28,7 +28,10 @@ export class TailChecksum {
   }
 }
 
-/** Servers with `rdbchecksum no` store a checksum of zero. */
+/**
+ * Throws if a dump's stored checksum differs from the computed one. A checksum of zero is accepted, because servers
+ * with `rdbchecksum no` store that.
+ */
 export function checkChecksum(stored: Buffer, computed: Buffer): void {
   const isDisabled = stored.every((byte) => byte === 0);
   if (!isDisabled && !stored.equals(computed))

@@ -12,8 +12,8 @@ import { translatedType, translateValue } from './translate-value.js';
 
 export interface ConvertDumpOptions {
   /**
-   * Also parses a dump that needs no translation, to check its checksum, modules and databases. An engine exits when it
-   * cannot load a dump, so a file of unknown origin should be checked first.
+   * Whether to parse even a dump that needs no translation, to check its checksum, modules and databases. An engine
+   * exits when it cannot load a dump, so a file of unknown origin should be checked first.
    * @default false
    */
   readonly check?: boolean;
@@ -24,7 +24,10 @@ export interface ConvertDumpOptions {
 export interface ConvertedDump {
   readonly header: DumpHeader;
   readonly isTranslated: boolean;
-  /** The dump for the target. It throws `Untranslatable` or `MalformedData` before it ends if the dump is refused. */
+  /**
+   * The bytes to send to the target. If the dump is damaged or the target cannot load it, reading them throws
+   * `MalformedData` or `Untranslatable` before the end.
+   */
   readonly bytes: AsyncIterable<Buffer>;
   /** The number of keys, once `bytes` has ended. Undefined if the dump was not parsed to its end. */
   keys(): number | undefined;
@@ -68,7 +71,7 @@ class DumpParser {
     const reading = this.readDump();
     let isComplete = false;
     let tail: TailChecksum | undefined;
-    // The input is always read to its end, because its producer may check it only then.
+    // The input is always read to its end, because its producer may only verify a checksum there.
     for await (const chunk of dump) {
       if (isComplete) continue;
       if (tail) {
@@ -138,7 +141,10 @@ class DumpParser {
     }
   }
 
-  /** Runs a parser. If the dump is translated, the bytes that the parser reads are replaced. */
+  /**
+   * Runs the parser `reading`. If the dump is being translated, the output gets `replacement` instead of the bytes that
+   * the parser has read.
+   */
   private *replace<T>(reading: Parsing<T>, replacement: Buffer): Parsing<T> {
     if (!this.isTranslated) return yield* reading;
     const result = yield* this.copier.drop(reading);

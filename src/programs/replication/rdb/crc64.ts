@@ -1,9 +1,12 @@
 /** The reflected polynomial of CRC-64/Jones, the checksum of dumps and DUMP payloads. */
 const POLYNOMIAL = 0x95ac9329ac4bc9b5n;
-/** Slicing-by-8 processes this many bytes in each step. */
+/** The number of bytes that the CRC algorithm (slicing-by-8) processes in each step. */
 const STRIDE = 8;
 
-/** The lookup tables are split into 32-bit halves, because BigInt arithmetic is about twenty times slower. */
+/**
+ * The upper 32 bits of the lookup tables, whose lower bits are in `LOW`. The tables are split because BigInt arithmetic
+ * is about twenty times slower.
+ */
 const HIGH = new Int32Array(STRIDE * 256);
 const LOW = new Int32Array(STRIDE * 256);
 for (let byte = 0; byte < 256; byte++) {
@@ -18,7 +21,7 @@ for (let place = 256; place < STRIDE * 256; place++) {
   LOW[place] = ((low >>> 8) | (high << 24)) ^ (LOW[low & 0xff] as number);
 }
 
-/** Three times faster than `readInt32LE`. */
+/** Reads a little-endian 32-bit integer. This is three times faster than `readInt32LE`. */
 function wordAt(bytes: Buffer, at: number): number {
   return (
     (bytes[at] as number) |

@@ -6,7 +6,10 @@ import type { Parsing, Reader } from './reader.js';
 import { repeat } from './skip-value.js';
 
 export interface ElementVisitor {
-  /** Receives the arguments that add one element. */
+  /**
+   * Called for each element, with the arguments that the collection's command needs to add it, such as a field and its
+   * value.
+   */
   add(...element: Argument[]): void;
   expireField(field: Buffer, expiresAt: number): void;
 }
@@ -17,10 +20,13 @@ export interface Collection {
   read(reader: Reader, visitor: ElementVisitor): Parsing<void>;
 }
 
-/** A node of a list holds either a listpack or one large element. */
+/** The tag of a list node that holds a listpack. A node with another tag holds one large element. */
 const PACKED_NODE = 2;
 
-/** The collections that can be large, or that older servers do not load. */
+/**
+ * The RDB value types that can be written element by element. These types can be too large for one `RESTORE`, or too
+ * new for an older server.
+ */
 export const COLLECTIONS: Readonly<Record<number, Collection>> = {
   [TYPE.set]: { command: 'SADD', read: readMembers },
   [TYPE.list]: { command: 'RPUSH', read: readMembers },

@@ -20,14 +20,16 @@ export const TYPE = {
   stream2: 19,
   setListpack: 20,
   stream3: 21,
-  /** Valkey 9. Release candidates of Redis 7.4 used the same number for another layout. */
+  /**
+   * A hash with field TTLs, since Valkey 9. Release candidates of Redis 7.4 used the same number for another layout.
+   */
   valkeyHashWithTtls: 22,
-  /** Redis 7.4. */
+  /** A hash with field TTLs, since Redis 7.4. */
   hashWithTtls: 24,
   hashListpackWithTtls: 25,
-  /** Redis 8.6, which added idempotent producers. */
+  /** A stream with idempotent producers, since Redis 8.6. */
   stream4: 26,
-  /** Redis 8.8, which added XNACK. */
+  /** A stream with support for XNACK, since Redis 8.8. */
   stream5: 27,
 } as const;
 
@@ -36,7 +38,10 @@ export const STREAM_TYPES: readonly number[] = [TYPE.stream5, TYPE.stream4, TYPE
 
 /** The first byte of each record that is not a key. */
 export const OPCODE = {
-  /** Redis and Valkey assign new opcodes downwards from 255, and new value types upwards from 0. */
+  /**
+   * The boundary between value types and opcodes. Redis and Valkey assign new value types upwards from 0, and new
+   * opcodes downwards from 255.
+   */
   lowest: 128,
   slotInfo: 244,
   function: 245,
@@ -68,7 +73,10 @@ export function encodeLength(length: number): Buffer {
   return bytes;
 }
 
-/** @param time in milliseconds since 1970 */
+/**
+ * Encodes a time as RDB files store it.
+ * @param time in milliseconds since 1970
+ */
 export function encodeTime(time: number): Buffer {
   const bytes = Buffer.alloc(8);
   bytes.writeBigInt64LE(BigInt(time));

@@ -12,7 +12,10 @@ export const FIELD_TTL_TYPES: readonly number[] = [
 export interface FieldVisitor {
   /** Called once, before the first field. */
   count?(fields: number): void;
-  /** @param expiresAt in milliseconds since 1970, or undefined if the field has no TTL */
+  /**
+   * Called for each field of the hash.
+   * @param expiresAt in milliseconds since 1970, or undefined if the field has no TTL
+   */
   field(name: Buffer, value: Buffer, expiresAt: number | undefined): void;
 }
 
@@ -23,7 +26,8 @@ export function* readHashFields(reader: Reader, type: number, visitor: FieldVisi
   const count = yield* reader.length();
   visitor.count?.(count);
   for (let left = count; left > 0; left--) {
-    // Redis stores the distance to the earliest deadline plus one before the field. Valkey stores the deadline after it.
+    // Redis stores a field's expiry time before the field, as the distance from the hash's earliest expiry time plus
+    // one. Valkey stores the absolute time after the field.
     const distance = type === TYPE.hashWithTtls ? yield* reader.length() : 0;
     const name = reader.stringNow() ?? (yield* reader.string());
     const value = reader.stringNow() ?? (yield* reader.string());

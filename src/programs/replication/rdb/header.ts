@@ -14,7 +14,7 @@ export interface DumpHeader {
 
 export type Chunks = AsyncIterable<Buffer> | Iterable<Buffer>;
 
-/** The fields of interest come first, so a longer header is not read to its end. */
+/** How much of a dump's header is read at most. The fields that this program needs come first. */
 const MAX_HEADER_BYTES = 64 * 1024;
 
 /**

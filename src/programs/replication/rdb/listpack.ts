@@ -1,6 +1,6 @@
 import { MalformedData } from './malformed.js';
 
-/** A listpack starts with its size and its number of elements. */
+/** The length in bytes of a listpack's header, which holds its size and its number of elements. */
 const HEADER = 6;
 const END = 0xff;
 
@@ -36,7 +36,10 @@ function elementAt(pack: Buffer, at: number): { value: Buffer; size: number } {
   throw new MalformedData(`invalid listpack element prefix ${first}`);
 }
 
-/** Each element is followed by its own size, at 7 bits in each byte. */
+/**
+ * Returns the length in bytes of the field that follows each listpack element. That field holds the element's size,
+ * with 7 bits in each byte.
+ */
 function lengthOfLength(size: number): number {
   if (size <= 127) return 1;
   if (size < 16_383) return 2;

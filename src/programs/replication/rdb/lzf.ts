@@ -1,6 +1,6 @@
 import { MalformedData } from './malformed.js';
 
-/** A back-reference of 3 bytes expands to at most 264 bytes. */
+/** The highest possible compression ratio: a back-reference of 3 bytes expands to at most 264 bytes. */
 const MAX_RATIO = 88;
 
 /** Decompresses a string that was compressed with LibLZF. */

@@ -4,11 +4,17 @@ import { MalformedData } from './malformed.js';
 /** A parser that yields when it runs out of input, and continues after the next `feed()`. */
 export type Parsing<T> = Generator<undefined, T, undefined>;
 
-/** `length()` returns a negative number for a string that is stored as an integer or compressed. */
+/**
+ * The width in bytes of a string that is stored as an integer, by the negative code that `length()` returns for such a
+ * string.
+ */
 const INTEGER_WIDTHS: Readonly<Record<number, number>> = { [-1]: 1, [-2]: 2, [-3]: 4 };
 const COMPRESSED = -4;
 
-/** Reads the primitives of the RDB format from input that arrives in chunks. It never modifies a buffer that it returned. */
+/**
+ * Reads the primitives of the RDB format from input that arrives in chunks. It never modifies a buffer that it
+ * returned.
+ */
 export class Reader {
   private bytes: Buffer = Buffer.alloc(0);
   private end = 0;
@@ -67,7 +73,8 @@ export class Reader {
     this.at = this.end;
   }
 
-  // The methods named `…Now` return undefined instead of waiting for input. They avoid a dozen generators for each small key.
+  // The methods named `…Now` return undefined instead of waiting for input. They are a fast path that avoids creating a
+  // dozen generators for each small key.
 
   peekNow(): number | undefined {
     return this.at < this.end ? this.bytes[this.at] : undefined;
@@ -139,7 +146,7 @@ export class Reader {
     throw new MalformedData(`invalid length prefix ${first}`);
   }
 
-  /** Reads a number in the encoding of a length that may need all 64 bits, such as half of a stream ID. */
+  /** Reads a number that is encoded like a length but may need all 64 bits, such as half of a stream ID. */
   *bigLength(): Parsing<bigint> {
     if ((yield* this.peek()) !== 0x81) return BigInt(yield* this.length());
     return (yield* this.take(9)).readBigUInt64BE(1);

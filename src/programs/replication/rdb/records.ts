@@ -7,9 +7,9 @@ import { readModuleType, skipLengths, skipModuleFields } from './skip-value.js';
 /** The content of a record that is not a key. Expiry, idle time and frequency apply to the next key. */
 export interface RecordMetadata {
   readonly database?: number;
-  /** In milliseconds since 1970. */
+  /** When the next key expires, in milliseconds since 1970. */
   readonly expiresAt?: number;
-  /** In seconds. */
+  /** How long the next key has not been accessed, in seconds. */
   readonly idle?: number;
   readonly frequency?: number;
   /** The source code of a function library. */

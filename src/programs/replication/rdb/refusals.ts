@@ -8,7 +8,10 @@ export function quoteKey(key: Buffer): string {
   return JSON.stringify(key.toString('utf8', 0, 200));
 }
 
-/** @param reason completes the sentence "it …" */
+/**
+ * Returns the error for a key that the target cannot hold.
+ * @param reason completes the sentence "it …"
+ */
 export function refuseKey(target: RunningEngine, key: Buffer, reason: string): Untranslatable {
   return new Untranslatable(
     `${target.name} cannot hold the key ${quoteKey(key)}: it ${reason}. Delete or convert the key, or use the source's engine.`,
@@ -17,8 +20,9 @@ export function refuseKey(target: RunningEngine, key: Buffer, reason: string): U
 }
 
 /**
- * Refuses a module's data if the target has no module that could load it. A dump names only the data type and not its
- * module, so a target that has other modules is left to decide for itself.
+ * Throws `Untranslatable` if the target has no module that could load a module's data type. A dump names only the type
+ * and not its module. So if the target has any module that might match, the check passes, and the target decides when
+ * it loads the data.
  * @param key the key that holds the data, or undefined for data outside keys
  */
 export function checkModuleType(target: RunningEngine, type: string, key?: Buffer): void {

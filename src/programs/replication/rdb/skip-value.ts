@@ -69,7 +69,10 @@ function* skipStrings(reader: Reader, count: number): Parsing<void> {
 
 const MODULE_NAME_CHARACTERS = 'ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789-_';
 
-/** Reads the ID that starts a module's data. It holds the data type's name in nine characters of 6 bits, and a version. */
+/**
+ * Reads the ID at the start of a module's data, and returns the name of the data type. The ID holds that name in nine
+ * characters of 6 bits, followed by a version.
+ */
 export function* readModuleType(reader: Reader): Parsing<string> {
   const id = (yield* reader.bigLength()) >> 10n;
   return Array.from({ length: 9 }, (_, at) => MODULE_NAME_CHARACTERS[Number((id >> BigInt(48 - 6 * at)) & 63n)]).join(
@@ -89,8 +92,8 @@ export function* skipModuleFields(reader: Reader): Parsing<void> {
 }
 
 /**
- * Reads a section that was added to the stream format with the type `since`.
- * The section returns true if it holds data that applications would miss.
+ * Handles a section of a stream value that older RDB types lack. `since` is the first type that has the section. The
+ * parser `section` skips it, and returns true if it holds data that applications would miss.
  */
 export type StreamSectionReader = (since: number, section: Parsing<unknown>) => Parsing<unknown>;
 
@@ -124,7 +127,7 @@ function* skipGroup(reader: Reader, type: number, readSection: StreamSectionRead
   if (type >= TYPE.stream5) yield* readSection(TYPE.stream5, skipIds(reader));
 }
 
-/** Returns whether the list has any IDs. */
+/** Skips a list of stream IDs, and returns whether the list had any. */
 export function* skipIds(reader: Reader): Parsing<boolean> {
   const count = yield* reader.length();
   yield* reader.skip(STREAM_ID_BYTES * count);

@@ -18,8 +18,8 @@ export interface ValueJob {
 const ENTRY_FLAG = { deleted: 1, sameFields: 2 };
 
 /**
- * Writes a stream entry by entry, like an AOF rewrite. Commands cannot recreate a pending entry whose message was
- * deleted, so such entries are dropped, as the next XAUTOCLAIM would drop them.
+ * Converts a stream to commands, one entry at a time, like an AOF rewrite. Pending entries whose message was deleted
+ * are dropped, because no command can recreate them. The next XAUTOCLAIM would drop them too.
  */
 export function* streamToCommands(job: ValueJob): Parsing<void> {
   const { reader, key, type, target, emit } = job;

@@ -7,14 +7,17 @@ import { type Parsing, Reader, readAll } from './reader.js';
 import { type RecordMetadata, readMetadata } from './records.js';
 import { MAX_RESTORE_BYTES, restoreCommand, valueToCommands } from './value-commands.js';
 
-/** A DUMP payload ends with a version of two bytes and a checksum. */
+/** The length of the footer of a DUMP payload: a version of two bytes, and a checksum. */
 export const PAYLOAD_FOOTER_BYTES = 2 + CHECKSUM_BYTES;
 
 /** A key as DUMP returns it. */
 export interface DumpedKey {
   readonly key: Buffer;
   readonly payload: Buffer;
-  /** In milliseconds since 1970. @default - no TTL */
+  /**
+   * When the key expires, in milliseconds since 1970.
+   * @default - no TTL
+   */
   readonly expiresAt?: number;
 }
 
@@ -36,8 +39,9 @@ export function restoreCommands({ key, payload, expiresAt }: DumpedKey, target: 
 }
 
 /**
- * Converts a dump from a live server to batches of commands, for a target that cannot be made a replica.
- * Memory use depends only on the largest single element, module value and list of pending stream entries.
+ * Converts a dump from a live server to batches of commands, for a target that cannot be made a replica. Memory use
+ * does not depend on the size of the dump. Only single elements, module values and a stream's pending entries are held
+ * in memory whole.
  * @param onKey called after the commands for a key have been added to a batch
  * @throws Untranslatable - if the target cannot hold a value
  */

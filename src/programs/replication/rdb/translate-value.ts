@@ -7,7 +7,10 @@ import type { Parsing } from './reader.js';
 import { checkModuleType, FIELD_TTLS, RELEASED_ENTRIES, refuseKey } from './refusals.js';
 import { readModuleType, skipModuleFields, skipStream, skipValue } from './skip-value.js';
 
-/** Returns the type in which the target loads a value of the given type. */
+/**
+ * Returns the RDB value type to which a value must be converted so that the target can load it. That is `type` itself
+ * if no conversion is needed.
+ */
 export function translatedType(type: number, target: RunningEngine): number {
   if (FIELD_TTL_TYPES.includes(type)) {
     if (!target.hasFieldTtls) return TYPE.hash;
@@ -48,7 +51,8 @@ export function* translateValue(copier: Copier, key: Buffer, type: number, targe
 
 function* rewriteHash(copier: Copier, key: Buffer, type: number, target: RunningEngine): Parsing<void> {
   const newType = translatedType(type, target);
-  // Redis stores each deadline relative to this time, plus one. With a time of 1 the deadlines stay unchanged.
+  // Redis stores each field's expiry time as its distance from this base time, plus one. With a base time of 1, the
+  // stored number equals the absolute time.
   if (newType === TYPE.hashWithTtls) copier.insert(encodeTime(1));
   yield* readHashFields(copier.reader, type, {
     count: (fields) => copier.insert(encodeLength(fields)),

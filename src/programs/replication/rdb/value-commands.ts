@@ -11,16 +11,22 @@ import { readModuleType, skipModuleFields, skipValue } from './skip-value.js';
 import { streamToCommands, type ValueJob } from './stream-commands.js';
 import { translatedType, translateValue } from './translate-value.js';
 
-/** A larger value is written in several commands, so that it neither blocks the server nor exceeds its limits. */
+/**
+ * The size of the largest value that is written with one RESTORE. A larger value is written in several commands, so
+ * that it neither blocks the server nor exceeds its limits.
+ */
 export const MAX_RESTORE_BYTES = 4 * 1024 * 1024;
 const MAX_COMMAND_BYTES = 256 * 1024;
 const MAX_COMMAND_ARGUMENTS = 2000;
 
-/** RESTORE only checks that a payload's version is not too new. The value's type decides how it is loaded. */
+/**
+ * The RDB version that is written into generated DUMP payloads. It is old enough for every target. RESTORE only checks
+ * that a payload's version is not too new. The value's type decides how it is loaded.
+ */
 const PAYLOAD_VERSION = Buffer.of(9, 0);
 
 /**
- * Emits the commands that replace a key with the value that the reader is at.
+ * Reads the next value from `job.reader`, and emits the commands that set `job.key` to that value.
  * @throws Untranslatable - if the target cannot hold the value
  */
 export function* valueToCommands(job: ValueJob, metadata: RecordMetadata): Parsing<void> {
@@ -52,7 +58,10 @@ export function withFooter(...content: Buffer[]): Buffer {
   return Buffer.concat([...content, PAYLOAD_VERSION, crc64([...content, PAYLOAD_VERSION])]);
 }
 
-/** Returns the encoded value, or rewinds the reader and returns undefined if the value is large and can be split. */
+/**
+ * Reads a value in its RDB encoding. If the value is too large for one RESTORE and can be split, rewinds the reader and
+ * returns undefined instead.
+ */
 function* readSmallValue(job: ValueJob): Parsing<Buffer | undefined> {
   const { reader, type } = job;
   const canSplit = type === TYPE.string || type in COLLECTIONS || STREAM_TYPES.includes(type);
