@@ -3,9 +3,10 @@ import { DRAIN_PATH } from '../../contract/relay.js';
 import type { Address } from '../../redis/address.js';
 
 /**
- * Asks a gateway's relay to release the replies that it holds. Resolves whether or not that succeeded: a switchover then
- * continues, and the relay's clients get errors instead.
- * @param token required unless the gateway is in this pod. See `RELAY_CLIENT_PREFIX`.
+ * Asks the gateway of a `durable` master to deliver the replies that it still holds, before a switchover. Never
+ * rejects. If the request fails, the switchover continues, and the affected clients get errors instead of their
+ * replies.
+ * @param token the relay's secret, which is required unless the gateway is in this pod. See `RELAY_CLIENT_PREFIX`.
  */
 export function drainRelay(gateway: Address, timeoutMs: number, token?: string): Promise<void> {
   const path = token === undefined ? DRAIN_PATH : `${DRAIN_PATH}/${token}`;

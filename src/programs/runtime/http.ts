@@ -24,20 +24,29 @@ export type HttpHandler = (exchange: HttpExchange) => HttpReply | undefined;
 
 export interface HttpServerOptions {
   readonly port: number;
-  /** @default - all addresses */
+  /**
+   * The address to listen on.
+   * @default - all addresses
+   */
   readonly host?: string;
-  /** Handlers by path. Any client can call them, so they must not change anything or return secrets. */
+  /** The GET handlers, by path. Any client can call them, so they must not change anything or return secrets. */
   readonly get: Readonly<Record<string, HttpHandler>>;
-  /** POST handlers by path that any client can call, so they must authenticate the request themselves. */
+  /** The POST handlers, by path. Any client can call them, so they must authenticate the request themselves. */
   readonly signedPost?: Readonly<Record<string, HttpHandler>>;
   /** Handles every other POST request. Only loopback clients are accepted, and the response may take any time. */
   readonly post?: HttpHandler;
 }
 
-/** Enough for the kubelet, Prometheus and three health checks from each proxy. */
+/**
+ * The maximum number of open connections. It is enough for the kubelet, Prometheus and three health checks from each
+ * proxy.
+ */
 const MAX_CONNECTIONS = 128;
 const REQUEST_TIMEOUT_MS = 5000;
-/** An agent may take 4 s to reply to an order, and longer when it is starved of CPU. */
+/**
+ * The timeout for a request to a `signedPost` handler. An agent may take 4 s to reply to an order, and longer when it
+ * is starved of CPU.
+ */
 const SIGNED_POST_TIMEOUT_MS = 15_000;
 const MAX_HEADER_BYTES = 8192;
 const LOOPBACK = /^(::ffff:)?127\.|^::1$/;

@@ -1,4 +1,4 @@
-/** The suffix is appended to the family's name, as in a histogram's `_bucket`. */
+/** One value of a metric, with its labels. `suffix` is appended to the metric's name, like `_bucket` in a histogram. */
 export type MetricSample = readonly [labels: Readonly<Record<string, string>>, value: number, suffix?: string];
 
 export interface MetricFamily {
