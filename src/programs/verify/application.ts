@@ -73,7 +73,10 @@ export class ApplicationConnection implements CommandTarget {
     this.redis.disconnect();
   }
 
-  /** ioredis limits each step, but not the total time spent on several unresponsive Sentinels. */
+  /**
+   * Connects with an overall timeout. ioredis limits each step, but not the total time spent on several unresponsive
+   * Sentinels.
+   */
   private async connect(): Promise<void> {
     const connected = this.redis.connect().then(() => true);
     if (!(await within(2 * OPERATION_TIMEOUT_MS, connected))) throw new Error('connecting timed out');

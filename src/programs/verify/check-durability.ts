@@ -12,10 +12,16 @@ import { CheckConnection, type CommandTarget, failure, withConnection } from './
 import { checkEach, listed, Unhealthy, Unknown } from './finding.js';
 import { knownServers, mastersOf } from './survey.js';
 
-/** Without the relay, replicas acknowledge about five times a second, so this many reads in a row cannot pass by chance. */
+/**
+ * The number of reads that `heldReplies` checks. If replies were not held, this many could not all pass by chance,
+ * because replicas then acknowledge only about five times a second.
+ */
 const READS = 20;
 
-/** Every Sentinel returns the relay's ports to its clients. */
+/**
+ * Checks that every Sentinel sends clients to the relay, the proxy that holds replies in the `durable` profile, and not
+ * to a server's own port.
+ */
 export async function relayAddresses({ settings }: CheckContext): Promise<string> {
   const login = { ...settings, password: settings.sentinelPassword };
   const { fronts = [] } = settings;
@@ -39,7 +45,10 @@ export async function relayAddresses({ settings }: CheckContext): Promise<string
   return `all ${fronts.length} Sentinels send clients to the relay`;
 }
 
-/** The reply to an application's read arrives only after enough replicas have acknowledged something newer. */
+/**
+ * Checks that the master's replies are held back: when a reply arrives, enough replicas must have acknowledged an
+ * offset beyond the one at which the command ran.
+ */
 export async function heldReplies({ client, survey, settings }: CheckContext): Promise<string> {
   const master = parseAddress(mastersOf(await survey())[0] ?? '');
   if (!master) throw new Unknown('no Sentinel returns a master');
@@ -58,7 +67,10 @@ export async function heldReplies({ client, survey, settings }: CheckContext): P
   return `each of ${READS} replies was held until ${settings.minReplicas} of the replicas had confirmed`;
 }
 
-/** No application is connected to a server's own port. Only an enforced NetworkPolicy prevents that. */
+/**
+ * Checks that no application bypasses the gateway by connecting to a server's own port. Only an enforced NetworkPolicy
+ * prevents such connections.
+ */
 export async function noBypass({ survey, settings }: CheckContext): Promise<string> {
   await checkEach(
     knownServers(await survey()),

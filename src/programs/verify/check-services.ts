@@ -6,8 +6,9 @@ import { checkEach, listed, messageOf } from './finding.js';
 import type { ClientService, ProgramSettings } from './job-settings.js';
 
 /**
- * Connects through each Service that applications use. New proxies and endpoints are given until `deadline`. The servers
- * are ready by now, so a Service that is still unreachable then is unhealthy and not unknown.
+ * Checks that each Service that applications use routes to the right kind of server. It retries until `deadline`,
+ * because new proxies and endpoints need time. The servers are already ready, so a Service that is still unreachable
+ * then counts as unhealthy, not as unknown.
  */
 export async function clientServices(settings: ProgramSettings, deadline: number, stop: AbortSignal): Promise<string> {
   const check = async (service: ClientService) => {
@@ -27,7 +28,8 @@ export async function clientServices(settings: ProgramSettings, deadline: number
 function problemOf({ address, target }: ClientService, settings: ProgramSettings): Promise<string | undefined> {
   const { user, tls } = settings;
   const password = target === 'sentinel' ? settings.sentinelPassword : settings.password;
-  // A user's certificate need not have the full name of these Services. The `certificates` check verifies the members' names.
+  // A user's certificate need not have the full name of these Services. The `certificates` check verifies the members'
+  // names.
   const login = { user, password, tls: tls && { ...tls, checkServerIdentity: () => undefined } };
   return withConnection(CheckConnection.to(address, login), async (connection) => {
     const [role] = (await connection.call('ROLE')) as readonly unknown[];

@@ -58,7 +58,10 @@ export class CheckConnection implements CommandTarget {
   }
 }
 
-/** @throws ReplyError or NoReply if the command failed */
+/**
+ * Returns the reply of a successful command.
+ * @throws ReplyError or NoReply if the command failed
+ */
 export function replyIn(outcome: Outcome, address: string): Reply {
   if (outcome.kind === 'reply') return outcome.reply;
   throw failure(outcome, address);

@@ -4,23 +4,23 @@ import { longestGap } from '../../redis/outages.js';
 import type { DrillSettings } from './job-settings.js';
 import type { DrillAck, DrillHistory } from './load.js';
 
-/** The course of a drill. Times are from `performance.now()`, in milliseconds. */
+/** The events of a failover drill. Times are from `performance.now()`, in milliseconds. */
 export interface DrillTimeline {
   readonly from: string;
   /** The new master. Undefined if the master did not change. */
   readonly to?: string;
-  /** When the writers started. */
+  /** When the drill's clients started writing. */
   readonly began: number;
   /** When the switchover began. Undefined if the drill only observes a failover. */
   readonly orderedAt?: number;
   readonly pausedMs?: number;
   /** When the topology was healthy again. Undefined if it did not recover in time. */
   readonly healthyAt?: number;
-  /** When the writers stopped. */
+  /** When the drill's clients stopped writing. */
   readonly ended: number;
 }
 
-/** The outage counts as ongoing if no write was acknowledged for this long before the end. */
+/** The outage counts as ongoing if no write was acknowledged for this long before the drill ended. */
 const OPEN_OUTAGE_MS = 2000;
 
 export function measure(
@@ -58,7 +58,10 @@ export interface DrillFailure {
   readonly fix: string;
 }
 
-/** Returns the drill's failures: writes that must not have been lost, an ongoing outage, or no recovery in time. */
+/**
+ * Returns the reasons why the drill has failed: a loss of writes that were guaranteed, an ongoing outage, or no
+ * recovery in time.
+ */
 export function evaluateDrill(
   timeline: DrillTimeline,
   { acks }: DrillHistory,

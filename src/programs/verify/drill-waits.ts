@@ -12,7 +12,10 @@ import { type Survey, takeSurvey } from './survey.js';
 
 const FINAL_POLL_MS = 1000;
 
-/** A condition. Returns descriptions of its unmet parts, or an empty list if it is met. */
+/**
+ * A condition on the state of the servers and Sentinels. Returns descriptions of its unmet parts, or an empty list if
+ * it is met.
+ */
 export type Condition = (survey: Survey) => string[];
 
 /**
@@ -41,7 +44,8 @@ export function moved(from: string): Condition {
 }
 
 /**
- * Polls until a condition is met and returns that survey. After the timeout, returns a description of the unmet parts.
+ * Polls the servers and Sentinels until a condition is met, and returns their state. After the timeout, returns a
+ * description of the unmet parts instead.
  */
 export async function waitFor(
   settings: ProgramSettings,
@@ -62,7 +66,7 @@ export async function waitFor(
 }
 
 /**
- * Waits until every writer has had a write acknowledged.
+ * Waits until each of the drill's clients has had a write acknowledged.
  * @throws Unknown after a timeout
  */
 export async function waitForWrites(load: DrillLoad, stop: AbortSignal): Promise<void> {

@@ -29,7 +29,7 @@ export interface DrillContext {
 /**
  * Runs the drill and returns its summary. The drill starts only if all checks have passed, and deletes its keys at the
  * end.
- * @throws Unhealthy if writes were lost that must not be, or the topology did not recover in time
+ * @throws Unhealthy if guaranteed writes were lost, or the topology did not recover in time
  * @throws Unknown if the drill did not start, or its result cannot be determined
  */
 export async function runDrill(stage: DrillContext, checks: readonly CheckReport[]): Promise<string> {
@@ -65,7 +65,8 @@ function refusal(why: string, fix: string): Unknown {
 }
 
 /**
- * Runs the writers through the failover. A failure is returned instead of thrown, so that the writes are still checked.
+ * Keeps the drill's clients writing while the failover happens. An error is returned instead of thrown, so that the
+ * writes are still checked afterwards.
  */
 async function underLoad(
   { settings, drill, report, stop }: DrillContext,

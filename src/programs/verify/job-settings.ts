@@ -10,8 +10,10 @@ import { type Environment, type EnvironmentReader, readEnvironment, readPassword
 import { messageOf } from './finding.js';
 
 /**
- * The Job's modes. `verify` runs the checks and changes only its own keys. After the same checks, `switchover` switches
- * the master under load, and `observe` waits under load for a failover that the user causes.
+ * The modes of the verification Job.
+ * - `verify`: runs the checks, and changes only its own keys.
+ * - `switchover`: runs the checks, and then switches the master under load.
+ * - `observe`: runs the checks, and then waits under load for a failover that the user causes.
  */
 export const MODES = ['verify', 'switchover', 'observe'] as const;
 export type JobMode = (typeof MODES)[number];
@@ -38,7 +40,10 @@ export interface ProgramSettings {
   readonly masterName: string;
   /** The address of each individual Sentinel. */
   readonly sentinels: readonly Address[];
-  /** The addresses at which applications reach the Sentinels through the gateway. Undefined unless the profile is durable. */
+  /**
+   * The addresses at which applications reach the Sentinels through the gateway. Undefined unless the profile is
+   * durable.
+   */
   readonly fronts?: readonly Address[];
   readonly services: readonly ClientService[];
   readonly servers: number;
@@ -59,18 +64,27 @@ export interface ProgramSettings {
   /** The host of `access.external`, which every certificate must include. */
   readonly externalHost?: string;
   readonly readyTimeoutSeconds: number;
-  /** Undefined if the topology never receives data. */
+  /**
+   * How to check a topology that starts by receiving data, for example from a migration or a restore. Undefined for
+   * other topologies.
+   */
   readonly receiving?: {
     /** The agent of server 0. */
     readonly agent: Address;
-    /** Only a person ends the receiving phase, so a complete copy is healthy. A restore ends the phase by itself. */
+    /**
+     * Whether the topology keeps receiving data until a user promotes it. A complete copy then counts as healthy. False
+     * for a restore, which promotes the topology by itself.
+     */
     readonly awaitsCutover: boolean;
   };
-  /** Undefined in `verify` mode. */
+  /** The settings of the failover drill. Undefined in `verify` mode. */
   readonly drill?: DrillSettings;
 }
 
-/** @throws SettingsError if a variable is missing or invalid, or a mounted file cannot be read */
+/**
+ * Reads the Job's settings from the environment and the mounted Secrets.
+ * @throws SettingsError if a variable is missing or invalid, or a mounted file cannot be read
+ */
 export function readSettings(environment: Environment): ProgramSettings {
   const defaults = { MODE: 'verify', READY_TIMEOUT: `${DEFAULT_READY_TIMEOUT_SECONDS}` };
   return readEnvironment({ ...defaults, ...environment }, (read) => {

@@ -2,7 +2,10 @@ import { randomBytes } from 'node:crypto';
 
 /** Generates the key names of one run, and tracks which keys must be deleted afterwards. */
 export class TestKeys {
-  /** Random, so that the keys never collide with an application's or another run's. */
+  /**
+   * The prefix of all keys of this run. It is random, so that the keys never collide with an application's or another
+   * run's.
+   */
   private readonly prefix = `redis-sentinel:verification:${randomBytes(8).toString('hex')}`;
   private readonly written = new Set<string>();
 
@@ -12,7 +15,8 @@ export class TestKeys {
   }
 
   /**
-   * Returns a key name and registers it for cleanup before the write, because a write that times out may still succeed.
+   * Returns the name of a key that is about to be written, and registers it for cleanup. The key is registered first,
+   * because a write that times out may still succeed.
    */
   toWrite(purpose: string): string {
     const key = this.name(purpose);

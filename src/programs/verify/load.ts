@@ -11,7 +11,7 @@ export interface DrillAck {
   readonly value: string;
   /** When the reply arrived, by `performance.now()`. */
   readonly at: number;
-  /** `WAIT` confirmed that the required number of replicas received the write. */
+  /** Whether `WAIT` confirmed that the required number of replicas received the write. */
   readonly confirmed: boolean;
 }
 
@@ -28,7 +28,9 @@ const WAIT_TIMEOUT_MS = 500;
 /** The TTL of the drill's keys, so that they disappear even if the Job is killed. */
 const EXPIRY_SECONDS = 1800;
 
-/** The drill's writers. Each has its own connection and writes unique keys at a limited rate. */
+/**
+ * The clients that write during a failover drill. Each has its own connection and writes unique keys at a limited rate.
+ */
 export class DrillLoad implements DrillHistory {
   readonly acks: DrillAck[] = [];
   refused = 0;
@@ -51,7 +53,7 @@ export class DrillLoad implements DrillHistory {
     this.running = Promise.all(this.connections.map((connection, writer) => this.write(connection, writer)));
   }
 
-  /** Whether every writer has had a write acknowledged. */
+  /** Whether each of the drill's clients has had a write acknowledged. */
   get flowing(): boolean {
     return this.served.size === this.drill.writers;
   }

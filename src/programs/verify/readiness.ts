@@ -72,9 +72,10 @@ function unsettledView(view: SentinelReplies, settings: ProgramSettings): string
 }
 
 /**
- * Waits until nothing is missing or unsettled, and logs progress. If the topology is merely unsettled at the deadline,
- * the survey is still returned, so that the checks can report the details.
- * @throws Unknown if parts are still missing at the deadline
+ * Waits until `missing()` and `unsettled()` report nothing, and returns the state of the servers and Sentinels. If only
+ * `unsettled()` reports problems at the deadline, the state is still returned, so that the checks can report the
+ * details.
+ * @throws Unknown if `missing()` still reports problems at the deadline
  */
 export async function waitUntilReady(
   settings: ProgramSettings,
@@ -107,8 +108,8 @@ export async function waitUntilReady(
 }
 
 /**
- * Takes a survey, and repeats it for up to `SETTLE_MS` while the topology is unsettled, so that a brief disturbance
- * does not fail a check.
+ * Returns the state of the servers and Sentinels. While `unsettled()` reports problems, it polls again for up to
+ * `SETTLE_MS`, so that a brief disturbance does not fail a check.
  */
 export async function settledSurvey(
   settings: ProgramSettings,

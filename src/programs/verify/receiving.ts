@@ -10,10 +10,12 @@ import { pause } from './readiness.js';
 import { mastersOf, takeSurvey } from './survey.js';
 
 /**
- * Waits while the topology is receiving data. It has no Sentinels and no master then, so the other checks cannot run.
- * @returns the state of a complete copy that awaits its cutover, or undefined if the topology is active
- * @throws Unhealthy if the load has failed
- * @throws Unknown if the load has not finished by the deadline
+ * Waits while the topology is receiving data. The topology has no Sentinels and no master then, so the other checks
+ * cannot run.
+ * @returns a description if the topology holds a complete copy and awaits its promotion, or undefined if the topology
+ *   is active
+ * @throws Unhealthy if loading the data has failed
+ * @throws Unknown if loading has not finished by the deadline
  */
 export async function waitWhileReceiving(
   settings: ProgramSettings,

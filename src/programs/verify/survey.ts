@@ -7,7 +7,7 @@ import { CheckConnection, type CheckLogin, failure, replyIn, withConnection } fr
 import { messageOf, Unknown } from './finding.js';
 import type { ProgramSettings } from './job-settings.js';
 
-/** The replies of one Sentinel in a survey. */
+/** The replies of one Sentinel to the queries of `takeSurvey()`. */
 export interface SentinelReplies extends FullSentinelView {
   /** The reply to `SENTINEL MYID`. */
   readonly id: string;
@@ -60,8 +60,8 @@ export async function takeSurvey(settings: ProgramSettings): Promise<Survey> {
 }
 
 /**
- * Rewrites each replica's master address to the form that the Sentinels use. During a TLS transition, one may report a
- * hostname and the other an IP address for the same server.
+ * Rewrites each replica's master address to the form that the Sentinels use. During a TLS transition, replicas may
+ * report a hostname and Sentinels an IP address, or vice versa, for the same server.
  */
 async function normalizeAddresses(servers: readonly Observed<SurveyedServer>[]): Promise<Observed<SurveyedServer>[]> {
   const known = servers.map(({ address }) => address);

@@ -13,7 +13,10 @@ import type { ProgramSettings } from './job-settings.js';
 import { mastersOf, type Survey } from './survey.js';
 
 const MAX_PAUSE_MS = 5000;
-/** The relay resumes requests 250 ms after the start of a drain, so waiting any longer would be useless. */
+/**
+ * The timeout for the gateway of a `durable` master to deliver its held replies. The gateway resumes forwarding
+ * requests after 250 ms, so waiting any longer would be useless.
+ */
 const DRAIN_TIMEOUT_MS = 250;
 
 /**
@@ -34,7 +37,10 @@ export class Participants {
     this.replicas = servers.filter((address) => address !== name).map(addressOf);
   }
 
-  /** @throws Unknown if any server or Sentinel does not reply */
+  /**
+   * Pings every server and Sentinel.
+   * @throws Unknown if any server or Sentinel does not reply
+   */
   async assertAllRespond(): Promise<void> {
     const everyone = [...this.settings.sentinels, this.master, ...this.replicas];
     await Promise.all(everyone.map((address) => this.ask(address, 'PING'))).catch((error) => {
@@ -47,8 +53,8 @@ export class Participants {
   }
 
   /**
-   * Pauses writes on the master. The pause expires by itself if this process dies. A durable master's relay is drained
-   * first, because it cannot confirm the last writes during the pause.
+   * Pauses writes on the master. The pause expires by itself if this process dies. In the `durable` profile, the
+   * gateway is first asked to deliver its held replies, because it cannot confirm them during the pause.
    */
   pause(ms: number): Promise<unknown> {
     return withConnection(CheckConnection.to(this.master, this.settings), async (master) => {

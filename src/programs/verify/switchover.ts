@@ -33,8 +33,8 @@ const ATTEMPT_DELAY_MS = 1000;
 
 /**
  * Switches the master of a healthy topology. Makes up to three attempts, each with the next Sentinel.
- * @param deadline by `performance.now()`. Like `stop`, it is only checked between attempts, so a switchover is never
- *   interrupted.
+ * @param deadline the time after which no further attempt starts, by `performance.now()`. Like `stop`, it is only
+ *   checked between attempts, so a switchover is never interrupted.
  * @throws Unknown if a server or Sentinel does not reply
  * @throws Unhealthy if no Sentinel promoted a replica, or a replica lags. The master is then unchanged.
  */
@@ -64,7 +64,10 @@ export async function switchOver(
   );
 }
 
-/** Makes one attempt. Returns the result, or the reason why the master did not change. */
+/**
+ * Makes one attempt at a switchover through the given Sentinel. Returns the result, or the reason why the master did
+ * not change.
+ */
 async function attemptSwitch(participants: Participants, sentinel: Address): Promise<DrillSwitchover | string> {
   const downAfter = await participants.downAfter(sentinel);
   const orderedAt = performance.now();

@@ -15,7 +15,10 @@ import { mastersOf, type Survey } from './survey.js';
 
 /** Receives progress messages and results during a verification. */
 export interface VerificationListener {
-  /** @param name the step that is waiting; `readiness` if omitted */
+  /**
+   * Receives a message about what the Job is waiting for.
+   * @param name the step that is waiting; `readiness` if omitted
+   */
   waiting(text: string, name?: string): void;
   checked(check: CheckReport): void;
 }
