@@ -65,7 +65,9 @@ async function main(): Promise<void> {
   }
 }
 
-/** The 64 characters of base64url need no quoting in any configuration file. */
+/**
+ * Returns a random password. It uses the 64 characters of base64url, which need no quoting in any configuration file.
+ */
 function password(length: number): string {
   return randomBytes(length).toString('base64url').slice(0, length);
 }
