@@ -1,16 +1,18 @@
 /**
  * The init container of pods that get their programs from an image: `install.cjs DIGEST SOURCES TARGETS`.
  *
- * Each directory in TARGETS is a volume. It receives the configuration from the directory of the same name in SOURCES,
- * and all files beside this program. The program exits with 1, and copies nothing, unless the SHA-256 of these files'
- * checksums is DIGEST.
+ * Each directory in TARGETS is a volume. The program copies two things into it: the configuration from the directory of
+ * the same name in SOURCES, and all files in the program's own directory. DIGEST is the expected SHA-256 of the
+ * checksums of the files in the program's directory. If it does not match, the program copies nothing and exits with 1.
  */
 
 import { existsSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { checksums, sha256 } from '../../contract/release.js';
 
-/** The kubelet keeps its own entries, such as `..data`, in a ConfigMap volume. */
+/**
+ * Reads the files in a directory, by name. It skips the kubelet's own entries in a ConfigMap volume, such as `..data`.
+ */
 function filesIn(directory: string): Record<string, Buffer> {
   const names = existsSync(directory) ? readdirSync(directory).filter((name) => !name.startsWith('..')) : [];
   return Object.fromEntries(names.map((name) => [name, readFileSync(join(directory, name))]));
