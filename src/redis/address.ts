@@ -4,7 +4,10 @@ export interface Address {
   readonly port: number;
 }
 
-/** Parses `10.96.0.7:6379` or `[fd00::7]:6379`. The port is optional if there is a default. Undefined if invalid. */
+/**
+ * Parses `10.96.0.7:6379` or `[fd00::7]:6379`. The port may be omitted if `defaultPort` is given. Returns undefined if
+ * the text is invalid.
+ */
 export function parseAddress(text: string, defaultPort?: number): Address | undefined {
   const match = /^(?:\[([0-9a-fA-F:.]+)\]|([^:[\],\s]+))(?::(\d{1,5}))?$/.exec(text);
   const host = match?.[1] ?? match?.[2];

@@ -19,7 +19,7 @@ export interface ConnectionOptions {
    */
   readonly limits?: ParserLimits;
   /**
-   * The maximum number of commands without a reply. Further commands are not sent and finish as `silent`.
+   * The maximum number of commands that can await a reply. Further commands are not sent, and get the outcome `silent`.
    * @default 10000
    */
   readonly maxPending?: number;
@@ -53,7 +53,7 @@ const MAX_PENDING = 10_000;
  * an `Outcome` and never rejects. A reply that arrives after its timeout is discarded, and later replies still match
  * their commands.
  *
- * A stall of this process does not cause a timeout, because received data is read before a command is given up.
+ * A stall of this process does not cause a timeout, because received data is read before a command counts as timed out.
  */
 export class Connection {
   /** Resolves when the connection is established and authenticated, or has failed. */
@@ -71,8 +71,9 @@ export class Connection {
   private outbox = '';
   private flushing = false;
   /**
-   * Commands are held back until `AUTH` has succeeded, so that they never run as the wrong user. Also, a server at
-   * `maxclients` sends an error and closes at once, and a further write would fail before that error is read.
+   * True while commands are held back until `AUTH` succeeds, so that they never run as the wrong user. There is a
+   * second reason: a server at `maxclients` sends an error and closes at once, and another write would fail before that
+   * error is read.
    */
   private held = false;
   private subscribed = false;
@@ -139,7 +140,7 @@ export class Connection {
     return new Promise((settle) => this.enqueue(args, settle, timeoutMs));
   }
 
-  /** Closes the connection. Pending commands finish as `refused`. */
+  /** Closes the connection. Pending commands get the outcome `refused`. */
   close(): void {
     this.finish({ kind: 'refused', message: 'the connection was closed locally' });
   }
@@ -230,7 +231,10 @@ export class Connection {
     else this.end({ kind: 'refused', message: 'malformed reply: no command was pending' });
   }
 
-  /** How long the oldest command has waited, or else the age of the connection, in milliseconds. */
+  /**
+   * Returns how long the oldest pending command has waited, in milliseconds. If there is none, returns the age of the
+   * connection.
+   */
   private onTimeout(): number {
     return performance.now() - (this.oldestPendingSince ?? this.openedAt);
   }

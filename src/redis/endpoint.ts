@@ -41,7 +41,7 @@ export function needsNoPassword(error: string): boolean {
   return /^ERR (AUTH .* without any password|Client sent AUTH)/.test(error);
 }
 
-/** The idle time before TCP keepalive probes start, which detect a peer that has disappeared. */
+/** How long a connection is idle before TCP keepalive probes start. The probes detect a peer that has disappeared. */
 const KEEP_ALIVE_MS = 10_000;
 
 /** Opens a TCP or TLS socket. */
@@ -64,8 +64,8 @@ const TLS_FAILURE =
   /^(ERR_TLS_|ERR_SSL_|ERR_OSSL_|CERT_|CRL_|DEPTH_ZERO_|SELF_SIGNED_|UNABLE_TO_|INVALID_CA$|INVALID_PURPOSE$|HOSTNAME_MISMATCH$|PATH_LENGTH_EXCEEDED$|EPROTO$)/;
 
 /**
- * Classifies a socket error. Only a refused or closed connection is `refused`. An unreachable host or a DNS failure is
- * `silent`, because the peer may still be running.
+ * Converts a socket error to the outcome of a command. Only a refused or closed connection counts as `refused`. An
+ * unreachable host or a DNS failure counts as `silent`, because the peer may still be running.
  */
 export function outcomeOfError(error: NodeJS.ErrnoException, afterMs: number): Failure {
   if (error instanceof AggregateError) return outcomeOfAll(error.errors, afterMs);
@@ -78,7 +78,8 @@ export function outcomeOfError(error: NodeJS.ErrnoException, afterMs: number): F
 
 /**
  * Classifies the errors for a hostname with several addresses. The result is `refused` only if every usable address
- * refused the connection. Node's `AggregateError` has no message, and only the code of the first error.
+ * refused the connection. Node's `AggregateError` is not enough for this, because it has no message and only the code
+ * of the first error.
  */
 function outcomeOfAll(errors: readonly NodeJS.ErrnoException[], afterMs: number): Failure {
   const message = errors.map((error) => error.message).join('; ');

@@ -17,7 +17,10 @@ export interface Discovery {
 /** Sends a command to the Sentinel with the given index. */
 export type SentinelSender = (index: number, query: readonly string[], timeoutMs: number) => Promise<Outcome>;
 
-/** Short, so that an unresponsive Sentinel does not delay the attempt with the next one for long. */
+/**
+ * The timeout for asking a Sentinel for the master. It is short, so that an unresponsive Sentinel does not delay the
+ * query to the next Sentinel for long.
+ */
 const SENTINEL_TIMEOUT_MS = 500;
 
 /**

@@ -51,8 +51,8 @@ export interface ListedReplica {
 }
 
 /**
- * The replicas in a master's `INFO replication`. Unlike `ROLE`, it shows whether a replica is still in its first full
- * sync.
+ * Returns the replicas in a master's `INFO replication`. Unlike `ROLE`, `INFO` shows whether a replica is still in its
+ * first full sync.
  */
 export function replicasIn(info: Info): ListedReplica[] {
   const found: ListedReplica[] = [];

@@ -15,7 +15,7 @@ export function isList(reply: Reply): reply is readonly Reply[] {
  */
 export type Outcome =
   | { readonly kind: 'reply'; readonly reply: Reply }
-  /** Any other error reply, such as `ERR` or `READONLY`. */
+  /** An error reply that is neither `busy` nor `denied`, such as `ERR` or `READONLY`. */
   | { readonly kind: 'error'; readonly message: string }
   /**
    * The server is running but cannot serve the command now: `LOADING`, `BUSY`, `MASTERDOWN`, `MISCONF`, or too many

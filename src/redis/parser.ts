@@ -34,7 +34,10 @@ export class ProtocolError extends Error {
  */
 const ITEM_BYTES = 32;
 
-/** A buffer that has grown beyond this size is released after use, so that a long-running program does not keep it. */
+/**
+ * The largest buffer that the parser reuses. A larger buffer is freed after use, so that a long-running program does
+ * not keep the memory.
+ */
 const MAX_RETAINED_BYTES = 64 * 1024;
 
 /** Parsers for the single-line types, by type byte. */
@@ -51,7 +54,7 @@ const SCALARS: Readonly<Record<string, (text: string) => Reply>> = {
 /** The length-prefixed types: bulk string, bulk error and verbatim string. */
 const BULKS = ['$', '!', '='];
 
-/** The aggregate types, by type byte. `per` is the number of values per counted element. */
+/** The aggregate types, by type byte. `per` is the number of values in each element: 2 for a key and its value. */
 const LISTS: Readonly<Record<string, { readonly kind: OpenAggregate['kind']; readonly per: number }>> = {
   '*': { kind: 'list', per: 1 },
   '~': { kind: 'list', per: 1 },
@@ -63,7 +66,9 @@ const LISTS: Readonly<Record<string, { readonly kind: OpenAggregate['kind']; rea
 const CR = 0x0d;
 const LF = 0x0a;
 
-/** An aggregate that is still being read. `left` is the number of missing values. */
+/**
+ * A list, map or other RESP aggregate that is still being read. `left` is the number of values that are yet to come.
+ */
 interface OpenAggregate {
   readonly kind: 'list' | 'push' | 'attribute';
   readonly items: Reply[];
@@ -228,7 +233,7 @@ export class Parser {
   }
 }
 
-/** An integer that is too large for a JavaScript number stays a string. */
+/** Parses a RESP integer. If it is too large for a JavaScript number, it is returned as a string. */
 function integer(text: string): Reply {
   if (!/^[+-]?\d{1,20}$/.test(text)) throw new ProtocolError(`'${text.slice(0, 40)}' is not an integer`);
   const value = Number(text);
@@ -240,7 +245,7 @@ function double(text: string): number {
   return Number(text);
 }
 
-/** A length of -1 means null. */
+/** Parses the length in the header of a bulk string or a list. A length of -1 means null. */
 function lengthOf(text: string): number {
   if (!/^(-1|\d{1,15})$/.test(text)) throw new ProtocolError(`'${text.slice(0, 40)}' is not a length`);
   return Number(text);

@@ -6,8 +6,10 @@ import { describe, type Failure, type Outcome } from './outcome.js';
 import type { MasterWatch } from './watch-master.js';
 
 /**
- * `ready`: connected, and `detail` is the address. `close`: the connection was lost. `error`: an attempt failed. For
- * the last two, `detail` is the reason.
+ * An event that is passed to `onEvent`, together with a `detail` text.
+ * - `ready`: the connection is established. `detail` is the peer's address.
+ * - `close`: the connection was lost. `detail` is the reason.
+ * - `error`: an attempt to connect failed. `detail` is the reason.
  */
 export type ReconnectEvent = 'ready' | 'close' | 'error';
 
@@ -39,7 +41,7 @@ export class ReconnectingConnection {
 
   /**
    * Connects to the master through the Sentinels, as an application does. Reconnects after `READONLY`, and when a
-   * Sentinel announces another master, which is the only way to leave a hung one.
+   * Sentinel announces another master. That announcement is the only way to get away from a master that hangs.
    *
    * `options.first` is the Sentinel to ask first. Vary it between clients, so that they do not all wait for the same
    * dead node.

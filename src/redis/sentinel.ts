@@ -19,7 +19,7 @@ export interface ReplicaPeer extends SentinelPeer {
   /** The host that the replica replicates from. Empty if the Sentinel has not learned it yet. */
   readonly master: string;
   /**
-   * The server is listed as a replica, but reports itself as a master.
+   * Set if the Sentinel lists the server as a replica, but the server reports itself as a master.
    * @default false
    */
   readonly reportedMaster?: true;

@@ -2,8 +2,8 @@
 const STALL_THRESHOLD_MS = 50;
 
 /**
- * A timeout that does not blame the peer for a stall of this process. If it fires late, it waits once more for the
- * length of the delay, up to its original duration, so that replies can still be read.
+ * A timeout that allows for stalls of this process. If the timer fires late, it waits again for as long as it was late,
+ * but at most `ms`. Replies that arrived during the stall can then still be read.
  */
 export class Timer {
   private readonly dueAt: number;
@@ -35,7 +35,10 @@ export class Timer {
   }
 }
 
-/** Resolves with the promise's value, or with undefined after the timeout. Rejects with the signal's reason if it is aborted. */
+/**
+ * Resolves with the promise's value, or with undefined after the timeout. If `signal` is aborted, rejects with the
+ * signal's reason.
+ */
 export function within<T>(timeoutMs: number, promise: Promise<T>, signal?: AbortSignal): Promise<T | undefined> {
   let cleanUp: () => void;
   return new Promise<T | undefined>((resolve, reject) => {

@@ -12,9 +12,9 @@ const RESUBSCRIBE_DELAY_MS = 200;
 const PING_INTERVAL_MS = 1000;
 
 /**
- * Subscribes to all Sentinels for the clients of one program, and emits `change` when a Sentinel reports a different
- * master than it did before. Only a change counts, because some Sentinels still report the old master for a second
- * after a failover.
+ * Subscribes to all Sentinels, and emits `change` when a Sentinel reports a different master than it did before. All
+ * clients of a program share one instance. A repeated report is ignored, because some Sentinels still report the old
+ * master for a second after a failover.
  */
 export class MasterWatch extends EventEmitter<{ change: [host: string] }> {
   private readonly connections = new Map<number, Connection>();
@@ -32,8 +32,8 @@ export class MasterWatch extends EventEmitter<{ change: [host: string] }> {
   }
 
   /**
-   * Queries a Sentinel over a persistent connection that all clients share. A TLS handshake for every attempt of every
-   * client would take CPU from the failover that they are waiting for.
+   * Queries a Sentinel over a persistent connection that all clients share. Otherwise each attempt of each client would
+   * need a TLS handshake, which would take CPU away from the failover.
    */
   readonly ask: SentinelSender = async (index, question, timeoutMs) => {
     const sentinel = this.discovery.sentinels()[index];
